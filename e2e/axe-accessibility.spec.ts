@@ -1,4 +1,4 @@
-/** Runs axe accessibility checks on every view, in both themes. */
+/** Runs axe accessibility checks on every screen of the app, in both themes. */
 import AxeBuilder from '@axe-core/playwright';
 import type { Page } from 'playwright/test';
 import { expect, SLOW, test } from './support/playwrightFixtures';
@@ -32,7 +32,7 @@ test.use({ tolerated: [INJECTED_ERROR_PATTERN] });
 for (const theme of ['paper', 'night'] as const) {
   // A unit test already checks color contrast, so the dark theme runs only with the deep tests.
   test.describe(theme, { tag: theme === 'night' ? ['@deep'] : [] }, () => {
-    // Axe takes one or two seconds per view.
+    // An axe scan takes one or two seconds per screen.
     test.slow();
     test.use({ colorScheme: theme === 'night' ? 'dark' : 'light' });
 

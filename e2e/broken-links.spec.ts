@@ -6,7 +6,6 @@ import { expect, SLOW, test } from './support/playwrightFixtures';
 import { ConclavePage } from './support/conclavePageObject';
 import { createBrokenLinks } from './support/brokenLinks';
 
-/** The limit on the length of an error message. */
 const MAX_MESSAGE_LENGTH = 300;
 
 const KINDS = [

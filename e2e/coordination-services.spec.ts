@@ -29,8 +29,8 @@ test('an invoice is charged twice without fencing, and once with fencing at the 
   await expect.poll(workload).toEqual({ kind: 'payments', customers: 1 });
   /** Seeks to the end and returns the bank's `doubleCharges` row in the Node panel. */
   const getFinalDoubleChargesRow = async (): Promise<Locator> => {
-    // The first press of End seeks to the latest simulated time, and the second to the end of the
-    // run.
+    // The first press of End seeks as far as the run has been simulated. The second press seeks to
+    // the end of the run.
     await expect
       .poll(async () => {
         await page.keyboard.press('End');
@@ -101,7 +101,8 @@ test(
     const storeLeaders = conclave.stage.getByRole('button', { name: /^s\d: Raft leader/ });
     await expect(storeLeaders).toHaveCount(0);
     await conclave.expectLeader(first);
-    // Playback does not pause at the service's internal leader election, so play through it.
+    // Playback does not pause when the service's servers elect their own leader, so let it play
+    // past that election.
     await page.keyboard.press('Space');
     await expect(storeLeaders).toHaveCount(1);
     await conclave.pause();

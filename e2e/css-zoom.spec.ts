@@ -64,7 +64,7 @@ for (const engine of ['standard', 'WebKit']) {
       const spanMs = Number(await leaderBar.getAttribute('aria-valuemax'));
       await clickAt(leaderBar, 400 / spanMs, 0.3);
       await expect.poll(async () => Math.abs((await readMs()) - 400)).toBeLessThan(5);
-      // A click just beside the crash mark snaps to it.
+      // A click just beside the crash marker seeks to the exact time of the crash.
       await clickAt(leaderBar, 1000 / spanMs - 0.006, 0.7);
       await expect.poll(readMs).toBe(1000);
     },

@@ -103,7 +103,8 @@ test(
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'night');
     await page.keyboard.press('End');
     await expect(getTextAlternative(page)).toContainText('At 600 ms');
-    // Playing from the end restarts the range and pauses at its end again.
+    // Pressing Play at the end of the embedded time range replays the range and pauses at its end
+    // again.
     await page.keyboard.press('Space');
     await expect(getTextAlternative(page)).not.toContainText('At 600 ms');
     await expect(getTextAlternative(page)).toContainText('At 600 ms');

@@ -28,9 +28,9 @@ const failOnClass = (name: string): InjectedRenderError => ({
 interface SectionCase {
   readonly called: string;
   readonly broken: InjectedRenderError;
-  /** Opens the section, if it is not visible initially. */
+  /** Opens the UI section under test. Omitted if the section is visible from the start. */
   readonly open?: (conclave: ConclavePage) => Promise<void>;
-  /** An element that is visible when the section works. */
+  /** Finds an element that is visible only when the UI section renders without errors. */
   readonly whole: (conclave: ConclavePage) => Locator;
   /** The expected error message. */
   readonly says: RegExp;
@@ -272,15 +272,16 @@ test('starting over after a crash opens the default scenario', SLOW, async ({ pa
 });
 
 /**
- * Returns 404 for matching chunks during the first `until` page loads. Returns a function that
- * counts the loads.
+ * Responds with 404 to matching JavaScript chunks during the first `until` page loads. Returns a
+ * function that reports the number of page loads.
  */
 async function simulateMissingChunk(
   page: Page,
   part: RegExp,
   until: number,
 ): Promise<() => number> {
-  // An open panel would request its chunk as soon as the page loads.
+  // Start with the details panel closed. An open panel would request its JavaScript chunk as soon
+  // as the page loads.
   await page.addInitScript(() => localStorage.setItem('conclave.inspector', 'closed'));
   let loads = 0;
   page.on('load', () => {

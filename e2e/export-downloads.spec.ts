@@ -30,7 +30,7 @@ const readDownload = async (download: Download): Promise<Buffer> => readFile(awa
 const toDataUrl = (type: string, bytes: Buffer): string =>
   `data:${type};base64,${bytes.toString('base64')}`;
 
-/** Only every nth pixel is sampled. */
+/** The step between sampled pixels when an image is analyzed. */
 const PIXEL_STRIDE = 7;
 
 /**
@@ -256,7 +256,7 @@ test('a failed export shows an error in its dialog', SLOW, async ({ page }) => {
   }
 });
 
-/** The library finds its scenarios with `import.meta.glob`, which needs Vite. */
+/** Loads the scenario library through Vite, because the library uses `import.meta.glob`. */
 async function loadLibrary(): Promise<readonly ScenarioLibraryEntry[]> {
   const path = fileURLToPath(new URL('./support/libraryEntries.ts', import.meta.url));
   const { module } = await runnerImport<{ entries: readonly ScenarioLibraryEntry[] }>(path);
@@ -264,8 +264,8 @@ async function loadLibrary(): Promise<readonly ScenarioLibraryEntry[]> {
 }
 
 /**
- * Only `npm run test:deep` exports the whole library, because that many tests would dominate the
- * sample that CI runs.
+ * Only `npm run test:deep` tests exporting every scenario. That many tests would crowd out the
+ * others in the sample that CI runs.
  */
 const LIBRARY_ENTRIES = process.env['E2E_DEEP'] === 'matrix' ? await loadLibrary() : [];
 

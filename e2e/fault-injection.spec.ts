@@ -132,7 +132,8 @@ const INPUT_METHODS = ['mouse', 'keyboard'] as const;
 test.slow();
 
 /**
- * Applies each fault through the menu that `open` opens, then checks that the link replays them.
+ * Injects each fault through the menu that `open` opens, then checks that the share link replays
+ * the faults.
  */
 async function applyFaults(
   conclave: ConclavePage,
@@ -172,7 +173,10 @@ for (const way of INPUT_METHODS) {
   });
 }
 
-/** Message faults: the button on the message card, the command and the expected caption. */
+/**
+ * Each entry has the button that injects a message fault, the expected command and the expected
+ * caption.
+ */
 const MESSAGE_FAULTS = [
   { button: 'Duplicate', deed: { do: 'duplicate' }, says: /is duplicated/ },
   { button: 'Delay by', deed: { do: 'delay', byMs: 50 }, says: /is delayed by 50 ms/ },

@@ -25,7 +25,7 @@ test.beforeAll(async () => {
   });
 });
 
-/** Opens the two-cluster page that is built only for this test. */
+/** Opens a test-only page that shows two clusters. */
 async function open(page: Page): Promise<void> {
   await page.route('**/stages/**', async (route) => {
     const { pathname } = new URL(route.request().url());
@@ -69,7 +69,8 @@ async function getStableMarkup(side: Locator): Promise<string> {
 }
 
 /**
- * User interactions with one of the two cluster views. Each waits until that view shows the effect.
+ * User interactions to try on one of the two clusters. Each function waits until its effect is
+ * visible.
  */
 const INTERACTIONS: { readonly [name: string]: (page: Page, side: Locator) => Promise<void> } = {
   'a click': async (_, side) => {

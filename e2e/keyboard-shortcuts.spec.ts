@@ -25,7 +25,10 @@ function checkMovesPlayhead(key: string, direction: 1 | -1): ShortcutCheck {
   };
 }
 
-/** Checks the event count rather than the time, which may not change between events. */
+/**
+ * Checks that the key steps by one event. It compares event counts, because consecutive events can
+ * have the same time.
+ */
 function checkStepsOneEvent(key: string, direction: 1 | -1): ShortcutCheck {
   return async (_conclave, page) => {
     const words = page.getByRole('region', { name: 'Text description of the run' });
@@ -65,7 +68,8 @@ const TIME: Readonly<Record<string, ShortcutCheck>> = {
     await conclave.expectPlaying(false);
   },
   storyForward: async (conclave, page) => {
-    // Go back into the first election, because a steady cluster has no event to step forward to.
+    // Go back to the first election, because a stable cluster has no notable event to step forward
+    // to.
     for (const key of ['PageUp', 'PageUp', 'PageUp'])
       await checkMovesPlayhead(key, -1)(conclave, page);
     await checkMovesPlayhead('ArrowRight', 1)(conclave, page);
@@ -307,7 +311,10 @@ const PAGE: Readonly<Record<string, ShortcutCheck>> = {
   },
 };
 
-/** Other specs cover the time dialogs and the lesson editor. */
+/**
+ * Matches the shortcuts that other test files cover: those for the time dialogs and the lesson
+ * editor.
+ */
 const TESTED_ELSEWHERE = /^(goTo|stops|loop|addToLesson)/;
 
 test('every shortcut has a check', () => {

@@ -37,7 +37,7 @@ async function closeNotices(conclave: ConclavePage): Promise<void> {
 /** Long captions use a slightly smaller font on phones. */
 const UPRIGHT = { ...PHONE_MIN_SIZES, caption: 16 };
 const LANDSCAPE = { ...PHONE_MIN_SIZES, caption: 15 };
-/** On the smallest phones, the caption shrinks further and takes four lines. */
+/** On the smallest phones, the caption uses an even smaller font and takes four lines. */
 const TINY = LANDSCAPE;
 const TINY_PX = 380;
 

@@ -28,7 +28,10 @@ const LESSON = {
   ],
 };
 
-/** Measures on the page's own frame clock how long playback stays at one time, and what it shows. */
+/**
+ * Returns how long playback pauses and which caption is shown meanwhile. The duration is measured
+ * with the page's animation frame timestamps.
+ */
 function measureWait(page: Page): Promise<{ ms: number; caption: string }> {
   return page.evaluate(async () => {
     const nextFrame = (): Promise<number> => new Promise(requestAnimationFrame);
@@ -65,7 +68,7 @@ test('a scene shows only the controls it needs, and waits while its caption is r
 
   const [wait] = await Promise.all([measureWait(page), page.keyboard.press('Enter')]);
   expect(wait.caption).toMatch(/partition/);
-  // The measurement starts up to a frame after the wait does.
+  // Allow some slack, because the measurement can start up to one frame after the pause begins.
   expect(wait.ms).toBeGreaterThan(0.8 * getReadingTimeMs(wait.caption));
 
   await lesson.getByRole('button', { name: 'Next' }).click();

@@ -1,6 +1,6 @@
 /**
- * Measures every scene of every built-in lesson, before and after its answer, on a phone and a
- * laptop. Tasks are measured at their start.
+ * Checks the layout of every step of every built-in lesson on a phone and a laptop, before and
+ * after its question is answered. Tasks are checked only at their start.
  */
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import type { Page } from 'playwright/test';
@@ -20,7 +20,7 @@ const LESSON_FILES = [
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 const LAPTOP = { viewport: { width: 1366, height: 768 } };
 const MIN_NODE_DIAMETER = 40;
-/** Messages move, so they may pass over a label. */
+/** Messages may overlap node labels, because messages move. */
 const MIN_SIZES: MinTextAndTargetSizes = { ...DESKTOP_MIN_SIZES, caption: 16, clearOfPills: false };
 
 const readLesson = (file: string): Lesson => JSON.parse(readFileSync(file, 'utf8')) as Lesson;
@@ -51,8 +51,8 @@ interface Picture {
 }
 
 /**
- * ZooKeeper's candidates are drawn in queue order, so they trade places in the scene that asks how
- * the queue will form.
+ * The title of the one lesson step in which nodes change position, because ZooKeeper's candidates
+ * are drawn in queue order.
  */
 const SCENE_THAT_REORDERS_NODES = 'A queue of znodes';
 const ignoreOrder = (picture: Picture): Picture => ({
@@ -79,12 +79,13 @@ async function checkPicture(page: Page, where: string): Promise<Picture> {
   };
 }
 
-/** Answers the question, if there is one, and skips the playback. */
+/** Answers the lesson step's question, if it has one, and skips to the end of its playback. */
 async function finishScene(page: Page, { ask }: LessonScene): Promise<void> {
   if (ask !== undefined) await page.keyboard.press('a');
   await expect
     .poll(async () => {
-      // Inside the lesson's text, End scrolls instead of seeking.
+      // Focus the lesson panel itself, because End scrolls instead of seeking while the focus is
+      // inside the lesson text.
       await page.locator('.lesson').focus();
       await page.keyboard.press('End');
       return page.locator('.lesson__on .button--strong').count();
@@ -130,7 +131,8 @@ for (const [name, device] of Object.entries({ phone: PHONE, laptop: LAPTOP })) {
 
     test('the partition and fencing scenes keep a large, steady picture', async ({ page }) => {
       const course = readLesson(COURSE);
-      // Without the rest of the course, links to other scenes would be invalid.
+      // The lesson steps are loaded without the rest of the course, so their links to other steps
+      // would be invalid.
       const scenes = JSON.parse(
         JSON.stringify(course.scenes.slice(11, 14)),
         (key, value: unknown) => (key === 'see' ? undefined : value),

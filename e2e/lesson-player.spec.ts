@@ -1,6 +1,6 @@
 /**
  * Tests taking a lesson by keyboard and by touch. Questions come before playback, playback stops at
- * the end of each scene, and the user's previous run is restored afterward.
+ * the end of each lesson step, and the user's previous run is restored afterward.
  */
 import type { Page } from 'playwright/test';
 import { expect, SLOW, test } from './support/playwrightFixtures';
@@ -93,7 +93,8 @@ test("answers a question, solves a task and returns to the user's run by keyboar
   await expect(lesson).toContainText('n5 got a majority.');
   await expect(conclave.button('Next')).toBeFocused();
   const end = await conclave.ms();
-  // The scene hides the playback controls, which have the event counter.
+  // Use a CSS selector, because this lesson step hides the playback controls that contain the event
+  // counter.
   const counter = page.locator('.transport__event');
   const event = await counter.textContent();
   for (const key of ['.', 'n', 'End', 'End']) await page.keyboard.press(key);

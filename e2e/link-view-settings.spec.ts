@@ -1,6 +1,6 @@
 /**
- * Tests that a link keeps the view settings: position, speed, message mode, selection, timeline
- * range and node positions.
+ * Tests that a share link restores the display settings: playback position, speed, message display,
+ * selection, timeline range and node positions.
  */
 import { expect, test } from './support/playwrightFixtures';
 import { ConclavePage } from './support/conclavePageObject';

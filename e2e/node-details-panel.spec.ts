@@ -50,7 +50,8 @@ test('shows and announces the old and new values that an event changed', async (
     body.getByRole('rowheader', { name: 'Persistent state (survives a crash)' }),
   ).toBeVisible();
 
-  // For a node that did not handle the current event, the panel links to that node's last event.
+  // If the selected node did not handle the current event, the panel links to the last event that
+  // it did handle.
   await page
     .getByRole('combobox', { name: 'Node', exact: true })
     .selectOption(node === 'n1' ? 'n2' : 'n1');

@@ -15,7 +15,7 @@ const TOLERATED = [
   /^request left: http:\/\/site\.localhost|^console: .*(ERR_CONNECTION_REFUSED|ERR_FAILED|404|410|503)/,
 ];
 
-// Caches belong to the browser context, so each test needs its own.
+// Each test needs its own browser context, because service worker caches belong to the context.
 test.use({ isolatedContext: true, tolerated: TOLERATED, speedFactor: 6 });
 
 /** Uses a subdomain, because the page does not cache itself on plain localhost. */

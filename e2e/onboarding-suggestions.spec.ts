@@ -1,6 +1,6 @@
 /**
- * Tests the sequence of suggestions by mouse, keyboard and touch. They appear one at a time and
- * disappear once followed or dismissed. Also tests the remedy offered for a stuck run.
+ * Tests the onboarding suggestions by mouse, keyboard and touch. They appear one at a time and
+ * disappear once followed or dismissed. Also tests the fix that is suggested when a run is stuck.
  */
 import type { Page } from 'playwright/test';
 import { expect, SLOW, test } from './support/playwrightFixtures';
@@ -15,7 +15,7 @@ async function getVisibleSuggestions(page: Page): Promise<readonly string[]> {
   return all.allTextContents();
 }
 
-/** `press` activates a button by click, key or tap. */
+/** Follows each onboarding suggestion in turn. `press` activates a button by click, key or tap. */
 async function followAllSuggestions(
   page: Page,
   press: (name: RegExp) => Promise<void>,
@@ -25,7 +25,8 @@ async function followAllSuggestions(
   const first = await conclave.leader();
   expect(await getVisibleSuggestions(page)).toEqual([]);
 
-  // A partition rather than a crash, because on phones the Restart button takes the suggestion's place.
+  // Use a partition rather than a crash. After a crash, phones show the Restart button in place of
+  // the suggestion.
   await press(/^Partition$/);
   await expect(conclave.node(first)).toHaveAccessibleName(/claims leadership/);
   // The "See why" suggestion appears only after playback has elected a new leader.
@@ -48,7 +49,7 @@ async function followAllSuggestions(
   expect(await getVisibleSuggestions(page)).toEqual([]);
 }
 
-// Each test plays an election at Auto speed.
+// Allow extra time, because each test plays a whole election at Auto speed.
 test.describe.configure({ timeout: 90_000 });
 
 test('follows all suggestions by mouse', SLOW, async ({ page }) => {

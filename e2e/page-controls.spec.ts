@@ -10,9 +10,8 @@ const LAPTOP = { width: 1366, height: 768 };
 const PHONE = { width: 390, height: 844 };
 
 /**
- * Returns the names of the visible buttons, links, fields, sliders and disclosures, disabled ones
- * included. It leaves out the inspector's tabs and what is content rather than a control: the nodes
- * in the picture and the glossary terms inside sentences.
+ * Returns the names of all visible controls, including disabled ones. Panel tabs, cluster nodes and
+ * glossary terms are not counted.
  */
 function listControls(page: Page): Promise<readonly string[]> {
   return page
@@ -92,7 +91,8 @@ for (const { device, viewport, limit, menus } of [
       expect(expected.length).toBeGreaterThan(30);
       expect(expected.filter((label) => !labels.includes(label))).toEqual([]);
 
-      // The palette's other entries are in the menus of nodes, links and messages, and in this one.
+      // The command palette's remaining entries come from the node, link and message menus, and
+      // from the "Actions for all links" menu.
       await conclave.chooseFromMenu('Actions for all links');
       await expect(page.getByRole('menu', { name: 'All links' })).toBeVisible();
     },

@@ -58,7 +58,8 @@ test('a fixed parameter restarts the run, and undo or Back restores the old run'
   await dialog.getByRole('textbox', { name: 'Heartbeat interval' }).press('Enter');
   await expect(dialog).toHaveCount(0);
   await expect.poll(params).toEqual({ noop: true });
-  // The advanced group starts open, because one of its parameters differs from the default.
+  // The advanced settings section starts expanded, because one of its parameters differs from the
+  // default.
   await conclave.button('Settings').click();
   await expect(noop).toBeChecked();
   await page.keyboard.press('Escape');

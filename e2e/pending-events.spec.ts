@@ -1,4 +1,6 @@
-/** Tests holding events and choosing which one happens next, by mouse and by keyboard. */
+/**
+ * Tests the list of pending events, in which the user chooses the next event by mouse or keyboard.
+ */
 import type { Locator, Page } from 'playwright/test';
 import { expect, SLOW, test } from './support/playwrightFixtures';
 import { ConclavePage } from './support/conclavePageObject';
@@ -36,7 +38,7 @@ test('holds, chooses and releases events by mouse', SLOW, async ({ page }) => {
   expect(count).toBeGreaterThan(4);
   const before = await conclave.ms();
 
-  // Deliver a message early. Events that were due before it stay on hold and become overdue.
+  // Deliver a message early. Events that were scheduled before it stay pending and become overdue.
   const messages = lines.filter({ hasText: '→' });
   const late = messages.last();
   const name = await getItemLabel(late);

@@ -188,7 +188,7 @@ test('the cluster stays readable while choosing the next event', SLOW, async ({ 
 test('a notification covers no label, tab or button', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
-  // Healing an intact network shows a notification.
+  // Pressing H (heal) when the network has no partition shows a notification.
   await page.keyboard.press('h');
   const notice = conclave.notices.getByText('All network links are already up.');
   await expect(notice).toBeVisible();

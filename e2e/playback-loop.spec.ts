@@ -6,7 +6,10 @@ import { ConclavePage } from './support/conclavePageObject';
 import { findMomentInClusterState } from './support/findClusterState';
 import { TimelinePage } from './support/timelinePageObject';
 
-/** Waits for `laps` repetitions and returns the earliest and latest time seen. */
+/**
+ * Waits until playback has looped `laps` times. Returns the earliest and latest simulated time
+ * shown.
+ */
 async function watchLoop(
   conclave: ConclavePage,
   laps: number,
@@ -45,7 +48,7 @@ test(
     await expect(page.locator('[data-loop]')).toHaveCount(0);
     await expect.poll(() => conclave.ms()).toBeGreaterThan(us / 1000 + 5);
     await conclave.pause();
-    // The run has no new actions, and the same event still has the same hash.
+    // Looping must not add user actions or change the trace hash at a given event.
     expect(conclave.getUserCommands()).toEqual([]);
     await conclave.chooseFromMenu('Go to an event or time');
     await page.getByRole('textbox', { name: 'Event' }).fill(String(position.event));

@@ -20,18 +20,18 @@ interface SceneSpec {
   /** The start of the subtitle on the scenario's card. */
   readonly of: string;
   readonly notes: string;
-  /** A suggested question or task to select. Omitted for scenes that already have one. */
+  /** The suggested question or task to select. Omitted if the lesson step already has one. */
   readonly ask?: string;
-  /** The text for students, for scenes that do not have one. */
+  /** The text to type for students. Omitted if the lesson step already has text. */
   readonly say?: string;
 }
 
-/** The task in the last scene. */
+/** The task that students get in the last step of the lesson. */
 const EXERCISE = 'Make two servers claim to be the leader at the same time for half a second.';
 
 /**
- * Seven topics: why a leader is needed, Bully and a partition, a ring, Raft (election, split vote,
- * stale leader), the herd effect, double charges and fencing, and an exercise.
+ * The lesson's steps. They cover why a leader is needed, Bully in a partition, ring election, Raft,
+ * the herd effect, fencing and a final exercise.
  */
 const SCENES: readonly SceneSpec[] = [
   {
@@ -118,7 +118,7 @@ const SUMMARY = 'A majority elects one leader. Whoever does the work checks its 
 /** The number of user actions needed to prepare the lesson. It must stay below 45. */
 const EXPECTED_ACTIONS = 32;
 
-/** True if the scene has a question rather than a task. */
+/** True if the lesson step asks a question rather than setting a task. */
 const hasAnswer = (spec: SceneSpec | undefined): boolean =>
   spec !== undefined && spec.ask !== EXERCISE;
 
@@ -156,7 +156,7 @@ async function prepareLesson(page: Page): Promise<string> {
     await scene.getByRole('button', { name: title }).last().click();
     const text = scene.getByRole('textbox', { name: 'Text for students' });
     if (say !== undefined) await typeInto(page, text, say);
-    // Inserted before the scene's existing notes.
+    // The typed text goes before the lesson step's existing speaker notes.
     await typeInto(page, scene.getByRole('textbox', { name: 'Speaker notes' }), `${notes}\n`);
     if (ask !== undefined) await scene.getByRole('button', { name: ask }).click();
   }

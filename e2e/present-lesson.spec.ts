@@ -26,7 +26,8 @@ test(
     expect(seen.filter((one) => seen.includes(formatSceneAnswerLabel(one)))).toHaveLength(3);
     await expect(lesson).toContainText(LESSON_END_HEADING);
 
-    // Go back from the notes window. Each earlier scene reopens at its end.
+    // Navigate backward from the speaker notes window. Each earlier lesson step reopens at the end
+    // of its playback.
     const isFirst = notes.getByText('Scene 1 of 4');
     for (let presses = 0; presses < MAX_LESSON_KEY_PRESSES; presses++) {
       await readSpeakerNotesUpNext(notes);

@@ -9,7 +9,7 @@ import { findMomentInClusterState } from './support/findClusterState';
 
 const PRESENTATION_SIZES = { ...DESKTOP_MIN_SIZES, names: 28, pills: 22, caption: 36 };
 
-/** The picker is in the header, which presentation mode hides. */
+/** Finds the algorithm dropdown. It is in the header, which presentation mode hides. */
 const getAlgorithmPicker = (page: Page) => page.getByRole('combobox', { name: 'Algorithm' });
 
 async function enterPresentationMode(page: Page): Promise<void> {
@@ -56,7 +56,10 @@ for (const [width, height] of [
 const getMessageLabels = (page: Page) =>
   page.locator('[data-mark="pill"]:visible text').allTextContents();
 
-/** Abbreviations such as RVR have at most three letters. */
+/**
+ * Distinguishes a full message label from an abbreviation such as RVR, which has at most three
+ * letters.
+ */
 const isFullLabel = (text: string): boolean => text.length > 3;
 
 for (const [width, height, nodes, minShare] of [

@@ -115,7 +115,7 @@ test(
     await expect(getCurrentRule(page)).toContainText('E1');
     await expect(body).toContainText('Triggered by a timer (election timer), set at');
     await body.getByRole('button', { name: /^set at / }).click();
-    // The timer was set when the node last heard from its leader.
+    // The node's election timer was set when the node last heard from its leader.
     await expect(getCurrentRule(page)).toContainText('AE3');
   },
 );

@@ -7,7 +7,8 @@ test('selecting Bully elects the highest-ranked node', async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   await page.getByRole('combobox', { name: 'Algorithm' }).selectOption({ label: 'Bully' });
-  // n5 also leads the Raft run, so wait for labels without a term to be sure that Bully has loaded.
+  // n5 is the leader in both Raft and Bully. To be sure that Bully has loaded, wait for node labels
+  // without a Raft term.
   for (const id of ['n1', 'n5']) {
     await expect(conclave.node(id)).not.toHaveAccessibleName(/term/);
   }
@@ -152,7 +153,8 @@ test('library scenarios open, run and show their description', SLOW, async ({ pa
     await expect(page.getByRole('heading', { level: 1 })).toContainText(title);
     await expect(conclave.notices.getByText(/\w/).last()).toBeVisible();
     await conclave.pause();
-    // The first key events may be at time zero.
+    // Repeat the key press until the time advances, because the first events may all be at time
+    // zero.
     await expect
       .poll(async () => {
         await page.keyboard.press('Shift+ArrowRight');

@@ -13,7 +13,9 @@ import { captureRenderedFrame } from './support/truth/captureRenderedFrame';
 import { UI_SETTLE_MS, generateRandomRun, openRandomRun } from './support/truth/randomRuns';
 
 const RUNS = 6;
-/** The number of events to step away and back. */
+/**
+ * The number of events that the test steps away from the target event before stepping back to it.
+ */
 const STEPS = 5;
 
 test.use({
@@ -60,8 +62,8 @@ test(
       run += 1;
       await openRandomRun(conclave, randomRun);
       await page.keyboard.press('Escape');
-      // Show the whole run and simulate ahead first, so that the timeline knows the same later
-      // events however the event is reached.
+      // Zoom out to the whole run and simulate ahead first. The timeline then shows the same future
+      // events however the target event is reached.
       await timeline.button('Run').click();
       await press(page, '.', STEPS);
       await press(page, ',', STEPS);
@@ -84,7 +86,8 @@ test(
       const later = await captureRenderedFrame(page);
       if (later.stage.join() !== backward.stage.join()) different += 1;
     }
-    // Checks that the comparison is sensitive: two events later, most frames must differ.
+    // Guard against a comparison that always passes: most frames must look different two events
+    // later.
     expect(different).toBeGreaterThan(RUNS / 2);
   },
 );

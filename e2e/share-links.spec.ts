@@ -218,8 +218,8 @@ test('a reload during playback restores the position, paused', async ({ page }) 
   await page.reload();
   await expect(conclave.nodes.first()).toBeVisible();
   await conclave.expectPlaying(false);
-  // A link refers to an event, so the time since that event (less than a heartbeat interval) is
-  // lost.
+  // A share link stores an event rather than a time, so the reopened run can be up to one heartbeat
+  // interval earlier.
   expect(await conclave.ms()).toBeGreaterThan(before - 60);
 });
 

@@ -188,7 +188,8 @@ for (const [name, viewport] of [
           });
         });
         expect(hidden).toEqual([]);
-        // Allow a few pixels, because decorations change a node's bounding box.
+        // Allow a few pixels of movement, because the symbols drawn around a node change its
+        // bounding box.
         const moved = Math.abs((await middle()) - before);
         expect(moved, 'no stage moves when a leader is lost').toBeLessThan(4);
       },

@@ -6,7 +6,10 @@ import { expect, test } from './support/playwrightFixtures';
 import { ConclavePage } from './support/conclavePageObject';
 import { createShareLink } from './support/findRunMoment';
 
-/** Excludes glossary terms in running text, which are only one line high. */
+/**
+ * The selector for controls whose size is checked. It excludes glossary terms, which are inline
+ * text and only one line high.
+ */
 const CONTROLS = 'button, select, input, [role=tab], [role=menuitem]';
 
 /** Lists the controls that are shorter than `minHeightPx` or partly off screen. */
@@ -68,7 +71,7 @@ test.describe('a phone', () => {
       await expect(conclave.button('Next key event').getByText('Key event')).toBeVisible();
       await expect(conclave.button('Next event').getByText('One event')).toBeVisible();
 
-      // A tap just outside the disc, where messages pass, must still select the node.
+      // A tap just outside a node's circle must select the node, even though messages pass there.
       const { x, y } = await conclave.getNodeCenter('n1');
       await page.touchscreen.tap(x, y + 25);
       const crash = conclave.toolbar('n1').getByRole('button', { name: 'Crash' });

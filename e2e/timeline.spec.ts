@@ -16,7 +16,7 @@ function parseTimeMs(text: string): number {
   return Number(digits.replaceAll(',', ''));
 }
 
-/** Returns the view settings stored in the share link in the URL. */
+/** Returns the display settings stored in the page's URL. */
 function getViewHints(conclave: ConclavePage): Readonly<Record<string, unknown>> | undefined {
   return conclave.getLinkInUrl()?.document['view'] as Readonly<Record<string, unknown>> | undefined;
 }
@@ -74,7 +74,10 @@ test(
     const pxToMs = (px: number): number => (px / (strip?.width ?? 1)) * spanMs;
     const at = await conclave.ms();
     const before = await timeline.window();
-    /** The range label updates only four times per second, so callers poll this. */
+    /**
+     * Returns how far one end of the timeline's range is from `targetMs`. Callers must poll,
+     * because the range label updates only four times per second.
+     */
     const getErrorMs = async (end: 'fromMs' | 'toMs', targetMs: number): Promise<number> =>
       Math.abs((await timeline.window())[end] - targetMs);
     await drag('whole', -200);

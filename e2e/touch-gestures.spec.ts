@@ -44,7 +44,10 @@ class TouchInput {
     }
   }
 
-  /** Waits after lifting, because the browser treats a touch within a few ms as the same one. */
+  /**
+   * Lifts all fingers and waits briefly, because the browser merges touches that are only a few
+   * milliseconds apart.
+   */
   async lift(): Promise<void> {
     await this.send('touchEnd', []);
     await new Promise((done) => setTimeout(done, 150));

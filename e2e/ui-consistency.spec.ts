@@ -1,8 +1,7 @@
 /**
- * At random times in random runs, checks that everything the page shows about roles, leaders,
- * terms, liveness and messages matches the same run simulated in Node. The readers use only what is
- * rendered, not the page's code. The last tests inject about 40 errors to prove that mismatches are
- * detected.
+ * Checks that the page agrees with a Node.js simulation at random times in random runs. Roles,
+ * leaders, terms, crashes and messages are read from the rendered output only. The last tests
+ * inject about 40 errors to prove that mismatches are detected.
  */
 import type { Page } from 'playwright/test';
 import type { Scenario } from '../src/scenario/types';
@@ -44,9 +43,9 @@ import {
 const DEFAULT_SAMPLES = { matrix: 200, left: 55 }[process.env['E2E_DEEP'] ?? ''] ?? 25;
 const SAMPLES_PER_SHARD = Number(process.env['ONE_TRUTH_PAIRS'] ?? DEFAULT_SAMPLES);
 const SHARDS = 5;
-/** Change this to test different runs. */
+/** The number of the first random run. Set `ONE_TRUTH_FIRST` to test different runs. */
 const FIRST_RUN = Number(process.env['ONE_TRUTH_FIRST'] ?? 0);
-/** The gap between the run numbers of consecutive shards. */
+/** Each test shard starts this many run numbers after the previous shard. */
 const SHARD_OFFSET = 1003;
 
 /** The leader and one other node are partitioned off, and the majority elects a new leader. */
@@ -109,7 +108,7 @@ async function findPausedMismatches(
   return told(randomRun, snapshot, messages);
 }
 
-/** Plays for a moment and returns the mismatches seen during playback. */
+/** Plays the run briefly and returns the differences between the page and the simulation. */
 async function findPlayingMismatches(page: Page, randomRun: RandomRun): Promise<readonly string[]> {
   const snapshot = await capturePageDuringPlayback(page);
   const messages = findUiMismatchesInPlayback(snapshot, randomRun.run, randomRun.sworn) ?? [];

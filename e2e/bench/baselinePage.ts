@@ -34,7 +34,10 @@ createRoot(document.getElementById('root')).render(
 );
 `;
 
-/** Returns the project root, whose `dist` folder the preview server serves. */
+/**
+ * Builds the minimal React page used as a load-time baseline. Returns its root folder, which
+ * contains `dist`.
+ */
 export async function buildBaselinePage(folder: string): Promise<string> {
   const root = join(folder, 'bare');
   mkdirSync(root, { recursive: true });

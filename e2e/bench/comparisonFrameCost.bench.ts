@@ -11,8 +11,8 @@ import { measureFramesBestOfThree, reportBenchmarkResult, installFrameTimer } fr
 /** The frame budget at 60 fps. */
 const FRAME_MS = 1000 / 60;
 /**
- * The maximum frame cost relative to a single cluster, by number of clusters shown. The limits also
- * allow for shared UI.
+ * The limit on frame time for two and three clusters, as a multiple of one cluster's frame time.
+ * The limits allow for UI that the clusters share.
  */
 const MAX_COST_RATIO = { 2: 2, 3: 2.5 } as const;
 

@@ -15,8 +15,8 @@ import { reportBenchmarkResult } from './frameTiming';
 const LOADS = 9;
 const MAX_KB = 320;
 /**
- * One hundredth of the layout shift score that Web Vitals rates as good. A digit that changes width
- * stays far below this limit, and a panel that jumps exceeds it.
+ * The limit is 1% of the layout shift score that Web Vitals rates as good. A digit that changes
+ * width passes, but a panel that jumps fails.
  */
 const MAX_LAYOUT_SHIFT = 0.001;
 const MAX_BASELINE_RATIO = 5;
@@ -147,7 +147,7 @@ async function recordLayoutShifts(page: Page): Promise<() => Promise<readonly Sh
         const around = sources.map(({ node }) =>
           node instanceof Element ? node : node?.parentElement,
         );
-        // Shifts of visually hidden elements cannot be seen.
+        // Ignore layout shifts of visually hidden elements, because users cannot see them.
         if (around.every((element) => element?.closest('.visually-hidden'))) continue;
         const names = around.map((element) => element?.getAttribute('class') || element?.tagName);
         shifts.push({ value, asked: hadRecentInput, what: names.join(', ') });
@@ -157,7 +157,10 @@ async function recordLayoutShifts(page: Page): Promise<() => Promise<readonly Sh
   return () => page.evaluate(() => (window as unknown as { shifts: Shift[] }).shifts.splice(0));
 }
 
-/** Reports the layout shifts that no input caused, and returns whether their sum is within the limit. */
+/**
+ * Reports the layout shifts that were not caused by user input. Returns true if their total score
+ * is within the limit.
+ */
 function reportLayoutShifts(id: string, shifts: readonly Shift[]): boolean {
   const unexpected = shifts.filter(({ asked }) => !asked);
   const total = unexpected.reduce((all, { value }) => all + value, 0);

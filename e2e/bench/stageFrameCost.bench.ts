@@ -81,7 +81,8 @@ for (const algorithm of COORDINATION_SERVICE_ALGORITHMS) {
 }
 
 test('50 nodes with 500 messages stay within the frame budget', async ({ page }) => {
-  // Heartbeats go to 49 followers every 50 ms and take about 250 ms, as do the replies.
+  // The leader sends heartbeats to 49 followers every 50 ms. Each heartbeat and each reply is in
+  // flight for about 250 ms.
   const scenario: Scenario = {
     v: 2,
     algorithm: 'raft',

@@ -27,7 +27,10 @@ const SCENARIO: Scenario = {
   ],
 };
 
-/** Takes the better result, because other load on the machine can only make results worse. */
+/**
+ * Measures frame times twice and keeps the better result, because other load on the machine can
+ * only slow a measurement down.
+ */
 async function measureBestOfTwo(page: Page): Promise<FrameTimingStats> {
   const one = await measureFrames(page, FRAMES);
   const other = await measureFrames(page, FRAMES);

@@ -5,14 +5,17 @@
 import { computeGoldenHashes, recordGoldenRun } from '../../src/tests/golden/goldenRuns';
 
 /**
- * A request for either the trace hashes of all golden (reference) runs, given each run's expected
- * event count, or an event-by-event recording of one run.
+ * A request to a JavaScript engine. It asks for the trace hashes of all reference runs, or for a
+ * recording of every event in one run.
  */
 export type JsEngineCheckRequest =
   | { readonly ask: 'quarters'; readonly expected: readonly number[] }
   | { readonly ask: 'record'; readonly name: string };
 
-/** Runs the request in the current engine and returns serializable data. */
+/**
+ * Handles a determinism check request in the current JavaScript engine, and returns serializable
+ * data.
+ */
 export function answer(request: JsEngineCheckRequest): Promise<unknown> {
   return request.ask === 'quarters'
     ? computeGoldenHashes(request.expected)

@@ -1,6 +1,6 @@
 /**
- * The Node side of the cross-engine comparison. The script imports this module and also starts it
- * as a worker thread.
+ * The Node.js entry point for checking that runs are identical across JavaScript engines. It is
+ * both imported and started as a worker thread.
  */
 import { parentPort, workerData } from 'node:worker_threads';
 import type { JsEngineCheckRequest } from './answer';
@@ -14,7 +14,7 @@ export {
   findFirstDivergence,
 } from '../../src/session/findRunDivergence';
 
-/** The `workerData` value that identifies the script's worker thread. */
+/** The `workerData` value that tells this module it was started as a worker thread. */
 const WORKER_DATA = 'conclave:engines';
 
 if (workerData === WORKER_DATA) {

@@ -1,6 +1,6 @@
 /**
- * The browser side of the cross-engine comparison. It handles requests on the main thread and in a
- * web worker.
+ * The browser entry point for checking that runs are identical across JavaScript engines. It
+ * handles requests on the main thread and in a web worker.
  */
 import type { JsEngineCheckRequest } from './answer';
 import { answer } from './answer';

@@ -1,4 +1,4 @@
-/** The web worker for the cross-engine comparison. */
+/** The web worker entry point for checking that runs are identical across JavaScript engines. */
 import type { JsEngineCheckRequest } from './answer';
 import { answer } from './answer';
 

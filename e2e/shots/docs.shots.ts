@@ -1,4 +1,7 @@
-/** The images in docs/images: the README's animation, made by the page's own exporter, and the tutorial's screenshots. */
+/**
+ * Generates the README's animation and the tutorial's screenshots in docs/images. The animation is
+ * made with the app's own export feature.
+ */
 import type { Locator, Page } from 'playwright/test';
 import { ConclavePage } from '../support/conclavePageObject';
 import { expect, test } from '../support/playwrightFixtures';
@@ -23,7 +26,7 @@ async function saveAnnotated(page: Page, name: string, targets: readonly Locator
       badge.textContent = String(number);
       badge.style.cssText = `position: absolute; left: ${left < 14 ? 0 : -13}px; top: ${top < 14 ? 0 : -13}px; width: 24px; border-radius: 12px;
         background: #b0007a; color: white; font: bold 15px/24px sans-serif; text-align: center`;
-      // A popover is drawn above modal dialogs.
+      // Make the outline a popover, so that it is drawn above modal dialogs.
       outline.popover = 'manual';
       document.body.appendChild(outline).showPopover();
     }, index + 1);

@@ -12,7 +12,7 @@ import { algorithmRegistry } from '../../src/algorithms/registry';
 
 export const SCREENSHOT_FOLDER = 'shots';
 
-/** Every algorithm, in its default variant. */
+/** The IDs of all algorithms. Screenshots use each algorithm's default variant. */
 export const SCREENSHOT_ALGORITHM_IDS: readonly string[] = algorithmRegistry.map(({ id }) => id);
 export const SCREENSHOT_CLUSTER_STATES = [
   'rest',
@@ -67,8 +67,8 @@ export async function openPageInClusterState(
 }
 
 /**
- * Returns false if the algorithm never reaches the state. For example, not every algorithm can have
- * two leaders.
+ * Opens the page with the cluster in the given state. Returns false if the algorithm never reaches
+ * that state, such as having two leaders.
  */
 export async function tryOpenPageInClusterState(
   page: Page,

@@ -39,7 +39,8 @@ async function loadCells(
   );
   return Promise.all(
     cells.map(async ({ title, file }) => {
-      // An unreachable state has no screenshot. Every algorithm must reach an election.
+      // A screenshot may be missing if the algorithm never reaches that state. Only the election
+      // screenshot is required.
       if (!existsSync(file)) {
         expect(title, `${file} was made before`).not.toContain('election');
         return { title: `${title}: does not happen`, source: TRANSPARENT_PIXEL };

@@ -22,7 +22,7 @@ const SCENARIOS: readonly Scenario[] = [
   { v: 2, algorithm: 'bully', nodes: 4, seed: '3' },
 ];
 
-/** Creates an app for the scenario, positioned at its first leader. */
+/** Creates an app for the scenario and seeks to the time when the first leader is elected. */
 async function createApp(scenario: Scenario): Promise<App> {
   const algorithm = await loadAlgorithmWithProperties(scenario.algorithm);
   if (algorithm === null) throw new Error(`no algorithm ${scenario.algorithm}`);
@@ -50,7 +50,7 @@ async function renderPage(): Promise<void> {
   const apps = await Promise.all(SCENARIOS.map(createApp));
   const sides = apps.map((app) => <Side key={app.session.algorithm.id} app={app} />);
   createRoot(document.querySelector('#root')!).render(sides);
-  // The test compares these leaders with the ones that are drawn.
+  // Returns each simulation's actual leader, which the test compares with the leader on screen.
   const leaders = (): readonly string[] =>
     apps.map(({ session }) => session.world.leaderships.map(({ node }) => node).join(' '));
   Object.assign(window, { leaders });

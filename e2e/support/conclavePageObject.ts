@@ -10,7 +10,7 @@ import { expect } from './playwrightFixtures';
 
 const LEADER_LABEL = /is the leader/;
 
-/** The items of the Tools menu, which is a submenu of More on narrow pages. */
+/** The items of the Tools menu. On narrow screens, Tools is a submenu of the More menu. */
 const TOOLS_ITEMS = [
   'Compare',
   'Run many times',
@@ -23,7 +23,10 @@ const TOOLS_ITEMS = [
   'Create a lesson',
 ];
 
-/** The submenus of More, with the items that tests use. Wide pages show the Help items directly. */
+/**
+ * The items that tests use in each submenu of the More menu. On wide screens, the Help items are
+ * not in a submenu.
+ */
 const SUBMENU_ITEMS: Readonly<Record<string, readonly string[]>> = {
   Tools: TOOLS_ITEMS,
   Playback: ['Skip to the next leader', 'Go to an event or time'],
@@ -45,14 +48,14 @@ export class ConclavePage {
   readonly leaders: Locator;
   /** The list of node states that is provided for screen readers. */
   readonly nodeStates: Locator;
-  /** The leader bar, which is also the seek slider. */
+  /** The bar that shows who was leader over time. It is also the seek slider. */
   readonly leaderBar: Locator;
   /** The caption's live region, which screen readers announce. */
   readonly caption: Locator;
   readonly clock: Locator;
   /** The event counter next to the clock. */
   readonly events: Locator;
-  /** The button that opens the Speed menu. Its name includes the chosen speed. */
+  /** The button that opens the Speed menu. Its accessible name includes the current speed. */
   readonly speed: Locator;
   readonly details: Locator;
   readonly notices: Locator;
@@ -79,7 +82,9 @@ export class ConclavePage {
     await expect(this.nodes.first()).toBeVisible();
   }
 
-  /** Forces a full page load rather than only a fragment change. */
+  /**
+   * Opens the URL with a full page load, even if only its fragment differs from the current URL.
+   */
   async openWithFullLoad(fragment = ''): Promise<void> {
     await this.page.goto('about:blank');
     await this.open(fragment);
@@ -96,7 +101,7 @@ export class ConclavePage {
     await this.details.getByRole('tab', { name }).click();
   }
 
-  /** On a wide screen, the panel then stays closed across page loads. */
+  /** Closes the details panel. On a wide screen, the panel stays closed after a reload. */
   async closePanel(): Promise<void> {
     await this.button('Close details').click();
     await expect(this.details).toHaveCount(0);
@@ -110,7 +115,10 @@ export class ConclavePage {
       .or(this.page.getByRole('menuitemradio', options));
   }
 
-  /** Opens the menu that has this item at the current page size, and returns the item. */
+  /**
+   * Opens the menu that contains the named item, and returns the item. The menu depends on the
+   * window size.
+   */
   async revealMenuItem(name: string): Promise<Locator> {
     const [tools, more] = [this.button('Tools'), this.button('More options')];
     await expect(more).toBeVisible();
@@ -135,7 +143,7 @@ export class ConclavePage {
     else await this.chooseFromMenu('Timeline');
   }
 
-  /** Opens the Nodes and seed dialog and returns its Seed field. */
+  /** Opens the "Nodes and seed" dialog and returns its Seed field. */
   async openSeedField(): Promise<Locator> {
     await this.chooseFromMenu('Nodes and seed');
     return this.dialog.getByRole('textbox', { name: 'Seed' });
@@ -194,7 +202,7 @@ export class ConclavePage {
     await expect(this.button(playing ? 'Pause' : 'Play')).toBeVisible();
   }
 
-  /** Does nothing if the run is already paused. */
+  /** Pauses playback, unless it is already paused. */
   async pause(): Promise<void> {
     const pause = this.button('Pause');
     if (await pause.isVisible()) await pause.click();
@@ -203,7 +211,7 @@ export class ConclavePage {
 
   /** Returns the simulated time shown on the clock. */
   async ms(): Promise<number> {
-    // The clock is rendered before it has a value.
+    // Wait for a time to appear, because the clock is empty when it is first rendered.
     await expect(this.clock).toContainText(TIME);
     const text = (await this.clock.textContent()) ?? '';
     const ms = findTimeMs(text);
@@ -222,7 +230,7 @@ export class ConclavePage {
     await expect.poll(async () => Math.abs((await this.ms()) - us / 1000)).toBeLessThan(0.1);
   }
 
-  /** Returns all commands of the run in the URL. */
+  /** Returns all simulation commands that are encoded in the page's URL. */
   getCommands(): readonly Readonly<Record<string, unknown>>[] {
     const commands = this.getLinkInUrl()?.document['commands'];
     return Array.isArray(commands) ? (commands as Readonly<Record<string, unknown>>[]) : [];
@@ -233,7 +241,7 @@ export class ConclavePage {
     return this.getCommands().filter(({ origin }) => origin === 'hand');
   }
 
-  /** Decodes the share link in the URL. Returns null if there is none. */
+  /** Decodes the share link in the page's URL. Returns null if the URL has no share link. */
   getLinkInUrl(): DecodedShareLink | null {
     const link = decodeShareLink(new URL(this.page.url()).hash);
     return link.ok ? link.value : null;

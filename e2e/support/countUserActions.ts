@@ -18,7 +18,7 @@ export async function countUserActions(page: Page): Promise<() => Promise<number
   };
 }
 
-/** Runs in the page. */
+/** Runs in the page. Listens for the clicks and key presses that count as user actions. */
 function watchActions(): void {
   const report = (window as unknown as { readonly tellAction: () => void }).tellAction;
   const modifiers = ['Shift', 'Control', 'Alt', 'Meta'];

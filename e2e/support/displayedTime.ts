@@ -1,6 +1,6 @@
 /** Reads the times that the page displays: `812.4 ms`, `12.5 s` or `18:51.8725`. */
 
-/** Matches one time, and captures nothing. */
+/** Matches a displayed time such as `812.4 ms`. The pattern has no capture groups. */
 export const TIME = /[\d,.]+ m?s\b|\d+:\d\d(?:\.\d+)?/;
 
 /** Returns the first time in `text` in ms, or null if there is none. */

@@ -1,7 +1,6 @@
 /** Simulates dropping a file onto the page. */
 import type { Page } from 'playwright/test';
 
-/** Simulates dragging a file onto the page. */
 export async function dropFile(page: Page, document: unknown): Promise<void> {
   const data = await page.evaluateHandle((text) => {
     const transfer = new DataTransfer();

@@ -1,7 +1,7 @@
 /**
- * Checks that the URL reproduces a run: a second page must open it at the same event with the same
- * hash and labels, and both pages must continue like the kernel in Node. Every read first waits for
- * the expected event, because a key press returns before the page has handled it.
+ * Checks that the page's URL reproduces the run. A second page must open at the same event with the
+ * same hash and node labels, and both pages must then match a simulation in Node.js. Each read
+ * waits for the expected event, because key presses are handled asynchronously.
  */
 import type { Page } from 'playwright/test';
 import { loadAlgorithm } from '../../src/algorithms/registry';
@@ -22,8 +22,8 @@ interface RunPosition {
 }
 
 /**
- * Runs the simulation in Node.js and returns its position (event number and hash) after each of the
- * given event counts, which must be ascending.
+ * Simulates the run in Node.js and returns the event number and trace hash at each of the given
+ * event counts. The counts must be ascending.
  */
 async function computePositionsInNode(
   { scenario }: ShareLinkContent,

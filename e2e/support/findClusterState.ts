@@ -23,7 +23,9 @@ export type TestClusterStateName = (typeof TEST_CLUSTER_STATES)[number];
 
 const crash = (atMs: number): Command => ({ atMs, do: 'crash', node: 'leader' });
 
-/** Puts the leader on the minority side, with up to two other nodes. */
+/**
+ * Creates a partition that puts the leader in the minority, together with up to two other nodes.
+ */
 function createPartition(atMs: number, nodes: number): Command {
   const others = Math.min(2, Math.max(0, Math.floor(nodes / 2) - 1));
   const side = ['leader' as const, ...Array.from({ length: others }, () => 'any' as const)];
@@ -49,7 +51,9 @@ function getFlightProgress(
   return (us - sentUs) / Math.max(1, arrivesUs - sentUs);
 }
 
-/** Some algorithms take a long time to detect a failed leader. */
+/**
+ * How much simulated time to search. Some algorithms take a long time to detect a failed leader.
+ */
 const SEARCH_LIMIT_US = 20_000_000;
 
 /**
@@ -66,7 +70,10 @@ function countMidFlight(us: number, list: readonly InFlightMessage[]): number {
     .length;
 }
 
-/** Prefers moments with up to three election messages in mid-flight. */
+/**
+ * Creates a scoring function that prefers moments when election messages are about halfway to their
+ * receivers. At most three messages count.
+ */
 function createElectionScorer(nodes: number): MomentScorer {
   return {
     enough: Math.max(1, Math.min(3, nodes - 2)),
@@ -98,7 +105,8 @@ function getScorer(state: TestClusterStateName, nodes: number): MomentScorer {
         ({ us, world, flights }) => world.groups.length > 1 && countMidFlight(us, flights()) > 0,
       );
     case 'two-leaders':
-      // A new leader is established, and the old one does not know yet.
+      // Look for a moment when a new leader is established and the old leader still believes that
+      // it leads.
       return createPredicateScorer(
         ({ world }) =>
           world.groups.length > 1 &&
@@ -114,8 +122,8 @@ async function supportsInitialLeader(id: string, params: Scenario['params']): Pr
 }
 
 /**
- * Returns the first moment in the given state, or null if the algorithm never reaches it. `nodes`
- * must be at least 3. An algorithm that elects only once shows its first election.
+ * Returns the first moment when the cluster is in the given state, or null if that never happens.
+ * `nodes` must be at least 3. For an algorithm that elects only once, the first election is used.
  */
 export async function tryFindMomentInClusterState(
   state: TestClusterStateName,
@@ -132,7 +140,8 @@ export async function tryFindMomentInClusterState(
     algorithm,
     nodes,
     seed: '3',
-    // Large clusters start with a leader, because a cold start of many nodes behaves differently.
+    // Large clusters start with a leader already elected, because a first election among many nodes
+    // behaves differently.
     ...(nodes > 9 &&
       (await supportsInitialLeader(algorithm, extras.params)) && {
         initial: { leader: `n${nodes}` },

@@ -1,6 +1,6 @@
 /**
- * Creates links that open a run at a chosen event. The kernel runs in Node until a condition holds,
- * and the link points to exactly that event.
+ * Creates share links that open a run at a chosen event. The event is found by simulating the run
+ * in Node.js until a condition holds.
  */
 import { Kernel } from '../../src/engine/kernel';
 import type { Algorithm, InFlightMessage, NodeId, WorldView } from '../../src/engine/protocol';
@@ -30,11 +30,11 @@ export interface MomentPredicateInput {
    * Returns the messages in flight. It is a function so that the list is computed only when needed.
    */
   readonly flights: () => readonly InFlightMessage[];
-  /** The messages in flight, excluding routine traffic. */
+  /** Returns the messages in flight, excluding routine messages such as heartbeats. */
   readonly story: () => readonly InFlightMessage[];
 }
 
-/** Bounds the search for a moment. */
+/** The maximum number of events to simulate while searching a run. */
 const MAX_EVENTS = 300_000;
 
 async function loadScenarioAlgorithm(scenario: Scenario): Promise<Algorithm> {
@@ -55,8 +55,8 @@ function getKernelState(kernel: Kernel, algorithm: Algorithm): MomentPredicateIn
 }
 
 /**
- * Returns a share link to a scenario, and to one of its events if `at` is given. `made` overrides
- * the recorded versions.
+ * Returns a share link to a scenario. The link opens at event `at`, if given. `made` overrides the
+ * version numbers stored in the link.
  */
 export async function createShareLink(
   scenario: Scenario,
@@ -73,7 +73,7 @@ export async function createShareLink(
   return link.value;
 }
 
-/** Throws if the predicate never holds. */
+/** Returns the first moment in the run at which the predicate holds. Throws if there is none. */
 export async function findFirstMatchingMoment(
   scenario: Scenario,
   predicate: (state: MomentPredicateInput) => boolean,
@@ -84,8 +84,8 @@ export async function findFirstMatchingMoment(
 }
 
 /**
- * Returns the first moment that reaches `targetScore`, or else the first with the highest score
- * before `untilUs`. Returns null if all scores are 0.
+ * Returns the first moment that reaches `targetScore`. If none does before `untilUs`, returns the
+ * best-scoring moment, or null if every score is 0.
  */
 export async function findHighestScoringMoment(
   scenario: Scenario,

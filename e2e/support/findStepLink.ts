@@ -1,11 +1,14 @@
-/** Creates a link to the first step that matches a predicate, by running a session in Node. */
+/**
+ * Creates a share link to the first simulation step that matches a predicate. The simulation runs
+ * in Node.js.
+ */
 import { loadAlgorithm } from '../../src/algorithms/registry';
 import type { Step } from '../../src/engine/protocol';
 import type { Scenario } from '../../src/scenario/types';
 import { createSession } from '../../src/session/createSession';
 import { createShareLink } from './findRunMoment';
 
-/** Bounds the search for a step. */
+/** The maximum number of events to simulate while searching for a matching step. */
 const MAX_EVENTS = 20_000;
 
 export interface StepWithShareLink {
@@ -15,7 +18,10 @@ export interface StepWithShareLink {
   readonly fragment: string;
 }
 
-/** Throws if no step matches. */
+/**
+ * Returns the first simulation step that matches the predicate, with a share link to it. Throws if
+ * no step matches.
+ */
 export async function findFirstMatchingStep(
   scenario: Scenario,
   predicate: (step: Step) => boolean,

@@ -4,14 +4,17 @@
  */
 import type { Page } from 'playwright/test';
 
-/** The minimum size of any text, of each kind of text and of hit targets, in CSS px. */
+/** The minimum font sizes and click target size that a layout must meet, in CSS pixels. */
 export interface MinTextAndTargetSizes {
   readonly least: number;
   readonly names: number;
   readonly pills: number;
   readonly caption: number;
   readonly hit: number;
-  /** Whether messages must not overlap node names. Phones do not have enough space for that. */
+  /**
+   * If true, a message that overlaps a node name is a layout problem. False on phones, which lack
+   * the space.
+   */
   readonly clearOfPills: boolean;
 }
 
@@ -29,7 +32,10 @@ export const PHONE_MIN_SIZES: MinTextAndTargetSizes = {
   clearOfPills: false,
 };
 
-/** The problems found, and the number of elements checked, so that an empty page cannot pass. */
+/**
+ * The result of a layout check. It includes the number of elements checked, so that tests can
+ * reject an empty page.
+ */
 export interface LayoutProblemReport {
   readonly faults: readonly string[];
   readonly texts: number;
@@ -57,7 +63,7 @@ function inspectLayout(sizes: MinTextAndTargetSizes): LayoutProblemReport {
     readonly text: string;
     readonly px: number;
     readonly kind: 'label' | 'pill' | 'node' | 'page';
-    /** The label or pill that the text belongs to. */
+    /** The node label or message label that contains the text. */
     readonly of: Element;
   }
   const faults: string[] = [];
@@ -175,14 +181,15 @@ function inspectLayout(sizes: MinTextAndTargetSizes): LayoutProblemReport {
   const labels = textBoxes.filter(({ kind }) => kind === 'label');
   const pills = textBoxes.filter(({ kind }) => kind === 'pill');
   const names = labels.filter(({ text }) => nodes.some(({ id }) => id === text));
-  // In a large cluster, uninvolved nodes have small names on purpose.
+  // In a large cluster, nodes that are not involved in the action are deliberately labeled in a
+  // small font.
   const isSmallLabel = (name: TextBox): boolean =>
     name.of.querySelector('.label-name.is-small') !== null;
   for (const { text, px } of names.filter(
     (name) => name.px < sizes.names - 0.05 && !isSmallLabel(name),
   )) {
-    // The flag that shows a node's believed leader also contains a node name, in a smaller font, so
-    // match by font size too.
+    // Match by font size as well as text, because a node's name also appears in smaller labels such
+    // as `follows n1`.
     const isName = labels.find((one) => one.text === text && one.px >= sizes.names - 0.05);
     if (isName === undefined)
       faults.push(`too small: the name ${text} has ${px} px of ${sizes.names}`);
@@ -197,7 +204,7 @@ function inspectLayout(sizes: MinTextAndTargetSizes): LayoutProblemReport {
       faults.push(`out of sight: node ${id} at ${Math.round(x)} ${Math.round(y)}`);
     }
     for (const label of labels) {
-      // Test the disc against the nearest point of the label's box.
+      // Find the distance from the node's center to the nearest point of the label's box.
       const dx = x - Math.min(Math.max(x, label.left), label.right);
       const dy = y - Math.min(Math.max(y, label.top + 3), label.bottom - 3);
       if (Math.hypot(dx, dy) < r - 1) faults.push(`over a node: "${label.text}" over ${id}`);

@@ -1,4 +1,7 @@
-/** The whole library, loaded on import: Vite's `runnerImport` allows no dynamic import afterwards. */
+/**
+ * All library scenarios. They are loaded at import time, because Vite's `runnerImport` does not
+ * allow later dynamic imports.
+ */
 import { loadScenarioLibrary } from '../../src/scenario/scenarioLibrary';
 
 export const entries = await loadScenarioLibrary();

@@ -25,8 +25,8 @@ export function createOneHourRunLink(): Promise<string> {
 }
 
 /**
- * Presses End twice: the first press seeks to the latest simulated time, and the second to the end
- * of the run.
+ * Seeks to the end of the one-hour run. This takes two presses of End, because the first goes only
+ * as far as the run has been simulated.
  */
 export async function seekToEndOfHour({ page, leaderBar, clock }: ConclavePage): Promise<void> {
   await leaderBar.focus();

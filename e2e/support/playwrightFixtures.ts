@@ -21,12 +21,15 @@ export const expect = Object.assign(slowly.configure({}), {
 export const SLOW = { tag: '@slow' };
 
 /**
- * Tags a test that is too long for `npm test` but has no quicker equivalent, so `test:slice` always
- * runs it.
+ * Tags a test that takes too long for `npm test` and has no quicker equivalent. `test:slice` always
+ * runs tests with this tag.
  */
 export const LONG = { tag: '@long' };
 
-/** Tags all but one variant of a parameterized test as slow. */
+/**
+ * Returns the `@slow` tag unless `isQuick` is true. Use it to keep only one variant of a
+ * parameterized test in the quick suite.
+ */
 export const tagSlowUnless = (isQuick: boolean): { readonly tag?: string } => (isQuick ? {} : SLOW);
 
 export interface ConclaveFixtures {
@@ -54,8 +57,8 @@ export interface ConclaveFixtures {
 interface SharedContext {
   readonly context: BrowserContext;
   /**
-   * A page that stays on the app's origin to keep the renderer process alive. Null for an isolated
-   * context.
+   * A page that stays open on the app's origin to keep the renderer process alive. Null if the
+   * browser context is not shared between tests.
    */
   readonly keeper: Page | null;
   /** The error list of the running test. */
@@ -148,8 +151,8 @@ async function resetContext({ context, keeper }: SharedContext): Promise<void> {
 }
 
 /**
- * Runs in the page. Speeds up frame timestamps and timeouts between 0.6 and 3 s. Shorter timeouts
- * belong to gestures and longer ones give reading time, so both are unchanged.
+ * Runs in the page. Speeds up animation frames and timeouts of 0.6 to 3 s. Other timeouts are
+ * unchanged, because shorter ones detect gestures and longer ones give time to read.
  */
 function speedUpClock(factor: number): void {
   const frame = window.requestAnimationFrame.bind(window);

@@ -22,7 +22,7 @@ export async function openSpeakerNotes(page: Page, context: BrowserContext): Pro
   return notes;
 }
 
-/** Returns the "Up next" text from the speaker notes, once the scene has loaded. */
+/** Returns the "Up next" text from the speaker notes, once the current lesson step has loaded. */
 export async function readSpeakerNotesUpNext(notes: Page): Promise<string> {
   const next = notes.getByRole('status').filter({ hasText: 'Up next' });
   await expect(next).not.toContainText('is loading');
@@ -36,8 +36,8 @@ export const MAX_LESSON_KEY_PRESSES = 120;
 export const formatSceneAnswerLabel = (scene: string): string => `the answer of “${scene}”`;
 
 /**
- * Presses Page Down until the lesson ends. Returns the scene titles and revealed answers in the
- * order the audience saw them. Calls `onScene` when each scene opens.
+ * Presses Page Down until the lesson ends, calling `onScene` as each lesson step opens. Returns the
+ * step titles and revealed answers in the order shown.
  */
 export async function presentLessonToEnd(
   page: Page,

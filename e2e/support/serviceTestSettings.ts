@@ -26,7 +26,7 @@ const SERVICE_SETTINGS: { readonly [algorithm: string]: ScenarioParamsAndWorkloa
   },
 };
 
-/** The algorithms whose candidates get leadership from a coordination service. */
+/** The algorithms that elect a leader through a coordination service. */
 export const COORDINATION_SERVICE_ALGORITHMS: readonly string[] = Object.keys(SERVICE_SETTINGS);
 
 /** The algorithm that each workload is tested with. */

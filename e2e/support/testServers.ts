@@ -14,7 +14,10 @@ export interface TestSite {
   /** The served folder. Tests may modify its files. */
   readonly folder: string;
   readonly port: number;
-  /** Answers all requests whose path matches with this status, instead of the file. Replaces the previous rule. */
+  /**
+   * Makes the server respond with this HTTP status to every request whose path matches. Each call
+   * replaces the previous override.
+   */
   readonly override: (paths: RegExp, status: number, location?: string) => void;
   readonly close: () => Promise<void>;
 }

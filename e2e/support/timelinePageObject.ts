@@ -54,8 +54,8 @@ export class TimelinePage {
   }
 
   /**
-   * Returns the description of the event under the keyboard cursor, or an empty string if there is
-   * no cursor.
+   * Returns the description of the timeline event that has the keyboard cursor, or an empty string
+   * if no event has it.
    */
   async getCursorDescription(): Promise<string> {
     const id = await this.grid.getAttribute('aria-activedescendant');
@@ -63,7 +63,7 @@ export class TimelinePage {
     return (await this.grid.locator(`#${id}`).textContent()) ?? '';
   }
 
-  /** Returns the viewport coordinates of a time on a lane. */
+  /** Returns the viewport coordinates of time `ms` in the given row of the timeline. */
   async getPointOnLane(ms: number, lane: number, lanes: number): Promise<{ x: number; y: number }> {
     const box = await this.grid.locator('canvas').boundingBox();
     if (box === null) throw new Error('no timeline');

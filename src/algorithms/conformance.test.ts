@@ -64,7 +64,8 @@ describe.each(sampleTestCases(allAlgorithmVariants).map((one) => [one.name, one]
 
     it('restarts with only its durable state', () => {
       let restarts = 0;
-      // Durable state before the step, because a restart may itself write to disk.
+      // Remember each node's on-disk state from before the step, because a restart may itself write
+      // to disk.
       const durable = new Map<string, object>();
       runToCompletion(createFaultyRunSpec(one, 5, 'restart'), (step) => {
         const { event, world } = step;
@@ -105,8 +106,8 @@ describe.each(sampleTestCases(allAlgorithmVariants).map((one) => [one.name, one]
         {},
         ...parts.map((part) => part?.messages),
       ) as ProtocolLayer['messages'];
-      // Messages of embedded layers are prefixed with the layer name. Not all of them need to be sent
-      // here.
+      // Message types of an embedded protocol, such as Raft inside etcd, have its name as a prefix.
+      // This test does not require all of them to be sent.
       const embedded = kinds.flatMap((kind) =>
         kind.order
           .slice(1)
@@ -168,7 +169,8 @@ describe.each(sampleTestCases(allAlgorithmVariants).map((one) => [one.name, one]
           if (effect.do !== 'rule') continue;
           const phrase = presentation.sentences[effect.id]?.(step) ?? null;
           if (phrase === null) continue;
-          // A caption with a count has two plural forms instead of a single key.
+          // A caption that includes a count is stored under plural keys such as `_other`, not under
+          // its plain key.
           const text = texts[phrase.key] ?? texts[`${phrase.key}_other`];
           if (texts[phrase.key] === undefined) {
             expect(texts[`${phrase.key}_one`], phrase.key).toBeTypeOf('string');
@@ -186,7 +188,8 @@ describe.each(sampleTestCases(allAlgorithmVariants).map((one) => [one.name, one]
       expect(getAlgorithmPresets(algorithm).length).toBeGreaterThanOrEqual(
         isFullFeaturedAlgorithm(algorithm.id) ? 4 : 1,
       );
-      // The default scenarios carry their texts directly, not as keys.
+      // Skip algorithms that have only the default scenarios, whose texts are inline rather than
+      // translation keys.
       if (!hasOwnPresetScenarios(algorithm.id)) return;
       for (const preset of getAlgorithmPresets(algorithm)) {
         expect(presetTexts[preset.title], preset.id).toBeTypeOf('string');

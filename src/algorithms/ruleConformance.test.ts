@@ -20,9 +20,7 @@ type GuardEntries = readonly (readonly [string, RuleConditionTable[string]])[];
 
 interface Tally {
   steps: number;
-  /**
-   * `held` lists the rules that were applied, and `failed` those that were reached but not applied.
-   */
+  /** The IDs of the rules that were applied at least once. */
   readonly held: Set<string>;
   readonly failed: Set<string>;
 }
@@ -65,7 +63,10 @@ function assertGuardsMatchStep(guards: GuardEntries, step: Step, tally: Tally): 
 interface RuleCoverage {
   readonly applied: ReadonlySet<string>;
   readonly tally: Tally;
-  /** The error from the first step with a wrong condition. */
+  /**
+   * The error from the first step in which a rule's displayed conditions disagreed with what
+   * happened. Null if there was no such step.
+   */
   readonly wrong: Error | null;
 }
 
@@ -119,8 +120,8 @@ describe.each(
     for (const { id } of algorithm.rules)
       expect([...tally.held], `${id} never holds`).toContain(id);
     if (!isFullFeaturedAlgorithm(algorithm.id)) return;
-    // A condition that cannot fail explains nothing, so a fair share of the rules must also have
-    // been rejected.
+    // Conditions that are always true explain nothing, so require that many rules also had a false
+    // condition at some point.
     expect(tally.failed.size).toBeGreaterThan(tally.held.size / 3);
   }, 60_000);
 });

@@ -63,8 +63,8 @@ async function openStream(path: string, mode?: number): Promise<WriteStream> {
 }
 
 /**
- * Rejects with a Node.js error if the file is not writable. The temporary file is created only for
- * the first line, so an earlier interruption needs no cleanup.
+ * Opens a file for atomic writing, and rejects if it is not writable. The temporary file is created
+ * when the first line is written, so an earlier interruption needs no cleanup.
  */
 export async function openAtomicWriter(path: string): Promise<LineWriter> {
   const temp = await planTempFile(path);

@@ -17,7 +17,7 @@ const RUNS_MAX = 200_000;
 const FIRST_SEED_MAX = 1_000_000_000;
 const JOBS_MAX = 64;
 const ELECTION_MAX = 10_000;
-/** The maximum number of runs to list by seed when runs reach a resource limit. */
+/** When runs reach a resource limit, at most this many of their seeds are printed. */
 const MAX_STOPPED_RUNS_LISTED = 5;
 
 export interface BatchRunOptions {
@@ -59,7 +59,10 @@ export function parseElectionOption(text: string | undefined): ElectionToMeasure
   );
 }
 
-/** A worker pool for jobs that each cover a range of seeds, with one progress bar for `totalRuns` runs. */
+/**
+ * Creates a worker pool that runs batches of seeds and shows one progress bar for all `totalRuns`
+ * runs.
+ */
 export function createJobRunner(workers: number, totalRuns: number, io: CliIo): JobRunner {
   const advance = startProgressBar(io, totalRuns, 'runs');
   return (kind, jobs) =>

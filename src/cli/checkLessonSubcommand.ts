@@ -1,6 +1,6 @@
 /**
- * The `lesson` subcommand: plays every scene of a lesson headlessly and checks that it behaves as
- * its author intended.
+ * The `lesson` subcommand: plays every step of a lesson without a browser and checks that it
+ * behaves as its author intended.
  */
 import type { SceneCheckReport } from '../lessons/sceneCheckReport';
 import { createSceneCheckReport } from '../lessons/sceneCheckReport';
@@ -44,7 +44,7 @@ function summarizeScene(
   ];
 }
 
-/** `lesson`: plays every scene, and fails if any of them has a problem. */
+/** Runs the `lesson` subcommand, which fails if any step of the lesson has a problem. */
 export async function runLessonSubcommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const [source = ''] = args.given;
   const loaded = await loadLessonInput(source, io);

@@ -62,7 +62,7 @@ export function listLanAddresses(interfaces: Interfaces): readonly string[] {
  */
 const ANSI_COLORS = { light: ['97', '107'], dark: ['30', '40'] } as const;
 
-/** Renders a QR code for the terminal, with two rows of modules per line of text. */
+/** Renders a QR code for the terminal. Each line of text holds two rows of the code's squares. */
 export function renderQrCode(text: string): readonly string[] {
   const { data } = encode(text, { border: 2 });
   return data.flatMap((row, y) => {
@@ -81,9 +81,7 @@ export function renderQrCode(text: string): readonly string[] {
 export interface StartupScenarioOrLesson {
   /** The query string or fragment to append to the app's URL. */
   readonly address: string;
-  /**
-   * The lesson as JSON: without the teacher's notes for the class, and with them for the teacher.
-   */
+  /** Two JSON versions of the lesson. Only the teacher's version includes the speaker notes. */
   readonly lesson?: { readonly forClass: string; readonly forTeacher: string };
 }
 

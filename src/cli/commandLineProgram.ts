@@ -62,7 +62,8 @@ function createProgram(io: CliIo): Command {
     .commandsGroup('Reference:')
     .addHelpText('after', `${formatExamples(EXAMPLES)}\n${FOOTER}`);
   if (name !== INSTALLED_PROGRAM_NAME) return program;
-  // Declared for the help and for suggestions only: scripts/conclave.mjs starts the server without loading the CLI.
+  // This subcommand is declared only so that it appears in help and suggestions.
+  // scripts/conclave.mjs starts the server without loading the CLI.
   return program
     .usage(
       `<subcommand> [options]\n       ${name} [--port <n>] [--class [source]] [--host <address>]`,
@@ -113,7 +114,8 @@ function addSubcommand(
 
 /** Turns one of commander's errors into a sentence. `parser` is the command that was being parsed. */
 function formatParseError({ message }: CommanderError, parser: Command): string {
-  // Commander treats `--name=value` as one word here, so it would not find a suggestion.
+  // Extract the option name from `--name=value`. Commander treats the whole string as the name, so
+  // it cannot suggest a correction.
   const [, flag] = /^error: unknown option '(--[^=']+)=/.exec(message) ?? [];
   if (flag !== undefined) {
     const known = parser.options.flatMap(({ long }) => long ?? []);
@@ -133,7 +135,7 @@ function formatParseError({ message }: CommanderError, parser: Command): string 
     : `${sentence} Did you mean '${names.replaceAll(', ', "' or '")}'?`;
 }
 
-/** Rejects a call whose options npm has consumed. */
+/** Throws if npm consumed options that were meant for the CLI. */
 function checkNpmCall(
   parser: Command,
   rawArgs: readonly string[],
@@ -148,8 +150,8 @@ function checkNpmCall(
 const isHelpFlag = (word: string): boolean => word === '--help' || word === '-h';
 
 /**
- * For `rnu --help` and `help rnu`, commander would print the main help. Given only the misspelled name, it suggests
- * the right one.
+ * Reduces `rnu --help` or `help rnu` to just the misspelled subcommand, so that commander suggests
+ * the right name instead of printing the main help.
  */
 function reduceToTopic(program: Command, argv: readonly string[]): readonly string[] {
   const [first = '', second = ''] = argv;
@@ -175,7 +177,8 @@ async function dispatch(
   const [name = '', ...rest] = argv;
   const parser = program.commands.find((subcommand) => subcommand.name() === name);
   try {
-    // A request for help wins even where an option expects a value, as in `lab --runs --help`.
+    // Show help even if `--help` appears where an option's value is expected, as in `lab --runs
+    // --help`.
     if (parser !== undefined && rest.some(isHelpFlag)) parser.help();
     if (parser !== undefined) checkNpmCall(parser, rest, env);
     await program.parseAsync(parser === undefined ? reduceToTopic(program, argv) : argv, {
@@ -188,7 +191,8 @@ async function dispatch(
     if (/^commander\.(help|version)/.test(error.code))
       return error.exitCode === 0 ? EXIT_CODES.fine : EXIT_CODES.usage;
     const help = [getProgramName(), ...(parser ? [name] : []), '--help'].join(' ');
-    // npm takes --format for its own --format-package-lock, and leaves no trace of it except the value.
+    // npm treats `--format` as short for its own `--format-package-lock`, so only the option's
+    // value reaches the CLI.
     const mayLackDashes =
       env['npm_lifecycle_event'] === 'sim' && error.code === 'commander.excessArguments';
     throw new CliError(EXIT_CODES.usage, [

@@ -82,7 +82,7 @@ describe('compare', () => {
       expect([row.startMs, row.shiftMs, row.untilMs]).toEqual([startMs, shiftMs, untilMs]);
       expect(startMs).toBeCloseTo(shiftMs + 500, 3);
       expect(shiftMs).toBeGreaterThan(3000);
-      // The time before the comparison starts counts only toward the whole-run total.
+      // Leaderless time before the comparison starts must be excluded from the compared metric.
       expect(compared?.leaderlessMs).toBe(other?.perRun[index]?.downtimeMs);
     }
     for (const row of clusters.flatMap(({ perRun }) => perRun.slice(0, 2))) {

@@ -1,6 +1,7 @@
 /**
- * The `compare` subcommand: runs two or three clusters with the same seeds and the faults of the
- * first. Prints a `lab` report for each cluster, with a share link in every row.
+ * The `compare` subcommand: runs two or three clusters with the same seeds, applying the first
+ * scenario's faults to all of them. Prints statistics for each cluster, with a share link for every
+ * run.
  */
 import type { Algorithm } from '../engine/protocol';
 import type {

@@ -83,8 +83,8 @@ function getElectionLayer({ kinds, candidates }: Algorithm): ProtocolLayer | und
 }
 
 /**
- * Lists each parameter once, as the first variant that has it defines it. A parameter that some
- * variants lack lists the variants that have it.
+ * Lists the algorithm's parameters across all variants, without duplicates. If only some variants
+ * have a parameter, its entry names them.
  */
 function describeParams(algorithm: Algorithm) {
   const variants = listVariantsWithNames(algorithm);
@@ -192,8 +192,8 @@ export function buildAlgorithmDescriptionJson(
 }
 
 /**
- * Builds the JSON that `describe` prints for a workload: only its additions to the underlying
- * algorithm.
+ * Builds the JSON that `describe` prints for a workload. It covers only what the workload adds to
+ * the algorithm.
  */
 async function describeWorkload(kind: string) {
   const { version, idea, params, app, kinds, rules, presentation, presets } =

@@ -17,7 +17,7 @@ export const EXIT_CODES = {
   liveness: 12,
   /** The same scenario gave two different runs. */
   nondeterminism: 13,
-  /** A coverage goal was never reached, or a lesson scene failed its checks. */
+  /** Fuzzing never reached a required situation, or a lesson step failed its checks. */
   weak: 14,
   /** A run reached the limit on events or messages. */
   budget: 15,

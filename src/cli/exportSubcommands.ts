@@ -46,8 +46,8 @@ function parseTimeOption(name: string, options: Options, { frontier }: Session):
 }
 
 /**
- * Seeks to the `--at` time. Without that option, seeks to the position saved in the link or
- * scenario, or else to the scenario's highlighted event, or else stays at the end.
+ * Seeks to the position to export. In order of preference, that is `--at`, the position saved in
+ * the link or scenario, the scenario's highlighted event, or the end of the run.
  */
 function positionPlayhead(
   session: Session,
@@ -84,7 +84,10 @@ async function openRun({ given, options }: CliArgs, io: CliIo): Promise<OpenedRu
   return { session, code: isSame ? EXIT_CODES.fine : EXIT_CODES.nondeterminism };
 }
 
-/** The range from `--from` to `--to`. A missing bound comes from `fallback`, by default the election at the playhead. */
+/**
+ * Parses `--from` and `--to`. A missing bound comes from `fallback`, which defaults to the time
+ * range of the current election.
+ */
 function parseTimeRange(
   session: Session,
   options: Options,

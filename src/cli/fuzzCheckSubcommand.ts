@@ -38,10 +38,7 @@ const RUNS_MAX = 1_000_000;
 const FIRST_SEED_MAX = 1_000_000_000;
 const JOBS_MAX = 64;
 const RUNS_PER_JOB = 25;
-/**
- * The maximum number of seeds for each coverage goal, and for a fault experiment's runs with and
- * without the fault.
- */
+/** The maximum number of seeds to try for each coverage goal or fault experiment. */
 const SEEDS_MAX = 500;
 /** With fewer runs, the 99th percentile of the recovery time is not checked. */
 const MIN_RUNS_FOR_PERCENTILES = 200;
@@ -101,8 +98,8 @@ function isSlow({ runs, settled }: SwarmFuzzReport): boolean {
 }
 
 /**
- * True if fuzzing missed something that it must cover. Fault classes and commands are always
- * required; rarer goals are required only when there are many runs.
+ * True if fuzzing missed something that it must cover. Every fault type and command is always
+ * required. Rare situations are required only when there are many runs.
  */
 function hasCoverageGap({ runs, unseen }: SwarmFuzzReport): boolean {
   return unseen.some((name) => runs >= COVERAGE_RUNS || /^(class|do):/.test(name));
@@ -227,7 +224,8 @@ export async function runFuzzCheckCommand(args: CliArgs, io: CliIo): Promise<Exi
   const algorithms = await loadAlgorithms(options['algorithm'], workload);
   const swarm: SwarmFuzzReport[] = [];
   const codes = new Set<ExitCode>();
-  // Without a summary at the end, each result is logged as it arrives, so a CI job that times out still shows it.
+  // If no summary will be printed, log each result as it arrives, so that it is visible even if a
+  // CI job times out.
   const log = (lines: readonly string[]): void => {
     if (!shouldPrintTextSummary(args, io)) for (const line of lines) io.log(line);
   };
@@ -238,8 +236,8 @@ export async function runFuzzCheckCommand(args: CliArgs, io: CliIo): Promise<Exi
     log(formatSwarm(report));
     for (const code of listExitCodes(report)) codes.add(code);
   }
-  // A very small `--runs` is meant to reproduce specific trials, so the coverage checks are
-  // skipped.
+  // Skip the coverage checks if `--runs` is very small, because the user is then reproducing
+  // specific failures.
   const seedsASide = Math.min(runs, SEEDS_MAX);
   const teach =
     runs < MIN_COVERAGE_SEEDS ? [] : await runCoverage(algorithms, seedsASide, workers, io);

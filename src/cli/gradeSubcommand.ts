@@ -71,7 +71,10 @@ function formatTotals({ answers, skippedLines, isTruncated }: GradingJob): strin
   return [...lines, `${counts.join(', ')}.`];
 }
 
-/** `grade LESSON ANSWERS [--csv] [--out FILE] [--base URL]`. Wrong answers are not an error, but a file without any is. */
+/**
+ * Runs `grade LESSON ANSWERS [--csv] [--out FILE] [--base URL]`. Fails if the file contains no
+ * answers, but not if answers are wrong.
+ */
 export async function runGradeAnswersCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const { given, options, flags } = args;
   if (flags.has('csv') && options['format'] !== undefined)

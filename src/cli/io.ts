@@ -16,7 +16,7 @@ export interface CliIo {
   out(text: string): void;
   /** Writes a human-readable line to stderr. */
   log(line: string): void;
-  /** Present only if stderr is a terminal. */
+  /** The terminal's features. Present only if stderr is a terminal. */
   readonly terminal?: {
     readonly columns: number;
     /** Replaces the status line, which holds the progress bar. An empty string erases it. */
@@ -100,14 +100,17 @@ async function readWithProjectFallback(
   }
 }
 
-/** Uses the real streams and file system. `root` is the project directory. */
+/**
+ * Creates CLI input and output backed by the real streams and file system. `root` is the project
+ * directory.
+ */
 export function createProcessIo(root: string): CliIo {
   const guard = createOutputConflictGuard(STDOUT);
   // Some pseudo-terminals report a width of 0.
   const columns = process.stderr.columns || 80;
   let hasStatus = false;
   const setStatus = (text: string): void => {
-    // A line that wraps could not be erased.
+    // Truncate the status to the terminal width, because a wrapped line could not be erased.
     if (hasStatus || text !== '') process.stderr.write(`\r\u001b[K${text.slice(0, columns - 1)}`);
     hasStatus = text !== '';
   };

@@ -109,7 +109,8 @@ export async function runBatchStatisticsCommand(args: CliArgs, io: CliIo): Promi
     { ...loaded, scenario: shifted },
     until === undefined ? {} : { until },
   );
-  // Opened first, so that a file that cannot be written is reported before the runs.
+  // Open the CSV file first, so that a write error is reported before any time is spent on
+  // simulation.
   const sink = options['csv'] === undefined ? null : await openOutputFile(options['csv'], io);
   const election = requested ?? getDefaultElectionToMeasure(scenario);
   const properties = flags.has('claims') && {

@@ -63,8 +63,8 @@ export async function readInputBytes(
 }
 
 /**
- * Reads a file that the CLI wrote. The encoding is not validated, because invalid text fails JSON
- * parsing anyway.
+ * Reads a JSON file that the CLI wrote earlier. The encoding is not validated, because invalid text
+ * fails JSON parsing anyway.
  */
 export async function readInputText(source: string, bytesMax: number, io: CliIo): Promise<string> {
   return new TextDecoder().decode(await readInputBytes(source, bytesMax, io));
@@ -99,8 +99,8 @@ export async function readFileIfExists(source: string, io: CliIo): Promise<strin
 }
 
 /**
- * Finds the built-in ID closest to what was typed, even if only one half of it was typed, as in
- * `split-vote` or `raft`.
+ * Finds the built-in ID closest to the input. The input may be just one half of an ID such as
+ * `raft/split-vote`.
  */
 function findSimilarId(source: string, ids: readonly string[]): string | null {
   const typed = source.toLowerCase().replace(/\.json$/, '');

@@ -11,7 +11,7 @@ import { createUsageError } from './exitCodes';
 import { printBatchReport } from './labSubcommand';
 import { readInputText } from './loadInput';
 
-/** Large enough for 200,000 runs with a long row each. */
+/** The maximum size of a report file, which is enough for 200,000 runs. */
 const REPORT_BYTES_MAX = 256 * 1024 * 1024;
 
 /** Checks only the fields of a `lab` report that merging needs. */

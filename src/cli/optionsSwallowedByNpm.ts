@@ -8,7 +8,8 @@ import type { Command } from 'commander';
 export type EnvironmentVariables = { readonly [name: string]: string | undefined };
 
 /**
- * `jobs` is also an npm setting that may come from `.npmrc`. Losing it does not change the output.
+ * The `jobs` option is ignored here, because it is also an npm setting that may come from `.npmrc`.
+ * It does not affect the CLI's output.
  */
 const NPM_OWN_OPTION = 'jobs';
 
@@ -19,8 +20,8 @@ const quoteForShell = (word: string): string =>
   /^[\w./:=,@%+-]+$/.test(word) ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`;
 
 /**
- * Returns the intended command line from the subcommand on, or null if npm consumed nothing. Some
- * npm versions consume an option's value too, and others leave it among the arguments.
+ * Reconstructs the command line that the user typed, or returns null if npm consumed no options.
+ * Some npm versions also consume an option's value, and others leave the value among the arguments.
  */
 export function reconstructCommandLine(
   subcommand: Command,
@@ -45,7 +46,8 @@ export function reconstructCommandLine(
   );
   const valueOf = (name: string, value: string): string => {
     if (value !== 'true') return quoteForShell(value);
-    // If several options lost their values, the values can no longer be matched to them.
+    // Reattach a stray value only if exactly one option lost its value. With several, the pairing
+    // would be ambiguous.
     if (missingValues.length === 1 && strayValues[0] !== undefined)
       return quoteForShell(strayValues[0]);
     const { flags: syntax = '' } = subcommand.options.find((one) => one.name() === name) ?? {};

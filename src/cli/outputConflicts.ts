@@ -7,7 +7,10 @@ import { fstatSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 
 export interface OutputFileOptions {
-  /** The subcommand prints nothing, so stdout may be redirected to this file, as in `--out /dev/stdout > a.svg`. */
+  /**
+   * True if the subcommand prints nothing else, so stdout may be redirected to this output file, as
+   * in `--out /dev/stdout > a.svg`.
+   */
   readonly replacesStdout?: boolean;
 }
 

@@ -7,7 +7,10 @@ import type { CliIo } from './io';
 /** Rows are serialized in chunks, because all of them could exceed the maximum string length. */
 const ROWS_PER_CHUNK = 1000;
 
-/** Prints `head` with `rows` appended under `key`. `margin` indents every line. */
+/**
+ * Prints the object `head` as JSON, with `rows` added as its property `key`. Every line is indented
+ * by `margin`.
+ */
 export function printJsonWithRows(
   head: object,
   key: string,

@@ -7,7 +7,10 @@ export interface SubcommandOutput {
   /** The value to print, or a function that prints it. */
   readonly json: object | (() => void);
   readonly summarize: (width: number) => readonly string[];
-  /** Lines that must not be missed. They end the summary, and go to stderr when there is no summary. */
+  /**
+   * Important messages. They are printed at the end of the text summary, or on stderr if there is
+   * no summary.
+   */
   readonly findings?: readonly string[];
 }
 

@@ -5,10 +5,13 @@
 
 export const INSTALLED_PROGRAM_NAME = 'conclave';
 
-/** Starts the CLI in a source checkout. Fuzzing reports always use this prefix. */
+/** The command that starts the CLI in a source checkout. Fuzzing reports always use this form. */
 const NPM_SCRIPT_PREFIX = 'npm run -s sim --';
 
-/** `program` is the path of the script that Node.js was started with. */
+/**
+ * Returns the command name to show in help and messages. `program` is the path of the script that
+ * Node.js started.
+ */
 export function getProgramName(program: string = process.argv[1] ?? ''): string {
   return /(^|[\\/])conclave(\.mjs)?$/.test(program) ? INSTALLED_PROGRAM_NAME : NPM_SCRIPT_PREFIX;
 }

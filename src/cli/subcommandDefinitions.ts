@@ -21,7 +21,7 @@ export type CliParameterSpec = readonly [syntax: string, help: string];
 
 export interface Subcommand {
   readonly name: string;
-  /** The heading under which the main help lists it. */
+  /** The heading under which the main help lists this subcommand. */
   readonly group: string;
   readonly summary: string;
   readonly description: string;

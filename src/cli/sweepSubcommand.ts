@@ -28,7 +28,10 @@ import {
 } from './batchOptions';
 import { loadScenarioInput } from './loadInput';
 
-/** Each value is a full batch of runs, and a longer report would be unreadable. */
+/**
+ * The maximum number of values in a sweep. Each value needs a full batch of runs, and a longer
+ * report would be unreadable.
+ */
 const VALUES_MAX = 100;
 
 /** Parses `--over NAME=a,b,c`. */
@@ -73,7 +76,8 @@ export async function runParameterSweepCommand(args: CliArgs, io: CliIo): Promis
       `${name}=${JSON.stringify(value)}`,
     ),
   );
-  // All values share one fault offset range, so that the runs differ only in the swept value.
+  // Randomize the fault times over the same range for every swept value, so that the runs differ
+  // only in that value.
   const periods = scenarios.map(
     (one) => getHeartbeatAndDetectionMs(one, loaded.algorithm).routineMs,
   );

@@ -8,12 +8,17 @@ export function getTerminalOutputWidth({ terminal }: CliIo): number {
   return Math.max(MIN_WIDTH, Math.min(MAX_WIDTH, terminal?.columns ?? MAX_WIDTH));
 }
 
-/** Titles and student names come from files, and must not be able to send escape sequences to the terminal. */
+/**
+ * Removes control characters, so that titles and student names read from files cannot send escape
+ * sequences to the terminal.
+ */
 export function stripControlCharacters(text: string): string {
   return text.replaceAll(/\p{Cc}+/gu, ' ');
 }
 
-/** One decimal place at most, or two significant digits for values below 1. */
+/**
+ * Formats a number with at most one decimal place, or with two significant digits if it is below 1.
+ */
 export function formatNumber(value: number): string {
   const digits =
     Math.abs(value) < 1 ? { maximumSignificantDigits: 2 } : { maximumFractionDigits: 1 };

@@ -15,7 +15,7 @@ import {
   wrapText,
 } from './terminalFormatting';
 
-/** Longer lists are cut off. The JSON report has every entry. */
+/** The maximum length of a list in the text summary. The JSON report has every entry. */
 const MAX_ROWS = 8;
 
 function limitRows(rows: readonly string[][]): readonly string[][] {

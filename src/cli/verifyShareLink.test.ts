@@ -1,6 +1,6 @@
 /**
- * Tests what `open` and `run` report for a share link copied at an event: reproduced, different
- * because of other versions, or different despite equal versions.
+ * Tests what `open` and `run` report when they replay a share link. The replay may match, differ
+ * because of another simulator version, or differ unexpectedly.
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';

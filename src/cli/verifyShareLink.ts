@@ -45,8 +45,8 @@ function reportLocalDivergence(
 }
 
 /**
- * Reports whether the link's run is reproduced. Returns false only if the run differs although the
- * versions match.
+ * Reports whether replaying a share link gives the original run. Returns false only if the runs
+ * differ despite identical simulator versions.
  */
 export function verifyLinkReproducesRun(loaded: LoadedScenario, io: CliIo): boolean {
   const { scenario, algorithm, at, made } = loaded;

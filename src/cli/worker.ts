@@ -26,7 +26,10 @@ async function teach({ algorithm: id, workload, seedsASide }: FuzzCoverageJob): 
 /** Runs the coverage goals and fault experiments of one algorithm. */
 export interface FuzzCoverageJob {
   readonly algorithm: string;
-  /** If set, the checks of this workload are run instead, on top of the algorithm. */
+  /**
+   * The workload to run on top of the algorithm. If set, the workload's checks run instead of the
+   * algorithm's.
+   */
   readonly workload?: string;
   readonly seedsASide: number;
 }

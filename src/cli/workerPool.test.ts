@@ -32,7 +32,7 @@ interface Job {
   readonly dies?: number;
   readonly throws?: boolean;
   readonly fails?: boolean;
-  /** The thread exits after responding, while it is idle. */
+  /** If true, the worker thread exits right after it responds to this job. */
   readonly last?: boolean;
 }
 

@@ -157,7 +157,8 @@ export class CommandExecutor {
     if (!kept) {
       for (const item of waiting) {
         if (item.what !== 'message') continue;
-        // The messages are lost even if the node restarts at the same timestamp.
+        // Messages in the crashed node's inbox are lost, even if the node restarts at the same
+        // timestamp.
         world.releaseMessage(actor, { ...item.flying, plannedFate: MESSAGE_STATUS_CODES.crashed });
       }
     }
@@ -269,7 +270,10 @@ export class CommandExecutor {
     return null;
   }
 
-  /** A rate change reschedules timers that are not yet due. A jump changes only the wall clock. */
+  /**
+   * Changes a node's clock. A new rate reschedules the timers that are not yet due. A jump affects
+   * only the wall clock.
+   */
   private clock(actor: Actor, command: CommandOf<'clock'>): CommandSkipReason | null {
     const { world, stepper } = this;
     const { us } = world;
@@ -291,7 +295,10 @@ export class CommandExecutor {
     return null;
   }
 
-  /** Fires a timer now, whether or not it is armed. Defaults to the failure detection timer. */
+  /**
+   * Fires a node's timer now, even if the timer is not set. The default is the failure detection
+   * timer.
+   */
   private timeout(
     actor: Actor,
     timer: string | undefined,
@@ -323,7 +330,8 @@ export class CommandExecutor {
   }
 
   /**
-   * Handlers see the new parameter values from their next step. Armed timers keep their due times.
+   * Changes algorithm parameters. Handlers see the new values from their next step, and running
+   * timers keep their due times.
    */
   private setParams(change: { readonly [name: string]: Json }): CommandResult {
     const { world } = this;

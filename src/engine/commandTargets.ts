@@ -9,7 +9,7 @@ import type { CommandTarget, CommandTargets } from '../scenario/types';
 import type { World } from './simulationState';
 
 /**
- * The actors (and the send index of the message) that a command affected, or the reason it was
+ * The outcome of a command: the nodes and the message that it affected, or the reason it was
  * skipped.
  */
 export type CommandResult =
@@ -24,7 +24,9 @@ export function createCommandRandomStream(seed: string, spec: CommandSpec): Rand
   return new RandomStream(`${seed}/command:${spec.key}`);
 }
 
-/** Resolves the targets of one command, and remembers which actors it has already selected. */
+/**
+ * Finds the nodes that one command applies to, and remembers which nodes it has already selected.
+ */
 export class CommandTargetResolver {
   private readonly named = new Set<number>();
   /** Created lazily, because most commands name their nodes and need no randomness. */
@@ -43,7 +45,10 @@ export class CommandTargetResolver {
     return this.cachedStream;
   }
 
-  /** Returns the targeted actors in the order given, or the reason there are none. */
+  /**
+   * Returns the targeted nodes in the order given. If there are none, returns the reason to skip
+   * the command.
+   */
   find(targets: CommandTargets): readonly Actor[] | CommandSkipReason {
     const list = typeof targets === 'string' ? [targets] : targets;
     const found: Actor[] = [];
@@ -97,8 +102,8 @@ export class CommandTargetResolver {
   }
 
   /**
-   * Returns the most recently established leader, or else the running node with the highest attempt
-   * that believes it is the leader.
+   * Returns the most recently established leader. If there is none, returns the running node that
+   * claims leadership with the highest term or ballot.
    */
   private leader(): readonly Actor[] | CommandSkipReason {
     const { actors, leaderships, view } = this.world;
@@ -115,14 +120,19 @@ export class CommandTargetResolver {
     return best === null ? 'noLeader' : [best];
   }
 
-  /** The scenario's `initial.leader`, until that node has started and taken its role. */
+  /**
+   * Returns the scenario's initial leader while that node has yet to start and take its role.
+   * Otherwise returns null.
+   */
   private findStartingLeader(): Actor | null {
     const { actors, spec, view } = this.world;
     const actor = actors[view.indexOf(spec.initial.state?.leader ?? '')];
     return actor?.up === true && actor.incarnation === 1 && actor.role === '' ? actor : null;
   }
 
-  /** The leader among the replicas of a service, where the algorithm has one. */
+  /**
+   * Returns the leader among the replicas of the coordination service, if the algorithm uses one.
+   */
   private storeLeader(): readonly Actor[] | CommandSkipReason {
     const { actors, spec, view } = this.world;
     const actor = actors[view.indexOf(spec.algorithm.storeLeader?.(view) ?? '')];
@@ -130,8 +140,8 @@ export class CommandTargetResolver {
   }
 
   /**
-   * Picks a random running candidate that the command has not selected yet. Always uses exactly one
-   * draw.
+   * Picks a random running candidate that the command has not selected yet. Always consumes exactly
+   * one random number.
    */
   private pickRandom(target: 'follower' | 'any'): readonly Actor[] | CommandSkipReason {
     const draw = this.stream.draw();

@@ -1,8 +1,7 @@
 /**
- * Projects a run onto an embedded protocol layer: its own states, messages, timers and rules,
- * without name prefixes, on the nodes that host it. This lets an algorithm's checkers, rule
- * conditions and captions work unchanged when it is embedded in another algorithm (as `raft` is).
- * Read-only.
+ * Shows a run as an embedded protocol sees it, such as Raft running inside another algorithm. The
+ * view is read-only and has only that protocol's states, messages, timers and rules, so its
+ * checkers and captions work unchanged.
  */
 import type {
   AnyMessage,
@@ -17,8 +16,8 @@ import type {
 } from './protocol';
 
 /**
- * Says where a layer is embedded, and how to derive its role and belief, which the engine tracks
- * only for the outermost layer.
+ * Describes a protocol that runs inside another algorithm. It also says how to derive the
+ * protocol's role and known leader, which the engine tracks only for the outer algorithm.
  */
 export interface EmbeddedLayerSpec {
   /** The kind of node that hosts the layer. */
@@ -107,8 +106,8 @@ class EmbeddedNodeView implements NodeView {
 }
 
 /**
- * A host is an established leader if a majority of hosts are up, connected to it in both
- * directions, and follow it.
+ * Finds the leaders of the embedded protocol. A node counts if a majority of the protocol's nodes
+ * are up, have two-way links to it, and follow it.
  */
 function findEmbeddedLeaderships(
   world: WorldView,
@@ -129,8 +128,8 @@ function findEmbeddedLeaderships(
 }
 
 /**
- * A live view of the world from the embedded layer's perspective, in which only its hosts are
- * candidates.
+ * The current simulation state as the embedded protocol sees it. Only nodes that run that protocol
+ * count as candidates.
  */
 class EmbeddedWorldView implements WorldView {
   readonly ids: readonly NodeId[];
@@ -180,8 +179,8 @@ class EmbeddedWorldView implements WorldView {
 const embeddedWorldCache = new WeakMap<WorldView, Map<EmbeddedLayerSpec, WorldView>>();
 
 /**
- * Returns the world from the embedded layer's perspective. The view is live, so one is cached per
- * run.
+ * Returns the simulation state as the embedded protocol sees it. The view updates itself, so it is
+ * created once per run.
  */
 export function getEmbeddedLayerWorldView(
   world: WorldView,
@@ -226,8 +225,8 @@ function stripLayerPrefix(
 }
 
 /**
- * Returns the embedded layer's own effects. Timer effects carry no layer name, so those of all
- * layers are included.
+ * Returns the step's effects that belong to the embedded protocol. All timer effects are included,
+ * because they do not record which protocol set them.
  */
 function getEmbeddedEffects(
   effects: readonly StepEffect[],
@@ -281,15 +280,18 @@ function getEmbeddedEventKind(
   return isAsked ? 'request' : null;
 }
 
-/** The last projected step for each embedding. Many checkers ask for the same step in a row. */
+/**
+ * Caches the most recent converted step for each embedded protocol, because many checkers ask for
+ * the same step in a row.
+ */
 const lastProjection = new WeakMap<
   EmbeddedLayerSpec,
   { readonly step: Step; readonly seen: Step }
 >();
 
 /**
- * Returns a step from the embedded layer's perspective. If the layer was not involved, its states
- * are null, as for a command. The last result is cached.
+ * Returns a step as the embedded protocol sees it. The step's states are null if that protocol was
+ * not involved. The last result is cached.
  */
 export function projectStepOntoEmbeddedLayer(step: Step, embedding: EmbeddedLayerSpec): Step {
   const last = lastProjection.get(embedding);

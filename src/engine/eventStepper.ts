@@ -19,16 +19,19 @@ import { findLeadershipChanges } from './leadershipTracking';
 import { MESSAGE_STATUS_CODES, EVENT_KIND_CODES } from './packedTrace';
 import type { EventQueueItem, World } from './simulationState';
 
-/** The states of an actor's layers, outermost first; null if no observer needs them. */
+/** The states of a node's protocol layers, outermost first. Null if no observer needs them. */
 type LayerStates = readonly LayerState[] | null;
 
 export class EventStepper {
   readonly effects: EffectExecutor;
-  /** True if the user determined when the current event happens, directly or by holding it. */
+  /**
+   * True if the user chose when the current event happens, for example by holding it back and
+   * releasing it.
+   */
   private byHand = false;
   /**
-   * True if leadership is granted by a service. A grant can expire without any node changing its
-   * belief, so leadership is then rechecked after every event.
+   * True if a service grants leadership. A grant can expire without any node noticing, so the
+   * leader is then rechecked after every event.
    */
   private readonly isGranted: boolean;
 
@@ -92,8 +95,8 @@ export class EventStepper {
       params: world.params,
       world: world.view,
     };
-    // Add `reasons` in a separate copy, because a spread in the step's own object literal would
-    // make every step slow to build.
+    // Add `reasons` to a copy of the step. A conditional spread in the original object literal
+    // would slow down every step.
     world.observer?.onStep?.(reasons === null ? step : { ...step, reasons });
   }
 
@@ -154,13 +157,12 @@ export class EventStepper {
       : parts.map(({ state }) => state);
   }
 
-  /** Finishes the step after its handler has returned. */
   private close(actor: Actor, before: LayerStates, flying: MessageEnvelope | null): void {
     this.effects.close(actor);
     this.finishStep(actor, before, flying);
   }
 
-  /** Runs a handler of the outermost layer as the current event's step. */
+  /** Runs a handler of the node's outermost protocol layer for the current event. */
   private handle(
     actor: Actor,
     invoke: (runtime: ProtocolLayerInstance, ctx: LayerHandlerContext) => void,
@@ -170,7 +172,9 @@ export class EventStepper {
     this.close(actor, before, null);
   }
 
-  /** Handles an item that `StaleEventFilter` accepted, as one event. */
+  /**
+   * Handles one item from the event queue. The item must already have passed `StaleEventFilter`.
+   */
   handleItem(item: EventQueueItem): void {
     const actor = this.world.actors[item.actor] as Actor;
     switch (item.due) {
@@ -212,8 +216,8 @@ export class EventStepper {
   }
 
   /**
-   * Starts the workload's layer in the same step. The other layers do not know about it and cannot
-   * start it.
+   * Starts the application (workload) that runs on the node. The kernel must do this, because the
+   * node's other protocol layers do not know about the application.
    */
   private startWorkloadLayer(actor: Actor, how: 'onStart' | 'onRestart'): void {
     const last = actor.parts.length - 1;
@@ -276,8 +280,8 @@ export class EventStepper {
     this.world.hash.word(fate);
     this.world.links.breakConnection(flying.from, flying.to);
     this.endMessage(flying, fate);
-    // A message that was already marked to be dropped reached the inbox before the crash, so its
-    // connection is closed rather than refused.
+    // The crashed node's host refuses only messages that arrive after the crash. For a message that
+    // was already in the inbox, the connection is closed instead.
     const isRefused =
       fate === MESSAGE_STATUS_CODES.crashed && flying.plannedFate === 0 && actor.isHostUp;
     if (isRefused) this.effects.refuseConnection(actor, flying);
@@ -309,7 +313,10 @@ export class EventStepper {
     this.close(actor, before, flying);
   }
 
-  /** The message that closes a connection still belongs to the old connection. */
+  /**
+   * True if the message is the first on a new connection. A message that closes a connection
+   * belongs to the old one.
+   */
   private isOverNewConnection({ connection }: ProtocolLayer, flying: MessageEnvelope): boolean {
     if (flying.type.name === connection?.closed) return false;
     return this.world.links.isNewConnection(flying.from, flying.to);
@@ -368,7 +375,7 @@ export class EventStepper {
     });
   }
 
-  /** Schedules a non-empty inbox to be handled, item by item, starting now. */
+  /** Schedules the node to handle the items in its inbox one by one, starting now. */
   drain(actor: Actor): void {
     if (actor.draining || actor.inbox.length === 0 || isActorBusy(actor)) return;
     actor.draining = true;
@@ -396,7 +403,10 @@ export class EventStepper {
     this.drain(actor);
   }
 
-  /** Resumes a paused actor, and orders its inbox according to `resumeFirst`. */
+  /**
+   * Resumes a paused node. `resumeFirst` decides whether its waiting timers or messages are handled
+   * first.
+   */
   resume(actor: Actor): void {
     const first = actor.resumeFirst;
     actor.paused = false;

@@ -1,6 +1,6 @@
 /**
- * The `ctx` object passed to handlers, created once per layer of each actor. It only forwards calls
- * to the kernel's `KernelHandlerApi`.
+ * The `ctx` object passed to handlers. Each protocol layer of each node has one, which forwards
+ * calls to the kernel.
  */
 import { getLocalTime } from './simulatedNode';
 import type { Actor, ProtocolLayerInstance } from './simulatedNode';
@@ -18,7 +18,10 @@ import type {
   RuleConditionValues,
 } from './protocol';
 
-/** A rule decision before the kernel adds the name of its layer. */
+/**
+ * The result of evaluating a rule's condition, without the name of the protocol layer, which the
+ * kernel adds later.
+ */
 export type LayerRuleDecision = Omit<RuleConditionResult, 'part'>;
 
 const NO_VALUES: RuleConditionValues = {};
@@ -38,8 +41,8 @@ export interface KernelHandlerApi {
   persist(actor: Actor): void;
   rule(actor: Actor, part: number, id: string): void;
   /**
-   * True while an observer records rule decisions. Conditions and their values are recorded only
-   * then.
+   * True if an observer wants to know why rules were applied. Rule conditions and their values are
+   * recorded only then.
    */
   readonly wantsReasons: boolean;
   reason(actor: Actor, part: number, reason: LayerRuleDecision): void;
@@ -50,7 +53,7 @@ export interface KernelHandlerApi {
   spawn(actor: Actor, node: NodeId, us: Micros): void;
 }
 
-/** The handler context for one layer of one actor. */
+/** The `ctx` object for one protocol layer of one node. */
 export class LayerHandlerContext implements MessageContext {
   readonly self: NodeId;
   readonly peers: readonly NodeId[];
@@ -123,8 +126,8 @@ export class LayerHandlerContext implements MessageContext {
     if (this.host.wantsReasons) this.reason(id, 'rule', true, values);
     this.host.rule(this.actor, this.part, id);
   }
-  // Kept small enough to be inlined, so that the compiler can skip allocating `values` when nothing
-  // records them.
+  // This method is small enough to be inlined, so the JavaScript engine can avoid allocating
+  // `values` when they are not recorded.
   when(id: string, holds: boolean, values?: RuleConditionValues): boolean {
     if (this.host.wantsReasons) this.reason(id, 'when', holds, values);
     if (holds) this.host.rule(this.actor, this.part, id);

@@ -1,6 +1,7 @@
 /**
- * Applies the effects that handlers request: sends, timers, disk writes, roles and beliefs. After a
- * `persist()` with nonzero latency, all further effects are deferred until the write completes.
+ * Applies the effects that handlers request, such as sending messages, setting timers and writing
+ * to disk. Effects requested after a `persist()` with nonzero latency wait until the write
+ * completes.
  */
 import { getLocalTime, createUnarmedTimer } from './simulatedNode';
 import type {
@@ -49,8 +50,8 @@ interface StartedWrite {
 }
 
 /**
- * Creating all envelopes from one literal gives them one object shape, which keeps the hot path
- * fast.
+ * Creates a message envelope. Using one object literal for all envelopes lets the JavaScript engine
+ * optimize access to them.
  */
 function createEnvelope(
   sent: number,
@@ -91,7 +92,10 @@ function findMessageType(
   return undefined;
 }
 
-/** Returns -1 for an unknown ID. With so few actors, a linear search is faster than a map. */
+/**
+ * Returns the index of the node with this ID, or -1. There are so few nodes that a linear search is
+ * faster than a map.
+ */
 function findActorIndex(actors: readonly Actor[], id: NodeId): number {
   let at = actors.length - 1;
   while (at >= 0 && (actors[at] as Actor).id !== id) at--;
@@ -175,7 +179,7 @@ export class EffectExecutor implements KernelHandlerApi {
     this.wantsReasons = this.world.reasons !== null;
     actor.parts.forEach((runtime, part) => {
       runtime.durable = writing.durables[part] as object;
-      // A copy, because a snapshot may share the pending state.
+      // Copy the pending state, because a snapshot may share it.
       runtime.state = runtime.part.copyState(
         writing.states[part] as (typeof writing.states)[number],
       );
@@ -222,7 +226,8 @@ export class EffectExecutor implements KernelHandlerApi {
         `${actor.id} sent ${unprefixedMessage.type} to ${to}: no such message type or node`,
       );
     }
-    // Messages of embedded layers carry their prefixed wire name as their type.
+    // A message from an embedded protocol gets that protocol's name as a prefix, as in
+    // `raft/RequestVote`.
     const message = part === 0 ? unprefixedMessage : { ...unprefixedMessage, type: type.wire };
     const { hash, us } = world;
     hash.word(EFFECT_HASH_TAGS.send);
@@ -268,21 +273,30 @@ export class EffectExecutor implements KernelHandlerApi {
     }
   }
 
-  /** An initial leader and its followers are connected at 0 ms, even before their states say so. */
+  /**
+   * True if the scenario starts with these two nodes as leader and follower. They are then
+   * connected from 0 ms, before their states record it.
+   */
   private startsConnected(actor: Actor, { part }: ProtocolLayerInstance, peer: Actor): boolean {
     if (actor.started || actor.incarnation > 1 || part.onInitialState === undefined) return false;
     const leader = this.world.spec.initial.state?.leader;
     return leader === actor.id || leader === peer.id;
   }
 
-  /** Sends the reply, if any, of a crashed process's host to a message that has just arrived. */
+  /**
+   * Sends the "connection refused" reply, if the protocol has one, for a message that reached a
+   * crashed process.
+   */
   refuseConnection(crashed: Actor, { from, part, type, message }: MessageEnvelope): void {
     const reply = crashed.parts[part]?.part.refuse?.({ ...message, type: type.name }) ?? null;
     if (reply === null || from === crashed.index) return;
     this.send(crashed, part, (this.world.actors[from] as Actor).id, reply);
   }
 
-  /** Sends a message over its link. `at` is the index of the receiving layer. */
+  /**
+   * Sends a message over its network link. `at` is the index of the protocol layer that receives
+   * it.
+   */
   private transmit(
     actor: Actor,
     runtime: ProtocolLayerInstance,
@@ -322,7 +336,10 @@ export class EffectExecutor implements KernelHandlerApi {
     );
   }
 
-  /** Finds the receiver's layer with the sender's layer name, falling back to the same index. */
+  /**
+   * Returns the index of the receiver's protocol layer that has the same name as the sender's. If
+   * there is none, uses the sender's index.
+   */
   private findReceivingLayer(target: number, part: number, name: string): number {
     const { parts } = this.world.actors[target] as Actor;
     if (parts[part]?.name === name) return part;
@@ -350,7 +367,7 @@ export class EffectExecutor implements KernelHandlerApi {
     world.effects.push({ do: 'send', sent, to: receiver.id, message });
   }
 
-  /** Returns the slot index for a (layer, name, key) timer, creating the slot on first use. */
+  /** Returns the index of a timer in the node's timer list, and adds the timer on first use. */
   slotOf(actor: Actor, part: number, name: string, key: string): number {
     const { slots } = actor;
     for (let i = 0; i < slots.length; i++) {
@@ -391,8 +408,8 @@ export class EffectExecutor implements KernelHandlerApi {
   }
 
   /**
-   * Arms a timer slot for `due` (true time) and `localDue` (local time). Reuses the existing queue
-   * entry unless that entry is later.
+   * Sets a timer to fire at `due` in simulation time, which is `localDue` on the node's clock. The
+   * timer's existing queue entry is reused unless it is later.
    */
   arm(actor: Actor, index: number, due: Micros, localDue: Micros): void {
     const { world } = this;
@@ -426,7 +443,7 @@ export class EffectExecutor implements KernelHandlerApi {
     const { world } = this;
     const { loUs, hiUs } = actor.writeTime;
     const drawnUs = loUs === hiUs ? loUs : actor.disk.between(loUs, hiUs);
-    // A zero-latency write completes within its step, which must not happen on a stuck disk.
+    // On a stuck disk, a write must take nonzero time. Otherwise it would complete immediately.
     const writeUs = actor.stuck ? Math.max(1, drawnUs) : drawnUs;
     // A leader's disk write may change the set of voters, so leadership must be reevaluated.
     if (actor.leader === actor.id && world.spec.algorithm.voters) world.leadershipDirty = true;
@@ -440,8 +457,8 @@ export class EffectExecutor implements KernelHandlerApi {
     const visibleStates = actor.parts.map((runtime) => runtime.part.copyState(runtime.state));
     const untilUs = actor.stuck ? Infinity : world.us + writeUs;
     this.startedWrite = { untilUs, writeUs, visibleStates, durables, effects: [] };
-    // Always record rule decisions from here on, because an observer may attach before the write
-    // completes.
+    // Record why rules are applied from here on, because an observer may attach before the disk
+    // write completes.
     this.wantsReasons = true;
   }
 
@@ -515,8 +532,8 @@ export class EffectExecutor implements KernelHandlerApi {
   }
 
   /**
-   * Only the outermost layer can refuse a command. An embedded layer's refusal concerns only the
-   * layer above it.
+   * Reports that the node refused the current command. Only the outermost protocol layer can do so;
+   * a refusal by an inner layer concerns only its caller.
    */
   refuse(actor: Actor, part: number, why: CommandSkipReason): void {
     if (part !== 0 || this.command === null) return;

@@ -8,7 +8,10 @@ import { TestClusterDriver } from './testing/clusterDriver';
 import { toyAlgorithm } from './testing/toyAlgorithm';
 import type { ToyState } from './testing/toyAlgorithm';
 
-/** Creates a cluster with all events on hold and n1's two claims in flight (10 ms delay). */
+/**
+ * Creates a cluster in which all events are held back and n1 has sent two leadership claims (10 ms
+ * delay).
+ */
 function startWithHold(options: { writeUs?: number; timers?: boolean } = {}): TestClusterDriver {
   const driver = new TestClusterDriver(toyAlgorithm, { nodes: 3, delayUs: 10_000, ...options });
   return driver.do({ do: 'hold' }).hup('n1');
@@ -94,7 +97,8 @@ describe('choose', () => {
     driver.do({ do: 'hold' }).advance(500_000);
     driver.do({ do: 'choose', node: 'n3', timer: 'wait' });
     expect(driver.role('n3')).toBe('leader');
-    // Claiming canceled n3's `wait` timer. Its `beat` timer is armed but not yet due.
+    // n3 canceled its `wait` timer when it claimed leadership. Its heartbeat timer is set but not
+    // yet due.
     driver.do({ do: 'choose', node: 'n3', timer: 'wait' });
     expect(getLastCommand(driver).why).toBe('notPending');
   });

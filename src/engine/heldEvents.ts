@@ -5,7 +5,7 @@
 import type { HeldEventKind } from '../scenario/types';
 import type { EventQueueItem } from './simulationState';
 
-/** The events that a hold covers. `nodes` lists actor indices; null means all nodes. */
+/** Selects the events to hold back. `nodes` lists node indices, or is null for all nodes. */
 export interface EventHoldFilter {
   readonly kinds: readonly HeldEventKind[];
   readonly nodes: readonly number[] | null;
@@ -22,9 +22,9 @@ const EMPTY_SET: ReadonlySet<number> = new Set();
 
 export class HeldEvents {
   private hold: EventHoldFilter | null = null;
-  /** Overdue items on hold, in the order in which they became due. */
+  /** The events that are being held back, in the order in which they became due. */
   items: EventQueueItem[] = [];
-  /** Sequence numbers of released items, which are exempt from the hold. */
+  /** Sequence numbers of the events that the user has released, which are no longer held back. */
   private free = new Set<number>();
 
   /** The kinds of event currently on hold; empty if there is no hold. */
@@ -32,7 +32,7 @@ export class HeldEvents {
     return this.hold?.kinds ?? NO_KINDS;
   }
 
-  /** True if the hold covers an item of this kind and sequence number at this actor. */
+  /** True if the event with this kind, node and sequence number must be held back. */
   covers(kind: HeldEventKind, actor: number, seq: number): boolean {
     const { hold } = this;
     if (hold === null || !hold.kinds.includes(kind) || this.free.has(seq)) return false;
@@ -40,8 +40,8 @@ export class HeldEvents {
   }
 
   /**
-   * Puts a due item on hold if the hold covers it. Returns true if so, in which case the item is
-   * not an event yet.
+   * Holds back a due event if it matches the current filter. Returns true if the event was held
+   * back.
    */
   tryHold(kind: HeldEventKind, item: EventQueueItem): boolean {
     if (this.hold === null || !this.covers(kind, item.actor, item.seq)) return false;
@@ -49,12 +49,15 @@ export class HeldEvents {
     return true;
   }
 
-  /** Exempts the item with this sequence number from the hold. */
+  /** Lets the event with this sequence number happen even while other events are held back. */
   exempt(seq: number): void {
     if (this.hold !== null) this.free.add(seq);
   }
 
-  /** Starts, replaces or (with null) ends the hold. Returns the items that were on hold. */
+  /**
+   * Sets which events are held back, or stops holding if `hold` is null. Returns the events that
+   * were being held.
+   */
   change(hold: EventHoldFilter | null): readonly EventQueueItem[] {
     const heldItems = this.items;
     this.hold = hold;
@@ -63,17 +66,17 @@ export class HeldEvents {
     return heldItems;
   }
 
-  /** Puts an item returned by `change` back on hold. */
+  /** Holds back an event again after `change` returned it. */
   holdAgain(item: EventQueueItem): void {
     this.items.push(item);
   }
 
-  /** Removes one item from the hold. */
+  /** Removes one event from the list of held events. */
   take(item: EventQueueItem): void {
     this.items = this.items.filter((other) => other !== item);
   }
 
-  /** Discards a crashed actor's held timers and writes. Messages to the actor stay on hold. */
+  /** Discards a crashed node's held timers and disk writes. Messages to the node remain held. */
   forget(actor: number): void {
     if (this.items.length === 0) return;
     this.items = this.items.filter((item) => item.actor !== actor || item.due === 'message');

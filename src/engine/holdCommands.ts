@@ -18,8 +18,8 @@ export class HoldCommands {
   constructor(private readonly world: World) {}
 
   /**
-   * Starts a hold. A second hold replaces the first and releases the events that it no longer
-   * covers.
+   * Starts holding back the events that the command selects. Events held by an earlier command are
+   * released unless this one selects them too.
    */
   hold(command: CommandOf<'hold'>, finder: CommandTargetResolver): CommandResult {
     const { world } = this;
@@ -95,8 +95,8 @@ export class HoldCommands {
   }
 
   /**
-   * Makes a held item the next event, or requeues it if a lookahead put it on hold before its due
-   * time. Returns false if the item is stale.
+   * Makes a held event happen next, or puts it back in the queue if it is not due yet. Returns
+   * false if the event is obsolete.
    */
   private release(item: EventQueueItem): boolean {
     const { world } = this;

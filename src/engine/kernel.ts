@@ -26,7 +26,7 @@ export interface KernelSnapshot {
   readonly fired: number;
 }
 
-/** A command with its sampled time and its index in the command list. */
+/** A command with the time chosen for it and its index in the command list. */
 interface ScheduledCommand {
   readonly spec: CommandSpec;
   readonly index: number;
@@ -78,7 +78,7 @@ export class Kernel {
     return this.world.hash.digest();
   }
 
-  /** Handles exactly one event; false if there is none (see `ended`), or none up to `limitUs`. */
+  /** Handles the next event. Returns false if the run has ended or no event is due by `limitUs`. */
   step(limitUs: Micros = Infinity): boolean {
     if (this.findExceededLimit() !== null) return false;
     const item = this.nextItem();
@@ -99,9 +99,9 @@ export class Kernel {
   }
 
   /**
-   * Returns the time of the next event, or null if there is none. Looking ahead has side effects,
-   * such as moving a paused node's due timer into its inbox, so take snapshots and change commands
-   * first.
+   * Returns the time of the next event, or null if there is none. This has side effects, such as
+   * moving a due timer into a paused node's inbox, so take snapshots and change commands before
+   * calling it.
    */
   nextUs(): Micros | null {
     if (this.findExceededLimit() !== null) return null;
@@ -110,7 +110,7 @@ export class Kernel {
     return us === null || this.isPast(us) ? null : us;
   }
 
-  /** The reason that `step` returns false; null while the run can continue. */
+  /** The reason and time at which the run ended. Null while the run can continue. */
   get ended(): SimulationEnd | null {
     const limit = this.findExceededLimit();
     if (limit !== null) return { reason: limit, us: this.world.us };
@@ -143,8 +143,8 @@ export class Kernel {
   }
 
   /**
-   * Returns the first item that is an event, permanently dropping stale items before it. An item
-   * that a command precedes is not checked yet, because the command may change its outcome.
+   * Returns the next queue item to handle, and discards obsolete items before it. If a command is
+   * due first, the item is not checked yet, because the command may affect it.
    */
   private nextItem(): EventQueueItem | null {
     const { immediate, queue } = this.world;
@@ -179,7 +179,7 @@ export class Kernel {
       .sort((a, b) => a.us - b.us || a.spec.after - b.spec.after || a.index - b.index);
   }
 
-  /** Returns the sampled time of each command, in list order. */
+  /** Returns the time at which each command is scheduled, in the order of the command list. */
   commandTimes(): readonly Micros[] {
     const times = new Array<Micros>(this.scheduledCommands.length).fill(0);
     for (const command of this.scheduledCommands) times[command.index] = command.us;

@@ -1,7 +1,6 @@
 /**
- * Determines the established leaders from node beliefs and ground truth. The kernel tracks them,
- * rather than a checker, because the `leader` target of a command depends on them and must resolve
- * identically in every replay.
+ * Determines which nodes are established leaders. The kernel does this itself, because a command
+ * can target "the leader" and must find the same node in every replay.
  */
 import type { Actor } from './simulatedNode';
 import type { NetworkLinks } from './networkLinks';
@@ -28,8 +27,8 @@ function getReachableCandidates(
 }
 
 /**
- * True if `supporters` form a majority of all candidates, or of each voter group if the algorithm
- * defines groups.
+ * True if `supporters` are a majority of all candidates. If the algorithm has several sets of
+ * voters, each set needs a majority.
  */
 function isMajority(
   supporters: readonly Actor[],
@@ -83,7 +82,9 @@ function findLeadershipEndReason(
   return isMajority(reachable, algorithm, actors, leader, world) ? null : 'linksLost';
 }
 
-/** Returns the leaderships that ended, followed by those that began, each in list order. */
+/**
+ * Returns the nodes that stopped being the leader, followed by the nodes that became the leader.
+ */
 export function findLeadershipChanges(
   algorithm: Algorithm,
   actors: readonly Actor[],

@@ -19,8 +19,8 @@ export class LinkCommands {
     finder: CommandTargetResolver,
   ): CommandResult {
     const { world } = this;
-    // Candidates not named in any group form one additional group. Other unnamed nodes can reach
-    // every group.
+    // Candidates that the command does not list form one more side of the partition. Unlisted
+    // non-candidates can reach every side.
     const groupOf: (number | null)[] = world.actors.map(({ candidate }) => (candidate ? -1 : null));
     const affected: Actor[] = [];
     for (const [number, targets] of groups.entries()) {
@@ -137,7 +137,10 @@ export class LinkCommands {
     return { actors: ends.actors };
   }
 
-  /** `rules` and `spec` hold the same settings, in scenario format and kernel format. */
+  /**
+   * Applies new link settings. `rules` and `spec` are the same settings, in the scenario's format
+   * and in the kernel's.
+   */
   private setRules(
     links: readonly number[] | null,
     rules: NetworkLinkSettings,

@@ -18,7 +18,6 @@ import type {
 } from './protocol';
 import type { HeldEventKind } from '../scenario/types';
 
-/** The kernel state that the views read. */
 export interface WorldViewSource {
   readonly us: Micros;
   readonly events: number;
@@ -96,7 +95,7 @@ class ActorView implements NodeView {
   }
 }
 
-/** A view of the kernel's current ground truth. */
+/** A read-only view of the simulation that always shows its current state. */
 export class LiveWorldView implements WorldView {
   readonly ids: readonly NodeId[];
   readonly candidates: readonly NodeId[];

@@ -14,7 +14,9 @@ type MessageCommand = Extract<CommandAction, { do: 'drop' | 'duplicate' | 'delay
 /** A message together with its queue entry, if it has one. */
 export interface MessageLocation {
   readonly flying: MessageEnvelope;
-  /** Null if the message is queued in the receiver's inbox. */
+  /**
+   * The message's entry in the event queue. Null if the message is waiting in the receiver's inbox.
+   */
   readonly item: EventQueueItem | null;
 }
 
@@ -89,7 +91,8 @@ export class MessageCommands {
       return null;
     }
     const delayUs = Math.round(command.byMs * 1000);
-    // A held message is already overdue, so its delay counts from now.
+    // A message that the user is holding back is already overdue, so its extra delay counts from
+    // now.
     const arrivesUs = Math.max(world.us, flying.arrivesUs) + delayUs;
     const endsUs = Math.max(world.us, item.time) + delayUs;
     world.scheduleMessage(endsUs, receiver, { ...flying, arrivesUs, byHand: true });

@@ -27,11 +27,13 @@ export function hashTextCached(text: string): number {
 
 type FieldHasher = (hasher: RollingHash, value: unknown) => void;
 
-/** A precompiled message schema: field names with their hash functions. */
+/** A message schema prepared for fast hashing: each field name with its hash function. */
 export interface CompiledMessageSchema {
   readonly fields: readonly string[];
   readonly hash: readonly FieldHasher[];
-  /** Number of leading fields up to the last required one. All later fields are optional. */
+  /**
+   * The number of fields up to and including the last required one. All later fields are optional.
+   */
   readonly needed: number;
 }
 
@@ -111,7 +113,7 @@ export function compileMessageSchema(schema: MessageSchema): CompiledMessageSche
 }
 
 /**
- * Returns the single hash word for a boolean, string, null or empty array; null for any other
+ * Returns a 32-bit hash of a boolean, a string, null or an empty array. Returns null for any other
  * value.
  */
 function hashSimpleValue(value: unknown): number | null {

@@ -8,8 +8,8 @@ import type { Micros } from './protocol';
 import type { NetworkDelaySpec } from './runSpec';
 
 /**
- * Quantiles of the normal distribution at 0, 1/256 ... 1 (the ends at 1/1024 from the edge), scaled so
- * that the median is 0 and the 99th percentile is 65,536.
+ * Quantiles of the normal distribution in steps of 1/256. The first and last are taken at 1/1024
+ * and 1023/1024. Values are scaled so that the median is 0 and the 99th percentile is 65,536.
  */
 // prettier-ignore
 const NORMAL_QUANTILES: readonly number[] = [
@@ -62,7 +62,9 @@ const LONG_TAIL_QUANTILES: readonly number[] = [
   72472, 94308, 149912,
 ];
 
-/** The quantile at `fraction` in [0, 1), between two entries by linear interpolation. */
+/**
+ * Returns the quantile at `fraction` in [0, 1), interpolating linearly between two table entries.
+ */
 function interpolateQuantile(table: readonly number[], fraction: number): number {
   const position = fraction * 256;
   const index = Math.floor(position);

@@ -6,7 +6,7 @@
 import type { NetworkLinkSpec, RunSpec } from './runSpec';
 import type { BlockedMessages, LinkName, NodeId, Micros } from './protocol';
 
-/** Actor indices; null matches any actor. */
+/** The nodes at one end of a link, as indices. Null matches any node. */
 type Endpoints = readonly number[] | null;
 
 /** A filter that drops the given message types between the given actors at delivery time. */
@@ -31,14 +31,17 @@ export class NetworkLinks {
    * it.
    */
   private rules: readonly NetworkLinkSpec[];
-  /** Number of sends so far, by link. */
+  /** The number of messages sent on each link so far. */
   private counts: number[];
-  /** Latest scheduled arrival, by link. On a FIFO link, no new message may arrive earlier. */
+  /**
+   * The latest scheduled arrival time on each link. On a FIFO link, a new message may not arrive
+   * earlier.
+   */
   private lastDue: Micros[];
   private cuts: Uint8Array;
   /**
-   * By directed link: 1 if the connection broke and the receiver has not yet been notified of a new
-   * one.
+   * One flag per directed link. It is 1 if the connection broke and the receiver has not been told
+   * of a new one yet.
    */
   private broken: Uint8Array;
   private blocks: readonly MessageDropFilter[] = [];
@@ -72,7 +75,7 @@ export class NetworkLinks {
     );
   }
 
-  /** Counts a send on the link and returns its 1-based number. */
+  /** Counts a message sent on the link and returns its sequence number, starting at 1. */
   nextNumber(link: number): number {
     const number = (this.counts[link] as number) + 1;
     this.counts[link] = number;
@@ -137,8 +140,8 @@ export class NetworkLinks {
   }
 
   /**
-   * Cuts the links between different groups and restores all others. An actor whose group is null
-   * can reach every group.
+   * Partitions the network. `groupOf` gives the side that each node is on, or null for a node that
+   * can reach every side. Links within a side are restored.
    */
   partition(groupOf: readonly (number | null)[]): void {
     const n = this.ids.length;
@@ -172,7 +175,10 @@ export class NetworkLinks {
     return isLifted;
   }
 
-  /** Returns what remains of `block` after removing `lifted`, or null if the two do not overlap. */
+  /**
+   * Returns the parts of the message filter `block` that `lifted` does not cover. Returns null if
+   * the two filters do not overlap.
+   */
   private subtractBlock(
     block: MessageDropFilter,
     lifted: MessageDropFilter,
@@ -202,9 +208,9 @@ export class NetworkLinks {
   }
 
   /**
-   * Returns the groups of candidates connected by two-way links, each with the non-candidates it
-   * can reach, in list order. A non-candidate that two groups can reach appears in both without
-   * merging them.
+   * Returns the sides of the current network partition: sets of candidates connected by two-way
+   * links, with the other nodes that they can reach. A non-candidate can appear in several sets
+   * without merging them.
    */
   groups(): readonly (readonly NodeId[])[] {
     if (this.cached !== null) return this.cached;
@@ -264,7 +270,7 @@ export class NetworkLinks {
     return `${this.ids[Math.floor(link / n)] ?? ''}>${this.ids[link % n] ?? ''}`;
   }
 
-  /** Returns the active message blocks, with node IDs instead of indices. */
+  /** Returns the filters that currently drop messages, with node IDs instead of indices. */
   blocked(): readonly BlockedMessages[] {
     const names = (indices: readonly number[] | null): readonly NodeId[] | null =>
       indices?.map((index) => this.ids[index] as NodeId) ?? null;

@@ -8,7 +8,9 @@ import type { Micros } from './protocol';
 
 const MILLION = 1_000_000;
 
-/** Clock state from the true time `trueUs` onward, when the monotonic clock reads `localUs`. */
+/**
+ * The state of a node's clock. At simulation time `trueUs`, its monotonic clock reads `localUs`.
+ */
 export interface NodeClock {
   readonly trueUs: Micros;
   readonly localUs: Micros;
@@ -25,7 +27,8 @@ export function toLocalTime(clock: NodeClock, trueUs: Micros): Micros {
 }
 
 /**
- * Returns the earliest true time, not before `nowUs`, at which the clock reads at least `localDue`.
+ * Returns the earliest simulation time, not before `nowUs`, at which the node's clock reads at
+ * least `localDue`.
  */
 export function toSimulationDueTime(clock: NodeClock, localDue: Micros, nowUs: Micros): Micros {
   const wanted = localDue - clock.localUs;

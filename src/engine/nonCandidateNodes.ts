@@ -8,7 +8,8 @@ import type { ActorSpec } from './runSpec';
 type Params = { readonly [name: string]: Json };
 
 /**
- * Returns actor specs for the non-candidate nodes, in list order. They never outrank a candidate.
+ * Returns the kernel's description of each node that cannot become leader, such as a client. These
+ * nodes never outrank a candidate.
  */
 export function getNonCandidateSpecs(algorithm: Algorithm, given: Params): readonly ActorSpec[] {
   const otherNodes = algorithm.otherNodes?.(given) ?? [];

@@ -12,7 +12,7 @@ import type {
   Micros,
 } from './protocol';
 
-/** Numeric codes for event kinds. They are part of the trace hash, so append only. */
+/** Numeric codes for event kinds. The trace hash depends on them, so only append to this list. */
 export const EVENT_KIND_CODES = {
   start: 0,
   deliver: 1,
@@ -78,7 +78,7 @@ function growColumn<C extends Column>(column: C, size: number): C {
   return resized;
 }
 
-/** Identifies a timer. Interned, so that events can refer to it by index. */
+/** Identifies a timer. Each name is stored once, and events refer to it by index. */
 interface TimerName {
   readonly part: string;
   readonly name: string;
@@ -86,8 +86,8 @@ interface TimerName {
 }
 
 /**
- * The trace of one run. Events and sends are only appended, except that changing the past truncates
- * them.
+ * The record of all events and sent messages in one run. It is append-only, except that it is
+ * truncated when the user changes the past.
  */
 export class Trace {
   length = 0;
@@ -96,8 +96,8 @@ export class Trace {
   private kinds = new Uint8Array(1024);
   private actors = new Uint8Array(1024);
   /**
-   * For each event, the send index, timer ID or command index, depending on its kind; -1 if there
-   * is none.
+   * For each event, the index of the message, timer or command that it concerns, or -1 if there is
+   * none.
    */
   private refs = new Int32Array(1024);
   private firstSend = new Uint32Array(1024);
@@ -138,7 +138,7 @@ export class Trace {
     this.firstSend = growColumn(this.firstSend, size);
   }
 
-  /** Returns the interned ID under which a timer is stored in `refs`. */
+  /** Returns the numeric ID under which the trace stores this timer. */
   timerId(part: string, name: string, key: string): number {
     const ids = this.timerIds.get(key) ?? [];
     for (const id of ids) {
@@ -150,7 +150,7 @@ export class Trace {
     return id;
   }
 
-  /** Appends a send made by the event that was added last. */
+  /** Records a message sent during the most recent event. */
   addSend(
     from: number,
     to: number,
@@ -214,7 +214,7 @@ export class Trace {
         this.sendFate[sent] = MESSAGE_STATUS_CODES.flying;
       }
     }
-    // Messages that had reached an inbox before the truncation point are queued again.
+    // A message that had reached an inbox before the truncation point is marked as waiting again.
     for (let event = 0; event < events; event++) {
       const sent = this.refs[event] as number;
       if (this.kinds[event] !== EVENT_KIND_CODES.arrive || sent < 0) continue;
@@ -267,12 +267,14 @@ export class Trace {
     return this.sendElection[sent] === 1;
   }
 
-  /** The directed link of a send as `from * 256 + to`, by actor index. */
+  /**
+   * Returns the link on which a message was sent, encoded from node indices as `from * 256 + to`.
+   */
   linkOf(sent: number): number {
     return (this.sendFrom[sent] as number) * 256 + (this.sendTo[sent] as number);
   }
 
-  /** Number of events whose time is <= us. */
+  /** Returns the number of events at or before time `us`. */
   countAt(us: Micros): number {
     let low = 0;
     let high = this.length;

@@ -1,12 +1,12 @@
 /** Merges parameter changes into a scenario's full set of parameters. */
 import type { Algorithm, Json } from './protocol';
 
-/** Parameters by name in scenario units, as passed to `Algorithm.resolveParams`. */
+/** Parameter values by name, as written in a scenario (times in milliseconds). */
 export type ScenarioParams = { readonly [name: string]: Json };
 
 /**
- * Returns `given` with the changes applied. A range given as one number becomes a pair, which
- * handlers expect.
+ * Returns the parameters with the changes applied. A range written as one number is expanded to
+ * [lo, hi], as handlers expect.
  */
 export function applyParamChanges(
   algorithm: Algorithm,

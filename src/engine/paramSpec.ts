@@ -8,8 +8,9 @@ export interface ParamSpec {
   readonly name: string;
   readonly unit: 'ms' | 'count' | 'ratio' | 'flag' | 'choice' | 'text';
   /**
-   * `range`: [lo, hi] or one number; `choice`: one of `choices`; `choiceOrNodes`: one of them or a list of
-   * nodes; `numbers`: a list of at least one number.
+   * The kind of value that the parameter accepts. `range` is [lo, hi] or one number. `choice` is
+   * one of `choices`. `choiceOrNodes` also accepts a list of nodes. `numbers` is a non-empty list
+   * of numbers.
    */
   readonly shape:
     | 'number'
@@ -24,24 +25,24 @@ export interface ParamSpec {
   readonly max?: number;
   readonly choices?: readonly string[];
   /**
-   * A sample value for forms and tests. If the default is null, this value enables the parameter.
-   * For a count, it exercises different behavior, such as several servers instead of one.
+   * An example value for forms and tests. It turns on a parameter whose default is null, or changes
+   * a count, such as from one server to several.
    */
   readonly typical?: Json;
   /**
-   * The value that random trials nearly always use instead of the default, when the default is so
-   * long relative to other timeouts that a run would contain only heartbeats.
+   * The value that fuzz tests usually use instead of the default. Set it if the default is so long
+   * that a test run would contain only heartbeats.
    */
   readonly trial?: Json;
-  /** May be changed during a run by the `set` command. */
+  /** True if a `set` command may change the parameter during a run. */
   readonly live?: boolean;
-  /** Rarely changed, so Settings lists it under "Advanced". */
+  /** True if the Settings form lists the parameter under "Advanced". */
   readonly advanced?: boolean;
   /** Citation for the default value, such as a paper or a real system's source code. */
   readonly source: string;
   /**
-   * Key of a one-line explanation in the presentation's texts. The parameter's label has the key
-   * `<help>.label`, and the label of a choice `<help>.<choice>`.
+   * The translation key of the parameter's help text. Its label uses the key `<help>.label`, and
+   * each choice uses `<help>.<choice>`.
    */
   readonly help: string;
 }

@@ -1,7 +1,6 @@
 /**
- * Types that describe how an algorithm is drawn and narrated, re-exported by the protocol module.
- * The scene and the narration read only this data, so no other module needs to know which algorithm
- * is running.
+ * Types with which an algorithm describes how it is drawn and captioned. The UI reads only this
+ * data, so it does not need to know which algorithm is running.
  */
 import type {
   AnyMessage,
@@ -15,8 +14,8 @@ import type {
 } from './protocol';
 
 /**
- * Role symbols that are distinguishable without color. `keeps` marks a node that has some other
- * responsibility than the elected leadership, such as a store's internal leader or a lock holder.
+ * The symbols that show a node's role without relying on color. `keeps` marks a special role other
+ * than the elected leader, such as a lock holder or a store's internal leader.
  */
 export type RoleGlyph = 'crown' | 'hand' | 'plain' | 'waiting' | 'electing' | 'keeps';
 
@@ -38,24 +37,24 @@ export interface MessageStyle {
   readonly shape: MessageShape;
   readonly color: SemanticColor;
   /**
-   * A payload value worth following, such as a ring token's ID, a fencing token or a ballot. Shown
-   * after the label, or alone when the label does not fit. At most 4 characters are drawn.
+   * A value drawn on the message, such as a ballot number or a fencing token. It follows the label,
+   * or replaces a label that does not fit. At most 4 characters are drawn.
    */
   readonly carries?: number | string;
 }
 
 /**
- * The symbol for a node's kind, drawn inside its disc while its role glyph is `plain`. `server` is
- * an ordinary candidate, `store` a replica of a service, `client` a program that uses a service,
- * `person` a customer, `bank` a resource whose operations must not be repeated, and `gateway` a
- * server that answers users.
+ * The icon for a kind of node, drawn when the node has no role symbol. `server` is an ordinary
+ * candidate, `store` is a service replica, and `client` uses a service. `person` is a customer,
+ * `bank` is a resource whose operations must not be repeated, and `gateway` is a server that
+ * answers users.
  */
 export type NodeKindGlyph = 'server' | 'store' | 'client' | 'person' | 'bank' | 'gateway';
 
 /**
- * Where nodes of a kind are placed. `main`: the layout's ring, circle or lower tier. `service`: the
- * upper tier. `callers`: nodes that send requests to the leader, at one side (below on a phone).
- * `resource`: nodes that the leader acts on, at the other side (above on a phone).
+ * Where a kind of node is drawn. `main` is the central ring, circle or lower row, and `service` is
+ * the upper row. `callers` (nodes that send requests to the leader) are on one side, or below on a
+ * phone. `resource` (nodes that the leader acts on) is the other side, or above on a phone.
  */
 export type NodeKindPlacement = 'main' | 'service' | 'callers' | 'resource';
 
@@ -65,32 +64,32 @@ export type NodeKindPlacement = 'main' | 'service' | 'callers' | 'resource';
  */
 export interface NodeKindStyle {
   readonly glyph: NodeKindGlyph;
-  /** Text key of the name for one node of this kind (replica, client, bank). */
+  /** The translation key of the name for this kind of node, such as "replica" or "client". */
   readonly word: string;
   readonly place: NodeKindPlacement;
   /**
-   * Overrides the presentation's `badge` and `variables` for this node kind, whose state has a
-   * different type from a candidate's.
+   * Replaces the algorithm's default badge for this kind of node, whose state differs from a
+   * candidate's.
    */
   readonly badge?: Presentation['badge'];
   readonly variables?: Presentation['variables'];
   /**
-   * Variables of embedded layers, by layer name. They are listed after the node's own variables.
+   * The variables to display for each embedded protocol, by name. They are listed after the node's
+   * own variables.
    */
   readonly parts?: { readonly [part: string]: Pick<Presentation, 'variables'> };
 }
 
 /**
- * An expiry time: either the due time of an armed timer, or a timestamp stored in a state and read
- * on the given node's clock (its `ctx.now`).
+ * An expiry time. It is either the due time of a timer, or a timestamp on the given node's clock.
  */
 export type Deadline =
   | { readonly timer: string; readonly of: NodeId; readonly key?: string }
   | { readonly untilUs: Micros; readonly clock: NodeId };
 
 /**
- * The decorations that the scene can draw on a node. `label` is always a key in the presentation's
- * texts, and explains the decoration in the legend.
+ * An extra graphic drawn on a node, such as a vote count or a lease. Its `label` is the translation
+ * key of its legend entry.
  */
 export type NodeDecoration =
   /**
@@ -112,7 +111,7 @@ export type NodeDecoration =
       /** Text key for the items counted, if they are not votes (promises, acceptances). */
       readonly label?: string;
     }
-  /** A time window that ends when one of this node's timers fires. It disappears with the timer. */
+  /** A time window, drawn on the node until one of its timers fires or is canceled. */
   | {
       readonly kind: 'window';
       readonly timer: string;
@@ -131,9 +130,9 @@ export type NodeDecoration =
       readonly danger?: boolean;
     }
   /**
-   * A lease drawn as two concentric arcs, each on its own clock: the service's remaining time
-   * outside, the holder's inside. Any time by which the holder's arc exceeds the service's is
-   * marked as dangerous. Null means that side has no lease.
+   * A lease drawn as two arcs. The outer arc is the time left on the service's clock, and the inner
+   * arc the time left on the holder's. Any excess of the inner arc is marked as dangerous. A side
+   * that has no lease is null.
    */
   | {
       readonly kind: 'lease';
@@ -154,7 +153,7 @@ export type NodeDecoration =
     }
   /**
    * A value that the node holds, such as its ring ID or lock number. `swallowed` is the last value
-   * it discarded. `spent` means the value has been revoked but the node does not know yet.
+   * that the node discarded. `spent` is true if the value was revoked without the node knowing.
    */
   | {
       readonly kind: 'token';
@@ -184,11 +183,14 @@ export type NodeDecoration =
       readonly refused?: number | string;
       readonly label?: string;
     }
-  /** The node that this node has voted for or made a promise to, while it knows of no leader. */
+  /**
+   * Shows which candidate this node has voted for or made a promise to. Drawn while the node knows
+   * of no leader.
+   */
   | { readonly kind: 'backs'; readonly node: NodeId; readonly label?: string }
   /**
-   * A workload metric (charges, answers): a label with an optional value. `alarm` marks a value
-   * that indicates an error.
+   * A label on the node with an optional application metric, such as the number of charges. `alarm`
+   * is true if the value indicates an error.
    */
   | {
       readonly kind: 'count';
@@ -216,7 +218,7 @@ export interface RingLayoutOptions {
 
 /** A lease or session of a former leader that must expire before a new leader can take over. */
 export interface BlockingLease {
-  /** Text key of its name, such as "lease". */
+  /** The translation key of the word for what must expire, such as "lease". */
   readonly what: string;
   /** The node that holds the lease; null if it blocks every node. */
   readonly of: NodeId | null;
@@ -226,7 +228,7 @@ export interface BlockingLease {
    */
   readonly isOld?: boolean;
   /**
-   * The message type that ends the lease early. While such a message is in flight, the remaining
+   * The type of message that ends the lease early. While such a message is in flight, the remaining
    * time is unknown.
    */
   readonly endedBy?: string;
@@ -238,13 +240,15 @@ export interface BlockingLease {
 
 /** An algorithm-specific sentence that explains why there is no leader yet. */
 export interface LeaderlessExplanation extends TranslatablePhrase {
-  /** The end of the wait, if known. Fills `{{left}}` in the sentence. */
+  /**
+   * The time at which the wait ends, if known. It fills the `{{left}}` placeholder in the sentence.
+   */
   readonly until?: Deadline;
 }
 
 /**
- * Describes nodes that the only leader will never reach without intervention, and the action that
- * fixes it.
+ * Describes nodes that will never hear from the leader unless the user intervenes, and the action
+ * that fixes this.
  */
 export interface StrandedNodes {
   readonly phrase: TranslatablePhrase;
@@ -253,9 +257,12 @@ export interface StrandedNodes {
   readonly node?: NodeId;
 }
 
-/** A documented difference from the source or the real system that is reported in the runs it affects. */
+/**
+ * A documented difference between the simulation and the paper or real system. The user is told
+ * about it in runs that it affects.
+ */
 export interface DeviationFromSource {
-  /** One of the keys in `about.differs`. */
+  /** The translation key of the description. It must be listed in `about.differs`. */
   readonly key: string;
   /** True if the difference takes effect in this step. `facts` are all facts of the run so far. */
   readonly appliesTo: (step: Step, facts: readonly Fact[]) => boolean;
@@ -266,10 +273,7 @@ export interface DeviationFromSource {
   readonly isRoutine?: true;
 }
 
-/**
- * Describes how an algorithm is drawn and narrated. The scene and the narration do the actual
- * rendering.
- */
+/** Describes how an algorithm's nodes and messages are drawn and captioned. */
 export interface Presentation {
   readonly roles: {
     readonly [role: string]: {
@@ -284,25 +288,28 @@ export interface Presentation {
       readonly outside?: true;
       /** Nodes in this role do not start an election on timeout, so no countdown is drawn. */
       readonly passive?: true;
-      /** A default role that the algorithm may never use, so the fuzzer is not required to reach it. */
+      /**
+       * True if the algorithm may never use this default role, so fuzz tests are not required to
+       * reach it.
+       */
       readonly isOptional?: true;
     };
   };
-  /** Styles by node kind, covering `Algorithm.kinds` and the kinds that workloads add. */
+  /** The appearance of each kind of node, including the kinds that workloads add. */
   readonly kinds?: { readonly [kind: string]: NodeKindStyle };
   readonly messages: { readonly [type: string]: (message: AnyMessage) => MessageStyle };
   /** True for traffic that recurs when nothing is wrong (heartbeats, pings). */
   readonly routine: (message: AnyMessage) => boolean;
   /**
-   * Timers to display. For a `detection` timer, the longest setting bounds how long a leader crash
-   * can go unnoticed.
+   * The timers to draw. The longest setting of a `detection` timer is the longest time that a
+   * leader crash can go unnoticed.
    */
   readonly waits: {
     readonly [timer: string]: {
       readonly word: string;
       readonly arc: boolean;
       readonly detection?: boolean;
-      /** The leader sends a round of heartbeats each time it sets this timer. */
+      /** True if the leader sends heartbeats each time it sets this timer. */
       readonly heartbeat?: boolean;
       /**
        * Text key of the legend entry for the timer's arc, which says what the node does on expiry.
@@ -319,19 +326,19 @@ export interface Presentation {
     readonly detectionUs: Micros;
   };
   /**
-   * Translation key of the name for one election attempt (such as "ballot"), if the node's badge
-   * shows a different number.
+   * The translation key of the algorithm's word for an election attempt, such as "ballot". Needed
+   * only if the node's badge shows a different number.
    */
   readonly attemptWord?: string;
   /**
-   * Text key of the reason a node is the leader ("it holds the lock"). Sentences then give this
-   * reason instead of the attempt number, which means little to readers.
+   * The translation key of the reason a node is the leader, such as "it holds the lock". If set,
+   * captions give this reason instead of the term or ballot number.
    */
   readonly leadsBy?: string;
   /**
-   * Returns the text key of the reason this node is the leader, shown with the attempt number ("a
-   * majority elected it", in term 2), or null if there is nothing to add. `began` is true if the
-   * node has led since the run began.
+   * Returns the translation key of how this node became the leader, such as "a majority elected
+   * it", or null to give no reason. The reason is shown with the term or ballot. `began` is true if
+   * the node has led since the run began.
    */
   readonly electedBy?: (leader: {
     readonly node: NodeId;
@@ -339,26 +346,30 @@ export interface Presentation {
     readonly params: object;
     readonly began: boolean;
   }) => string | null;
-  /** While there is no leader, returns the lease or session that blocks a takeover, or null. */
+  /**
+   * Returns the lease or session that must expire before a new leader can take over, or null if
+   * there is none. Called only while there is no leader.
+   */
   readonly heldBy?: (world: WorldView) => BlockingLease | null;
   /**
-   * While there is no leader, returns an algorithm-specific explanation of what is missing, or
-   * null.
+   * Returns a sentence that explains why there is no leader, or null if the algorithm has nothing
+   * specific to say.
    */
   readonly explainNoLeader?: (world: WorldView) => LeaderlessExplanation | null;
   /**
-   * While there is one leader, describes anything unusual, or returns null. Replaces the usual
-   * reason for its leadership.
+   * Returns a sentence about anything unusual in the current leader's situation, or null if all is
+   * normal. It is shown instead of the reason the node is the leader.
    */
   readonly underLeader?: (world: WorldView, leader: NodeId) => TranslatablePhrase | null;
   /**
-   * Returns the translation key that describes what a paused leader will do on resuming, before it
-   * checks that it still leads. Null if there is nothing.
+   * Returns the translation key of what a paused leader will do when it resumes, before checking
+   * that it is still the leader. Returns null if it will do nothing.
    */
   readonly onWaking?: (world: WorldView, node: NodeId) => string | null;
   /**
-   * Called while there is one leader and only routine messages are in flight. Returns null if the
-   * cluster is healthy or will recover by itself.
+   * Returns the nodes that will never hear from the leader without user action, or null if there
+   * are none. Called when there is one leader and only routine messages, such as heartbeats, are in
+   * flight.
    */
   readonly stranded?: (world: WorldView, leader: NodeId) => StrandedNodes | null;
   /**
@@ -368,11 +379,13 @@ export interface Presentation {
   readonly aboutNodes?: {
     readonly [action: string]: (world: WorldView, node: NodeId) => boolean;
   };
-  /** Returns the text key and value of a node's badge (such as term 2), or null. */
+  /**
+   * Returns the label and number shown on a node, such as "term 2". Returns null to show no badge.
+   */
   readonly badge: (state: LayerState) => { readonly word: string; readonly value: number } | null;
   /**
-   * Caption functions by rule ID, used when that rule is the most significant in a step. A null
-   * result selects the generic caption.
+   * Functions that write a step's caption, by the ID of the most significant rule applied in that
+   * step. If a function returns null, the generic caption is used.
    */
   readonly sentences: { readonly [rule: string]: (step: Step) => TranslatablePhrase | null };
   /**
@@ -385,9 +398,9 @@ export interface Presentation {
     readonly help?: string;
   }[];
   /**
-   * Names of the variables that get a column in the Overview's node table, beside the role, badge and
-   * leader. A column's heading is the text `column.<name>`, or else the name. A kind of node that has
-   * none of these variables shows its first two simple values.
+   * The variables that get their own column in the Overview panel's node table. The heading is the
+   * text with the key `column.<name>`, or else the variable name. A node with none of these
+   * variables shows its first two simple values.
    */
   readonly keyVariables?: readonly string[];
   readonly decorations: (
@@ -402,14 +415,17 @@ export interface Presentation {
   readonly about: { readonly assumes: readonly string[]; readonly differs: readonly string[] };
   readonly deviations?: readonly DeviationFromSource[];
   /**
-   * `ring`: nodes in order, each linked to its neighbor and skipping nodes that are down. `circle`:
-   * every node talks to every other. `tiers`: `service` nodes above, `main` nodes below. With more
-   * than 25 `main` nodes, the scene may use a grid instead of a circle.
+   * How nodes are arranged. `ring` links each node to its next running neighbor. `circle` is for
+   * nodes that all talk to each other, and may become a grid above 25 nodes. `tiers` puts service
+   * nodes above the others.
    */
   readonly layout: 'ring' | 'circle' | 'tiers';
   readonly ring?: RingLayoutOptions;
-  /** Set if candidates have `queue` decorations, so that they are drawn in the order of the queue. */
+  /** True if candidates wait in a queue for leadership. They are then drawn in queue order. */
   readonly hasQueue?: true;
-  /** All texts of this algorithm by language, then key. i18next templates: `{{name}}`. */
+  /**
+   * The algorithm's UI texts, by language and then by key. They are i18next templates with
+   * `{{name}}` placeholders.
+   */
   readonly texts: { readonly en: { readonly [key: string]: string } };
 }

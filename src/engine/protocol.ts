@@ -39,9 +39,9 @@ export type Json =
   | { readonly [key: string]: Json };
 
 /**
- * The type of a message field, which determines how it is hashed and displayed. Any kind can be
- * hashed as null; nullable fields use `intOrNull` and its siblings so that their types allow it.
- * `maybe` is an optional field, which contributes nothing to the hash when absent.
+ * The type of a message field, which determines how it is hashed and displayed. For a nullable
+ * field, use `intOrNull`, `textOrNull` or `idOrNull`. `maybe` is an optional field, which is not
+ * hashed when absent.
  */
 export type MessageFieldKind =
   | 'int'
@@ -53,8 +53,8 @@ export type MessageFieldKind =
   | { readonly maybe: 'int' | 'bool' | 'text' | 'id' };
 
 /**
- * The fields of a message type in their declared order: the order in which they are hashed.
- * `{ '*': 'json' }` allows any fields.
+ * The fields of a message type. They are hashed in the order declared. `{ '*': 'json' }` allows any
+ * fields.
  */
 export type MessageSchema = { readonly [field: string]: MessageFieldKind };
 
@@ -104,8 +104,9 @@ export interface AnyMessage {
 }
 
 /**
- * The message types that elect or announce a leader. A type counts `always`, only as a `reply` to
- * such a message, or when a predicate accepts the message and the step that sends it.
+ * Says which message types count as election messages. With `always`, every message of the type
+ * counts. With `reply`, only replies to election messages count. A function decides for each
+ * message.
  */
 export type ElectionMessages<T extends string = string> = {
   readonly [K in T]?: 'always' | 'reply' | ((message: AnyMessage, step: Step) => boolean);
@@ -133,7 +134,10 @@ export interface NodeEnv<P = object> {
   readonly all: readonly NodeId[];
   /** Returns all nodes of the named kind in list order, or an empty list for an unknown kind. */
   readonly of: (kind: string) => readonly NodeId[];
-  /** Returns a node's priority; higher wins. Defaults to its 1-based position in the list. */
+  /**
+   * Returns a node's priority, where higher wins. The default is the node's position in the
+   * scenario's node list, starting at 1.
+   */
   readonly rank: (id: NodeId) => number;
   readonly params: Readonly<P>;
 }
@@ -141,7 +145,10 @@ export interface NodeEnv<P = object> {
 /** The leader and logs of a cluster that has already been running, from a scenario's `initial`. */
 export interface InitialState {
   readonly leader: NodeId | null;
-  /** Terms of the entries of each node's log, by node; nodes not named have an empty log. */
+  /**
+   * Each node's initial log, given as the term of each entry. Nodes that are not listed have an
+   * empty log.
+   */
   readonly logs: { readonly [node: NodeId]: readonly number[] };
 }
 
@@ -160,17 +167,18 @@ export interface Context<
   /** This node's wall clock, which can jump. Use it for timestamps that other nodes read. */
   readonly wallTime: Micros;
   /**
-   * Sends a message. A message to the node itself is delivered as the next event and is not
-   * counted.
+   * Sends a message. A message to the node itself is delivered as the next event and is left out of
+   * message counts.
    */
   send(to: NodeId, message: MessageOf<M>): void;
   /** Sends to every peer in list order. */
   broadcast(message: MessageOf<M>): void;
   /**
-   * Arms the (name, key) timer to fire after `us` on the local clock. Arming it again restarts it.
+   * Sets a timer to fire after `us` on this node's clock. Setting a timer with the same name and
+   * key restarts it.
    */
   setTimer(name: T, us: Micros, key?: string): void;
-  /** Disarms the timer of (name, key); nothing happens if it is not armed. */
+  /** Cancels the timer with this name and key. Does nothing if the timer is not set. */
   cancelTimer(name: T, key?: string): void;
   readonly random: {
     /** Returns a random integer in [lo, hi] from this node's own stream. */
@@ -182,8 +190,8 @@ export interface Context<
    */
   becomes(role: string, why: string): void;
   /**
-   * Records which node this node believes is the leader (null if it knows of none), and in which
-   * attempt.
+   * Records which node this node considers the leader, and in which term or ballot. `leader` is
+   * null if it knows of none.
    */
   believes(leader: NodeId | null, attempt: Attempt | null): void;
   /**
@@ -198,19 +206,19 @@ export interface Context<
    */
   persist(): void;
   /**
-   * Records that an unconditional pseudocode rule, or an "else" branch, was applied. `values` feed
-   * its caption and the Why panel. Has no effect on the run.
+   * Records that a pseudocode rule without a condition, or an "else" branch, was applied. The UI
+   * uses `values` to explain the step. Has no effect on the run.
    */
   rule(id: R, values?: RuleConditionValues): void;
   /**
-   * Records a rule's final condition and returns `holds`. If it holds, the rule counts as applied.
-   * `values` are recorded only when an observer asks for them, so a plain literal costs nothing
-   * otherwise.
+   * Records the last condition of a pseudocode rule, and returns `holds`. If the condition holds,
+   * the rule counts as applied. `values` are kept only if an observer asks for them, so passing
+   * them is otherwise free.
    */
   when(id: R, holds: boolean, values?: RuleConditionValues): boolean;
   /**
-   * Records a condition that precedes a rule's final `when`, and returns `holds`. Call in
-   * evaluation order.
+   * Records a condition of a pseudocode rule other than its last one, and returns `holds`. Call in
+   * the order of evaluation.
    */
   given(id: R, holds: boolean, values?: RuleConditionValues): boolean;
   /** Adds a free-form note to the trace. Has no effect on the run. */
@@ -225,14 +233,13 @@ export interface Context<
   /** Synchronously notifies the layer or workload above this one. */
   up(event: InterLayerCall): void;
   /**
-   * Restarts a node that is down, after `us` of true time. Used by workloads that repair servers.
+   * Restarts a crashed node after `us` of simulation time. Used by workloads that repair servers.
    */
   spawn(node: NodeId, us: Micros): void;
 }
 
 /**
- * The notification that a workload's layer receives when its node's belief about the leader
- * changes.
+ * Tells the application on a node that the node now considers a different node the leader, or none.
  */
 export interface LeaderBeliefChange {
   /** The node now believed to be the leader; null if none is known. */
@@ -240,8 +247,8 @@ export interface LeaderBeliefChange {
   /** True if this node believes that it is the leader. */
   readonly mine: boolean;
   /**
-   * The number that orders leaders (term, ballot, sequence or generation); null if the algorithm
-   * has none.
+   * A number that increases with each new leader, such as a term or ballot. Null if the algorithm
+   * has no such number.
    */
   readonly token: number | null;
 }
@@ -269,11 +276,11 @@ export interface InterLayerCall {
  */
 type Method<A extends readonly unknown[], R = void> = { bivariant(...args: A): R }['bivariant'];
 
-/** Defines how a layer's peers learn that a process crashed. */
+/** Describes how other nodes learn that a process has crashed. */
 export interface ConnectionCloseSpec<S, T extends string> {
   /**
-   * The message type, without fields, that the crashed process's host sends to close the
-   * connection.
+   * The type of message that the crashed process's machine sends to close a connection. The message
+   * has no fields.
    */
   readonly closed: T;
   /** True if a node in this state has an open connection to `other`. */
@@ -300,7 +307,7 @@ export interface ProtocolLayer<
   readonly suspect: T | '';
   /** Returns the volatile state and the initial `stable`. Must be pure. */
   readonly init: Method<[env: NodeEnv<P>], S>;
-  /** Copies the scalars of the state and of `stable`; everything nested is shared. */
+  /** Returns a shallow copy of the state and of its `stable` object. Nested values are shared. */
   readonly copyState: Method<[state: S], S>;
   readonly onStart: Method<[state: S, ctx: Context<M, T, P>]>;
   /**
@@ -332,8 +339,8 @@ export interface ProtocolLayer<
     readonly [name: string]: Method<[state: S, event: InterLayerCall, ctx: Context<M, T, P>]>;
   };
   /**
-   * Called on a node's last layer, within the same step, when the node's belief about the leader
-   * changes.
+   * Called when the node learns of a new leader or loses its leader. Only the node's last protocol
+   * layer is called, within the same step.
    */
   readonly onLeads?: Method<[state: S, leads: LeaderBeliefChange, ctx: Context<M, T, P>]>;
   /**
@@ -362,8 +369,8 @@ export interface ProtocolLayer<
    */
   readonly wallClock?: Method<[params: P], boolean>;
   /**
-   * Marks a workload layer. Its wire names never get a prefix, and as a node's last layer it starts
-   * together with the node.
+   * True for an application (workload) layer. Its message types get no prefix. As a node's last
+   * layer, it starts together with the node.
    */
   readonly plain?: true;
 }
@@ -378,12 +385,12 @@ export interface NodeKind {
   readonly order: readonly string[];
 }
 
-/** Groups of voters. A decision needs a majority in every group. */
+/** The sets of nodes that vote. A decision needs a majority in every set. */
 export type VoterGroups = readonly (readonly NodeId[])[];
 
 /**
- * Determines when a node counts as the established leader: a majority follows it, its whole
- * connected component follows it, or a service has granted it leadership.
+ * Determines when a node counts as the leader. `majority`: a majority follows it. `component`: all
+ * nodes connected to it follow it. `granted`: a service has granted it leadership.
  */
 export type LeadershipRule = 'majority' | 'component' | 'granted';
 
@@ -411,7 +418,7 @@ export type VariantOverrides = Partial<
 /** A node that cannot become the leader, such as a client. */
 export interface NonCandidateNode {
   readonly id: NodeId;
-  /** A key of `Algorithm.kinds`. */
+  /** The kind of node. It must be a key of `Algorithm.kinds`. */
   readonly kind: string;
   /** Priority among nodes of the same kind; higher wins. Defaults to 0. */
   readonly priority?: number;
@@ -419,7 +426,7 @@ export interface NonCandidateNode {
 
 /** An application that runs on top of an election algorithm and uses its leader. */
 export interface WorkloadRuntimeInfo {
-  /** The `kind` in a scenario's `workload`. */
+  /** The ID by which a scenario selects this workload, in `workload.kind`. */
   readonly id: string;
   /** Incremented whenever behavior or a default changes. */
   readonly version: number;
@@ -435,13 +442,16 @@ export interface WorkloadRuntimeInfo {
   ) => { readonly [name: string]: number };
   /** Names of the metrics that are gauges. All other metrics are counters that only increase. */
   readonly levels?: readonly string[];
-  /** Returns the names of the duration metrics that measure an outage still in progress. */
+  /**
+   * Returns the names of the duration metrics that are still growing because an outage has not
+   * ended.
+   */
   readonly ongoing?: (world: WorldView) => readonly string[];
 }
 
 /** A workload that has been attached to an algorithm. */
 export interface AttachedWorkload extends WorkloadRuntimeInfo {
-  /** The type names of the workload's own messages, none of which is a vote or a promise. */
+  /** The workload's own message types. These never count as votes or promises. */
   readonly messages: readonly string[];
 }
 
@@ -459,47 +469,43 @@ export interface Algorithm {
    */
   readonly recovers?: false;
   /**
-   * True: nodes forward every copy of a message, so a network that duplicates messages multiplies them at each hop.
-   * Fuzzing then expects such a run to reach a limit.
+   * True if nodes forward every copy of a message, so that network duplicates multiply at each hop.
+   * Fuzz tests then expect such a run to hit a run limit.
    */
   readonly forwardsDuplicates?: true;
   /**
-   * Returns what a node needs in order to rejoin if a fault can exclude it permanently: a restart,
-   * or an election started by a suspicion. Checks require no leader for such nodes until then.
-   * Takes parameters in scenario units. Null or omitted means that nodes rejoin by themselves.
+   * Returns what a node needs to rejoin after a fault has excluded it: a restart, or an election
+   * started by a suspicion. Until then, checks do not require the node to have a leader. If this is
+   * omitted or returns null, nodes rejoin by themselves. Time parameters are in milliseconds.
    */
   readonly rejoinsBy?: (params: {
     readonly [name: string]: Json;
   }) => 'restart' | 'suspicion' | null;
   /**
-   * True if electing a leader requires a connected majority of candidates even though the
-   * leadership rule is not `majority`. If omitted, only the `majority` rule requires one.
+   * True if the algorithm can elect a leader only while a majority of candidates is connected.
+   * Algorithms whose leadership rule is `majority` need not set this.
    */
   readonly quorum?: boolean;
   /**
-   * For algorithms with membership changes, returns the voters as `node` sees them, or according to
-   * the newest log if `node` is null. With two groups, each needs a majority. Null or omitted means
-   * all candidates.
+   * Returns the voting members as `node` sees them, for algorithms with membership changes. If
+   * `node` is null, the newest log decides. If two sets are returned, each needs a majority. If
+   * this is omitted or returns null, all candidates vote.
    */
   readonly voters?: (world: WorldView, node: NodeId | null) => VoterGroups | null;
   /** Variant names, with the default first. Empty if the algorithm has no variants. */
   readonly variantNames: readonly string[];
   /**
-   * Overrides by variant name. A variant that is a different protocol brings its own layers and
-   * rules. `applyAlgorithmVariant` applies the overrides before a run. The algorithm's own `params` lists
-   * the parameters of all variants.
+   * The properties that each variant overrides, by variant name. `applyAlgorithmVariant` applies
+   * them before a run. The algorithm's own `params` lists the parameters of all variants.
    */
   readonly variants?: { readonly [variant: string]: VariantOverrides };
   readonly params: readonly ParamSpec[];
-  /**
-   * Node kinds by name, such as `replica` or `candidate`. `candidates` names the kind that can be
-   * elected.
-   */
+  /** The kinds of node in this algorithm, by name, such as `replica` or `candidate`. */
   readonly kinds: { readonly [kind: string]: NodeKind };
   readonly candidates: string;
   /**
-   * Returns the non-candidate nodes, such as a service's clients, from parameters in scenario units
-   * with defaults filled in. They follow the candidates in list order and never lead.
+   * Returns the nodes that can never become leader, such as a service's clients. They are listed
+   * after the candidates. `params` includes defaults and has times in milliseconds.
    */
   readonly otherNodes?: (params: { readonly [name: string]: Json }) => readonly NonCandidateNode[];
   /** The attached workload, which adds its own layers and node kinds. */
@@ -510,20 +516,27 @@ export interface Algorithm {
    */
   readonly resolveParams: (params: { readonly [name: string]: Json }) => object;
   /**
-   * Returns text keys of warnings for parameters that the real system rejects or that break its
-   * guarantees. The scenario still runs. `doubt.noLeader` means that no leader can last.
+   * Returns the translation keys of warnings about parameter values that the real system rejects or
+   * that break its guarantees. The scenario still runs. The key `doubt.noLeader` warns that no
+   * leader can last.
    */
   readonly getParamWarnings?: (params: object) => readonly string[];
-  /** Returns the node whose operations can currently take effect, according to ground truth. */
+  /**
+   * Returns the node whose operations can actually take effect now, regardless of what the nodes
+   * believe.
+   */
   readonly authority: (
     world: WorldView,
   ) => { readonly leader: NodeId; readonly token: number } | null;
   /**
-   * Returns the leader of the service behind the candidates according to ground truth, or null.
-   * Resolves the `store-leader` target. Omitted if there is no such service.
+   * Returns the leader among the replicas of the coordination service, or null if there is none.
+   * Commands use it for the `store-leader` target. Omitted if the algorithm uses no such service.
    */
   readonly storeLeader?: (world: WorldView) => NodeId | null;
-  /** The messages counted in an election's `protocolMessages`. If omitted, none are counted. */
+  /**
+   * The message types that count toward an election's message total (`protocolMessages`). If
+   * omitted, none are counted.
+   */
   readonly electionMessages?: ElectionMessages;
   readonly rules: readonly PseudocodeRule[];
   /** The conditions of the algorithm's rules, shown in the UI's Why panel. */
@@ -555,7 +568,7 @@ export interface ElectionPropertyChecks<P = object> {
 /** A named example scenario, with a hint on what to watch. `scenario` is a scenario document. */
 export interface ScenarioPreset {
   readonly id: string;
-  /** `title` and `watch` are keys in the presentation's texts. */
+  /** The translation key of the scenario's title. */
   readonly title: string;
   readonly watch: string;
   readonly scenario: Json;
@@ -584,10 +597,9 @@ export interface RuleCondition {
 }
 
 /**
- * Explains, by rule ID, why a rule was or was not applied, based on a step's message and prior
- * state. Each function returns null if the step never reached the rule, or else its conditions,
- * which all hold exactly when the rule was applied (an empty list means it is unconditional).
- * Loaded on demand; runs do not depend on it.
+ * Functions that explain why a rule was or was not applied in a step, by rule ID. Each returns the
+ * rule's conditions, or null if the step never reached the rule. The rule was applied exactly when
+ * all conditions hold. The table is loaded on demand and never affects a run.
  */
 export type RuleConditionTable = {
   readonly [rule: string]: (step: Step) => readonly RuleCondition[] | null;

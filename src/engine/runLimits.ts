@@ -3,7 +3,10 @@
 export const RUN_LIMITS = {
   instantEvents: 10_000,
   runEvents: 5_000_000,
-  /** Sent and not yet delivered or dropped: includes messages that are held or wait in an inbox. */
+  /**
+   * The maximum number of messages that are sent but not yet delivered or dropped. This includes
+   * messages that are held back or waiting in an inbox.
+   */
   messagesInFlight: 50_000,
 } as const;
 

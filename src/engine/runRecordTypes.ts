@@ -1,6 +1,6 @@
 /**
- * Types that describe a run: events, steps, facts and ground truth. Re-exported by the protocol
- * module.
+ * Types that describe the events of a run and the state of the simulation. Re-exported by the
+ * protocol module.
  */
 import type { AnyMessage, Attempt, Json, NodeId, LayerState, Micros } from './protocol';
 import type { CommandSkipReason } from './skipReasons';
@@ -37,12 +37,12 @@ export type MessageDeliveryStatus =
  * One message sent over one link. `name` has the form `n1>n2#14`, or `n1>n2#14b` for a duplicate.
  */
 export interface SentMessageRecord {
-  /** Index among all sends of the run. */
+  /** The message's index among all messages sent in the run. */
   readonly index: number;
   readonly name: string;
   readonly from: NodeId;
   readonly to: NodeId;
-  /** Wire name, prefixed for embedded layers (`raft/RequestVote`). */
+  /** The message type. Messages of an embedded protocol have a prefix, as in `raft/RequestVote`. */
   readonly type: string;
   readonly sentUs: Micros;
   /** The scheduled arrival time. The UI must not reveal it while showing an earlier time. */
@@ -67,17 +67,20 @@ export interface InFlightMessage {
   readonly arrivesUs: Micros;
   /** True if the message is queued in the inbox of a busy or paused node. */
   readonly waiting: boolean;
-  /** True if a hold covers the message, so that it is not delivered until the user releases it. */
+  /** True if the user is holding the message back, so it is not delivered until released. */
   readonly held: boolean;
 }
 
-/** An upcoming delivery, timer or disk write that the `hold` command covers or could cover. */
+/** An upcoming message delivery, timer or disk write, which the user can hold back and release. */
 export type PendingEvent = {
   /** The node at which the event will happen. */
   readonly node: NodeId;
-  /** Due time, in true time. May be in the past for a held event. */
+  /**
+   * The simulation time at which the event is due. It can be in the past if the event is being held
+   * back.
+   */
   readonly dueUs: Micros;
-  /** True if a hold covers the event, so that it will not happen until released. */
+  /** True if the user is holding the event back, so it does not happen until released. */
   readonly held: boolean;
 } & (
   | { readonly what: 'message'; readonly flight: InFlightMessage }
@@ -92,19 +95,22 @@ export interface EventRecord {
   readonly kind: EventKind;
   /** The node that handled the event; null for a command. */
   readonly actor: NodeId | null;
-  /** Index of the send, for `deliver`, `drop` and `arrive` events. */
+  /**
+   * The index of the message that this event delivers, drops or queues. Null for other kinds of
+   * event.
+   */
   readonly message: number | null;
   readonly timer: { readonly part: string; readonly name: string; readonly key: string } | null;
   /** Index into the command list. */
   readonly command: number | null;
-  /** The messages that this event sent, as a half-open range of send indices. */
+  /** The indices of the messages that this event sent, as a range [start, end). */
   readonly sends: readonly [number, number];
 }
 
 /**
- * One effect of a step. Sends are identified by index. Messages and rules of embedded layers are
- * prefixed with the layer name (`raft/RequestVote`, `raft:RV3`); their role and belief changes are
- * not reported.
+ * One effect of a step, such as a sent message or a role change. Messages and rules of an embedded
+ * protocol have its name as a prefix (`raft/RequestVote`, `raft:RV3`). Its role and leader changes
+ * are not reported.
  */
 export type StepEffect =
   | {
@@ -139,8 +145,9 @@ export interface RuleConditionResult {
 }
 
 /**
- * One step, as seen by checkers, captions and the Why panel. `before` and `after` are the states of
- * the acting node's outermost layer; null if no node acted or the node had not started.
+ * The full details of one event. `before` and `after` are the states of the outermost protocol
+ * layer of the node that handled it. They are null if no node handled it or the node had not
+ * started.
  */
 export interface Step {
   readonly event: EventRecord;
@@ -158,17 +165,14 @@ export interface Step {
   };
   readonly effects: readonly StepEffect[];
   /**
-   * The handlers' rule decisions in order, with rule IDs as in `effects`. Absent unless the
-   * observer asked for them.
+   * The rule conditions that the handlers evaluated, in order. Absent unless the observer asked for
+   * them.
    */
   readonly reasons?: readonly RuleConditionResult[];
   /** The message handled or dropped, with its sender. */
   readonly message: AnyMessage | null;
   readonly from: NodeId | null;
-  /**
-   * True if the user determined when this step happened, directly or by holding an event, rather
-   * than the network or a timer.
-   */
+  /** True if the user, rather than the network or a timer, decided when this step happened. */
   readonly byHand: boolean;
   readonly params: object;
   /** The state of all nodes and layers after the step. */
@@ -204,15 +208,18 @@ export type Fact = { readonly event: number; readonly us: Micros } & (
   | { readonly fact: 'paused'; readonly node: NodeId }
   | { readonly fact: 'resumed'; readonly node: NodeId }
   /**
-   * Links were cut or restored. Holds the resulting connected groups in list order, and all cut
-   * links.
+   * Network links went down or came back up. Lists the resulting sets of connected nodes and all
+   * links that are down.
    */
   | {
       readonly fact: 'links';
       readonly groups: readonly (readonly NodeId[])[];
       readonly cuts: ReadonlySet<LinkName>;
     }
-  /** The settings of the given links (null for all) changed for future sends. */
+  /**
+   * The settings of some network links changed for future messages. `links` is null if all links
+   * changed.
+   */
   | {
       readonly fact: 'rules';
       readonly links: readonly LinkName[] | null;
@@ -220,13 +227,13 @@ export type Fact = { readonly event: number; readonly us: Micros } & (
       /** Minimum and maximum delay under the new settings. Absent if the delay did not change. */
       readonly delayUs?: { readonly min: Micros; readonly max: Micros };
     }
-  /** Message types were blocked or unblocked. Holds all blocks now in effect. */
+  /** Message types were blocked or unblocked. Lists everything that is now blocked. */
   | { readonly fact: 'blocks'; readonly blocked: readonly BlockedMessages[] }
-  /** Parameters changed. Holds all current values, in scenario units. */
+  /** Parameters changed. Lists all current values, with times in milliseconds. */
   | { readonly fact: 'params'; readonly params: { readonly [name: string]: Json } }
   /**
-   * A clock changed. Holds its new rate, the wall clock's jump, and whether the node's deadlines
-   * use the wall clock.
+   * A node's clock changed. Records the new rate, the size of any wall clock jump, and whether the
+   * node's timeouts use the wall clock.
    */
   | {
       readonly fact: 'clock';
@@ -237,7 +244,10 @@ export type Fact = { readonly event: number; readonly us: Micros } & (
     }
   /** A node's disk was wiped, except for the variables in `keep`. */
   | { readonly fact: 'wiped'; readonly node: NodeId; readonly keep: readonly string[] }
-  /** A node's disk changed. Holds its maximum write latency and whether it is stuck. */
+  /**
+   * A node's disk settings changed. Records the maximum write latency and whether the disk is
+   * stuck.
+   */
   | {
       readonly fact: 'disk';
       readonly node: NodeId;
@@ -271,7 +281,7 @@ export type Fact = { readonly event: number; readonly us: Micros } & (
       readonly effect: 'done' | 'missed';
       /** The reason the command was skipped; empty if it took effect. */
       readonly why: CommandSkipReason | '';
-      /** For a command on a single message, the index of that message's send. */
+      /** The index of the affected message, if the command acts on a single message. */
       readonly message?: number;
     }
 );
@@ -279,14 +289,17 @@ export type Fact = { readonly event: number; readonly us: Micros } & (
 /** The reason a leadership period ended. */
 export type LeadershipEndReason = 'crashed' | 'steppedDown' | 'linksLost' | 'leaseLost';
 
-/** An established leader: a node that currently satisfies the algorithm's leadership rule. */
+/**
+ * A node that currently counts as the leader by the algorithm's own criterion, such as having a
+ * majority.
+ */
 export interface Leadership {
   readonly node: NodeId;
   readonly attempt: Attempt;
   readonly sinceUs: Micros;
 }
 
-/** An armed timer. Its times are in true time, regardless of the node's clock. */
+/** A timer that is set. Its times are in simulation time, not on the node's own clock. */
 export interface TimerView {
   readonly part: string;
   readonly name: string;
@@ -298,7 +311,7 @@ export interface TimerView {
 /** A read-only view of a node's current state. */
 export interface NodeView {
   readonly id: NodeId;
-  /** Index in the list of all actors. */
+  /** The node's index in the list of all nodes. */
   readonly index: number;
   readonly kind: string;
   /** True if the node can be elected leader. */
@@ -307,8 +320,8 @@ export interface NodeView {
   readonly up: boolean;
   readonly paused: boolean;
   /**
-   * True time at which the node's disk write completes. Infinite while the disk is stuck; null if
-   * the node is not writing.
+   * The simulation time at which the node's disk write completes. Infinite while the disk is stuck,
+   * and null if the node is not writing.
    */
   readonly writingUntilUs: Micros | null;
   /** True if the node's disk writes never complete. */
@@ -326,14 +339,11 @@ export interface NodeView {
   readonly state: LayerState;
   readonly inbox: number;
   readonly timers: readonly TimerView[];
-  /** The on-disk copy of the outermost layer's `stable`. */
+  /** The persistent state of the node's outermost protocol layer, as last written to disk. */
   readonly durable: object;
 }
 
-/**
- * A read-only view of the whole simulation (ground truth) at one time, for checkers,
- * `Algorithm.authority` and the UI.
- */
+/** A read-only view of the actual state of all nodes and links at one time. */
 export interface WorldView {
   readonly us: Micros;
   /** Events handled so far. */
@@ -343,7 +353,10 @@ export interface WorldView {
   readonly node: (id: NodeId) => NodeView;
   /** Returns the state of a node's named layer. */
   readonly part: (id: NodeId, part: string) => LayerState;
-  /** Returns the on-disk copy of a layer's `stable`. Not all views provide it. */
+  /**
+   * Returns the persistent state of one of a node's protocol layers, as last written to disk. Some
+   * implementations omit this method.
+   */
   readonly durable?: (id: NodeId, part: string) => object;
   /** True if the directed link is not cut. Message loss is ignored. */
   readonly linked: (from: NodeId, to: NodeId) => boolean;

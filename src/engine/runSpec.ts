@@ -40,14 +40,14 @@ export interface ActorSpec {
 }
 
 /**
- * A command with the range, in microseconds, from which its time is sampled. Its random stream is
- * `command:<key>`.
+ * A command with the time range, in microseconds, from which its execution time is picked at
+ * random.
  */
 export interface CommandSpec {
   readonly command: Command;
   readonly atLoUs: Micros;
   readonly atHiUs: Micros;
-  /** Number of events at the same timestamp that precede the command. */
+  /** The number of events with the same timestamp that are handled before the command. */
   readonly after: number;
   /** The command's ID, or its index as a string. */
   readonly key: string;
@@ -60,7 +60,10 @@ export interface CommandSpec {
 export interface RunSpec {
   readonly algorithm: Algorithm;
   readonly seed: string;
-  /** All parameters in scenario units, including defaults. The `set` command changes these. */
+  /**
+   * All parameters as a scenario writes them (times in milliseconds), including defaults. The `set`
+   * command changes them.
+   */
   readonly given: { readonly [name: string]: Json };
   /** The parameters as handlers read them, converted by `algorithm.resolveParams`. */
   readonly params: object;

@@ -212,7 +212,7 @@ describe('act', () => {
 describe('resume', () => {
   it.each([
     ['timers', ['timer', 'deliver']],
-    // A claim handled first resets the timer, so the order decides whether the timer fires.
+    // Handling the leader's message first resets the timer, so the timer does not fire.
     ['messages', ['deliver']],
   ] as const)('handles %s first if the pause requested it', (resumeFirst, kinds) => {
     const live = new TestClusterDriver(toyAlgorithm, { nodes: 2, delayUs: 1000, timers: true });

@@ -26,13 +26,15 @@ import type { ActorSpec, DiskLatencySpec, RunSpec } from './runSpec';
 export interface CompiledMessageType {
   /** The type name without a layer prefix. */
   readonly name: string;
-  /** The type name on the wire, which has a prefix for embedded layers. */
+  /**
+   * The type name that is sent. For an embedded protocol it has a prefix, as in `raft/RequestVote`.
+   */
   readonly wire: string;
   readonly word: number;
   readonly schema: CompiledMessageSchema;
   /**
-   * The sending layer and its own handler for this type. Cached because most messages go to the
-   * same layer on another node.
+   * The protocol layer that sends this message type. Cached because most messages go to the same
+   * layer on another node.
    */
   readonly part: ProtocolLayer;
   readonly handler: ProtocolLayer['on'][string] | undefined;
@@ -52,20 +54,17 @@ export interface MessageEnvelope {
   readonly sentUs: Micros;
   readonly arrivesUs: Micros;
   /**
-   * The reason the message will be dropped instead of delivered (`FATE.lost`, `FATE.byHand` or
-   * `FATE.crashed`), or 0 if it will be delivered.
+   * The reason the message will be dropped, as the `MESSAGE_STATUS_CODES` value `lost`, `byHand` or
+   * `crashed`. It is 0 if the message will be delivered.
    */
   readonly plannedFate: number;
-  /**
-   * True if the user, rather than the network, determined when the message arrives or is dropped,
-   * directly or by holding it.
-   */
+  /** True if the user, rather than the network, decided when the message arrives or is dropped. */
   readonly byHand: boolean;
 }
 
 /**
- * The single timer for a (name, key) pair. Re-arming it for a later time leaves its queue entry in
- * place.
+ * One timer of a node, identified by name and key. Restarting it for a later time leaves its entry
+ * in the event queue.
  */
 export interface TimerSlot {
   readonly part: number;
@@ -78,18 +77,18 @@ export interface TimerSlot {
   dueUs: Micros;
   /** Due time on the node's local clock. Stays fixed when the clock rate changes. */
   localUs: Micros;
-  /** True if the user determines when the timer fires, directly or by holding it. */
+  /** True if the user decides when the timer fires, by forcing it or by holding it back. */
   byHand: boolean;
   /**
    * Sequence number assigned when the timer was armed. Breaks ties between events at the same time.
    */
   seq: number;
-  /** Time and sequence number of the timer's queue entry; -1 if there is no entry. */
+  /** The time of the timer's entry in the event queue, or -1 if it has none. */
   entryUs: Micros;
   entrySeq: number;
 }
 
-/** A protocol layer instantiated on one actor. */
+/** One node's instance of a protocol layer. */
 export interface ProtocolLayerInstance {
   readonly name: string;
   readonly part: ProtocolLayer;
@@ -98,7 +97,7 @@ export interface ProtocolLayerInstance {
   readonly net: RandomStream;
   readonly nodeRandom: RandomStream;
   state: LayerState;
-  /** The most recent copy of `stable` that reached the disk. */
+  /** The persistent state as last written to disk. */
   durable: object;
 }
 
@@ -110,12 +109,12 @@ export interface PendingDiskWrite {
   /** Completion time. Infinite while the disk is stuck. */
   readonly untilUs: Micros;
   /**
-   * Identifies this write's completion entry in the queue. A stuck disk makes earlier entries
-   * stale.
+   * Identifies the queue entry that completes this write. Earlier entries become obsolete when the
+   * disk gets stuck.
    */
   readonly turn: number;
   readonly writeUs: Micros;
-  /** For each protocol layer, the state after the step and the persistent state being written. */
+  /** The state that each protocol layer will have once the write completes. */
   readonly states: readonly LayerState[];
   readonly durables: readonly object[];
   readonly effects: readonly DeferredEffect[];
@@ -183,8 +182,8 @@ export interface Actor {
   clock: NodeClock;
   up: boolean;
   /**
-   * True if the last crash killed only the process, so the host refuses connections while the actor
-   * is down.
+   * True if the last crash killed only the process. The machine is then still up and refuses
+   * connections.
    */
   isHostUp: boolean;
   /** True once `onStart` or `onRestart` has begun. The actor handles no events before that. */
@@ -192,10 +191,12 @@ export interface Actor {
   paused: boolean;
   /** The kind of inbox item to handle first when a pause ends. */
   resumeFirst: 'timers' | 'messages';
-  /** Pause counter, which prevents the `forMs` of an earlier pause from ending a later one. */
+  /**
+   * The number of pauses so far. It prevents the scheduled end of an earlier pause from ending a
+   * later one.
+   */
   pauses: number;
   writing: PendingDiskWrite | null;
-  /** Disk write latency. */
   writeTime: DiskLatencySpec;
   /** True while the disk is stuck and no write completes. */
   stuck: boolean;
@@ -275,7 +276,10 @@ function compileTypes(part: ProtocolLayer, prefix: string): readonly CompiledMes
   return types;
 }
 
-/** Node IDs by kind, peers and ranks. Cached because every run in a batch has the same actors. */
+/**
+ * The node IDs, peers and priorities of a cluster. Cached because every run in a batch has the same
+ * nodes.
+ */
 interface Roster {
   readonly all: ReadonlyMap<string, readonly NodeId[]>;
   readonly of: (kind: string) => readonly NodeId[];
@@ -306,8 +310,7 @@ function createRoster(actors: readonly ActorSpec[]): Roster {
 }
 
 /**
- * A class rather than an object literal, because each literal with a getter would get its own
- * hidden class.
+ * This is a class for speed: V8 would give each object literal with a getter its own hidden class.
  */
 class ActorEnv implements NodeEnv {
   readonly peers: readonly NodeId[];
@@ -403,8 +406,7 @@ function createTimerSlots(parts: readonly ProtocolLayerInstance[]): TimerSlot[] 
 }
 
 export function createUnarmedTimer(part: number, name: string, key: string): TimerSlot {
-  // A single literal without a spread gives the fastest object shape. Nearly every event arms a
-  // timer.
+  // Use one object literal without a spread, which is fastest. Nearly every event sets a timer.
   return {
     part,
     name,

@@ -51,24 +51,28 @@ export interface EventQueueItem {
   readonly time: Micros;
   readonly seq: number;
   readonly due: EventQueueItemKind;
-  /** Index of the actor. */
+  /** The index of the node at which the item is handled. */
   readonly actor: number;
   readonly flying: MessageEnvelope | null;
   /**
-   * The timer slot for `timer`, the pause number for `resume`, or the write number for `written`.
+   * Identifies the timer, pause or disk write that this item refers to, depending on the item's
+   * kind.
    */
   readonly slot: number;
   readonly asked: ExternalNodeRequest | null;
   /**
-   * The actor's incarnation when the item was scheduled. Items from an earlier incarnation are
-   * stale.
+   * How many times the node had started when the item was scheduled. The item is obsolete if the
+   * node has restarted since.
    */
   readonly incarnation: number;
   /** Index of the command that scheduled the item, or -1. */
   readonly command: number;
 }
 
-/** A `timeout` command for a node that has not started yet: indices of the actor and its timer slot. */
+/**
+ * A request to fire a timer on a node that has not started yet. The node and the timer are given by
+ * index.
+ */
 export interface TimeoutBeforeNodeStart {
   readonly actor: number;
   readonly slot: number;
@@ -79,13 +83,15 @@ export interface RunObserver {
   /** The trace to which every event is appended, or null to record none. */
   readonly trace: Trace | null;
   readonly facts: Fact[] | null;
-  /** Called after every event; while set, states are copied before each step. */
+  /**
+   * Called after every event. While this is set, the kernel copies node states before each step.
+   */
   readonly onStep: ((step: Step) => void) | null;
   /** If true, steps also include the handlers' rule decisions and the values behind them. */
   readonly reasons?: boolean;
   /**
-   * A lightweight counter that receives the event number and wire name of every send, excluding
-   * duplicates.
+   * A lightweight counter that is told the event number and type of every message sent. Network
+   * duplicates are not counted.
    */
   readonly sends?: { add(event: number, type: string): void };
 }
@@ -97,7 +103,7 @@ export type FactWithoutTimestamp = Fact extends infer F
     : never
   : never;
 
-/** Shared by snapshots, because their sets are nearly always empty. */
+/** All snapshots share this empty set, because the sets that they save are nearly always empty. */
 const EMPTY_SET: ReadonlySet<number> = new Set();
 
 /** A snapshot of the world's mutable state. */
@@ -132,8 +138,8 @@ export class World {
   /** Number of events handled at the current timestamp. */
   instantCount = 0;
   /**
-   * Number of held or queued events released at the current timestamp. They do not count toward the
-   * per-timestamp limit.
+   * The number of held or queued events released at the current timestamp. They do not count toward
+   * the limit on events per timestamp.
    */
   instantBacklog = 0;
   sendCount = 0;
@@ -141,7 +147,7 @@ export class World {
   inFlight = 0;
   leaderships: readonly Leadership[] = [];
   leadershipDirty = false;
-  /** Index of the actor that crashed last; -1: none yet. */
+  /** The index of the node that crashed most recently, or -1 if none has. */
   lastCrashed = -1;
   /**
    * True while an `onStart` handler runs, because the scenario may randomize a node's first timers.
@@ -150,7 +156,7 @@ export class World {
   observer: RunObserver | null = null;
   /** Effects of the current step; null unless an observer needs them. */
   effects: StepEffect[] | null = null;
-  /** Rule decisions of the current step; null unless the observer asked for them. */
+  /** The rule conditions evaluated in the current step. Null unless the observer asked for them. */
   reasons: RuleConditionResult[] | null = null;
   /** Items due at the current timestamp, which are handled before anything in the queue. */
   immediate: EventQueueItem[] = [];
@@ -167,8 +173,8 @@ export class World {
    */
   voided = new Set<number>();
   /**
-   * The parameters in scenario units (`given`) and as handlers read them (`params`). `set` changes
-   * both.
+   * The parameters as a scenario writes them, with times in milliseconds. The `set` command updates
+   * them together with `params`.
    */
   given: { readonly [name: string]: Json };
   params: object;
@@ -216,13 +222,13 @@ export class World {
     this.immediate.push(this.item(this.us, this.seq++, 'message', actor, flying, -1, null, -1));
   }
 
-  /** Schedules a message at the current time, exempt from any hold. */
+  /** Delivers a message at the current time, even if messages are being held back. */
   releaseMessage(actor: Actor, flying: MessageEnvelope): void {
     this.holding.exempt(this.seq);
     this.scheduleMessageNow(actor, flying);
   }
 
-  /** Schedules a timer to fire at the current time, even if it is unarmed or covered by a hold. */
+  /** Fires a timer at the current time, even if it is not set or timers are being held back. */
   fireTimerNow(actor: Actor, index: number): void {
     const slot = actor.slots[index] as TimerSlot;
     const seq = this.seq++;
@@ -251,7 +257,9 @@ export class World {
     this.earlyTimeouts = waiting;
   }
 
-  /** Requeues an item that was put on hold before its due time, and exempts it from the hold. */
+  /**
+   * Puts a held event that is not due yet back in the queue, and ensures that it is not held again.
+   */
   putBack(item: EventQueueItem): void {
     this.holding.exempt(item.seq);
     const slot = this.actors[item.actor]?.slots[item.slot];
@@ -310,8 +318,8 @@ export class World {
   }
 
   /**
-   * Stamps a fact with the current event and passes it to the observer. Mutates the argument, so
-   * callers must pass a fresh object.
+   * Adds the current event number and time to a record and passes it to the observer. Mutates the
+   * argument, so pass a fresh object.
    */
   fact(unstamped: FactWithoutTimestamp): void {
     const fact = unstamped as FactWithoutTimestamp & { event: number; us: Micros };

@@ -11,9 +11,8 @@ export class StaleEventFilter {
   constructor(private readonly world: World) {}
 
   /**
-   * True if handling the item is an event; in that case the check has no side effects and can be
-   * repeated. Otherwise the item was stale (a canceled timer, an earlier incarnation) or has been
-   * moved to an inbox or a hold, and the caller must remove it.
+   * True if the queue item should be handled now, in which case the call has no side effects.
+   * Otherwise the caller must remove the item, which is obsolete, held back, or now in an inbox.
    */
   isLive(item: EventQueueItem): boolean {
     const actor = this.world.actors[item.actor] as Actor;
@@ -62,7 +61,7 @@ export class StaleEventFilter {
       return false;
     }
     if (slot.seq !== item.seq) {
-      // The timer was re-armed for a later time, and only now gets a new queue entry.
+      // The timer was restarted for a later time, so add a queue entry for its new due time.
       slot.entryUs = slot.dueUs;
       slot.entrySeq = slot.seq;
       this.world.scheduleTimer(slot.dueUs, actor, item.slot, slot.seq);

@@ -65,7 +65,10 @@ export function drawCharts({ title, subtitle, charts, how }: ExportedChartGroup)
   return { shape, width: inner + 2 * MARGIN, height: y + MARGIN / 2, title, text: how };
 }
 
-/** With `wide`, the charts are centered on a 16:9 canvas. */
+/**
+ * Renders the charts as an SVG document. If `wide` is true, the charts are centered on a 16:9
+ * canvas.
+ */
 export function renderChartsSvg(
   charts: ExportedChartGroup,
   style: ImageExportStyle & { readonly wide: boolean },

@@ -1,6 +1,6 @@
 /**
- * Draws clusters side by side in one image, each with its name and caption. Their leader bars
- * follow below on a shared time scale.
+ * Draws several clusters side by side in one image, for comparison. Below the clusters, bars on a
+ * shared time axis show which node led when.
  */
 import { LeaderBarPatterns } from '../render/leader-bar/LeaderBarPatterns';
 import { TALL_LEADER_BAR_ROWS } from '../render/leader-bar/LeaderBarBody';

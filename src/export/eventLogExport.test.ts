@@ -35,7 +35,7 @@ describe('a sequence diagram', () => {
     expect(diagram.some((line) => /^ {4}Note over p1,p5: 1,000 ms: .* crashes\.$/.test(line))).toBe(
       true,
     );
-    // Routine traffic appears only with `all`.
+    // Routine messages, such as heartbeats, appear only if the `all` option is set.
     expect(lines(run, 'mermaid', true).length).toBeGreaterThan(diagram.length);
   });
 
@@ -97,7 +97,10 @@ describe('a sequence diagram', () => {
   });
 });
 
-/** The texts that Mermaid draws with one of these CSS classes. */
+/**
+ * Renders a Mermaid diagram and returns the text of each element that has one of the given CSS
+ * classes.
+ */
 async function renderTexts(diagram: string, ...classes: string[]): Promise<string[]> {
   const { svg } = await mermaid.render('diagram', diagram);
   return DomUtils.getElementsByTagName('text', parseDocument(svg, { xmlMode: true }))
@@ -111,7 +114,7 @@ interface LoggedEvent {
   readonly clock: { readonly [host: string]: number };
 }
 
-/** The ShiViz log of the first second of a two-node Raft cluster in which n1 leads. */
+/** Returns the ShiViz log for the first second of a two-node Raft cluster led by n1. */
 async function logTwoNodes(scenario: Partial<Scenario>): Promise<LoggedEvent[]> {
   const run = await createTestSession({ nodes: 2, initial: { leader: 'n1' }, ...scenario });
   run.seekUs(1_000_000);
@@ -176,8 +179,7 @@ describe('a log for ShiViz', () => {
       expect(clock[host]).toBe((before[host] ?? 0) + 1);
       for (const [other, time] of Object.entries(clock)) {
         expect(time).toBeGreaterThanOrEqual(before[other] ?? 0);
-        // A host's vector clock never has a higher entry for another host than that host's own
-        // count.
+        // A vector clock must not count more events for another host than that host has logged.
         if (other !== host) expect(time).toBeLessThanOrEqual(clocks.get(other)?.[other] ?? 0);
         if (other !== host && time > (before[other] ?? 0)) heard++;
       }

@@ -1,4 +1,4 @@
-/** Exports the events of a time range as text for other programs. */
+/** Exports the events in a time range as a Mermaid diagram, a ShiViz log or NDJSON. */
 import type { Micros } from '../engine/protocol';
 import { getElectionContextWindow } from '../scene/timeline/timeWindow';
 import type { RunView } from '../session/types';
@@ -10,15 +10,15 @@ import { createExportTextFormatter } from './exportTextFormatter';
 export const EVENT_FORMAT_EXTENSIONS = { mermaid: 'mmd', shiviz: 'log', ndjson: 'ndjson' } as const;
 export type EventLogFormat = keyof typeof EVENT_FORMAT_EXTENSIONS;
 
-/** Both bounds are inclusive. */
+/** The range of simulated time to export. Both bounds are inclusive. */
 export interface ExportTimeRange {
   readonly fromUs: Micros;
   readonly toUs: Micros;
 }
 
 /**
- * Returns the range of the election at the playhead, from its cause until it settles. The range may
- * extend past the simulated part of the run.
+ * Returns a time range that covers the current election, from its cause until it settles. The range
+ * may end later than the run has been simulated.
  */
 export function getDefaultExportTimeRange(run: RunView): ExportTimeRange {
   const { fromUs, spanUs } = getElectionContextWindow(run);

@@ -15,7 +15,7 @@ import { runCli } from '../cli/testing/runCli';
 
 const ONE_RUN = ['--runs', '1', '--jobs', '1'];
 
-/** Signs of a missing value or translation in the output. */
+/** Matches output that reveals a missing value or translation. */
 const BROKEN_TEXT = /\bundefined\b|\bNaN\b|\bInfinity\b|\[object |\{\{/;
 
 const CHECKS: Record<EventLogFormat, (text: string) => Promise<void> | void> = {
@@ -31,7 +31,8 @@ const CHECKS: Record<EventLogFormat, (text: string) => Promise<void> | void> = {
     const events = [...log.join('\n').matchAll(new RegExp(`^${pattern}$`, 'gm'))];
     expect(events.length).toBeGreaterThan(0);
     expect(events.length).toBe(log.length / 2);
-    // ShiViz requires that a host's own time counts its events, and that no clock names a later event.
+    // ShiViz requires each host's own clock entry to equal its event count. No clock may refer to a
+    // later event.
     const counts = new Map<string, number>();
     const invalid = events.filter(({ groups: { host = '', clock = '' } = {} }) => {
       counts.set(host, (counts.get(host) ?? 0) + 1);
@@ -58,8 +59,8 @@ function checkSvg(svg: string): void {
   expect(svg.replace(/base64,[^)]*/g, '')).not.toMatch(BROKEN_TEXT);
 }
 
-// Seven of the CLI calls for each scenario would simulate the same run. Sharing that run makes this
-// file a third faster.
+// Simulate each scenario once and share the result among seven CLI calls. This makes the file a
+// third faster.
 beforeAll(() => {
   const { runToEnd } = headless;
   let last: { key: string; session: Session; endUs: number } | undefined;

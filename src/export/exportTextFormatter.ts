@@ -1,7 +1,4 @@
-/**
- * Translates and formats the text of exports, using the UI, narration and algorithm texts. Works in
- * both the browser and the CLI.
- */
+/** Translates and formats the text in exported files. Works in both the browser and the CLI. */
 import type { TOptions } from 'i18next';
 import { createInstance } from 'i18next';
 import type { Algorithm, Micros, TranslatablePhrase } from '../engine/protocol';

@@ -1,4 +1,4 @@
-/** The caption under an exported image, and line wrapping for SVG text. */
+/** Builds the caption under an exported image, and wraps SVG text into lines. */
 import { findWhyRunIsStuck, isScenarioEndTimeReached } from '../narration/stuckClusterDetection';
 import { getCurrentCaption, formatCaptionText } from '../narration/currentCaption';
 import { explainLeadershipStatus } from '../narration/leadershipStatus';
@@ -8,7 +8,10 @@ import type { RunView } from '../session/types';
 import type { ExportTextFormatter } from './exportTextFormatter';
 
 export interface ImageCaption {
-  /** The formatted time that the caption refers to. Empty if it describes an ongoing state. */
+  /**
+   * The time of the captioned event, formatted for display. Empty if the caption describes an
+   * ongoing state.
+   */
   readonly when: string;
   readonly text: string;
 }
@@ -27,7 +30,8 @@ export function buildImageCaption(
 ): ImageCaption {
   const end = findWhyRunIsStuck(run);
   const when = instant(run.playhead.us);
-  // "The scenario is over" would not describe the image, so describe the cluster's state instead.
+  // At the end of a scenario, describe the cluster's state. The usual caption, "The scenario is
+  // over", would say nothing about the image.
   if (end !== null)
     return {
       when,
@@ -37,8 +41,8 @@ export function buildImageCaption(
   // Nothing has happened yet, and a prompt to press Play makes no sense in an image.
   if (current === null) return { when: '', text: '' };
   const { us } = current;
-  // An image shows no clock, so the caption of an earlier routine event would suggest the wrong
-  // time.
+  // Avoid captioning an image with an earlier routine event, such as a heartbeat. Readers would
+  // take that event's time for the time of the image.
   const isStale =
     pace === null && us !== run.playhead.us && !isNotableEvent(run, run.playhead.event - 1);
   if (isStale) return { when, text: say(explainLeadershipStatus(run)) };
@@ -63,7 +67,7 @@ function wrapGreedily(text: string, sizePx: number, widthPx: number, firstPx: nu
   return line === '' ? lines : [...lines, line];
 }
 
-/** The width reduction per step when balancing lines. */
+/** To even out line lengths, the wrapping width is reduced in steps of this many px. */
 const STEP_PX = 16;
 
 /**

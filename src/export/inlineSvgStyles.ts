@@ -24,7 +24,10 @@ type CssValues = { readonly [name: string]: string };
 
 interface CssRule {
   readonly fits: (element: Element) => boolean;
-  /** The more specific rule wins. Among equally specific rules, the later one wins. */
+  /**
+   * The CSS specificity of the rule's selector. The more specific rule wins, and the later rule
+   * wins a tie.
+   */
   readonly specificity: number;
   readonly values: readonly (readonly [string, string])[];
 }
@@ -50,7 +53,10 @@ const ATTRIBUTES: ReadonlySet<string> = new Set([
   'text-decoration',
 ]);
 
-/** Listed in the app's load order, which the cascade depends on. */
+/**
+ * The style sheets must be listed in the order that the app loads them, because the CSS cascade
+ * depends on it.
+ */
 const STYLE_SHEETS = [stageCss, messagesCss, nodesCss, ringsCss, stripCss, manyCss];
 
 const isRule = ({ type }: Styled): boolean => type === 'rule';
@@ -92,8 +98,8 @@ function parseRules(sheet: string): readonly CssRule[] {
 }
 
 /**
- * The attributes that selectors match on. Elements get the same styles if they and their ancestors
- * agree on these.
+ * The attributes that CSS selectors can match. Two elements get the same styles if these attributes
+ * are equal on the elements and their ancestors.
  */
 const SELECTOR_ATTRIBUTES = ['class'];
 
@@ -151,8 +157,8 @@ function isInvisible({ name, attribs, children }: Element): boolean {
 }
 
 /**
- * Moves a stroke that is painted under the fill into a separate element. Viewers without
- * `paint-order` support would otherwise paint it over the text.
+ * Moves a text's outline into a separate element behind the text. SVG viewers that lack
+ * `paint-order` would otherwise paint the outline on top.
  */
 function splitOutline(element: Element): void {
   const { attribs } = element;

@@ -27,8 +27,8 @@ const MARGIN = 24;
 const LEGEND_GAP = 12;
 
 /**
- * Builds legend entries for the unlabeled parts of the leader bar: periods without a leader, and
- * lines for nodes that only believe they lead.
+ * Builds the legend entries for leaderless periods and for nodes that only believe they lead. The
+ * leader bar does not label these itself.
  */
 function buildExtraLegendEntries(
   { gaps, lines }: Pick<LeaderBarLayout, 'gaps' | 'lines'>,
@@ -50,8 +50,8 @@ interface DrawnLeaderBar {
 }
 
 /**
- * Draws the leader bar at the origin. `name` keeps its element IDs distinct from those of other
- * bars in the same image.
+ * Draws the leader bar, which shows who led when. `name` makes the SVG element IDs unique when one
+ * image has several bars.
  */
 export function drawLeaderBar(
   run: RunView,
@@ -119,8 +119,8 @@ export function drawLeaderBarLegend(
 }
 
 /**
- * Spans only the simulated part of the run. Unlike the app, an image needs no space for future
- * events.
+ * Draws the leader bar and its legend for export. The bar ends where the simulation has stopped,
+ * because an image needs no space for future events.
  */
 export function drawLeaderBarWithLegend(
   run: RunView,

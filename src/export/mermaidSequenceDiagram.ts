@@ -22,8 +22,9 @@ export const MERMAID_MAX_CHARACTERS = 50_000;
 const NOTE_LINE_LENGTH = 60;
 
 /**
- * Escapes one line of text with Mermaid's entity codes, such as `#59;`. A colon is safe only before a space: Mermaid
- * takes `style...:x#...;` for CSS and drops the semicolon. A leading `wrap:` would be read as an option.
+ * Escapes one line of text with Mermaid's entity codes, such as `#59;`. Colons are escaped unless a
+ * space follows, because Mermaid misreads `style...:x#...;` as CSS. A leading `wrap:` is escaped
+ * because Mermaid reads it as an option.
  */
 export function escapeMermaidText(text: string): string {
   return text
@@ -76,7 +77,8 @@ export function formatMermaidDiagram(
   let nextKeyEvent = 0;
   for (let event = from; event < to; event++) {
     const kind = trace.kind(event);
-    // A message from a node to itself crosses no link, so the trace has no record of it.
+    // The trace has no record of a message that a node sends to itself, because that message never
+    // crosses the network.
     const sent = trace.messageOf(event);
     if (sent >= 0 && (kind === 'deliver' || kind === 'drop')) arrow(sent);
     for (

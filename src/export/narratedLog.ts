@@ -1,4 +1,4 @@
-/** A run as plain text: one line per event, with its time and caption. */
+/** Formats a run as plain text, with one line per event that gives its time and caption. */
 import type { KeyEventKind } from '../narration/keyEvent';
 import { getKeyEvents } from '../narration/keyEventList';
 import { describeEvent } from '../narration/stepCaptions';
@@ -7,7 +7,10 @@ import type { RunView } from '../session/types';
 import type { ExportTimeRange } from './eventLogExport';
 import { createExportTextFormatter } from './exportTextFormatter';
 
-/** Key events that describe the whole cluster, and so add something to the caption of a single node's step. */
+/**
+ * The kinds of key event that concern the whole cluster. They get their own log line, because the
+ * caption of one node's step does not cover them.
+ */
 const CLUSTER_EVENTS: ReadonlySet<KeyEventKind> = new Set([
   'accepted',
   'unseated',
@@ -18,7 +21,10 @@ const CLUSTER_EVENTS: ReadonlySet<KeyEventKind> = new Set([
   'ended',
 ] as const);
 
-/** Routine events, such as heartbeats, are omitted unless `includesRoutine` is set. */
+/**
+ * Formats a run as a readable log. Routine events, such as heartbeats, are omitted unless
+ * `includesRoutine` is set.
+ */
 export function formatNarratedLog(
   run: RunView,
   { fromUs, toUs }: ExportTimeRange,

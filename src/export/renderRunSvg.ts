@@ -29,7 +29,7 @@ export interface ImageExportOptions extends ImageExportStyle {
   /** Use a 16:9 layout for slides. */
   readonly wide: boolean;
   /**
-   * The size of the cluster view or timeline in the app, in SVG units. Defaults to the size on a
+   * The size that the exported diagram has in the app, in SVG units. Defaults to its size on a
    * small screen.
    */
   readonly size?: { readonly width: number; readonly height: number };
@@ -39,8 +39,8 @@ export interface ImageExportOptions extends ImageExportStyle {
 }
 
 /**
- * Slides are drawn at a smaller size and scaled up to this one, so that their text is readable from
- * the back of a lecture hall.
+ * The pixel size of an exported slide. Slides are drawn smaller and scaled up to this size, so that
+ * their text is readable in a lecture hall.
  */
 export const SLIDE_SIZE_PX = { width: 1280, height: 720 } as const;
 export const SLIDE_VIEWBOX_SIZE = { width: 1024, height: 576 } as const;

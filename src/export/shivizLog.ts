@@ -1,6 +1,6 @@
 /**
- * Exports part of a run as a ShiViz log with vector clocks. The first line is the regular
- * expression that parses the log. The second line, the delimiter between runs, is empty.
+ * Exports part of a run as a ShiViz log with vector clocks. ShiViz expects two header lines: a
+ * regular expression that parses the log, and a run delimiter, which is left empty.
  */
 import { describeEvent } from '../narration/stepCaptions';
 import type { CommandRecord, RunView } from '../session/types';
@@ -14,12 +14,18 @@ const NETWORK = 'network';
 
 type VectorClock = Map<string, number>;
 
-/** Returns the nodes that a command acts on. A link cut has none, because no node observes it. */
+/**
+ * Returns the nodes that a command acts on. Cutting a network link returns no nodes, because no
+ * node observes the cut.
+ */
 function getCommandTargets({ command, outcome }: CommandRecord): readonly string[] {
   return 'node' in command ? (outcome?.targets ?? []) : [];
 }
 
-/** A duplicate (`n1>n2#14b`) carries the clock of its original (`n1>n2#14`), whenever the copy was made. */
+/**
+ * Maps the name of a duplicated message (`n1>n2#14b`) to its original (`n1>n2#14`). A duplicate
+ * carries the original's vector clock.
+ */
 const findOriginal = (name: string): string => name.replace(/b$/, '');
 
 export function formatShivizLog(
@@ -31,7 +37,7 @@ export function formatShivizLog(
   let network = NETWORK;
   while (world.ids.includes(network)) network += '-';
   const clocks = new Map<string, VectorClock>();
-  /** The sender's clock at the time of sending, by message name. */
+  /** Maps each message's name to its sender's vector clock at the time of sending. */
   const sentClocks = new Map<string, VectorClock | undefined>();
   const lines = [PARSER_REGEX, ''];
 

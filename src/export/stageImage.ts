@@ -49,7 +49,7 @@ export interface PaintedStageSvg {
 interface PlacedLegendEntry {
   readonly x: number;
   readonly line: number;
-  /** The icon before a legend entry's label, `wide` pixels wide. Empty if the entry is a metric. */
+  /** The icon drawn before the legend entry's label. Empty if the entry shows a metric. */
   readonly mark: SvgNode;
   readonly wide: number;
   readonly words: string;
@@ -58,7 +58,7 @@ interface PlacedLegendEntry {
 
 const MUTED_TEXT = { fill: 'var(--muted)' };
 
-/** Lays out the workload's metrics and as many legend symbols as fit. */
+/** Lays out the image's legend: the workload's metrics, plus as many symbols as fit. */
 function layoutLegend(
   scene: StageScene,
   legend: readonly LegendEntry[],
@@ -141,14 +141,18 @@ function addCaption(
 }
 
 /**
- * In a fixed-height image, the legend and the caption get two lines each, whatever their length.
+ * Height of the footer in a fixed-height image. The legend and the caption always get two lines
+ * each.
  */
 const FOOTER_PX = LEGEND_LINES * LEGEND_LINE + GAP + 2 * CAPTION_LINE + MARGIN;
 
 /** Returns the height left for the cluster view in an image of the given height. */
 export const getExportedStageHeight = (height: number): number => height - FOOTER_PX;
 
-/** Creates a view with no selection, gesture or animation. */
+/**
+ * Creates the options for drawing a still image of the cluster, with no selection, gesture or
+ * animation.
+ */
 export function createStaticSceneOptions(
   { words }: ExportTextFormatter,
   size: { readonly width: number; readonly height: number },

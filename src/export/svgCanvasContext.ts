@@ -132,7 +132,7 @@ export class SvgCanvasContext {
     this.d += `M${roundToTenth(x)} ${roundToTenth(y)}h${roundToTenth(width)}v${roundToTenth(height)}h${roundToTenth(-width)}Z`;
   }
 
-  /** Always draws a full circle. */
+  /** Adds a full circle to the path. Partial arcs are not supported. */
   arc(x: number, y: number, radius: number): void {
     const r = roundToTenth(radius);
     this.d += `M${roundToTenth(x - r)} ${roundToTenth(y)}a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0Z`;

@@ -25,8 +25,9 @@ export interface SvgDrawing {
 
 const FONT_FAMILY = 'Atkinson Hyperlegible Next';
 /**
- * Common fonts of similar width, for viewers that ignore embedded fonts. Some viewers read only the
- * first name in a list, so the app's font is set in an `@supports` rule that only browsers apply.
+ * Fonts of similar width to the app's font, for SVG viewers that ignore embedded fonts. Some
+ * viewers read only the first name in a font list, so the app's font is set separately, in an
+ * `@supports` rule.
  */
 const FALLBACK_FONTS = 'Arial, Liberation Sans, Helvetica, sans-serif';
 
@@ -50,7 +51,10 @@ export function centerSvgDrawing(drawing: SvgDrawing, width: number, height: num
   };
 }
 
-/** `scale` is the number of image pixels per unit of the drawing. */
+/**
+ * Serializes a drawing as a standalone SVG document. `scale` is the number of image pixels per
+ * drawing unit.
+ */
 export function renderSvgDocument(
   { shape, width, height, title, text }: SvgDrawing,
   style: ImageExportStyle,

@@ -22,7 +22,7 @@ interface Entry {
   readonly text: string;
 }
 
-/** `extraEntries` are listed before the symbols. */
+/** Draws a legend for the event symbols in `seen`. Any `extraEntries` are listed first. */
 export function drawSymbolLegend(
   seen: ReadonlySet<EventSymbol>,
   { t }: ExportTextFormatter,

@@ -26,8 +26,8 @@ import { SvgNode, appendSvgNode } from './svgTree';
 const ID = 'timeline';
 
 /**
- * Message types are found by replay, so the timeline is built again once the visible ones are
- * resolved.
+ * Builds the timeline in two passes. The first pass finds the visible messages of unknown kind, and
+ * the second runs after a replay has classified them.
  */
 function buildResolvedTimeline(run: RunView, view: TimelineView): TimelineScene {
   const index = new TimelineMessageIndex(run, run.revision);

@@ -1,5 +1,5 @@
 /**
- * The DOM types that the painters refer to, for the CLI project, which is compiled without the DOM
+ * Declares the DOM types that the drawing code needs, because the CLI is compiled without the DOM
  * library (tsconfig.cli.json). Only types are declared, so the CLI still cannot use `document`.
  */
 declare module '*?raw';

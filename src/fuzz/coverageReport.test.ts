@@ -36,8 +36,8 @@ beforeAll(async () => {
 });
 
 describe('coverage report', () => {
-  // Raft has the most fault experiments. The other algorithms are as slow, so only the deep tests
-  // run them.
+  // Full test runs check Raft, which has the most fault experiments. The other algorithms are just
+  // as slow to check, so only the deep tests include them.
   it.each(
     isDeepTestRun ? ['raft', 'bully', 'ring', 'zookeeper-fle'] : isFullTestRun ? ['raft'] : [],
   )(
@@ -57,7 +57,7 @@ describe('coverage report', () => {
       expect(streamed).toEqual(report.rows);
       expect(report.rows.filter(({ kind }) => kind === 'TEACH').length).toBeGreaterThanOrEqual(5);
       for (const row of report.rows) expect(row.without ?? 0, row.id).toBe(0);
-      // R12: split brain must occur in at least 30% of the seeds that isolate the old leader.
+      // Split brain must occur for at least 30% of the seeds that isolate the old leader (R12).
       const split = report.rows.find((row) => id === 'raft' && row.id === 'two-leaders');
       if (split !== undefined) expect(split.with).toBeGreaterThanOrEqual(0.3 * SEEDS);
     },

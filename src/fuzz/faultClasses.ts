@@ -35,7 +35,7 @@ export const FAULT_CLASSES = [
 export type FaultClass = (typeof FAULT_CLASSES)[number];
 
 /**
- * Classes that violate no algorithm's assumptions, and without which the cluster has no work to do.
+ * Command classes that only give the cluster work to do. They violate no algorithm's assumptions.
  */
 const HARMLESS_CLASSES: readonly FaultClass[] = ['request'];
 
@@ -56,8 +56,8 @@ export function listFaultClasses(
 }
 
 /**
- * Enables each class with probability 1/2. One trial in four gets only one or two classes, so that
- * properties with many assumptions are also tested.
+ * Picks the fault classes for a fuzz trial, each with probability 1/2. One trial in four gets only
+ * one or two classes, so that properties that assume few faults are also tested.
  */
 export function pickFaultClasses(
   classes: readonly FaultClass[],

@@ -25,24 +25,30 @@ export interface FuzzTrial {
   readonly scenario: Scenario;
   /** The enabled fault classes. */
   readonly classes: readonly FaultClass[];
-  /** The "core": the nodes that are repaired after the fault phase and must then elect a leader. */
+  /** The nodes that are repaired after the faults stop, and that must then elect a leader. */
   readonly core: readonly NodeId[];
   /** The time at which the faults stop and the nodes that must recover are repaired. */
   readonly faultsEndUs: Micros;
-  /** The time from which progress is required, after the effects of the faults have drained. */
+  /**
+   * The time from which the cluster must make progress, once the effects of the faults have worn
+   * off.
+   */
   readonly progressRequiredUs: Micros;
   /**
    * The time at which the leader elected after recovery is crashed, or null if it is left running.
    */
   readonly leaderCrashUs: Micros | null;
   /**
-   * The deadline for the repaired nodes to have a leader. If their first leader is crashed, it
-   * applies to the replacement.
+   * The time by which the repaired nodes must have a leader. If the trial crashes that leader, this
+   * is the deadline for its replacement.
    */
   readonly deadlineUs: Micros;
   /** How long the repaired nodes must keep the same leader. */
   readonly stableLeaderUs: Micros;
-  /** The longest timeout among the parameters. Deadlines are multiples of it. */
+  /**
+   * The longest timeout among the algorithm's parameters. The trial's deadlines are multiples of
+   * this value.
+   */
   readonly longestUs: Micros;
   readonly endUs: Micros;
 }
@@ -98,8 +104,8 @@ function generateRecoveryPlan(
 ): RecoveryPlan {
   const { ids, shortestMs, longestMs } = setting;
   const calmMs = roundToMicrosecond(longestMs * draws.integer(3, 12) + 200);
-  // A message of the fault phase takes at most six times the shortest timeout, and a manual command
-  // may delay it twice.
+  // Allow time for delayed messages to arrive. A message takes at most six times the shortest
+  // timeout, and a command may delay it twice.
   const drainMs = roundToMicrosecond(shortestMs * 13);
   const demandMs = roundToMicrosecond(
     calmMs + drainMs + MAX_TIMEOUT_SCALE * longestMs + shortestMs,
@@ -140,7 +146,10 @@ function maybeGenerateDiskFaults(
   return disks && draws.chance(1, 3) ? generateDiskFaults({ ...context, draws }) : [];
 }
 
-/** A seed always gives the same trial, as long as the generator and the algorithm are unchanged. */
+/**
+ * Generates a random fuzzing scenario from a seed. The same seed gives the same result while the
+ * generator and the algorithm are unchanged.
+ */
 export function generateFuzzTrial(
   baseAlgorithm: Algorithm,
   seed: string,
@@ -155,7 +164,7 @@ export function generateFuzzTrial(
   const algorithm = selectAlgorithmVariant(baseAlgorithm, setting.scenario.params);
   const plan = generateRecoveryPlan(algorithm, setting, draws);
   const { shortestMs, longestMs, scenario } = setting;
-  // The initial state must be persisted before the first fault.
+  // Delay the first fault until the nodes have written their initial state to disk.
   const fromMs = roundToMicrosecond(shortestMs);
   const untilMs = roundToMicrosecond(plan.calmMs - 0.001);
   // A chosen fault class may not apply to the chosen variant.

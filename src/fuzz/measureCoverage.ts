@@ -1,6 +1,6 @@
 /**
- * Measures how many fuzzing runs reach each coverage goal (`REACH` rows in reports). For example,
- * passing runs in which no vote is ever split prove nothing about split votes.
+ * Measures how many fuzzing runs reach each required situation, such as a split vote. Passing runs
+ * prove nothing about a situation that never occurred. Reports list the results as `REACH` rows.
  */
 import type { Algorithm } from '../engine/protocol';
 import type { Property } from '../properties/types';
@@ -11,7 +11,10 @@ import type { FuzzTrialOptions } from './generateTrial';
 import { runToEndCheckingProperties } from './runFaultExperiment';
 import { runFuzzTrial } from './runTrial';
 
-/** A pseudo-property that never fails and only reports the goals that the run reaches. */
+/**
+ * Creates a property checker that never fails. It only reports which coverage goals the run
+ * reaches.
+ */
 function createCoverageProbe(algorithm: Algorithm, markReached: (id: string) => void): Property {
   return {
     id: 'REACH',

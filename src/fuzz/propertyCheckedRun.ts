@@ -1,6 +1,6 @@
 /**
- * A lightweight run for fuzz trials, which cannot be rewound. All property checkers see every
- * event. Some can also be started at a later point, as if the run began there.
+ * A lightweight, forward-only simulation run that checks properties on every event. Extra checkers
+ * can be started partway through, as if the run began there.
  */
 import { Kernel } from '../engine/kernel';
 import type { Fact, Step, Micros } from '../engine/protocol';
@@ -14,9 +14,7 @@ export class PropertyCheckedRun {
   readonly kernel: Kernel;
   readonly trace: Trace;
   readonly facts: Fact[] = [];
-  /**
-   * The IDs of the rules applied so far. `handled` has the types of the messages handled so far.
-   */
+  /** The IDs of the protocol rules applied so far. */
   readonly rules = new Set<string>();
   readonly handled = new Set<string>();
   private readonly monitor: PropertyMonitor;
@@ -49,7 +47,8 @@ export class PropertyCheckedRun {
   }
 
   /**
-   * From the next event on, also checks these properties on these nodes as if the run began now.
+   * Starts checking these properties on these nodes from the next event on, as if the run began
+   * there.
    */
   startLateMonitor(candidates: readonly string[], properties: readonly Property[]): void {
     const monitor = new PropertyMonitor(

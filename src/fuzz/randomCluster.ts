@@ -23,7 +23,10 @@ export interface RandomClusterSetup {
   /** The scenario without any commands. */
   readonly scenario: Scenario;
   readonly ids: readonly NodeId[];
-  /** The candidates in `ids` plus the algorithm's other nodes. A fault may target any of them. */
+  /**
+   * All nodes in the cluster, including those that cannot become leader. A fault may target any of
+   * them.
+   */
   readonly allNodes: readonly NodeId[];
   /** The link rules after the faults stop: short delays and no loss. */
   readonly recoveryLinkRules: NetworkLinkSettings;
@@ -46,7 +49,10 @@ function pickBaseValue({ trial, default: baseValue }: ParamSpec, random: FuzzTri
   return trial === undefined || random.chance(1, USE_DEFAULT_ONE_IN) ? baseValue : trial;
 }
 
-/** Picks a value near the parameter's default. The shared `scale` keeps durations in proportion. */
+/**
+ * Picks a random value near the parameter's default. All durations are multiplied by the same
+ * `scale`, which keeps them in proportion.
+ */
 function generateParam(spec: ParamSpec, scale: number, random: FuzzTrialRandom): Json {
   const near = (ms: number): number => Math.round(ms * scale * random.integer(88, 112) * 10) / 1000;
   const baseValue = pickBaseValue(spec, random);
@@ -110,8 +116,8 @@ export function generateDelayDistribution(maxMs: number, random: FuzzTrialRandom
       return [low, top];
     default: {
       const p50 = random.ms(top / 20, top / 2);
-      // The maximum delay is `LONG_TAIL_REACH` times as far from the median as the 99th percentile
-      // is.
+      // Choose the 99th percentile so that the maximum delay stays within the bound. The maximum is
+      // `LONG_TAIL_REACH` times as far from the median as that percentile.
       const p99 = p50 + Math.max(0.001, Math.floor(((top - p50) * 1000) / LONG_TAIL_REACH) / 1000);
       const dist = random.pick(['normal', 'longTail'] as const);
       return { dist, p50, p99: Math.round(p99 * 1000) / 1000, min: random.ms(0.001, p50) };
@@ -221,9 +227,8 @@ function generateClocks(
 const WORKLOAD_REFERENCE_MS = 2000;
 
 /**
- * Picks the workload's parameters from a separate random stream, so that the rest of the trial is
- * unaffected. A slow algorithm gets a slow workload, because hours of rapid requests would show
- * nothing new.
+ * Picks random workload parameters. A separate random stream leaves the rest of the trial
+ * unaffected. Slow algorithms get slow workloads, to avoid simulating hours of rapid requests.
  */
 function generateWorkload(
   { id, workload }: Algorithm,
@@ -238,7 +243,7 @@ function generateWorkload(
   return { kind: workload.id, ...chosen };
 }
 
-/** `nodes` fixes the cluster size, which is otherwise random. */
+/** Generates a random cluster for a fuzz trial. Its size is random unless `nodes` is given. */
 export function generateClusterSetup(
   baseAlgorithm: Algorithm,
   seed: string,
@@ -261,8 +266,8 @@ export function generateClusterSetup(
   const delayMs = generateDelayDistribution(shortestMs / 5, random);
   const calmRules = { delayMs, loss: 0, duplicate: 0, fifo: random.chance(1, 3) };
   const live = algorithm.params.filter((spec) => spec.live === true).map(({ name }) => name);
-  // A server writes for all its clients. If its disk cannot keep up, their retries keep it
-  // overloaded forever.
+  // Estimate the write load, because a server writes to disk for all of its clients. If the disk is
+  // too slow, client retries keep it overloaded forever.
   const writers = everyone.length > ids.length ? Math.max(1, ids.length / 3) : 1;
   const slowDisk = random.ms(0, shortestMs / writers / (random.chance(1, 4) ? 5 : 20));
   return {

@@ -86,7 +86,10 @@ function withTemporaryRules(
   );
 }
 
-/** Half of the time, the delay is so short that a disk write may still be in progress. */
+/**
+ * Picks a time shortly after the given one. Half of the time, the gap is so short that a disk write
+ * may still be in progress.
+ */
 function pickTimeSoonAfter(
   { draws, setting, untilMs }: FaultGenerationContext,
   atMs: number,
@@ -126,7 +129,8 @@ function crashDuringRequest(context: FaultGenerationContext, atMs: number): Faul
 }
 
 const crash: FaultGenerator = (context, atMs) => {
-  // Elections and writes are short, so a crash at a random time would rarely hit one.
+  // Sometimes start an election and crash a node during it. Elections and disk writes are so short
+  // that a randomly timed crash would rarely hit one.
   if (context.on.has('timeout') && context.draws.chance(1, 3))
     return crashDuringElection(context, atMs);
   if (context.on.has('request') && context.draws.chance(1, 3))
@@ -194,8 +198,8 @@ const cut: FaultGenerator = (context, atMs) => {
   const to: CommandTargets = draws.chance(1, 3) ? 'rest' : [...draws.some(rest)];
   const oneWay = draws.chance(2, 3);
   const ends = draws.chance(1, 2) ? { from, to, oneWay } : { from: to, to: from, oneWay };
-  // A role such as `leader` may refer to a different node by the time the fault ends, so `join` may
-  // restore different links from those that were cut.
+  // A `join` that targets a role such as `leader` may not restore the links that were cut, because
+  // another node may have that role by then.
   const end: CommandAction = draws.chance(1, 4) ? { do: 'heal' } : { do: 'join', ...ends };
   const faultCommand: CommandAction =
     to === 'rest' ? { do: 'cut', from, to, oneWay } : { do: 'cut', ...ends };
@@ -203,8 +207,8 @@ const cut: FaultGenerator = (context, atMs) => {
 };
 
 /**
- * Message blocks name nodes only by ID, never by role, so that the recovery phase can undo each
- * block exactly.
+ * Generates a fault that blocks messages. It names nodes by ID rather than by role, so that the
+ * block can later be undone exactly.
  */
 const block: FaultGenerator = (context, atMs) => {
   const { draws, setting, algorithm } = context;
@@ -336,14 +340,14 @@ const act: FaultGenerator = (context, atMs) => {
     (name) => algorithm.presentation.aboutNodes?.[name],
   );
   const others = getActionNames(algorithm).filter((name) => !changes.includes(name));
-  // Membership changes get only half of the picks, however many there are, so that other actions
-  // still occur.
+  // Pick a membership change only half of the time, however many kinds there are, so that other
+  // actions still occur.
   if (changes.length === 0 || (others.length > 0 && draws.chance(1, 2))) {
     const action = draws.pick(others);
     return [{ atMs, do: 'act', node: pickTarget(context), action }];
   }
-  // Consecutive membership changes mostly target the same node, so that one can run into the
-  // unfinished work of another.
+  // Consecutive membership changes usually target the same node, so that one change can start
+  // before the previous one has finished.
   const commands: Command[] = [];
   let at = atMs;
   let args: Json = draws.pick(setting.ids);
@@ -366,8 +370,8 @@ const hold: FaultGenerator = (context, atMs) => {
 };
 
 /**
- * Classes that are missing here affect the network settings or are generated while the run
- * executes.
+ * The command generator for each fault class. Classes without an entry are applied through network
+ * settings or generated during the run.
  */
 const FAULT_GENERATORS: { readonly [one in FaultClass]?: FaultGenerator } = {
   crash,

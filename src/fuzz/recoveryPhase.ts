@@ -1,8 +1,7 @@
 /**
- * The recovery phase of a fuzz trial. The faults stop, a core of connected nodes is repaired, and
- * all other nodes are excluded. Once the effects of the faults have drained, the core must make
- * progress. Its leader is often crashed once more, to check that the core detects the failure
- * without being prompted.
+ * The recovery phase of a fuzz trial. The faults stop, some nodes are repaired, and the others are
+ * excluded. The repaired nodes must then elect a leader. That leader is often crashed, to check
+ * that the others detect the failure by themselves.
  */
 import type { Algorithm, NodeId } from '../engine/protocol';
 import { supportsClientRequests } from '../scenario/algorithmCompatibility';
@@ -14,8 +13,8 @@ import type { RandomClusterSetup } from './randomCluster';
 export const LIVENESS_START_COMMAND_ID = 'demand';
 
 /**
- * The times of client requests after progress becomes required, in multiples of the longest
- * timeout.
+ * The times at which clients send requests during recovery. They are multiples of the longest
+ * timeout, counted from when the cluster must make progress.
  */
 const REQUEST_OFFSETS: readonly number[] = [0.5, 1.5, 3, 6, 12, 25, 45];
 
@@ -37,7 +36,9 @@ export function getMinNodesToRepair(
   return leadershipRule === 'majority' || quorum === true ? Math.floor(ids.length / 2) + 1 : 1;
 }
 
-/** Picks the nodes to repair: at least as many as the leadership rule requires. */
+/**
+ * Picks the nodes to repair after the faults. There are always enough of them to elect a leader.
+ */
 export function pickNodesToRepair(
   algorithm: Algorithm,
   ids: readonly NodeId[],
@@ -108,8 +109,8 @@ function forceLeaderDiscovery(
 }
 
 /**
- * A fault can leave some algorithms leaderless forever, so liveness cannot be required of them.
- * Instead, trigger a few fault-free elections for the properties to check.
+ * Triggers a few elections without faults, so that the property checks have something to check.
+ * Used for algorithms that a fault can leave leaderless forever.
  */
 function triggerFaultFreeElections(
   { recovers }: Algorithm,

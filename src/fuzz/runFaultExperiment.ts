@@ -40,8 +40,8 @@ export function runToEndCheckingProperties(
 interface SideResult {
   readonly seen: readonly string[];
   /**
-   * Unexpected violations, such as `R4 with seed 7`: bugs, stalls, and violations of the properties
-   * in `unbroken`.
+   * Descriptions of the unexpected failures, such as `R4 with seed 7`. They include bugs, lack of
+   * progress and violations of properties that must always hold.
    */
   readonly broken: readonly string[];
 }

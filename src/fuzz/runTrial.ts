@@ -10,7 +10,7 @@ import { buildRunSpec } from '../scenario/buildRunSpec';
 import { PropertyCheckedRun } from './propertyCheckedRun';
 import type { FuzzTrial } from './generateTrial';
 
-/** The verdict of a trial is the first of these that applies. */
+/** The outcome of a fuzz trial. If several apply, the first one listed is used. */
 export type FuzzTrialVerdict =
   | 'crash'
   | 'budget'
@@ -28,7 +28,7 @@ const MIN_STORM_DUPLICATES = 1000;
 export interface FuzzTrialOutcome {
   readonly seed: string;
   readonly verdict: FuzzTrialVerdict;
-  /** The property results that are bugs or stalls, earliest first. */
+  /** The properties that failed because of a bug or a lack of progress, earliest failure first. */
   readonly broken: readonly PropertyResult[];
   /** The IDs of properties with an expected violation, because their assumptions did not hold. */
   readonly lessons: readonly string[];
@@ -37,13 +37,13 @@ export interface FuzzTrialOutcome {
   /** A description of the failure. Empty if the trial passed. */
   readonly why: string;
   /**
-   * The longer of the recovery times after the faults and after the leader crash. Null if the
-   * cluster did not recover or its membership changed.
+   * The longest time that the cluster took to recover, either from the faults or from the later
+   * leader crash. Null if it did not recover or its membership changed.
    */
   readonly settledUs: Micros | null;
   /**
-   * The coverage items that the trial reached, such as `rule:RV3`, `handled:OK`, `do:crash`,
-   * `fate:lost` or `asked:B1`.
+   * Labels for what the run exercised, such as `rule:RV3` for a protocol rule or `do:crash` for a
+   * command.
    */
   readonly seen: readonly string[];
 }
@@ -81,7 +81,10 @@ class LeaderAgreementTracker {
   private leader: NodeId | null = null;
   private facts = 0;
   sinceUs: Micros = 0;
-  /** The recovery time of the first leader, which is later crashed. 0 if no crash is planned. */
+  /**
+   * The time taken to elect the first leader after the faults, if the trial later crashes that
+   * leader. Otherwise 0.
+   */
   private firstUs: Micros = 0;
   private hasLeaderCrashed = false;
 
@@ -97,7 +100,10 @@ class LeaderAgreementTracker {
     this.firstUs = (this.hasLeader ? this.sinceUs : us) - this.trial.faultsEndUs;
   }
 
-  /** The longer of the recovery times after the faults and after the leader crash. */
+  /**
+   * The longest time that the cluster took to recover, either from the faults or from the later
+   * leader crash.
+   */
   get waitedUs(): Micros {
     const { faultsEndUs, leaderCrashUs } = this.trial;
     return Math.max(
@@ -129,8 +135,9 @@ interface VerdictWithReason {
 }
 
 /**
- * Runs to the end, or until the repaired nodes have kept a leader for long enough. Once progress is
- * required, conditional properties are also checked as if the run began there.
+ * Runs until the repaired nodes have kept one leader for long enough, or until the scenario ends.
+ * After the repair, properties that hold only under assumptions are also checked as if the run
+ * began then.
  */
 function runUntilStable(
   run: PropertyCheckedRun,
@@ -168,7 +175,10 @@ function runUntilStable(
   }
 }
 
-/** The algorithm assumes that no message is duplicated, and the network has multiplied its messages. */
+/**
+ * True if duplicated messages have flooded the network under an algorithm that assumes no
+ * duplicates.
+ */
 function isDuplicateStorm(run: PropertyCheckedRun): boolean {
   return run.spec.algorithm.forwardsDuplicates === true && run.duplicated >= MIN_STORM_DUPLICATES;
 }
@@ -198,8 +208,8 @@ function computeReplayHash(run: PropertyCheckedRun): string {
 }
 
 /**
- * After a membership change, the repaired nodes are no longer required to elect a leader, and only
- * the properties are checked.
+ * True if the cluster's membership changed during the run. The repaired nodes are then not required
+ * to elect a leader.
  */
 function hasMembershipChanged({ spec, kernel }: PropertyCheckedRun): boolean {
   return (spec.algorithm.voters?.(kernel.view, null) ?? null) !== null;
@@ -256,7 +266,8 @@ function decideVerdict(
 }
 
 /**
- * Lists the coverage items that the run reached. `asked:` marks a property whose assumptions held.
+ * Lists labels for what the run exercised. A label that starts with `asked:` names a property whose
+ * assumptions held.
  */
 function collectCoverage(
   run: PropertyCheckedRun,
@@ -276,8 +287,8 @@ function collectCoverage(
 }
 
 /**
- * True if a workload restarted a node that the trial left down, which invalidates checks of the
- * repaired nodes alone.
+ * True if a workload restarted a node that the trial meant to leave down. Checks that cover only
+ * the repaired nodes are then invalid.
  */
 function hasNonCoreNodeUp(
   { kernel: { spec, view } }: PropertyCheckedRun,

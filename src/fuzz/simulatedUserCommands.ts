@@ -46,7 +46,8 @@ function pickMessageFault(
 }
 
 /**
- * Returns a `choose` command for one held message, timer or disk write, or null if nothing is held.
+ * Returns a command that releases one message, timer or disk write that is on hold, or null if
+ * nothing is on hold.
  */
 function pickHeldEvent(
   pending: readonly PendingEvent[],

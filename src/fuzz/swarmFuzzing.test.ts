@@ -1,7 +1,6 @@
 /**
- * A small swarm: a few fuzz trials of every algorithm, with all properties and the progress check.
- * `npm run test:deep` runs 2,000 and also requires full coverage. Add every run that ever fails to
- * the regression list.
+ * Runs a few fuzz trials of every algorithm, checking safety and liveness. `npm run test:deep` runs
+ * 2,000 trials and also requires full coverage. Add any failing run to the regression list.
  */
 import { describe, expect, it } from 'vitest';
 import { loadAlgorithm, algorithmRegistry } from '../algorithms/registry';

@@ -48,7 +48,7 @@ export interface SwarmFuzzJobResult {
   readonly verdicts: CountsByName;
   /** The number of runs with an expected violation, by property ID. */
   readonly lessons: CountsByName;
-  /** The number of runs that reached each coverage item. */
+  /** For each coverage label, such as `rule:RV3`, the number of runs that exercised it. */
   readonly seen: CountsByName;
   /**
    * Each run's recovery time in multiples of the longest timeout, or -1 if no leader was elected.
@@ -75,7 +75,10 @@ export interface SwarmFuzzReport {
    */
   readonly settled: { readonly p50: number; readonly p99: number; readonly max: number };
   readonly seen: CountsByName;
-  /** The required coverage items that no run reached. Empty if there were too few runs to judge. */
+  /**
+   * The rules, messages and other required cases that no run exercised. Empty if there were too few
+   * runs to judge.
+   */
   readonly unseen: readonly string[];
   readonly failures: readonly SwarmFuzzFailure[];
 }
@@ -147,13 +150,16 @@ export function runSwarmFuzzJob(
   };
 }
 
-/** Lists the items that a large swarm must reach. A missed item is a blind spot of the fuzzer. */
+/**
+ * Lists the cases that a large fuzzing session must exercise. A missed case reveals a blind spot in
+ * the fuzzer.
+ */
 function listRequiredCoverage(
   algorithm: Algorithm,
   properties: readonly Property[],
 ): readonly string[] {
-  // A workload's conditional properties may assume something that this algorithm never has, such as
-  // a majority.
+  // Not every workload property is required, because some have an assumption that this algorithm
+  // never meets, such as a majority quorum.
   const isRequired = ({ kind }: Property): boolean =>
     kind === 'MUST' || (kind === 'IF' && algorithm.workload === undefined);
   const requiredProperties = properties.filter(isRequired);
@@ -199,9 +205,9 @@ function listRequiredCoverage(
 }
 
 /**
- * Lists the messages and rules that fuzzing must reach for a variant. With a workload, rules are
- * omitted: the algorithm's rules are covered by runs without it, and the workload's rules have
- * their own tests, because some need a precisely timed pause.
+ * Lists the messages and protocol rules that fuzzing must exercise for a variant. Rules are omitted
+ * if there is a workload. Runs without the workload cover the algorithm's rules, and the workload's
+ * rules have their own tests because some need a precisely timed pause.
  */
 function listVariantGoals({ workload, ...variant }: Algorithm): readonly string[] {
   const rules = workload === undefined ? variant.rules : [];

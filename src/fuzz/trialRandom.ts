@@ -27,7 +27,7 @@ export class FuzzTrialRandom {
     return this.integer(Math.round(lo * 1000), Math.round(hi * 1000)) / 1000;
   }
 
-  /** The list must not be empty. */
+  /** Returns a random item from a non-empty list. */
   pick<T>(list: readonly [T, ...T[]] | readonly T[]): T {
     return list[this.integer(0, list.length - 1)] as T;
   }

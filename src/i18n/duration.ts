@@ -1,4 +1,6 @@
-/** Formats durations that are read side by side, such as a chart's axis or a table's column, in one unit. */
+/**
+ * Formats a set of durations in one common unit, for example on a chart axis or in a table column.
+ */
 import { formatNumber, SECONDS_FROM_US } from './formatNumbersAndTimes';
 
 export type DurationUnit = 'ms' | 's';
@@ -10,7 +12,10 @@ export function chooseDurationUnit(durationsMs: readonly (number | null)[]): Dur
   return durationsMs.some((ms) => ms !== null && ms * 1000 >= SECONDS_FROM_US) ? 's' : 'ms';
 }
 
-/** Short durations keep their precision in seconds: `0.186 s` beside `61.2 s`. */
+/**
+ * Formats a duration in the given unit. Short durations get extra decimals in seconds, such as
+ * `0.186 s` compared with `61.2 s`.
+ */
 export function formatDuration(ms: number, unit: DurationUnit, language: string): string {
   if (unit === 'ms') return `${formatNumber(ms, ms < 10 ? 1 : 0, language)} ms`;
   return `${formatNumber(ms / 1000, ms < 1000 ? 3 : ms < 10_000 ? 2 : 1, language)} s`;

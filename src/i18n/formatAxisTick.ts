@@ -2,7 +2,10 @@
 import type { Micros } from '../engine/protocol';
 import { formatMinutes, formatNumber, MINUTE_US, SECONDS_FROM_US } from './formatNumbersAndTimes';
 
-/** All ticks of an axis get the same unit, which depends on their spacing and on the last tick. */
+/**
+ * Formats one tick label. The unit depends on the tick spacing and the last tick, so all ticks of
+ * an axis share it.
+ */
 export function formatZoomedAxisTick(
   us: Micros,
   stepUs: Micros,

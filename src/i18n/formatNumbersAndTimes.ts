@@ -23,8 +23,8 @@ function getNumberFormat(
 }
 
 /**
- * Fast path for small, non-negative English numbers, which need no grouping or sign. Returns null
- * otherwise. The first `Intl.NumberFormat` takes 14 ms to create, which would delay the first
+ * Rounds a small, non-negative number for English display, and returns null for any other input.
+ * This avoids creating the first `Intl.NumberFormat`, which takes 14 ms and would delay the first
  * frame.
  */
 function roundWithoutIntl(value: number, decimals: number, language: string): number | null {
@@ -40,11 +40,13 @@ export function formatNumber(value: number, decimals: number, language: string):
   return getNumberFormat(language, 0, decimals).format(value);
 }
 
-/** Times from here on are shown in seconds, and from `MINUTE_US` on as minutes and seconds. */
+/** Times of at least this length are shown in seconds instead of milliseconds. */
 export const SECONDS_FROM_US = 10_000_000;
 export const MINUTE_US = 60_000_000;
 
-/** Formats `m:ss` with the given number of decimals. `us` must already be rounded to them. */
+/**
+ * Formats a time as `m:ss`. The caller must first round `us` to the requested number of decimals.
+ */
 export function formatMinutes(
   us: Micros,
   [minDecimals, maxDecimals]: readonly [number, number],
@@ -56,8 +58,8 @@ export function formatMinutes(
 }
 
 /**
- * Keeps the 0.1 ms resolution of short times, so that consecutive events stay distinguishable.
- * Returns null for a time that is shown in ms.
+ * Formats a time in seconds or minutes, to 0.1 ms so that consecutive events stay distinguishable.
+ * Returns null if the time is short enough to show in ms.
  */
 function formatLongTime(us: Micros, minDecimals: number, language: string): string | null {
   const rounded = Math.round(us / 100) * 100;
@@ -71,7 +73,10 @@ export function formatTime(us: Micros, language: string): string {
   return formatLongTime(us, 0, language) ?? `${formatNumber(us / 1000, 1, language)} ms`;
 }
 
-/** Always shows every decimal, so that the clock's width does not jitter. `m:ss` needs no unit here. */
+/**
+ * Formats the time for the playback clock. Trailing zeros are kept, so that the clock's width does
+ * not jitter.
+ */
 export function formatClockTime(us: Micros, language: string): string {
   const long = formatLongTime(us, 4, language);
   if (long !== null) return long.replace(' min', '');

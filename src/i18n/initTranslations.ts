@@ -1,7 +1,6 @@
 /**
- * Sets up i18next with the English texts. UI texts are in the default namespace. Captions, each
- * algorithm and each variant with its own texts have separate namespaces (see
- * `getAlgorithmI18nNamespace`). Keys are flat, with no separators.
+ * Sets up i18next with the English texts. UI texts, captions and each algorithm's texts are in
+ * separate namespaces (see `getAlgorithmI18nNamespace`). Keys are flat, not nested.
  */
 import i18next from 'i18next';
 import { initReactI18next } from 'react-i18next';

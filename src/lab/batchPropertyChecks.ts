@@ -22,13 +22,16 @@ export interface PropertyViolationWithSeed {
 export interface PropertyReport {
   readonly id: string;
   readonly claim: string;
-  /** The number of runs that violated the property: the sum of `bugs`, `stalled` and `lessons`. */
+  /** The number of runs that violated the property, whether or not the violation was expected. */
   readonly broken: number;
-  /** Violations although all of the property's assumptions held. */
+  /** The number of runs that violated the property although all of its assumptions held. */
   readonly bugs: number;
   /** Runs that made no progress although progress was required. */
   readonly stalled: number;
-  /** Expected violations: an assumption of the property did not hold. */
+  /**
+   * The number of runs in which a violation was expected, because an assumption of the property did
+   * not hold.
+   */
   readonly lessons: number;
   /** The seed of the first violating run, or null if there is none. */
   readonly firstSeed: string | null;
@@ -60,8 +63,8 @@ export class PropertyEvaluator {
 }
 
 /**
- * Builds one report for each property that can be evaluated on a single run. `broken` must be in
- * seed order.
+ * Builds a summary for each property that can be evaluated on a single run. The violations in
+ * `broken` must be in seed order.
  */
 export function buildPropertyReports(
   properties: readonly Property[],

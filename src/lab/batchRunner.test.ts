@@ -22,8 +22,8 @@ const CRASH: Scenario = {
 };
 
 /**
- * Everything that complicates counting: loss, duplication, slow disks, pauses and an initial
- * leader.
+ * A scenario with everything that complicates counting: message loss, duplication, slow disks,
+ * pauses and an initial leader.
  */
 const ROUGH: Scenario = {
   v: 2,
@@ -53,7 +53,7 @@ const SPLIT: Scenario = {
   untilMs: 4000,
 };
 
-/** Split brain, with no events left long before the end of the run. */
+/** A split-brain scenario that runs out of events long before its end time. */
 const QUIET: Scenario = {
   v: 2,
   algorithm: 'bully',

@@ -67,7 +67,7 @@ export interface ClusterComparisonMetrics {
   readonly splitBrainMs: number;
 }
 
-/** Scenario settings that differ from seed to seed in a comparison. */
+/** Scenario settings that are chosen separately for each seed when clusters are compared. */
 export interface PerSeedOverrides {
   readonly shiftMs: number;
   readonly untilMs: number;
@@ -79,10 +79,12 @@ export interface PerSeedOverrides {
 /** One election of one run. Times are in milliseconds, or null if the run ended without a value. */
 export interface ElectionResultRow extends RunMetrics, Omit<ElectionFigures, 'startMs'> {
   readonly startMs: number | null;
-  /** The number of messages sent during the election, by wire name. */
+  /** The number of messages sent during the election, by message type. */
   readonly messages: MessageCounts;
   readonly outcome: ElectionOutcome;
-  /** The metrics that the end of the run cut off; absent if there are none. */
+  /**
+   * The names of the metrics that were still growing when the run ended. Absent if there are none.
+   */
   readonly neverRecovered?: readonly string[];
 }
 
@@ -116,8 +118,8 @@ const NO_ELECTION: ElectionMetrics = {
 };
 
 /**
- * The election's fields come after the run's identity and before its totals, which fixes the key
- * order in the JSON.
+ * Creates a result row. The property order determines the JSON output: first the run's identity,
+ * then the election's metrics, then the run's totals.
  */
 function createRow(
   run: RunMetrics,
@@ -128,8 +130,8 @@ function createRow(
 ): ElectionResultRow {
   const { seed, traceHash, leaderlessMs, splitBrainMs, workload, compared } = run;
   const { startMs, electedMs, endMs, downtimeMs, doubtMs, rounds, winner } = election;
-  // Assigned field by field, because a spread gives each row its own hidden class and slows down
-  // all code that reads rows.
+  // Assign the fields one by one. With a spread, V8 gives each row its own hidden class, which
+  // slows down all code that reads rows.
   const row: { -readonly [Key in keyof ElectionResultRow]: ElectionResultRow[Key] } = {
     seed,
     traceHash,
@@ -164,7 +166,10 @@ export class BatchRunner {
    * faster when no key is added.
    */
   private readonly complete: Scenario;
-  /** The spec of the first run, which later runs reuse with a new seed. */
+  /**
+   * The configuration built for the first run, which later runs reuse with a new seed. Null before
+   * the first run.
+   */
   private first: RunSpec | null = null;
   private readonly log = new MessageCountLog();
 
@@ -262,7 +267,8 @@ export class BatchRunner {
       ]);
     const rows = selectElectionsToMeasure(history.elections, facts, selection).map((one) => {
       let metrics = computeElectionMetrics(one, leaderless);
-      // The election is still open, but the outage is over, so its length is known.
+      // The election has not finished, but the cluster has a leader again, so the downtime is
+      // known.
       if (one.endUs === null && end.hasLeader) {
         metrics = {
           ...metrics,

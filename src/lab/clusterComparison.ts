@@ -1,9 +1,8 @@
 /**
- * Runs two or three clusters with the same seeds and the faults of the first scenario. Targets such
- * as "leader" are resolved in each cluster separately. For each seed, the faults wait until every
- * cluster has a leader, and the runs continue until every cluster has recovered or clearly never
- * will. Rows record these times as `shiftMs` and `untilMs`, so each row can be replayed as an
- * ordinary run with the same hash.
+ * Runs two or three clusters with the same seeds and the same faults. Targets such as "leader" are
+ * resolved in each cluster separately. The faults start once every cluster has a leader, and the
+ * runs last until every cluster has recovered or clearly never will. Each result row records these
+ * times (`shiftMs`, `untilMs`), so that it can be replayed exactly.
  */
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, Fact, Micros } from '../engine/protocol';
@@ -30,7 +29,10 @@ import { getHeartbeatAndDetectionMs, withRandomFaultOffset } from './randomFault
 
 /** A range of consecutive seeds for the compared clusters. Must be serializable. */
 export interface ClusterComparisonJob {
-  /** Every scenario has the commands and `shiftMs` of the first. */
+  /**
+   * One scenario per cluster. All of them use the first scenario's commands and time offset
+   * (`shiftMs`).
+   */
   readonly scenarios: readonly Scenario[];
   readonly firstSeed: number;
   readonly runs: number;
@@ -44,7 +46,10 @@ export interface ClusterComparisonRow extends ElectionResultRow {
   readonly untilMs: number;
   /** False if the run ended without a leader, in split brain, or with an election still open. */
   readonly recovered: boolean;
-  /** The first cluster's leader and this cluster's, if their names were swapped in the commands. */
+  /**
+   * The two node names that were exchanged in this cluster's commands: the first cluster's leader
+   * and this cluster's leader. Absent if none were.
+   */
   readonly swapped?: NodeSwap;
 }
 
@@ -67,7 +72,7 @@ export interface ClusterComparisonReport {
   readonly stopped: readonly RunStoppedAtLimit[];
 }
 
-/** The other clusters stop waiting for a cluster that has no leader by this time. */
+/** The maximum time to wait for every cluster to elect a leader before the faults start. */
 const MAX_LEADER_WAIT_US = 120_000_000;
 /**
  * A cluster counts as never recovering after this multiple of the longest failure detection time.
@@ -185,8 +190,8 @@ function computeSeedTiming(
     lastUs + RECOVERY_TIMEOUT_FACTOR * detectionUs,
     shiftUs + 1000 * MAX_TIME_MS,
   );
-  // An undetected fault looks like recovery, so every cluster first runs for the slowest cluster's
-  // detection time.
+  // Run every cluster for at least the slowest failure detection time, because a cluster that has
+  // not yet detected a fault looks recovered.
   const ends = scenarios.map((one, index) => {
     const probe = new ProbeRun(one, getAlgorithm(index));
     return probe.runUntil(probe.hasRecovered, Math.min(lastUs + detectionUs, limitUs), limitUs);
@@ -242,8 +247,8 @@ export function buildScenarioForResultRow(scenario: Scenario, row: ClusterCompar
 }
 
 /**
- * Gives every scenario the commands and `shiftMs` of the first. With `vary`, a scenario without a
- * shift gets a random one, up to the longest heartbeat or ping interval of any cluster.
+ * Copies the first scenario's commands and time offset to every scenario. If `vary` is set and
+ * there is no offset, a random one is used, up to the longest heartbeat or ping interval.
  */
 export function applySharedFaults(
   scenarios: readonly Scenario[],

@@ -1,4 +1,7 @@
-/** Tests which election a lab measures, especially the first one after a fault. */
+/**
+ * Tests which election of a run is selected for statistics, especially the first election after a
+ * fault.
+ */
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';
 import { KEY_EVENT_KINDS } from '../narration/keyEvent';

@@ -17,8 +17,8 @@ export interface ClusterBeforeFault {
   /** True if the algorithm accepts client requests. */
   readonly serves: boolean;
   /**
-   * True if leadership requires a majority or a grant, rather than agreement within a connected
-   * component.
+   * True if a leader needs a majority or a grant from a service. False if it only needs the
+   * agreement of the nodes that it can reach.
    */
   readonly isBacked: boolean;
 }
@@ -72,8 +72,9 @@ function createNetworkFault(
 }
 
 /**
- * Combines clock faults with message delays close to the assumed bound. If leadership requires a
- * majority or a grant, the leader is then isolated, so that only its clock can make it step down.
+ * Creates a clock fault with message delays close to the assumed bound. If the leader needs a
+ * majority or a service's grant, it is also isolated, so that only its own clock can make it step
+ * down.
  */
 function createClockFault(
   set: (cluster: ClusterBeforeFault) => readonly Command[],
@@ -103,9 +104,9 @@ function createDriftFault(leaderPpm: number, othersPpm: number): FaultTableRow['
 }
 
 /**
- * A majority commits an entry and crashes, and two of its nodes lose their disks. With the two
- * partitioned nodes, they form a majority that has never seen the entry. Two more disks are wiped
- * later.
+ * Creates commands that lose a committed entry. A majority commits the entry and crashes, and two
+ * of its nodes lose their disks. Those two and the two partitioned nodes then form a majority
+ * without the entry. Two more disks are wiped later.
  */
 function createDiskLossCommands({
   leader,
@@ -127,7 +128,7 @@ function createDiskLossCommands({
   };
   const put: Command = { atMs: at(0.2), do: 'request', node: leader, op: { put: ['x', 'kept'] } };
   return [
-    // The partition matters only if leadership requires a majority or a grant.
+    // Add the partition only if a leader needs a majority or a grant from a service.
     ...(isBacked ? [partition] : []),
     ...(serves ? [put] : []),
     { atMs: at(1), do: 'crash', node: [leader, a, b] },

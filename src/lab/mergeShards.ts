@@ -14,7 +14,7 @@ import type { ElectionToMeasure } from './electionSelection';
 export interface BatchReportFile extends BatchStatisticsReport {
   /** The election that is measured in each run. */
   readonly election: ElectionToMeasure;
-  /** Each row is a run of this scenario with the row's seed. */
+  /** The scenario that was run. Each result row comes from running it with that row's seed. */
   readonly scenario: Scenario;
   /** The simulator versions that produced the report. Absent in older reports. */
   readonly made?: SimulatorVersions;
@@ -69,7 +69,10 @@ function mergePropertyReports(
   });
 }
 
-/** Rows from older versions have no outcome. They show an open election, but not how the run ended. */
+/**
+ * Adds the `outcome` field to a result row from an older version. Such a row shows that an election
+ * was unfinished, but not how the run ended.
+ */
 function upgradeRow(
   row: Omit<ElectionResultRow, 'outcome'> & Partial<ElectionResultRow>,
 ): ElectionResultRow {

@@ -22,7 +22,7 @@ export class MessageCountLog {
     this.count = 0;
   }
 
-  /** Records that the event with this index sent a message with this wire name. */
+  /** Records that event number `event` sent a message of this type. */
   add(event: number, type: string): void {
     const at = this.count++;
     if (at >= this.events.length) this.grow();
@@ -63,8 +63,8 @@ export class MessageCountLog {
   }
 
   /**
-   * Counts sends by wire name for the events `from` to `to`, inclusive. A null `to` means the end
-   * of the run.
+   * Counts the messages of each type sent by events `from` to `to`, inclusive. If `to` is null,
+   * counts to the end of the run.
    */
   between(from: number, to: number | null): MessageCounts {
     const last = to === null ? this.count : this.before(to + 1);

@@ -1,7 +1,7 @@
 /** Parses the fault table in docs/faults.md, which the page shows when it compares algorithms. */
 import { FAULT_TABLE_ROWS } from './faultTableRows';
 
-/** Result codes, keyed by `getFaultTableCellKey`. */
+/** The results in the table of fault tolerance by algorithm, keyed by `getFaultTableCellKey`. */
 export type FaultTableCells = ReadonlyMap<string, string>;
 
 export function getFaultTableCellKey(column: string, row: string): string {

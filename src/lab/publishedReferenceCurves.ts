@@ -38,8 +38,8 @@ const bullyWorst = (value: Json): number | null => {
 };
 
 /**
- * Chang and Roberts: n times the n-th harmonic number on average, plus n messages to announce the
- * leader.
+ * Returns the average message count of the Chang-Roberts election: n times the n-th harmonic
+ * number, plus n messages to announce the leader.
  */
 const changRoberts = (value: Json): number | null => {
   const n = toNodeCount(value);

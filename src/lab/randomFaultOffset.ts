@@ -1,7 +1,6 @@
 /**
- * Shifts the faults by a random offset for each seed, up to one heartbeat or ping interval. The
- * statistics then describe the algorithm rather than the phase at which the fault happens to be
- * scheduled.
+ * Delays the faults by a random offset for each seed, up to one heartbeat or ping interval. This
+ * keeps the statistics from depending on where in the heartbeat cycle a fault is scheduled.
  */
 import type { Algorithm } from '../engine/protocol';
 import type { Scenario } from '../scenario/types';

@@ -30,10 +30,7 @@ export interface BatchExperimentRequest {
 const MAX_RUNS_PER_JOB = 250;
 const JOBS_MIN = 40;
 
-/**
- * A batch report, plus the runs that reached a resource limit (`stopped`). Their rows are in the
- * report too.
- */
+/** A range of consecutive seeds. */
 export interface SeedRange {
   readonly firstSeed: number;
   readonly runs: number;
@@ -59,7 +56,10 @@ export function createBatchJobs({
   return splitSeedRange(seeds).map((range) => ({ scenario, ...range, election, ...claims }));
 }
 
-/** `stopped` lists the runs that reached a resource limit. Their rows are in the report too. */
+/**
+ * The statistics report of a batch, and the runs that stopped at a resource limit. The report
+ * includes those runs.
+ */
 export interface BatchExperimentResult {
   readonly report: BatchStatisticsReport;
   readonly stopped: readonly RunStoppedAtLimit[];

@@ -1,6 +1,6 @@
 /**
- * A lab row must have the same hash as `sim run --seed`, even when the seed affects how the run is
- * assembled.
+ * Tests that each run in a batch has the same trace hash as `sim run --seed`, even when the seed
+ * affects the cluster's setup.
  */
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, it } from 'vitest';
@@ -16,7 +16,7 @@ import { runScenarioBatch } from './batchRunner';
 
 const SEEDS = ['1', '2', '3', '4', '5'];
 
-/** True if the assembled run differs between seeds in more than the seed itself. */
+/** True if the seed affects the cluster's setup, such as the order of the nodes in a ring. */
 function dependsOnSeed(scenario: Scenario, algorithm: Algorithm): boolean {
   const built = (seed: string): object => ({
     ...buildRunSpec({ ...scenario, seed }, algorithm),
@@ -78,7 +78,8 @@ describe('a lab row', () => {
           expect(rows.map(({ traceHash }) => traceHash)).toEqual(hashes);
         }
       }
-      // A ring's order is random, so finding no such scenario would mean that the test is vacuous.
+      // Guard against a vacuous test. A ring's node order depends on the seed, so the ring
+      // algorithm must be among those found.
       expect(found).toContain('ring');
     },
   );

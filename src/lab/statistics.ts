@@ -1,6 +1,6 @@
 /**
- * Statistics over the rows of many runs. A run that never recovered ranks above every run that did, so it neither
- * counts as finished nor improves a percentile by being left out. Nothing is rounded.
+ * Statistics over many runs, without rounding. A run that never recovered counts as slower than
+ * every other run, because leaving it out would make the percentiles look too good.
  */
 import type { ClusterComparisonMetrics, ElectionResultRow } from './batchRunner';
 import type { ElectionOutcome } from './unfinishedMetrics';
@@ -41,12 +41,15 @@ export interface BatchStatisticsReport {
     readonly rounds: MetricDistribution;
     /** The number of messages of all types sent during an election. */
     readonly messages: MetricDistribution;
-    /** Leaderless and split-brain time are totals over the whole run. */
+    /** The total time without a leader, over the whole run. */
     readonly leaderlessMs: MetricDistribution;
     readonly splitBrainMs: MetricDistribution;
     /** The workload's metrics by name. Absent if the scenario has no workload. */
     readonly workload?: { readonly [figure: string]: MetricDistribution };
-    /** Measured from the start of the comparison. Present only when clusters are compared. */
+    /**
+     * Metrics measured from the time that the comparison starts. Present only when clusters are
+     * compared.
+     */
     readonly compared?: {
       readonly leaderlessMs: MetricDistribution;
       readonly splitBrainMs: MetricDistribution;

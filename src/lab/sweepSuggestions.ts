@@ -11,8 +11,8 @@ export interface SweepSuggestion {
 
 const SCALE_FACTORS = [0.5, 1, 2, 4];
 /**
- * Widths of a randomized timeout range as fractions of its lower bound, from nearly fixed to the
- * Raft paper's range.
+ * Suggested widths for a randomized timeout range, as fractions of its lower bound. The largest is
+ * the width used in the Raft paper.
  */
 const RANGE_WIDTHS = [0.03, 0.17, 0.33, 1];
 

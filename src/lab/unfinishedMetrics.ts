@@ -1,6 +1,6 @@
 /**
- * Right-censoring: a metric that is still growing when the run ends has no value, only a lower bound. Reports call
- * such a run "never recovered" for that metric.
+ * Handles metrics that are still growing when a run ends (right-censored data). Such a metric has
+ * only a lower bound, and reports list the run as "never recovered".
  */
 import type { ElectionRecord, LeadershipHistory } from '../properties/leadershipHistory';
 import type { ElectionToMeasure } from './electionSelection';

@@ -1,6 +1,6 @@
 /**
- * Loads the comparison clusters of a lesson scene. Each is a complete scenario that inherits the
- * faults of the main run unless it has its own commands.
+ * Loads the clusters that a lesson step shows beside its main cluster for comparison. Each gets the
+ * main cluster's faults unless it has its own commands.
  */
 import type { Algorithm } from '../engine/protocol';
 import { loadProperties } from '../properties/registry';
@@ -15,15 +15,15 @@ import {
   retargetFaultsToClusterLeader,
 } from '../session/comparisonSetup';
 
-/** A cluster that is shown next to the scene's main cluster for comparison. */
+/** A cluster that a lesson step shows beside its main cluster for comparison. */
 export interface SceneComparisonCluster {
   readonly scenario: Scenario;
   readonly algorithm: Algorithm;
 }
 
 /**
- * Loads a scene's comparison clusters and applies the faults of the main run, `first`. The clusters
- * end when the main run does.
+ * Loads the comparison clusters of a lesson step. They get the same faults and end time as the main
+ * cluster, `first`.
  */
 export async function loadSceneComparisonClusters(
   documents: readonly Scenario[],

@@ -60,7 +60,8 @@ it('grades the submissions of an entire class', async () => {
   expect(results).toEqual(expected);
   expect(findLessonTitleInAnswers(text)).toBe(GRADING_TEST_LESSON.title);
   expect({ found, isTruncated }).toEqual({ found: expected.length, isTruncated: false });
-  // Seven students submit no link, and eight sign off on the line below theirs.
+  // Fifteen lines are skipped: seven from students without a link, and eight signatures below
+  // links.
   expect(skippedLines).toHaveLength(15);
   const damaged = answers.filter(({ why }) => why?.includes('corrupted'));
   expect(damaged[0]).toMatchObject({ note: 'Student 4', why: expect.stringMatching(/Copy the/) });

@@ -22,12 +22,12 @@ import type { IncrementalWork } from './taskReplayer';
 /** The result of replaying one answer against its task. */
 export interface GradingResult {
   /**
-   * Title of the task's scene. Null if the answer matches no task in this lesson or could not be
+   * The title of the task. Null if the answer matches no task in this lesson or could not be
    * opened.
    */
   readonly task: string | null;
   readonly solved: boolean;
-  /** The event count (as displayed in the app) and the time at which the goal was met. */
+  /** The event number, as displayed in the app, at which the task's goal was met. */
   readonly event: number | null;
   readonly atMs: number | null;
   /** Number of user actions taken before the goal was met. */

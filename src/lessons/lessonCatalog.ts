@@ -12,7 +12,8 @@ type LessonLoader = () => Promise<Lesson>;
 /** A built-in lesson as listed in the catalog. */
 export interface LessonCatalogEntry {
   /**
-   * Derived from the file path and stable as long as that is, for example `course/1-why` or `raft`.
+   * An ID derived from the lesson's file path, such as `course/1-why` or `raft`. It changes if the
+   * file moves.
    */
   readonly id: string;
   /** ID of the algorithm that the lesson covers. Null for course lessons. */
@@ -20,10 +21,7 @@ export interface LessonCatalogEntry {
   readonly title: string;
   readonly about: string;
   readonly scenes: readonly LessonScene[];
-  /**
-   * Validates the lesson and loads its scenes. Rejects if the lesson is invalid; a test loads every
-   * built-in lesson to rule that out.
-   */
+  /** Validates and loads the lesson. Rejects if the lesson is invalid. */
   readonly load: () => Promise<LoadedLesson>;
 }
 

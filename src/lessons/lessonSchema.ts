@@ -101,8 +101,8 @@ function createGoalSchema(object: ObjectSchemaFactory, depth = MAX_GOAL_DEPTH): 
     if (kind === 'figure') return simple.figure;
     if (kind === 'when') {
       const when: unknown = Reflect.get(value as object, 'when');
-      // `rivals` (split brain) is an event condition by default, and a state condition when it has
-      // `forMs`.
+      // A goal with `forMs` describes a lasting state. Split brain (`rivals`) without `forMs`
+      // describes a single event.
       const lasts = hasKey(value, 'forMs') || (isStateConditionName(when) && when !== 'rivals');
       return lasts ? lasting : simple.when;
     }
@@ -120,7 +120,7 @@ function createLessonSchema(object: ObjectSchemaFactory): FieldSchema<Lesson> {
   const title = singleLineTextSchema(MAX_LABEL_CODE_POINTS);
   const prose = multilineTextSchema(MAX_DESCRIPTION_CODE_POINTS);
   const scenario = selectSchemaByValue<LessonScene['scenario']>((value) =>
-    // A value that is not a library ID is checked later by the scenario validator.
+    // Anything other than the ID of a built-in scenario is checked later by the scenario validator.
     typeof value === 'string'
       ? singleLineTextSchema()
       : (anyJsonSchema as unknown as FieldSchema<LessonScene['scenario']>),

@@ -1,4 +1,6 @@
-/** Checks that a submitted run is a scene's run with nothing added except user commands. */
+/**
+ * Checks that a student's submitted run is the lesson's own scenario with only user commands added.
+ */
 import type { Command, Scenario } from '../scenario/types';
 
 /**
@@ -12,8 +14,8 @@ function serializeSetup(scenario: Scenario): string {
 }
 
 /**
- * True if `scenario` equals the scene's scenario, `script`, apart from user commands appended to
- * the scripted ones.
+ * True if `scenario` equals the lesson's scenario, `script`, except for user commands added at the
+ * end.
  */
 export function isRunOfLessonScene(script: Scenario, scenario: Scenario): boolean {
   const { commands: scripted = [] } = script;

@@ -36,7 +36,7 @@ const formatAttemptAt = (run: RunDataForGoals, us: Micros): string =>
 const BUILT_IN_PLACEHOLDERS: Readonly<Record<string, PlaceholderFormatter>> = {
   /** The leader at the end of the time range. */
   leader: (run, _from, to) => formatLeaderAt(run, to.us),
-  /** The leader at the start of the scene. */
+  /** The leader at the start of the lesson step. */
   oldLeader: (run, from) => formatLeaderAt(run, from.us),
   /** The leader's term, ballot or epoch. */
   attempt: (run, _from, to) => formatAttemptAt(run, to.us),

@@ -26,12 +26,12 @@ import { validateLessonClosingText, validateLessonScene } from './semanticValida
 import { parseLessonSchema } from './lessonSchema';
 import type { Lesson, LessonScene } from './types';
 
-/** A lesson scene together with its loaded scenario and algorithm. */
+/** One step of a lesson, with its scenario and algorithm loaded. */
 export interface LoadedLessonScene {
   readonly scene: LessonScene;
   readonly scenario: Scenario;
   readonly algorithm: Algorithm;
-  /** The scene's comparison clusters. */
+  /** The clusters shown beside the main cluster for comparison. */
   readonly beside?: readonly SceneComparisonCluster[];
 }
 
@@ -44,9 +44,9 @@ export interface LoadedLesson {
 type Run = Pick<LoadedLessonScene, 'scenario' | 'algorithm'>;
 
 /**
- * Turns user commands recorded by the lesson's author into scripted commands, so that only the
- * learner's actions count as user actions. `shiftMs` delays scripted commands, so the shift is
- * subtracted from their times first.
+ * Turns the commands that a lesson's author recorded into scripted commands, so that they do not
+ * count as the learner's actions. Scripted commands are delayed by `shiftMs`, so that delay is
+ * subtracted from their times.
  */
 export function convertUserCommandsToScript(scenario: Scenario): Scenario {
   const { commands, ...rest } = scenario;
@@ -60,7 +60,10 @@ export function convertUserCommandsToScript(scenario: Scenario): Scenario {
   return { ...rest, commands: commands.map(toScripted) };
 }
 
-/** Loads a scene's scenario and algorithm from a scenario library ID or an inline scenario. */
+/**
+ * Loads the scenario and algorithm of a lesson step. `scenario` is the ID of a built-in scenario or
+ * a full scenario document.
+ */
 export async function loadSceneScenario(
   scenario: LessonScene['scenario'],
   mode: ValidationMode,

@@ -50,7 +50,7 @@ export function findLessonByTitle<T extends { readonly id: string; readonly titl
   );
 }
 
-/** Finds a task's scene by its current title, falling back to former titles. */
+/** Finds the lesson step that has the task with this title. Former titles also match. */
 export function findTaskByTitle(
   scenes: readonly LoadedLessonScene[],
   title: string | undefined,

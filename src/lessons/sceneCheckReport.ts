@@ -36,11 +36,11 @@ export interface AnswerOptionReport {
   readonly text: string;
   readonly right: boolean;
   /**
-   * Position where the option became correct. Null if it never did, or if it can only be evaluated
-   * at the end of the scene.
+   * The position in the run at which this answer became correct. Null if it never did, or if that
+   * can only be decided at the end.
    */
   readonly by: RunPositionReport | null;
-  /** Values, over the entire scene, of the metrics that the option's condition uses. */
+  /** The final values of the metrics that decide whether this answer is correct. */
   readonly figures?: { readonly [name: string]: number };
   readonly because: string;
 }
@@ -62,7 +62,7 @@ export interface SceneCheckReport {
   readonly from: RunPositionReport | null;
   readonly until: RunPositionReport | null;
   readonly say?: string;
-  /** The scripted commands that fire during this scene. */
+  /** The scripted commands that are executed during this lesson step. */
   readonly commands: readonly { readonly atMs: number; readonly did: string }[];
   readonly options?: readonly AnswerOptionReport[];
   readonly task?: TaskCheckReport;
@@ -110,10 +110,7 @@ function createOptionReports({
   });
 }
 
-/**
- * Plays a scene from its start to its end, applying `commands` as user actions at their specified
- * times.
- */
+/** Plays a lesson step from start to end, and applies `commands` as user actions at their times. */
 export function playSceneWithCommands(
   { scene, scenario, algorithm }: LoadedLessonScene,
   from: Playhead,
@@ -145,7 +142,8 @@ function listCommandsBetween(
 }
 
 /**
- * Plays one scene and reports on it. `solution` holds the user commands that should solve its task.
+ * Plays one lesson step and reports any problems. `solution` holds the user commands that should
+ * solve its task.
  */
 export function createSceneCheckReport(
   loaded: LoadedLessonScene,

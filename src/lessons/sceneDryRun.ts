@@ -23,7 +23,7 @@ const EVENTS_PER_SLICE = 1_000;
 
 const START: Playhead = { event: 0, us: 0 };
 
-/** Describes a scene's `from` or `until` condition that is never reached. */
+/** Describes a start or end condition of a lesson step that the run never meets. */
 export interface UnreachedSceneBoundary {
   readonly of: 'from' | 'until';
   readonly why: string;
@@ -41,21 +41,29 @@ interface PositionSearch {
 }
 
 export class SceneDryRun {
-  /** The scene's start position. Null if it has not been found yet or is never reached. */
+  /**
+   * The position in the run at which the lesson step starts. Null if it has not been found yet or
+   * is never reached.
+   */
   from: Playhead | null = null;
-  /** The scene's end position. Null if it has not been found yet or is never reached. */
+  /**
+   * The position in the run at which the lesson step ends. Null if it has not been found yet or is
+   * never reached.
+   */
   until: Playhead | null = null;
   /**
-   * Whether each answer option is correct. Empty until the end is found, or if the scene has no
+   * Whether each answer option is correct. Empty until the dry run is complete, or if there is no
    * question.
    */
   options: readonly GoalResult[] = [];
-  /** Set when the scene's start or end turns out to be unreachable. */
+  /**
+   * The start or end condition that the run never meets. Null if none has been found unreachable.
+   */
   missing: UnreachedSceneBoundary | null = null;
   private search: PositionSearch;
   /**
-   * One goal watcher per answer option. They are updated as the simulation advances, so that no
-   * long computation is left for the end.
+   * Tracks whether each answer option is correct. Updated during the simulation, so that no long
+   * computation is left for the end.
    */
   private optionWatches: readonly GoalWatcher[] = [];
 
@@ -135,8 +143,8 @@ function createSearch(moment: SceneBoundary, from: Playhead, lastUs: number): Po
 }
 
 /**
- * Starts a dry run of a scene. Call `advance` until it returns true. `session` must be an
- * unmodified run of the scene's scenario.
+ * Starts simulating a lesson step without showing it. Call `advance` until it returns true.
+ * `session` must be an unmodified run of the step's scenario.
  */
 export function startSceneDryRun(
   scene: LoadedLessonScene,

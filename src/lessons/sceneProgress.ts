@@ -22,8 +22,8 @@ export function seekToPosition(session: Session, position: Playhead): void {
 }
 
 /**
- * Returns the latest time at which a scene ends: its own end time, the scenario's, or a fixed
- * duration after its start. An `until` condition may end it earlier.
+ * Returns the latest time at which a lesson step can end. This is the step's end time, or else the
+ * scenario's, or else a fixed time after the start. An `until` condition may end the step earlier.
  */
 export function getSceneDeadlineUs({ until }: LessonScene, run: RunView, from: Playhead): Micros {
   if (until !== undefined && 'atMs' in until) return msToUs(until.atMs);
@@ -47,8 +47,8 @@ interface CachedWatch {
 const watchCache = new WeakMap<object, WeakMap<object, CachedWatch>>();
 
 /**
- * Returns a cached watch for `goal` starting at `from`, so that polling on every frame examines
- * only new events.
+ * Returns a cached watcher for `goal`, so that checking the goal on every frame examines only new
+ * events.
  */
 function getGoalWatch(run: RunView, goal: Goal, from: Playhead): GoalWatcher {
   let goals = watchCache.get(run);
@@ -65,8 +65,8 @@ function getGoalWatch(run: RunView, goal: Goal, from: Playhead): GoalWatcher {
 }
 
 /**
- * Returns the position, at or before the playhead, where the scene ended. Null if it has not ended
- * yet.
+ * Returns the position at which the lesson step ended, or null if it has not ended by the current
+ * playback position.
  */
 export function findSceneEnd(run: RunView, scene: LessonScene, from: Playhead): Playhead | null {
   const { until } = scene;
@@ -99,20 +99,20 @@ export interface LessonTaskProgress {
   /** True if the goal is met, regardless of the number of user actions. */
   readonly met: boolean;
   /**
-   * Position where the goal was met. Null if it is not met yet, or can only be evaluated at the end
-   * of the scene.
+   * The position in the run at which the goal was met. Null if it is not met yet, or can only be
+   * decided at the end.
    */
   readonly at: Playhead | null;
   /**
-   * Number of user actions before the goal was met. Actions before the scene's start count too,
-   * because they affect the outcome.
+   * The number of user actions before the goal was met. Actions before the lesson step began count
+   * too, because they affect the outcome.
    */
   readonly acts: number;
 }
 
 /**
- * Evaluates a task at the playhead, or at the already simulated position `to`. Pass `isOver` once
- * the scene has ended, to evaluate goals that span the entire scene.
+ * Checks whether a task is solved at the playback position, or at `to` if given. Pass `isOver` once
+ * the lesson step has ended, because some goals can only be decided then.
  */
 export function evaluateLessonTask(
   run: RunView,

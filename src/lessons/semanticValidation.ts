@@ -113,8 +113,8 @@ class SceneChecker {
   }
 
   /**
-   * Each step of a `then` goal is searched for from where the previous step was met, so only the
-   * last step may depend on the end of the scene.
+   * Validates a sequence of goals. Each goal is searched for from where the previous one was met,
+   * so only the last may be one that is decided at the end of the run.
    */
   private steps(goals: readonly Goal[], path: Path): void {
     this.goals(goals, path);
@@ -186,8 +186,8 @@ export function validateLessonClosingText(
 }
 
 /**
- * Validates the scene at index `at` against a new session of its scenario, and adds any problems to
- * `found`.
+ * Validates the lesson step at index `at` against a new run of its scenario, and adds any problems
+ * to `found`.
  */
 export function validateLessonScene(
   lesson: Lesson,

@@ -1,4 +1,4 @@
-/** Incrementally replays a learner's run of a task, up to the end of its scene. */
+/** Replays a learner's answer to a task in short slices of work. */
 import { msToUs } from '../scenario/buildRunSpec';
 import type { Scenario } from '../scenario/types';
 import { createSession } from '../session/createSession';
@@ -19,8 +19,8 @@ export type IncrementalWork<T> = Generator<void, T>;
 const EVENTS_PER_SLICE = 1_000;
 
 /**
- * A scene's start, and its end without user actions. `endUs` is null if only a learner's action can
- * end the scene.
+ * Where a lesson step starts and ends if the user does nothing. `endUs` is null if only a user
+ * action can end the step.
  */
 interface SceneBounds {
   readonly from: Playhead;
@@ -36,13 +36,13 @@ export class TaskReplayer {
   ) {}
 
   /**
-   * Returns the task state when the goal is met or the scene ends. Returns null if that takes more
-   * than `eventsMax` events.
+   * Replays the run until the task is solved or the lesson step ends, and returns the result.
+   * Returns null if that takes more than `eventsMax` events.
    */
   *replay(scenario: Scenario, eventsMax: number): IncrementalWork<LessonTaskProgress | null> {
     const { scene, algorithm } = this.scene;
     const { from, endUs } = (this.bounds ??= yield* this.findBounds());
-    // End the run together with the scene, as the web app does.
+    // End the run when the lesson step ends, as the web app does.
     const { untilMs: _, ...open } = scenario;
     const run = createSession(
       endUs === null ? scenario : { ...open, untilMs: endUs / 1000 },

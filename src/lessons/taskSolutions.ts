@@ -15,7 +15,7 @@ import type { Command, Problem, Result } from '../scenario/types';
 import { findTaskByTitle } from './renamedLessonTitles';
 import type { LoadedLesson } from './readLesson';
 
-/** Solution commands by scene title. */
+/** The user commands that solve each task, by the title of its lesson step. */
 export type TaskSolutions = ReadonlyMap<string, readonly Command[]>;
 
 /**

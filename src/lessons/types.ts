@@ -1,6 +1,6 @@
 /**
- * Types of the lesson document, which is played scene by scene. The built-in course, lectures and
- * student exercises all use this format.
+ * Types of the lesson document. A lesson is a sequence of steps, called scenes. The built-in
+ * course, lectures and student exercises all use this format.
  */
 import type { NodeId } from '../engine/protocol';
 import type { Goal, Scenario } from '../scenario/types';
@@ -11,32 +11,34 @@ export type LessonFormatVersion = 1;
 export interface Lesson {
   readonly v: LessonFormatVersion;
   readonly title: string;
-  /** A one- or two-sentence summary, shown before the first scene. */
+  /** A summary of one or two sentences, shown before the lesson starts. */
   readonly about?: string;
   readonly scenes: readonly LessonScene[];
   /**
-   * Closing text, shown after the last scene. Plain text with `**bold**`, one paragraph per line.
+   * The text shown at the end of the lesson. It supports `**bold**`, and each line is a paragraph.
    */
   readonly end?: string;
 }
 
 /**
- * A run, or a time range of one, with its explanation, question and task. `say`, `text`, `because`,
- * `hint` and `notes` are plain text with `**bold**`, glossary terms and placeholders such as
- * `{{downtimeMs}}` and `{{leader}}`.
+ * One step of a lesson: a simulation run with its explanation, question and task. Its texts support
+ * `**bold**`, glossary terms and placeholders such as `{{leader}}`.
  */
 export interface LessonScene {
   readonly title: string;
   /**
-   * Title of a lesson section that starts at this scene and continues until the next scene with a
-   * `part`.
+   * The title of a lesson section that starts at this step and continues until the next section
+   * title.
    */
   readonly part?: string;
   /** A scenario library ID such as `raft/old-leader`, or an inline scenario. */
   readonly scenario: string | Scenario;
-  /** Comparison clusters. A cluster without its own commands inherits the faults of `scenario`. */
+  /**
+   * Clusters shown beside the main one for comparison. A cluster without its own commands gets the
+   * main cluster's faults.
+   */
   readonly beside?: readonly Scenario[];
-  /** Position at which the scene opens, paused. Defaults to 0 ms. */
+  /** The position in the run at which this lesson step opens, paused. Defaults to 0 ms. */
   readonly from?: SceneBoundary;
   /**
    * Position at which playback stops; later events are never shown. Defaults to the end of the run.
@@ -51,8 +53,8 @@ export interface LessonScene {
 }
 
 /**
- * Where a scene starts or ends: a fixed time, or the first event that satisfies a condition. The
- * start is searched for from 0 ms, and the end from the start.
+ * Where a lesson step starts or ends: at a fixed time, or at the first event that meets a
+ * condition. The search for the end begins at the step's start.
  */
 export type SceneBoundary = { readonly atMs: number } | Goal;
 
@@ -70,14 +72,14 @@ export interface AnswerOption {
   readonly right: Goal;
   /** Explanation shown after the answer is revealed. */
   readonly because: string;
-  /** Title of a scene in this lesson that explains the answer. */
+  /** The title of the lesson step that explains this answer. */
   readonly see?: string;
 }
 
 /** An exercise that the learner solves by acting on the simulation. */
 export interface LessonTask {
   readonly text: string;
-  /** The condition that solves the task, evaluated from the start of the scene. */
+  /** The condition that solves the task, evaluated from the start of the lesson step. */
   readonly goal: Goal;
   /** Maximum number of user actions allowed. */
   readonly atMost?: number;
@@ -89,7 +91,7 @@ export interface LessonTask {
   readonly done?: string;
 }
 
-/** View settings applied when a scene opens. */
+/** Display settings that are applied when a lesson step opens. */
 export interface SceneViewSettings {
   readonly select?: NodeId;
   readonly messages?: 'focus' | 'all';

@@ -9,7 +9,7 @@ export type ChunkedCounts = readonly (readonly number[])[];
 
 export const EMPTY_CHUNKED_COUNTS: ChunkedCounts = [];
 
-/** `position` is zero-based. */
+/** Returns the counter at a zero-based position, or 0 if it was never incremented. */
 export function getCountAt(counts: ChunkedCounts, position: number): number {
   return counts[Math.floor(position / CHUNK_SIZE)]?.[position % CHUNK_SIZE] ?? 0;
 }

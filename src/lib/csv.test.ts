@@ -1,4 +1,7 @@
-/** User text stays text in a spreadsheet, whichever delimiter the spreadsheet splits at. */
+/**
+ * Tests that user text never becomes a spreadsheet formula, whichever delimiter the spreadsheet
+ * uses.
+ */
 import { expect, it } from 'vitest';
 import { formatCsvRow } from './csv';
 

@@ -7,8 +7,8 @@ export const BYTE_ORDER_MARK = '\ufeff';
 
 const FORMULA_AT_START = /^\s*[=+\-@\t\r\n]|^[\s"]*[=+\-@＝＋－＠]/;
 /**
- * A spreadsheet that splits at semicolons or tabs does not see our quotes, so for it a new cell starts after each of
- * these characters and after each line break.
+ * Matches a separator followed by the start of a formula. A spreadsheet that splits at semicolons
+ * or tabs ignores CSV quoting, so it could start a new cell there.
  */
 const FORMULA_AFTER_SEPARATOR = /[;\t\r\n](?=(?:[^\S\t\r\n]|")*[=+\-@＝＋－＠])/g;
 
@@ -19,6 +19,9 @@ function formatCell(value: CsvValue): string {
   return /[",;\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }
 
-/** One row, without a line ending. Text that could start a formula gets an apostrophe in front of it. */
+/**
+ * Formats one CSV row without a line ending. Text that could be read as a formula is prefixed with
+ * an apostrophe.
+ */
 export const formatCsvRow = (values: readonly CsvValue[]): string =>
   values.map(formatCell).join(',');

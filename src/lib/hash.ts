@@ -49,7 +49,7 @@ export class RollingHash {
   /** Adds a whole number of up to 53 bits, sign included. */
   number(value: number): void {
     this.word(value);
-    // The upper word of a 32-bit number is its sign extension, so only larger numbers need the
+    // Hash the upper 32 bits. For a 32-bit integer they just repeat the sign, which avoids the
     // division.
     this.word((value | 0) === value ? value >> 31 : Math.floor(value / 4294967296));
   }

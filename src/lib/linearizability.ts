@@ -24,7 +24,7 @@ interface ValueZone {
 
 const INITIAL_ZONE: ValueZone = { from: -Infinity, end: -Infinity, begin: -Infinity };
 
-/** True if all operations of one zone can be ordered before all operations of the other. */
+/** True if all operations on one value can be ordered before all operations on the other value. */
 function areZonesCompatible(a: ValueZone, b: ValueZone): boolean {
   const isAForward = a.end < a.begin;
   const isBForward = b.end < b.begin;

@@ -1,6 +1,6 @@
 /**
- * Field kinds for nullable message fields. At run time they equal the plain kinds; only the message
- * types derived from schemas differ.
+ * Schema types for message fields that may be null. They differ from the non-nullable ones only at
+ * compile time.
  */
 declare const NULLABLE_BRAND: unique symbol;
 

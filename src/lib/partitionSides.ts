@@ -4,9 +4,11 @@
  */
 
 export interface PartitionSides<T> {
-  /** Each group without its shared members. Empty groups are omitted. */
+  /**
+   * The members that belong to only one side of the partition, by side. Empty sides are omitted.
+   */
   readonly sides: readonly (readonly T[])[];
-  /** Members that belong to more than one group. */
+  /** The members that belong to more than one side of the partition. */
   readonly between: readonly T[];
 }
 

@@ -70,8 +70,8 @@ const SORTED_CAPACITY = 32;
 /** A priority queue of items, smallest (time, seq) first. */
 export class PriorityQueue<T extends PriorityQueueKey> {
   /**
-   * The first `count` entries are sorted with the earliest last. The length is fixed, because
-   * resizing would dominate the cost.
+   * The queued items in the first `count` entries, with the earliest item last. The array has a
+   * fixed length, because resizing it would be slow.
    */
   private readonly sorted = new Array<T | null>(SORTED_CAPACITY).fill(null) as T[];
   private count = 0;

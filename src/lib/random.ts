@@ -29,7 +29,7 @@ export class RandomStream {
     return (this.generator ?? this.begin()).state();
   }
 
-  /** Restores a saved state, so that the draws after the save repeat. */
+  /** Restores a saved state, so that the stream repeats the numbers that followed the save. */
   load(state: RandomStreamState): void {
     this.generator = alea('', { state });
   }

@@ -1,6 +1,6 @@
 /**
- * Tests the captions of commands that affect single messages, clocks, disks, link rules and holds.
- * Each must match the run and form its own key event.
+ * Tests the captions of commands that affect single messages, clocks, disks, network settings or
+ * the event order. Each command must get its own accurate caption.
  */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';

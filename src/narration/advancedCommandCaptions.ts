@@ -1,7 +1,6 @@
 /**
- * Describes commands that affect single messages, clocks, link rules and holds, in one sentence
- * each. A sentence states only what the command did. The fate of an affected message is described
- * by the event that delivers or drops it.
+ * Builds one-sentence captions for commands that affect single messages, clocks, network settings
+ * or the order of events. What later happens to an affected message has its own caption.
  */
 import type { NodeId, TranslatablePhrase } from '../engine/protocol';
 import type {
@@ -24,7 +23,10 @@ import type { PhrasePlaceholderValues } from './phraseFormat';
 
 type CommandOfType<W extends CommandAction['do']> = Extract<CommandAction, { do: W }>;
 
-/** Creates the phrase `key` for one target node, or `key` + "Many" for several. */
+/**
+ * Creates a caption from the template `key` if there is one target node, or from its `Many` variant
+ * if there are several.
+ */
 export function createPhraseForNodes(
   key: string,
   targets: readonly NodeId[],

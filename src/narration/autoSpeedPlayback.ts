@@ -15,23 +15,22 @@ export type AutoPlaybackSession = RunView & { advanceTo(us: Micros, eventsMax: n
 export interface AutoPlaybackState {
   /** The playhead time, including fractions of a microsecond. */
   readonly exactUs: number;
-  /** The current speed, which eases toward the target speed. */
+  /** The current playback speed, which gradually approaches the target speed. */
   readonly msPerSecond: number;
 }
 
 /**
- * Each frame is split into substeps that last the minimum message delay divided by this number,
- * which limits how much of a message's flight can be skipped.
+ * The number of playback substeps per minimum message delay. It limits how much of a message's
+ * flight one substep can skip.
  */
 const SUBSTEPS_PER_DELAY = 16;
 /** Limit on substeps per frame. At the highest speeds a frame is coarse anyway. */
 const MAX_SUBSTEPS = 64;
 
 /**
- * Advances by `seconds` of wall-clock time, computing at most `eventsMax` events. Returns the new
- * state, the target speed with its reason, and whether the target time was reached. Pass
- * `advanceTo` to move the playhead with a function that may stop early, and `paceAt` if the speed
- * depends on more than this run.
+ * Advances playback by `seconds` of wall-clock time, simulating at most `eventsMax` events. Returns
+ * the new playback state, the target speed and whether the target time was reached. `advanceTo`
+ * overrides how the playhead moves, and may stop early. `paceAt` overrides how the speed is chosen.
  */
 export function advanceAutoPlayback(
   session: AutoPlaybackSession,

@@ -23,7 +23,7 @@ import { RecordedRun } from './testing/recordedRun';
 import type { CaptionTransform } from './testing/verifyTrialCaptions';
 import { verifyTrialCaptions } from './testing/verifyTrialCaptions';
 
-/** Removes the presentation's own sentences, so that the generic ones are used. */
+/** Removes the algorithm's own captions, so that the generic ones are used. */
 function withoutRuleSentences(algorithm: Algorithm): Algorithm {
   return { ...algorithm, presentation: { ...algorithm.presentation, sentences: {} } };
 }
@@ -39,7 +39,10 @@ function withServerWording(algorithm: Algorithm): Algorithm {
   return { ...algorithm, presentation: { ...presentation, texts: { en } } };
 }
 
-/** Checks that a service always says "Raft leader", then restores the wording that Raft's claims match. */
+/**
+ * Checks that a coordination service's captions always say "Raft leader", then changes that back to
+ * the wording that the Raft caption checks expect.
+ */
 const restoreLeaderWording: CaptionTransform = ({ key }, text) => {
   if (key.startsWith('say.')) expect(text).not.toMatch(/\bleads\b|(?<!Raft )\bleader/);
   return text.replaceAll('Raft leader', 'leader');
@@ -58,7 +61,10 @@ describe('captions match what happened in the run', async () => {
 });
 
 describe('the caption verifier', () => {
-  /** Returns the errors found in Raft runs when `transform` falsifies their captions. */
+  /**
+   * Corrupts the captions of Raft runs with `transform`, and returns the errors that the checks
+   * find.
+   */
   const verifyWithInjectedError = (transform: CaptionTransform, runs = 8): readonly string[] =>
     verifyCaptionsOfRandomRuns(raft, runs, transform).wrong;
 
@@ -90,8 +96,8 @@ describe('the caption verifier', () => {
       text.replace(/^There is no leader.*? (n\d+)/, '$1 is the leader. $1'),
     );
     expect(other.length).toBeGreaterThan(5);
-    // Few runs have a stale leader that simply has not been notified yet. The 34th seed is the
-    // first, so start there.
+    // Start at the 34th seed. It is the first with a stale leader that has not yet been notified,
+    // which is rare.
     const runs = [...createTrialSeeds(60).slice(33), ...createTrialSeeds(33)];
     const blamePartition: CaptionTransform = (_sentence, text) =>
       text.replace('yet.', 'because of the partition.');

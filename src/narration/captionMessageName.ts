@@ -3,7 +3,10 @@ import type { AnyMessage } from '../engine/protocol';
 import type { RunView } from '../session/types';
 import { formatMessageName } from './messageName';
 
-/** Returns the protocol's name for a message, with its key field if it has one. */
+/**
+ * Returns a message's name for a caption, including its main value if it has one, as in
+ * `ELECTION(17)`.
+ */
 export function formatCaptionMessageName(run: RunView, message: AnyMessage | null): string {
   if (message === null) return '';
   const { type } = message;

@@ -6,10 +6,13 @@ import { workloadRegistry } from '../workloads/registry';
 import { splitSentences } from './currentCaption';
 import { narrationTexts } from './narrationTexts';
 
-/** Keys of an algorithm's or a workload's texts that are captions, as opposed to labels and help. */
+/** Matches the translation keys of captions, as opposed to those of labels and help texts. */
 const CAPTION_KEY = /(?:^|[.:])(?:say|quiet|awaits|under|stranded)\./;
 
-/** Placeholders for node names. Any other placeholder that ends a sentence counts as a number. */
+/**
+ * Matches the template placeholders that stand for node names. Any other placeholder at the end of
+ * a sentence is assumed to be a number.
+ */
 const NODE = String.raw`\{\{(?:nodes?|others?|leaders?|from|to|who|whom|of|next|holder|owner|master|servers?|clients?|askers?|target|transferee|initiator|votedFor|gap|missing|between)\}\}`;
 const NUMBER_BEFORE_NODE = new RegExp(String.raw`(?:\b\d+|\}\})(?<!${NODE})\. ${NODE}`);
 

@@ -7,8 +7,8 @@ import type { RunView } from '../session/types';
 import type { RunHistory } from './runHistory';
 
 /**
- * Returns false if the membership was changed or some nodes are not voters. A quorum is then not a
- * majority of all nodes.
+ * Returns true if every node is a voter and the membership has never changed. Only then is a quorum
+ * a majority of all nodes.
  */
 export function areAllNodesVoters({ algorithm, commands, world }: RunView): boolean {
   const { aboutNodes } = algorithm.presentation;

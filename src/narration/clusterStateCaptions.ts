@@ -75,7 +75,10 @@ function describeEstablishedLeader(
   return describeLeader(areAllUp ? 'stateAgreed' : 'stateAgreedUp');
 }
 
-/** Returns true if the node was the established leader in this attempt at any time up to `us`. */
+/**
+ * Returns true if the node was the established leader in this term or ballot at any time up to
+ * `us`.
+ */
 export function hasBeenLeader(
   run: RunView,
   node: NodeId,
@@ -87,7 +90,10 @@ export function hasBeenLeader(
   );
 }
 
-/** Describes a node that believes it is the leader but does not satisfy the leadership rule. */
+/**
+ * Describes a node that believes it is the leader but lacks the support that the algorithm
+ * requires, such as a majority.
+ */
 function describeUnestablishedLeader(
   run: RunView,
   history: RunHistory,
@@ -110,8 +116,8 @@ function describeUnestablishedLeader(
       { node },
     );
   }
-  // If no other live node knows of an equal or newer attempt, this node has just won and its
-  // announcement is still in flight.
+  // If no other live node knows of this term or ballot or a newer one, this node has just won and
+  // its announcement is still in flight.
   const isNewlyElected = live.every((id) => {
     const other = history.node(id).belief.at(us);
     return other.leader === node || (other.attempt ?? -1) < (attempt ?? 0);
@@ -122,7 +128,7 @@ function describeUnestablishedLeader(
   return createPhraseWithTerm(run, 'stateUnheard', attempt, { node, count, total });
 }
 
-/** Returns true if some node has started an attempt in the election that is open at `us`. */
+/** Returns true if an election is in progress at `us` and some node has already tried to win it. */
 function hasElectionAttempt(run: RunView, history: RunHistory, us: Micros): boolean {
   const events = run.trace.countAt(us);
   const open = run.elections.findLast(({ startEvent }) => startEvent < events);
@@ -210,7 +216,7 @@ export function describeNode(run: RunView, id: NodeId): readonly TranslatablePhr
     );
   }
   const { leader } = node.belief;
-  // A server that only grants leadership has no leader to follow.
+  // A coordination service's server may have no leader of its own to follow.
   const hasBelief = node.candidate || leader !== null;
   if (!hasBelief) return [...phrases, ...describeNodeImpairments(node)];
   if (leader === null) phrases.push(createNarrationPhrase('nodeKnowsNobody'));

@@ -1,6 +1,6 @@
 /**
- * English caption templates for commands. Sentences about clocks, link rules and holds are built
- * from clauses. Every combination is generated up front, so that each key used at run time exists.
+ * English caption templates for commands. Longer sentences are built from clauses, and every
+ * combination is generated up front so that each translation key exists.
  */
 import { formatNameList } from './phraseFormat';
 
@@ -39,7 +39,7 @@ function buildClockTexts(): Texts {
   return all;
 }
 
-/** Clauses for the links whose rules change, indexed by the first part of the template key. */
+/** Caption clauses that say which network links a settings change affects. */
 const SCOPES: { readonly [key: string]: string } = {
   Network: 'on all links',
   Link: 'between {{from}} and {{to}}',
@@ -47,8 +47,8 @@ const SCOPES: { readonly [key: string]: string } = {
   LinkSome: 'on links involving {{nodes}}',
 };
 /**
- * Clauses for the link rules, in the order in which they appear in the template key. Each clause is
- * optional.
+ * Optional caption clauses that describe the new network settings, in the order used in the
+ * translation key.
  */
 const DELAYS: { readonly [key: string]: string } = {
   '': '',
@@ -88,7 +88,7 @@ function buildLinkRuleTexts(): Texts {
   return all;
 }
 
-/** Names of the held event kinds, indexed by their initials. */
+/** Caption wording for the kinds of events that can be put on hold, keyed by their initials. */
 const HELD: { readonly [key: string]: string } = {
   M: 'messages',
   T: 'timers',

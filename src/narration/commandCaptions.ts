@@ -145,7 +145,10 @@ function describeManualCommand(
 
 type HoldCommandName = 'hold' | 'choose' | 'unhold';
 
-/** Returns the leader that lost its majority through a fault without failing itself, or null. */
+/**
+ * Returns the leader that is still running but lost its majority because of a fault, or null if
+ * there is none.
+ */
 function findLeaderThatLostMajority(summary: SimultaneousFactsSummary): NodeId | null {
   return summary.unseated.find(({ why }) => why === 'linksLost')?.node ?? null;
 }
@@ -329,8 +332,8 @@ function describeTimeout(
 }
 
 /**
- * Collects the node IDs in an action's arguments, which may be one node, a list, or lists keyed by
- * kind of change.
+ * Collects the node IDs in an action's arguments. The arguments may be one ID, a list of IDs or an
+ * object of such lists.
  */
 function findNodeIds(args: unknown): string[] {
   if (typeof args === 'string') return [args];

@@ -23,9 +23,8 @@ export function canNodesCommunicate({ world }: RunView, a: NodeId, b: NodeId): b
 }
 
 /**
- * Describes a sole leader that cannot renew its lease because it reaches no server, or too few of
- * the nodes that granted the lease. Returns null if it can renew, or if the algorithm does not
- * grant leadership.
+ * Describes a leader that cannot renew its lease because it cannot reach enough of the nodes that
+ * grant it. Returns null if it can renew, or if the algorithm does not grant leadership.
  */
 export function describeIsolatedLeader(run: RunView): TranslatablePhrase | null {
   const { world, algorithm } = run;

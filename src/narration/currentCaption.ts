@@ -19,10 +19,10 @@ import { createNarrationPhrase as plain } from './phraseFormat';
  */
 export interface CurrentCaption {
   readonly phrase: TranslatablePhrase;
-  /** The reason, if it needs a separate sentence. */
+  /** An optional second sentence that explains why the event happened. */
   readonly more: TranslatablePhrase | null;
   readonly us: Micros | null;
-  /** The key event that the caption describes during playback. */
+  /** The significant event that the caption describes during playback, or null if there is none. */
   readonly keyEvent: KeyEvent | null;
   /** Full and brief descriptions of conflicting leaders. Set only while paused. */
   readonly leaderConflict: {
@@ -30,16 +30,15 @@ export interface CurrentCaption {
     readonly brief: TranslatablePhrase;
   } | null;
   /**
-   * The leader and the reason for it, or why there is no leader. Null during playback, or if the
-   * main sentence already covers it.
+   * A sentence that says which node leads and why, or why none does. Null during playback, or if
+   * the main sentence already says so.
    */
   readonly leadershipStatus: TranslatablePhrase | null;
 }
 
 /**
- * Returns the caption to show. During playback it is the most important recent key event. While
- * paused it describes the last event, or gives the scenario's own text if that event is its
- * highlight.
+ * Returns the caption to show. During playback, it describes the most important recent event. While
+ * paused, it describes the last event, using the scenario's own text if there is one.
  */
 export function getCurrentCaption(
   run: RunView,
@@ -81,9 +80,8 @@ function isLeaderCreatingEvent(run: RunView, event: number): boolean {
 }
 
 /**
- * Formats a caption, adding the reason, the cluster state or the conflicting leaders as far as
- * `maxLength` characters allow. Conflicting leaders appear in full, in brief, or instead of a
- * routine event.
+ * Formats a caption as text. Extra sentences about the reason, the cluster's state or conflicting
+ * leaders are added if they fit in `maxLength` characters.
  */
 export function formatCaptionText(
   run: RunView,
@@ -103,8 +101,8 @@ export function formatCaptionText(
     return join(text, full) ?? join(text, getFirstSentence(full)) ?? join(text, brief) ?? text;
   }
   if (clusterState === null) return text;
-  // A notable event comes first, and the cluster state is shortened to fit. A routine event comes
-  // last or is left out.
+  // If the event is notable, describe it first and shorten the cluster's state to fit. Otherwise,
+  // put the event last or leave it out.
   const full = formatText(clusterState);
   const state = VOTE_COUNT.test(text) && VOTE_COUNT.test(full) ? getMainClause(full) : full;
   const brief = getFirstSentence(state);
@@ -142,8 +140,8 @@ function getMainClause(state: string): string {
 }
 
 /**
- * Joins two texts into one caption; undefined if it would be too long. "… term 2. n5 …" is easily misread as one
- * number, so in that case the texts swap places.
+ * Joins two sentences, or returns undefined if the result is too long. The sentences are swapped if
+ * joining them would give a confusing sequence such as "term 2. n5".
  */
 function joinSentences(
   first: string,

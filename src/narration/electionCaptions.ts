@@ -1,7 +1,6 @@
 /**
- * Describes in one sentence what the algorithm did without a command: an election or attempt
- * started, or a leader was elected, established or lost. Node beliefs come from recorded facts and
- * are never inferred.
+ * Builds one-sentence captions for election events: an election started, or a leader was elected,
+ * established or lost. What a node believes is read from the run's records and never guessed.
  */
 import type { NodeId, TranslatablePhrase, LeadershipEndReason } from '../engine/protocol';
 import type { RunView } from '../session/types';
@@ -72,8 +71,7 @@ const LEADERSHIP_LOSS_KEYS: Readonly<Record<LeadershipEndReason, string>> = {
 };
 
 /**
- * Describes a group of facts that has no command. Returns null if the facts do not deserve a
- * caption.
+ * Describes simultaneous events that no command caused. Returns null if they do not need a caption.
  */
 export function describeElectionEvent(
   run: RunView,
@@ -227,9 +225,7 @@ function describeLostMajority(
   return createPhraseWithTerm(run, 'lostLinks', attempt, { node, reached, total, needed });
 }
 
-/**
- * Returns the presentation's reason for the node's role change, or null if it has no text for it.
- */
+/** Returns the algorithm's text explaining why the node stepped down, or null if it has none. */
 function findStepDownReason(
   run: RunView,
   { roles }: SimultaneousFactsSummary,
@@ -282,8 +278,8 @@ function describeAttempts(
 }
 
 /**
- * The first attempt explains why the election started, so it outranks the attempts that immediately
- * follow.
+ * The caption priority of an election's first attempt. It is higher than for later attempts,
+ * because the first explains why the election started.
  */
 const FIRST_ATTEMPT_PRIORITY = 45;
 

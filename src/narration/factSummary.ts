@@ -1,6 +1,6 @@
 /**
- * Summarizes the facts of consecutive events with the same timestamp, grouped by their effect on
- * leadership. Key event captions are written from this summary.
+ * Summarizes how a series of events with the same timestamp changed leadership. Captions are
+ * written from this summary.
  */
 import type { Attempt, Fact, NodeId, LeadershipEndReason } from '../engine/protocol';
 import type { Election, RunView } from '../session/types';
@@ -17,7 +17,7 @@ export interface LeadershipChange {
 
 export interface SimultaneousFactsSummary {
   readonly event: number;
-  /** Number of events processed once all summarized events have happened. */
+  /** The index just after the last summarized event. */
   readonly until: number;
   readonly command: CommandFact | null;
   readonly refusals: readonly Extract<Fact, { fact: 'refused' }>[];
@@ -29,12 +29,15 @@ export interface SimultaneousFactsSummary {
   readonly groups: readonly (readonly NodeId[])[] | null;
   readonly roles: readonly { readonly node: NodeId; readonly why: string }[];
   readonly election: Election | null;
-  /** The live nodes that believed they were the leader just before and just after these events. */
+  /** The live nodes that believed they were the leader just before these events. */
   readonly before: readonly LeaderClaim[];
   readonly after: readonly LeaderClaim[];
 }
 
-/** Summarizes the facts of the events in [event, until). */
+/**
+ * Summarizes the leadership changes caused by the events in [event, until), which share a
+ * timestamp.
+ */
 export function summarizeSimultaneousFacts(
   run: RunView,
   event: number,
@@ -64,8 +67,8 @@ export function summarizeSimultaneousFacts(
 }
 
 /**
- * Returns the nodes that believe they are the leader now but did not before, or did so in a
- * different attempt.
+ * Returns the nodes that have just started to believe they are the leader, including those that led
+ * in an earlier term or ballot.
  */
 export function findNewLeaderClaims(summary: SimultaneousFactsSummary): readonly LeaderClaim[] {
   return summary.after.filter(

@@ -20,8 +20,8 @@ export interface EventSymbolStyle {
   /** Label used when listing the events at one position of the leader bar. */
   readonly name: string;
   /**
-   * True if the symbol stays visible when several overlap, unless it marks an individual attempt
-   * within an election.
+   * True if the symbol stays visible when symbols overlap. Symbols for single attempts within an
+   * election may still be hidden.
    */
   readonly isCritical?: true;
 }
@@ -93,11 +93,14 @@ interface KeyEventKindInfo {
   /** Priority from 0 to 100. The caption shows the recent key event with the highest priority. */
   readonly priority: number;
   readonly symbol: EventSymbol;
-  /** The cluster was changed from outside, which makes earlier key events outdated. */
+  /**
+   * True if this kind of event changes the cluster from outside, as a fault does. Captions for
+   * earlier events are then outdated.
+   */
   readonly isClusterChange?: true;
   /**
-   * Key events of this kind are numerous. When symbols overlap, the symbol of the enclosing
-   * election represents them.
+   * True if events of this kind are numerous. When their symbols overlap, only the symbol for the
+   * whole election is shown.
    */
   readonly isFrequent?: true;
 }
@@ -124,7 +127,7 @@ const KIND_DEFINITIONS = {
   deliver: { priority: 60, symbol: 'fault' },
   timeout: { priority: 45, symbol: 'other' },
   act: { priority: 50, symbol: 'other' },
-  // Key event kinds for when the user controls the order of events.
+  // Event kinds for manual control of the event order, such as putting messages on hold.
   hold: { priority: 55, symbol: 'other' },
   choose: { priority: 45, symbol: 'other' },
   unhold: { priority: 55, symbol: 'other' },
@@ -132,7 +135,7 @@ const KIND_DEFINITIONS = {
   missed: { priority: 20, symbol: 'other' },
   // Key event kinds that the algorithm itself causes.
   electionOpened: { priority: 30, symbol: 'election' },
-  /** A node started an attempt: a term, a ballot or a round of a ring election. */
+  /** A node started a new term, ballot or ring election round. */
   attempt: { priority: 40, symbol: 'election', isFrequent: true },
   /** A node started to believe that it is the leader. */
   ballotDecided: { priority: 50, symbol: 'election', isFrequent: true },
@@ -142,7 +145,7 @@ const KIND_DEFINITIONS = {
   leaseLost: { priority: 65, symbol: 'lost' },
   /** A node started to believe that it is the leader while another node still does. */
   twoLeaders: { priority: 90, symbol: 'violation' },
-  /** The scenario's highlight, when it is not part of another key event. */
+  /** The event that the scenario is meant to demonstrate, if it has no other caption. */
   point: { priority: 96, symbol: 'other' },
   /** A property was violated. */
   broken: { priority: 100, symbol: 'violation' },
@@ -154,11 +157,11 @@ export type KeyEventKind = keyof typeof KIND_DEFINITIONS;
 export const KEY_EVENT_KINDS: Readonly<Record<KeyEventKind, KeyEventKindInfo>> = KIND_DEFINITIONS;
 
 export interface KeyEvent {
-  /** Index of the first simulation event in the group. */
+  /** The index of the first simulation event that this key event covers. */
   readonly event: number;
   /**
-   * Number of events processed once the whole group has happened. Seek to this position to show the
-   * key event.
+   * The index just after the last simulation event that this key event covers. Seek here to show
+   * the key event.
    */
   readonly until: number;
   readonly us: Micros;

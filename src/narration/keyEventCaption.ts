@@ -1,7 +1,7 @@
 /**
- * Builds the playback caption of a key event. Actions of the algorithm use the sentence of the
- * causing event, as when stepping, because that sentence gives the reason. If the key event covers
- * more than that one event, the reason becomes a second sentence, shown if it fits.
+ * Builds the caption that playback shows for a significant event. If the algorithm caused the
+ * event, the caption reuses the sentence for the causing step, which gives the reason. When several
+ * steps are covered, the reason becomes an optional second sentence.
  */
 import type { Fact, NodeId, TranslatablePhrase } from '../engine/protocol';
 import type { RunView } from '../session/types';
@@ -13,11 +13,11 @@ import { NARRATION_NAMESPACE } from './phraseFormat';
 
 export interface KeyEventCaption {
   readonly phrase: TranslatablePhrase;
-  /** The reason, if it needs a separate sentence. */
+  /** An optional second sentence that explains why the event happened. */
   readonly more: TranslatablePhrase | null;
 }
 
-/** Tests whether a fact is the one that produced a key event of a given kind. */
+/** Tests whether a simulation record is the one that produced a given kind of key event. */
 type FactMatcher = (fact: Fact, node: NodeId | null) => boolean;
 
 const isAboutNode = (fact: Fact, node: NodeId | null): boolean =>
@@ -55,16 +55,16 @@ function buildCaption(run: RunView, keyEvent: KeyEvent): KeyEventCaption {
   const event = phrase.key === HIGHLIGHT_PHRASE_KEY ? null : findCausingEvent(run, keyEvent);
   if (event === null) return plain;
   const why = describeEvent(run, event);
-  // A generic sentence, one that is not specific to the algorithm, adds nothing to the key event's
-  // own phrase.
+  // If the explanation is generic rather than specific to the algorithm, it adds nothing, so use
+  // the plain caption.
   if (why.key.startsWith(`${NARRATION_NAMESPACE}:`)) return plain;
   const replacesPhrase = node !== null && nodes.length === 1 && kind !== 'leaseLost';
   return replacesPhrase ? { phrase: why, more: null } : { phrase, more: why };
 }
 
 /**
- * Finds the event in which a node carries out an action, which follows the command at the same
- * timestamp.
+ * Finds the event in which a node carries out a requested action. That event follows the command
+ * and has the same timestamp.
  */
 function findActionEvent({ trace }: RunView, command: number, us: number): number | null {
   for (let event = command + 1; event < trace.length && trace.timeUs(event) === us; event++) {
@@ -85,8 +85,8 @@ function findCausingEvent(run: RunView, { kind, event, until, node, us }: KeyEve
   const facts = getRunHistory(run).factsIn(event, until);
   const found = facts.find((fact) => matches(fact, node));
   if (found === undefined) return null;
-  // A leader accepted by other nodes keeps the key event's phrase. A leader that was granted
-  // leadership gets the event's sentence, which gives the reason.
+  // If a service granted the leadership, use the step's own sentence, which gives the reason. If
+  // other nodes accepted the leader, keep the general caption.
   const isGranted = facts.some(({ fact, event: at }) => fact === 'seated' && at === found.event);
   return kind === 'accepted' && !isGranted ? null : found.event;
 }

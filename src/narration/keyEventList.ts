@@ -1,6 +1,7 @@
 /**
- * Builds a run's list of key events by grouping its facts by timestamp, so that a command and its
- * immediate effects form one key event. The list grows with the run and is rebuilt after a fork.
+ * Builds the list of a run's key events, which are the events that get a caption. A command and its
+ * immediate effects form one key event. The list is rebuilt when an action in the past changes the
+ * run.
  */
 import type { Fact, Micros, TranslatablePhrase } from '../engine/protocol';
 
@@ -16,7 +17,7 @@ import { createNarrationPhrase } from './phraseFormat';
 
 type PropertyResult = ReturnType<RunView['findings']>[number];
 
-/** Facts with the same timestamp that form one key event. */
+/** Simulation records that share a timestamp and are described by one caption. */
 interface FactGroup {
   readonly us: Micros;
   readonly event: number;
@@ -30,13 +31,13 @@ interface HighlightHooks {
   /** Adds the scenario's highlight to the key events. */
   mark: (run: RunView, keyEvents: readonly KeyEvent[]) => readonly KeyEvent[];
   /**
-   * Returns the scenario's text for its highlight, if the highlight has just happened after
-   * `events` events.
+   * Returns the scenario author's caption if the event that the scenario demonstrates has just
+   * happened.
    */
   getPhrase?: (run: RunView, events: number) => TranslatablePhrase | undefined;
   /**
-   * Returns the event count at which playback reaches the highlight, or null if the highlight does
-   * not end within events [from, to).
+   * Returns the event count at which playback reaches the scenario's highlighted event, or null if
+   * that is outside [from, to).
    */
   findReached?: (run: RunView, from: number, to: number) => number | null;
 }
@@ -56,8 +57,8 @@ export const scenarioHighlightHooks: HighlightHooks = { mark: (_run, keyEvents) 
  */
 export class KeyEventList {
   /**
-   * Key events built from facts. The last one may still change while more events share its
-   * timestamp.
+   * The key events built from the run's records. The last one may still change if more events
+   * happen at the same timestamp.
    */
   private readonly grouped: KeyEvent[] = [];
   private open: FactGroup | null = null;
@@ -70,7 +71,7 @@ export class KeyEventList {
   private extraKey = '';
   private events = 0;
   private merged: readonly KeyEvent[] = [];
-  /** The merged key events, including the scenario's highlight. */
+  /** All key events, including the one that the scenario highlights. */
   private marked: readonly KeyEvent[] = [];
   private markedUs: readonly Micros[] = [];
 
@@ -79,7 +80,7 @@ export class KeyEventList {
     readonly revision: number,
   ) {}
 
-  /** Number of facts processed so far. */
+  /** The number of simulation records processed so far. */
   get length(): number {
     return this.facts;
   }
@@ -109,8 +110,8 @@ export class KeyEventList {
   }
 
   /**
-   * Returns the highest-priority key event with fromUs < us <= toUs (the latest one on a tie), or
-   * null. A change to the cluster makes earlier key events outdated, so that "n5 is the leader" is
+   * Returns the most important key event in (fromUs, toUs], or null if there is none. The latest
+   * wins a tie. Events before a fault or repair count as outdated, so that "n5 is the leader" is
    * not shown after n5 has crashed.
    */
   findMostImportant(fromUs: Micros, toUs: Micros): KeyEvent | null {
@@ -125,8 +126,8 @@ export class KeyEventList {
       )
         continue;
       if (best === null || keyEvent.priority > best.priority) best = keyEvent;
-      // A repair hides all earlier key events, even a split brain, whose stated cause may no longer
-      // exist.
+      // A repair makes all earlier captions outdated. That includes captions about split brain,
+      // whose cause may be gone.
       if (
         KEY_EVENT_KINDS[keyEvent.kind].isClusterChange &&
         KEY_EVENT_KINDS[keyEvent.kind].symbol === 'mend'
@@ -182,8 +183,8 @@ export class KeyEventList {
   }
 
   /**
-   * Returns the group for an event. Events with the same timestamp share a group, except that a
-   * command always starts a new one.
+   * Returns the record group that an event belongs to. Events with the same timestamp share a
+   * group, but a command always starts a new one.
    */
   private groupFor(event: number, us: Micros): FactGroup {
     const { open } = this;
@@ -265,8 +266,8 @@ function keyEvent(
 }
 
 /**
- * Returns true if a property result deserves a key event. Expected violations are left out if they
- * concern a count or a condition that is still unmet, because other captions describe those better.
+ * Returns true if a property violation should get a caption. Expected violations about counts or
+ * still-unmet conditions get none, because other captions describe them better.
  */
 function isReportable({ breach, verdict, kind, describesCurrentState }: PropertyResult): boolean {
   return (
@@ -276,8 +277,8 @@ function isReportable({ breach, verdict, kind, describesCurrentState }: Property
 }
 
 /**
- * An expected violation is not an error, so it ranks below its visible effect, two conflicting
- * leaders.
+ * Creates the key event for a property violation. An expected violation is not an error, so it has
+ * a lower priority than a caption about two leaders.
  */
 function createViolationKeyEvent({ id, verdict, breach }: PropertyResult): KeyEvent {
   const { event, us, why, nodes } = breach as NonNullable<typeof breach>;

@@ -1,22 +1,19 @@
 /**
- * Traces from message to message which nodes could have learned of a leadership claim, so that a
- * caption says "has not seen term 2" only if no message the node handled could have carried that
- * information. Node beliefs are not consulted.
+ * Traces through messages which nodes could have learned of a new leader. A caption may say "has
+ * not seen term 2" only if no message could have told the node.
  */
 import type { Attempt, NodeId } from '../engine/protocol';
 import type { RunView } from '../session/types';
 import type { LeaderClaim } from './runHistory';
 
 /**
- * Tracks how knowledge of one leadership claim spreads: its term or ballot number, or the claim
- * itself if the algorithm has no such numbers.
+ * Tracks which nodes could have learned that a node claims to be the leader. If the algorithm has
+ * term or ballot numbers, it tracks the spread of that number.
  */
 class ClaimPropagation {
   /** For each node, the first event in which it could have learned of the claim. */
   private readonly heard = new Map<NodeId, number>();
-  /**
-   * For each node, the event in which the claimant first sent it a message after making the claim.
-   */
+  /** For each node, the first event in which the self-declared leader sent it a message. */
   private readonly firstSends = new Map<NodeId, number>();
   private scanned: number;
   private facts = 0;
@@ -24,15 +21,15 @@ class ClaimPropagation {
   constructor(
     private readonly run: RunView,
     private readonly claim: LeaderClaim,
-    /** The attempt number that spreads with the claim, or null if only the claim itself spreads. */
+    /** The term or ballot number being traced, or null if the algorithm has no such numbers. */
     private readonly attempt: Attempt | null,
   ) {
     this.scanned = attempt === null ? claim.since : this.findAttemptStart(attempt);
   }
 
   /**
-   * Returns the event that first started the attempt, or the event of the claim if no node started
-   * it.
+   * Returns the event that started this term or ballot. If there is none, returns the event in
+   * which the node claimed leadership.
    */
   private findAttemptStart(attempt: Attempt): number {
     const fact = this.run.facts.find((one) => one.fact === 'attempt' && one.key === attempt);
@@ -64,7 +61,8 @@ class ClaimPropagation {
   }
 
   /**
-   * The claimant and any node that starts the same attempt know of it without receiving a message.
+   * Marks the nodes that need no message to know of the term or ballot: the self-declared leader,
+   * and any node that starts the same one.
    */
   private seed(event: number): void {
     const { facts } = this.run;

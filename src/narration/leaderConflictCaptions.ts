@@ -13,7 +13,10 @@ import { areAllNodesVoters } from './clusterMembership';
 import { getCoordinationServers } from './coordinationServiceCaptions';
 import { formatNameList, createNarrationPhrase } from './phraseFormat';
 
-/** Selects the opening clause, which describes the newer leader. */
+/**
+ * Selects the wording for the first clause of a caption about two leaders. That clause describes
+ * the newer leader.
+ */
 export type LeaderConflictOpeningClause = 'takes' | 'restarts' | 'leads' | 'believes';
 
 /**
@@ -32,7 +35,10 @@ type ConflictReason =
   | 'Plain';
 
 interface ConflictPair {
-  /** The claim with the newer attempt or, if attempts are not numbered, the most recent claim. */
+  /**
+   * The newer of the two leaders: the one with the higher term or ballot, or else the one that
+   * claimed leadership last.
+   */
   readonly ahead: LeaderClaim;
   readonly behind: LeaderClaim;
 }
@@ -71,8 +77,8 @@ function findConflictReason(
 }
 
 /**
- * Returns true if several established leaders can all make decisions. Under majority voting a stale
- * leader cannot, unless both leaders are in the same attempt, each with its own majority.
+ * Returns true if several established leaders can all make decisions. With majority voting, that
+ * requires two leaders in the same term or ballot, each with its own majority.
  */
 export function isSplitBrain(
   run: RunView,
@@ -115,8 +121,8 @@ export function describeLeaderConflict(
     if (!areAllNodesVoters(run)) return createNarrationPhrase('rivalsSplitMembers', values);
     return createNarrationPhrase(`rivalsSplit${findConflictReason(run, pair, events)}`, values);
   }
-  // A node with the older attempt that claimed leadership last does not "still" believe it is the
-  // leader, so use different wording.
+  // The node with the older term or ballot claimed leadership last, so the caption must not say
+  // that it "still" believes it is the leader.
   if (behind.since > ahead.since) {
     const late = isEstablished ? 'rivalsLate' : 'rivalsLateBelieves';
     return createPhraseWithTerm(run, late, ahead.attempt, values);

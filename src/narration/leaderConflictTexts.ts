@@ -12,8 +12,8 @@ const OPENINGS: { readonly [key: string]: string } = {
 };
 
 /**
- * Templates for the second sentence. `{news}` is replaced with wording for learning of the newer
- * attempt or of the claim itself.
+ * Templates that explain why the stale leader has not stepped down. `{news}` stands for what it has
+ * not learned: the newer term, or that there is a new leader.
  */
 const REASONS: { readonly [key: string]: string } = {
   Torn: ' {{other}} has not {news} because of the partition.',

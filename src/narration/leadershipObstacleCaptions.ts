@@ -1,7 +1,6 @@
 /**
- * Describes what blocks the cluster: a leader that cannot renew its lease, a stalled disk or, while
- * there is no leader, a missing quorum, an unexpired lease or missing votes. Reads the world at the
- * playhead, because the phrases include countdowns and counts.
+ * Describes what blocks progress, such as a stalled disk, a missing quorum or an unexpired lease.
+ * It uses the state at the playhead, because the captions include countdowns and counts.
  */
 import type { BlockingLease, NodeId, TranslatablePhrase, WorldView } from '../engine/protocol';
 import type { RunView } from '../session/types';
@@ -106,8 +105,8 @@ function describeRemovedCandidate(run: RunView): TranslatablePhrase | null {
 }
 
 /**
- * Returns the algorithm's or workload's own status text under an undisputed leader. A network
- * partition takes precedence.
+ * Returns the status text that the algorithm or workload supplies while there is a single leader.
+ * Returns null during a network partition.
  */
 function describeActivityUnderLeader({ world, algorithm }: RunView): TranslatablePhrase | null {
   const [leader, otherLeader] = getClaimedLeaders(world);

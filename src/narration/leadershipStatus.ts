@@ -63,8 +63,8 @@ function explainSoleLeader(run: RunView): TranslatablePhrase | null {
 }
 
 /**
- * Creates the phrase `key`, or its variant with the attempt number, explaining why `node` is the
- * leader. `fallbackReason` is used if the node simply began the run as the leader.
+ * Creates a caption from the template `key` that explains why `node` is the leader.
+ * `fallbackReason` is used if the node began the run as the leader.
  */
 export function explainWhyNodeLeads(
   run: RunView,

@@ -7,17 +7,13 @@ interface StyledMessage {
 }
 
 /**
- * Returns the protocol's name for the message, with its key field if it has one: `RequestVote`,
- * `ELECTION(17)`.
+ * Returns a message's name, including its main value if it has one: `RequestVote`, `ELECTION(17)`.
  */
 export function formatMessageName({ type, face: { carries } }: StyledMessage): string {
   return carries === undefined ? type : `${type}(${carries})`;
 }
 
-/**
- * Returns the message name for lists and diagrams, which cannot show a rejection by shape and so
- * append "(rejected)".
- */
+/** Returns a message's label for lists and diagrams. Rejections get the suffix "(rejected)". */
 export function formatMessageLabel(message: StyledMessage): string {
   const name = formatMessageName(message);
   return message.face.shape === 'refusal' ? `${name} (rejected)` : name;

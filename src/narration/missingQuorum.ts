@@ -1,7 +1,6 @@
 /**
- * Detects that no leader can be elected because a majority of the voters, or of the servers that
- * grant leadership, is unavailable. Reports the missing nodes and a remedy, based on the world at
- * the playhead.
+ * Detects that no leader can be elected because a majority of the voters or servers is unavailable.
+ * Reports the missing nodes and suggests a fix.
  */
 import type { NodeId, TranslatablePhrase, VoterGroups } from '../engine/protocol';
 import type { RunView } from '../session/types';
@@ -16,10 +15,7 @@ export type StuckClusterRemedy =
 export interface StuckClusterDiagnosis {
   readonly phrase: TranslatablePhrase;
   readonly remedy: StuckClusterRemedy;
-  /**
-   * The node that the remedy applies to: the one to restart, resume, time out, or whose disk is
-   * stalled.
-   */
+  /** The node that the suggested fix applies to, such as the node to restart. */
   readonly node?: NodeId;
 }
 
@@ -33,7 +29,7 @@ export function findMissingQuorum(run: RunView): StuckClusterDiagnosis | null {
   return (byMajority ? findMissingNodeQuorum(run) : null) ?? findMissingServerQuorum(run);
 }
 
-/** A group of nodes that decides by majority, split by availability. */
+/** The available and unavailable members of a set of nodes that decides by majority. */
 interface QuorumStatus {
   readonly total: number;
   readonly needed: number;
@@ -59,8 +55,8 @@ function findClaimedLeader({ world }: RunView): NodeId | undefined {
 }
 
 /**
- * Checks the quorum when the membership has changed or some nodes are not voters. These phrases
- * give no counts.
+ * Detects a missing quorum when the membership has changed or some nodes are not voters. The
+ * resulting captions give no vote counts.
  */
 function findMissingVoterQuorum(run: RunView, groups: VoterGroups): StuckClusterDiagnosis | null {
   for (const group of groups) {

@@ -1,7 +1,6 @@
 /**
- * English i18next templates for the `narration` namespace. Keys ending in `In` add the attempt's
- * label and number ("term 2"). Keys ending in `Robs` name the leader that lost its majority through
- * a fault.
+ * English i18next templates for captions. A key ending in `In` includes the term or ballot, as in
+ * "term 2". A key ending in `Robs` names a leader that lost its majority.
  */
 import { COMMAND_SKIP_REASONS } from '../engine/skipReasons';
 import { commandCaptionTexts } from './commandCaptionTexts';
@@ -11,8 +10,8 @@ import { stepCaptionTexts } from './stepCaptionTexts';
 import { electionTexts } from './electionCaptions';
 
 /**
- * An expected violation states only what happened. An unexpected one, which indicates a bug, also
- * names the property.
+ * Templates for property violations. Only an unexpected violation, which indicates a bug, names the
+ * property.
  */
 const violationTexts = {
   broken: 'Property {{id}} is violated: {{why}}.',

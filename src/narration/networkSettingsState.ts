@@ -1,6 +1,6 @@
 /**
- * The link rules and blocked message types that commands have set. The value is accumulated from a
- * run's facts and is immutable: each change creates a new one.
+ * The network settings and blocked message types that commands have set so far. The object is
+ * immutable.
  */
 import type { BlockedMessages, Fact, LinkName } from '../engine/protocol';
 import type { NetworkLinkSettings } from '../scenario/types';
@@ -24,8 +24,8 @@ export const INITIAL_NETWORK_SETTINGS: NetworkSettingsState = {
 type RulesFact = Extract<Fact, { fact: 'rules' }>;
 
 /**
- * Returns the network rules after a `rules` fact. Rules set for all links also apply to links that
- * have their own rules.
+ * Returns the network settings after a change. Settings for all links also apply to links that have
+ * their own settings.
  */
 export function applyLinkSettingsChange(
   current: NetworkSettingsState,

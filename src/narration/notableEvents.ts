@@ -1,6 +1,6 @@
 /**
- * Separates notable messages and events from routine traffic such as heartbeats. Uses only what is
- * known at a given time, never the eventual fate of a message in flight.
+ * Separates notable messages and events from routine traffic such as heartbeats. The decision never
+ * depends on what later happens to a message in flight.
  */
 import type { AnyMessage, NodeId, SentMessageRecord, Micros } from '../engine/protocol';
 import type { InFlightMessage, RunView } from '../session/types';
@@ -59,18 +59,18 @@ function classifyMessage(run: RunView, sent: number, message?: AnyMessage): numb
 }
 
 /**
- * Returns true if both beliefs name the same leader and attempt, in which case a routine message
- * only confirms them.
+ * Returns true if two nodes agree on the leader and its term or ballot. A heartbeat between them
+ * then carries no news.
  */
 function agreeOnLeader(a: LeaderBelief, b: LeaderBelief): boolean {
   return a.leader !== null && a.leader === b.leader && a.attempt === b.attempt;
 }
 
 /**
- * Returns true if a message is notable as of `event` events. Nonroutine messages always are. A
- * routine message is notable if its receiver does not yet share the sender's belief (a new leader's
- * first heartbeat), if it was lost, or if it changed a role, belief or attempt. It is not notable
- * if its receiver was already down when it was sent.
+ * Returns true if a message is worth showing after `event` events. Non-routine messages always are.
+ * A routine message, such as a heartbeat, is shown if it brings news of a leader, was lost, or
+ * changed the receiver's role, leader or term. It is not shown if its receiver was already down
+ * when it was sent.
  */
 export function isNotableMessage(
   run: RunView,
@@ -89,16 +89,19 @@ export function isNotableMessage(
   return fate !== 'delivered' || history.hasFacts(endedBy);
 }
 
-/** Returns true if a message was notable just after it was sent, regardless of its fate. */
+/**
+ * Returns true if a message was worth showing at the time it was sent, regardless of what happened
+ * to it later.
+ */
 export function wasNotableWhenSent(run: RunView, sent: SentMessageRecord): boolean {
   if (classifyMessage(run, sent.index) === SPECIAL) return true;
   return isInformative(run, sent.from, sent.to, sent.sentBy + 1);
 }
 
 /**
- * Returns true if a routine message in flight matters after `events` events: either sender and
- * receiver are connected and do not yet agree, or the receiver is a crashed leader that the sender
- * still follows.
+ * Returns true if a routine message in flight is worth showing. It is if the two nodes are
+ * connected but disagree on the leader, or if the sender still follows the receiver after the
+ * receiver has crashed.
  */
 function isInformative(run: RunView, from: NodeId, to: NodeId, events: number): boolean {
   const history = getRunHistory(run);
@@ -143,8 +146,8 @@ export function hasNotableMessageInFlight(run: RunView, us: Micros, spanUs: Micr
 }
 
 /**
- * Classifies the messages in flight at the playhead, where their content is available without a
- * replay.
+ * Classifies the messages now in flight as routine or not. Doing this now avoids replaying the run
+ * later to read their content.
  */
 function classifyMessagesInFlight(run: RunView, end: number): void {
   const cache = getMessageKindCache(run, run.trace.sends);
@@ -154,9 +157,9 @@ function classifyMessagesInFlight(run: RunView, end: number): void {
 }
 
 /**
- * Returns true if stepping should stop at this event when routine traffic is skipped (Focus mode):
- * a change of role, belief, leadership or links, any command, or the sending, delivery or loss of a
- * notable message.
+ * Returns true if stepping should stop at this event when routine traffic is skipped. Stepping
+ * stops at commands, at events involving a notable message, and at changes to roles, leaders or
+ * network links.
  */
 export function isNotableEvent(run: RunView, event: number): boolean {
   const { trace } = run;
@@ -193,7 +196,7 @@ export function findNextNotableEvent(run: RunView, events: number): number | nul
 }
 
 /**
- * Returns the event count just after the notable event that precedes the last event shown, or 0 if
+ * Returns the event count to seek to when stepping back to the previous notable event, or 0 if
  * there is none.
  */
 export function findPreviousNotableEvent(run: RunView, events: number): number {

@@ -30,8 +30,8 @@ export function createNarrationPhrase(
 const TRANSLATION_KEY_PREFIX = '\u0001';
 
 /**
- * Marks a phrase value as a key into the presentation's texts, such as the label of a term, role or
- * message. `formatPhrase` translates it before inserting it into the sentence.
+ * Marks a placeholder value as a translation key, such as the key of a role's label. `formatPhrase`
+ * translates the value before inserting it into the sentence.
  */
 export function markAsTranslationKey(key: string): string {
   return TRANSLATION_KEY_PREFIX + key;

@@ -45,8 +45,8 @@ describe('getPlaybackCaption', () => {
     );
     expect(getPlaybackCaption(run, 1e6 + 89_999, 50).keyEvent?.kind).toBe('crash');
     expect(getPlaybackCaption(run, 1e6 + 90_000, 50).keyEvent).toBeNull();
-    // At a higher speed both events are within the window, and the new leader has the higher
-    // priority.
+    // At a higher speed, both events count as recent, and the caption shows the new leader because
+    // that has the higher priority.
     expect(getPlaybackCaption(run, fresh + 10_000, 1000).keyEvent?.kind).toBe('accepted');
   });
 

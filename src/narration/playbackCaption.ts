@@ -31,7 +31,7 @@ export interface PlaybackCaption {
 const lastCaptions = new WeakMap<RunView, PlaybackCaption>();
 
 /**
- * Returns the caption at `us`. `pace` is 'auto' or a speed in virtual ms per wall-clock second. The
+ * Returns the caption at time `us`. `pace` is 'auto' or a speed in simulated ms per second. The
  * same object is returned while the text is unchanged, so callers can compare by identity.
  */
 export function getPlaybackCaption(
@@ -43,8 +43,7 @@ export function getPlaybackCaption(
     pace === 'auto'
       ? findSimulationTimeSecondsEarlier(run, us, CAPTION_DISPLAY_SECONDS)
       : us - CAPTION_DISPLAY_SECONDS * pace * 1000;
-  // The first key event of a run is at time 0, and must be included in any window that reaches back
-  // to 0.
+  // When the time window reaches back to the start of the run, it must include the event at time 0.
   const keyEvents = getKeyEvents(run);
   let beat = keyEvents.findMostImportant(fromUs === 0 ? -1 : fromUs, us);
   while (beat !== null && isOutdated(run, beat, us))
@@ -68,17 +67,16 @@ export function getPlaybackCaption(
 }
 
 /**
- * Returns true if the cluster at `us` contradicts a key event's present-tense caption: a node no
- * longer believes that it is the leader, or the caption counts followers and their number has
- * changed.
+ * Returns true if a caption is no longer true at time `us`, because its leader has stepped down or
+ * its follower count has changed.
  */
 function isOutdated(
   run: RunView,
   { kind, node, phrase, until, us: keyEventUs }: KeyEvent,
   us: Micros,
 ): boolean {
-  // Violations and scenario highlights report an event rather than a state, so they stay long
-  // enough to be read.
+  // Captions for property violations and scenario highlights describe past events, so they never
+  // become outdated.
   if (
     keyEventUs === us ||
     kind === 'broken' ||

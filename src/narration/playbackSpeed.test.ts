@@ -196,7 +196,8 @@ describe('a Raft election at Auto speed', () => {
       expect(Math.abs(frames * frame - computed)).toBeLessThan(0.4);
       for (const [sent, seconds] of seen) {
         const { fate, endedUs } = run.trace.sent(sent);
-        // Allow for one lost frame at each end, plus the flight time before the substep ended.
+        // The message must be visible for nearly its intended time. The margin allows for one lost
+        // frame at each end and part of a playback substep.
         if (fate === 'delivered' && endedUs <= at.exactUs) expect(seconds).toBeGreaterThan(0.53);
       }
       expect(seen.size).toBeGreaterThan(3);

@@ -16,17 +16,26 @@ export const PLAYBACK_SPEEDS: readonly number[] = [
   1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000, 20_000, 50_000, 100_000,
 ];
 
-/** Wall-clock seconds that one period of routine traffic takes while the cluster is idle. */
+/** While the cluster is idle, Auto playback shows one heartbeat interval in this many seconds. */
 export const PLAYBACK_SECONDS_PER_HEARTBEAT = 1;
-/** Wall-clock seconds that the longest failure detection timeout takes while there is no leader. */
+/**
+ * While there is no leader, Auto playback shows the longest failure detection timeout in this many
+ * seconds.
+ */
 export const PLAYBACK_SECONDS_PER_DETECTION_TIMEOUT = 8;
-/** Wall-clock seconds that the shortest possible flight of a notable message takes. */
+/**
+ * Auto playback slows down so that even the fastest non-routine message is visible for this many
+ * seconds.
+ */
 export const PLAYBACK_SECONDS_PER_MESSAGE = 0.6;
-/** A message that has been in flight for this many mean delays no longer slows playback. */
+/**
+ * A message stops slowing playback once it has been in flight for this multiple of the mean network
+ * delay.
+ */
 export const MAX_MESSAGE_DELAYS_IN_SLOW_MOTION = 3;
 /**
- * While there is a leader, only this many attempts by one node slow playback. A node that is cut
- * off from the leader retries forever, and later attempts show nothing new.
+ * While there is a leader, playback slows down for only this many election attempts per node. A
+ * node that is cut off retries forever, and its later attempts show nothing new.
  */
 export const MAX_FAILED_ELECTIONS_IN_SLOW_MOTION = 2;
 /**
@@ -41,7 +50,7 @@ const MAX_SPEED = 100_000;
 
 export interface AutoPlaybackSpeed {
   readonly msPerSecond: number;
-  /** Narration text key of the reason that is shown next to the speed. */
+  /** The translation key of the explanation shown next to the playback speed. */
   readonly why: 'default' | 'paceElection' | 'paceMessage' | 'paceHeld';
 }
 
@@ -110,17 +119,17 @@ export function easePlaybackSpeed(before: number, target: number, seconds: numbe
 }
 
 /**
- * When rewinding, this many events are visited one by one before jumping to the last fact before
- * them.
+ * When searching backward in time, this many events are examined one by one before skipping to the
+ * previous state change.
  */
 const LOOKBACK_EVENTS_PER_JUMP = 48;
-/** After this many jumps, rewinding assumes a constant speed. */
+/** After skipping back this many times, the backward search assumes a constant playback speed. */
 const MAX_LOOKBACK_JUMPS = 4;
 
 /**
- * Returns the virtual time (at least 0) from which Auto playback, without easing, takes `seconds`
- * of wall-clock time to reach `us`. The result never decreases as `us` grows, so an expired caption
- * never reappears.
+ * Returns the simulated time that Auto playback showed `seconds` before reaching `us`, ignoring
+ * easing. The result is at least 0 and never decreases as `us` grows, so an expired caption never
+ * reappears.
  */
 export function findSimulationTimeSecondsEarlier(
   run: RunView,
@@ -142,8 +151,8 @@ export function findSimulationTimeSecondsEarlier(
 }
 
 /**
- * Returns the time of the last fact before `us`. Events without facts barely change the speed, so
- * they can be skipped.
+ * Returns the time of the last recorded state change before `us`. Other events barely affect the
+ * playback speed, so they can be skipped.
  */
 function getLastFactUs(run: RunView, us: Micros): Micros {
   const { facts } = run;

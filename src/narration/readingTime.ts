@@ -10,8 +10,9 @@ export function getReadingTimeMs(text: string): number {
 }
 
 /**
- * `previous` is the last key event that playback waited for. Of several attempts in a row only the
- * first counts, because a node that cannot win may retry forever.
+ * Returns true if playback should pause so that this event's caption can be read. `previous` is the
+ * last event that it paused for. Only the first of consecutive election attempts causes a pause,
+ * because a node may retry forever.
  */
 export function shouldWaitForCaption(keyEvent: KeyEvent, previous: KeyEvent | null): boolean {
   const { kind, event, priority } = keyEvent;

@@ -23,9 +23,9 @@ export function findNodeTimer(node: NodeView, name: string, key?: string): Timer
 }
 
 /**
- * Returns the true time in microseconds from `us` to the deadline: negative if it has passed, null
- * if the timer does not exist. The world reflects its last event, so the time since then is
- * subtracted.
+ * Returns the simulated microseconds from `us` to the deadline. The result is negative if the
+ * deadline has passed, and null if the timer does not exist. `world` is the state at the last
+ * event, so the time since that event is subtracted.
  */
 export function getRemainingUs(world: WorldView, us: Micros, until: Deadline): Micros | null {
   if ('timer' in until) {

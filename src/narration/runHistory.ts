@@ -1,7 +1,6 @@
 /**
- * Indexes a run's facts so that the state at any time (live nodes, beliefs, established leaders) is
- * found by binary search. The index grows with the run, is rebuilt after a fork, and checks no
- * properties.
+ * Indexes a run's records, so that the live nodes and leaders at any time can be found by binary
+ * search. The index grows with the run, and is rebuilt when an action in the past changes the run.
  */
 import type { Attempt, Fact, LinkName, NodeId, Leadership, Micros } from '../engine/protocol';
 import { countSortedValuesAtMost } from '../lib/countAtMost';
@@ -80,7 +79,10 @@ export interface NodeHistory {
 /** Fact types that can change whether the nodes agree on a leader. */
 const AGREEMENT_FACTS: readonly Fact['fact'][] = ['belief', 'up', 'crashed', 'paused', 'resumed'];
 
-/** Fact types after which a new attempt may end differently from the previous one. */
+/**
+ * The record types that signal a changed situation, in which a failed election attempt might
+ * succeed if retried.
+ */
 const RETRY_RESET_FACTS: readonly Fact['fact'][] = [
   ...(['seated', 'unseated', 'links', 'up', 'crashed', 'paused', 'resumed', 'clock'] as const),
 ];
@@ -108,15 +110,15 @@ export class RunHistory {
   /** The kinds of events that are on hold. */
   readonly holding = new TimeSeries<readonly HeldEventKind[]>([]);
   /**
-   * True while all live, unpaused candidates that are cluster members believe in the same leader.
+   * True while all running candidates agree on the leader. Paused nodes and nonmembers are ignored.
    */
   readonly agreed = new TimeSeries<boolean>(false);
   /**
-   * The most attempts that any one node has started under an established leader, counted since the
-   * last leadership change, fault or repair.
+   * The highest number of election attempts that one node has started while a leader was
+   * established. It resets on a leadership change, fault or repair.
    */
   readonly futileAttempts = new TimeSeries<number>(0);
-  /** Event index of each attempt that was started, in ascending order. */
+  /** The index of each event that started an election attempt, in ascending order. */
   readonly attemptEvents: number[] = [];
   readonly attemptKeys: Attempt[] = [];
   private readonly nodes = new Map<NodeId, NodeHistory>();
@@ -137,7 +139,7 @@ export class RunHistory {
     return this.candidates.has(id);
   }
 
-  /** Number of facts processed so far. */
+  /** The number of simulation records processed so far. */
   get length(): number {
     return this.factEvents.length;
   }
@@ -189,7 +191,7 @@ export class RunHistory {
     return this.factEvents[countSortedValuesAtMost(this.factEvents, event - 1)] === event;
   }
 
-  /** Counts the distinct attempts started by the events in [from, to). */
+  /** Counts the distinct terms or ballots started by the events in [from, to). */
   attemptsIn(from: number, to: number): number {
     const keys = new Set<Attempt>();
     const last = countSortedValuesAtMost(this.attemptEvents, to - 1);

@@ -1,6 +1,6 @@
 /**
- * Tests the highlight of every library scenario: it happens, it appears in the playback caption,
- * key event navigation stops at it, and the scene matches its text.
+ * Tests the event that each library scenario is meant to demonstrate. The event must happen, get a
+ * caption that matches the cluster's state, and be a stop when navigating between key events.
  */
 import { describe, expect, it } from 'vitest';
 import { sampleTestCases } from '../lib/testing/testDepth';
@@ -26,7 +26,10 @@ import { formatPhrase } from './phraseFormat';
 
 enableScenarioHighlights(findHighlightEvent);
 
-/** Highlights are optional, except for the scenarios of complete algorithms and of workloads. */
+/**
+ * True if the scenario need not highlight an event. Scenarios of fully supported algorithms and of
+ * workloads must highlight one.
+ */
 const isOptional = (id: string): boolean =>
   algorithmRegistry.some(
     (entry) => id.startsWith(`${entry.id}/`) && !isFullFeaturedAlgorithm(entry.id),
@@ -39,7 +42,10 @@ const all = (await loadScenarioLibrary()).filter(
 /** How long to play a scenario that has no end time. Every highlight occurs before this. */
 const MAX_PLAY_MS = 15_000;
 
-/** Longer than any caption stays on screen. */
+/**
+ * How much longer to simulate after the highlighted event. It exceeds the time that any caption
+ * stays on screen.
+ */
 const FOLLOW_UP_US = 2_500_000;
 
 /**
@@ -66,7 +72,7 @@ function collectStops(first: number, step: (events: number) => KeyEvent | null):
 
 interface SceneSnapshot {
   readonly scene: StageScene;
-  /** Send indexes of the rejections that this event sent or received. */
+  /** The indexes of the rejection messages that this event sent or received. */
   readonly refusals: readonly number[];
 }
 
@@ -126,7 +132,10 @@ const STATE_CLAIMS: readonly Claim[] = [
   [/([a-z]\d)\b/g, (snapshot, node) => findSceneNode(snapshot, node) !== undefined],
 ];
 
-/** Claims about what just happened, which must hold in the scene at that time. */
+/**
+ * Checks for caption statements about what just happened. Each must be true of the cluster at the
+ * time of the event.
+ */
 const EVENT_CLAIMS: readonly Claim[] = [
   [/(n\d) (?:takes the lead|becomes the leader)/g, isCrowned],
   [/takes over before n\d has stepped down/g, (snapshot) => countCrowns(snapshot) === 2],
@@ -139,7 +148,7 @@ const EVENT_CLAIMS: readonly Claim[] = [
   [/refuse[sd]?\b|rejects?\b/g, ({ refusals }) => refusals.length > 0],
 ];
 
-/** Returns the claims in a sentence that the scene contradicts. */
+/** Returns the statements in a caption that contradict the cluster's state. */
 function findFalseClaims(
   sentence: string,
   snapshot: SceneSnapshot,
@@ -175,7 +184,9 @@ function findFalseClaimsWhileShown(
 const buildFullScene = (session: Session): StageScene =>
   buildStageScene(session, createTestViewOptions({ messages: 'all' }));
 
-/** Captures the current scene and the rejections that the event sent or received. */
+/**
+ * Captures the cluster's current state and the rejection messages that the event sent or received.
+ */
 function captureScene(session: Session, event: number): SceneSnapshot {
   const { presentation } = session.algorithm;
   const isRefusal = (sent: number): boolean => {
@@ -311,7 +322,8 @@ describe('the highlight checks', () => {
     expect(wrong.filter((sentence) => findFalseClaims(sentence, snapshot).length === 0)).toEqual(
       [],
     );
-    // The claim that two leaders overlap is false only in another run.
+    // Every check but one must fail here. The statement that two leaders overlap can be falsified
+    // only with a different run.
     expect(wrong).toHaveLength(STATE_CLAIMS.length + EVENT_CLAIMS.length - 1);
     const alone = await openScenario('bully/leader-crashes');
     const won = playToHighlight(alone);

@@ -21,8 +21,8 @@ function wasChangedByUser({ commands }: RunView, event: number): boolean {
 }
 
 /**
- * Creates the highlight's key event, either standalone or as a replacement for `host`, the key
- * event that contains it.
+ * Creates the key event for the moment that the scenario demonstrates. If an existing key event
+ * (`host`) covers that moment, the new one replaces it.
  */
 function createHighlightKeyEvent(
   run: RunView,
@@ -65,8 +65,8 @@ interface HighlightCache {
 }
 
 /**
- * Enables highlights for all runs. `findHighlightEvent` returns the event that matches the
- * highlight of a run's scenario, or -1.
+ * Enables captions for the event that each scenario demonstrates. `findHighlightEvent` returns that
+ * event's index in a run, or -1 if it has not happened.
  */
 export function enableScenarioHighlights(findHighlightEvent: (run: RunView) => number): void {
   scenarioHighlightHooks.getPhrase = (run, events) =>
@@ -85,8 +85,8 @@ export function enableScenarioHighlights(findHighlightEvent: (run: RunView) => n
   scenarioHighlightHooks.mark = (run, among) => {
     const event = findHighlightEvent(run);
     if (event < 0) {
-      // Drop the cached highlight, which may belong to an earlier scenario or fork of the same
-      // session.
+      // Drop the cached highlight, which may belong to an earlier scenario or an earlier version of
+      // this run.
       caches.delete(run);
       return among;
     }

@@ -1,6 +1,6 @@
 /**
- * Tests that narration of a real session is consistent when playing forward, seeking backward,
- * forking and undoing a fork.
+ * Tests that captions stay consistent when playing forward, seeking backward, changing the past and
+ * undoing that change.
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../algorithms/bully/index';
@@ -29,7 +29,10 @@ function openSession(algorithm: Algorithm, commands: readonly Command[], seed = 
 const formatText = (run: Session, phrase: { key: string }): string =>
   formatPhrase(phrase, createTestTranslator(run.algorithm.presentation.texts.en));
 
-/** Returns the caption, Auto speed and dead end at a time. */
+/**
+ * Returns the caption, the Auto playback speed and the reason why the cluster is stuck, if any, at
+ * time `us`.
+ */
 function getNarrationAt(run: Session, us: number): unknown {
   return [
     getPlaybackCaption(run, us, 'auto').phrase,

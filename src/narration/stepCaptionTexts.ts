@@ -1,7 +1,7 @@
 /**
- * English templates for single events that the presentation has no sentence for: message outcomes
- * and generic steps. A generic sentence combines a cause, an optional change and an optional send,
- * under the key `step_<cause>_<change>_<send>`.
+ * English caption templates for events that the algorithm has no caption for. A generic caption
+ * combines a cause, an optional state change and the messages sent, under the key
+ * `step_<cause>_<change>_<send>`.
  */
 import { formatNameList } from './phraseFormat';
 
@@ -27,8 +27,8 @@ const messageTexts = {
 };
 
 /**
- * Clauses for why a node acted. A pair holds one form to precede the node's actions and one to use
- * as a whole sentence.
+ * Caption clauses that say why a node acted. In a pair, the first form starts a longer sentence and
+ * the second stands alone.
  */
 const CAUSES: { readonly [cause: string]: string | readonly [string, string] } = {
   start: '{{node}} starts',
@@ -42,7 +42,10 @@ const CAUSES: { readonly [cause: string]: string | readonly [string, string] } =
   act: '{{node}} receives a manual command',
 };
 
-/** Clauses for the node's state change. Keys ending in `In` add the attempt's label and number. */
+/**
+ * Caption clauses for a node's state change. Keys ending in `In` include the term or ballot, as in
+ * "term 2".
+ */
 const CHANGES = {
   '': '',
   leads: 'becomes the leader',

@@ -40,7 +40,7 @@ const FAULTY_SCENARIO: Partial<Scenario> = {
   ],
 };
 
-/** Removes the presentation's own sentences, so that the generic ones are used. */
+/** Removes the algorithm's own captions, so that the generic ones are used. */
 function withoutRuleSentences(algorithm: Algorithm): Algorithm {
   return { ...algorithm, presentation: { ...algorithm.presentation, sentences: {} } };
 }

@@ -1,6 +1,6 @@
 /**
- * Describes a single event for a paused or stepping run. Uses the presentation's sentence for the
- * rule that was applied, or else a generic sentence that states only what the step shows.
+ * Builds the caption for a single event. It uses the algorithm's text for the protocol rule that
+ * was applied, or else a generic sentence.
  */
 import type { Fact, NodeId, TranslatablePhrase, SentMessageRecord, Step } from '../engine/protocol';
 import type { RunView } from '../session/types';
@@ -18,7 +18,10 @@ export function describeStep(step: Step, run: RunView): TranslatablePhrase {
   );
 }
 
-/** Returns the presentation's sentence for the last applied rule that has one. */
+/**
+ * Returns the algorithm's caption for the last protocol rule applied in this step. Rules without a
+ * caption are skipped.
+ */
 function findRuleSentence(step: Step, run: RunView): TranslatablePhrase | null {
   const { sentences } = run.algorithm.presentation;
   for (let i = step.effects.length - 1; i >= 0; i--) {
@@ -31,9 +34,8 @@ function findRuleSentence(step: Step, run: RunView): TranslatablePhrase | null {
 }
 
 /**
- * Returns the presentation's sentence for a message or timer that no rule describes. Keys look like
- * `quiet.word.Renewed`, with `.alone` appended if the sender is the only node of its kind. Applies
- * only to events with no effect, so that no effect goes unreported.
+ * Returns the algorithm's caption for a message or timer that had no effect. The keys look like
+ * `quiet.word.Renewed`, plus `.alone` if the sender is the only node of its kind.
  */
 function findNoOpSentence(step: Step, run: RunView): TranslatablePhrase | null {
   const { event, effects, node, from, message } = step;
@@ -189,9 +191,7 @@ function getCauseClause(step: Step, run: RunView, node: NodeId): Clause {
   return { key: kind, values: {} };
 }
 
-/**
- * Returns a clause for the node's most important change. Facts are recorded only for real changes.
- */
+/** Returns the caption clause for the most important change to the node's state in this event. */
 function getChangeClause(run: RunView, node: NodeId, facts: readonly Fact[]): Clause {
   const findLastFact = <K extends Fact['fact']>(kind: K): Extract<Fact, { fact: K }> | undefined =>
     facts.findLast(

@@ -1,6 +1,6 @@
 /**
- * Tests that each kind of dead end is detected with the right remedy, and that there are no false
- * positives.
+ * Tests that each way in which a cluster can get stuck is detected with the right suggested fix,
+ * and that there are no false positives.
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../algorithms/bully/index';

@@ -1,7 +1,6 @@
 /**
- * Detects dead ends, where the cluster cannot elect a leader by itself or the run cannot continue,
- * and suggests one remedy. Reads the run at its playhead. A fault that a scheduled command will
- * repair is not a dead end.
+ * Detects that the cluster cannot elect a leader by itself, or that the run cannot continue, and
+ * suggests a fix. The cluster is not considered stuck while a repair is scheduled.
  */
 import type { NodeId, TranslatablePhrase } from '../engine/protocol';
 import type { RunView } from '../session/types';
@@ -14,7 +13,7 @@ import { formatNameList, createNarrationPhrase } from './phraseFormat';
 
 export type { StuckClusterDiagnosis } from './missingQuorum';
 
-/** Number of failed attempts within one election after which the election counts as a dead end. */
+/** An election is considered stuck after this many failed attempts. */
 export const MAX_FAILED_ATTEMPTS_BEFORE_STUCK = 8;
 
 /** Commands that repair a fault. While one is still scheduled, the cluster is not stuck. */
@@ -27,14 +26,14 @@ const REPAIR_COMMANDS: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Returns why the cluster cannot make progress at the playhead, with a remedy, or null if it may
- * still recover.
+ * Returns why the cluster cannot make progress, with a suggested fix. Returns null if it may still
+ * recover.
  */
 export function findWhyRunIsStuck(run: RunView): StuckClusterDiagnosis | null {
   return findRunEnd(run) ?? findStuckCluster(run);
 }
 
-/** Returns true if the dead end is only the scenario reaching its end time. */
+/** Returns true if the run stopped only because the scenario reached its end time. */
 export const isScenarioEndTimeReached = (end: StuckClusterDiagnosis): boolean =>
   end.phrase.key === createNarrationPhrase('endUntil').key;
 
@@ -51,7 +50,8 @@ function findRunEnd(run: RunView): StuckClusterDiagnosis | null {
         findAwaitedRepair(run) ?? { phrase: describeFinalState(run), remedy: 'replay' }
       );
     case 'held': {
-      // Held events of a node that has since crashed will never happen, even if released.
+      // Check that an event on hold can still happen. The events of a node that has since crashed
+      // never will, even if they are released.
       const waits = run.pending().some(({ held }) => held);
       const way = waits ? null : findStuckCluster(run);
       return way ?? { phrase: createNarrationPhrase('endHeld'), remedy: 'unhold' };
@@ -142,8 +142,8 @@ function hasCutLink({ candidates, linked }: RunView['world']): boolean {
 }
 
 /**
- * Detects that there is a leader but some nodes will never learn of it by themselves. The
- * algorithm's presentation supplies the reason.
+ * Detects that there is a leader, but some nodes will never learn of it without help. The algorithm
+ * supplies the explanation.
  */
 function findStrandedNodes(run: RunView): StuckClusterDiagnosis | null {
   const { world, algorithm } = run;
@@ -174,9 +174,8 @@ function hasPendingRepair(run: RunView): boolean {
 }
 
 /**
- * Detects an election with too many failed attempts. A split vote is reported only if the attempts
- * show one. Otherwise randomness is blamed last, because a new seed cannot fix a crashed node, a
- * stalled disk, a cut link or a blocked message type.
+ * Detects an election with too many failed attempts, and finds the cause. Unless the attempts show
+ * a split vote, faults are considered before randomness, because a new seed cannot fix a fault.
  */
 function findEndlessElection(run: RunView): StuckClusterDiagnosis | null {
   const { world } = run;
@@ -204,7 +203,7 @@ function findEndlessElection(run: RunView): StuckClusterDiagnosis | null {
     return { phrase: createNarrationPhrase('endTriesBlocked', { count }), remedy: 'unblock' };
   const disk = findStalledDisk(run);
   if (disk !== null) return disk;
-  // Every attempt had several candidates, so the cause is randomness even if some nodes are down.
+  // Every round had several candidates, so report a split vote even if some nodes are down.
   if (byMajority && contested === rounds) {
     return { phrase: createNarrationPhrase('endSplitVotes', { count }), remedy: 'newSeed' };
   }
@@ -217,8 +216,8 @@ function findEndlessElection(run: RunView): StuckClusterDiagnosis | null {
 }
 
 /**
- * Counts the attempts in events [from, to): the most by one node, the distinct attempts, and those
- * started by more than one node.
+ * Counts the election attempts in events [from, to). Returns the highest count for one node, the
+ * number of distinct rounds, and the number of rounds with several candidates.
  */
 function countAttempts(
   run: RunView,

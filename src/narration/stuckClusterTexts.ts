@@ -1,6 +1,6 @@
 /** English caption templates for a cluster that is stuck, and for the end of a run. */
 
-/** Templates that explain why a run is stuck. The remedy appears on a button next to the text. */
+/** Templates that explain why a run is stuck. A button next to the text offers a fix. */
 const deadEndTemplates = {
   endAllDown: 'All nodes are down, so there can be no leader until one restarts.',
   endAllPaused: 'All live nodes are paused, so nothing will happen until one resumes.',

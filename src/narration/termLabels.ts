@@ -1,6 +1,6 @@
 /**
- * Looks up what an algorithm calls an attempt ("term", "ballot") in its presentation, so that
- * captions can say "term 2" without knowing the algorithm.
+ * Looks up the algorithm's word for an election round, such as "term" or "ballot", so that shared
+ * caption code can say "term 2".
  */
 import type { Algorithm, Attempt, TranslatablePhrase } from '../engine/protocol';
 import type { RunView } from '../session/types';
@@ -10,8 +10,8 @@ import type { PhrasePlaceholderValues } from './phraseFormat';
 const labelKeyCache = new WeakMap<Algorithm, string>();
 
 /**
- * Returns the translation key for the algorithm's name for an attempt: the presentation's
- * `attemptWord`, or else the label on a node's badge. Null while no node has a badge.
+ * Returns the translation key of the algorithm's word for an election round, such as "term".
+ * Without an `attemptWord`, the label on a node's badge is used. Returns null if there is neither.
  */
 export function getTermLabelKey(run: RunView): string | null {
   const { attemptWord } = run.algorithm.presentation;
@@ -30,16 +30,16 @@ export function getTermLabelKey(run: RunView): string | null {
 }
 
 /**
- * Like `getTermLabelKey`, but null if attempt numbers mean nothing to the reader. In that case
- * the presentation's `leadsBy` explains why a node is the leader.
+ * Returns the translation key of the word that captions use for an election round, such as "term".
+ * Returns null if the algorithm's round numbers mean nothing to readers.
  */
 export function getCaptionTermLabelKey(run: RunView): string | null {
   return run.algorithm.presentation.leadsBy === undefined ? getTermLabelKey(run) : null;
 }
 
 /**
- * Creates the phrase `key`, or `key` + "In" with the attempt's label and number ("term 2") if
- * captions show attempt numbers. The text catalog must contain both forms of the key.
+ * Creates a caption from the template `key`. If the algorithm shows term or ballot numbers, the
+ * template `key` + "In" is used instead, so both templates must exist.
  */
 export function createPhraseWithTerm(
   run: RunView,

@@ -5,9 +5,9 @@
 import type { PropertyAssumptionStatus, Violation, Property, PropertyVerdict } from './types';
 
 /**
- * A violation is expected (`lesson`) if an assumption failed. Otherwise it is `stalled` for a
- * liveness property and `bug` for any other. A MUST property assumes at most that no fault excluded
- * by its source occurred.
+ * Classifies a violation. It is expected (`lesson`) if one of the property's assumptions failed.
+ * Otherwise it is `stalled` for a liveness property and `bug` for any other. An unconditional
+ * (MUST) property assumes only the fault model of its source.
  */
 export function getPropertyVerdict(
   property: Property,

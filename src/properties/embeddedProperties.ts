@@ -29,8 +29,8 @@ const isHostFact = ({ fact }: Fact): boolean => HOST_FACT_TYPES.includes(fact);
 function checker(property: Property, run: CheckerRunInfo, embedding: EmbeddedLayerSpec): Checker {
   let started: Checker | null = null;
   const initialMarks: unknown[] = [];
-  // The checker starts lazily, because the hosts are known only from the world. A mark taken
-  // earlier rewinds to the checker's initial state.
+  // Start the checker on first use, because the nodes that run the embedded protocol are not known
+  // earlier. Rewinding to before that point restores the checker's initial state.
   const getChecker = (world: WorldView): Checker => {
     if (started === null) {
       started = property.start({ ...run, candidates: getNodesHostingLayer(world, embedding) });
@@ -103,8 +103,8 @@ export function adaptPropertiesToEmbeddedLayer(
 }
 
 /**
- * Describes Raft as the second protocol layer of nodes of this kind. Must match Raft's own
- * embedding definition.
+ * Describes Raft running as the second protocol layer inside nodes of this kind. Must match the
+ * definition in the Raft module.
  */
 export function createRaftEmbedding(kind: string): EmbeddedLayerSpec {
   return {

@@ -351,8 +351,8 @@ describe('mark and rewind', () => {
       onStep: (step) => steps.push(step),
     });
     while ((kernel.nextUs() ?? Infinity) <= 3_400_000) kernel.step();
-    // Replayed steps see the final world state and may report violations, but both passes must
-    // report the same ones.
+    // Replayed steps see the final simulation state, so they may report false violations. Both
+    // passes must still report the same ones.
     const feed = (checkers: readonly Checker[], from: number, to: number): string[] =>
       steps.slice(from, to).flatMap((step) => {
         const fresh = facts.filter((fact) => fact.event === step.event.number);

@@ -237,8 +237,8 @@ describe('engine self-checks detect faults involving user commands', () => {
   it('E12 detects an event that occurs while on hold', () => {
     const spec = createRunSpec(raft, HELD);
     expect(findViolation('E12', spec)).toBeNull();
-    // Hide the release from the checker, so that the following events appear to occur during the
-    // hold.
+    // Hide the release from the checker, so that the following events appear to occur while they
+    // are held back.
     const uninformed: CheckerFactory = (facts) =>
       startChecker('E12')(facts).map((checker) => ({
         ...checker,

@@ -52,7 +52,7 @@ function trackRun(
     const present = keeper.mark();
     keeper.rewind(mark);
     for (const { step, facts: fresh } of since) take(step, fresh);
-    // Past steps show the current link state, so partitions are not compared here.
+    // Partition counts are not compared here, because replayed steps show the current link state.
     const links = { cutNow: here.cutNow, partitions: here.partitions };
     expect({ ...keeper.at(kernel.us), ...links }).toEqual(here);
     keeper.rewind(present);
@@ -156,7 +156,8 @@ describe('fault statistics', () => {
     );
     expect(ended.length).toBeGreaterThan(3);
     const faultStats = keeper.at(kernel.us);
-    // The timer fired by the command counts as forced, not as manually scheduled.
+    // A timer fired by a `timeout` command is counted separately from other manually scheduled
+    // events.
     expect(faultStats).toMatchObject({
       byHand: ended.length,
       timersForced: 1,

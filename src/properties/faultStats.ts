@@ -17,7 +17,7 @@ export interface SentMessageLookup {
 /** Commands that do not count as faults. */
 const NON_FAULT_COMMANDS: readonly CommandAction['do'][] = ['request'];
 
-/** True for an action whose arguments tell the node to skip a safeguard. */
+/** True if the command tells a node to skip a safety measure. */
 function isCareless(command: CommandAction): boolean {
   if (command.do !== 'act' || typeof command.args !== 'object' || command.args === null)
     return false;
@@ -29,8 +29,8 @@ type MutableFaultStats = { -readonly [K in keyof FaultStats]: FaultStats[K] };
 interface FaultStatsMark {
   readonly stats: MutableFaultStats;
   /**
-   * The latest delivery on each link, as alternating link and send indexes. Packed because every
-   * snapshot stores a copy.
+   * The last message delivered on each link, as alternating link and message indices. A typed array
+   * keeps snapshots small.
    */
   readonly lastOnLink: Int32Array;
   readonly pausedSince: readonly (readonly [NodeId, Micros])[];
@@ -43,13 +43,14 @@ const getStuckDiskKey = (node: NodeId): string => `disk of ${node}`;
 export class FaultStatsTracker {
   private stats: MutableFaultStats;
   /**
-   * The latest send delivered on each link. An earlier send delivered after it counts as reordered.
+   * The index of the newest message delivered on each link. An older message delivered after it
+   * counts as reordered.
    */
   private lastOnLink = new Map<number, number>();
   private pausedSince = new Map<NodeId, Micros>();
   /**
-   * Nodes whose timer a `timeout` command is about to fire. That counts as forced, not as manually
-   * scheduled.
+   * Nodes whose timer a `timeout` command is about to fire. These timers are counted separately
+   * from other manually scheduled events.
    */
   private forced = new Set<NodeId>();
 
@@ -79,9 +80,9 @@ export class FaultStatsTracker {
   }
 
   /**
-   * Returns the statistics at `us`. An ongoing pause counts up to that time. So does the oldest
-   * message in flight (sent at `oldestUs`; null if none), because a message can be late before it
-   * arrives.
+   * Returns the fault statistics at time `us`, including any pause or message delay still in
+   * progress. `oldestUs` is the send time of the oldest message in flight, or null if there is
+   * none.
    */
   at(us: Micros, oldestUs: Micros | null = null): FaultStats {
     let { pauseUsMax, delayUsMax } = this.stats;

@@ -37,7 +37,8 @@ export function hideWorkloadFromProperties(
     if (!effects.some(isWorkloadEffect)) return step;
     return { ...step, effects: effects.filter((effect) => !isWorkloadEffect(effect)) };
   });
-  // A filter would get the steps before the workload is removed from them, so these checkers get every step.
+  // Remove each property's step filter, because the filter would see steps before the workload is
+  // hidden.
   return properties.map(({ subscribesTo: _subscribesTo, ...property }) => ({
     ...property,
     start: (run) => {
@@ -66,7 +67,7 @@ export function hideWorkloadFromProperties(
 
 const isSlowWrite = (effect: StepEffect): boolean => effect.do === 'persist' && effect.writeUs > 0;
 
-/** Every checker asks for the same step, so only the first one pays for the copy. */
+/** Caches the last result of `transform`, because all checkers ask for the same step in a row. */
 function cacheLast(transform: (step: Step) => Step): (step: Step) => Step {
   let last: { readonly input: Step; readonly output: Step } | null = null;
   return (input) => {

@@ -1,7 +1,6 @@
 /**
- * Derives leadership periods, self-beliefs and election records from a run's facts (see
- * engine/README.md). The records grow incrementally and are rebuilt when a fork truncates the facts.
- * The leader bar, captions and summary all rely on them.
+ * Derives leadership periods and elections from the records of a run (see engine/README.md). They
+ * are updated incrementally, and rebuilt when the user changes the past.
  */
 import type {
   Attempt,
@@ -23,8 +22,8 @@ export interface LeadershipPeriodRecord {
 }
 
 /**
- * An election starts when a leader is lost, and ends when a leader is established that can reach
- * the node that lost it.
+ * One election. It starts when a node loses its leader, and ends when that node can reach an
+ * established leader again.
  */
 export interface ElectionRecord {
   readonly startEvent: number;
@@ -39,7 +38,7 @@ export interface ElectionRecord {
   endEvent: number | null;
   endUs: Micros | null;
   winner: NodeId | null;
-  /** The number of distinct attempts started between the start and end times, inclusive. */
+  /** The number of distinct terms, ballots or rounds started during the election. */
   rounds: number;
 }
 
@@ -57,7 +56,7 @@ interface CandidateStatus {
   leader: NodeId | null;
 }
 
-/** The loss of `leader` by one node, or by all nodes (`node` is null) when its leadership ends. */
+/** Records that a node lost its leader. `node` is null if the leadership ended for all nodes. */
 interface LeaderLoss {
   readonly node: NodeId | null;
   readonly leader: NodeId;
@@ -75,7 +74,7 @@ export class LeadershipHistory {
   private cuts: ReadonlySet<LinkName> = new Set();
   private readonly rounds = new Set<Attempt>();
   private losses: LeaderLoss[] = [];
-  /** Tracks the start of a run until its initial leader is established or lost; null afterwards. */
+  /** Tracks the nodes' startup. It becomes null once the initial leader is established or lost. */
   private startup: { readonly starting: Set<NodeId>; isDisturbed: boolean } | null = null;
 
   /**
@@ -107,7 +106,8 @@ export class LeadershipHistory {
   }
 
   /**
-   * Processes the facts added since the last call, or all facts if a fork has changed the revision.
+   * Processes the records added since the last call. If `revision` has changed, the past was
+   * modified, so all records are processed again.
    */
   upTo(facts: readonly Fact[], revision: number): this {
     if (revision !== this.revision || facts.length < this.factsProcessed) this.reset();
@@ -145,8 +145,8 @@ export class LeadershipHistory {
   }
 
   /**
-   * A fault at 0 ms precedes the start of the nodes, so the initial leader may never become established. No
-   * leadership period ends then, but an election is needed all the same.
+   * Detects that a fault at 0 ms kept the initial leader from being established. An election is
+   * then needed, although no leadership period has ended.
    */
   private trackStartup(fact: Fact): void {
     const { startup } = this;
@@ -161,7 +161,8 @@ export class LeadershipHistory {
   private openAfter(facts: readonly Fact[], opener: NodeId | null): void {
     const { event, us } = facts[this.factsProcessed - 1] as Fact;
     this.open(event, us, opener);
-    // The attempt with which a node abandons its leader counts toward the election that it starts.
+    // If the node began a new term or ballot as it abandoned its leader, count that as part of this
+    // election.
     for (let i = this.factsProcessed - 1; facts[i]?.us === us; i--) {
       const fact = facts[i];
       if (fact?.fact === 'attempt') this.countRound(fact.key);
@@ -303,7 +304,7 @@ export class LeadershipHistory {
     return last === undefined || last.endEvent !== null ? null : last;
   }
 
-  /** True if every node that lost the leader still has, or already has, an established leader. */
+  /** True if every node that lost this leader can reach an established leader. */
   private isLossCovered({ node, leader }: LeaderLoss): boolean {
     if (node !== null) return this.hasReachableLeader(node, leader);
     if (this.openPeriods.size === 0) return false;
@@ -315,8 +316,8 @@ export class LeadershipHistory {
   }
 
   /**
-   * True if the node is down or can reach an established leader: the one it follows, or any other
-   * than `lost`.
+   * True if the node is down, or can reach an established leader. The leader `lost` counts only if
+   * the node still follows it.
    */
   private hasReachableLeader(node: NodeId, lost: NodeId): boolean {
     if (this.known.get(node)?.up !== true) return true;

@@ -22,8 +22,8 @@ interface RunningChecker {
   readonly property: Property;
   readonly checker: Checker;
   /**
-   * The checker's step callback, cached because checkers differ in object shape, which makes
-   * looking it up at every event slow.
+   * The checker's callback for each step. Cached because looking it up on differently shaped
+   * checker objects is slow.
    */
   readonly see: Checker['see'];
   breach: Violation | null;
@@ -34,7 +34,7 @@ interface RunningChecker {
   excuse: string;
 }
 
-/** A group of checkers that share one step filter. */
+/** The checkers that share one step filter. */
 interface Subscription {
   readonly filter: StepFilter | undefined;
   readonly subscribers: readonly RunningChecker[];
@@ -56,7 +56,7 @@ export function isPropertyCheckedPerRun({ kind }: Property): boolean {
   return PER_RUN_KINDS.includes(kind);
 }
 
-/** Shared by the many events that emit no facts. */
+/** A shared empty list, because most events produce no records. */
 const NO_FACTS: readonly Fact[] = [];
 
 export class PropertyMonitor {
@@ -151,7 +151,8 @@ export class PropertyMonitor {
   }
 
   /**
-   * Describes a fault up to `us` that the property's source excludes; returns '' if there was none.
+   * Describes a fault up to time `us` that the property assumes cannot happen. Returns '' if there
+   * was none.
    */
   private findUnmetAssumption({ unless }: Property, us: Micros): string {
     return unless === undefined ? '' : unless(this.faultTracker.at(us));

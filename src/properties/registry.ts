@@ -11,9 +11,8 @@ interface PropertiesModule {
 }
 
 /**
- * Loads the properties from the algorithm or workload folder with this ID, or none if there is no
- * such folder. The glob is inside the function because only Vite supports it, and the browser tests
- * import this file without Vite.
+ * Loads the properties of the algorithm or workload with this ID, if it has any. `import.meta.glob`
+ * is called inside the function because the browser tests import this file without Vite.
  */
 async function loadPropertiesModule(id: string): Promise<PropertiesModule> {
   const folders = import.meta.glob<PropertiesModule>(

@@ -46,7 +46,7 @@ describe('rewindable containers', () => {
       } else if (marks.length > 0) {
         const chosen = draws.between(0, marks.length - 1);
         const back = marks[chosen];
-        marks.length = chosen; // Rewinding invalidates the later marks.
+        marks.length = chosen; // Rewinding invalidates later checkpoints.
         if (back === undefined) continue;
         map.rewind(back.at[0] ?? NaN);
         list.rewind(back.at[1] ?? NaN);
@@ -73,8 +73,8 @@ describe('rewindable containers', () => {
     for (let event = 1; event <= 1000; event++) map.set('us', event);
     expect(map.mark()).toBe(1);
     for (let event = 1; event <= 1000; event++) map.set('us', event);
-    // One key is back at its marked value and the others are temporary, so there is nothing new to
-    // undo.
+    // These changes need no undo entries: one key returns to its checkpoint value, and the other
+    // keys are deleted again.
     for (let event = 1; event <= 1000; event++) {
       map.set(`message ${event}`, event);
       map.delete(`message ${event}`);

@@ -14,16 +14,17 @@ export interface Rewindable {
   rewind(mark: unknown): void;
 }
 
-/** A rewindable that stores its own history, so a mark is just an index into it. */
+/**
+ * Rewindable state that stores its own history, so a checkpoint is just an index into that history.
+ */
 export interface IndexedRewindable extends Rewindable {
   mark(): number;
   rewind(mark: number): void;
 }
 
 /**
- * A map that can be restored to its marks. Between two marks, only a key's first value is kept, and
- * only if it differs at the second mark. A value that changes at every event therefore costs one
- * entry per mark, and a temporary key costs nothing.
+ * A map that can be restored to earlier checkpoints. It stores at most one old value per key and
+ * checkpoint, and nothing for a key that ends up unchanged.
  */
 export interface RewindableMap<K, V> extends IndexedRewindable {
   get(key: K): V | undefined;
@@ -33,15 +34,15 @@ export interface RewindableMap<K, V> extends IndexedRewindable {
 
 class UndoMap<K, V> implements RewindableMap<K, V> {
   private readonly now = new Map<K, V>();
-  /** The undo log: each key that changed between two marks, with its value at the earlier mark. */
+  /** The undo log's keys: each key whose value changed between two checkpoints. */
   private readonly keys: K[] = [];
   private readonly values: (V | undefined)[] = [];
-  /** Keys added to the undo log since the last mark. */
+  /** The keys added to the undo log since the last checkpoint. */
   private readonly fresh = new Set<K>();
   private marked = 0;
 
   get(key: K): V | undefined {
-    // Most maps stay empty until a fault occurs, and are read at every event.
+    // Fast path: most maps are read at every event but stay empty until a fault occurs.
     return this.now.size === 0 ? undefined : this.now.get(key);
   }
 
@@ -83,7 +84,7 @@ class UndoMap<K, V> implements RewindableMap<K, V> {
     this.marked = this.keys.length;
   }
 
-  /** Drops undo entries for keys whose value is the same as at the last mark. */
+  /** Drops undo entries for keys that have the same value as at the last checkpoint. */
   private compact(): void {
     const { now, keys, values } = this;
     let kept = this.marked;
@@ -103,13 +104,13 @@ export function createRewindableMap<K, V>(): RewindableMap<K, V> {
   return new UndoMap();
 }
 
-/** A single value that can be restored to its marks. Cheaper than a map with one key. */
+/** A single value that can be restored to earlier checkpoints. Cheaper than a map with one key. */
 export interface RewindableValue<T> extends IndexedRewindable {
   now: T;
 }
 
 class UndoValue<T> implements RewindableValue<T> {
-  /** The values at the marks, without consecutive duplicates. */
+  /** The value at each checkpoint, without consecutive duplicates. */
   private readonly kept: T[];
 
   constructor(public now: T) {
@@ -121,7 +122,7 @@ class UndoValue<T> implements RewindableValue<T> {
     return this.kept.length;
   }
 
-  /** Rewinding to 0, which `mark` never returns, restores the initial value. */
+  /** Restores the value at a checkpoint. Passing 0 restores the initial value. */
   rewind(mark: number): void {
     this.kept.length = Math.max(1, Math.min(mark, this.kept.length));
     this.now = this.kept[this.kept.length - 1] as T;
@@ -132,7 +133,7 @@ export function createRewindableValue<T>(first: T): RewindableValue<T> {
   return new UndoValue(first);
 }
 
-/** An append-only list that can be truncated to a mark. */
+/** An append-only list that can be truncated to an earlier checkpoint. */
 export interface RewindableList<T> extends IndexedRewindable {
   readonly items: readonly T[];
   push(item: T): void;
@@ -152,7 +153,7 @@ export function createRewindableList<T>(): RewindableList<T> {
 
 type CheckerMethods = Omit<Checker, 'mark' | 'rewind'>;
 
-/** Creates a checker whose `mark` and `rewind` cover `memory`, which must hold all of its state. */
+/** Creates a checker that can be rewound. `memory` must hold all of the checker's state. */
 export function createStatefulChecker(
   memory: readonly Rewindable[],
   methods: CheckerMethods,

@@ -16,13 +16,15 @@ export function readNodeTransition<S>({ node, before, after }: Step): NodeTransi
   return { node, before: before as S, after: after as S };
 }
 
-/** The node that stepped if it is of this kind, otherwise null. */
+/**
+ * Returns the state change of the node that ran in this step, or null if no node of this kind ran.
+ */
 export function readNodeTransitionOfKind<S>(step: Step, kind: string): NodeTransition<S> | null {
   const isOfKind = step.node !== null && step.world.node(step.node).kind === kind;
   return isOfKind ? readNodeTransition<S>(step) : null;
 }
 
-/** The parameters of the workload, given those of the run. */
+/** Extracts the workload's parameters from the run's parameters. */
 export function readWorkloadParams<P>(params: object): P {
   return (params as { readonly workload: P }).workload;
 }

@@ -45,8 +45,8 @@ export interface CheckerRunInfo {
 /** Faults and timing extremes observed so far in a run, used to decide whether assumptions held. */
 export interface FaultStats {
   /**
-   * The longest time from sending to handling, including time in an inbox. A message in flight
-   * counts with its age.
+   * The longest time between sending and handling a message, including time in an inbox. A message
+   * still in flight counts with its age so far.
    */
   readonly delayUsMax: Micros;
   readonly lost: number;
@@ -72,14 +72,12 @@ export interface FaultStats {
   /** The number of disk wipes. */
   readonly wiped: number;
   /**
-   * Actions requested with `"careless": true`, which skips a safeguard that the source requires.
+   * The number of actions requested with `"careless": true`, which makes a node skip a required
+   * safety measure.
    */
   readonly careless: number;
   readonly timersForced: number;
-  /**
-   * Messages and timers whose timing the user decided, and messages that the user dropped or
-   * duplicated.
-   */
+  /** The number of messages and timers that the user scheduled, dropped or duplicated manually. */
   readonly byHand: number;
   /** The time of the last fault, or null if there was none. */
   readonly lastFaultUs: Micros | null;
@@ -87,9 +85,7 @@ export interface FaultStats {
   readonly writeUsMax: Micros;
 }
 
-/**
- * A pure predicate that selects the steps a checker receives, given the facts that each step added.
- */
+/** Decides whether a checker receives a step. Must have no side effects. */
 export type StepFilter = (step: Step, facts: readonly Fact[]) => boolean;
 
 /**
@@ -121,19 +117,16 @@ export interface Checker {
 export interface Property {
   readonly id: string;
   readonly kind: PropertyKind;
-  /**
-   * True for liveness properties. A violation while the assumptions hold is then `stalled` rather
-   * than `bug`.
-   */
+  /** True for a liveness property. A violation is then reported as `stalled` rather than `bug`. */
   readonly liveness?: boolean;
   /** The property as one plain sentence. Also its key in the property catalog. */
   readonly claim: string;
   /** The assumptions, as text; empty if there are none. */
   readonly assumes: string;
   /**
-   * For a MUST property, describes a fault that occurred although the source excludes it ("a disk
-   * was wiped"); returns '' if none did. With such a fault a violation is expected; without one it
-   * is a bug.
+   * Describes a fault in the run that the property assumes cannot happen, such as "a disk was
+   * wiped". Returns '' if there was none. After such a fault, a violation is expected rather than a
+   * bug. Only for MUST properties.
    */
   readonly unless?: (faultStats: FaultStats) => string;
   /**
@@ -144,16 +137,17 @@ export interface Property {
   /** Citation for the property: the paper and its section. */
   readonly source: string;
   /**
-   * The steps that the checker needs; by default all. Skipping the others must not change any finding.
-   * Properties that share a filter function share one call to it per step.
+   * Selects the steps that the checker receives (default: all). Skipping the other steps must not
+   * change the result. A filter shared by several properties is called once per step.
    */
   readonly subscribesTo?: StepFilter;
   start(run: CheckerRunInfo): Checker;
 }
 
 /**
- * `lesson` is an expected violation (an assumption failed). `bug` and `stalled` are safety and
- * liveness violations with all assumptions met.
+ * The outcome of checking a property. `lesson` is a violation that is expected because an
+ * assumption failed. `bug` is a safety violation and `stalled` a liveness violation, with all
+ * assumptions met.
  */
 export type PropertyVerdict = 'holds' | 'lesson' | 'bug' | 'stalled';
 

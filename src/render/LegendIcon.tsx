@@ -1,4 +1,7 @@
-/** Legend icons: miniature versions of the marks on the stage. The components use no hooks. */
+/**
+ * Icons for the legend, which are miniature versions of the symbols in the cluster view. These
+ * components use no React hooks.
+ */
 import type { ReactNode } from 'react';
 import type { NodeKindGlyph, MessageShape } from '../engine/protocol';
 import type { LegendKey } from '../scene/legendKey';
@@ -16,7 +19,7 @@ import { buildEyeIconPath } from './connectionPainter';
 
 const TOP_ANGLE = -Math.PI / 2;
 
-/** Icon width in px, without and with a label. */
+/** Width of a legend icon that has no label, in px. */
 const ICON_WIDTH = 28;
 const LABELED_ICON_WIDTH = 36;
 const TALLY_ICON_WIDTH = 44;

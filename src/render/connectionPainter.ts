@@ -1,6 +1,6 @@
 /**
- * Paints persistent lines between nodes: ring successor arrows, client connections and watches.
- * Lines of one style share a path. A watch has an eye icon at the watcher's end.
+ * Paints the lines that show relationships between nodes: ring successors, client connections and
+ * watch subscriptions. Lines of one style share one SVG path.
  */
 import type { Point, RingSuccessorArrow, StageScene, ConnectionLineMark } from '../scene/types';
 import type { SvgElementFactory, CachedSvgElement } from './cachedSvgElements';

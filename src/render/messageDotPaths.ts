@@ -1,6 +1,6 @@
 /**
- * SVG path data for small message marks: shaped dots, ticks for routine messages, and trails. The
- * strings can be concatenated, so all marks of one style share one path element.
+ * Builds SVG path data for unlabeled messages and their trails. The strings can be concatenated, so
+ * all messages of one style share one path element.
  */
 import type { MessageShape } from '../engine/protocol';
 import type { MessageDrawingData, Point } from '../scene/types';
@@ -9,8 +9,8 @@ import { roundToTenth } from './cachedSvgElements';
 const n = roundToTenth;
 
 /**
- * Outlines relative to their center, cached by style, size and angle. The same few angles recur in
- * every frame.
+ * Caches message outlines by style, size and angle, because the same few angles recur in every
+ * frame.
  */
 const pathCache = new Map<string, Map<number, Map<number, string>>>();
 /** Cache limit per style and size. */
@@ -35,8 +35,8 @@ function getCachedPath<L extends string>(
 }
 
 /**
- * Vertices of each dot as [along, across] the direction of travel, in fractions of the dot's size.
- * Null ends a subpath.
+ * The vertices of each message shape, as [along, across] the direction of travel, in fractions of
+ * the shape's size. Null ends a subpath.
  */
 const DOT_VERTICES: {
   readonly [S in MessageShape]: readonly (readonly [number, number] | null)[];
@@ -71,7 +71,8 @@ const DOT_VERTICES: {
 };
 
 function buildRelativeDotPath(shape: MessageShape, angle: number, size: number): string {
-  // A check mark and a cross are recognizable only when upright.
+  // Grants (check marks) and rejections (crosses) are not rotated, because they are recognizable
+  // only when upright.
   const turn = shape === 'grant' || shape === 'refusal' ? 0 : angle;
   const c = Math.cos(turn) * size;
   const s = Math.sin(turn) * size;
@@ -98,8 +99,8 @@ function buildRelativeDotPath(shape: MessageShape, angle: number, size: number):
 const LEGEND_DOT_SIZE = 11;
 
 /**
- * Builds the small shape that replaces a message pill when no label fits. A grant is a check mark
- * and a rejection is a cross. Other shapes point in the direction of travel.
+ * Builds the small shape that represents a message when its label does not fit. A grant is a check
+ * mark and a rejection is a cross. Other shapes point in the direction of travel.
  */
 export function buildMessageDotPath(
   shape: MessageShape,

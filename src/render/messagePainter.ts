@@ -1,6 +1,6 @@
 /**
- * Paints messages in flight and the marks of dropped messages. Pills are pooled groups. Lines,
- * ticks and dots of one style share paths, so 500 messages cost only a few DOM writes.
+ * Paints in-flight and dropped messages. SVG elements are reused, and shapes of one style share a
+ * path, so 500 messages cost only a few DOM writes.
  */
 import type { MessageDropMark, MessageDrawingData, StageScene } from '../scene/types';
 import {
@@ -23,19 +23,18 @@ interface PillElements {
   readonly outline: CachedSvgElement;
   readonly sign: CachedSvgElement;
   readonly word: CachedSvgElement;
-  /** The badge shown on a held message. */
+  /** The hourglass badge shown while the user holds back the message. */
   readonly held: CachedSvgElement;
 }
 
-/** Radius of the badge on a held message, in px. */
+/** Radius of the hourglass badge on a message that the user holds back, in px. */
 const HELD_BADGE_RADIUS = 9;
-/** Pills narrower than this (px) show only an initial and get a smaller badge. */
+/** A message label narrower than this (px) shows only an initial and gets a smaller badge. */
 const NARROW_PILL_WIDTH = 46;
-/** Offset of a duplicate's second outline behind its pill, in px. */
+/** A duplicated message is drawn with a second outline, offset by this many px. */
 const DUPLICATE_OFFSET = 4;
 /**
- * Message counts above which drawing is simplified: first the line ahead of each message is
- * omitted, then its trail is shortened, and finally the trail is omitted.
+ * With more messages in flight than this, the line from each message to its receiver is not drawn.
  */
 const MAX_MESSAGES_WITH_ROUTE = 16;
 const MAX_MESSAGES_WITH_FULL_TRAIL = 60;
@@ -46,8 +45,8 @@ const MAX_MESSAGES_IN_ONE_PATH = 60;
 const GRID_CELL_PX = 128;
 
 /**
- * A browser rasterizes the page in tiles, and processes a whole path for every tile that it touches.
- * Many small marks are therefore split into one path per cell of a grid.
+ * Returns the grid cell that contains a message. Messages are batched into one SVG path per cell,
+ * because a browser processes a whole path for every tile that the path touches.
  */
 function getGridCell({ x, y }: MessageDrawingData): number {
   return Math.floor(y / GRID_CELL_PX) * 256 + Math.floor(x / GRID_CELL_PX);
@@ -57,7 +56,10 @@ interface DropElement {
   readonly root: CachedSvgElement;
 }
 
-/** One path element for all small marks of one style. `d` accumulates during a frame. */
+/**
+ * One SVG path shared by all small message shapes of one style. Its path data, `d`, accumulates
+ * during a frame.
+ */
 interface PathBatch {
   readonly path: CachedSvgElement;
   d: string;
@@ -179,7 +181,7 @@ export class MessagePainter {
   }
 }
 
-/** Builds the trail of a held message, all the way back to its sender. */
+/** Builds a line from a held message all the way back to its sender. */
 function buildFullTrailPath(mark: MessageDrawingData): string {
   return buildMessageTrailPath(mark, Infinity);
 }

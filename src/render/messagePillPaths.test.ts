@@ -75,7 +75,8 @@ describe('buildMessagePillPath', () => {
 
   it('gives every message shape a distinct outline', () => {
     const outlines = SHAPES.map((shape) => buildMessagePillPath(createMark(shape, 0.3, 0)));
-    // A routine message differs from a request by its dashes and the size of its arrow tip.
+    // Every message shape must have a distinct outline. A routine message differs from a request
+    // only in its dashes and the size of its arrow tip.
     expect(new Set(outlines).size).toBe(SHAPES.length);
   });
 });

@@ -1,6 +1,7 @@
 /**
- * SVG path data for message pills. The body's shape shows the kind of message, and an arrow tip on
- * its edge shows the direction of travel, so the text can stay upright. Sizes come from the scene.
+ * Builds SVG path data for pills, the labeled shapes that represent messages. A pill's shape shows
+ * the kind of message. An arrow tip on its edge shows the direction of travel, so the text can stay
+ * upright.
  */
 import type { MessageShape } from '../engine/protocol';
 import type { MessageDrawingData, Point } from '../scene/types';
@@ -87,8 +88,8 @@ function getBodyVertices(shape: MessageShape, w: number, h: number): readonly Po
 }
 
 /**
- * Finds where the line through `from` in direction `u` exits the body, as a side index and a
- * fraction along that side. Returns null if the line misses.
+ * Finds where a line through `from` in direction `u` exits a polygon. Returns the index of the side
+ * and the fraction along it, or null if the line misses.
  */
 function findExitPoint(
   body: readonly Point[],
@@ -113,8 +114,8 @@ function findExitPoint(
 }
 
 /**
- * Moves `px` along the body's outline from a point on it, and returns the end point and the side it
- * lies on.
+ * Moves `px` pixels along a polygon's outline. Returns the point reached and the side that it lies
+ * on.
  */
 function walkOutline(
   body: readonly Point[],
@@ -179,7 +180,10 @@ function buildOutline(
   return `M${points.map((p) => `${n(p.x + dx)} ${n(p.y)}`).join('L')}Z`;
 }
 
-/** A pill's outline is constant during its flight, so most frames hit this cache. */
+/**
+ * Caches the outlines of message labels. An outline does not change in flight, so most frames hit
+ * the cache.
+ */
 const pathCache = new Map<string, string>();
 
 /**
@@ -223,7 +227,7 @@ export function buildPillIconPath(shape: MessageShape, w: number): string {
   }
 }
 
-/** Pills narrower than this (px) show an initial and a smaller icon. */
+/** A message label narrower than this (px) shows only an initial and a smaller icon. */
 const NARROW_PILL_WIDTH = 52;
 
 /** Returns how far right of center a pill's text is shifted to clear its icon, in px. */

@@ -1,7 +1,6 @@
 /**
- * Paints the network: the cluster circle, group tints, the partition gap, links and the partition
- * tool's stroke. All links in one state share a path, which is rewritten only when the links
- * change.
+ * Paints the network behind the nodes: the cluster's circle, the links and any partition. Links in
+ * the same state share one SVG path, which is rewritten only when the links change.
  */
 import { getMessageLaneNormal } from '../scene/messagePaths';
 import type { NetworkLinkMark, NodeDrawingData, Point, StageScene } from '../scene/types';
@@ -61,10 +60,13 @@ function buildStubPaths(link: NetworkLinkMark): string {
   );
 }
 
-/** Distance of each direction of a one-way link from the link's center line, in px. */
+/**
+ * A link that works in only one direction is drawn as two parallel lines, each this many px from
+ * the center line.
+ */
 const LANE_OFFSET = 5;
 
-/** Shifts one direction of a link sideways onto its own lane. */
+/** Shifts one direction of a link sideways, so that the two directions do not overlap. */
 function offsetToLane(link: NetworkLinkMark, from: Point, to: Point): NetworkLinkMark {
   const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
   const out = getMessageLaneNormal((to.x - from.x) / length, (to.y - from.y) / length);
@@ -93,7 +95,9 @@ function buildOpenDirectionPath(link: NetworkLinkMark): string {
   return d;
 }
 
-/** Draws the cut direction of a one-way link as a broken line on the opposite lane. */
+/**
+ * Draws the failed direction of a one-way link as a broken line, parallel to the working direction.
+ */
 function buildCutDirectionPath(link: NetworkLinkMark): string {
   const back = offsetToLane(link, link.to, link.from);
   return buildCutLinkPath({ ...link, from: back.to, to: back.from });

@@ -1,6 +1,6 @@
 /**
- * SVG path data for nodes: node kind icons and the vote gauge's notch. Fills and colors come from
- * the style sheet.
+ * SVG path data for the icons and small symbols drawn on nodes. Fills and colors come from the
+ * style sheet.
  */
 import type { NodeKindGlyph } from '../engine/protocol';
 import { roundToTenth } from './cachedSvgElements';

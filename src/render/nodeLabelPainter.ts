@@ -1,7 +1,7 @@
 /**
- * Paints the label beside each node: name, badge, believed leader, votes and log cells. A label is
- * rewritten only when its content or position changes. Labels are hidden from screen readers,
- * because the node's button has the same information.
+ * Paints the label beside each node, with its name, term, believed leader, votes and log entries. A
+ * label is rewritten only when it changes. Screen readers skip the labels, because each node's
+ * button has the same information.
  */
 import {
   BADGE_FONT_PX,
@@ -214,7 +214,7 @@ export class NodeLabelPainter {
     parts.arrow.show(isShort);
     parts.belief.show(box !== undefined);
     if (box === undefined || belief === null) return;
-    // The name's line is taller, and its baseline is lower.
+    // The line that holds the node's name is taller than the other lines, so its baseline is lower.
     const baseline =
       box.y +
       box.h / 2 +

@@ -12,10 +12,10 @@ import { TimerRingPainter } from './timerRingPainter';
 import { VoteRingPainter, getVoteRingWidth } from './voteRingPainter';
 
 const n = roundToTenth;
-/** Discs with a smaller radius (px) omit the generic server glyph. */
+/** A node with a smaller radius than this (px) is drawn without the generic server icon. */
 const MIN_RADIUS_FOR_SERVER_GLYPH = 17;
 const PLATE_FONT_PX = 14;
-/** Discs with at least this radius (px) show their number in the large font. */
+/** A node with at least this radius (px) uses a larger font for the number inside it. */
 const MIN_RADIUS_FOR_LARGE_PLATE = 27;
 const LARGE_PLATE_PX = 18;
 /** Glyph size relative to the node's disc. The crown is slightly larger. */
@@ -46,12 +46,16 @@ interface NodeElements {
   readonly bars: CachedSvgElement;
   /** Badge for clock drift or a disk fault. */
   readonly corner: StatusBadge;
-  /** Badge for a held timer, placed where the timer's arc ends. */
+  /**
+   * The badge shown while the user holds back one of the node's timers. It sits at the end of the
+   * timer's arc.
+   */
   readonly held: StatusBadge;
   readonly place: CachedSvgElement;
   readonly placeWord: CachedSvgElement;
   /**
-   * The previously painted mark, used to skip everything but the ring when nothing else changed.
+   * The data last painted for this node. If only the timer ring differs in the next frame, the rest
+   * is not repainted.
    */
   last: NodeDrawingData | null;
   ariaKey: string;
@@ -177,7 +181,10 @@ export class NodePainter {
   }
 }
 
-/** Paints the role glyph (or the node kind glyph if the role has none) and the number below it. */
+/**
+ * Paints a node's role icon and the number below it. A role with no icon falls back to the icon for
+ * the kind of node.
+ */
 function paintGlyph({ glyph, plate }: NodeElements, node: NodeDrawingData, radius: number): void {
   const plain = node.glyph === 'plain' || node.glyph === 'keeps';
   const small = radius < MIN_RADIUS_FOR_ICON_AND_NUMBER;
@@ -230,7 +237,8 @@ function paintQueuePosition({ place, placeWord }: NodeElements, node: NodeDrawin
   place.show(shown);
   placeWord.show(shown);
   if (!shown) return;
-  // At the upper left, the badge would hide most of a small disc.
+  // On a small node, the queue position goes above the node, because at the upper left it would
+  // hide most of the node.
   const isAbove = node.radius < MIN_RADIUS_FOR_ICON_AND_NUMBER;
   const offset = isAbove ? -node.radius - 9 : -node.radius * 0.8;
   const first = node.place === 1 ? ' is-first' : '';
@@ -251,7 +259,10 @@ function paintQueuePosition({ place, placeWord }: NodeElements, node: NodeDrawin
     .text(word);
 }
 
-/** Paints the clock or disk badge at the lower left and the held-timer badge at the top. */
+/**
+ * Paints a node's badges: clock drift or a disk fault at the lower left, and a held timer at the
+ * top.
+ */
 function paintStatusBadges(
   { corner, held }: NodeElements,
   node: NodeDrawingData,
@@ -272,17 +283,14 @@ function paintStatusBadges(
 }
 
 /**
- * Returns the node's vote ring, or null. A vote ring shrinks the disc, so a node that has or just
- * had one is fully repainted.
+ * Returns the ring that shows a candidate's votes, or null. This ring shrinks the node, so the node
+ * is fully repainted when it has or just had one.
  */
 function getVoteRing({ ring }: NodeDrawingData) {
   return ring?.kind === 'voters' ? ring : null;
 }
 
-/**
- * Compares two node marks shallowly, ignoring the ring and the label. Nested objects are compared
- * by identity.
- */
+/** True if two nodes' drawing data are shallowly equal, ignoring the `ring` and `label` fields. */
 function isEqualExceptRing(last: NodeDrawingData, node: NodeDrawingData): boolean {
   if (getVoteRing(last) !== null || getVoteRing(node) !== null) return false;
   for (const name in node) {

@@ -1,6 +1,6 @@
 /**
- * Tests that an algorithm outside the registry gets a complete drawing, legend and captions from
- * its presentation settings alone, including every node decoration and the row and ring layouts.
+ * Tests that an unregistered algorithm gets a complete drawing, legend and captions from its
+ * display settings alone.
  */
 import { describe, expect, it } from 'vitest';
 import { buildLegend } from '../scene/buildLegend';
@@ -24,8 +24,8 @@ import {
 import type { NodeDrawingData, StageScene } from '../scene/types';
 
 /**
- * n4 requests the lease at 80 ms, the stores grant it at 90 ms, and n4 leads at 100 ms. n5 requests
- * it at 100 ms and is rejected at 120 ms.
+ * In the test algorithm, n4 requests the lease at 80 ms, is granted it at 90 ms, and leads at 100
+ * ms. n5 requests the lease at 100 ms and is rejected at 120 ms.
  */
 const ASKED_US = 80_000;
 const GRANTED_US = 90_000;
@@ -83,7 +83,8 @@ describe('toy service algorithm', () => {
     const [a, b, c] = TOY_STORE_IDS.map((id) => getNode(scene, id));
     expect(a!.x).toBeLessThan(b!.x);
     expect(b!.x).toBeLessThan(c!.x);
-    // The middle store is offset, so that it does not block the link between the outer two.
+    // The middle server is drawn out of line, so that it does not cover the link between the other
+    // two.
     expect(a!.y - b!.y).toBeGreaterThan(20);
     expect(a!.y).toBeCloseTo(c!.y, 6);
   });

@@ -1,5 +1,6 @@
 /**
- * Tests the scene painter against fake SVG elements, including that it writes only what changed.
+ * Tests the SVG painter of the cluster view against fake elements, including that it writes only
+ * what changed.
  */
 import { describe, expect, it } from 'vitest';
 import { buildStageScene, createSceneCache } from '../scene/buildScene';
@@ -11,7 +12,7 @@ import {
 import { SceneSvgPainter } from './sceneSvgPainter';
 import { FakeSvgElement } from './testing/fakeSvg';
 
-/** All tests share one cache, as the scenes of a real stage do. */
+/** All tests share one cache, just as consecutive frames do in the app. */
 const cache = createSceneCache();
 
 function createPainter() {

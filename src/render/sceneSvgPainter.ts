@@ -1,7 +1,7 @@
 /**
- * Paints scenes into a live SVG element without React, pooling elements and writing only changed
- * attributes. Layers from the bottom: network, connections, messages, nodes, message drops, labels,
- * partition tool.
+ * Paints the cluster view into an SVG element without React, reusing elements and writing only
+ * changed attributes. The layers, bottom first, are: network, connections, messages, nodes, dropped
+ * messages, labels, partition tool.
  */
 import type { StageScene } from '../scene/types';
 import type { SvgElementFactory } from './cachedSvgElements';
@@ -59,7 +59,7 @@ export class SceneSvgPainter {
     this.labels.paint(scene);
   }
 
-  /** Returns a node's button element, or null if the node is not on the stage. */
+  /** Returns a node's button element, or null if the node is not drawn. */
   nodeElement(id: string): SVGElement | null {
     return this.nodes.element(id);
   }

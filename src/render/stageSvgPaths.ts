@@ -81,7 +81,7 @@ export const STATUS_ICON_PATHS = {
 export const PAUSE_ICON_PATH = 'M-3 -4V4M3 -4V4';
 
 /**
- * Builds the mark of a dropped message at the origin, for travel to the right. The mark for a
+ * Builds the icon for a dropped message, centered on the origin and facing right. The icon for a
  * random loss expands as `age` goes from 0 to 1.
  */
 export function buildMessageDropPath(kind: MessageDropKind, age: number): string {
@@ -105,7 +105,10 @@ export function buildMessageDropPath(kind: MessageDropKind, age: number): string
   }
 }
 
-/** Builds the filled area and the two jagged edges of a partition gap. */
+/**
+ * Builds the SVG paths for the gap drawn between the sides of a network partition: its fill and its
+ * two jagged edges.
+ */
 export function buildPartitionGapPaths(tear: PartitionGapMark): {
   readonly area: string;
   readonly edges: string;

@@ -1,7 +1,6 @@
 /**
- * Paints the timer arcs around a node: a countdown, a time window, or a lease (two arcs). An arc
- * always shows the remaining time, clockwise from the top. Countdowns are bold while there is no
- * leader.
+ * Paints the arcs around a node that show the time left on a timer or lease, clockwise from the
+ * top. Countdowns are drawn in bold while the cluster has no leader.
  */
 import type { NodeRingMark } from '../scene/types';
 import type { SvgElementFactory, CachedSvgElement } from './cachedSvgElements';
@@ -11,7 +10,10 @@ import { buildArcPath } from './stageSvgPaths';
 const TOP_ANGLE = -Math.PI / 2;
 const FULL_TURN = 2 * Math.PI;
 
-/** Below this radius (px), arcs move in whole pixels, so a large cluster rarely needs repainting. */
+/**
+ * On a node with a smaller radius than this (px), timer arcs move in whole pixels, so a large
+ * cluster rarely needs repainting.
+ */
 const SMALL_NODE_RADIUS = 18;
 
 type TimerRingMark = Exclude<NodeRingMark, { kind: 'voters' }>;
@@ -21,8 +23,8 @@ export class TimerRingPainter {
   private readonly track: CachedSvgElement;
   private readonly ring: CachedSvgElement;
   /**
-   * The inner arc shows the lease as its holder sees it, including the portion that extends past
-   * the expiry known to the service.
+   * The arc that shows how long the holder thinks its lease lasts. This can be longer than the lock
+   * service thinks.
    */
   private readonly inner: CachedSvgElement;
   private readonly danger: CachedSvgElement;
@@ -36,7 +38,10 @@ export class TimerRingPainter {
     this.danger = appendSvgChild(make, this.root, 'path', 'node-ring node-ring--danger');
   }
 
-  /** `nodeRadius` is the radius of the node's disc. Vote rings are left to `VoteRingPainter`. */
+  /**
+   * Paints a timer or lease ring around a node of radius `nodeRadius`. `VoteRingPainter` paints
+   * vote rings.
+   */
   paint(ring: NodeRingMark | null, nodeRadius: number): void {
     const isHidden = ring === null || ring.kind === 'voters';
     this.root.show(!isHidden);

@@ -1,6 +1,6 @@
 /**
- * Paints the vote ring around a candidate: one segment per voter or, in a large cluster, a gauge
- * that fills toward the quorum notch. The ring is rewritten only when a vote changes.
+ * Paints the ring that shows a candidate's votes. The ring has one segment per voter, or is a
+ * progress gauge in a large cluster. It is rewritten only when a vote changes.
  */
 import type { NodeRingMark } from '../scene/types';
 import type { SvgElementFactory, CachedSvgElement } from './cachedSvgElements';

@@ -41,7 +41,7 @@ export function adaptScenarioToAlgorithm(
   );
 }
 
-/** Top-level settings that may be removed from a comparison cluster. */
+/** Scenario settings that may be removed if the other algorithm does not support them. */
 const REMOVABLE_KEYS: readonly string[] = ['clocks', 'initial', 'network', 'disk'];
 
 /** Returns the command (`commands[2]`) or the top-level key that a problem refers to. */

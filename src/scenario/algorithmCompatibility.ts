@@ -209,8 +209,8 @@ class ParamChecker {
   }
 
   /**
-   * Validates the parameters of a `set` command, which may only change those marked `live`. Returns
-   * a normalized copy.
+   * Validates the parameters of a `set` command and returns a normalized copy. Only parameters that
+   * may change during a run are allowed.
    */
   live(given: Params, path: readonly PathSegment[]): Params {
     const { id } = this.algorithm;
@@ -328,7 +328,10 @@ class CommandChecker {
     return command;
   }
 
-  /** Checks that the message type and rule named by the scenario's highlight exist. */
+  /**
+   * Checks that the message type and rule named in the scenario's highlighted event exist in the
+   * algorithm.
+   */
   checkHighlight({ type, rule }: ScenarioHighlight): void {
     this.checkName('message', type, this.types, ['point', 'type']);
     if (rule === undefined || this.algorithm.rules.some(({ id }) => id === rule)) return;

@@ -102,8 +102,8 @@ function buildActorSpecs(
 }
 
 /**
- * With `placement: "random"`, shuffles the priorities (Fisher-Yates, using the seed's `layout`
- * stream). Otherwise returns them unchanged.
+ * Shuffles the node priorities if `placement` is "random", using Fisher-Yates with the seed's
+ * `layout` stream. Otherwise returns them unchanged.
  */
 function applyPlacement(
   priorities: readonly number[],
@@ -158,10 +158,7 @@ function getInitialState({ initial }: Scenario): InitialState | null {
   return { leader: initial.leader ?? null, logs: initial.logs ?? {} };
 }
 
-/**
- * Converts the command at `index` to microseconds. Its random draws come from the stream named by
- * `key`.
- */
+/** Converts a scenario command to the kernel's format, with times in microseconds. */
 export function buildCommandSpec(command: Command, index: number): CommandSpec {
   const [atLoUs, atHiUs] = rangeMsToUs(command.atMs);
   const rules = getCommandLinkRules(command);
@@ -241,7 +238,7 @@ export function reseedRunSpec(
   const dependsOnSeed =
     scenario.params?.['placement'] === 'random' || Array.isArray(scenario.shiftMs);
   if (dependsOnSeed) return buildRunSpec(scenario, baseAlgorithm);
-  // Avoid object spread: V8 gives the first copies a different hidden class than later ones, and
-  // then compiles the kernel twice.
+  // Avoid object spread. V8 would give early and later copies different hidden classes, and so
+  // compile the kernel twice.
   return Object.assign({}, spec, { seed: scenario.seed ?? DEFAULT_SEED });
 }

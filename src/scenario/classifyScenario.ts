@@ -18,7 +18,7 @@ export const SCENARIO_TOPICS = [
 export type ScenarioTopic = (typeof SCENARIO_TOPICS)[number];
 
 /**
- * Ordered from scenarios that show a single concept to those that require knowledge of the
+ * Difficulty levels, from scenarios that show one concept to those that require knowing the
  * algorithm.
  */
 export const DIFFICULTY_LEVELS = ['first', 'next', 'deep'] as const;

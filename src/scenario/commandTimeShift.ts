@@ -1,8 +1,8 @@
 /**
- * Implements `shiftMs`, which delays all scripted commands and the end of the run by one random
- * offset per seed. Without it, a fault at 1,000 ms would hit every run at the same phase of the
- * cluster's periodic activity, and a batch would measure only that phase. The offset has its own
- * random stream and depends only on the seed and the range, so compared clusters get the same one.
+ * Implements `shiftMs`, which delays all scripted commands and the end of the run by a random
+ * offset. Without it, a fault would hit the same point of the heartbeat cycle in every run and bias
+ * batch results. The offset depends only on the seed and the range, so compared clusters get the
+ * same one.
  */
 import type { Micros } from '../engine/protocol';
 import type { Command, Scenario } from './types';

@@ -13,8 +13,8 @@ export function createDefaultScenarios({
    * election.
    */
   const phaseMs = Math.ceil((4 * presentation.periods(resolveParams(defaults)).detectionUs) / 1000);
-  // Titles and descriptions are given as plain text, which is displayed unchanged because it
-  // matches no translation key.
+  // Titles and descriptions are plain text here. Text that matches no translation key is displayed
+  // unchanged.
   const create = (
     name: string,
     title: string,

@@ -8,9 +8,9 @@ import { createValidationProblem, quoteValue, failWithProblems } from './validat
 import type { Problem, Result } from './types';
 
 export interface EmbedOptions {
-  /** True to show the leader bar and the step buttons, false to show only Play. */
+  /** True to show the leader timeline and the step buttons. False to show only the Play button. */
   readonly controls: boolean;
-  /** Playback start and end in ms. Null means the start or end of the run. */
+  /** The time at which playback starts, in milliseconds. Null means the start of the run. */
   readonly fromMs: number | null;
   readonly toMs: number | null;
   readonly loop: boolean;

@@ -1,4 +1,7 @@
-/** Schema fields for event conditions and for a scenario's highlight (`point`). */
+/**
+ * Schema fields for conditions that match an event, including the event that a scenario highlights
+ * (`point`).
+ */
 import type { EventCondition, EventConditionName } from './types';
 import { selectSchemaByValue } from './schemaCombinators';
 import type { FieldSchema } from './schemaCombinators';
@@ -68,7 +71,7 @@ export const highlightSchemaFields = {
   say: optionalKey(singleLineTextSchema(MAX_SENTENCE_CODE_POINTS)),
 };
 
-/** A `type` or `rule` key that a condition requires but lacks, or has but does not accept. */
+/** Reports that an event condition lacks a required key, or has a key that it does not accept. */
 export interface ConditionKeyProblem {
   readonly key: 'type' | 'rule';
   readonly problem: string;

@@ -16,12 +16,12 @@ export interface PastedLink {
   readonly fragment: string;
   /** True if the link is intact and can be decompressed. */
   readonly isIntact: boolean;
-  /** The text before the URL on the same line, such as `Ada` in `Ada: http://...`. */
-  readonly note: string;
   /**
-   * The link's start and end offsets in the text, including the full URL and any parameters
-   * appended by an email client.
+   * Returns how an algorithm or workload is listed in the scenario library. `owner` is its folder
+   * name.
    */
+  readonly note: string;
+  /** The offset in the text at which the link's full URL starts. */
   readonly from: number;
   readonly to: number;
 }
@@ -56,8 +56,8 @@ function matchAt(pattern: RegExp, text: string, at: number): string {
 }
 
 /**
- * A link's base64url characters with the filler removed, and the position of each unbroken run in
- * the text.
+ * A link's base64url characters with inserted whitespace and quote markers removed, and the
+ * position of each piece in the original text.
  */
 interface JoinedPayload {
   readonly letters: string;
@@ -114,7 +114,8 @@ function findPayloadLength(letters: string): number {
     if (unpackJsonPrefix(letters.slice(0, middle)) === null) tooShort = middle;
     else enough = middle;
   }
-  // Padding may have substituted for the last characters, so also try slightly longer prefixes.
+  // Base64 padding can hide that the last characters are missing, so also try slightly longer
+  // prefixes.
   for (let length = enough; length <= Math.min(enough + 2, letters.length); length++) {
     if (unpackJson(letters.slice(0, length)) !== null) return length;
   }
@@ -129,7 +130,7 @@ interface PayloadMatch {
 /** Matches an intact link payload at `start`. Returns null if there is none. */
 function matchIntactPayload(text: string, start: number): PayloadMatch | null {
   const first = matchAt(BASE64URL_RUN, text, start);
-  // Fast path: most links contain no filler and end at the last base64url character.
+  // Fast path: most links are unbroken and end at the last base64url character.
   if (first.length > MAX_ACCEPTED_FRAGMENT_LENGTH) return null;
   if (/[^_-]$/.test(first) && unpackJson(first) !== null)
     return { letters: first, to: start + first.length };
@@ -183,7 +184,7 @@ export function* findPastedLinks(text: string): Generator<PastedLink, void> {
       (isQuotedPrintable
         ? matchIntactPayload(text, start + QUOTED_PRINTABLE_EQUALS.length)
         : null) ?? matchIntactPayload(text, start);
-    // A prefix that contains whitespace counts as a link only if an intact payload follows.
+    // A `#s=` prefix that is split by whitespace counts as a link only if valid link data follows.
     if (intact === null && /\s/.test(found[0])) continue;
     const { letters, to } = intact ?? matchCorruptedPayload(text, start);
     const line = Math.max(previousEnd, text.lastIndexOf('\n', found.index) + 1);

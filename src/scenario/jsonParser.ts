@@ -24,7 +24,10 @@ import type { Problem, Result } from './types';
 /** Spaces that come along when text is copied from a web page or an email. */
 const UNICODE_SPACES = /[\u00a0\u1680\u2000-\u200d\u202f\u205f\u2060\u3000\ufeff]/g;
 
-/** Preserves offsets. A carriage return becomes a tab, which is also invalid in a string but does not end a comment. */
+/**
+ * Normalizes whitespace without changing any offsets. A carriage return becomes a tab, which is
+ * still invalid inside a string but does not end a comment.
+ */
 const normalizeWhitespace = (text: string): string =>
   text.replaceAll(UNICODE_SPACES, ' ').replaceAll('\r', '\t');
 
@@ -163,7 +166,9 @@ function buildValue(text: string, isLenient: boolean): Json {
   return root[0] ?? null;
 }
 
-/** `isLenient` also accepts comments, trailing commas and Unicode spaces, for text that people write or paste. */
+/**
+ * Parses JSON text. With `isLenient`, also accepts comments, trailing commas and Unicode spaces.
+ */
 export function parseJsonText(text: string, { isLenient = false } = {}): Result<Json> {
   try {
     return { ok: true, value: buildValue(text, isLenient) };

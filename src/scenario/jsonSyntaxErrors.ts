@@ -7,7 +7,10 @@ export interface JsonSyntaxError {
   readonly hint: string;
 }
 
-/** `separator`: whatever follows a value, which is a comma, a closing bracket or the end of the input. */
+/**
+ * The token that the parser expected. `separator` is what follows a value: a comma, a closing
+ * bracket or the end of the input.
+ */
 export type ExpectedJsonToken = 'value' | 'key' | 'colon' | 'separator';
 
 interface ParserState {

@@ -7,7 +7,7 @@
 export const MAX_ENCODED_LINK_LENGTH = 8_000;
 /** Longer links still work, but the user is advised to share a file instead. */
 export const RECOMMENDED_MAX_LINK_LENGTH = 2_000;
-/** Maximum length of a fragment that is opened, in characters. */
+/** The maximum length, in characters, of a URL fragment that the app will open. */
 export const MAX_ACCEPTED_FRAGMENT_LENGTH = 32_768;
 /** Maximum decompressed size of a link. Enforced during decompression. */
 export const MAX_INFLATED_BYTES = 256 * 1024;
@@ -21,7 +21,10 @@ export const MAX_OBJECT_KEYS = 5_000;
 
 export const MAX_NODES = 50;
 export const MAX_COMMANDS = 10_000;
-/** Maximum length of a target list. Leaves room for every node and role, with some duplicates. */
+/**
+ * The maximum number of nodes and roles that one command can target. This allows for every node and
+ * role, with some duplicates.
+ */
 export const MAX_COMMAND_TARGETS = 100;
 export const MAX_INITIAL_LOG_ENTRIES = 10_000;
 /** Upper bound for terms, attempts, priorities and similar integers in a document. */
@@ -30,7 +33,7 @@ export const MAX_COMPARED_CLUSTERS = 3;
 /** Maximum number of playback hints in a scenario's `watch` list. */
 export const MAX_PLAYBACK_HINTS = 50;
 
-/** Maximum text lengths. A label is any text displayed on a single line. */
+/** The maximum length of a single-line label. */
 export const MAX_LABEL_CODE_POINTS = 80;
 export const MAX_SENTENCE_CODE_POINTS = 400;
 export const MAX_DESCRIPTION_CODE_POINTS = 2_000;
@@ -44,12 +47,12 @@ export const MIN_TIME_MS = 0.001;
 export const MAX_TIME_MS = 4 * 60 * 60 * 1000;
 /** Maximum clock drift in either direction, in parts per million. */
 export const MAX_CLOCK_DRIFT_PPM = 500_000;
-/** The kernel stops a run that exceeds either of these event counts. */
+/** The kernel stops a run that has more than this many events at one timestamp. */
 export const MAX_EVENTS_PER_TIMESTAMP = 10_000;
 export const MAX_EVENTS_PER_RUN = 5_000_000;
 /** The largest per-link message number that a command may refer to. */
 export const MAX_MESSAGE_NUMBER = 100_000_000;
-/** Playback speed limits, in virtual ms per wall-clock second. */
+/** The slowest playback speed, in simulated milliseconds per real second. */
 export const MIN_PLAYBACK_SPEED = 0.001;
 export const MAX_PLAYBACK_SPEED = 1_000_000;
 

@@ -1,6 +1,6 @@
 /**
- * Tests loading with the real algorithm registry: golden links, files, documents and every library
- * scenario. Never change a golden link, because links that users have shared must keep working.
+ * Tests that share links, files and every built-in scenario load with the real algorithms. Never
+ * change the saved test links, because links that users have shared must keep working.
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';

@@ -48,13 +48,13 @@ export interface LoadedScenario {
   /** The versions that saved the scenario. Null if none were recorded. */
   readonly made: SimulatorVersions | null;
   /**
-   * The run with its original event counts, present only if they were migrated from an older
-   * version. Save it together with the recorded versions (`made`).
+   * The run as it was saved, before its event counts were migrated from an older version. Absent if
+   * no migration was needed. When saving it again, keep the original versions in `made`.
    */
   readonly saved?: MigratableRun;
   /** True if the document had format version 1 before it was migrated. */
   readonly isFormat1?: true;
-  /** The lesson task that the link claims to answer. */
+  /** The lesson task that the link says it answers. This is not verified. */
   readonly answer?: LessonAnswerMetadata;
   /** The runs shown next to this one for comparison. */
   readonly beside?: readonly LoadedScenario[];
@@ -122,8 +122,8 @@ async function loadWithCorrections(
 }
 
 /**
- * Loads a document without spelling corrections. `correct` can modify it once its algorithm is
- * loaded.
+ * Loads a document without correcting its spelling. The `correct` callback can still modify the
+ * document after its algorithm is loaded.
  */
 async function loadAsWritten(
   document: unknown,
@@ -145,8 +145,8 @@ async function loadAsWritten(
 }
 
 /**
- * Applies the algorithm's migrations, as for a link. An invalid `v` is left for `validateScenario`
- * to report.
+ * Migrates a document that an older version of its algorithm saved. An invalid format version is
+ * left for `validateScenario` to report.
  */
 function migrate(
   document: JsonObject,

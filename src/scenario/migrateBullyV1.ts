@@ -1,8 +1,8 @@
 /**
- * Migrates runs saved by Bully version 1. Since version 2, a timeout takes two events: one defers
- * it until after the messages with the same timestamp, and the next handles it. Saved event counts
- * (`after` in a command, the playhead position) are therefore translated by replaying the run.
- * Otherwise, a crash placed right after a timeout would happen before it.
+ * Migrates runs saved by version 1 of the Bully algorithm. Since version 2, a timeout takes two
+ * events instead of one, so that messages with the same timestamp are handled first. Saved event
+ * counts are translated by replaying the run. Otherwise, a crash placed right after a timeout would
+ * happen before it.
  */
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, NodeId, Step } from '../engine/protocol';
@@ -88,14 +88,18 @@ export function migrateBullyEventCounts(
     );
   applyCounts();
 
-  /** The number of events up to and including each moved command, in version 1 and now. */
+  /**
+   * For each moved command, its event count in version 1 (`old`) and in the current version
+   * (`now`).
+   */
   const anchors: { readonly old: number; readonly now: number }[] = [];
   for (const { index, after, us } of queue.filter((command) => command.after > 0)) {
     stepWhile(() => (kernel.nextUs() ?? us) < us);
     if (kernel.nextUs() !== us || kernel.events >= MAX_REPLAY_EVENTS) break;
     const first = kernel.events - (kernel.us === us ? kernel.instantCount : 0);
     const commandsBefore = queue.filter((other) => other.us === us && other.after < after).length;
-    // Every event that preceded the command must precede it again, including both halves of a timeout.
+    // True while an event that preceded the command in version 1 has yet to happen. A timeout now
+    // consists of two events, and both must come first.
     const isEarly = (): boolean => {
       const deferred = deferrals.filter(({ event }) => event >= first);
       return (
@@ -105,8 +109,8 @@ export function migrateBullyEventCounts(
         )
       );
     };
-    // If fewer events have this timestamp than in version 1, the command fires on its own after the
-    // last of them.
+    // If this timestamp has fewer events than in version 1, the command is executed after the last
+    // of them.
     stepWhile(() => !fired.has(index) && isEarly());
     counts.set(index, Math.max(after, (fired.get(index) ?? kernel.events) - first));
     applyCounts();

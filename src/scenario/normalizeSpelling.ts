@@ -36,8 +36,8 @@ export interface NormalizedDocument {
 }
 
 /**
- * Corrects each key unless the object already has the correctly spelled key. Calls `onChange` for
- * every correction.
+ * Corrects misspelled keys, unless the object also has the correctly spelled key. Calls `onChange`
+ * for each correction.
  */
 function normalizeKeys(
   object: JsonObject,

@@ -1,6 +1,6 @@
 /**
- * Loads the highlights (the event each preset demonstrates) of every algorithm and workload. They
- * are in a separate module in each folder because only the scenario library needs them.
+ * Loads the event that each built-in scenario is meant to demonstrate. These are in separate
+ * modules because only the scenario library needs them.
  */
 import { findModuleByFolderId } from '../lib/findGlobbedModule';
 import type { ScenarioHighlight, PresetHighlights } from './types';
@@ -11,15 +11,16 @@ const files = import.meta.glob<{ readonly highlights: PresetHighlights }>(
 );
 
 /**
- * Returns the preset highlights of `owner`, which is the folder name of an algorithm or a workload.
+ * Returns the event that each built-in scenario demonstrates. `owner` is the folder name of an
+ * algorithm or a workload.
  */
 export function getPresetHighlights(owner: string): PresetHighlights {
   return findModuleByFolderId(files, owner)?.highlights ?? {};
 }
 
 /**
- * Returns `{ point }` for spreading into a preset's scenario, or an empty object if the preset has
- * no highlight.
+ * Returns `{ point }`, the event that a built-in scenario demonstrates, to spread into the
+ * scenario. Returns an empty object if there is none.
  */
 export function getPresetHighlightField(
   owner: string,

@@ -19,14 +19,14 @@ export interface ScenarioLibraryEntry {
   /** Unique across the library, for example `raft/split-vote`. */
   readonly id: string;
   readonly algorithm: string;
-  /** Null if the algorithm has no variants. */
+  /** The algorithm variant that the scenario uses. Null if the algorithm has no variants. */
   readonly variant: string | null;
   readonly title: string;
   /** A description of what to watch for during the run. */
   readonly watch: string;
-  /** The caption of the scenario's highlight. Empty if it has none. */
+  /** The caption of the event that the scenario demonstrates. Empty if there is none. */
   readonly point: string;
-  /** The topic and difficulty under which the scenario is listed. */
+  /** The topic under which the scenario is listed. */
   readonly question: ScenarioTopic;
   readonly level: DifficultyLevel;
   /** Validates the scenario and returns it with its algorithm. */

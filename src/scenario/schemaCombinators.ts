@@ -77,8 +77,8 @@ export function customSchema<T>(
 }
 
 /**
- * Creates a schema that delegates to the schema `pick` selects for the value. If none applies,
- * `pick` calls `report` and returns undefined.
+ * Creates a schema that calls `pick` to choose a schema for each value. If none fits, `pick`
+ * reports a problem and returns undefined.
  */
 export function selectSchemaByValue<T>(
   pick: (value: unknown, report: ProblemReporter) => FieldSchema<T> | undefined,

@@ -65,7 +65,10 @@ function toProblemPath(path: readonly PropertyKey[]): PathSegment[] {
   return path.map((step) => (typeof step === 'number' ? step : String(step)));
 }
 
-/** Converts the zod issues of one parse to problems. Both lists are capped at the problem limit. */
+/**
+ * Converts zod issues to validation problems and unknown keys. Both lists are capped at the maximum
+ * number of reported problems.
+ */
 export function convertZodIssues(issues: readonly z.core.$ZodIssue[]): SchemaProblems {
   const problems: Problem[] = [];
   const unknownKeys: Problem[] = [];

@@ -272,8 +272,8 @@ class ScenarioChecker {
   }
 
   /**
-   * A node cannot be in two partition groups. `any` and `follower` are drawn at random each time,
-   * so they may repeat.
+   * Checks that no node is on two sides of a partition. The targets `any` and `follower` may
+   * repeat, because each picks a random node.
    */
   private groups(groups: readonly (readonly string[])[], path: readonly PathSegment[]): void {
     const once = new Set<string>();

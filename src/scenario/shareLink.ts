@@ -37,8 +37,8 @@ export const LOCAL_RUN_LINK_PREFIX = '#kept=';
 const SCENARIO_LINK: ShareLinkKind = { prefix: SHARE_LINK_PREFIX, of: 'scenario' };
 
 /**
- * Encodes the content as a `#s=` URL fragment. Equal contents produce equal fragments. Adds a note
- * recommending a file above 2,000 characters, and fails above 8,000.
+ * Encodes the content as a `#s=` URL fragment. Equal contents produce equal fragments. Above 2,000
+ * characters, the result recommends sharing a file. Above 8,000, encoding fails.
  */
 export function encodeShareLink(content: ShareLinkContent): Result<string> {
   const envelope = parseEnvelope(content);
@@ -115,8 +115,8 @@ function parseEnvelope(value: unknown): Result<Envelope> {
 }
 
 /**
- * Decodes a URL fragment or a full URL. Of the scenario, only the algorithm ID is checked, against
- * `known` (by default the registry). `validateDecodedLink` checks the rest.
+ * Decodes a share link from a URL or its fragment, and checks that its algorithm ID is in `known`
+ * (default: all registered algorithms). `validateDecodedLink` checks the rest of the scenario.
  */
 export function decodeShareLink(url: string, known?: readonly string[]): Result<DecodedShareLink> {
   const plain = decodeJsonFragment(SCENARIO_LINK, url);

@@ -54,19 +54,19 @@ export type CommandTarget =
   | 'rest';
 
 /**
- * Fields common to all commands. `after` is the number of events at `atMs` that are handled before
- * the command, and is recorded for user actions.
+ * Fields common to all commands. For a user action, `after` is the number of events with the same
+ * timestamp that happen before it.
  */
 export interface CommandBase {
   readonly atMs: NumberOrRange;
   readonly after?: number;
-  /** A stable ID that also names the command's random stream. */
+  /** A stable ID for the command. It also determines the command's random numbers. */
   readonly id?: string;
   /** Set on commands issued by the user. Absent on scripted commands. */
   readonly origin?: 'hand';
   /**
-   * Set if the file tried to restrict the command to some nodes with an unsupported key. Such a
-   * command is skipped.
+   * True if the file tried to limit the command to some nodes using an unsupported key. The command
+   * is then skipped.
    */
   readonly unsupportedTarget?: true;
 }
@@ -151,7 +151,8 @@ export type CommandAction =
       readonly args?: Json;
     }
   /**
-   * Changes the settings of all links, selected links or disks, or the parameters marked `live`.
+   * Changes the settings of all network links. The following forms change selected links, disks or
+   * parameters.
    */
   | { readonly do: 'set'; readonly network: NetworkLinkSettings }
   | { readonly do: 'set'; readonly link: LinkSettingsChange }
@@ -214,7 +215,7 @@ export interface DiskConfig {
 
 export type Command = CommandBase & CommandAction;
 
-/** The state in which a run starts, instead of an empty one. */
+/** The state in which the cluster starts, such as an existing leader and logs. */
 export interface InitialStateConfig {
   /**
    * `fresh` starts every timer at 0 ms with its full timeout. `random` picks each first expiry
@@ -249,7 +250,7 @@ export interface EventCondition {
   readonly when: EventConditionName;
   /** Matches only events at these nodes. Defaults to any node. */
   readonly node?: NodeId | readonly NodeId[];
-  /** Wire name of a message type, for conditions on messages. */
+  /** The message type to match, for conditions on messages. */
   readonly type?: string;
   /** Rule ID, for the `applies` condition. */
   readonly rule?: string;
@@ -262,9 +263,9 @@ export interface EventCondition {
 /** A condition that is met when a state holds continuously for `forMs`. */
 export interface StateCondition {
   /**
-   * `led`: one of `node` (default: any node) is the established leader. `rivals`: two live nodes
-   * both believe they lead. `leaderless`: there is no established leader. `majorityLost`: no
-   * majority is up, unpaused and connected.
+   * The state to wait for. `led`: there is an established leader (one of `node`, if given).
+   * `rivals`: two running nodes both believe they lead. `leaderless`: there is no established
+   * leader. `majorityLost`: no majority is running and connected.
    */
   readonly when: 'led' | 'rivals' | 'leaderless' | 'majorityLost';
   readonly node?: NodeId | readonly NodeId[];
@@ -281,7 +282,7 @@ export interface MetricGoal {
   readonly atMost?: number;
 }
 
-/** A predicate over a time range of a run. */
+/** A condition that a run can meet, such as an event occurring or a metric reaching a value. */
 export type Goal =
   | EventCondition
   | StateCondition
@@ -300,22 +301,22 @@ export interface ScenarioHighlight extends EventCondition {
   readonly say?: string;
 }
 
-/** The highlights of an algorithm's or workload's presets, by preset ID. */
+/** The event that each built-in scenario demonstrates, by scenario ID. */
 export interface PresetHighlights {
   readonly [example: string]: ScenarioHighlight;
 }
 
 /** How the library lists an algorithm or workload. Exported by the optional `listing.ts` in its folder. */
 export interface LibraryListing {
-  /** Authors, abbreviations and other names that find it in a search. */
+  /** Extra search terms for the algorithm or workload, such as authors and abbreviations. */
   readonly names?: readonly string[];
-  /** Further names that find only one variant, by variant ID. */
+  /** Extra search terms that match only one variant, by variant ID. */
   readonly variantNames?: { readonly [variant: string]: readonly string[] };
   /** IDs of the presets that the library shows first. */
   readonly essentials?: readonly string[];
 }
 
-/** Saved view settings. They never affect the run or its identity. */
+/** Saved display settings. They never affect the run or its identity. */
 export interface SavedViewSettings {
   /** Playhead position, as the number of events handled when the scenario was copied. */
   readonly at?: number;
@@ -356,7 +357,10 @@ export interface Scenario {
   /** Delays all scripted commands and the end of the run by one offset, drawn once per seed. */
   readonly shiftMs?: NumberOrRange;
   readonly point?: ScenarioHighlight;
-  /** Hints shown during playback. Each appears after the key event whose number is `beat`. */
+  /**
+   * Hints shown during playback. `beat` is the number of the notable event after which the hint
+   * `say` appears.
+   */
   readonly watch?: readonly { readonly beat: number; readonly say: string }[];
   readonly notes?: string;
   readonly view?: SavedViewSettings;
@@ -386,7 +390,7 @@ export interface SimulatorVersions {
  * itself.
  */
 export interface LessonAnswerMetadata {
-  /** The titles of the task's scene and of its lesson. */
+  /** The title of the task that the link answers. */
   readonly task: string;
   readonly lesson: string;
   /** The student's name, if given. */

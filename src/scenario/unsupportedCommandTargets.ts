@@ -66,8 +66,9 @@ const SETTING_FIXES = [
 ] as const;
 
 /**
- * Marks each command that lost a node-restricting key when `document` was parsed, and adds a note
- * for it. A setting cannot be skipped, so its note warns that it applies to all nodes.
+ * Marks commands that tried to select nodes with an unsupported key, so that they are skipped, and
+ * adds a warning for each. A setting with such a key cannot be skipped, so its warning says that it
+ * applies to all nodes.
  */
 export function markCommandsWithUnsupportedTargets(
   document: JsonObject,

@@ -42,8 +42,8 @@ export function compressToUrlFragment({ prefix }: ShareLinkKind, text: string): 
 }
 
 /**
- * Encodes a value as a URL fragment, including the prefix. Equal values produce equal fragments.
- * Adds a note recommending a file above 2,000 characters, and fails above 8,000.
+ * Encodes a value as a URL fragment with its prefix. Equal values produce equal fragments. Above
+ * 2,000 characters, the result recommends sharing a file. Above 8,000, encoding fails.
  */
 export function encodeJsonFragment(kind: ShareLinkKind, value: unknown): Result<string> {
   const fragment = compressToUrlFragment(kind, JSON.stringify(value));

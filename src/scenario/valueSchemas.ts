@@ -86,7 +86,7 @@ export function integerSchema(min: number, max: number): FieldSchema<number> {
   return numberSchema({ min, max, whole: true });
 }
 
-/** Times of up to four hours. The minimum is 0, or one microsecond for `POSITIVE_TIME_BOUNDS`. */
+/** The allowed range of a time value: 0 to four hours. */
 export const TIME_BOUNDS: NumberBounds = { min: 0, max: MAX_TIME_MS, ms: true };
 export const POSITIVE_TIME_BOUNDS: NumberBounds = { min: MIN_TIME_MS, max: MAX_TIME_MS, ms: true };
 
@@ -165,8 +165,8 @@ export function multilineTextSchema(max: number): FieldSchema<string> {
 /** Roles that a command can target in place of a node ID. */
 export const COMMAND_TARGET_ROLES = ['leader', 'follower', 'any', 'crashed', 'rest'] as const;
 /**
- * Targets the leading replica of the coordination service that the candidates use. Matches no node
- * if there is none.
+ * The command target that selects the leader of the coordination service. It matches no node if
+ * there is no such leader.
  */
 export const STORE_LEADER_ROLE = 'store-leader';
 /** Role names and prototype keys cannot be used as node IDs. */

@@ -10,8 +10,8 @@ const MAY_DIFFER = 'so the run may differ from the one that was saved.';
 const SAVE_AGAIN = 'Check the run, then save it again.';
 
 /**
- * Returns null if the recorded versions are current. Also returns null for a format 2 document
- * without versions, which is indistinguishable from a handwritten one.
+ * Returns a warning if the scenario was saved by different simulator versions, or else null. A
+ * format 2 document that records no versions gets no warning, because it may be handwritten.
  */
 export function findVersionWarning({ algorithm, made, isFormat1 }: LoadedScenario): Problem | null {
   const now = getCurrentVersions(algorithm);

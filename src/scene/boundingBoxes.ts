@@ -1,7 +1,6 @@
 /**
- * Computes the bounding boxes of a scene's labels, nodes and pills, with the font sizes that the
- * painters use. Tests use the boxes to check for overlaps, clipping, small text and small hit
- * areas.
+ * Computes the bounding boxes of the labels, nodes and messages in the cluster view. Tests use the
+ * boxes to detect overlaps, clipping, and text or click targets that are too small.
  */
 import type { NodeId } from '../engine/protocol';
 import { SMALL_NAME_FONT_PX, estimateTextWidth } from './fontMetrics';
@@ -15,7 +14,7 @@ export const BADGE_FONT_PX = 14;
 export const STATUS_FONT_PX = 13;
 export const LOG_CELL_FONT_PX = 13;
 export const LOG_CELL_SIZE = 17;
-/** Height of a label's first line, which holds the name. The badge line is below it. */
+/** Height of the first line of a node's label, which holds the node's name. */
 export const NODE_NAME_LINE_HEIGHT = 22;
 const BADGE_LINE_HEIGHT = 20;
 /** Gap between two items on a label line, in px. */
@@ -26,17 +25,20 @@ export interface SceneElementBox extends Box {
   readonly of: string;
   /** Font size, or 0 for an element that is not text. */
   readonly fontPx: number;
-  /** True for a belief or tally in its short form. */
+  /**
+   * True if the vote count or believed leader is abbreviated, such as "2 of 3" for "has 2, needs
+   * 3".
+   */
   readonly isShort?: boolean;
 }
 
 export interface SceneBoundingBoxes {
   readonly boxes: readonly SceneElementBox[];
-  /** Diameter of each node's exclusive hit area, in px. */
+  /** For each node, the diameter of the area in which a click selects only that node, in px. */
   readonly hits: readonly { readonly node: NodeId; readonly diameter: number }[];
 }
 
-/** Width of the arrow before a short belief, in px. */
+/** Width of the arrow drawn before the name of the leader that a node follows, in px. */
 export const BELIEF_ARROW_WIDTH = 13;
 const TALLY_PADDING = 3;
 
@@ -61,7 +63,10 @@ function createTextItem(
   return [{ what, w: estimateTextWidth(text, fontPx, bold) + 2 * pad, fontPx }];
 }
 
-/** Returns a label's tally or belief. A label never has both. */
+/**
+ * Returns the label item for a node's vote count or for the leader that it follows. A label never
+ * shows both.
+ */
 function createStatusItem(
   { tally, belief }: NodeLabelMark,
   isShort: boolean,
@@ -77,8 +82,8 @@ function createStatusItem(
 }
 
 /**
- * Distributes a label's items over its lines, in reading order. The belief or tally is spelled out
- * if that leaves space for everything else.
+ * Distributes the items of a node's label over its lines, in reading order. The vote count or
+ * believed leader is abbreviated only if space is short.
  */
 function buildLabelLines(id: string, label: NodeLabelMark): readonly (readonly LabelItem[])[] {
   if (label.form === 'small') return [createTextItem('name', id, SMALL_NAME_FONT_PX)];
@@ -122,8 +127,8 @@ function buildLabelLines(id: string, label: NodeLabelMark): readonly (readonly L
   const second = isRows ? [...badge, ...short] : [...badge];
   const fitsOnLine = (line: readonly LabelItem[], more: readonly LabelItem[]): boolean =>
     getLineWidth([...line, ...more]) <= label.box.w;
-  // If the chips (small boxes with a counter or a name) do not all fit on the label's second line,
-  // move the first chip up beside the node name.
+  // If the small value boxes do not all fit on the label's second line, move the first box up
+  // beside the node's name.
   const [firstChip] = chips;
   if (firstChip !== undefined && !fitsOnLine(second, chips) && fitsOnLine(first, [firstChip])) {
     first.push(firstChip);
@@ -131,8 +136,8 @@ function buildLabelLines(id: string, label: NodeLabelMark): readonly (readonly L
   }
   const [nextChip] = chips;
   const isAlarm = label.chips[label.chips.length - chips.length]?.alarm === true;
-  // A chip (a small value box) that is alone on its line may overflow slightly. A warning chip
-  // takes priority over the term badge.
+  // A value box that is alone on its line may overflow slightly. A box that shows a warning takes
+  // priority over the node's term.
   if (
     nextChip !== undefined &&
     (isAlarm || second.length === 0) &&
@@ -149,12 +154,12 @@ function buildLabelLines(id: string, label: NodeLabelMark): readonly (readonly L
   return [first, second];
 }
 
-/** Minimum gap between text and the edge of the stage, in px. */
+/** Minimum gap between text and the edge of the cluster view, in px. */
 const STAGE_MARGIN = 3;
 
 /**
- * Returns the x coordinate where a label line starts. The line follows the label's alignment, but
- * is kept on the stage if the label's box is on it.
+ * Returns the x coordinate at which a line of a node's label starts. The line is shifted if needed
+ * to stay inside the cluster view, unless the label itself is outside.
  */
 function getLineStartX({ box, align, stageWidth }: NodeLabelMark, width: number): number {
   const free = box.w - width;
@@ -181,7 +186,10 @@ export function getNodeLabelBoxes(node: NodeDrawingData): readonly SceneElementB
   return placed;
 }
 
-/** Returns the box of every scene element that must not be covered or clipped. */
+/**
+ * Returns the bounding box of every element in the cluster view that must not be covered or
+ * clipped.
+ */
 export function getSceneBoundingBoxes(scene: StageScene): SceneBoundingBoxes {
   const boxes: SceneElementBox[] = [];
   for (const node of scene.nodes) {

@@ -1,6 +1,6 @@
 /**
- * Finds the kinds of mark in a scene, so that the legend explains exactly those. Returns legend
- * keys and any algorithm-specific text keys. The UI translates them.
+ * Finds the symbols that are currently drawn in the cluster view, so that the legend explains
+ * exactly those. The results are translation keys, which the UI translates.
  */
 import { getNodeLabelBoxes } from './boundingBoxes';
 import { isNodeNumberVisible } from './nodeDecorations';
@@ -15,8 +15,8 @@ export interface LegendContent {
   /** Sample text to draw on each legend icon: a message initial or a number. */
   readonly legendInitials: { readonly [K in LegendKey]?: string };
   /**
-   * For each message shape that is drawn with several different initials, maps each initial to the
-   * translation key of its message name.
+   * For each message shape, maps the initials drawn on it to the translation keys of the full
+   * message names. Set only for shapes that appear with several initials.
    */
   readonly legendLetters: { readonly [K in LegendKey]?: ReadonlyMap<string, string> };
   /** True if every node that only claims leadership has been replaced by a newer leader. */
@@ -26,13 +26,12 @@ export interface LegendContent {
 export interface LegendEntry {
   readonly key: LegendKey;
   /**
-   * The legend of the last scene that contained this mark, so that the entry keeps its text after
-   * the mark disappears.
+   * The legend content from the last frame that showed this symbol. It keeps the entry's text
+   * available after the symbol disappears.
    */
   readonly of: LegendContent;
 }
 
-/** Returns an entry for every kind of mark in a scene. */
 export const getLegendEntries = (of: LegendContent): readonly LegendEntry[] =>
   of.legend.map((key) => ({ key, of }));
 
@@ -42,11 +41,12 @@ class LegendCollector {
   readonly keys = new Set<LegendKey>();
   readonly words: TextByLegendKey = {};
   readonly initials: TextByLegendKey = {};
-  /** For each message shape that appears with initials, one initial per message name. */
+  /** Collects the initials that are drawn on each message shape, one for each message name. */
   readonly letters = new Map<LegendKey, Map<string, string>>();
 
   /**
-   * Adds a legend key. Marks that look the same share one entry, which lists all their meanings.
+   * Adds a symbol to the legend. Symbols that look the same share one entry, which lists all their
+   * meanings.
    */
   add(key: LegendKey, word = ''): void {
     this.keys.add(key);
@@ -61,11 +61,11 @@ class LegendCollector {
  * other names have the same shape.
  */
 function collectMessage(collector: LegendCollector, mark: MessageDrawingData): void {
-  // All routine messages are drawn as identical ticks, so one legend entry lists all their types.
+  // All routine messages are drawn as the same short stroke, so they share one legend entry.
   if (mark.form === 'tick') return collector.add('tick', mark.word);
   const key = mark.shape;
   if (mark.heldBack) collector.add('held');
-  // A pill that shows its full label needs no entry.
+  // A message that shows its full name needs no legend entry.
   if (mark.word === '') return;
   collector.keys.add(key);
   const same = (collector.words[key] ?? mark.word) === mark.word;
@@ -134,14 +134,14 @@ function collectLabel(collector: LegendCollector, node: NodeDrawingData): void {
   for (const chip of node.label.chips)
     if (chip.what !== 'count') collector.add(chip.what, chip.word);
   const { tally, belief } = node.label;
-  // A tally or belief that is spelled out needs no entry.
+  // A node's label needs a legend entry only if its text is abbreviated.
   if (!getNodeLabelBoxes(node).some(({ isShort }) => isShort === true)) return;
   if (tally !== null) collector.add(node.ring?.kind === 'voters' ? 'tally' : 'agreed');
   else if (belief?.leader === null) collector.add('unknown');
   else collector.add(belief?.differs === true ? 'different' : 'belief');
 }
 
-/** Lists the kinds of mark in a scene, in legend order. */
+/** Lists the symbols drawn in one frame of the cluster view, in legend order. */
 export function buildLegend(scene: StageScene): LegendContent {
   const collector = new LegendCollector();
   if (scene.tear !== null) collector.add('tear');
@@ -169,16 +169,19 @@ export function buildLegend(scene: StageScene): LegendContent {
   };
 }
 
-/** The most entries that the legend beside a scene shows. The full legend has the rest. */
+/**
+ * Maximum number of entries in the short legend beside the cluster view. The full legend shows the
+ * rest.
+ */
 export const MAX_LEGEND_ENTRIES = 5;
 
-/** Returns the entries that the legend beside a still scene shows. */
+/** Returns the highest-priority legend entries, for the short legend beside a still image. */
 export const getMainLegendEntries = (of: LegendContent): readonly LegendEntry[] =>
   getLegendEntries(of).slice(0, MAX_LEGEND_ENTRIES);
 
 /**
- * The order of every legend, which is also its priority: leadership first, then the marks that are
- * hardest to guess, then those that explain themselves.
+ * Legend entries in order of priority. Leadership symbols come first, and self-explanatory symbols
+ * come last.
  */
 export const LEGEND_ORDER: readonly LegendKey[] = [
   'leader',

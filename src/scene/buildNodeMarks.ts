@@ -1,6 +1,6 @@
 /**
- * Builds the mark for a node: glyph, fill, badge, believed leader, log cells and counters. Reads
- * only the state at the playhead, never later events.
+ * Builds the data for drawing one node, such as its icon, color and label. Reads only the state at
+ * the playhead, never later events.
  */
 import type {
   Presentation,
@@ -38,7 +38,7 @@ import type {
 /** Number of most recent log entries shown beside a node. */
 const MAX_LOG_CELLS = 4;
 
-/** Values that are computed once per scene and shared by all node marks. */
+/** Values that are computed once per frame and used to draw every node. */
 export interface NodeMarkContext {
   readonly run: RunView;
   readonly world: WorldView;
@@ -46,12 +46,12 @@ export interface NodeMarkContext {
   readonly face: Presentation;
   readonly seated: ReadonlySet<NodeId>;
   /**
-   * For each node, the leader that a majority of the live candidates in its partition believe in.
-   * Absent if there is no majority.
+   * Maps each node to the leader that most live candidates on its side of a partition follow. A
+   * node has no entry if there is no such majority.
    */
   readonly common: ReadonlyMap<NodeId, NodeId | null>;
   readonly detectionUs: Micros;
-  /** The longest duration among the current countdowns with each timer name. */
+  /** Maps each timer name to the longest duration of any running timer with that name. */
   readonly longestUs: ReadonlyMap<string, Micros>;
   /** The countdown timer shown for each live node. */
   readonly countdowns: ReadonlyMap<NodeId, TimerView>;
@@ -89,8 +89,8 @@ function findCountdownTimer(node: NodeView, face: Presentation): TimerView | nul
 }
 
 /**
- * Finds, within each partition group, the leader that more than half of the live candidates believe
- * in.
+ * For each side of a network partition, finds the leader that more than half of its live candidates
+ * follow.
  */
 function getMajorityBeliefs({ groups, node }: WorldView): NodeMarkContext['common'] {
   const common = new Map<NodeId, NodeId | null>();
@@ -143,7 +143,10 @@ export function getNodeGlyph(context: NodeMarkContext, node: NodeView): NodeRole
   return node.up ? (context.face.roles[node.role]?.glyph ?? 'plain') : 'crashed';
 }
 
-/** Returns the leader that a node follows. A node that believes in itself has a crown instead. */
+/**
+ * Returns the data for showing which leader a node follows. Returns null if the node considers
+ * itself the leader, because a crown shows that.
+ */
 export function buildBeliefMark(context: NodeMarkContext, node: NodeView): BeliefMark | null {
   if (!node.up || !node.candidate || node.belief.leader === node.id) return null;
   const leader = node.belief.leader;
@@ -171,7 +174,10 @@ export function getClockDriftDirection({ up, clock }: NodeView): NodeDrawingData
   return clock.ppm > 0 ? 'fast' : 'slow';
 }
 
-/** True if one of the node's timers is overdue because timers are being held. */
+/**
+ * True if one of the node's timers is due but has not fired, because the user is holding back
+ * timers.
+ */
 export function hasHeldTimer({ world, us }: NodeMarkContext, node: NodeView): boolean {
   if (!node.up || node.paused || !world.holding.includes('timers')) return false;
   return node.timers.some((timer) => timer.dueUs < us);
@@ -182,7 +188,10 @@ const MIN_RADIUS_FOR_VOTER_NAMES = 25;
 
 const NO_DECORATIONS: readonly NodeDecoration[] = [];
 
-/** Returns the decorations that the algorithm gives a node. A crashed node has none. */
+/**
+ * Returns the extra values that the algorithm shows on a node, such as votes or a lease. A crashed
+ * node has none.
+ */
 export function getNodeDecorations(
   context: NodeMarkContext,
   node: NodeView,
@@ -191,8 +200,8 @@ export function getNodeDecorations(
 }
 
 /**
- * Counts supporters against the majority needed. With several voter groups, reports the group that
- * is furthest from a majority.
+ * Counts a leader's supporters and the number needed for a majority. If several sets of voters each
+ * need a majority, reports the set that is furthest from one.
  */
 function getQuorumProgress(supporters: readonly NodeId[], groups: VoterGroups) {
   const shares = groups.map((group) => ({
@@ -205,9 +214,9 @@ function getQuorumProgress(supporters: readonly NodeId[], groups: VoterGroups) {
 }
 
 /**
- * Counts the reachable nodes that accept this node as leader, out of those that its
- * leadership rule requires. Shown if support is too low (a paused leader stays established while
- * the others elect a new one) or if some nodes are unreachable. Null otherwise.
+ * Counts the reachable nodes that accept this node as leader, and the number required. Returns null
+ * if there is nothing to warn about: support is sufficient and all nodes are reachable. Support can
+ * be too low when the others replace a paused leader.
  */
 function countSupport(
   { run, world, seated }: NodeMarkContext,
@@ -229,8 +238,8 @@ function countSupport(
 }
 
 /**
- * True if the node has just won and the others have not heard yet: enough of them are reachable and
- * none knows of a newer attempt. This distinguishes it from a stale leader.
+ * True if the node has just won an election that the others have not yet heard about. Unlike a
+ * stale leader, it can reach enough nodes, and none of them knows a newer term or ballot.
  */
 function isNewlyElected(
   { run, world, us, seated }: NodeMarkContext,
@@ -274,14 +283,13 @@ function formatBadge(context: NodeMarkContext, node: NodeView, view: SceneViewOp
   return badge === null ? '' : `${view.words(badge.word)} ${badge.value}`;
 }
 
-/** True for label formats with space for the badge, belief and chips. */
+/** True if a node label in this format has more than one line. */
 function isMultiline(form: NodeLabelFormat): boolean {
   return form === 'rows' || form === 'short';
 }
 
 /**
- * True if the node has voted for a candidate. Such a node has no leader yet, but its label shows
- * the vote instead.
+ * True if the node has voted for a candidate. Its label then shows the vote instead of a leader.
  */
 function hasVoted(decorations: readonly NodeDecoration[]): boolean {
   return findNodeDecoration(decorations, 'backs') !== undefined;

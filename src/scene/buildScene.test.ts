@@ -1,6 +1,6 @@
 /**
- * Tests that a scene is a pure function of the run and the time, reveals no future events, and uses
- * the right detail level.
+ * Tests that the cluster view's drawing depends only on the run and the time, reveals no future
+ * events, and has labels that suit the cluster's size.
  */
 import { describe, expect, it } from 'vitest';
 import { buildLegend } from './buildLegend';
@@ -12,7 +12,7 @@ import {
   createTestViewOptions,
 } from './testing/fixtures';
 
-/** All tests share one cache, as the scenes of a real stage do. */
+/** All tests share one cache, just as consecutive frames do in the app. */
 const cache = createSceneCache();
 
 /** Returns times spread over a run, each shortly after an event so that messages are in flight. */

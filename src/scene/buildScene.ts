@@ -1,7 +1,7 @@
 /**
- * Builds the stage's display list as a pure function of the run at its playhead and the view
- * settings. The result is the same when playing forward, backward or after a seek: the cache holds
- * only values that would be recomputed identically.
+ * Builds the list of shapes to draw in the cluster view, as a pure function of the run, the
+ * playhead and the display settings. Caching never changes the result, so playing forward, playing
+ * backward and seeking give the same picture.
  */
 import type { NodeId, NodeView, NodeDecoration } from '../engine/protocol';
 import { getRunHistory } from '../narration/runHistory';
@@ -58,7 +58,10 @@ interface CachedLinks {
   readonly marks: readonly NetworkLinkMark[];
 }
 
-/** Intermediate results that a stage keeps from its last scene to speed up the next one. */
+/**
+ * Intermediate results from drawing the previous frame of the cluster view, kept to speed up the
+ * next frame.
+ */
 export interface SceneCache {
   layout: CachedLayout | null;
   closer: { readonly of: CachedLayout; readonly zoom: StageZoom; readonly plan: NodeLayout } | null;
@@ -110,7 +113,7 @@ export function getTargetNodeLayout(
   return applyZoom(getCachedLayout(run, view, cache), view, cache);
 }
 
-/** Returns the layout with the view's zoom and pan applied. */
+/** Returns the node layout with the user's zoom and pan applied. */
 function applyZoom(layout: CachedLayout, view: SceneViewOptions, cache: SceneCache): NodeLayout {
   const { zoom } = view;
   if (!zoom) return layout.plan;
@@ -140,8 +143,8 @@ function getLabelPlacements(
 }
 
 /**
- * Returns a predicate for the node pairs that normally communicate. Only their links are drawn
- * while idle.
+ * Returns a predicate that is true for pairs of nodes that normally communicate. Idle links are
+ * drawn only between such pairs.
  */
 function createIdleLinkFilter({
   layout,
@@ -180,7 +183,8 @@ function getLinkMarks(
   if (isSame) return last.marks;
   const idle = createIdleLinkFilter(topology);
   const { algorithm, world } = run;
-  // Clients of a service never message each other, unless a workload is running.
+  // True if the candidates are clients of a coordination service and no workload is running. Such
+  // clients never message each other.
   const areClients = algorithm.workload === undefined && getCoordinationServers(run).length > 0;
   const strangers = (a: NodeId, b: NodeId): boolean =>
     areClients && world.node(a).candidate && world.node(b).candidate;
@@ -194,7 +198,7 @@ function getLinkMarks(
   return marks;
 }
 
-/** Message paths are reused until a node moves. */
+/** Returns the paths along which messages are drawn. The paths are cached until a node moves. */
 function getMessagePaths(
   plan: NodeLayout,
   positions: ReadonlyMap<NodeId, Point>,
@@ -206,12 +210,12 @@ function getMessagePaths(
   return cache.paths;
 }
 
-/** In a large cluster, more full-size labels than this would overlap. */
+/** Maximum number of full-size node labels in a large cluster. More would overlap. */
 const MAX_FULL_LABELS = 12;
 
 /**
- * Leaders and nodes that are selected, hovered or named in the caption get a full-size label at any
- * cluster size.
+ * True if the node is a leader, or is selected, hovered or named in the caption. Such nodes get a
+ * full-size label at any cluster size.
  */
 function isLeaderOrFocused(at: NodeMarkContext, node: NodeView, view: SceneViewOptions): boolean {
   return (
@@ -222,14 +226,14 @@ function isLeaderOrFocused(at: NodeMarkContext, node: NodeView, view: SceneViewO
   );
 }
 
-/** True for a live node whose role has its own glyph, such as a candidate. */
+/** True if the node is up and has a role with its own icon, such as candidate. */
 function hasNotableRole(at: NodeMarkContext, node: NodeView): boolean {
   return node.up && (at.face.roles[node.role]?.glyph ?? 'plain') !== 'plain';
 }
 
 /**
- * Decides which nodes get a full-size label: all of them in clusters of up to 15, otherwise only
- * the notable ones.
+ * Decides which nodes get a full-size label. In clusters of up to 15 nodes, all do. In larger
+ * clusters, only leaders and other notable nodes do.
  */
 function splitByLabelSize(
   at: NodeMarkContext,
@@ -253,12 +257,15 @@ function splitByLabelSize(
   };
 }
 
-/** How far the background color of a partition group extends beyond a node and its ring. */
+/**
+ * During a partition, each side gets a background color. The color extends this far beyond each
+ * node.
+ */
 const TINT_MARGIN_PX = 6;
 
 /**
- * Returns the partition group that holds a majority of the service's nodes, or null if there is no
- * service or no such group.
+ * Returns the side of a network partition that holds a majority of the coordination service's
+ * servers. Returns null if there is no service or no such side.
  */
 function findServiceMajorityGroup(
   { places }: ClusterTopology,
@@ -271,8 +278,8 @@ function findServiceMajorityGroup(
 }
 
 /**
- * Builds the background colors that distinguish partition groups. If one group holds a majority of
- * the service's servers, only the nodes outside it are colored.
+ * Builds the background colors that distinguish the sides of a network partition. If one side holds
+ * a majority of the service's servers, only the other sides are colored.
  */
 function buildGroupTints(
   topology: ClusterTopology,
@@ -292,7 +299,7 @@ function buildGroupTints(
 
 const NO_RING_EDGES: readonly RingSuccessorArrow[] = [];
 
-/** Builds the stage's display list at the playhead. */
+/** Builds the list of shapes to draw in the cluster view at the playhead. */
 export function buildStageScene(
   run: RunView,
   view: SceneViewOptions,

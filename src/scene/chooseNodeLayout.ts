@@ -1,6 +1,6 @@
 /**
- * Chooses the node layout for a run: the one with the largest labels that causes no overlaps. Both
- * stage dimensions matter, because a short, wide stage is as cramped as a narrow one.
+ * Chooses the node layout with the largest labels that do not overlap. Both the width and the
+ * height of the drawing area limit the choice.
  */
 import type { Presentation, NodeKindPlacement, NodeId } from '../engine/protocol';
 import type { RunView } from '../session/types';
@@ -15,12 +15,12 @@ import { computeNodeLayout } from './nodeLayout';
 import type { ClusterTopology, NodeLayout, StageLayoutOptions } from './nodeLayout';
 
 /**
- * A cluster circle whose radius is below this fraction of the stage's shorter side leaves too
- * little space for messages.
+ * Minimum radius of the circle of nodes, as a fraction of the drawing area's shorter side. A
+ * smaller circle leaves too little space for messages.
  */
 const MIN_CIRCLE_RADIUS_RATIO = 0.24;
 
-/** Smaller labels are preferred over nodes with a radius below this, in px. */
+/** If nodes would shrink below this radius (px), smaller labels are used instead. */
 const MIN_COMFORTABLE_NODE_RADIUS = 10;
 
 /** In a large cluster, label placement is tested for only every nth node. */
@@ -30,7 +30,10 @@ function getKindRegion(face: Presentation, kind: string): NodeKindPlacement {
   return face.kinds?.[kind]?.place ?? 'main';
 }
 
-/** Collects the run's nodes, their partition groups, and the stage region of each node. */
+/**
+ * Collects the inputs for node layout: the nodes, their sides of any partition, and the screen
+ * region that each node belongs in.
+ */
 export function getClusterTopology(run: RunView): ClusterTopology {
   const { world } = run;
   const { presentation } = run.algorithm;

@@ -8,25 +8,31 @@ import { TAU, getPointOnEllipse, normalizeAngle } from './geometry';
 import type { Box, LabelDetailLevel, Point, PartitionGapMark } from './types';
 
 const NODE_RADIUS_MAX = 34;
-/** Upper limit for the node radius on a large stage, where nodes grow with the circle. */
+/** Maximum node radius on a large screen, in px. */
 const NODE_RADIUS_LARGE = 48;
 const NODE_RADIUS_MIN = 9;
-/** Up to this radius, a node may take a larger fraction of a small circle than of a large one. */
+/** On a small circle, nodes may be disproportionately large, up to this radius in px. */
 const SMALL_CIRCLE_NODE_RADIUS = 18;
 /** Node radius as a fraction of the distance to the neighboring node. */
 const NODE_RADIUS_RATIO = 0.23;
 const DOT_RADIUS_MAX = 16;
 const STAGE_MARGIN = 6;
-/** Extra space above and below a large cluster, for a full label placed beyond the small ones. */
+/**
+ * Extra space above and below a large cluster, in px, so that a full-size label fits outside the
+ * small labels.
+ */
 const SMALL_LABEL_MARGIN = 14;
-/** Fraction of the full circle that partition gaps take in addition to the normal spacing. */
+/**
+ * Fraction of the circle's circumference that is set aside for the gaps between the sides of a
+ * partition.
+ */
 const GAP_TURN_FRACTION = 0.2;
 const COMPACT_GAP_TURN_FRACTION = 0.13;
 const COMPACT_STAGE_MARGIN = 12;
 const MAX_GAP_ANGLE = (50 / 360) * TAU;
 const MAX_PARTITION_GAP_WIDTH = 30;
 
-/** Returns the radius that a node needs, including its ring. */
+/** Returns a node's outer radius, including the timer ring drawn around it. */
 export function getNodeRadiusWithRing(nodeRadius: number): number {
   return nodeRadius + Math.max(4, nodeRadius * 0.36);
 }
@@ -60,7 +66,10 @@ function getMeanAngle(angles: readonly number[]): number {
   return Math.hypot(x, y) < 1e-9 ? (angles[0] ?? 0) : Math.atan2(y, x);
 }
 
-/** Orders a group's members around the circle, starting after the widest gap between them. */
+/**
+ * Sorts the nodes on one side of a partition by their position on the circle, starting after the
+ * widest gap between them.
+ */
 function sortAlongCircle(members: readonly number[], count: number): readonly number[] {
   let start = 0;
   let widest = -1;
@@ -75,7 +84,7 @@ function sortAlongCircle(members: readonly number[], count: number): readonly nu
   return [...members.slice(start), ...members.slice(0, start)];
 }
 
-/** True if each group occupies one unbroken arc of a ring of `count` nodes. */
+/** True if the nodes on each side of a partition are all adjacent, on a circle of `count` nodes. */
 export function arePartitionGroupsContiguous(
   groups: readonly (readonly number[])[],
   count: number,
@@ -87,8 +96,8 @@ export function arePartitionGroupsContiguous(
 }
 
 /**
- * Returns each node's angle and the center angle of each gap, for partition groups given as node
- * indexes.
+ * Returns the angles of the nodes on a partitioned circle, and of the gaps between the sides.
+ * `groups` lists the node indexes on each side.
  */
 export function computePartitionedNodeAngles(
   groups: readonly (readonly number[])[],
@@ -197,8 +206,8 @@ export function getCircleNodeSpacing(circle: CircleLayout, count: number): numbe
 }
 
 /**
- * Builds the center lines of a partition gap: one line across for two groups, or spokes from the
- * center for more.
+ * Builds the dividing lines of a network partition. Two sides get one line across the circle, and
+ * more sides get spokes from the center.
  */
 export function buildPartitionGapMark(
   center: Point,

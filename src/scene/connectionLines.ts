@@ -1,20 +1,22 @@
 /**
- * Builds the persistent lines between nodes (watches, client connections and ring successors), and
- * spaces the nodes of a large ring along an ellipse. Only ring algorithms and coordination services
- * use these.
+ * Builds the lines that show relationships between nodes: watch subscriptions, client connections
+ * and ring successors. Also spaces the nodes of a large ring along an ellipse.
  */
 import type { Presentation, NodeId, NodeDecoration, WorldView } from '../engine/protocol';
 import { TAU, trimSegment } from './geometry';
 import type { ClusterTopology, NodeLayout } from './nodeLayout';
 import type { Point, RingSuccessorArrow, ConnectionLineMark } from './types';
 
-/** Sideways bend of a watch line, as a fraction of its length and as a maximum in px. */
+/**
+ * How far the line from a watching node to its target curves sideways, as a fraction of the line's
+ * length.
+ */
 const BEND_RATIO = 0.1;
 const MAX_BEND = 26;
 
 /**
- * Appends one node's watch and connection lines to a list. Lines over a cut link are omitted, so
- * that the cut stays visible.
+ * Appends the lines for one node's watch subscriptions and client connections. Lines over a cut
+ * network link are omitted, so that the cut stays visible.
  */
 export function appendConnectionLines(
   connections: ConnectionLineMark[],

@@ -1,6 +1,6 @@
 /**
- * Tests the network settings that commands change, and how the scene marks them when stepping
- * forward and backward.
+ * Tests that commands change the network settings, and that the cluster view shows the changes when
+ * stepping forward and backward.
  */
 import { describe, expect, it } from 'vitest';
 import { buildLegend } from './buildLegend';

@@ -8,7 +8,10 @@ import type { NetworkSettingsState } from '../narration/networkSettingsState';
 import type { NetworkLinkSettings } from '../scenario/types';
 import type { RunView } from '../session/types';
 
-/** Returns the same object until a command changes the rules. */
+/**
+ * Returns the network settings at the playhead. The result is the same object until a command
+ * changes the settings.
+ */
 export function getCurrentNetworkRules(run: RunView): NetworkSettingsState {
   return getRunHistory(run).rules.after(run.playhead.event);
 }
@@ -42,7 +45,7 @@ export function getEffectiveLinkRules(run: RunView, from: NodeId, to: NodeId): N
   return { delayMs, loss, duplicate, fifo };
 }
 
-/** True if a message block applies to traffic from `a` to `b`. */
+/** True if a rule that blocks messages applies to traffic from node `a` to node `b`. */
 export function doesBlockApplyToLink({ from, to }: BlockedMessages, a: NodeId, b: NodeId): boolean {
   return (from === null || from.includes(a)) && (to === null || to.includes(b));
 }

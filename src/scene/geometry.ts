@@ -76,7 +76,7 @@ export function distanceToBox(p: Point, box: Box): number {
   return Math.hypot(dx, dy);
 }
 
-/** Touching the box's edge counts as intersecting. */
+/** True if the segment from `a` to `b` crosses or touches the box. */
 export function doesSegmentIntersectBox(a: Point, b: Point, box: Box): boolean {
   let low = 0;
   let high = 1;
@@ -96,7 +96,7 @@ export function doesSegmentIntersectBox(a: Point, b: Point, box: Box): boolean {
   return low <= high;
 }
 
-/** True if `inner` lies entirely within a stage of the given size. */
+/** True if `inner` lies entirely within the rectangle from (0, 0) to (`width`, `height`). */
 export function isBoxWithinBounds(inner: Box, width: number, height: number): boolean {
   return inner.x >= 0 && inner.y >= 0 && inner.x + inner.w <= width && inner.y + inner.h <= height;
 }

@@ -1,7 +1,6 @@
 /**
- * Hit testing for the stage. A node's hit area is its Voronoi cell, limited to a 44 px radius. A
- * message's hit area is its mark plus some padding. Nodes are drawn above messages, so they take
- * priority.
+ * Finds the node, message or link under the pointer in the cluster view. The nearest node within 44
+ * px is hit. Nodes are drawn above messages, so they take priority.
  */
 import type { NodeId } from '../engine/protocol';
 import { distance } from './geometry';
@@ -12,12 +11,12 @@ import type { NetworkLinkMark, MessageDrawingData, Point, StageScene } from './t
  */
 export const NODE_HIT_RADIUS = 44;
 const MESSAGE_HIT_PADDING = 8;
-/** Half the width of a link's 24 px hit area. */
+/** A pointer within this many px of a network link hits the link. */
 const LINK_HIT_DISTANCE = 12;
 
 /**
- * Returns the nearest node within the hit radius, or null. A disc larger than the hit radius can be
- * hit anywhere.
+ * Returns the nearest node within the hit radius, or null. A node that is larger than the hit
+ * radius can be hit anywhere on its surface.
  */
 export function findNodeAtPoint(scene: StageScene, point: Point): NodeId | null {
   let best: NodeId | null = null;
@@ -35,7 +34,9 @@ export function findNodeAtPoint(scene: StageScene, point: Point): NodeId | null 
   return best;
 }
 
-/** True if the point is on a node's disc, in which case the node wins over a nearby message. */
+/**
+ * True if the point is directly on a node. The node is then selected even if a message is nearby.
+ */
 export function isPointOnNode(scene: StageScene, point: Point): boolean {
   return scene.nodes.some((node) => distance(node, point) <= node.radius + 2);
 }
@@ -71,7 +72,7 @@ export function findLinkAtPoint(scene: StageScene, point: Point): NetworkLinkMar
   return best;
 }
 
-/** Returns the radius of the largest circle around a node that lies within its own hit area. */
+/** Returns the largest radius around a node within which a click always selects that node. */
 export function getExclusiveHitRadius(scene: StageScene, id: NodeId): number {
   const node = scene.nodes.find((one) => one.id === id);
   if (node === undefined) return 0;

@@ -1,6 +1,6 @@
 /**
- * Tests that each message mark points toward its receiver, has its own lane, covers no node or
- * label, and keeps its form in flight.
+ * Tests that each drawn message points toward its receiver, overlaps nothing, and keeps its
+ * appearance in flight.
  */
 import { describe, expect, it } from 'vitest';
 import { isNotableMessage } from '../narration/notableEvents';
@@ -12,13 +12,16 @@ import { createTestSession, createTestViewOptions } from './testing/fixtures';
 import type { MessageDrawingData, NodeDrawingData, StageScene, SceneViewOptions } from './types';
 import { sampleTestCases } from '../lib/testing/testDepth';
 
-/** All tests share one cache, as the scenes of a real stage do. */
+/** All tests share one cache, just as consecutive frames do in the app. */
 const cache = createSceneCache();
 
 const DESKTOP = { width: 920, height: 530 } as const;
 const PHONE = { width: 390, height: 390 } as const;
 
-/** Creates view options with the real English texts, so that pills have realistic widths. */
+/**
+ * Creates display options with the real English texts, so that message labels have realistic
+ * widths.
+ */
 function createTranslatedView(
   session: Session,
   more: Partial<SceneViewOptions> = {},
@@ -88,8 +91,8 @@ describe('message direction', () => {
           const to = getNode(scene, mark.to);
           pairs.add(`${mark.from}>${mark.to}`);
           expect(mark.angle).toBeCloseTo(Math.atan2(to.y - from.y, to.x - from.x), 9);
-          // The message's line must run from rim to rim in that direction, and pass through the
-          // mark.
+          // The message's line must run from the sender to the receiver and pass through the drawn
+          // message.
           const lineAngle = Math.atan2(mark.meets.y - mark.leaves.y, mark.meets.x - mark.leaves.x);
           expect(Math.cos(lineAngle - mark.angle)).toBeCloseTo(1, 6);
           expect(Math.hypot(mark.leaves.x - from.x, mark.leaves.y - from.y)).toBeLessThan(56);
@@ -147,7 +150,7 @@ function overlapsPill(one: MessageDrawingData, other: MessageDrawingData): boole
   return x > 8 && y > 5;
 }
 
-/** Describes every pill that is clipped or that covers a node, a label or another pill. */
+/** Lists every message label that is clipped or that covers a node or another label. */
 function findOverlaps(scene: StageScene): readonly string[] {
   const faults: string[] = [];
   const { boxes } = getSceneBoundingBoxes(scene);
@@ -255,7 +258,8 @@ describe('message display form', () => {
       session.seekUs(us);
       for (const mark of buildStageScene(session, createTranslatedView(session), cache).messages) {
         if (mark.form === 'tick') continue;
-        // The longer RequestVoteReply is abbreviated at this size.
+        // Check only RequestVote, because the longer name RequestVoteReply is abbreviated at this
+        // screen size.
         if (session.message(mark.sent).type !== 'RequestVote') continue;
         all++;
         if (mark.text === 'RequestVote') words++;

@@ -1,6 +1,6 @@
 /**
- * Builds the marks for messages in flight: which are drawn, in what form, and where. Only
- * information known at the playhead is used, so a mark never reveals how its message will end.
+ * Decides which in-flight messages are drawn, and how and where. Only information known at the
+ * playhead is used, so the drawing never reveals whether a message will arrive.
  */
 import type { NodeId, Micros } from '../engine/protocol';
 import { isNotableMessage } from '../narration/notableEvents';
@@ -41,7 +41,7 @@ import type {
   SceneViewOptions,
 } from './types';
 
-/** Limit on the marks drawn during a message storm. All messages are still counted. */
+/** Maximum number of messages drawn at once. Messages beyond the limit are still counted. */
 export const MAX_MESSAGE_MARKS = 1500;
 
 export interface MessageMarks {
@@ -61,7 +61,7 @@ interface VisibleMessage {
 interface VisibleMessages {
   readonly chosen: readonly VisibleMessage[];
   readonly counts: MessageCounts;
-  /** True if routine messages are shown in full too. */
+  /** True if routine messages, such as heartbeats, are drawn like all other messages. */
   readonly all: boolean;
 }
 
@@ -135,7 +135,7 @@ function isWaiting({ waiting, held, arrivesUs }: InFlightMessage, us: Micros): b
   return waiting || (held && arrivesUs <= us);
 }
 
-/** The form, text and route of one message mark. */
+/** The position, text and display style chosen for one message. */
 interface MessagePlacement {
   readonly form: MessageDisplayForm;
   readonly route: MessageRoute;
@@ -144,12 +144,14 @@ interface MessagePlacement {
   readonly along: number | null;
 }
 
-/** Builds message marks from the state that all marks in a scene share. */
+/** Builds the drawing data for each in-flight message in one frame. */
 class MessageMarkBuilder {
   private readonly us: Micros;
   private readonly changes: readonly CutLinksChange[];
   private readonly dot: number;
-  /** Send indexes of waiting messages, by directed link. */
+  /**
+   * The messages that are waiting at a receiver, as send indexes, for each direction of each link.
+   */
   private readonly queued = new Map<string, Set<number>>();
 
   constructor(
@@ -213,8 +215,8 @@ class MessageMarkBuilder {
   }
 
   /**
-   * Fast path for a dot or tick when no message is waiting and no link was ever cut. This covers
-   * most marks, and all of them in a message storm.
+   * Fast path for an unlabeled message, used when no message is waiting and no link has been cut.
+   * Most messages take this path.
    */
   private buildSimpleMark(visible: VisibleMessage): MessageDrawingData {
     const { flight, look } = visible;
@@ -323,8 +325,8 @@ class MessageMarkBuilder {
 }
 
 /**
- * Returns the route finder for the layout's final positions, so that routes are not recomputed in
- * every frame of a layout transition. The finder is reused until positions or labels change.
+ * Returns the cached route finder for the nodes' final positions. Using the final positions avoids
+ * recomputing routes in every frame while nodes move.
  */
 function getRouteFinder(
   plan: NodeLayout,
@@ -344,7 +346,7 @@ function getRouteFinder(
 
 /**
  * Builds the drawing data for all messages in flight at the playhead, in send order. `maxDetail`
- * limits how much of each label is shown, and `places` gives the node labels to avoid.
+ * limits the length of message labels. `places` holds the node labels that messages must avoid.
  */
 export function buildMessageMarks(
   run: RunView,
@@ -362,8 +364,8 @@ export function buildMessageMarks(
   );
   const queues = layoutMessageQueues(waiting, maxDetail, routes, view);
   const flying = counts.shown > waiting.length;
-  // Moving messages never get longer labels than the waiting messages that they will queue behind,
-  // which keeps the labels consistent.
+  // For consistency, moving messages never get longer labels than the messages that are already
+  // waiting at a receiver.
   const burst = layoutMessageBurst(
     run,
     view,

@@ -1,7 +1,6 @@
 /**
- * Places the label beside each node so that it covers no node, no other label and, if possible, no
- * link. Placement is computed once per layout from the reserved label size, not from the text, so
- * changing values never move a label.
+ * Places each node's label so that it avoids nodes, other labels and, if possible, links. Placement
+ * uses a fixed label size, so a label does not move when its text changes.
  */
 import type { NodeId } from '../engine/protocol';
 import type { NodeLabelFormat, NodeLabelSize } from './labelSizes';
@@ -90,8 +89,8 @@ function getCandidatePlacements(
 }
 
 /**
- * Lists slightly off-center positions above and below a node, for nodes that have both the stage
- * edge and a neighbor nearby.
+ * Lists slightly off-center label positions above and below a node. They help when the node is
+ * close to both a neighbor and the edge of the drawing area.
  */
 function getOffCenterPlacements(
   w: number,
@@ -114,7 +113,7 @@ interface PlacementContext {
   readonly height: number;
   readonly links: readonly (readonly [Point, Point])[];
   readonly rim: readonly Point[];
-  /** The default boxes of small labels, which are used unless something is in the way. */
+  /** The default position of each small node label, used unless something is in the way. */
   readonly small: ReadonlyMap<NodeId, Box>;
 }
 
@@ -157,8 +156,8 @@ function computePlacementCost(
   const box = getLabelBox(node, place);
   let sum = isBoxWithinBounds(box, context.width, context.height) ? 0 : 5000;
   const own = distanceToBox(node, box);
-  // Only one-line labels are penalized for being closer to another node than to their own. Smaller
-  // label formats stay near their nodes anyway.
+  // Only a one-line label can end up closer to another node than to its own, so only this format is
+  // checked. Smaller labels stay near their nodes anyway.
   const mayStray = place.form === 'line';
   for (const at of context.plan.positions.values()) {
     const apart = distanceToBox(at, box);
@@ -188,8 +187,8 @@ function computePlacementCost(
 }
 
 /**
- * Returns the endpoints of all links in a small cluster, and none in a larger cluster, where idle
- * links are not drawn.
+ * Returns the endpoints of every network link. Returns an empty list for a large cluster, where
+ * idle links are not drawn.
  */
 function getVisibleLinks(plan: NodeLayout): readonly (readonly [Point, Point])[] {
   if (plan.detail !== 'words') return [];
@@ -240,7 +239,7 @@ function findBestPlacement(
   return best;
 }
 
-/** Adds a small label for each node where it would overlap nothing. */
+/** Adds a small name label beside each node, unless the label would overlap something. */
 function addSmallLabels(
   ids: readonly NodeId[],
   context: PlacementContext,
@@ -262,8 +261,8 @@ function addSmallLabels(
 }
 
 /**
- * Places a label for each node in `named`: greedily in list order, then again with all other labels
- * in place. Nodes in `small` then get a small label where space remains.
+ * Places full-size labels for the nodes in `named`, using a greedy pass and then a refinement pass.
+ * The nodes in `small` then get small labels where space remains.
  */
 export function placeNodeLabels(
   plan: NodeLayout,

@@ -1,20 +1,20 @@
 /**
- * Defines the detail levels (full labels up to 9 nodes, initials up to 15, dots above that) and the
- * node label sizes available at each level.
+ * Defines how labels shrink as a cluster grows. Messages show full labels up to 9 nodes, initials
+ * up to 15, and only dots above that.
  */
 import type { LabelDetailLevel } from './types';
 
-/** The largest cluster sizes that get full labels and initials. Larger clusters get dots. */
+/** The largest cluster in which messages show their full labels. */
 export const MAX_NODES_FOR_FULL_LABELS = 9;
 export const MAX_NODES_FOR_INITIALS = 15;
-/** A stage narrower than this has no space for labels beside the circle of nodes. */
+/** If the cluster view is narrower than this, labels do not fit beside the circle of nodes. */
 export const NARROW_STAGE_WIDTH_PX = 560;
 /** With this many nodes or more, the layout is tighter and partition gaps take less space. */
 export const MIN_NODES_FOR_COMPACT_LAYOUT = 7;
 
 /**
- * `rows` has the name and log above the badge and belief. `short` has the name and belief above the
- * badge.
+ * The layouts of a node's label. `rows` has the name and log above the term and believed leader.
+ * `short` has the name and believed leader above the term.
  */
 export type NodeLabelFormat = 'rows' | 'short' | 'line' | 'name' | 'small';
 
@@ -25,21 +25,24 @@ export interface NodeLabelSize {
   readonly h: number;
 }
 
-/** The preferred node label size at each level of detail, which depends on the cluster size. */
+/** The preferred size of a node's label. Larger clusters use less detailed, smaller labels. */
 export const LABEL_SIZE_BY_DETAIL: { readonly [D in LabelDetailLevel]: NodeLabelSize } = {
   words: { form: 'rows', w: 108, h: 44 },
   initials: { form: 'short', w: 66, h: 42 },
   dots: { form: 'line', w: 92, h: 24 },
 };
-/** A shorter label for narrow stages, where labels go above and below the circle. */
+/**
+ * The size of a node's label on narrow screens, where labels go above and below the circle of
+ * nodes.
+ */
 export const NARROW_LABEL_SIZE: NodeLabelSize = { form: 'rows', w: 84, h: 42 };
 /**
- * An even shorter label for narrow stages with many nodes. The label goes beside the node, with the
- * belief on the name's line.
+ * The size of a node's label on narrow screens with many nodes. The node's name and its believed
+ * leader share one line.
  */
 export const COMPACT_LABEL_SIZE: NodeLabelSize = { form: 'short', w: 66, h: 42 };
 export const NAME_ONLY_LABEL_SIZE: NodeLabelSize = { form: 'name', w: 36, h: 22 };
-/** A small, muted name for the nodes of a large cluster that have no notable role at the moment. */
+/** The size of the name-only label that ordinary nodes get in a large cluster. */
 export const SMALL_LABEL_SIZE: NodeLabelSize = { form: 'small', w: 28, h: 16 };
 
 export function getDetailLevelForNodeCount(count: number): LabelDetailLevel {

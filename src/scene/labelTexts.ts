@@ -1,13 +1,21 @@
-/** The texts in a node's label. The short forms are for tight spaces, and the legend explains them. */
+/**
+ * Formats the texts in a node's label. Each text has a short form for tight spaces, which the
+ * legend explains.
+ */
 import type { BeliefMark, TallyMark } from './types';
 
-/** The short form is drawn after an arrow. */
+/**
+ * Formats the leader that a node follows. The short form is only the leader's name, which is drawn
+ * after an arrow.
+ */
 export function formatBelief({ leader }: BeliefMark, isShort: boolean): string {
   if (isShort) return leader ?? '?';
   return leader === null ? 'no leader' : `follows ${leader}`;
 }
 
-/** Avoids a slash, because "2/3" reads as two thirds. */
+/**
+ * Formats votes received and votes needed. A slash is avoided, because "2/3" reads as two thirds.
+ */
 export function formatTally({ have, need }: TallyMark, isShort: boolean): string {
   return isShort ? `${have} of ${need}` : `has ${have}, needs ${need}`;
 }

@@ -1,6 +1,6 @@
 /**
- * Tests the support tally and fill of a leader's crown, and the label of a node that has voted but
- * has no leader yet.
+ * Tests how a leader's supporter count and crown are drawn, and how a node is labeled after voting
+ * but before it knows the leader.
  */
 import { describe, expect, it } from 'vitest';
 import { buildLegend } from './buildLegend';
@@ -25,7 +25,7 @@ const describeLeaders = (scene: StageScene): readonly string[] =>
       `${seated ? 'leads' : 'claims'} ${label?.tally ? `${label.tally.have}/${label.tally.need}` : ''}`,
   );
 
-/** Yields the scene after each event in a time range. */
+/** Yields the cluster view's drawing data after each event in a time range. */
 function* scenesBetween(session: Session, fromUs: number, toUs: number): Generator<StageScene> {
   session.seekUs(toUs);
   const last = session.playhead.event;

@@ -1,7 +1,9 @@
-/** The keys of all marks that the legend can explain. Each key also identifies the entry's text. */
+/**
+ * Defines an ID for each symbol that the legend can explain. The ID also selects the entry's text.
+ */
 import type { NodeKindGlyph } from '../engine/protocol';
 
-/** A kind of mark that the legend can explain. */
+/** Identifies a symbol that the legend can explain. */
 export type LegendKey =
   | 'leader'
   | 'claims'

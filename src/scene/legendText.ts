@@ -1,25 +1,33 @@
 /**
- * Formats the text of a legend entry, using the algorithm's own wording or else the generic wording
- * for its leadership rule.
+ * Formats the text of a legend entry. An algorithm's own wording takes priority over the generic
+ * wording.
  */
 import type { Algorithm } from '../engine/protocol';
 import type { LegendContent } from './buildLegend';
 import type { LegendKey } from './legendKey';
 import type { SceneViewOptions } from './types';
 
-/** Marks whose legend text an algorithm can override with a `mark.<key>` text. */
+/** The legend entries that an algorithm can reword by defining a `mark.<key>` translation. */
 const OVERRIDABLE_KEYS: readonly LegendKey[] = ['leader', 'claims', 'spent', 'danger', 'cells'];
 
-/** Maximum number of message initials that one entry spells out. */
+/** Maximum number of abbreviated message names that one legend entry explains. */
 const MAX_INITIALS_PER_ENTRY = 3;
 
-/** With more message types than this drawn as ticks, the entry uses its generic label. */
+/**
+ * The legend entry for routine messages lists up to this many message types. With more types, it
+ * uses a generic label.
+ */
 const MAX_TICK_TYPES = 3;
 
-/** The explanation that follows a term, in parentheses or after a colon. */
+/**
+ * Matches the explanation at the end of a legend text, which starts with a parenthesis or a colon.
+ */
 const DETAILS = /( \(|: ).*/;
 
-/** `translateUi` looks up the app's texts, and `translateAlgorithm` the algorithm's. */
+/**
+ * Returns the text of a legend entry. `translateUi` looks up the app's texts, and
+ * `translateAlgorithm` looks up the algorithm's texts.
+ */
 export function formatLegendEntry(
   key: LegendKey,
   { legendWords, legendLetters, areClaimsStale }: LegendContent,
@@ -39,7 +47,7 @@ export function formatLegendEntry(
   }
   const hasOverride = OVERRIDABLE_KEYS.includes(key) && `mark.${key}` in presentation.texts.en;
   const textKeys = legendWords[key] ?? (hasOverride ? `mark.${key}` : '');
-  // Marks that look the same can have several meanings, stored as space-separated text keys.
+  // One symbol can have several meanings, which are stored as space-separated translation keys.
   const meanings = textKeys === '' ? [] : [...new Set(textKeys.split(' ').map(label).map(shorten))];
   if (key === 'tick' && meanings.length > MAX_TICK_TYPES) return translateUi('legend.tick');
   if (meanings.length > 0) return meanings.join(translateUi('legend.or'));

@@ -1,7 +1,6 @@
 /**
- * Looks up and caches the appearance of messages, and decides which routine messages are drawn as
- * ticks. The narration module decides which messages are significant, so the stage, playback pace
- * and step list agree.
+ * Looks up and caches how each message is drawn. The narration module decides which messages are
+ * routine, so that the cluster view, playback speed and event list agree.
  */
 import type { AnyMessage, MessageStyle } from '../engine/protocol';
 import type { InFlightMessage, RunView } from '../session/types';
@@ -41,7 +40,10 @@ interface AppearanceCache {
 }
 
 const cacheByRun = new WeakMap<RunView, AppearanceCache>();
-/** The cache is reset above this size. Evicted messages are recovered by replay. */
+/**
+ * The cache is cleared when it exceeds this many messages. Evicted messages can be recovered by
+ * replaying the run.
+ */
 const MAX_CACHE_SIZE = 20_000;
 
 function getRunCache(run: RunView): Map<number, MessageAppearance> {
@@ -63,7 +65,10 @@ export function getInFlightMessageAppearance(
   return found;
 }
 
-/** Returns the appearance of any message sent so far, from the cache or else by replay. */
+/**
+ * Returns the appearance of any message sent so far. If it is not cached, the run is replayed to
+ * recover the message.
+ */
 export function getSentMessageAppearance(run: RunView, sent: number): MessageAppearance {
   const cache = getRunCache(run);
   let found = cache.get(sent);

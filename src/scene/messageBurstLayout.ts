@@ -1,8 +1,8 @@
 /**
- * Chooses the detail level and a route for each message in a burst, so that none hides another. A
- * burst is a chain of significant messages whose flights overlap in time. Layout uses the flights
- * as planned at send time, so detail can drop when more messages are sent but never rises
- * mid-flight. The levels are full labels, initials and dots.
+ * Chooses a route and a label size (full label, initial or dot) for each in-flight message, so that
+ * no message hides another. Non-routine messages whose flights overlap in time are laid out
+ * together, as a "burst". Only what was known at send time is used, so a label can shrink in flight
+ * but never grows.
  */
 import type { Micros } from '../engine/protocol';
 import { wasNotableWhenSent } from '../narration/notableEvents';
@@ -26,19 +26,18 @@ import type { LabelDetailLevel, SceneViewOptions } from './types';
 /** With more messages than this in flight at once, all are drawn as dots. */
 export const MAX_MESSAGE_PILLS = 60;
 /**
- * Under continuous traffic, message layout considers only the last one or two blocks of this many
- * sent messages. The starting point stays fixed for a whole block, which keeps the layout stable
- * between frames.
+ * Under continuous traffic, only recent messages are laid out. The cutoff advances in blocks of
+ * this many messages, which keeps the layout stable between frames.
  */
 const SEND_BLOCK_SIZE = 64;
-/** Limit on the routes tried for the messages that one event sent. */
+/** Maximum number of routes to try when laying out the messages sent by one event. */
 const MAX_ROUTE_ATTEMPTS = 300;
 /** Fraction of its flight time that a message takes to move aside for an oncoming message. */
 const YIELD_FRACTION = 0.15;
 
 export interface MessageBurstLayout {
   readonly detail: LabelDetailLevel;
-  /** Routes of the messages drawn as pills, by send index. */
+  /** The route of each labeled message, keyed by the message's index in send order. */
   readonly runs: ReadonlyMap<number, MessageRouteAssignment>;
 }
 
@@ -76,8 +75,7 @@ function countSendsAtPlayhead(run: RunView): number {
 }
 
 /**
- * Returns the non-routine messages of the current burst (a chain of messages whose flights overlap
- * in time), in send order.
+ * Returns the latest series of non-routine messages whose flights overlap in time, in send order.
  */
 function getBurstMessages(run: RunView, all: boolean): readonly BurstMessage[] {
   const members: BurstMessage[] = [];
@@ -102,7 +100,7 @@ interface UnroutedMessage {
   readonly choices: readonly MessageRoute[];
 }
 
-/** Assigns routes to the messages of a burst, one event at a time in send order. */
+/** Assigns non-overlapping routes to in-flight messages, in the order that they were sent. */
 class RouteSolver {
   readonly runs = new Map<number, RoutedMessage>();
   /** Number of messages for which no free route was found. */
@@ -208,7 +206,7 @@ class RouteSolver {
   }
 }
 
-/** True if the pill lies entirely on its own side of the link. */
+/** True if a message's label stays entirely on its own side of the link's center line. */
 function isOnOwnSide({ path, w, h, shift }: MessageRoute): boolean {
   return shift >= getHalfExtentAcrossPath(path, w, h) - path.side - 0.5;
 }
@@ -224,9 +222,9 @@ function groupBySendEvent(members: readonly BurstMessage[]): readonly (readonly 
 }
 
 /**
- * Lays out overlapping messages incrementally, event by event. All messages get full labels while
- * they fit. From the first event at which they do not, all get initials, and any that still do not
- * fit become dots. This keeps messages of one kind labeled consistently.
+ * Lays out in-flight messages incrementally. All messages get full labels until one does not fit.
+ * Then all switch to initials, so that labels stay consistent, and any message that still does not
+ * fit becomes a dot.
  */
 class BurstPlanner {
   /** Send indexes of the messages laid out so far. */
@@ -261,7 +259,7 @@ class BurstPlanner {
 
 const DOTS_ONLY: MessageBurstLayout = { detail: 'dots', runs: new Map() };
 
-/** True if more than `MAX_MESSAGE_PILLS` messages were in flight at any send. */
+/** True if more than `MAX_MESSAGE_PILLS` of these messages were ever in flight at once. */
 function hasTooManyInFlight(members: readonly BurstMessage[]): boolean {
   if (members.length <= MAX_MESSAGE_PILLS) return false;
   return members.some(({ sentUs }, index) => {
@@ -283,8 +281,8 @@ export interface CachedBurstLayout {
 }
 
 /**
- * Assigns non-overlapping routes to the messages in flight at the playhead, with labels no more
- * detailed than `maxDetail`. Routes avoid the waiting messages in `queues`.
+ * Assigns non-overlapping routes to the messages in flight at the playhead. `maxDetail` limits the
+ * length of their labels. Routes avoid the waiting messages in `queues`.
  */
 export function layoutMessageBurst(
   run: RunView,

@@ -1,6 +1,6 @@
 /**
- * Tests whether two message pills would overlap on screen, based on their flights as planned at
- * send time.
+ * Tests whether two labeled messages would overlap on screen, based on the arrival times expected
+ * when they were sent.
  */
 import type { NodeId, Micros } from '../engine/protocol';
 import type { MessageAppearance } from './messageAppearance';
@@ -8,10 +8,16 @@ import type { MessageRoute } from './messageRoutes';
 import { getMessageCenter } from './messageRoutes';
 import type { LabelDetailLevel, Point } from './types';
 
-/** Pill corners may overlap by this many px, so that outlines can touch but text cannot. */
+/**
+ * Two message labels may overlap horizontally by this many px, so their outlines can touch but
+ * their text cannot.
+ */
 const ALLOWED_OVERLAP_X = 7;
 const ALLOWED_OVERLAP_Y = 4;
-/** The due time of a message that is held until the user releases it. */
+/**
+ * A placeholder arrival time, meaning "never", for a message that is held until the user releases
+ * it.
+ */
 export const HELD_MESSAGE_DUE_US = Number.MAX_SAFE_INTEGER;
 
 export type PillDetailLevel = Exclude<LabelDetailLevel, 'dots'>;
@@ -29,11 +35,11 @@ export interface BurstMessage {
 }
 
 /**
- * A message's route. Starting at `sinceUs`, the message moves from `before` to `route` over
- * `overUs`.
+ * The route assigned to a message. When the route changes, the message eases from `before` to
+ * `route`, starting at `sinceUs` and taking `overUs`.
  */
 export interface MessageRouteAssignment {
-  /** Whether the pill shows a full label or an initial. */
+  /** Whether the message shows its full label or only an initial. */
   readonly detail: PillDetailLevel;
   readonly route: MessageRoute;
   readonly before: MessageRoute;
@@ -45,7 +51,7 @@ export interface RoutedMessage extends MessageRouteAssignment {
   readonly member: BurstMessage;
 }
 
-/** Returns the pill's center at a given time on its planned flight. */
+/** Returns the expected screen position of a message's center at a given time. */
 function getCenterAt({ member, route }: RoutedMessage, us: Micros): Point {
   const share = (us - member.sentUs) / Math.max(1, member.dueUs - member.sentUs);
   return getMessageCenter(route, route.first + share * (route.last - route.first));
@@ -69,7 +75,7 @@ function findOverlapInterval(
   return low < high ? [low, high] : null;
 }
 
-/** True if two pills overlap at any time when both are scheduled to be in flight. */
+/** True if two message labels would overlap on screen at any time while both are in flight. */
 export function doMessagesCollide(a: RoutedMessage, b: RoutedMessage): boolean {
   // A moving message stops behind held messages on its own path, so it cannot collide with them.
   const isEitherHeld =

@@ -1,6 +1,6 @@
 /**
- * Tests that each kind of dropped message gets its own mark at the right place and time, in both
- * playback directions, and never early.
+ * Tests that each kind of dropped message gets the right icon, at the right place and time, whether
+ * playing forward or backward.
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { SentMessageRecord } from '../engine/protocol';
@@ -12,7 +12,7 @@ import { doesSegmentIntersectBox } from './geometry';
 import { createTestSession, createTestViewOptions } from './testing/fixtures';
 import type { MessageDropMark, MessageDrawingData, Point, StageScene } from './types';
 
-/** All tests share one cache, as the scenes of a real stage do. */
+/** All tests share one cache, just as consecutive frames do in the app. */
 const cache = createSceneCache();
 
 const VIEW = createTestViewOptions({ messages: 'all' });

@@ -1,7 +1,7 @@
 /**
- * Marks recently dropped messages where they ended: at a partition, at the receiver's rim, or
- * mid-link for a random loss. The trace is read backward from the playhead, so a drop is never
- * shown early.
+ * Builds the icons that show where messages were recently dropped: at a partition, at the receiver,
+ * or midway for a random loss. Only events before the playhead are read, so a drop is never shown
+ * early.
  */
 import type { MessageDeliveryStatus, NodeId, Micros } from '../engine/protocol';
 import type { RunView } from '../session/types';
@@ -11,9 +11,12 @@ import { getCutLinksChanges, computeMessageProgress } from './messageProgress';
 import type { CutLinksChange } from './messageProgress';
 import type { MessageDropKind, MessageDropMark } from './types';
 
-/** A drop mark stays visible for this multiple of the mean network delay. */
+/** The icon for a dropped message stays visible for this multiple of the mean network delay. */
 const VISIBLE_DELAY_FACTOR = 1.2;
-/** Limits the backward scan, so that a message storm cannot slow down a frame. */
+/**
+ * Maximum number of past events searched for dropped messages, so that heavy traffic cannot slow
+ * down a frame.
+ */
 const MAX_EVENTS_SCANNED = 2000;
 const MAX_DROP_MARKS = 120;
 
@@ -61,12 +64,12 @@ function getProgressAtDrop(
   }
 }
 
-/** Returns how long a drop mark stays visible, in simulated time. */
+/** Returns how long the icon for a dropped message stays visible, in simulated time. */
 export function getDropMarkDurationUs(run: RunView): Micros {
   return Math.max(1, Math.round(run.delayUs.mean * VISIBLE_DELAY_FACTOR));
 }
 
-/** Returns the drop marks that are still visible at the playhead. */
+/** Returns the icons for recently dropped messages that are still visible at the playhead. */
 export function buildMessageDropMarks(
   run: RunView,
   paths: MessagePathCache,

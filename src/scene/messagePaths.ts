@@ -1,35 +1,30 @@
 /**
- * Computes the paths that messages follow on the stage. A path runs from rim to rim, offset from
- * the link's center line so that the two directions never share a lane.
+ * Computes the on-screen paths that messages follow between nodes. Each direction of a link has its
+ * own lane beside the center line, so opposing messages do not overlap.
  */
 import type { NodeId } from '../engine/protocol';
 import type { NodeLayout } from './nodeLayout';
 import { getStopBeforePartitionGap } from './partitionGapGeometry';
 import type { Point } from './types';
 
-/**
- * Distance of a lane from the link's center line in px: normally, on a cramped stage, and for dots.
- */
+/** Default distance between a message's path and the center line of its link, in px. */
 const LANE_OFFSET = 13;
 const LANE_OFFSET_COMPACT = 11;
 const LANE_OFFSET_DOTS = 5;
 /**
- * The maximum sideways offset of a message path, as a fraction of a node's radius including its
- * ring, so that paths still meet small nodes.
+ * Limits a message path's sideways offset to this fraction of a node's outer radius, so that paths
+ * still reach small nodes.
  */
 const MAX_LANE_OFFSET_RATIO = 0.6;
 /**
- * The maximum sideways offset, as a fraction of a node's radius including its ring, when a link's
- * message paths shift to avoid a nearby node.
+ * A message path may shift sideways to avoid a nearby node, by at most this fraction of a node's
+ * outer radius.
  */
 const MAX_DETOUR_OFFSET_RATIO = 0.92;
 /** Gap between a nearby node's ring and the center of a passing message, in px. */
 const PILL_NODE_CLEARANCE = 11;
 
-/**
- * Gap between a nearby node's ring and a passing dot, in px. A path bends by at most
- * `MAX_BEND_RATIO` of its length to keep the gap.
- */
+/** Gap to keep between an unlabeled message and a node that it passes, in px. */
 const DOT_NODE_CLEARANCE = 5;
 const MAX_BEND_RATIO = 0.3;
 
@@ -37,7 +32,7 @@ const MAX_BEND_RATIO = 0.3;
 export interface MessagePath {
   readonly from: NodeId;
   readonly to: NodeId;
-  /** The points where the path leaves the sender's rim and meets the receiver's rim. */
+  /** The point where the path leaves the edge of the sending node. */
   readonly start: Point;
   readonly end: Point;
   /** Direction of travel, from the sender's center to the receiver's. */
@@ -47,23 +42,21 @@ export interface MessagePath {
   /** Unit vector that points away from the link's center line. */
   readonly outX: number;
   readonly outY: number;
-  /** Distance from the line midway between the link's two lanes, in px. */
+  /** Sideways distance of this path from the midline between the link's two directions, in px. */
   readonly side: number;
   readonly length: number;
   /**
    * Outward bend at the path's midpoint to avoid other nodes, in px. Negative values bend inward.
    */
   readonly bow: number;
-  /**
-   * Fraction of the path at which a message stops if the link is cut, just before the drawn gap.
-   */
+  /** Where a message stops if the link is cut, as a fraction of the path's length. */
   readonly partitionLineAt: number;
 }
 
 /**
- * Returns the unit vector from a link's center line to the lane for one direction. Rightward
- * traffic uses the link's right edge and leftward traffic its left edge, so pills that fan out from
- * a node or meet on a link lean away from each other.
+ * Returns the unit vector from a link's center line toward the path for one direction of travel.
+ * Rightward messages keep to the right edge and leftward messages to the left, so that their labels
+ * lean away from each other.
  */
 export function getMessageLaneNormal(ux: number, uy: number): Point {
   const rightward = ux > 1e-9 || (ux >= -1e-9 && uy > 0);
@@ -74,14 +67,14 @@ export function getMessageLaneNormal(ux: number, uy: number): Point {
   return rightward ? { x, y } : { x: -x, y: -y };
 }
 
-/** Returns the distance of a lane from the link's center line in this layout, in px. */
+/** Returns the distance between a message's path and the center line of its link, in px. */
 export function getMessageLaneOffset(plan: NodeLayout): number {
   const preferred =
     plan.detail === 'dots' ? LANE_OFFSET_DOTS : plan.crowded ? LANE_OFFSET_COMPACT : LANE_OFFSET;
   return Math.min(preferred, plan.clearance * MAX_LANE_OFFSET_RATIO);
 }
 
-/** Distance that a vote ring extends beyond a node's clearance radius, in px. */
+/** Extra radius that a node needs for the ring that shows its votes, in px. */
 const VOTE_RING_MARGIN = 6;
 const VOTE_RING_MARGIN_DOTS = 3;
 
@@ -178,8 +171,8 @@ export class MessagePathCache {
   }
 
   /**
-   * Returns the smallest outward shift of both lanes that lets messages clear other nodes, or 0 if
-   * no shift is needed or none works.
+   * Returns how far a link's message paths must shift sideways to avoid other nodes. Returns 0 if
+   * no shift is needed or none helps.
    */
   private computeDetour(
     from: NodeId,

@@ -9,7 +9,7 @@ import { formatMessageName } from '../narration/messageName';
 import type { LabelDetailLevel, SceneViewOptions } from './types';
 
 export const MESSAGE_PILL_FONT_PX = 14;
-/** A value shown on a pill is truncated to this many characters. */
+/** A value shown in a message's label is truncated to this many characters. */
 const MAX_PAYLOAD_CHARS = 4;
 
 type PillDetailLevel = Exclude<LabelDetailLevel, 'dots'>;
@@ -26,7 +26,10 @@ const HORIZONTAL_PADDING: {
   initials: { request: 11, grant: 24, refusal: 28, answer: 12, announce: 18, routine: 10 },
 };
 
-/** Length and thickness of the tick for a routine message, in px. */
+/**
+ * Length and thickness of the short stroke that represents a routine message, such as a heartbeat,
+ * in px.
+ */
 export const MESSAGE_TICK_SIZE = { w: 9, h: 4 } as const;
 
 /**

@@ -1,6 +1,6 @@
 /**
- * Tests that a message moves at constant speed, stops at a cut, continues after a heal and never
- * moves backward.
+ * Tests that a drawn message moves at constant speed, stops at a cut link, continues when the link
+ * is restored, and never moves backward.
  */
 import { describe, expect, it } from 'vitest';
 import { getAlgorithmLibraryEntries } from '../scenario/scenarioLibrary';
@@ -10,7 +10,7 @@ import type { CutLinksChange } from './messageProgress';
 import { getCutLinksChanges, computeMessageProgress } from './messageProgress';
 import { createTestSession, createTestViewOptions } from './testing/fixtures';
 
-/** All tests share one cache, as the scenes of a real stage do. */
+/** All tests share one cache, just as consecutive frames do in the app. */
 const cache = createSceneCache();
 
 const transit = { from: 'n1', to: 'n2', sentUs: 1000, arrivesUs: 2000, partitionLineAt: 0.5 };

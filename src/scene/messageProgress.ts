@@ -11,7 +11,10 @@ import type { RunView } from '../session/types';
 /** The set of directed links that are cut from a given time on. */
 export type CutLinksChange = TimedValue<ReadonlySet<LinkName>>;
 
-/** Returns every change to the set of cut links within the first `events` events, in order. */
+/**
+ * Returns the history of which network links were cut, covering the first `events` events of the
+ * run.
+ */
 export function getCutLinksChanges(run: RunView, events: number): readonly CutLinksChange[] {
   return getRunHistory(run).cuts.changes(events);
 }
@@ -22,7 +25,7 @@ export interface MessageTransit {
   readonly to: NodeId;
   readonly sentUs: Micros;
   readonly arrivesUs: Micros;
-  /** Fraction of the path at which a cut stops the message. */
+  /** Where the message stops if its link is cut, as a fraction of the path's length. */
   readonly partitionLineAt: number;
 }
 

@@ -58,7 +58,7 @@ describe('waiting messages', () => {
         for (const word of scene.nodes.flatMap(getNodeLabelBoxes)) {
           if (mark.form === 'pill') expect(getOverlapArea(word, box)).toBeLessThan(1);
         }
-        // The mark must lie on its path, between the two nodes.
+        // The waiting message must be drawn on its path, between the two nodes.
         const long = Math.hypot(mark.meets.x - mark.leaves.x, mark.meets.y - mark.leaves.y);
         const way = Math.hypot(mark.lineX - mark.leaves.x, mark.lineY - mark.leaves.y);
         expect(way).toBeLessThan(long + 12);

@@ -1,7 +1,7 @@
 /**
- * Lays out messages that have arrived but are waiting, either held by the user or in the inbox of a
- * busy or paused node. They queue along their path, with the first at the receiver's rim, at the
- * highest detail level that fits.
+ * Lays out messages that have arrived but are not yet processed, because the user holds them or the
+ * receiver is busy or paused. They are drawn in a queue in front of the receiver, with the longest
+ * labels that fit.
  */
 import type { InFlightMessage } from '../session/types';
 import { doBoxesOverlap } from './geometry';
@@ -26,17 +26,17 @@ export interface QueuedMessagePosition {
 
 export interface MessageQueueLayout {
   /**
-   * How the waiting messages are labeled: in full, with initials or as dots. If none is waiting,
-   * this is the most detailed level allowed.
+   * How the waiting messages are labeled: in full, with initials or as dots. Defaults to the most
+   * detailed style allowed when no message is waiting.
    */
   readonly detail: LabelDetailLevel;
-  /** Positions by send index. */
+  /** The position of each waiting message, keyed by the message's index in send order. */
   readonly places: ReadonlyMap<number, QueuedMessagePosition>;
 }
 
 /** With more waiting messages than this, all are drawn as dots. */
 const MAX_QUEUED_PILLS = 60;
-/** Gap between two queued pills, in addition to the rear pill's arrow tip, in px. */
+/** Gap between two queued messages, in px, not counting the arrow tip of the rear message. */
 const GAP = 2;
 
 function groupByPath(
@@ -122,7 +122,10 @@ class OccupiedSpace {
   }
 }
 
-/** Lays out every queue as pills at one detail level. Returns null if any queue does not fit. */
+/**
+ * Lays out all waiting messages with the same style of label. Returns null if any queue does not
+ * fit.
+ */
 function layoutAsPills(
   lines: ReadonlyMap<MessagePath, readonly WaitingMessage[]>,
   detail: Exclude<LabelDetailLevel, 'dots'>,
@@ -141,8 +144,8 @@ function layoutAsPills(
 }
 
 /**
- * Lays out every queue as dots. A queue moves back from the rim if other dots are there, and is
- * packed tighter on a short path.
+ * Lays out all waiting messages as unlabeled dots. A queue moves away from the receiver to avoid
+ * other dots, and is packed tighter on a short path.
  */
 function layoutAsDots(
   lines: ReadonlyMap<MessagePath, readonly WaitingMessage[]>,

@@ -1,7 +1,7 @@
 /**
- * Finds routes along a message path for a mark of a given size, from the sender's rim to the
- * receiver's and clear of all other nodes and labels. Routes depend only on the node layout, not on
- * which messages exist.
+ * Finds routes on which a message label of a given size can travel between two nodes without
+ * covering other nodes or their labels. Routes depend only on the node layout, not on other
+ * messages.
  */
 import { distanceToBox, doBoxesOverlap } from './geometry';
 import { getPathBendAt, getNodeKeepOutRadius } from './messagePaths';
@@ -14,12 +14,12 @@ export interface MessageRoute {
   readonly path: MessagePath;
   readonly w: number;
   readonly h: number;
-  /** Outward offset of the mark's center from the path, in px. */
+  /** Sideways offset of the message's center from its path, in px. */
   readonly shift: number;
-  /** Distance of the mark's center along the path at departure and at arrival, in px. */
+  /** Distance along the path at which the message's center starts, in px. */
   readonly first: number;
   readonly last: number;
-  /** Distance from the mark's center to its front, including the arrow tip, in px. */
+  /** Distance from the message's center to the end of its arrow tip, in px. */
   readonly ahead: number;
 }
 
@@ -27,7 +27,10 @@ export interface MessageRoute {
 export const PILL_ARROW_TIP_LENGTH = 10;
 /** Distance between the points at which a route is checked for obstacles, in px. */
 const SAMPLE_STEP = 5;
-/** Minimum length of a route, in px. On a shorter one, the pill would flash rather than move. */
+/**
+ * Minimum length of a route, in px. On a shorter route, a message would appear to flash rather than
+ * move.
+ */
 const MIN_TRAVEL_DISTANCE = 6;
 const BISECTION_STEPS = 14;
 /**
@@ -68,7 +71,7 @@ export function getDistanceToLeadingEdge(
   return Math.min(toX, toY);
 }
 
-/** Returns the center of a mark that is `along` px along its path. */
+/** Returns the center point of a message that has traveled `along` px along its path. */
 export function getMessageCenter(
   { path, shift }: Pick<MessageRoute, 'path' | 'shift'>,
   along: number,
@@ -94,7 +97,10 @@ export function getDistanceAlongRoute(route: MessageRoute, share: number, isCut:
   );
 }
 
-/** Creates the route for a dot or tick, which runs from rim to rim with no sideways shift. */
+/**
+ * Creates the route for an unlabeled message, which runs directly from the sender's edge to the
+ * receiver's.
+ */
 export function createMessageDotRoute(path: MessagePath, size: number): MessageRoute {
   const margin = Math.min(size / 2, path.length / 2);
   return {
@@ -108,7 +114,7 @@ export function createMessageDotRoute(path: MessagePath, size: number): MessageR
   };
 }
 
-/** Transfers a route to a path that has moved during a layout transition. */
+/** Adapts a message's route to its new path while the nodes are moving to new positions. */
 export function moveRouteToPath(route: MessageRoute, path: MessagePath): MessageRoute {
   if (route.path === path) return route;
   const last = Math.max(route.first, route.last + path.length - route.path.length);
@@ -144,8 +150,8 @@ export class MessageRouteFinder {
   }
 
   /**
-   * Returns all unobstructed routes for a mark of this size, best first. The list is empty if the
-   * mark does not fit.
+   * Returns all unobstructed routes for a message label of size `w` by `h`, best first. The list is
+   * empty if the label does not fit.
    */
   getRoutes(path: MessagePath, w: number, h: number): readonly MessageRoute[] {
     const key = `${path.from}>${path.to} ${w} ${h}`;
@@ -159,8 +165,8 @@ export class MessageRouteFinder {
   }
 
   /**
-   * Tries the path itself, then outward shifts until the box clears the link's center line, then
-   * inward shifts.
+   * Searches for unobstructed routes. Tries the path itself first, then positions shifted away from
+   * the link's center line, then positions shifted toward it.
    */
   private find(path: MessagePath, w: number, h: number): readonly MessageRoute[] {
     const lean = Math.max(0, getHalfExtentAcrossPath(path, w, h) - path.side);
@@ -177,7 +183,7 @@ export class MessageRouteFinder {
     const { plan } = this.paths;
     if (plan.tear === null || !areInDifferentPartitions(plan, path.from, path.to))
       return candidates;
-    // The pill must be able to stop on the sender's side of the partition.
+    // If the link is cut, the message must have room to stop on the sender's side of the cut.
     const stop = path.partitionLineAt * path.length;
     return candidates.filter(({ first, ahead }) => first + ahead - PILL_ARROW_TIP_LENGTH <= stop);
   }
@@ -189,7 +195,7 @@ export class MessageRouteFinder {
     if (a === undefined || b === undefined) return null;
     const edge = getDistanceToLeadingEdge(path, w, h, shift);
     const first = this.findStartOffset(path, w, h, shift, a);
-    // The arrow tip may overlap the receiver's ring, but never its disc.
+    // A message's arrow tip may overlap the ring around the receiver, but not the receiver itself.
     const slack = (getNodeKeepOutRadius(plan) - plan.nodeRadius) * 0.6;
     const last = Math.min(
       this.findEndOffset(path, w, h, shift, b),
@@ -240,8 +246,8 @@ export class MessageRouteFinder {
   /** True if the box overlaps no node or label anywhere along the route. */
   private isClear(route: MessageRoute): boolean {
     const { path, w, h, first, last } = route;
-    // A passing pill may come as close as a node's ring. Only at its two ends must it also clear
-    // the vote ring.
+    // A message may pass close to other nodes. The extra space for a vote ring is required only at
+    // the sender and the receiver.
     const { clearance } = this.paths.plan;
     const steps = Math.max(1, Math.ceil((last - first) / SAMPLE_STEP));
     for (let step = 0; step <= steps; step++) {

@@ -1,6 +1,6 @@
 /**
- * Builds the marks for network links. Idle links are drawn faintly in small clusters, cut links
- * break at the partition, and one-way links show their working direction.
+ * Builds the drawing data for network links. Idle links are drawn faintly in small clusters, cut
+ * links have a gap, and one-way links show their working direction.
  */
 import type { NodeId, WorldView } from '../engine/protocol';
 import type { NetworkSettingsState } from '../narration/networkSettingsState';
@@ -14,7 +14,7 @@ import {
 } from './partitionGapGeometry';
 import type { NetworkLinkMark, Point, SceneViewOptions } from './types';
 
-/** Individually cut links are drawn even in clusters of more than 9 nodes, up to this many. */
+/** Maximum number of cut links that are drawn in a cluster of more than 9 nodes. */
 const MAX_CUT_LINKS = 80;
 
 /** Inputs other than node positions and cuts that affect how links are drawn. */
@@ -27,7 +27,7 @@ export interface NetworkLinkMarkOptions {
   readonly picked: SceneViewOptions['pickedLink'];
 }
 
-/** Returns one mark for each node pair whose link should be drawn. */
+/** Returns the drawing data for each visible network link. */
 export function buildNetworkLinkMarks(
   world: WorldView,
   plan: NodeLayout,
@@ -49,7 +49,8 @@ export function buildNetworkLinkMarks(
       const isPicked = picked !== null && picked.includes(a) && picked.includes(b);
       if (isUp && !isPicked && (plan.detail !== 'words' || !idle(a, b))) continue;
       const apart = areInDifferentPartitions(plan, a, b);
-      // Skips the link, because a partition or an isolated node is already shown around the nodes.
+      // Skip links between nodes that never communicate, if the drawing already shows that they are
+      // partitioned or isolated.
       if (!isPicked && strangers(a, b) && (apart || isCutOff(a) || isCutOff(b))) continue;
       if (!isUp && plan.detail !== 'words' && (apart || ++cutCount > MAX_CUT_LINKS)) continue;
       const state = isUp ? 'whole' : isForwardUp === isBackwardUp ? 'cut' : 'oneWay';

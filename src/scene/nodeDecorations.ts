@@ -1,6 +1,6 @@
 /**
- * Converts the values that an algorithm shows on a node into the number inside the node's disc and
- * the small boxes (chips) beside its name.
+ * Converts an algorithm's per-node values, such as tokens and counters, into the number drawn
+ * inside a node and the small boxes beside its name.
  */
 import type { NodeDecoration } from '../engine/protocol';
 import { findNodeDecoration } from './nodeRingMarks';
@@ -16,8 +16,8 @@ export function truncateNodeNumberText(value: number | string): string {
 }
 
 /**
- * Returns the number shown in a node's disc: a resource's fencing number, else the node's token,
- * else its sequence number in a queue.
+ * Returns the number to draw inside a node. The first available value is used: a resource's fencing
+ * number, the node's token, or its sequence number in a queue.
  */
 export function buildNodeNumberMark(
   decorations: readonly NodeDecoration[],
@@ -37,17 +37,20 @@ export function buildNodeNumberMark(
   return { what: 'queue', text: truncateNodeNumberText(queue.number), word: queue.label ?? '' };
 }
 
-/** A disc with a smaller radius (px) fits a glyph or a number, but not both. */
+/** A node with a smaller radius than this (px) has space for an icon or a number, but not both. */
 export const MIN_RADIUS_FOR_ICON_AND_NUMBER = 19;
 
-/** In a small disc, a role glyph takes priority over the number. */
+/**
+ * True if a number can be drawn inside the node. On a small node, the role icon takes priority over
+ * the number.
+ */
 export function isNodeNumberVisible({ up, glyph }: NodeDrawingData, radius: number): boolean {
   return up && (radius >= MIN_RADIUS_FOR_ICON_AND_NUMBER || glyph === 'plain' || glyph === 'keeps');
 }
 
 /**
- * Builds the chips for counters, votes and rejected numbers, in the order that the algorithm lists
- * them.
+ * Builds the small boxes in a node's label that show counters, votes and rejected numbers, in the
+ * algorithm's order.
  */
 export function buildNodeLabelChips(
   decorations: readonly NodeDecoration[],

@@ -1,7 +1,7 @@
 /**
- * Computes node positions: on a circle, in tiers or in a grid, with callers and resources at the
- * sides. During a partition, the groups move apart. The layout is a pure function of the topology,
- * stage and label size, and transitions are applied afterward.
+ * Computes node positions on a circle, in rows or in a grid. Workload nodes, such as customers and
+ * the bank, go at the sides. The layout is a pure function of its inputs, and animation is applied
+ * afterward.
  */
 import type { Presentation, NodeKindPlacement, NodeId } from '../engine/protocol';
 import { getOwnProperty } from '../lib/getOwnProperty';
@@ -42,7 +42,7 @@ import type {
 } from './types';
 
 /**
- * A circle with a smaller radius has no space for full message labels, however wide the stage is.
+ * If the circle of nodes has a smaller radius than this, full message labels do not fit inside it.
  */
 export const MIN_RADIUS_FOR_MESSAGE_LABELS_PX = 160;
 /** Clusters with at least this many nodes may be laid out as a grid. */
@@ -56,7 +56,10 @@ const MIN_CIRCLE_SPACING = 25;
 const SIDE_WIDTH_RATIO = 0.17;
 const MIN_SIDE_WIDTH = 130;
 const MAX_SIDE_WIDTH = 190;
-/** Fraction of the width taken by a side column on a stage that is both narrow and short. */
+/**
+ * Fraction of the width given to a side column of nodes when the drawing area is both narrow and
+ * short.
+ */
 const SHORT_STAGE_SIDE_RATIO = 0.24;
 /**
  * Above this width-to-height ratio, a narrow stage has more space at its sides than above and
@@ -65,20 +68,21 @@ const SHORT_STAGE_SIDE_RATIO = 0.24;
 const SHORT_STAGE_ASPECT_RATIO = 1.4;
 const EDGE_ROW_HEIGHT_RATIO = 0.2;
 /**
- * Fraction of the stage height for a row of workload nodes when there is only one such row, which
- * leaves space for labels.
+ * Fraction of the height given to a row of workload nodes, such as customers, when it is the only
+ * such row.
  */
 const SINGLE_EDGE_ROW_HEIGHT_RATIO = 0.27;
 /**
- * A row with this few nodes has its labels beside the nodes, and needs only `COMPACT_ROW_HEIGHT`
- * px.
+ * A row with at most this many nodes has its labels beside the nodes, so it needs only
+ * `COMPACT_ROW_HEIGHT` px.
  */
 const MAX_NODES_IN_COMPACT_ROW = 2;
 const COMPACT_ROW_HEIGHT = 58;
 /** Space between the resource column and the right edge of a wide stage. */
 const RESOURCE_MARGIN_PX = 40;
 /**
- * Fraction of the stage height taken by each of the two rows: a service's servers and its clients.
+ * A coordination service's servers and clients are drawn in two rows. Each row takes this fraction
+ * of the height.
  */
 const TIER_HEIGHT_RATIO = 0.42;
 
@@ -86,9 +90,9 @@ const TIER_HEIGHT_RATIO = 0.42;
 export interface ClusterTopology {
   /** All node IDs, in list order. */
   readonly ids: readonly NodeId[];
-  /** The nodes of the main region, in ring or queue order. */
+  /** The nodes in the central area of the layout, in ring or queue order. */
   readonly main: readonly NodeId[];
-  /** The region of every node that is not in the main region. */
+  /** The screen region of each node that is outside the central area. */
   readonly places: ReadonlyMap<NodeId, NodeKindPlacement>;
   readonly groups: readonly (readonly NodeId[])[];
   readonly layout: Presentation['layout'];
@@ -98,10 +102,13 @@ export interface ClusterTopology {
 export interface NodeLayout {
   readonly detail: LabelDetailLevel;
   readonly center: Point;
-  /** Radius of the cluster circle. For tiers and grids, half of the stage's shorter side. */
+  /**
+   * Radius of the circle of nodes. In row and grid layouts, this is half of the drawing area's
+   * shorter side.
+   */
   readonly radius: number;
   readonly nodeRadius: number;
-  /** Radius around a node that is reserved for its ring. */
+  /** Radius reserved for a node, including the timer ring around it. */
   readonly clearance: number;
   readonly narrow: boolean;
   /**
@@ -114,12 +121,16 @@ export interface NodeLayout {
   readonly positions: ReadonlyMap<NodeId, Point>;
   /** For each node, a unit vector that points away from the message area. */
   readonly outward: ReadonlyMap<NodeId, Point>;
-  /** Each node's partition group. A node that can reach several groups has no entry. */
+  /**
+   * Maps each node to the index of its side of a network partition. A node that can reach several
+   * sides has no entry.
+   */
   readonly groupOf: ReadonlyMap<NodeId, number>;
   readonly groups: number;
   readonly tear: PartitionGapMark | null;
   /**
-   * True if there is a partition but the nodes stay in place, so background tints show the groups.
+   * True if a network partition is shown with background colors, instead of by moving the nodes
+   * apart.
    */
   readonly tinted: boolean;
 }
@@ -146,8 +157,8 @@ function getNodesInRegion(topology: ClusterTopology, place: NodeKindPlacement): 
 }
 
 /**
- * Divides the stage into side regions for callers and resources, and tiers for a service and its
- * clients.
+ * Divides the drawing area into regions for workload nodes, a coordination service's servers, and
+ * its clients.
  */
 function computeRegions(topology: ClusterTopology, width: number, height: number): Regions {
   let main: Box = { x: 0, y: 0, w: width, h: height };
@@ -202,14 +213,20 @@ interface CircularLayout {
   readonly center: Point;
   /** Width-to-height ratio of the circle. */
   readonly wide: number;
-  /** Set when a large ring on a short stage is stretched into an ellipse. */
+  /**
+   * The node positions on an ellipse, used when a large ring must fit a short drawing area.
+   * Otherwise null.
+   */
   readonly oval: ReturnType<typeof distributePointsOnEllipse> | null;
 }
 
 /** Maximum node radius on an ellipse, as a fraction of the spacing between nodes. */
 const ELLIPSE_NODE_RADIUS_RATIO = 0.4;
 
-/** Returns the circle for the main region, or null if its nodes are laid out in rows. */
+/**
+ * Returns the circle on which the cluster's nodes are placed, or null if the nodes are laid out in
+ * rows.
+ */
 function computeCircularLayout(
   topology: ClusterTopology,
   box: Box,
@@ -225,8 +242,8 @@ function computeCircularLayout(
   const close =
     count >= MIN_NODES_FOR_GRID && getCircleNodeSpacing(circle, count) < MIN_CIRCLE_SPACING;
   if (!close) {
-    // Stretches the circle when labels would not fit between neighbors: with seven or more nodes,
-    // or on the short stage of presentation mode.
+    // The circle may be stretched into an ellipse to make space for labels. This applies with seven
+    // or more nodes, and in presentation mode.
     const canStretch =
       topology.layout === 'circle' && detail === 'words' && box.w >= NARROW_STAGE_WIDTH_PX;
     const wide =
@@ -243,7 +260,7 @@ function computeCircularLayout(
   return { circle: { radius: circle.radius, nodeRadius }, center, wide: 1, oval };
 }
 
-/** Lays out all nodes that are not on the circle: tiers, side regions and the grid. */
+/** Lays out the nodes that go in rows, columns or a grid instead of on the circle. */
 function computeRowLayouts(
   topology: ClusterTopology,
   regions: Regions,
@@ -282,7 +299,6 @@ interface PositionMaps {
   readonly outward: Map<NodeId, Point>;
 }
 
-/** Places the main region's nodes around the circle. */
 function placeOnCircle(
   topology: ClusterTopology,
   { circle, center, wide, oval }: CircularLayout,
@@ -308,9 +324,9 @@ function placeOnCircle(
 }
 
 /**
- * Computes all node positions for a given label size. A partition moves the groups apart. In row
- * layouts, with any manually placed node, or if moving would reorder a ring, the nodes stay in
- * place and the groups are tinted instead.
+ * Computes all node positions for a given label size. A network partition normally moves its sides
+ * apart. The sides are colored instead if the nodes are in rows, a node was placed manually, or
+ * moving would reorder a ring.
  */
 export function computeNodeLayout(
   topology: ClusterTopology,
@@ -416,8 +432,8 @@ export function interpolateNodePositions(
 }
 
 /**
- * Returns the nearest point that is at least `margin` px inside the stage and outside the area
- * reserved on the right.
+ * Returns the nearest point that is at least `margin` px inside the cluster view, excluding the
+ * space reserved for the side panel.
  */
 export function clampToStage(
   { x, y }: Point,

@@ -1,6 +1,6 @@
 /**
- * Tests every layout with 1 to 50 nodes on stages of every shape, including short ones. No label is
- * covered or clipped, clusters of up to 15 nodes are fully labeled, and nodes do not touch.
+ * Tests every node layout with 1 to 50 nodes at many screen sizes. Nodes must not touch, labels
+ * must not be covered or clipped, and clusters of up to 15 nodes must be fully labeled.
  */
 import { describe, expect, it } from 'vitest';
 import type { Presentation } from '../engine/protocol';
@@ -28,7 +28,8 @@ const KINDS: NonNullable<Presentation['kinds']> = {
 };
 
 /**
- * Returns a view of the run with another layout. In tiers, a third of the nodes form the service.
+ * Wraps a run so that it uses the given node layout. In the `tiers` layout, a third of the nodes
+ * act as servers.
  */
 function withLayout(run: RunView, layout: Presentation['layout']): RunView {
   const replicas = Math.min(5, Math.ceil(run.world.ids.length / 3));
@@ -47,7 +48,10 @@ function withLayout(run: RunView, layout: Presentation['layout']): RunView {
   });
 }
 
-/** Ignores small hit areas when the stage is too cramped for any layout to avoid them. */
+/**
+ * Filters out reports of small click targets when the screen is too cramped for any layout to avoid
+ * them.
+ */
 function ignoreUnavoidable(
   scene: StageScene,
   found: readonly string[],

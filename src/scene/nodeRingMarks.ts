@@ -1,7 +1,6 @@
 /**
- * Chooses the one ring drawn around a node. In order of priority: votes, lease, time window, arc,
- * countdown. Remaining time is measured on the clock that the timer runs on, using only the state
- * at the playhead.
+ * Chooses what the ring around a node shows. Votes take priority, then leases, then timers.
+ * Remaining time is measured on the timer's own clock, using only the state at the playhead.
  */
 import type { NodeView, NodeDecoration, TimerView, Micros } from '../engine/protocol';
 import { getRemainingUs, findNodeTimer } from '../narration/remainingTime';
@@ -11,8 +10,8 @@ import type { NodeRingMark, VoteSegmentMark } from './types';
 
 const TOP_ANGLE = -0.25 * TAU;
 /**
- * If the holder's lease outlasts the service's by less than this fraction, the difference is too
- * small to draw.
+ * A holder may trust its lease for longer than the lock service does. The excess is drawn only if
+ * it is at least this fraction of the ring.
  */
 const MIN_DANGER_FRACTION = 0.004;
 
@@ -32,9 +31,9 @@ function getRemainingFraction(remainingUs: Micros | null, totalUs: Micros): numb
 }
 
 /**
- * Returns the duration that a full circle represents. Timers with the same name share a scale, so a
- * shorter arc expires sooner. The scale is the longest detection timeout or, for much shorter waits
- * such as a ping reply, the longest such wait.
+ * Returns the duration that a full countdown ring represents. Timers with the same name share a
+ * scale, so their arcs are comparable. The scale is the longest failure detection timeout, except
+ * that much shorter waits, such as for a ping reply, use their own maximum.
  */
 function getCountdownScaleUs(context: NodeMarkContext, timer: TimerView): Micros {
   const longest = context.longestUs.get(timer.name) ?? 0;
@@ -45,10 +44,9 @@ function getCountdownScaleUs(context: NodeMarkContext, timer: TimerView): Micros
 const MAX_VOTE_SEGMENTS = 15;
 
 /**
- * Builds a ring with one segment per voter, in the same order as the nodes on the stage. With many
- * voters it is a gauge instead, which fills clockwise from the top toward a notch at the quorum.
- * The two are never combined, because a gauge beside the segments of n1 and n2 would suggest that
- * those two had voted.
+ * Builds the ring that shows a candidate's votes, with one segment per voter in on-screen order.
+ * With many voters, the ring is a gauge that fills toward the quorum. The two styles are never
+ * mixed, because the gauge would suggest that particular nodes had voted.
  */
 function buildVoteRing(decoration: DecorationOfKind<'voters'>, named: boolean): NodeRingMark {
   const count = Math.max(1, decoration.voters.length);
@@ -137,7 +135,10 @@ function buildDecorationRing(
   }
 }
 
-/** Shows the remaining time on the node that is delaying a leadership takeover. */
+/**
+ * Builds a ring that shows how much longer this node's lease or delay blocks a new leader from
+ * taking over.
+ */
 function buildTakeoverDelayRing(context: NodeMarkContext, node: NodeView): NodeRingMark | null {
   if (context.held === null) return null;
   const { until, wholeUs, label } = context.held;

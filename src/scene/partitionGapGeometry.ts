@@ -1,13 +1,13 @@
 /**
- * Finds where a line between two nodes crosses the partition gap. Blocked messages stop there, and
- * cut links end there.
+ * Finds where a line between two nodes crosses the gap drawn for a network partition. Blocked
+ * messages are drawn stopping there.
  */
 import { findSegmentIntersection } from './geometry';
 import type { Point, PartitionGapMark } from './types';
 
 /**
- * A cut link breaks at its midpoint if no partition gap crosses it, as with single cuts or nodes
- * that stay in place.
+ * A cut link is drawn with its break at the midpoint, unless the gap of a network partition crosses
+ * the link.
  */
 export const DEFAULT_LINK_CUT_FRACTION = 0.5;
 

@@ -1,6 +1,6 @@
 /**
- * The partition tool's geometry: which links a stroke crosses, whether it splits the cluster into
- * groups, and which command it produces. Pointer handling is in the UI.
+ * Geometry for the partition tool, with which the user draws a line across network links to cut
+ * them. Finds the links that the line crosses and the resulting command.
  */
 import type { NodeId, WorldView } from '../engine/protocol';
 import type { CommandAction } from '../scenario/types';
@@ -11,8 +11,8 @@ type NodePair = readonly [NodeId, NodeId];
 type Connectivity = Pick<WorldView, 'ids' | 'linked'>;
 
 /**
- * Returns the groups of nodes that stay connected in both directions after the given pairs are cut,
- * in list order.
+ * Returns the sets of nodes that can still communicate in both directions after the given links are
+ * cut, in list order.
  */
 export function findConnectedGroups(
   world: Connectivity,
@@ -56,8 +56,8 @@ function isLeftOfStroke(points: readonly Point[], p: Point): boolean {
 }
 
 /**
- * Returns the pairs that a `cut` command with these two lists would cut, since the command affects
- * every pair between them.
+ * Returns every pair with one node from each list. A `cut` command on the two lists affects all of
+ * these pairs.
  */
 function getPairsBetween(
   world: Connectivity,
@@ -71,7 +71,10 @@ function getPairsBetween(
   );
 }
 
-/** True if a group contains cut links, which a `partition` command would restore. */
+/**
+ * True if a link is cut between two nodes on the same side of a partition. A `partition` command
+ * would restore that link.
+ */
 function hasCutsWithinGroups(world: Connectivity): boolean {
   return findConnectedGroups(world, []).some((group) =>
     group.some((a) => group.some((b) => a !== b && !world.linked(a, b))),
@@ -109,7 +112,8 @@ export function previewPartitionStroke(
 }
 
 /**
- * Returns the `partition` or `cut` command for a finished stroke, or null if it crossed no link.
+ * Converts a line that the user drew into a `partition` or `cut` command. Returns null if the line
+ * crossed no link.
  */
 export function getPartitionCommandForStroke(
   world: Connectivity,

@@ -1,6 +1,6 @@
 /**
- * Positions a toolbar, menu or card next to its anchor on the stage. The popover avoids the anchor,
- * the anchor's label and the path it affects, and covers as little else as possible.
+ * Positions a popover, such as a menu, next to the node, link or message that it belongs to (its
+ * anchor). The popover avoids covering the anchor, and covers as little else as possible.
  */
 import { distanceToBox, getOverlapArea, doesSegmentIntersectBox } from './geometry';
 import { getNodeLabelBoxes } from './boundingBoxes';
@@ -13,8 +13,8 @@ export const POPOVER_GAP_PX = 10;
 /** Beyond this distance, a popover no longer looks attached to its anchor. */
 const MAX_ANCHOR_DISTANCE_PX = 22;
 /**
- * A message's card may be farther away, because the highlighted message identifies it. This lets
- * the card avoid the cluster circle.
+ * Maximum distance between a message and its popover. The message is highlighted, so the popover
+ * can be far enough away to avoid covering the cluster.
  */
 const MAX_MESSAGE_DISTANCE_PX = 180;
 const TEXT_PADDING_PX = 4;
@@ -25,7 +25,7 @@ interface Disc extends Point {
   readonly r: number;
 }
 
-/** The stage element that a popover belongs to, described as placement constraints. */
+/** Describes where a popover may go relative to the node, link or message that it belongs to. */
 export interface PopoverAnchor {
   /** The popover is placed next to the nearest of these shapes. */
   readonly near: { readonly discs: readonly Disc[]; readonly boxes: readonly Box[] };
@@ -33,27 +33,28 @@ export interface PopoverAnchor {
   readonly clear: { readonly discs: readonly Disc[]; readonly boxes: readonly Box[] };
   /** Line segments that the popover avoids if possible. */
   readonly ways: readonly (readonly [Point, Point])[];
-  /** The preferred maximum distance from the anchor in px, and the cost per px of distance. */
+  /** The preferred maximum distance between the popover and its anchor, in px. */
   readonly far: number;
   readonly perPx: number;
 }
 
 /**
- * The area available to a popover: the stage minus any open panel, plus the space below the stage
- * if needed.
+ * The area in which a popover may be placed. It excludes any open panel, and may extend below the
+ * cluster view.
  */
 export interface PopoverBounds {
   readonly width: number;
   readonly height: number;
 }
 
-/** A popover position and its cost. Compare costs to choose between popover shapes. */
+/** A popover position with a penalty score. A lower `cost` is better. */
 export interface PopoverPosition extends Point {
   readonly cost: number;
 }
 
 /**
- * Distance settings for anchors that are not highlighted, so the popover must be directly adjacent.
+ * Distance limits that keep a popover directly beside its anchor, used when the anchor is not
+ * highlighted.
  */
 const ADJACENT = { far: MAX_ANCHOR_DISTANCE_PX, perPx: 24 } as const;
 
@@ -119,8 +120,8 @@ export function createLinkPopoverAnchor(
 }
 
 /**
- * Anchors a popover to a message. The path to the receiver stays clear, because the message takes
- * effect there.
+ * Anchors a popover to a message. The popover avoids the message's path to the receiver, where the
+ * message takes effect.
  */
 export function createMessagePopoverAnchor(
   scene: StageScene,
@@ -264,7 +265,10 @@ export function placePopover(
   return best;
 }
 
-/** Height fractions that a scrollable list may shrink to, each with its added cost. */
+/**
+ * The heights to try for a scrollable popover, as fractions of its full height, each with a
+ * penalty.
+ */
 const HEIGHT_OPTIONS = [
   { share: 1, handicap: 0 },
   { share: 0.8, handicap: 900 },

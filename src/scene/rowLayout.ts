@@ -1,7 +1,6 @@
 /**
- * Lays out nodes in rows: the tiers of a service and its clients, side columns for callers and
- * resources, and the grid for large clusters. Each function returns positions and the largest node
- * radius that fits.
+ * Lays out nodes in rows, columns or a grid. Each function returns the positions and the largest
+ * node radius that fits.
  */
 import type { NodeId } from '../engine/protocol';
 import type { NodeLabelSize } from './labelSizes';
@@ -12,22 +11,19 @@ import type { Box, LabelDetailLevel, Point } from './types';
 const STAGE_MARGIN = 6;
 /** Minimum spacing of nodes in a row, in px. Nodes that would be closer wrap to another row. */
 const MIN_NODE_SPACING = 44;
-/** Minimum spacing of the rows in a tier, in px. */
+/** Minimum vertical spacing between rows of nodes, in px. */
 const MIN_ROW_HEIGHT = 30;
 /**
- * Offset of a tier's middle from the line between its ends. The curve keeps links within the tier
- * from crossing other nodes.
+ * Maximum depth of the curve in a row of nodes, in px. Curving the row keeps its links from passing
+ * through other nodes.
  */
 const MAX_CURVE = 120;
 const CURVE_RATIO = 0.52;
-/**
- * Tiers curve less when the nodes need the space: with many nodes, or with less free height than
- * this, in px.
- */
+/** A row of nodes curves less if it has many nodes, or if the free height is below this many px. */
 const COMPACT_HEIGHT_THRESHOLD = 100;
 const MAX_CURVE_COMPACT = 64;
 const CURVE_RATIO_COMPACT = 0.3;
-/** Ratio of a node's radius to its clearance radius. */
+/** Ratio of a node's radius to its outer radius, which includes the ring around it. */
 const RADIUS_PER_CLEARANCE = 1 / 1.36;
 
 /** Nodes never shrink below this radius in px, because smaller ones cannot be distinguished. */
@@ -54,8 +50,8 @@ function fitNodeRadius(available: number, spacing: number, detail: LabelDetailLe
 }
 
 /**
- * Lays out a tier as one curved row, or as several rows if the nodes do not fit side by side. With
- * `up`, the row curves upward and has its labels above. Otherwise it is mirrored.
+ * Lays out nodes in one curved row, or in several rows if they do not fit. If `up` is true, the row
+ * curves upward with labels above it. Otherwise it curves downward with labels below.
  */
 export function layoutNodeTier(
   ids: readonly NodeId[],

@@ -1,7 +1,6 @@
 /**
- * Tests that the scene distinguishes the leader that a coordination service recognizes from a stale
- * one, and both from the service's own master or a lock holder. Also checks that label content
- * fits.
+ * Tests that the leader recognized by a coordination service looks different from a stale leader, a
+ * lock holder and the service's own master. Also checks that labels fit.
  */
 import { describe, expect, it } from 'vitest';
 import { buildLegend } from './buildLegend';
@@ -28,7 +27,10 @@ function buildSceneAt(session: Session, ms: number): StageScene {
   return buildStageScene(session, createTestViewOptions({ words: (key) => texts[key] ?? key }));
 }
 
-/** For each service, a preset and a time in ms at which two nodes believe they lead. */
+/**
+ * For each coordination service, a scenario and a time (ms) at which two nodes both believe they
+ * lead.
+ */
 const CONFLICTING_LEADER_CASES = [
   ['etcd', 'pause', 10_500],
   ['consul', 'pause', 7400],
@@ -62,7 +64,8 @@ describe('two nodes that believe they lead', () => {
     const session = await loadPresetSession('chubby', 'cut-off');
     const before = buildSceneAt(session, 1900).nodes.find(({ id }) => id === 'c1');
     expect([before?.glyph, before?.plate?.spent]).toEqual(['keeps', false]);
-    // In jeopardy, the client still trusts a lock that the Chubby cell has given to another client.
+    // While its Chubby session is in jeopardy (its lease has expired locally), the client still
+    // trusts a lock that another client now holds.
     const after = buildSceneAt(session, 5900).nodes;
     const old = after.find(({ id }) => id === 'c1');
     expect([old?.plate?.text, old?.plate?.spent]).toEqual(['1', true]);

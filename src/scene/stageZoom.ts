@@ -14,7 +14,10 @@ import { MIN_RADIUS_FOR_MESSAGE_LABELS_PX } from './nodeLayout';
 import type { Point, SceneViewOptions, StageZoom } from './types';
 
 export const MAX_STAGE_ZOOM = 6;
-/** Labels are placed again only at these scales, so that they do not jump around during a zoom. */
+/**
+ * Label positions are recomputed only at these zoom factors, so that labels do not jump around
+ * while zooming.
+ */
 const ZOOM_STEPS = [
   1,
   1.2,
@@ -31,20 +34,20 @@ const ZOOM_STEPS = [
 ] as const;
 
 /**
- * A node needs this radius (px) for its glyph to be readable. Larger nodes grow more slowly than
- * the zoom.
+ * The node radius at which a node's icon is readable, in px. Beyond this radius, nodes grow more
+ * slowly than the zoom factor.
  */
 const READABLE_RADIUS = 28;
 
 type StageSize = Pick<SceneViewOptions, 'width' | 'height'>;
 
-/** Converts a stage point to its coordinates in the unzoomed scene. */
+/** Converts a point in the zoomed cluster view to unzoomed coordinates. */
 export function toUnzoomedPoint(point: Point, zoom: StageZoom | null): Point {
   if (zoom === null) return point;
   return { x: (point.x + zoom.x) / zoom.scale, y: (point.y + zoom.y) / zoom.scale };
 }
 
-/** Returns the index of the zoom step for a scale. Step 0 is the unzoomed scene. */
+/** Returns the index in `ZOOM_STEPS` for a zoom factor. Index 0 means no zoom. */
 export function getZoomStep(scale: number): number {
   let step = 0;
   while (step < ZOOM_STEPS.length - 2 && scale >= (ZOOM_STEPS[step + 1] as number)) step++;
@@ -70,8 +73,8 @@ function scaleLayout(
   const nodeRadius = scaleNodeRadius(plan.nodeRadius, nodeScale);
   const width = Math.max(1, stage.width);
   const count = plan.positions.size;
-  // Zooming never raises a large cluster to full detail, because drawing every link would be
-  // unreadable at any scale.
+  // Zooming in on a large cluster never turns on full labels and links, because drawing every link
+  // would be unreadable at any scale.
   const step = ZOOM_STEPS[getZoomStep(scale)] as number;
   const zoomedDetail = getDetailLevelForNodeCount(Math.ceil(count / step));
   const detail = plan.detail === 'words' || zoomedDetail === 'dots' ? plan.detail : 'initials';
@@ -100,8 +103,8 @@ function scaleLayout(
 }
 
 /**
- * Returns the layout used to place labels at a zoom step. It has the least free space of any scale
- * within the step.
+ * Returns the node layout in which labels are placed for a range of zoom factors. It is the most
+ * cramped layout in that range.
  */
 export function getLabelLayoutForZoomStep(
   plan: NodeLayout,
@@ -111,7 +114,7 @@ export function getLabelLayoutForZoomStep(
   return scaleLayout(plan, stage, ZOOM_STEPS[step] as number, ZOOM_STEPS[step + 1] as number);
 }
 
-/** Returns the size of the enlarged scene that is available to labels at a zoom step. */
+/** Returns the size of the area available for labels at a zoom step. */
 export function getLabelAreaForZoomStep(
   stage: StageSize,
   step: number,
@@ -120,7 +123,7 @@ export function getLabelAreaForZoomStep(
   return { w: stage.width * scale, h: stage.height * scale };
 }
 
-/** Returns the zoomed and panned layout, in stage px. */
+/** Returns the node layout with zoom and pan applied, in screen pixels. */
 export function applyZoomToLayout(plan: NodeLayout, stage: StageSize, zoom: StageZoom): NodeLayout {
   const near = scaleLayout(plan, stage, zoom.scale);
   const translate = ({ x, y }: Point): Point => ({ x: x - zoom.x, y: y - zoom.y });
@@ -138,7 +141,7 @@ export function applyZoomToLayout(plan: NodeLayout, stage: StageSize, zoom: Stag
 }
 
 /**
- * Clamps a zoom so that the stage shows nothing outside the scene. Returns null when fully zoomed
+ * Limits zoom and pan so that the viewport stays within the drawing. Returns null when fully zoomed
  * out.
  */
 export function clampZoom({ scale, x, y }: StageZoom, stage: StageSize): StageZoom | null {
@@ -164,7 +167,10 @@ export function zoomAroundPoint(
   return createAnchoredZoom(toUnzoomedPoint(point, zoom), scale, point, stage);
 }
 
-/** Returns the zoom at a given scale that shows `unzoomedPoint` at the stage point `at`. */
+/**
+ * Returns the zoom and pan that show `unzoomedPoint` at screen position `at`, for a given zoom
+ * factor.
+ */
 export function createAnchoredZoom(
   unzoomedPoint: Point,
   scale: number,

@@ -16,12 +16,15 @@ import type { ClusterTopology, NodeLayout, StageLayoutOptions } from './nodeLayo
 import { computeNodeLayout } from './nodeLayout';
 import type { PartitionGapMark } from './types';
 
-/** At least 40 px across, even if a fractional stage size scales the picture down slightly. */
+/**
+ * Keeps nodes at least 40 px wide. The extra half pixel allows for the drawing being scaled down
+ * slightly.
+ */
 const MIN_NODE_RADIUS = 20.5;
-/** The circle's radius is searched in steps of this many px. */
+/** Step size when searching for the best circle radius, in px. */
 const RADIUS_STEP = 6;
 const MIN_CIRCLE_RADIUS = 48;
-/** A tier with less width per node than this, in px, is staggered over two rows. */
+/** If a row has less than this width per node (px), its nodes are staggered over two rows. */
 const MIN_TIER_SPACING = 64;
 const STAGGER_HEIGHT = 76;
 
@@ -39,8 +42,8 @@ export function chooseSteadyLayout(
 }
 
 /**
- * Returns the layout with enlarged nodes that has the fewest label conflicts, preferring large
- * labels and then a large circle. Returns null if nodes of that size would touch.
+ * Enlarges the nodes and returns the layout with the fewest label conflicts. Ties go to larger
+ * labels, then to a larger circle. Returns null if the enlarged nodes would touch.
  */
 function enlargeNodes(topology: ClusterTopology, stage: StageLayoutOptions): NodeLayout | null {
   const { ids } = topology;
@@ -95,7 +98,7 @@ function listCircleSizes(
   return plans;
 }
 
-/** Arranges the main tier as a zigzag, which keeps its order from left to right. */
+/** Staggers the main row of nodes into a zigzag, keeping their left-to-right order. */
 function staggerTier(
   plan: NodeLayout,
   { main }: ClusterTopology,
@@ -123,8 +126,8 @@ function doNodesTouch({ positions, nodeRadius }: NodeLayout): boolean {
 }
 
 /**
- * Draws the partition from the circle's center outward, between neighbors in different groups.
- * Returns null if a group is not one unbroken arc.
+ * Builds lines from the circle's center that separate the sides of a network partition. Returns
+ * null if the nodes on one side are not all adjacent.
  */
 function buildGapBetweenNeighbors(
   main: readonly NodeId[],

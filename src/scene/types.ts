@@ -1,7 +1,7 @@
 /**
- * Types for the display list of the cluster view, which `buildStageScene` creates and the painters
- * read. Positions are CSS px within the stage, and angles are radians clockwise from the positive x
- * axis. Marks carry color roles, which the style sheet maps to colors.
+ * Types for the shapes drawn in the cluster view. Positions are in CSS px, and angles are in
+ * radians, clockwise from the positive x axis. Colors are semantic names, which the style sheet
+ * resolves.
  */
 import type {
   SemanticColor,
@@ -27,8 +27,8 @@ export interface Box {
 }
 
 /**
- * A zoom factor (1 to 6), and the point of the enlarged scene that is at the stage's top-left
- * corner.
+ * The zoom factor (1 to 6) and pan offset of the cluster view. The offset is the point of the
+ * enlarged drawing at the viewport's top-left corner.
  */
 export interface StageZoom {
   readonly scale: number;
@@ -36,13 +36,13 @@ export interface StageZoom {
   readonly y: number;
 }
 
-/** The view settings that affect a scene, independent of the run. */
+/** Display settings for the cluster view that do not depend on the run. */
 export interface SceneViewOptions {
-  /** Stage size, in CSS px. */
+  /** Width of the cluster view, in CSS px. */
   readonly width: number;
   readonly height: number;
   readonly messages: 'focus' | 'all';
-  /** Messages are labeled in plain words instead of their real names. */
+  /** If true, messages are labeled in plain words instead of with their protocol names. */
   readonly plainLabels?: boolean;
   /** True in presentation mode, where messages keep their full labels even on a small circle. */
   readonly present?: boolean;
@@ -50,7 +50,7 @@ export interface SceneViewOptions {
   readonly steady?: boolean;
   /** Manually set node positions, as fractions (0 to 1) of the stage. */
   readonly positions: { readonly [node: NodeId]: readonly [number, number] };
-  /** Null or absent when the whole scene is shown. */
+  /** The current zoom and pan. Null or absent when fully zoomed out. */
   readonly zoom?: StageZoom | null;
   readonly selected: NodeId | null;
   readonly gathered: readonly NodeId[];
@@ -59,21 +59,25 @@ export interface SceneViewOptions {
    * size.
    */
   readonly named?: readonly NodeId[];
-  /** Send index of the message whose card is open, or null. */
+  /** The message whose details are open, as its index in send order. Null if none is open. */
   readonly pickedMessage: number | null;
   /** The link whose menu is open, or null. */
   readonly pickedLink: readonly [NodeId, NodeId] | null;
   /**
-   * A layout transition in progress: the nodes' starting positions and the eased progress (0 to 1).
+   * The starting positions and progress (0 to 1) of an animation that moves the nodes. Null if no
+   * animation is running.
    */
   readonly glide: { readonly from: ReadonlyMap<NodeId, Point>; readonly progress: number } | null;
   /** The points drawn so far with the partition tool, or null if no stroke is in progress. */
   readonly stroke: readonly Point[] | null;
-  /** Translates a key from the algorithm's presentation texts. */
+  /** Translates one of the algorithm's text keys. */
   readonly words: (key: string, values?: { readonly [name: string]: string | number }) => string;
 }
 
-/** The amount of text shown: full labels up to 9 nodes, initials up to 15, and dots above that. */
+/**
+ * How messages are labeled: in full up to 9 nodes, with initials up to 15, and as unlabeled dots
+ * above that.
+ */
 export type LabelDetailLevel = 'words' | 'initials' | 'dots';
 
 /** The circle on which the nodes are arranged. */
@@ -82,15 +86,18 @@ export interface ClusterCircleMark {
   readonly y: number;
   readonly radius: number;
   /**
-   * Width-to-height ratio. The circle is stretched when labels need more space than the stage's
-   * height allows.
+   * Width-to-height ratio of the circle of nodes. The circle is stretched when labels need more
+   * space.
    */
   readonly wide: number;
 }
 
 /** The jagged gap drawn between the groups of a network partition. */
 export interface PartitionGapMark {
-  /** The gap's center lines, which run from rim to rim or from the center to the rim. */
+  /**
+   * The lines along which the partition is drawn. Each runs across the circle of nodes or outward
+   * from its center.
+   */
   readonly lines: readonly (readonly [Point, Point])[];
   /** The point where the lines meet if there are three or more, otherwise null. */
   readonly center: Point | null;
@@ -98,10 +105,13 @@ export interface PartitionGapMark {
   readonly width: number;
 }
 
-/** A tint behind a node that shows its partition group, used when the nodes do not move apart. */
+/**
+ * A background color that shows which side of a network partition a node is on. Used when the nodes
+ * do not move apart.
+ */
 export interface PartitionTintMark {
   readonly group: number;
-  /** True if the node is cut off from the majority of the service. */
+  /** True if the node cannot reach a majority of the coordination service's servers. */
   readonly apart: boolean;
   readonly x: number;
   readonly y: number;
@@ -118,17 +128,20 @@ export interface NetworkLinkMark {
   readonly from: Point;
   readonly to: Point;
   readonly state: 'whole' | 'cut' | 'oneWay';
-  /** Start and end of the break in the link, as fractions of the distance from `from` to `to`. */
+  /** Where the break in a cut link starts, as a fraction of the link's length. */
   readonly partitionLineAt: number;
   readonly partitionLineEnd: number;
-  /** True if the partition gap shows the break. Otherwise the link draws its own gap. */
+  /**
+   * True if the link crosses the gap drawn for a network partition, so it needs no break of its
+   * own.
+   */
   readonly crossesPartition: boolean;
   /** True if a command changed the link's settings in either direction during the run. */
   readonly altered: boolean;
   readonly picked: boolean;
 }
 
-/** The icon in a node's disc: its role's glyph, or `crashed` while it is down. */
+/** The icon drawn inside a node. It shows the node's role, or `crashed` while the node is down. */
 export type NodeRoleIcon = RoleGlyph | 'crashed';
 
 /** One voter's segment of a vote ring, between two angles. */
@@ -140,15 +153,15 @@ export interface VoteSegmentMark {
 }
 
 /**
- * The ring around a node, of which there is at most one. Remaining times are fractions (0 to 1) of
- * a full circle.
+ * The ring drawn around a node to show a timer, a lease or votes. Remaining times are fractions (0
+ * to 1) of a full circle.
  */
 export type NodeRingMark =
   | {
       readonly kind: 'countdown';
       /**
-       * Remaining time, on a scale shared by all timers with the same name so that their arcs are
-       * comparable.
+       * The timer's remaining time, as a fraction of a full circle. Timers with the same name use
+       * the same scale.
        */
       readonly share: number;
       /** True while there is no established leader. */
@@ -181,12 +194,12 @@ export type NodeRingMark =
   | {
       readonly kind: 'voters';
       readonly segments: readonly VoteSegmentMark[];
-      /** Votes needed to win, and votes received so far. */
+      /** The number of votes needed to win. */
       readonly need: number;
       readonly have: number;
       /** True if there are too many voters for individual segments, so a gauge is drawn instead. */
       readonly crowd: boolean;
-      /** The gauge's current fill angle, and the angle at which it reaches a quorum. */
+      /** The angle up to which the vote gauge is filled. */
       readonly filled: number;
       readonly notch: number;
       /** True if the voters' names are shown on the segments. */
@@ -195,13 +208,13 @@ export type NodeRingMark =
     };
 
 /**
- * A counter, number or node name in a node's label. `swallowed` and `refused` chips are struck
- * through.
+ * A small box in a node's label that shows a counter, number or node name. Discarded (`swallowed`)
+ * and rejected (`refused`) values are struck through.
  */
 export interface LabelChipMark {
   readonly what: 'count' | 'swallowed' | 'refused' | 'backs';
   readonly text: string;
-  /** The algorithm's text key for the chip's legend entry, if it has one. */
+  /** Translation key for the legend entry that explains this value, if there is one. */
   readonly word?: string;
   readonly alarm: boolean;
 }
@@ -219,7 +232,7 @@ export interface NodeNumberPlateMark {
 /** The label beside a node. Its box depends on the layout, not on the values shown. */
 export interface NodeLabelMark {
   readonly box: Box;
-  /** The stage's width, used to keep text that overflows the box on the stage. */
+  /** Width of the cluster view, used to keep overflowing text from being clipped at its edge. */
   readonly stageWidth: number;
   readonly form: NodeLabelFormat;
   /** Horizontal alignment of the text within the box. */
@@ -232,8 +245,8 @@ export interface NodeLabelMark {
 }
 
 /**
- * A candidate's votes and the number it needs or, for a leader whose support is in doubt, its
- * reachable supporters and the number that its leadership rule requires.
+ * The number of votes that a candidate has and needs. For a leader whose support is in doubt, the
+ * numbers count reachable supporters instead.
  */
 export interface TallyMark {
   readonly have: number;
@@ -257,7 +270,10 @@ export interface LogCellsMark {
   readonly before: number;
 }
 
-/** A persistent line between two nodes: a watch (`sight`) or a client connection (`tie`). */
+/**
+ * A line between two nodes that shows a watch subscription (`sight`) or a client connection
+ * (`tie`).
+ */
 export interface ConnectionLineMark {
   readonly kind: 'sight' | 'tie';
   readonly from: NodeId;
@@ -277,7 +293,7 @@ export interface RingSuccessorArrow {
   readonly start: Point;
   readonly end: Point;
   readonly bothWays: boolean;
-  /** True if the arrow skips nodes, because the ring has closed around them. */
+  /** True if the arrow bypasses nodes that have dropped out of the ring. */
   readonly closed: boolean;
 }
 
@@ -290,18 +306,15 @@ export interface NodeDrawingData {
   readonly kind: NodeKindGlyph;
   /** Text key for the node's kind. Empty if the algorithm has only one kind of node. */
   readonly kindWord: string;
-  /**
-   * Text key for the role's name. `roleSaid` holds the translated name, which can differ between
-   * algorithm variants.
-   */
+  /** Translation key for the name of the node's role. `roleSaid` holds the translated name. */
   readonly roleWord: string;
-  /** Text key for the legend entry of the role's glyph. */
+  /** Translation key for the legend entry that explains the node's role icon. */
   readonly roleDoes: string;
   readonly roleSaid: string;
   /** True if the node is an established leader, which is drawn with an amber fill. */
   readonly seated: boolean;
   /**
-   * True if the node is still established but a majority follows a newer leader. The node is drawn
+   * True if the node still counts as a leader although a majority follows a newer one. It is drawn
    * as a stale leader.
    */
   readonly superseded: boolean;
@@ -316,7 +329,7 @@ export interface NodeDrawingData {
   readonly writing: boolean;
   /** The direction of the node's clock drift, or null if its clock is accurate. */
   readonly clock: 'fast' | 'slow' | null;
-  /** True if one of the node's timers is overdue and being held. */
+  /** True if one of the node's timers is due but the user is holding it back. */
   readonly heldTimer: boolean;
   /** True if writes to the node's disk never complete. */
   readonly diskStuck: boolean;
@@ -350,31 +363,34 @@ export interface MessageDrawingData {
   readonly form: MessageDisplayForm;
   readonly shape: MessageShape;
   readonly color: SemanticColor;
-  /** The pill's label or initial. Empty for dots and ticks. */
+  /** The label or initial drawn on the message. Empty for an unlabeled message. */
   readonly text: string;
-  /** Center of the mark. */
+  /** X coordinate of the message's center. */
   readonly x: number;
   readonly y: number;
   readonly w: number;
   readonly h: number;
   /** Direction of travel, from the sender's center to the receiver's. */
   readonly angle: number;
-  /** The point where the path meets the mark: a pill's leading edge, or a dot's center. */
+  /**
+   * X coordinate at which the message touches its path: the front edge of a label, or the center of
+   * a dot.
+   */
   readonly lineX: number;
   readonly lineY: number;
-  /** The points where the path leaves the sender's rim and meets the receiver's rim. */
+  /** The point where the message's path leaves the edge of the sending node. */
   readonly leaves: Point;
   readonly meets: Point;
   /**
-   * The furthest point that the message can currently reach: the receiver's rim, or a partition
-   * before it.
+   * The furthest point that the message can currently reach: the receiver's edge, or a partition in
+   * the way.
    */
   readonly aim: Point;
   /** True if the network created this message as a duplicate. */
   readonly copy: boolean;
   /**
-   * The message's type, or the text key of its plain label, for the legend. Empty if the pill
-   * already shows the full label.
+   * The name under which the legend lists this message, as a message type or a translation key.
+   * Empty if the message already shows its full label.
    */
   readonly word: string;
   /** True if the message is stopped at a partition or waiting at the receiver. */
@@ -385,7 +401,7 @@ export interface MessageDrawingData {
 }
 
 /**
- * The way in which a message was dropped. `tear` is at a partition, and `rim` is at the receiver.
+ * How a message was dropped. `tear` means at a network partition, and `rim` means at the receiver.
  */
 export type MessageDropKind = 'tear' | 'rim' | 'loss' | 'blocked';
 
@@ -395,13 +411,15 @@ export interface MessageDropMark {
   readonly x: number;
   readonly y: number;
   readonly angle: number;
-  /** Runs from 0 when the message is dropped to 1 when the mark disappears. */
+  /**
+   * Progress of the dropped message's icon, from 0 at the time of the drop to 1 when the icon
+   * disappears.
+   */
   readonly age: number;
 }
 
 /**
- * Counts of in-flight messages: those shown in full, the routine ones, and the routine ones drawn
- * as ticks.
+ * Counts of the messages in flight, with routine messages such as heartbeats counted separately.
  */
 export interface MessageCounts {
   readonly shown: number;
@@ -409,12 +427,15 @@ export interface MessageCounts {
   readonly ticks: number;
 }
 
-/** A partition tool stroke in progress, and its effect. */
+/** The line that the user is drawing with the partition tool, and the links that it would cut. */
 export interface PartitionStrokePreview {
   readonly points: readonly Point[];
   /** The node pairs whose links the stroke would cut. */
   readonly pairs: readonly (readonly [NodeId, NodeId])[];
-  /** The resulting groups if the stroke would partition the cluster, otherwise null. */
+  /**
+   * The sets of nodes that the drawn line would split the cluster into, or null if it would not
+   * split the cluster.
+   */
   readonly groups: readonly (readonly NodeId[])[] | null;
 }
 

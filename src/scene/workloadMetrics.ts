@@ -1,6 +1,6 @@
 /**
- * A workload metric at the playhead, such as the number of charges, uptime or wrong answers. It
- * covers only the run so far.
+ * Formats a workload's metrics, such as charges or uptime, for display. The values cover the run up
+ * to the playhead.
  */
 import type { RunView } from '../session/types';
 import type { SceneViewOptions } from './types';
@@ -15,8 +15,8 @@ export interface WorkloadMetricLabel {
 const formatPercent = (share: number): string => `${Math.floor(share * 1000) / 10} %`;
 
 /**
- * Returns the metrics that have a text: `<id>.figure.<name>` is always shown, and
- * `<id>.alarm.<name>` is shown once the value is nonzero.
+ * Returns labels for the workload's metrics. A metric with an `<id>.figure.<name>` translation is
+ * always shown. A metric with an `<id>.alarm.<name>` translation is shown only when nonzero.
  */
 export function getWorkloadMetricLabels(
   run: RunView,

@@ -1,11 +1,14 @@
-/** Adapts the handlers of a definition to the engine's protocol layer. */
+/**
+ * Wraps the handlers passed to `defineAlgorithm()` in the protocol layer interface that the
+ * simulation engine calls.
+ */
 /* oxlint-disable conclave/no-restricted-syntax -- handlers are looked up by name, and copies keep their key order */
 import type { Context, ProtocolLayer, LayerState, MessageSchema } from '../engine/protocol';
 import type { AnyDefinition, ElectionState } from './types';
 
 type State = ElectionState & LayerState;
 
-/** Hashes all fields of a message, in the order of their names. */
+/** A catch-all message schema. All fields of a message are hashed, sorted by name. */
 const ANY_FIELDS: MessageSchema = { '*': 'json' };
 
 export function mapValues<T, U>(
@@ -32,7 +35,10 @@ function copyShallow(state: LayerState): LayerState {
   return { ...state, stable: { ...state.stable } };
 }
 
-/** A term that must survive a crash is kept in `stable`. */
+/**
+ * Returns the node's term. It is read from `stable` if the algorithm keeps it there to survive
+ * crashes.
+ */
 export function getNodeTerm(state: Pick<ElectionState, 'term' | 'stable'>): number | undefined {
   return state.term ?? (state.stable as Pick<ElectionState, 'term'> | undefined)?.term;
 }
@@ -54,7 +60,8 @@ function reportChanges(before: Status | null, after: Status, cause: string, ctx:
     before !== null &&
     !isNewTerm &&
     (before.role === role || (role === 'leader' && before.role !== 'follower'));
-  // Without terms, a node's priority identifies its rounds and serves as its fencing token.
+  // If the algorithm has no terms, the node's rank is used as its election round number and fencing
+  // token.
   if (isRunningForLeader(after) && !continuesRound) ctx.attempt(term ?? ctx.rank(ctx.self));
   if (role !== before?.role) ctx.becomes(role, cause);
   if (leader !== before?.leader || isNewTerm) {
@@ -76,7 +83,10 @@ export function createProtocolLayer(definition: AnyDefinition): ProtocolLayer {
   // messages in flight.
   const isolate = copyState === undefined ? copyDeep : <T>(value: T): T => value;
 
-  /** Returns a function that runs a handler and reports its changes. */
+  /**
+   * Returns a function that runs a handler and then tells the engine about any change of role,
+   * leader or term.
+   */
   const createRunner =
     (isStart: boolean) =>
     (cause: string, layerState: LayerState, ctx: Context, handle: (state: State) => void): void => {

@@ -139,7 +139,7 @@ export function createDefaultPresentation(
     badge: getTermBadge,
     variables: listVariables,
     decorations: () => [],
-    // Steps that apply no rule get the generic captions of the narration module.
+    // Captions for steps that apply a pseudocode rule. Other steps get generic captions.
     sentences: buildCaptionFunctions(rules),
     about: { assumes: Object.keys(assumptions), differs: Object.keys(differences) },
     layout: 'circle',

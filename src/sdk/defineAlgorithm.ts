@@ -25,10 +25,16 @@ import type {
 
 export type { NodeContext, NodeState } from './types';
 
-/** The default time limit of the liveness properties, in failure detection times. It allows for several split votes. */
+/**
+ * By default, a leader must be elected within this multiple of the failure detection time. The
+ * limit allows for several split votes.
+ */
 const TIME_LIMIT_FACTOR = 10;
 
-/** The defaults are the properties that every election algorithm should have. */
+/**
+ * Selects the correctness properties to check. By default, these are the properties that every
+ * election algorithm should have.
+ */
 function createChecks(
   { checks }: AnyDefinition,
   periods: Presentation['periods'],
@@ -53,9 +59,9 @@ const isDuringElection = (message: unknown, step: Step): boolean =>
   step.world.leaderships.length === 0 || changesLeader(message, step);
 
 /**
- * Infers which messages count toward an election's cost: all except heartbeats, of which only a new
- * leader's first ones count. If no heartbeats are declared, any type might be periodic, so messages
- * count only while there is no agreed leader.
+ * Infers which messages count toward the cost of an election. Heartbeats do not count, except for a
+ * new leader's first ones. If the algorithm declares no heartbeats, any message might be periodic,
+ * so messages count only while there is no agreed leader.
  */
 function inferElectionMessages({ onMessage, heartbeats }: AnyDefinition): ElectionMessages {
   return mapValues(onMessage, (_, type) => {

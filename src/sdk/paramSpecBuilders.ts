@@ -38,7 +38,7 @@ export function createParamSpecs(params: ParamDefinitions): readonly ParamSpec[]
   });
 }
 
-/** The help text and optional label of each parameter, by text key. */
+/** Returns the help text and optional label of each parameter, by translation key. */
 export function createParamHelpTexts(params: ParamDefinitions): { [key: string]: string } {
   return Object.fromEntries(
     Object.entries(params).flatMap(([name, param]): [string, string][] => {

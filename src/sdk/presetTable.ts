@@ -7,9 +7,9 @@ import type { Json, ScenarioPreset } from '../engine/protocol';
 
 export interface PresetDefinition {
   readonly title: string;
-  /** Describes what to watch for. A test verifies that it happens. */
+  /** Tells the user what to watch for when the scenario runs. A test verifies that it happens. */
   readonly watch: string;
-  /** The scenario's name defaults to the title. */
+  /** The scenario document. If it has no name, `title` is used. */
   readonly scenario: { readonly [field: string]: Json };
 }
 

@@ -2,8 +2,8 @@
 import type { Context, RuleCondition, Json, Step, RuleConditionValues } from '../engine/protocol';
 
 /**
- * Records one condition for each of several rules, as `ctx.given` does for a single rule, and
- * returns whether it holds.
+ * Records the same condition for several pseudocode rules, so that the UI can show why each did or
+ * did not apply. Returns whether the condition holds.
  */
 export function recordConditionForRules(
   ctx: Pick<Context, 'given'>,
@@ -23,14 +23,17 @@ export function formatPseudocodeValue(value: Json | undefined): string {
     : String(value);
 }
 
-/** A rule is applied exactly when the step reaches it and all its conditions hold. */
+/**
+ * True if a pseudocode rule applies: the step reached it (`guards` is not null) and all its
+ * conditions hold.
+ */
 export function doesRuleApply(guards: readonly RuleCondition[] | null): boolean {
   return guards !== null && guards.every(({ holds }) => holds);
 }
 
 /**
- * True if the step started a slow disk write. Rules after `persist` then apply only when the write
- * completes.
+ * True if the step started a disk write that takes time. The rest of the handler's effects then
+ * wait until the write completes.
  */
 export function isWaitingForDisk(step: Step): boolean {
   return step.effects.some((effect) => effect.do === 'persist' && effect.writeUs > 0);

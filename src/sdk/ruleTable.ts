@@ -25,21 +25,24 @@ export interface RuleCaptionContext<S, P> {
   readonly before: S;
   readonly after: S;
   readonly params: P;
-  /** The message that was handled; an empty object if there was none. */
+  /** The fields of the message that the step handled, or an empty object if it handled none. */
   readonly message: Omit<AnyMessage, 'type'>;
-  /** The values that the handler recorded. */
+  /** The values that the handler recorded when it evaluated this rule's conditions. */
   readonly values: RuleConditionValues;
 }
 
-/** Alternative captions. The value named by `by` selects one, and `other` is the fallback. */
+/**
+ * Several captions for one rule. `by` names the recorded value that selects the caption, and the
+ * caption `other` is the fallback.
+ */
 export interface CaptionVariants {
   readonly by: string;
   readonly [value: string]: string;
 }
 
 /**
- * The text of a condition, or a function that formats both its text and the values that the handler recorded.
- * A rule that uses a function gives its pseudocode in `lines`.
+ * One condition of a pseudocode rule: either its text, or a function that formats its text and
+ * recorded values. A rule that uses a function must give its full pseudocode in `lines`.
  */
 export type RuleCondition =
   | string
@@ -54,19 +57,21 @@ export interface RuleDefinition<S = object, P = object> {
   /** Citation for the rule: the paper and its section. */
   readonly source: string;
   /**
-   * The conditions, in the order in which the handler records them. A condition written as a
-   * comparison (`its term < currentTerm`) compares the first half of its recorded numbers with the
-   * second half.
+   * The rule's conditions, in the order in which the handler records them. For a comparison such as
+   * `its term < currentTerm`, the first half of the recorded numbers is shown on the left and the
+   * second half on the right.
    */
   readonly if?: RuleCondition | readonly RuleCondition[];
   /**
-   * Replaces `if` for a rule that several handlers reach through different conditions. Each condition is looked up
-   * by the name of the first value recorded with it. A boolean there only names the condition and is not shown.
+   * Conditions by name, used instead of `if` when several handlers reach the rule through different
+   * conditions. The name of the first recorded value selects the condition. If that value is a
+   * boolean, it is not displayed.
    */
   readonly ifNamed?: { readonly [name: string]: RuleCondition };
   /**
-   * Makes this rule the else branch of rule `of`. It inherits that rule's conditions, with the last one negated
-   * and worded as `if`, so the handler tests each condition only once.
+   * Makes this rule the else branch of the rule named in `of`, so that the handler tests each
+   * condition only once. This rule inherits the other rule's conditions with the last one negated,
+   * and `if` is the text of the negated condition.
    */
   readonly else?: { readonly of: string; readonly if: RuleCondition };
   /**
@@ -74,7 +79,10 @@ export interface RuleDefinition<S = object, P = object> {
    * below them if it is an array.
    */
   readonly do?: string | readonly string[];
-  /** The complete pseudocode, for a rule where it cannot be built from `if` and `do`. */
+  /**
+   * The rule's complete pseudocode. Use it if the pseudocode cannot be built from the `if` and `do`
+   * fields.
+   */
   readonly lines?: readonly string[];
   /**
    * If a step applies several rules, the one with the highest priority provides the caption, and
@@ -82,8 +90,9 @@ export interface RuleDefinition<S = object, P = object> {
    */
   readonly priority?: number;
   /**
-   * The caption for a step that applied the rule. Placeholders take values recorded so far in the
-   * step, or values from `getValues`. If no variant matches, another rule provides the caption.
+   * The caption shown for a step that applied this rule. Its placeholders are filled from values
+   * recorded in the step or returned by `getValues`. If it has variants and none matches, another
+   * rule's caption is shown.
    */
   readonly caption?: string | CaptionVariants;
   /**
@@ -123,8 +132,8 @@ export function buildPseudocode(table: RuleTable): readonly PseudocodeRule[] {
 }
 
 /**
- * Returns the reasons recorded for a rule in a step: from the evaluation that applied it, or else
- * the last one. Null if the step never reached the rule or reasons were not recorded.
+ * Returns the condition results that a step recorded for a rule. If the rule was evaluated several
+ * times, uses the evaluation that applied it, or else the last one. Null if nothing was recorded.
  */
 function findRuleReasons(
   { reasons = [] }: Step,
@@ -249,8 +258,8 @@ export function buildCaptionTexts(table: RuleTable): { readonly [key: string]: s
 }
 
 /**
- * Returns the translation key of the matching caption. A variant with a count has plural forms
- * instead of a single key.
+ * Returns the translation key of the caption that matches the recorded values. A caption that
+ * includes a count is stored under plural forms of that key.
  */
 function selectCaptionKey(
   id: string,
@@ -280,7 +289,8 @@ export type CommonCaptionValuesGetter = {
 }['bivariant'];
 
 /**
- * Builds one rule's caption for a step. Null if no variant matches or reasons were not recorded.
+ * Builds one rule's caption for a step. Returns null if none of the rule's captions matches, or if
+ * the step did not record its conditions.
  */
 function buildRuleCaption(
   table: RuleTable,

@@ -24,7 +24,10 @@ export interface ElectionState {
   leader: NodeId | null;
   /** The term, ballot or round number, if the algorithm has one. */
   term?: number;
-  /** Default: `leader` while the node considers itself the leader, otherwise `follower`. */
+  /**
+   * The node's role. Defaults to `leader` while the node considers itself the leader, and to
+   * `follower` otherwise.
+   */
   role?: string;
   /** The variables that `ctx.persist()` writes to disk. Only these survive a crash. */
   stable?: object;
@@ -67,8 +70,8 @@ export type Params<P> = {
 };
 
 /**
- * The context passed to a handler, for sending messages, setting timers and so on. A handler
- * reports the leader, term and role by changing its state instead.
+ * The context that a handler uses to send messages and set timers. To report a new leader, term or
+ * role, the handler changes its state instead of calling the context.
  */
 export type NodeContext<
   P = object,
@@ -89,7 +92,10 @@ export interface PresentationOptions<S = never> extends Partial<
   readonly timers?: { readonly [timer: string]: Partial<Presentation['waits'][string]> };
   readonly badge?: (state: S) => ReturnType<Presentation['badge']>;
   readonly variables?: (state: S) => ReturnType<Presentation['variables']>;
-  /** English text by key: `role.<role>`, `word.<message type>`, `wait.<timer>`, `toWin`. */
+  /**
+   * English UI text by translation key, such as `role.<role>` for a role's name, `word.<message
+   * type>` for a message label, `wait.<timer>` for a timer's name, and `toWin` for how a node wins.
+   */
   readonly texts?: { readonly [key: string]: string };
 }
 
@@ -117,15 +123,21 @@ interface LifecycleHandlers<S, Ctx> {
   readonly onStart: (state: S, ctx: Ctx) => void;
   /** Runs after a crash, on the initial state with the persisted `stable`. Default: `onStart`. */
   readonly onRestart?: (state: S, ctx: Ctx) => void;
-  /** Replaces `onStart` if the scenario has an `initial` leader. Without it, such scenarios are rejected. */
+  /**
+   * Runs instead of `onStart` if the scenario names an initial leader. If this handler is missing,
+   * such scenarios are rejected.
+   */
   readonly onInitialState?: (state: S, initial: InitialState, ctx: Ctx) => void;
-  /** Handles the `request` command. */
+  /** Handles a client request that a scenario sends with the `request` command. */
   readonly onRequest?: (state: S, request: ClientOperation, ctx: Ctx) => void;
   /** Handlers for the scenario's `act` command, keyed by action name. */
   readonly actions?: { readonly [name: string]: (state: S, args: Json, ctx: Ctx) => void };
 }
 
-/** All type parameters are inferred: from `initialState`, `onMessage`, `messages`, `onTimer` and `params`. */
+/**
+ * The argument of `defineAlgorithm()`. Its type parameters are inferred from `initialState`,
+ * `onMessage`, `messages`, `onTimer` and `params`.
+ */
 export interface AlgorithmDefinition<S, Type extends string, M, Timer extends string, P>
   extends
     EngineOptions,
@@ -139,11 +151,14 @@ export interface AlgorithmDefinition<S, Type extends string, M, Timer extends st
     readonly assumptions?: readonly string[];
     readonly differences?: readonly string[];
   };
-  /** When a leader counts as established. Default: `component`, once all nodes that it can reach follow it. */
+  /**
+   * Decides when a leader counts as elected. The default, `component`, requires that every node the
+   * leader can reach follows it.
+   */
   readonly leadershipRule?: Algorithm['leadershipRule'];
   /** The parameters that a scenario can set. A parameter whose name ends in `Ms` is a duration. */
   readonly params?: P;
-  /** The algorithm's own variables. They must be JSON values. */
+  /** Returns the initial values of a node's variables, which must be JSON values. */
   readonly initialState?: (env: NodeEnv<Params<NoInfer<P>>>) => S;
   /**
    * By default, nested values are copied before every handler, so handlers may mutate them. An algorithm that
@@ -175,7 +190,10 @@ export interface AlgorithmDefinition<S, Type extends string, M, Timer extends st
       key: string,
     ) => void;
   };
-  /** The timer that detects a failed leader, which the `timeout` command fires. Default: the first timer. */
+  /**
+   * The timer that detects a failed leader. A scenario's `timeout` command fires it. Defaults to
+   * the first timer in `onTimer`.
+   */
   readonly failureTimer?: NoInfer<Timer>;
   /** Pseudocode and captions for the rules that handlers cite with `ctx.when()` and `ctx.rule()`. */
   readonly rules?: TypedRuleTable<NodeState<NoInfer<S>>, Params<NoInfer<P>>>;

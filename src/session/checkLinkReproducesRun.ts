@@ -7,7 +7,10 @@ import type { Algorithm } from '../engine/protocol';
 import { buildRunSpec } from '../scenario/buildRunSpec';
 import type { ShareLinkContent, Scenario } from '../scenario/types';
 
-/** `ended` means that the local run has fewer events than the link expects. */
+/**
+ * Whether replaying a share link gave the original run. `ended` means that the replay had fewer
+ * events than the link expects.
+ */
 export type RunReproductionResult = 'reproduced' | 'diverged' | 'ended';
 
 /**

@@ -9,7 +9,7 @@ import { findLeaderlessSpans } from './leaderlessTime';
 import type { TimeSpan } from './leaderlessTime';
 import type { RunView } from './types';
 
-/** The run data needed to find lasting states. */
+/** The run data needed to find when the cluster was in a state such as split brain. */
 export type RunDataForStateRanges = Pick<
   RunView,
   'algorithm' | 'facts' | 'reigns' | 'selfBeliefs' | 'world'
@@ -22,8 +22,8 @@ interface NodeTimeRange {
 }
 
 /**
- * Returns the time ranges covered by at least `minNodes` distinct nodes, including one of `named`
- * unless that is null. Adjacent ranges of the same node count as continuous.
+ * Returns the time ranges in which at least `minNodes` different nodes overlap. If `named` is not
+ * null, one of those nodes must be among them. A node's adjacent ranges count as one.
  */
 function findConcurrentRanges(
   all: readonly NodeTimeRange[],
@@ -59,8 +59,8 @@ function findConcurrentRanges(
 }
 
 /**
- * Returns the largest number of these nodes that have two-way links to a single one of them,
- * including that node.
+ * Finds the node with two-way links to the most of these nodes, and returns that count, including
+ * the node itself.
  */
 function countBestConnected(nodes: readonly NodeId[], cuts: ReadonlySet<LinkName>): number {
   let maxCount = 0;
@@ -122,11 +122,11 @@ function findMajorityLossRanges(run: RunDataForStateRanges, endUs: Micros): read
 }
 
 interface LastingState {
-  /** Label for the state on any node. */
+  /** The label used when the condition names no node. */
   readonly any: string;
   /** Verb phrase that follows a node's name. Omitted if the state is not about a single node. */
   readonly does?: string;
-  /** Subject and verb phrase, for states that involve several nodes. */
+  /** The subject and verb phrase of the label, for states that involve several nodes. */
   readonly all?: readonly [string, string];
   /**
    * Returns the state's time ranges before `endUs`. Unless `named` is null, one of those nodes must
@@ -139,7 +139,10 @@ interface LastingState {
   ) => readonly TimeSpan[];
 }
 
-/** The lasting states that goals can use, in the order in which the UI offers them. */
+/**
+ * The cluster states that a goal can wait for, such as split brain, in the order in which the UI
+ * lists them.
+ */
 export const CLUSTER_STATE_CONDITIONS: Readonly<Record<StateCondition['when'], LastingState>> = {
   rivals: {
     ...SPLIT_BRAIN_LABELS,

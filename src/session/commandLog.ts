@@ -6,7 +6,7 @@ import type { CommandRecord } from './types';
 
 type Outcome = NonNullable<CommandRecord['outcome']>;
 
-/** Tracks the outcome of each command as facts are added. */
+/** Tracks the outcome of each command as the run proceeds. */
 export class CommandLog {
   /** Replaced rather than mutated when a command is executed. */
   records: readonly CommandRecord[];
@@ -62,9 +62,9 @@ export function createManualCommand(action: CommandAction, us: Micros, after: nu
 }
 
 /**
- * Splits the log at an event into the commands to keep and the later user commands, which are
- * dropped when the user acts in the past. Commands are identified by index, so only the end of the
- * log is dropped; a user command listed before scripted ones counts as scripted.
+ * Splits the commands into those to keep and the user commands after `event`, which are dropped
+ * when the user acts in the past. Commands are identified by index, so only the end of the list can
+ * be dropped.
  */
 export function splitCommandsAtEvent(
   records: readonly CommandRecord[],

@@ -1,6 +1,7 @@
 /**
- * Algorithms elect different leaders: Raft can elect any node, Bully only the highest ID. To compare them, each cluster
- * starts under a leader that it can elect, and faults that name the first cluster's leader are redirected to it.
+ * Prepares clusters of different algorithms for comparison. Raft can elect any node but Bully only
+ * the highest ID, so each cluster starts with a leader that it can elect. Faults aimed at the first
+ * cluster's leader are redirected to that leader.
  */
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, Micros, NodeId } from '../engine/protocol';
@@ -15,9 +16,11 @@ export interface ComparedCluster {
   readonly algorithm: Algorithm;
 }
 
-/** Cold starts to try before concluding that a node cannot win. */
+/**
+ * The number of runs from an empty state to try before concluding that a node cannot be elected.
+ */
 const MAX_COLD_STARTS = 30;
-/** Event limit for one cold start, which may never elect a leader. */
+/** The event limit for one trial run, which may never elect a leader. */
 const MAX_COLD_START_EVENTS = 100_000;
 
 function startWithoutFaults({ scenario, algorithm }: ComparedCluster): Kernel {
@@ -50,8 +53,8 @@ export function findElectableLeader(cluster: ComparedCluster): NodeId | undefine
 }
 
 /**
- * The scenario of `other` with an initial leader that its algorithm can elect. The new leader takes over the log, clock,
- * disk and links of the old one. Commands are left to `findLeaderSwapBetweenClusters`.
+ * Returns the scenario of `other` with an initial leader that its algorithm can elect. The new
+ * leader takes over the old leader's log, clock, disk and links. Commands are not changed.
  */
 export function withElectableInitialLeader(
   other: ComparedCluster,
@@ -60,11 +63,13 @@ export function withElectableInitialLeader(
   const { scenario } = other;
   const { leader, ...initial } = scenario.initial ?? {};
   if (leader === undefined) return scenario;
-  // The highest ID is on a different node in every seed, so the cluster has to elect its leader.
+  // With random placement, the node with the highest ID depends on the seed, so the cluster must
+  // start without a leader.
   if (scenario.params?.['placement'] === 'random') return { ...scenario, initial };
   const reachable = findElectableLeader(other) ?? leader;
   if (reachable === leader) return scenario;
-  // Two setups of one algorithm keep a start that the author chose on purpose, such as a low leader in Bully.
+  // If both clusters run the same algorithm, keep the initial leader that the author chose, such as
+  // a low ID in Bully.
   const isSameStart =
     first.algorithm.id === other.algorithm.id &&
     first.scenario.initial?.leader === leader &&
@@ -80,8 +85,8 @@ function findLeaderAt(cluster: ComparedCluster, us: Micros): NodeId | undefined 
 }
 
 /**
- * The leaders of the two clusters when the first command of `first` fires. Swapping them in the commands of `other`
- * makes a fault hit the same role in both. Null if the commands need no change.
+ * Returns the leaders of both clusters at the time of the first command. Swapping the two IDs in
+ * the commands makes a fault hit the same role in both clusters. Returns null if no swap is needed.
  */
 export function findLeaderSwapBetweenClusters(
   other: ComparedCluster,
@@ -90,7 +95,8 @@ export function findLeaderSwapBetweenClusters(
   const { commands = [], nodes } = other.scenario;
   const text = JSON.stringify(commands);
   const ids = getCandidateIds(nodes);
-  // Most scripts name roles only, and need no extra runs.
+  // Skip the extra simulation if the commands name no node IDs. Most use only roles such as
+  // `leader`.
   if (!ids.some((id) => text.includes(id))) return null;
   const times = new Kernel(buildRunSpec(first.scenario, first.algorithm)).commandTimes();
   if (times.length === 0) return null;
@@ -100,7 +106,10 @@ export function findLeaderSwapBetweenClusters(
   return JSON.stringify(swapNodesInCommands(commands, [from, to])) === text ? null : [from, to];
 }
 
-/** The scenario of `other`, whose commands were written for `first`, with the two leaders swapped in them. */
+/**
+ * Returns the scenario of `other` with its commands adjusted, so that faults aimed at the leader of
+ * `first` hit its own leader.
+ */
 export function retargetFaultsToClusterLeader(
   other: ComparedCluster,
   first: ComparedCluster,

@@ -65,7 +65,10 @@ interface UndoEntry {
   readonly change: UndoableChange;
   readonly before: RunVersion;
   readonly after: RunVersion;
-  /** The event up to which both versions are identical; -1 if they are different runs. */
+  /**
+   * The last event that the runs before and after the change have in common, or -1 if they are
+   * unrelated.
+   */
   readonly forkEvent: number;
 }
 
@@ -225,8 +228,8 @@ class SessionImpl implements Session {
 
   advanceTo(us: Micros, eventsMax: number): boolean {
     const targetUs = Math.max(this.head.us, this.recorder.clamp(toNonNegativeInteger(us)));
-    // Events that were simulated earlier are cheap to replay, but still count toward the event
-    // budget.
+    // Replaying already simulated events is cheap, but they still count toward the limit on events
+    // per call.
     const known = this.recorder.trace.countAt(targetUs) - this.head.event;
     if (targetUs < this.recorder.reachedUs && known <= eventsMax) {
       this.moveHead(this.head.event + known, targetUs);
@@ -285,9 +288,11 @@ class SessionImpl implements Session {
     this.fork(event, us, [...kept, command]);
     this.dropped = dropped.map((one) => one.command);
     const index = kept.length;
-    // A scripted command at the same position runs first.
+    // Step forward until the user's command has been executed. Scripted commands at the same
+    // position run first.
     while (this.commands[index]?.outcome === null && this.stepForward());
-    // The node accepts or refuses in a separate event, and the caller needs that outcome.
+    // Simulate the rest of this timestamp, because the node accepts or refuses the request in a
+    // separate event.
     if (action.do === 'request' || action.do === 'act') this.recorder.reach(us, Infinity);
     this.remember({ kind: 'act', action }, before, event);
     return { index, dropped };
@@ -372,7 +377,10 @@ class SessionImpl implements Session {
     return this.details.hashAt(event);
   }
 
-  /** Omits the document's `view` settings, which are out of date by now. */
+  /**
+   * Returns the current run as a scenario. The original display settings are omitted because they
+   * are out of date.
+   */
   toScenario(): Scenario {
     const { commands: _commands, view: _view, ...rest } = this.document;
     const { commands } = this.log;

@@ -5,7 +5,10 @@
 import { EVENT_CONDITIONS, EVENT_CONDITION_NAMES } from './eventConditionKinds';
 import type { RunDataForConditions } from './eventConditionKinds';
 
-/** Lists every condition that the event matches, or else gives its kind and node. */
+/**
+ * Describes an event by what happened, such as `n5 becomes the leader`. Falls back to the event's
+ * kind and node.
+ */
 export function describeEventAt(run: RunDataForConditions, event: number): string {
   const { trace, world } = run;
   const descriptions: string[] = [];

@@ -21,7 +21,7 @@ async function count(setup: Setup): Promise<readonly MessageCounts[]> {
   return (await listElections(setup)).map(({ protocolMessages }) => protocolMessages);
 }
 
-/** Five nodes whose leader n5 crashes; `detector` notices first. */
+/** Creates five nodes whose leader, n5, crashes. The node `detector` notices the crash first. */
 function createFailover(algorithm: string, detector: string, ...more: Command[]): Setup {
   return {
     algorithm,
@@ -74,7 +74,8 @@ describe('Bully', () => {
     const setup = { ...createFailover('bully', 'n4'), params: { variant: 'garcia-molina' } };
     const calls = { Halt: 3, NewCoordinator: 3, Ready: 3 };
     const replies = { HaltReply: 3, NewCoordinatorReply: 3, ReadyReply: 3 };
-    // All four ask the crashed leader, which is not counted, and then the node above them.
+    // Each of the four nodes first asks the crashed leader, which is not counted, and then the next
+    // higher node.
     expect(await count({ ...setup, commands })).toEqual([
       { AreYouThere: 4, AreYouThereReply: 3, ...calls, ...replies },
     ]);

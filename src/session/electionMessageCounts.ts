@@ -7,35 +7,43 @@ import { countSortedValuesAtMost } from '../lib/countAtMost';
 import { findCause } from './markElectionMessages';
 import type { RunView } from './types';
 
-/** For each message type, the event of every send, in ascending order. */
+/**
+ * For each message type, the event numbers at which such messages were sent, in ascending order.
+ */
 type Tally = Map<string, number[]>;
 
 /**
- * Assigns election messages, in sending order, to the elections they belong to. It reads each send
- * once, so it can follow a growing run. A fork requires a new counter.
+ * Assigns each election message to the election that it belongs to. It reads each message once, so
+ * it can follow a growing run. Create a new counter if the run's past changes.
  */
 export class ProtocolMessageCounter {
-  /** For each election, the sends made while it was in progress and the responses to them. */
+  /** For each election, the messages sent while it was in progress and the responses to them. */
   private readonly tallies: Tally[] = [];
   /**
-   * For each election, the unprompted sends after it, with one tally per event. They count toward
-   * that election unless they start a later one.
+   * For each election, the later messages that are not responses, by event. They count toward that
+   * election unless they start a new one.
    */
   private readonly trailing: Map<number, Tally>[] = [];
   private readonly beforeFirstElection = new Map<number, Tally>();
-  /** For each election, the sends of the attempt that started it, if they preceded the election. */
+  /** For each election, the messages that triggered it, if they were sent before it began. */
   private readonly openings: (Tally | undefined)[] = [];
-  /** The start event of the election that took over a tally. */
+  /**
+   * For messages that were reassigned to a later election, the event at which that election
+   * started.
+   */
   private readonly claimedAt = new Map<Tally, number>();
   private readonly tallyOfSend = new Map<number, Tally>();
-  /** The latest event at which each node restarted or began an attempt, and the tally of what it sent then. */
+  /**
+   * For each node, the last event at which it restarted or began an election attempt, and the
+   * messages that it sent then.
+   */
   private readonly attempts = new Map<NodeId, { readonly event: number; readonly tally: Tally }>();
   private factsSeen = 0;
   private sendsSeen = 0;
 
   constructor(private readonly run: RunView) {}
 
-  /** Reads the sends before index `end` that have not been read yet. */
+  /** Processes the unread messages up to index `end`, exclusive. */
   scanTo(end: number): void {
     const { trace } = this.run;
     for (; this.sendsSeen < end; this.sendsSeen++) {
@@ -45,8 +53,8 @@ export class ProtocolMessageCounter {
   }
 
   /**
-   * Returns an election's messages by type, as of the first `events` events, leaving out those sent
-   * before `fromEvent`. No message counts toward two elections.
+   * Counts an election's messages by type. Only messages sent from event `fromEvent` up to event
+   * `events` are included. No message counts toward two elections.
    */
   count(election: number, events: number, fromEvent = 0): ReadonlyMap<string, number> {
     const trailing = [...(this.trailing[election]?.values() ?? [])].filter(
@@ -79,7 +87,8 @@ export class ProtocolMessageCounter {
     const endEvent =
       latest === undefined ? -1 : this.run.elections[this.tallies.length - 1]?.endEvent;
     if (latest !== undefined && sentBy <= (endEvent ?? Infinity)) return latest;
-    // A leader is established. Responses and resends still belong to its election; a new attempt does not.
+    // The election is over. Responses and retransmissions still count toward it, but messages of a
+    // new attempt do not.
     const ofCause = this.tallyOfSend.get(findCause(this.run.trace, sentBy));
     if (ofCause !== undefined) return ofCause;
     const attempt = this.attempts.get(from);
@@ -107,8 +116,8 @@ export class ProtocolMessageCounter {
   }
 
   /**
-   * An election starts when a node loses its leader. If a message causes that, as the announcement of a node
-   * that has restarted does, the attempt that sent the message is part of the election.
+   * Starts counting for a new election. If a message triggered the election, such as a restarted
+   * node's announcement, the attempt that sent that message is counted too.
    */
   private startElection(startEvent: number): void {
     const cause = this.tallyOfSend.get(findCause(this.run.trace, startEvent));

@@ -41,17 +41,17 @@ type EventFinder = (
 ) => number;
 
 interface EventConditionKind {
-  /** Label for the condition on any node. */
+  /** The label used when the condition names no node. */
   readonly any: string;
   /**
    * Verb phrase that follows a node's name. Omitted if the condition is not about a single node.
    */
   readonly does?: string;
-  /** Subject and verb phrase, for conditions that involve several nodes. */
+  /** The subject and verb phrase of the label, for conditions that involve several nodes. */
   readonly all?: readonly [string, string];
   /**
-   * Label template with `{{node}}`, used when the node's name followed by `does` would not read
-   * well.
+   * A label template with a `{{node}}` placeholder, for labels that do not start with the node's
+   * name.
    */
   readonly at?: string;
   readonly find: EventFinder;
@@ -99,7 +99,7 @@ function findFactEvent(
 
 type NodeFact = Extract<Fact, { readonly node: NodeId }>;
 
-/** Creates a finder for facts about a single node. */
+/** Creates a search function for occurrences at a single node, such as a crash. */
 function createNodeFactFinder(
   isMet: (fact: NodeFact, run: RunDataForConditions) => boolean,
 ): EventFinder {
@@ -212,7 +212,7 @@ const findRuleApplication: EventFinder = (run, filter, from, to) => {
   return -1;
 };
 
-/** Labels shared by the split-brain event condition and the split-brain lasting state. */
+/** Labels for split brain, used both for the event that starts it and for the lasting state. */
 export const SPLIT_BRAIN_LABELS = {
   any: 'two nodes both claim to be the leader',
   does: 'claims to be the leader while another node does too',

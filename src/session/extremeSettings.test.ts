@@ -7,7 +7,7 @@ import { getNonCandidateNodeIds } from '../scenario/buildRunSpec';
 import { MAX_NODES, MIN_TIME_MS } from '../scenario/limits';
 import { loadAllAlgorithmVariants, openScenarioDocument } from './testing/runScenarioDocument';
 
-/** A few seconds of work with all properties checked. */
+/** Simulating this many events takes a few seconds with all properties checked. */
 const MAX_EVENTS = 200_000;
 const UNTIL_MS = 5000;
 

@@ -72,8 +72,8 @@ describe('raft', () => {
     const other = run.world.ids.find((id) => id !== leader)!;
     expect(findMatch({ when: 'crashes', node: other })).toBe(-1);
     expect(findMatch({ when: 'stands', node: leader })).toBeLessThan(run.reigns[0]!.fromEvent);
-    // Commands on a node count as its events, and nothing else happens on it between its crash and
-    // restart.
+    // A command that targets a node counts as an event at that node. The node has no other events
+    // between its crash and its restart.
     expect(findMatch({ when: 'acts', node: leader }, crash.event)).toBe(crash.event);
     const restart = findMatch({ when: 'acts', node: leader }, crash.event + 1);
     expect(run.trace.kind(restart)).toBe('command');

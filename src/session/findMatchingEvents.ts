@@ -19,8 +19,8 @@ export interface EventConditionMatch {
 }
 
 /**
- * Returns the first event in [from, to) that matches any condition; ties go to the first condition
- * listed. `nth` counts from event `since`.
+ * Returns the first event in [from, to) that matches any of the conditions. If several match, the
+ * first one listed wins. A condition's `nth` counts matches from event `since`.
  */
 export function findFirstMatchingEvent(
   run: RunDataForConditions,

@@ -32,7 +32,9 @@ const SCENARIO: Scenario = {
   untilMs: 2500,
 };
 
-/** Runs `work` with the random draw numbered `wrong` shifted by 0.5. */
+/**
+ * Runs `work` with one random number corrupted: the number at position `wrong` is shifted by 0.5.
+ */
 function withWrongDraw<T>(wrong: number, work: () => T): T {
   const original = Object.getOwnPropertyDescriptor(RandomStream.prototype, 'draw');
   if (original === undefined) throw new Error('The name of a random stream has changed');
@@ -62,8 +64,7 @@ describe('an engine with a corrupted random draw', () => {
     const spec = buildRunSpec(SCENARIO, raft);
     const original = recordRunHashes(spec);
     const found = new Set<number>();
-    // Try many draws, because most have no effect (such as a loss draw for a message that is not
-    // lost).
+    // Try corrupting many different random numbers, because most do not change the run.
     for (let wrong = 1; wrong < 400; wrong += 13) {
       const broken = withWrongDraw(wrong, () => recordRunHashes(spec));
       const divergence = findFirstDivergence(

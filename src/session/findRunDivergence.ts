@@ -21,7 +21,7 @@ export interface ComparableRun {
 /** The first event that differs. */
 export interface RunDivergence {
   readonly event: number;
-  /** Each run's description of the event; null if that run had already ended. */
+  /** The first run's description of the event. Null if that run had already ended. */
   readonly a: string | null;
   readonly b: string | null;
 }
@@ -105,7 +105,7 @@ export function toComparableRecording({ hashes, lines }: RecordedRun): Comparabl
   };
 }
 
-/** Adapts the computed part of a session for comparison. */
+/** Wraps the part of a session simulated so far, so that it can be compared with another run. */
 export function toComparableSession(session: Session): ComparableRun {
   return {
     events: session.trace.length,

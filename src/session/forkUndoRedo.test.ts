@@ -1,7 +1,6 @@
 /**
- * Model-based tests of fork, undo and redo. After each of hundreds of random action sequences, the
- * session must match a plain command list and position, with the hash and records of a fresh run of
- * that list.
+ * Model-based tests of acting in the past, undo and redo. After each random sequence of actions,
+ * the session must match a fresh run of the same commands.
  */
 import fc from 'fast-check';
 import { afterEach, describe, expect, it, vi } from 'vitest';
@@ -86,7 +85,7 @@ function compare(model: ReferenceSessionModel, session: Session): void {
   if (JSON.stringify(found) !== JSON.stringify(wanted)) expect(found).toEqual(wanted);
 }
 
-/** Asserts that the records up to the frontier match those of a fresh run. */
+/** Asserts that everything the session has recorded so far matches a fresh run. */
 function compareRecords(model: ReferenceSessionModel, session: Session): void {
   const { hashes, times, facts } = model.referenceRun;
   const { event } = session.frontier;

@@ -1,6 +1,6 @@
 /**
- * Tests that each goal is met exactly where the run's records say, however often it is queried as
- * the run grows. Goals that can be decided only at the end are reported at the end.
+ * Tests that each goal is met at exactly the right position, however often it is checked while the
+ * run grows.
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { loadScenarioDocument } from '../scenario/loadScenario';
@@ -201,7 +201,7 @@ describe('combined goals', () => {
   it('meets the goals of then in order, evaluating the last over the remaining range', () => {
     const crashedAt = evaluateInBully(NODE_CRASHED).at!;
     const again = evaluateInBully({ then: [NODE_CRASHED, NODE_CRASHED] }).at!;
-    // Both nodes crash by one command.
+    // One command crashes both nodes.
     expect(evaluateInBully({ then: [LEADER_ESTABLISHED, NODE_CRASHED] }).at).toEqual(crashedAt);
     expect(again).toBeNull();
     expect(evaluateInBully({ then: [NODE_CRASHED, LEADER_ESTABLISHED] }).met).toBe(false);

@@ -20,8 +20,8 @@ export type RunDataForGoals = RunDataForConditions & RunDataForMetrics;
 export interface GoalResult {
   readonly met: boolean;
   /**
-   * The playhead position just after the goal was met. Null if it was not met, or can be decided
-   * only at the end.
+   * The position in the run just after the goal was met. Null if the goal was not met, or can only
+   * be decided at the end.
    */
   readonly at: Playhead | null;
 }
@@ -46,8 +46,8 @@ export function isDurationGoal(goal: EventCondition | StateCondition): goal is S
 }
 
 /**
- * True if the goal is met at a specific time and can be waited for; false if it can be decided only
- * at the end of a range.
+ * True if the goal becomes met at a specific moment, so a run can wait for it. False if it can only
+ * be decided at the end.
  */
 export function isAwaitableGoal(run: Pick<RunView, 'algorithm'>, goal: Goal): boolean {
   const isAwaitable = (one: Goal): boolean => isAwaitableGoal(run, one);

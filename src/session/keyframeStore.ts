@@ -8,7 +8,7 @@ import type { PropertyMonitorSnapshot } from '../properties/propertyMonitor';
 
 export const MAX_KEYFRAMES = 512;
 export const INITIAL_KEYFRAME_SPACING = 256;
-/** Each keyframe retains the messages in flight at its event. All keyframes together retain about this many at most. */
+/** The approximate limit on in-flight messages stored across all snapshots. */
 const MAX_RETAINED_MESSAGES = 200_000;
 
 /**

@@ -9,7 +9,7 @@ import type { RunView } from './types';
 export type CountsByType = ReadonlyMap<string, number>;
 
 export interface ElectionTraffic {
-  /** The election's `protocolMessages`. */
+  /** The election and announcement messages of this election, by type. */
   readonly protocol: CountsByType;
   /** Everything else that was sent between the start of this election and the start of the next. */
   readonly other: CountsByType;
@@ -17,7 +17,7 @@ export interface ElectionTraffic {
 
 const SENDS_PER_CHECKPOINT = 1024;
 
-/** Valid for one revision of a run. */
+/** Counts messages as a run grows. Create a new instance if the run's past changes. */
 export class LiveMessageCounts {
   private readonly counter: ProtocolMessageCounter;
   /** Entry `i` holds the totals of the first `i * SENDS_PER_CHECKPOINT` sends. */
@@ -28,8 +28,8 @@ export class LiveMessageCounts {
   }
 
   /**
-   * Indexes new sends for as long as `hasTime` allows. Returns true once the index has reached the
-   * frontier, which `countTraffic` requires.
+   * Indexes new messages for as long as `hasTime` allows. Returns true once all simulated messages
+   * are indexed, which `countTraffic` requires.
    */
   scan(hasTime: () => boolean): boolean {
     const { sends } = this.run.trace;

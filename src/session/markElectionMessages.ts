@@ -3,7 +3,10 @@ import type { Algorithm, Step } from '../engine/protocol';
 import type { Trace } from '../engine/packedTrace';
 import type { TraceView } from './types';
 
-/** The index of the send that an event responds to, even after a disk write; -1 if there is none. */
+/**
+ * Returns the index of the message that caused an event, even if a disk write came in between.
+ * Returns -1 if no message caused it.
+ */
 export function findCause(trace: TraceView, event: number): number {
   const actor = trace.actorOf(event);
   for (let at = event; at >= 0; at--) {
@@ -16,7 +19,10 @@ export function findCause(trace: TraceView, event: number): number {
   return -1;
 }
 
-/** Flags the step's election messages in the trace, which does not store the fields that decide this. */
+/**
+ * Marks which of the step's messages are election messages. This must be done now, because the
+ * trace does not store message fields.
+ */
 export function markElectionMessages(algorithm: Algorithm, step: Step, trace: Trace): void {
   const { electionMessages = {} } = algorithm;
   for (const effect of step.effects) {

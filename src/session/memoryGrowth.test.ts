@@ -23,7 +23,7 @@ function createRecorder(algorithm: Algorithm): RunRecorder {
   return new RunRecorder(buildRunSpec(scenario, algorithm), getLoadedProperties(algorithm.id));
 }
 
-/** Collects the numbers in the checkers' marks, which are positions in their undo logs. */
+/** Collects the undo log positions stored in a snapshot of the checkers. */
 function collectUndoPositions(mark: unknown): number[] {
   if (typeof mark === 'number') return [mark];
   return Array.isArray(mark) ? (mark as readonly unknown[]).flatMap(collectUndoPositions) : [];
@@ -38,7 +38,7 @@ describe.each([
     recorder.reach(MINUTE_US, Infinity);
     const facts = recorder.facts.length;
     recorder.reach(5 * MINUTE_US, Infinity);
-    // Heartbeats and pings produce no facts.
+    // Heartbeats and pings must not add to the list of notable occurrences.
     expect(recorder.facts.length).toBe(facts);
     const { keyframes, events } = recorder;
     expect(keyframes.size).toBeLessThanOrEqual(MAX_KEYFRAMES);

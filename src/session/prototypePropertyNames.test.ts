@@ -1,4 +1,6 @@
-/** Names that users choose may coincide with members of `Object.prototype`. No lookup may find those. */
+/**
+ * Tests that user-chosen names such as `toString` never resolve to members of `Object.prototype`.
+ */
 import { describe, expect, it } from 'vitest';
 import { GOLDEN_SCENARIOS } from '../tests/golden/scenarios';
 import { sampleTestCases } from '../lib/testing/testDepth';

@@ -13,7 +13,10 @@ function getQueuePosition({ algorithm, world }: Session, id: NodeId): number {
   return decorations.find((one) => one.kind === 'queue')?.place ?? Infinity;
 }
 
-/** Advances `scratch` until every candidate is queued. Those that never queue come last. */
+/**
+ * Returns the order in which candidates queue for leadership, by simulating the throwaway session
+ * `scratch`. Candidates that never queue come last.
+ */
 export function findQueueOrder(scratch: Session): readonly NodeId[] {
   const { candidates } = scratch.world;
   while (scratch.playhead.event < MAX_EVENTS && scratch.stepForward()) {

@@ -89,8 +89,8 @@ function compare(session: Session): void {
 }
 
 /**
- * Compares all records up to the frontier. Both sessions first finish the frontier's timestamp,
- * which may be only partly computed.
+ * Compares everything recorded so far with a fresh run. Both sessions first handle all remaining
+ * events at the last simulated timestamp.
  */
 function compareRecords(session: Session): void {
   session.seekUs(session.frontier.us);

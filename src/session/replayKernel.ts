@@ -1,6 +1,6 @@
 /**
- * A second kernel that can seek to any computed event without recording anything. The session uses
- * one for the playhead and another for step details.
+ * A second simulation kernel that replays a run to any event already simulated, without recording
+ * anything.
  */
 import { Kernel } from '../engine/kernel';
 import type { KernelSnapshot } from '../engine/kernel';
@@ -9,8 +9,8 @@ import type { CommandSpec } from '../engine/runSpec';
 import type { RunRecorder } from './runRecorder';
 
 /**
- * A no-op observer. It makes handlers work on copies, so a state that has been displayed is never
- * mutated.
+ * An observer that does nothing. Attaching it makes handlers work on copies, so a displayed state
+ * is never mutated.
  */
 const COPYING_OBSERVER = { trace: null, facts: null, onStep: () => undefined } as const;
 /**

@@ -20,9 +20,9 @@ export function describeRunEndReason(reason: RunEndInfo['reason']): string {
 }
 
 /**
- * Returns the time up to which an ended run's metrics count. If the run goes idle before the
- * scenario's end time, its final state (such as split brain) counts until then. `reachedUs` is used
- * if the scenario has no end time.
+ * Returns the time up to which a finished run's metrics are measured. If the run becomes idle
+ * early, its final state counts until the scenario's end time. Without an end time, `reachedUs` is
+ * used.
  */
 export function getMetricsEndUs(
   ended: Pick<RunEndInfo, 'reason' | 'us'>,

@@ -45,7 +45,7 @@ function createFactCounter(kind: 'crashed' | 'seated'): RunMetric['at'] {
     facts.reduce((count, one) => count + (one.fact === kind && one.event < event ? 1 : 0), 0);
 }
 
-/** Indices of the sends that are network duplicates, among the first `seen` sends. */
+/** The indices of the messages that the network duplicated, among the first `seen` messages. */
 interface DuplicateIndex {
   readonly revision: number;
   readonly sent: number[];

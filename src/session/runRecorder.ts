@@ -1,6 +1,6 @@
 /**
- * Computes a run and records its trace, facts, property results and keyframes. The frontier, which
- * is how far the run has been computed, only moves forward, except at a fork.
+ * Simulates a run and records its events, property results and snapshots. It only moves forward,
+ * except when the user changes the past.
  */
 import { Kernel } from '../engine/kernel';
 import type { Fact, Micros, Step } from '../engine/protocol';
@@ -124,7 +124,7 @@ export class RunRecorder {
       return false;
     }
     this.reachedUs = Math.max(this.reachedUs, this.kernel.us);
-    // Take the keyframe now, before a lookahead can change the kernel's state.
+    // Take the snapshot now, because looking ahead to the next event can change the kernel's state.
     if (this.keyframes.wants(this.kernel.events)) this.takeKeyframe();
     return true;
   }
@@ -149,8 +149,8 @@ export class RunRecorder {
   }
 
   /**
-   * Clamps a time to the end of the run. Time can still advance in a run that is merely idle or on
-   * hold.
+   * Limits a time to the end of the run. A run that is only idle, or whose events are held back,
+   * has not ended.
    */
   clamp(us: Micros): Micros {
     const ended = this.ended;
@@ -160,8 +160,8 @@ export class RunRecorder {
 
   /** Discards everything after `events` events, and continues with a new command list. */
   fork(events: number, us: Micros, commands: readonly CommandSpec[]): void {
-    // Commands executed so far are the same in both lists. Restore from a keyframe even at the
-    // frontier, because any lookahead used the old commands.
+    // Always restore from a snapshot, because the kernel may have looked ahead using the old
+    // commands. The commands executed so far are the same in both lists.
     this.failed = null;
     this.kernel.setCommands(commands);
     this.rewindTo(events);

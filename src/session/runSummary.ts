@@ -24,7 +24,7 @@ import { findLeaderlessSpans, sumSpansInRange } from './leaderlessTime';
 import { countElectionProtocolMessages } from './electionMessageCounts';
 import { getRunMetricsEndUs, describeRunEndReason } from './runEnd';
 
-/** Number of sends, by wire name. */
+/** The number of messages sent, by message type. */
 export type MessageCounts = { readonly [type: string]: number };
 
 export interface Summary {
@@ -58,7 +58,10 @@ export interface Summary {
   readonly elections: readonly (ElectionMetrics & {
     /** All messages sent from the start of the election until a leader is established. */
     readonly messages: MessageCounts;
-    /** Only the election and announcement messages, up to the last one. */
+    /**
+     * The election and announcement messages of this election, by type. Announcements sent after
+     * the leader is established are included.
+     */
     readonly protocolMessages: MessageCounts;
   })[];
   readonly messages: {
@@ -162,9 +165,8 @@ export function computeSplitBrainUs(
 }
 
 /**
- * Returns the time during which two or more leaders could make operations take effect. Under the
- * `majority` and `granted` rules only one can, even while a stale leader is still established.
- * Under the `component` rule, every established leader can.
+ * Returns the time during which two or more leaders could make their operations take effect. This
+ * is only possible if each side of a partition can have its own leader (the `component` rule).
  */
 export function computeMultipleEffectiveLeadersUs(
   reigns: readonly LeadershipPeriod[],

@@ -1,7 +1,6 @@
 /**
- * Tests that seeking equals replaying. At random times in the golden scenarios, visited in any
- * order, a session must show the same world, hash, in-flight messages and facts as a run played up
- * to that time.
+ * Tests that seeking to a time gives the same state as playing up to that time, for random times
+ * visited in any order.
  */
 import { expect, it } from 'vitest';
 import { Kernel } from '../engine/kernel';
@@ -107,7 +106,7 @@ it(
         undefined,
         () => [],
       );
-      // About one in ten times lies past the end of the run.
+      // Choose the range so that about 10% of the random times are past the end of the run.
       const lastUs = Math.floor((scenario.untilMs ?? 0) * 1100);
       const times = Array.from({ length: TIMES_EACH }, () => draws.between(0, lastUs));
       const expected = observeByPlaying(

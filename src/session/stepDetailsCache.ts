@@ -42,7 +42,10 @@ function copyNodeView(node: NodeView): NodeView {
   };
 }
 
-/** The world just after a given event. It stores nothing, and replays to that event when read. */
+/**
+ * The simulation state just after a given event. It stores nothing, and replays the run to that
+ * event when read.
+ */
 class ReplayedWorldView implements WorldView {
   constructor(
     private readonly replay: ReplayKernel,

@@ -1,8 +1,8 @@
 /**
- * The session types used by rendering, narration and controls.
+ * Types for reading and controlling a run.
  *
- * `RunView` is the read-only view of a run with a playhead, and is all that the scene, narration
- * and UI read. `Session` adds user actions. All times are virtual.
+ * `RunView` is read-only access to a run and its playback position, and is all that the UI reads.
+ * `Session` adds user actions. All times are simulated.
  */
 import type {
   Algorithm,
@@ -47,11 +47,14 @@ export interface TraceView {
   typeOf(sent: number): string;
   /** True for the second copy of a duplicated message. */
   isCopy(sent: number): boolean;
-  /** True for a send that the algorithm's `electionMessages` covers. */
+  /** True if the algorithm counts this message as an election message. */
   isElectionMessage(sent: number): boolean;
-  /** Number of events whose time is <= us. */
+  /** Returns the number of events at or before time `us`. */
   countAt(us: Micros): number;
-  /** Returns the send index for `deliver`, `drop` and `arrive` events; otherwise -1. */
+  /**
+   * Returns the index of the message that the event delivers, drops or queues. Returns -1 for other
+   * events.
+   */
   messageOf(event: number): number;
   /** Index of the acting node among all actors; -1 for commands. */
   actorOf(event: number): number;
@@ -63,7 +66,7 @@ export interface LeadershipPeriod {
   readonly attempt: Attempt;
   readonly fromEvent: number;
   readonly fromUs: Micros;
-  /** Null while the period is ongoing. */
+  /** The event at which the leadership ended. Null if the node is still the leader. */
   readonly toEvent: number | null;
   readonly toUs: Micros | null;
   readonly why: LeadershipEndReason | null;
@@ -73,8 +76,8 @@ export interface Election {
   readonly startEvent: number;
   readonly startUs: Micros;
   /**
-   * The node that started the election by losing its leader; null if it began with the run or with
-   * the end of a leadership period.
+   * The node that started the election by losing its leader. Null if the election began at startup
+   * or because a leadership ended.
    */
   readonly opener: NodeId | null;
   readonly electedUs: Micros | null;
@@ -104,12 +107,12 @@ export interface CommandRecord {
     readonly targets: readonly NodeId[];
     readonly effect: 'done' | 'missed';
     readonly why: CommandSkipReason | '';
-    /** For a command on a single message, the index of that message's send. */
+    /** The index of the affected message, if the command acts on a single message. */
     readonly message?: number;
   } | null;
 }
 
-/** A run with a playhead, read-only. */
+/** Read-only access to a run and its playback position. */
 export interface RunView {
   readonly scenario: Scenario;
   readonly algorithm: Algorithm;
@@ -143,8 +146,8 @@ export interface RunView {
   /** Minimum, typical and maximum one-way network delay, used to set the playback pace. */
   readonly delayUs: { readonly min: Micros; readonly mean: Micros; readonly max: Micros };
   /**
-   * The order in which the candidates first queue when no command interferes, or null if the
-   * algorithm has no queue. It is known from the start and constant, so a layout can follow it.
+   * The order in which candidates first queue for leadership in a run without commands. Null if the
+   * algorithm has no queue. The order never changes, so the layout can rely on it.
    */
   readonly queueOrder: readonly NodeId[] | null;
   /**
@@ -164,7 +167,7 @@ export interface RunEndInfo {
   /** `quiet` means that no events are left. `held` means that all remaining events are on hold. */
   readonly reason: 'until' | RunLimitReason | 'quiet' | 'held' | 'error';
   readonly us: Micros;
-  /** For `error`: the message of the invariant that failed. */
+  /** The error message, if the run ended because an internal invariant failed. */
   readonly detail: string;
 }
 
@@ -201,13 +204,13 @@ export interface Session extends RunView {
   /** Replaces the run with a new scenario. Undo restores the previous run. */
   open(scenario: Scenario, algorithm: Algorithm, at?: number): void;
   /**
-   * Advances the playhead to `us` or the end of the run, handling at most `eventsMax` events.
-   * Returns false if that budget runs out first.
+   * Advances playback to time `us` or the end of the run. Returns false if it stops early after
+   * `eventsMax` events.
    */
   advanceTo(us: Micros, eventsMax: number): boolean;
   /**
-   * Computes the run up to `us` or its end without moving the playhead, handling at most
-   * `eventsMax` events. Returns false if that budget runs out first.
+   * Simulates up to time `us` without moving the playback position. Returns false if it stops early
+   * after `eventsMax` events.
    */
   computeTo(us: Micros, eventsMax: number): boolean;
   /**
@@ -232,16 +235,19 @@ export interface Session extends RunView {
    */
   readonly dropped: readonly Command[];
   /**
-   * Replaces all manual commands with a new list, sorted by time; scripted commands are kept.
-   * Recomputes the run from the first difference up to the playhead's time, or less if that is too
-   * far. Counts as one undo step. Returns false if nothing changed.
+   * Replaces all user commands with a new list, sorted by time, as one undo step. Scripted commands
+   * are kept. The run is recomputed from the first difference toward the playback position. Returns
+   * false if nothing changed.
    */
   amend(manualCommands: readonly Command[]): boolean;
   undo(): UndoableChange | null;
   redo(): UndoableChange | null;
   readonly canUndo: boolean;
   readonly canRedo: boolean;
-  /** Hash after `event` events (default: the playhead's), 32 hexadecimal digits. */
+  /**
+   * Returns the trace hash after `event` events, as 32 hexadecimal digits. Defaults to the playback
+   * position.
+   */
   hashAt(event?: number): string;
   /** Returns the scenario including all commands so far, as stored in a share link or file. */
   toScenario(): Scenario;

@@ -6,9 +6,11 @@ import type { AnyMessage } from '../engine/protocol';
 import type { RunView } from './types';
 
 interface GrantInfo {
-  /** True if messages of this type are always grants, or may be depending on their fields. */
+  /** True if a message of this type can grant a vote or a promise. */
   readonly maybe: boolean;
-  /** True if a probe message with all fields true, or all false, is a grant. */
+  /**
+   * True if a test message of this type grants a vote when its fields are all true or all false.
+   */
   readonly grants: boolean;
 }
 

@@ -8,7 +8,9 @@ export const ALGORITHM_AND_WORKLOAD_IDS: readonly string[] = [
   ...workloadKinds,
 ];
 
-/** The IDs of the algorithms and workloads that must have golden runs. */
+/**
+ * The IDs of the algorithms and workloads that must have reference runs with stored trace hashes.
+ */
 export const IDS_REQUIRING_GOLDEN_RUNS: readonly string[] = [
   ...COMPLETE_ALGORITHMS,
   ...workloadKinds,

@@ -22,7 +22,7 @@ export const workloadRegistry: readonly WorkloadRegistryEntry[] = [
 
 export const workloadKinds: readonly string[] = workloadRegistry.map(({ kind }) => kind);
 
-/** Throws if the kind is unknown. */
+/** Loads a workload by its `kind`. Throws if no workload has that kind. */
 export async function loadWorkload(kind: string): Promise<Workload> {
   const entry = workloadRegistry.find((candidate) => candidate.kind === kind);
   if (entry === undefined) throw new Error(`There is no workload ${kind}`);

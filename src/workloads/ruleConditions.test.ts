@@ -1,6 +1,6 @@
 /**
- * A workload rule's conditions all hold exactly when the rule is applied, across faults, slow
- * disks, and every fencing and read mode.
+ * Tests that a workload's pseudocode rule is applied if and only if all its displayed conditions
+ * hold. Covers faults, slow disks, and every fencing and read mode.
  */
 import { describe, expect, it } from 'vitest';
 import type { RuleConditionTable, Step } from '../engine/protocol';

@@ -1,6 +1,7 @@
 /**
- * Types that define a workload: an `app` layer on every candidate, its own node kinds, and their
- * presentation. A workload can run on any algorithm and never checks which one it is.
+ * Types that define a workload, which is an application that runs on top of leader election. A
+ * workload adds a protocol layer to every candidate, and has its own kinds of nodes. It can run on
+ * any algorithm and never checks which one it is.
  */
 import type {
   NonCandidateNode,
@@ -41,9 +42,14 @@ export interface WorkloadPresentation {
   readonly messages: Presentation['messages'];
   readonly routine: Presentation['routine'];
   readonly waits: Presentation['waits'];
-  /** Captions by engine rule ID: `app:PY1` on candidates, `PB1` on the workload's own nodes. */
+  /**
+   * Functions that build step captions, by rule ID. IDs of rules that run on candidate nodes have
+   * the prefix `app:`.
+   */
   readonly sentences: Presentation['sentences'];
-  /** Returns the decorations shown on a candidate in addition to the algorithm's. */
+  /**
+   * Returns extra indicators to draw on a candidate node, beside those that the algorithm draws.
+   */
   readonly onCandidate: (
     app: LayerState,
     world: WorldView,
@@ -62,7 +68,7 @@ export interface WorkloadPresentation {
    * Returns the text key for what a paused candidate will do when it resumes, or null if nothing.
    */
   readonly onWaking?: (app: LayerState, world: WorldView) => string | null;
-  /** Returns the decorations of the workload's own nodes. */
+  /** Returns the indicators to draw on the workload's own nodes. */
   readonly decorations: Presentation['decorations'];
   readonly texts: { readonly en: { readonly [key: string]: string } };
 }
@@ -72,15 +78,15 @@ export interface Workload extends WorkloadRuntimeInfo {
   /** The purpose of the workload, in one sentence. */
   readonly idea: string;
   /**
-   * The protocol layer added to every candidate node as its last layer. It has the `plain` option
-   * set.
+   * The protocol layer that runs the application on every candidate node, after the algorithm's
+   * layers. Its `plain` option is set.
    */
   readonly app: ProtocolLayer;
   /** The workload's own node kinds. Their protocol layer is also named `app`. */
   readonly kinds: { readonly [kind: string]: NodeKind };
   /**
-   * Creates the workload's own nodes, which are listed after all others. The parameters may not
-   * have been validated yet.
+   * Creates the workload's own nodes, which are listed after the algorithm's nodes. The parameters
+   * may not have been validated yet.
    */
   readonly otherNodes: (given: ScenarioParams) => readonly NonCandidateNode[];
   /** Computes the values that handlers read from `params.workload`. Times are in microseconds. */

@@ -66,7 +66,7 @@ function mergePresentations(
   };
 }
 
-/** Returns the fields of one algorithm variant that the workload changes. */
+/** Returns the fields of an algorithm variant that must be replaced to add the workload to it. */
 function buildVariantOverrides(algorithm: Algorithm, workload: Workload): VariantOverrides {
   const { candidates, kinds, otherNodes, leadershipRule } = algorithm;
   const kind = kinds[candidates];

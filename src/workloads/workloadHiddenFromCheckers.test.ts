@@ -5,7 +5,8 @@ import { describe, expect, it } from 'vitest';
 import { runScenarioAndSummarize } from './testing/runSummary';
 
 /**
- * The leaseholder is writing to disk for the register when it pauses for longer than it may lead.
+ * Builds a scenario in which the lease holder pauses past the end of its lease while it is writing
+ * the register's value to disk.
  */
 function createPausedHolderScenario(seed: string): object {
   return {

@@ -1,6 +1,6 @@
 /**
- * Injects errors into features that only some algorithms have: IDs on messages and nodes, tiers of
- * node kinds and variant-specific labels.
+ * Creates deliberately wrong page snapshots for algorithm-specific features: IDs on messages and
+ * nodes, rows of servers and clients, and variant labels.
  */
 import type { UiArea } from './uiClaimTypes';
 import type { InjectedSnapshotError } from './injectSnapshotErrors';

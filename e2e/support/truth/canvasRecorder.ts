@@ -29,7 +29,7 @@ export type CanvasCall =
       readonly align: string;
     };
 
-/** Call before opening the page. */
+/** Starts recording canvas drawing calls. Call before opening the page. */
 export async function recordCanvasCalls(page: Page): Promise<void> {
   await page.addInitScript(() => {
     const drawn = new WeakMap<HTMLCanvasElement, CanvasCall[]>();
@@ -53,7 +53,7 @@ export async function recordCanvasCalls(page: Page): Promise<void> {
         },
       });
     };
-    // Every frame starts with `setTransform`.
+    // Clear the recorded calls on `setTransform`, which is the first call of every frame.
     before('setTransform', ({ canvas }) => drawn.set(canvas, []));
     before('beginPath', (context) => paths.set(context, []));
     before('moveTo', (context, [x = 0, y = 0]) => paths.get(context)?.push([x, y]));

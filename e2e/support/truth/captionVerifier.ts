@@ -1,7 +1,7 @@
 /**
- * Verifies the reasons, counts and durations in rendered captions against an independent record of
- * the run. It reuses the narration tests' checks, but applies them to the combined text on the page
- * and deep into a run.
+ * Checks the reasons, counts and durations in the page's captions against an independent record of
+ * the run. It applies the narration unit tests' checks to the full text on the page, even late in a
+ * run.
  */
 import { existsSync } from 'node:fs';
 import { isFullFeaturedAlgorithm } from '../../../src/algorithms/testing/completeAlgorithms';
@@ -23,7 +23,10 @@ import { loadAlgorithmWithWorkload } from '../../../src/scenario/loadWorkload';
 import type { PageSnapshot } from './pageSnapshot';
 import { splitCaptionIntoEventAndStatus } from './splitCaption';
 
-/** Loads the caption checks for an algorithm's variant, or else for the algorithm. */
+/**
+ * Loads the caption checks for the algorithm's variant. Falls back to the algorithm's own checks if
+ * the variant has none.
+ */
 async function loadAlgorithmClaims(
   id: string,
   variantName: string,
@@ -38,7 +41,7 @@ async function loadAlgorithmClaims(
   throw new Error(`nobody has written down what the sentences of ${id} claim`);
 }
 
-/** Finds a sentence about two leaders that follows another sentence. */
+/** Matches the sentence about two leaders when it is not the first sentence of a caption. */
 const TWO_LEADERS_SENTENCE =
   /(?<=\. )\S[^.]*(?:(?:both|all) believe they are|, but \w+ believes it is still the leader\.)/;
 
@@ -115,7 +118,8 @@ export class CaptionVerifier {
   }
 
   /**
-   * Returns the errors in a caption about the current status, or about an event at `ms` if given.
+   * Returns the false statements in a caption shown during playback. `ms` is the time of the event
+   * described, or null if the caption describes the current status.
    */
   findPlaybackErrors(text: string, events: number, ms: number | null): readonly string[] {
     this.runTo(events);
@@ -143,8 +147,8 @@ export class CaptionVerifier {
   }
 
   /**
-   * A sentence may match both general and algorithm-specific checks. It is wrong only if none of
-   * the matching checks confirms it.
+   * Several checks may apply to one sentence. The sentence is false only if none of them confirms
+   * it.
    */
   private denied(
     text: string,
@@ -178,7 +182,8 @@ export class CaptionVerifier {
 }
 
 /**
- * Captions past this point are not verified, because the whole run would have to be recorded again.
+ * Captions are not verified after this many events, because that would require recording the whole
+ * run again.
  */
 export const MAX_CAPTION_VERIFIED_EVENTS = 3000;
 

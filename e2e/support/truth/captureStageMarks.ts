@@ -1,16 +1,16 @@
 /**
- * Captures the raw DOM data for vote rings, beliefs, message outlines, links and the legend.
- * `readStageLeadershipClaims` interprets it.
+ * Captures raw DOM data from the cluster view: votes, the leader that each node follows, message
+ * shapes, network links and the legend. `readStageLeadershipClaims` interprets the data.
  */
 
-/** One node's vote ring, as SVG path data for each kind of vote. */
+/** The ring of votes drawn around one node, as SVG path data for each kind of vote. */
 export interface VoteRingSnapshot {
   readonly yes: string;
   readonly no: string;
   readonly pending: string;
   /**
-   * The SVG path of the single vote gauge that replaces per-voter segments in a large cluster.
-   * `notch` marks the count needed to win.
+   * The SVG path of the arc that shows the vote total. Large clusters draw this arc instead of one
+   * segment per voter.
    */
   readonly gauge: string;
   readonly notch: string;
@@ -22,7 +22,10 @@ export interface StageMarksSnapshot {
   readonly votes: { readonly [node: string]: VoteRingSnapshot };
   /** The count shown next to each node, such as `1 of 3` or `has 1, needs 3`. */
   readonly tallies: { readonly [node: string]: string };
-  /** The belief in each node's label, such as `follows n1`. `full` means that it is highlighted. */
+  /**
+   * Each node's label about its leader, such as `follows n1`. `full` is true if the label is
+   * highlighted.
+   */
   readonly flags: { readonly [node: string]: { readonly word: string; readonly full: boolean } };
   /** The shape and position of each labeled message. */
   readonly outlines: readonly {
@@ -33,7 +36,10 @@ export interface StageMarksSnapshot {
     readonly x: number;
     readonly y: number;
   }[];
-  /** SVG path data by link style (`whole`, `cut`, `stub`, `open`), and for ring successors. */
+  /**
+   * The SVG path data of the network links, keyed by drawing style. The arrows to ring successors
+   * are included.
+   */
   readonly links: { readonly [look: string]: string };
   /** The CSS classes of each legend entry's icon, and its label. */
   readonly legend: readonly { readonly look: string; readonly words: string }[];
@@ -118,7 +124,8 @@ export function captureStageMarks(): StageMarksSnapshot {
       stub: path('.stage-link--stub', stage),
       open: path('.stage-link--open', stage),
       tear: path('.stage-tear', stage),
-      // An isolated group gets a tinted background when there is no space to draw the partition.
+      // When there is no space to draw a partition, the isolated nodes get a tinted background
+      // instead.
       ground: all('.stage-ground', stage)
         .filter((one) => isShown(one))
         .map((one) => one.getAttribute('class'))

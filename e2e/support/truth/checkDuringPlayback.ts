@@ -28,7 +28,10 @@ export async function capturePageDuringPlayback(page: Page): Promise<PageSnapsho
   return snapshot;
 }
 
-/** Returns null if playback has already stopped. */
+/**
+ * Returns the differences between the playing page and the simulation, or null if playback has
+ * already stopped.
+ */
 export function findUiMismatchesInPlayback(
   snapshot: PageSnapshot,
   run: ReferenceSimulation,

@@ -11,24 +11,33 @@ import type { LeaderStatus, ExpectedLeadership } from './expectedLeadership';
 export type DrawnLinkState = 'whole' | 'cut' | 'open';
 
 export type LeadershipUiClaim =
-  /** The node believes it is the leader, and its leader status is one of `among`. */
+  /**
+   * The page shows that the node believes it is the leader. `among` lists the leader statuses that
+   * fit the drawing.
+   */
   | { readonly on: 'crown'; readonly node: string; readonly among: readonly LeaderStatus[] }
   /** The legend explains exactly these leader statuses. */
   | { readonly on: 'crowns'; readonly are: readonly LeaderStatus[] }
-  /** The votes, such as `n1 yes, n2 pending`, or `yes pending` if there is no space for names. */
+  /**
+   * The votes drawn around a candidate, such as `n1 yes, n2 pending`. Voter names are omitted if
+   * there is no space for them.
+   */
   | { readonly on: 'ballot'; readonly node: string; readonly is: readonly string[] }
-  /** The filled fraction of the vote gauge, and the fraction needed to win. */
+  /** The share of votes that a candidate's vote gauge shows, and the share needed to win. */
   | {
       readonly on: 'gauge';
       readonly node: string;
       readonly filled: number;
       readonly wins: number;
     }
-  /** Supporters and the number needed, such as `1/3`. */
+  /** A node's number of supporters and the number it needs, such as `1/3`. */
   | { readonly on: 'backers'; readonly node: string; readonly is: string }
   /** Whether the node follows a different leader than most nodes do. */
   | { readonly on: 'odd'; readonly node: string; readonly is: boolean }
-  /** Whether a message with this label on one of these links is a rejection. */
+  /**
+   * Whether the page draws a message as a rejection. The message is identified by its label and
+   * network link.
+   */
   | {
       readonly on: 'refusal';
       readonly word: string;
@@ -41,16 +50,16 @@ export type LeadershipUiClaim =
       readonly count: number;
     }
   | { readonly on: 'link'; readonly from: string; readonly to: string; readonly is: DrawnLinkState }
-  /** Whether any link is drawn as cut. */
+  /** Whether any network link is drawn as down. */
   | { readonly on: 'torn'; readonly is: boolean }
   /**
-   * The cut links: `n1>n2` for one direction, or `n1|n2` for either. With `all`, no other link is
-   * cut.
+   * The network links shown as down: `n1>n2` for one direction, or `n1|n2` for either. If `all` is
+   * true, every other link is up.
    */
   | { readonly on: 'cuts'; readonly are: readonly string[]; readonly all: boolean }
   /** In a ring, `from` sends to `to`. `skips` means that `to` is not its direct successor. */
   | { readonly on: 'step'; readonly from: string; readonly to: string; readonly skips: boolean }
-  /** Whether any node is seeking leadership. */
+  /** Whether the page says that some node is trying to become the leader. */
   | { readonly on: 'asked'; readonly is: boolean }
   /** The algorithm and node count shown in the header. */
   | { readonly on: 'setup'; readonly is: readonly string[] };
@@ -99,7 +108,7 @@ export function formatLeadershipUiClaim(claim: LeadershipUiClaim): string {
   }
 }
 
-/** The expected state needed to check leadership claims. */
+/** The simulation state against which the page's statements about leaders and votes are checked. */
 export interface ExpectedLeadershipContext {
   readonly standing: ExpectedLeadership;
   /** The messages in flight, with their labels and whether each is a rejection or a request. */
@@ -109,18 +118,24 @@ export interface ExpectedLeadershipContext {
     readonly refuses: boolean;
     readonly asks: boolean;
   }[];
-  /** True if `node` has received this reply since it started its current attempt. */
+  /**
+   * True if `node` has received this reply from `voter` since the start of its current election
+   * attempt.
+   */
   readonly heard: (voter: string, node: string, says: 'yes' | 'no') => boolean;
   readonly setup: readonly string[];
 }
 
 /**
- * The allowed error as a fraction of a full circle: a tenth of a pixel on the rim of the smallest
- * vote gauge.
+ * The tolerance for a vote gauge's arc, as a fraction of a full circle. It equals a tenth of a
+ * pixel on the smallest gauge.
  */
 const GAUGE_TOLERANCE = 0.008;
 
-/** Returns the actual value, or null if the claim is true. */
+/**
+ * Checks one statement that the page makes about leadership. Returns null if it is true, or the
+ * actual value if it is false.
+ */
 export function checkLeadershipUiClaim(
   claim: LeadershipUiClaim,
   context: ExpectedLeadershipContext,

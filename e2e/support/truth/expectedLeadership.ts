@@ -12,9 +12,9 @@ import type {
 } from '../../../src/engine/protocol';
 
 /**
- * `leads`: established. `split`: established, alongside another leader that can also decide.
- * `elected`: has won, and no reachable node knows of a newer attempt. `claims`: only believes it
- * leads.
+ * The status of a node that believes it is the leader. `leads`: it is the established leader.
+ * `split`: it is established, but another leader can also decide. `elected`: it has won, and no
+ * reachable node knows of a newer election. `claims`: none of these apply.
  */
 export type LeaderStatus = 'leads' | 'split' | 'elected' | 'claims';
 
@@ -24,16 +24,18 @@ export interface ExpectedLeadership {
   /** The status of every running node that believes it is the leader. */
   readonly crowns: ReadonlyMap<NodeId, LeaderStatus>;
   /**
-   * The nodes in a leader role. In Consul, a node can read its own old name from the key while only
-   * standing by.
+   * The nodes whose role is leader. A Consul node on standby is excluded, even if it reads its own
+   * name from the leader key.
    */
   readonly leading: ReadonlySet<NodeId>;
   /**
-   * The nodes that are seeking leadership or waiting for replies, including a service's servers.
+   * The nodes that are trying to become leader or are waiting for replies. A coordination service's
+   * servers are included.
    */
   readonly asking: readonly NodeId[];
   /**
-   * For each self-declared leader, its reachable supporters and the number it needs, such as `3 of 5`.
+   * For each node that believes it is the leader, the number of reachable supporters and the number
+   * needed, such as `3 of 5`.
    */
   readonly backers: ReadonlyMap<NodeId, string>;
   /**
@@ -48,7 +50,7 @@ export interface ExpectedLeadership {
    * partition.
    */
   readonly odd: ReadonlySet<NodeId>;
-  /** Directed links that are cut: `n1>n2`. */
+  /** The network links that are down, one entry per direction, such as `n1>n2`. */
   readonly cuts: ReadonlySet<string>;
   /** The order of the nodes in a ring. */
   readonly order: readonly NodeId[];
@@ -158,8 +160,9 @@ function getCutLinks({ ids, linked }: WorldView): ReadonlySet<string> {
 }
 
 /**
- * Classifies a reply by its content, or returns null if the message is not a reply. A vote
- * notification is `either`, because it may or may not match the receiver's own vote.
+ * Returns whether a reply grants or refuses a vote, or null if the message is not a reply. A
+ * message that announces the sender's vote gives `either`, because the receiver may or may not
+ * agree.
  */
 export function classifyVoteReply(message: AnyMessage): 'yes' | 'no' | 'either' | null {
   const type = getBaseType(message);
@@ -173,8 +176,8 @@ export function classifyVoteReply(message: AnyMessage): 'yes' | 'no' | 'either' 
 const getBaseType = ({ type }: AnyMessage): string => type.slice(type.indexOf('/') + 1);
 
 /**
- * True if the message rejects a request or closes a connection, judged by its content rather than
- * its style.
+ * True if the message rejects a request or closes a connection. Only the message's fields are used,
+ * not how it is drawn.
  */
 export function isRejectionMessage(message: AnyMessage): boolean {
   const type = getBaseType(message);
@@ -201,7 +204,10 @@ const REJECTION_TYPES: ReadonlySet<string> = new Set([
   'Gone',
   'CLOSE',
 ]);
-/** These replies are rejections if the given field is null, 0 or false. */
+/**
+ * Maps a reply type to the field that indicates success. The reply is a rejection if that field is
+ * null, 0 or false.
+ */
 const REJECTION_FIELDS: { readonly [type: string]: string } = {
   MASTER: 'master',
   LOCK: 'generation',
@@ -226,7 +232,10 @@ const ACCEPTANCE_TYPES: ReadonlySet<string> = new Set([
  * Records the replies that each node received, to check that every drawn vote has actually arrived.
  */
 export class ReceivedVoteLog {
-  /** The event, link and verdict of each reply. */
+  /**
+   * One entry per received reply, with its event number, its network link and whether it was a yes
+   * or a no.
+   */
   private readonly heard: {
     readonly event: number;
     readonly way: string;

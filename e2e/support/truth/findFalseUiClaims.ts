@@ -30,15 +30,18 @@ export function findFalseUiClaims(
   });
 }
 
-/** Returns the actual value, or null if the claim is true. */
+/**
+ * Checks one statement that the page makes. Returns null if it is true, or the actual value if it
+ * is false.
+ */
 function checkClaim(claim: UiClaim, expected: ExpectedRunState): string | null {
   if (isLeadershipUiClaim(claim))
     return checkLeadershipUiClaim(claim, getLeadershipContext(expected));
   if ('node' in claim) {
     const node = expected.nodes.get(claim.node);
     if (node === undefined) return 'there is no such node';
-    // A state that began at this exact time has no width on the lane yet, so the previous state is
-    // also accepted.
+    // The timeline may still show the node's previous state, because a state that has only just
+    // begun has zero width.
     const before = claim.by === 'timeline' ? expected.before.get(claim.node) : undefined;
     const actual = checkNodeClaim(claim, node, expected);
     return before !== undefined && checkNodeClaim(claim, before, expected) === null ? null : actual;
@@ -68,8 +71,8 @@ function checkClaim(claim: UiClaim, expected: ExpectedRunState): string | null {
       const same = expected.flights.filter(
         (one) => one.from === from && one.to === to && one.accessibleLabel === word,
       );
-      // Routine messages may only be counted, even if another message with the same label is
-      // listed.
+      // Only non-routine messages must be listed. Routine messages may appear only in a count, even
+      // if a listed message has the same label.
       const least = same.filter(({ routine }) => !routine).length;
       return actualUnless(claim.count >= least && claim.count <= same.length, same.length);
     }
@@ -207,7 +210,8 @@ function getLaneStyle(
 }
 
 /**
- * Every `sure` node must be in the actual set, and every actual node must be in `sure` or `maybe`.
+ * Checks that the actual set contains every node in `sure`, and that its other nodes are all in
+ * `maybe`.
  */
 function checkNodeSet(
   { sure, maybe }: { readonly sure: readonly string[]; readonly maybe: readonly string[] },

@@ -50,8 +50,8 @@ export function readAllUiClaims(snapshot: PageSnapshot): readonly UiClaim[] {
 }
 
 /**
- * If several events share a timestamp, the page may show the state after any of them, but all areas
- * must show the same one.
+ * Returns the differences between the page and the simulation. If several events share a timestamp,
+ * the page may show the state after any one of them, as long as the whole page agrees.
  */
 export function findUiMismatches(
   snapshot: PageSnapshot,

@@ -1,4 +1,7 @@
-/** Injects errors about leaders, votes and reasons, so that one UI area contradicts the others. */
+/**
+ * Creates deliberately wrong page snapshots, in which one UI area contradicts the others about
+ * leaders, votes or reasons.
+ */
 import { parseBelief } from './readLeadershipClaims';
 import type { UiArea } from './uiClaimTypes';
 import type { InjectedSnapshotError } from './injectSnapshotErrors';
@@ -23,7 +26,10 @@ const injectCaption = (
   painted: { ...painted, caption: { ...painted.caption, text } },
 });
 
-/** The snapshot must show two nodes that claim leadership on opposite sides of a partition. */
+/**
+ * Returns copies of a page snapshot that show leaders incorrectly. The original must show two
+ * leaders on opposite sides of a partition.
+ */
 export function injectLeaderDisplayErrors(painted: PageSnapshot): readonly InjectedSnapshotError[] {
   const { nodes, marks } = painted;
   const { links, flags, tallies, legend } = marks;
@@ -97,7 +103,10 @@ export function injectLeaderDisplayErrors(painted: PageSnapshot): readonly Injec
   ];
 }
 
-/** The snapshot must show a rejected vote while a candidate is counting votes. */
+/**
+ * Returns copies of a page snapshot that show votes incorrectly. The original must show a candidate
+ * that is counting votes, and a rejected vote.
+ */
 export function injectVoteDisplayErrors(painted: PageSnapshot): readonly InjectedSnapshotError[] {
   const { marks, caption, nodes } = painted;
   const { votes, outlines } = marks;

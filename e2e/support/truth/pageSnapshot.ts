@@ -20,7 +20,7 @@ export interface RenderedNodeSnapshot {
   /** The disc's fill color. */
   readonly fill: string;
   readonly name: string;
-  /** The number shown in the disc. */
+  /** The number shown inside the node's circle. */
   readonly plate: string;
   readonly x: number;
   readonly y: number;
@@ -44,7 +44,7 @@ export interface PageSnapshot {
     readonly flag: string;
   }[];
   readonly pills: readonly MessagePillSnapshot[];
-  /** Paths that draw many small messages at once. */
+  /** The SVG paths that draw messages as small shapes. One path draws many messages. */
   readonly small: readonly { readonly look: string; readonly d: string }[];
   readonly messages: 'focus' | 'all';
   readonly clock: string;
@@ -73,11 +73,11 @@ export interface PageSnapshot {
     readonly crowds: readonly HorizontalSpan[];
     readonly lines: readonly (HorizontalSpan & { readonly tip: string })[];
   };
-  /** Null while the timeline is closed. */
+  /** The timeline's canvas drawing calls, or null while the timeline is closed. */
   readonly timeline: { readonly drawn: readonly CanvasCall[]; readonly lead: string } | null;
   /** The Overview's leader line and the notes below it. Null while the Overview is closed. */
   readonly overview: { readonly leader: string; readonly notes: readonly string[] } | null;
-  /** Null while the Node panel is closed. */
+  /** The contents of the Node panel, or null while the panel is closed. */
   readonly panel: {
     readonly node: string;
     readonly words: string;
@@ -89,7 +89,10 @@ export interface PageSnapshot {
   readonly marks: StageMarksSnapshot;
 }
 
-/** The run must be paused, or the frame loop stopped. */
+/**
+ * Captures everything that the page currently shows. Playback must be paused or the animation loop
+ * stopped.
+ */
 export async function capturePageSnapshot(page: Page): Promise<PageSnapshot> {
   return page.evaluate<PageSnapshot>(
     `({ ...(${capturePage})(), marks: (${captureStageMarks})() })`,
@@ -114,7 +117,9 @@ function capturePage(): Omit<PageSnapshot, 'marks'> {
     const found = within.querySelector(selector);
     return isShown(found) ? text(found) : '';
   };
-  /** Excludes struck-out text and screen-reader-only text. */
+  /**
+   * Returns an element's text, excluding struck-out text and text that is only for screen readers.
+   */
   const getCurrentText = (element: Element | null): string => {
     const copy = element?.cloneNode(true) as Element | undefined;
     for (const aside of copy?.querySelectorAll('del, .visually-hidden') ?? []) aside.remove();

@@ -25,14 +25,15 @@ import { ReferenceSimulation } from './referenceSimulation';
 export const CHECKPOINTS_PER_RANDOM_RUN = 5;
 const MAX_NODES = 25;
 /**
- * Retries and duplicates can cause hundreds of thousands of events. Other tests cover those runs.
+ * Random runs with more events than this are skipped. Retries and duplicates can cause hundreds of
+ * thousands of events, and other tests cover such runs.
  */
 const MAX_EVENTS = 60_000;
 /** Wall-clock time after which every part of the page has updated. */
 export const UI_SETTLE_MS = 300;
-/** Long enough for a long run of many nodes on a busy machine. */
+/** The time limit for opening a run. It allows for a long run with many nodes on a busy machine. */
 const OPEN_TIMEOUT_MS = 40_000;
-/** The keys that step by event or by key event. */
+/** The keyboard shortcuts that move playback to another event. */
 const STEP_KEYS = [
   '.',
   '.',
@@ -113,14 +114,16 @@ export async function generateRandomRun(number: number): Promise<RandomRun | nul
   const kind = kinds[number % kinds.length];
   if (kind === undefined) throw new Error('nothing to look at');
   const draws = new FuzzTrialRandom(`one truth/${number}`);
-  // Small clusters show all labels, and large ones are drawn differently.
+  // Test both small and large clusters, because they are drawn differently. Only small ones show
+  // all labels.
   const nodes = draws.chance(2, 3) ? draws.integer(1, 9) : draws.integer(10, MAX_NODES);
   const trial = generateTrial(kind, number, nodes);
   const messages = draws.pick(['all', 'focus'] as const);
   const scenario: Scenario = { ...trial.scenario, view: { messages } };
   const run = await ReferenceSimulation.of(scenario);
   const atUs = draws.integer(0, trial.faultsEndUs);
-  // Check up to twice the opening time, because the leader bar allows seeking that far.
+  // Skip the run if it has too many events by twice the link's start time, which is as far as the
+  // leader bar can seek.
   if (!run.isCalm(2 * atUs, MAX_EVENTS)) return null;
   const [first] = run.at(atUs);
   const { us, ...at } = run.runTo(first?.events ?? 0);
@@ -165,7 +168,8 @@ export async function seekRandomly(
   if (draws.chance(1, 3)) {
     await page.keyboard.press(draws.pick(STEP_KEYS));
   } else {
-    // Occasionally click the very end, which simulates further and doubles the bar's span.
+    // Occasionally click the end of the leader bar, which simulates further and doubles the bar's
+    // time range.
     const fraction = draws.chance(1, 8) ? 0.995 : draws.integer(0, 1000) / 1000;
     await page.mouse.click(x + fraction * (width - 1), y + 12);
   }

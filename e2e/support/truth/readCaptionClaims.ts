@@ -1,6 +1,6 @@
 /**
- * Extracts claims from the caption: the acting node, attempt numbers, and which nodes are up,
- * paused or leading. An unrecognized sentence yields fewer claims, never wrong ones.
+ * Parses the caption into checkable statements: which node acted, term numbers, and which nodes are
+ * up, paused or leading. Unrecognized sentences are ignored.
  */
 import { findTimeMs } from '../displayedTime';
 import type { UiClaim } from './uiClaimTypes';
@@ -18,10 +18,7 @@ const NODE = String.raw`\b([a-z]+\d+)`;
 
 const pattern = (text: string): RegExp => new RegExp(text.replaceAll('NODE', NODE));
 
-/**
- * Creates a parsing rule for a caption sentence which says that the node it names considers itself
- * the leader.
- */
+/** Creates a parsing rule for a caption sentence that says a node considers itself the leader. */
 const createLeaderRule = (text: string): SentenceRule => [
   pattern(text),
   ([, node = '']) => [{ on: 'knows', node, is: node }],
@@ -86,7 +83,7 @@ const SENTENCES: readonly SentenceRule[] = [
   ],
 ];
 
-/** A status sentence does not name the node that just acted. */
+/** Matches captions that describe the cluster's status rather than a node's action. */
 const STATUS_PATTERN = /^(No (leader|events)|The action)/;
 
 /**
@@ -99,7 +96,10 @@ const TWO_LEADERS_PATTERN =
 /** Matches a term, ballot, epoch, round or ID with its number. */
 const ATTEMPT_PATTERN = /\b(term|ballot|epoch|round|id) (\d+)\b(?![.:]\w)/gi;
 
-/** The ID or ballot in a message's name. A dropped message ("The … message") may carry one that no node remembers. */
+/**
+ * Matches the ID or ballot number in a message name. Captions about dropped messages are excluded,
+ * because no node may remember their numbers.
+ */
 const MESSAGE_NUMBER_PATTERN = /\b(ELECTION|ELECTED|PROBE|Prepare|Promise)\((\d+)\)(?! message)/g;
 
 export function readCaptionClaims({ caption, nodes }: PageSnapshot): readonly UiClaim[] {

@@ -1,6 +1,6 @@
 /**
- * Extracts the leader statuses that a caption implies, so that they can be checked like the leader
- * icons in the cluster view. `CaptionVerifier` checks the same sentences against the run's history.
+ * Parses what a caption says about each leader, so that it can be checked like the leader icons in
+ * the cluster view. `CaptionVerifier` checks the same sentences against the run's history.
  */
 import type { UiClaim } from './uiClaimTypes';
 import type { PageSnapshot } from './pageSnapshot';
@@ -41,7 +41,10 @@ const RULES: readonly LeaderSentenceRule[] = [
   createRule('Split brain: [a-z]+\\d+ and NODE are both leaders', 'split'),
 ];
 
-/** The claims apply to the time that the caption describes. */
+/**
+ * Returns the caption's statements about leaders. They apply to the time that the caption
+ * describes.
+ */
 export function readCaptionLeaderClaims({ caption }: PageSnapshot): readonly UiClaim[] {
   const by = 'caption';
   const { text } = caption;

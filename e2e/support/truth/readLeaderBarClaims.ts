@@ -6,8 +6,8 @@ import type { UiClaim } from './uiClaimTypes';
 import type { HorizontalSpan, PageSnapshot } from './pageSnapshot';
 
 /**
- * Within this distance of the edge of a leadership band, the leader cannot be read reliably,
- * because bands are drawn at least 3 px wide.
+ * The leader bar draws each leadership period at least 3 px wide. Within this distance of a
+ * period's edge, the leader cannot be read reliably.
  */
 const EDGE_PX = 3.6;
 /** Each leader gets one of six tints and four patterns, based on its node index. */
@@ -32,8 +32,8 @@ export function readLeaderBarClaims({ strip, nodes }: PageSnapshot): readonly Ui
     else if (touches(band, headX)) maybe.push(band.label || leader);
   }
   claims.push({ by, on: 'leaders', sure: unique(sure), maybe: unique(maybe) });
-  // When a second leader appears, the earlier leader's band continues at half height without a
-  // label.
+  // When a second leader appears, the leader bar keeps drawing the first leader at half height and
+  // without a label.
   const continuesToPlayhead = ({ tint, pattern }: (typeof bands)[number]): boolean =>
     bands.some(
       (one) => one.tint === tint && one.pattern === pattern && one.x + one.width > headX - EDGE_PX,
@@ -51,7 +51,7 @@ export function readLeaderBarClaims({ strip, nodes }: PageSnapshot): readonly Ui
   const isLeaderless = gaps.some((gap) => covers(gap, headX)) && maybe.length === 0;
   if (isLeaderless) claims.push({ by, on: 'leaders', sure: [], maybe: [] });
   const parseNodeId = (tip: string): string => /^(\w+) believe/.exec(tip)?.[1] ?? tip;
-  // The bar omits very short lines, so the absence of a line claims nothing.
+  // The leader bar omits very short lines, so a missing line is not treated as an error.
   const sureIds = lines.filter((line) => covers(line, headX)).map(({ tip }) => parseNodeId(tip));
   claims.push({ by, on: 'pretenders', sure: unique(sureIds), maybe: ids });
   return claims;
@@ -68,7 +68,7 @@ export function readLeaderBarTextClaims({ strip }: PageSnapshot): readonly UiCla
   if (ms === null) return [{ by, on: 'unreadable', text: strip.words }];
   const instant: UiClaim = { by, on: 'instant', ms, within: 0.051 };
   if (who === 'no leader') return [instant, { by, on: 'leaders', sure: [], maybe: [] }];
-  // A stale leader still counts as established.
+  // Treat a stale leader as one of the established leaders.
   const seated = who.replace(/ is the leader \(stale: (.*)\)$/, ', $1 are leaders');
   const leaders = /^(.*) (?:is the leader|are leaders)$/.exec(seated)?.[1];
   if (leaders === undefined) return [instant, { by, on: 'unreadable', text: strip.words }];

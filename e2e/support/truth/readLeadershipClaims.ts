@@ -1,6 +1,6 @@
 /**
- * Extracts claims about leaders, votes, rejections and links from the cluster view and the legend.
- * Marks without text are read from their geometry.
+ * Reads what the cluster view and the legend show about leaders, votes, rejections and network
+ * links. Shapes without text are read from their geometry.
  */
 import type { UiClaim } from './uiClaimTypes';
 import type { DrawnLinkState } from './checkLeadershipClaims';
@@ -41,7 +41,10 @@ export function readStageLeadershipClaims(snapshot: PageSnapshot): readonly UiCl
   ];
 }
 
-/** Returns the leader that a label names, or null if it says that the node knows none. */
+/**
+ * Returns the leader named in a node label such as `follows n1`, or null if the label says that the
+ * node knows no leader.
+ */
 export function parseBelief(text: string): string | null {
   return text === '?' || text === 'no leader' ? null : text.replace(/^follows /, '');
 }
@@ -66,7 +69,9 @@ function getAngleFraction([x = 0, y = 0]: readonly number[]): number {
   return (share + 1) % 1;
 }
 
-/** Reads the votes from the ring's segments and names, or from the gauge in a large cluster. */
+/**
+ * Reads the votes drawn around a node: one segment per voter, or a single arc in a large cluster.
+ */
 function readVotes(node: string, ring: VoteRingSnapshot): readonly UiClaim[] {
   const by = 'stage';
   const { names, gauge, notch } = ring;
@@ -115,7 +120,7 @@ function readLinks({ nodes, marks }: PageSnapshot): readonly UiClaim[] {
   add(stub, 2, 'cut');
   add(cut, 4, 'cut');
   add(open, 4, 'open');
-  // A one-way link also draws its closed direction as cut.
+  // A link that is up in only one direction also draws its other direction as down.
   const opened = claims.flatMap((one) => (one.on === 'link' && one.is === 'open' ? [one] : []));
   const kept = claims.filter(
     (one) =>
@@ -149,7 +154,10 @@ interface Link {
 const connectsSameNodes = (a: Link, b: Link): boolean =>
   (a.from === b.from && a.to === b.to) || (a.from === b.to && a.to === b.from);
 
-/** Each direction has its own path, which is offset from the line between the node centers. */
+/**
+ * The maximum distance between a drawn link and the line through the node centers. The two
+ * directions are drawn side by side.
+ */
 const MAX_LINK_OFFSET_PX = 6.5;
 
 /** Returns the two nodes that a line connects, or null if there are none. */
@@ -159,8 +167,8 @@ function findLinkEndpoints(
   [x2 = 0, y2 = 0]: readonly number[],
 ): readonly [string, string] | null {
   const length = Math.hypot(x2 - x1, y2 - y1);
-  // Among collinear nodes, prefer the pair closest to the line's ends. A short line matches both
-  // directions, so take the better fit.
+  // If several nodes lie on the line, pick the pair closest to its ends. A short line matches both
+  // directions, so keep the better fit.
   let best: { readonly fit: number; readonly pair: readonly [string, string] } | null = null;
   for (const a of nodes) {
     for (const b of nodes) {
@@ -189,7 +197,8 @@ export function readLegendClaims({ marks, playing }: PageSnapshot): readonly UiC
   if (playing || marks.legend.length === 0) return [];
   const crowns = marks.legend.filter(({ look }) => /\bglyph-crown\b/.test(look));
   const are = crowns.map(({ look }) => getLeaderStatus(look.split(' ')));
-  // Read from the glyph, because "candidate" also labels a service's clients, whether or not an election is running.
+  // Detect an election from the legend's icons. The word "candidate" is not enough, because it also
+  // labels a service's clients when no election is running.
   const asks = marks.legend.some(({ look }) => /\bglyph-(hand|electing)\b/.test(look));
   const cut = marks.legend.some(({ words }) =>
     /^(network partition|link down|one-way link)/.test(words),
@@ -216,8 +225,8 @@ export function readCutLinkTextClaims({ marks }: PageSnapshot): readonly UiClaim
       [];
     const groups = /^Partitioned into \d+ groups: (.*)$/.exec(line)?.[1]?.split(' | ');
     if (groups !== undefined) {
-      // Links within a partition group may also be cut, so the cut links found here may not be all
-      // of them.
+      // The list of cut links may be incomplete, because links on the same side of a partition can
+      // also be cut.
       all = false;
       for (const group of groups) {
         for (const from of group.split(' ')) {

@@ -35,8 +35,8 @@ const VOTES = /^has (\d+ of \d+)\b/;
 const BADGE = /^[a-z]+ \d+$/;
 
 /**
- * Parses a node's description, given without the node's name. For a crashed node, the only result
- * is that it is down. Otherwise the role is the text before the term and the believed leader.
+ * Parses a node's description, without its leading name, into checkable statements. For a crashed
+ * node, the only statement is that it is down.
  */
 export function parseNodeDescriptionClaims(
   by: UiArea,

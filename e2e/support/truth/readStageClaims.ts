@@ -41,13 +41,14 @@ function readNodeMarks(
 ): readonly UiClaim[] {
   const by = 'stage';
   const seated = classes.includes('is-seated');
-  // The internal leader of a coordination service shows the icon of its node kind on a solid disc.
+  // The leader among a coordination service's servers has no leader icon. It shows its usual icon
+  // on a solid circle.
   const unmarked = classes.includes('is-keeping') ? 'keeps' : 'plain';
   const claims: UiClaim[] = [
     { by, on: 'up', node, is: !classes.includes('is-down') },
     { by, on: 'seated', node, is: seated || classes.includes('is-superseded') },
     { by, on: 'paused', node, is: classes.includes('is-paused') },
-    // A node whose role has no icon shows its kind's icon.
+    // If a node's role has no icon, the node shows the icon for its node type.
     { by, on: 'glyph', node, is: glyph === 'kind' ? unmarked : glyph },
   ];
   if (plate !== '') claims.push({ by, on: 'number', node, is: plate });
@@ -70,8 +71,8 @@ function readLabel(
 }
 
 /**
- * Detects whether one kind of node (identified by its first letter) is entirely above another.
- * Nodes off to the side are ignored.
+ * Detects whether all nodes of one type are drawn above all nodes of another. The type is the first
+ * letter of a node's name. Nodes off to the side are ignored.
  */
 function readTiers(nodes: readonly RenderedNodeSnapshot[]): string {
   const getXRange = (letter: string): readonly [number, number] => {
@@ -92,7 +93,10 @@ function readTiers(nodes: readonly RenderedNodeSnapshot[]): string {
   return `${upper.letter} over ${lower.letter}`;
 }
 
-/** Reads each drawn message's label, and the sender and receiver pairs that its position allows. */
+/**
+ * Reads the label of each drawn message, and uses its position to find the possible senders and
+ * receivers.
+ */
 function readMessages(snapshot: PageSnapshot): readonly UiClaim[] {
   const by = 'stage';
   const { pills, small, nodes } = snapshot;
@@ -111,7 +115,10 @@ function readMessages(snapshot: PageSnapshot): readonly UiClaim[] {
   ];
 }
 
-/** Returns the directed links, such as `n1>n2`, that a pill at this point could be on. */
+/**
+ * Returns the directed network links, such as `n1>n2`, on which a message drawn at this point could
+ * be traveling.
+ */
 export function findLinksNearPoint(
   { x, y }: Point,
   nodes: readonly RenderedNodeSnapshot[],

@@ -46,7 +46,8 @@ export function readRunSummaryClaims({ twinNow, twinMessages }: PageSnapshot): r
  */
 function readMessageList(lines: readonly string[]): readonly UiClaim[] {
   const by = 'text twin';
-  // Identical messages appear on two lines if some of them are on hold.
+  // Add up the counts of identical messages, which are listed on two lines if some of them are on
+  // hold.
   const counts = new Map<string, { from: string; to: string; word: string; count: number }>();
   let more = 0;
   for (const line of lines) {

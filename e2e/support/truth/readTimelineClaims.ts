@@ -7,11 +7,11 @@ import type { CanvasCall } from './canvasRecorder';
 import type { PageSnapshot } from './pageSnapshot';
 
 /**
- * Within this distance of the edge of a span, the node's state cannot be read reliably, because a
- * leadership period is drawn at least 3 px wide.
+ * The timeline draws each leadership period at least 3 px wide. Within this distance of a state
+ * change, a node's state cannot be read reliably.
  */
 const EDGE_PX = 3.4;
-/** How far above its lane a label may be drawn. */
+/** The maximum distance between a timeline row and the label above it. */
 const NAME_PX = 10;
 /** Two y coordinates this close count as equal. */
 const TOLERANCE_PX = 1.5;
@@ -36,7 +36,8 @@ export function readTimelineClaims({ timeline, nodes, us }: PageSnapshot): reado
   const claims: UiClaim[] = [];
   for (const { id, y } of rows)
     claims.push(...readLaneStyle(timeline.drawn, timeline.lead, id, y, headX));
-  // If the rows are too short to all have labels, a message's sender cannot be identified.
+  // Check messages only if every timeline row has a label, because a message's sender cannot be
+  // identified otherwise.
   if (rows.length === ids.size) claims.push(...readMessagesInFlight(timeline.drawn, rows, headX));
   return claims;
 }
@@ -93,8 +94,8 @@ function readLaneStyle(
 }
 
 /**
- * Finds the boxes on a node's timeline lane. The leader color means an established leader, hatching
- * a candidate, and any other fill a self-declared leader.
+ * Finds the boxes in a node's timeline row. A box in the leader color is an established leader, and
+ * a hatched box is a candidate. Any other box is a self-declared leader.
  */
 function findRectSpans(drawn: readonly CanvasCall[], lead: string, y: number): readonly Span[] {
   const rects = drawn.filter((one): one is Rect => {

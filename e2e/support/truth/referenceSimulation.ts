@@ -1,6 +1,6 @@
 /**
- * Computes the expected state by replaying the scenario in Node. It shares only the kernel, the
- * algorithm and its presentation texts with the page.
+ * Computes the expected state by replaying the scenario in Node.js. The only code shared with the
+ * page is the simulation kernel, the algorithm and its labels.
  */
 import { selectAlgorithmVariant } from '../../../src/engine/algorithmVariants';
 import { Kernel } from '../../../src/engine/kernel';
@@ -31,14 +31,14 @@ export interface ExpectedNodeState {
   readonly glyph: string;
   readonly badge: string;
   readonly believes: string | null;
-  /** The leaders that the node's protocol layers believe in. */
+  /** The nodes that this node considers leaders, across all of its protocol layers. */
   readonly knows: readonly string[];
   readonly seated: boolean;
   readonly inbox: number;
   readonly timers: number;
   /** The node's variables, under the names that the paper uses. */
   readonly variables: ReadonlyMap<string, Json>;
-  /** The number in the node's disc, or an empty string. */
+  /** The number shown inside the node's circle, or an empty string if there is none. */
   readonly number: string;
   /** The votes received and needed, or an empty string if the node is not requesting votes. */
   readonly votes: string;
@@ -49,12 +49,12 @@ export interface ExpectedInFlightMessage {
   readonly to: string;
   /** The message's label in the screen reader description. */
   readonly accessibleLabel: string;
-  /** The full label on the pill. `short` is used when there is no space for it. */
+  /** The full label drawn on the message. */
   readonly written: string;
   readonly short: string;
   readonly routine: boolean;
   readonly sentUs: Micros;
-  /** Whether the message is a rejection. `asks` is true for a non-routine request. */
+  /** True if the message is a rejection. */
   readonly refuses: boolean;
   readonly asks: boolean;
 }
@@ -75,12 +75,18 @@ export interface ExpectedRunState {
    * dropped message.
    */
   readonly actor: string | null;
-  /** The nodes just before the first event at this timestamp. */
+  /** The state of each node just before the first event at this timestamp. */
   readonly before: ReadonlyMap<string, ExpectedNodeState>;
-  /** Every number in any state or message. An attempt number in a caption must be one of these. */
+  /**
+   * Every number that occurs in a node state or a message. A term or ballot number in a caption
+   * must be one of these.
+   */
   readonly numbers: ReadonlySet<number>;
   readonly standing: ExpectedLeadership;
-  /** True if `node` has received this reply since it started its current attempt. */
+  /**
+   * True if `node` has received this reply from `voter` since the start of its current election
+   * attempt.
+   */
   readonly heard: (voter: string, node: string, says: 'yes' | 'no') => boolean;
   /** The algorithm, the number of candidates and the seed. */
   readonly setup: readonly string[];
@@ -103,7 +109,10 @@ export class ReferenceSimulation {
   private last: Step | null = null;
   private readonly answers = new ReceivedVoteLog();
 
-  /** The event at which each node first became an established leader, keyed by `node attempt`. */
+  /**
+   * The event at which a node first became the established leader of a term or ballot, keyed by the
+   * node and that number.
+   */
   private readonly seatedBy = new Map<string, number>();
 
   private constructor(
@@ -289,8 +298,8 @@ export class ReferenceSimulation {
       this.kernel.view,
       node.id,
     );
-    // A node shows only one number: a resource's highest fencing token if it has one, otherwise its
-    // own token, otherwise its queue position.
+    // A node shows only one number. In order of preference, it is the highest fencing token that a
+    // resource has seen, the node's own token, or its queue position.
     const door = decorations.find((one) => one.kind === 'door')?.number ?? null;
     const token = decorations.find((one) => one.kind === 'token')?.value ?? null;
     const queue = decorations.find((one) => one.kind === 'queue')?.number ?? null;

@@ -6,7 +6,7 @@
 
 const NODE = String.raw`[a-z]+\d+`;
 
-/** Matches status sentences and their continuations. */
+/** Matches a caption sentence that describes the cluster's status rather than an event. */
 const STATUS_SENTENCE = new RegExp(
   [
     String.raw`^There is no (?:leader|master)\b|^No leader can be elected|^No side of the partition`,

@@ -39,18 +39,18 @@ export type UiClaim = { readonly by: UiArea } & (
   | { readonly on: 'seated'; readonly node: string; readonly is: boolean }
   | { readonly on: 'believes'; readonly node: string; readonly is: string | null }
   /**
-   * The node or one of its protocol layers considers `is` the leader. For a service's server, this
-   * can be the service's leader.
+   * The page shows that `node` considers node `is` the leader. For a server of a coordination
+   * service, that can be the leader among the servers.
    */
   | { readonly on: 'knows'; readonly node: string; readonly is: string }
   /**
-   * `n over c` means that nodes starting with n are drawn above those starting with c. Empty if
-   * there are no tiers.
+   * Which node type is drawn above which. `n over c` means that nodes n1, n2, … are above c1, c2,
+   * …. Empty if the nodes are not in rows.
    */
   | { readonly on: 'tiers'; readonly is: string }
   /**
-   * The complete set of leaders shown. `maybe` lists leaders whose period starts or ends too close
-   * to the playhead to be read reliably.
+   * The leaders that the page shows. `sure` lists those shown clearly, and `maybe` those whose
+   * leadership starts or ends too close to the playhead to tell.
    */
   | { readonly on: 'leaders'; readonly sure: readonly string[]; readonly maybe: readonly string[] }
   /** The nodes that believe they are the leader but are not established. */
@@ -59,14 +59,17 @@ export type UiClaim = { readonly by: UiArea } & (
       readonly sure: readonly string[];
       readonly maybe: readonly string[];
     }
-  /** The lane has one of these styles. There are several if the playhead is close to an edge. */
+  /**
+   * The node's timeline row has one of these styles at the playhead. There are several if the style
+   * changes close to the playhead.
+   */
   | { readonly on: 'look'; readonly node: string; readonly among: readonly TimelineLaneStyle[] }
   /** The number of events handled so far. */
   | { readonly on: 'events'; readonly count: number }
   | { readonly on: 'instant'; readonly ms: number; readonly within: number }
   /**
-   * The full or short labels of all messages in flight. With `some`, routine messages may be
-   * omitted.
+   * The labels of all messages in flight. If `some` is true, routine messages such as heartbeats
+   * may be missing.
    */
   | { readonly on: 'messages'; readonly words: readonly string[]; readonly some: boolean }
   /** The number of messages with this label in flight from one node to another. */
@@ -82,7 +85,7 @@ export type UiClaim = { readonly by: UiArea } & (
   | { readonly on: 'count'; readonly of: number }
   /** The number of this node's messages in flight is between `least` and `most`. */
   | { readonly on: 'sent'; readonly node: string; readonly least: number; readonly most: number }
-  /** The number in the node's disc, or an empty string. */
+  /** The number shown inside the node's circle, or an empty string if there is none. */
   | { readonly on: 'number'; readonly node: string; readonly is: string }
   /** The vote count, such as `2 of 3`. Empty if the node is not requesting votes. */
   | { readonly on: 'votes'; readonly node: string; readonly is: string }
@@ -96,7 +99,7 @@ export type UiClaim = { readonly by: UiArea } & (
   | { readonly on: 'tries'; readonly word: string; readonly are: readonly number[] }
   /** The number of running nodes. */
   | { readonly on: 'live'; readonly count: number }
-  /** The content could not be parsed. */
+  /** Text on the page that the test could not parse. */
   | { readonly on: 'unreadable'; readonly text: string }
 );
 

@@ -1,4 +1,4 @@
-/** How the library lists Bully: the names that find it, and its essential scenarios. */
+/** Bully's entry in the scenario library: extra search terms, and the scenarios to show first. */
 import type { LibraryListing } from '../../scenario/types';
 
 export const listing: LibraryListing = {

@@ -1,6 +1,6 @@
 /**
- * The built-in Bully scenarios. Tests verify each scenario's description (its `watch` text), so
- * they fail if a change to defaults or behavior makes a description wrong.
+ * The built-in Bully scenarios. Tests check that each scenario still behaves as its description
+ * says.
  */
 import type { ScenarioPreset } from '../../engine/protocol';
 

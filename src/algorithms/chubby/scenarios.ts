@@ -34,7 +34,7 @@ function createPreset(id: string, scenario: { readonly [key: string]: Json }): S
 }
 
 /**
- * Crashes the whole cell until `untilMs`. A new master is elected about 0.75 s after the restart.
+ * Crashes all replicas until `untilMs`. A new master is elected about 0.75 s after they restart.
  */
 function createOutage(untilMs: number): Json {
   const node = ['n1', 'n2', 'n3', 'n4', 'n5'];

@@ -1,4 +1,4 @@
-/** How the library lists Consul: the names that find it, and its essential scenarios. */
+/** Consul's entry in the scenario library: its search keywords and its most important scenarios. */
 import type { LibraryListing } from '../../scenario/types';
 
 export const listing: LibraryListing = {

@@ -1,4 +1,4 @@
-/** How the library lists Paxos: the names that find it, and its essential scenarios. */
+/** Paxos's entry in the scenario library: extra search terms, and the scenarios to show first. */
 import type { LibraryListing } from '../../scenario/types';
 
 export const listing: LibraryListing = {

@@ -35,8 +35,8 @@ import {
 import type { RaftHandlerContext, RaftState } from './protocol/types';
 
 /**
- * Sent to the host when the role, term or known leader changes. `leader` is null if no leader is
- * known.
+ * Notifies the algorithm that embeds Raft of a change of role, term or leader. `leader` is null if
+ * no leader is known.
  */
 export interface RoleChangeUpcall {
   readonly call: 'role';
@@ -46,8 +46,8 @@ export interface RoleChangeUpcall {
 }
 
 /**
- * Sent to the host once for each committed entry, in log order. `command` is null for a no-op
- * entry.
+ * Notifies the algorithm that embeds Raft of a committed entry. Sent once per entry, in log order.
+ * `command` is null for a no-op.
  */
 export interface ApplyEntryUpcall {
   readonly call: 'apply';
@@ -56,7 +56,10 @@ export interface ApplyEntryUpcall {
   readonly command: string | null;
 }
 
-/** Runs a handler, then reports newly applied entries and role changes to the layer above. */
+/**
+ * Runs a Raft handler, then notifies the algorithm that embeds Raft of newly applied entries and
+ * role changes.
+ */
 function runWithUpcalls<R>(s: RaftState, ctx: RaftHandlerContext, handle: () => R): R {
   const { role, leaderHint, lastApplied } = s;
   const { currentTerm } = s.stable;
@@ -135,8 +138,8 @@ const calls: { readonly [name: string]: Call } = {
 };
 
 /**
- * The Raft protocol layer for embedding in another algorithm, which lists it as a node's innermost
- * layer under the name `raft`.
+ * Raft packaged for use inside another algorithm. That algorithm must list it as a node's innermost
+ * protocol layer, named `raft`.
  */
 export const embeddedRaftLayer: ProtocolLayer = {
   ...baseLayer,
@@ -148,12 +151,12 @@ export const embeddedRaftLayer: ProtocolLayer = {
 };
 
 /**
- * Resolves Raft's parameters from those of the embedding algorithm, which must use Raft's names,
- * such as `electionTimeoutMs`.
+ * Extracts Raft's parameters from the parameters of an algorithm that embeds Raft. That algorithm
+ * must use Raft's parameter names, such as `electionTimeoutMs`.
  */
 export const resolveRaftParams = resolveParams;
 
-/** Describes Raft as the second protocol layer of the given node kind. */
+/** Declares that nodes of the given kind run Raft as their second protocol layer. */
 export function createRaftEmbedding(kind: string): EmbeddedLayerSpec {
   return {
     kind,
@@ -185,8 +188,8 @@ export function findEmbeddedRaftLeader(
 const PREFIX = 'raft:';
 
 /**
- * Rules that never apply in a host, which uses no initial state, leadership transfer, membership
- * changes, log compaction, Raft reads or leader leases.
+ * Raft rules that never apply when Raft is embedded in another algorithm. They cover initial state,
+ * leadership transfer, membership changes, log compaction, reads and leader leases.
  */
 const UNUSED_RULES: ReadonlySet<string> = new Set([
   ...Object.keys({
@@ -203,7 +206,10 @@ const UNUSED_RULES: ReadonlySet<string> = new Set([
   'PV4',
 ]);
 
-/** Returns Raft's rules with their IDs prefixed by the layer path. */
+/**
+ * Returns Raft's pseudocode rules for an algorithm that embeds Raft. Each rule ID is prefixed with
+ * the path of the Raft layer.
+ */
 export function getEmbeddedRaftRules(): readonly PseudocodeRule[] {
   return pseudocodeRules
     .filter(({ id }) => !UNUSED_RULES.has(id))
@@ -211,8 +217,8 @@ export function getEmbeddedRaftRules(): readonly PseudocodeRule[] {
 }
 
 /**
- * Returns the conditions that explain why each Raft rule did or did not apply in a step of the
- * embedding algorithm.
+ * Returns, for each rule of the embedded Raft, the conditions that the UI shows to explain why the
+ * rule did or did not apply.
  */
 export function getEmbeddedRaftRuleConditions(embedding: EmbeddedLayerSpec): RuleConditionTable {
   return Object.fromEntries(
@@ -227,8 +233,8 @@ export function getEmbeddedRaftRuleConditions(embedding: EmbeddedLayerSpec): Rul
 }
 
 /**
- * Returns the pieces of Raft's presentation that the embedding algorithm merges into its own. Text
- * keys get the prefix `raft.`.
+ * Returns Raft's display settings and texts for an algorithm that embeds Raft. Text keys get the
+ * prefix `raft.`.
  */
 export function createEmbeddedRaftPresentation(embedding: EmbeddedLayerSpec) {
   const key = (text: string): string => `raft.${text}`;

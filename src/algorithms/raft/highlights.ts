@@ -1,5 +1,6 @@
 /**
- * The highlight of each Raft scenario: the event that the scenario demonstrates, and its caption.
+ * For each Raft scenario, the event that the scenario demonstrates and the caption shown for that
+ * event.
  */
 import type { PresetHighlights } from '../../scenario/types';
 

@@ -1,7 +1,6 @@
 /**
- * Preset scenarios for Raft. Those for Figure 2 are defined here, and those for optional features
- * are imported. The scenario tests check every statement in a `watch` text, so they fail if a
- * change of defaults or behavior makes one false.
+ * The built-in Raft scenarios. Core scenarios are defined here, and those for optional features are
+ * imported. Tests check that each scenario still behaves as its description says.
  */
 import { buildPresetTexts, buildPresets } from '../../sdk/presetTable';
 import type { PresetTable } from '../../sdk/presetTable';

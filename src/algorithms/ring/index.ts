@@ -56,8 +56,8 @@ export const algorithm: Algorithm = {
   version: 1,
   idea: 'Nodes pass IDs around a ring. The node whose ID travels all the way around becomes the coordinator (leader).',
   leadershipRule: 'component',
-  // A lost message, or one that no node is left to stop, can prevent an election from ever
-  // finishing.
+  // A ring election may never finish: a message can be lost, or circulate forever because the node
+  // that would stop it is down.
   recovers: false,
   forwardsDuplicates: true,
   variantNames: ['chang-roberts', 'passive', 'list', 'hirschberg-sinclair', 'peterson'],

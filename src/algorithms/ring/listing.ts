@@ -1,4 +1,7 @@
-/** How the library lists the ring algorithms: the names that find it, and its essential scenarios. */
+/**
+ * The ring algorithms' entry in the scenario library: extra search terms, and the scenarios to show
+ * first.
+ */
 import type { LibraryListing } from '../../scenario/types';
 
 export const listing: LibraryListing = {

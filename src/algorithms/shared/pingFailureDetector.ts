@@ -50,10 +50,7 @@ export function onPingDue(s: PingState, ctx: PingContext): void {
   ctx.setTimer('ping', ctx.params.pingEveryUs);
 }
 
-/**
- * Rules PI2 and PI3: replies with PONG, unless this node follows another node and so is not the
- * leader.
- */
+/** Replies to PING with PONG, unless this node follows another leader (rules PI2 and PI3). */
 export function onPing(
   s: PingState,
   _m: object,

@@ -46,14 +46,17 @@ export interface TermAccessors {
   leads(state: LayerState): number | null;
   /** The highest term that the node has accepted. It rejects requests from earlier terms. */
   agreedTo(state: LayerState): number;
-  /** See `Algorithm.voters`. Defaults to a majority of all candidates. */
+  /**
+   * Returns the voters whose majority `node` needs. By default, all nodes that can be elected are
+   * voters. See `Algorithm.voters`.
+   */
   voters?(world: WorldView, node: NodeId): VoterGroups | null;
 }
 
 /**
- * Returns a function that finds the leader that can still commit operations, whatever the nodes
- * believe. A leader can commit while a majority, including itself, is up, is connected to it in
- * both directions and has not accepted a later term.
+ * Creates a function that finds the leader that can still commit operations. Such a leader needs a
+ * majority, itself included, of nodes that are up, can exchange messages with it, and have not
+ * accepted a later term.
  */
 export function createQuorumLeaderFinder({
   leads,

@@ -41,8 +41,8 @@ export function proposeRaftCommand(s: StoreReplicaState, command: object, ctx: A
 }
 
 /**
- * Removes the pending request for this command, so that it is answered only once. Returns true if
- * this replica received the request during its current leadership.
+ * Removes the client request that is waiting for this command, so that it is answered only once.
+ * Returns true if there was one, meaning that this replica received it as the current leader.
  */
 export function takePendingRequest(s: StoreReplicaState, command: object): boolean {
   const { from, number } = command as RequestIdentity;

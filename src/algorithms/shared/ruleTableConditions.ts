@@ -15,8 +15,8 @@ export function createRuleCondition(
 }
 
 /**
- * Creates the condition `name = expected`. The recorded value is shown unless it would only repeat
- * the text.
+ * Creates the displayed condition `name = expected`. The actual value is shown too, unless it would
+ * only repeat that text.
  */
 export function createEqualsCondition(
   name: string,

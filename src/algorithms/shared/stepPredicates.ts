@@ -1,4 +1,7 @@
-/** Predicates on a step that several algorithms share, mainly for `Deviation.appliesTo`. */
+/**
+ * Predicates on a simulation step that several algorithms share. Most detect whether a deviation
+ * from the paper affects the step (`Deviation.appliesTo`).
+ */
 import type { Fact, Micros, Step } from '../../engine/protocol';
 
 export function didStepApplyRule({ effects }: Step, id: string): boolean {
@@ -14,7 +17,7 @@ export function didStepBlockOnDisk({ effects, node, world }: Step, us: Micros): 
   );
 }
 
-/** Returns the facts at the end of `facts` that this step emitted. */
+/** Returns the event records (facts) that this step produced, which are at the end of `facts`. */
 export function getFactsEmittedByStep({ event }: Step, facts: readonly Fact[]): readonly Fact[] {
   let first = facts.length;
   while (facts[first - 1]?.event === event.number) first--;

@@ -1,6 +1,7 @@
 /**
- * The algorithms that must have every optional extra: a README, a rule table, scenarios with highlights, caption
- * claims, mutants, golden runs and a column in the fault table. Other algorithms are tested on the extras they have.
+ * The algorithms for which tests require every optional file: a README, pseudocode rules, scenarios
+ * with highlights, caption checks, mutants, golden traces and expected fault outcomes. Other
+ * algorithms are tested only on the files that they have.
  */
 export const COMPLETE_ALGORITHMS: readonly string[] = [
   'raft',

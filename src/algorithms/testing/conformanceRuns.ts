@@ -84,8 +84,8 @@ function toCommandSpecs(schedule: readonly (readonly [number, CommandAction])[])
 }
 
 /**
- * Returns the shortened values that random trials use for durations that are too long for these
- * runs.
+ * Returns shorter values for timing parameters whose defaults are too long for these test runs.
+ * They are the values that the fuzzer uses.
  */
 function getTrialParams({ params }: Algorithm): ScenarioParams {
   return Object.fromEntries(params.flatMap(({ name, trial }) => (trial ? [[name, trial]] : [])));
@@ -177,7 +177,10 @@ const SLOW_LINK: Partial<RunSpec> = {
 /** The last node starts as the leader. */
 const N5_LEADS: RunSpec['initial'] = { timers: 'fresh', state: { leader: 'n5', logs: {} } };
 
-/** The leader restarts before anyone notices, so the other nodes still name it. */
+/**
+ * The leader restarts before anyone notices the crash, so the other nodes still consider it the
+ * leader.
+ */
 const QUICK_RESTART: Partial<RunSpec> = {
   ...RELIABLE_NETWORK,
   initial: N5_LEADS,
@@ -188,7 +191,9 @@ const QUICK_RESTART: Partial<RunSpec> = {
   untilUs: 500_000,
 };
 
-/** Runs to the end, calling `see` for every step unless it is null. */
+/**
+ * Runs the simulation to its end. If the callback `see` is not null, it is called for every step.
+ */
 export function runToCompletion(
   runSpec: RunSpec,
   see: ((step: Step, facts: readonly Fact[]) => void) | null,
@@ -248,8 +253,9 @@ export function listVariantScenarios({
 }
 
 /**
- * Varies each flag, choice and limit from its default, one at a time. Also varies all limits
- * together, and all flags that default to on, because one can mask another.
+ * Lists parameter sets that each change one flag, choice or limit from its default. Also lists one
+ * set that changes all limits and one that turns off all flags that default to on, because one
+ * setting can hide another's effect.
  */
 export function listParamVariations(
   one: VariantUnderTest,
@@ -259,7 +265,7 @@ export function listParamVariations(
     const { name, shape, default: defaultValue } = param;
     if (shape === 'flag') return [{ [name]: defaultValue !== true }];
     if (shape === 'numberOrNull') return [{ [name]: toggleLimit(param) }];
-    // Services default to one replica for teaching, so also test them with three.
+    // Coordination services default to one replica for simplicity, so also test them with three.
     if (name === 'replicas') return [{ [name]: 3 }];
     return (param.choices ?? [])
       .filter((choice) => choice !== defaultValue)
@@ -274,7 +280,10 @@ export function listParamVariations(
   return variations.map((more) => ({ whole: baseAlgorithm, given: { ...given, ...more } }));
 }
 
-/** Sets a limit that is off by default to its typical value, and turns any other limit off. */
+/**
+ * Returns the opposite setting of an optional limit: its typical value if it is off by default, and
+ * off otherwise.
+ */
 function toggleLimit({ default: defaultValue, typical, min }: ParamSpec): Json {
   return defaultValue === null ? (typical ?? min ?? 1) : null;
 }

@@ -49,7 +49,9 @@ export interface RoleChangeEvent {
   readonly epoch: number;
 }
 
-/** Derives the role that `ctx.becomes` would report from the server state and Zab phase. */
+/**
+ * Derives the server's displayed role from its election state and its phase in the Zab protocol.
+ */
 export function getFleRole({ state, zab }: FleServerState): FleRole {
   if (state === 'LOOKING') return 'looking';
   if (state === 'LEADING') return zab === 'BROADCAST' ? 'leading' : 'elected';
@@ -159,7 +161,10 @@ export const embeddedFleLayer: ProtocolLayer<FleServerState, FleMessages, FleTim
     },
   };
 
-/** Describes `fle` as the second layer in nodes of the given kind. */
+/**
+ * Returns the settings for running Fast Leader Election as the second protocol layer in nodes of
+ * the given kind.
+ */
 export function createFleEmbedding(kind: string): EmbeddedLayerSpec {
   return {
     kind,
@@ -182,8 +187,8 @@ const RULE_PREFIX = 'fle:';
 const MESSAGE_PREFIX = 'fle/';
 
 /**
- * Returns the FLE rules with the `fle:` prefix, excluding rules that the host algorithm never
- * reaches.
+ * Returns the election's pseudocode rules with `fle:` added to their IDs, leaving out
+ * `excludedRules`, which never apply when embedded.
  */
 export function getEmbeddedFleRules(excludedRules: readonly string[]): readonly PseudocodeRule[] {
   return flePseudocodeRules

@@ -1,5 +1,6 @@
 /**
- * The highlight of each ZooKeeper FLE example scenario: the event that triggers it and its caption.
+ * Defines, for each ZooKeeper FLE scenario, the event that the scenario demonstrates and the
+ * caption shown for that event.
  */
 import type { PresetHighlights } from '../../scenario/types';
 

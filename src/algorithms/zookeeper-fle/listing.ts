@@ -1,4 +1,7 @@
-/** How the library lists ZooKeeper FLE: the names that find it, and its essential scenarios. */
+/**
+ * ZooKeeper FLE's entry in the scenario library: its search keywords and its most important
+ * scenarios.
+ */
 import type { LibraryListing } from '../../scenario/types';
 
 export const listing: LibraryListing = {

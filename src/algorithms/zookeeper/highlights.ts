@@ -1,6 +1,6 @@
 /**
- * The highlight of each ZooKeeper recipe example scenario: the event that triggers it and its
- * caption.
+ * Defines, for each ZooKeeper recipe scenario, the event that the scenario demonstrates and the
+ * caption shown for that event.
  */
 import type { PresetHighlights } from '../../scenario/types';
 

@@ -1,8 +1,8 @@
 /**
  * ZooKeeper's leader election recipe. Candidates are clients of a standalone server or of an
  * ensemble that runs its own election (the embedded `zookeeper-fle`). Start reading at
- * `clientLayer` and `zooKeeperServerLayer`, then `volunteer`. README.md lists the guarantees and their
- * limits.
+ * `zooKeeperClientLayer` and `zooKeeperServerLayer`, then `joinZooKeeperElection`. README.md lists
+ * the guarantees and their limits.
  */
 import type { Algorithm } from '../../engine/protocol';
 import { embeddedFleLayer, createEmbeddedFleRuleConditions } from '../zookeeper-fle/embedded';

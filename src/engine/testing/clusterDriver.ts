@@ -132,8 +132,8 @@ export class TestClusterDriver {
   }
 
   /**
-   * Executes a command now, along with its immediate consequences such as a forced timer or a
-   * restart. For a `set` of links, `rules` holds the new settings in kernel format.
+   * Executes a command now, along with its immediate consequences, such as a restart. If the
+   * command changes link settings, pass them in the kernel's format as `rules`.
    */
   do(action: CommandAction, rules?: Partial<NetworkLinkSpec>): this {
     return this.doAll([action], rules);
@@ -235,8 +235,8 @@ export class TestClusterDriver {
   }
 
   /**
-   * Returns the sends of one type as `from>to`, in order, since the last call to this method or
-   * `sent`.
+   * Returns the messages of one type as `from>to` strings. Includes only those sent since the last
+   * call to this method or `sent`.
    */
   expectSent(type: string): readonly string[] {
     return this.sent()

@@ -37,7 +37,6 @@ const observeCommonGoals: CoverageObserver = (_run, markReached) => {
 
 export function listCoverageGoals(algorithm: Algorithm): readonly CoverageGoal[] {
   const { goals = [], scenarioOverrides } = getAlgorithmCoverage(algorithm);
-  // The order of the roles affects only the order of the report's rows.
   const variants = listAlgorithmVariants(algorithm);
   const all = (names: (variant: Algorithm) => readonly string[]): readonly string[] => [
     ...new Set(variants.flatMap(names)),

@@ -14,7 +14,8 @@ export class NodeRoleTracker {
   private readonly lost = new Map<NodeId, string>();
 
   /**
-   * If the fact is a restart, returns the role in which the node crashed. Otherwise returns null.
+   * Updates the tracked roles from a simulation record. If the record is a restart, returns the
+   * role that the node had when it crashed, and otherwise null.
    */
   note(fact: Fact): string | null {
     if (fact.fact === 'role') this.now.set(fact.node, fact.role);
@@ -33,7 +34,10 @@ export function hasAppliedRule(step: Step, rule: string): boolean {
   return step.effects.some((effect) => effect.do === 'rule' && effect.id === rule);
 }
 
-/** Reports `two-leaders` when two nodes believe that they lead in different attempts. */
+/**
+ * Reports the coverage goal `two-leaders` when two nodes believe that they lead in different terms
+ * or ballots.
+ */
 export const observeTwoLeaders: CoverageObserver = (_run, markReached) => {
   const believers = new SelfDeclaredLeaderTracker();
   return (_step, facts) => {
@@ -42,7 +46,10 @@ export const observeTwoLeaders: CoverageObserver = (_run, markReached) => {
   };
 };
 
-/** Creates a coverage goal. By default, at least one random fuzzing run must reach it. */
+/**
+ * Defines a situation that fuzzing must reach. By default, one random run that reaches it is
+ * enough.
+ */
 export function createCoverageGoal(
   id: string,
   what: string,

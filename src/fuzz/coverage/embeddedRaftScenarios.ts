@@ -1,6 +1,6 @@
 /**
  * Scripted scenarios for services built on Raft (etcd, Consul). They reach Raft states that random
- * trials rarely do, because those spend most of their time on clients.
+ * runs rarely reach, because random runs mostly exercise the clients.
  */
 import type { Command, Scenario } from '../../scenario/types';
 
@@ -52,8 +52,8 @@ export function createStalePreVoteScenario(algorithm: string): ScenarioFactory {
 }
 
 /**
- * The old store leader's entry is on every disk, but only the next leader receives the
- * acknowledgments.
+ * Creates a scenario in which the old Raft leader's log entry is stored on every server, but only
+ * the next leader receives the acknowledgments.
  */
 export function createEntryCommittedByNextLeaderScenario(algorithm: string): ScenarioFactory {
   return createThreeNodeScenario(algorithm, {}, [

@@ -1,10 +1,11 @@
-/** Queries that fault experiments make about a finished run's facts and final state. */
+/**
+ * Helper queries about a finished run, such as whether it had split brain. Fault experiments use
+ * them to detect a fault's effect.
+ */
 import type { Attempt, Fact, NodeId, Micros } from '../../engine/protocol';
 import type { PropertyCheckedRun } from '../propertyCheckedRun';
 
-/**
- * Tracks which nodes believe that they lead, and in which attempt, as the facts of a run arrive.
- */
+/** Tracks which nodes believe that they lead during a run, and in which term or ballot. */
 export class SelfDeclaredLeaderTracker {
   private readonly attempts = new Map<NodeId, Attempt>();
 
@@ -19,7 +20,7 @@ export class SelfDeclaredLeaderTracker {
     return this.attempts.size;
   }
 
-  /** True if at least two nodes believe that they lead in different attempts. */
+  /** True if at least two nodes believe that they lead in different terms or ballots. */
   get hasDistinctAttempts(): boolean {
     return new Set(this.attempts.values()).size > 1;
   }

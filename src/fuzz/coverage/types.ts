@@ -17,8 +17,8 @@ export interface FaultExperiment {
   /** A description of what happens in the faulty runs. */
   readonly what: string;
   /**
-   * A description of the fault, and of the control run if that differs in more than the fault's
-   * absence.
+   * A description of the injected fault. It also describes the control run, if that is not simply
+   * the same run without the fault.
    */
   readonly fault: string;
   /** The IDs of the only properties that are checked. */
@@ -37,11 +37,11 @@ export interface FaultExperiment {
 export interface CoverageGoal {
   readonly id: string;
   readonly what: string;
-  /** The minimum fraction of seeds that must reach the goal. 0 means at least one seed. */
+  /** The minimum fraction of seeds that must reach this coverage goal. If 0, one seed is enough. */
   readonly share: number;
   /**
-   * The runs to search: all random trials, trials with only timeouts and crashes, or a scripted
-   * scenario.
+   * The runs in which to look for the goal: all random runs (`swarm`), random runs with only
+   * timeouts and crashes (`crashes`), or a scripted scenario.
    */
   readonly where: 'swarm' | 'crashes' | ((seed: string) => Scenario);
 }
@@ -57,13 +57,17 @@ export interface AlgorithmCoverageGoals {
   readonly goals?: readonly CoverageGoal[];
   /** The observers that detect when a run reaches one of the algorithm's own goals. */
   readonly observers?: readonly CoverageObserver[];
-  /** For shared goals that random trials rarely reach, the runs to search instead, by goal ID. */
+  /**
+   * Maps the ID of a common coverage goal that random runs rarely reach to the runs in which to
+   * look for it instead.
+   */
   readonly scenarioOverrides?: { readonly [id: string]: CoverageGoal['where'] };
 }
 
 /**
- * `weak`: the effect appeared too rarely. `leaks`: it appeared without the fault, or another
- * property was violated. `vacuous`: the goal was not reached.
+ * The result of a coverage check. `weak`: the fault's effect appeared too rarely. `leaks`: the
+ * effect also appeared without the fault, or an unrelated property was violated. `vacuous`: no run
+ * reached the coverage goal.
  */
 export type CoverageVerdict = 'ok' | 'weak' | 'leaks' | 'vacuous';
 
@@ -73,10 +77,7 @@ export interface CoverageReportRow {
   readonly kind: 'REACH' | 'TEACH';
   readonly what: string;
   readonly fault: string;
-  /**
-   * The number of seeds that showed the effect with the fault. `without` counts the control runs,
-   * and is null for a coverage goal.
-   */
+  /** The number of seeds in which the expected effect appeared with the fault injected. */
   readonly with: number;
   readonly without: number | null;
   readonly seeds: number;

@@ -14,8 +14,8 @@ interface MutantOptions {
 }
 
 /**
- * Returns a function that defines a mutant of this algorithm by changing the candidates' outermost
- * protocol layer.
+ * Returns a function that defines a mutant (a deliberately buggy version) of this algorithm. The
+ * mutant changes the top protocol layer of the candidate nodes.
  */
 export function createMutantFactory(of: string, options: MutantOptions = {}) {
   return (

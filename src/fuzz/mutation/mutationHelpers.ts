@@ -29,7 +29,7 @@ export function withMutatedLayer(algorithm: Algorithm, mutate: LayerMutation): A
   return { ...algorithm, kinds: { ...kinds, [candidates]: { ...kind, parts } } };
 }
 
-/** Turns a mutation of the election layer into the function with which a mutant injects its bug. */
+/** Converts a change to the election protocol into a mutant's `runWithBug` function. */
 export function mutateElectionLayer(mutate: LayerMutation): Mutant['runWithBug'] {
   return (algorithm, play) => play(withMutatedLayer(algorithm, mutate));
 }
@@ -57,8 +57,8 @@ export function wrapTimerHandler(
 }
 
 /**
- * Wraps the context for the handlers of these message types, and for all timer, startup and request
- * handlers.
+ * Wraps the context object that handlers receive. It affects the handlers of the given message
+ * types, and all timer, startup and request handlers.
  */
 export function wrapHandlerContexts(
   types: readonly string[],

@@ -16,13 +16,13 @@ export interface Mutant {
   /** A one-sentence description of the bug. */
   readonly breaks: string;
   /**
-   * The IDs of the properties of which at least one must detect the bug. `liveness` is the progress
-   * check at the end of a trial, and `crash` is an error thrown by the run.
+   * The checks that are expected to detect the bug. At least one must fail. Each is a property ID,
+   * `liveness` (the final progress check) or `crash` (the run throws).
    */
   readonly detectedBy: readonly string[];
   /**
-   * Calls `play` with the bug injected, either into the algorithm it receives or into the engine.
-   * The bug is removed afterward, even if `play` throws.
+   * Calls `play` with the bug injected into the algorithm or the engine. The bug is removed
+   * afterward, even if `play` throws.
    */
   readonly runWithBug: <T>(algorithm: Algorithm, play: (algorithm: Algorithm) => T) => T;
 }
@@ -30,7 +30,7 @@ export interface Mutant {
 /** A bug injected into a workload, and the checks that must detect it. */
 export interface WorkloadMutant {
   readonly id: string;
-  /** The workload's `kind`. */
+  /** The ID (`kind`) of the workload that the bug is injected into. */
   readonly of: string;
   readonly breaks: string;
   readonly noticedBy: readonly string[];

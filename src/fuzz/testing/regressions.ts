@@ -10,7 +10,10 @@ export interface FailedSeed {
   readonly was: string;
 }
 
-/** Seeds on which `check` failed. CI repeats their trials, including the liveness check that a link does not carry. */
+/**
+ * Seeds for which fuzzing once failed. CI reruns them by seed, because replaying a share link would
+ * skip the liveness check.
+ */
 export const FAILED_SEEDS: readonly FailedSeed[] = [
   {
     algorithm: 'chubby',

@@ -13,8 +13,9 @@ interface ConditionLabels {
 }
 
 /**
- * Builds two labels per condition: one that follows a node name, and an `.all` form for when no
- * node is named. The `goal.who` label is the subject of the `.all` form.
+ * Builds the translation entries for a table of conditions. Each condition gets a label for one
+ * named node, and an `.all` label for when no node is named. `goal.who` holds the grammatical
+ * subject of the `.all` label.
  */
 const buildConditionTexts = (kind: string, table: { readonly [name: string]: ConditionLabels }) =>
   Object.fromEntries(

@@ -1,6 +1,6 @@
 /**
- * English texts for notifications about a run that was just opened or is too large for a URL.
- * Loaded with the link codec.
+ * English texts for notifications about opening and sharing a run, such as when the run is too
+ * large for a URL. Loaded with the URL encoder.
  */
 export const linkNoticeTexts = {
   'opened.reproduced': 'The run was reproduced exactly, up to event {{event}}.',

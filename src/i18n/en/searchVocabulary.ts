@@ -1,4 +1,4 @@
-/** The English words that library search ignores or treats as equivalent. */
+/** English stop words and synonyms for searching the scenario library. */
 
 export const searchStopWords: readonly string[] =
   'a about after algorithm an and are as at be by can do does during example explain for from happen happens how i if in is it its me of on or s show that the to vs what when which who with'.split(
@@ -6,9 +6,9 @@ export const searchStopWords: readonly string[] =
   );
 
 /**
- * Each line lists equivalent phrases, separated by `|`. Phrases after `>` are related: a search for
- * the equivalent phrases finds them, but not the other way around. Names of algorithms and authors
- * are in each algorithm's `listing.ts`.
+ * Synonyms for the scenario search, separated by `|`. Phrases after `>` match in one direction
+ * only: searching for a synonym finds them, but not the reverse. Algorithm and author names are in
+ * each algorithm's `listing.ts`.
  */
 export const searchSynonyms: readonly string[] = [
   'split brain|splitbrain|two leaders|multiple leaders|dual leaders|two masters|two coordinators|two primaries',

@@ -1,12 +1,13 @@
 /**
- * English texts for "Go to", breakpoints, the loop and the leader bar legend. Loaded on first use.
+ * English texts for the "Go to" controls, breakpoints, the playback loop and the leader bar's
+ * legend. Loaded on first use.
  */
 import { EVENT_SYMBOL_LEGEND } from '../../narration/eventSymbolLegend';
 import { EVENT_CONDITIONS } from '../../session/eventConditionKinds';
 
 /**
- * Labels for breakpoint conditions. The `stops.does` form follows a node name in the condition
- * list.
+ * Labels for the conditions that can trigger a breakpoint. The `stops.does` labels are shown after
+ * a node's name.
  */
 const breakpointTexts = Object.fromEntries(
   Object.entries(EVENT_CONDITIONS).flatMap(

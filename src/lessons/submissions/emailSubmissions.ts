@@ -135,7 +135,8 @@ export function* readEmailSubmissions(
     ...(yield* findPartLinks(mail, attached, 0)),
     ...(yield* findSubmittedLinks(subject)),
   ];
-  // A repeated link counts again only under another label, as in a list that one student sends for a group.
+  // A repeated link counts again only if it has a different label, as when one student submits for
+  // a whole team.
   const seen = new Set<string>();
   const links = all.filter(({ fragment, note }) => {
     const isRepeat = seen.has(fragment + (note && ` ${note}`));

@@ -9,7 +9,10 @@ const allowWraps = (text: string): string =>
   [...text].map((char) => (char === '*' ? '\\*' : char)).join(WRAP);
 const anyOf = (...texts: string[]): string => `(?:${texts.map(allowWraps).join('|')})${WRAP}`;
 
-/** Proofpoint v3 replaces `#` and `%` with `*`. Safe Links may have encoded the URL before or after that. */
+/**
+ * Matches the start of a link rewritten by Proofpoint v3, which replaces `#` and `%` with `*`.
+ * Outlook Safe Links may also have percent-encoded it.
+ */
 const V3_PREFIX = new RegExp(
   `${anyOf('*', '%2A', '*23')}${anyOf('s')}${anyOf('=', '%3D', '*3D')}`,
   'g',

@@ -42,13 +42,16 @@ export function* readPlainTextSubmissions(
   const isList =
     links.length > 0 &&
     gaps.slice(0, -1).every((gap) => gap.length === 1 || gap.at(-1)?.includes(':'));
-  // A paragraph above a list that has no blank lines of its own is a title.
+  // If the list contains no blank lines, a separate paragraph above it is a title rather than a
+  // name.
   const isCompact =
     gaps.length > 2 && gaps.slice(1, -1).every((gap) => gap.slice(1).every(hasAlphanumeric));
   const titleEnd = isCompact ? (gaps[0] ?? []).lastIndexOf('') : 0;
   const hosts = new Set(links.map(({ from, to }) => URL_HOST.exec(text.slice(from, to))?.[1]));
 
-  /** Removes the name on this line from the gap, and returns it. */
+  /**
+   * Removes a student name from the given line of the text between two links, and returns the name.
+   */
   const takeName = (gap: string[], index: number): string => {
     const name = index > 0 && index < gap.length - 1 ? parseName(gap[index]) : '';
     if (name !== '') gap[index] = '';
@@ -58,7 +61,8 @@ export function* readPlainTextSubmissions(
     const index = gap.slice(0, -1).findLastIndex(hasAlphanumeric);
     const signsPreviousLink = !isFirst && index === 1 && gap.length > 3;
     if (signsPreviousLink) return '';
-    // In "Ada / Here is my answer: / link", the name is the first line of the paragraph.
+    // If the line above the link is a sentence such as "Here is my answer:", the name is the first
+    // line of that paragraph.
     const isSentence = parseName(gap[index]) === '' || / \p{Ll}+ \p{Ll}/u.test(gap[index] ?? '');
     const blank = gap.slice(0, Math.max(0, index)).findLastIndex((line) => !hasAlphanumeric(line));
     const startsParagraph = isSentence && (blank > 0 || isFirst);

@@ -60,7 +60,10 @@ export function findHeaderRow(rows: TableRows): number {
   return best.index;
 }
 
-/** Returns the groups of column indexes that can identify a student, best candidate first. */
+/**
+ * Returns the sets of columns that can identify a student, such as first name plus last name. The
+ * best set comes first.
+ */
 export function findStudentNameColumns(header: readonly string[]): readonly (readonly number[])[] {
   const labels = header.map(normalize);
   const find = (pattern: RegExp): number[] =>

@@ -40,7 +40,8 @@ export function* readTableSubmissions(
   const width = students.reduce((max, row) => Math.max(max, row.length), 0);
   const names = nameColumns(header, width);
   const indexes = [...names.keys()];
-  // A column in which only a few students put a link, such as "Comments", is not expected to have one.
+  // Expect an answer only in columns where at least half of the answering students put a link. This
+  // excludes columns such as "Comments".
   const answerColumns = indexes.filter(
     (x) => 2 * answered.filter((row) => containsShareLink(row[x] ?? '')).length >= answered.length,
   );

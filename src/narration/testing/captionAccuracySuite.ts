@@ -65,10 +65,7 @@ export function defineCaptionAccuracyTest(
 const RUNS = isDeepTestRun ? 200 : isFullTestRun ? 15 : 3;
 const RUNS_WITH_LAYERS = isDeepTestRun ? 80 : isFullTestRun ? 12 : 2;
 
-/**
- * Removes the sentences of embedded protocol layers, which are verified in their own algorithm's
- * runs.
- */
+/** Removes the captions of embedded protocols, which are verified in those protocols' own tests. */
 function withoutEmbeddedSentences(algorithm: Algorithm): Algorithm {
   const { presentation } = algorithm;
   const own = Object.entries(presentation.sentences).filter(([rule]) => !rule.includes(':'));
@@ -82,7 +79,7 @@ export async function defineCaptionAccuracyTests(
   for (const { id, load } of entries) {
     const { algorithm } = await load();
     if (countProtocolVariants(id) === 0 && !isFullFeaturedAlgorithm(id)) {
-      // Without claims for its own captions, only the generic ones can be verified.
+      // This algorithm has no checks for its own captions, so verify only the generic captions.
       defineCaptionAccuracyTest(id, RUNS, {
         ...algorithm,
         presentation: { ...algorithm.presentation, sentences: {} },

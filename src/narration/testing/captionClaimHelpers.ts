@@ -8,19 +8,17 @@ import type { NodeSnapshot, ClusterSnapshot, IndependentRunRecord } from './inde
 /** The evidence against which a caption's claims are checked. */
 export interface CaptionCheckContext {
   readonly record: IndependentRunRecord;
-  /**
-   * The cluster just before (`was`) and just after (`now`) the events that the caption describes.
-   */
+  /** The cluster's state just before the events that the caption describes. */
   readonly was: ClusterSnapshot;
   readonly now: ClusterSnapshot;
-  /** Number of events processed once the described events have happened. */
+  /** The index just after the last event that the caption describes. */
   readonly events: number;
   /**
    * The step that the caption describes. Null if it covers several steps or describes the cluster
    * state.
    */
   readonly step: Step | null;
-  /** The nodes that can become the leader, in list order, and their ranks. */
+  /** The nodes that can become the leader, in the scenario's order. */
   readonly ids: readonly NodeId[];
   readonly rank: (id: NodeId) => number;
 }
@@ -125,8 +123,8 @@ export function getMajoritySize({ ids }: CaptionCheckContext): number {
 }
 
 /**
- * Finds the voter group, as known to `node`, whose majority size is `needed`. Returns undefined if
- * there is none.
+ * Finds the set of voters in `node`'s configuration whose majority size is `needed`. Returns
+ * undefined if there is none.
  */
 export function findVoterGroup(
   { ids, now }: CaptionCheckContext,

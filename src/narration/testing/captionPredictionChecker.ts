@@ -1,6 +1,6 @@
 /**
- * Test helper that records captions predicting that no other node can lead for some time, and
- * checks them against the rest of the run unless a command intervenes.
+ * A test helper that checks captions that predict that no other node can lead for some time. A
+ * prediction is not checked if a later command changes the run.
  */
 import type { Micros, NodeId } from '../../engine/protocol';
 import type { IndependentRunRecord } from './independentRunRecord';

@@ -8,7 +8,10 @@ import { getRunHistory } from '../runHistory';
 import { createTestTranslator } from './testTranslator';
 import { NARRATION_NAMESPACE, formatPhrase } from '../phraseFormat';
 
-/** The message outcome that each dropped-message template asserts. */
+/**
+ * Maps the key of each caption about a dropped message to the message outcome that the trace must
+ * show.
+ */
 const FATE_BY_KEY: { readonly [key: string]: string } = {
   dropLost: 'lost',
   dropCut: 'cut',

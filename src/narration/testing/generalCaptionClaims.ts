@@ -1,6 +1,6 @@
 /**
- * Test checks for the captions shared by all algorithms: key events, cluster state, dead ends and
- * commands.
+ * Test checks for the captions that all algorithms share: those about elections, the cluster's
+ * state, stuck clusters and commands.
  */
 import { COMMAND_SKIP_REASONS } from '../../engine/skipReasons';
 import type { CaptionClaim, CaptionCheckContext } from './captionClaimHelpers';
@@ -578,7 +578,7 @@ const stateClaims: readonly CaptionClaim[] = [
   },
 ];
 
-/** Claims about dead ends. */
+/** Checks for the captions that explain why a cluster is stuck. */
 const deadEndClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(

@@ -1,11 +1,12 @@
 /**
- * Test checks for the generic sentences that describe single events when the presentation has none.
+ * Test checks for the generic event captions, which are used when an algorithm has no caption of
+ * its own.
  */
 import type { CaptionClaim, CaptionCheckContext } from './captionClaimHelpers';
 import { believesItIsLeader, getNodeSnapshot, hasPendingDiskWrite } from './captionClaimHelpers';
 
 const N = String.raw`([ncs]\d+)`;
-/** A message name, with its key field if it has one: ELECTION(17). */
+/** Matches a message name, optionally followed by a value, as in `ELECTION(17)`. */
 const M = String.raw`[^ (]+(?:\([^)]*\))?`;
 const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 
@@ -25,7 +26,10 @@ const FATE_BY_WORDING: { readonly [words: string]: string } = {
   'is dropped manually': 'byHand',
 };
 
-/** `getMessageFate` returns the outcome of the step's message according to the trace. */
+/**
+ * Creates the checks for generic event captions. `getMessageFate` returns what the trace says
+ * happened to the event's message.
+ */
 export function createGenericStepCaptionClaims(
   getMessageFate: (context: CaptionCheckContext) => string,
 ): readonly CaptionClaim[] {

@@ -29,7 +29,7 @@ export interface NodeSnapshot {
   /** The length of the node's Raft log, and how many of its entries a snapshot has replaced. */
   readonly log: { readonly length: number; readonly compacted: number };
   /**
-   * The voters according to this node: one group, or two during joint consensus. Null if the
+   * The voters in this node's configuration: one set, or two during joint consensus. Null if the
    * algorithm does not track membership.
    */
   readonly voters: Voters;
@@ -46,7 +46,7 @@ export interface ClusterSnapshot {
   readonly cuts: ReadonlySet<string>;
   /** True while a `block` command is in effect for any message type. */
   readonly hasBlockedMessages: boolean;
-  /** The voter groups actually in force, or null if every node is a voter. */
+  /** The voters in the cluster's effective configuration, or null if every node is a voter. */
   readonly voters: Voters;
 }
 
@@ -79,22 +79,26 @@ export class IndependentRunRecord {
   readonly claimedAt = new Map<NodeId, number[]>();
   readonly ballots = new Map<string, VoteReplies>();
   /**
-   * How long the timer that fires in this event ran on its node's clock, or null if no timer fires.
+   * How long the timer that fires in this event had been running, measured on its node's clock.
+   * Null if no timer fires.
    */
   waitedUs: Micros | null = null;
-  /** True if the node's clock was set while that timer was running. */
+  /** True if the node's clock was changed while the timer that fires in this event was running. */
   clockWasSet = false;
   /** For each node, the last event that set its clock. */
   readonly clockSet = new Map<NodeId, number>();
   readonly maxLogLength = new Map<NodeId, number>();
-  /** Every attempt that was started, with its event, node and number. */
+  /** Every election attempt in the run. `key` is its term or ballot number. */
   readonly attempts: { readonly event: number; readonly node: NodeId; readonly key: number }[] = [];
   /** When each timer was last set, keyed by node ID and timer name. */
   private readonly setAt = new Map<string, { readonly localUs: Micros; readonly event: number }>();
   private facts = 0;
   private hasBlockedMessages = false;
 
-  /** Records a step. Must be called immediately after the step, while its world is current. */
+  /**
+   * Records a simulation step. Call it immediately after the step, before the simulation state
+   * changes again.
+   */
   recordStep(step: Step, trace: Trace, facts: readonly Fact[]): void {
     const { world, event } = step;
     this.takeFacts(facts);

@@ -6,7 +6,7 @@ import type { CaptionClaim } from './captionClaimHelpers';
 
 interface ClaimsModule {
   readonly claims: readonly CaptionClaim[];
-  /** True if the claims also cover the sentences of an embedded protocol layer. */
+  /** True if these checks also cover the captions of an embedded protocol. */
   readonly ofParts?: boolean;
 }
 
@@ -22,7 +22,10 @@ export function getAlgorithmCaptionClaims(id: string, variant: string): readonly
   return file?.claims ?? [];
 }
 
-/** Counts the algorithm's separate protocols, which is its number of claim files. */
+/**
+ * Counts the algorithm's variants that are separate protocols. Each has its own file of caption
+ * checks.
+ */
 export function countProtocolVariants(id: string): number {
   return Object.keys(files).filter((file) => file.startsWith(`${getFolder(id)}/`)).length;
 }

@@ -28,8 +28,8 @@ import type {
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
 /**
- * A run recorded for tests. `runUntil` computes more of it, and `onStepRecorded` is called after
- * every step while the world is current.
+ * A simulation run recorded for tests. Use `runUntil` to simulate further. `onStepRecorded` is
+ * called immediately after every step.
  */
 export class RecordedRun implements RunView {
   readonly queueOrder = null;
@@ -95,7 +95,7 @@ export class RecordedRun implements RunView {
     return this;
   }
 
-  /** Moves the playhead to `us`, or to the frontier if `us` is null. */
+  /** Moves the playhead to `us`, or to the latest simulated time if `us` is null. */
   setPlayhead(us: Micros | null): this {
     this.playheadUs = us;
     return this;

@@ -1,6 +1,6 @@
 /**
- * Test helper that generates all captions of one random run (event sentences, key events, cluster
- * state and dead ends) and verifies them against an independent record of the run.
+ * A test helper that generates every caption of one random run and verifies it against an
+ * independent record of the run.
  */
 import { selectAlgorithmVariant } from '../../engine/algorithmVariants';
 import type { Algorithm, TranslatablePhrase, Step } from '../../engine/protocol';
@@ -28,7 +28,7 @@ import { IndependentRunRecord } from './independentRunRecord';
 /** The result of verifying the captions of one run. */
 export interface CaptionVerificationResult {
   readonly wrong: readonly string[];
-  /** Sentences that matched no claim, and so could not be verified. */
+  /** The captions that no check recognized, and that therefore could not be verified. */
   readonly unchecked: readonly string[];
   readonly sentences: number;
   readonly claims: number;
@@ -97,7 +97,8 @@ export function verifyTrialCaptions(
     if (was === undefined || now === undefined) throw new Error(`No snapshot for event ${from}`);
     const text = transform(sentence, formatPhrase(sentence, translate));
     const context: CaptionCheckContext = { record, was, now, events, step, ids, rank };
-    // A presentation's sentences about the cluster state are checked with the general claims.
+    // Use the general checks for captions about the cluster's state, even if the algorithm supplied
+    // the wording.
     const isOwn = step === null || sentence.key.startsWith('narration:');
     const general =
       step === null || step.event.kind === 'command' ? generalCaptionClaims : stepChecks;

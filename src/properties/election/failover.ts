@@ -1,8 +1,7 @@
 /**
- * The liveness property of the coordination services: while the service is available, there is a
- * leader within a time limit after the last fault or lost message. Unlike the properties in
- * `liveness.ts`, it tolerates lasting faults that leave the service available, and it is evaluated
- * only on the current state.
+ * The liveness property for coordination services: while the service is available, a leader exists
+ * within a time limit after the last fault or lost message. It tolerates lasting faults that leave
+ * the service available, and it checks only the current state.
  */
 import type { Micros, NodeId, WorldView } from '../../engine/protocol';
 import { losesMessage } from '../livenessAssumptions';
@@ -17,7 +16,10 @@ interface FailoverOptions<P> extends Pick<Property, 'id' | 'claim' | 'assumes' |
   readonly findTimingProblem: (params: P, faultStats: FaultStats) => string;
   readonly getTimeLimitUs: (params: P, faultStats: FaultStats) => Micros;
   readonly formatViolation: (leaderlessMs: number) => string;
-  /** Replaces the explanations for an active hold and for earlier manual scheduling. */
+  /**
+   * Replaces the texts that explain that the user is holding events back, or has scheduled events
+   * manually.
+   */
   readonly manualControlTexts?: typeof MANUAL_CONTROL_TEXTS;
 }
 

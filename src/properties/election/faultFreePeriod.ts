@@ -18,7 +18,10 @@ export interface LivenessAssumptions {
   readonly recovers?: boolean;
 }
 
-/** Facts that record a fault or its repair. Workloads cause some of them without a command. */
+/**
+ * The kinds of record that indicate a fault or its repair. A workload can cause some of them
+ * without any command.
+ */
 const FAULT_FACTS: readonly Fact['fact'][] = ['crashed', 'up', 'resumed'];
 
 function isFault(fact: Fact): boolean {
@@ -26,7 +29,10 @@ function isFault(fact: Fact): boolean {
   return fact.effect === 'done' && fact.deed.do !== 'request';
 }
 
-/** The live nodes of `scope`, and the other live candidates that have a link to or from one of them. */
+/**
+ * Returns the live nodes in `scope`, plus the live candidates that have a network link to or from
+ * one of them.
+ */
 function findLiveNodes(world: WorldView, scope: readonly NodeId[]): readonly NodeView[] {
   const isConnected = (id: NodeId): boolean =>
     scope.some((other) => other === id || world.linked(id, other) || world.linked(other, id));
@@ -72,7 +78,10 @@ export class FaultFreePeriodTracker {
   private readonly liveIds = createRewindableValue<readonly NodeId[]>([]);
   /** The send times of the messages in flight between live nodes, by send index. */
   private readonly inFlight = createRewindableMap<number, Micros>();
-  /** The lowest send index in `inFlight`, or the next index if it is empty. */
+  /**
+   * The index of the oldest message in flight. If there is none, the index that the next message
+   * will get.
+   */
   private readonly oldestSend = createRewindableValue(0);
 
   readonly memory: readonly Rewindable[] = [

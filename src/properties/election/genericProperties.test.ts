@@ -1,4 +1,7 @@
-/** Each generic property holds for a correct algorithm, fails for a mutant, and excuses unmet assumptions. */
+/**
+ * Tests that each generic property holds for a correct algorithm and fails for a deliberately
+ * broken one. A violation must count as expected if an assumption failed.
+ */
 import { describe, expect, it } from 'vitest';
 import type { Algorithm, Context } from '../../engine/protocol';
 import {
@@ -35,7 +38,7 @@ const prefersLowIds: LayerMutation = wrapHandlerContexts(['Heartbeat'], (ctx) =>
   overrideHandlerContext<Context>(ctx, { rank: (id) => 1000 - ctx.rank(id) }),
 );
 
-/** Followers time out between two heartbeats. */
+/** An injected bug: heartbeats are so rare that followers time out between them. */
 const sendsTooRarely: LayerMutation = wrapTimerHandler(
   'heartbeat',
   (handle) => (state, ctx, key) =>
@@ -46,7 +49,7 @@ const sendsTooRarely: LayerMutation = wrapTimerHandler(
     ),
 );
 
-/** A follower votes again in the same term. */
+/** An injected bug: a follower votes again in the same term. */
 const votesTwice: LayerMutation = wrapMessageHandler(
   'RequestVote',
   (handle) => (state, message, ctx) => {

@@ -29,9 +29,15 @@ export type ClusterStateCheck = (
 ) => ViolationDetails | null;
 
 interface Requirement {
-  /** Must be satisfied at all times after the time limit. It is evaluated whenever an event records a fact. */
+  /**
+   * The condition that must always hold after the time limit. It is checked after each notable
+   * event, such as a role change or a crash.
+   */
   readonly condition?: ClusterStateCheck;
-  /** Returns a violation for a fact that must not occur after the time limit. */
+  /**
+   * Returns a violation if the given occurrence, such as a role change, is not allowed after the
+   * time limit.
+   */
   readonly forbid?: (fact: Fact, live: readonly string[]) => ViolationDetails | null;
 }
 
@@ -69,7 +75,8 @@ function createChecker(
 
   return createStatefulChecker([current, recorded, lastEvent, ...period.memory], {
     see: (step, facts) => {
-      // The state before this event may have outlasted the time limit, even if the event repairs it.
+      // Check the state before this event too. It may have been wrong past the time limit, even if
+      // this event fixes it.
       const overdue = check(current.now, step, false);
       if (overdue !== null) return overdue;
       const isFirst = lastEvent.now < 0;

@@ -12,7 +12,7 @@ interface Timer {
   readonly key: string;
 }
 
-/** The timers that one incarnation of a node has armed. */
+/** The timers that a node has set since it last started. */
 interface ArmedTimers {
   readonly incarnation: number;
   readonly timers: readonly Timer[];
@@ -24,14 +24,13 @@ interface CheckerState {
   readonly named: RewindableMap<NodeId, number>;
   /** Each node's durable state. */
   readonly durable: RewindableMap<NodeId, object>;
-  /**
-   * Each node's serialized volatile state (`initial`) and durable state (`blank`) at its first
-   * start.
-   */
+  /** Each node's serialized in-memory state at its first start. */
   readonly initial: RewindableMap<NodeId, string>;
   readonly blank: RewindableMap<NodeId, string>;
-  /** Nodes whose disk was wiped and that have not restarted since. */
-  /** For each wiped node, the fields that the wipe preserved. */
+  /**
+   * For each node whose disk was wiped and that has not restarted since, the fields that the wipe
+   * preserved.
+   */
   readonly wiped: RewindableMap<NodeId, readonly string[]>;
 }
 
@@ -41,7 +40,7 @@ function isNodeStep(step: Step): step is NodeStep {
   return step.node !== null && step.before !== null && step.after !== null;
 }
 
-/** Records whether a timer of the stepping node is armed, and returns whether it was. */
+/** Records whether a timer of the current node is set, and returns whether it was set before. */
 function setArmed(
   { armed }: CheckerState,
   { node, world }: NodeStep,
@@ -80,7 +79,8 @@ function checkTimerWasSet(memory: CheckerState, step: NodeStep): Violation | nul
   const { name } = event.timer;
   const wasArmed = setArmed(memory, step, event.timer, false);
   const wasNamed = memory.named.get(node) !== undefined;
-  // A timer that was forced while the node was busy, and then held, fires long after the command.
+  // A manually fired timer is also valid. If its node was busy and the timer was then held back, it
+  // fires long after the command.
   if (wasArmed || wasNamed || step.byHand) return null;
   return createViolation(
     step,
@@ -97,8 +97,8 @@ function trackTimers(memory: CheckerState, step: NodeStep): void {
 }
 
 /**
- * Records wipes and forced timeouts. A forced timeout stays valid while the node is busy, and
- * otherwise only at that timestamp.
+ * Records disk wipes and `timeout` commands. Such a command allows a timer to fire at that
+ * timestamp, or later if the node is busy.
  */
 function trackCommands(memory: CheckerState, step: Step, facts: readonly Fact[]): void {
   for (const fact of facts) {
@@ -141,7 +141,8 @@ function checkDurableState(memory: CheckerState, step: NodeStep): Violation | nu
     const left = JSON.stringify(
       kept === undefined ? null : getWipedEntries(step.before.stable, kept),
     );
-    // Null for a node that went down at 0 ms: its first start was never observed.
+    // The node's disk contents at its first start. Null if the node crashed at 0 ms, before it
+    // started.
     const blank: object | null = JSON.parse(memory.blank.get(node) ?? 'null');
     if (isWiped && blank !== null && left !== JSON.stringify(getWipedEntries(blank, kept))) {
       return createViolation(

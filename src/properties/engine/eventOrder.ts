@@ -1,4 +1,7 @@
-/** E1 and E6: events occur in time order, and FIFO links deliver messages in send order. */
+/**
+ * Engine self-checks: events occur in time order (E1), and FIFO links deliver messages in the order
+ * sent (E6).
+ */
 import type { Step } from '../../engine/protocol';
 import {
   createViolation,
@@ -62,7 +65,7 @@ export const fifoDeliveryOrderProperty: Property = {
   assumes: '',
   source: 'the engine: FIFO links',
   start: (run) => {
-    /** Latest send delivered on each link. */
+    /** The index of the most recently sent message that each link has delivered. */
     const latest = createRewindableMap<number, number>();
     const rules = createLinkSettingsTracker(run);
     const checkOrder = (step: Step): Violation | null => {

@@ -1,6 +1,6 @@
 /**
- * E12: manual scheduling. A held event does not occur until it is released. A released event occurs
- * at the later of its release time and its due time.
+ * Engine self-check E12: an event that the user holds back does not occur until it is released. It
+ * then occurs immediately, or at its due time if that is later.
  */
 import type { Fact, NodeId, Step, TimerView, Micros } from '../../engine/protocol';
 import type { HeldEventKind } from '../../scenario/types';
@@ -20,8 +20,8 @@ interface CheckerState {
   /** Released events by key, with the time at which each must occur, or -1 if unknown. */
   readonly free: RewindableMap<string, Micros>;
   /**
-   * Events that were already due when the hold began. They wait in an inbox, which holds do not
-   * affect.
+   * Events that were already waiting in an inbox when the user began holding events back. These are
+   * not held.
    */
   readonly older: RewindableMap<string, true>;
   /** Released timers that have not fired yet. */
@@ -114,7 +114,9 @@ function checkNotLate({ awaited }: CheckerState, step: Step): Violation | null {
   );
 }
 
-/** Earlier releases do not apply to timers and writes that this step set, canceled or started. */
+/**
+ * Forgets earlier releases of the timers and disk writes that this step set, canceled or started.
+ */
 function clearStaleReleases({ free, older, awaited }: CheckerState, step: Step): void {
   const { node, event } = step;
   if (node === null) return;
@@ -153,8 +155,7 @@ function recordHold(
     const isOverdue = writingUntilUs !== null && writingUntilUs <= us;
     if (isOverdue && !isOnHold(memory, 'writes', id)) older.set(writeKey(id), true);
   }
-  // A new hold replaces the previous one, and again covers events that were released but are not
-  // yet due.
+  // A new `hold` command also holds back events that were released earlier but are not due yet.
   if (kinds.length > 0) memory.awaited.now = EMPTY;
   memory.kinds.now = kinds;
   memory.nodes.now = targets;
@@ -214,7 +215,7 @@ export const heldEventsWaitForReleaseProperty: Property = {
       awaited: createRewindableValue<readonly ReleasedTimer[]>(EMPTY),
     };
     const waiting = createInboxTracker();
-    /** True once any hold has been active. */
+    /** True once the user has held back any events. */
     const hasHeld = createRewindableValue(false);
     const { kinds, nodes, free, older, awaited } = memory;
     return createStatefulChecker([waiting.memory, hasHeld, kinds, nodes, free, older, awaited], {
@@ -226,7 +227,8 @@ export const heldEventsWaitForReleaseProperty: Property = {
             : checkNotEarly(memory, step, message !== null && waiting.has(message));
         waiting.note(step);
         if (kinds.now.length > 0) hasHeld.now = true;
-        // A released timer may be set again between two holds, so keep clearing after a hold ends.
+        // Keep forgetting outdated releases after holding ends, because a released timer may be set
+        // again before the next `hold` command.
         if (hasHeld.now) clearStaleReleases(memory, step);
         const late = awaited.now.length === 0 ? null : checkNotLate(memory, step);
         for (const fact of facts) {

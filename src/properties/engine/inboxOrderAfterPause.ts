@@ -1,6 +1,6 @@
 /**
- * Part of E11: a resumed node handles timers first or messages first, as the pause command
- * specified. The inbox is inferred from message arrivals and due timers.
+ * Part of engine self-check E11: a resumed node handles its timers first or its messages first, as
+ * the pause command specified.
  */
 import type { Fact, NodeId, Step, TimerView, Micros } from '../../engine/protocol';
 import { createViolation, createRewindableMap } from '../rewindableState';
@@ -25,7 +25,8 @@ const isSame = (a: TimerView, b: TimerView): boolean =>
   a.name === b.name && a.key === b.key && a.dueUs === b.dueUs;
 
 /**
- * Returns the backlog after a step of the node, or null once only timers or only messages remain.
+ * Returns the timers and messages still waiting after this step. Returns null once only one of the
+ * two kinds remains.
  */
 function getRemainingBacklog(
   step: Step,
@@ -41,7 +42,7 @@ function getRemainingBacklog(
 
 export function createInboxOrderAfterPauseChecker(): InboxOrderAfterPauseChecker {
   const order = createRewindableMap<NodeId, 'timers' | 'messages'>();
-  /** The number of messages in each node's inbox. `waiting` holds their send indexes. */
+  /** The number of messages in each node's inbox. */
   const inbox = createRewindableMap<NodeId, number>();
   const waiting = createRewindableMap<number, true>();
   const backlogs = createRewindableMap<NodeId, Backlog>();

@@ -23,8 +23,8 @@ function listAllLinks(ids: readonly NodeId[]): readonly LinkName[] {
 export function createLinkSettingsTracker(run: CheckerRunInfo): LinkSettingsTracker {
   const delay = createRewindableMap<'min' | 'max', Micros>();
   /**
-   * For each link, the first send index to which FIFO order applies, or Infinity if the link is not
-   * FIFO.
+   * For each link, the index of the first message that must be delivered in FIFO order. Infinity if
+   * the link is not FIFO.
    */
   const since = createRewindableMap<LinkName, number>();
   /** True once a command has changed link settings. Most runs never do, and skip the lookups. */

@@ -1,7 +1,7 @@
 /**
- * E2, E3 and E4: message delivery. Each message comes from one send, is delivered or dropped once
- * and on time, and never reaches a crashed node or crosses a link that is down. Timing is not
- * checked for messages that the user manipulated.
+ * Engine self-checks E2, E3 and E4. Each message is sent once, and is delivered or dropped once and
+ * on time. It never reaches a crashed node or crosses a link that is down. Timing is not checked
+ * for messages that the user manipulated.
  */
 import type { Fact, NodeId, Step, Micros, WorldView } from '../../engine/protocol';
 import { createViolation, createRewindableValue, createStatefulChecker } from '../rewindableState';
@@ -52,8 +52,8 @@ export const deliveryMatchesSendProperty: Property = {
           why = explainMismatch(sendLog, sent, step);
           const open = sendLog.get(sent);
           const tookUs = step.event.us - (open?.sentUs ?? step.event.us);
-          // A lost message is dropped partway, and a message that waited in an inbox was checked on
-          // arrival.
+          // Skip the delay check for a lost message, which is dropped early, and for a message from
+          // an inbox, which was checked on arrival.
           const isInTime =
             step.byHand || step.event.kind === 'drop' || open?.waiting !== false || open.excused;
           const { min, max } = rules.delayUs();
@@ -138,8 +138,8 @@ export const messageConservationProperty: Property = {
     };
     const rules = createLinkSettingsTracker(run);
     /**
-     * The time at which a hold last ended or changed. The released messages are handled at that
-     * timestamp.
+     * The last time at which a command released held messages. Those messages are handled at that
+     * time.
      */
     const releasedUs = createRewindableValue(-1);
     const explainLateMessage = (world: WorldView): string =>

@@ -1,6 +1,6 @@
 /**
- * E11: a paused node handles no events and loses none. Its clock keeps running, and it processes
- * its inbox when it resumes.
+ * Engine self-check E11: a paused node handles no events and loses none. Its clock keeps running,
+ * and it processes its inbox when it resumes.
  */
 import type { Fact, NodeId, Step } from '../../engine/protocol';
 import { createViolation, createRewindableMap, createStatefulChecker } from '../rewindableState';

@@ -29,11 +29,11 @@ interface SendLogMark {
 }
 
 export class PendingSendLog {
-  /** Pending sends by index, in ascending order. Marks preserve the order. */
+  /** The undelivered messages by index, in ascending order. Snapshots preserve this order. */
   private open = new MapBySendIndex<PendingSend>();
   /**
-   * No earlier send is pending. Cached, because finding the first key of a map is slow after many
-   * deletions.
+   * All messages before this index have been delivered or dropped. Cached because finding a map's
+   * first key is slow after many deletions.
    */
   private oldestOpen = 0;
 
@@ -50,7 +50,7 @@ export class PendingSendLog {
     return this.open.length;
   }
 
-  /** Returns undefined unless the send is pending. */
+  /** Returns the message with this index, or undefined if it is not awaiting delivery. */
   get(sent: number): PendingSend | undefined {
     return this.open.get(sent);
   }
@@ -98,7 +98,8 @@ export class PendingSendLog {
     for (const effect of step.effects) {
       if (effect.do !== 'send' || effect.sent < 0) continue;
       const { to, message: sent } = effect;
-      // A manual duplicate is sent by a command, so the step has no node.
+      // A message that the user duplicated has no sending node in its step, because a command
+      // created it.
       const from = step.node ?? '';
       const open = { from, to, type: sent.type, sentUs: us, waiting: false, excused: from === '' };
       this.open.push(open);

@@ -7,8 +7,8 @@
 const WINDOW = 64;
 
 /**
- * Values by send index, for sends that are added in order and mostly deleted soon after. The latest sends are in a
- * ring buffer, because a `Map` that gains and loses a key at every event keeps rehashing.
+ * A map from message index to value, for entries that are added in order and soon deleted. Recent
+ * entries are in a ring buffer, because a `Map` would keep rehashing.
  */
 export class MapBySendIndex<V> {
   private readonly recent = new Array<V | undefined>(WINDOW).fill(undefined);

@@ -1,6 +1,6 @@
 /**
- * The icon of a key event under the leader bar. Each kind has its own shape, so none relies on
- * color.
+ * The icon that marks a key event, such as a crash, on the leader bar. Each kind of event has its
+ * own shape, so the icons do not rely on color.
  */
 import type { ReactNode } from 'react';
 import type { MarkerGroupIcon } from '../../scene/leader-bar/leaderBarTypes';

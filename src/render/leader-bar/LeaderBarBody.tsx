@@ -1,7 +1,6 @@
 /**
- * The static layers of the leader bar: leaderless gaps, leadership periods, self-declared leaders,
- * key event markers and the time axis. The components use no hooks, so exported images share this
- * code with the page.
+ * React components for the static parts of the leader bar, which shows who led when. They use no
+ * hooks, so that image export can reuse them.
  */
 import type { ReactNode } from 'react';
 import type { Micros, TranslatablePhrase } from '../../engine/protocol';
@@ -65,7 +64,7 @@ interface TimedLayerProps extends LeaderBarLayerProps {
 }
 
 interface LeaderBarBodyProps extends LeaderBarLayerProps {
-  /** The time up to which the duration of an ongoing period is measured. */
+  /** A period that has not ended is measured up to this time. */
   readonly countedUs: Micros;
 }
 
@@ -141,9 +140,9 @@ export function LeaderBarBody({ picture, rows, words, countedUs }: LeaderBarBody
 /** Renders the text inside the bands. It is drawn above the dimmed future, which would split it. */
 export function LeaderBarBandLabels({ picture, rows, words, atUs }: TimedLayerProps): ReactNode {
   const { t } = words;
-  // Returns the text key suffix that selects the past tense once a period has ended. Overlapping
-  // leadership periods are drawn in pieces, and all pieces keep the present tense until the whole
-  // period ends.
+  // Returns the translation key suffix for describing a leadership period: past tense once the
+  // whole period has ended, otherwise present tense. All drawn pieces of one period use the same
+  // tense.
   const getTenseSuffix = (toUs: number | null): string =>
     toUs !== null && toUs <= atUs ? 'Then' : '';
   const formatOverlapLabel = ({
@@ -260,14 +259,14 @@ export function LeaderBarTimeAxis({ picture, rows, words }: LeaderBarLayerProps)
 }
 
 interface SelfDeclaredLeaderLabelsProps extends LeaderBarLayerProps {
-  /** X coordinates of the end of the simulated part of the run and of the playhead, in px. */
+  /** X coordinate of the latest simulated time, in px. */
   readonly knownX: number;
   readonly headX: number;
 }
 
 /**
- * Labels nodes that believe they lead but are not the established leader. Each label goes inside
- * the actual leader's band, after its name, if it fits.
+ * Labels the nodes that believe they lead while another node is the actual leader. Each label is
+ * drawn after the actual leader's name, if it fits.
  */
 export function SelfDeclaredLeaderLabels({
   picture,

@@ -1,4 +1,7 @@
-/** Paints timeline labels, their callout lines, and the A and B loop markers. */
+/**
+ * Paints the timeline's labels, their callout lines, and the markers at both ends of the playback
+ * loop.
+ */
 import { estimateTextWidth } from '../../scene/fontMetrics';
 import { TIMELINE_FONT_PX } from '../../scene/timeline/messageLabels';
 import type { TimelineScene, TimelineLabel } from '../../scene/timeline/types';
@@ -59,8 +62,8 @@ function paintCalloutLine(
 const LOOP_HANDLE_PX = 18;
 
 /**
- * Draws each end of the playback loop as a line with its letter at the bottom, as on the leader
- * bar.
+ * Draws the start (A) and end (B) of the playback loop, each as a line with its letter at the
+ * bottom.
  */
 export function paintLoopMarkers(
   context: Context2D,

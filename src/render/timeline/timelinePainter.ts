@@ -1,7 +1,6 @@
 /**
- * Paints a timeline scene on a canvas: spans, message lines, histograms, markers and labels. Lines
- * of one style are stroked together, so thousands of lines cost only a few calls. Layout is done
- * beforehand.
+ * Paints the timeline on a canvas from a precomputed layout. Lines of one style are stroked
+ * together, so thousands of lines cost only a few calls.
  */
 import { TIMELINE_FONT_PX } from '../../scene/timeline/messageLabels';
 import type {
@@ -28,12 +27,11 @@ const TAU = 2 * Math.PI;
 const MAX_LINES_WITH_ARROWHEADS = 900;
 const MAX_LINES_WITH_SHAPES = 160;
 const DIMMED_ALPHA = 0.16;
-/**
- * A label that starts this close to the playhead counts as having just happened, so it is not
- * faded.
- */
+/** Labels for future events are faded, unless they start within this many px of the playhead. */
 const PLAYHEAD_TOLERANCE_PX = 4;
-/** Opacity of routine messages, with few lines and with many. */
+/**
+ * Opacity of the lines for routine messages, such as heartbeats, when the timeline is not crowded.
+ */
 const ROUTINE_ALPHA = 0.62;
 const DENSE_ROUTINE_ALPHA = 0.38;
 const DENSE_LINE_COUNT = 300;
@@ -191,7 +189,7 @@ export class TimelinePainter {
     else if (look === 'stands') box(this.hatching(colors.muted), colors.edge);
     else if (look === 'down') stroke(colors.muted, 1.5, [2, 5]);
     else stroke(colors.edge, 1.5, []);
-    // Vertical bars across the span show that the node is paused.
+    // A paused node's row is drawn with vertical stripes.
     if (paused) stroke(colors.ink, Math.max(4, 2 * half + 2), [2, 7]);
   }
 
@@ -280,7 +278,9 @@ export class TimelinePainter {
     }
   }
 
-  /** Draws a dotted line along the lane for the time that a message waits in an inbox. */
+  /**
+   * Draws a dotted line along the receiver's row for the time that a message waits in its inbox.
+   */
   private paintInboxWaits(list: readonly TimelineMessageLine[], colors: TimelineColors): void {
     const { context } = this;
     if (list.every(({ x2, waitsX }) => x2 === waitsX)) return;
@@ -361,7 +361,7 @@ export class TimelinePainter {
     this.context.globalAlpha = 1;
   }
 
-  /** Fades everything after the playhead, as the leader bar does. */
+  /** Fades the part of the timeline that lies after the playhead. */
   private fadeFuture(
     { playheadX, plot, dims }: TimelineScene,
     colors: TimelineColors,
@@ -399,7 +399,10 @@ export class TimelinePainter {
   }
 }
 
-/** Orders lines from bottom to top: dimmed, routine, significant, then highlighted and selected. */
+/**
+ * Returns a message line's z-order. From bottom to top: dimmed, routine, non-routine, then
+ * highlighted or selected.
+ */
 function getPaintOrder(line: TimelineMessageLine | undefined): number {
   if (line === undefined) return 0;
   return line.light * 4 + (line.picked ? 3 : line.kind === null || line.kind.routine ? 0 : 1);

@@ -1,7 +1,4 @@
-/**
- * Timeline styles: dash patterns, icons for how a message ended, and colors by role. Contains only
- * data and lookups.
- */
+/** The dash patterns, icons and colors used to draw the timeline. */
 import type { SemanticColor, MessageShape } from '../../engine/protocol';
 import type { TimelineKeyEventMark, MessageLineEnd } from '../../scene/timeline/types';
 import { buildMessageDotPath } from '../messageDotPaths';
@@ -21,10 +18,12 @@ export interface TimelineColors {
   readonly font: string;
 }
 
-/** Upper limit for half the height of a leadership span. */
+/**
+ * The bar that shows a node's leadership extends at most this far above and below the node's line.
+ */
 const MAX_SPAN_HALF_HEIGHT_PX = 5;
 
-/** Returns half the height of a node status span for a given row height, in px. */
+/** Returns half the height of the bar that shows a node's status, in px, for a given row height. */
 export function getTimelineSpanHalfHeight(rowPx: number): number {
   return Math.max(1.5, Math.min(MAX_SPAN_HALF_HEIGHT_PX, rowPx * 0.3));
 }
@@ -39,7 +38,10 @@ export const MESSAGE_DASH_PATTERNS: { readonly [S in MessageShape]: readonly num
   routine: [],
 };
 
-/** Icons for how a message ended, drawn at the origin for travel to the right. */
+/**
+ * SVG paths for the icon that shows a message's outcome, such as delivered or lost. Each is
+ * centered on the origin and faces right.
+ */
 export const MESSAGE_END_ICON_PATHS: { readonly [E in MessageLineEnd]: string } = {
   flying: 'M-3 -3 L3 0 L-3 3',
   delivered: 'M-8 -3.5 L0 0 L-8 3.5 Z',

@@ -1,15 +1,15 @@
 /**
- * Paints a histogram of each node's sent messages when there are too many to draw as lines. Bars
- * are pixel-aligned rectangles, with equal neighbors merged, because a path with thousands of bars
- * is slow to fill.
+ * Paints a histogram of the messages that each node sent, used when there are too many to draw as
+ * lines. Adjacent bars of equal height are merged into pixel-aligned rectangles, because filling
+ * thousands of bars is slow.
  */
 import type { TimelineScene } from '../../scene/timeline/types';
 import { getTimelineSpanHalfHeight } from './timelineStyles';
 
-/** Gap between the tallest bar and the lane above it. */
+/** Gap between the tallest histogram bar and the row of the node above. */
 const LANE_GAP_PX = 3;
 
-/** Paints the histogram of every lane in a single color. */
+/** Paints every node's message histogram in a single color. */
 export function paintTrafficHistograms(
   context: CanvasRenderingContext2D,
   { bands, plot }: TimelineScene,
@@ -17,7 +17,8 @@ export function paintTrafficHistograms(
 ): void {
   context.fillStyle = color;
   for (const { y, x, binPx, heights } of bands) {
-    // Bars start at the lane and extend past the leadership span, which is painted over them.
+    // Histogram bars must be tall enough to show above the node's leadership bar, which is painted
+    // over them.
     const half = Math.ceil(getTimelineSpanHalfHeight(plot.rowPx));
     const maxHeight = Math.max(2, plot.rowPx - 2 * half - LANE_GAP_PX);
     const base = Math.round(y);

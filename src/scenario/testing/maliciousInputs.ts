@@ -64,10 +64,7 @@ function replaceAtPath(value: unknown, path: readonly string[], replacement: unk
   return copy;
 }
 
-/**
- * Generates scenario JSON in which one value is replaced by raw text, inserted through the `@MARK@`
- * placeholder.
- */
+/** Generates scenario JSON in which one value is replaced by arbitrary raw text. */
 function withReplacedValue(raw: fc.Arbitrary<string>): fc.Arbitrary<MaliciousInput> {
   return fc
     .tuple(arbitraryScenario, fc.nat(), raw, isLinkArbitrary)

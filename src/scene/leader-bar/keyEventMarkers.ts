@@ -1,4 +1,7 @@
-/** Converts each key event of a run into a marker for the leader bar. */
+/**
+ * Converts each key event of a run, such as a crash or an election, into a marker for the leader
+ * bar.
+ */
 import { KEY_EVENT_KINDS, isEventSymbolAlwaysShown } from '../../narration/keyEvent';
 import type { KeyEvent } from '../../narration/keyEvent';
 import { getKeyEvents } from '../../narration/keyEventList';
@@ -7,7 +10,10 @@ import type { KeyEventMarker } from './leaderBarTypes';
 
 const markersByList = new WeakMap<readonly KeyEvent[], readonly KeyEventMarker[]>();
 
-/** Key events are immutable, so a growing run needs markers only for its new events. */
+/**
+ * Caches the marker for each key event. Key events are immutable, so only new events need new
+ * markers.
+ */
 const markerByEvent = new WeakMap<KeyEvent, KeyEventMarker>();
 
 /**

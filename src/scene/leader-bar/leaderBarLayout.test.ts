@@ -141,7 +141,7 @@ describe('leadership periods', () => {
       label: 'n4',
       said: false,
     });
-    // The explanatory text appears once there is space for it too.
+    // A longer leadership period has space for explanatory text as well as the leader's name.
     expect(buildLayout({ reigns, frontierUs: 2.4 * SECOND_US }).bands[0]?.said).toBe(true);
   });
 
@@ -157,7 +157,7 @@ describe('leadership periods', () => {
 
 describe('leader churn regions', () => {
   it('replace three or more periods that start within the minimum band width', () => {
-    // Four periods within 10 ms, which is 1 px on this bar, between two long periods.
+    // Creates four leadership periods within 10 ms, which is only 1 px on the bar.
     const short = [1, 1.002, 1.004, 1.006].map((from, k) =>
       createPeriod(`n${k + 1}`, from, from + 0.001),
     );
@@ -166,7 +166,7 @@ describe('leader churn regions', () => {
     });
     expect(crowds).toEqual([{ x: 99, width: 3, count: 4 }]);
     expect(bands.map(({ node }) => node)).toEqual(['n5', 'n2']);
-    // The leaderless gaps around the churn region are still shown.
+    // The leaderless gaps before and after the rapid leader changes are still shown.
     expect(gaps.map(({ x, width }) => [x, width].map((px) => Number(px.toFixed(3))))).toEqual([
       [50, 50],
       [100.7, 99.3],

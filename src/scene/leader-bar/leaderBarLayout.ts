@@ -27,7 +27,10 @@ import type {
 /** The leader bar's initial time span, which doubles whenever the run reaches its end. */
 export const INITIAL_LEADER_BAR_SPAN_US = 2_000_000;
 
-/** The symbols below the bar. Elections and lost leadership are left out, because the bar shows them. */
+/**
+ * The kinds of event that get an icon below the leader bar. Elections and lost leadership need no
+ * icon, because the bar itself shows them.
+ */
 export const LEADER_BAR_SYMBOLS: readonly EventSymbol[] = [
   'violation',
   'crash',
@@ -39,12 +42,15 @@ export const LEADER_BAR_SYMBOLS: readonly EventSymbol[] = [
 
 const MINUTE_US = 60_000_000;
 
-/** Markers closer than this are grouped. Extra icons and counts widen a group. */
+/** Event markers that are closer together than this are merged into one group. */
 export const MARKER_MERGE_DISTANCE_PX = 12;
 export const MARKER_ICON_WIDTH_PX = 12;
 const COUNT_PX = 20;
 
-/** Returns the smallest doubling of the initial span that extends past the simulated time. */
+/**
+ * Returns the time span that the leader bar shows. The initial span is doubled until it covers all
+ * of the simulated time.
+ */
 export function getLeaderBarSpanUs(frontierUs: Micros): Micros {
   let span = INITIAL_LEADER_BAR_SPAN_US;
   while (span <= frontierUs) span *= 2;
@@ -83,19 +89,22 @@ function getAxisTicks(spanUs: Micros, count: number): Micros[] {
   return ticks(0, spanUs / unitUs, count).map((at) => at * unitUs);
 }
 
-/** A group with more icons than this omits their counts, which would take too much of the bar. */
+/**
+ * A group of merged event markers shows a count beside each icon only if it has at most this many
+ * icons.
+ */
 const MAX_ICONS_WITH_COUNTS = 2;
 
 /**
- * Returns the event markers that determine a marker group's icons: the markers with `always` set,
- * or all markers if none has it.
+ * Returns the markers that get an icon when several are merged. These are the markers with `always`
+ * set, or all markers if none has it.
  */
 const getProminentMarkers = (members: readonly KeyEventMarker[]): readonly KeyEventMarker[] =>
   members.some(({ always }) => always) ? members.filter((one) => one.always) : members;
 
 /**
- * Builds the icons of a marker group: one per severe kind of event, and one for all other events,
- * which is generic if their kinds differ. An election attempt gets no icon if its outcome is in the
+ * Chooses the icons for a group of merged event markers. Each severe kind of event gets its own
+ * icon, and the other events share one. An election's start gets no icon if its outcome is in the
  * same group.
  */
 function buildGroupIcons(members: readonly KeyEventMarker[]): readonly MarkerGroupIcon[] {
@@ -122,7 +131,7 @@ function buildGroupIcons(members: readonly KeyEventMarker[]): readonly MarkerGro
   });
 }
 
-/** Returns the width of a group's icons and counts, in px. */
+/** Returns the total width of a row of event icons and their counts, in px. */
 function getGroupWidth(signs: readonly MarkerGroupIcon[]): number {
   const last = signs.at(-1);
   return (
@@ -131,8 +140,7 @@ function getGroupWidth(signs: readonly MarkerGroupIcon[]): number {
 }
 
 /**
- * Merges each marker into the previous group if it falls within that group's width (at least 12
- * px). Severe kinds keep their own icon.
+ * Merges event markers that would overlap on the leader bar. Severe events keep their own icons.
  */
 export function groupNearbyMarkers(
   moments: readonly KeyEventMarker[],
@@ -142,7 +150,10 @@ export function groupNearbyMarkers(
   // Clamps the position so that the marker is not clipped at either end of the bar.
   const getMarkerX = ({ us }: KeyEventMarker): number =>
     Math.min(widthPx - MARKER_MERGE_DISTANCE_PX / 2, Math.max(MARKER_MERGE_DISTANCE_PX / 2, x(us)));
-  /** A group is positioned at its first marker that has an icon. */
+  /**
+   * Returns the x coordinate for a group of merged markers, which is that of the first marker with
+   * an icon.
+   */
   const getGroupX = (members: readonly KeyEventMarker[]): number => {
     const [first] = getProminentMarkers(members);
     return first === undefined ? 0 : getMarkerX(first);
@@ -158,7 +169,7 @@ export function groupNearbyMarkers(
   }
   const placed = groups.map((members) => {
     const signs = buildGroupIcons(members);
-    // Keeps all of the group's icons inside the right end of the bar.
+    // Keeps the icons from overflowing the right end of the bar.
     const end = Math.max(
       MARKER_MERGE_DISTANCE_PX / 2,
       widthPx - getGroupWidth(signs) + MARKER_MERGE_DISTANCE_PX / 2,
@@ -197,7 +208,7 @@ export function getMarkerLabelKey(
 }
 
 /**
- * Returns the fraction of a horizontal drag that moves the playhead: 1 on the bar, and less as the
+ * Returns how strongly dragging moves the playhead. The factor is 1 on the bar and decreases as the
  * pointer moves above it.
  */
 export function getScrubSensitivity(risePx: number): number {

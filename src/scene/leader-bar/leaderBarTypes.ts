@@ -9,7 +9,7 @@ export interface KeyEventMarker {
   /** Several kinds of key event share one symbol. */
   readonly eventKind?: KeyEventKind;
   readonly us: Micros;
-  /** The seek target: the number of events handled once the key event has happened. */
+  /** The position to seek to for this marker, as the number of simulation events processed. */
   readonly event: number;
   /** True if the marker must keep its own icon when nearby markers are merged into a group. */
   readonly always: boolean;
@@ -21,18 +21,23 @@ export interface LeaderBarInput {
   readonly selfBeliefs: readonly LeadershipClaim[];
   readonly moments: readonly KeyEventMarker[];
   readonly spanUs: Micros;
-  /** The end of the simulated part of the run. A name is shown only if it fits before this time. */
+  /**
+   * The latest simulated time. A leader's name is drawn only if it fits to the left of this time.
+   */
   readonly frontierUs: Micros;
   readonly widthPx: number;
-  /** Returns whether overlapping leaders can each make decisions. If omitted, they can. */
+  /**
+   * Returns whether leaders with overlapping periods can each make decisions. Treated as true if
+   * omitted.
+   */
   readonly canBothLead?: (reigns: readonly LeadershipPeriod[]) => boolean;
   /** Node IDs in list order, which determines each leader's color and pattern. */
   readonly nodes: readonly NodeId[];
 }
 
 /**
- * A piece of a leadership period. If `rows` is above 1, several periods overlap and share the bar's
- * height.
+ * One rectangle on the leader bar, showing all or part of a node's leadership period. If `rows` is
+ * above 1, simultaneous leaders share the bar's height.
  */
 export interface LeadershipBand {
   readonly node: NodeId;
@@ -45,21 +50,21 @@ export interface LeadershipBand {
   readonly tint: number;
   /** Fill pattern index, from 0 (none) to 3. */
   readonly pattern: number;
-  /** Start and end of the whole leadership period. `toUs` is null while the period is ongoing. */
+  /** Start time of the whole leadership period, which may be drawn in several pieces. */
   readonly fromUs: Micros;
   readonly toUs: Micros | null;
-  /** The leader's name, set only on the one piece of each period that has space for it. */
-  readonly label: string | null;
   /**
-   * True if the band has space for the text that says the node leads, in addition to the node's
-   * name.
+   * The leader's name, or null if this piece shows no name. Only one piece of each leadership
+   * period is labeled.
    */
+  readonly label: string | null;
+  /** True if there is space to say that the node leads, rather than only its name. */
   readonly said: boolean;
 }
 
 /**
- * A period with several simultaneous leaders. It gets one label, because the individual bands are
- * too short for names.
+ * A period with several simultaneous leaders. They share one label, because each leader's strip of
+ * the bar is too thin for a name.
  */
 export interface LeaderOverlap {
   /** The leaders, with the most recent last. */
@@ -68,7 +73,7 @@ export interface LeaderOverlap {
   readonly outdated: boolean;
   readonly x: number;
   readonly width: number;
-  /** Null while the overlap is ongoing. */
+  /** The time at which the overlap ended, or null if it is ongoing. */
   readonly toUs: Micros | null;
   /** True if there is space for explanatory text as well as the names. */
   readonly said: boolean;
@@ -78,7 +83,7 @@ export interface LeaderOverlap {
 export interface LeaderlessGap {
   readonly x: number;
   readonly width: number;
-  /** Start and end of the leaderless period. `toUs` is null while it is ongoing. */
+  /** The time at which the leaderless period began. */
   readonly fromUs: Micros;
   readonly toUs: Micros | null;
   /** True if there is space for the "no leader" label. */
@@ -101,7 +106,7 @@ export interface SelfDeclaredLeaderLine {
   readonly row: number;
 }
 
-/** One icon in a marker group, with the number of key events it represents. */
+/** One icon in a group of merged event markers, with the number of events that it represents. */
 export interface MarkerGroupIcon {
   readonly kind: EventSymbol;
   readonly look: EventSymbolStyle;
@@ -114,7 +119,10 @@ export interface MarkerGroupIcon {
 
 export interface KeyEventMarkerGroup {
   readonly x: number;
-  /** One icon per severe kind, most severe first, then one for all other kinds. */
+  /**
+   * The icons to draw. Each severe kind of event has its own icon, most severe first, and the
+   * remaining events share one.
+   */
   readonly signs: readonly MarkerGroupIcon[];
   /** The key events in this group, in order. */
   readonly moments: readonly KeyEventMarker[];

@@ -1,7 +1,6 @@
 /**
- * Computes the leader bar's bands for leadership periods, gaps for times without a leader, and
- * churn regions where leaders change too fast to draw individually. The output is bounded by the
- * bar's width, however long the run is.
+ * Computes the leader bar's rectangles for leadership periods, leaderless gaps and stretches of
+ * rapid leader changes. Their number is limited by the bar's width, however long the run is.
  */
 import type { Micros } from '../../engine/protocol';
 import type { LeadershipPeriod } from '../../session/types';
@@ -15,21 +14,22 @@ import type {
 } from './leaderBarTypes';
 
 /**
- * Minimum width of a leadership band. If three or more leadership periods start within this width,
+ * Minimum drawn width of a leadership period. If three or more periods start within this width,
  * they are drawn as one region of rapid leader changes.
  */
 export const MIN_LEADERSHIP_BAND_PX = 3;
 const MIN_PERIODS_FOR_CHURN = 3;
 
 /**
- * Numbers of colors and patterns for distinguishing leaders. Together they give 24 combinations.
+ * Number of colors for distinguishing leaders. Combined with the fill patterns, they give 24
+ * styles.
  */
 export const LEADER_COLOR_COUNT = 6;
 export const LEADER_PATTERN_COUNT = 4;
 
 /** Estimates the width that a node name needs in a band at a 13 px font size. */
 const estimateLabelWidth = (name: string): number => 8 + name.length * 8;
-/** Widths needed for the explanatory text of a band or gap, excluding any node name. */
+/** Width needed for the text that says a node leads, excluding the node's name. */
 const LEADS_LABEL_PX = 104;
 const NO_LEADER_LABEL_PX = 76;
 const SPLIT_BRAIN_LABEL_PX = 96;
@@ -66,7 +66,8 @@ export function splitIntoLeadershipIntervals(
 }
 
 /**
- * Finds the regions where at least three leadership periods start within the minimum band width.
+ * Finds the parts of the bar where leaders change too quickly to draw individually: at least three
+ * leadership periods start within `MIN_LEADERSHIP_BAND_PX`.
  */
 export function findLeaderChurnRegions(
   reigns: readonly LeadershipPeriod[],
@@ -94,7 +95,8 @@ export function findLeaderChurnRegions(
 }
 
 /**
- * True if the range lies entirely within a churn region. The regions must be sorted and disjoint.
+ * True if the range lies entirely within one region of rapid leader changes. The regions must be
+ * sorted and disjoint.
  */
 export function isInsideChurnRegion(
   regions: readonly LeaderChurnRegion[],
@@ -114,7 +116,8 @@ export function isInsideChurnRegion(
 }
 
 /**
- * Builds the leadership bands, merging adjacent intervals of one period that are in the same row.
+ * Builds the rectangles that show leadership periods. Adjacent pieces of one period are merged if
+ * they are in the same row.
  */
 export function buildLeadershipBands(
   intervals: readonly LeadershipInterval[],
@@ -123,7 +126,7 @@ export function buildLeadershipBands(
 ): LeadershipBand[] {
   const bands: (LeadershipBand & { readonly reign: LeadershipPeriod; readonly endUs: Micros })[] =
     [];
-  /** Index of the most recent band of each leadership period. */
+  /** Maps each leadership period to the index of the last rectangle built for it. */
   const lastBandIndexes = new Map<LeadershipPeriod, number>();
   const indices = new Map(input.nodes.map((id, index) => [id, index]));
   for (const interval of intervals) {
@@ -156,7 +159,8 @@ export function buildLeadershipBands(
   }
   const widest = new Map<LeadershipPeriod, LeadershipBand>();
   for (const band of bands) {
-    // A band that shares its height with another is too short for a name.
+    // Skip rectangles that share the bar's height with another leader, because they are too thin
+    // for a name.
     if (band.rows > 1) continue;
     if (band.width > (widest.get(band.reign)?.width ?? 0)) widest.set(band.reign, band);
   }
@@ -174,7 +178,8 @@ export function buildLeadershipBands(
 }
 
 /**
- * Returns the intervals with several simultaneous leaders that are wide enough to show their names.
+ * Returns the periods that have several simultaneous leaders. Periods too narrow to show the
+ * leaders' names are omitted.
  */
 export function buildLeaderOverlaps(
   intervals: readonly LeadershipInterval[],

@@ -11,10 +11,16 @@ import type {
   LeaderBarInput,
 } from './leaderBarTypes';
 
-/** Narrower lines are omitted: every winner believes it leads a moment before it is established. */
+/**
+ * A node's unconfirmed claim to leadership is drawn only if its line is at least this wide. Every
+ * election winner makes such a claim briefly.
+ */
 const MIN_LINE_PX = 8;
 
-/** Returns the times when a node believed it led, minus its actual leadership periods. */
+/**
+ * Returns lines for the periods in which a node believed it was the leader but was not the
+ * established leader.
+ */
 export function buildSelfDeclaredLeaderLines(
   input: LeaderBarInput,
   x: TimeToPixelScale,
@@ -79,23 +85,22 @@ function findFirstEndingAfter(
 }
 
 /**
- * A label for a node that believes it leads, placed after the actual leader's name in that leader's
- * band.
+ * The label for a node that wrongly believes it leads. It is drawn after the actual leader's name.
  */
 export interface SelfDeclaredLeaderLabel {
   readonly node: NodeId;
   readonly x: number;
-  /** X coordinate at which the node's belief ends. */
+  /** X coordinate of the time at which the node stops believing that it leads. */
   readonly endX: number;
 }
 
-/** Widths reserved for the actual leader's label and for the self-declared leader's label. */
+/** Width reserved for the actual leader's label. */
 const LEADER_LABEL_PX = 140;
 const BELIEF_LABEL_PX = 192;
 
 /**
- * Labels each line of a self-declared leader once, in the first leadership band that has enough
- * space after the actual leader's name.
+ * Places a label for each node that wrongly believes it leads. The label goes after the actual
+ * leader's name, at the first place with enough space.
  */
 export function placeSelfDeclaredLeaderLabels(
   lines: readonly SelfDeclaredLeaderLine[],

@@ -1,7 +1,4 @@
-/**
- * Test fixtures for the scene, render and stage code: sessions of real algorithms, and view
- * options.
- */
+/** Test fixtures for the drawing code: simulation sessions and display options. */
 import { loadAlgorithmWithWorkload } from '../../scenario/loadWorkload';
 import type { Scenario } from '../../scenario/types';
 import { createSession } from '../../session/createSession';

@@ -1,7 +1,7 @@
 /**
- * A test-only algorithm that uses every presentation feature: stores that keep a queue and grant a
- * lease, clients that wait in the queue, and a bank that checks fencing tokens. It is not in the
- * registry. Its timing is fixed, so tests can assert what is visible when.
+ * A test-only algorithm that exercises every drawing feature. Store nodes grant a lease, clients
+ * queue for it, and a bank checks fencing tokens. Its timing is fixed, so tests can assert what is
+ * visible when.
  */
 import type {
   Algorithm,
@@ -22,9 +22,7 @@ import { overrideProperties } from './overrideProperties';
 export const TOY_STORE_IDS: readonly NodeId[] = ['n1', 'n2', 'n3'];
 export const TOY_CLIENT_IDS: readonly NodeId[] = ['n4', 'n5'];
 export const TOY_BANK_ID: NodeId = 'n6';
-/**
- * The lease duration according to a store, and the longer duration that the leader wrongly assumes.
- */
+/** The lease duration that a store node enforces. The lease holder wrongly assumes a longer one. */
 export const TOY_STORE_LEASE_US = 500_000;
 export const TOY_HOLDER_LEASE_US = 700_000;
 
@@ -287,7 +285,10 @@ const KIND_BY_NODE: { readonly [id: NodeId]: string } = {
   n6: 'bank',
 };
 
-/** Returns a view of the run with three node kinds, which scenarios cannot specify yet. */
+/**
+ * Wraps a session so that its nodes are stores, clients and a bank. Scenarios cannot specify these
+ * node kinds yet.
+ */
 export function withToyNodeKinds(session: Session): RunView {
   return overrideProperties<RunView>(session, {
     world: (world: WorldView): WorldView =>

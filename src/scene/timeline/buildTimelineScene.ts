@@ -1,6 +1,6 @@
 /**
- * Builds the timeline's display list for a time window: message lines, spans, markers and labels.
- * The result is a pure function of the indexed run and the view settings.
+ * Builds the shapes to draw in the timeline for a range of time. The result is a pure function of
+ * the run and the display settings.
  */
 import { ticks } from 'd3';
 import type { RunView } from '../../session/types';
@@ -35,20 +35,23 @@ import { placeMessageLabels } from './messageLabels';
 import { placeTimelineNodeNames, placeTimelineTermLabels } from './laneLabels';
 import { getCutLinksChanges } from '../messageProgress';
 
-/** With more lines than this, histograms are drawn instead. */
+/**
+ * If more messages than this are visible, the timeline shows histograms instead of one line per
+ * message.
+ */
 export const MAX_TIMELINE_LINES = 4000;
 /**
- * With more messages than this in the window, histograms are drawn without first checking how many
- * are hidden.
+ * If the visible time range has more messages than this, the timeline switches to histograms
+ * without counting how many the filter hides.
  */
 const MAX_MESSAGES_TO_FILTER = 40_000;
 const MAX_EVENT_DOTS = 6000;
 const MIN_SPAN_PX = 3;
 const MIN_MARKER_GAP_PX = 10;
-/** Width of a key event marker, and how far it may be shifted from its time to avoid a neighbor. */
+/** Width of an event marker on the timeline. */
 const MARKER_WIDTH_PX = 13;
 const MAX_MARKER_SHIFT_PX = 40;
-/** Margins for node names, key event markers and the time axis. */
+/** Left margin of the timeline, which holds the node names. */
 const LEFT_PX = 72;
 const LEFT_NARROW_PX = 52;
 const NARROW_PX = 640;

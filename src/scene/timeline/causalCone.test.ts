@@ -1,6 +1,6 @@
 /**
- * Tests the causal cone against vector clocks computed over whole random runs, and checks that a
- * lost message has no causal effect.
+ * Tests the computed causal past and future of events against vector clocks, on random runs. Also
+ * checks that a lost message has no causal effect.
  */
 import { describe, expect, it } from 'vitest';
 import type { Session } from '../../session/types';

@@ -1,11 +1,11 @@
 /**
- * The causal past and future of an event under the happened-before relation, which follows each
- * node's step order and the messages it handled (Lamport, "Time, Clocks, and the Ordering of Events
- * in a Distributed System", 1978). The cone is computed lazily.
+ * Computes an event's causal past and future under the happened-before relation (Lamport, "Time,
+ * Clocks, and the Ordering of Events in a Distributed System", 1978). The result is computed
+ * lazily.
  *
  * On each node, the past is a prefix of its steps and the future is a suffix, so one number per
- * node represents each. A command is external: it has no past, and its future starts at the next
- * step of each node it affected. A dropped message has no future.
+ * node represents each. A command comes from outside the cluster, so it has no past, and its future
+ * starts at the next step of each node it affected. A dropped message has no future.
  */
 import type { EventKind } from '../../engine/protocol';
 import type { TimelineMessageIndex } from './messageIndex';
@@ -23,10 +23,13 @@ export function isNodeStep(kind: EventKind): boolean {
 }
 
 export class CausalCone {
-  /** For each node, the last step in the causal past and the first step in the causal future. */
+  /** For each node, its last event in the causal past of the selected event. */
   private readonly latest: Int32Array;
   private readonly first: Int32Array;
-  /** Commands that themselves sent a message in the causal past, such as a manual duplicate. */
+  /**
+   * The commands that sent a message in the selected event's causal past, for example by
+   * duplicating a message.
+   */
   private readonly senders = new Set<number>();
   private low: number;
   private high: number;
@@ -66,8 +69,8 @@ export class CausalCone {
   }
 
   /**
-   * Returns an event's causal relation to the cone's origin, or `none` if it is outside the
-   * computed range.
+   * Returns whether an event is in the causal past or future of the selected event. Returns `none`
+   * for events outside the range computed so far.
    */
   of(event: number): CausalRelation {
     if (event === this.event) return 'self';
@@ -82,8 +85,8 @@ export class CausalCone {
   }
 
   /**
-   * Returns a message's causal relation to the origin: past if it was handled in the causal past,
-   * future if it was sent in the causal future.
+   * Returns how a message relates to the selected event: `past` if it was handled in the causal
+   * past, or `future` if it was sent in the causal future.
    */
   getMessageRelation(sent: number): CausalRelation {
     if (sent < 0) return 'none';
@@ -126,8 +129,8 @@ export class CausalCone {
   }
 
   /**
-   * A command is in the causal past if a node that it affected took a later step that is in the
-   * past.
+   * True if a command causally precedes the selected event, because a node that it affected later
+   * took a step in the causal past.
    */
   private isCause(command: number): boolean {
     if (this.senders.has(command)) return true;

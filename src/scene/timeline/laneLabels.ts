@@ -1,6 +1,6 @@
 /**
- * Places the timeline's lane labels: node names on the left, and attempts (terms or ballots) along
- * the lanes. Message labels are placed first and take priority.
+ * Places the timeline's labels for node names and for term or ballot numbers. Message labels are
+ * placed first and take priority.
  */
 import type { RunView } from '../../session/types';
 import { estimateTextWidth } from '../fontMetrics';
@@ -11,9 +11,9 @@ import type { NodeStatusHistory } from './nodeStatusHistory';
 import type { TimelineView, TimelinePlotArea, TimelineLabel } from './types';
 
 const NAME_FONT_PX = 15;
-/** Rows shorter than this have no space for term or ballot labels between the lanes. */
+/** Timeline rows shorter than this have no space for term or ballot labels. */
 const MIN_ROW_HEIGHT_PX = 26;
-/** Row height needed for a node name with an attempt label below it. */
+/** Row height needed to show a node's term or ballot below its name. */
 const TWO_LINE_HEIGHT_PX = 30;
 /**
  * A term or ballot label that does not fit where the term starts is moved right in steps of this
@@ -86,9 +86,9 @@ function formatInitialAttempt(
 }
 
 /**
- * Places labels such as "term 2" beside the lane where each attempt starts, or further right to
- * avoid arrows, but never past the attempt's end. An attempt that started before the window is
- * shown under the node's name instead.
+ * Places a label such as "term 2" where each term or ballot starts on a node's row. A label may
+ * move right to avoid arrows, but not past the term's end. A term that began before the visible
+ * range is shown under the node's name instead.
  */
 export function placeTimelineTermLabels(
   spans: NodeStatusHistory,
@@ -118,7 +118,8 @@ export function placeTimelineTermLabels(
       const y = middle - LANE_LABEL_OFFSET_PX;
       const x = findAttemptLabelX(sinceX + 4, end, y, text, obstacles);
       if (x === null) continue;
-      // A callout line points to the label's own lane, because the lane above is just as close.
+      // Draw a callout line from the label to its node's row, because the row above is equally
+      // close.
       const tie = { x: x - 3, y: middle };
       words.push({ text, x, y, align: 'left', strong: false, muted: true, sinceX, tie });
     }
@@ -127,8 +128,8 @@ export function placeTimelineTermLabels(
 }
 
 /**
- * Finds and reserves the first free position above the lane that no line crosses. Returns null if
- * there is none.
+ * Finds and reserves the first position above a node's row where no line crosses the label. Returns
+ * null if there is none.
  */
 function findAttemptLabelX(
   from: number,

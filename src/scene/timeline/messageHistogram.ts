@@ -15,11 +15,14 @@ export interface HistogramTile {
   readonly fromUs: Micros;
   /** Message counts by lane, then by time bin: `counts[lane * HISTOGRAM_BINS_PER_TILE + bin]`. */
   readonly counts: Uint32Array;
-  /** Send index of the first message that has not been counted yet. */
+  /** Index of the first message, in send order, that has not been counted yet. */
   next: number;
 }
 
-/** Returns the base-2 exponent of the narrowest bin that is at least `minBinPx` wide. */
+/**
+ * Chooses the histogram's bin width, as a power of two in microseconds, and returns the exponent.
+ * Bins are at least `minBinPx` wide.
+ */
 export function getHistogramBinLevel(spanUs: Micros, widthPx: number, minBinPx: number): number {
   const wanted = (spanUs * minBinPx) / Math.max(1, widthPx);
   let level = 0;
@@ -40,8 +43,8 @@ export class MessageHistogram {
   }
 
   /**
-   * Returns the tiles that cover [fromUs, toUs] at a bin level, counting all messages indexed so
-   * far.
+   * Returns the cached blocks of histogram bins that cover [fromUs, toUs], updated with all
+   * messages indexed so far.
    */
   getTiles(
     level: number,

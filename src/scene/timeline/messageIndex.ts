@@ -1,7 +1,7 @@
 /**
- * A compact index of a run's messages for the timeline (a space-time diagram): sender, receiver,
- * outcome, and which messages were in flight at any time. The index is built incrementally from the
- * trace, so no frame processes a whole run. A fork needs a new index.
+ * Indexes a run's messages for the timeline by sender, receiver, outcome and time in flight. The
+ * index is built incrementally, so no frame processes a whole run. It must be rebuilt when the run
+ * is forked.
  */
 import type { MessageDeliveryStatus, Micros } from '../../engine/protocol';
 import type { RunView } from '../../session/types';
@@ -20,7 +20,7 @@ interface Checkpoint {
   readonly open: Int32Array;
 }
 
-/** The shared, empty target list for events that are not commands. */
+/** A shared empty list of affected nodes, used for events that are not commands. */
 const NO_TARGETS: readonly number[] = [];
 
 export class TimelineMessageIndex {
@@ -28,17 +28,14 @@ export class TimelineMessageIndex {
   events = 0;
   /** Number of messages indexed so far. */
   sends = 0;
-  /** Each message's sender and receiver, as lane indexes. */
+  /** The timeline row of each message's sender. */
   from = new Uint8Array(1024);
   to = new Uint8Array(1024);
   /** Each message's type, as an index into `types`. */
   type = new Uint8Array(1024);
   sentUs = new Float64Array(1024);
   sentBy = new Int32Array(1024);
-  /**
-   * The event at which each message ended, and the one at which it reached a busy node. -1 if that
-   * has not happened.
-   */
+  /** For each message, the index of the event that ended its flight, or -1 if it has not ended. */
   end = new Int32Array(1024);
   arrived = new Int32Array(1024);
   /** Message type names, in order of first appearance. */
@@ -129,21 +126,24 @@ export class TimelineMessageIndex {
     this.fates = doubleCapacity(this.fates);
   }
 
-  /** Returns a node's lane index, or -1 for an unknown node. */
+  /** Returns the index of a node's timeline row, or -1 for an unknown node. */
   lane(id: string): number {
     return this.laneOf.get(id) ?? -1;
   }
 
   /**
-   * Returns a message's outcome as far as it is indexed. `waiting` means that it is in a busy
-   * node's inbox.
+   * Returns a message's delivery status, based on the events indexed so far. `waiting` means that
+   * the message is in a busy node's inbox.
    */
   fate(sent: number): MessageDeliveryStatus {
     if ((this.end[sent] as number) < 0 && (this.arrived[sent] as number) >= 0) return 'waiting';
     return FATES[this.fates[sent] as number] as MessageDeliveryStatus;
   }
 
-  /** Returns the lanes that a command event affected, or an empty list for any other event. */
+  /**
+   * Returns the timeline rows of the nodes that a command affected. Returns an empty list if the
+   * event is not a command.
+   */
   targetsOf(event: number): readonly number[] {
     return this.targets.get(event) ?? NO_TARGETS;
   }

@@ -1,7 +1,6 @@
 /**
- * Classifies timeline messages by label, shape and whether they are routine. The trace stores only
- * message types, but a granted vote must look different from a rejected one. So payloads are
- * inspected in flight, or a few at a time by replay, and each result is stored as a number.
+ * Classifies messages for the timeline, for example as granted or rejected votes. The trace stores
+ * only message types, so payloads are inspected while in flight or recovered by replaying the run.
  */
 import type { AnyMessage, MessageStyle } from '../../engine/protocol';
 import type { InFlightMessage, RunView } from '../../session/types';
@@ -10,7 +9,7 @@ import { formatMessageLabel } from '../../narration/messageName';
 
 /** A kind of message as the user sees it, such as a granted or a rejected vote. */
 export interface TimelineMessageKind {
-  /** Identifies the kind in lists and in the set of hidden kinds. */
+  /** A unique key for this kind of message, used in lists and in the message filter. */
   readonly key: string;
   readonly type: string;
   readonly face: MessageStyle;
@@ -19,7 +18,7 @@ export interface TimelineMessageKind {
 
 export class MessageKindRegistry {
   /**
-   * Kinds in order of first appearance. A kind's ID is its index plus 1, and ID 0 means
+   * All message kinds seen so far, in order. A kind's ID is its index plus 1, because ID 0 means
    * unclassified.
    */
   readonly all: TimelineMessageKind[] = [];
@@ -43,8 +42,8 @@ export class MessageKindRegistry {
   }
 
   /**
-   * Returns the arrival time that the stage used while the message was in flight, or else its due
-   * time.
+   * Returns a message's expected arrival time. The time recorded while it was in flight is
+   * preferred, so that the timeline matches the cluster view.
    */
   arrivesUs(sent: number): number {
     return this.arrives.get(sent) ?? this.run.trace.sent(sent).dueUs;
@@ -60,8 +59,8 @@ export class MessageKindRegistry {
   }
 
   /**
-   * Returns the message's label, or only its type while its fields are unknown. A replay is needed
-   * only if the label includes a field's value.
+   * Returns a message's label. If the label includes a payload value that is not yet known, returns
+   * only the message type.
    */
   label(sent: number): string {
     const kind = this.kind(sent);
@@ -98,8 +97,8 @@ export class MessageKindRegistry {
   }
 
   /**
-   * Returns false for a message of a hidden kind, and for an unclassified message that might be of
-   * one.
+   * True if the user's filter shows this message. An unclassified message is hidden if it might be
+   * of a hidden kind.
    */
   isVisible(sent: number, type: string): boolean {
     if (this.hidden.size === 0) return true;

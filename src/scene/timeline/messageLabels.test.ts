@@ -1,6 +1,6 @@
 /**
- * Tests that timeline labels avoid each other, arrowheads and lanes, and that crowded messages of
- * one kind share a counted label until there is space.
+ * Tests that timeline labels overlap nothing, and that crowded messages of one kind share a label
+ * such as "3 × OK".
  */
 import { describe, expect, it } from 'vitest';
 import { estimateTextWidth } from '../fontMetrics';
@@ -64,8 +64,8 @@ function line(
 }
 
 /**
- * Creates lines for a candidate on lane 3 that asks four nodes for votes and receives four grants.
- * Each message spans about `spread` px.
+ * Creates the timeline lines for a candidate that requests and receives four votes. Each line is
+ * about `spread` px wide.
  */
 function createElectionLines(spread: number): readonly TimelineMessageLine[] {
   const others = [0, 1, 2, 4];

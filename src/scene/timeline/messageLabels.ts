@@ -1,8 +1,7 @@
 /**
- * Places message labels on the timeline. A label goes on its line between two lanes, clear of other
- * labels and line ends and crossing as few lines as possible, or else beside the line with a
- * callout. Simultaneous messages of one kind that do not fit share a label such as "3 × OK". A
- * label that fits nowhere is omitted, never shrunk.
+ * Places message labels on the timeline so that they do not overlap. A label goes on its message's
+ * line, or beside the line with a callout. Crowded messages of one kind share a label such as "3 ×
+ * OK". A label that fits nowhere is omitted.
  */
 import { estimateTextWidth } from '../fontMetrics';
 import type { BoxEdges } from './labelObstacleMap';
@@ -11,15 +10,15 @@ import type { TimelineView, TimelineMessageLine, TimelinePlotArea, TimelineLabel
 
 export const TIMELINE_FONT_PX = 13;
 export const LABEL_LINE_HEIGHT_PX = 17;
-/** Rows shorter than this have no space for message labels between the lanes. */
+/** Timeline rows shorter than this have no space for message labels. */
 const MIN_ROW_HEIGHT_PX = 24;
 /** With more labeled lines than this, no labels are shown, because they would hide the diagram. */
 const MAX_LABELED_LINES = 140;
-/** With more lines than this, labels avoid only the lines that are themselves labeled. */
+/** With more message lines than this, label placement ignores the unlabeled lines. */
 const MAX_OBSTACLE_LINES = 400;
-/** Half the height reserved around a lane for a leadership span. */
+/** Space kept free above and below each node's line, for the bar that shows its leadership. */
 const LANE_HALF_PX = 7;
-/** Distance from a lane's center to the center of a label beside it. */
+/** Vertical distance from a node's line on the timeline to the center of a label beside it. */
 export const LANE_LABEL_OFFSET_PX = LANE_HALF_PX + LABEL_LINE_HEIGHT_PX / 2;
 /** Size reserved for the arrowhead or drop icon at the end of a line. */
 const END_ICON_PX = 12;
@@ -30,12 +29,15 @@ const SHAPE_OFFSET_PX = 16;
 const CALLOUT_LENGTH_PX = 12;
 /** Extra cost of placing a label beside its line instead of on it. */
 const CALLOUT_COST = 0.5;
-/** A label is omitted if its best position costs at least this much. */
+/** A label is omitted if even its best position has a penalty score this high. */
 const MAX_PLACEMENT_COST = 1.1;
 const ROUTINE_LINE_WEIGHT = 0.25;
 /** Messages that arrive within this distance of each other can share a label. */
 const GROUPING_DISTANCE_PX = 56;
-/** Maximum number of lanes between a shared label and the point where its lines meet. */
+/**
+ * A label shared by several messages is at most this many rows from the point where their lines
+ * meet.
+ */
 const MAX_GROUP_LABEL_LANES = 2;
 
 /** A label to be placed, with the lines that it describes. */
@@ -52,7 +54,10 @@ interface LabelCandidate {
   readonly cost: number;
 }
 
-/** Returns the placed labels, and the obstacle map including them. */
+/**
+ * Places the labels for message lines. Also returns the occupied areas, so that later labels can
+ * avoid them.
+ */
 export function placeMessageLabels(
   lines: readonly TimelineMessageLine[],
   plot: TimelinePlotArea,
@@ -97,7 +102,8 @@ function createLabelRequest(
   labelOf: (sent: number) => string,
 ): LabelRequest {
   const { kind, picked, sent } = lines[0] as TimelineMessageLine;
-  // Messages that share one label may differ in the field value that their own labels show.
+  // Messages that share a label may carry different values. Their full label is used only if it is
+  // the same for all of them.
   const name = lines.every((line) => labelOf(line.sent) === labelOf(sent))
     ? labelOf(sent)
     : (kind?.type ?? '');
@@ -153,8 +159,7 @@ function placeLabels(
           )
         : getGroupLabelCandidates(request, plot, width);
     const owners = request.lines.map(({ sent }) => sent);
-    // Skip positions where the edge of the plot would clip the label, because it could lose its
-    // count or read as another name.
+    // Skip positions where the plot's edge would clip the label. A clipped label could be misread.
     const uncut = candidates.filter(({ x }) =>
       [plot.left, plot.right].every((edge) => Math.abs(x - edge) >= width / 2),
     );
@@ -200,8 +205,8 @@ function findBestCandidate(
 }
 
 /**
- * Returns y coordinates in the gaps between lanes that a line crosses, nearest to the line's
- * midpoint first.
+ * Returns the y coordinates between the node rows that a message line crosses, nearest to the
+ * line's midpoint first.
  */
 function getLaneGapYs(
   { y1, y2 }: TimelineMessageLine,
@@ -222,8 +227,8 @@ function getLaneGapYs(
 }
 
 /**
- * Lists positions for one message's label: on the line in each lane gap, then beside the line with
- * a callout.
+ * Lists possible positions for one message's label. Positions on the line come first, then
+ * positions beside it.
  */
 function getSingleLabelCandidates(
   line: TimelineMessageLine,
@@ -263,7 +268,8 @@ function getGroupLabelCandidates(
   const hub = isOut
     ? { x: first.x1, y: first.y1 }
     : { x: Math.max(...lines.map(({ x2 }) => x2)), y: first.y2 };
-  // Lines leave to the right and arrive from the left, so the opposite side is tried first.
+  // Try the side with no lines first. Outgoing lines leave to the right, and incoming lines arrive
+  // from the left.
   const sides = isOut ? [-1, 1] : [1, -1];
   const candidates: LabelCandidate[] = [];
   for (let lane = 0; lane < MAX_GROUP_LABEL_LANES; lane++) {
@@ -279,8 +285,8 @@ function getGroupLabelCandidates(
 }
 
 /**
- * Groups lines of one kind that were sent together, or else arrive together, if any of their labels
- * did not fit.
+ * Groups messages of the same kind that are sent or arrive together, so that they can share a
+ * label. Messages are grouped only if one of their labels did not fit.
  */
 function groupSimultaneousLines(
   lines: readonly TimelineMessageLine[],

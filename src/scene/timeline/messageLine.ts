@@ -1,7 +1,7 @@
 /**
- * Builds the timeline line for one message, from its send to its end. A lost message ends midway, a
- * blocked one stops at the partition until it is dropped, and one in an inbox gets a tail. An
- * in-flight message extends only to the end of the simulated time.
+ * Builds the line that represents one message on the timeline. The line ends midway if the message
+ * is lost, and at the partition if it is blocked. The line of an in-flight message ends at the
+ * latest simulated time.
  */
 import type { TimelineMessageIndex } from './messageIndex';
 import type { MessageKindRegistry } from './messageKinds';
@@ -30,8 +30,8 @@ interface LineEnding {
 }
 
 /**
- * An undelivered message stops at this fraction of the distance to the receiver's lane, so that its
- * end icon stays clear of the lane.
+ * The line of an undelivered message covers only this fraction of the distance, so that its end
+ * icon does not touch the receiver's row.
  */
 const UNDELIVERED_FRACTION = 0.9;
 
@@ -108,7 +108,8 @@ function getLineEnding(
 }
 
 /**
- * Ends the line at the partition, or near the receiver if the message had already passed the gap.
+ * Returns where the line of a message dropped by a partition ends. This is at the partition, or
+ * near the receiver if the message had already crossed.
  */
 function getCutEnding(
   { index, run }: Sources,
@@ -138,8 +139,8 @@ function getCutEnding(
 }
 
 /**
- * Ends the line at the message's position at the end of the simulated time. A cut link stops it
- * midway.
+ * Returns where the line of an in-flight message ends, which is its position at the latest
+ * simulated time. A cut link stops the line midway.
  */
 function getInFlightEnding({ run, index, kinds }: Sources, sent: number): LineEnding {
   const sentUs = index.sentUs[sent] as number;

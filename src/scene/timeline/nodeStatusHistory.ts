@@ -1,14 +1,13 @@
 /**
- * Records each node's status over time for the timeline (leader, candidate, down, paused), and the
- * attempts (terms or ballots) that it started or accepted. The history grows with the run's facts.
- * A fork needs a new history.
+ * Records each node's status (leader, candidate, down or paused) and its term or ballot over time,
+ * for the timeline. The history grows with the run, and must be rebuilt when the run is forked.
  */
 import type { Attempt, Fact, NodeId, Micros } from '../../engine/protocol';
 import type { RunView } from '../../session/types';
 
 /**
- * `leads` is an established leader, `claims` believes it leads without meeting the leadership rule,
- * and `stands` is a candidate.
+ * A node's status on the timeline. `leads` is an established leader, `claims` only believes that it
+ * leads, and `stands` is a candidate.
  */
 export type TimelineNodeStatus = 'leads' | 'claims' | 'stands' | 'plain' | 'down';
 
@@ -72,7 +71,10 @@ export class NodeStatusHistory {
     for (; this.facts < facts.length; this.facts++) this.applyFact(facts[this.facts] as Fact);
   }
 
-  /** Visits a node's spans that overlap [fromUs, toUs]. The node's final span ends at `endUs`. */
+  /**
+   * Visits each period of constant status that a node had within [fromUs, toUs]. The last period
+   * ends at `endUs`.
+   */
   visit(
     node: NodeId,
     fromUs: Micros,

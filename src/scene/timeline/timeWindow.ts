@@ -12,19 +12,25 @@ export interface TimeWindow {
 
 export type TimeWindowPreset = 'flight' | 'election' | 'run';
 
-/** The window's span ranges from 10 ms to one hour. */
+/** The shortest time range that the timeline can show: 10 ms. */
 export const MIN_TIME_WINDOW_SPAN_US = 10_000;
 export const MAX_TIME_WINDOW_SPAN_US = 3_600_000_000;
 
 /** The playhead's position during playback, as a fraction of the window's width. */
 export const PLAYHEAD_ANCHOR_FRACTION = 0.75;
-/** Time constant for easing a playhead that starts further right back to its anchor position. */
+/**
+ * Time constant of the animation that moves the playhead back to its usual position in the
+ * timeline.
+ */
 const EASE_MS = 150;
 const DELAYS_PER_FLIGHT_WINDOW = 40;
 const MARGIN_FRACTION = 0.04;
 /** The time shown after an election, in mean network delays: enough for the last replies to arrive. */
 const DELAYS_AFTER_ELECTION = 3;
-/** The longest wait between a fault and the election that is shown, in mean network delays. */
+/**
+ * The timeline shows at most this much time between a fault and the following election, in
+ * multiples of the mean network delay.
+ */
 const MAX_DELAYS_BEFORE_ELECTION = 30;
 
 export function clampTimeWindowSpan(spanUs: Micros): Micros {
@@ -54,7 +60,10 @@ export function panTimeWindow({ fromUs, spanUs }: TimeWindow, fraction: number):
   return createWindow(fromUs + fraction * spanUs, spanUs);
 }
 
-/** The span at which individual messages are easy to follow: 40 mean network delays. */
+/**
+ * Returns the length of a time window in which individual messages are easy to follow: 40 times the
+ * mean network delay.
+ */
 export function getFlightSpanUs(run: RunView): Micros {
   return clampTimeWindowSpan(DELAYS_PER_FLIGHT_WINDOW * run.delayUs.mean);
 }
@@ -72,8 +81,8 @@ const ELECTION_ACTION_KINDS: readonly KeyEventKind[] = [
 ];
 
 /**
- * Returns the latest election at the playhead. `fromUs` is the time of the fault that caused it,
- * or else its start, and `endUs` is null while it is in progress.
+ * Finds the latest election at the playhead. The returned range starts at the fault that caused the
+ * election, if any. `endUs` is null while the election is in progress.
  */
 function findElectionAtPlayhead(run: RunView) {
   const { us } = run.playhead;
@@ -95,7 +104,7 @@ function findElectionAtPlayhead(run: RunView) {
 
 /** Returns a window from `fromUs` to `toUs`, or to beyond the playhead if the end is unknown. */
 function frameElection(run: RunView, fromUs: Micros, toUs: Micros | null): TimeWindow {
-  // For an election still in progress, the span is chosen to put the playhead at its anchor
+  // While the election is in progress, size the window so that the playhead sits at its usual
   // position.
   const soFarUs = Math.max(
     (run.playhead.us - fromUs) / (PLAYHEAD_ANCHOR_FRACTION - MARGIN_FRACTION),
@@ -130,7 +139,8 @@ function getElectionWindow(run: RunView): TimeWindow {
   const actionUs = firstAction?.us ?? endUs ?? fromUs;
   const isWaitShort =
     actionUs - fromUs <= Math.max(lastUs - actionUs, MAX_DELAYS_BEFORE_ELECTION * delayUs);
-  // A lock service may have no key event before the end, so allow for a few round trips.
+  // Show extra time before the end if no earlier key event was found, as can happen with a lock
+  // service. This leaves room for a few round trips.
   const leadUs = (firstAction === undefined ? 6 : 2) * delayUs;
   return frameElection(
     run,
@@ -139,7 +149,10 @@ function getElectionWindow(run: RunView): TimeWindow {
   );
 }
 
-/** Returns a preset's window for the run's current state. `runSpanUs` is the leader bar's span. */
+/**
+ * Returns the time window for a zoom preset. `runSpanUs` is the length of the window that shows the
+ * whole run.
+ */
 export function getPresetTimeWindow(
   preset: TimeWindowPreset,
   run: RunView,

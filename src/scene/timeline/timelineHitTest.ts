@@ -1,7 +1,4 @@
-/**
- * Hit testing and keyboard navigation for the timeline, based on the trace and the most recent
- * timeline scene.
- */
+/** Finds the timeline item under the pointer, and the next item for keyboard navigation. */
 import type { MessageKindRegistry } from './messageKinds';
 import type { TimelineMessageIndex } from './messageIndex';
 import { isNodeStep } from './causalCone';
@@ -31,8 +28,8 @@ interface HitTestSources {
 }
 
 /**
- * True if the event is shown on this lane, as a step of the lane's node or as a command that
- * affected the node.
+ * True if an event appears on a node's timeline row, because the node handled it or it is a command
+ * that affected the node.
  */
 export function isEventOnLane(
   { index, kinds }: HitTestSources,
@@ -48,7 +45,8 @@ export function isEventOnLane(
 }
 
 /**
- * Returns the next (`step` 1) or previous (`step` -1) event on a lane, or null if there is none.
+ * Returns the adjacent event on a node's timeline row, or null if there is none. `step` is 1 for
+ * the next event and -1 for the previous one.
  */
 export function findAdjacentEventOnLane(
   sources: HitTestSources,

@@ -1,4 +1,4 @@
-/** Types for the timeline's display list and view settings. */
+/** Types for the timeline's display settings and for the shapes that it draws. */
 import type { EventSymbol, EventSymbolStyle } from '../../narration/keyEvent';
 import type { TimelineMessageKind } from './messageKinds';
 import type { TimelineNodeStatus } from './nodeStatusHistory';
@@ -31,8 +31,8 @@ export interface TimelineMessageLine {
   readonly x1: number;
   readonly y1: number;
   /**
-   * X coordinate where the line turns horizontal because a cut blocks the message. Equal to `x2`
-   * otherwise.
+   * X coordinate at which a cut link blocks the message and its line turns horizontal. Equal to
+   * `x2` if the message is not blocked.
    */
   readonly kneeX: number;
   readonly x2: number;
@@ -67,8 +67,8 @@ export interface TimelineKeyEventMark {
   readonly event: number;
   readonly until: number;
   /**
-   * `x` is the event's time. `signX` is where its icon is drawn, shifted if needed to avoid the
-   * previous icon.
+   * X coordinate of the event's time. The icon is drawn at `signX`, which may be shifted to avoid
+   * the previous icon.
    */
   readonly x: number;
   readonly signX: number;
@@ -123,7 +123,7 @@ export interface TimelineScene {
   readonly dots: readonly TimelineEventDot[];
   readonly spans: readonly NodeStatusSpanMark[];
   readonly marks: readonly TimelineKeyEventMark[];
-  /** `words` are the labels that scroll with time, and `names` are the fixed lane labels. */
+  /** The labels that scroll with time, unlike the fixed node names. */
   readonly words: readonly TimelineLabel[];
   readonly names: readonly TimelineLabel[];
   readonly ticks: readonly { readonly x: number; readonly text: string }[];
@@ -132,12 +132,12 @@ export interface TimelineScene {
   readonly loop: readonly PlaybackLoopMark[];
   /** X coordinate of the end of the simulated part of the run. */
   readonly knownX: number;
-  /** True if a causal cone is highlighted, so everything else is dimmed. */
+  /** True if an event's causal past and future are highlighted, so everything else is dimmed. */
   readonly dims: boolean;
   readonly us: Micros;
   /** Position of the event that has keyboard focus, or null. */
   readonly cursor: { readonly x: number; readonly y: number } | null;
-  /** Send indexes of the visible messages that have not been classified yet. */
+  /** The visible messages whose kind is not yet known, as indexes in send order. */
   readonly unknown: readonly number[];
 }
 
@@ -146,7 +146,7 @@ export interface TimelineView {
   readonly window: TimeWindow;
   readonly width: number;
   readonly height: number;
-  /** Send index of the selected message, or null. */
+  /** The selected message's index in send order, or null if no message is selected. */
   readonly message: number | null;
   /** The event that has keyboard focus, or null. */
   readonly cursor: { readonly lane: number; readonly event: number } | null;
@@ -156,8 +156,8 @@ export interface TimelineView {
   /** Formats an axis label, given the interval between ticks. */
   readonly axis: (us: Micros, stepUs: Micros, lastUs: Micros) => string;
   /**
-   * Formats an attempt number, such as "term 2". Returns an empty string if the algorithm does not
-   * number its attempts.
+   * Formats a term or ballot number, such as "term 2". Returns an empty string if the algorithm has
+   * no such numbers.
    */
   readonly attempt: (attempt: number) => string;
   readonly initials: boolean;

@@ -1,4 +1,7 @@
-/** Runs an algorithm that is not in the registry, with its generic properties. */
+/**
+ * Test helpers that run an unregistered algorithm and check the properties that apply to every
+ * election algorithm.
+ */
 import type { Algorithm } from '../../engine/protocol';
 import { createElectionProperties } from '../../properties/election/index';
 import { properties as engineProperties } from '../../properties/engineSelfChecks';
@@ -20,7 +23,7 @@ export function runScenario(
   return runToEnd({ ...defaults, ...scenario }, algorithm, () => properties);
 }
 
-/** The verdict of each property that does not hold, by ID. */
+/** Returns the verdict of each violated property, by property ID. */
 export function listViolations(session: Session): { readonly [id: string]: string } {
   const violated = session.findings().filter(({ verdict }) => verdict !== 'holds');
   return Object.fromEntries(violated.map(({ id, verdict }) => [id, verdict]));

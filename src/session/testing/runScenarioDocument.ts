@@ -29,7 +29,7 @@ export async function loadAllAlgorithmVariants(): Promise<readonly AlgorithmVari
   });
 }
 
-/** Validates a document like a file and opens it at its start. */
+/** Validates a scenario document and returns a session at the start of its run. */
 export async function openScenarioDocument(document: object): Promise<Session> {
   const loaded = await loadScenarioDocument({ v: 2, ...document }, 'file');
   if (!loaded.ok) throw new Error(`Invalid scenario: ${JSON.stringify(loaded.problems)}`);
@@ -38,7 +38,7 @@ export async function openScenarioDocument(document: object): Promise<Session> {
   return createSession(scenario, algorithm);
 }
 
-/** Validates a document like a file and runs it to its `untilMs`. */
+/** Validates a scenario document and runs it to its end time. */
 export async function runScenarioDocument(document: object): Promise<Session> {
   const { scenario, algorithm } = await openScenarioDocument(document);
   return runToEnd(scenario, algorithm);

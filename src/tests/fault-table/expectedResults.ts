@@ -17,8 +17,8 @@ const ROW_IDS: readonly string[] = [
   .concat(['drift-inside', 'drift-beyond', 'jump', 'duplicate-ids']);
 
 /**
- * `columns` is a prefix of column names, and the longest matching prefix wins. `letters` has one
- * comma-separated entry per row.
+ * The expected results for all table columns whose name starts with `columns`. The longest matching
+ * prefix wins. `letters` has one comma-separated result code per row.
  */
 export type ExpectedFaultResults = readonly [columns: string, letters: string];
 
@@ -42,7 +42,10 @@ const files = import.meta.glob<FaultExpectations>(
 );
 const all = ALGORITHM_AND_WORKLOAD_IDS.flatMap((id) => findModuleByFolderId(files, id) ?? []);
 
-/** A test fails if any of these reasons is unused. */
+/**
+ * All documented reasons why a measured result differs from theory. A test fails if any reason is
+ * unused.
+ */
 export const allDeviationReasons: readonly UnexpectedResultExplanation[] = all.flatMap(
   (one) => one.reasons ?? [],
 );
@@ -58,8 +61,8 @@ export function getExpectedResult(column: string, row: string): string | null {
 export function matchesExpectedResult(measured: string, expected: string): boolean {
   const [safety = '', live = ''] = measured.split(' ');
   const [wanted = '', wantedLive = ''] = expected.split(' ');
-  // `b` satisfies both `H` and `B`: two nodes believed that they led, but their leadership periods
-  // did not overlap.
+  // A measured `b` means that two nodes believed they led, but their leadership periods did not
+  // overlap. It is accepted where `H` (properties hold) or `B` (briefly two leaders) is expected.
   const family: { readonly [letter: string]: string } = { H: 'Hb', B: 'Bb', V: 'V', X: 'X' };
   const isSafety = (family[wanted] ?? '').includes(safety);
   // Once safety is violated, liveness is not compared.

@@ -31,7 +31,7 @@ const PAGE = new URL('../../../docs/faults.md', import.meta.url);
 let written = readFileSync(PAGE, 'utf8');
 let shown = parseFaultTable(written);
 const registered = await loadFaultTableColumns();
-/** An algorithm joins the table by stating its expected outcomes. */
+/** The table includes only the algorithms that declare their expected results. */
 const all = registered.filter(
   ({ id, algorithm }) =>
     isFullFeaturedAlgorithm(algorithm.id) ||
@@ -150,7 +150,8 @@ describe('result codes', () => {
     expect(getCode({}, {})).toBe('H');
     expect(getCode({}, { believedTogether: true })).toBe('b');
     expect(getCode({}, { believedTogether: true, establishedTogether: true })).toBe('B');
-    // A conditional property that is violated without split brain does not count as a violation.
+    // A property that holds only under assumptions counts as violated only if the run also had
+    // split brain.
     expect(getCode({ brokenIf: ['G2'] }, {})).toBe('H');
     expect(getCode({ brokenIf: ['B3'], believedTogether: true }, {})).toBe('V');
     expect(getCode({ brokenMust: ['R4'] }, {})).toBe('V');

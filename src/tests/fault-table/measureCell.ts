@@ -26,10 +26,7 @@ export interface FaultTableColumn {
 }
 
 export interface FaultRunOutcome {
-  /**
-   * The IDs of violated safety properties: unconditional ones here, and conditional ones in
-   * `brokenIf`.
-   */
+  /** The IDs of the violated safety properties that must hold under any fault. */
   readonly brokenMust: readonly string[];
   readonly brokenIf: readonly string[];
   /**
@@ -37,15 +34,18 @@ export interface FaultRunOutcome {
    * the property is wrong.
    */
   readonly bugs: readonly string[];
-  /**
-   * True if two established leaders existed at once. `believedTogether` is true if two nodes
-   * believed that they led at once.
-   */
+  /** True if two established leaders existed at the same time. */
   readonly establishedTogether: boolean;
   readonly believedTogether: boolean;
-  /** The fraction of time with an established leader after the grace period, from 0 to 1. */
+  /**
+   * The fraction of time with an established leader, from 0 to 1. The time allowed for detecting
+   * the fault is excluded.
+   */
   readonly led: number;
-  /** The number of leadership periods that began after the grace period. */
+  /**
+   * The number of times that a leader took over, not counting the time allowed for detecting the
+   * fault.
+   */
   readonly reigns: number;
 }
 
@@ -64,12 +64,19 @@ export type FaultMeasurement =
 
 export const SEEDS_PER_FAULT_TABLE_CELL = 10;
 const NODES = 5;
-/** The fault-free cluster must elect a leader within this many time units. */
+/**
+ * The cluster must elect its first leader within this many time units. A unit is the longer of the
+ * failure detection time and the heartbeat interval.
+ */
 const MAX_ELECTION_UNITS = 20;
-/** The run ends this many time units after the fault begins. */
+/**
+ * The run ends this many time units after the fault begins. A unit is the longer of the failure
+ * detection time and the heartbeat interval.
+ */
 const OBSERVATION_UNITS = 8;
 /**
- * Leadership is measured from this many time units after the fault, to allow for failure detection.
+ * The time allowed for detecting a fault before measuring starts. The unit is the longer of the
+ * failure detection time and the heartbeat interval.
  */
 const GRACE_UNITS = 3;
 /** With this many new leaders in the measured period, leadership counts as flapping. */
@@ -80,7 +87,8 @@ function getVariantParams({ variant }: FaultTableColumn): { readonly [name: stri
 }
 
 /**
- * A column's time unit is the longer of its variant's failure detection time and routine interval.
+ * Returns the time unit for an algorithm variant: the longer of its failure detection time and its
+ * heartbeat interval.
  */
 function getTimeUnitMs(column: FaultTableColumn): number {
   const variant = selectAlgorithmVariant(column.algorithm, getVariantParams(column));
@@ -179,7 +187,10 @@ function computeOutcome(
   return { brokenMust: ids('MUST'), brokenIf: ids('IF'), bugs, ...leading };
 }
 
-/** Returns null if the cluster elects no leader before the fault. */
+/**
+ * Injects a fault into a stable cluster and returns the outcome for one seed. Returns null if no
+ * leader is elected before the fault.
+ */
 export function runFaultWithSeed(
   column: FaultTableColumn,
   row: FaultTableRow,
@@ -226,7 +237,8 @@ export function measureFaultTableCell(
 }
 
 /**
- * True if an unconditional property was violated, or a conditional one in a run with split brain.
+ * True if the run violated a safety property. A property that holds only under assumptions counts
+ * only if the run also had split brain.
  */
 function isViolated(outcome: FaultRunOutcome): boolean {
   const { brokenMust, brokenIf, believedTogether } = outcome;
@@ -234,8 +246,8 @@ function isViolated(outcome: FaultRunOutcome): boolean {
 }
 
 /**
- * The safety code reflects the worst run. The liveness code (`S` or `f`) is added if at least half
- * of the runs show it.
+ * Formats a table cell's result code. Its safety part reflects the worst run. `S` (no leader) or
+ * `f` (flapping) is appended if at least half of the runs show that problem.
  */
 export function formatFaultResultCode(measured: FaultMeasurement): string {
   if (measured.refused) return 'X';
@@ -243,8 +255,8 @@ export function formatFaultResultCode(measured: FaultMeasurement): string {
   const any = (holds: (outcome: FaultRunOutcome) => boolean): boolean => outcomes.some(holds);
   const most = (holds: (outcome: FaultRunOutcome) => boolean): boolean =>
     2 * (outcomes.filter(holds).length + seeds - outcomes.length) >= seeds;
-  // When leadership requires a majority or a grant, an overlapping older leader has no support and
-  // does not count as a second leader.
+  // If leaders need a majority or a service's grant, a stale leader has no support, so it does not
+  // count as a second leader.
   const isComponent = mandate === 'component';
   const together = isComponent && any(({ establishedTogether }) => establishedTogether) ? 'B' : 'b';
   const split = any(({ believedTogether }) => believedTogether) ? together : 'H';

@@ -1,7 +1,10 @@
 /** Algorithm-independent golden scenarios that vary the cluster size, network, disks and clocks. */
 import type { Scenario } from '../../scenario/types';
 
-/** A named scenario. `algorithm` defaults to the algorithm whose golden list contains it. */
+/**
+ * A named scenario whose trace hashes are stored for regression tests. `algorithm` defaults to the
+ * algorithm that lists the scenario.
+ */
 export type GoldenScenarioTemplate = Omit<Scenario, 'v' | 'algorithm'> & {
   readonly name: string;
   readonly algorithm?: string;

@@ -82,7 +82,10 @@ beforeAll(async () => {
   ({ made, runs: stored } = JSON.parse(readFileSync(FILE, 'utf8')) as GoldenFile);
 }, 60_000);
 
-/** Returns an observer for the trace, for the facts, for the steps, and for all three. */
+/**
+ * Returns the observer setups to test: one each for the trace, the state change records and the
+ * steps, and one with all three.
+ */
 function createObservers(spec: RunSpec): readonly (readonly [string, RunObserver])[] {
   const trace = () => new Trace(spec.actors.map(({ id }) => id));
   const facts = (): Fact[] => [];
@@ -234,8 +237,8 @@ describe('a golden run depends only on its scenario', () => {
         }
         const moved = computeHashCheckpoints({ ...spec, clocks }, stored[name]?.events);
         const what = `${name}, round ${round}`;
-        // Kubernetes leases contain timestamps that are never compared but are sent in messages, so
-        // they change the hash.
+        // Kubernetes is an exception, because its lease messages contain clock timestamps. They do
+        // not affect behavior, but they change the trace hash.
         const isStamped = spec.algorithm.id === 'kubernetes';
         if (isStamped) expect(moved.events, what).toBe(stored[name]?.events);
         else expect(moved, what).toEqual(stored[name]);

@@ -6,7 +6,7 @@ import { Kernel } from '../../engine/kernel';
 import type { RunObserver } from '../../engine/simulationState';
 import type { RunSpec } from '../../engine/runSpec';
 
-/** The data stored for a golden run. */
+/** The event count and trace hashes that are stored for a reference run. */
 export interface HashCheckpoints {
   /** The total number of events in the run. */
   readonly events: number;
@@ -20,8 +20,9 @@ export function getCheckpointEvents(events: number): readonly number[] {
 }
 
 /**
- * The checkpoints are placed using `expected`, the expected event count. Without it, an extra run
- * counts the events. Checkpoints past the end get the final hash.
+ * Computes the trace hash after each quarter of a run's events. `expected` is the expected event
+ * count. If it is omitted, an extra run counts the events. Checkpoints past the end get the final
+ * hash.
  */
 export function computeHashCheckpoints(
   spec: RunSpec,

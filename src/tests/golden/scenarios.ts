@@ -20,7 +20,10 @@ const files = import.meta.glob<{ readonly goldenScenarios: readonly GoldenScenar
   },
 );
 
-/** Ordered by algorithm, followed by the workloads. */
+/**
+ * All scenarios whose trace hashes are stored for regression tests. Algorithms come first, then
+ * workloads.
+ */
 export const GOLDEN_SCENARIOS: readonly GoldenScenario[] = ALGORITHM_AND_WORKLOAD_IDS.flatMap(
   (id) =>
     (findModuleByFolderId(files, id)?.goldenScenarios ?? []).map(

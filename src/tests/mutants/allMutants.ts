@@ -39,7 +39,7 @@ export const MUTANT_TABLE_HEADER = [
   '| --- | --- | --- | --- | --- | --- |',
 ].join('\n');
 
-/** Formats the table columns that do not depend on search results. */
+/** Formats the start of a mutant's table row: the columns that do not depend on fuzzing results. */
 export function formatMutantColumns({ of, id, breaks, detectedBy }: Mutant): string {
   return `| ${of} | ${id} | ${breaks} | ${detectedBy.join(', ')} |`;
 }

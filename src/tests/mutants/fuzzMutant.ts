@@ -25,7 +25,10 @@ export interface MutantDetectionResult {
    * them.
    */
   readonly firstBy: readonly string[];
-  /** The number of detecting seeds per check, in the order in which the mutant lists the checks. */
+  /**
+   * For each check, the number of seeds in which it detected the bug. The order is that of the
+   * mutant's `detectedBy`.
+   */
   readonly by: readonly { readonly id: string; readonly seeds: number }[];
 }
 
@@ -41,7 +44,7 @@ export class FuzzTrialCache {
     private readonly firstSeed = 1,
   ) {}
 
-  /** Trials are numbered from 1. */
+  /** Returns the fuzz trial with this number, counting from 1. */
   at(number: number): FuzzTrial {
     let trial = this.drawn.get(number);
     if (trial === undefined) {

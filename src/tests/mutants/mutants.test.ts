@@ -58,7 +58,9 @@ function readDocumentedRows(): readonly string[] {
         .split('\n');
 }
 
-/** Returns undefined if the table has no up-to-date row for the mutant. */
+/**
+ * Returns the mutant's row in the README.md table, or undefined if the row is missing or outdated.
+ */
 function findDocumentedRow(mutant: Mutant): string | undefined {
   return documented.find((one) => one.startsWith(`${formatMutantColumns(mutant)} seed `));
 }

@@ -1,6 +1,6 @@
 /**
- * Collects every algorithm's published results (O-...) and published test cases (C-...). A test
- * that reproduces one must have its ID in the title.
+ * Collects the results and test cases that the literature gives for each algorithm. Their IDs start
+ * with O- and C-. A test that reproduces one must have its ID in the title.
  */
 import { findModuleByFolderId } from '../../lib/findGlobbedModule';
 import { ALGORITHM_AND_WORKLOAD_IDS } from '../algorithmAndWorkloadIds';

@@ -17,8 +17,8 @@ const TABLE_HEAD = [
 ].join('\n');
 
 /**
- * Maps each oracle ID to the test files that mention it in a string literal. Paths are relative to
- * `src`.
+ * Maps the ID of each published result to the test files that mention it in a string literal. Paths
+ * are relative to `src`.
  */
 function findTestsByOracleId(): ReadonlyMap<string, readonly string[]> {
   const found = new Map<string, string[]>();

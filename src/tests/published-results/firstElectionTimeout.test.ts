@@ -1,6 +1,6 @@
 /**
- * Checks when the first of several election timers that start together fires, against chapter 9 of
- * D. Ongaro's thesis. Uses the timers that Raft sets at startup, over many seeds.
+ * Checks how soon the first of several simultaneously started Raft election timers fires, over many
+ * seeds. The expected values come from chapter 9 of D. Ongaro's thesis.
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../../algorithms/registry';

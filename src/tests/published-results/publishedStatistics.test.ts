@@ -54,7 +54,8 @@ describe('downtime in the Raft paper, section 9.3 and Figure 16', () => {
     expect(Math.round(buildBatchStatisticsReport(rows, RUNS).measures.downtimeMs.p50 ?? 0)).toBe(
       287,
     );
-    // The minimum is about half of the shortest timeout, plus one round of voting.
+    // The shortest possible downtime is about half of the minimum election timeout, plus one round
+    // of voting.
     expect(buildBatchStatisticsReport(rows, RUNS).measures.downtimeMs.min).toBeGreaterThan(75);
   });
 
@@ -81,8 +82,8 @@ describe('downtime in the Raft paper, section 9.3 and Figure 16', () => {
 });
 
 describe('the first of several timers: the Raft thesis, section 9.1', () => {
-  // Relative to the crash at 1 ms, the last heartbeat arrived 0.9 ms earlier, and voting takes 0.2
-  // ms.
+  // A correction to the expected downtime. The last heartbeat arrives 0.9 ms before the crash, and
+  // voting takes 0.2 ms.
   const OFFSET_MS = -0.9 + 0.2;
   const rows = runFirstElections(fromLibrary(raft, 'first-timeout'), raft, RUNS);
   const waited = rows.map(({ electedMs }) => (electedMs ?? 0) - OFFSET_MS - 150);

@@ -1,4 +1,4 @@
-/** Says what Conclave is and how to start. */
+/** The About dialog, which explains what Conclave is and how to get started. */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 

@@ -35,7 +35,10 @@ export function DetailsPanelTab(): ReactNode {
   );
 }
 
-/** The playhead first moves in the second frame, which is on screen once the third one starts. */
+/**
+ * Playback starts moving in the second frame, so waiting for the third ensures that this movement
+ * is on screen first.
+ */
 const FRAMES_BEFORE_LOADING = 3;
 
 /** False for the page's first frames, so that loading the inspector does not delay them. */
@@ -70,7 +73,8 @@ export function DetailsPanelDock(): ReactNode {
 }
 
 /**
- * The lesson shares its position with the details panel, which hides the lesson while it is open.
+ * Renders the lesson panel. The details panel uses the same place on the page, so the lesson is
+ * hidden while that panel is open.
  */
 export function LessonPanelSlot(): ReactNode {
   const { stores } = useApp();

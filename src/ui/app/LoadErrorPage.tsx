@@ -13,7 +13,7 @@ import { Button } from '../components/Button';
 
 registerUiTranslations(loadErrorTexts);
 
-/** Further problems are only counted. */
+/** The maximum number of problems listed. Any more are shown only as a count. */
 const MAX_PROBLEMS_SHOWN = 4;
 
 export function LoadErrorPage({ trouble }: { readonly trouble: LoadError }): ReactNode {

@@ -172,7 +172,9 @@ function Cluster(): ReactNode {
   );
 }
 
-/** Describes the cluster in text. With `seen`, the text is visible and replaces the drawing. */
+/**
+ * Describes the cluster in text. If `seen` is true, the text is visible and replaces the drawing.
+ */
 function SafeTextAlternative({ seen = false }: { readonly seen?: boolean }): ReactNode {
   return (
     <ErrorBoundary fallback={() => null}>

@@ -47,7 +47,10 @@ export function PageHeader(): ReactNode {
   );
 }
 
-/** Opens the list of lessons or, while the learner explores a scene's run, leads back to its lesson. */
+/**
+ * The Learn button opens the list of lessons. If a lesson is in progress behind the full page, the
+ * button returns to that lesson instead.
+ */
 function LearnButton(): ReactNode {
   const { t } = useTranslation();
   const { stores } = useApp();

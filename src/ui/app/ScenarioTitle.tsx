@@ -1,6 +1,6 @@
 /**
  * Shows the scenario's name in the header and the browser tab. Clicking the name opens the
- * scenario's description. An unnamed scenario shows what the app is instead.
+ * scenario's description. If the scenario has no name, a description of the app is shown.
  */
 import type { ReactNode } from 'react';
 import { useEffect } from 'react';

@@ -49,7 +49,10 @@ function schedule(ms: number, callback: () => void): () => void {
   return () => window.clearTimeout(timer);
 }
 
-/** Tracks the fragment last written or opened, so that the page does not reopen its own writes. */
+/**
+ * Tracks the URL fragment that was last written or opened, so that the page does not reload a run
+ * after updating its own URL.
+ */
 interface UrlState {
   fragment: string;
   /** Incremented for each requested write, so that a slow write cannot overwrite a later one. */
@@ -88,8 +91,8 @@ export function composeApp(session: Session): ComposedApp {
   const sync = createUrlSync({
     now: () => performance.now(),
     later: schedule,
-    // The URL of a paused run always includes the playhead position, so that the browser history
-    // entry restores it.
+    // When playback is paused, the URL always includes the playback position, so that going back in
+    // the browser restores that position.
     write: (how, withPosition) => {
       if (isLessonInUrl(stores.lesson.getState())) return;
       void writeRunToUrl(
@@ -121,8 +124,8 @@ export function composeApp(session: Session): ComposedApp {
     },
     drawSeed: generateSeed,
   });
-  // The first write loads the link codec. It is deferred so that it does not delay the first
-  // animated frame.
+  // Writing the URL loads the code that encodes share links, so the first write is postponed to
+  // keep it from delaying the first animated frame.
   const writeFirst = (): void => {
     if (window.location.hash.length <= 1) sync.edited();
   };
@@ -160,7 +163,8 @@ export function composeApp(session: Session): ComposedApp {
     } else if (hash.length > 1) {
       const savedFragment = takeUrlFragmentForReload(hash);
       await runAccess.openLink(savedFragment ?? hash, savedFragment === null ? 'keep' : 'again');
-      // After a failed link, the default scenario is loaded but does not count as the user's work.
+      // If a share link fails to open, the default scenario is loaded, but it is not treated as a
+      // run that the user opened.
       isOpen = pageStore.getState().loadError === null;
     } else {
       isOpen = true;
@@ -187,7 +191,7 @@ function recordOpenedFragment(urlState: UrlState, hash: string): void {
   if (pageStore.getState().loadError === null) urlState.fragment = hash;
 }
 
-/** The first call loads the link codec. */
+/** Writes the current run to the URL. The first call loads the code that encodes share links. */
 async function writeRunToUrl(
   runAccess: RunOpenSaveApi,
   urlState: UrlState,
@@ -202,19 +206,22 @@ async function writeRunToUrl(
   writeFragment(how, fragment);
 }
 
-/** Browsers throw when the history is updated too often. A later write makes up for it. */
+/**
+ * Writes the URL fragment, ignoring the error that browsers throw when history is updated too
+ * often. A later write corrects the URL.
+ */
 function writeFragment(how: 'push' | 'replace', fragment: string): void {
   try {
     if (how === 'push') window.history.pushState(null, '', fragment);
     else window.history.replaceState(null, '', fragment);
   } catch {
-    // The run is still in memory, and the next edit writes the URL again.
+    // Ignore the error: the run is still in memory, and the next edit writes the URL again.
   }
 }
 
 /**
- * Sets `data-moving` on the first frame in which the playhead moves. The size budget counts
- * everything loaded up to that point.
+ * Sets `data-moving` on the first frame in which playback advances. Everything downloaded before
+ * then counts toward the page's size budget.
  */
 function markFirstMovingFrame(frames: FrameLoop, session: Session, onMoved: () => void): void {
   const root = document.documentElement;

@@ -1,6 +1,6 @@
 /**
- * Opens the Overview by default on wide pages. It gives way to lessons, presentation mode and
- * comparisons and returns afterward, unless the user has closed it.
+ * Opens the Overview panel by default on wide pages. The panel closes during lessons, presentations
+ * and comparisons, and reopens afterward unless the user has closed it.
  */
 import { getPageWidth, isSmallPage } from '../lib/pageWidth';
 import { readLocalStorage, writeLocalStorage } from '../lib/browserStorage';
@@ -22,7 +22,7 @@ function hasRoomForInspector({ lesson }: RunStores): boolean {
   );
 }
 
-/** Leaves a panel that the user has chosen as it is. */
+/** Opens or closes the default panel, unless the user has chosen a panel. */
 function updateDefaultPanel(stores: RunStores): void {
   const isWanted = hasRoomForInspector(stores) && readLocalStorage('inspector') !== 'closed';
   const next = isWanted ? 'overview' : null;
@@ -41,7 +41,10 @@ export function initDefaultPanel(stores: RunStores): void {
   window.addEventListener('resize', update);
 }
 
-/** Opens or closes the inspector. Where it is open by default, the choice lasts across visits. */
+/**
+ * Opens or closes the inspector. On pages wide enough to open it by default, the choice is saved
+ * for later visits.
+ */
 export function setInspectorOpen(stores: RunStores, isOpen: boolean): void {
   if (hasRoomForInspector(stores)) writeLocalStorage('inspector', isOpen ? 'open' : 'closed');
   updateDefaultPanel(stores);

@@ -47,14 +47,17 @@ const TASKS = [
 ] as const;
 
 /**
- * A submitted answer, with no user actions, to the task that release 0.1.0 titled "Tear it
- * yourself".
+ * A share link that submits an unsolved answer, with no user actions. It was made for the task that
+ * release 0.1.0 called "Tear it yourself".
  */
 const UNSOLVED_ANSWER =
   '#s=VY7BbsMgDIZfBfmcQ0KbteG4-07bC5jEBDRqJKCNqijvPrOeysn68ff536HMxJhDArPDA4zuAOOacqj-BgYyugodcFqogBk7KESL5KOEgUMNGBsYCRfKkvMJjg7uXEP8EuCjlycB1rZFD2IZhv7ai8lj8UKcrZ711U5uoqE_XSbnhssZnSUahlH3U_PdxP4v4DWwTO8ldTvAZWsFdqhYfkX7Q5hVqOqZ7rlQdNI3UimJ5e-7Yq7KUyajEpN6te8U8qI2j1XNyGpNasuJVwHtU6DPZOE4_gA';
 const SOLVED_BULLY_ANSWER =
   '#s=jZCxboQwDIZfBXnOAMdxFLZ2bp-g6mCwgaghSEm4E0K8e-1rO9x2mSLb3-_f_w6xZ4_BLtDucIX2ZADduASbphla6FbnNjDgF-IIbWUgMpM0Ci1yui3hW0lih9uHTBT5YcB6myw6bThG4iCAr0A6_TLP6EkGP3fApMQpzw3IwtF6GZukK9IkfqAPGKe_5f8KDxQOSbWLJ_kzHF8GVp-sU4lLLk88YVKjfGUvn7JujIgI18KlpvplqJGQKhqo6TkfhqbiE5XEeC70oFnOu-Ne9svvMb9C5X28qcsdEkYJC945Zb7MNBkx5zjGRZ2_adRtlibOJjtOHGVqnTsOUsKU_crEOxaF6zZhXgnhOH4A';
-/** In `bully/lowest-notices`, the new leader is crashed right after the timeout that elects it. */
+/**
+ * A run of the `bully/lowest-notices` scenario in which the new leader crashes right after the
+ * timeout that elects it.
+ */
 const CRASH_AFTER_TIMEOUT =
   '#s=bVLBboMwDP2VyOeoKl2hwD_s1tu0g0lMiQbORgKoqvj3Oajtetglil6e_fyec4NgiHF0HuobzFAfNDAOBDWcO1K9XyhExT46Q6FWUbDFjwIZDAQasL_40cVukIJm6vurYOwtBahzDYHIykMmoGMXHfZJpSe0NArOOawajB8GZCsVHzfA-C6X436vwcpIYEYM3b3no-LByp-s6AbyU3zhZa-802FXVqUM28akm2mQmS-OhdiJspT9p3Ufc_0UH51rt1Yi-O0dx2Rj6Sh1CIRRXP5JH1MsSenpJOB1e1CppaTIvvH2qrDxMykXlQsKezfTTp07jCp6_6WyvfqZJHvnOWhVKOSw0ChEtupNTvYTGxqIY9jBKjHiNhTNgsgWKy3WxI1shbLKVm2LZVGUBZmywXZ_xNxUVBWnQ5lWMIjTrZolFbnJJ3hZbLauvw';
 

@@ -22,7 +22,10 @@ export interface ButtonProps {
   readonly tip?: string;
   /** Why the button is disabled, or null if it is enabled. */
   readonly disabledReason?: string | null;
-  /** Called instead of `onPress` while the button is disabled. Touch screens have no tooltip to show the reason. */
+  /**
+   * Called instead of `onPress` while the button is disabled, because touch screens have no tooltip
+   * to show why it is disabled.
+   */
   readonly onDisabledPress?: () => void;
   readonly opensMenu?: boolean;
   readonly ref?: Ref<HTMLButtonElement>;

@@ -28,7 +28,10 @@ export interface ComboboxProps {
   readonly emptyText: string;
   readonly query: string;
   readonly onQueryChange: (query: string) => void;
-  /** Best match first: Enter runs it unless the user has highlighted another option. */
+  /**
+   * The options, best match first. Enter runs the first option unless the user has highlighted
+   * another.
+   */
   readonly options: readonly ComboboxOption[];
 }
 
@@ -37,7 +40,8 @@ const CARET_KEYS = new Set(['ArrowLeft', 'ArrowRight', 'Home', 'End']);
 export function Combobox(props: ComboboxProps): ReactNode {
   const { label, placeholder, listLabel, emptyText, query, onQueryChange, options } = props;
   const handleKey = (event: KeyboardEvent): void => {
-    // React Aria would clear or move the highlight when the user only moves the caret.
+    // Hides caret movement keys from React Aria, which would otherwise clear or move the
+    // highlighted option.
     if (CARET_KEYS.has(event.key)) event.stopPropagation();
     if (event.key !== 'Enter' || event.nativeEvent.isComposing) return;
     // React Aria's field learns of the highlight some time after the list is mounted, and drops an
@@ -68,7 +72,8 @@ export function Combobox(props: ComboboxProps): ReactNode {
 }
 
 function OptionList({ label, options }: Pick<ComboboxProps, 'label' | 'options'>): ReactNode {
-  // Mobile screen readers get real focus, which must not leave the field while the user types.
+  // With mobile screen readers, options receive real DOM focus, which must not leave the text field
+  // while the user types.
   const hasVirtualFocus =
     useSlottedContext(SelectableCollectionContext)?.shouldUseVirtualFocus === true;
   return (

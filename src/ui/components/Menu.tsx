@@ -28,7 +28,10 @@ export interface MenuProps {
   readonly children: ReactNode;
 }
 
-/** Focuses its first item when it mounts. The empty `aria-labelledby` overrides the one that `MenuTrigger` provides. */
+/**
+ * A menu that focuses its first item on mount. The empty `aria-labelledby` overrides the value that
+ * `MenuTrigger` provides.
+ */
 export function Menu({ label, onLayout, ...props }: MenuProps): ReactNode {
   return (
     <AriaMenu
@@ -63,7 +66,10 @@ export interface MenuItemProps {
   readonly shortcut?: string;
   /** Why the item is disabled, shown below its label. Null if it is enabled. */
   readonly disabledReason?: string | null;
-  /** The action replaces the menu with another one. For a menu that opens beside the item, use `Submenu`. */
+  /**
+   * True if choosing this item replaces the menu with another menu. Use `Submenu` for a menu that
+   * opens beside the item.
+   */
   readonly opensMenu?: boolean;
   readonly onAction: () => void;
 }

@@ -54,7 +54,10 @@ export interface TabPanelProps {
   readonly children: ReactNode;
 }
 
-/** Always focusable, so that the arrow keys scroll it instead of controlling playback. */
+/**
+ * A tab's content. It is always focusable, so that the arrow keys scroll it instead of controlling
+ * playback.
+ */
 export function TabPanel(props: TabPanelProps): ReactNode {
   return (
     <AriaTabPanel

@@ -90,14 +90,15 @@ export function Tooltips(): ReactNode {
   };
   return (
     <TooltipTriggerStateContext key={`${left} ${top}`} value={state}>
-      {/* This element stands in for the tooltip's trigger, which React Aria would measure incorrectly under CSS zoom in WebKit. */}
+      {/* This element is the tooltip's anchor, because React Aria measures the real trigger incorrectly under CSS zoom in WebKit. */}
       <div ref={anchor} className="tooltip-anchor" style={{ left, top, width, height }} />
       <Tooltip
         className="tooltip"
         triggerRef={anchor}
         offset={6}
         containerPadding={8}
-        // The trigger's accessible name or description already has the text.
+        // Hide the tooltip from screen readers, because the trigger's accessible name or
+        // description has the same text.
         render={(props) => <div {...props} aria-hidden />}
       >
         {tip.text}

@@ -22,11 +22,13 @@ const MIN_SHEET_HEIGHT_PX = 176;
 
 export interface PopoverPlacementOptions {
   readonly scene: () => StageScene | null;
-  /** The width of the cluster view. */
   readonly width: number;
-  /** Must change whenever the anchor changes. */
+  /**
+   * Identifies the element that the popover is placed beside. The key must change whenever that
+   * element changes.
+   */
   readonly anchorKey: string;
-  /** Must change whenever the popover's size changes. */
+  /** Identifies the popover's content. The key must change whenever the popover's size changes. */
   readonly contentKey: string;
   readonly getAnchor: (scene: StageScene) => PopoverAnchor;
   /** Whether the popover may shrink and scroll in order to fit next to its anchor. */

@@ -9,7 +9,7 @@ export interface KeyBindings {
   readonly keys: readonly string[];
   /** Additional keys that work but are not displayed. */
   readonly aliases?: readonly string[];
-  /** Displayed instead of the first key, for a range such as `1 … 9`. */
+  /** The text to display instead of the first key, for a range of keys such as `1 … 9`. */
   readonly shown?: string;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Translates narration (captions, markers and key events) into the page's language. This is the
- * only place where `Phrase` keys are passed to i18next.
+ * Translates captions and event descriptions into the page's language. This is the only place where
+ * their keys are passed to i18next.
  */
 import type { i18n as I18n } from 'i18next';
 import { useTranslation } from 'react-i18next';

@@ -1,4 +1,6 @@
-/** Orchestrator metrics, such as API server uptime, computed from a run's facts. */
+/**
+ * Orchestrator metrics, such as API server uptime, computed from the events recorded during a run.
+ */
 import type { Fact, NodeId, Micros, WorldView } from '../../engine/protocol';
 
 /** Returns the total time up to `us` in which a node was crashed or switched off. */
@@ -10,7 +12,7 @@ function computeDowntimeUs(node: NodeId, facts: readonly Fact[], us: Micros): Mi
     if (!('node' in fact) || fact.node !== node) continue;
     const isOff = fact.fact === 'role' && fact.role === 'switchedOff';
     if (fact.fact === 'crashed' || isOff) since ??= fact.us;
-    // A restarted node serves until it is ordered to stop.
+    // An API server counts as up again when it restarts or is told to resume serving.
     const isBack = fact.fact === 'up' || (fact.fact === 'role' && fact.role === 'inService');
     if (!isBack || since === null) continue;
     total += fact.us - since;
@@ -19,7 +21,7 @@ function computeDowntimeUs(node: NodeId, facts: readonly Fact[], us: Micros): Mi
   return since === null ? total : total + us - since;
 }
 
-/** Counts the restarts that no command caused. */
+/** Counts automatic restarts, excluding those that the user or the scenario requested. */
 function countRespawns(facts: readonly Fact[]): number {
   const commanded = new Set(facts.flatMap((fact) => (fact.fact === 'command' ? [fact.event] : [])));
   return facts.filter((fact) => fact.fact === 'up' && !commanded.has(fact.event)).length;

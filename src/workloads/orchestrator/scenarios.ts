@@ -40,8 +40,8 @@ const MAJORITY_CRASHES: Json = [
 ];
 
 /**
- * A ring that starts an election only when a leader fails. With no initial leader, it never elects
- * one.
+ * Settings that ensure no leader is ever elected: a ring with no initial leader, which starts an
+ * election only when a leader fails.
  */
 const NO_ELECTION: JsonObject = {
   algorithm: 'ring',

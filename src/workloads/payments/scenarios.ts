@@ -25,7 +25,8 @@ function createPreset(id: string, workload: JsonObject, scenario: JsonObject): S
 }
 
 /**
- * The leader pauses for one second between its check and its charge. The order arrived at 210 ms.
+ * The leader accepts a purchase at 210 ms, then pauses for one second before it charges the
+ * customer.
  */
 const PAUSED: JsonObject = {
   commands: [{ atMs: 240, do: 'pause', node: 'n1', forMs: 1000 }],
@@ -42,8 +43,8 @@ const CRASHED: JsonObject = {
 };
 
 /**
- * A ring that starts an election only when a leader fails. With no initial leader, it never elects
- * one.
+ * Settings that ensure no leader is ever elected: a ring with no initial leader, which starts an
+ * election only when a leader fails.
  */
 const NO_ELECTION: JsonObject = {
   algorithm: 'ring',

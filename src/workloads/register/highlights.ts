@@ -1,6 +1,6 @@
 /**
- * The highlight of each register scenario: the event that the scenario demonstrates, and its
- * caption.
+ * Defines, for each register scenario, the event that the scenario demonstrates and the caption
+ * shown for that event.
  */
 import type { PresetHighlights } from '../../scenario/types';
 

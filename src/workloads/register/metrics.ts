@@ -70,7 +70,10 @@ export function computeRegisterMetrics(world: WorldView): { readonly [name: stri
   };
 }
 
-/** The register is still unavailable if a live user's latest operation timed out. */
+/**
+ * Lists the metrics that would keep growing if the run continued. Unavailable time keeps growing
+ * while a live user's latest operation has timed out.
+ */
 export function listStillGrowingMetrics(world: WorldView): readonly string[] {
   const isFailing = listUsers(world).some((id) => {
     const { up, state } = world.node(id);

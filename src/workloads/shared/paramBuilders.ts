@@ -84,8 +84,8 @@ export function readDurationParamUs(given: ScenarioParams, name: string): Micros
 }
 
 /**
- * Creates nodes of one kind, named with a letter and a number from 1. Returns none if the
- * unvalidated count is invalid.
+ * Creates nodes of one kind with IDs such as u1, u2 and so on. The count comes from unvalidated
+ * input, and an invalid count gives no nodes.
  */
 export function createNumberedNodes(
   letter: string,

@@ -9,8 +9,8 @@ import {
 import type { CommonCaptionValuesGetter, RuleTable } from '../../sdk/ruleTable';
 
 /**
- * An algorithm may use the same rule ID as a workload (Ring and payments both have PD1). On a candidate, only
- * the IDs that start with `app:` belong to the workload.
+ * True if this rule ID belongs to the workload rather than to the election algorithm. Both may use
+ * the same ID, such as PD1, so workload rules on candidate nodes have the prefix `app:`.
  */
 function isWorkloadRule(id: string, { node, world }: Step): boolean {
   return node !== null && world.node(node).candidate === id.startsWith('app:');
@@ -25,7 +25,8 @@ export function buildWorkloadRules(
   table: RuleTable,
   common?: CommonCaptionValuesGetter,
 ) {
-  // i18next would read the colon as a namespace separator.
+  // Remove `app:` from the translation key, because i18next treats a colon as a namespace
+  // separator.
   const toKey = (key: string): string => `${workload}.${key.replace('app:', '')}`;
   const guards: RuleConditionTable = Object.fromEntries(
     Object.entries(buildRuleConditionEvaluators(table)).map(([id, explain]) => [

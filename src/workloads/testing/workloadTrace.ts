@@ -6,7 +6,10 @@ import { Trace } from '../../engine/packedTrace';
 import { buildRunSpec } from '../../scenario/buildRunSpec';
 import { loadScenarioDocument } from '../../scenario/loadScenario';
 
-/** Runs a scenario document to its end. `onStep` sees each step while its world is still current. */
+/**
+ * Runs a scenario to its end. `onStep` is called during each step, before later steps change the
+ * cluster state.
+ */
 export async function runScenarioDocument(
   document: unknown,
   onStep: (step: Step) => void,

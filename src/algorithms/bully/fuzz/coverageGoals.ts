@@ -12,7 +12,7 @@ import {
 } from '../../../fuzz/coverage/coverageObservers';
 import type { CoverageObserver, AlgorithmCoverageGoals } from '../../../fuzz/coverage/types';
 
-/** True if the highest node restarts in this step while another node is the leader. */
+/** True if the node with the highest ID restarts in this step while another node is the leader. */
 function isHighestPreemptingLeader(run: CheckerRunInfo, step: Step): boolean {
   const ranked = run.candidates.slice().sort((a, b) => run.rank(b) - run.rank(a));
   const isHighestRestart = step.event.kind === 'restart' && step.node === ranked[0];

@@ -41,7 +41,7 @@ function createExperiment(
   return { algorithm: 'bully', properties: INVARIANTS, mustHold: INVARIANTS, ...rest };
 }
 
-/** Crashes the highest node to trigger an election. */
+/** Crashes the node with the highest ID to trigger an election. */
 const CRASH_HIGHEST: Command = { atMs: [300, 400], do: 'crash', node: 'n5' };
 
 const partition = createExperiment({
@@ -146,7 +146,10 @@ const highestRestarts = createExperiment({
   showsEffect: (run) => countStepDowns(run, 0, 'n4') > 1,
 });
 
-/** Makes the clocks of n1 to n3, which wait for an OK, run fast by `ppm` parts per million. */
+/**
+ * Speeds up the clocks of n1 to n3 by `ppm` parts per million. These are the nodes that wait for an
+ * OK reply.
+ */
 function createFastClocks(ppm: number): NonNullable<Scenario['clocks']> {
   return { n1: { ppm }, n2: { ppm }, n3: { ppm } };
 }

@@ -1,6 +1,6 @@
 /**
- * Mutants of textbook Bully. Each has one bug that is easy to introduce when implementing the
- * algorithm from the textbook.
+ * Deliberately buggy versions (mutants) of textbook Bully. Each has one mistake that is easy to
+ * make when implementing the algorithm.
  */
 import type { Context, MessageContext } from '../../../engine/protocol';
 import { garciaMolinaMutants } from './mutantsGarciaMolina';
@@ -32,7 +32,7 @@ const ignoresLowerCoordinator = wrapMessageHandler('COORDINATOR', (handle) => (s
   if (ctx.rank(ctx.from) > ctx.rank(ctx.self)) handle(s, m, ctx);
 });
 
-/** Also sends the first ELECTION message of an election to the nodes with lower IDs. */
+/** Injected bug: a node also sends its first ELECTION message to the nodes with lower IDs. */
 const sendsElectionToAll = wrapHandlerContexts(MESSAGE_TYPES, (ctx) => {
   let hasAsked = false;
   return overrideHandlerContext(ctx, {

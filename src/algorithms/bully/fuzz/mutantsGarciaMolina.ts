@@ -1,6 +1,6 @@
 /**
- * Mutants of Garcia-Molina's original Bully algorithm. Each has one bug that is easy to introduce
- * when implementing the paper's procedures.
+ * Deliberately buggy versions (mutants) of Garcia-Molina's original Bully algorithm. Each has one
+ * mistake that is easy to make when implementing the paper.
  */
 import type { NodeId, LayerState } from '../../../engine/protocol';
 import type { Mutant } from '../../../fuzz/mutation/types';
@@ -31,7 +31,7 @@ const createMutant = createMutantFactory('bully', {
   variants: ['garcia-molina'],
 });
 
-/** A mutation that never sends messages of the given type. */
+/** Injects a bug that stops a node from sending messages of the given type. */
 const suppressMessages = (type: string): LayerMutation =>
   wrapHandlerContexts(MESSAGE_TYPES, (ctx) =>
     overrideHandlerContext(ctx, {
@@ -42,7 +42,7 @@ const suppressMessages = (type: string): LayerMutation =>
   );
 
 /**
- * A mutation that changes the duration of a timer. If `change` returns null, the timer is not set.
+ * Injects a bug that changes a timer's duration. If `change` returns null, the timer is not set.
  */
 const overrideTimer = (name: string, change: (us: number) => number | null): LayerMutation =>
   wrapHandlerContexts(MESSAGE_TYPES, (ctx) =>
@@ -84,7 +84,10 @@ const ignoresNotNormal = wrapMessageHandler(
   },
 );
 
-/** The candidate takes over after the first HaltReply, without halting the remaining nodes. */
+/**
+ * Injected bug: the candidate becomes the coordinator after the first HaltReply, without halting
+ * the remaining nodes.
+ */
 const leadsTooSoon = wrapMessageHandler('HaltReply', (handle) => (state, message, ctx) => {
   const s = castLayerState<MutatedState>(state);
   s.calling = s.calling.slice(0, 1);

@@ -26,7 +26,6 @@ const ON_ELECTION = { group: 'On ELECTION from j', source: TEXTBOOK };
 const ON_OK = { group: 'On OK', source: TEXTBOOK };
 const ON_COORDINATOR = { group: 'On COORDINATOR from j', source: TEXTBOOK };
 
-// Helpers that build the rule table's conditions.
 
 const toUpperCase = (status: Json | undefined): string =>
   formatPseudocodeValue(status).toUpperCase();
@@ -51,7 +50,6 @@ const withAnnouncement =
     return { text, value: `${age}; okWait ${okMs} ms; ${toUpperCase(status)}` };
   };
 
-// Placeholder values for captions
 
 /** Node lists longer than this are shortened to their first and last node. */
 const MAX_LISTED_NODES = 4;
@@ -62,7 +60,10 @@ function formatNodes(nodes: readonly NodeId[]): string {
 
 const roundToMs = (us: Micros): number => (us < 1000 ? us / 1000 : Math.round(us / 100) / 10);
 
-/** The nodes to which the step sent a message of this type, without network duplicates. */
+/**
+ * Returns the nodes that were sent a message of this type in this step. Duplicates created by the
+ * network are ignored.
+ */
 function findRecipients({ effects }: Step, type: string): readonly NodeId[] {
   const nodes = effects.flatMap((effect) =>
     effect.do === 'send' && effect.message.type === type ? [effect.to] : [],
@@ -70,7 +71,7 @@ function findRecipients({ effects }: Step, type: string): readonly NodeId[] {
   return [...new Set(nodes)];
 }
 
-/** Placeholder values that are available to every caption. */
+/** Returns the values for the `{{placeholders}}` that any Bully caption may use. */
 export function getBullyCaptionValues({ step, before, params }: BullyStep): RuleConditionValues {
   // The first timeout of a run may be shorter than the configured one.
   const okWait = step.effects.find(
@@ -86,14 +87,15 @@ export function getBullyCaptionValues({ step, before, params }: BullyStep): Rule
   };
 }
 
-/** Appends `Alone` to a caption name if the new leader has no node to notify. */
+/** Appends `Alone` to the caption key if the new leader has no other node to notify. */
 function markIfAlone(name: string, step: Step): string {
   return findRecipients(step, 'COORDINATOR').length === 0 ? `${name}Alone` : name;
 }
 
 /**
- * Returns the outcome of "start an election". Rules EL1 to EL3 have no captions, so the rule that
- * led to them describes the outcome.
+ * Returns the result of trying to start an election: the node asks higher nodes, is already
+ * electing, or wins at once. The rules for these cases (EL1 to EL3) have no captions, so the
+ * calling rule's caption reports the result.
  */
 function getOutcome(step: Step): string {
   if (didStepApplyRule(step, 'EL2')) return 'asks';
@@ -101,8 +103,8 @@ function getOutcome(step: Step): string {
 }
 
 /**
- * The duration of the expired timeout on the local clock. Clamped to 0 because the clock may have
- * been set back.
+ * Returns how long the node waited before its timeout fired, on its own clock. Never negative, even
+ * if the clock was set back.
  */
 function getWaitedMs({ before, after }: BullyStep): number {
   const nowUs = after.leader === null ? after.waitingSinceUs : (after.announcedUs ?? 0);
@@ -111,7 +113,7 @@ function getWaitedMs({ before, after }: BullyStep): number {
 
 function describeSuspicion({ step, before }: BullyStep): RuleConditionValues {
   if (before.leader === null) return { case: 'busy' };
-  // The length of the wait is known only if the timer was not fired manually.
+  // If the user fired the timer manually, the caption cannot say how long the node waited.
   const cause = before.awaitingPong && !step.byHand ? 'silent' : 'suspects';
   return { case: `${before.leader === step.node ? 'self' : cause}.${getOutcome(step)}` };
 }

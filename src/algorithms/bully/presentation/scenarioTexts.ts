@@ -1,6 +1,6 @@
 /**
- * The English titles and descriptions of the built-in Bully scenarios. Both variants include all of
- * them, because every scenario is listed whichever variant is open.
+ * English titles and descriptions of the built-in Bully scenarios. Both Bully variants need all of
+ * these texts, because the UI always lists every scenario.
  */
 export const scenarioTexts = {
   'preset.leader-crashes.title': 'Leader crash',

@@ -24,8 +24,8 @@ const ELECTION: MessageStyle = {
   color: 'ask',
 };
 /**
- * Styled as neutral: OK is neither a grant nor a rejection, and only means that a higher node takes
- * over the election.
+ * OK is drawn in a neutral color because it neither grants nor rejects anything. It only means that
+ * a higher node takes over the election.
  */
 const OK: MessageStyle = { word: 'word.ok', initial: 'OK', shape: 'answer', color: 'quiet' };
 const COORDINATOR: MessageStyle = {

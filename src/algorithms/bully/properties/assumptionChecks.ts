@@ -18,20 +18,23 @@ export const BULLY_ASSUMPTIONS_TEXT =
   'Every reply arrives before its timeout, no messages are lost, the network is not partitioned, clocks run at the same rate, and no node pauses for long.';
 
 /**
- * Tracks what the fault statistics do not: messages in flight, timers that were fired early or held
- * manually, and timeout settings.
+ * Tracks the data needed to check Bully's assumptions: messages in flight, timers that the user
+ * fired early or held back, and timeout settings.
  */
 export interface AssumptionTracker {
-  /** The tracker's state, which must be rewound together with the checker that owns it. */
+  /**
+   * The tracker's mutable state. It must be rewound whenever the property checker that owns the
+   * tracker is rewound.
+   */
   readonly memory: readonly Rewindable[];
   see(step: Step): void;
   /** The number of election messages in flight. */
   countInFlight(): number;
-  /** The timeout settings so far. The user can change them during a run. */
+  /** Every timeout setting used so far. The user can change the settings during a run. */
   readonly timeouts: TimeoutHistory;
   /**
-   * Describes the manual action that made a timeout unreliable as proof of a crash. Empty if there
-   * was none.
+   * Describes how the user interfered with a timeout, so that its expiry no longer proves a crash.
+   * Returns an empty string if the user did not.
    */
   describeInterference(): string;
 }
@@ -39,7 +42,7 @@ export interface AssumptionTracker {
 /** Every parameter set that the run has used, starting with the initial one. */
 interface TimeoutHistory {
   all(): readonly AnyBullyParams[];
-  /** The largest value that each timeout has had. Time bounds are computed from these values. */
+  /** Returns the largest value that each timeout has had in this run, for computing time bounds. */
   longest(): AnyBullyParams;
 }
 
@@ -118,8 +121,8 @@ export function createAssumptionTracker(params: AnyBullyParams): AssumptionTrack
     if (event.kind === 'timer' && event.timer?.name === 'pingWait') {
       const { leader, awaitingPong } = transition.before;
       const { shortcut } = step.params as BullyParams;
-      // With the `shortcut` option off, wrongly suspecting the leader only costs extra messages,
-      // because the leader also receives ELECTION and replies.
+      // Wrongly suspecting the leader is harmless unless the `shortcut` option is on. Without that
+      // option, the leader receives ELECTION too and replies.
       const isWrong = leader !== null && leader !== node && step.world.node(leader).up;
       if (shortcut && isWrong && (!awaitingPong || step.byHand)) {
         earlyTimeoutReason.set(
@@ -154,8 +157,8 @@ export function createAssumptionTracker(params: AnyBullyParams): AssumptionTrack
 }
 
 /**
- * Explains why a reply could arrive after its timeout with these parameters. Empty if that cannot
- * happen.
+ * Explains why a reply could arrive after its timeout with these parameters. Returns an empty
+ * string if no reply can be late.
  */
 function describeTimingViolation(params: AnyBullyParams, faultStats: FaultStats): string {
   const { okWaitUs, coordinatorWaitUs } = params;
@@ -183,7 +186,10 @@ function describeTimingViolation(params: AnyBullyParams, faultStats: FaultStats)
   return '';
 }
 
-/** Describes the first unmet assumption other than "no partition". Empty if all of them held. */
+/**
+ * Describes the first of Bully's assumptions that the run violated, ignoring network partitions.
+ * Returns an empty string if there is none.
+ */
 export function findUnmetAssumptionIgnoringPartitions(
   faultStats: FaultStats,
   tracker: AssumptionTracker,

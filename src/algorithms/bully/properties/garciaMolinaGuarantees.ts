@@ -1,7 +1,7 @@
 /**
- * Properties of the Garcia-Molina variant that hold under its assumptions: B7 (the paper's
- * guarantee (a), agreement at all times), B8 (its guarantee (b), progress) and B10 (the number of
- * calls in an election).
+ * Checks three guarantees of the Garcia-Molina variant: nodes never disagree on the coordinator
+ * (B7, the paper's guarantee (a)), elections finish (B8, guarantee (b)), and an election takes the
+ * expected number of calls (B10). All three depend on the algorithm's assumptions.
  */
 import type { GarciaMolinaParams, GarciaMolinaState } from '../protocol/types';
 import type { Fact, NodeId, Step, WorldView } from '../../../engine/protocol';
@@ -66,8 +66,8 @@ export const sameCoordinatorProperty: Property = restrictToBullyVariant('origina
 });
 
 /**
- * Returns the first live node that is not NORMAL with the group's highest live node as its
- * coordinator.
+ * Returns the first live node that is not in the NORMAL state, or whose coordinator is not the live
+ * node with the highest ID among the given nodes.
  */
 function findNodeNotNormal(
   world: WorldView,

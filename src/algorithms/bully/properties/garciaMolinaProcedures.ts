@@ -1,7 +1,7 @@
 /**
- * Property B9: the procedures that every node of the Garcia-Molina variant must follow under any
- * fault. Each step is checked against its states and messages, not against the rules that the
- * handler reports.
+ * Checks that every Garcia-Molina node follows the paper's procedures under any fault (property
+ * B9). The check inspects states and messages, and does not trust the rule IDs that handlers
+ * report.
  */
 import type {
   RemoteCallMessage,
@@ -91,8 +91,8 @@ function checkYieldsToHigherNode(
 }
 
 /**
- * A node must stop on Halt, accept only the node that last halted it as coordinator, and accept a
- * task only from its coordinator.
+ * Checks that a node stops when it receives Halt. Afterward it may accept only the sender as
+ * coordinator, and a task only from its coordinator.
  */
 function checkObeysHaltingNode(step: Step, { node, before, after }: Transition): Violation | null {
   const { from } = step;

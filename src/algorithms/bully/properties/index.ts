@@ -1,7 +1,7 @@
 /**
- * The correctness properties of Bully, loaded by algorithm ID. The checkers read states and
- * messages and do not depend on the handlers. B4 and B6 apply to the textbook variant, B7 to B10 to
- * the Garcia-Molina variant, and the rest to both.
+ * Lists Bully's correctness properties. B4 and B6 apply to the textbook variant, B7 to B10 to the
+ * Garcia-Molina variant, and the rest to both. The checkers read only states and messages, so they
+ * are independent of the handlers.
  */
 import {
   partitionAgreementProperty,

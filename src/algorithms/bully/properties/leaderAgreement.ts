@@ -1,7 +1,7 @@
 /**
- * Bully's agreement properties: B1 (in a stable cluster, all nodes follow the highest live node),
- * B2 (they agree within a time bound) and B5 (each side of a partition follows its own highest
- * node). Beliefs are read from the simulator's global state.
+ * Checks that Bully nodes agree on the leader. In a stable cluster they all follow the highest live
+ * node (B1), and they agree within a time bound (B2). Each side of a partition follows its own
+ * highest node (B5).
  */
 import type { Fact, NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
 import {
@@ -42,7 +42,10 @@ function hasElectionActivityOrFault(step: Step, facts: readonly Fact[]): boolean
   );
 }
 
-/** A live node that does not follow the highest live node of its group. */
+/**
+ * A live node that does not follow the expected leader, which is the live node with the highest ID
+ * in its partition.
+ */
 export interface LeaderDisagreement {
   readonly node: NodeId;
   readonly believedLeader: NodeId | null;
@@ -50,7 +53,8 @@ export interface LeaderDisagreement {
 }
 
 /**
- * Returns the first node that does not follow the group's highest live node, or null if all agree.
+ * Returns the first node that does not follow the live node with the highest ID among the given
+ * nodes, or null if all of them do.
  */
 function findDisagreement(
   world: WorldView,
@@ -90,7 +94,8 @@ export const stableAgreementProperty: Property = {
     const tracker = createAssumptionTracker(run.params as AnyBullyParams);
     const lastChange = createRewindableMap<'us', Micros>();
     /**
-     * The time of the last change that has been checked, so that each idle period is checked once.
+     * The time of the last cluster change that was checked. Prevents checking the same idle period
+     * twice.
      */
     const lastChecked = createRewindableMap<'us', Micros>();
     const describeDisagreement = (world: WorldView): string => {
@@ -132,8 +137,8 @@ export const stableAgreementProperty: Property = {
 };
 
 /**
- * Tracks faults and crashes, and reports the first group of nodes that has not agreed on a leader
- * in time.
+ * Creates a checker that reports a violation when connected nodes take too long to agree on a
+ * leader after a fault.
  */
 export function createConvergenceChecker(
   run: CheckerRunInfo,
@@ -198,8 +203,8 @@ export function createConvergenceChecker(
 }
 
 /**
- * The time bound of B2 is the detection time, plus an OK timeout and a COORDINATOR timeout for each
- * crash during the election.
+ * Checks that nodes agree on a leader in time (B2). The limit is the failure detection time, plus
+ * one OK timeout and one COORDINATOR timeout per crash during the election.
  */
 export const timelyAgreementProperty: Property = {
   id: 'B2',
@@ -224,7 +229,10 @@ export const timelyAgreementProperty: Property = {
   },
 };
 
-/** True if all links within each group are up and all links between groups are down. */
+/**
+ * True if the network is split cleanly: every link within a partition is up, and every link between
+ * partitions is down.
+ */
 function isCleanPartition(world: WorldView): boolean {
   const groupOf = new Map<NodeId, number>();
   world.groups.forEach((group, i) => group.forEach((id) => groupOf.set(id, i)));
@@ -237,8 +245,8 @@ function isCleanPartition(world: WorldView): boolean {
 }
 
 /**
- * Property B5: each side of a partition follows its own highest node. Applies only during the first
- * clean partition of a run.
+ * Checks that each side of a partition follows its own highest node (B5). Applies only to a run's
+ * first partition, and only if no link crosses it.
  */
 export const partitionAgreementProperty: Property = {
   id: 'B5',
@@ -250,8 +258,8 @@ export const partitionAgreementProperty: Property = {
   start: (run) => {
     const partitions = createRewindableMap<'changes' | 'now', number>();
     const getSides = (world: WorldView): readonly (readonly NodeId[])[] => {
-      // In a later partition, nodes may still follow leaders from the earlier one, so B5 makes no
-      // guarantee.
+      // Check only the first partition. In a later one, nodes may still follow leaders elected
+      // during an earlier one.
       if (partitions.get('now') !== 1 || partitions.get('changes') !== 1) return [];
       return world.groups.map((group) => group.filter((id) => run.candidates.includes(id)));
     };

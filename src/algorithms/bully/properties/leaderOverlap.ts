@@ -34,7 +34,10 @@ interface Overlap {
 
 const NO_LEADERS: readonly ActiveLeader[] = [];
 
-/** Returns the leaders after applying the facts. The list normally has one entry. */
+/**
+ * Returns the updated list of nodes that believe they are the leader, given the step's events.
+ * There is normally one.
+ */
 function updateLeaders(
   leaders: readonly ActiveLeader[],
   facts: readonly Fact[],
@@ -51,7 +54,10 @@ function updateLeaders(
   return now;
 }
 
-/** Returns the two leaders that have overlapped the longest as of this step. */
+/**
+ * Returns the pair of nodes that have both been leader for the longest time, or null if there is no
+ * such pair.
+ */
 function findLongestOverlap(leaders: readonly ActiveLeader[], step: Step): Overlap | null {
   const { us, number } = step.event;
   const [first, second] = leaders.slice().sort((a, b) => a.since - b.since);
@@ -80,8 +86,8 @@ export const leaderOverlapProperty: Property = {
       see: (step, facts) => {
         tracker.see(step);
         const before = currentLeaders.get('leads') ?? NO_LEADERS;
-        // Use the leaders from before the step, because an overlap that ends in this step lasted
-        // until now.
+        // Use the leaders from before the step, so that a two-leader period that ends in this step
+        // is measured in full.
         const found = before.length < 2 ? null : findLongestOverlap(before, step);
         if (found !== null && found.us > (longest.get('overlap')?.us ?? 0)) {
           longest.set('overlap', found);

@@ -38,8 +38,8 @@ const ZERO_COUNTS: ElectionCounts = {
 };
 
 /**
- * `waiting`: before the crash. `counting`: after it. `over`: the count is complete or invalid, and
- * nothing more is checked.
+ * The progress of message counting: `waiting` for the leader to crash, `counting` after the crash,
+ * or `over` once the count is complete or invalid.
  */
 type Phase = 'waiting' | 'counting' | 'over';
 
@@ -88,7 +88,8 @@ function checkCounts(step: Step, count: ElectionCounts, run: CheckerRunInfo): Vi
 }
 
 /**
- * True if the facts include a restart, pause or link change, which the formulas do not allow for.
+ * True if a node restarted or paused, or a link changed. The message count formulas do not cover
+ * those events.
  */
 function invalidatesCount(facts: readonly Fact[]): boolean {
   return facts.some((fact) => ['up', 'paused', 'resumed', 'links'].includes(fact.fact));

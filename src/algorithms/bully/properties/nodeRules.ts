@@ -1,6 +1,6 @@
 /**
- * Property B4: the rules that every Bully node must follow under any fault. Each step is checked
- * against its states and messages, not against the rules that the handler reports.
+ * Checks the rules that every Bully node must follow under any fault (property B4). The check
+ * inspects states and messages, and does not trust the rule IDs that handlers report.
  */
 import type { BullyParams } from '../protocol/types';
 import type { Fact, NodeId, Step, Micros } from '../../../engine/protocol';
@@ -76,8 +76,8 @@ function checkFullTimeoutElapsed(
 }
 
 /**
- * Records when each node sent ELECTION. The record is unusable if the node's clock is set, and is
- * skipped at startup because a scenario may shorten the first timers.
+ * Records when each node sent ELECTION. Startup is skipped, because a scenario may shorten the
+ * first timers. Changing a node's clock invalidates its record.
  */
 function trackPendingElections(
   step: Step,
@@ -158,7 +158,10 @@ function checkRecipients(step: Step, { node }: BullyNodeTransition, rank: Rank):
   return null;
 }
 
-/** A node must respond to COORDINATOR from a lower node with an election, and never accept it. */
+/**
+ * A node that receives COORDINATOR from a node with a lower ID must start an election instead of
+ * accepting that node.
+ */
 function checkRejectsLowerCoordinator(
   step: Step,
   transition: BullyNodeTransition,

@@ -84,7 +84,7 @@ export function findHighestLiveNode(
   return best;
 }
 
-/** The time it takes to call `nodes` nodes in sequence if every call times out. */
+/** Returns how long it takes to call `nodes` nodes one after another if every call times out. */
 function getCallRoundUs({ okWaitUs }: AnyBullyParams, nodes: number): Micros {
   return nodes * okWaitUs;
 }
@@ -100,9 +100,9 @@ export function getMaxCrashDetectionUs(params: AnyBullyParams, nodes: number): M
 }
 
 /**
- * The longest time that the cluster may take to agree after the last fault, given `crashes` crashes
- * during the election. A Garcia-Molina election has four rounds of calls, and the coordinator's
- * next check may find that a node was left out.
+ * Returns the longest time the nodes may take to agree on a leader after the last fault. `crashes`
+ * is the number of crashes during the election. The Garcia-Molina bound allows for four rounds of
+ * calls, and for a missed node that the coordinator's next check finds.
  */
 export function getMaxConvergenceUs(
   params: AnyBullyParams,

@@ -1,6 +1,6 @@
 /**
- * The Bully election: a node sends ELECTION to all higher nodes and assumes that they have crashed
- * if none replies. Start reading at `startElection`.
+ * The Bully election: a node sends ELECTION to all nodes with a higher ID and assumes that they
+ * have crashed if none replies. Start reading at `startBullyElection`.
  */
 import type { NodeId } from '../../../engine/protocol';
 import { stopPinging, startPinging } from '../../shared/pingFailureDetector';
@@ -41,9 +41,9 @@ export function startElection(s: BullyState, why: string, ctx: BullyContext): vo
 }
 
 /**
- * True for one OK timeout after an announcement, when an incoming ELECTION was sent before that
- * announcement. Without this check, each such message would start another election, and the
- * measured message count at startup doubles with every added node.
+ * True if a leader was announced within the last OK timeout. An ELECTION that arrives in this
+ * window was sent before the announcement. Starting a new election for it would double the measured
+ * startup message count with every added node.
  */
 function wasLeaderJustAnnounced(s: BullyState, ctx: BullyContext): boolean {
   if (s.announcedUs === null) return false;
@@ -51,7 +51,7 @@ function wasLeaderJustAnnounced(s: BullyState, ctx: BullyContext): boolean {
   return sinceUs >= 0 && sinceUs <= ctx.params.okWaitUs; // The time since the announcement is negative if the clock was set back.
 }
 
-/** Handles ELECTION, with which a lower node asks whether any higher node is alive. */
+/** Handles ELECTION, which a node sends to ask whether any node with a higher ID is alive. */
 export function onElectionMessage(s: BullyState, _m: object, ctx: BullyMessageContext): void {
   const { leader, status, announcedUs } = s;
   const { incumbent } = ctx.params;
@@ -89,7 +89,7 @@ export function onOkMessage(s: BullyState, _m: object, ctx: BullyMessageContext)
  * Handles the OK timeout: no higher node replied, so this node assumes that they have all crashed.
  */
 export function onOkTimeout(s: BullyState, ctx: BullyContext): void {
-  // A timer that is fired manually can find the node in any status.
+  // The user can fire this timer manually, so the node may not be in an election.
   if (!ctx.when('WN1', s.status === 'electing', { status: s.status })) return;
   becomeLeader(s, 'silence', ctx);
 }
@@ -143,8 +143,8 @@ export function followLeader(s: BullyState, leader: NodeId, why: string, ctx: Bu
 }
 
 /**
- * Gives this election an attempt number for the UI. Bully has no terms, so the number is derived
- * from the node's index and its election count. It is unique across nodes and is never sent.
+ * Assigns this election a number for display, because Bully has no terms. The number is unique
+ * across nodes and is never sent in a message.
  */
 export function recordElectionAttempt(s: BullyState, ctx: BullyContext): void {
   ctx.attempt(s.bids * ctx.all.length + ctx.all.indexOf(ctx.self) + 1);

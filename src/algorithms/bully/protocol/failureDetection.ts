@@ -6,7 +6,9 @@ import { onPingDue } from '../../shared/pingFailureDetector';
 import { getHigherNodes, becomeLeader, recordElectionAttempt, startElection } from './election';
 import type { BullyContext, BullyState } from './types';
 
-/** Pings the leader and, if that starts the ping timeout, records its deadline. */
+/**
+ * Pings the leader. If the ping starts a new reply timeout, also records the timeout's deadline.
+ */
 export function onPingTimer(s: BullyState, ctx: BullyContext): void {
   const wasWaiting = s.awaitingPong;
   onPingDue(s, ctx);

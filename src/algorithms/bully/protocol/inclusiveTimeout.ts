@@ -19,7 +19,10 @@ export function startReplyTimeout<T extends string>(
   ctx.setTimer(timer, us);
 }
 
-/** False for a timer that is fired early by a command, or late after a pause. */
+/**
+ * True if the timer fires exactly at its deadline. False if a command fired it early or a pause
+ * delayed it.
+ */
 function isAtDeadline(
   { deadline }: ReplyDeadlineState,
   timer: string | undefined,
@@ -28,7 +31,7 @@ function isAtDeadline(
   return deadline !== null && deadline.timer === timer && deadline.localUs === localUs;
 }
 
-/** Wraps the timeout handler of a wait, so that it runs after the messages that arrive at the deadline. */
+/** Wraps a timeout handler so that messages arriving exactly at the deadline are handled first. */
 export function deferTimeoutAfterMessages<
   S extends ReplyDeadlineState,
   T extends string,

@@ -1,6 +1,6 @@
 /**
- * The message schemas of both Bully variants. Fields are listed in the order in which they are
- * hashed.
+ * Message schemas of both Bully variants. Field order matters, because messages are hashed field by
+ * field.
  */
 import type { ElectionMessages } from '../../../engine/protocol';
 
@@ -15,7 +15,10 @@ export const MESSAGE_SCHEMAS = {
   PONG: {},
 } as const;
 
-/** The fields of every call and reply. The sender is part of the message envelope. */
+/**
+ * The fields that every call and reply has. There is no sender field, because the simulator
+ * supplies the sender.
+ */
 const CALL_FIELDS = { call: 'int' } as const;
 
 export const GARCIA_MOLINA_MESSAGE_SCHEMAS = {

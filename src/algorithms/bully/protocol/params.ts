@@ -92,10 +92,7 @@ export function resolveParams(values: { readonly [name: string]: Json }): BullyP
   };
 }
 
-/**
- * The Garcia-Molina variant has only the timing parameters. The other options belong to the
- * textbook variant.
- */
+/** Parameters of the Garcia-Molina variant, which has timing settings only. */
 export const garciaMolinaParamSpecs: readonly ParamSpec[] = [
   createDurationParam(
     'okWaitMs',

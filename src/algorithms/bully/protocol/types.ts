@@ -18,14 +18,13 @@ export interface BullyState extends ReplyDeadlineState {
   /** The node's own ID is the only state that the algorithm needs on disk. */
   stable: { readonly id: NodeId };
   status: BullyElectionStatus;
-  /** The leader according to this node. Null exactly while the node is electing or waiting. */
+  /** The leader according to this node. Null during an election, and only then. */
   leader: NodeId | null;
   /** True while a follower is waiting for the leader to reply to a PING. */
   awaitingPong: boolean;
   /**
-   * The local time at which this node last sent or accepted COORDINATOR, or null if it has not
-   * since it started. An ELECTION that arrives within one OK timeout of this time belongs to the
-   * election that just ended.
+   * The local time at which this node last sent or accepted COORDINATOR, or null if it has done
+   * neither since starting. Used to recognize late ELECTION messages from a finished election.
    */
   announcedUs: Micros | null;
   /**
@@ -34,8 +33,8 @@ export interface BullyState extends ReplyDeadlineState {
    */
   waitingSinceUs: Micros;
   /**
-   * The number of elections that this node has started or won immediately since it started up. Used
-   * only to number attempts in the UI.
+   * The number of elections that this node has held since it started, including those it won at
+   * once. Used only to number elections in the UI.
    */
   bids: number;
 }
@@ -66,8 +65,8 @@ export interface BullyParams {
   /** How long a follower waits for a PONG. */
   readonly pingWaitUs: Micros;
   /**
-   * If true, a node wins without sending ELECTION when the suspected leader is the only higher
-   * node.
+   * If true, a node that suspects the leader takes over without sending ELECTION, provided that no
+   * other node has a higher ID.
    */
   readonly shortcut: boolean;
   /** Whether COORDINATOR is sent to the lower nodes or to all nodes. */
@@ -120,20 +119,20 @@ export interface GarciaMolinaState extends ReplyDeadlineState {
    */
   h: NodeId | null;
   /**
-   * The task assigned by the coordinator. Here it is the list of nodes that the coordinator
-   * believes are up.
+   * The task that the coordinator assigned to this node. In this simulation, the task is the list
+   * of nodes that the coordinator believes are up.
    */
   d: readonly NodeId[];
   /** The nodes that have acknowledged this candidate's Halt. */
   up: readonly NodeId[];
   stage: ElectionCallStage;
-  /** The nodes left to call in this stage. The first is the current callee. */
+  /** The queue of nodes still to be called. The first one is being called now. */
   calling: readonly NodeId[];
   /** The ID of the most recent call. A reply with a different ID is late. */
   call: number;
   /**
-   * The number of elections that this node has started since it started up. Used only to number
-   * attempts in the UI.
+   * The number of elections that this node has held since it started. Used only to number elections
+   * in the UI.
    */
   bids: number;
 }
@@ -145,9 +144,10 @@ export type ReadyCallMessage = GarciaMolinaMessages['Ready'];
 export type AreYouNormalReply = GarciaMolinaMessages['AreYouNormalReply'];
 
 /**
- * `callWait` is the call timeout. `pingWait` is the timeout for AreYouThere to the coordinator.
- * `silence` is the paper's timeout in NORMAL or REORGANIZATION, and `coordWait` its timeout in
- * ELECTION. `check` triggers the coordinator's periodic check.
+ * Timers of a Garcia-Molina node. `callWait` limits the wait for a reply to a call. `pingWait`
+ * limits the wait for the coordinator's reply to AreYouThere. `silence` detects an inactive
+ * coordinator. `coordWait` detects a stalled election. `check` starts the coordinator's periodic
+ * check.
  */
 export type GarciaMolinaTimer = 'callWait' | 'pingWait' | 'silence' | 'coordWait' | 'check';
 

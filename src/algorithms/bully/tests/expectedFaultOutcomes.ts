@@ -11,8 +11,8 @@ export const expected: readonly ExpectedFaultResults[] = [
   // A timeout counts as proof of a crash, so any fault that silences a live node causes split
   // brain.
   ['bully textbook', 'H, H, B, H, V, V, V, V, V, V, H, V, H, X'],
-  // Like the textbook variant, but a node takes over only after halting all others, and links
-  // neither duplicate nor reorder messages.
+  // Faults cause split brain as in the textbook variant, with two differences: a node halts all
+  // others before taking over, and links never duplicate or reorder messages.
   ['bully garcia-molina', 'H, H, H, H, V, H, V, V, V, V, H, V, H, X'],
 ];
 

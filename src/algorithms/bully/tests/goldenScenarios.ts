@@ -1,4 +1,7 @@
-/** Golden scenarios for both Bully variants: the shared fault scenarios and Bully-specific ones. */
+/**
+ * Scenarios for golden (recorded output) tests of both Bully variants. Includes the fault scenarios
+ * that all algorithms share.
+ */
 import { GOLDEN_COMMAND_SCENARIOS } from '../../../tests/golden/commandScenarios';
 import type { GoldenScenarioTemplate } from '../../../tests/golden/clusterScenarios';
 import { GOLDEN_CLUSTER_SCENARIOS } from '../../../tests/golden/clusterScenarios';

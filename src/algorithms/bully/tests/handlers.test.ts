@@ -169,7 +169,7 @@ describe('WN, CW: timeouts', () => {
     expect(effects.slice(0, 4)).toEqual([
       'CW1',
       'EL2',
-      'attempt 8', // The attempt number of node 3 of 5 in its second election is 1 * 5 + 3.
+      'attempt 8', // Elections are numbered as earlier elections * cluster size + node position, here 1 * 5 + 3.
       'becomes electing (noAnnouncement)',
     ]);
   });

@@ -17,7 +17,10 @@ const FAILOVER: readonly Command[] = [
   { atMs: 100, do: 'timeout', node: 'n1' },
 ];
 
-/** Runs six nodes with n6 as the initial leader. Every message takes 10 ms. */
+/**
+ * Runs a six-node cluster with n6 as the initial leader and a 10 ms message delay, and returns the
+ * run's summary.
+ */
 function runAndSummarize(params: NonNullable<Scenario['params']>, commands = FAILOVER): Summary {
   const scenario: Scenario = {
     v: 2,

@@ -25,7 +25,8 @@ function createClusterAfterLeaderCrash(n: number, params: Params = {}): TestClus
 }
 
 /**
- * Node k detects the crash first. Runs until all nodes agree, and stops well before the next ping.
+ * Runs an election that node k starts after detecting the leader's crash. Stops once all nodes
+ * agree, well before the next ping.
  */
 function runElection(n: number, k: number, params: Params = {}): TestClusterDriver {
   return createClusterAfterLeaderCrash(n, params).hup(`n${k}`).advance(400_000);
@@ -51,9 +52,9 @@ describe('O-B1, O-B2, O-B3: message counts of one election', () => {
     const cluster = runElection(n, k);
 
     expect(cluster.counts()).toEqual({
-      ELECTION: (m * (m + 1)) / 2, // The number of ELECTION messages is published result O-B1.
-      ...(m > 1 ? { OK: (m * (m - 1)) / 2 } : {}), // The number of OK messages is published result O-B2.
-      COORDINATOR: n - 2, // The number of COORDINATOR messages is published result O-B3.
+      ELECTION: (m * (m + 1)) / 2, // Expected number of ELECTION messages (see O-B1 in the published results).
+      ...(m > 1 ? { OK: (m * (m - 1)) / 2 } : {}), // Expected number of OK messages (see O-B2 in the published results).
+      COORDINATOR: n - 2, // Expected number of COORDINATOR messages (see O-B3 in the published results).
     });
     for (let i = 1; i < n; i++) {
       expect(cluster.kernel.view.node(`n${i}`).belief.leader).toBe(`n${n - 1}`);

@@ -26,7 +26,10 @@ driver.advance(3_000_000);
 driver.do({ do: 'restart', node: 'n3' });
 driver.advance(3_000_000);
 
-/** The first step in which the timer takes effect. At its deadline it is only deferred (DL1). */
+/**
+ * Returns the first step in which the node handles this timeout. Skips the step in which the
+ * timeout is only deferred behind simultaneous messages (rule DL1).
+ */
 function findTimeout(node: string, timer: string): Step | undefined {
   return driver.steps.find(
     (step) =>

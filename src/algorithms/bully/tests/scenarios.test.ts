@@ -111,7 +111,7 @@ describe('presets', () => {
     const run = startPresetRun('short-wait').to(555);
     expect(run.nodesInRole('leader')).toEqual(['n3']);
 
-    // The caption reads the current cluster state, so stop at its step.
+    // Stop at the step being tested, because its caption is built from the current cluster state.
     run.to(560);
     const late = run.steps.find(({ node, from, event, message }) => {
       return event.us === 560_000 && node === 'n3' && from === 'n4' && message?.type === 'OK';

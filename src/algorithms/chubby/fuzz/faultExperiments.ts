@@ -1,7 +1,7 @@
 /**
- * Fault experiments for Chubby: leases that outlast a promise, writes that outlast a lock, and long
- * outages. Wiped disks are omitted, because the restart wait hides their effect for one lease
- * period.
+ * Fault experiments for Chubby: a master lease that outlasts the replicas' promises, writes that
+ * arrive after the lock is lost, and long outages. Disk wipes are omitted, because a restarted
+ * replica waits one lease period before voting, which hides their effect.
  */
 import type { Command, Scenario } from '../../../scenario/types';
 import { violatesProperty, isLeaderless } from '../../../fuzz/coverage/finishedRunQueries';
@@ -10,7 +10,7 @@ import type { FaultExperiment } from '../../../fuzz/coverage/types';
 /** Properties that must hold under every fault. */
 const SAFETY_PROPERTIES = ['M1', 'C2', 'C3', 'C4', 'C5', 'C8'];
 
-/** Session timings at one tenth of the paper's values. */
+/** Session timeouts at one tenth of the values in the Chubby paper. */
 const FAST_PARAMS = {
   leaseMs: 600,
   renewEveryMs: 200,

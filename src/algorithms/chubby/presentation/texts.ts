@@ -1,6 +1,6 @@
 /**
- * English text for Chubby. Captions state what happened and why, and never claim more than the step
- * did.
+ * English UI text for Chubby. A caption must describe only what happened in its simulation step,
+ * and why.
  */
 export const englishTexts: { readonly [key: string]: string } = {
   toWin: 'A replica becomes the master once a majority has voted for it.',

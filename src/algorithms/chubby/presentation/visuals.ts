@@ -1,7 +1,7 @@
 /**
- * Chubby's presentation: the cell is drawn above its clients, a lease as two arcs (the grantor's
- * promise outside, the holder's view inside), and each client with a line to its master. Contains
- * only data and pure functions of state.
+ * Defines how Chubby is drawn, using only data and pure functions. Replicas appear above the
+ * clients, and each client has a line to its master. A lease is two countdown arcs: the outer one
+ * as the grantor sees it, the inner one as the holder sees it.
  */
 import type {
   AnyMessage,
@@ -122,8 +122,8 @@ function getReplicaDecorations(
   if (s.role !== 'master' || s.leaseEnd === null) {
     const { belief, clock } = world.node(node);
     const isBound = s.promiseUntil !== null && s.promiseUntil > clock.localUs;
-    // While the replica knows of no master, show the node it has promised. It cannot vote for
-    // another until the promise expires.
+    // If the replica knows of no master, show the node that it promised to support. The replica
+    // cannot vote for another node until that promise expires.
     return isBound && s.promisedTo !== null && belief.leader === null
       ? [{ kind: 'backs', node: s.promisedTo, label: 'mark.promised' }]
       : [];
@@ -169,8 +169,8 @@ function findMajorityPromiseEnd(
 }
 
 /**
- * While there is no leader, returns the previous master's lease if enough replicas are still bound
- * by it to block an election.
+ * Finds a former master's lease that still prevents an election, because too many replicas have
+ * promised not to vote until it expires.
  */
 function findBlockingLease(world: WorldView): BlockingLease | null {
   const live = world.candidates.filter((id) => world.node(id).up);
@@ -185,15 +185,16 @@ function findBlockingLease(world: WorldView): BlockingLease | null {
   if (last === undefined || bound.some(({ of }) => of !== last.of)) return null;
   const { of, id: clock, untilUs } = last;
   const { up, state } = world.node(of);
-  // The promises are votes for a current candidate, not a leftover lease.
+  // If the promised node is a running candidate, the promises are votes in its election and not an
+  // old lease.
   if (up && (state as ChubbyReplicaState).role === 'candidate') return null;
   const { leaseUs: wholeUs } = world.params as ChubbyParams;
   return { what: 'held.lease', of, until: { untilUs, clock }, wholeUs, label: 'mark.held' };
 }
 
 /**
- * Returns the restart wait that blocks an election, if so many replicas are waiting out possible
- * promises that the rest are not a majority.
+ * Explains the missing master when too few replicas can vote, because restarted replicas must first
+ * wait one lease period.
  */
 function findRestartWait({ candidates, node }: WorldView): LeaderlessExplanation | null {
   const live = candidates.filter((id) => node(id).up);
@@ -236,7 +237,10 @@ function getClientDecorations(
   return found;
 }
 
-/** True if the cell would reject this client's sequencer. */
+/**
+ * True if the master would reject this client's sequencer (its proof of holding the lock) as out of
+ * date.
+ */
 function isSequencerStale({ holds, session }: ChubbyClientState, world: WorldView): boolean {
   const master = findActiveMaster(world)?.leader;
   if (master === undefined) return false;
@@ -255,7 +259,7 @@ function findSessionLeaseEnd(
   return lease === undefined ? null : { untilUs: lease.endUs, clock: master };
 }
 
-// Builds one row of the node's variable list.
+// Builds one row of the list of state variables shown for a node.
 
 function one(name: string, value: Json, durable = false) {
   return { name, value, durable, help: `var.${name}` };

@@ -31,9 +31,9 @@ interface GenerationRange {
 }
 
 /**
- * Records a reply and describes any ordering conflict; returns '' if there is none. A reply is sent
- * only once a majority has the write, so replies of a later ballot are ordered after all replies of
- * an earlier ballot, regardless of send time.
+ * Records the lock generation in a reply, and returns a description if it is out of order, or ''
+ * otherwise. Replies are ordered by ballot rather than by send time, because a reply is sent only
+ * after a majority has stored the write.
  */
 function checkGenerationOrder(
   spans: RewindableValue<readonly GenerationRange[]>,
@@ -216,9 +216,9 @@ export const noLateWritesProperty: Property = {
         const { generation, session } = step.message as unknown as CallWithLockSequencer;
         const { generation: newest, holder } = transition.before.stable.database;
         if (generation >= newest || holder === null) return null;
-        // LOCK does not name a session, and is sent only once a majority has stored the grant. By
-        // then the session and its lock-delay may have ended, and the client may have opened a new
-        // session.
+        // The `LOCK` reply names no session and is sent only after a majority has stored the grant.
+        // By then the original session and its lock-delay may have ended, and the client may have a
+        // new session.
         mistaken.now ??= session !== sessionOf.get(generation);
         const why = `a write from ${step.from ?? 'a client'} arrived after the lock had been granted again`;
         return createViolation(step, why, [

@@ -122,7 +122,10 @@ export const noServiceAfterLeaseProperty: Property = {
     }),
 };
 
-/** Election deadline, in lease-plus-backoff periods. It allows for occasional split votes. */
+/**
+ * A master must be elected within this many periods, each one lease plus one backoff long. The
+ * limit allows for occasional split votes.
+ */
 const LEASES_TO_ELECT = 20;
 
 /** Explains why no master can be elected; returns '' if one can. */

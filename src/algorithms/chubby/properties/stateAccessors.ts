@@ -13,12 +13,18 @@ import type { FaultStats } from '../../../properties/types';
 import { findSentMessages, readNodeTransitionOfKind } from '../../../properties/stepAccessors';
 import type { SentMessageFinder, NodeTransition } from '../../../properties/stepAccessors';
 
-/** Returns null unless a replica took the step. */
+/**
+ * Returns the replica's state before and after the step, or null if the step did not run on a
+ * replica.
+ */
 export function getReplicaTransition(step: Step): NodeTransition<ChubbyReplicaState> | null {
   return readNodeTransitionOfKind<ChubbyReplicaState>(step, 'replica');
 }
 
-/** Returns null unless a client took the step. */
+/**
+ * Returns the client's state before and after the step, or null if the step did not run on a
+ * client.
+ */
 export function getClientTransition(step: Step): NodeTransition<ChubbyClientState> | null {
   return readNodeTransitionOfKind<ChubbyClientState>(step, 'client');
 }
@@ -38,7 +44,8 @@ export function hasValidLease({ role, leaseEnd }: ChubbyReplicaState, now: Micro
 }
 
 /**
- * True for a master that has committed its epoch. Checkers count it as a master from that point.
+ * True for a master whose new epoch number is stored on a majority. The property checkers count a
+ * node as master only from then on.
  */
 export function isActiveMaster({ role, stage }: ChubbyReplicaState): boolean {
   return role === 'master' && (stage === 'keepalives' || stage === 'open');
@@ -63,7 +70,7 @@ export function explainClockDriftViolation(
 export const DURABILITY_ASSUMPTION_TEXT =
   'No disk is wiped, so promised ballots and the database survive every crash.';
 
-/** Explains why persisted promises cannot be trusted in this run; returns '' if they can. */
+/** Returns an explanation if a disk was wiped in this run, and an empty string otherwise. */
 export function explainDiskWipeViolation({ wiped }: FaultStats): string {
   return wiped > 0 ? 'a disk was wiped, so a replica forgot its promises' : '';
 }

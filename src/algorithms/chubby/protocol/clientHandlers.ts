@@ -48,20 +48,26 @@ export function onMasterLookupTimeout(s: ChubbyClientState, ctx: ClientHandlerCo
 }
 
 /**
- * True for a reply to the current search, or a redirect from the presumed master. Acting on a stale or duplicate
- * reply would send a new request for each one, and the requests would multiply.
+ * True if the reply answers the current master lookup, or is a redirect from the presumed master.
+ * Stale and duplicate replies are ignored, because each would trigger another request.
  */
 function isRelevantReply(s: ChubbyClientState, m: MasterLookupReply, from: string): boolean {
   if (s.seeking) return m.number === s.number;
   return from === s.master && m.master !== from && (m.number ?? s.number) === s.number;
 }
 
-/** True for a redirect that names no master, or that follows another: replicas disagree, so retrying at once would loop. */
+/**
+ * True if the redirect names no master or directly follows another redirect. The replicas then
+ * disagree on the master, so an immediate retry would loop.
+ */
 function shouldBackOff(s: ChubbyClientState, m: MasterLookupReply): boolean {
   return !s.seeking && (m.master === null || s.redirects > 0);
 }
 
-/** One retry interval, doubled with each further redirect up to four intervals. */
+/**
+ * Returns the delay before the next master lookup. The delay starts at one retry interval and
+ * doubles with each redirect, up to four intervals.
+ */
 export function computeRedirectBackoff(
   { redirects }: ChubbyClientState,
   { retryUs }: ChubbyParams,
@@ -127,7 +133,10 @@ function sendKeepAlive(s: ChubbyClientState, ctx: ClientHandlerContext): void {
   ctx.send(s.master, { type: 'KEEPALIVE', session, epoch, number, acks });
 }
 
-/** When the request with this number was sent; null unless the client is still waiting for its reply. */
+/**
+ * Returns when the request with this number was sent, or null if the client is no longer waiting
+ * for its reply.
+ */
 function findSendTime(
   { awaited }: ChubbyClientState,
   number: number,
@@ -208,14 +217,17 @@ function extendLease(s: ChubbyClientState, leaseEnd: Micros, ctx: ClientMessageC
 }
 
 /**
- * True if the client may make calls: it is not in jeopardy, and its lease is valid by its own
- * clock.
+ * True if the client may send requests: its session is not in doubt ("jeopardy") and its lease is
+ * valid by its own clock.
  */
 function isSafe(s: ChubbyClientState, now: Micros): boolean {
   return s.status === 'safe' && isBeforeDeadline(now, s.leaseEnd);
 }
 
-/** When the local lease expires, the session is in jeopardy until a master extends it. */
+/**
+ * When the client's lease expires, its session is in doubt ("jeopardy") until a master extends the
+ * lease.
+ */
 export function onClientLeaseTimeout(s: ChubbyClientState, ctx: ClientHandlerContext): void {
   if (s.leaseEnd === null || !ctx.given('CS6', s.status === 'safe', { status: s.status })) return;
   if (!ctx.when('CS6', ctx.now >= s.leaseEnd, { now: ctx.now, leaseEnd: s.leaseEnd })) {
@@ -307,7 +319,10 @@ export function onLockReply(s: ChubbyClientState, m: LockReply, ctx: ClientMessa
   sendSetContents(s, ctx);
 }
 
-/** The primary writes its name to the file, with the sequencer as proof that it holds the lock. */
+/**
+ * The elected client (the primary) writes its name to the file. The request includes the lock's
+ * generation number as proof that the client holds the lock.
+ */
 function sendSetContents(s: ChubbyClientState, ctx: ClientHandlerContext): void {
   const { master, session, epoch, holds } = s;
   const canCall = master !== null && session !== null && holds !== null;

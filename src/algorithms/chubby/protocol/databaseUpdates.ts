@@ -26,7 +26,10 @@ import type {
   CallWithLockSequencer,
 } from './types';
 
-/** A new master first writes a new epoch on top of the newest database among its voters. */
+/**
+ * A new master starts from the newest database that any voter reported, and first writes a new
+ * epoch number to it.
+ */
 export function onMasterTakeover(s: ChubbyReplicaState, ctx: ReplicaHandlerContext): void {
   if (!ctx.when('TK1', s.stage === 'elected', { stage: s.stage })) return;
   const { version, database } = s.newest;
@@ -96,7 +99,10 @@ function endSession(
   persistAndReplicateDatabase(s, lost, answer, ctx);
 }
 
-/** True during the lock-delay that follows the expiry of the holder's session. */
+/**
+ * True while the lock cannot be granted because its holder's session expired recently (the
+ * lock-delay).
+ */
 export function isLockDelayActive(s: ChubbyReplicaState, now: number): boolean {
   return s.stable.database.delayed && isBeforeDeadline(now, s.freeAt);
 }

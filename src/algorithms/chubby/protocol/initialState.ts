@@ -1,6 +1,6 @@
 /**
- * Initializes a cell whose scenario names a master: every replica has promised that master in the
- * first ballot and has stored its epoch. Clients start normally.
+ * Sets up a run that starts with a master already elected. Every replica begins as if it had voted
+ * for that master in the first ballot and stored its epoch. Clients start normally.
  */
 import type { InitialState } from '../../../engine/protocol';
 import {

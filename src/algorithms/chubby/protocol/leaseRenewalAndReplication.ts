@@ -35,8 +35,9 @@ export function onLeaseRenewalDue(s: ChubbyReplicaState, ctx: ReplicaHandlerCont
 }
 
 /**
- * True unless the replica has an active promise to another node. A replica that saw a higher ballot
- * in a failed election still follows the master, but rejects its writes.
+ * True unless the replica has an unexpired promise to support another node. A replica that saw a
+ * higher ballot in a failed election still renews the master's lease, but rejects the master's
+ * writes.
  */
 function canFollow(s: ChubbyReplicaState, from: NodeId, now: number): boolean {
   return !hasPromisedAnotherNode(s, from, now);
@@ -67,7 +68,10 @@ export function onRenewLease(
   ctx.reply({ type: 'RENEW_ACK', ballot: m.ballot, round: m.round, version, promised });
 }
 
-/** Returns the renewal rounds with this acknowledgment added to its round. */
+/**
+ * Returns the list of lease renewal rounds, with this acknowledgment recorded in the round that it
+ * answers.
+ */
 function addRenewAck(
   s: ChubbyReplicaState,
   m: RenewLeaseAck,
@@ -163,9 +167,9 @@ function createWriteMessage(
 }
 
 /**
- * Persists a new database on the master, then replicates it. `answer` is sent once a majority has
- * stored it. Call this at most once per step, and last, because anything after it would wait for
- * the disk.
+ * Saves a new database on the master, replicates it, and sends `answer` once a majority has stored
+ * it. Call this at most once per step, as the last action, because later actions would wait for the
+ * disk write.
  */
 export function persistAndReplicateDatabase(
   s: ChubbyReplicaState,

@@ -60,7 +60,10 @@ export function onReplicaRestart(s: ChubbyReplicaState, ctx: ReplicaHandlerConte
   ctx.setTimer('wait', ctx.params.leaseUs);
 }
 
-/** Any promise made before the crash has now expired. */
+/**
+ * The restarted replica may vote again, because any promise that it made before the crash has now
+ * expired.
+ */
 export function onRestartWaitTimeout(s: ChubbyReplicaState, ctx: ReplicaHandlerContext): void {
   if (s.waitUntil === null) return;
   if (!ctx.when('ST3', ctx.now >= s.waitUntil, { now: ctx.now, waitUntil: s.waitUntil })) {
@@ -90,7 +93,7 @@ export function makeLeasePromise(
   ctx.setTimer('promise', ctx.params.leaseUs);
 }
 
-/** The promise has expired without a renewal. */
+/** Runs when the replica's promise to support one node expires without being renewed. */
 export function onPromiseTimeout(s: ChubbyReplicaState, ctx: ReplicaHandlerContext): void {
   const { role, promiseUntil } = s;
   if (promiseUntil === null || !ctx.given('PR1', role !== 'master', { role })) return;
@@ -114,7 +117,10 @@ export function onElectionBackoffTimeout(s: ChubbyReplicaState, ctx: ReplicaHand
   if (canVote(s, ctx.self, 'EL1', ctx)) startElection(s, ctx);
 }
 
-/** True unless the restart wait or a promise to another replica rules out a vote for this candidate. */
+/**
+ * True unless the replica is still waiting after a restart, or has promised to support a different
+ * node.
+ */
 function canVote(
   s: ChubbyReplicaState,
   candidate: NodeId,
@@ -238,7 +244,10 @@ export function onVote(s: ChubbyReplicaState, m: VoteMessage, ctx: ReplicaMessag
     becomeMaster(s, leaseEnd, ctx);
 }
 
-/** Returns the votes with a grant from this node, replacing any earlier refusal. */
+/**
+ * Returns the list of votes with this node recorded as voting yes, replacing any earlier no from
+ * it.
+ */
 function addGrantedVote(s: ChubbyReplicaState, from: NodeId): ChubbyReplicaState['votes'] {
   const others = s.votes.filter(({ node }) => node !== from);
   return [...others, { node: from, granted: true }];
@@ -323,15 +332,18 @@ export function clearMasterState(s: ChubbyReplicaState, ctx: ReplicaHandlerConte
 }
 
 /**
- * Resets the lease timer if it fired early. Stepping down is handled by the check before every
- * step.
+ * Sets the lease timer again if it fired early. If the lease has expired, `stepDownIfLeaseExpired`
+ * has already made the master step down.
  */
 export function onLeaseTimeout(s: ChubbyReplicaState, ctx: ReplicaHandlerContext): void {
   if (s.role !== 'master' || s.leaseEnd === null) return;
   ctx.setTimer('lease', s.leaseEnd - ctx.now);
 }
 
-/** Computes the end of the master lease, with the same drift margin that clients use. */
+/**
+ * Computes when the master's lease ends. The lease is shortened by a safety margin for clock drift,
+ * as client leases are.
+ */
 export function computeLeaseEnd(sentUs: Micros, params: ChubbyParams): Micros {
   return sentUs + applyDriftMargin(params.leaseUs, params);
 }

@@ -33,8 +33,8 @@ export function onWhoIsMaster(
   ctx.reply({ type: 'MASTER', master: s.master, number: m.number });
 }
 
-// Each of the following checks sends an error reply if the client's call fails it, and records its
-// result as a condition of the given rules.
+// Each check below sends an error reply if the client's request fails it. Each also records its
+// result, so that the UI can show why a pseudocode rule applied.
 
 /** Only the master serves calls. Any other replica redirects the caller. */
 export function requireMasterOrRedirect(
@@ -121,7 +121,10 @@ export function onKeepAlive(
   acceptKeepAlive(s, { client: ctx.from, ...m }, m.acks, ctx);
 }
 
-/** Validates a KeepAlive, then holds it or replies at once. */
+/**
+ * Validates a KeepAlive request, then either replies at once or delays the reply until the lease is
+ * about to expire.
+ */
 function acceptKeepAlive(
   s: ChubbyReplicaState,
   { client, session, epoch, number }: DeferredKeepAlive,
@@ -140,8 +143,8 @@ function acceptKeepAlive(
 }
 
 /**
- * True if a held KeepAlive needs a reply now, because the lease is about to expire or an event is
- * pending.
+ * True if the master must now answer the KeepAlive that it has been delaying: the lease is about to
+ * expire, or an event is waiting to be sent.
  */
 function isReplyDue(
   lease: SessionLease | undefined,
@@ -194,7 +197,10 @@ export function onKeepAliveHoldTimeout(
   else ctx.setTimer('hold', lease.fromUs + ctx.params.holdUs - ctx.now, key);
 }
 
-/** Queues an event for every session, and replies immediately to the KeepAlives that are held. */
+/**
+ * Queues an event for every session, and delivers it at once to clients that are waiting for a
+ * KeepAlive reply.
+ */
 export function notifyAllSessions(
   s: ChubbyReplicaState,
   event: string,
@@ -232,9 +238,9 @@ export function resumeServiceIfAllAcked(s: ChubbyReplicaState, ctx: ReplicaHandl
 }
 
 /**
- * True if the call may proceed: this replica is a master that serves all requests, the epoch is
- * current and the session is known. Otherwise any error reply is sent here. A call with a sequencer
- * needs no session check, because the sequencer is validated instead.
+ * True if this replica is a fully recovered master, the request's epoch is current and its session
+ * is known. Otherwise sends any error reply that is due. A request with a lock sequencer skips the
+ * session check, because the sequencer is validated instead.
  */
 export function admitClientCall(
   s: ChubbyReplicaState,

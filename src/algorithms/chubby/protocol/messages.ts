@@ -17,7 +17,10 @@ const DATABASE_FIELDS = {
 } as const;
 
 const CALL_FIELDS = { session: 'int', epoch: 'int' } as const;
-/** A call that carries the sequencer of the lock. */
+/**
+ * Fields of a client request that includes the lock's generation number as proof that the client
+ * holds the lock.
+ */
 const SEQUENCED_CALL_FIELDS = { ...CALL_FIELDS, generation: 'int' } as const;
 
 export const MESSAGES_TO_REPLICAS = {
@@ -53,10 +56,13 @@ export const INTER_REPLICA_MESSAGES = {
 } as const;
 
 export const MESSAGES_TO_CLIENTS = {
-  /** `number` echoes the request; null for a call on the lock or the file, which has none. */
+  /**
+   * `number` is the number of the request being answered. It is null for lock and file requests,
+   * which are not numbered.
+   */
   MASTER: { master: idOrNull, number: intOrNull },
   OPENED: { number: 'int', session: 'int', epoch: 'int', leaseLen: 'int' },
-  /** `held` is how long the master held the request, by its own clock. */
+  /** `held` is how long the master delayed this reply, measured on the master's clock. */
   KEEPALIVE_REPLY: {
     number: 'int',
     leaseLen: 'int',

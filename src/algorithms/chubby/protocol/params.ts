@@ -4,7 +4,7 @@ import type { ChubbyParams } from './types';
 
 /** Four hours: the longest duration that a scenario may specify. */
 const MAX_DURATION_MS = 14_400_000;
-/** Keeps a cell and its clients within fifty nodes. */
+/** Limits the clients so that replicas and clients together are at most fifty nodes. */
 const MAX_CLIENTS = 20;
 
 function createDurationParam(name: string, ms: number, source: string, min = 0.001): ParamSpec {
@@ -97,9 +97,9 @@ export function applyDriftMargin(us: Micros, { marginPpm }: ChubbyParams): Micro
 }
 
 /**
- * A KeepAlive is held for three quarters of the lease that remains after the drift margin is
- * deducted twice (from the hold time and from the new lease), so that the reply arrives before the
- * old lease expires.
+ * Computes how long the master delays a KeepAlive reply: three quarters of the lease, after
+ * subtracting the clock drift margin twice (for the delay and for the new lease). The reply then
+ * arrives before the old lease expires.
  */
 function computeHoldUs(sessionLeaseUs: Micros, marginPpm: number): Micros {
   return Math.floor(((sessionLeaseUs / MILLION) * (MILLION - 2 * marginPpm) * 3) / 4);
@@ -121,7 +121,7 @@ export function resolveParams(given: { readonly [name: string]: Json }): ChubbyP
     graceUs: us('graceMs'),
     lockDelayUs: us('lockDelayMs'),
     holdUs: computeHoldUs(sessionLeaseUs, marginPpm),
-    // 250 ms for the default 12 s lease.
+    // The client's retry interval, which is 250 ms with the default 12 s session lease.
     retryUs: Math.max(1000, Math.floor(sessionLeaseUs / 48)),
   };
 }

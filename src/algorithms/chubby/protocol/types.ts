@@ -37,23 +37,17 @@ export interface ChubbyDatabase {
    * next grant.
    */
   readonly delayed: boolean;
-  /**
-   * The file contents: the primary's name. `writtenBy` is the lock generation under which it was
-   * written.
-   */
+  /** The name of the elected client, as stored in the lock file. */
   readonly primary: NodeId | null;
   readonly writtenBy: number;
 }
 
 /** The state that a replica keeps on disk. */
 export interface DurableReplicaState {
-  /**
-   * The highest ballot in which the replica made a promise. `acceptedMaster` is the node it
-   * promised.
-   */
+  /** The highest ballot in which this replica has promised to support a node. */
   readonly promisedBallot: number;
   readonly acceptedMaster: NodeId | null;
-  /** The ballot in which the database was last written. `version` counts the writes. */
+  /** The ballot in which this replica's database was last written. */
   readonly acceptedBallot: number;
   readonly version: number;
   readonly database: ChubbyDatabase;
@@ -91,7 +85,8 @@ export interface SessionLease {
   /** True once the client has acknowledged the failover. */
   readonly acknowledged: boolean;
   /**
-   * The KeepAlive that the master is holding and the time the hold began, or null if there is none.
+   * The KeepAlive whose reply the master is delaying, and when the delay began. Null if there is
+   * none.
    */
   readonly kept: { readonly number: number; readonly sinceUs: Micros } | null;
   /** Events not yet sent to the client. */
@@ -138,16 +133,13 @@ export interface ChubbyReplicaState extends LayerState {
   waitUntil: Micros | null;
   /** The highest ballot that this replica has seen. */
   heard: number;
-  /**
-   * Candidate and master only: the replica's own ballot, the time it requested votes, and the votes
-   * received.
-   */
+  /** The ballot in which this replica requested votes. Used only by a candidate or master. */
   ballot: number;
   sentUs: Micros;
   votes: readonly RecordedVote[];
   /** The newest database among the votes received. */
   newest: DurableReplicaState;
-  /** Master only: the local time at which the lease ends, and the renewal rounds in progress. */
+  /** The local time at which this replica's master lease ends. Used only by the master. */
   leaseEnd: Micros | null;
   round: number;
   rounds: readonly LeaseRenewalRound[];
@@ -165,8 +157,8 @@ export interface ChubbyReplicaState extends LayerState {
 }
 
 /**
- * `outside`: the client has no session yet. `jeopardy`: the session lease has expired by the
- * client's clock.
+ * The state of a client's session. `outside` means that it has no session yet, and `jeopardy` means
+ * that the session lease has expired by the client's clock.
  */
 export type ClientSessionStatus = 'outside' | 'safe' | 'jeopardy' | 'expired';
 
@@ -185,21 +177,24 @@ export interface ChubbyClientState extends LayerState {
   status: ClientSessionStatus;
   session: number | null;
   epoch: number;
-  /** The replica that the client believes is the master. `asked` counts the lookups sent. */
+  /** The replica that the client believes is the master, or null if it knows of none. */
   master: NodeId | null;
   asked: number;
   seeking: boolean;
   /** The number of unanswered OPEN requests. */
   tries: number;
-  /** Redirects since a master last answered; the back-off grows with them. */
+  /**
+   * The number of redirects received since a master last answered. The retry delay grows with this
+   * count.
+   */
   redirects: number;
   /**
-   * The request number of the last OPEN or KEEPALIVE. WHO_IS_MASTER repeats it, so that replies to
-   * an earlier lookup do not match.
+   * The number of the last OPEN or KEEPALIVE request. Master lookups carry this number too, so that
+   * the client can ignore replies to earlier lookups.
    */
   number: number;
   awaited: PendingRequest | null;
-  /** Local times at which the session lease and the grace period end. */
+  /** The local time at which the client's session lease ends. */
   leaseEnd: Micros | null;
   graceEnd: Micros | null;
   /**
@@ -207,8 +202,8 @@ export interface ChubbyClientState extends LayerState {
    */
   holds: number | null;
   /**
-   * True just after a release. The client skips one attempt to acquire, so that others get a
-   * chance.
+   * True just after the client released the lock. The client then skips one attempt to acquire it,
+   * so that other clients get a chance.
    */
   resting: boolean;
   /** The cached name of the primary, or null if unknown. */
@@ -243,7 +238,10 @@ export type SetContentsReply = ClientMessages['CONTENTS_SET'];
 
 export type ChubbyMessages = ReplicaMessages & ClientMessages;
 
-/** `backoff` is the election timeout: the replica requests votes when it fires. */
+/**
+ * Names of a replica's timers. `backoff` is the election timeout: the replica requests votes when
+ * it fires.
+ */
 export type ReplicaTimerName =
   | 'backoff'
   | 'promise'
@@ -255,7 +253,7 @@ export type ReplicaTimerName =
   | 'session'
   | 'lockDelay';
 
-/** `seek` is the master lookup timer. */
+/** Names of a client's timers. `seek` is the timeout for finding the master. */
 export type ClientTimerName = 'seek' | 'clientLease' | 'grace';
 
 /** Resolved parameters, as handlers read them. Durations are microseconds on the local clock. */
@@ -264,15 +262,21 @@ export interface ChubbyParams {
   readonly leaseUs: Micros;
   readonly renewEveryUs: Micros;
   readonly backoffUs: readonly [Micros, Micros];
-  /** The drift margin by which a holder shortens its lease, in parts per million. */
+  /**
+   * A lease holder shortens its lease by this fraction to allow for clock drift, in parts per
+   * million.
+   */
   readonly marginPpm: number;
   readonly clients: number;
   readonly sessionLeaseUs: Micros;
   readonly graceUs: Micros;
   readonly lockDelayUs: Micros;
-  /** Derived: the longest time a KeepAlive is held, measured from the last extension. */
+  /**
+   * The longest time that the master delays a KeepAlive reply, counted from the last lease
+   * extension.
+   */
   readonly holdUs: Micros;
-  /** Derived: how long a client waits for a reply before it tries the next replica. */
+  /** How long a client waits for a reply before it tries the next replica. */
   readonly retryUs: Micros;
 }
 

@@ -2,7 +2,10 @@
 import { describe, expect, it } from 'vitest';
 import { runScenarioDocument } from './runScenario';
 
-/** The master restarts, so that the other replicas keep naming it while it redirects every call. */
+/**
+ * Runs a scenario in which the master restarts. The other replicas still name it as the master, but
+ * it redirects every request.
+ */
 function playMasterRestart(network: object) {
   const commands = [
     { atMs: 5000, do: 'crash', node: ['leader', 'c1'] },
@@ -10,7 +13,7 @@ function playMasterRestart(network: object) {
     { atMs: 5060, do: 'timeout', node: 'c2' },
   ];
   const run = runScenarioDocument({ v: 2, algorithm: 'chubby', nodes: 3, network, commands });
-  // Limited by events, so that a regression fails instead of running out of memory.
+  // Cap the number of events, so that a regression fails the test instead of running out of memory.
   while (run.view.us < 40e6 && run.view.events < 5000 && run.kernel.step());
   return run;
 }

@@ -8,8 +8,8 @@ import type {
 } from '../../../tests/fault-table/expectedResults';
 
 export const expected: readonly ExpectedFaultResults[] = [
-  // A leaseholder's belief depends on clock rates. A holder that enforces its own deadline is safe
-  // during partitions.
+  // One expected outcome per fault type. Clock drift can mislead a lease holder. A partition
+  // cannot, because the holder enforces its own deadline.
   ['chubby', 'H, H S, H, V, H, H, V ?, H ?, V ?, V, H, V, H, X'],
 ];
 

@@ -1,6 +1,6 @@
 /**
  * Checks Chubby against published results for leases, sessions, jeopardy and the grace period. Each
- * test is named after its oracle ID.
+ * test is named after the ID of the result that it checks.
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm } from '../index';
@@ -10,9 +10,7 @@ import type { ChubbyTestRun } from './runScenario';
 
 const defaults = Object.fromEntries(paramSpecs.map((spec) => [spec.name, spec.default]));
 
-/**
- * Runs a cell with the paper's timings, in which all replicas are down from 30 s until `untilMs`.
- */
+/** Runs Chubby with the paper's timings. All replicas are down from 30 s until `untilMs`. */
 function runOutage(untilMs: number, seed = '7'): ChubbyTestRun {
   const node = ['n1', 'n2', 'n3', 'n4', 'n5'];
   return runScenarioDocument({
@@ -102,7 +100,8 @@ describe('O-L2', () => {
       commands: [{ atMs: 20_000, do: 'crash', node: 'c1' }],
     }).to(110_000);
     const [lost = 0] = run.applied('LK6');
-    // The master still answers the KeepAlive it was holding, which extends the session once more.
+    // The master still answers the last KeepAlive that it received, which extends the session once
+    // more.
     expect(lost).toBeLessThanOrEqual(20_000 + 8100 + 12_000);
     const next = run.roles('c2').find(([, role]) => role === 'primary')?.[0] ?? 0;
     expect(next).toBeGreaterThanOrEqual(lost + 60_000);
@@ -112,7 +111,7 @@ describe('O-L2', () => {
 
 describe('O-L4', () => {
   it('O-L4: sessions stay safe if a master returns before the lease expires', () => {
-    // A restart takes a 3 s wait plus up to 1 s of backoff.
+    // After a restart, a replica waits 3 s plus up to 1 s of backoff before it starts an election.
     const run = runOutage(30_100);
     expect(getFirstElectionMs(run)).toBeLessThan(34_200);
     for (const client of ['c1', 'c2'])
@@ -135,7 +134,7 @@ describe('O-L4', () => {
         expect(r).toBeLessThanOrEqual(11_400);
         if (expectedStates[1] === 'expired') {
           expect(next?.[1]).toBe('expired');
-          // The session expires exactly 45 s after jeopardy begins.
+          // The session expires exactly 45 s (the grace period) after the client's lease runs out.
           expect(next?.[0]).toBeCloseTo(30_000 + r + 45_000, 2);
         } else {
           expect(['client', 'primary']).toContain(next?.[1]);

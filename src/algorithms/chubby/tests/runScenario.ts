@@ -15,7 +15,7 @@ export class ChubbyTestRun extends ServiceTestRun {
   }
 }
 
-/** Runs a scenario document after validating it as strictly as a share link. */
+/** Validates a scenario with the strict rules used for shared URLs, then runs it. */
 export function runScenarioDocument(
   document: unknown,
   algorithm: Algorithm = chubby,

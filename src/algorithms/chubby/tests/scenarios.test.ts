@@ -1,4 +1,4 @@
-/** Each Chubby scenario behaves as its `watch` text describes. */
+/** Tests that each built-in Chubby scenario behaves as its description says. */
 import { describe, expect, it } from 'vitest';
 import { algorithm } from '../index';
 import { runScenarioDocument } from './runScenario';
@@ -28,7 +28,10 @@ function countMaxConcurrentMasters({ facts }: ChubbyTestRun): number {
   return most;
 }
 
-/** Returns the times, in milliseconds, at which a write was rejected for a stale sequencer. */
+/**
+ * Returns the times, in milliseconds, at which a write was rejected because its sender no longer
+ * held the lock.
+ */
 function listRejectedWriteTimes({ steps }: ChubbyTestRun): readonly number[] {
   return steps.flatMap(({ event, effects }) =>
     effects.some(
@@ -67,7 +70,8 @@ describe('Chubby scenarios', () => {
     const [lost = 0] = run.applied('LK6');
     const after = findFirstRoleMs(run, 'c2', 'primary') ?? 0;
     expect(lost).toBeGreaterThan(2400);
-    // The master still answers the KeepAlive it was holding, which extends the session once more.
+    // The master still answers the last KeepAlive that it received, which extends the session once
+    // more.
     expect(lost).toBeLessThan(2000 + 810 + 1200);
     expect(after).toBeGreaterThanOrEqual(lost + 2000);
     expect(run.client('c2').holds).toBe(2);

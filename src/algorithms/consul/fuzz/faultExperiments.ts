@@ -111,8 +111,9 @@ const noMajority = defineExperiment({
 });
 
 /**
- * Renewals are blocked but queries are not. The session expires while the leader's slow clock still
- * shows it as valid, and a query reply reports that the lock is free.
+ * Builds a scenario in which the leader learns from a query reply that it has lost the lock. Its
+ * renewals are blocked, so its session expires while its slow clock still shows the session as
+ * valid.
  */
 export function createLockLossNotificationScenario(seed: string): Scenario {
   return createScenario(seed, 5000, [

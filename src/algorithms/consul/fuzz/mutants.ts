@@ -111,7 +111,10 @@ const trustsSessionForTwoTtls: LayerMutation = (part) =>
     return late(changed);
   }, part);
 
-/** Fewer seeds than usual, because trials with a Raft cluster and its clients are slow. */
+/**
+ * The number of random seeds to try per mutant. It is lower than usual, because simulating a Raft
+ * cluster and its clients is slow.
+ */
 export const seeds = 60;
 
 export const mutants: readonly Mutant[] = [

@@ -117,7 +117,8 @@ function findLockBlocker(world: WorldView): BlockingLease | null {
     const { holder: of, session } = key;
     const until = findServerSessionExpiry(session, world);
     const { up, state } = world.node(of);
-    // A live client that still uses this session holds the lock and is about to learn that.
+    // If a running client still uses this session, that client holds the lock and will soon be told
+    // so.
     if (until === null || (up && (state as ConsulClientState).session === session)) return null;
     const wholeUs = 2 * ttlUs;
     return { what: 'held.session', of, isOld: up, until, wholeUs, label: 'mark.held' };
@@ -175,7 +176,7 @@ function getServerDecorations(
   ];
 }
 
-// Builds one row of the node's variable list.
+// Builds one row of the list of state variables shown for a node.
 
 function describeVariable(name: string, value: Json, durable = false) {
   return { name, value, durable, help: `var.${name}` };

@@ -87,8 +87,8 @@ function findSplitBrainCause(faultStats: FaultStats, params: ConsulParams): stri
 }
 
 /**
- * Explains why a leader with `careful` off may learn too late that it lost the lock, or returns an
- * empty string.
+ * Explains why a leader that ignores failed session renewals (`careful` is off) may learn too late
+ * that it lost the lock. Returns '' if that cannot happen.
  */
 function findLateNotificationCause(
   { careful, lockDelayUs, replicas }: ConsulParams,
@@ -186,7 +186,10 @@ function findBrokenTimingAssumption(params: ConsulParams, faultStats: FaultStats
   return hasClockDrift ? 'clock rates differed by more than 10%' : '';
 }
 
-/** Election timeouts allowed for electing a Raft leader, with room for split votes. */
+/**
+ * The Raft servers must elect a leader within this many election timeouts. The limit allows for
+ * split votes.
+ */
 const TIMEOUTS_TO_ELECT = 50;
 
 export const eventualLeaderProperty: Property = createFailoverProperty<ConsulParams>({
@@ -199,7 +202,8 @@ export const eventualLeaderProperty: Property = createFailoverProperty<ConsulPar
   findAvailabilityProblem,
   findTimingProblem: findBrokenTimingAssumption,
   getTimeLimitUs: ({ ttlUs, lockDelayUs, retryUs, electionTimeoutUsMax }) => {
-    // Allow for the expiry of a failed client's session and of a session whose replies were lost.
+    // The failover deadline allows for two sessions to expire: that of a failed client, and one
+    // whose replies were lost.
     const failoverUs = 3 * (2 * ttlUs + lockDelayUs + retryUs);
     return failoverUs + TIMEOUTS_TO_ELECT * electionTimeoutUsMax;
   },

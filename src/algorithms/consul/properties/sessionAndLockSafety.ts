@@ -49,8 +49,8 @@ export const consistentDatabasesProperty: Property = {
 };
 
 /**
- * Tracks the local time at which a server made a decision. If the decision's effects waited for a
- * disk write, they appear in a later step, so that step's time is too late.
+ * Tracks the local time at which a server made a decision. A disk write can delay the decision's
+ * effects to a later step, so the time of that step cannot be used.
  */
 function createDecisionTimeTracker(): {
   readonly began: RewindableMap<NodeId, Micros>;
@@ -97,8 +97,8 @@ export const noEarlySessionExpiryProperty: Property = {
         const { timer } = step.event;
         const firedKey = timer?.name === 'session' ? timer.key : null;
         for (const { session } of before.timers.filter(({ ending }) => !ending)) {
-          // Check only a session that this timer expired: its invalidation is in the log or already
-          // applied.
+          // Skip the session unless this timer caused it to expire, meaning that its removal is in
+          // the log or already applied.
           if (firedKey !== String(session) || findSessionTimer(after, session)?.ending === false)
             continue;
           const waitedUs = now - (since.get(`${node} ${session}`) ?? now);
@@ -173,7 +173,10 @@ export const increasingFencingTokenProperty: Property = {
   source: 'consul agent/consul/state/kvs.go: kvsLockTxn',
   start: () => {
     const sessionOf = createRewindableMap<number, number>();
-    /** The newest token (`newest`) and the index at which its lock was acquired (`at`). */
+    /**
+     * Stores the newest fencing token under the key `newest`, and the index at which its lock was
+     * acquired under `at`.
+     */
     const tokens = createRewindableMap<string, number>();
     return createStatefulChecker([sessionOf, tokens], {
       see: (step) => {

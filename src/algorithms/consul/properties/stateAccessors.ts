@@ -13,12 +13,18 @@ import type { FaultStats } from '../../../properties/types';
 import { findSentMessages, readNodeTransitionOfKind } from '../../../properties/stepAccessors';
 import type { SentMessageFinder, NodeTransition } from '../../../properties/stepAccessors';
 
-/** Returns null unless the step ran on a server. */
+/**
+ * Returns the server's state before and after the step, or null if the step did not run on a
+ * server.
+ */
 export function getServerTransition(step: Step): NodeTransition<ConsulServerState> | null {
   return readNodeTransitionOfKind<ConsulServerState>(step, 'replica');
 }
 
-/** Returns null unless the step ran on a client. */
+/**
+ * Returns the client's state before and after the step, or null if the step did not run on a
+ * client.
+ */
 export function getClientTransition(step: Step): NodeTransition<ConsulClientState> | null {
   return readNodeTransitionOfKind<ConsulClientState>(step, 'candidate');
 }

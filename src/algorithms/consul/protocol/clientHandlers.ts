@@ -1,8 +1,8 @@
 /**
- * The Consul client, modeled on hashicorp/consul api/session.go and api/lock.go. It renews its
- * session at half the TTL, tries to acquire the lock, and waits for the lock to be freed and the
- * lock-delay to pass. The holder learns of a lost lock only through its blocking query. Failed
- * renewals stop it only if `careful` is on.
+ * The Consul client, modeled on hashicorp/consul api/session.go and api/lock.go. The client renews
+ * its session at half the TTL and competes for the lock, waiting for the lock to be freed and the
+ * lock-delay to pass. The holder learns of a lost lock through its blocking query. Failed renewals
+ * make it step down only if the `careful` parameter is on.
  */
 import type { NodeId, Micros } from '../../../engine/protocol';
 import type {
@@ -68,13 +68,16 @@ export function onRequestTimeout(s: ConsulClientState, ctx: ClientHandlerContext
   if (s.awaited !== null) retryOnNextServer(s, ctx);
 }
 
-/** A blocking query may have missed a change, so it is resent as a non-blocking query. */
+/**
+ * Resends the pending request to the next server. A blocking query is resent as a non-blocking
+ * query, because it may have missed a change.
+ */
 function retryOnNextServer(s: ConsulClientState, ctx: ClientHandlerContext): void {
   ctx.rule('CN1');
   if (s.awaited !== null) s.awaited = { ...s.awaited, index: 0 };
   connect(s, getNextServer(s, ctx), ctx);
-  // A leader's query stays open in the real client, and TCP retransmits it with backoff, so retry
-  // less often.
+  // A leader retries its query less often, because the real client keeps the query open and TCP
+  // retransmits it with backoff.
   const { answerUs, retryUs } = ctx.params;
   if (s.lockIndex !== null) ctx.setTimer('answer', Math.max(answerUs, retryUs));
 }
@@ -205,8 +208,9 @@ export function onSessionRenewReply(
 }
 
 /**
- * True if the client acts on a possibly expired session. A leader without `careful` does not,
- * because the library renews in the background and nothing checks the result.
+ * True if the client gives up a session that may have expired. A leader does so only if the
+ * `careful` parameter is on. Otherwise the library renews in the background and nothing checks the
+ * result.
  */
 function reactsToSessionLoss({ lockIndex }: ConsulClientState, ctx: ClientHandlerContext): boolean {
   return lockIndex === null || ctx.params.careful;
@@ -246,8 +250,8 @@ function abandonSession(
 }
 
 /**
- * Expiry itself is handled by `endSessionIfExpired`. If the timer was fired early, this sets it
- * again.
+ * Sets the session timer again in case it fired early. `endSessionIfExpired` handles the actual
+ * expiry.
  */
 export function onSessionEndTimer(s: ConsulClientState, ctx: ClientHandlerContext): void {
   if (s.sessionEnd !== null) ctx.setTimer('sessionEnd', s.sessionEnd - ctx.now);
@@ -268,8 +272,8 @@ function endSession(s: ConsulClientState, why: string, ctx: ClientHandlerContext
 }
 
 /**
- * Deleting the key resets the LockIndex, so the `delete` behavior uses the acquisition index as the
- * token instead.
+ * Returns the fencing token, which is normally the key's LockIndex. If an ended session deletes the
+ * key, the LockIndex resets, so the index at which the lock was acquired is used instead.
  */
 export function getFencingToken(
   m: { readonly lockIndex: number; readonly lockedAt: number },
@@ -295,8 +299,8 @@ export function onAcquireLockReply(
 }
 
 /**
- * Takes leadership and sends a blocking query on the lock. If the query gets no reply within its
- * wait time, the connection is dead, and TCP times it out later.
+ * Makes the client the leader and starts a blocking query that watches the lock. If the query gets
+ * no reply within its wait time, the connection is dead and TCP eventually times out.
  */
 function becomeLeader(
   s: ConsulClientState,
@@ -325,7 +329,8 @@ function clearLock(s: ConsulClientState, ctx: ClientHandlerContext): void {
 }
 
 /**
- * Returns false if the session was no longer being renewed, in which case a new one is requested.
+ * Gives up leadership. If the session was no longer being renewed, also requests a new session and
+ * returns false.
  */
 function stepDown(s: ConsulClientState, why: string, ctx: ClientHandlerContext): boolean {
   if (s.sessionEnd === null) {
@@ -340,7 +345,7 @@ function stepDown(s: ConsulClientState, why: string, ctx: ClientHandlerContext):
 
 /** The blocking query's connection has been silent for so long that TCP gives up. */
 export function onConnectionTimeout(s: ConsulClientState, ctx: ClientHandlerContext): void {
-  if (s.lockIndex === null) return; // The early return above covers a timer fired manually on a client that is not the leader.
+  if (s.lockIndex === null) return; // Only a leader reaches this line. The user can also fire this timer on other clients, which return early above.
   ctx.rule('LK8', { why: 'silent' });
   handleQueryFailure(s, ctx);
 }
@@ -380,8 +385,8 @@ export function onLockQueryReply(
     sendRequest(s, 'acquire', 0, ctx);
     return;
   }
-  // The lock is free but may be in a lock-delay. The server does not announce the end of that, so
-  // poll.
+  // The lock is free, but the server may still refuse it during the lock-delay. The client polls,
+  // because the server does not announce when the delay ends.
   ctx.rule('LK7');
   ctx.setTimer('retry', ctx.params.retryUs);
 }

@@ -7,7 +7,7 @@ import { createRaftEmbedding, findEmbeddedRaftLeader } from '../../raft/embedded
 import { getFencingToken } from './clientHandlers';
 import type { ConsulParams, ConsulDatabase, ConsulServerState } from './types';
 
-/** Locates the Raft layer within the server nodes. */
+/** Tells the shared Raft code which nodes run Raft: the Consul servers. */
 export const RAFT_EMBEDDING = createRaftEmbedding('replica');
 
 /**

@@ -1,4 +1,7 @@
-/** Schemas of the messages between Consul clients and servers, with fields in hash order. */
+/**
+ * Schemas of the messages between Consul clients and servers. Fields are listed in the order in
+ * which they are hashed.
+ */
 import type { ElectionMessages } from '../../../engine/protocol';
 import { idOrNull, intOrNull } from '../../../lib/nullableMessageFields';
 
@@ -13,8 +16,8 @@ export const SERVER_MESSAGE_SCHEMAS = {
   Acquire: SESSION_REQUEST_FIELDS,
   Release: SESSION_REQUEST_FIELDS,
   /**
-   * Answered when the key changes after `index`, or when `wait` elapses. Index 0 is answered
-   * immediately.
+   * The server answers a query when the key changes after `index`, or when `wait` elapses. A query
+   * with index 0 is answered immediately.
    */
   Query: { number: 'int', index: 'int', wait: 'int' },
 } as const;

@@ -163,10 +163,11 @@ export function resolveParams(rawParams: { readonly [name: string]: Json }): Con
     retryUs: us('retryMs'),
     // The query wait time and the TTL both default to 15 s in api/lock.go.
     waitUs: Math.max(1000, ttlUs),
-    // Five minutes with the default TTL: Go probes an idle connection every 30 s, and Linux gives
-    // up after nine probes.
+    // The TCP timeout is five minutes with the default TTL: Go probes an idle connection every 30
+    // s, and Linux gives up after nine probes.
     tcpUs: 20 * Math.max(1000, ttlUs),
-    // Half the minimum election timeout, so a new Raft leader may be available by the retry.
+    // The request timeout is half the minimum election timeout, so that a new Raft leader may be
+    // available when the client retries.
     answerUs: Math.max(1000, Math.floor(raft.electionTimeoutUsMin / 2)),
   };
 }

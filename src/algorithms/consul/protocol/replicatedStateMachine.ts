@@ -96,8 +96,8 @@ function applyRelease(database: ConsulDatabase, session: number): DatabaseComman
 }
 
 /**
- * If one of the sessions holds the lock, its `behavior` decides whether the lock is released or the
- * key is deleted.
+ * Removes the given sessions. If one of them holds the lock, that session's `behavior` decides
+ * whether the lock is released or the key is deleted.
  */
 function removeSessions(
   database: ConsulDatabase,

@@ -45,7 +45,7 @@ export interface ConsulDatabase {
   readonly index: number;
   readonly lastSession: number;
   readonly sessions: readonly ConsulSessionRecord[];
-  /** Null if the key does not exist. */
+  /** The key that serves as the lock, or null if the key does not exist. */
   readonly key: LockKeyEntry | null;
   /** The index at which the key was last changed or deleted. */
   readonly modifyIndex: number;
@@ -103,17 +103,19 @@ export interface ConsulServerState extends LayerState {
   role: RaftServerRole;
   leader: NodeId | null;
   term: number;
-  /** The number of log entries applied, and the term of the last one. */
+  /** The number of Raft log entries that this server has applied. */
   applied: number;
   appliedTerm: number;
   /**
-   * Raft leader: true once it has applied all entries from earlier terms and may serve requests.
+   * True once the Raft leader has applied all entries from earlier terms and may serve requests.
    */
   ready: boolean;
   database: ConsulDatabase;
-  /** Raft leader: requests whose commands are waiting to be committed. */
+  /** Client requests that the Raft leader has logged but not yet committed. */
   waiting: readonly UncommittedRequest[];
-  /** Raft leader: when each session expires unless it is renewed. Empty on other servers. */
+  /**
+   * When each session expires unless it is renewed. Empty on servers other than the Raft leader.
+   */
   timers: readonly SessionExpiryTimer[];
   blocked: readonly BlockingQuery[];
   /** The end of the lock-delay on the local clock, or null if there is none. */
@@ -124,9 +126,9 @@ export interface ConsulServerState extends LayerState {
 export type ConsulClientRole = 'outside' | 'standby' | 'leader';
 
 /**
- * An unanswered request. The kind `why` is a query sent after a denied Acquire or a Release, which
- * does not lead to an immediate Acquire. `index` is the index a query blocks on, or 0 for a
- * non-blocking query.
+ * A client request that has no reply yet. A request of kind `why` reads the lock after a denied
+ * Acquire or a Release, without trying to acquire it at once. `index` is the index that a blocking
+ * query waits on, or 0 for a non-blocking query.
  */
 export interface PendingRequest {
   readonly number: number;
@@ -145,13 +147,13 @@ export interface ConsulClientState extends LayerState {
   awaited: PendingRequest | null;
   session: number | null;
   /**
-   * Local time until which the session can be trusted, counted from when the request was sent. Null
-   * with a session means that the library has stopped renewing while the client keeps leading.
+   * The local time until which the client can trust its session, counted from when the request was
+   * sent. Null if there is no session, or if a leader has stopped renewing its session.
    */
   sessionEnd: Micros | null;
   /** The unanswered renewal, or null if there is none. */
   renewal: { readonly number: number; readonly sentUs: Micros } | null;
-  /** The LockIndex and fencing token of the held lock, or null if the client does not hold it. */
+  /** The LockIndex of the lock that this client holds, or null if it does not hold the lock. */
   lockIndex: number | null;
   token: number | null;
 }
@@ -171,7 +173,10 @@ export type NotLeaderReply = ClientMessages['NotLeader'];
 
 export type ConsulMessages = ServerMessages & ClientMessages;
 
-/** `session` expires a session, and `block` times out a blocking query. Both timers are keyed. */
+/**
+ * Names of a server's timers. There is one `session` timer per session, which expires it, and one
+ * `block` timer per blocking query, which times it out.
+ */
 export type ServerTimerName = 'session' | 'block';
 
 /**
@@ -195,11 +200,11 @@ export interface ConsulParams extends RaftParams {
   readonly careful: boolean;
   /** How long a client waits to check the lock again after it was denied. */
   readonly retryUs: Micros;
-  /** Derived: the maximum wait time of a blocking query. */
+  /** The maximum time that a blocking query waits for a change. */
   readonly waitUs: Micros;
-  /** Derived: how long TCP keeps a connection open after a reply is overdue. */
+  /** How long TCP keeps a connection open after a reply is overdue. */
   readonly tcpUs: Micros;
-  /** Derived: how long a client waits for a reply before it tries another server. */
+  /** How long a client waits for a reply before it tries another server. */
   readonly answerUs: Micros;
 }
 

@@ -8,7 +8,8 @@ import type {
 } from '../../../tests/fault-table/expectedResults';
 
 export const expected: readonly ExpectedFaultResults[] = [
-  // The service decides who leads, but what its clients believe depends on clocks and pauses.
+  // One expected outcome per fault type. Consul decides who leads, but clock errors and pauses can
+  // make a client wrongly believe that it leads.
   ['consul', 'H, H, H, H, H, H, H ?, H ?, H ?, V, H, V, H, X'],
 ];
 

@@ -1,6 +1,6 @@
 /**
- * Checks Consul sessions and locks against published results and test cases. Each test is named by
- * its oracle ID.
+ * Checks Consul sessions and locks against published results and test cases. Each test is named
+ * after the ID of the result that it checks.
  */
 import { describe, expect, it } from 'vitest';
 import { EMPTY_DATABASE, applyDatabaseCommand } from '../protocol/replicatedStateMachine';

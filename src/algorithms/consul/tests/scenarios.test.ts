@@ -1,4 +1,4 @@
-/** Checks that each Consul preset behaves as its `watch` text describes. */
+/** Tests that each built-in Consul scenario behaves as its description says. */
 import { describe, expect, it } from 'vitest';
 import { countMaxConcurrentLeaders } from '../../shared/testing/serviceTestRun';
 import { algorithm } from '../index';

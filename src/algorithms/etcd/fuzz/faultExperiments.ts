@@ -41,8 +41,8 @@ function defineExperiment(
 }
 
 /**
- * A client notices lease expiry up to a second late, so only a split brain clearly longer than that
- * counts.
+ * True if two clients both act as leader for well over a second. Shorter overlaps are ignored,
+ * because a client notices lease expiry up to a second late.
  */
 function hasProlongedSplitBrain({ facts, kernel }: PropertyCheckedRun): boolean {
   const believers = new SelfDeclaredLeaderTracker();
@@ -111,7 +111,7 @@ const skipsKeyCheck = defineExperiment({
       ],
       { careful: false, checkKey: !isFaulty },
     ),
-    // A constant delay puts n1 first in the queue and n2 second.
+    // With a constant network delay, n1 is always first in the election queue and n2 second.
     network: { delayMs: 10 },
   }),
   showsEffect: (run) => violatesProperty(run, 'K5'),
@@ -172,7 +172,10 @@ export function createCrashDuringElectionScenario(seed: string): Scenario {
   };
 }
 
-/** A leader with a slow clock is paused until its lease expires, then sends Proclaim. */
+/**
+ * Builds a scenario in which a leader with a slow clock is paused until its lease expires, and then
+ * tries to write (Proclaim).
+ */
 export function createLateProclaimScenario(seed: string): Scenario {
   return createScenario(seed, 11_000, [
     { atMs: 3000, do: 'clock', node: ['n1', 'n2', 'n3'], ppm: -500_000 },

@@ -68,8 +68,8 @@ function onApply(
 }
 
 /**
- * Expires leases only a third of the TTL early. If no leader could ever be elected, runs would
- * merely stall and take long.
+ * Injected bug: leases expire a third of the TTL early. Much shorter leases would prevent any
+ * election, and runs would only stall.
  */
 const expiresLeasesEarly = wrapTimerHandler('expiry', (handle) => (state, ctx, key) => {
   const { ttlUs } = ctx.params as EtcdParams;
@@ -121,8 +121,8 @@ const leadsWithoutRange = wrapMessageHandler('Deleted', (handle) => (state, m, c
 });
 
 /**
- * Makes clients write on every Leader message, because guarded writes are otherwise rarely
- * exercised.
+ * Makes clients write whenever they receive a `Leader` message. Otherwise the writes that require
+ * leadership are rarely tested.
  */
 const proclaimsOnEveryNotification: LayerMutation = (part) =>
   wrapMessageHandler('Leader', (handle) => (state, m, ctx) => {
@@ -150,7 +150,10 @@ const leadsWhileResigning: LayerMutation = (part) =>
 
 const ignoresLeaseExpiry = wrapTimerHandler('leaseEnd', () => () => undefined);
 
-/** Fewer seeds than usual, because trials with a Raft cluster and its clients are slow. */
+/**
+ * The number of random seeds to try per mutant. It is lower than usual, because simulating a Raft
+ * cluster and its clients is slow.
+ */
 export const seeds = 60;
 
 export const mutants: readonly Mutant[] = [

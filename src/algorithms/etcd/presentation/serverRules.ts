@@ -101,7 +101,8 @@ export const etcdServerRuleTable = {
     if: 'any client is watching the key',
     do: 'send Deleted to each watcher',
     caption: 'A watched key has been deleted, so {{node}} notifies {{woken}}.',
-    // One step can apply several entries, and each can notify a watcher.
+    // One simulation step can apply several log entries, and each entry can notify a client that
+    // watches a key.
     getValues: ({ step }) => {
       const woken = step.effects.flatMap((effect) =>
         effect.do === 'send' && effect.message.type === 'Deleted' ? [effect.to] : [],

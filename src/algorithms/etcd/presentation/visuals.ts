@@ -1,7 +1,7 @@
 /**
- * Presentation of etcd: servers above, candidates below with a line to their server, each lease as
- * two arcs, and the queue of keys. Raft supplies its own decorations. Contains only data and pure
- * functions.
+ * Defines how etcd is drawn, using only data and pure functions. Servers appear above the
+ * candidates, each candidate has a line to its server, and each lease is two countdown arcs. The
+ * queue of election keys is also shown. Raft draws its own details.
  */
 import type {
   AnyMessage,
@@ -194,7 +194,7 @@ function getClientDecorations(
   return decorations;
 }
 
-// Builds one row of the node's variable list.
+// Builds one row of the list of state variables shown for a node.
 
 function describeVariable(name: string, value: Json, durable = false) {
   return { name, value, durable, help: `var.${name}` };

@@ -162,8 +162,8 @@ export const stepsDownOnSessionEndProperty: Property = {
 };
 
 /**
- * Describes the clock or pause assumption of leases that failed, or returns an empty string if all
- * held.
+ * Leases assume accurate clocks and no long pauses. Returns a description of the assumption that
+ * this run broke, or '' if it broke none.
  */
 function findBrokenClockAssumption(faultStats: FaultStats): string {
   if (faultStats.jumpUsMax > 0) return 'a clock jumped';
@@ -269,7 +269,10 @@ function findBrokenTimingAssumption(params: EtcdParams, faultStats: FaultStats):
   return hasClockDrift ? 'clock rates differed by more than 10%' : '';
 }
 
-/** Election timeouts allowed for electing a Raft leader, with room for split votes. */
+/**
+ * The Raft servers must elect a leader within this many election timeouts. The limit allows for
+ * split votes.
+ */
 const TIMEOUTS_TO_ELECT = 50;
 
 export const eventualLeaderProperty: Property = createFailoverProperty<EtcdParams>({
@@ -282,7 +285,8 @@ export const eventualLeaderProperty: Property = createFailoverProperty<EtcdParam
   findAvailabilityProblem,
   findTimingProblem: findBrokenTimingAssumption,
   getTimeLimitUs: ({ ttlUs, ttlLeastUs, checkUs, electionTimeoutUsMax }) => {
-    // Allow for the expiry of a failed client's lease and of a lease whose replies were lost.
+    // The failover deadline allows for two leases to expire: that of a failed client, and one whose
+    // replies were lost.
     const leasesUs = 3 * (Math.max(ttlUs, ttlLeastUs) + checkUs);
     return leasesUs + TIMEOUTS_TO_ELECT * electionTimeoutUsMax;
   },

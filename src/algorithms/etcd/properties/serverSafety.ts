@@ -108,8 +108,8 @@ export const noEarlyLeaseExpiryProperty: Property = {
       for (const { lease } of after.database.leases) {
         const isGranted = !known.some((one) => one.lease === lease);
         if (!isNew && !isGranted) continue;
-        // If the step waited for a disk write, the lease counts from the earlier time of the
-        // decision.
+        // Count the lease from when the server decided to renew it. That is earlier than now if the
+        // step waited for a disk write.
         const decided = after.expiries.find((one) => one.lease === lease)?.fromUs ?? now;
         const isLate = step.event.kind === 'written';
         renewed.set(`${node} ${lease}`, isLate ? Math.min(decided, now) : now);
@@ -129,8 +129,8 @@ export const noEarlyLeaseExpiryProperty: Property = {
           const held = [...before.database.leases, ...after.database.leases];
           const ttlUs = held.find((one) => one.lease === lease)?.ttlUs ?? 0;
           const fromUs = renewed.get(`${node} ${lease}`);
-          // Skip a lease whose revocation was proposed earlier and is merely still the last log
-          // entry.
+          // Skip the lease if an earlier step already proposed revoking it. That proposal may still
+          // be the last log entry.
           const isOpen = before.expiries.find((one) => one.lease === lease)?.revoking === false;
           if (!isOpen || fromUs === undefined || now - fromUs >= ttlUs) continue;
           const why = `${node} revoked lease ${lease} only ${(now - fromUs) / 1000} ms after renewing it for ${ttlUs / 1000} ms`;

@@ -14,12 +14,18 @@ import type { FaultStats } from '../../../properties/types';
 import { findSentMessages, readNodeTransitionOfKind } from '../../../properties/stepAccessors';
 import type { SentMessageFinder, NodeTransition } from '../../../properties/stepAccessors';
 
-/** Returns null unless the step ran on a server. */
+/**
+ * Returns the server's state before and after the step, or null if the step did not run on a
+ * server.
+ */
 export function getServerTransition(step: Step): NodeTransition<EtcdServerState> | null {
   return readNodeTransitionOfKind<EtcdServerState>(step, 'replica');
 }
 
-/** Returns null unless the step ran on a client. */
+/**
+ * Returns the client's state before and after the step, or null if the step did not run on a
+ * client.
+ */
 export function getClientTransition(step: Step): NodeTransition<EtcdClientState> | null {
   return readNodeTransitionOfKind<EtcdClientState>(step, 'candidate');
 }

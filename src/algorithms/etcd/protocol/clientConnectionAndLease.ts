@@ -132,8 +132,8 @@ function sendKeepAlive(s: EtcdClientState, ctx: ClientHandlerContext): void {
   s.isRenewing = true;
   ctx.setTimer('renew', KEEP_ALIVE_RETRY_US);
   const waits = s.before?.rev ?? null;
-  // Omit the known leader while a request is pending, because the request already triggers a leader
-  // update.
+  // Do not report the known leader while a request is pending, because the server already sends the
+  // current leader in response to that request.
   const seen = s.awaited === null ? (s.observed?.rev ?? 0) : null;
   sendToServer(s, { type: 'LeaseKeepAlive', lease: s.lease, waits, seen }, ctx);
 }

@@ -76,7 +76,8 @@ function stopRenewing(s: EtcdClientState, ctx: ClientHandlerContext): void {
 }
 
 /**
- * The library stops renewing and closes `Done()`. The application reacts only if `careful` is on.
+ * Ends the session as the Go library does: it stops renewing the lease and closes the `Done()`
+ * channel. The application notices only if the `careful` parameter is on.
  */
 export function markSessionDone(s: EtcdClientState, why: string, ctx: ClientHandlerContext): void {
   if (ctx.when('DO1', ctx.params.careful)) {

@@ -7,7 +7,7 @@ import { createRaftEmbedding, findEmbeddedRaftLeader } from '../../raft/embedded
 import { getElectionQueueHead } from './replicatedStateMachine';
 import type { EtcdDatabase, EtcdServerState } from './types';
 
-/** Locates the Raft layer within the server nodes. */
+/** Tells the shared Raft code which nodes run Raft: the etcd servers. */
 export const RAFT_EMBEDDING = createRaftEmbedding('replica');
 
 /**

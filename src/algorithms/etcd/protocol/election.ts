@@ -38,7 +38,10 @@ function campaign(s: EtcdClientState, ctx: ClientHandlerContext): void {
   sendToServer(s, { type: 'Campaign', number, lease: s.lease, value: s.wanted }, ctx);
 }
 
-/** The reply reports the client's new or existing key, or revision 0 if the lease is gone. */
+/**
+ * Handles the reply to `Campaign`, which gives the revision of the client's election key. Revision
+ * 0 means that the client's lease no longer exists.
+ */
 export function onCampaignReply(
   s: EtcdClientState,
   m: CampaignReply,
@@ -79,7 +82,8 @@ export function onRangeReply(s: EtcdClientState, m: RangeReply, ctx: ClientMessa
     sendToServer(s, { type: 'Watch', rev: before }, ctx);
     return;
   }
-  // The library's Mutex checks that its own key still exists, but its Election does not.
+  // etcd's `Mutex` API checks that the client's own key still exists, but its `Election` API does
+  // not. The `checkKey` parameter turns that check on.
   if (ctx.given('EL5', ctx.params.checkKey) && ctx.when('EL5', !mine)) {
     endSession(s, 'keyGone', ctx);
     return;
@@ -104,8 +108,8 @@ export function onWatchedKeyDeleted(
 }
 
 /**
- * Records the leader that the server reports (Observe). A client that is leading does not act on
- * the report.
+ * Records the leader that the server reports through etcd's Observe API. A client that believes it
+ * is the leader does not step down because of this report.
  */
 export function onLeaderNotification(
   s: EtcdClientState,
@@ -116,7 +120,8 @@ export function onLeaderNotification(
   ctx.rule('OB2');
   s.observed = m.owner === null ? null : { rev: m.rev, owner: m.owner, value: m.value };
   if (s.role === 'leader') return;
-  // The client's own key may be first before its Range request has confirmed that.
+  // The server may name this client as the leader before the client's own Range request has
+  // confirmed it.
   const isOther = m.owner !== null && m.owner !== ctx.self;
   ctx.believes(isOther ? m.owner : null, isOther ? m.rev : null);
 }
@@ -173,8 +178,8 @@ export function onProclaimReply(
   }
   s.value = s.wanted ?? s.value;
   s.wanted = null;
-  // A Deleted notification would have been ignored while Proclaim was pending, so query the queue
-  // again.
+  // Read the election queue again, because the client ignores key deletion notifications while a
+  // Proclaim request is pending.
   if (s.role !== 'leader') queryPredecessor(s, ctx);
 }
 

@@ -1,4 +1,7 @@
-/** Schemas of the messages between etcd clients and servers, with fields in hash order. */
+/**
+ * Schemas of the messages between etcd clients and servers. Fields are listed in the order in which
+ * they are hashed.
+ */
 import type { ElectionMessages } from '../../../engine/protocol';
 import { idOrNull, intOrNull } from '../../../lib/nullableMessageFields';
 
@@ -10,8 +13,9 @@ const GUARDED_REPLY_FIELDS = { number: 'int', done: 'bool', rev: 'int' } as cons
 export const SERVER_MESSAGE_SCHEMAS = {
   LeaseGrant: { number: 'int', ttl: 'int' },
   /**
-   * A keep-alive also renews the client's watches. `waits` is the watched key's create revision, if
-   * any. `seen` is the known leader's create revision: 0 for no leader, null if not reported.
+   * Renews a lease and the client's watches. `waits` is the create revision of the key that the
+   * client watches, if any. `seen` is the create revision of the leader's key as the client knows
+   * it: 0 for no leader, or null if not reported.
    */
   LeaseKeepAlive: { lease: 'int', waits: intOrNull, seen: intOrNull },
   LeaseRevoke: { number: 'int', lease: 'int' },
@@ -33,8 +37,8 @@ export const CLIENT_MESSAGE_SCHEMAS = {
   /** `rev` is 0 if the lease no longer exists. `value` is the key's current value. */
   CampaignReply: { number: 'int', rev: 'int', value: 'text' },
   /**
-   * `before` is the preceding key's create revision, or 0 if none. `mine` is true if the client's
-   * own key exists.
+   * `before` is the create revision of the key ahead of the client's in the election queue, or 0 if
+   * there is none. `mine` is true if the client's own key exists.
    */
   RangeReply: { number: 'int', before: 'int', owner: idOrNull, mine: 'bool' },
   ProclaimReply: GUARDED_REPLY_FIELDS,

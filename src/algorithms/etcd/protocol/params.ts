@@ -139,7 +139,10 @@ export function createServerNodes(rawParams: {
 
 const SECOND_US = 1_000_000;
 
-/** Returns 1.5 minimum election timeouts, rounded up because lease TTLs are whole seconds. */
+/**
+ * Returns the shortest allowed lease TTL: 1.5 times the minimum election timeout, rounded up to
+ * whole seconds.
+ */
 function getMinTtlUs(electionTimeoutUsMin: Micros): Micros {
   return Math.ceil((electionTimeoutUsMin * 3) / 2 / SECOND_US) * SECOND_US;
 }
@@ -166,7 +169,8 @@ export function resolveParams(rawParams: { readonly [name: string]: Json }): Etc
     wallClock: rawParams['wallClock'] === true,
     ttlLeastUs,
     checkUs: SECOND_US / 2,
-    // Half the minimum election timeout, so a new Raft leader may be available by the retry.
+    // The request timeout is half the minimum election timeout, so that a new Raft leader may be
+    // available when the client retries.
     answerUs: Math.max(1000, Math.floor(raft.electionTimeoutUsMin / 2)),
   };
 }

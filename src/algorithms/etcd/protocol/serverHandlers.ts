@@ -1,7 +1,7 @@
 /**
- * The etcd server. It builds the database from the Raft log, and the Raft leader acts as the
- * primary lessor. Based on etcd-io/etcd server/lease/lessor.go (leases, expiry, promotion) and
- * server/etcdserver (proposals).
+ * The etcd server. It builds the database from the Raft log, and the Raft leader also renews and
+ * expires leases (as etcd's "primary lessor"). Based on etcd-io/etcd server/lease/lessor.go
+ * (leases, expiry, promotion) and server/etcdserver (proposals).
  */
 import type { Micros } from '../../../engine/protocol';
 import {
@@ -37,7 +37,7 @@ export function createServerStartHandler(call: 'start' | 'restart') {
   };
 }
 
-/** Promotes or demotes the lessor, which is primary only on the Raft leader. */
+/** Starts or stops tracking lease expiry, which only the Raft leader does. */
 export function onRaftRoleChange(
   s: EtcdServerState,
   update: object,
@@ -64,8 +64,8 @@ function createExpiry(lease: number, ttlUs: Micros, now: Micros): LeaseExpiry {
 }
 
 /**
- * Returns true on the Raft leader. Otherwise replies NotLeader, and drops the client's watches if
- * it is redirected to a known leader.
+ * Returns true if this server is the Raft leader. Otherwise it replies `NotLeader` and, if it can
+ * name the leader, drops the client's watches.
  */
 function ensureRaftLeader(s: EtcdServerState, ctx: ServerMessageContext): boolean {
   if (!ctx.when('SV4', s.role !== 'leader')) return true;
@@ -84,7 +84,7 @@ export function createReplicatedRequestHandler<M extends { readonly number: numb
   return (s: EtcdServerState, m: M, ctx: ServerMessageContext): void => {
     if (!ensureRaftLeader(s, ctx)) return;
     ctx.rule('SV5');
-    // A new session knows of no leader yet.
+    // A client that requests a new lease knows of no leader yet, which revision 0 indicates.
     registerObserver(s, op === 'grant' ? 0 : null, ctx);
     const { lease, rev, value, ttl } = m as Partial<{
       readonly lease: number;
@@ -103,8 +103,9 @@ export function createReplicatedRequestHandler<M extends { readonly number: numb
 }
 
 /**
- * Subscribes the sender to leader changes and sends the current leader if the sender's view
- * differs. `seen` is the revision of the leader it knows: 0 for none, null if not reported.
+ * Subscribes the client to leader changes, and sends it the current leader if it knows a different
+ * one. `seen` is the revision of the leader that the client knows: 0 for none, or null if not
+ * reported.
  */
 function registerObserver(
   s: EtcdServerState,
@@ -197,7 +198,10 @@ function handleRevokedLeases(s: EtcdServerState, ctx: ServerHandlerContext): voi
   s.parked = s.parked.filter((one) => !isGone(one.lease));
 }
 
-/** Notifies the watchers of deleted keys, and all observers if the first key changed. */
+/**
+ * Notifies the clients that watch a deleted key. If the first key in the election queue changed,
+ * also notifies all clients that observe the leader.
+ */
 function notifyWatchers(
   s: EtcdServerState,
   previous: EtcdDatabase,
@@ -225,7 +229,7 @@ function hasLeaderChanged(
   return previous?.rev !== current?.rev || previous?.value !== current?.value;
 }
 
-/** Only the primary lessor renews leases, because expiry is measured on its clock. */
+/** Only the Raft leader renews leases, because expiry is measured on its clock. */
 export function onLeaseKeepAlive(
   s: EtcdServerState,
   m: LeaseKeepAliveRequest,
@@ -240,7 +244,7 @@ export function onLeaseKeepAlive(
     ctx.reply({ type: 'LeaseKeepAliveReply', lease, ttl: 0 });
     return;
   }
-  // A lease that has expired on the primary lessor's clock can no longer be renewed.
+  // A lease that has expired on the Raft leader's clock can no longer be renewed.
   const isExpired = known.revoking || ctx.now >= known.endUs;
   if (ctx.when('LK2', isExpired, { leftMs: Math.max(0, known.endUs - ctx.now) / 1000 })) {
     const others = s.parked.filter((one) => one.lease !== lease);

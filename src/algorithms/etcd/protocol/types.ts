@@ -29,7 +29,7 @@ export interface KeyValueEntry {
   readonly owner: NodeId;
 }
 
-/** The replicated part of a lease. Only the primary lessor knows its expiry time. */
+/** The replicated part of a lease. Only the Raft leader knows its expiry time. */
 export interface EtcdLeaseRecord {
   readonly lease: number;
   readonly ttlUs: Micros;
@@ -77,7 +77,7 @@ export type EtcdLogCommand =
       readonly value: string;
     }
   | { readonly op: 'close'; readonly from: NodeId; readonly number: number; readonly lease: number }
-  /** Proposed by the primary lessor for leases that have expired. */
+  /** Proposed by the Raft leader to revoke leases that have expired. */
   | { readonly op: 'expire'; readonly leases: readonly number[] };
 
 /** A client request whose command has not been applied yet. */
@@ -86,7 +86,7 @@ export interface UncommittedRequest {
   readonly number: number;
 }
 
-/** A lease's current period on the primary lessor's clock. */
+/** When a lease was last renewed and when it expires, on the Raft leader's clock. */
 export interface LeaseExpiry {
   readonly lease: number;
   readonly fromUs: Micros;
@@ -117,9 +117,9 @@ export interface EtcdServerState extends LayerState {
   /** The number of log entries applied to the database. */
   applied: number;
   database: EtcdDatabase;
-  /** Raft leader: requests whose commands are waiting to be committed. */
+  /** Client requests that the Raft leader has logged but not yet committed. */
   waiting: readonly UncommittedRequest[];
-  /** Raft leader: the lease deadlines that it tracks as primary lessor. Empty on other servers. */
+  /** When each lease expires unless it is renewed. Empty on servers other than the Raft leader. */
   expiries: readonly LeaseExpiry[];
   parked: readonly DeferredKeepAlive[];
   /** Clients that are notified of each new election leader. */
@@ -157,14 +157,14 @@ export interface EtcdClientState extends LayerState {
   awaited: PendingRequest | null;
   lease: number | null;
   /**
-   * True if the session has ended without the application noticing. Keep-alives stop, but
-   * everything else continues.
+   * True if the session has ended without the application noticing. The client then stops renewing
+   * its lease, but otherwise continues as before.
    */
   isDone: boolean;
   /** Local time at which the library gives up the lease unless a keep-alive reply arrives. */
   leaseEnd: Micros | null;
   leaseLengthUs: Micros;
-  /** Local time at which the library began checking `leaseEnd` once a second. */
+  /** The local time at which the client started its once-per-second check for lease expiry. */
   looksFromUs: Micros | null;
   /** True while a keep-alive is unanswered. */
   isRenewing: boolean;
@@ -174,7 +174,10 @@ export interface EtcdClientState extends LayerState {
   value: string;
   /** The value that the client wants to write, or null if the key already has it. */
   wanted: string | null;
-  /** The preceding key, which the client is watching, and its owner. */
+  /**
+   * The key directly ahead of this client's in the election queue, which the client watches for
+   * deletion.
+   */
   before: { readonly rev: number; readonly owner: NodeId } | null;
   observed: ObservedLeader | null;
 }
@@ -197,7 +200,7 @@ export type NotLeaderReply = ClientMessages['NotLeader'];
 
 export type EtcdMessages = EtcdServerMessages & ClientMessages;
 
-/** `expiry` makes the primary lessor check for expired leases. */
+/** The server's only timer. When it fires, the Raft leader checks for expired leases. */
 export type ServerTimerName = 'expiry';
 
 /**
@@ -211,15 +214,15 @@ export interface EtcdParams extends RaftParams {
   readonly ttlUs: Micros;
   readonly keepAliveUs: Micros;
   readonly replicas: number;
-  /** Whether the application watches `session.Done()`. */
+  /** If true, the application watches `session.Done()`, so it notices when its session ends. */
   readonly careful: boolean;
   /** Whether a candidate checks that its own key exists before it becomes the leader. */
   readonly checkKey: boolean;
   /** Whether servers expire leases by their wall clock instead of a monotonic clock. */
   readonly wallClock: boolean;
-  /** Derived: the shortest TTL that a server grants. */
+  /** The shortest lease TTL that a server grants. */
   readonly ttlLeastUs: Micros;
-  /** How often the primary lessor checks for expired leases. */
+  /** How often the Raft leader checks for expired leases. */
   readonly checkUs: Micros;
   /** How long a client waits for a reply before it tries another server. */
   readonly answerUs: Micros;

@@ -8,8 +8,9 @@ import type {
 } from '../../../tests/fault-table/expectedResults';
 
 export const expected: readonly ExpectedFaultResults[] = [
-  // The service decides who leads, but what its clients believe depends on pauses and clock rates.
-  // Clock jumps do not matter, because leases use a monotonic clock.
+  // One expected outcome per fault type. etcd decides who leads, but pauses and clock drift can
+  // make a client wrongly believe that it leads. Clock jumps do not matter, because leases use a
+  // monotonic clock.
   ['etcd', 'H, H, H, H, H, H, H ?, H ?, H ?, V, H, V, H, X'],
 ];
 

@@ -1,6 +1,6 @@
 /**
- * Checks etcd's election against published results and test cases. Each test is named by its oracle
- * ID.
+ * Checks etcd's election against published results and test cases. Each test is named after the ID
+ * of the result that it checks.
  */
 import { describe, expect, it } from 'vitest';
 import type { Command, Scenario } from '../../../scenario/types';

@@ -20,7 +20,7 @@ export class EtcdTestRun extends ServiceTestRun {
   }
 }
 
-/** Validates a scenario document as strictly as a share link and creates a run from it. */
+/** Validates a scenario with the strict rules used for shared URLs, then creates a run from it. */
 export function runScenarioDocument(document: unknown, algorithm: Algorithm = etcd): EtcdTestRun {
   return new EtcdTestRun(parseScenarioOrThrow(document, algorithm), algorithm);
 }

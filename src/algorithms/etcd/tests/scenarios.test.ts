@@ -1,4 +1,4 @@
-/** Checks that each etcd preset behaves as its `watch` text describes. */
+/** Tests that each built-in etcd scenario behaves as its description says. */
 import { describe, expect, it } from 'vitest';
 import { countMaxConcurrentLeaders } from '../../shared/testing/serviceTestRun';
 import type { Scenario } from '../../../scenario/types';
@@ -46,7 +46,8 @@ describe('presets of etcd', () => {
     expect(promoted).toBeGreaterThan(9000);
     expect(run.applied('LE1')[0]).toBeGreaterThanOrEqual(promoted + 5000);
     expect(run.establishedLeaders()).toHaveLength(2);
-    // Without the reset, the lease would have been revoked by 5000 + 5000 + 500 ms.
+    // The new Raft leader restarts the lease's TTL. Otherwise the lease would have been revoked by
+    // 5000 + 5000 + 500 ms.
     expect(run.establishedLeaders()[1]?.[2]).toBeGreaterThan(14_000);
     expect(run.roles('n2').some(([ms, role]) => ms > 2500 && role === 'outside')).toBe(false);
   });

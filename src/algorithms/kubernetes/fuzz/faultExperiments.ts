@@ -68,7 +68,7 @@ const apiServerDown = createExperiment({
   showsEffect: (run) => isLeaderless(run),
 });
 
-/** The API server crashes, so its host refuses the next requests. */
+/** Builds a scenario in which the API server crashes, so that later requests are refused. */
 export function createApiServerCrashScenario(seed: string): Scenario {
   return createThreeNodeScenario(seed, 1000, [{ atMs: 500, do: 'crash', node: 's1' }]);
 }

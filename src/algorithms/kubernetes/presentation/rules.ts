@@ -14,7 +14,7 @@ const API_SERVER_SOURCE = 'Kubernetes API: writes are conditional on resourceVer
 
 const toMilliseconds = (us: number): number => Math.round(us) / 1000;
 
-/** Captions name the holder's node rather than its process identity. */
+/** Converts a lease holder's process identity to its node ID, which is what captions show. */
 const getHolderNode = (holder: Json | undefined): Json =>
   typeof holder === 'string' ? getNodeIdFromHolderIdentity(holder) : null;
 const getHolderValues = ({

@@ -1,6 +1,6 @@
 /**
- * Presentation of Kubernetes leader election: the API server above the candidates, and the leader's
- * lease as two arcs. Contains only data and pure functions of state.
+ * Defines how Kubernetes leader election is drawn, using only data and pure functions. The API
+ * server appears above the candidates, and the leader's lease is two countdown arcs.
  */
 import type {
   AnyMessage,
@@ -154,7 +154,7 @@ function getServerDecorations({ stable: { record } }: ApiServerState): readonly 
   return [{ kind: 'token', value: record.leaderTransitions, label: 'mark.transitions' }];
 }
 
-// Builds one row of the node's variable list.
+// Builds one row of the list of state variables shown for a node.
 
 function createVariable(name: string, value: Json, durable = false) {
   return { name, value, durable, help: `var.${name}` };
@@ -207,7 +207,8 @@ export const presentation: Presentation = {
     candidate: { glyph: 'server', word: 'kind.candidate', place: 'main' },
   },
   messages: messageStyles,
-  // Polls and successful renewal replies never stop, so they count as routine traffic.
+  // Polls and successful lease renewals repeat forever, so the UI treats them as background
+  // traffic.
   routine: ({ type, done, holder, found }) => {
     if (type === 'Get') return true;
     if (type === 'GetReply') return found === true && holder !== null;

@@ -86,7 +86,7 @@ export const stepsDownByDeadlineProperty: Property = {
   assumes: '',
   source: 'client-go, leaderelection.go: renew',
   start: () => {
-    /** For each candidate, the send times of its pending write and of its last accepted write. */
+    /** The time at which each candidate sent its pending write. */
     const sent = createRewindableMap<NodeId, Micros>();
     const accepted = createRewindableMap<NodeId, Micros>();
     return createStatefulChecker([sent, accepted], {
@@ -203,7 +203,10 @@ function explainNoLeaderPossible(world: WorldView, candidates: readonly NodeId[]
   return canReachServer ? '' : 'no candidate can reach the API server';
 }
 
-/** Twice the worst-case takeover time: one lease duration plus the polls and their messages. */
+/**
+ * Returns the time allowed for an election: twice the worst-case takeover time, which is one lease
+ * duration plus polling and message delays.
+ */
 function computeElectionTimeLimit(params: KubernetesParams, faultStats: FaultStats): Micros {
   const { leaseUs, retryUs } = params;
   const roundTripUs = 2 * faultStats.delayUsMax + 2 * faultStats.writeUsMax;

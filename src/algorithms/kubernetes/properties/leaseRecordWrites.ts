@@ -68,8 +68,8 @@ export const leaderTransitionCountProperty: Property = {
     const holderByCount = createRewindableMap<number, string>();
     const minCount = createRewindableValue<number>(-1);
     /**
-     * The lowest transition count not assigned to any holder. A crash can lower it by losing a
-     * write that had not reached the disk.
+     * The lowest `leaderTransitions` value that no lease holder has had yet. It can decrease if a
+     * crash loses a write that had not reached the disk.
      */
     const firstUnusedCount = createRewindableValue<number>(Number.MAX_SAFE_INTEGER);
     const checkStep = (step: Step): Violation | null => {

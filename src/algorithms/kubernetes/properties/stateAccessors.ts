@@ -8,12 +8,18 @@ import type { FaultStats } from '../../../properties/types';
 import { readNodeTransition, readNodeTransitionOfKind } from '../../../properties/stepAccessors';
 import type { NodeTransition } from '../../../properties/stepAccessors';
 
-/** Returns null unless the step ran on the API server. */
+/**
+ * Returns the API server's state before and after the step, or null if the step ran on another
+ * node.
+ */
 export function getServerTransition(step: Step): NodeTransition<ApiServerState> | null {
   return readNodeTransitionOfKind<ApiServerState>(step, 'replica');
 }
 
-/** Returns null unless the step ran on a candidate. */
+/**
+ * Returns the candidate's state before and after the step, or null if the step did not run on a
+ * candidate.
+ */
 export function getCandidateTransition(step: Step): NodeTransition<CandidateState> | null {
   const isCandidate = step.node !== null && step.world.node(step.node).candidate;
   return isCandidate ? readNodeTransition<CandidateState>(step) : null;

@@ -197,8 +197,8 @@ export function onGetLeaseReply(
   const isHeldByOther = ctx.given('TR4', holder !== null && !isLeaseHolder(s), { holder });
   if (isHeldByOther && ctx.when('TR4', began < end, { began, end })) {
     const holderNode = getNodeIdFromHolderIdentity(s.observed?.holder ?? '');
-    // The record may name an earlier process on this node. That process is gone, so there is no
-    // leader.
+    // If the lease record names an earlier process on this same node, that process has exited, so
+    // there is no leader.
     const isGone = holderNode === ctx.self;
     if (!s.leading) ctx.believes(isGone ? null : holderNode, isGone ? null : m.leaderTransitions);
     handleAttemptFailure(s, ctx);
@@ -290,8 +290,8 @@ function handleAttemptSuccess(
   const { now } = ctx;
   const deadline = sentUs + ctx.params.actUs;
   const transitions = record?.leaderTransitions ?? 0;
-  // A reply that arrives after the deadline does not grant leadership. The next attempt renews the
-  // stored record.
+  // A reply that arrives after the renew deadline does not make this candidate the leader. Its next
+  // attempt will renew the lease that it just wrote.
   if (!ctx.given('LE1', now < deadline, { now, deadline })) return;
   const isNew = ctx.when('LE1', !s.leading, { transitions });
   if (!isNew) ctx.rule('LE2');
@@ -304,17 +304,17 @@ function handleAttemptSuccess(
 }
 
 /**
- * `stepDownIfRenewalOverdue` has already handled an expired deadline. If the timer fired early, set it
- * again.
+ * Sets the deadline timer again in case it fired early. `stepDownIfRenewalOverdue` has already
+ * handled an expired deadline.
  */
 export function onRenewDeadline(s: CandidateState, ctx: CandidateHandlerContext): void {
   if (s.deadline !== null) ctx.setTimer('renewDeadline', s.deadline - ctx.now);
 }
 
 /**
- * Releases the lease when the user shuts the program down (ReleaseOnCancel). client-go reports the
- * loss of leadership only after the release completes; with `careful`, the leader stops its work
- * first.
+ * Releases the lease when the user shuts the program down (client-go's ReleaseOnCancel). client-go
+ * reports the loss of leadership only after the release completes. With the `careful` parameter on,
+ * the leader stops its work first.
  */
 export function releaseLease(
   s: CandidateState,
@@ -341,8 +341,8 @@ export function releaseLease(
 }
 
 /**
- * Ends the program. It runs again after the longest retry interval, so the other candidates get to
- * poll first.
+ * Ends the simulated program after it releases the lease. The program restarts after the longest
+ * retry interval, so that the other candidates poll first.
  */
 function finishRelease(s: CandidateState, ctx: CandidateHandlerContext): void {
   stepDown(s, 'released', ctx);

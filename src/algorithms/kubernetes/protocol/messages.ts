@@ -39,8 +39,8 @@ export const CANDIDATE_MESSAGES = {
   CreateReply: WRITE_REPLY_FIELDS,
   UpdateReply: WRITE_REPLY_FIELDS,
   /**
-   * A TCP reset from the host of a crashed API server. With `number`, that request was refused. Without it, the
-   * crash closed the connection of the pending request.
+   * A TCP reset from the host of a crashed API server. If `number` is set, the request with that
+   * number was refused. Otherwise the crash closed the connection of the pending request.
    */
   Reset: { number: { maybe: 'int' } },
 } as const;

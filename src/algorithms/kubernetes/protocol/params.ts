@@ -35,7 +35,10 @@ export const paramSpecs: readonly ParamSpec[] = [
   },
 ];
 
-/** The replicated store behind the API server is modeled as a single store on this node. */
+/**
+ * The node ID of the only API server. Its replicated backing store is modeled as a single store on
+ * this node.
+ */
 export const API_SERVER_ID = 's1';
 
 export function createApiServerNodes(): readonly NonCandidateNode[] {

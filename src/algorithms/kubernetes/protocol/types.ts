@@ -34,8 +34,8 @@ export interface ApiServerState extends LayerState {
 export type CandidateRole = 'standby' | 'leader';
 
 /**
- * A request awaiting a reply. `fast` is a renewal sent without reading first, and `release` clears
- * the holder.
+ * A request that has no reply yet. The kind `fast` renews the lease without reading it first, and
+ * the kind `release` gives the lease up.
  */
 export interface PendingRequest {
   readonly number: number;
@@ -51,9 +51,7 @@ export interface CandidateState extends LayerState {
   /** The identity of this process, generated at startup. */
   identity: string;
   leading: boolean;
-  /**
-   * The last observed record, whose resource version is `version`. Null if none has been observed.
-   */
+  /** The Lease record as this candidate last saw it, or null if it has never seen one. */
   observed: LeaseRecord | null;
   version: number;
   /**
@@ -64,7 +62,7 @@ export interface CandidateState extends LayerState {
   /** Sequence number of the most recent request. */
   number: number;
   pending: PendingRequest | null;
-  /** Local time at which the current attempt started. */
+  /** The local time at which the current attempt to acquire or renew the lease started. */
   triedUs: Micros;
   /**
    * Local time at which the leader steps down unless a renewal succeeds. Null if this process is
@@ -106,8 +104,8 @@ export interface KubernetesParams {
   /** The request timeout, derived from the renew deadline. */
   readonly callUs: Micros;
   /**
-   * How long one renewal lets a leader act: `retryUs + deadlineUs`, because the next round starts a
-   * retry period later and has its own deadline.
+   * How long a leader may keep leading after one successful renewal. It equals `retryUs +
+   * deadlineUs`, because the next renewal starts one retry period later and has its own deadline.
    */
   readonly actUs: Micros;
 }

@@ -8,8 +8,8 @@ import type {
 } from '../../../tests/fault-table/expectedResults';
 
 export const expected: readonly ExpectedFaultResults[] = [
-  // The API server decides who holds the lease, but a candidate's belief that it leads depends on
-  // clocks and pauses.
+  // One expected outcome per fault type. The API server decides who holds the lease, but clock
+  // errors and pauses can make a candidate wrongly believe that it leads.
   ['kubernetes', 'H, H, H, H, H, H, H ?, H ?, H ?, V, H, V, H, X'],
 ];
 

@@ -72,7 +72,8 @@ describe('O-L25', () => {
     expect(gaps.length).toBeGreaterThan(150);
     expect(Math.min(...gaps)).toBeGreaterThanOrEqual(2000);
     expect(Math.max(...gaps)).toBeLessThanOrEqual(4400);
-    // The intervals cover the whole range instead of clustering at one end.
+    // The mean shows that the retry intervals are spread over their whole range, not clustered at
+    // one end.
     const mean = gaps.reduce((sum, gap) => sum + gap, 0) / gaps.length;
     expect(mean).toBeGreaterThan(3000);
     expect(mean).toBeLessThan(3400);
@@ -90,7 +91,7 @@ describe('O-L25', () => {
     });
     expect(Math.min(...spans)).toBeGreaterThan(15_000);
     expect(Math.max(...spans)).toBeLessThan(23_820);
-    // The runs come close to both bounds.
+    // The measured times come close to both the lower and the upper bound.
     expect(Math.min(...spans)).toBeLessThan(17_500);
     expect(Math.max(...spans)).toBeGreaterThan(20_500);
   });

@@ -1,4 +1,4 @@
-/** Paxos coverage goals that random trials rarely reach, each with a scenario that reaches it. */
+/** Paxos behaviors that random fuzzing rarely reaches, each with a scenario that triggers it. */
 import type { AlgorithmCoverageGoals } from '../../../fuzz/coverage/types';
 import {
   createLateAcceptScenario,

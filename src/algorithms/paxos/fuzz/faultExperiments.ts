@@ -91,7 +91,7 @@ const noMajority = defineExperiment({
   showsEffect: isLeaderless,
 });
 
-/** n1 and n2 choose n1 while n3 is partitioned from them. */
+/** Commands that let n1 and n2 choose n1 as the leader while n3 is partitioned from them. */
 const CHOSEN_WITHOUT_N3: readonly Command[] = [
   { atMs: 0, do: 'partition', groups: [['n1', 'n2'], ['n3']] },
   { atMs: [100, 200], do: 'crash', node: ['n1', 'n2'] },
@@ -158,7 +158,10 @@ export const faultExperiments: readonly FaultExperiment[] = [
   ...leaseFaultExperiments,
 ];
 
-/** A proposer's Accept is ignored without a Nack because a competing Prepare arrives first. */
+/**
+ * Creates a scenario in which a competing Prepare overtakes an Accept, and the acceptor ignores the
+ * Accept without sending a Nack.
+ */
 export function createLateAcceptScenario(seed: string): Scenario {
   return createScenario(seed, 3, 400, {
     proposers: ['n1', 'n2'],

@@ -95,10 +95,10 @@ const pause = defineExperiment({
 });
 
 /**
- * n3 promises n5's ballot, but the reply is delayed, and n3 restarts and forgets the promise. n1
- * prepares a lower ballot, which n4 answers before it hears from n5. n5 then acquires the lease.
- * After a restart wait longer than the lease, n3 accepts n1's old proposal, and n1 counts that
- * acceptance.
+ * Creates a scenario in which a delayed reply outlasts an acceptor's restart. Acceptor n3 promises
+ * n5's ballot, then restarts and forgets the promise while its reply is in flight. n4 promises n1's
+ * lower ballot before hearing from n5, and n5 then acquires the lease. After its restart wait,
+ * which is longer than the lease, n3 accepts n1's old proposal, and n1 counts that acceptance.
  */
 function createLateReplyScenario(seed: string, restartWaitMs: number): Scenario {
   return {
@@ -153,7 +153,10 @@ export const leaseFaultExperiments: readonly FaultExperiment[] = [
   lateReply,
 ];
 
-/** The holder releases its lease during an extension, then receives a second release request. */
+/**
+ * Creates a scenario in which the leaseholder is asked twice to release its lease, the first time
+ * while extending it.
+ */
 export function createReleaseDuringExtensionScenario(seed: string): Scenario {
   return {
     ...createThreeNodeScenario(seed, {}, [

@@ -1,6 +1,6 @@
 /**
- * Mutants of PaxosLease. Each injects one bug that the paper warns about or that is easy to
- * overlook.
+ * Deliberately buggy versions (mutants) of PaxosLease. Each has one mistake that the paper warns
+ * about or that is easy to overlook.
  */
 import type { AnyMessage, MessageContext, LayerState } from '../../../engine/protocol';
 import type { LeaseNodeTransition } from '../properties/lease/stateAccessors';
@@ -30,8 +30,8 @@ function getLeaseUs({ params }: { readonly params: object }): number {
 }
 
 /**
- * Injected bug (O-P11): the proposer starts its lease timer when a majority has accepted, instead
- * of before sending Propose.
+ * Injected bug: the proposer starts its lease timer only after a majority has accepted, instead of
+ * before sending Propose. See published result O-P11.
  */
 export const lateLeaseTimerMutation: LayerMutation = (part) => {
   const silent = wrapMessageHandler('PrepareReply', (handle) => (s, m, ctx) => {
@@ -61,7 +61,8 @@ const skipsRestartWait: LayerMutation = (part) => ({
 });
 
 /**
- * Any node can send Release, and acceptors clear their accepted proposal regardless of its ballot.
+ * Injected bug: any node can send Release, and acceptors drop their accepted proposal without
+ * checking its ballot.
  */
 const releasesAny: LayerMutation = (part) => {
   const release = part.actions?.['release'];
@@ -96,7 +97,10 @@ const acceptsBelow = wrapMessageHandler('Propose', (handle) => (s, m, ctx) => {
   asLeaseState(s).promised = Math.max(promised, readNumberField(m, 'b'));
 });
 
-/** Exported for the test in which a delayed Propose overwrites a newer acceptance. */
+/**
+ * Injected bug: an acceptor accepts a proposal without promising its ballot. Exported for the test
+ * in which a delayed Propose overwrites a newer one.
+ */
 export const acceptWithoutPromisingMutation = wrapMessageHandler(
   'Propose',
   (handle) => (s, m, ctx) => {
@@ -111,7 +115,7 @@ const ignoresOtherOwner = wrapMessageHandler('PrepareReply', (handle) => (s, m, 
 });
 
 const majorityOffByOne = wrapMessageHandler('ProposeReply', (handle) => (s, m, ctx) => {
-  // Removing two acceptors lowers the majority by one.
+  // Hide two acceptors from the proposer, so that it needs one vote fewer for a majority.
   const all = ctx.all.slice(0, Math.max(1, ctx.all.length - 2));
   handle(s, m, overrideHandlerContext<MessageContext>(ctx, { all }));
 });

@@ -1,6 +1,6 @@
 /**
- * Mutants of single-decree Paxos and Multi-Paxos. Each injects one bug that is easy to make when
- * implementing the paper.
+ * Deliberately buggy versions (mutants) of single-decree Paxos and Multi-Paxos. Each has one
+ * mistake that is easy to make when implementing the paper.
  */
 import type { AnyMessage, Context, MessageContext } from '../../../engine/protocol';
 import type { Mutant } from '../../../fuzz/mutation/types';
@@ -18,7 +18,7 @@ const SINGLE_AND_MULTI = ['single', 'multi'];
 
 const defineMutant = createMutantFactory('paxos', { prefix: 'paxos-', variants: SINGLE_AND_MULTI });
 
-/** Applies the changes in order. */
+/** Combines several injected bugs into one, applying them in order. */
 function composeChanges(...changes: readonly LayerMutation[]): LayerMutation {
   return (part) => changes.reduce((changed, change) => change(changed), part);
 }
@@ -59,7 +59,7 @@ const repliesBeforePersisting = wrapMessageHandler('Accept', (handle) => (s, m, 
   ctx.persist();
 });
 
-/** Treats exactly half of an even-sized cluster as a majority. */
+/** Injected bug: exactly half of an even-sized cluster counts as a majority. */
 const halfIsEnough: LayerMutation = composeChanges(
   ...['Promise', 'Accepted'].map((type) =>
     wrapMessageHandler(type, (handle) => (s, m, ctx) => {
@@ -86,7 +86,9 @@ const promisesAll = wrapMessageHandler('Prepare', (handle) => (s, m, ctx) => {
   handle(s, m, ctx);
 });
 
-/** Every node numbers its ballots as if it were the first node. */
+/**
+ * Injected bug: every node uses the first node's ballot numbers, so ballots are no longer unique.
+ */
 const sharesBallots: LayerMutation = (part) => {
   const names = part.timers.filter((name) => name === 'retry' || name === 'propose');
   return composeChanges(
@@ -104,8 +106,8 @@ const learnsFromOne = wrapMessageHandler('Accepted', (handle) => (s, m, ctx) => 
 });
 
 /**
- * The proposer sends its own ID in Accept to itself, whichever value it sends to the other
- * acceptors.
+ * Injected bug: the proposer sends one value to the other acceptors, but always sends its own ID to
+ * itself.
  */
 const twoValues = wrapMessageHandler('Promise', (handle) => (s, m, ctx) => {
   const masked = overrideHandlerContext<MessageContext>(ctx, {

@@ -1,17 +1,20 @@
-/** Placeholder values that the captions of all Paxos variants read from a step. */
+/** Extracts the values that fill the `{{placeholders}}` in Paxos captions. */
 import type { Step, RuleConditionValues } from '../../../engine/protocol';
 import { isWaitingForDisk } from '../../../sdk/ruleConditionHelpers';
 import type { RuleCaptionContext } from '../../../sdk/ruleTable';
 import { getMajoritySize } from '../../shared/quorum';
 
-/** The fields of the message, its sender, the size of a majority, and whether the node waits for its disk. */
+/**
+ * Returns the values that any Paxos caption may use: the message's fields and sender, the majority
+ * size, and whether the node is waiting for a disk write.
+ */
 export function getCommonCaptionValues({
   step,
   message,
 }: RuleCaptionContext<unknown, unknown>): RuleConditionValues {
   return {
     ...(message as RuleConditionValues),
-    // Every node is also its own acceptor.
+    // A proposer is also an acceptor, so it can receive a message from itself.
     from: step.from === step.node ? 'itself' : step.from,
     needed: getMajoritySize(step.world.candidates.length),
     writes: isWaitingForDisk(step),

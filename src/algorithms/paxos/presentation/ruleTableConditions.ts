@@ -1,4 +1,4 @@
-/** Conditions of the Paxos rule tables whose values need their own format. */
+/** Helpers that format the conditions shown beside Paxos pseudocode rules. */
 import type { Json, Step, RuleConditionValues } from '../../../engine/protocol';
 import { formatPseudocodeValue } from '../../../sdk/ruleConditionHelpers';
 import type { RuleCondition } from '../../../sdk/ruleTable';
@@ -10,7 +10,10 @@ export function defineRuleCondition(
   return (values, step) => ({ text, value: format(values, step) });
 }
 
-/** A condition such as `role = leader`, which shows the actual value only if it differs. */
+/**
+ * Creates a displayed condition such as `role = leader`. The actual value is shown only if it
+ * differs from `expected`.
+ */
 export function defineEqualityCondition(name: string, expected: string): RuleCondition {
   return defineRuleCondition(`${name} = ${expected}`, (values) =>
     values[name] === expected ? '' : formatPseudocodeValue(values[name]),

@@ -96,7 +96,7 @@ export const noConflictingAcceptProperty: Property = {
   unless: describeDiskLoss,
   source: 'Lamport, Paxos Made Simple, section 2.2: P2c; TLA+ specification of Paxos: SafeAt',
   start: (run) => {
-    /** Proposals that have not been ruled out, by slot. */
+    /** For each slot, the proposals that may still be chosen. */
     const open = createRewindableMap<number, readonly OpenProposal[]>();
     return createStatefulChecker([open], {
       see: (step): Violation | null => {

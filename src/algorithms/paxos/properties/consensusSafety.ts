@@ -23,7 +23,10 @@ import {
 
 const CONSISTENCY = 'Lamport, Paxos Made Simple, section 2.1: the safety requirements';
 
-/** Returns ` for slot 3` in Multi-Paxos, and an empty string for the single decree (slot 0). */
+/**
+ * Returns a suffix such as ` for slot 3`. Returns an empty string for slot 0, which single-decree
+ * Paxos uses.
+ */
 const formatSlotSuffix = (slot: number): string => (slot === 0 ? '' : ` for slot ${slot}`);
 
 export const agreementProperty: Property = {
@@ -64,8 +67,8 @@ export const agreementProperty: Property = {
 };
 
 /**
- * Returns the values that this step makes valid: the ID of a node that starts a ballot, the initial
- * leader, or a client request.
+ * Returns the values that may legitimately be chosen because of this step: the ID of a node that
+ * starts a ballot, the initial leader's ID, or a client request.
  */
 function getRequestedValues(step: Step): readonly string[] {
   if (getConsensusVariant(step.params) === 'single') {

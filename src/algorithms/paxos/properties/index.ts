@@ -1,6 +1,6 @@
 /**
- * Safety and liveness properties of single-decree Paxos, Multi-Paxos and PaxosLease, loaded by
- * algorithm ID. The checkers read only states and messages and are independent of the handlers.
+ * Lists the safety and liveness properties of all Paxos variants. The checkers read only states and
+ * messages, so they are independent of the handlers.
  */
 import {
   agreementProperty,

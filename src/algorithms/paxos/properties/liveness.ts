@@ -1,6 +1,7 @@
 /**
- * Liveness property P7: with a majority up, a proposer that is not preempted reaches a decision. In
- * Multi-Paxos, a leader is elected and its requests are chosen.
+ * Checks that Paxos makes progress while a majority is up (property P7). A proposer without
+ * competition must reach a decision. In Multi-Paxos, a leader must be elected and get its requests
+ * chosen.
  */
 import type {
   MultiPaxosParams,
@@ -31,7 +32,7 @@ import {
 } from './livenessAssumptions';
 import { getConsensusVariant } from './stateAccessors';
 
-/** A leader must be elected within this many of the longest retry timeouts. */
+/** The time limit for electing a leader, as a multiple of the longest retry timeout. */
 const MAX_TIMEOUTS_WITHOUT_LEADER = 50;
 
 interface ProgressState {
@@ -39,11 +40,13 @@ interface ProgressState {
   /** Nodes that are proposing or have a timer set to propose. */
   readonly active: RewindableMap<NodeId, boolean>;
   /**
-   * Since when there has been exactly one active proposer. Null if there is not exactly one,
-   * undefined before the first step.
+   * The time since which exactly one node has been proposing. Null if no node or several nodes are
+   * proposing, and undefined before the first step.
    */
   readonly aloneSince: RewindableValue<Micros | null | undefined>;
-  /** The oldest request that the leader of this ballot has not seen chosen. */
+  /**
+   * The oldest request that the leader is still waiting to see chosen, or null if there is none.
+   */
   readonly open: RewindableValue<{ node: NodeId; ballot: number; slot: number; us: Micros } | null>;
   /** Every parameter set used so far, because parameters can change during a run. */
   readonly versions: RewindableValue<readonly object[]>;
@@ -62,8 +65,8 @@ function isActiveProposer(world: WorldView, node: NodeId): boolean {
 }
 
 /**
- * Returns the nodes that stepped or crashed. The first call returns all nodes, because checking may
- * start mid-run.
+ * Returns the nodes that handled an event or crashed in this step. The first call returns all
+ * nodes, because checking may start mid-run.
  */
 function getAffectedNodes(
   { aloneSince }: ProgressState,
@@ -99,7 +102,7 @@ function checkLoneProposerDecides(
   const retryUs = getMaxRetryUs(memory);
   const firstUs = Math.max(...proposeAtUs);
   const fromUs = Math.max(since, memory.quietSince.now, firstUs);
-  // Allow for one rejected ballot and a second one above all ballots reported in Nacks.
+  // The time limit allows for two ballots: one that is rejected, and a higher one that succeeds.
   if (world.us - fromUs <= 4 * getMaxRoundTripUs(ledger) + 3 * retryUs) return null;
   const node = world.candidates.find((id) => memory.active.get(id) === true);
   if (node === undefined || !findLargestLiveGroup(world).includes(node)) return null;
@@ -229,7 +232,9 @@ function createProgressChecker(run: CheckerRunInfo): Checker {
   });
 }
 
-/** Used for PaxosLease, which has its own liveness property. */
+/**
+ * A checker that never reports anything. Used for PaxosLease, whose liveness is checked separately.
+ */
 const noOpChecker: Checker = { see: () => null, mark: () => null, rewind: () => undefined };
 
 export const paxosLivenessProperty: Property = {

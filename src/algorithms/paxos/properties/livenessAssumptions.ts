@@ -13,15 +13,15 @@ import { getMajoritySize } from '../../../properties/stepAccessors';
  */
 export function isFaultOrManualStep(step: Step, facts: readonly Fact[]): boolean {
   if (step.byHand || losesMessage(step)) return true;
-  // A pause that ends by itself is not a command, but it still counts as a disturbance.
+  // A pause can end without a command, and the node's resumption still counts as a disturbance.
   return facts.some(
     ({ fact }) => fact === 'resumed' || fact === 'command' || fact === 'crashed' || fact === 'up',
   );
 }
 
 /**
- * Explains why the largest live group cannot be expected to decide, or returns an empty string if
- * it can.
+ * Explains why no connected majority of live nodes can be expected to reach a decision. Returns an
+ * empty string if one can.
  */
 export function findQuorumProblem(world: WorldView): string {
   const all = world.candidates;
@@ -44,7 +44,8 @@ export function findQuorumProblem(world: WorldView): string {
 }
 
 /**
- * Describes any manual scheduling or clock drift that distorted timing, or returns an empty string.
+ * Describes how user intervention or clock drift distorted the run's timing. Returns an empty
+ * string if neither did.
  */
 export function findTimingInterference(world: WorldView, ledger: FaultStats): string {
   if (world.holding.length > 0) return 'messages or timers are being held manually';

@@ -1,6 +1,6 @@
 /**
- * Reads what a step proposed, promised, accepted and learned, for the property checkers. Treats the
- * single decree as slot 0 of a log, and does not use the handlers.
+ * Helpers that tell the property checkers what a step proposed, promised, accepted and learned.
+ * Single-decree Paxos is treated as a log with only slot 0. The helpers do not use the handlers.
  */
 import type {
   MultiPaxosPersistentState,
@@ -120,8 +120,8 @@ export function getLearnedValues(step: Step): readonly Omit<SlotProposal, 'ballo
 }
 
 /**
- * Returns the value that the scenario declares as already chosen. Null except in a node's start
- * step.
+ * Returns the initial leader that a single-decree scenario declares as already chosen. Returns null
+ * unless this step starts a node.
  */
 export function getInitiallyChosenValue(step: Step): NodeId | null {
   if (step.event.kind !== 'start' || getConsensusVariant(step.params) !== 'single') return null;

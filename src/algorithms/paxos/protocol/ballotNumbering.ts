@@ -19,7 +19,7 @@ export function getNextBallot(above: Ballot, self: NodeId, all: readonly NodeId[
   return first + rounds * all.length;
 }
 
-/** Returns the nodes that propose automatically, in node order. */
+/** Returns the nodes that start proposing without user action, in node list order. */
 export function selectProposers(
   { proposers }: Pick<CommonPaxosParams, 'proposers'>,
   all: readonly NodeId[],

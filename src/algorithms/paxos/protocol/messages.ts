@@ -1,6 +1,6 @@
 /**
- * Message schemas of single-decree Paxos and Multi-Paxos, with fields in hash order. `b` is always
- * a ballot.
+ * Message schemas of single-decree Paxos and Multi-Paxos. The field `b` is always a ballot number.
+ * Field order matters, because messages are hashed field by field.
  */
 import type { ElectionMessages } from '../../../engine/protocol';
 import { idOrNull, textOrNull } from '../../../lib/nullableMessageFields';
@@ -11,8 +11,8 @@ const NACK = { b: 'int', maxBal: 'int' } as const;
 export const SINGLE_DECREE_MESSAGE_SCHEMAS = {
   Prepare: { b: 'int' },
   /**
-   * `vBal` and `vVal` are the acceptor's highest accepted ballot below `b` and its value, or 0 and
-   * null if none.
+   * `vBal` is the highest ballot that the acceptor has accepted, and `vVal` is that ballot's value.
+   * They are 0 and null if it has accepted nothing.
    */
   Promise: { b: 'int', vBal: 'int', vVal: idOrNull },
   Accept: { b: 'int', v: 'id' },
@@ -27,18 +27,24 @@ const VALUE = { slot: 'int', command: textOrNull } as const;
 export const MULTI_PAXOS_MESSAGE_SCHEMAS = {
   /** Phase 1 covers slot `first` and all later slots. */
   Prepare: { b: 'int', first: 'int' },
-  /** `slots` lists the acceptor's accepted values from the Prepare's `first` slot on. */
+  /**
+   * `slots` lists the values that the acceptor has accepted, starting at the slot that the Prepare
+   * asked for.
+   */
   Promise: { b: 'int', slots: { list: { slot: 'int', bal: 'int', command: textOrNull } } },
   Accept: { b: 'int', ...VALUE },
   Accepted: { b: 'int', slot: 'int' },
   Nack: NACK,
   Chosen: { b: 'int', ...VALUE },
-  /** `chosen` is the last slot up to which the sender's ledger has no gap. */
+  /** The sender knows the chosen value of every slot up to and including `chosen`. */
   Heartbeat: { b: 'int', chosen: 'int' },
   HeartbeatReply: { b: 'int', chosen: 'int' },
 } as const;
 
-/** The value that is chosen is the leader, so both phases are the election. */
+/**
+ * The messages that count as election traffic. Both phases count, because the value being chosen is
+ * the leader's ID.
+ */
 export const SINGLE_DECREE_ELECTION_MESSAGES: ElectionMessages<
   keyof typeof SINGLE_DECREE_MESSAGE_SCHEMAS
 > = {
@@ -50,7 +56,10 @@ export const SINGLE_DECREE_ELECTION_MESSAGES: ElectionMessages<
   Chosen: 'always',
 };
 
-/** Phase 1 elects the leader. Phase 2 replicates commands. */
+/**
+ * The messages that count as election traffic. Only phase 1 elects the leader; phase 2 replicates
+ * commands.
+ */
 export const MULTI_PAXOS_ELECTION_MESSAGES: ElectionMessages<
   keyof typeof MULTI_PAXOS_MESSAGE_SCHEMAS
 > = {

@@ -27,7 +27,8 @@ export function defineDurationParam(name: string, ms: number, source: string): P
 }
 
 /**
- * Selects the nodes that propose automatically. `one` suits only variants that need no failover.
+ * Defines the parameter that selects which nodes propose. The choice `one` suits only variants that
+ * need no failover.
  */
 export function defineProposersParam(choices: readonly string[] = ['all', 'one']): ParamSpec {
   return {
@@ -42,7 +43,7 @@ export function defineProposersParam(choices: readonly string[] = ['all', 'one']
   };
 }
 
-/** The time of each proposer's first proposal. */
+/** Defines the parameter that sets when each proposer first proposes. */
 export function defineFirstProposalTimeParam(): ParamSpec {
   return {
     name: 'proposeAtMs',
@@ -57,7 +58,7 @@ export function defineFirstProposalTimeParam(): ParamSpec {
   };
 }
 
-/** The timeout after which a proposer retries. */
+/** Defines the parameter that sets how long a proposer waits before retrying. */
 export function defineRetryTimeoutParam(ms: readonly [number, number], source: string): ParamSpec {
   return {
     name: 'retryMs',
@@ -72,7 +73,7 @@ export function defineRetryTimeoutParam(ms: readonly [number, number], source: s
   };
 }
 
-/** Whether acceptors send a Nack when they reject a ballot. */
+/** Defines the parameter that sets whether acceptors send a Nack when they reject a ballot. */
 export function defineNackParam(): ParamSpec {
   return {
     name: 'nack',
@@ -122,7 +123,8 @@ function toUs(ms: Json | undefined, defaultMs: number): number {
 }
 
 /**
- * Resolves the validated parameters that all variants share. `retryMs` is the variant's default.
+ * Converts the parameters that all Paxos variants share to the form that handlers use. `retryMs` is
+ * the variant's default retry timeout.
  */
 export function resolveCommonParams(
   given: RawScenarioParams,

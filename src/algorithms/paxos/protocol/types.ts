@@ -10,8 +10,8 @@ import type { MULTI_PAXOS_MESSAGE_SCHEMAS, SINGLE_DECREE_MESSAGE_SCHEMAS } from 
 import type { PersistentList } from '../../../lib/persistentList';
 
 /**
- * A positive integer, or 0 for none. The node at position p of n uses p, p + n, p + 2n and so on,
- * so no two nodes share a ballot.
+ * A ballot number: a positive integer, or 0 for none. In a cluster of n nodes, node p uses p, p +
+ * n, p + 2n and so on, so no two nodes share a ballot.
  */
 export type Ballot = number;
 
@@ -19,7 +19,7 @@ export type Ballot = number;
 export interface CommonPaxosParams {
   /** The nodes that propose automatically: all, the highest-priority node, or a list. */
   readonly proposers: 'all' | 'one' | readonly NodeId[];
-  /** Range of the uniformly random retry timeout, measured from Prepare. */
+  /** The lower bound of the uniformly random retry timeout, which starts when Prepare is sent. */
   readonly retryUsMin: Micros;
   readonly retryUsMax: Micros;
   /** Whether acceptors send a Nack when they reject a ballot. */
@@ -43,11 +43,11 @@ export interface SingleDecreeParams extends CommonPaxosParams {
 
 /** State that survives a crash. It must be on disk before the node replies. */
 export interface SingleDecreePersistentState {
-  /** Proposer: the highest ballot started, or 0 if none. */
+  /** The highest ballot that this node has started as a proposer, or 0 if none. */
   lastTried: Ballot;
   /** Acceptor: the promised ballot. Lower ballots are rejected. */
   maxBal: Ballot;
-  /** Acceptor: the highest accepted ballot and its value, or 0 and null if none. */
+  /** The highest ballot that this acceptor has accepted, or 0 if none. */
   maxVBal: Ballot;
   maxVal: NodeId | null;
 }
@@ -139,7 +139,10 @@ export interface MultiPaxosPersistentState {
   maxBal: Ballot;
   /** Acceptor: accepted values by slot. Null marks an empty slot. */
   accepted: PersistentList<PaxosLogEntry | null>;
-  /** Learner: chosen values up to the first gap. Persisted with the next promise or acceptance. */
+  /**
+   * The chosen values in slot order, up to the first slot whose value is unknown. Written to disk
+   * with the next promise or acceptance.
+   */
   ledger: PersistentList<PaxosLogEntry>;
 }
 
@@ -159,19 +162,28 @@ export interface MultiPaxosNodeState {
   firstSlot: number;
   promises: readonly NodeId[];
   refusals: readonly NodeId[];
-  /** The reported value with the highest ballot for each slot, in slot order. */
+  /**
+   * For each slot, the highest-ballot value that acceptors reported in their promises. Sorted by
+   * slot.
+   */
   reported: readonly NumberedLogEntry[];
   /** The highest ballot reported in a Nack, or 0 if none. */
   heard: Ballot;
   /** Leader: pending proposals, in slot order. */
   proposals: readonly PendingProposal[];
   nextSlot: number;
-  /** Leader: the highest proposed slot and the ledger length at the last heartbeat. */
+  /**
+   * The highest slot that the leader had proposed at its last heartbeat. `beatLedger` is the length
+   * of `ledger` at that time.
+   */
   beatSlot: number;
   beatLedger: number;
-  /** Learner: chosen values after a gap in the ledger, in slot order. */
+  /**
+   * Chosen values that cannot be added to `ledger` yet, because the value of an earlier slot is
+   * unknown. Sorted by slot.
+   */
   beyond: readonly NumberedLogEntry[];
-  /** The leader that this node follows and its ballot, or null and 0 if unknown. */
+  /** The leader that this node follows, or null if it knows of none. */
   leader: NodeId | null;
   leaderBallot: Ballot;
 }
@@ -185,7 +197,10 @@ export type MultiPaxosChosenMessage = MultiPaxosMessages['Chosen'];
 export type HeartbeatMessage = MultiPaxosMessages['Heartbeat'];
 export type HeartbeatReply = MultiPaxosMessages['HeartbeatReply'];
 
-/** `retry` is the election timeout. It also fires when the node's own ballot times out. */
+/**
+ * Timers of a Multi-Paxos node. `retry` is the election timeout, and also limits how long the node
+ * waits for its own ballot to succeed.
+ */
 export type MultiPaxosTimerName = 'retry' | 'heartbeat';
 
 export type MultiPaxosHandlerContext = Context<

@@ -55,7 +55,8 @@ export const paxosLeaseScenarios: readonly ScenarioPreset[] = [
     initial: { leader: 'n1' },
     commands: [
       { atMs: 2500, do: 'act', node: 'n1', action: 'release', args: null },
-      // This release falls within an extension that is proposed at 3567 ms and accepted at 3587 ms.
+      // This release happens while a lease extension is in progress (proposed at 3567 ms, accepted
+      // at 3587 ms).
       { atMs: 3575, do: 'act', node: 'n3', action: 'release', args: null },
       { atMs: 3600, do: 'act', node: 'n1', action: 'release', args: null },
     ],

@@ -21,7 +21,10 @@ function definePreset(id: string, scenario: { readonly [key: string]: Json }): S
   };
 }
 
-/** Two proposers that start 1.5 message delays apart. */
+/**
+ * Defines a scenario with two competing proposers. The second starts 1.5 message delays after the
+ * first.
+ */
 function defineDuelPreset(id: string, retryMs: number): ScenarioPreset {
   return definePreset(id, {
     nodes: 3,

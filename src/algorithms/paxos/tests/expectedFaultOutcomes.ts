@@ -9,8 +9,8 @@ import type {
 
 export const expected: readonly ExpectedFaultResults[] = [
   ['paxos', 'H ?, H S, H ?, V ?, H ?, H ?, H ?, H ?, H ?, H ?, H ?, H ?, H ?, X'],
-  // A holder's belief depends on clock rates. Partitions are safe because the holder enforces its
-  // own deadline.
+  // Clock drift can make a node believe that it still holds an expired lease. Partitions are safe,
+  // because the holder gives up the lease on its own timer.
   ['paxos lease', 'H, H S, H, V, H, H, V ?, H ?, V ?, V, H, V, H, X'],
 ];
 

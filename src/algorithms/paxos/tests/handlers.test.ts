@@ -17,8 +17,8 @@ function getAppliedRules({ steps }: PaxosTestRun, node: string): readonly string
 describe('single-decree Paxos', () => {
   it('sends no reply until the disk write completes', () => {
     const run = createPaxosTestRun(3, { proposers: ['n1'] }, { disk: { writeMs: 5 } });
-    // Phase 1 takes 5 ms to persist the ballot, 10 to deliver it, 5 to persist the promise and 10
-    // to reply.
+    // Phase 1 takes 30 ms: 5 to persist the ballot, 10 to deliver Prepare, 5 to persist the promise
+    // and 10 to deliver the reply.
     run.before(30);
     expect(run.single('n1').promises.map(({ from }) => from)).toEqual(['n1']);
     run.to(30);

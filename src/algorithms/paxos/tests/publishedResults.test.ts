@@ -159,9 +159,10 @@ describe('C6 dueling proposers', () => {
   });
 
   /**
-   * A ballot started at t delivers its Accept at t + 3d. A competing Prepare sent at s arrives at s
-   * + d, so it preempts the ballot if s < t + 2d. Ballots start delta and R - delta apart in turn,
-   * so the duel is endless exactly when neither gap exceeds 2d. That is impossible for R > 4d, and
+   * Let d be the message delay, R the retry timeout and delta the offset between the two proposers.
+   * A ballot's Accept arrives after 3d and a competing Prepare after d, so a competitor that starts
+   * within 2d preempts the ballot. The gaps between ballots alternate between delta and R - delta,
+   * so the duel is endless exactly when neither exceeds 2d. That is impossible for R > 4d, and
    * needs delta = 2d for R = 4d.
    */
   it.each([3, 5])(

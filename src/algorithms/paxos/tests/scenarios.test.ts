@@ -1,4 +1,4 @@
-/** Checks that each single-decree Paxos preset behaves as its `watch` text describes. */
+/** Checks that each built-in single-decree Paxos scenario behaves as its description says. */
 import { describe, expect, it } from 'vitest';
 import { runPreset } from './runScenario';
 

@@ -1,7 +1,7 @@
 /**
- * Random trials of single-decree Paxos and Multi-Paxos: no fault violates a MUST property, and the
- * log makes progress once the faults stop. This file runs a few seeds. `npm run test:deep` runs
- * 2,000 Paxos trials.
+ * Fuzz tests of single-decree Paxos and Multi-Paxos. No fault may violate a required property, and
+ * the log must grow once the faults stop. This file runs a few seeds; `npm run test:deep` runs
+ * 2,000.
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { generateFuzzTrial } from '../../../fuzz/generateTrial';

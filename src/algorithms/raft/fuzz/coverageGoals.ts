@@ -1,6 +1,6 @@
 /**
- * Coverage goals that swarm testing must reach for Raft: two leaders, split votes, a deposed leader
- * and log repair.
+ * Situations that fuzzing must reach for Raft: two leaders, split votes, a deposed leader and log
+ * repair.
  */
 import type { Json, NodeId } from '../../../engine/protocol';
 import type { Command, Scenario } from '../../../scenario/types';
@@ -19,7 +19,7 @@ import {
 
 const raftObserver: CoverageObserver = (_run, markReached) => {
   const roles = new NodeRoleTracker();
-  /** The candidates of each term, and the terms that had a leader. */
+  /** The nodes that were candidates in each term. */
   const candidatesByTerm = new Map<number, Set<NodeId>>();
   const termsWithLeader = new Set<number>();
   let latestTerm = 0;
@@ -114,7 +114,8 @@ export const coverageGoals: AlgorithmCoverageGoals = {
     'rule:CR3': createRequestDuringTransferScenario,
     'rule:TL4': createRequestDuringTransferScenario,
     'rule:TN1': createDuplicateTimeoutNowScenario,
-    // Random membership changes rarely target the right node at the right time.
+    // This rule needs a dedicated scenario, because random membership changes rarely pick the right
+    // node at the right time.
     'rule:MC2': createMembershipScenario,
     'rule:MC3': createMembershipScenario,
     'rule:MC6': createMembershipScenario,

@@ -19,7 +19,7 @@ type RaftState = RaftNodeTransition['after'];
 
 const SAFETY_PROPERTIES = ['R1', 'R3', 'R4', 'R5', 'R6'];
 
-/** n1 is the initial leader. */
+/** Creates a five-node scenario with n1 as the initial leader. */
 function createFiveNodeScenario(
   seed: string,
   untilMs: number,

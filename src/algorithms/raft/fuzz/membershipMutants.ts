@@ -1,4 +1,7 @@
-/** Mutants of Raft, each with one bug in membership changes or snapshots. */
+/**
+ * Deliberately buggy versions (mutants) of Raft, each with one mistake in membership changes or
+ * snapshots.
+ */
 import type { Json, NodeId, LayerState } from '../../../engine/protocol';
 import { getListItem } from '../../../lib/persistentList';
 import type { RaftNodeTransition } from '../properties/stateAccessors';
@@ -27,15 +30,18 @@ function withFakeMembership(getFakeMembers: (s: RaftState, from: NodeId) => Memb
     };
 }
 
-/** Lowers the majority by one vote, by dropping two voters that have not replied. */
+/**
+ * Injected bug: a candidate needs one vote fewer than a majority, because it ignores two voters
+ * that have not replied.
+ */
 export const smallerQuorumMutation = withFakeMembership(({ members, votes }, from) => {
   const silent = members.voters.filter((id) => id !== from && votes[id] === undefined);
   return { ...members, voters: members.voters.filter((id) => !silent.slice(-2).includes(id)) };
 });
 
 /**
- * Returns the configuration that precedes an uncommitted one, or the current configuration if it is
- * committed.
+ * Returns the current cluster configuration if it is committed, and the previous configuration
+ * otherwise.
  */
 function getPreviousConfiguration(s: RaftState): Members {
   const { members, commitIndex, stable } = s;
@@ -56,7 +62,9 @@ function countLearnersAsVoters({ members }: RaftState): Members {
   return { ...members, voters: [...learners, ...voters].slice(0, voters.length) };
 }
 
-/** The leader makes every membership change immediately, without the safety checks. */
+/**
+ * Injected bug: the leader applies every membership change immediately, without the safety checks.
+ */
 const skipsSafetyChecks: LayerMutation = (part) => {
   const change = part.actions?.['change'];
   const createUncheckedAction =
@@ -81,7 +89,7 @@ const keepsOldMembership = wrapMessageHandler('AppendEntries', (handle) => (stat
   s.members = members;
 });
 
-/** The snapshot's state machine is missing the most recently applied request. */
+/** Injected bug: a snapshot omits the most recently applied request. */
 const staleSnapshot: LayerMutation = (part) => {
   const withStaleSnapshot =
     (handle: MessageHandler): MessageHandler =>

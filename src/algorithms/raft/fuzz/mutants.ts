@@ -1,6 +1,6 @@
 /**
- * Mutants of Raft, each with one bug that has occurred in a real implementation or that the paper
- * warns about.
+ * Deliberately buggy versions (mutants) of Raft. Each has one mistake that has occurred in a real
+ * implementation or that the paper warns about.
  */
 import type { MessageContext, ClientOperation, LayerState } from '../../../engine/protocol';
 import { getListItem, getListLength, truncateList } from '../../../lib/persistentList';
@@ -26,7 +26,7 @@ type AppendEntriesReply = NonNullable<ReturnType<typeof getHandledMessage<'Appen
 
 const createMutant = createMutantFactory('raft');
 
-/** Larger than any index or term of a trial. */
+/** Larger than any log index or term that a fuzzing run can reach. */
 const HUGE_NUMBER = 1_000_000_000;
 
 function termAt(s: RaftState, index: number): number {
@@ -98,7 +98,7 @@ const repliesBeforePersisting = wrapMessageHandler('AppendEntries', (handle) => 
   if (writes) ctx.persist();
 });
 
-/** A leader that sees a higher term adopts it but remains the leader. */
+/** Injected bug: a leader that sees a higher term adopts the term but does not step down. */
 const neverStepsDown = wrapMessageHandler('AppendEntriesReply', (handle) => (state, m, ctx) => {
   const s = castLayerState<RaftState>(state);
   const { term } = m as AppendEntriesReply;

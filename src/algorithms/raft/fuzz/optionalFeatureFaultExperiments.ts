@@ -15,7 +15,7 @@ const SAFETY_PROPERTIES = ['R1', 'R3', 'R4', 'R5', 'R6'];
 
 type Params = NonNullable<Scenario['params']>;
 
-/** n1 is the initial leader. */
+/** Creates a five-node scenario with n1 as the initial leader. */
 function createFiveNodeScenario(
   seed: string,
   params: Params,
@@ -59,8 +59,8 @@ const staleRead = createExperiment({
 });
 
 /**
- * In the faulty run, n1's clock runs at 0.5 times the true rate and the others at 1.5 times. In the
- * control run they are 1% apart.
+ * Returns clock rates for all nodes. If `isFaulty`, n1 runs at half speed and the others at 1.5
+ * times the true speed. Otherwise the rates differ by 1%.
  */
 function createSkewedClocks(isFaulty: boolean): NonNullable<Scenario['clocks']> {
   const ppm = isFaulty ? 500_000 : 5_000;

@@ -1,7 +1,7 @@
 /**
- * Mutants of Raft, each with one bug outside Figure 2: in PreVote, CheckQuorum or the state
- * machine. Random trials rarely expose read bugs, so the fault experiments and the R14 tests cover
- * those.
+ * Deliberately buggy versions (mutants) of Raft's PreVote, CheckQuorum and state machine. Read bugs
+ * are covered by the fault experiments and the stale read tests (R14) instead, because fuzzing
+ * rarely exposes them.
  */
 import type { RaftNodeTransition, getHandledMessage } from '../properties/stateAccessors';
 import { smallerQuorumMutation } from './membershipMutants';

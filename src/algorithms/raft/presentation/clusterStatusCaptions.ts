@@ -57,7 +57,7 @@ export function describeClusterStatus(world: WorldView, leader: NodeId): Transla
   for (const node of others.filter((id) => isClusterMember(members, id))) {
     const { log, currentTerm } = getState(node).stable;
     const last = getLastLogIndex(log);
-    // In a later term, another leader may have overwritten the entries.
+    // Once a later term has begun, another leader may have overwritten the entries.
     const hasLostEntries =
       (getOwnProperty(matchIndex, node) ?? 0) > last && currentTerm <= stable.currentTerm;
     if (world.node(node).up && hasLostEntries) return createPhrase('wiped', { node });

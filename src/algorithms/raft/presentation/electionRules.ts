@@ -19,13 +19,14 @@ export function getRoleLeftInStep({ before, after }: RaftRuleStep): RaftState['r
 const isWriting = ({ step }: RaftRuleStep): boolean =>
   step.effects.some((effect) => effect.do === 'persist' && effect.writeUs > 0);
 
-// Display group of the rules for starting a server.
+// The heading under which the UI lists the startup rules.
 
 const onStart = { group: 'On start' };
 
 /**
- * A higher term gets its own caption only when no other rule describes the step: when it arrives in
- * a reply, or makes a candidate or leader follow another server.
+ * Selects the caption for a server that sees a higher term. The term change gets its own caption
+ * only if it arrives in a reply, or makes a candidate or leader follow another server. Otherwise
+ * another rule's caption describes the step.
  */
 function describeTermChange(ruleStep: RaftRuleStep): RuleConditionValues {
   const role = getRoleLeftInStep(ruleStep);
@@ -116,11 +117,14 @@ const startupRules = {
   },
 } satisfies TypedRuleTable<RaftState, RaftParams>;
 
-// Display group and source of the rules for starting an election.
+// The heading and citation that the UI shows for the rules that start an election.
 
 const onTimer = { group: 'On election timeout', source: 'Raft §5.2' };
 
-/** A timer fires within this many local microseconds of its deadline unless something delays it. */
+/**
+ * A timer counts as on time if it fires within this many microseconds of its deadline, on the
+ * node's own clock.
+ */
 const TIMER_TOLERANCE_US = 10;
 
 /**
@@ -180,13 +184,13 @@ const candidacyRules = {
   },
 } satisfies TypedRuleTable<RaftState, RaftParams>;
 
-// Display group of the rules for answering a vote request.
+// The heading under which the UI lists the rules for answering a vote request.
 
 const onVote = { group: 'On RequestVote' };
 
 /**
- * Classifies a granted vote: a first vote, a repeated vote, a vote by a former candidate or leader,
- * or one that waits for a disk write.
+ * Selects the caption for a granted vote. Captions differ for a first vote, a repeated vote, a vote
+ * by a former candidate or leader, and a vote that waits for a disk write.
  */
 function describeGrantedVote(ruleStep: RaftRuleStep): RuleConditionValues {
   const { currentTerm, votedFor } = ruleStep.before.stable;
@@ -259,7 +263,8 @@ const votingRules = {
 } satisfies TypedRuleTable<RaftState, RaftParams>;
 
 /**
- * Caption values for a vote count. A joint configuration counts the old and new voters separately.
+ * Returns the vote counts to show in a caption. During joint consensus, old and new voters are
+ * counted separately.
  */
 export function describeVoteCount({
   after,

@@ -10,7 +10,7 @@ type RaftRuleStep = RuleCaptionContext<RaftState, RaftParams>;
 
 const getMajority = (group: readonly string[]): number => Math.floor(group.length / 2) + 1;
 
-/** Caption values that describe the voters after a step. */
+/** Returns the voters after the step, as placeholder values for captions. */
 function getVoterValues({ after }: RaftRuleStep): RuleConditionValues {
   const { voters: now, old } = after.members;
   return {

@@ -42,7 +42,7 @@ const leaderRules = {
   },
 } satisfies TypedRuleTable<RaftState, RaftParams>;
 
-// Display group and source of the follower's replication rules.
+// The heading and citation that the UI shows for the follower's replication rules.
 
 const onEntries = { group: 'On AppendEntries', source: 'Raft §5.3' };
 
@@ -116,7 +116,7 @@ const followerRules = {
   },
 } satisfies TypedRuleTable<RaftState, RaftParams>;
 
-// Display group and source of the leader's replication rules.
+// The heading and citation that the UI shows for the leader's replication rules.
 
 const onReply = { group: 'On AppendEntriesReply', source: 'Raft §5.3' };
 
@@ -203,8 +203,8 @@ const replyRules = {
         'Entry {{index}} is stored on at least {{majority}} of {{voters}} voters, so {{node}} commits the log up to that entry.',
     },
     getValues: ({ before, after, step }) => {
-      // A commit can make the leader append the next configuration in the same step, so use the one
-      // from before the step.
+      // Use the cluster configuration from before the step, because a commit can make the leader
+      // append a new one in the same step.
       const { voters, old } = (step.message === null ? after : before).members;
       const isAlone = voters.length === 1 && voters[0] === step.node;
       return {

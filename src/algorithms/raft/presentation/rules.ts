@@ -1,6 +1,6 @@
 /**
- * All Raft rules as numbered pseudocode, in display order: Figure 2 of the paper, then the features
- * that are optional or run on request.
+ * Collects all Raft rules as numbered pseudocode. The rules from Figure 2 of the paper come first,
+ * followed by those of the additional features.
  */
 import { buildPseudocode } from '../../../sdk/ruleTable';
 import { membershipRules } from './membershipRules';

@@ -1,6 +1,6 @@
 /**
- * Presentation of Raft: glyphs, pills, arcs, the quorum ring and log cells. Contains only data and
- * pure functions of state; the UI does the drawing.
+ * Describes how the UI draws Raft: role symbols, message labels, timer arcs, vote counts and logs.
+ * Contains only data and pure functions of node state.
  */
 import type {
   AnyMessage,
@@ -52,9 +52,9 @@ function isRoutine(message: AnyMessage): boolean {
 }
 
 /**
- * Builds the quorum ring of a candidate or pre-candidate, with one segment per voter. In a joint
- * configuration, the ring shows the group that needs more votes, and both counts appear beside the
- * node's name.
+ * Builds the ring of votes drawn around a candidate or pre-candidate, with one segment per voter.
+ * During joint consensus, the ring shows whichever set of voters (old or new) needs more votes, and
+ * both counts appear beside the node's name.
  */
 function getVoteDecorations({ members, votes: given, role }: RaftState): readonly NodeDecoration[] {
   const { voters, old } = members;
@@ -84,9 +84,9 @@ function getVoteDecorations({ members, votes: given, role }: RaftState): readonl
 }
 
 /**
- * Marks a learner or non-member, even if the node does not know its status yet. Uses the
- * configuration of the node's leader (two leaders may differ) or else the one in effect, unless the
- * node's own is newer.
+ * Labels a node as a learner or non-member, even if the node does not know this yet. The status
+ * comes from the node's leader or, without one, from the cluster's current configuration. The
+ * node's own configuration is used if it is newer.
  */
 function getMembershipDecorations(
   world: WorldView,
@@ -110,8 +110,8 @@ function getMembershipDecorations(
 }
 
 /**
- * Creates a predicate that tests a node's status in the current configuration, which decides the
- * membership actions offered for it.
+ * Creates a predicate that tests a node's membership status. The status determines which membership
+ * actions the UI offers for the node.
  */
 const hasMemberStatus =
   (...statuses: readonly ('voter' | 'learner' | 'outside')[]) =>
@@ -127,8 +127,8 @@ const hasMemberStatus =
   };
 
 /**
- * The lease arc runs on the leader's own clock. A full ring is the time that was left at the last
- * renewal.
+ * Builds the arc that shows the lease time left on the leader's own clock. The arc is a full circle
+ * right after a renewal.
  */
 function getLeaseDecoration(s: RaftState, node: NodeId): NodeDecoration {
   const until = { untilUs: s.leaseUntilUs, clock: node };
@@ -164,8 +164,8 @@ function getDecorations(
   }
   decorations.push(...getMembershipDecorations(world, node, s));
   if (snapshot !== null) {
-    // The label drawn on a log cell fits only four characters, so large snapshot indexes are
-    // elided.
+    // A log cell fits only four characters, so a snapshot index of 1000 or more is replaced with an
+    // ellipsis.
     const value = snapshot.index < 1000 ? `S${snapshot.index}` : 'S…';
     decorations.push({ kind: 'token', value, label: 'mark.snapshot' });
   }
@@ -183,8 +183,8 @@ function formatMembers({ voters, old, learners }: ClusterConfiguration): string 
 }
 
 /**
- * Formats an entry's command as `x = 1` or `read x`, or as `n2: create` for a service built on the
- * log.
+ * Formats a log entry's command, such as `x = 1` or `read x`. A command of a service that runs on
+ * Raft looks like `n2: create`.
  */
 function formatEntry(entry: LogEntry): string {
   if (entry.command === null) return '(no-op)';
@@ -259,7 +259,7 @@ function getVariables(state: LayerState): ReturnType<Presentation['variables']> 
   return all;
 }
 
-/** Placeholder values available to every caption. */
+/** Returns the values for the `{{placeholders}}` that any Raft caption may use. */
 function getCommonCaptionValues({
   after,
 }: RuleCaptionContext<RaftState, RaftParams>): RuleConditionValues {
@@ -308,8 +308,8 @@ export const presentation: Presentation = {
     promote: hasMemberStatus('learner'),
     demote: hasMemberStatus('voter'),
     remove: hasMemberStatus('voter', 'learner'),
-    // This action targets several nodes, so it is only available in scenarios and is not offered
-    // for a single node.
+    // Never offer the `change` action on a single node. It affects several nodes, so only scenarios
+    // can use it.
     change: () => false,
   },
   badge: (state) => ({ word: 'badge.term', value: (state as RaftState).stable.currentTerm }),

@@ -30,7 +30,10 @@ import {
 } from './stateAccessors';
 import type { RaftNodeTransition } from './stateAccessors';
 
-/** Returns the leader's transition if it advances its commit index in this step, otherwise null. */
+/**
+ * Returns the leader's state before and after this step if the step advanced its commit index.
+ * Otherwise returns null.
+ */
 function getCommittingLeader(step: Step): RaftNodeTransition | null {
   const transition = getRaftNodeTransition(step);
   if (transition === null || transition.after.role !== 'leader') return null;
@@ -43,7 +46,8 @@ function isLeading({ world }: Step, node: NodeId): boolean {
 }
 
 /**
- * The last entry committed by the leader of a term. Log Matching (R3) covers the entries before it.
+ * The last entry that a term's leader committed. Earlier entries need no record, because the Log
+ * Matching property (R3) covers them.
  */
 interface CommittedEntry extends CommitRecord {
   readonly index: number;
@@ -51,13 +55,17 @@ interface CommittedEntry extends CommitRecord {
 }
 
 interface LeadershipWithLog extends LeaderTermRecord {
-  /** The leader's log at the time of its election. A leader never loses an entry (R2). */
+  /**
+   * The leader's log when it was elected. This is enough, because a leader never removes entries
+   * (property R2).
+   */
   readonly log: RaftLog;
 }
 
 /**
- * Leaders are compared with the term of the commit, not the term of the entry: a partitioned leader
- * from a term between the two may lack the entry.
+ * Checks that a committed entry is in the log of every later leader. "Later" refers to the term in
+ * which the entry was committed, not created: a partitioned leader from a term in between may lack
+ * the entry.
  */
 export const leaderCompletenessProperty: Property = {
   id: 'R4',
@@ -71,11 +79,11 @@ export const leaderCompletenessProperty: Property = {
     const commits = createRewindableList<CommittedEntry>();
     const leaders = createRewindableList<LeadershipWithLog>();
     const campaigns = createRewindableMap<NodeId, number>();
-    /** The latest leadership of each node. */
+    /** The most recent leadership period of each node. */
     const latest = createRewindableMap<NodeId, LeadershipWithLog>();
     /**
-     * The highest term that had a leader, and the position in `commits` of the commit with the
-     * highest index.
+     * Two running maximums. `term` is the highest term that had a leader. `commit` is the position
+     * in `commits` of the entry with the highest log index.
      */
     const greatest = createRewindableMap<'term' | 'commit', number>();
 
@@ -155,7 +163,8 @@ export const leaderCompletenessProperty: Property = {
  */
 function findMisappliedKey({ before, after }: RaftNodeTransition): string | null {
   if (after.lastApplied <= before.lastApplied) return null;
-  // The server installed a snapshot, whose contents R19 checks.
+  // Skip a server that installed a snapshot. The snapshot consistency property (R19) checks its
+  // contents.
   if (isLogEntryCompacted(after.stable.log, before.lastApplied + 1)) return null;
   const expected = new Map<string, string>();
   for (let index = before.lastApplied + 1; index <= after.lastApplied; index++) {
@@ -275,8 +284,8 @@ export const durableCommitProperty: Property = {
         return createViolation(step, why, [transition.node]);
       }
       const quorum = countQuorumProgress(transition.after.members, holders);
-      // The commit may have let the leader append the next configuration in the same step, so
-      // accept either configuration.
+      // Accept a majority of the configuration from before or after the step, because a commit can
+      // make the leader append a new one.
       if (isMajority(quorum) || isMajority(countQuorumProgress(transition.before.members, holders)))
         return null;
       const why = `${transition.node} committed entry ${index}, which is on only ${quorum.have} of ${quorum.voters} disks`;

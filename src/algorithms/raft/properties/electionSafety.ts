@@ -60,7 +60,7 @@ export const oneVotePerTermProperty: Property = {
     const durableTerms = createRewindableMap<NodeId, number>();
     /** The candidate that received the vote, keyed by term and voter. */
     const votes = createRewindableMap<string, NodeId>();
-    /** The contents of each disk at the last check. */
+    /** Each server's disk contents when they were last checked. */
     const disks = createRewindableMap<NodeId, object>();
 
     const checkTerm = (

@@ -1,6 +1,6 @@
 /**
- * The checked properties of Raft, loaded by algorithm ID. The checkers read only states and
- * messages and do not depend on the handlers.
+ * Lists Raft's correctness properties. The checkers read only states and messages, so they are
+ * independent of the handlers.
  */
 import {
   commitsOnlyOwnTermProperty,

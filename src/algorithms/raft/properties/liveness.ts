@@ -24,7 +24,7 @@ import { isMoreThanIdleHeartbeat } from './skipIdleHeartbeats';
 import { getNewLeaderTransition, getRaftNodeTransition } from './stateAccessors';
 import { getMajoritySize } from '../../../properties/stepAccessors';
 
-/** A leader must be elected within this many maximum election timeouts. */
+/** The time limit for electing a leader, as a multiple of the maximum election timeout. */
 const TIMEOUTS_TO_ELECT = 50;
 /**
  * The minimum election timeout must be at least this many times the longest message delay or disk
@@ -41,8 +41,8 @@ interface PendingRequest {
 }
 
 /**
- * Returns the reason why this group cannot be expected to keep a leader, or an empty string if it
- * can.
+ * Explains why these connected servers cannot be expected to keep a leader. Returns an empty string
+ * if they can.
  */
 function explainUnstableGroup(
   world: WorldView,
@@ -67,8 +67,8 @@ function explainUnstableGroup(
 }
 
 /**
- * Returns the state whose configuration is in effect: that of the leader with the highest term or,
- * without a leader, that of the server with the most up-to-date log.
+ * Returns the state of the server that determines the cluster's membership. That is the leader with
+ * the highest term or, without a leader, the server with the most up-to-date log.
  */
 function findAuthoritativeState(states: readonly RaftState[]): RaftState | undefined {
   const rank = ({ role, stable: { currentTerm, log } }: RaftState): readonly number[] =>
@@ -83,8 +83,8 @@ function findAuthoritativeState(states: readonly RaftState[]): RaftState | undef
 }
 
 /**
- * Like `explainUnstableGroup`, for a cluster whose membership changed or that started with
- * non-members. Returns null for any other cluster.
+ * Explains why a cluster with changed or partial membership cannot be expected to keep a leader.
+ * Returns an empty string if it can, and null if all nodes have always been members.
  */
 function explainUnstableMembership(world: WorldView, ids: readonly NodeId[]): string | null {
   const getState = (id: NodeId): RaftState => world.node(id).state as RaftState;
@@ -109,7 +109,10 @@ function explainUnstableMembership(world: WorldView, ids: readonly NodeId[]): st
   return explainUnstableGroup(world, core, voters);
 }
 
-/** Why a leader cannot bring a wiped voter up to date; empty if there is no such voter. */
+/**
+ * Explains why the leader cannot restore the log of a voter whose disk was wiped. Returns an empty
+ * string if there is no such voter.
+ */
 function describeLostLog(world: WorldView, ids: readonly NodeId[], { wiped }: FaultStats): string {
   if (wiped === 0) return '';
   const getState = (id: NodeId): RaftState => world.node(id).state as RaftState;
@@ -128,8 +131,7 @@ function describeLostLog(world: WorldView, ids: readonly NodeId[], { wiped }: Fa
 }
 
 /**
- * Returns the reason why manual control affected the run's timing, or an empty string if it did
- * not.
+ * Describes how user intervention affected the run's timing. Returns an empty string if it did not.
  */
 function explainManualControl(world: WorldView, faultStats: FaultStats): string {
   if (world.holding.length > 0) return 'events are being held for manual control';
@@ -173,7 +175,8 @@ function explainBrokenTimingAssumption(params: RaftParams, faultStats: FaultStat
 }
 
 /**
- * Returns the effective timer durations. With ticks, the first of n ticks may occur immediately.
+ * Returns the actual timer durations. A tick-based timer can be up to one tick shorter than
+ * configured, because its first tick may occur immediately.
  */
 function getEffectiveTimeouts(params: RaftParams): {
   readonly leastUs: Micros;
@@ -197,10 +200,13 @@ function getEffectiveTimeouts(params: RaftParams): {
 interface CheckerState {
   /** The time of the last fault or manual action. */
   readonly quietSince: RewindableMap<'us', Micros>;
-  /** The time at which each node last became the established leader. */
+  /** The time at which each node last became a leader backed by a majority. */
   readonly establishedAt: RewindableMap<NodeId, Micros>;
   readonly pending: RewindableMap<'request', PendingRequest>;
-  /** The first leadership that ended without any fault. */
+  /**
+   * The violation recorded for the first leader that lost its leadership although no fault
+   * occurred.
+   */
   readonly deposed: RewindableMap<'first', Violation>;
 }
 
@@ -269,7 +275,7 @@ function trackLeaderships(
 function isDisturbed(step: Step, facts: readonly Fact[]): boolean {
   if (step.byHand || losesMessage(step)) return true;
   if (facts.length === 0) return false;
-  // A pause that ends automatically is not a command, but it still disturbs the run.
+  // A pause can end without a command, and the node's resumption still counts as a disturbance.
   return facts.some(
     (fact) => fact.fact === 'resumed' || (fact.fact === 'command' && fact.effect === 'done'),
   );

@@ -45,8 +45,8 @@ export const leaderAppendOnlyProperty: Property = {
 };
 
 /**
- * The command of an entry with a given index and term, the term of the entry before it, and the
- * node that first had it.
+ * The first observation of a log entry: its command, the term of the preceding entry, and the node
+ * that stored it.
  */
 interface SeenEntry {
   readonly command: string | null;
@@ -55,8 +55,8 @@ interface SeenEntry {
 }
 
 /**
- * Records the command and the previous term for each (index, term). If every log agrees with these
- * records, then by induction logs that share an (index, term) are identical up to that entry.
+ * Checks Log Matching: entries with the same index and term must have the same command and the same
+ * preceding term. By induction, their logs are then identical up to that entry.
  */
 export const logMatchingProperty: Property = {
   id: 'R3',

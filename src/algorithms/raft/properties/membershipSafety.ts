@@ -84,13 +84,15 @@ export const latestConfigurationProperty: Property = {
           return null;
         const same = isStartOrRestart ? 0 : getCommonLogPrefixLength(before.stable.log, log);
         const noted = last.get(node) ?? 0;
-        // A leader's snapshot may have replaced a configuration entry that was never committed.
+        // Ignore a recorded configuration index that is now compacted. A leader's snapshot may have
+        // replaced that entry before it was committed.
         const known = isLogEntryCompacted(log, noted) ? 0 : noted;
         const index =
           findLastConfigurationIndex(log, log.length, same + 1) ||
           (known > same ? findLastConfigurationIndex(log, same, 1) : known);
         if (index !== noted) last.set(node, index);
-        // The configuration entry was compacted into a snapshot, which R19 checks.
+        // Skip a configuration entry that was compacted. The snapshot consistency property (R19)
+        // checks the snapshot instead.
         if (
           after.members.index <= (after.stable.snapshot?.index ?? 0) &&
           index <= after.members.index

@@ -1,4 +1,7 @@
-/** Raft's message complexity (R13), which is checked until the first fault of a run. */
+/**
+ * Checks the number of messages that Raft's elections and heartbeats take (property R13). Checking
+ * stops at the run's first fault.
+ */
 import type { Fact, NodeId, Step } from '../../../engine/protocol';
 import type { RaftParams } from '../protocol/types';
 import {
@@ -13,16 +16,21 @@ import { getHandledMessage, getSentMessages, getRaftNodeTransition } from './sta
 /** The candidate of one election and the number of requests and replies sent. */
 interface ElectionTraffic {
   readonly candidate: NodeId;
-  /** True if the term has a second candidate, in which case the property does not apply. */
+  /**
+   * True if the term has a second candidate. The message count of such an election is not checked.
+   */
   readonly disputed: boolean;
   readonly requests: number;
   readonly replies: number;
 }
 
 interface CheckerState {
-  /** Keyed by term. */
+  /** The message counts of each election, keyed by term. */
   readonly ballots: RewindableMap<number, ElectionTraffic>;
-  /** Set permanently by the first complete election and the first round of heartbeats. */
+  /**
+   * Records whether at least one complete election, and at least one round of heartbeats, has been
+   * counted.
+   */
   readonly counted: RewindableMap<'elections' | 'rounds', true>;
 }
 

@@ -14,15 +14,18 @@ import type { PropertyAssumptionStatus, FaultStats, Property } from '../../../pr
 import { explainBrokenSafetyAssumption } from './safetyAssumptions';
 import { getRaftNodeTransition } from './stateAccessors';
 
-/** A lease is safe as long as no clock runs more than 10% faster than another. */
+/** The largest ratio between two clock rates at which a leader lease is safe (11 to 10). */
 const MAX_CLOCK_RATIO = { of: 11, to: 10 } as const;
 /**
- * Message delays must stay below the minimum election timeout divided by this factor, or a delayed
- * vote request could predate the lease.
+ * The minimum election timeout must exceed the longest message delay by this factor. Otherwise a
+ * vote request sent before the lease began could still be in flight.
  */
 const TIMEOUT_MARGIN = 10;
 
-/** Returns the reason why reads may be stale in this run, or an empty string if they may not. */
+/**
+ * Explains why reads may be stale in this run. Returns an empty string if stale reads must not
+ * occur.
+ */
 function explainPossibleStaleRead(params: RaftParams, faultStats: FaultStats): string {
   const { reads, leaderLease, electionTimeoutUsMin } = params;
   if (reads === 'local' || reads === 'leader')

@@ -78,8 +78,8 @@ export const preVoteProperty: Property = {
 };
 
 /**
- * The local time at which a leader was elected or last heard from a majority, and the servers that
- * have replied since.
+ * Tracks a leader's contact with its followers: when it was elected or last heard from a majority,
+ * and which servers have replied since.
  */
 interface Contact {
   readonly term: number;
@@ -97,8 +97,8 @@ export const checkQuorumProperty: Property = {
   start: (run) => {
     const contacts = createRewindableMap<NodeId, Contact>();
     const changes = createRewindableValue(0);
-    // Releasing a held write does not count as a manual event, but the node was still delayed while
-    // it waited for its disk.
+    // Tracks disk writes that the user held back. They delay the node, although releasing one is
+    // not marked as a manual event.
     const writesHeld = createRewindableValue(0);
     const disksSet = createRewindableValue(0);
     const { electionTimeoutUsMin, tickUs } = run.params as RaftParams;

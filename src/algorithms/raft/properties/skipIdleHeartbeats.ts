@@ -7,7 +7,10 @@ function isReplication({ type }: AnyMessage): boolean {
   return type === 'AppendEntries' || type === 'AppendEntriesReply';
 }
 
-/** Compares every field whose change a subscribed checker has to see. Nested values are immutable. */
+/**
+ * True if the step changed any state field that a checker depends on. Nested values are immutable,
+ * so comparing references is enough.
+ */
 function hasStateChanged({ before, after }: RaftNodeTransition): boolean {
   return (
     before.role !== after.role ||
@@ -21,7 +24,10 @@ function hasStateChanged({ before, after }: RaftNodeTransition): boolean {
   );
 }
 
-/** False only for a step that at most exchanges AppendEntries and its reply, with no fault, write or state change. */
+/**
+ * True unless the step is an idle heartbeat: an AppendEntries or its reply with no fault, disk
+ * write or state change.
+ */
 export function isMoreThanIdleHeartbeat(step: Step, facts: readonly Fact[]): boolean {
   const { kind } = step.event;
   if (facts.length > 0 || step.byHand || kind === 'drop') return true;

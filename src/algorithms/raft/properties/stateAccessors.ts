@@ -25,7 +25,10 @@ import type {
 /** A server's state before and after a step. */
 export type RaftNodeTransition = SteppedNode<RaftState>;
 
-/** Caches the most recent step, because every checker asks for the same one. */
+/**
+ * The most recently requested step. Its result is cached, because every checker asks for the same
+ * step.
+ */
 let lastStep: Step | null = null;
 let lastTransition: RaftNodeTransition | null = null;
 
@@ -37,7 +40,10 @@ export function getRaftNodeTransition(step: Step): RaftNodeTransition | null {
   return lastTransition;
 }
 
-/** Returns the server's transition if it becomes the leader in this step, otherwise null. */
+/**
+ * Returns the server's state before and after this step if it became the leader in the step.
+ * Otherwise returns null.
+ */
 export function getNewLeaderTransition(step: Step): RaftNodeTransition | null {
   const transition = getRaftNodeTransition(step);
   if (transition === null || transition.after.role !== 'leader') return null;
@@ -62,7 +68,7 @@ export function getHandledMessage<T extends keyof RaftMessages & string>(
 /** Returns the messages of the given type that the step sent, with their recipients. */
 export const getSentMessages: SentMessageFinder<RaftMessages> = findSentMessages;
 
-/** `index` is 1-based, as in the paper. */
+/** Returns the log entry at `index`, which is 1-based as in the Raft paper. */
 export function getLogEntry(log: RaftLog, index: number): LogEntry | undefined {
   return getListItem(log, index - 1);
 }
@@ -82,8 +88,8 @@ export function isSameLogEntry(a: LogEntry | undefined, b: LogEntry | undefined)
 }
 
 /**
- * Counts the leading entries that two logs share. Identical chunk objects are not compared entry by
- * entry, and an entry compacted in either log counts as shared.
+ * Returns the length of the common prefix of two logs. An entry that either log has compacted
+ * counts as equal. Storage chunks that the logs share are skipped for speed.
  */
 export function getCommonLogPrefixLength(a: RaftLog, b: RaftLog): number {
   if (a === b) return a.length;
@@ -107,7 +113,7 @@ export function getCommonLogPrefixLength(a: RaftLog, b: RaftLog): number {
   return shared;
 }
 
-/** Voters and learners. In a joint configuration a voter may be listed twice. */
+/** Returns all voters and learners. During joint consensus, a voter may be listed twice. */
 export function listClusterMembers({
   voters,
   old,
@@ -117,8 +123,8 @@ export function listClusterMembers({
 }
 
 /**
- * Progress toward a majority. In a joint configuration, it describes the group that is further from
- * its majority.
+ * The number of votes obtained and needed for a majority. During joint consensus, it describes
+ * whichever set of voters (old or new) is further from a majority.
  */
 export interface QuorumCount {
   readonly have: number;
@@ -126,7 +132,10 @@ export interface QuorumCount {
   readonly voters: number;
 }
 
-/** Counts how many of the given nodes are voters in this configuration. */
+/**
+ * Counts the given nodes that are voters, and returns that count with the number needed for a
+ * majority.
+ */
 export function countQuorumProgress(
   { voters, old }: ClusterConfiguration,
   nodes: readonly string[],

@@ -1,6 +1,6 @@
 /**
- * Tracks whether a leader still has a majority: CheckQuorum (etcd-io/raft) and the leader lease
- * (thesis 6.4.1; as in hashicorp/raft, the leader steps down when it expires). With either, a
+ * Two ways for a leader to detect that it has lost its majority and step down: CheckQuorum
+ * (etcd-io/raft) and the leader lease (Raft thesis 6.4.1, as in hashicorp/raft). With either one, a
  * server that hears from a leader ignores vote requests (thesis 4.2.3).
  */
 import type { Micros, NodeId } from '../../../engine/protocol';
@@ -19,7 +19,10 @@ export function usesHeartbeatRounds({ leaderLease, reads }: RaftParams): boolean
   return leaderLease || reads === 'lease' || reads === 'readIndex';
 }
 
-/** A new leader starts with no acknowledged rounds and no lease. */
+/**
+ * Initializes a new leader's quorum tracking. The leader starts with no acknowledged heartbeats and
+ * no lease.
+ */
 export function startQuorumTracking(s: RaftState, ctx: RaftHandlerContext): void {
   const { checkQuorum } = ctx.params;
   s.round = 0;
@@ -86,7 +89,8 @@ export function recordFollowerReply(
 }
 
 /**
- * Returns the last round acknowledged by a majority, counting this server, or 0 if there is none.
+ * Returns the number of the latest heartbeat round that a majority, including this server, has
+ * acknowledged. Returns 0 if there is none.
  */
 export function getConfirmedHeartbeatRound(s: RaftState, self: NodeId): number {
   return getHighestValueReachedByMajority(s.members, (voter) =>
@@ -94,7 +98,10 @@ export function getConfirmedHeartbeatRound(s: RaftState, self: NodeId): number {
   );
 }
 
-/** The lease runs from the send time of the last round that a majority has acknowledged. */
+/**
+ * Renews the leader's lease. The lease starts when the latest heartbeat acknowledged by a majority
+ * was sent.
+ */
 export function renewLease(s: RaftState, ctx: RaftHandlerContext): void {
   if (!usesLeaderLease(ctx.params)) return;
   const confirmed = getConfirmedHeartbeatRound(s, ctx.self);

@@ -36,8 +36,8 @@ export function onClientRead(s: RaftState, key: string, ctx: RaftHandlerContext)
 }
 
 /**
- * True if the lease has not expired, no leadership transfer has undermined it, and the leader knows
- * the commit index.
+ * True if the leader may serve a read from its lease. The lease must be unexpired, leadership must
+ * not be moving to another server, and the leader must know the commit index.
  */
 export function hasValidLease(s: RaftState, now: number): boolean {
   const isTransferring = s.transferee !== null || s.handedOver;
@@ -52,7 +52,10 @@ export function knowsCommitIndex(s: RaftState): boolean {
   return s.commitIndex === getLastLogIndex(log) || getLogTermAt(log, s.commitIndex) === currentTerm;
 }
 
-/** Queues a read that waits for a heartbeat round, for a log entry, or for nothing. */
+/**
+ * Queues a read. Depending on the read mode, it is served once a majority acknowledges a heartbeat,
+ * once its log entry is applied, or right away.
+ */
 export function enqueueRead(
   s: RaftState,
   key: string,
@@ -62,7 +65,10 @@ export function enqueueRead(
   s.reading = [...s.reading, { id: s.readsTaken, key, ...awaited }];
 }
 
-/** Returns the pending reads whose round is confirmed or whose entry is applied. */
+/**
+ * Returns the queued reads that can now be served, because a majority acknowledged their heartbeat
+ * round or their log entry was applied.
+ */
 export function getReadyReads(
   s: RaftState,
   self: RaftHandlerContext['self'],

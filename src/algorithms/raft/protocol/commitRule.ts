@@ -31,8 +31,8 @@ export function advanceCommitIndex(s: RaftState, ctx: RaftHandlerContext): boole
 }
 
 /**
- * True if an entry from the leader's own term is committed. Only then does the leader know every
- * earlier commit, and that no server lacking that entry can be elected.
+ * True if the leader has committed an entry from its own term. Only then does it know of all
+ * earlier commits, and only then is a server without that entry unable to win an election.
  */
 export function hasCommittedInCurrentTerm({ commitIndex, stable }: RaftState): boolean {
   return getLogTermAt(stable.log, commitIndex) === stable.currentTerm;

@@ -9,8 +9,8 @@ import type { ActiveClusterConfiguration, RaftState } from './types';
 const getState = (world: WorldView, node: NodeId): RaftState => world.node(node).state as RaftState;
 
 /**
- * Returns the running server with the most up-to-date log. Its configuration is in effect while
- * there is no leader.
+ * Returns the running server with the most up-to-date log. While there is no leader, that server
+ * determines the cluster's membership.
  */
 function findMostUpToDateServer(world: WorldView): NodeId | null {
   let best: NodeId | null = null;
@@ -27,8 +27,8 @@ function findMostUpToDateServer(world: WorldView): NodeId | null {
 }
 
 /**
- * Returns the configuration in effect: that of the leader with the highest term, or else that of
- * the most up-to-date log.
+ * Returns the cluster's current membership, taken from the leader with the highest term. Without a
+ * leader, it is taken from the server with the most up-to-date log.
  */
 export function getCurrentClusterConfiguration(
   world: WorldView,

@@ -50,8 +50,8 @@ export function startElection(
     ...(transfer && { transfer }),
   } as const;
   for (const voter of voters) ctx.send(voter, request);
-  // The requests can be sent during the write. The node handles no messages until the write
-  // completes, so it counts no reply before its own vote is on disk.
+  // Vote requests may be sent before this disk write completes. That is safe because the node
+  // handles no replies until its own vote is on disk.
   ctx.persist();
   // A sole voter gets no replies, so it sends itself one that arrives once its vote is on disk.
   if (voters.length === 0) {
@@ -82,8 +82,8 @@ export function onRequestVote(s: RaftState, m: RequestVote, ctx: RaftMessageCont
 }
 
 /**
- * Evaluates and records the rule that rejects a candidate whose log is less up-to-date than the
- * voter's (§5.4.1).
+ * Returns true if the candidate's log is less up-to-date than the voter's (Raft §5.4.1). The check
+ * is recorded under `rule` for display.
  */
 export function shouldRejectCandidateWithStaleLog(
   rule: 'RV2' | 'PV3',

@@ -18,7 +18,10 @@ export function onElectionTimeout(s: RaftState, ctx: RaftHandlerContext): void {
   else startElection(s, 'timeout', false, ctx);
 }
 
-/** A leadership transfer skips the pre-vote, and voters must not ignore its vote requests. */
+/**
+ * Starts an election at the leader's request. This election skips the pre-vote, and voters must not
+ * ignore it even if they have a leader.
+ */
 export function onTimeoutNow(s: RaftState, m: TimeoutNow, ctx: RaftMessageContext): void {
   const termIsNew = adoptHigherTerm(s, m.term, m.leader, ctx);
   const { role } = s;

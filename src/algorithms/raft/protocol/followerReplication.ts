@@ -69,7 +69,9 @@ function storeEntries(s: RaftState, m: AppendEntries, ctx: RaftMessageContext): 
   return true;
 }
 
-/** Echoes the heartbeat round if the leader included one. */
+/**
+ * Replies to AppendEntries, repeating the leader's heartbeat round number if the request had one.
+ */
 function sendReply(
   { round }: AppendEntries,
   { term, success, matchIndex, hint }: Omit<AppendEntriesReply, 'type'>,

@@ -44,9 +44,9 @@ export function onInitialState(
 }
 
 /**
- * Returns the initial term of all servers: the highest term in any log, since a majority voted in
- * it. With a leader, the term is at least 1. If the leader lacks entries from the highest term,
- * another leader created them, so it leads the next term.
+ * Returns the term in which all servers start. It is the highest term in any initial log, since a
+ * majority voted in it, and at least 1 if there is an initial leader. If that leader lacks some
+ * entries of the highest term, another leader wrote them, so the next term is used.
  */
 function computeInitialTerm(initialState: InitialState, ctx: RaftHandlerContext): number {
   let highest = 0;

@@ -33,7 +33,10 @@ function onStart(s: RaftState, ctx: RaftHandlerContext): void {
   resetElectionTimer(s, ctx);
 }
 
-/** `s.stable` has been loaded from disk. All other state has its initial value. */
+/**
+ * Restarts a server after a crash. `s.stable` has been loaded from disk, and all other state has
+ * its initial value.
+ */
 function onRestart(s: RaftState, ctx: RaftHandlerContext): void {
   ctx.rule('RS1');
   s.members = findLatestConfiguration(s.stable, s.stable.log.length, ctx);

@@ -118,7 +118,7 @@ export function onAppendEntriesReply(
   if (ctx.when('AER1', isIgnored, { role, asked: m.term, currentTerm })) return;
   recordFollowerReply(s, ctx.from, m.round ?? 0, ctx);
   if (ctx.when('AER2', m.success)) onAppendSuccess(s, m.matchIndex, ctx);
-  else onAppendRejected(s, m.hint ?? 0, ctx); // A reply's `hint` is null only if it rejects a stale term, and that case is handled above.
+  else onAppendRejected(s, m.hint ?? 0, ctx); // `hint` is never null here. A rejection has no hint only if it is for a stale term, which is handled above.
   serveReadyReads(s, ctx);
   continueMembershipChange(s, ctx);
 }

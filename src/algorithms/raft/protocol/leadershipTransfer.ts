@@ -14,7 +14,7 @@ function readTarget(args: Json): Json | undefined {
   return typeof args === 'object' && args !== null && 'to' in args ? args.to : args;
 }
 
-/** Returns the reason why rule TL1 rejected the transfer. */
+/** Explains why a leadership transfer request was rejected (rule TL1). */
 function explainRefusal(s: RaftState, args: Json, ctx: RaftHandlerContext): CommandSkipReason {
   const requested = readTarget(args);
   if (requested !== null && !ctx.all.some((id) => id === requested)) return 'unknownNode';
@@ -43,7 +43,10 @@ export function chooseLeadershipTransferTarget(
   return best;
 }
 
-/** The other voters, except those that a pending change removes or demotes: they would have to step down again. */
+/**
+ * Returns the other voters that may take over as leader. Voters that a pending membership change
+ * removes or demotes are excluded, because they would have to step down again.
+ */
 function findEligibleTargets(s: RaftState, ctx: RaftHandlerContext): readonly NodeId[] {
   return getOtherVoters(s, ctx).filter((peer) => (s.wanted ?? s.members).voters.includes(peer));
 }
@@ -66,7 +69,10 @@ export function onTransferLeadership(s: RaftState, args: Json, ctx: RaftHandlerC
   else sendMissingEntries(s, target, ctx);
 }
 
-/** True if the target has the whole log, and no accepted change is still waiting to be appended. */
+/**
+ * True if the transfer target has the leader's whole log and no membership change is waiting to be
+ * appended.
+ */
 export function isTransferTargetCaughtUp(s: RaftState, target: NodeId): boolean {
   return (
     s.wanted === null &&
@@ -75,8 +81,8 @@ export function isTransferTargetCaughtUp(s: RaftState, target: NodeId): boolean 
 }
 
 /**
- * The target has the whole log. From now on it can win an election at any time, regardless of the
- * lease.
+ * Tells the transfer target, which has the whole log, to start an election. From then on the target
+ * can win at any time, even during the leader's lease.
  */
 export function sendTimeoutNow(s: RaftState, target: NodeId, ctx: RaftHandlerContext): void {
   ctx.rule('TL3');

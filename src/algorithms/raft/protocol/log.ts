@@ -63,8 +63,8 @@ export function repairLog(
 }
 
 /**
- * Counts the requests accepted by the leader of `term` whose outcome is unknown: its uncommitted
- * entries, and unserved reads that have no entry.
+ * Counts the client requests that the leader of `term` accepted but has not completed. These are
+ * its uncommitted entries, plus queued reads that have no log entry.
  */
 export function countPendingRequests(s: RaftState, term: number): number {
   const { log } = s.stable;

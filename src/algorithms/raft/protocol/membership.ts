@@ -37,8 +37,8 @@ export function isConfigurationEntry({ command }: LogEntry): boolean {
 }
 
 /**
- * Returns the last configuration among the first `end` entries, falling back to the snapshot's and
- * then to the initial configuration.
+ * Returns the last cluster configuration in the first `end` log entries. If there is none, returns
+ * the snapshot's configuration, or else the initial one.
  */
 export function findLatestConfiguration(
   { log, snapshot }: RaftPersistentState,
@@ -58,8 +58,8 @@ export function findLatestConfiguration(
 }
 
 /**
- * Updates the server's configuration after its log was truncated from `cutFrom` (0 if it was not
- * truncated) and the `stored` entries were appended.
+ * Updates the server's cluster configuration after its log changed. `cutFrom` is the index where
+ * the log was truncated, or 0. `stored` holds the appended entries.
  */
 export function updateMembersFromLog(
   s: RaftState,
@@ -110,8 +110,8 @@ export function getOtherVoters({ members }: RaftState, ctx: RaftHandlerContext):
 }
 
 /**
- * A voter can start elections. So can a voter removed by the last change, until it knows that the
- * change is committed, because the others may still need it (Raft thesis 4.2.2).
+ * True if the server may start an election. Voters may. A removed voter also may until it knows
+ * that its removal is committed, because the others may still need it (Raft thesis 4.2.2).
  */
 export function canStartElection(
   { members, commitIndex, stable }: RaftState,
@@ -123,8 +123,8 @@ export function canStartElection(
 }
 
 /**
- * Returns the highest value that a majority has reached. A joint configuration needs a majority of
- * both groups.
+ * Returns the highest value, such as a log index, that a majority of voters has reached. Joint
+ * consensus needs a majority of both the old and the new voters.
  */
 export function getHighestValueReachedByMajority(
   { voters, old }: ClusterConfiguration,
@@ -134,7 +134,7 @@ export function getHighestValueReachedByMajority(
   return old === null ? number : Math.min(number, getHighestReachedByMajority(old.map(getValue)));
 }
 
-/** Progress toward a majority. */
+/** The number of voters counted so far, and the number needed for a majority. */
 export interface VoterCount {
   readonly have: number;
   readonly needed: number;
@@ -142,8 +142,8 @@ export interface VoterCount {
 }
 
 /**
- * Counts the matching voters. In a joint configuration, returns the count of the group that is
- * further from its majority.
+ * Counts the voters that satisfy the given predicate. During joint consensus, returns the count for
+ * whichever set of voters (old or new) is further from a majority.
  */
 export function countVoters(
   { voters, old }: ClusterConfiguration,

@@ -12,7 +12,7 @@ import { hasLearnerCaughtUp, recordLogAppendTime, updatePeerProgress } from './p
 import { MAX_ENTRIES_PER_MESSAGE, broadcastAppendEntries } from './sendAppendEntries';
 import type { ClusterConfiguration, RaftHandlerContext, RaftState } from './types';
 
-/** The status that each action gives to the servers it names. */
+/** The membership status that a server has after each membership action. */
 const STATUS_AFTER_ACTION = {
   add: 'voter',
   addLearner: 'learner',
@@ -35,8 +35,8 @@ const MEMBERSHIP_ACTIONS: readonly MembershipAction[] = [
 interface MembershipChange {
   readonly to: ReadonlyMap<NodeId, MemberStatus>;
   /**
-   * Skips all waiting and changes several voters without a joint configuration, to reproduce
-   * failures of real clusters.
+   * If true, the change is applied at once and without joint consensus. This is unsafe, and is used
+   * to reproduce failures of real clusters.
    */
   readonly careless: boolean;
   readonly hasUnknownNode: boolean;
@@ -106,8 +106,8 @@ function isSameConfiguration(a: ClusterConfiguration, b: ClusterConfiguration): 
 }
 
 /**
- * True until the last change is complete, which means committed and no longer in a joint
- * configuration.
+ * True while a membership change is in progress. A change is complete once it is committed and
+ * joint consensus has ended.
  */
 export function isMembershipChangePending({ members, wanted, commitIndex }: RaftState): boolean {
   return members.index > commitIndex || members.old !== null || wanted !== null;
@@ -151,7 +151,10 @@ function onChange(s: RaftState, args: Json, ctx: RaftHandlerContext): void {
   startChange(s, next, change.careless, ctx);
 }
 
-/** Without an entry from its own term, a leader could wait forever for one to be committed. */
+/**
+ * Appends a no-op entry. A membership change must wait until an entry from the leader's own term is
+ * committed, and without one it could wait forever.
+ */
 function appendNoop(s: RaftState, ctx: RaftHandlerContext): void {
   s.stable.log = appendToList(s.stable.log, { term: s.stable.currentTerm, command: null });
   broadcastAppendEntries(s, MAX_ENTRIES_PER_MESSAGE, ctx);
@@ -202,7 +205,8 @@ export function continueMembershipChange(s: RaftState, ctx: RaftHandlerContext):
   if (isSettled || s.role !== 'leader' || members.index > commitIndex) return;
   const { voters, old, learners } = members;
   if (old !== null) {
-    // An entry appended during a transfer would leave the target behind, and it could lose its election.
+    // Wait during a leadership transfer. A new entry would leave the target's log behind, so the
+    // target could lose its election.
     if (s.transferee !== null || !hasCommittedInCurrentTerm(s)) return;
     ctx.rule('MC6', getCaptionValues(members));
     appendConfiguration(s, { voters, old: null, learners }, ctx);
@@ -214,7 +218,10 @@ export function continueMembershipChange(s: RaftState, ctx: RaftHandlerContext):
   }
 }
 
-/** Each action takes a server or a list of servers. `change` combines several actions. */
+/**
+ * Handlers for the membership actions. Each takes one server or a list of servers, except `change`,
+ * which combines several actions.
+ */
 export const membershipActions = {
   add: (s: RaftState, args: Json, ctx: RaftHandlerContext) => onChange(s, { add: args }, ctx),
   addLearner: (s: RaftState, args: Json, ctx: RaftHandlerContext) =>

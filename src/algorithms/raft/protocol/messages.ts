@@ -1,8 +1,11 @@
-/** Schemas of Raft's messages. Fields are listed in the order in which they are hashed. */
+/** Schemas of Raft's messages. Field order matters, because messages are hashed field by field. */
 import type { ElectionMessages } from '../../../engine/protocol';
 import { intOrNull, textOrNull } from '../../../lib/nullableMessageFields';
 
-/** A candidate and the index and term of its last log entry. Both are 0 for an empty log. */
+/**
+ * Identifies a candidate and its last log entry. The entry's index and term are 0 if the log is
+ * empty.
+ */
 const CANDIDATE_FIELDS = {
   term: 'int',
   candidate: 'id',
@@ -21,7 +24,7 @@ export const RAFT_MESSAGE_SCHEMAS = {
   AppendEntries: {
     term: 'int',
     leader: 'id',
-    /** Index and term of the entry just before `entries`; 0 and 0 at the start of the log. */
+    /** The index of the entry just before `entries`, or 0 at the start of the log. */
     prevIndex: 'int',
     prevTerm: 'int',
     entries: { list: { term: 'int', command: textOrNull } },
@@ -51,15 +54,15 @@ export const RAFT_MESSAGE_SCHEMAS = {
    * rejected.
    */
   PreVoteReply: { term: 'int', granted: 'bool' },
-  /** Sent instead of entries that the leader has compacted. */
+  /** Sent to a follower that needs log entries that the leader has already compacted. */
   InstallSnapshot: {
     term: 'int',
     leader: 'id',
-    /** The last entry that the snapshot covers. */
+    /** The index of the last log entry that the snapshot covers. */
     lastIndex: 'int',
     lastTerm: 'int',
     lastCommand: textOrNull,
-    /** The state machine and the configuration after the last covered entry, as JSON. */
+    /** The state machine as of the snapshot's last entry, as JSON. */
     machine: 'text',
     members: 'text',
   },
@@ -67,7 +70,10 @@ export const RAFT_MESSAGE_SCHEMAS = {
   TimeoutNow: { term: 'int', leader: 'id' },
 } as const;
 
-/** Raft has no announcement message: followers learn of the leader from its heartbeats. */
+/**
+ * The messages that count as election traffic. Raft has no message that announces a leader, because
+ * followers learn of it from heartbeats.
+ */
 export const ELECTION_MESSAGES: ElectionMessages<keyof typeof RAFT_MESSAGE_SCHEMAS> = {
   PreVote: 'always',
   PreVoteReply: 'always',

@@ -1,6 +1,6 @@
 /**
- * The Raft parameters that a scenario can set, and their conversion to the form that the handlers
- * use.
+ * The Raft parameters that a scenario can set, and their conversion to the values that handlers
+ * read.
  */
 import type { Json, ParamSpec } from '../../../engine/protocol';
 import type { RaftParams, ReadMode } from './types';

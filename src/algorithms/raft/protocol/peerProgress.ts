@@ -1,6 +1,6 @@
 /**
- * The leader's replication state for servers that join or leave the cluster, and the check that a
- * learner has caught up. Raft thesis 4.2.1; etcd-io/raft, `confchange/confchange.go`.
+ * Maintains the leader's replication state when servers join or leave, and checks whether a learner
+ * has caught up. See Raft thesis 4.2.1 and `confchange/confchange.go` in etcd-io/raft.
  */
 import type { NodeId } from '../../../engine/protocol';
 import { getOwnProperty } from '../../../lib/getOwnProperty';
@@ -27,7 +27,8 @@ export function updatePeerProgress(
       s.removedAt = { ...s.removedAt, [peer]: next.index };
       continue;
     }
-    // A server that was a member before may return with an empty disk.
+    // Reset the progress of a joining server, because a former member may return with an empty
+    // disk.
     s.matchIndex = { ...s.matchIndex, [peer]: 0 };
     s.nextIndex = { ...s.nextIndex, [peer]: next.index };
     s.overdue = { ...s.overdue, [peer]: false };
@@ -38,8 +39,9 @@ export function updatePeerProgress(
 }
 
 /**
- * True if an acknowledgment up to `stored` may have been sent before the peer was removed. Server IDs are reused
- * here, so such a reply says nothing about the disk that the peer has now.
+ * True if the peer may have sent this acknowledgment before it was removed from the cluster. A
+ * re-added server keeps its ID but may have a new disk, so such an acknowledgment cannot be
+ * trusted.
  */
 export function mayAckPredatePeerRemoval(s: RaftState, peer: NodeId, stored: number): boolean {
   return stored < (getOwnProperty(s.removedAt, peer) ?? 0);
@@ -49,7 +51,10 @@ function findRecentAppends(s: RaftState, ctx: RaftHandlerContext): readonly LogA
   return s.recentAppends.filter(({ us }) => isWithinElectionTimeout(s, us, ctx.now, ctx.params));
 }
 
-/** Records when the last entry of the log was appended. Only promoting a learner needs this. */
+/**
+ * Records when the newest log entry was appended. The time is used only to decide whether a learner
+ * has caught up.
+ */
 export function recordLogAppendTime(s: RaftState, ctx: RaftHandlerContext): void {
   if (s.members.learners.length === 0) return;
   s.recentAppends = [
@@ -59,8 +64,8 @@ export function recordLogAppendTime(s: RaftState, ctx: RaftHandlerContext): void
 }
 
 /**
- * True if the learner has finished the catch-up round that began one election timeout ago: every committed entry
- * that it lacks is newer than that. Under steady writes a distant learner always lacks the latest entries.
+ * True if the learner has every committed entry that is older than one election timeout. Newer
+ * entries are not required, because under steady writes a distant learner never has them all.
  */
 export function hasLearnerCaughtUp(
   s: RaftState,

@@ -11,14 +11,17 @@ import { isClusterMember, getOtherVoters, getOtherMembers } from './membership';
 import { usesLeaderLease } from './timers';
 import type { LogEntry, RaftHandlerContext, RaftMessages, RaftState } from './types';
 
-/** Any remaining entries are sent once a full batch has been acknowledged. */
+/**
+ * The maximum number of log entries in one AppendEntries. The rest are sent after the follower
+ * acknowledges these.
+ */
 export const MAX_ENTRIES_PER_MESSAGE = 64;
 
 const NO_ENTRIES: readonly LogEntry[] = [];
 
 type AppendEntriesMessage = { readonly type: 'AppendEntries' } & RaftMessages['AppendEntries'];
 
-/** True if the peer is a member and its `nextIndex` is within the leader's log. */
+/** True if the peer is a cluster member and the leader has log entries left to send it. */
 export function isPeerMissingEntries(s: RaftState, peer: NodeId): boolean {
   return (
     (getOwnProperty(s.nextIndex, peer) ?? 1) <= getLastLogIndex(s.stable.log) &&

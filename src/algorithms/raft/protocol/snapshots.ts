@@ -60,8 +60,8 @@ export function restoreFromSnapshot(s: RaftState): void {
 }
 
 /**
- * True if a follower whose log matches at most up to `hint` needs entries that this server has
- * compacted.
+ * True if the follower needs entries that this leader has compacted. `hint` is the highest index at
+ * which their logs may match.
  */
 export function needsSnapshot(
   { stable, matchIndex }: RaftState,
@@ -90,8 +90,8 @@ export function sendSnapshot(s: RaftState, to: NodeId, ctx: RaftHandlerContext):
 }
 
 /**
- * A late message may contain entries that this server's snapshot already covers. They are known to
- * match, so they are removed.
+ * Removes the entries that this server's snapshot already covers from a late AppendEntries. Those
+ * entries are known to match.
  */
 export function trimAppendEntriesToSnapshot(
   { stable }: RaftState,

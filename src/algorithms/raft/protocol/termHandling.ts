@@ -75,9 +75,9 @@ function clearLeaderState(s: RaftState, ctx: RaftHandlerContext): void {
 }
 
 /**
- * Adopts a higher term before any other processing of a message. `leader` is the sender if only a
- * leader sends that message, otherwise null. Returns true if `stable` changed and must be persisted
- * before replying.
+ * Adopts the message's term if it is higher. Call this before handling the message. Pass the sender
+ * as `leader` if only leaders send this message type, and null otherwise. Returns true if the state
+ * must be persisted before replying.
  */
 export function adoptHigherTerm(
   s: RaftState,

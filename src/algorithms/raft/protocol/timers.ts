@@ -1,7 +1,7 @@
 /**
- * Raft's timers, which are either continuous or count ticks of the local clock like etcd's
- * (etcd-io/raft, `tickElection`). Ticks are evenly spaced, so counting n ticks is one timer set for
- * the nth tick from now. Each server has its own tick phase.
+ * Raft's timers. They run in continuous time, or count ticks of the local clock as etcd does
+ * (etcd-io/raft, `tickElection`). A wait of n ticks is simulated by a single timer set for the nth
+ * tick. Servers do not tick in sync.
  */
 import type { Context, Micros } from '../../../engine/protocol';
 import type {
@@ -37,21 +37,24 @@ export function getElectionTickRange(
 }
 
 /**
- * With ticks, picks a random time for this server's last tick, so the phase does not depend on the
- * clock's value.
+ * Gives this server's ticks a random offset, so that tick times do not depend on its clock's value.
+ * Applies only to tick-based timers.
  */
 export function randomizeTickPhase(s: RaftState, ctx: RaftHandlerContext): void {
   const { tickUs } = ctx.params;
   if (tickUs !== null) s.tickedUs = ctx.now - ctx.random.between(0, tickUs - 1);
 }
 
-/** Returns the local microseconds until this server's nth next tick. */
+/**
+ * Returns the time until this server has ticked `count` more times, in microseconds on its own
+ * clock.
+ */
 function getTimeUntilTick(s: RaftState, count: number, tickUs: Micros, now: Micros): Micros {
   const sinceLastTickUs = (((now - s.tickedUs) % tickUs) + tickUs) % tickUs;
   return count * tickUs - sinceLastTickUs;
 }
 
-/** Returns a duration in microseconds from now. */
+/** Returns a random election timeout, in microseconds from now. */
 export function pickRandomElectionTimeout(s: RaftState, ctx: RaftHandlerContext): Micros {
   const { electionTimeoutUsMin, electionTimeoutUsMax, tickUs } = ctx.params;
   if (tickUs === null) return ctx.random.between(electionTimeoutUsMin, electionTimeoutUsMax);
@@ -101,9 +104,8 @@ export function hasActiveLeader(s: RaftState, now: Micros, params: RaftParams): 
 }
 
 /**
- * Returns the lease duration on the leader's clock. No voter votes for another server until the
- * minimum election timeout passes on its own clock, and clock rates differ by at most
- * `CLOCK_DRIFT_BOUND`.
+ * Returns how long a lease lasts on the leader's clock. This is the minimum election timeout,
+ * during which followers refuse to vote, reduced to allow for clock drift (`MAX_CLOCK_RATE_RATIO`).
  */
 export function getLeaseDurationUs({ electionTimeoutUsMin, tickUs }: RaftParams): Micros {
   // The first tick of a timeout may occur immediately, so it does not count.
@@ -115,8 +117,8 @@ export function getLeaseDurationUs({ electionTimeoutUsMin, tickUs }: RaftParams)
 }
 
 /**
- * False if the lease would have zero length, which happens when the election timeout is a single
- * tick.
+ * True if the leader lease is enabled and its duration is not zero. The duration is zero when the
+ * election timeout is a single tick.
  */
 export function usesLeaderLease(params: RaftParams): boolean {
   return params.leaderLease && getLeaseDurationUs(params) > 0;

@@ -24,8 +24,8 @@ export interface LogEntry {
 export type RaftLog = PersistentList<LogEntry>;
 
 /**
- * Replaces a compacted prefix of the log. The last covered entry stays in the log so that the
- * consistency check works for the next one.
+ * A snapshot that replaces the compacted start of the log. Its last entry stays in the log, so that
+ * AppendEntries can still check the entry that follows.
  */
 export interface RaftSnapshot {
   /** Index of the last entry that the snapshot covers. */
@@ -52,8 +52,8 @@ export interface ClusterConfiguration {
   /** The servers whose votes and log copies count toward a majority. */
   readonly voters: readonly NodeId[];
   /**
-   * In a joint configuration (used when more than one voter changes), the previous voters, a
-   * majority of whom must also agree. Otherwise null.
+   * The previous voters during joint consensus, or null otherwise. Joint consensus is used when
+   * several voters change at once, and also requires a majority of these voters.
    */
   readonly old: readonly NodeId[] | null;
   /** Servers that receive the log but do not vote. */
@@ -91,10 +91,14 @@ export interface PendingRead {
   /** Sequence number, counted from 1 since this server started. */
   readonly id: number;
   readonly key: string;
-  /** With ReadIndex, the heartbeat round that a majority must acknowledge first. Otherwise null. */
+  /**
+   * The heartbeat round that a majority must acknowledge before this read is served. Null unless
+   * the read uses ReadIndex.
+   */
   readonly round: number | null;
   /**
-   * For a read through the log, the index of the entry that must be applied first. Otherwise null.
+   * The index of the log entry that must be applied before this read is served. Null unless the
+   * read goes through the log.
    */
   readonly index: number | null;
 }
@@ -138,8 +142,8 @@ export interface RaftState {
    */
   members: ActiveClusterConfiguration;
   /**
-   * Leader only: a configuration to append once an entry from this term is committed, or null if
-   * none is waiting.
+   * A cluster configuration that the leader will append once an entry from its own term is
+   * committed. Null if no change is waiting.
    */
   wanted: ClusterConfiguration | null;
   /** Duration of the current election timer on the local clock, or 0 if none is set. */
@@ -155,8 +159,8 @@ export interface RaftState {
    */
   matchIndex: NumberByPeer;
   /**
-   * Leader only: peers that had not acknowledged all sent entries at the last heartbeat. If such a
-   * peer replies and still lacks them, the entries were lost and are resent.
+   * The peers that had unacknowledged entries at the leader's last heartbeat. If such a peer
+   * replies and still lacks them, the leader resends them.
    */
   overdue: FlagByPeer;
   /**
@@ -165,45 +169,52 @@ export interface RaftState {
    */
   removedAt: NumberByPeer;
   /**
-   * Leader with learners only: the entries appended within about one election timeout, oldest
-   * first.
+   * The append times of the entries from about the last election timeout, oldest first. Kept only
+   * by a leader that has learners.
    */
   recentAppends: readonly LogAppendTimestamp[];
   /** The state machine after applying the log in order up to `lastApplied`. */
   machine: KeyValueStore;
-  /** The local time of one of this server's ticks, which sets its tick phase. 0 without ticks. */
+  /**
+   * A local time at which this server ticked, from which all later tick times follow. 0 if timers
+   * are not tick-based.
+   */
   tickedUs: Micros;
   /**
    * Local time at which this server last heard from the leader of its term, or null if it has not.
    */
   heardLeaderUs: Micros | null;
   /**
-   * Leader with CheckQuorum only: the peers that have replied since the last check. Empty
-   * otherwise.
+   * The peers that have replied since the last quorum check. Empty unless this server is the leader
+   * and CheckQuorum is on.
    */
   active: FlagByPeer;
   /**
-   * Leader with a lease or ReadIndex only: the number of the latest heartbeat round, or 0 before
-   * the first.
+   * The number of the latest heartbeat round, or 0 before the first. Used only by a leader with a
+   * lease or ReadIndex.
    */
   round: number;
   /**
-   * Leader with a lease or ReadIndex only: the highest round that each peer has acknowledged. Empty
-   * otherwise.
+   * The highest heartbeat round that each peer has acknowledged. Empty unless this server is a
+   * leader with a lease or ReadIndex.
    */
   answeredRound: NumberByPeer;
   /**
-   * Leader with a lease only: the rounds that a majority has not acknowledged yet, oldest first.
+   * The heartbeat rounds that a majority has not acknowledged yet, oldest first. Used only by a
+   * leader with a lease.
    */
   openRounds: readonly HeartbeatRound[];
   /** Local time at which the leader's lease expires, or 0 if there is no lease. */
   leaseUntilUs: Micros;
-  /** The lease's full duration, used to scale its arc in the UI. 0 if there is no lease. */
+  /**
+   * The lease's full duration, or 0 if there is no lease. Used only to draw the fraction of the
+   * lease that is left.
+   */
   leaseLengthUs: Micros;
   /** Leader only: the target of the leadership transfer in progress, or null. */
   transferee: NodeId | null;
   /**
-   * Leader only: true once TimeoutNow was sent in this term, after which the lease no longer makes
+   * True once this leader has sent TimeoutNow in its term. After that, its lease no longer makes
    * reads safe.
    */
   handedOver: boolean;
@@ -251,13 +262,13 @@ export interface RaftParams {
    */
   readonly preVote: boolean;
   /**
-   * With `thesis`, a voter that recently heard from a leader rejects a pre-vote. With `etcd`, it
-   * checks only the log.
+   * Selects the PreVote behavior. With `thesis`, a voter that recently heard from a leader rejects
+   * a pre-vote. With `etcd`, the voter checks only the candidate's log.
    */
   readonly preVoteReading: 'thesis' | 'etcd';
   /**
-   * If true, a leader steps down when a majority stops replying, and voters that hear from a leader
-   * ignore candidates.
+   * Enables CheckQuorum: a leader steps down when a majority stops replying. Servers that hear from
+   * a leader also ignore vote requests.
    */
   readonly checkQuorum: boolean;
   /** The interval between quorum checks. Defaults to the minimum election timeout. */

@@ -11,7 +11,7 @@ import type { RaftMessageContext, RaftState } from './types';
 export interface VoteTally {
   readonly granted: VoterCount;
   /**
-   * The voters that have not rejected the request, which is the most votes the candidate can still
+   * The number of voters that have not rejected the candidate, and so the most votes it can still
    * get.
    */
   readonly possible: VoterCount;
@@ -32,7 +32,7 @@ export function recordVoteReply(
   };
 }
 
-/** Returns the values that the vote-counting rules record for their captions. */
+/** Returns the vote counts that captions display after a vote reply. */
 export function getVoteTallyCaptionValues(isGranted: boolean, { granted, possible }: VoteTally) {
   const { have: yes, needed: majority, voters } = granted;
   return { granted: isGranted, yes, no: possible.voters - possible.have, majority, voters };

@@ -5,7 +5,7 @@ import type { PresetDefinition } from '../../../sdk/presetTable';
 type Params = { readonly [name: string]: Json };
 export type ScenarioCommands = readonly { readonly [field: string]: Json }[];
 
-/** n1 is the initial leader. */
+/** Creates a five-node scenario with n1 as the initial leader. */
 export function createFiveNodeScenario(
   params: Params,
   commands: ScenarioCommands,

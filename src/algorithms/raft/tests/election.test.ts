@@ -1,6 +1,6 @@
 /**
- * Unit tests of the election handlers. Each test builds one server, delivers a message, and checks
- * the resulting state and effects. Cases C-E3 to C-E6 come from published tables.
+ * Unit tests of Raft's election handlers. Each test delivers a message to one server and checks the
+ * resulting state and effects. The cases labeled C-E3 to C-E6 come from published test tables.
  */
 import { describe, expect, it } from 'vitest';
 import type { RequestVote } from '../protocol/types';

@@ -2,7 +2,7 @@
 import type { ExpectedFaultResults } from '../../../tests/fault-table/expectedResults';
 
 export const expected: readonly ExpectedFaultResults[] = [
-  // Majorities make decisions and terms identify stale messages, so safety depends only on disks
-  // and never on timing.
+  // Raft's safety depends only on disks, never on timing, because decisions need a majority and
+  // terms expose stale messages.
   ['raft', 'H, H S, H, V, H, H, H S, H, H S, H, H, H, H, X'],
 ];

@@ -106,14 +106,16 @@ export const MEMBERSHIP_TEST_SCENARIOS: readonly Scenario[] = [
   createMembershipTestScenario(5, 3, [
     createActionCommand(100, 'change', { add: ['n4', 'n5'], careless: true }),
   ]),
-  // A request from before the change is committed by both majorities.
+  // A request made before the membership change is committed by majorities of both the old and the
+  // new voters.
   createMembershipTestScenario(5, 3, [
     createActionCommand(100, 'addLearner', ['n4', 'n5']),
     { atMs: 299, do: 'request', node: 'n1', op: { put: ['x', '2'] } },
     createActionCommand(300, 'promote', ['n4', 'n5']),
   ]),
   crashDuringJointConsensus({}),
-  // The new leader's no-op entry is lost, so both majorities first acknowledge older entries.
+  // The new leader's no-op entry is lost, so the old and the new voters first acknowledge only
+  // older entries.
   crashDuringJointConsensus(
     {},
     createActionCommand(45, 'addLearner', ['n4', 'n5']),
@@ -137,8 +139,8 @@ export const MEMBERSHIP_TEST_SCENARIOS: readonly Scenario[] = [
     ],
     { params: { snapshotAfter: 1 } },
   ),
-  // In a joint configuration, the quorum check needs replies from both majorities. It passes once
-  // and then fails.
+  // During joint consensus, the quorum check needs majorities of both the old and the new voters.
+  // Here the check passes once and then fails.
   createMembershipTestScenario(
     5,
     3,

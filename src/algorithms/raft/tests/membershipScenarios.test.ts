@@ -1,4 +1,4 @@
-/** Checks that each membership change preset behaves as its `watch` text describes. */
+/** Checks that each built-in membership change scenario behaves as its description says. */
 import { describe, expect, it } from 'vitest';
 import { listToArray } from '../../../lib/persistentList';
 import { validateScenario } from '../../../scenario/validateScenario';
@@ -14,7 +14,7 @@ function runPreset(id: string): RaftTestRun {
   return runRaftScenario(checked.value);
 }
 
-/** Returns the node and the time in ms of each application of a rule. */
+/** Returns the node and the time in ms for every step that applied the given rule. */
 function findRuleApplications(
   run: RaftTestRun,
   rule: string,
@@ -118,8 +118,8 @@ describe('membership presets', () => {
     const run = runPreset('changed-too-early').to(440);
     expect(run.state('n2').machine).toEqual({ x: 'paid' });
     expect(run.state('n3').machine).toEqual({ x: 'paid' });
-    // Without n1, two voters are a majority, so n2 is an established leader from the time of its
-    // change.
+    // n2's change removes n1, which makes two voters a majority. So n2 counts as the leader from
+    // the moment of that change.
     expect(run.kernel.view.leaderships).toMatchObject([{ node: 'n2', sinceUs: 350_000 }]);
     run.to(600);
     expect(run.in('leader')).toContain('n1');

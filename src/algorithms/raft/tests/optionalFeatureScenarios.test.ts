@@ -1,4 +1,6 @@
-/** Checks that each preset for an optional feature behaves as its `watch` text describes. */
+/**
+ * Checks that each built-in scenario for an optional Raft feature behaves as its description says.
+ */
 import { describe, expect, it } from 'vitest';
 import { validateScenario } from '../../../scenario/validateScenario';
 import { algorithm } from '../index';
@@ -13,7 +15,9 @@ function runPreset(id: string): RaftTestRun {
   return runRaftScenario(checked.value);
 }
 
-/** Lists the established leaders in order, formatted as `n1 in 2`. */
+/**
+ * Lists each leader that was backed by a majority, in order, with its term. For example, `n1 in 2`.
+ */
 function listLeaderships(run: RaftTestRun): readonly string[] {
   return run.facts.flatMap((fact) =>
     fact.fact === 'seated' ? [`${fact.node} in ${fact.attempt}`] : [],
@@ -24,7 +28,7 @@ function countStepDowns(run: RaftTestRun): number {
   return run.facts.filter((fact) => fact.fact === 'unseated' && fact.why === 'steppedDown').length;
 }
 
-/** Returns the node and the time in ms of each application of a rule. */
+/** Returns the node and the time in ms for every step that applied the given rule. */
 function findRuleApplications(
   run: RaftTestRun,
   rule: string,

@@ -1,6 +1,6 @@
 /**
- * Published test cases for features outside Figure 2, driven message by message: etcd's and
- * hashicorp's tests of PreVote, CheckQuorum, leases and leadership transfer.
+ * Tests PreVote, CheckQuorum, leases and leadership transfer with the test cases of etcd and
+ * hashicorp/raft. Messages are delivered one at a time.
  */
 import { describe, expect, it } from 'vitest';
 import { createTestCluster } from './testCluster';
@@ -9,7 +9,10 @@ import type { RaftState } from '../protocol/types';
 
 const MS = 1000;
 
-/** PreVote as in etcd: a voter considers its current leader only if CheckQuorum is on. */
+/**
+ * Enables PreVote as etcd implements it: a voter that has a leader refuses a pre-vote only if
+ * CheckQuorum is also on.
+ */
 const ETCD_PRE_VOTE = { preVote: true, preVoteReading: 'etcd' } as const;
 
 describe('C-E2 election with unreachable servers, with PreVote', () => {
@@ -282,7 +285,8 @@ describe('O-E18 leaders under loss of quorum, with CheckQuorum', () => {
       );
       const waitedUs = (stepDown?.event.us ?? 0) - lastUs;
       expect(stepDown?.node).toBe('n1');
-      // The first check still passes if the followers replied earlier in its interval.
+      // The first quorum check still passes if the followers replied earlier in the same check
+      // interval.
       expect(waitedUs).toBeGreaterThan(150 * MS - 1);
       expect(waitedUs).toBeLessThanOrEqual(300 * MS);
       expect((stepDown!.after as RaftState).stable.currentTerm).toBe(1);

@@ -117,7 +117,8 @@ const initialLeaderN1 = { initial: { leader: 'n1' } } as const;
 
 /** Scenarios that trigger rarely used captions of the optional features. */
 const OPTIONAL_FEATURE_SCENARIOS: readonly Scenario[] = [
-  // Reads of an unwritten key: local, under a lease, with ReadIndex, and two at once.
+  // Reads a key that was never written, in local, lease and ReadIndex modes. Also issues two reads
+  // at once.
   createScenario({ ...initialLeaderN1, params: { reads: 'local' } }, [createRead(50, 'n2')]),
   createScenario({ ...initialLeaderN1, params: { reads: 'lease', leaderLease: true } }, [
     createRead(50, 'n1'),
@@ -128,8 +129,8 @@ const OPTIONAL_FEATURE_SCENARIOS: readonly Scenario[] = [
     { initial: { leader: 'n1', logs: { n1: [1, 1] } }, params: { reads: 'readIndex' } },
     [createRead(5, 'n1'), createRead(6, 'n1')],
   ),
-  // Transfers to the leader itself, twice to the same target, and a duplicate TimeoutNow that
-  // reaches a candidate or leader.
+  // Covers unusual leadership transfers: to the leader itself, twice to the same target, and with a
+  // duplicated TimeoutNow that reaches a candidate or leader.
   createScenario({ ...initialLeaderN1, network: { delayMs: 10, links: FAST_LINKS } }, [
     createTransfer(50, 'n1'),
     createTransfer(105, 'n2'),
@@ -148,8 +149,8 @@ const OPTIONAL_FEATURE_SCENARIOS: readonly Scenario[] = [
   createScenario({ ...initialLeaderN1, seed: '1', network: { delayMs: [5, 60], duplicate: 1 } }, [
     createTransfer(105, 'n2'),
   ]),
-  // Pre-votes sent to voters that hear from a leader, are the leader, or are already in the
-  // proposed term.
+  // Covers pre-vote requests to the leader, to a follower that hears from the leader, and to a
+  // voter that is already in the proposed term.
   createScenario({ ...initialLeaderN1, params: { preVote: true } }, [
     { atMs: 60, do: 'timeout', node: 'n2' },
     { atMs: 200, do: 'partition', groups: [['n1'], ['n2', 'n3']] },
@@ -167,8 +168,8 @@ const OPTIONAL_FEATURE_SCENARIOS: readonly Scenario[] = [
     { atMs: 65, do: 'heal' },
     { atMs: 66, do: 'timeout', node: 'n1' },
   ]),
-  // A pre-candidate two terms behind, and then one a term behind that asks a follower that has not
-  // voted but knows the leader.
+  // Covers two lagging pre-candidates. The first is two terms behind. The second is one term behind
+  // and asks a follower that knows the leader but has not voted.
   createScenario({ params: { preVote: true, preVoteReading: 'etcd' } }, [
     { atMs: 10, do: 'partition', groups: [['n1', 'n2'], ['n3']] },
     { atMs: 20, do: 'timeout', node: 'n1' },

@@ -1,7 +1,7 @@
 /**
- * Published test cases, driven message by message: the election tests of etcd's Raft and Figure 8
- * of the paper. Where a case starts in term 0 with entries from term 1, the terms here are one
- * higher, because a server never has entries from a term it has not reached.
+ * Reproduces etcd's Raft election tests and Figure 8 of the paper, one message at a time. Some
+ * original cases start in term 0 with entries from term 1, which cannot happen in Raft, so their
+ * terms are one higher here.
  */
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../../engine/protocol';
@@ -193,25 +193,24 @@ describe('C-E10 candidate concedes', () => {
 
 describe('C-E24 Figure 8 with five servers', () => {
   /**
-   * Runs to step (c): n1 is the leader again and has replicated its old entry from term 2 to a
-   * majority.
+   * Runs the paper's Figure 8 up to step (c), where n1 leads again and has replicated its term 2
+   * entry to a majority.
    */
   function runToFigure8c(): RaftTestCluster {
     const logs = { n1: [1], n2: [1], n3: [1], n4: [1], n5: [1] };
     const c = createTestCluster({ nodes: 5, logs });
     c.hup('n1').settle();
     for (const node of ['n3', 'n4', 'n5']) c.cut('n1', node);
-    c.put('n1', 'a').settle(); // (a) n1 leads term 2; its entry is on n1 and n2.
+    c.put('n1', 'a').settle(); // Figure 8 (a): n1 leads term 2, and its entry is on n1 and n2.
     c.heal().crash('n1');
     c.cut('n2', 'n5');
     c.hup('n5').settle();
     expect([c.role('n5'), c.term('n5')]).toEqual(['leader', 3]);
     c.do({ do: 'block', types: ['AppendEntries'], from: 'n5' });
-    c.put('n5', 'b').settle(); // (b) n5 leads term 3 with the votes of n3 and n4; its entry is only on n5.
+    c.put('n5', 'b').settle(); // Figure 8 (b): n5 leads term 3 with the votes of n3 and n4, and its entry is only on n5.
     c.heal().crash('n5').restart('n1');
     c.hup('n1').settle();
-    // n1 may first campaign in term 3, in which n3 and n4 have already voted, and need a second
-    // election.
+    // n1 may need a second election, because n3 and n4 have already voted in term 3.
     if (c.role('n1') !== 'leader') c.hup('n1').settle();
     expect([c.role('n1'), c.term('n1')]).toEqual(['leader', 4]);
     c.cut('n1', 'n4');

@@ -50,7 +50,7 @@ describe('rule conditions during an election', () => {
     const step = findDelivery(driver, 'RequestVote', 'n2', 'n3');
     expect(formatConditions(step, 'T1')).toEqual(['- message.term > currentTerm | 1 = 1']);
     expect(formatConditions(step, 'RV3')).toEqual(['+ votedFor is another server | n1']);
-    // These rules were never evaluated.
+    // The step never evaluated these rules, so they have no conditions to show.
     expect([formatConditions(step, 'RV2'), formatConditions(step, 'RV4')]).toEqual([null, null]);
   });
 

@@ -36,7 +36,7 @@ export interface RaftTestRun {
   state(node: NodeId): RaftState;
   /** Returns the term of each entry in the node's log. */
   terms(node: NodeId): readonly number[];
-  /** Returns the nodes that have the given role, in node list order. */
+  /** Returns the nodes that have the given role, in the order of the scenario's node list. */
   in(role: string): readonly NodeId[];
 }
 

@@ -1,6 +1,6 @@
 /**
- * Checks that each Raft preset behaves as its `watch` text describes, violates only the expected
- * properties, and passes schema validation.
+ * Checks that each built-in Raft scenario behaves as its description says, violates only the
+ * expected properties, and passes schema validation.
  */
 import { describe, expect, it } from 'vitest';
 import { validateScenario } from '../../../scenario/validateScenario';
@@ -20,7 +20,9 @@ function runPreset(id: string): RaftTestRun {
 
 const allNodes = ['n1', 'n2', 'n3', 'n4', 'n5'];
 
-/** Lists the established leaders in order, formatted as `n1 in 2`. */
+/**
+ * Lists each leader that was backed by a majority, in order, with its term. For example, `n1 in 2`.
+ */
 function listLeaderships(run: RaftTestRun): readonly string[] {
   return run.facts.flatMap((fact) =>
     fact.fact === 'seated' ? [`${fact.node} in ${fact.attempt}`] : [],
@@ -34,7 +36,8 @@ function findSkippedCommands(run: RaftTestRun): readonly Fact[] {
 /** The properties that the failure scenarios are meant to violate. */
 const EXPECTED_VIOLATIONS: { readonly [id: string]: readonly string[] } = {
   'stale-read': ['R14'],
-  // Losing the term violates the properties that depend on it.
+  // Servers in this scenario forget their term, which violates the three properties that depend on
+  // it.
   'forgotten-terms': ['R6', 'R4', 'R5'],
   'two-at-once': ['R18', 'R4', 'R1'],
   'changed-too-early': ['R18', 'R4', 'R5'],

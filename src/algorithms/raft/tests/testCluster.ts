@@ -47,7 +47,7 @@ export class RaftTestCluster extends TestClusterDriver {
   transfer(node: NodeId, to: NodeId): this {
     return this.do({ do: 'act', node, action: 'transfer', args: { to } });
   }
-  /** Returns the notes that the node recorded, in order. */
+  /** Returns the explanatory notes that the node's handlers logged, in order. */
   notes(node: NodeId): readonly string[] {
     const nodeSteps = this.steps.filter((step) => step.node === node);
     return nodeSteps.flatMap(({ effects }) =>

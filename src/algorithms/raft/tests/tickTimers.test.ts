@@ -45,7 +45,8 @@ describe('O-E10, O-E15 election timeouts in ticks', () => {
     expect([...counts.keys()].sort((a, b) => a - b)).toEqual([
       10, 11, 12, 13, 14, 15, 16, 17, 18, 19,
     ]);
-    // Each value accounts for a tenth of the samples, within four standard deviations.
+    // Each of the ten timeout values should occur about 1000 times. The tolerance is four standard
+    // deviations.
     for (const count of counts.values()) expect(Math.abs(count - 1000)).toBeLessThan(120);
   });
 });

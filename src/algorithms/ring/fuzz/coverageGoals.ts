@@ -1,5 +1,6 @@
 /**
- * Ring coverage goals that random fuzzing rarely reaches, each with a scenario that does reach it.
+ * Ring election behaviors that random fuzzing rarely reaches, each with a scenario that triggers
+ * it.
  */
 import type { AlgorithmCoverageGoals } from '../../../fuzz/coverage/types';
 import { createLatePingScenario } from './faultExperiments';

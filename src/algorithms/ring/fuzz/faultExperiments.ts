@@ -98,7 +98,7 @@ const winnerCrash = createExperiment({
     seed,
     network: { delayMs: 10 },
     params: { ackWaitMs: 50, pingEveryMs: 10_000 },
-    // By this time, the ID of n5 has passed every node but the last.
+    // Crash n5 when its ID has passed every node on the ring except the last one.
     commands: isFaulty ? [{ atMs: [41, 49], do: 'crash', node: 'n5' }] : [],
     untilMs: 3000,
   }),

@@ -1,6 +1,6 @@
 /**
- * Mutants of the ring elections. Each has one bug that is easy to introduce when implementing the
- * algorithms from the papers.
+ * Deliberately buggy versions (mutants) of the ring elections. Each has one mistake that is easy to
+ * make when implementing the papers.
  */
 import type { MessageContext } from '../../../engine/protocol';
 import type { Mutant } from '../../../fuzz/mutation/types';
@@ -16,7 +16,7 @@ function getField(message: object, name: string): unknown {
 
 const createMutant = createMutantFactory('ring', { variants: CHANG_ROBERTS_VARIANTS });
 
-/** The node never considers an incoming ID to be worse than its own. */
+/** Injected bug: a node forwards every ID, including those that should lose to its own. */
 const forwardsEveryId = wrapMessageHandler('ELECTION', (handle) => (s, m, ctx) => {
   const isOwn = getField(m, 'id') === ctx.rank(ctx.self);
   handle(s, m, isOwn ? ctx : overrideHandlerContext<MessageContext>(ctx, { rank: () => 0 }));
@@ -27,7 +27,7 @@ const discardsBetterId = wrapMessageHandler('ELECTION', (handle) => (s, m, ctx) 
   if (!isBetter) handle(s, m, ctx);
 });
 
-/** The node treats every incoming ID as its own. */
+/** Injected bug: a node treats every incoming ID as its own and declares itself the winner. */
 const winsOnAnyId = wrapMessageHandler('ELECTION', (handle) => (s, m, ctx) => {
   handle(s, { ...m, id: ctx.rank(ctx.self) }, ctx);
 });
@@ -87,7 +87,7 @@ const forwardsEveryProbe = wrapMessageHandler('PROBE', (handle) => (s, m, ctx) =
   handle(s, m, isOwn ? ctx : overrideHandlerContext<MessageContext>(ctx, { rank: () => 0 }));
 });
 
-/** Reverses the ID comparison for the second message of a phase. */
+/** Injected bug: the ID comparison is reversed for the second message of each phase. */
 const invertsComparison = wrapMessageHandler('ELECTION', (handle) => (s, m, ctx) => {
   const winner = 'winner' in ctx.params && ctx.params.winner === 'min' ? 'max' : 'min';
   const params = getField(m, 'second') === true ? { ...ctx.params, winner } : ctx.params;

@@ -11,13 +11,13 @@ const COMPARISON_WORDS = {
   min: { better: 'lower', best: 'lowest' },
 } as const;
 
-/** The first message that the step sent along the ring, which excludes ACK. */
+/** Returns the first message that this step sent around the ring. ACK messages are ignored. */
 export function findFirstSentRingMessage({ step }: RingStep) {
   const sends = step.effects.filter((effect) => effect.do === 'send');
   return sends.find(({ message }) => message.type !== 'ACK');
 }
 
-/** Placeholder values that are available to every caption. */
+/** Returns the values for the `{{placeholders}}` that any ring election caption may use. */
 export function getCommonCaptionValues(ruleStep: RingStep): RuleConditionValues {
   const { step, before, params } = ruleStep;
   const { world, node, message } = step;

@@ -35,7 +35,9 @@ const START_ELECTION = 'Starting an election';
 const ELECTION = 'On ELECTION';
 const ON_ELECTED = 'On ELECTED';
 
-/** Compares the received ID, x, with the node's own ID or its temporary ID. */
+/**
+ * Builds a displayed condition that shows the received ID next to the node's own or temporary ID.
+ */
 const withIds = (text: string, name = 'own'): RuleCondition =>
   createRuleCondition(
     text,
@@ -46,7 +48,10 @@ const withIds = (text: string, name = 'own'): RuleCondition =>
 const IS_OWN = withIds('x = id');
 const IS_NOT_OWN = withIds('x ≠ id');
 
-/** Compares x with the node's own ID, using the operator for the current value of `winner`. */
+/**
+ * Builds a displayed condition that compares the received ID with the node's own. The operator
+ * depends on whether the highest or the lowest ID wins.
+ */
 const compareIds =
   (operators: { max: string; min: string }): RuleCondition =>
   ({ id, own }, { params }) => ({
@@ -86,7 +91,9 @@ const LEARNS =
 const COMPLETES = 'The {{type}} message returns to {{node}}, which completes the election.';
 const UNEXPECTED = '{{node}} ignores the {{type}} message, which it was not expecting.';
 
-/** `action` completes the caption of each rule that starts an election. */
+/**
+ * Builds the rules that start an election. The text `action` is appended to each rule's caption.
+ */
 function createStartRules(action: string): RingRules {
   return {
     ST1: {
@@ -377,7 +384,7 @@ export const circulatingListRules = addRecoveryRules(
   },
 );
 
-// Display group and source of the Hirschberg-Sinclair rules for PROBE.
+// The heading and citation that the UI shows for the Hirschberg-Sinclair rules that handle PROBE.
 
 const ON_PROBE = { group: 'On PROBE(x, phase, hops)', source: HIRSCHBERG };
 const ON_REPLY = { group: 'On REPLY(x, phase)', source: HIRSCHBERG };
@@ -463,7 +470,7 @@ export const hirschbergSinclairRules: RingRules = {
   ...pingRules,
 };
 
-// Display group and source of Peterson's rules for ELECTION.
+// The heading and citation that the UI shows for Peterson's rules that handle ELECTION.
 
 const ON_ELECTION = { group: ELECTION, source: PETERSON };
 

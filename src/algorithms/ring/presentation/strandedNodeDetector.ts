@@ -1,13 +1,15 @@
 /**
- * Detects nodes that will never learn of the leader, because their election stalled at a crashed
- * node or a partition and they have no timer running. Reports the cause and a remedy.
+ * Detects nodes that will never learn of the leader. This happens when an election stalls at a
+ * crashed node or a partition and no timer restarts it. Reports the cause and what the user can do
+ * about it.
  */
 import type { NodeId, StrandedNodes, WorldView } from '../../../engine/protocol';
 import { getRingNeighbor } from '../protocol/topology';
 
 /**
- * `isBidirectional`: elections use both directions of the ring. `canReelect`: a new election
- * started by the leader gets past the waiting nodes and all the way around the ring.
+ * Creates a function that finds nodes that will never learn of the leader. Set `isBidirectional` if
+ * elections use both directions of the ring. Set `canReelect` if a new election started by the
+ * leader would reach those nodes and complete.
  */
 export function createStrandedNodeDetector(isBidirectional: boolean, canReelect: boolean) {
   return ({ candidates, node, linked }: WorldView, leader: NodeId): StrandedNodes | null => {
@@ -29,8 +31,8 @@ export function createStrandedNodeDetector(isBidirectional: boolean, canReelect:
     });
     if (isPartitioned) return { phrase: { key: 'stranded.torn', values }, remedy: 'heal' };
     const phrase = { key: `stranded.${leaderless.length === 1 ? 'one' : 'many'}`, values };
-    // Waiting nodes discard every ID that is worse than their own, so only the leader's ID can get
-    // through.
+    // Suggest a new election at the leader, if that helps. Waiting nodes discard IDs that lose to
+    // their own, so only the leader's ID can get past them.
     return canReelect ? { phrase, remedy: 'timeout', node: leader } : { phrase, remedy: 'replay' };
   };
 }

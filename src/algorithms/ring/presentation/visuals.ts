@@ -1,7 +1,6 @@
 /**
- * The presentation of the ring elections: each node's ID token, the ID it last discarded, and the
- * ID that a message carries. This file holds only data and pure functions of node state, and draws
- * nothing.
+ * Describes how the UI draws the ring elections: the ID that each node represents, the ID it last
+ * discarded, and the ID in each message. Contains only data and pure functions of node state.
  */
 import type {
   AnyMessage,
@@ -82,7 +81,10 @@ const petersonStyles: Presentation['messages'] = {
   ...pingStyles,
 };
 
-/** A token that shows the ID a node represents and the ID it last discarded. */
+/**
+ * Builds the badge drawn on a node, which shows the ID that the node represents and the ID it last
+ * discarded.
+ */
 function getDecorations(
   state: LayerState,
   world: WorldView,
@@ -102,8 +104,8 @@ function getDecorations(
 }
 
 /**
- * In Peterson's algorithm IDs move between nodes, so a relay shows no token. Otherwise one ID would
- * appear on two nodes.
+ * Builds a node's ID badge for Peterson's algorithm, in which IDs move between nodes. A node that
+ * only relays gets no badge, so that no ID appears twice.
  */
 function getPetersonDecorations(
   state: LayerState,
@@ -114,8 +116,8 @@ function getPetersonDecorations(
 }
 
 /**
- * Returns the node whose ACK is pending, if any. Otherwise returns the next live node if crashed
- * nodes are skipped, or the next node if they are not.
+ * Returns the node that this node currently sends to. That is the node whose ACK it awaits, if any,
+ * or else the next node on the ring. Crashed nodes are passed over if the algorithm skips them.
  */
 function getCurrentSuccessor(state: LayerState, world: WorldView, node: NodeId): NodeId {
   const { ackWaitUs } = world.params as RingParams;
@@ -247,7 +249,7 @@ export const petersonPresentation: Presentation = {
     ['about.differs.peterson'],
   ),
   decorations: getPetersonDecorations,
-  // A new election does not help, because a waiting node treats the first ID it receives as part of
-  // its stalled phase.
+  // Do not suggest a new election. A waiting node would mistake the new election's first ID for
+  // part of its stalled phase.
   stranded: createStrandedNodeDetector(false, false),
 };

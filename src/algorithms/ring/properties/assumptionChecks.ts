@@ -44,13 +44,13 @@ export interface ElectionTracker {
   /** Call this when an election is over, so that the next one is counted separately. */
   reset(): void;
   /**
-   * Describes an interrupted election that was still unfinished when checking began. Empty if there
-   * was none.
+   * Describes an interrupted election that was already in progress when checking began. Returns an
+   * empty string if there was none.
    */
   unfinishedElection(): string;
   /**
-   * Describes the first node that started an election while an announcement was circulating. Empty
-   * if none did.
+   * Describes the first node that started an election while a leader was still being announced.
+   * Returns an empty string if none did.
    */
   lateStart(): string;
 }
@@ -147,15 +147,16 @@ function findUnmetAssumption(faultStats: FaultStats, { ackWaitUs }: RingParams):
   if (ackWaitUs === null) return '';
   if (faultStats.pauseUsMax > 0) return 'a node paused';
   if (faultStats.fastestPpm !== faultStats.slowestPpm) return 'clocks ran at different rates';
-  // The comparison is strict to leave a small margin for clocks that all run slow.
+  // A round trip must be strictly shorter than the ACK timeout, which leaves a small margin for
+  // slow clocks.
   if (faultStats.delayUsMax * 2 >= ackWaitUs)
     return 'an acknowledgment can arrive after the ACK timeout';
   return '';
 }
 
 /**
- * Reports whether the assumptions of the winner, termination and message count properties (G2 to
- * G4) have held so far.
+ * Reports whether the run has met the assumptions of properties G2 to G4 (correct winner,
+ * termination and message count).
  */
 export function checkRingAssumptions(
   run: CheckerRunInfo,
@@ -174,8 +175,8 @@ export function checkRingAssumptions(
     (areAllLinksUp ? '' : 'a network link is down') ||
     (world.holding.length > 0 ? 'messages or timers are being held manually' : '') ||
     unfinishedElection() ||
-    // In the passive variant the best candidate wins, and a circulating announcement does not
-    // account for a later candidate.
+    // The passive variant assumes that no node becomes a candidate while a winner is being
+    // announced, because the announcement would ignore that candidate.
     (params.variant === 'passive' ? lateStart() : '') ||
     // An election message that overtakes the announcement is discarded as part of the previous election.
     (faultStats.reordered > 0 && lateStart() !== ''

@@ -20,8 +20,8 @@ function findBest(run: CheckerRunInfo, nodes: readonly NodeId[]): NodeId | null 
 }
 
 /**
- * Describes how the outcome of a finished election violates G2, or returns an empty string if it
- * does not. `contenders` are the nodes that may win, whether or not they have crashed.
+ * Explains why a finished election has the wrong outcome, or returns an empty string if the outcome
+ * is correct. `contenders` are the nodes that may win, including crashed ones.
  */
 function describeViolation(
   world: WorldView,
@@ -116,7 +116,8 @@ export const terminationProperty: Property = {
       },
       judge: (world, faultStats): Violation | null => {
         const since = tracker.lastStartUs();
-        // Skipping a crashed node takes one acknowledgment timeout on each of up to three laps.
+        // Allow extra time for crashed nodes. Skipping one costs an ACK timeout on each of up to
+        // three trips around the ring.
         const down = run.candidates.filter((id) => !world.node(id).up).length;
         const skippingUs = 3 * down * ((run.params as RingParams).ackWaitUs ?? 0);
         const limitUs = hops * Math.max(faultStats.delayUsMax, run.delayUs.min) + skippingUs;

@@ -1,6 +1,6 @@
 /**
- * The correctness properties of the ring elections, loaded by algorithm ID. The checkers read
- * states and messages and do not depend on the handlers.
+ * Lists the correctness properties of the ring elections. The checkers read only states and
+ * messages, so they are independent of the handlers.
  */
 import { forwardingRulesProperty, winRequiresFullLapProperty } from './nodeRules';
 import { messageCountProperty } from './messageCounts';

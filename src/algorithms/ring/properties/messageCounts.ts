@@ -64,7 +64,8 @@ export const messageCountProperty: Property = {
         tracker.see(step);
         const initiators = tracker.initiators();
         if (!isCounted || initiators.length === 0 || !tracker.isOver(step.world)) return null;
-        // The bounds are for one election among n live nodes, started by one of them or by all.
+        // The message count bounds apply only to a single election with all nodes up, started by
+        // one node or by all of them.
         const hasBounds =
           !tracker.hasOverlap() &&
           (initiators.length === 1 || initiators.length === n) &&

@@ -1,6 +1,6 @@
 /**
- * Properties G1 and G5: the rules that every ring node must follow under any fault. Each step is
- * checked against its states and messages, not against the rules that the handler reports.
+ * Checks the rules that every ring node must follow under any fault (properties G1 and G5). The
+ * checks inspect states and messages, and do not trust the rule IDs that handlers report.
  */
 import type { NodeId, Step } from '../../../engine/protocol';
 import { createViolation, createStatelessChecker } from '../../../properties/rewindableState';
@@ -105,7 +105,7 @@ function checkBecomesLeader(
     (message['leader'] === node || message['id'] === rank(node));
   const isAlone = step.event.kind === 'timer' || step.event.kind === 'start';
   if (isNamed || isAlone || hasOwnMessageReturned(step, transition, rank)) return null;
-  // A manually triggered event is reported as a command, and has no message if it is a timeout.
+  // Skip a timeout that the user fired manually. It appears as a command without a message.
   if (step.event.kind === 'command' && message === null) return null;
   return createViolation(step, `${node} became the coordinator before its ID had returned`, [node]);
 }
@@ -129,7 +129,7 @@ export const winRequiresFullLapProperty: Property = {
     }),
 };
 
-/** A competing node must not forward an ID that is worse than its own. */
+/** A candidate must not forward an ID that loses to its own. */
 function checkDiscardsWorseId(
   step: Step,
   { node, before }: RingNodeTransition,

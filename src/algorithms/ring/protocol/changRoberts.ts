@@ -56,7 +56,10 @@ function isCandidateOrLeader(s: RingNodeState, ctx: RingHandlerContext): boolean
   return s.status === 'running' || s.leader === ctx.self;
 }
 
-/** Handles a worse ID that reaches a non-participant or, in the passive variant, the leader. */
+/**
+ * Handles a received ID that loses to this node's ID, when this node is not in the election. In the
+ * passive variant, only the leader does this.
+ */
 function respondToWorseId(s: RingNodeState, ctx: RingHandlerContext): void {
   const id = getOwnId(ctx);
   if (ctx.params.variant === 'passive') {

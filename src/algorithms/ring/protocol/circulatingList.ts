@@ -34,8 +34,8 @@ export function onElectionMessage(
 ): void {
   const { initiator, list } = m;
   sendAck(m, ctx);
-  // Discard a list that has skipped its crashed or slow initiator, because no other node can
-  // complete that election.
+  // Discard the list if it was forwarded past the node that started the election. That node is
+  // crashed or slow, and no other node can complete its election.
   if (
     ctx.given('LI4', initiator !== ctx.self, { initiator }) &&
     ctx.when('LI4', list.includes(ctx.self), { members: list })

@@ -39,7 +39,10 @@ type PingTimer = 'ping' | 'pingWait';
 const pingHandlers = { PING: onPing, PONG: onPong };
 const sharedHandlers = { ACK: onAck, ...pingHandlers };
 
-/** The state, timers and startup handlers of a protocol that requires an intact ring. */
+/**
+ * Creates the state, timers and startup handlers that all ring protocols share. On their own, these
+ * cannot skip a crashed node.
+ */
 function createBaseLayer(startElection: StartElectionFn) {
   const { onStart, onRestart, onInitialState, onSuspect } =
     createElectionTriggerHandlers(startElection);

@@ -18,7 +18,10 @@ import type {
   RingDirection,
 } from './types';
 
-/** A ring message as a protocol creates it. The tag is added when the message is sent. */
+/**
+ * A ring message before it is sent. Sending adds the tag that identifies the message for duplicate
+ * detection.
+ */
 export type UntaggedRingMessage = TaggedRingMessage extends infer T
   ? T extends TaggedRingMessage
     ? Omit<T, keyof MessageDeduplicationTag>
@@ -26,8 +29,8 @@ export type UntaggedRingMessage = TaggedRingMessage extends infer T
   : never;
 
 /**
- * How many message tags a node remembers. A node receives fewer messages than this in one election
- * among 50 nodes.
+ * The number of recent messages that a node remembers for duplicate detection. One election among
+ * 50 nodes delivers fewer than this to any node.
  */
 const MAX_SEEN_TAGS = 128;
 /**
@@ -49,7 +52,10 @@ export function sendToNeighbor(
   ctx.send(getRingNeighbor(ctx.all, ctx.self, direction), token);
 }
 
-/** Sends a new message around the ring, with a new tag if acknowledgments are on. */
+/**
+ * Sends a new message around the ring. If acknowledgments are on, the message gets a unique tag for
+ * duplicate detection.
+ */
 export function sendNewRingMessage(
   s: RingNodeState,
   token: UntaggedRingMessage,
@@ -74,7 +80,10 @@ export function sendNewRingMessage(
   );
 }
 
-/** Forwards a received message. It keeps its tag even if its contents have changed. */
+/**
+ * Forwards a received message to the next node. The message keeps its duplicate detection tag, even
+ * if its contents changed.
+ */
 export function forwardMessage(
   s: RingNodeState,
   token: UntaggedRingMessage,
@@ -109,7 +118,10 @@ export function acknowledgeAndDeduplicate(
   return recordMessageIfUnseen(s, m, ctx);
 }
 
-/** Replies with ACK if the message is tagged, which means that acknowledgments are on. */
+/**
+ * Replies with ACK if acknowledgments are on, which is the case when the message has an origin and
+ * a sequence number.
+ */
 export function sendAck(
   { origin, number }: MessageDeduplicationTag,
   ctx: RingMessageContext,
@@ -119,9 +131,7 @@ export function sendAck(
   if (isTagged) ctx.reply({ type: 'ACK', origin, number });
 }
 
-/**
- * Remembers the message's tag. Returns false if the message is a duplicate and must be discarded.
- */
+/** Records a message as seen. Returns false if it was seen before and must be discarded. */
 export function recordMessageIfUnseen(
   s: RingNodeState,
   { origin, number }: MessageDeduplicationTag,

@@ -1,6 +1,6 @@
 /**
- * The message schemas of the ring elections. Fields are listed in the order in which they are
- * hashed.
+ * Message schemas of the ring elections. Field order matters, because messages are hashed field by
+ * field.
  */
 import type { ElectionMessages } from '../../../engine/protocol';
 import { idOrNull, intOrNull } from '../../../lib/nullableMessageFields';

@@ -35,8 +35,8 @@ const ACK_WAIT_MS = 50;
 const RESTART_MS = 2000;
 
 /**
- * The parameters for skipping crashed nodes and retrying. They are on by default only in the list
- * variant.
+ * Defines the parameters for skipping crashed nodes and retrying elections. Only the circulating
+ * list variant enables them by default.
  */
 function createRecoveryParams(isOnByDefault: boolean): readonly ParamSpec[] {
   return [

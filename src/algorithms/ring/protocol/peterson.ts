@@ -1,9 +1,9 @@
 /**
- * Peterson's election for unidirectional rings, also published by Dolev, Klawe and Rodeh. Each
- * candidate compares the previous candidate's ID with its own and with the ID before that. Only
- * local winners advance, as temporary IDs. Requires FIFO links. G. Peterson, "An O(n log n)
- * unidirectional algorithm for the circular extrema problem", TOPLAS 4(4), 1982; D. Dolev, M.
- * Klawe, M. Rodeh, Journal of Algorithms 3(3), 1982.
+ * Peterson's election for unidirectional rings with FIFO links. In each phase, a candidate looks at
+ * the IDs of the two candidates before it. It stays in only if the nearer ID beats both the farther
+ * ID and its own, and it then competes with that ID. G. Peterson, "An O(n log n) unidirectional
+ * algorithm for the circular extrema problem", TOPLAS 4(4), 1982; also D. Dolev, M. Klawe, M.
+ * Rodeh, Journal of Algorithms 3(3), 1982.
  */
 import {
   becomeRelay,
@@ -62,8 +62,8 @@ export function onElectionMessage(
 }
 
 /**
- * The node advances to the next phase only if the previous candidate's ID outranks both its own
- * temporary ID and `nntid`, the ID before that.
+ * Decides whether this node stays a candidate. It does only if the previous candidate's ID beats
+ * both this node's temporary ID and `nntid`, the ID of the candidate two places back.
  */
 function advanceOrDropOut(s: RingNodeState, nntid: number, ctx: RingMessageContext): void {
   const { tid, ntid } = s;

@@ -51,7 +51,7 @@ export function adoptLeader(
   if (!isLeader) startPinging(ctx);
 }
 
-/** Like `adoptLeader`, but takes the leader's numeric ID. */
+/** Adopts the node with the given numeric ID as the leader. */
 export function adoptLeaderById(
   s: RingNodeState,
   id: number,
@@ -76,9 +76,8 @@ export function isElectionParticipant(s: RingNodeState): boolean {
 }
 
 /**
- * Gives this election an attempt number for the UI. Ring elections have no terms, so the number is
- * derived from the node's index and its election count. It is unique across nodes and is never
- * sent.
+ * Assigns this election a number for display, because ring elections have no terms. The number is
+ * unique across nodes and is never sent in a message.
  */
 function recordAttempt(s: RingNodeState, ctx: RingHandlerContext): void {
   ctx.attempt(s.bids * ctx.all.length + ctx.all.indexOf(ctx.self) + 1);

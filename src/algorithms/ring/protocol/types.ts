@@ -43,29 +43,28 @@ export interface RingNodeState extends PingState {
   stable: { readonly id: NodeId };
   status: RingElectionStatus;
   /**
-   * The number of elections that this node has started since it started up. Used only to number
-   * attempts in the UI.
+   * The number of elections that this node has held since it started. Used only to number elections
+   * in the UI.
    */
   bids: number;
   /**
-   * With acknowledgments on: the sequence number of the last message this node created, and the
-   * messages awaiting an ACK.
+   * The sequence number of the last message that this node created. Used only when acknowledgments
+   * are on.
    */
   serial: number;
   unacked: readonly UnackedMessage[];
-  /** The tags of recently received messages, so that none is forwarded twice. */
+  /** Identifiers of recently received messages, so that no message is forwarded twice. */
   seen: readonly string[];
   /** The last ID that this node discarded. Used only for display. */
   swallowed: number | null;
   /** List variant: the nodes that were on the list when the leader was chosen. */
   members: readonly NodeId[];
-  /**
-   * Hirschberg-Sinclair: the number of phases survived, and the directions that have replied in the
-   * current phase.
-   */
+  /** The number of phases that this candidate has survived. Used only by Hirschberg-Sinclair. */
   phase: number;
   answered: readonly RingDirection[];
-  /** Peterson: the node's temporary ID, and the first ID that it received in the current phase. */
+  /**
+   * The temporary ID with which this node currently competes. Used only by Peterson's algorithm.
+   */
   tid: number | null;
   ntid: number | null;
 }
@@ -112,8 +111,8 @@ export interface RingParams extends PingParams {
   /** Whether the highest or the lowest ID wins. */
   readonly winner: 'max' | 'min';
   /**
-   * The nodes that start an election at startup: all, none (`detector`: only on a suspected leader
-   * failure), or those listed.
+   * The nodes that start an election at startup: all nodes, or those listed. With `detector`, a
+   * node starts one only when it suspects the leader.
    */
   readonly initiators: 'all' | 'detector' | readonly NodeId[];
   /**

@@ -77,8 +77,8 @@ describe('O-R5, O-R6: one initiator, with ID substitution', () => {
       const run = startRingTestRun({ ids, params: { initiators: [`n${x + 1}`] } }).to(900);
       const toBest = (n - 1 - x + n) % n;
       expect(run.counts()).toEqual({ ELECTION: n + toBest, ELECTED: n });
-      // O-R6: the worst case is 3n - 1 messages, when the highest node is the initiator's
-      // predecessor.
+      // The worst case takes 3n - 1 messages and occurs when the node with the highest ID comes
+      // just before the initiator (published result O-R6).
       if (x === 0) expect(n + toBest + n).toBe(3 * n - 1);
     },
   );
@@ -173,8 +173,8 @@ describe('Peterson', () => {
       for (const ids of [getAscendingIds(n), getDescendingIds(n), getShuffledIds(n)]) {
         const run = startRingTestRun({ variant: 'peterson', ids, delayMs: [1, 40] }).to(9000);
         const { ELECTION = 0, ELECTED = 0 } = run.counts();
-        // Peterson 1982: two messages per node and phase, at most log2 n phases, and one more round
-        // to detect the winner.
+        // Peterson (1982) bounds the count: each node sends two messages per phase, there are at
+        // most log2 n phases, and one more round detects the winner.
         expect(ELECTION).toBeLessThanOrEqual(2 * n * phases + 2 * n);
         expect(ELECTED).toBe(n === 1 ? 0 : n);
         expect(new Set(run.beliefs())).toEqual(new Set([`n${ids.indexOf(n) + 1}`]));

@@ -1,4 +1,4 @@
-/** Checks that each ring preset behaves as its description (`watch` text) says. */
+/** Checks that each built-in ring scenario behaves as its description says. */
 import { describe, expect, it } from 'vitest';
 import { algorithm } from '../index';
 import type { TestRun } from './runScenario';
@@ -63,7 +63,8 @@ describe('ring presets', () => {
 
   it('two-lists: concurrent elections double the messages but elect one leader', () => {
     const run = startPreset('two-lists').to(900);
-    // There are two lists. Each lap sends to the four live nodes and once to the crashed n5.
+    // Two elections run at once. Each trip around the ring takes five messages: four to live nodes
+    // and one to the crashed n5.
     expect(run.counts()).toEqual({ ELECTION: 10, COORDINATOR: 10 });
     expect(new Set(run.beliefs())).toEqual(new Set(['n4']));
   });

@@ -1,6 +1,6 @@
 /**
- * A test helper for services with clients. It runs a scenario up to a given time, records every
- * step and fact, and provides common queries over them.
+ * A test helper for services with clients. It runs a scenario up to a given time, records
+ * everything that happens, and provides queries over that record.
  */
 import { Kernel } from '../../../engine/kernel';
 import type { Algorithm, Fact, NodeId, Step, WorldView } from '../../../engine/protocol';
@@ -9,7 +9,10 @@ import { buildRunSpec } from '../../../scenario/buildRunSpec';
 import { validateScenario } from '../../../scenario/validateScenario';
 import type { Scenario } from '../../../scenario/types';
 
-/** Applies the strict validation used for share links. */
+/**
+ * Parses a scenario with the strict validation used for share links. Throws if the scenario is
+ * invalid.
+ */
 export function parseScenarioOrThrow(document: unknown, algorithm: Algorithm): Scenario {
   const checked = validateScenario(document, algorithm, 'link');
   if (!checked.ok) throw new Error(JSON.stringify(checked.problems));
@@ -84,7 +87,10 @@ export class ServiceTestRun {
     );
   }
 
-  /** The established leaders in order, as tuples of node, fencing token and time in ms. */
+  /**
+   * Returns each leader that took effect, in order, as a tuple of node, fencing token and time in
+   * ms.
+   */
   establishedLeaders(): readonly (readonly [NodeId, number, number])[] {
     return this.facts.flatMap((fact) =>
       fact.fact === 'seated' ? [[fact.node, fact.attempt, fact.us / 1000] as const] : [],

@@ -1,6 +1,6 @@
 /**
- * Swarm coverage goals for ZooKeeper FLE: two simultaneous leaders, and a follower whose log is
- * ahead of the elected server's.
+ * Rare situations that randomized tests of ZooKeeper FLE must reach: two simultaneous leaders, and
+ * a follower whose log is ahead of the elected server's.
  */
 import { createCoverageGoal, observeTwoLeaders } from '../../../fuzz/coverage/coverageObservers';
 import type { AlgorithmCoverageGoals } from '../../../fuzz/coverage/types';

@@ -1,7 +1,8 @@
 /**
- * Fault experiments for ZooKeeper FLE. An elected server may be down, may not be the only one
- * elected, or may lack the best log, but an active leader is safe unless a disk is wiped. Clock
- * jumps are omitted because they move no timer and FLE does not depend on wall-clock time.
+ * Fault experiments for ZooKeeper FLE. The election alone can pick a crashed server, two servers,
+ * or a server without the best log. A leader that a quorum has joined is safe unless a disk is
+ * wiped. Clock jumps are omitted, because they affect no timer and FLE does not use wall-clock
+ * time.
  */
 import type { NodeId } from '../../../engine/protocol';
 import type { PropertyCheckedRun } from '../../../fuzz/propertyCheckedRun';
@@ -119,8 +120,8 @@ const twoElected = createExperiment({
 });
 
 /**
- * The server with the longest log is heard from too late, and the elected server rejects its
- * connection.
+ * Builds a scenario in which the vote of the server with the longest log arrives too late. The
+ * server elected instead then rejects its connection.
  */
 export function createPrematureElectionScenario(seed: string, finalizeWaitMs = 1): Scenario {
   return createScenario(seed, 2500, [{ atMs: 200, do: 'pause', node: 'n2', forMs: 500 }], {

@@ -31,7 +31,10 @@ const skipsFinalizeWait = wrapHandlerContexts(['NOTIFICATION'], (ctx) =>
   }),
 );
 
-/** Treats the leader named in a vote as if it had itself reported that it is LEADING. */
+/**
+ * Injected bug: trusts the leader named in a vote, without waiting for that server to report that
+ * it is LEADING.
+ */
 const noCheckLeader = wrapMessageHandler('NOTIFICATION', (handle) => (state, m, ctx) => {
   const s = castLayerState<FleState>(state);
   const leader = String(getField(m, 'leader'));

@@ -1,6 +1,6 @@
 /**
- * Presentation of ZooKeeper FLE: message styles and decorations for votes, the finalize wait and
- * the log. Contains only data and pure functions, with no rendering.
+ * Defines how ZooKeeper FLE is drawn: the style of each message, and the votes, timers and log
+ * shown beside each server. Contains only data and pure functions.
  */
 import type {
   AnyMessage,
@@ -61,7 +61,10 @@ const COMMIT = createMessageStyle('commit', 'CM', 'announce', 'lead');
 const PING = createMessageStyle('ping', 'P', 'routine', 'quiet');
 const CLOSED = createMessageStyle('close', 'CL', 'refusal', 'no');
 
-/** A vote message shows only its candidate. The panel shows the epoch and zxid. */
+/**
+ * Labels a vote message with its candidate only. The details panel shows the vote's epoch and
+ * transaction ID.
+ */
 function vote(message: AnyMessage): MessageStyle {
   const { leader, state } = message as AnyMessage & VoteNotification;
   return { ...(VOTE_STYLES[state] ?? CLOSED), carries: leader };
@@ -122,7 +125,8 @@ function createLogDecoration({ stable: { log }, committed }: FleServerState): No
 function getDecorations(state: LayerState, world: WorldView): readonly NodeDecoration[] {
   const s = state as FleServerState;
   const decorations: NodeDecoration[] = [];
-  // Once a quorum agrees, the finalize timer replaces the votes on the ring around the node.
+  // Once a quorum agrees, the ring drawn around the node shows the final wait for better votes,
+  // instead of the votes themselves.
   if (s.finalizing)
     decorations.push({ kind: 'window', timer: 'finalize', label: 'until.finalize' });
   else if (s.state === 'LOOKING') decorations.push(createVotesDecoration(s, world));
@@ -178,7 +182,8 @@ function getVariables(state: LayerState): ReturnType<Presentation['variables']> 
     createVariable('committed', formatZxid(s.committed)),
   ];
   if (s.state === 'LOOKING') {
-    // The keys are in arrival order, which affects only the display.
+    // `Object.keys` lists the votes in arrival order. That order affects only the display, not the
+    // simulation.
     all.push(createVariable('recvset', formatVotes(s.recvset, Object.keys(s.recvset))));
     all.push(
       createVariable('outofelection', formatVotes(s.outofelection, Object.keys(s.outofelection))),

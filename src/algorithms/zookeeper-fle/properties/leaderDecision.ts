@@ -53,7 +53,8 @@ function checkDecision(
   const { node, before, after } = transition;
   const { vote, round, recvset } = before;
   const known = getVotesOfLookingServers(recvset, all);
-  // A server that is already following also counts if every field of its vote matches.
+  // Count the servers that support this vote. A server that already follows a leader counts too, if
+  // every field of its vote matches.
   const count = all.filter((id) => {
     const one = getOwnProperty(recvset, id);
     if (one === undefined || one.round !== round || one.leader !== vote.leader) return false;

@@ -22,7 +22,8 @@ const TIMEOUT_MARGIN = 10;
 const MAX_FAILED_ELECTIONS = 4;
 
 /**
- * Returns the reason why no group can be expected to keep a leader, or an empty string if one can.
+ * Explains why no connected set of servers can be expected to keep a leader, or returns an empty
+ * string if one can.
  */
 function findConnectivityProblem(world: WorldView, voters: readonly NodeId[]): string {
   const core = findLargestLiveGroup(world);

@@ -42,7 +42,10 @@ export function getFleParams(step: Step): FleParams {
 const isServingAsLeader = ({ state, zab }: FleServerState): boolean =>
   state === 'LEADING' && zab === 'BROADCAST';
 
-/** Returns the transition if a server starts serving as leader in this step, otherwise null. */
+/**
+ * Returns the server's state before and after the step if it starts serving as leader in this step,
+ * otherwise null.
+ */
 export function getLeaderActivationTransition(step: Step): ServerStateTransition | null {
   const transition = getServerTransition(step);
   if (transition === null || !isServingAsLeader(transition.after)) return null;
@@ -55,7 +58,10 @@ export function isActiveLeader(state: FleServerState): boolean {
   return isServingAsLeader(state);
 }
 
-/** Returns the transition if a server leaves the LOOKING state in this step, otherwise null. */
+/**
+ * Returns the server's state before and after the step if it decides on a leader in this step,
+ * otherwise null.
+ */
 export function getElectionDecision(step: Step): ServerStateTransition | null {
   const transition = getServerTransition(step);
   if (transition === null || step.event.kind === 'start') return null;

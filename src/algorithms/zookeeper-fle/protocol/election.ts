@@ -114,7 +114,8 @@ function onFollowingOrLeadingVote(
 }
 
 /**
- * True if a quorum of `votes` matches the received vote and its leader passes the checkLeader test.
+ * True if a quorum of `votes` matches the received vote, and the leader named in it has confirmed
+ * that it leads (ZooKeeper's `checkLeader`).
  */
 function isLeaderConfirmedByQuorum(
   rule: 'NO6' | 'NO8',
@@ -132,16 +133,19 @@ function isLeaderConfirmedByQuorum(
 
 /** Resends the vote when no notification arrived in time, and doubles the timeout. */
 export function onResendVoteTimer(s: FleServerState, ctx: FleHandlerContext): void {
-  if (s.state !== 'LOOKING' || s.finalizing) return; // The check above ignores a timer that was fired manually in the wrong state.
+  if (s.state !== 'LOOKING' || s.finalizing) return; // The early return above is needed because the user can fire this timer in any state.
   ctx.rule('LK2');
   s.notTimeoutUs = Math.min(2 * s.notTimeoutUs, MAX_VOTE_RESEND_INTERVAL_US);
   ctx.setTimer('resend', s.notTimeoutUs);
   broadcastVote(s, ctx);
 }
 
-/** Decides on the current vote because no better vote arrived during the finalize wait. */
+/**
+ * Ends the election with the server's current vote, because no better vote arrived during the final
+ * waiting period.
+ */
 export function onFinalizeElectionTimer(s: FleServerState, ctx: FleHandlerContext): void {
-  if (s.state !== 'LOOKING' || !s.finalizing) return; // The check above ignores a timer that was fired manually in the wrong state.
+  if (s.state !== 'LOOKING' || !s.finalizing) return; // The early return above is needed because the user can fire this timer in any state.
   ctx.rule('FW3');
   decide(s, ctx);
 }

@@ -42,8 +42,8 @@ export function startFollowing(s: FleServerState, ctx: FleHandlerContext): void 
 }
 
 /**
- * Opens a connection to the leader. Connecting, and each reply while joining, may take up to
- * initLimit.
+ * Opens a connection to the leader. ZooKeeper's `initLimit` timeout applies to connecting and to
+ * each reply of the handshake.
  */
 function sendFollowerInfo(s: FleServerState, ctx: FleHandlerContext): void {
   ctx.setTimer('initLimit', ctx.params.initLimitUs);
@@ -53,7 +53,7 @@ function sendFollowerInfo(s: FleServerState, ctx: FleHandlerContext): void {
 
 /** Retries a refused connection after the retry delay. */
 export function onConnectRetry(s: FleServerState, ctx: FleHandlerContext): void {
-  if (s.state !== 'FOLLOWING' || s.zab !== 'DISCOVERY') return; // The check above ignores a timer that was fired manually in the wrong state.
+  if (s.state !== 'FOLLOWING' || s.zab !== 'DISCOVERY') return; // The early return above is needed because the user can fire this timer in any state.
   ctx.rule('CN1');
   s.tries += 1;
   sendFollowerInfo(s, ctx);
@@ -95,8 +95,8 @@ function computeSyncedLog(log: TransactionLog, m: NewLeaderMessage): Transaction
 }
 
 /**
- * True if NEWLEADER would truncate entries from the same leader, which means that the message is
- * stale. This cannot happen on a real connection, but the user can hold a message back.
+ * True if this NEWLEADER message is stale, because it would remove log entries that the same leader
+ * sent later. TCP would not reorder messages, but the user can delay one in the simulator.
  */
 function isOutdated(log: TransactionLog, m: NewLeaderMessage): boolean {
   const after = computeSyncedLog(log, m);
@@ -135,8 +135,8 @@ export function onUpToDateMessage(
   if (m.epoch !== s.stable.currentEpoch) return;
   ctx.rule('UD1');
   s.zab = 'BROADCAST';
-  // With the new epoch in the vote, all followers report the same vote to joining servers, however
-  // they found the leader.
+  // Store the new epoch in the vote, so that all followers report an identical vote to servers that
+  // join later.
   s.vote = { ...s.vote, peerEpoch: m.epoch };
   commitUpTo(s, m.committed);
   ctx.cancelTimer('initLimit');
@@ -154,7 +154,7 @@ export function onProposal(s: FleServerState, m: ProposalMessage, ctx: FleMessag
   if (!isSyncedWithLeader(s, ctx.from, m.epoch)) return;
   resetSyncLimitTimer(s, ctx);
   const { log } = s.stable;
-  if (m.zxid <= getLastZxid(log)) return; // The check above skips a duplicate proposal that NEWLEADER already contained.
+  if (m.zxid <= getLastZxid(log)) return; // The early return above skips a proposal that the follower already received in the NEWLEADER message.
   const next = getNextZxid(log, m.epoch);
   if (ctx.when('BR1', m.zxid !== next, { its: m.zxid, next })) {
     startElection(s, 'gap', ctx);
@@ -195,7 +195,7 @@ export function resetSyncLimitTimer(s: FleServerState, ctx: FleHandlerContext): 
  * suspect its leader.
  */
 export function onSyncLimitTimeout(s: FleServerState, ctx: FleHandlerContext): void {
-  if (s.state !== 'FOLLOWING') return; // The check above ignores a timer that was fired manually in the wrong state.
+  if (s.state !== 'FOLLOWING') return; // The early return above is needed because the user can fire this timer in any state.
   ctx.rule('SL1');
   startElection(s, 'silence', ctx);
 }

@@ -119,7 +119,10 @@ function initAsLeader(s: FleServerState, logs: Logs, epoch: number, ctx: FleHand
   ctx.setTimer('ping', ctx.params.pingEveryUs);
 }
 
-/** A server whose log needs more than proposals is connected to the leader and waits for NEWLEADER. */
+/**
+ * Leaves the server connected to the leader and waiting for NEWLEADER, because ordinary proposals
+ * cannot bring its log up to date.
+ */
 function awaitSync(s: FleServerState, ctx: FleHandlerContext): void {
   s.state = 'FOLLOWING';
   s.zab = 'SYNCHRONIZATION';

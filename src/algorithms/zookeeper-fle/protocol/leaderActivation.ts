@@ -79,8 +79,8 @@ export function onFollowerInfo(
 }
 
 /**
- * True if the learners that match `predicate` form a quorum. Records the result as the last
- * condition of `rule`.
+ * True if the connected servers that match `predicate` form a quorum. Also records the result, so
+ * that the UI can show why `rule` applied.
  */
 function checkQuorum(
   rule: FleRuleId,
@@ -153,8 +153,9 @@ function sendNewLeader(s: FleServerState, peer: NodeId, ctx: FleHandlerContext):
 }
 
 /**
- * Sends lagging followers what they missed before the run began. This happens just before the leader's first
- * broadcast, not at 0 ms, so that a scenario that crashes the leader early keeps the logs it specified.
+ * Sends lagging followers the log entries that they lacked at the start of the run. This waits
+ * until the leader's first broadcast, so that a scenario that crashes the leader early still has
+ * the logs that it specified.
  */
 export function sendBacklogsToLaggingFollowers(s: FleServerState, ctx: FleHandlerContext): void {
   for (const peer of ctx.peers) {

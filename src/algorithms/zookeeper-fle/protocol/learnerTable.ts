@@ -53,8 +53,8 @@ export function isLogAhead(
 }
 
 /**
- * Returns the entries after `zxid`, or the whole log if the leader's log does not contain `zxid`
- * (SNAP).
+ * Returns the log entries after `zxid`. If the log does not contain `zxid`, returns the whole log,
+ * like a snapshot sync in ZooKeeper.
  */
 export function getMissingEntries(
   log: TransactionLog,
@@ -66,9 +66,9 @@ export function getMissingEntries(
 }
 
 /**
- * True if a learner was heard from within syncLimit, measured in ping rounds. A learner that has
- * not synchronized yet receives no pings, so initLimit applies instead. Source:
- * LearnerHandler.synced and its socket timeout.
+ * True if the leader has heard from this follower within the `syncLimit` timeout, counted in ping
+ * rounds. A follower that is still synchronizing receives no pings, so `initLimit` applies instead.
+ * Source: LearnerHandler.synced and its socket timeout.
  */
 export function isLearnerResponsive(
   { heardAt, acked }: LearnerRecord,

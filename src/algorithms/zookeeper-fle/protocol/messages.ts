@@ -37,7 +37,10 @@ export const MESSAGE_SCHEMAS = {
   CLOSE: {},
 } as const;
 
-/** The votes, and the handshake that establishes the leader. `ACK` counts only as the reply to `NEWLEADER`. */
+/**
+ * The messages that count toward the cost of an election: the votes and the new leader's handshake.
+ * An `ACK` counts only if it answers `NEWLEADER`.
+ */
 export const ELECTION_MESSAGES: ElectionMessages<keyof typeof MESSAGE_SCHEMAS> = {
   NOTIFICATION: 'always',
   FOLLOWERINFO: 'always',

@@ -62,7 +62,7 @@ export function proposeTransactions(
 
 /** Pings the followers, or steps down if fewer than a quorum are responsive. */
 export function onPingDue(s: FleServerState, ctx: FleHandlerContext): void {
-  if (s.state !== 'LEADING' || s.zab !== 'BROADCAST') return; // The check above ignores a timer that was fired manually in the wrong state.
+  if (s.state !== 'LEADING' || s.zab !== 'BROADCAST') return; // The early return above is needed because the user can fire this timer in any state.
   s.pings += 1;
   const self = getOwnProperty(s.learners, ctx.self);
   if (self !== undefined)
@@ -144,7 +144,7 @@ export function onConnectionClosed(s: FleServerState, _m: object, ctx: FleMessag
 
 /** Starts a new election because a phase of leader activation timed out. */
 export function onInitLimitTimeout(s: FleServerState, ctx: FleHandlerContext): void {
-  if (s.state === 'LOOKING' || s.zab === 'BROADCAST') return; // The check above ignores a timer that was fired manually in the wrong state.
+  if (s.state === 'LOOKING' || s.zab === 'BROADCAST') return; // The early return above is needed because the user can fire this timer in any state.
   ctx.rule('IL1');
   startElection(s, 'tooLate', ctx);
 }

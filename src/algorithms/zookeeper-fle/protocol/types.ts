@@ -60,25 +60,34 @@ export interface VotesByServer {
 
 /** The leader's record of a connected server. The leader also keeps one for itself. */
 export interface LearnerRecord {
-  /** The learner's accepted epoch at the time it connected. */
+  /** The highest epoch that this follower had accepted when it connected to the leader. */
   readonly acceptedEpoch: number;
-  /** The last zxid that the learner reported in ACKEPOCH, or null before its ACKEPOCH arrives. */
+  /**
+   * The last transaction ID in this follower's log, as reported in its ACKEPOCH message. Null until
+   * that message arrives.
+   */
   readonly zxid: Zxid | null;
   /**
-   * True if the learner's ACKEPOCH counts toward the quorum, because it had not accepted this epoch
-   * before.
+   * True if this follower counts toward the quorum for the new epoch, because it had not accepted
+   * that epoch before.
    */
   readonly counts: boolean;
-  /** True once NEWLEADER has been sent. From then on, the learner receives every proposal. */
+  /**
+   * True once the leader has sent NEWLEADER to this follower. From then on, the follower receives
+   * every proposal.
+   */
   readonly told: boolean;
-  /** The last zxid that the learner has stored, or null until it acknowledges NEWLEADER. */
+  /**
+   * The last transaction ID that this follower has stored. Null until it acknowledges the NEWLEADER
+   * message.
+   */
   readonly acked: Zxid | null;
   /**
-   * True if the scenario started this learner behind the leader and the missing entries have not
-   * been sent yet.
+   * True if the scenario started this follower with a shorter log than the leader's, and the
+   * missing entries have not been sent yet.
    */
   readonly hasBacklog?: boolean;
-  /** The leader's ping count when it last heard from this learner. */
+  /** The number of ping rounds that the leader had sent when it last heard from this follower. */
   readonly heardAt: number;
 }
 

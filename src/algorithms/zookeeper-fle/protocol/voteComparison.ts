@@ -31,14 +31,17 @@ export function getVoteComparisonValues(a: Vote, b: Vote, rank: NodeRankFn): Rul
   };
 }
 
-/** ZooKeeper's `Vote.equals`: the round and zxid are ignored if neither sender is LOOKING. */
+/**
+ * True if two votes are equal, as in ZooKeeper's `Vote.equals`. The round and zxid are ignored if
+ * both senders have already decided on a leader.
+ */
 export function isSameVote(a: ReceivedVote, b: ReceivedVote): boolean {
   if (a.leader !== b.leader || a.peerEpoch !== b.peerEpoch) return false;
   if (a.state !== 'LOOKING' && b.state !== 'LOOKING') return true;
   return a.zxid === b.zxid && a.round === b.round;
 }
 
-/** Returns the vote for itself with which a server starts an election. */
+/** Returns a server's first vote in an election, which is for itself. */
 export function createSelfVote({ stable }: Pick<FleServerState, 'stable'>, self: NodeId): Vote {
   return { leader: self, zxid: getLastZxid(stable.log), peerEpoch: stable.currentEpoch };
 }
@@ -63,9 +66,9 @@ export function countMatchingVotes(
 }
 
 /**
- * ZooKeeper's `checkLeader`: another server counts as leader only if it reported LEADING itself,
- * and this server only if the vote is from its current round. Otherwise followers of a crashed
- * leader would keep reelecting it.
+ * True if the leader named in a vote is confirmed, as in ZooKeeper's `checkLeader`. Another server
+ * must have reported LEADING itself. A vote for this server must be from its current round. Without
+ * this check, followers would keep reelecting a crashed leader.
  */
 export function isLeaderConfirmed(
   votes: VotesByServer,

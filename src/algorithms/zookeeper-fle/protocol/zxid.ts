@@ -37,7 +37,7 @@ export function formatRuleValue(value: Json | undefined): string {
     : formatPseudocodeValue(value);
 }
 
-/** Returns 0 for an empty log. */
+/** Returns the ID of the last transaction in the log, or 0 if the log is empty. */
 export function getLastZxid(log: TransactionLog): Zxid {
   return getListItem(log, log.length - 1)?.zxid ?? 0;
 }

@@ -114,7 +114,7 @@ describe('a broken connection', () => {
   it('FI1, CL2, CN1, CL3: a follower starts a new election after five refused connection attempts', () => {
     const driver = new TestClusterDriver(algorithm, { nodes: 3 });
     driver.settle();
-    // Only n1 decides on n3, which is still LOOKING.
+    // Fire the timer on n1 only, so that n1 picks n3 as its leader while n3 is still voting.
     driver.fire('n1', 'finalize').settle();
     for (let tries = 2; tries <= 5; tries++) {
       expect(driver.role('n1')).toBe('joining');
@@ -145,7 +145,8 @@ describe('a server crash', () => {
     for (const id of ['n1', 'n2', 'n3', 'n4']) {
       expect(run.roles(id).find(([, role]) => role === 'looking')?.[0]).toBe(310);
     }
-    // One delay to notice, two to agree, 200 ms of finalize wait, and five delays for activation.
+    // The leaderless time is one 10 ms message delay to notice the crash, two to agree, a 200 ms
+    // wait for better votes, and five to activate the leader.
     expect(getLeaderlessMs(run)).toBe(10 + 20 + 200 + 50);
   });
 
@@ -204,7 +205,8 @@ describe('a server that crashes before it is elected', () => {
       .find(([ms, role]) => ms > 0 && role === 'looking')?.[0];
 
   it('refuses five connections, whereas a power loss takes initLimit to notice', () => {
-    // n1 decides at 220 ms, followed by five round trips with four retry delays between them.
+    // n1 picks its leader at 220 ms. It gives up after five connection attempts of 20 ms each, with
+    // 100 ms between them.
     expect(findGiveUpMs()).toBe(220 + 5 * 20 + 4 * 100);
     expect(findGiveUpMs('power')).toBe(220 + 2000);
   });
@@ -212,8 +214,8 @@ describe('a server that crashes before it is elected', () => {
 
 describe('a new connection', () => {
   /**
-   * Counts how many of 300 elections another server wins when n5, the best candidate, is
-   * partitioned for up to the first 25 ms.
+   * Runs 300 elections in which the best candidate, n5, is partitioned for up to 25 ms at the
+   * start. Returns how many another server wins.
    */
   const countWinsByOthers = (algorithm?: Algorithm): number => {
     let count = 0;
@@ -264,8 +266,8 @@ describe('slow links', () => {
       nodes: 3,
       commands: [{ atMs: 0, do: 'block', types: ['NEWLEADER'] }],
     }).to(3000);
-    // The decision is at 220 ms. The epoch is proposed at 230, accepted at 240 and acknowledged at
-    // 250.
+    // The election ends at 220 ms. The new epoch is proposed at 230 ms, accepted at 240 ms and
+    // acknowledged at 250 ms.
     const findTimeoutMs = (node: string) =>
       run.roles(node).find(([ms, role]) => ms > 0 && role === 'looking')?.[0];
     expect([findTimeoutMs('n1'), findTimeoutMs('n3')]).toEqual([2240, 2250]);

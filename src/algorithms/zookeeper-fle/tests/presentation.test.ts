@@ -15,7 +15,10 @@ function getDecorations({ kernel }: TestRun, node: NodeId): readonly NodeDecorat
   return presentation.decorations(kernel.view.node(node).state, kernel.view, node);
 }
 
-/** Formats a node's voter ring as `n1 yes, n2 no`, or returns an empty string if it has none. */
+/**
+ * Formats the votes drawn around a node as text, such as `n1 yes, n2 no`. Returns an empty string
+ * if none are drawn.
+ */
 function formatVoterRing(run: TestRun, node: NodeId): string {
   const found = getDecorations(run, node).find(({ kind }) => kind === 'voters');
   if (found?.kind !== 'voters') return '';
@@ -30,7 +33,7 @@ describe('the voter ring', () => {
     run.to(5);
     expect(formatVoterRing(run, 'n3')).toBe('n1 pending, n2 pending, n3 yes');
     run.to(10);
-    // n1 has adopted n3's vote and received n2's vote for itself.
+    // n1 now votes for n3, and has also received the vote that n2 cast for n2.
     expect(formatVoterRing(run, 'n1')).toBe('');
     expect(getDecorations(run, 'n1').map(({ kind }) => kind)).toEqual(['window', 'log']);
     expect(formatVoterRing(run, 'n3')).toBe('n1 no, n2 no, n3 yes');

@@ -27,7 +27,7 @@ export interface TestRun {
   rules(node: NodeId): readonly string[];
 }
 
-/** Starts a run from a scenario document, validated as strictly as a share link. */
+/** Validates a scenario with the strict rules used for shared URLs, then starts a run from it. */
 export function startRunFromDocument(document: unknown, algorithm: Algorithm = whole): TestRun {
   const checked = validateScenario(document, algorithm, 'link');
   if (!checked.ok) throw new Error(JSON.stringify(checked.problems));

@@ -1,4 +1,4 @@
-/** Tests that each ZooKeeper FLE preset behaves as its `watch` text describes. */
+/** Tests that each built-in ZooKeeper FLE scenario behaves as its description says. */
 import { describe, expect, it } from 'vitest';
 import { algorithm } from '../index';
 import type { TestRun } from './runScenario';

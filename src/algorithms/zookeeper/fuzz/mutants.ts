@@ -125,8 +125,8 @@ const reusesSequenceNumbers = wrapMessageHandler('Create', (handle) => (state, m
 const neverExpires = wrapTimerHandler('tick', () => () => undefined);
 
 /**
- * Fewer seeds than the default, because trials with an ensemble, its own election and its clients
- * are slow.
+ * The number of random seeds to try per mutant. It is lower than usual, because simulating a server
+ * ensemble and its clients is slow.
  */
 export const seeds = 60;
 

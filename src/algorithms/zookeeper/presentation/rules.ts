@@ -13,8 +13,8 @@ export type ClientRuleId = keyof typeof zooKeeperClientRuleTable;
 export type ServerRuleId = keyof typeof zooKeeperServerRuleTable;
 
 /**
- * FLE rules that never apply when embedded: scenarios set no initial state for the ensemble, and
- * only its leader is asked to propose.
+ * Rules of the servers' own election that never apply here. Scenarios cannot set the servers'
+ * initial state (ST2), and only their leader is asked to propose writes (RQ2).
  */
 export const UNREACHABLE_FLE_RULES: readonly string[] = ['ST2', 'RQ2'];
 

@@ -30,7 +30,7 @@ import type {
   ZooKeeperParams,
 } from '../protocol/types';
 
-/** Describes how the ensemble's election is embedded in `replica` nodes. */
+/** Tells the shared Fast Leader Election code which nodes run it: the ensemble's servers. */
 export const FLE_EMBEDDING = createFleEmbedding('replica');
 const flePresentation = createEmbeddedFlePresentation(FLE_EMBEDDING, UNREACHABLE_FLE_RULES);
 
@@ -127,7 +127,7 @@ function findBlockingSession(world: WorldView): BlockingLease | null {
   const { up, state } = world.node(of);
   const { session: own, link } = state as ZooKeeperClientState;
   const ownsSession = up && own === session;
-  // The owner is still connected, so it will learn that it is first.
+  // The first znode's owner is still connected, so it will soon learn that it is the leader.
   if (ownsSession && link === 'connected') return null;
   const { sessionTimeoutUs: wholeUs } = world.params as ZooKeeperParams;
   return {
@@ -162,8 +162,8 @@ function getClientDecorations(
   if (s.leads && s.czxid !== null) {
     decorations.push({ kind: 'token', value: s.czxid, spent: place < 0, label: 'mark.token' });
   }
-  // A connected client trusts its session until the read timeout. With `careful` off, a
-  // disconnected client trusts it until the session timer expires.
+  // Pick the timer that limits how long the client trusts its session: the read timeout while
+  // connected, or the session timeout while disconnected (if `careful` is off).
   const timer = s.link === 'connected' ? 'silence' : 'expiry';
   const isArmed = world.node(node).timers.some(({ name }) => name === timer);
   const holder = isArmed && !(careful && timer === 'expiry') ? { timer, of: node } : null;
@@ -192,7 +192,7 @@ function getDecorations(
     : [];
 }
 
-// Builds one row of the node's variable list.
+// Builds one row of the list of state variables shown for a node.
 
 function one(name: string, value: Json, durable = false) {
   return { name, value, durable, help: `var.${name}` };

@@ -8,8 +8,8 @@ import type { FaultStats, Property } from '../../../properties/types';
 import { getServerIds } from './stateAccessors';
 
 /**
- * The number of session timeouts to allow, since several sessions may expire in turn and connection
- * attempts may fail.
+ * A leader must be elected within this many session timeouts. Several sessions may expire in turn,
+ * and connection attempts may fail.
  */
 const MAX_SESSION_TIMEOUTS = 12;
 

@@ -17,13 +17,19 @@ import type { NodeTransition } from '../../../properties/stepAccessors';
 
 const SERVER_KINDS: readonly string[] = ['server', 'replica'];
 
-/** Returns null unless a server took this step. */
+/**
+ * Returns the server's state before and after the step, or null if the step did not run on a
+ * server.
+ */
 export function getServerTransition(step: Step): NodeTransition<ZooKeeperServerState> | null {
   const isServer = step.node !== null && SERVER_KINDS.includes(step.world.node(step.node).kind);
   return isServer ? readNodeTransition<ZooKeeperServerState>(step) : null;
 }
 
-/** Returns null unless a candidate took this step. */
+/**
+ * Returns the candidate's state before and after the step, or null if the step did not run on a
+ * candidate.
+ */
 export function getClientTransition(step: Step): NodeTransition<ZooKeeperClientState> | null {
   return readNodeTransitionOfKind<ZooKeeperClientState>(step, 'client');
 }

@@ -45,8 +45,8 @@ export function clearConnectionState(s: ZooKeeperClientState, ctx: ClientHandler
 }
 
 /**
- * Drops the connection, although the session may still be alive. With `careful` on, a leader steps
- * down.
+ * Drops the connection, although the session may still be alive. If the `careful` parameter is on,
+ * a leader also steps down.
  */
 export function disconnectFromServer(
   s: ZooKeeperClientState,
@@ -68,8 +68,8 @@ export function disconnectFromServer(
 }
 
 /**
- * Records a message from the server, from which both the read timeout and the session timeout are
- * measured.
+ * Records that a message arrived from the server, which restarts both the read timeout and the
+ * session timeout.
  */
 export function resetReadTimeout(s: ZooKeeperClientState, ctx: ClientHandlerContext): void {
   s.heardUs = ctx.now;

@@ -37,7 +37,7 @@ export function onClientStart(s: ZooKeeperClientState, ctx: ClientHandlerContext
 
 /** Tries the next server after the reconnect delay. */
 export function onReconnectTimer(s: ZooKeeperClientState, ctx: ClientHandlerContext): void {
-  if (s.link !== 'apart') return; // The check above ignores a timer that was fired manually in the wrong state.
+  if (s.link !== 'apart') return; // The early return above is needed because the user can fire this timer in any state.
   s.at = (s.at + 1) % getServerIds(ctx).length;
   connectToServer(s, ctx);
 }
@@ -47,7 +47,7 @@ export function onReconnectTimer(s: ZooKeeperClientState, ctx: ClientHandlerCont
  * Closed instead.
  */
 export function onConnectTimeout(s: ZooKeeperClientState, ctx: ClientHandlerContext): void {
-  if (s.link !== 'connecting') return; // The check above ignores a timer that was fired manually in the wrong state.
+  if (s.link !== 'connecting') return; // The early return above is needed because the user can fire this timer in any state.
   ctx.rule('CC6');
   scheduleReconnect(s, ctx);
 }
@@ -100,11 +100,11 @@ export function onReadTimeout(s: ZooKeeperClientState, ctx: ClientHandlerContext
 }
 
 /**
- * After four thirds of the session timeout without a server, the client treats its session as
- * expired without waiting for confirmation.
+ * The client treats its session as expired, without confirmation, after hearing from no server for
+ * 4/3 of the session timeout.
  */
 export function onSessionTimeout(s: ZooKeeperClientState, ctx: ClientHandlerContext): void {
-  if (s.session === null) return; // The check above ignores a timer that was fired manually when there is no session.
+  if (s.session === null) return; // The early return above is needed because the user can fire this timer when there is no session.
   ctx.rule('CC9');
   clearConnectionState(s, ctx);
   ctx.cancelTimer('reconnect');
@@ -151,7 +151,7 @@ function handleConnectionLost(s: ZooKeeperClientState, ctx: ClientMessageContext
  * Keeps the session alive after the client has sent nothing for one third of the session timeout.
  */
 export function onIdlePingTimer(s: ZooKeeperClientState, ctx: ClientHandlerContext): void {
-  if (s.link !== 'connected') return; // The check above ignores a timer that was fired manually while disconnected.
+  if (s.link !== 'connected') return; // The early return above is needed because the user can fire this timer while the client is disconnected.
   if (ctx.when('LI2', shouldPollElectionQueue(s), { own: s.node, asked: s.asked })) {
     pollElectionQueue(s, ctx);
     return;

@@ -24,7 +24,10 @@ export function findNewestDataTree(world: WorldView): DataTree | null {
   return newest;
 }
 
-/** Returns the owner and czxid of the lowest znode, or null if the queue is empty. */
+/**
+ * Returns the owner of the znode with the lowest sequence number, and the ID of the transaction
+ * that created that znode. Null if there are no znodes.
+ */
 export function findEffectiveLeader(
   world: WorldView,
 ): { readonly leader: NodeId; readonly token: number } | null {

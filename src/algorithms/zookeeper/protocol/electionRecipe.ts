@@ -61,8 +61,8 @@ function findOwnZnode(
 }
 
 /**
- * Returns the preceding znode, or the lowest one in the herd variant. Null if the candidate's own
- * znode is the lowest.
+ * Returns the znode that this candidate should watch: the one just before its own, or the lowest
+ * one in the `herd` variant. Null if its own znode is the lowest.
  */
 function findZnodeToWatch(
   own: ListedZnode,
@@ -102,7 +102,8 @@ function followFirstInQueue(first: ListedZnode, ctx: ClientHandlerContext): void
 }
 
 /**
- * Acts on the queue just read: the candidate volunteers again, becomes the leader or sets a watch.
+ * Acts on the election queue that was just read: the candidate rejoins the election, becomes the
+ * leader, or watches another candidate's znode.
  */
 function leadOrWatch(
   s: ZooKeeperClientState,

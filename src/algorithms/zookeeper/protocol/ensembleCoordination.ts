@@ -39,7 +39,8 @@ export function onServerStart(s: ZooKeeperServerState, ctx: ServerHandlerContext
 }
 
 /**
- * `s.stable` has been restored from disk. In an ensemble, the tree is rebuilt from the log instead.
+ * Restarts a server. A standalone server has its data tree restored from disk, and an ensemble
+ * member rebuilds the tree from its log.
  */
 export function onServerRestart(s: ZooKeeperServerState, ctx: ServerHandlerContext): void {
   ctx.rule('ST2');
@@ -129,8 +130,8 @@ export function onForwardedRequest(
 }
 
 /**
- * True for an already accepted write that the user duplicated in flight. TCP would deliver it only
- * once.
+ * True if this write is a copy of one that was already accepted. TCP would deliver it once, but the
+ * user can duplicate messages in the simulator.
  */
 function isDuplicateRequest(
   { taken }: ZooKeeperServerState,
@@ -156,7 +157,7 @@ export function onReportActiveSessionsTimer(
   s: ZooKeeperServerState,
   ctx: ServerHandlerContext,
 ): void {
-  if (s.role !== 'following' || s.leader === null) return; // The check above ignores a timer that was fired manually in the wrong state.
+  if (s.role !== 'following' || s.leader === null) return; // The early return above is needed because the user can fire this timer in any state.
   ctx.setTimer('touch', Math.max(1, Math.floor(ctx.params.tickUs / 2)));
   if (!ctx.when('TO1', s.touched.length > 0, { heard: s.touched.length, none: 0 })) return;
   ctx.send(s.leader, { type: 'Touch', epoch: s.epoch, sessions: s.touched });
@@ -177,7 +178,7 @@ export function onActiveSessionsReport(
  * Closes expired sessions on each tick. One transaction closes a session and deletes its znodes.
  */
 export function onSessionExpiryTick(s: ZooKeeperServerState, ctx: ServerHandlerContext): void {
-  if (!isEnsembleLeader(s)) return; // The check above ignores a timer that was fired manually in the wrong state.
+  if (!isEnsembleLeader(s)) return; // The early return above is needed because the user can fire this timer in any state.
   ctx.setTimer('tick', getTimeUntilNextTick(s, ctx.now, ctx.params));
   const sessions = findExpiredSessions(s, ctx.now);
   if (!ctx.when('EX1', sessions.length > 0, { over: sessions })) return;

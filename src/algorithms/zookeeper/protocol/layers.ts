@@ -1,6 +1,6 @@
 /**
  * The protocol layers of servers and candidates, which map messages and timers to handlers. Start
- * reading here, then at `volunteer`.
+ * reading here, then at `joinZooKeeperElection`.
  */
 import type { ProtocolLayer } from '../../../engine/protocol';
 import * as client from './clientSessionHandlers';

@@ -59,7 +59,10 @@ export const SERVER_TO_SERVER_MESSAGES = {
   Touch: { epoch: 'int', sessions: { list: 'int' } },
 } as const;
 
-/** The recipe's requests. A waiting candidate also sends `GetChildren` in place of a ping, which is not counted. */
+/**
+ * The messages that count toward the cost of an election. A `GetChildren` that a waiting candidate
+ * sends in place of a ping does not count.
+ */
 export const ELECTION_MESSAGES: ElectionMessages<
   keyof typeof CLIENT_TO_SERVER_MESSAGES | keyof typeof SERVER_TO_CLIENT_MESSAGES
 > = {

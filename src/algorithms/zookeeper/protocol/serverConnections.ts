@@ -40,7 +40,10 @@ export function sendToClient(
   ctx.send(to.client, { ...message, conn: to.conn, at: outAt } as Parameters<typeof ctx.send>[1]);
 }
 
-/** True for a waiting connection whose required transactions have now been applied. */
+/**
+ * True if a reconnecting client is waiting and this server has now applied enough transactions to
+ * accept it.
+ */
 function isReadyToAdmit({ ready, session, upTo }: ClientConnection, zxid: number): boolean {
   return !ready && session !== null && upTo !== null && upTo <= zxid;
 }

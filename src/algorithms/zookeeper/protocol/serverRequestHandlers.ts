@@ -35,8 +35,8 @@ export function onClientConnect(
   ctx: ServerMessageContext,
 ): void {
   const { from: client } = ctx;
-  // Ignore a Connect that the user duplicated in flight, as TCP would. A second session would take
-  // over the connection and own its znodes, with no client to keep that session alive.
+  // Ignore a duplicate Connect, which TCP would not deliver but the user can create. It would open
+  // a second session that owns this client's znodes and that no client keeps alive.
   if (hasConnection(s, client, m.conn)) return;
   removeConnection(s, client);
   if (ctx.when('CN3', !isServingClients(s), { role: s.role })) {

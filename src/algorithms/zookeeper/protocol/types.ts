@@ -80,7 +80,7 @@ export interface ClientConnection {
   readonly client: NodeId;
   /** The connection ID, chosen by the client. */
   readonly conn: number;
-  /** Null while the session is being opened. */
+  /** The client's session ID, or null while the session is being opened. */
   readonly session: number | null;
   /**
    * The number of transactions the server must apply before admitting a reconnecting client, or
@@ -89,7 +89,7 @@ export interface ClientConnection {
   readonly upTo: number | null;
   /** True once the server has sent ConnectReply. */
   readonly ready: boolean;
-  /** The sequence numbers of the last packets received (`inAt`) and sent (`outAt`). */
+  /** The sequence number of the last packet received from the client. */
   readonly inAt: number;
   readonly outAt: number;
 }
@@ -103,11 +103,12 @@ export interface ZnodeWatch {
 /** The ensemble leader's record of a session. */
 export interface TrackedSession {
   readonly session: number;
-  /** The server whose connection `conn` owns the session, or null if there is none yet. */
+  /** The server through which the session's client is connected, or null if there is none yet. */
   readonly via: NodeId | null;
   readonly conn: number;
   /**
-   * The expiry time on the ensemble leader's clock, a whole number of ticks after it became leader.
+   * When the session expires, on the ensemble leader's clock. It is rounded to the leader's
+   * periodic expiry check (its tick).
    */
   readonly expireUs: Micros;
 }
@@ -175,7 +176,7 @@ export interface ElectionQueueHead {
 export interface ZooKeeperClientState extends LayerState {
   stable: object;
   link: ConnectionStatus;
-  /** The index of the current server in the server list. `server` is its ID. */
+  /** The index of the client's current server in the list of servers. */
   at: number;
   server: NodeId;
   conn: number;
@@ -193,10 +194,7 @@ export interface ZooKeeperClientState extends LayerState {
   /** True while this candidate acts as leader. */
   leads: boolean;
   first: ElectionQueueHead | null;
-  /**
-   * `target` is the znode on which a watch has been requested, and `watching` the znode on which
-   * one is set.
-   */
+  /** The znode that this candidate has asked the server to watch. */
   target: number | null;
   watching: number | null;
 }
@@ -246,8 +244,8 @@ export interface ZooKeeperParams extends FleParams {
   /** The read timeout after which a client disconnects: two thirds of the session timeout. */
   readonly silenceUs: Micros;
   /**
-   * The time without a server after which a client treats its session as expired: four thirds of
-   * the session timeout.
+   * A client treats its session as expired after hearing from no server for this long, which is 4/3
+   * of the session timeout.
    */
   readonly expiryUs: Micros;
   /**

@@ -163,7 +163,8 @@ describe('sessions', () => {
     ]);
     played.to(3000);
     const at = played.facts.find((fact) => fact.fact === 'seated' && fact.node === order[1]);
-    // Allows for a last ping in flight, then the notification, the read and its reply.
+    // Besides session expiry, the bound allows for a last ping in flight and three message delays:
+    // the watch notification, the read and its reply.
     expect((at?.us ?? Infinity) / 1000).toBeLessThan(1000 + 10 + 600 + 200 + 3 * 10 + 1);
   });
 });

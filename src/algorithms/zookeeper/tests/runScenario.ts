@@ -15,7 +15,7 @@ export class ZooKeeperTestRun extends ServiceTestRun {
   }
 }
 
-/** Starts a run from a scenario document, validated as strictly as a share link. */
+/** Validates a scenario with the strict rules used for shared URLs, then starts a run from it. */
 export function startRunFromDocument(
   document: unknown,
   algorithm: Algorithm = zookeeper,

@@ -39,7 +39,8 @@ describe('presets', () => {
     const run = runPreset('typical', 2900);
     const [[first], [next, atMs]] = listLeaderships(run) as [[string, number], [string, number]];
     expect(next).not.toBe(first);
-    // The 600 ms session timeout, at most one 200 ms tick, and a few message delays.
+    // Failover takes the 600 ms session timeout, up to 200 ms until the server's next expiry check,
+    // and a few message delays.
     expect(atMs).toBeGreaterThan(1000 + 400);
     expect(atMs).toBeLessThan(1000 + 600 + 200 + 4 * 15);
     expect(countSent(run, 'NodeDeleted')).toBe(1);

@@ -11,7 +11,10 @@ export const COMPARED_CLUSTERS = [
   { id: 'zookeeper', name: 'ZooKeeper' },
 ] as const;
 
-/** The fault's first command runs `atMs` after every cluster has a leader. */
+/**
+ * A fault that is applied to every compared cluster. Its first command runs `atMs` after all
+ * clusters have a leader.
+ */
 export interface ComparedFault {
   readonly name: string;
   readonly commands: (atMs: number) => readonly Command[];

@@ -4,7 +4,7 @@
  */
 import type { Scenario } from '../../../scenario/types';
 
-/** `name` labels the mode's line in the chart. */
+/** The ways in which servers can handle reads. `name` is the label in the chart. */
 export const READ_MODES = [
   { reads: 'leader', name: 'Leader serves all reads' },
   { reads: 'local', name: 'Any server serves reads' },

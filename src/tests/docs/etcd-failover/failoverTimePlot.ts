@@ -32,7 +32,7 @@ function drawPanel(panel: FailoverPlotPanel, left: number): string[] {
     const steps = times
       .map((ms, index): [number, number] => [x(ms), y((index + 1) / times.length)])
       .filter(([px]) => px <= left + WIDTH)
-      // One step per pixel column keeps the file small.
+      // Keep only one point per pixel column, so that the SVG file stays small.
       .filter(([px], index, all) => Math.round(px) !== Math.round(all[index + 1]?.[0] ?? NaN));
     const end: [number, number] = [left + WIDTH, steps.at(-1)?.[1] ?? y(0)];
     return `<path d="${trace([[left, y(0)], ...steps, end])}" fill="none" ${style}/>`;

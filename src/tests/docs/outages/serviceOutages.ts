@@ -44,12 +44,15 @@ export const COORDINATION_SERVICES: readonly CoordinationService[] = [
 ];
 
 /**
- * The fault time is random over a range as long as the slowest periodic activity, so that no phase
- * is favored.
+ * The earliest time of the fault. The actual time is random over one period of the slowest periodic
+ * activity, so that the results do not depend on timing.
  */
 const FROM_MS = 60_000;
 const TO_MS = 80_000;
-/** Consul's client library takes five minutes to detect a partition. */
+/**
+ * The end of the run. It is late because Consul's client library takes five minutes to detect a
+ * partition.
+ */
 const UNTIL_MS = 480_000;
 
 export interface ServiceFault {
@@ -89,7 +92,10 @@ export const SERVICE_FAULTS: readonly ServiceFault[] = [
   },
 ];
 
-/** With `careful`, the client follows the recommendations of the service's documentation. */
+/**
+ * Creates a scenario that applies a fault to a coordination service. If `careful` is set, the
+ * clients follow the recommendations in the service's documentation.
+ */
 export function createOutageScenario(
   service: CoordinationService,
   outage: ServiceFault,
@@ -107,7 +113,10 @@ export interface OutageImpact {
   readonly splitBrainMs: number;
 }
 
-/** The run's initial election is excluded from the leaderless time. */
+/**
+ * Measures the worst effect of a fault over several seeds. The run's initial election does not
+ * count as leaderless time.
+ */
 export function measureOutageImpact(
   scenario: Scenario,
   algorithm: Algorithm,
@@ -130,7 +139,10 @@ const MIN_NOTICEABLE_MS = 200;
 
 const formatSeconds = (ms: number): string => `${(ms / 1000).toFixed(ms < 10_000 ? 1 : 0)} s`;
 
-/** An outage that lasts until the end of the run has no meaningful duration. */
+/**
+ * Formats the duration of an outage. No number is given for an outage that lasts until the end of
+ * the run.
+ */
 function formatDuration(ms: number): string {
   return ms > UNTIL_MS - TO_MS - 2 * FROM_MS
     ? 'until the fault is repaired'
@@ -145,7 +157,10 @@ function formatImpact({ leaderlessMs, splitBrainMs }: OutageImpact): string {
   return [...none, ...two].join(', ') || 'no effect';
 }
 
-/** Shows the results with and without `careful` if they differ. */
+/**
+ * Formats one cell of the outage table. Shows a second result if clients that follow the service's
+ * recommendations fare differently.
+ */
 export function formatOutageCell(
   service: CoordinationService,
   outage: ServiceFault,

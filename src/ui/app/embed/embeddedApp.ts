@@ -110,7 +110,7 @@ export function createEmbeddedApp(
   });
   const range: PlaybackRange = {
     fromUs: Math.round((options.fromMs ?? 0) * 1000),
-    // A run's natural end needs no marker unless playback loops there.
+    // Playback has no time limit unless the URL sets an end time or playback loops.
     toUs:
       (options.toMs === null && !options.loop ? null : getPlaybackEndUs(loaded, options)) ??
       Infinity,

@@ -18,7 +18,10 @@ interface Props extends Partial<ButtonProps> {
   readonly hideShortcut?: boolean;
 }
 
-/** Explicit props override the action's defaults. */
+/**
+ * A button for a page action. Props passed explicitly override the action's default label, icon and
+ * other settings.
+ */
 export function ActionButton({
   action: id,
   showLabel,

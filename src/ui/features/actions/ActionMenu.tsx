@@ -1,7 +1,7 @@
 /**
- * The context menu of actions for a node or link. An action's choices replace the list in place.
- * Right and Enter open them, and Left and Escape go back. On narrow screens the menu docks at the
- * bottom to keep the stage visible.
+ * The context menu for a node or network link. Right or Enter opens an action's choices in place of
+ * the list, and Left or Escape goes back. On narrow screens the menu docks at the bottom to keep
+ * the cluster visible.
  */
 import type { KeyboardEvent, ReactNode } from 'react';
 import { useRef, useState } from 'react';
@@ -29,7 +29,7 @@ import './actions.css';
 
 export interface ActionMenuProps {
   readonly scene: () => StageScene | null;
-  /** Available width: the stage minus any open panel. */
+  /** The width available for the menu: the cluster view's width minus any open panel. */
   readonly width: number;
   /** Closes the menu and restores the previous focus. */
   readonly onClose: () => void;
@@ -59,7 +59,8 @@ export function ActionMenu({ scene, width, onClose }: ActionMenuProps): ReactNod
   const labels = useActionLabels();
   const box = useRef<HTMLDivElement>(null);
   const usedKeyboard = useRef(byKey);
-  // The anchor and content that the DOM currently shows, which are one render behind the store.
+  // The menu's anchor and content as currently shown in the DOM, which lags one render behind the
+  // store.
   const [rendered, setRendered] = useState({ anchorKey: '', contentKey: '' });
   useSessionTick();
   const nodePositions = useStore(app.stores.view, ({ positions }) => positions);

@@ -12,7 +12,10 @@ import { showNotice } from '../../state/stores/noticeStore';
 import { selectPointerTool } from '../../state/stores/pointerToolStore';
 import { chooseMinority } from './leaderPartition';
 
-/** `offersRestart` is false while the suggestion next to these buttons offers the same. */
+/**
+ * The buttons that inject and repair faults. `offersRestart` is false while the adjacent suggestion
+ * already has a Restart button.
+ */
 export function FaultButtons({ offersRestart }: { readonly offersRestart: boolean }): ReactNode {
   const { t } = useTranslation();
   const { session, controls } = useApp();

@@ -17,7 +17,10 @@ import type { LinkSettingsFormFields } from './linkSettingsForm';
 import { getChangedLinkSettings, linkSettingsToFormFields } from './linkSettingsForm';
 import './actions.css';
 
-/** A scope is `all`, `n1>n2` for one direction, or `n1-n2` for both. */
+/**
+ * Returns the sets of links that the settings can apply to: `all`, `n1>n2` for one direction, or
+ * `n1-n2` for both directions.
+ */
 function getScopes(subject: LinkSettingsTarget): readonly string[] {
   if (subject.of === 'network') return ['all'];
   const { from, to } = subject;

@@ -9,7 +9,10 @@ function describeDelay(delay: NonNullable<NetworkLinkSettings['delayMs']>): Tran
   return { key: 'rules.range', values: { from: delay[0], to: delay[1] } };
 }
 
-/** Omits loss, duplication and FIFO ordering when they are zero or off. */
+/**
+ * Describes a network link's settings in words. Loss, duplication and FIFO ordering are omitted
+ * when they are zero or off.
+ */
 export function describeNetworkLinkSettings({
   delayMs,
   loss,

@@ -1,12 +1,13 @@
-/** Chooses the groups for the Partition button. */
+/** Chooses which nodes the Partition button separates from the rest of the cluster. */
 import type { NodeId, WorldView } from '../../../engine/protocol';
 import { findCurrentLeader } from '../../state/player/quickNodeActions';
 
 /**
- * Returns the nodes to separate from the rest: the largest minority of candidates that contains the
- * leader, or a running node if there is no leader. Of two nodes, it returns one.
+ * Returns the nodes to separate from the rest: the largest minority of electable nodes that
+ * contains the leader, or contains a running node if there is no leader. In a two-node cluster,
+ * returns one node.
  *
- * With a coordination service, the service has the quorum, so only the leader is separated from it.
+ * If a coordination service holds the quorum, only the leader is separated.
  */
 export function chooseMinority(world: WorldView, usesService: boolean): readonly NodeId[] {
   const { candidates } = world;

@@ -1,4 +1,7 @@
-/** Tests that the link rules form sets only the changed rules and rejects invalid input. */
+/**
+ * Tests that the network link settings form applies only the changed settings and rejects invalid
+ * input.
+ */
 import { describe, expect, it } from 'vitest';
 import { getChangedLinkSettings, parseDelayMs, linkSettingsToFormFields } from './linkSettingsForm';
 

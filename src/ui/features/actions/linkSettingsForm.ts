@@ -1,4 +1,4 @@
-/** Converts network link rules to form fields, and edited fields to the rules to set. */
+/** Converts network link settings to form fields, and edited fields back to settings. */
 import { parseTypedNumber } from '../../../scenario/parseTypedNumber';
 import type { NetworkDelay, NetworkLinkSettings } from '../../../scenario/types';
 
@@ -17,7 +17,10 @@ const MAX_DELAY_MS = 14_400_000;
 
 const toPercentText = (fraction = 0): string => String(Math.round(fraction * 100_000) / 1000);
 
-/** For a distribution, the range is from its minimum to its 99th percentile. */
+/**
+ * Returns the shortest and longest delay to show. For a random distribution, these are its minimum
+ * and its 99th percentile.
+ */
 function getDelayRange(delay: NetworkDelay | undefined): readonly [number, number] {
   if (delay === undefined) return [5, 15];
   if (typeof delay === 'number') return [delay, delay];
@@ -45,7 +48,7 @@ function parseNumberInRange(text: string, min: number, max: number): number | nu
 export const parseDelayMs = (text: string): number | null =>
   parseNumberInRange(text, 0.001, MAX_DELAY_MS);
 
-/** Returns only the rules that the user changed, or a validation error. */
+/** Returns only the network link settings that the user changed, or a validation error. */
 export function getChangedLinkSettings(
   before: LinkSettingsFormFields,
   after: LinkSettingsFormFields,

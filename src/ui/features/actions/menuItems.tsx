@@ -15,7 +15,7 @@ import { useActionLabels } from './useActionLabels';
 
 interface TitleProps {
   readonly text: string;
-  /** Null at the top level, which has no Back button. */
+  /** Returns to the parent menu. Null in the top-level menu, which has no Back button. */
   readonly onBack: (() => void) | null;
 }
 
@@ -92,7 +92,9 @@ function ActionItem({ offer, onOpen, onSelect }: ActionItemProps): ReactNode {
 
 export interface ActionMenuItemsProps {
   readonly title: string;
-  /** All available actions. The ones also listed in `icons` appear in a row above the rest. */
+  /**
+   * All available actions. Those also listed in `icons` appear as a row of icons above the rest.
+   */
   readonly offers: readonly AvailableAction[];
   readonly icons: readonly AvailableAction[];
   /** The action whose submenu is open, or null at the top level. */

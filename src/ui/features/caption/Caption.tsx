@@ -1,6 +1,6 @@
 /**
- * The caption: one timestamped sentence about what the stage shows. Screen readers get the same
- * text through a separate live region, once per key event.
+ * The caption: one timestamped sentence about what is happening in the cluster. Screen readers get
+ * the same text through a separate live region, once per key event.
  */
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
@@ -29,7 +29,8 @@ export function Caption({ content, speaker }: CaptionProps): ReactNode {
   const playing = useStore(stores.player, (state) => state.playing);
   const { text, when, aloud } = content;
   useHighlightCaptionNodes(content);
-  // Compared clusters share one clock, so none of them may stop it.
+  // Playback does not wait for a caption to be read during a comparison, because all compared
+  // clusters share one clock.
   const waitMs = useReadingPause(content, speaker === undefined);
   return (
     <div className="caption" tabIndex={-1} data-terms>
@@ -45,7 +46,7 @@ export function Caption({ content, speaker }: CaptionProps): ReactNode {
             <bdi>{when}</bdi>
           </span>
         )}
-        {/* The key remounts the text, so that a new sentence does not count as the old one shifting. */}
+        {/* The key remounts the text, so that browsers do not report a new sentence as a layout shift. */}
         <GlossaryText key={text} text={text} />
       </p>
       {waitMs > 0 && (

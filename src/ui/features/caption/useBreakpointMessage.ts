@@ -3,7 +3,10 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useApp } from '../../state/context/appContext';
 
-/** Returns an empty string during playback, or once the playhead has left the breakpoint. */
+/**
+ * Returns the message about the breakpoint that paused playback. Empty during playback, or once the
+ * playhead has left the breakpoint.
+ */
 export function useBreakpointMessage(): string {
   const { t } = useTranslation();
   const { session, stores } = useApp();

@@ -21,20 +21,29 @@ import { useBreakpointMessage } from './useBreakpointMessage';
  */
 const MAX_CHARS = 176;
 const MAX_CHARS_NARROW = 116;
-/** On a phone in landscape, the timeline takes most of the width. */
+/**
+ * The caption's length limit on a phone in landscape, where the open timeline takes most of the
+ * width.
+ */
 const MAX_CHARS_BESIDE_TIMELINE = 68;
 
 export interface CaptionContent {
   readonly text: string;
   readonly when: string;
   readonly end: StuckClusterDiagnosis | null;
-  /** True for key events, manual steps and dead ends. False for status updates during playback. */
+  /**
+   * True if screen readers should announce the text: for key events, manual steps and a stuck
+   * cluster, but not for status updates during playback.
+   */
   readonly aloud: boolean;
   /** The key event that the sentence describes during playback. */
   readonly keyEvent: KeyEvent | null;
 }
 
-/** Updates on every tick. `maxChars` lowers the length limit where space is tight. */
+/**
+ * Returns the current caption, and updates as the run advances. `maxChars` lowers the length limit
+ * where space is tight.
+ */
 export function useCaption(maxChars = Infinity): CaptionContent {
   const { session, stores } = useApp();
   const { t, i18n } = useTranslation();
@@ -52,7 +61,7 @@ export function useCaption(maxChars = Infinity): CaptionContent {
     ({ active }) => active !== null && isAwaitingAnswer(active),
   );
   const stuck = isNarratedByLesson ? null : findWhyRunIsStuck(session);
-  // While the user picks the next event manually, describe the result of each choice instead of
+  // While the user picks each next event manually, describe the result of the choice instead of
   // repeating that events are on hold.
   const end =
     isChoicePanelOpen && stuck?.remedy === 'unhold' && session.playhead.event > 0 ? null : stuck;

@@ -13,13 +13,17 @@ export function useReadingPause({ text, keyEvent }: CaptionContent, isEnabled: b
   const previous = useRef<KeyEvent | null>(null);
   const opened = useStore(stores.player, (state) => state.opened);
   const playing = useStore(stores.player, (state) => state.playing);
-  /** Key events up to here happened before playback started, so they do not delay it. */
+  /**
+   * The event count when playback started. Playback does not wait for the captions of earlier
+   * events.
+   */
   const startEvent = useRef(0);
   useLayoutEffect(() => {
     previous.current = null;
     startEvent.current = session.playhead.event;
   }, [session, opened, playing]);
-  // A layout effect runs before the next frame, so the playhead is still where the caption applies.
+  // Use a layout effect, which runs before the next frame moves the playhead past the event that
+  // the caption describes.
   useLayoutEffect(() => {
     if (!isEnabled || keyEvent === null || keyEvent.until <= startEvent.current) return;
     if (!pageStore.getState().present && stores.lesson.getState().active === null) return;

@@ -85,8 +85,8 @@ function CompareForm({ own, whole }: FormProps): ReactNode {
         const result = results[index];
         return (
           <ComparisonChoiceField
-            // Including the count in the key remounts the rows, so that the second keeps its own
-            // values when the first is removed.
+            // The key includes the row count, so removing a row remounts the other row with its own
+            // values.
             key={`${index} of ${choices.length}`}
             {...{ own, whole, pick }}
             problem={result?.ok === false ? (result.problems[0] ?? null) : null}
@@ -136,7 +136,7 @@ interface ComparisonChoiceFieldProps extends FormProps {
   readonly pick: ComparisonChoice;
   readonly problem: Problem | null;
   readonly onPick: (pick: ComparisonChoice) => void;
-  /** Null if this is the only choice, which cannot be removed. */
+  /** Removes this cluster from the form. Null if it is the only one, which cannot be removed. */
   readonly onRemove: (() => void) | null;
 }
 

@@ -1,6 +1,6 @@
 /**
- * The side-by-side comparison page: one stage per cluster, a table of all runs on a shared time
- * scale with their costs, and a single playback bar.
+ * The side-by-side comparison page: a drawing of each cluster, a table of their costs on a shared
+ * time scale, and one playback bar.
  */
 import { CirclePause, PowerOff, Scissors, Wrench, X } from 'lucide-react';
 import type { LucideIcon } from 'lucide-react';
@@ -178,11 +178,11 @@ function scrollToCluster({ name }: ComparedCluster): void {
 interface ClusterProps {
   readonly index: number;
   readonly side: ComparedCluster;
-  /** The cluster that the "next" button scrolls to on phones, which show one at a time. */
+  /** The cluster that the Next button scrolls to on phones, which show one cluster at a time. */
   readonly next: ComparedCluster;
 }
 
-/** One compared cluster: its name, stage and caption. */
+/** Renders one compared cluster with its name and caption. */
 function Cluster({ index, side, next }: ClusterProps): ReactNode {
   const { t } = useTranslation();
   const label = t('compare.next', { name: next.short });
@@ -311,8 +311,8 @@ function FaultButtons(): ReactNode {
 }
 
 /**
- * Shows the playback dialogs that apply to all clusters. Breakpoints belong to a single run, so
- * they are unavailable.
+ * Shows the playback dialogs during a comparison. The breakpoints dialog is unavailable, because
+ * breakpoints belong to a single run.
  */
 function PlaybackDialogHost(): ReactNode {
   const { stores, controls } = useApp();

@@ -117,7 +117,7 @@ function Row({ side, index, columns, detectionMs }: RowProps): ReactNode {
 
 interface MetricValueProps {
   readonly metric: string;
-  /** The whole column, which shares one unit. */
+  /** All values in the table column, which are shown in the same unit. */
   readonly values: readonly (number | null)[];
   readonly index: number;
 }

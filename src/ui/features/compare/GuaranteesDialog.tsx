@@ -31,7 +31,10 @@ const ASPECTS = ['safe', 'stable'] as const;
 
 const MARK_ICONS = { yes: Check, partly: Check, no: X, unmeasured: Minus } as const;
 
-/** `outcome` is a cell of the fault table, such as `H S`. */
+/**
+ * Picks the icon for one aspect of a fault's outcome. `outcome` is a cell of the measured fault
+ * table, such as `H S`.
+ */
 function getMark(outcome: string, aspect: (typeof ASPECTS)[number]): keyof typeof MARK_ICONS {
   if (outcome === 'unmeasured') return outcome;
   if (aspect === 'stable') return /[Sf]/.test(outcome) ? 'no' : 'yes';
@@ -92,11 +95,14 @@ interface FaultRowProps {
   readonly name: string;
   readonly description: string;
   readonly clusters: readonly string[];
-  /** One cell of the fault table per cluster. */
+  /** The measured outcome of this fault for each compared cluster. */
   readonly outcomes: readonly string[];
 }
 
-/** One fault's marks. Its name is a button that shows the fault and its outcomes in words. */
+/**
+ * A table row with one icon per outcome of a fault. Clicking the fault's name shows a description
+ * of the fault and its outcomes.
+ */
 function FaultRow({ name, description, clusters, outcomes }: FaultRowProps): ReactNode {
   const { t } = useTranslation();
   const [isOpen, setOpen] = useState(false);

@@ -54,7 +54,10 @@ function explainRecovery(
   return t(state === 'again' ? 'compare.why.chosen' : 'compare.why.choosing', values);
 }
 
-/** Returns null if the cluster never lost its leader and stayed safe. */
+/**
+ * Formats a cluster's recovery status. Returns null if the cluster never lost its leader and
+ * violated no safety property.
+ */
 function formatVerdict(
   recovery: LeaderRecoveryStatus,
   isFirst: boolean,

@@ -50,13 +50,16 @@ interface ReplaySource {
   /** The user's commands. `delayUs` shifts them to a later time. */
   readonly manualCommands: readonly CommandRecord[];
   readonly delayUs: Micros;
-  /** True if the run was restarted, so the commands must be replayed in it too. */
+  /**
+   * True if the original run was restarted, so the user's commands must be replayed in that run
+   * too.
+   */
   readonly wasReopened: boolean;
 }
 
 /**
- * Replays the user's commands in the other runs. Returns how many times a command had no
- * equivalent.
+ * Replays the user's commands in the other compared runs. Returns how many times a command had no
+ * equivalent in another cluster.
  */
 function replayManualCommands(
   { run, manualCommands, delayUs, wasReopened }: ReplaySource,
@@ -81,8 +84,9 @@ function replayManualCommands(
 }
 
 /**
- * Returns all runs under the same faults, at the same time. If the faults must wait for the other
- * clusters' leaders, the original run is restarted and its commands are replayed.
+ * Sets up the compared runs so that all get the same faults at the same time. If the faults must be
+ * delayed until every cluster has a leader, the original run is restarted and its commands are
+ * replayed.
  */
 export function applySameFaults(
   run: Session,
@@ -114,7 +118,7 @@ export function applySameFaults(
     fits.map((fit) => fit.scenario),
     algorithms,
   );
-  // A scenario that was already shifted to wait for leaders is not shifted again.
+  // If the scenario's faults were already delayed to wait for a leader, do not delay them again.
   const ownUs = getScenarioTimeShiftUs(scenario);
   const firstUs = script.length > 0 ? ownUs : (manualCommands[0]?.us ?? ledUs);
   const delayUs = firstUs < ledUs ? ledUs : 0;

@@ -17,9 +17,12 @@ function formatParamValue(spec: ParamSpec | undefined, value: Json | undefined):
 type NamedRun = Pick<RunView, 'scenario' | 'algorithm'>;
 
 export interface ComparedClusterName {
-  /** Includes the names and values of the differing parameters. */
+  /**
+   * The cluster's full name, including the names and values of the parameters that differ between
+   * clusters.
+   */
   readonly name: string;
-  /** A shorter form with only the values. */
+  /** A shorter cluster name that has the parameter values without their names. */
   readonly short: string;
 }
 

@@ -100,7 +100,7 @@ describe('a manual command', () => {
     const [first, second] = together.runs as [Session, Session];
     together.seekUs(ledUs + 200_000);
     const leaders = together.runs.map(({ world }) => world.leaderships[0]?.node);
-    // The node is named in the second cluster, and each cluster loses its own leader.
+    // The command names the second cluster's leader, and must crash the leader of every cluster.
     together.applyToAll(second, { do: 'crash', node: leaders[1] ?? '' });
     together.seekUs(ledUs + 3_000_000);
     const crashedNodes = getFirstCrashes(all).map((fact) => fact?.fact === 'crashed' && fact.node);

@@ -16,10 +16,10 @@ import { mapCommandToCluster } from './mapCommandToCluster';
 
 export class CombinedSession implements Session {
   readonly first: Session;
-  /** Each cluster view reads the queue order of its own run. */
+  /** Always null, because each cluster view reads the event queue order from its own run. */
   readonly queueOrder = null;
 
-  /** Aligns all playheads to the latest one. */
+  /** Moves every run's playhead to the time of the run that is furthest ahead. */
   constructor(readonly runs: readonly Session[]) {
     const [first] = runs;
     if (first === undefined) throw new Error('There are no runs to combine');
@@ -44,7 +44,6 @@ export class CombinedSession implements Session {
     return Math.min(us, getRunEndUs(this.first.scenario) ?? Infinity);
   }
 
-  // Seeking and stepping
 
   advanceTo(goalUs: Micros, eventsMax: number): boolean {
     const us = this.clampToEnd(goalUs);
@@ -102,7 +101,6 @@ export class CombinedSession implements Session {
     this.first.forgetFrom(place);
   }
 
-  // Commands and undo
 
   /**
    * Applies the equivalent command to every run. If any run has no equivalent, applies nothing and
@@ -146,7 +144,6 @@ export class CombinedSession implements Session {
     throw new Error('Exit the comparison before opening another run');
   }
 
-  // Read-only state
 
   /**
    * The combined run has ended only when all runs have, or when the first reaches its scenario's

@@ -16,14 +16,17 @@ import {
 } from '../settings/paramFormValues';
 
 /**
- * `id` is the algorithm ID, variant ID or parameter name. A parameter also carries its form
- * contents.
+ * What to compare the open run with: another algorithm, variant or parameter value. `id` is the
+ * algorithm ID, variant ID or parameter name.
  */
 export type ComparisonChoice =
   | { readonly of: 'algorithm' | 'variant'; readonly id: string }
   | { readonly of: 'param'; readonly id: string; readonly draft: ParamDraft };
 
-/** Prefers Bully and Raft, the pair that most users want to compare. */
+/**
+ * Returns the comparison to preselect. Prefers Bully versus Raft, the pair that most users want to
+ * compare.
+ */
 export function getDefaultComparisonChoice(
   algorithm: string,
   taken: readonly string[] = [],
@@ -74,8 +77,8 @@ export function createParamChoice(
 }
 
 /**
- * Keeps the settings that apply to any cluster. Drops descriptions, and faults, which are added
- * later.
+ * Returns only the scenario settings that apply to any cluster. Descriptions are dropped, and
+ * faults are added back later.
  */
 function extractSharedSettings(scenario: Scenario): Scenario {
   const { v, algorithm, nodes, seed, params, workload, network, disk, clocks, initial } = scenario;
@@ -93,7 +96,10 @@ function extractSharedSettings(scenario: Scenario): Scenario {
   };
 }
 
-/** Fails if the chosen parameter value is invalid or equals the current one. */
+/**
+ * Builds the scenario to compare with. Fails if the chosen parameter value is invalid or equals the
+ * current value.
+ */
 export function buildComparisonScenario(
   choice: ComparisonChoice,
   run: Scenario,

@@ -1,6 +1,6 @@
 /**
- * The controls during a comparison. Every command and seek applies to all clusters. Each stage
- * still has its own controls, because node IDs refer to that stage's cluster.
+ * The controls during a comparison. Every command and seek applies to all clusters. Each cluster
+ * still has its own controls object, because node IDs refer to one cluster.
  */
 import i18next from 'i18next';
 import type { Micros } from '../../../engine/protocol';
@@ -20,7 +20,7 @@ import { createComparisonStepControls } from './comparisonStepControls';
 import type { CombinedSession } from './combinedSession';
 
 export interface ComparisonControlsDependencies {
-  /** The page's own app, whose run the URL tracks. */
+  /** The `App` of the main run, which is the run that the URL tracks. */
   readonly own: App;
   readonly together: CombinedSession;
   /** Cluster names, in display order. */
@@ -28,7 +28,7 @@ export interface ComparisonControlsDependencies {
   /** The time by which every cluster has had a leader. Commands are rejected before it. */
   readonly ledUs: Micros;
   readonly player: PlaybackDriver;
-  /** The first stage's stores, including the shared player store. */
+  /** The UI stores of the first cluster, including the player store that all clusters share. */
   readonly stores: RunStores;
   readonly leave: () => void;
   readonly edit: RunControls['edit'];
@@ -48,7 +48,7 @@ function createUrlSync({ controls }: App): UrlSync {
   };
 }
 
-/** Returns a factory that creates the controls for one run's stage. */
+/** Returns a function that creates the controls for one compared cluster. */
 export function createComparisonControls(
   dependencies: ComparisonControlsDependencies,
 ): (run: Session) => RunControls {

@@ -23,11 +23,14 @@ export interface ComparisonMetricColumn {
   readonly metric: string;
   /** One value per cluster. Null if the cluster does not have this metric. */
   readonly values: readonly (number | null)[];
-  /** True where the time is still growing at the playhead, so the value is a lower bound. */
+  /**
+   * For each cluster, true if the measured time is still growing at the playhead, so that the value
+   * is only a lower bound.
+   */
   readonly ongoing: readonly boolean[];
   /**
-   * For each cluster, true if it is safe and its value is final, the lowest, and lower than at
-   * least one other cluster's.
+   * For each cluster, true if its value is marked as the best. The value must be final, the lowest,
+   * and lower than at least one other, and the cluster must not have violated safety.
    */
   readonly best: readonly boolean[];
 }
@@ -75,13 +78,14 @@ export function computeComparisonMetricColumns(
       if (!hasComparisonStarted(run, ledUs)) return null;
       return getMetricOverRange(run, metric, { event: trace.countAt(ledUs), us: ledUs }, playhead);
     });
-    // Compare the values as displayed. Equal values tie, unless one is still growing.
+    // Rank the values as they are displayed. Equal values tie, unless one of them is a duration
+    // that is still growing.
     const displayed = values.map((value, at) =>
       value === null ? null : Math.round(value) + (ongoing[at] === true ? 0.5 : 0),
     );
     const known = displayed.filter((value) => value !== null);
     const [min, max] = [Math.min(...known), Math.max(...known)];
-    // A low message count does not win in a cluster that has no leader.
+    // A cluster that has no leader is not ranked best for sending few messages.
     const isEligible = (at: number): boolean =>
       unsafe[at] === false &&
       ongoing[at] === false &&

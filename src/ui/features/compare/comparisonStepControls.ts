@@ -11,7 +11,7 @@ import { showNotice } from '../../state/stores/noticeStore';
 import type { RunControls } from '../../state/player/runControls';
 import type { CombinedSession } from './combinedSession';
 
-/** How far ahead to search, and how much virtual time to compute per step. */
+/** How far ahead to search for the next notable event, in simulated time. */
 const SEARCH_US = 60_000_000;
 const CHUNK_US = 10_000;
 
@@ -68,8 +68,8 @@ function findPreviousPosition(
 ): RunPosition | null {
   const positions = findPositions(runs, (run) => {
     const { event } = run.playhead;
-    // A run with no event at the current time is already past its last event, so that event counts
-    // as a match.
+    // If a run's last event happened before the current time, include that event in the backward
+    // search.
     return find(run, getTimeAfterEvents(run, event) < now.us ? event + 1 : event);
   });
   return positions.reduce<RunPosition | null>(
@@ -84,8 +84,8 @@ export type PlaybackStepControls = Pick<
 >;
 
 /**
- * `pauseAndMove` pauses, runs the move and updates the page. If `everyEvent` returns true, routine
- * events count as steps too.
+ * Creates the step controls for a comparison. `pauseAndMove` pauses, moves the playhead and updates
+ * the page. If `everyEvent` returns true, steps also stop at routine events.
  */
 export function createComparisonStepControls(
   together: CombinedSession,

@@ -16,13 +16,14 @@ import {
 } from './safetyViolations';
 
 /**
- * `steady`: it has kept its leader. `without`: it has been leaderless for `us`. `again`: it has a
- * leader again after `us`. `never`: it will not recover unaided. `split`: several leaders can act.
+ * A cluster's recovery status. `steady`: it kept its leader. `without`: it has had no leader for
+ * `us` microseconds. `again`: it regained a leader after `us` microseconds. `never`: it will not
+ * recover unaided. `split`: several leaders can act.
  */
 export interface LeaderRecoveryStatus {
   readonly state: 'steady' | 'without' | 'again' | 'never' | 'split';
   readonly us: Micros;
-  /** The periods without a leader since the comparison began, and their total, which the table shows. */
+  /** The number of periods without a leader since the comparison began. */
   readonly outages: number;
   readonly totalUs: Micros;
   readonly isUnsafe: boolean;
@@ -61,12 +62,15 @@ function getTimeToFirstElection(
   return first === undefined ? null : first.us - fromUs;
 }
 
-/** Repairs are not faults, so they do not reset an earlier recovery. */
+/**
+ * Commands that repair a fault. They do not count as new faults, so they do not reset the recovery
+ * status.
+ */
 const REPAIR_COMMANDS: readonly string[] = ['restart', 'resume', 'heal', 'join', 'unblock'];
 
 /**
- * Returns the time of the last applied command that passes `counts`, or null. A timed pause counts
- * at its end.
+ * Returns the time of the last applied command for which `counts` returns true, or null if there is
+ * none. For a timed pause, returns the time at which the pause ends.
  */
 function getLastCommandUs(
   runs: readonly RunView[],
@@ -157,8 +161,9 @@ function isStable({ world, playhead, elections }: RunView): boolean {
 }
 
 /**
- * True once every cluster has recovered from the last command or cannot. An undetected fault looks
- * stable, so this waits at least the longest detection time.
+ * True once every cluster has either recovered from the last command or cannot recover. Waits at
+ * least the longest failure detection time, because a cluster with an undetected fault looks
+ * stable.
  */
 export function haveAllClustersSettled(runs: readonly RunView[]): boolean {
   const commandUs = getLastCommandUs(runs);

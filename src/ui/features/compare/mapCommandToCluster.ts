@@ -23,7 +23,7 @@ function getNodeStatuses(world: WorldView): ReadonlyMap<NodeId, NodeStatus> {
 export function findCounterpartNode(node: NodeId, from: WorldView, to: WorldView): NodeId | null {
   const [source, destination] = [getNodeStatuses(from), getNodeStatuses(to)];
   const status = source.get(node);
-  // A non-candidate only maps to a node with the same ID and kind.
+  // A node that cannot be elected maps only to a node with the same ID and kind.
   if (status === undefined) {
     const isSame = to.ids.includes(node) && from.node(node).kind === to.node(node).kind;
     return isSame ? node : null;

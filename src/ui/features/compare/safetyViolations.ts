@@ -6,19 +6,25 @@ import { getLoadedProperties } from '../../../properties/registry';
 import { getMetricAt } from '../../../session/runMetrics';
 import type { RunView } from '../../../session/types';
 
-/** True while two leaders can both make operations take effect. A stale Raft leader cannot. */
+/**
+ * True during a split brain, when two leaders can both make operations take effect. A stale Raft
+ * leader does not count, because its operations cannot take effect.
+ */
 export function hasTwoEffectiveLeaders({ algorithm, world }: RunView): boolean {
   return algorithm.leadershipRule === 'component' && world.leaderships.length > 1;
 }
 
-/** The ID of a safety property violated by the playhead, whether or not its assumptions held. */
+/**
+ * Returns the ID of a safety property that was violated at or before the playhead, whether or not
+ * the property's assumptions held.
+ */
 export function findViolatedProperty(run: RunView): string | undefined {
   const { algorithm, playhead } = run;
   const safety = getLoadedProperties(algorithm.id, algorithm.workload?.id)
     .filter(({ kind, liveness }) => kind !== 'COUNT' && liveness !== true)
     .map(({ id }) => id);
-  // Ignore results with `describesCurrentState` set, because they describe the end of the computed run, which can
-  // be after the playhead.
+  // Skip results with `describesCurrentState`, because they describe the last simulated event,
+  // which can be later than the playhead.
   return run
     .findings()
     .find(

@@ -1,5 +1,5 @@
 /**
- * Sets up a side-by-side comparison. Each cluster has its own stage, and all share one playhead,
+ * Sets up a side-by-side comparison. Each cluster is drawn separately, and all share one playhead,
  * playback bar and list of faults. The open run becomes the first cluster, and stays open when the
  * comparison ends.
  */
@@ -35,14 +35,14 @@ import { applySameFaults } from './applySameFaults';
 import { CombinedSession } from './combinedSession';
 
 /**
- * Every cluster has had a leader for this long when playback starts, so that the user sees which
- * node a fault hits.
+ * Playback starts this long after every cluster has a leader, so that the user sees the leaders
+ * before a fault hits.
  */
 const SETTLED_US = 200_000;
 
 /**
- * Returns the slowest pace that any run needs, so that no event is missed. Idle runs are ignored
- * while another is active.
+ * Returns the slowest automatic playback speed that any compared run needs, so that no event is
+ * missed. Idle runs are ignored while another run is active.
  */
 export function getSharedAutoPlaybackSpeed(
   runs: readonly Session[],
@@ -173,7 +173,7 @@ function pauseWhenSettled(
   let wasOver = haveAllClustersSettled(runs);
   return frames.on('after', () => {
     const isNow = haveAllClustersSettled(runs);
-    // A lesson scene defines its own end.
+    // Do not pause automatically during a lesson, because each lesson step defines its own end.
     const isOutsideLesson = stores.lesson.getState().active === null;
     const isReached = isNow && !wasOver && isOutsideLesson && stores.player.getState().playing;
     wasOver = isNow;
@@ -181,7 +181,10 @@ function pauseWhenSettled(
   });
 }
 
-/** Allows a selection on only one stage at a time, and keeps the message filter the same on all. */
+/**
+ * Allows a selection in only one cluster at a time, and keeps the message filter the same in all
+ * clusters.
+ */
 function syncStages(sides: readonly ComparedCluster[]): readonly (() => void)[] {
   return sides.flatMap(({ app }) => {
     const others = sides.filter((side) => side.app !== app).map((side) => side.app.stores);
@@ -246,8 +249,8 @@ export async function startComparison(own: App, scenarios: readonly Scenario[]):
 }
 
 /**
- * Opens the runs from a share link or lesson scene beside the current run. `keepPosition` leaves
- * the playhead where it is.
+ * Opens the runs from a share link or lesson beside the current run. If `keepPosition` is true, the
+ * playhead does not move.
  */
 export async function openRunsSideBySide(
   own: App,

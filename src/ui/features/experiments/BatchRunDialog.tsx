@@ -44,10 +44,15 @@ import '../../../styles/batchRuns.css';
 registerUiTranslations({ ...actionHistoryTexts, ...batchRunTexts });
 
 const RUN_COUNT_OPTIONS = [100, 1000, 10_000];
-/** More values would be indistinguishable in the chart. */
+/**
+ * The maximum number of values in a parameter sweep. More would be indistinguishable in the chart.
+ */
 const MAX_SWEEP_VALUES = 12;
 
-/** Opens a dot's run at the start of its election, with a notice that leads back to the results. */
+/**
+ * Opens the run that a chart dot represents, at the start of its election. A notification links
+ * back to the results.
+ */
 async function openRun(
   { runAccess, controls }: App,
   { report }: ExperimentResultGroup,
@@ -127,7 +132,7 @@ function ExperimentForm(): ReactNode {
         : t('many.values.many', { count: found.length, most: MAX_SWEEP_VALUES });
   const hasCommands = (first?.scenario.commands ?? []).length > 0;
   const begin = (): void => {
-    // The user is no longer watching the open run.
+    // Pause the open run, because the dialog now covers it.
     controls.pause();
     const swept = over === '' ? null : { name: over, values: found };
     void runExperiment({

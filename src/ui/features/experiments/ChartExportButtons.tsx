@@ -13,7 +13,7 @@ import { Checkbox } from '../../components/Checkbox';
 interface Props {
   readonly within: RefObject<HTMLElement | null>;
   readonly title: string;
-  /** Names the injected faults. */
+  /** A description of the injected faults, for the exported chart. */
   readonly faults: string;
   /** Explains how to read the chart. Null uses the text shown in the dialog. */
   readonly how: string | null;

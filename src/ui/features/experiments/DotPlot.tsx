@@ -21,14 +21,14 @@ const DOTS_PX = 170;
 const MARK_LINE_PX = 18;
 const TOP_PX = 2 * MARK_LINE_PX + 4;
 const AXIS_PX = 44;
-/** The widths of the 95th percentile's label and of the median's. */
+/** The width of the 95th percentile's label. */
 const LABEL_WIDTH_PX = 170;
 const MEDIAN_LABEL_PX = 115;
 const TICKS_MAX = 6;
 const COUNT_TICKS = 4;
 /** The width that one axis label needs. */
 const TICK_PX = 60;
-/** The width of the area right of the axis for runs that never recovered, and the gap before it. */
+/** The width of the area, right of the axis, that holds the runs that never recovered. */
 const NEVER_PX = 104;
 const NEVER_GAP_PX = 28;
 
@@ -84,7 +84,8 @@ export function DotPlot({ report, metric, max, hasCensored, onOpen }: Props): Re
     const found = nearest(event);
     setChosen(found);
     const one = rows[dots.dots[found]?.index ?? -1];
-    // A finger covers many dots, so a tap only selects one, and the button opens it.
+    // Only a mouse click opens a run directly. A finger covers many dots, so a tap just selects a
+    // run, which a button then opens.
     if (event.pointerType === 'mouse' && one !== undefined) onOpen(one);
   };
   const handleKeyDown = (event: KeyboardEvent): void => {
@@ -123,7 +124,8 @@ export function DotPlot({ report, metric, max, hasCensored, onOpen }: Props): Re
   }));
   const spread = metric.measure(report);
   const [p50, p95] = [readStatistic(spread, 'p50'), readStatistic(spread, 'p95')];
-  // Both labels point the same way, so that neither crosses the other's line.
+  // The median and 95th percentile labels go on the same side of their lines, so that neither label
+  // crosses the other line.
   const isLeft = x(p95 ?? 0) > Math.max(widthPx - LABEL_WIDTH_PX, LABEL_WIDTH_PX - Y_AXIS_PX);
   return (
     <div className="many__chart" ref={container}>
@@ -214,7 +216,7 @@ function buildDotsPath(
 interface PercentileMarkerProps {
   readonly x: number;
   readonly label: string;
-  /** The label's line, counted upward from the dots. */
+  /** The text line that the label is on, counted upward from the top of the dots. */
   readonly line: number;
   /** Whether the label is left of the marker. */
   readonly isLeft: boolean;

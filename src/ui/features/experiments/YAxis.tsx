@@ -1,7 +1,7 @@
 /** A chart's vertical axis: its title, tick labels and grid lines. It extends left of x = 0. */
 import type { ReactNode } from 'react';
 
-/** The space that the title and the tick labels need. */
+/** The width that the Y axis title and tick labels need. */
 export const Y_AXIS_PX = 64;
 
 interface Props {

@@ -6,7 +6,7 @@ import type { Scenario } from '../../../scenario/types';
 import { formatCommand } from '../history/formatCommand';
 import { getParamLabel } from '../settings/paramLabel';
 
-/** Commands besides the faults that affect recovery. */
+/** Commands that are not faults but still affect how a cluster recovers. */
 const RELATED_COMMANDS: readonly string[] = [
   'restart',
   'resume',
@@ -17,7 +17,7 @@ const RELATED_COMMANDS: readonly string[] = [
 ];
 const MAX_LISTED_COMMANDS = 4;
 
-/** For example, "Faults: Crash the leader; Heal the network." */
+/** Describes a scenario's faults, such as "Faults: Crash the leader; Heal the network." */
 export function describeFaults(t: TFunction, { commands = [] }: Scenario): string {
   const labels = commands
     .filter((command) => FAULT_COMMANDS.has(command.do) || RELATED_COMMANDS.includes(command.do))
@@ -29,7 +29,10 @@ export function describeFaults(t: TFunction, { commands = [] }: Scenario): strin
   return t('many.faults', { count: labels.length, faults: listed.join('; ') });
 }
 
-/** `name` is `nodes`, `loss`, an algorithm's parameter or `workload.<parameter>`. */
+/**
+ * Returns the label of the swept setting. `name` is `nodes`, `loss`, an algorithm parameter or
+ * `workload.<parameter>`.
+ */
 export function getSweepLabel(t: TFunction, algorithm: Algorithm, name: string): string {
   if (name === 'nodes' || name === 'loss') return t(`many.over.${name}`);
   const spec =

@@ -15,7 +15,10 @@ interface MetricDefinition {
   readonly coversWholeRun: boolean;
   /** The metric's name in the workload, or null for a built-in metric. */
   readonly workloadMetric: string | null;
-  /** `Infinity` if the run never recovered; null if it had no election. */
+  /**
+   * Reads the metric from one run's results. Returns `Infinity` if the run never recovered, and
+   * null if it had no election.
+   */
   readonly getValue: (row: ElectionResultRow) => number | null;
   readonly measure: (report: BatchStatisticsReport) => MetricDistribution;
 }

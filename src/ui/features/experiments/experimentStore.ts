@@ -28,8 +28,8 @@ export interface ExperimentRequest {
   readonly clusters: readonly ExperimentCluster[];
   readonly runs: number;
   /**
-   * Shifts the faults in each run by a random offset within one period of the cluster's routine
-   * traffic.
+   * If true, each run delays its faults by a random offset of up to one period of the cluster's
+   * routine traffic.
    */
   readonly randomizeFaultTimes: boolean;
   /** Checks the algorithm's properties in every run. */
@@ -74,11 +74,12 @@ const EMPTY_STATE: ExperimentState = {
 export const experimentStore = createStore<ExperimentState>(() => EMPTY_STATE);
 
 /**
- * Sets unspecified parameters to `random` where the algorithm supports it, such as the order of a
- * ring.
+ * Sets each parameter that the scenario leaves unset to `random`, if the algorithm supports that
+ * value (such as a ring's node order).
  */
 function randomizeUnsetParams({ scenario, algorithm }: ExperimentCluster): Scenario {
-  // Shuffling the IDs would leave the initial leader with an ID that cannot win.
+  // Do not randomize a scenario with an initial leader, because shuffling could give that leader an
+  // ID that cannot win.
   if (scenario.initial?.leader !== undefined) return scenario;
   const unset = algorithm.params.filter(
     ({ name, choices }) =>
@@ -139,8 +140,8 @@ export async function runExperiment(
   const { planned, problems } = planExperiment(request);
   if (problems.length > 0) return experimentStore.setState({ ...EMPTY_STATE, problems });
   const seeds = { runs: request.runs, firstSeed: 1 };
-  // Compared clusters run together, because their faults wait for all leaders. Sweep values are
-  // independent.
+  // Compared clusters run as one batch, because their faults are delayed until all have a leader.
+  // Each sweep value runs on its own.
   const groups = request.over === null ? [planned] : planned.map((one) => [one]);
   const jobs = splitSeedRange(seeds).length * groups.length;
   let done = 0;

@@ -18,7 +18,10 @@ export function useMetricValueFormatter({ unit }: ExperimentMetric): (value: num
   };
 }
 
-/** The title carries the unit, so the ticks are plain numbers. */
+/**
+ * Returns the axis labeling for a metric. The axis title includes the unit, so the tick labels are
+ * plain numbers.
+ */
 export function useMetricAxis(metric: ExperimentMetric): {
   readonly title: string;
   readonly formatTick: (value: number) => string;
@@ -33,8 +36,8 @@ export function useMetricAxis(metric: ExperimentMetric): {
 }
 
 /**
- * A workload's metric labels are written to follow a number, so they are adapted here for use as
- * names.
+ * Returns a function that formats a metric's name. Workload labels are worded to follow a number,
+ * so the function adapts them to stand alone.
  */
 export function useMetricNameFormatter(): (metric: ExperimentMetric) => string {
   const { t } = useTranslation();

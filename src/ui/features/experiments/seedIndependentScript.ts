@@ -1,6 +1,6 @@
 /**
- * Rewrites a run's manual commands as a script that means the same under any seed. A node that led
- * at the time becomes `leader`, because another seed elects a different node.
+ * Rewrites the user's commands as a script that works under any random seed. A command aimed at the
+ * node that was leader targets `leader` instead, because another seed elects a different node.
  */
 import type { NodeId } from '../../../engine/protocol';
 import type { Command, CommandTarget } from '../../../scenario/types';
@@ -13,7 +13,10 @@ function findLeaderAtEvent({ reigns }: Session, event: number): NodeId | null {
   return period?.leader ?? null;
 }
 
-/** Describes a partition as the leader with the same number of other nodes, and the rest. */
+/**
+ * Rewrites a partition without node IDs: one side has the leader and as many other nodes as before,
+ * and the other side has the rest.
+ */
 function generalizeGroups(
   groups: readonly (readonly CommandTarget[])[],
   leader: NodeId,
@@ -45,8 +48,8 @@ function generalizeCommand(
 }
 
 /**
- * A leader's pause and its resume become one timed pause, because the paused node cannot be
- * identified later.
+ * Returns the time between pausing and resuming the leader. The two commands become one timed
+ * pause, because a later command could not identify the paused node.
  */
 function getPauseDurationMs(
   { command, us }: CommandRecord,

@@ -47,8 +47,8 @@ export const FINAL_FRAME_SECONDS = 1.5;
 export const MAX_ANIMATION_SECONDS = 60;
 
 /**
- * Returns the playback duration of a computed range. Above `MAX_ANIMATION_SECONDS` the result may
- * be only a lower bound.
+ * Estimates how many seconds it takes to play a time range. Above `MAX_ANIMATION_SECONDS` the
+ * result may be only a lower bound.
  */
 export function estimateAnimationSeconds(
   run: RunView,
@@ -56,8 +56,8 @@ export function estimateAnimationSeconds(
 ): number {
   if (pace !== 'auto') return (toUs - fromUs) / 1000 / pace + FINAL_FRAME_SECONDS;
   const { routineUs } = run.algorithm.presentation.periods(run.params);
-  // Check a cheap lower bound first, based on the idle pace, because stepping through hours of a
-  // run is slow.
+  // First check a cheap lower bound, based on the playback speed of an idle cluster, because
+  // stepping through hours of a run is slow.
   const lowerBound = (toUs - fromUs) / routineUs;
   return (
     (lowerBound > MAX_ANIMATION_SECONDS

@@ -58,7 +58,10 @@ export async function getSupportedAnimationFormats(): Promise<readonly Animation
   return [...(await getSupportedVideoFormats(SLIDE_SIZE_PX)), 'gif'];
 }
 
-/** A new request or a cancellation replaces this, which stops the running export. */
+/**
+ * The export in progress. Starting another export or canceling changes this value, which stops the
+ * running export.
+ */
 let activeRequest: AnimationExportRequest | null = null;
 
 export function cancelAnimationExport(): void {

@@ -30,7 +30,7 @@ export interface ChartExportRequest {
   readonly subtitle: string;
   /** Explains how to read the chart. Null uses the text shown in the dialog. */
   readonly how: string | null;
-  /** Sentences to print after `how`. */
+  /** Notes to print below the chart, after the explanation of how to read it. */
   readonly notes: readonly string[];
   readonly style: ImageExportStyle & { readonly wide: boolean };
   readonly as: 'svg' | 'png';

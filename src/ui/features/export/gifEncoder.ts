@@ -9,7 +9,10 @@ import type { AnimationEncoder } from './exportAnimation';
 const MAX_COLORS = 255;
 const TRANSPARENT_INDEX = 255;
 
-/** This many dominant colors are kept exact, so that large areas do not flicker between frames. */
+/**
+ * The number of most frequent colors that the palette keeps exact, so that large areas do not
+ * flicker between frames.
+ */
 const DOMINANT_COLOR_COUNT = 16;
 /** A palette color within this distance of a dominant color is snapped to it. */
 const SNAP_THRESHOLD = 8;

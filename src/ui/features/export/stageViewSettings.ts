@@ -1,11 +1,11 @@
-/** Reads the user's view settings for a stage, for use in exported images. */
+/** Reads the user's current settings for the cluster view, for use in exported images. */
 import type { StageExportOptions } from '../../../export/stageImage';
 import { pageStore } from '../../state/stores/pageStore';
 import type { App } from '../../state/context/appContext';
 
 /**
- * The zoom only makes sense at the stage's on-screen size, so it is omitted unless `includeZoom` is
- * set.
+ * Returns the cluster view's settings for an export. The zoom is omitted unless `includeZoom` is
+ * set, because it only fits the on-screen size.
  */
 export function getStageViewSettings({ stores }: App, includeZoom = false): StageExportOptions {
   const { messages, positions, zoom, named } = stores.view.getState();

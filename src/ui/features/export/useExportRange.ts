@@ -14,7 +14,10 @@ export interface ExportRange extends ExportTimeRange {
   readonly seconds: number;
 }
 
-/** Returns the marked loop, or else a default range around the playhead. */
+/**
+ * Returns the time range to export: the playback loop if one is set, otherwise a default range
+ * around the playhead.
+ */
 export function useExportRange(): ExportRange {
   const { session, stores } = useApp();
   const loop = useStore(stores.time, (state) => state.loop);

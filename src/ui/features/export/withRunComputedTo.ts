@@ -2,7 +2,10 @@
 import type { Micros } from '../../../engine/protocol';
 import type { Session } from '../../../session/types';
 
-/** Limits how long the page can be blocked. */
+/**
+ * The maximum number of events to simulate for an export, which limits how long the page can be
+ * blocked.
+ */
 const EVENTS_MAX = 100_000;
 
 /**

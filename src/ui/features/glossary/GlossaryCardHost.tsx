@@ -8,7 +8,7 @@ import { useStore } from 'zustand';
 import { closeGlossaryCard, openGlossaryCard, glossaryStore } from './glossaryStore';
 import { GlossaryCard } from './GlossaryCard';
 
-/** Hover delay before a card opens. `CLOSE_DELAY_MS` applies after the pointer leaves. */
+/** How long the pointer must hover over a term before its glossary card opens. */
 const OPEN_DELAY_MS = 300;
 const CLOSE_DELAY_MS = 250;
 

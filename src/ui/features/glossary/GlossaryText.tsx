@@ -8,7 +8,7 @@ import './glossary.css';
 
 const findTerms = createGlossaryTermFinder(parseGlossaryTermForms(glossaryPhrases));
 
-/** Only the first occurrence of each term is linked. */
+/** Renders text with the first occurrence of each glossary term linked to its definition. */
 export function GlossaryText({ text }: { readonly text: string }): ReactNode {
   // Keying by term ID keeps the element, and its focus, when consecutive texts contain the same
   // term.

@@ -14,7 +14,7 @@ interface Props {
   readonly onChange: (who: NodeSelection) => void;
 }
 
-/** Option values for "any" and "one of", chosen so that they cannot collide with a node ID. */
+/** The option value for "any node". It cannot collide with a node ID. */
 const ANY = '';
 const SOME = ' ';
 

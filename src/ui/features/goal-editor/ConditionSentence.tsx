@@ -136,8 +136,8 @@ function DurationField({
 const NTH_MAX = 20;
 
 /**
- * Selects the message type, rule and occurrence. The `afterMs` field appears only if the goal
- * already has one.
+ * The fields that narrow an event condition by message type, rule and occurrence. The `afterMs`
+ * field appears only if the goal already sets it.
  */
 function EventQualifiers({ goal, onChange }: Props<EventCondition>): ReactNode {
   const { t } = useTranslation();
@@ -206,7 +206,7 @@ function EventQualifiers({ goal, onChange }: Props<EventCondition>): ReactNode {
   );
 }
 
-/** Keeps the current value selectable even if this run does not have it. */
+/** Adds the chosen value to the list of options if it is missing, so that it stays selectable. */
 function includeSelected(known: readonly string[], chosen: string | undefined): readonly string[] {
   return chosen === undefined || known.includes(chosen) ? known : [...known, chosen];
 }

@@ -14,7 +14,7 @@ import {
 import { useGoalLabels } from './useGoalLabels';
 
 interface Props {
-  /** Null if nothing has been chosen. */
+  /** The selected condition type, or null if none has been chosen. */
   readonly choice: GoalConditionType | null;
   readonly hasNode: boolean;
   /** True if the condition was just added, so the select takes focus. */

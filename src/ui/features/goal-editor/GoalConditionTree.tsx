@@ -30,8 +30,8 @@ export interface GoalConditionTreeProps {
   /** Called with null when the goal is removed. */
   readonly onChange: (goal: Goal | null) => void;
   /**
-   * Adds a condition that is grouped with this goal alone, using the given operator. Null if that
-   * is not possible here.
+   * Adds a new condition, combined with only this goal by the given operator. Null if no condition
+   * can be added here.
    */
   readonly onAdd: ((operator: GoalOperator) => void) | null;
   /** True if the parent negates this goal. */
@@ -191,7 +191,8 @@ export function AddConditionButtons({ label, reasons, onAdd }: AddProps): ReactN
 }
 
 /**
- * Conditions separated by an operator. The first operator is editable, and the others mirror it.
+ * Renders a list of conditions joined by one operator. Only the first occurrence of the operator is
+ * editable.
  */
 function GoalLines(props: GoalConditionTreeProps): ReactNode {
   const { goal, level, createLine, onChange } = props;

@@ -31,7 +31,7 @@ export interface GoalFormProps {
   /** Null if no goal has been chosen. */
   readonly goal: Goal | null;
   readonly onChange: (goal: Goal | null) => void;
-  /** The position from which the run is evaluated. */
+  /** The position in the run from which the goal is evaluated. */
   readonly from: Playhead;
 }
 

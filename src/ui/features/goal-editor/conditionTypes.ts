@@ -1,6 +1,6 @@
 /**
  * The kinds of condition that the goal editor offers: events, lasting states and metrics. The list
- * is derived from the evaluator's tables, so new kinds appear automatically.
+ * is derived from the goal evaluator, so new kinds appear automatically.
  */
 import { getSupportedConditionKeys } from '../../../scenario/eventConditionSchema';
 import type {

@@ -9,15 +9,15 @@ import type { Playhead, RunView } from '../../../session/types';
 
 export interface IncrementalGoalCheck {
   /**
-   * Scans `events` more events. Returns null if there are more to scan. Later calls continue as the
-   * run grows.
+   * Scans up to `events` further events. Returns the result, or null if events remain to be
+   * scanned. Call again when the run grows.
    */
   advance(run: RunView, events: number): GoalResult | null;
 }
 
 /**
  * Starts checking whether the run meets a goal from the given position. The check becomes invalid
- * when the run is forked.
+ * if a new command changes the run's history.
  */
 export function createIncrementalGoalCheck(goal: Goal, from: Playhead): IncrementalGoalCheck {
   const watch = createGoalWatcher(goal, from);

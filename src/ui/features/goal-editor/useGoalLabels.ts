@@ -24,7 +24,8 @@ export function useGoalLabels(): GoalLabels {
     () => ({
       choice: ({ of, name }, hasNode) => {
         if (of !== 'figure') {
-          // The message type has its own select, so use a generic word here.
+          // Use the generic word "message" here, because a separate dropdown selects the message
+          // type.
           const type = t('goal.message');
           return t(`goal.${of}.${name}${hasNode ? '' : '.all'}`, { type });
         }

@@ -29,7 +29,10 @@ export interface GradingState {
   readonly lesson: GradableLesson | null;
   /** True if the user chose the lesson. Otherwise it is inferred from the answers. */
   readonly isPicked: boolean;
-  /** Null when idle. `all` is null while the text is still being scanned for links. */
+  /**
+   * How many answers have been graded, or null if no grading is in progress. `all` is null while
+   * the text is still being scanned for links.
+   */
   readonly progress: { readonly done: number; readonly all: number | null } | null;
   readonly checked: GradingResult | null;
 }

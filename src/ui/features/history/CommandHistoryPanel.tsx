@@ -75,8 +75,8 @@ export function CommandHistoryPanel(): ReactNode {
       t('done.removed'),
     );
   };
-  // Find the current command by time rather than by event, because issuing a command or clicking
-  // its marker also steps past its immediate consequences.
+  // Find the current command by time rather than by event index, because the playhead usually stops
+  // after the events that a command causes immediately.
   const { playhead } = session;
   const current = all.findLast(
     ({ outcome }) => outcome?.us === playhead.us && outcome.event < playhead.event,

@@ -10,7 +10,8 @@ import type { ParsedCommandTime } from './parseCommandTime';
 import { parseCommandTime } from './parseCommandTime';
 
 /**
- * The time must not be after the open run's end, or before the start of the current lesson scene.
+ * Returns a parser for a command's time. The parser rejects times after the end of the run or
+ * before the start of the current lesson step.
  */
 export function useCommandTimeParser(): (text: string) => ParsedCommandTime {
   const { session, stores } = useApp();

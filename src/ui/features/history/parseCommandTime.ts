@@ -6,8 +6,8 @@ import { parseTypedNumber } from '../../../scenario/parseTypedNumber';
 import { parseTimeInput } from '../../lib/timeInput';
 
 /**
- * The parsed time, or the i18n key of an error. In an error, `us` is the limit that the message
- * mentions.
+ * The parsed time, or the i18n key of an error message. For an error, `us` is the time limit that
+ * the message mentions.
  */
 export type ParsedCommandTime =
   | { readonly ok: true; readonly us: Micros }

@@ -23,7 +23,8 @@ export function EventCause({ step }: { readonly step: Step }): ReactNode {
   const { session, controls, stores } = useApp();
   const names = useDisplayNames();
   const playing = useStore(stores.player, (state) => state.playing);
-  // Finding where a timer was set requires replays, so skip it during playback.
+  // Skip the search for the event that set a timer during playback, because the search has to
+  // replay events.
   const cause = findEventCause(session, step, !playing);
   if (cause === null) return null;
   const { origin } = cause;

@@ -34,7 +34,7 @@ const TABS: readonly { readonly id: PanelId; readonly Content: () => ReactNode }
   { id: 'checks', Content: PropertyChecksPanel },
 ];
 
-/** Panels that replace the tabs and have their own header. */
+/** The panels that replace the inspector's tabs and have their own header. */
 const MODES: {
   readonly [id: string]: { readonly Head: () => ReactNode; readonly Content: () => ReactNode };
 } = {

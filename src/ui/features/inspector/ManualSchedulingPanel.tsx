@@ -1,6 +1,6 @@
 /**
- * Lists all pending events, soonest first, so that the user can choose the next one by click, arrow
- * keys or digit. Events that are not held are marked, because they happen on their own first.
+ * Lists all pending events, soonest first, so that the user can choose which happens next. Events
+ * that are not on hold are marked, because they happen without being chosen.
  */
 import { Hourglass } from 'lucide-react';
 import type { KeyboardEvent, ReactNode } from 'react';
@@ -81,7 +81,7 @@ export function ManualSchedulingPanel(): ReactNode {
   );
 }
 
-/** Toggles the hold separately for messages, timers and disk writes. */
+/** Toggle buttons that put messages, timers and disk writes on hold separately. */
 function HeldKindToggles({ held }: { readonly held: readonly HeldEventKind[] }): ReactNode {
   const { t } = useTranslation();
   const { controls } = useApp();

@@ -1,6 +1,6 @@
 /**
- * The Node panel: one node's state and belief, what its last event changed, and what it is expected
- * to do next.
+ * The Node panel: one node's state, who it believes is the leader, what its last event changed, and
+ * what it is expected to do next.
  */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,6 +1,6 @@
 /**
- * Shows the time left on a node's leases, as seen by the holder and by the service, each on its own
- * clock. These are the numbers behind the arcs that the algorithm draws on the stage.
+ * Shows the time left on a node's leases, as measured by the holder's clock and by the coordination
+ * service's clock. The cluster view draws the same times as arcs.
  */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -19,15 +19,18 @@ import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 export interface LeaseRow {
   /** The suffix of the row's i18n key. */
   readonly key: 'holder' | 'service' | 'over' | 'tooLong' | 'arc';
-  /** ID of the node whose clock measures the time. Empty for true time. */
+  /**
+   * The ID of the node whose clock measures the time. Empty if the time is measured by the
+   * simulation's global clock.
+   */
   readonly clock: string;
-  /** Time remaining on that clock. */
+  /** The time left on the lease, as measured by `clock`. */
   readonly left: Micros;
 }
 
 /**
- * Returns the time remaining on the deadline's own clock, or null if it has expired or does not
- * exist.
+ * Returns the time until a deadline, measured on the clock that set it. Returns null if the
+ * deadline has passed or does not exist.
  */
 function getRemainingTime(
   until: Deadline | null,
@@ -59,7 +62,10 @@ function getRowsForLease(
   return rows;
 }
 
-/** Returns a row for each lease or timed arc of the node. */
+/**
+ * Returns one table row for each of the node's leases, and for each countdown drawn around the
+ * node.
+ */
 export function getLeaseRows(
   { algorithm, world, playhead }: RunView,
   node: NodeView,

@@ -13,7 +13,10 @@ interface NodeProps {
   readonly node: NodeView;
 }
 
-/** Converts a true duration to a clock that runs `ppm` parts per million fast. */
+/**
+ * Converts a simulated duration to the duration measured by a clock that runs `ppm` parts per
+ * million fast.
+ */
 function toLocalDuration(us: Micros, ppm: number): Micros {
   return us + (us * ppm) / 1_000_000;
 }
@@ -72,7 +75,7 @@ export function NodeInbox({ node }: NodeProps): ReactNode {
   );
 }
 
-/** Shows the node's local clock if it differs from true time. */
+/** Shows the node's local clock if it differs from the simulation's global clock. */
 export function NodeClock({ node }: NodeProps): ReactNode {
   const { t, i18n } = useTranslation();
   const { session } = useApp();

@@ -17,10 +17,10 @@ export function OverviewElection(): ReactNode {
   const { session, stores } = useApp();
   useSessionTick();
   const playing = useStore(stores.player, (state) => state.playing);
-  /** Null follows the latest election. */
+  /** The election that the user selected, or null to show the latest election. */
   const [chosen, setChosen] = useState<number | null>(null);
   const { elections, playhead } = session;
-  // The run's first election is under way before its first event.
+  // The first election counts as started even before the run's first event.
   const latest = elections.findLastIndex(
     ({ startEvent }) => startEvent < Math.max(1, playhead.event),
   );
@@ -92,7 +92,8 @@ function MessageCounts(props: {
   const { session } = useApp();
   const { revision } = session;
   const counts = useMemo(() => {
-    // A fork replaces part of the run, so the counts start over.
+    // Restart the message counts when `revision` changes, because a new command has then replaced
+    // part of the run.
     void revision;
     return new LiveMessageCounts(session);
   }, [session, revision]);

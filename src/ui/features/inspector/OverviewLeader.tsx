@@ -38,7 +38,7 @@ export function OverviewLeader(): ReactNode {
       <Icon size={22} aria-hidden />
       <div>
         <h3>{t(`overview.leader.${state}`, describe(leaders))}</h3>
-        {/* Keeps a second line in the usual states, so that the sections below do not move. */}
+        {/* This second line is always reserved in the usual states, so that the sections below do not move. */}
         {isUndisputed && state === 'none' && <p>{t('overview.noClaim')}</p>}
         {isUndisputed && state === 'one' && (
           <p>{t('overview.support', { known, count: candidates.length })}</p>

@@ -1,7 +1,7 @@
 /**
- * The Checks panel: violations first, each with a jump to its event, then the safety, liveness and message
- * complexity properties with their assumptions. A note on two simultaneous leaders comes before everything else,
- * because that is what most users open the panel to ask about.
+ * The Checks panel lists violated properties first, then the safety, liveness and message
+ * complexity properties with their assumptions. If two nodes appear to be leader, an explanation
+ * comes at the top, because that is the most common reason to open the panel.
  */
 import { Check, CircleAlert, CircleDashed, GraduationCap, Hourglass, Info } from 'lucide-react';
 import type { ReactNode } from 'react';

@@ -18,7 +18,10 @@ export interface PseudocodeRuleProps {
   readonly state: 'shown' | 'applied' | 'passed';
   /** Null if the event never reached this rule, or the conditions have not loaded. */
   readonly conditions: readonly RuleCondition[] | null;
-  /** Changes with every event and rule step, which scrolls the selected rule into view. */
+  /**
+   * A key that changes with every event and selected rule. Each change scrolls the selected rule
+   * into view.
+   */
   readonly scrollKey: string;
 }
 

@@ -95,7 +95,10 @@ interface RuleStepperProps {
   readonly onChoose: (place: RuleSelection) => void;
 }
 
-/** Steps through the event's rules, and then to the next event that applied any. */
+/**
+ * Buttons that step through the rules that an event applied, and then to the next event that
+ * applied a rule.
+ */
 function RuleStepper({ applied, place, step, onChoose }: RuleStepperProps): ReactNode {
   const { t, i18n } = useTranslation();
   const { session, controls, stores } = useApp();

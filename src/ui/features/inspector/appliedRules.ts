@@ -9,7 +9,8 @@ export function getAppliedRuleIds(step: Step | null): readonly string[] {
 }
 
 /**
- * Returns the index of the rule that produced the step's caption, or of the last rule if none did.
+ * Returns the index of the applied rule that produced the event's caption, or of the last rule if
+ * none did.
  */
 export function findCaptionRuleIndex(
   rules: readonly string[],

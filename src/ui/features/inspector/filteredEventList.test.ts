@@ -108,8 +108,8 @@ describe('a million events', () => {
     let scannedBefore = 0;
     while (!slice()) {
       slices += 1;
-      // Each slice may check its time budget 200 times, with 64 events between checks. It must not
-      // scan more, however few rows it finds.
+      // One scan slice checks its time budget 200 times and scans 64 events between checks, so it
+      // must never scan more than 12,800 events.
       expect(list.scannedCount - scannedBefore).toBeLessThanOrEqual(12_800);
       scannedBefore = list.scannedCount;
     }

@@ -30,7 +30,7 @@ const BLOCK_SIZE = 1024;
 const EVENTS_PER_BUDGET_CHECK = 64;
 const MAX_CACHED_BLOCKS = 8;
 
-/** Event filters that need more information than the run's trace holds. */
+/** Filter checks that need information that the run's event trace does not store. */
 export interface EventMatcher {
   /** True if all the lowercase words occur in the event's text. */
   has(event: number, words: readonly string[]): boolean;
@@ -85,14 +85,16 @@ export class FilteredEventList {
     return true;
   }
 
-  /** Returns the event number of a row, for 0 <= line < count. */
+  /** Returns the event number shown in row `line`, where 0 <= line < count. */
   at(line: number): number {
     if (this.isUnfiltered) return line;
     const block = this.findBlock(line);
     return this.getBlockRows(block)[line - (this.rowsBeforeBlock[block] as number)] as number;
   }
 
-  /** Returns the row of the last matching event before `handled`, or -1 if there is none. */
+  /**
+   * Returns the row of the last listed event before event number `handled`, or -1 if there is none.
+   */
   lineOf(handled: number): number {
     if (this.isUnfiltered) return Math.min(handled, this.trace.length) - 1;
     const until = Math.min(handled, this.scanned);

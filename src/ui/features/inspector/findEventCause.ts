@@ -6,7 +6,10 @@ import type { StepEffect, EventRecord, NodeId, Step, Micros } from '../../../eng
 import type { RunView } from '../../../session/types';
 
 const MAX_LOOKBACK_EVENTS = 4000;
-/** Limits the steps that are inspected, because each may need a replay. */
+/**
+ * The maximum number of earlier events to inspect in full, because inspecting one may require a
+ * replay.
+ */
 const MAX_LOOKBACK_STEPS = 64;
 
 /** The earlier event that sent the message, set the timer or started the disk write. */
@@ -16,8 +19,8 @@ export interface CausingEvent {
 }
 
 /**
- * The trigger of an event. `origin` is the earlier event responsible, or null if that is too far
- * back or outside the run.
+ * What triggered an event. `origin` is the earlier event that caused it, or null if that event is
+ * too far back or outside the run.
  */
 export type EventCauseInfo =
   | { readonly by: 'message'; readonly from: NodeId; readonly origin: CausingEvent | null }
@@ -27,8 +30,8 @@ export type EventCauseInfo =
   | { readonly by: 'run'; readonly origin: null };
 
 /**
- * Returns null if the cause is unknown. `findOrigin` enables the costly search for where a timer or
- * write began.
+ * Returns what triggered an event, or null if that is unknown. `findOrigin` enables the slow search
+ * for the event that set a timer or started a disk write.
  */
 export function findEventCause(
   run: RunView,

@@ -10,8 +10,8 @@ const MULTILINE_ITEM_LENGTH = 12;
 export const NO_VALUE_TEXT = '–';
 
 /**
- * Null becomes a dash, and a top-level array or object becomes its items, as in `n1 1, n2 4`.
- * Nested values keep their brackets.
+ * Formats a state value as short text, such as `n1 1, n2 4`. Null becomes a dash, and only nested
+ * arrays and objects keep their brackets.
  */
 export function formatStateValue(value: unknown): string {
   const text = formatTopLevel(value as Json);

@@ -11,11 +11,14 @@ export interface Claim {
 }
 
 export interface LeaderStatus {
-  /** More than one in a split brain. */
+  /** The established leaders. There is more than one during a split brain. */
   readonly leaders: readonly Claim[];
-  /** Nodes that still believe they lead, although a leader is established in a later attempt. */
+  /**
+   * Nodes that still believe they are the leader, although another leader is established in a later
+   * term or ballot.
+   */
   readonly stale: readonly Claim[];
-  /** Any other nodes that believe they lead. */
+  /** Nodes that believe they are the leader but are neither established nor stale. */
   readonly unconfirmed: readonly Claim[];
 }
 

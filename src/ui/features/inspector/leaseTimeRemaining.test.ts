@@ -1,6 +1,6 @@
 /**
- * Tests the lease times in the Node panel: the holder's and the service's, each on its own clock,
- * and how long the holder trusts an expired lease.
+ * Tests the lease times in the Node panel, as measured by the holder's clock and by the service's
+ * clock.
  */
 import { expect, it } from 'vitest';
 import { loadAlgorithm } from '../../../algorithms/registry';
@@ -21,7 +21,7 @@ it('shows both sides of a lease, and how far a slow clock overruns it', async ()
   };
   expect(rowsAt(1900)).toEqual(['holder n1', 'service s1']);
   expect(rowsAt(3700)).toEqual(['holder n1', 'service s1', 'tooLong ']);
-  // n1 runs at half the true rate, so its own clock shows less time remaining than a true one.
+  // n1's clock runs at half speed, so it shows less time remaining than an accurate clock would.
   const [holder, service, tooLong] = getLeaseRows(session, session.world.node('n1'));
   expect((holder?.left ?? 0) * 2 - (service?.left ?? 0) / 1.5).toBeCloseTo(tooLong?.left ?? 0, -1);
   expect(rowsAt(4300)).toEqual(['holder n1', 'tooLong ']);

@@ -5,13 +5,16 @@ import { NO_VALUE_TEXT, formatStateValue } from './formatStateValue';
 
 type Variables = ReturnType<Presentation['variables']>;
 
-/** Variables that repeat one of the standard columns. */
+/** Variables to omit from the node table, because a standard column already shows them. */
 const REDUNDANT_VARIABLES = new Set(['id', 'role', 'leader', 'term']);
 const DEFAULT_VARIABLE_COUNT = 2;
 
 export interface NodeRow {
   readonly node: NodeView;
-  /** The badge, the key variables and the leader, as far as the table has those columns. */
+  /**
+   * The row's cell texts: the node's badge value (such as its term), its main variables and its
+   * leader, for the columns that the table has.
+   */
   readonly cells: readonly string[];
 }
 
@@ -25,7 +28,7 @@ export interface NodeTable {
   readonly rows: readonly NodeRow[];
 }
 
-/** The table of the nodes that can be elected comes first. */
+/** Builds one table for each kind of node, starting with the nodes that can be elected. */
 export function buildNodeTables(run: RunView): readonly NodeTable[] {
   const { world } = run;
   const nodes = world.ids.map((id) => world.node(id));

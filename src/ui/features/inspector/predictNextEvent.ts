@@ -5,7 +5,10 @@
 import type { AnyMessage, NodeId, NodeView, TimerView, Micros } from '../../../engine/protocol';
 import type { RunView } from '../../../session/types';
 
-/** `inUs` is true time from the playhead. It is negative for an event that is held and overdue. */
+/**
+ * A node's predicted next event. `inUs` is the simulated time until the event, and is negative if
+ * the event is on hold and overdue.
+ */
 export type PredictedNodeEvent =
   | {
       readonly what: 'message';

@@ -1,6 +1,6 @@
 /**
- * Hooks that return an event's full details: the last event before the playhead, or the one that
- * the caption describes. The two differ during playback.
+ * Hooks that return the full details of the last event before the playhead, or of the event that
+ * the caption describes. These events differ during playback.
  */
 import { useMemo } from 'react';
 import { useStore } from 'zustand';

@@ -25,7 +25,8 @@ export function useEventList(filter: EventFilter): FilteredEvents {
   useSessionTick();
   const { revision, trace } = session;
   const filtered = useMemo(() => {
-    // Rebuild the event list when another run is opened or this run is forked.
+    // Rebuild the event list when another run is opened or a new command changes this run's
+    // history.
     void opened;
     void revision;
     const labels = new EventLabels(session, t);

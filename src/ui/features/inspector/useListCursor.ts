@@ -27,7 +27,10 @@ interface Cursor {
   readonly list: object;
 }
 
-/** The cursor resets when `list` changes identity. `current` is the playhead's row. */
+/**
+ * Tracks the keyboard cursor of a list, and resets it when `list` is a different object. `current`
+ * is the row at the playhead.
+ */
 export function useListCursor(
   list: { readonly count: number },
   linePx: number,

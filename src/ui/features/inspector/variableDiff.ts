@@ -10,7 +10,10 @@ const MAX_LOOKBACK_EVENTS = 20_000;
 export interface VariableDiff {
   readonly name: string;
   readonly value: string;
-  /** The previous value, or null if it is unchanged. A dash if the variable did not exist. */
+  /**
+   * The variable's previous value. Null if the value is unchanged, and a dash if the variable did
+   * not exist.
+   */
   readonly was: string | null;
   readonly durable: boolean;
   /** The key of the variable's help text in the algorithm's texts, or empty if there is none. */
@@ -51,8 +54,8 @@ export function getChangedVariables(variables: readonly VariableDiff[]): readonl
 }
 
 /**
- * Returns the last event before `handled` in which this node ran a handler, or -1 if there is none
- * within the lookback limit.
+ * Returns the last event before event number `handled` in which this node ran a handler, or -1 if
+ * there is none within `MAX_LOOKBACK_EVENTS`.
  */
 export function findLastHandledEvent(
   run: Pick<RunView, 'trace'>,

@@ -6,9 +6,7 @@ import { useApp } from '../../state/context/appContext';
 interface Props {
   readonly spanUs: number;
   readonly widthPx: number;
-  /**
-   * Y coordinates in px: the top and bottom of the marker lines, and the center of their labels.
-   */
+  /** The Y coordinate of the top of the loop marker lines, in px. */
   readonly top: number;
   readonly bottom: number;
   readonly labelY: number;

@@ -13,8 +13,8 @@ import {
 import type { LeaderBarLayout } from '../../../scene/leader-bar/leaderBarTypes';
 
 /**
- * Any label fits in a segment this wide. Narrower segments are checked again each time they grow by
- * `LABEL_CHECK_STEP_PX`.
+ * A leader bar segment this wide fits any label. Narrower segments are checked again each time they
+ * grow by `LABEL_CHECK_STEP_PX`.
  */
 const MAX_LABEL_PX = 112;
 const LABEL_CHECK_STEP_PX = 16;
@@ -75,7 +75,8 @@ export function useLeaderBarLayout(spanUs: number, widthPx: number): LeaderBarLa
       'after',
       ({ wallMs }) => {
         const { revision, facts, reigns, elections, frontier, ended } = session;
-        // A label appears once its leadership period, or leaderless gap, is wide enough to hold it.
+        // A label appears once the bar segment for a leader, or for a period without one, is wide
+        // enough to hold it.
         const last = reigns[reigns.length - 1];
         const sinceUs = last?.toUs ?? last?.fromUs ?? 0;
         const visiblePx = Math.min(MAX_LABEL_PX, ((frontier.us - sinceUs) / spanUs) * widthPx);

@@ -16,11 +16,11 @@ import type { KeyEventMarkerGroup } from '../../../scene/leader-bar/leaderBarTyp
 import type { LoopMarkers } from '../../state/stores/timeNavigationStore';
 import { setLoopMarker } from '../../state/stores/timeNavigationStore';
 
-/** A click within this distance hits a mark, but only inside the row of marks. */
+/** A click in the leader bar's row of event markers selects a marker within this distance. */
 const MARK_HIT_RADIUS_PX = 9;
 const MARK_ROW_FROM = 0.55;
 const MARK_ROW_TO = 0.82;
-/** A click below the marks and within this distance hits a loop marker. */
+/** A click below the row of event markers grabs a loop marker within this distance. */
 const LOOP_MARKER_HIT_RADIUS_PX = 12;
 
 interface ScrubGesture {
@@ -109,8 +109,8 @@ export function useScrubbing(
 }
 
 /**
- * Returns the key event of the symbol under the pointer, or the first one if the symbol represents
- * several.
+ * Returns the key event whose symbol is under the pointer. If the symbol represents several events,
+ * returns the first.
  */
 function findKeyEventAt(marks: readonly KeyEventMarkerGroup[], x: number, height: number) {
   if (height <= MARK_ROW_FROM || height >= MARK_ROW_TO) return undefined;
@@ -121,7 +121,7 @@ function findKeyEventAt(marks: readonly KeyEventMarkerGroup[], x: number, height
     );
   });
   if (mark === undefined) return undefined;
-  // A mark can have several symbols side by side, so find the one that was clicked.
+  // One marker can show several symbols side by side, so find the symbol that was clicked.
   const sign =
     mark.signs.findLast(({ dx }) => x - mark.x >= dx - MARKER_ICON_WIDTH_PX / 2) ?? mark.signs[0];
   return mark.moments.find(({ kind }) => kind === sign?.kind) ?? mark.moments[0];

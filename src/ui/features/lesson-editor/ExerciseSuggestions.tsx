@@ -1,6 +1,6 @@
 /**
- * Suggests questions and tasks generated from a scene's run, each of which can be added with one
- * click.
+ * Suggests questions and tasks for a lesson scene, generated from its simulated run. Each
+ * suggestion can be added with one click.
  */
 import type { ReactNode } from 'react';
 import { useMemo, useState } from 'react';

@@ -1,4 +1,6 @@
-/** The lesson editor panel beside the stage, with the actions that apply to the whole lesson. */
+/**
+ * The lesson editor panel beside the cluster view, with the actions that apply to the whole lesson.
+ */
 import { Play, Plus, Redo2, Undo2, X } from 'lucide-react';
 import type { KeyboardEvent, ReactNode } from 'react';
 import { useState } from 'react';

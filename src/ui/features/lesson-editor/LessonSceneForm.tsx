@@ -18,7 +18,8 @@ import { ShowSceneButton } from './ShowSceneButton';
 import { useScenePreview } from './useScenePreview';
 
 /**
- * Removes a scene and focuses its neighbor, so that the undo shortcut still applies to the editor.
+ * Removes a scene from the draft lesson and focuses an adjacent scene, so that the undo shortcut
+ * still applies to the editor.
  */
 function removeScene(key: string): void {
   const item = document.querySelector(`[data-key="${key}"]`);

@@ -99,15 +99,15 @@ export function QuestionForm({ scene, ask, preview }: Props): ReactNode {
 }
 
 interface AnswerProps {
-  /** The key that identifies the draft scene being edited. */
+  /** The key of the lesson scene being edited. */
   readonly scene: string;
   readonly number: number;
   readonly option: AnswerOption;
-  /** Null if correctness is not known yet. */
+  /** Whether this answer is correct, or null if that is not known yet. */
   readonly isRight: boolean | null;
   readonly preview: ScenePreviewResult | null;
   readonly onChange: (next: Partial<AnswerOption>, isTyped?: boolean) => void;
-  /** Null if the question is already at its minimum number of answers. */
+  /** Removes this answer. Null if the question already has the minimum number of answers. */
   readonly onRemove: (() => void) | null;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Edits a goal for a scene. The nodes and messages on offer come from the run on the stage, so the
- * scene must be open there.
+ * Edits a goal of a lesson scene. The scene's run must be open, because the form lists the nodes
+ * and messages of the open run.
  */
 import type { ReactNode } from 'react';
 import { useEffect } from 'react';
@@ -16,7 +16,7 @@ import type { ScenePreviewResult } from './useScenePreview';
 import { isPreviewReady } from './useScenePreview';
 
 interface Props {
-  /** The key that identifies the draft scene being edited. */
+  /** The key of the lesson scene being edited. */
   readonly scene: string;
   readonly label: string;
   readonly goal: Goal;
@@ -34,7 +34,8 @@ export function SceneGoalField({ scene, label, goal, preview, onChange }: Props)
     if (!isSceneOnStage || endUs === null) return undefined;
     let isWanted = true;
     const { session, stores } = app;
-    // The goal can only be evaluated on the computed part of the run.
+    // Simulate ahead first, because the goal can only be evaluated on events that have been
+    // simulated.
     void computeRunUntil(session, endUs, () => isWanted).then(() =>
       stores.player.setState(({ tick }) => ({ tick: tick + 1 })),
     );

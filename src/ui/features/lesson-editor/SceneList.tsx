@@ -72,7 +72,7 @@ export function SceneList(): ReactNode {
   );
 }
 
-/** Scrolls the expanded scene into view, and focuses it unless another control has focus. */
+/** Scrolls the expanded lesson scene into view, and focuses it unless another control has focus. */
 function scrollToOpenScene(list: HTMLElement | null, key: string): void {
   const item = list?.querySelector<HTMLElement>(`[data-key="${key}"]`);
   item?.scrollIntoView({ block: 'start' });

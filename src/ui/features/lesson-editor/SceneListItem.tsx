@@ -16,7 +16,10 @@ interface Props {
   readonly number: number;
   readonly isOpen: boolean;
   readonly reorder: SceneReorder;
-  /** The side of this item where the dragged scene would be dropped, or null. */
+  /**
+   * Whether the dragged list item would be dropped before or after this item. Null if it would be
+   * dropped elsewhere.
+   */
   readonly drop: 'before' | 'after' | null;
 }
 
@@ -27,8 +30,8 @@ export function SceneListItem({ scene, number, isOpen, reorder, drop }: Props): 
   return (
     <li
       className="scene"
-      // Receives focus after a scene is added. Unlike a text field, it leaves global shortcuts
-      // active.
+      // This element receives focus after a lesson scene is added. Unlike a text field, it leaves
+      // global shortcuts active.
       tabIndex={-1}
       aria-label={`${number}: ${name}`}
       data-key={key}

@@ -1,4 +1,4 @@
-/** Shows when a scene starts and ends, with buttons that move either boundary to the playhead. */
+/** Shows when a lesson scene starts and ends, with buttons that set either time to the playhead. */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useApp, useSessionTick } from '../../state/context/appContext';

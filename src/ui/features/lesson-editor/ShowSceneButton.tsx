@@ -1,5 +1,6 @@
 /**
- * A button that opens the scene being edited on the stage, which may be showing a different run.
+ * A button that opens the run of the lesson scene being edited, because the cluster view may be
+ * showing a different run.
  */
 import { Eye } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -9,12 +10,15 @@ import { isDraftSceneOnStage, openSceneOnStage } from './openSceneOnStage';
 import { draftStore } from './draftStoreInstance';
 
 interface Props {
-  /** The key that identifies the draft scene being edited. */
+  /** The key of the lesson scene being edited. */
   readonly scene: string;
   readonly label: string;
 }
 
-/** Renders nothing if the scene is already on the stage. */
+/**
+ * A button that opens a lesson scene's run in the cluster view. Renders nothing if that run is
+ * already open.
+ */
 export function ShowSceneButton({ scene, label }: Props): ReactNode {
   const app = useApp();
   useSessionTick();

@@ -1,4 +1,4 @@
-/** Adds scenes to the draft lesson from the stage, the library or another lesson. */
+/** Adds scenes to the draft lesson from the open run, the scenario library or another lesson. */
 import type { LessonScene } from '../../../lessons';
 import { showNotice } from '../../state/stores/noticeStore';
 import type { App } from '../../state/context/appContext';
@@ -49,7 +49,10 @@ async function captureCurrentScene(app: App): Promise<LessonScene> {
 
 let queue: Promise<unknown> = Promise.resolve();
 
-/** Runs additions one at a time, in request order. A failure does not block later ones. */
+/**
+ * Queues the addition of a lesson scene, so that additions run one at a time in order. A failure
+ * does not block later additions.
+ */
 function enqueue(next: () => Promise<void>): Promise<void> {
   const result = queue.then(next, next);
   queue = result;
@@ -64,8 +67,8 @@ export interface LibraryScenarioRef {
 }
 
 /**
- * Adds a library scenario without opening it. The scene runs from just before the first fault to
- * the scenario's highlight.
+ * Adds a library scenario to the draft lesson without opening it. The new scene lasts from just
+ * before the first fault to the scenario's most important moment.
  */
 export function addLibraryScenarioToLesson({
   id,
@@ -86,8 +89,8 @@ export function addSceneToLesson(scene: LessonScene): Promise<void> {
 }
 
 /**
- * Drops `part`, because that section title would otherwise apply to all following scenes of this
- * lesson.
+ * Removes a copied scene's section title (`part`), which would otherwise apply to all following
+ * scenes of the draft lesson.
  */
 function omitSectionTitle({ part: _, ...scene }: LessonScene): LessonScene {
   return scene;
@@ -101,14 +104,16 @@ async function captureAndAppend(app: App): Promise<void> {
   const { session, stores, controls } = app;
   const { scenario } = session;
   const taken = captureCurrentScene(app);
-  // Pause only after capturing, because the captured range depends on whether the run was playing.
+  // Pause only after capturing the run, because the captured time range depends on whether the run
+  // was playing.
   controls.pause();
   const scene: DraftScene = { ...(await taken), key: generateRandomId() };
   linkScenarioToScene(scenario, scene.key);
   appendScene(scene);
   draftStore.openScene(scene.key);
   stores.lesson.setState({ writing: true });
-  // A lesson being played hides the editor, so confirm the addition with a notice.
+  // While a lesson is playing, the editor is hidden, so show a notification to confirm that the
+  // scene was added.
   if (stores.lesson.getState().active === null) return;
   const { title, scenes } = draftStore.store.getState().draft;
   const values = { title: getLessonDisplayTitle(title), count: scenes.length };
@@ -116,6 +121,6 @@ async function captureAndAppend(app: App): Promise<void> {
   showNotice({ key: 'writing.added', values, tone: 'info', way });
 }
 
-/** Adds the run on the stage to the draft lesson. */
+/** Adds the open run to the draft lesson as a new scene. */
 export const addCurrentRunToLesson = (app: App): Promise<void> =>
   enqueue(() => captureAndAppend(comparisonStore.getState().now?.combinedApp ?? app));

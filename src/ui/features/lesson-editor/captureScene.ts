@@ -1,5 +1,5 @@
 /**
- * Captures the stage as a lesson scene: the run with the user's commands, the current time and the
+ * Captures the open run as a lesson scene, including the user's commands, the current time and the
  * view settings.
  */
 import type { SceneBoundary, LessonScene, SceneViewSettings } from '../../../lessons';
@@ -19,8 +19,8 @@ function toSceneScenario({ scenario, made }: RunInShareLink): Scenario {
 }
 
 /**
- * Returns the library ID if the run on the stage is an unmodified library scenario, otherwise the
- * full scenario.
+ * Returns the library ID if the open run is an unmodified library scenario, otherwise the full
+ * scenario.
  */
 export async function captureSceneScenario({ runAccess }: App): Promise<LessonScene['scenario']> {
   const content = runAccess.content(false);
@@ -30,7 +30,9 @@ export async function captureSceneScenario({ runAccess }: App): Promise<LessonSc
 export const captureComparedScenarios = (): readonly Scenario[] | undefined =>
   comparisonStore.getState().now?.runs(false).map(toSceneScenario);
 
-/** Returns the current view settings that a scene can store. */
+/**
+ * Returns the current selection, message filter and playback speed, for storing in a lesson scene.
+ */
 export function captureSceneViewSettings({ runAccess }: App): SceneViewSettings | null {
   const { select, messages, pace } = runAccess.content(false).scenario.view ?? {};
   const view: SceneViewSettings = {
@@ -42,16 +44,16 @@ export function captureSceneViewSettings({ runAccess }: App): SceneViewSettings 
 }
 
 /**
- * Converts the playhead to a scene's start or end time. Returns null at the start of the run,
- * before any event.
+ * Converts the playhead position to a start or end time for a lesson scene. Returns null before the
+ * run's first event.
  */
 export function playheadToSceneBoundary({ event, us }: Playhead): SceneBoundary | null {
   return event === 0 && us === 0 ? null : { atMs: us / 1000 };
 }
 
 /**
- * True if the user has not picked a time yet. A newly opened run plays automatically, so capturing
- * it before anything has happened means capturing all of it.
+ * True if nothing has happened yet in a run that started playing automatically. The user has then
+ * not picked a time, so the whole run should be added to the lesson.
  */
 export function shouldCaptureEntireRun({ session, stores }: App): boolean {
   const { playhead, facts } = session;
@@ -64,8 +66,8 @@ export function shouldCaptureEntireRun({ session, stores }: App): boolean {
 }
 
 /**
- * Returns the lesson scene on the stage if it is still in its opening state, so that it can be
- * copied as is.
+ * Returns the lesson scene being shown if the user has not changed it since it opened, so that it
+ * can be copied as is.
  */
 export function getUnmodifiedLessonScene({ session, stores }: App): LessonScene | null {
   const { run = null, phase } = stores.lesson.getState().active ?? {};

@@ -1,6 +1,6 @@
 /**
- * Chooses a scene's time range: from just before the first command to the scenario's highlight, or
- * else until the run settles.
+ * Chooses the time range of a lesson scene. It starts just before the first command, and ends at
+ * the scenario's most important moment or once the cluster is stable.
  */
 import type { SceneBoundary, LessonScene } from '../../../lessons';
 import type { Fact } from '../../../engine/protocol';
@@ -11,11 +11,11 @@ import { computeScenePreview } from './scenePreview';
 
 /** An event within this time of the previous event is treated as related to it. */
 const RELATED_EVENT_GAP_US = 2_000_000;
-/** How long the scene continues after the last notable event. */
+/** How long a lesson scene continues after its last notable event. */
 const LEAD_OUT_US = 100_000;
-/** How long before the first fault the scene starts, to show the prior state. */
+/** A lesson scene starts this long before the first fault, to show the state before the fault. */
 const LEAD_IN_US = 100_000;
-/** Length of a scene in which nothing notable happens. */
+/** The duration of a lesson scene in which nothing notable happens. */
 const IDLE_DURATION_US = 1_000_000;
 
 const NOTABLE_FACTS: ReadonlySet<Fact['fact']> = new Set<Fact['fact']>([
@@ -23,8 +23,7 @@ const NOTABLE_FACTS: ReadonlySet<Fact['fact']> = new Set<Fact['fact']>([
 ]);
 
 /**
- * Returns a scene start that skips the wait before the first fault. Null means the start of the
- * run.
+ * Returns a start time that skips the wait before the first fault. Null means the start of the run.
  */
 function chooseStart({ commands }: Pick<RunView, 'commands'>): SceneBoundary | null {
   const firstUs = Math.min(...commands.map(({ us }) => us));
@@ -32,7 +31,9 @@ function chooseStart({ commands }: Pick<RunView, 'commands'>): SceneBoundary | n
   return Number.isFinite(firstUs) && beforeUs > 0 ? { atMs: Math.floor(beforeUs / 1000) } : null;
 }
 
-/** Chooses the range for a run that is captured in full. `run` must not have started. */
+/**
+ * Chooses the start and end of a lesson scene made from a whole run. `run` must not have started.
+ */
 export async function chooseSceneTimeRange(
   scenario: LessonScene['scenario'],
   run: Pick<RunView, 'commands' | 'scenario'>,
@@ -44,15 +45,15 @@ export async function chooseSceneTimeRange(
   const { say: _say, ...condition } = point;
   if (from === null) return { until: condition };
   if (condition.nth === undefined) return { from, until: condition };
-  // An "nth occurrence" condition would match a different event when counted from a later scene
-  // start, so convert it to an absolute time.
+  // Convert the end condition to an absolute time, because "the nth occurrence" would match a
+  // different event if the lesson scene starts later.
   const preview = await computeScenePreview({ scenario, until: condition });
   return 'run' in preview && preview.until
     ? { from, until: { atMs: preview.until.us / 1000 } }
     : { from };
 }
 
-/** Keeps the given start and picks a suitable end. */
+/** Chooses a suitable end for a lesson scene whose start is given. */
 export async function chooseSceneTimeRangeFromStart({
   scenario,
   from,
@@ -63,8 +64,8 @@ export async function chooseSceneTimeRangeFromStart({
 }
 
 /**
- * Returns a suitable end for the scene. Null means the end of the run, or the scene's default time
- * limit.
+ * Returns a suitable end for a lesson scene. Null means that the scene lasts until the run ends or
+ * the default time limit is reached.
  */
 function chooseEnd({ scenario, run, from }: ScenePreview): SceneBoundary | null {
   const { point, untilMs } = scenario;
@@ -72,8 +73,8 @@ function chooseEnd({ scenario, run, from }: ScenePreview): SceneBoundary | null 
     const { say: _say, ...condition } = point;
     const met = findFirstMatchingEvent(run, [condition], from.event, run.trace.length);
     if (met !== null) {
-      // An "nth occurrence" condition would match a different event when counted from a later scene
-      // start, so an absolute time is used in that case.
+      // "The nth occurrence" would match a different event if the lesson scene starts later, so an
+      // absolute time is used in that case.
       const isSame = condition.nth === undefined || from.event === 0;
       return isSame ? condition : { atMs: run.trace.timeUs(met.event) / 1000 };
     }

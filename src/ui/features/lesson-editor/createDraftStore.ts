@@ -17,7 +17,7 @@ import {
 } from './draftStorage';
 
 export interface DraftStoreState extends StoredDraft {
-  /** Key of the expanded scene, or null if all scenes are collapsed. */
+  /** The key of the lesson scene that is expanded in the editor, or null if all are collapsed. */
   readonly open: string | null;
   readonly past: readonly LessonDraft[];
   readonly future: readonly LessonDraft[];
@@ -112,7 +112,7 @@ export function createDraftStore({
     set({ ...stored, open: null, past: [], future: [], isSaved: true, told: null });
   };
 
-  /** Switches to another draft, and offers the current one back if it could not be stored. */
+  /** Switches to another draft. If the current draft could not be stored, offers to restore it. */
   const switchDraft = (stored: StoredDraft): void => {
     const { isSaved, draft } = get();
     load(stored);
@@ -168,7 +168,10 @@ export function createDraftStore({
       const stored = loadDraft(storage, id ?? recent ?? '');
       if (stored !== null) load(stored);
     },
-    /** Records that a file holds the current version. This is not an edit, so other tabs are not interrupted. */
+    /**
+     * Records that the current draft has been saved as a file. This does not count as an edit, so
+     * other tabs are not interrupted.
+     */
     markSavedAsFile(): void {
       set({ hasFile: true });
       if (compareWithStoredVersion(storage, get()) === 'same') saveDraft(storage, get(), now());

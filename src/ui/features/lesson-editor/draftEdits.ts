@@ -27,7 +27,10 @@ function updateScene(key: string, getChange: (scene: DraftScene) => SceneChange)
 
 export const editScene = (key: string, change: SceneChange) => updateScene(key, () => change);
 
-/** Adds a question or a task. If that moves the end of the scene, the previous end is remembered. */
+/**
+ * Adds a question or task to a lesson scene. If that changes the scene's end time, the old end time
+ * is remembered.
+ */
 export const addSceneExercise = (key: string, change: SceneChange) =>
   updateScene(key, ({ until }) => {
     const movesEnd = 'until' in change && JSON.stringify(change.until) !== JSON.stringify(until);
@@ -40,7 +43,7 @@ export const removeSceneExercise = (key: string, kind: 'ask' | 'task') =>
     ...(previousEnd !== undefined && { until: previousEnd ?? undefined, previousEnd: undefined }),
   }));
 
-/** Renames a scene and updates the answers that refer to it. */
+/** Renames a lesson scene, and updates the answer options that link to it. */
 export function renameScene(key: string, title: string) {
   return (draft: LessonDraft): LessonDraft => {
     const old = draft.scenes.find((scene) => scene.key === key)?.title;
@@ -55,7 +58,7 @@ export function renameScene(key: string, title: string) {
   };
 }
 
-/** Moves a scene `by` positions in the list. */
+/** Moves a lesson scene up or down the list by `by` positions. */
 export function moveScene(key: string, by: number) {
   return (draft: LessonDraft): LessonDraft => {
     const at = draft.scenes.findIndex((scene) => scene.key === key);

@@ -33,7 +33,7 @@ function createFakeStorage(): FakeStorage {
 }
 
 let tabs = 0;
-/** Drafts that were offered back because they could not be stored. */
+/** The drafts that could not be stored, which the app offered to restore. */
 const unsavedDrafts: LessonDraft[] = [];
 const openTab = (storage: DraftStorage, now = (): number => 0): DraftStore =>
   createDraftStore({

@@ -23,7 +23,10 @@ export interface StoredDraft {
   readonly id: string;
   readonly draft: LessonDraft;
   readonly seen: VersionVector;
-  /** This version was opened from a file or saved as one, so it survives if the browser clears its storage. */
+  /**
+   * True if this version was opened from or saved to a file, so that a copy survives if the browser
+   * clears its storage.
+   */
   readonly hasFile: boolean;
 }
 
@@ -135,8 +138,8 @@ export function deleteDraft(storage: DraftStorage, id: string): void {
 }
 
 /**
- * How the stored version relates to this tab's version. `apart` means that each has changes the
- * other lacks.
+ * How the stored version of a draft relates to this tab's version. `apart` means a conflict: each
+ * version has changes that the other lacks.
  */
 export type VersionComparison = 'same' | 'newer' | 'older' | 'apart' | 'gone';
 

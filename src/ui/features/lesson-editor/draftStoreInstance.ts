@@ -22,8 +22,8 @@ export const getLessonDisplayTitle = (title: string): string =>
   title || i18next.t('writing.noTitle');
 
 /**
- * Reports that a draft was deleted or lost, with an action to restore it. An `alert` stays until it
- * is dismissed.
+ * Shows a notification that a draft was deleted or lost, with a button to restore it. With the
+ * `alert` tone, the notification stays until dismissed.
  */
 export function offerToRestoreDraft(
   key: string,
@@ -59,7 +59,10 @@ window.addEventListener('beforeunload', (event) => {
   if (!draftStore.store.getState().isSaved) event.preventDefault();
 });
 
-/** Updates one scene. Pass `field` for typed input, so that keystrokes merge into one undo step. */
+/**
+ * Updates one scene of the draft lesson. Pass `field` for typed input, so that keystrokes merge
+ * into one undo step.
+ */
 export function updateDraftScene(
   key: string,
   change: SceneChange,

@@ -21,7 +21,7 @@ export interface DraftScene extends LessonScene {
   /** Stable identity of the scene across edits. */
   readonly key: string;
   /**
-   * The scene's end (`until`) before adding a question or task moved it. Null if the scene had no
+   * The lesson scene's end (`until`) before a question or task was added. Null if the scene had no
    * explicit end.
    */
   readonly previousEnd?: SceneBoundary | null;
@@ -72,7 +72,10 @@ const sanitizeLabel = (text: string): string =>
 
 type TextTransform = (text: string) => string;
 
-/** Returns null unless the question has a text and at least two non-empty answers. */
+/**
+ * Prepares a question for export. Returns null unless the question has a text and at least two
+ * non-empty answers.
+ */
 function finalizeQuestion(
   { text, options }: LessonQuestion,
   say: TextTransform,
@@ -125,8 +128,8 @@ function getUniqueSceneTitles(
 }
 
 /**
- * Builds a valid lesson from any draft. `slots` maps each scene key to the metrics of its run. Any
- * other name in double braces is treated as plain text.
+ * Builds a valid lesson from any draft. `slots` lists, for each scene key, the metric names that
+ * may be used as `{{placeholders}}`. Other names in double braces stay plain text.
  */
 export function draftToLesson(
   draft: LessonDraft,
@@ -209,9 +212,7 @@ export function parseLessonDraft(text: string): LessonDraft | null {
   };
 }
 
-/**
- * Restores a scene's saved previous end, and ignores a stored value that is not a valid scene end.
- */
+/** Restores a lesson scene's `previousEnd` from storage. An invalid stored value is ignored. */
 function addPreviousEnd(scene: DraftScene, until: unknown): DraftScene {
   if (until === undefined) return scene;
   if (until === null) return { ...scene, previousEnd: null };

@@ -6,7 +6,7 @@ import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
 
 export const loadLessonEditor = () => import('./LessonEditorDock');
 
-/** Toggles the lesson editor (`turn`), or adds the run on the stage to the draft (`add`). */
+/** Toggles the lesson editor (`turn`), or adds the open run to the draft lesson (`add`). */
 export function runLessonEditorAction(app: App, action: 'turn' | 'add'): void {
   if (pageStore.getState().dialog !== null) closeDialogAndFocusCaption();
   loadLessonEditor()

@@ -17,7 +17,7 @@ export async function openLessonFileInEditor(file: File): Promise<boolean> {
   try {
     text = await readUploadedFile(file);
   } catch (error) {
-    // For example, the path is a folder or the file was deleted.
+    // Reading can fail if, for example, the path is a folder or the file was deleted.
     const problem = error instanceof Error ? error.message : String(error);
     return showProblems([{ path: '', problem, hint: '' }]);
   }

@@ -1,4 +1,7 @@
-/** Opens draft scenes on the stage, and sets their start and end from the playhead. */
+/**
+ * Opens the scenes of a draft lesson in the cluster view, and sets their start and end times from
+ * the playhead.
+ */
 import type { SceneBoundary } from '../../../lessons';
 import { loadSceneComparisonClusters } from '../../../lessons';
 import type { Scenario } from '../../../scenario/types';
@@ -12,19 +15,22 @@ import {
 import type { DraftScene } from './lessonDraft';
 import { updateDraftScene } from './draftStoreInstance';
 
-/** Maps a scenario to the scene that was captured from it or opened as it. */
+/** Maps each scenario to the key of the draft lesson scene that it belongs to. */
 const sceneKeyByScenario = new WeakMap<Scenario, string>();
 
 export function linkScenarioToScene(scenario: Scenario, key: string): void {
   sceneKeyByScenario.set(scenario, key);
 }
 
-/** True if the stage shows this scene's run, even if the user has modified the run. */
+/**
+ * True if the open run belongs to the draft lesson scene with this key, even if the user has
+ * modified the run.
+ */
 export function isDraftSceneOnStage({ session }: App, key: string): boolean {
   return sceneKeyByScenario.get(session.scenario) === key;
 }
 
-/** Opens a scene's run on the stage at the scene's start. */
+/** Opens a draft lesson scene's run in the cluster view, at the scene's start time. */
 export async function openSceneOnStage(app: App, { key, ...scene }: DraftScene): Promise<void> {
   const preview = await computeScenePreview(scene);
   if (!('run' in preview)) return;
@@ -37,8 +43,8 @@ export async function openSceneOnStage(app: App, { key, ...scene }: DraftScene):
 }
 
 /**
- * Moves the scene's start or end to the playhead, and saves the commands that the user has added to
- * the run.
+ * Sets a lesson scene's start or end time to the playhead, and saves the commands that the user has
+ * added to its run.
  */
 export async function moveSceneBoundary(
   app: App,
@@ -52,7 +58,8 @@ export async function moveSceneBoundary(
     scenario,
     beside: captureComparedScenarios(),
     [edge]: isStart ? undefined : place,
-    // An end that the author chose stays when the question is removed.
+    // The author has now chosen the end time, so removing the question must not restore the old
+    // one.
     ...(edge === 'until' && { previousEnd: undefined }),
   });
 }

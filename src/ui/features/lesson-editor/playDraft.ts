@@ -18,7 +18,10 @@ async function playFrom(app: App, at: number): Promise<void> {
   else pageStore.setState({ loadError: { from: 'file', problems: lesson.problems } });
 }
 
-/** Starts at the expanded scene, or at the first scene if none is expanded. */
+/**
+ * Plays the draft lesson from the scene that is expanded in the editor, or else from its first
+ * scene.
+ */
 export function playDraftLesson(app: App): Promise<void> {
   const { draft, open } = draftStore.store.getState();
   return playFrom(
@@ -31,8 +34,8 @@ export function playDraftLesson(app: App): Promise<void> {
 }
 
 /**
- * The audience must never see teacher notes. In presentation mode the editor is replaced by the
- * lesson from its first scene, or by the stage if the draft is empty.
+ * Hides the lesson editor in presentation mode, because the audience must never see teacher notes.
+ * The draft lesson is played instead, unless it is empty.
  */
 export function useHideEditorWhilePresenting(): void {
   const app = useApp();

@@ -1,6 +1,6 @@
 /**
- * Simulates a scene in a separate session to find where it starts and ends and what happens in
- * between. All of the editor's suggestions are based on this preview.
+ * Simulates a lesson scene in a separate session to find its start, its end and the events in
+ * between. The lesson editor bases its suggestions on the result.
  */
 import type { LessonScene } from '../../../lessons';
 import { loadSceneScenario, startSceneDryRun } from '../../../lessons';
@@ -13,7 +13,8 @@ import { runInTimeSlices } from '../../lib/timeSlicing';
 
 const SLICE_EVENTS = 1_000;
 /**
- * How far past the scene's start to simulate. Equals the length of a scene with no explicit end.
+ * How far to simulate past the start of a lesson scene. This is also the duration of a scene with
+ * no explicit end.
  */
 const LOOKAHEAD_US = 10_000_000;
 /** Events within this time after a new leader is established count as its consequences. */
@@ -21,10 +22,10 @@ const SETTLE_US = 1_000_000;
 
 export interface ScenePreview {
   readonly scenario: Scenario;
-  /** The scene's run, simulated to some time after the scene's start. */
+  /** The lesson scene's run, simulated to some time after the scene starts. */
   readonly run: Session;
   readonly from: Playhead;
-  /** Null if the scene's end condition is never met. */
+  /** The position at which the lesson scene ends, or null if its end condition is never met. */
   readonly until: Playhead | null;
   readonly missing: UnreachedSceneBoundary | null;
 }
@@ -39,7 +40,7 @@ function hasLeader({ facts, frontier, commands }: Session, from: Playhead | null
   return facts.some(({ fact, us }) => fact === 'seated' && us >= fromUs && us <= toUs);
 }
 
-/** The fields of a scene that determine its run. */
+/** The fields of a lesson scene that determine what is simulated: its scenario, start and end. */
 export type SceneScenarioAndRange = Pick<LessonScene, 'scenario' | 'from' | 'until'>;
 
 /**
@@ -53,7 +54,7 @@ export async function computeRunUntil(
   await runInTimeSlices(() => run.computeTo(us, SLICE_EVENTS) || run.ended !== null, isWanted);
 }
 
-/** Creates an unstarted session for a scene's scenario. */
+/** Creates an unstarted simulation session for a lesson scene's scenario. */
 export async function loadSceneSession(given: LessonScene['scenario']): Promise<Result<Session>> {
   const read = await loadSceneScenario(given, 'file');
   if (!read.ok) return read;
@@ -62,7 +63,7 @@ export async function loadSceneSession(given: LessonScene['scenario']): Promise<
   return { ok: true, value: createSession(scenario, algorithm) };
 }
 
-/** Returns the scene's preview, or the validation errors if its scenario cannot be run. */
+/** Simulates a lesson scene. Returns validation errors if its scenario cannot be run. */
 export async function computeScenePreview(
   range: SceneScenarioAndRange,
 ): Promise<ScenePreview | readonly Problem[]> {

@@ -19,16 +19,19 @@ export type TranslateFn = (
 export interface SuggestedQuestion {
   readonly id: string;
   readonly ask: LessonQuestion;
-  /** The scene's new end when this question is added. If omitted, the end is unchanged. */
+  /** The lesson scene's new end if this question is added. If omitted, the end is unchanged. */
   readonly until?: SceneBoundary;
 }
 
-/** In larger clusters, not every node gets its own answer. */
+/** The maximum number of nodes that get their own answer option in a suggested question. */
 const MAX_NODE_OPTIONS = 6;
-/** The longest a scene runs just to show that nothing happens. */
+/** The maximum time that a lesson scene runs just to show that nothing happens. */
 const MAX_IDLE_WAIT_MS = 3_000;
 
-/** Passed through translation unchanged, so that the lesson can fill in the metrics later. */
+/**
+ * Placeholders that stay in the translated text, so that the lesson can replace them with metrics
+ * later.
+ */
 const PLACEHOLDERS = {
   leader: '{{leader}}',
   lengthMs: '{{lengthMs}}',
@@ -36,13 +39,16 @@ const PLACEHOLDERS = {
 };
 
 const LEADER_ESTABLISHED: EventCondition = { when: 'seated' };
-/** Even a brief overlap of two leaders counts. If the overlap lasts, the scene shows more of it. */
+/** Matches any period with two leaders, even one of only 1 ms. */
 const SPLIT_BRAIN: Goal = { when: 'rivals', forMs: 1 };
 const LONG_SPLIT_BRAIN: Goal = { when: 'rivals', forMs: 100 };
 
 const not = (goal: Goal): Goal => ({ not: goal });
 
-/** A node becomes the leader. The scenario's initial leader is established at 0 ms, and is not a new leader. */
+/**
+ * Returns a condition that matches when a new leader is elected. A leader that the scenario starts
+ * with does not match.
+ */
 export function getNewLeaderCondition({ scenario, run, from }: ScenePreview): EventCondition {
   const startsWithLeader = run.facts.some(
     (fact) =>
@@ -55,8 +61,8 @@ export function getNewLeaderCondition({ scenario, run, from }: ScenePreview): Ev
 }
 
 /**
- * Returns the first candidate that meets `condition` after the scene starts, or null if none does
- * in the computed run.
+ * Returns the first electable node that meets `condition` after the lesson scene starts, or null if
+ * none does in the simulated events.
  */
 function findFirstMatch({ run, from }: ScenePreview, condition: EventCondition): FirstMatch | null {
   const { candidates } = run.world;
@@ -87,7 +93,10 @@ function createYesNoOptions(
   ];
 }
 
-/** One option per candidate. In large clusters the remaining nodes share a single option. */
+/**
+ * Creates one answer option per electable node. In large clusters, the remaining nodes share a
+ * single option.
+ */
 function createNodeOptions(
   { run }: ScenePreview,
   condition: EventCondition,
@@ -110,7 +119,7 @@ function createNodeOptions(
   ];
 }
 
-/** Three fixed ranges for the time without a leader. */
+/** Creates three answer options, each a fixed range for the time without a leader. */
 function createDurationOptions(translate: TranslateFn): readonly AnswerOption[] {
   const figure = 'leaderlessMs';
   const because = translate('ready.length.because', PLACEHOLDERS);
@@ -239,7 +248,10 @@ const TASKS: readonly { readonly id: string; readonly goal: Goal; readonly atMos
   { id: 'nobody', goal: { when: 'leaderless', forMs: 2000 } },
 ];
 
-/** Returns the tasks that the run does not already solve without the learner. */
+/**
+ * Suggests tasks for a lesson scene. Omits tasks whose goal the run would meet without any action
+ * by the learner.
+ */
 export function suggestTasks(
   { run, from }: ScenePreview,
   translate: TranslateFn,

@@ -1,6 +1,6 @@
 /**
- * Names a new scene after its scenario, or after the latest key event if the user has modified the
- * run.
+ * Suggests a title for a new lesson scene: the scenario's name or, if the user has modified the
+ * run, the caption of the latest key event.
  */
 import i18next from 'i18next';
 import { formatPhrase } from '../../../narration/phraseFormat';
@@ -24,7 +24,7 @@ function describeLastKeyEvent(run: RunView): string {
   return [...text].length <= MAX_LABEL_CODE_POINTS ? text : '';
 }
 
-/** Suggests a title for a new scene. `taken` lists the titles of the other scenes. */
+/** Suggests a title for a new lesson scene. `taken` lists the titles that are already in use. */
 export function suggestSceneTitle({ session, algorithms }: App, taken: readonly string[]): string {
   const { scenario, commands } = session;
   const isChanged = commands.some(({ origin }) => origin === 'hand');

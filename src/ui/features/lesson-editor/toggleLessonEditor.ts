@@ -8,7 +8,7 @@ import { isEditingLesson } from '../../state/stores/lessonStore';
 import { lessonToDraft } from './lessonDraft';
 import { draftStore, getDraftProgressId } from './draftStoreInstance';
 
-/** Also closes the lesson being played, if any. */
+/** Opens or closes the lesson editor. Also closes any lesson that is playing. */
 export function toggleLessonEditor(app: App): void {
   const { lesson, view } = app.stores;
   const isOpen = isEditingLesson(lesson.getState()) && view.getState().panel === null;

@@ -1,5 +1,6 @@
 /**
- * Hooks that simulate the scene being edited, again whenever its scenario or time range changes.
+ * Hooks that simulate the lesson scene being edited, and simulate it again whenever its scenario or
+ * time range changes.
  */
 import { useEffect, useMemo, useState } from 'react';
 import type { LessonQuestion, LessonScene } from '../../../lessons';

@@ -6,7 +6,7 @@ import { moveScene } from './draftEdits';
 
 const STEPS: { readonly [key: string]: number } = { ArrowUp: -1, ArrowDown: 1 };
 
-/** The dragged scene, and how many positions it would move if dropped now. */
+/** The lesson scene being dragged, and how many list positions it would move if dropped now. */
 interface DraggedScene {
   readonly key: string;
   readonly steps: number;
@@ -25,7 +25,7 @@ export interface SceneReorder {
   };
 }
 
-/** Returns how many positions the scene moves if it is dropped at `y`. */
+/** Returns how many list positions the dragged lesson scene moves if it is dropped at `y`. */
 function getDragOffset(list: HTMLElement | null, key: string, y: number): number {
   const items = [...(list?.children ?? [])] as HTMLElement[];
   const at = items.findIndex((item) => item.dataset['key'] === key);
@@ -43,7 +43,7 @@ export function useSceneReorder(list: RefObject<HTMLElement | null>): SceneReord
       onPointerDown: (event) => {
         if (event.button !== 0) return;
         event.currentTarget.setPointerCapture(event.pointerId);
-        // Collapse the open scene, which is too tall to drag among the others.
+        // Collapse the expanded list item, which is too tall to drag among the others.
         draftStore.openScene(null);
         setDragged({ key, steps: 0 });
       },
@@ -71,7 +71,10 @@ export function useSceneReorder(list: RefObject<HTMLElement | null>): SceneReord
   };
 }
 
-/** Returns the side of the scene at `index` that shows the drop indicator, or null for neither. */
+/**
+ * Returns whether the drop indicator is shown before or after the list item at `index`, or null if
+ * it is shown elsewhere.
+ */
 export function getDropIndicatorSide(
   { dragged }: SceneReorder,
   keys: readonly string[],

@@ -23,7 +23,8 @@ export function LessonEndScreen({ standing }: { readonly standing: ActiveLesson 
   const position = all.findIndex((one) => one.id === id);
   const next = position < 0 ? undefined : all[position + 1];
   useEffect(() => {
-    // Mark the next lesson as started, so that a returning learner continues the course.
+    // Mark the next lesson as started, so that a learner who returns later continues with that
+    // lesson.
     if (next?.algorithm === null) void markLessonStarted(next);
   }, [next]);
   return (

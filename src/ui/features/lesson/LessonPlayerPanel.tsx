@@ -1,6 +1,6 @@
 /**
- * The lesson player panel beside the stage: progress, the scene's text and navigation. The lesson
- * controller drives the stage.
+ * The lesson player panel beside the cluster view. It shows the progress, the current scene's text
+ * and the navigation buttons.
  */
 import { ArrowLeft, RotateCcw, SlidersHorizontal, X } from 'lucide-react';
 import type { KeyboardEvent, ReactNode } from 'react';
@@ -129,7 +129,10 @@ function useFocusOnNext({ at, phase }: ActiveLesson) {
 
 const SCROLL_MARGIN_PX = 8;
 
-/** If the panel is too short, scrolls the question away to reveal the feedback. */
+/**
+ * Scrolls to the feedback on an answer if the panel is too short to show it together with the
+ * question.
+ */
 function scrollToFeedback(root: HTMLElement | null): void {
   const body = root?.querySelector('.lesson__body');
   const feedback = body?.querySelector('[role=status]');
@@ -174,7 +177,10 @@ function LessonHeader({
   );
 }
 
-/** Shows the full page. The header then has the button that leads back. */
+/**
+ * A button that switches from the lesson's simplified layout to the full page. A button in the page
+ * header switches back.
+ */
 function ExploreButton(): ReactNode {
   const { stores } = useApp();
   const { t } = useTranslation();
@@ -206,7 +212,7 @@ function SceneBody({ standing }: { readonly standing: ActiveLesson }): ReactNode
       </p>
     );
   }
-  // A scene usually opens instantly, so CSS delays this loading message.
+  // CSS delays this loading message, because a lesson scene usually opens instantly.
   if (run === null || phase === 'opens')
     return <p className="lesson__wait">{t('lesson.opening')}</p>;
   const { say, ask, task } = run.scene.scene;
@@ -224,7 +230,7 @@ function SceneBody({ standing }: { readonly standing: ActiveLesson }): ReactNode
   );
 }
 
-/** The play button of a scene that has no question or task. */
+/** The Play button for a lesson scene that has no question or task. */
 function WatchPrompt({ standing: { phase } }: { readonly standing: ActiveLesson }): ReactNode {
   const { t } = useTranslation();
   if (phase === 'seen') return null;

@@ -72,7 +72,7 @@ function SceneText({ standing }: Props): ReactNode {
   const { say, ask, task } = run.scene.scene;
   return (
     <>
-      {/* The audience has read the text by the time the answer is revealed, and the answer needs the space. */}
+      {/* Hide the lesson text once the answer is revealed, because the audience has read it and the answer needs the space. */}
       {say !== undefined && !revealed && (
         <p dir="auto">
           <LessonText noGlossary text={run.fill(say)} />

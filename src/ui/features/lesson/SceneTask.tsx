@@ -35,7 +35,8 @@ export function SceneTask({ standing, run, task }: Props): ReactNode {
   const isDone = phase === 'seen';
   const isOver = isAtRunEnd(app.session);
   const hasStarted = app.session.commands.some(({ origin }) => origin === 'hand');
-  // A teacher's own lesson usually expects an answer. A built-in one is mostly self-study.
+  // Treat a teacher's own lesson as an assignment that expects a submitted answer. Built-in lessons
+  // are mostly for self-study.
   const isAssigned = !isBuiltInLesson(standing.id);
   const showsSubmission = isSubmitting || (isDone && isAssigned);
   const submitLabel = t(isDone ? 'answer.submit' : 'answer.unfinished');

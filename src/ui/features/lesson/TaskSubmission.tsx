@@ -33,7 +33,8 @@ function useEncoder(): Encode | null {
     let isMounted = true;
     loadLinkCodec().then(
       ({ encodeShareLink }) => isMounted && setEncode(() => encodeShareLink),
-      // If the link encoder fails to load, the button stays disabled, and the next scene retries.
+      // If the link encoder fails to load, the button stays disabled. Loading is retried in the
+      // next lesson scene.
       () => null,
     );
     return () => {
@@ -44,7 +45,7 @@ function useEncoder(): Encode | null {
 }
 
 interface Props {
-  /** The titles of the scene and of its lesson. */
+  /** The title of the lesson scene that contains the task. */
   readonly task: string;
   readonly lesson: string;
 }

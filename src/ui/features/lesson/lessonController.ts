@@ -1,6 +1,6 @@
 /**
- * Plays a lesson on the stage: opens each scene's run at its start, stops it at its end, and
- * restores the previous run afterward. Independent of React. Its state lives in the lesson store.
+ * Plays a lesson: opens each scene's run at the scene's start, stops it at the scene's end, and
+ * restores the previous run afterward. Does not use React, and keeps its state in the lesson store.
  */
 import type { LoadedLesson, SceneDryRun, LessonTaskProgress } from '../../../lessons';
 import {
@@ -58,8 +58,8 @@ export function openLesson(
 }
 
 /**
- * Opens or restarts a scene of the current lesson. `questionIndex` is the index of the question scene to
- * return to.
+ * Opens or restarts scene `at` of the current lesson. If the learner came from a question,
+ * `questionIndex` is the scene to return to.
  */
 export function goToScene(app: App, at: number, questionIndex: number | null = null): void {
   const { active } = app.stores.lesson.getState();
@@ -67,8 +67,8 @@ export function goToScene(app: App, at: number, questionIndex: number | null = n
 }
 
 /**
- * Opens a scene at its end with the answer revealed. A task scene opens at its start, since it is
- * still unsolved.
+ * Opens a lesson scene at its end, with the answer revealed. A scene with a task opens at its start
+ * instead, because the task is still unsolved.
  */
 export function goToSceneEnd(app: App, at: number): void {
   const { active } = app.stores.lesson.getState();
@@ -82,10 +82,13 @@ export function restartLesson(app: App): void {
 }
 
 interface OpenSceneOptions {
-  /** Index of the question scene that this scene is opened to explain. */
+  /**
+   * If the learner opened this lesson scene to review an answer, the index of the scene with that
+   * question.
+   */
   readonly questionIndex?: number | null;
   readonly entry?: 'push' | 'keep';
-  /** Open at the scene's end, with the answer revealed. */
+  /** If true, the lesson scene opens at its end, with the answer revealed. */
   readonly seen?: boolean;
 }
 
@@ -113,7 +116,7 @@ async function openScene(
     tried,
   } as const;
   lesson.setState(({ active }) => ({
-    // The previous scene's run stays on the stage until the next one is ready.
+    // Keep showing the previous run until the run of the next lesson scene is ready.
     active: { ...opened, onStage: active?.onStage ?? null },
   }));
   if (scene === undefined) {
@@ -141,15 +144,15 @@ async function openScene(
 }
 
 /**
- * True for a task scene whose scenario has an explicit end. Only its start must be simulated in
- * advance, because the learner's actions determine the rest.
+ * True if a lesson scene has a task and its scenario has an explicit end. Such a scene is simulated
+ * in advance only up to its start, because the learner's actions determine the rest.
  */
 function canSkipDryRun({ from, scene: { scene, scenario } }: SceneDryRun): boolean {
   const isOpen = scene.ask === undefined && scene.until === undefined;
   return from !== null && scene.task !== undefined && isOpen && scenario.untilMs !== undefined;
 }
 
-/** Opens the scene's run on the stage, paused at `place` and limited to `end`. */
+/** Opens a lesson scene's run, paused at `place`. The run cannot continue past `end`. */
 function loadSceneRun(
   { stores, runAccess }: App,
   standing: ActiveLesson & { readonly run: SceneDryRun },
@@ -165,8 +168,8 @@ function loadSceneRun(
 }
 
 /**
- * Strips the scenario's descriptive fields, applies the scene's view settings and ends the run at
- * `end`.
+ * Returns the scenario to run for a lesson scene: without its title and description, with the
+ * scene's view settings, and ending at `end`.
  */
 export function buildLessonSceneScenario(
   scenario: Scenario,
@@ -200,8 +203,8 @@ export async function answerQuestion(app: App, chosen: number): Promise<void> {
 }
 
 /**
- * Unlocks a question's outcome for an audience without choosing an answer. Returns false if there
- * is no open question or no run.
+ * Lets a presenter play past a question without choosing an answer. Returns false if there is no
+ * unanswered question or no run.
  */
 export async function playSceneWithoutAnswering(app: App): Promise<boolean> {
   const { active } = app.stores.lesson.getState();
@@ -226,8 +229,9 @@ export function getLessonTaskState({ session, stores }: App): LessonTaskProgress
 }
 
 /**
- * Picks the message for a run that ended with the goal unmet. The task is only reported as failed
- * if nothing more can be done. `mayAct` is true if the task allows another change.
+ * Returns the i18n key of the message shown when a run ends without solving the task. The message
+ * reports failure only if the learner can do nothing more. `mayAct` is true if the task allows
+ * another change.
  */
 export function getTaskEndMessageKey(ended: RunEndInfo | null, mayAct: boolean): string {
   const isIdle = ended?.reason === 'quiet' || ended?.reason === 'held';
@@ -243,7 +247,10 @@ export function isTaskSolvedByRun({ session, stores }: App): boolean {
     .solved;
 }
 
-/** Marks the scene as finished when the run reaches its end or the task is solved. */
+/**
+ * Marks the current lesson scene as finished when the run reaches the scene's end or the task is
+ * solved.
+ */
 export function updateLessonProgress(app: App): void {
   const { session, stores } = app;
   const { active } = stores.lesson.getState();
@@ -266,8 +273,8 @@ function updateSceneProgress(
   // Until the question is answered, the run ends at the question.
   if (isAwaitingAnswer(standing)) return;
   if (phase === 'seen' || isAtRunEnd(session)) {
-    // A scene ends at one specific event. Later events with the same timestamp are neither shown
-    // nor described.
+    // A lesson scene ends at one specific event. Later events are not shown, even if they have the
+    // same timestamp.
     const end = findSceneEnd(session, scene, from);
     if (phase !== 'seen' || end?.event !== standing.end?.event)
       stores.lesson.setState({ active: { ...standing, phase: 'seen', end } });
@@ -304,13 +311,13 @@ export function seekAndPause({ session, controls }: App, place: Playhead): void 
   controls.pause();
 }
 
-/** Closes the lesson when another run is opened on this stage, and offers a way to resume it. */
+/** Closes the lesson if the user has opened another run, and offers to resume the lesson. */
 export function closeLessonIfRunReplaced(app: App): void {
   const { session, stores } = app;
   const { active } = stores.lesson.getState();
   const { onStage = null } = active ?? {};
   if (active === null || onStage === null || session.scenario === onStage) return;
-  // The scene's own run is still loading.
+  // The lesson's own run is still loading, so the open run does not mean that the user has left.
   if (active.phase === 'opens') return;
   stores.lesson.setState({ active: null, before: null });
   const { loaded, id, at, tried } = active;

@@ -2,7 +2,9 @@
 import type { LessonScene } from '../../../lessons';
 
 export interface LessonSectionProgress {
-  /** Empty for the scenes before the first named section. */
+  /**
+   * The section's title. Empty for the scenes that come before the lesson's first named section.
+   */
   readonly title: string;
   readonly scenes: number;
   /** Number of this section's scenes up to and including the current one. */

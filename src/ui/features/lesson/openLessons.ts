@@ -97,8 +97,8 @@ export function openParsedLesson(
 ): void {
   if (result.ok) {
     resumeLesson(app, result.value, `file ${result.value.lesson.title}`);
-    // Use alerts, because the first scene is about to open, and opening a run clears ordinary
-    // notices.
+    // Show the warnings as alerts, because the lesson's first run is about to open, and opening a
+    // run clears ordinary notifications.
     showDocumentWarnings(result.notes ?? [], 'alert');
     return;
   }

@@ -5,7 +5,10 @@
 import type { RefObject } from 'react';
 import { useLayoutEffect, useRef } from 'react';
 
-/** Text below the minimum size is unreadable from a distance, so longer text scrolls instead. */
+/**
+ * The largest font size to try, in rem. Text that does not fit at the minimum size scrolls, because
+ * smaller text is unreadable from a distance.
+ */
 const MAX_REM = 2;
 const MIN_REM = 1.125;
 const STEP_REM = 0.0625;

@@ -14,7 +14,7 @@ const YourLessons = createLazyComponent(async () => (await loadLessonEditor()).D
 type CardsProps = Parameters<typeof LibraryCards>[0];
 
 interface Props extends Omit<CardsProps, 'layout'> {
-  /** The open algorithm or workload, whose section comes first. */
+  /** The ID of the algorithm or workload that is currently open. Its section is listed first. */
   readonly openOwner: string;
 }
 

@@ -30,7 +30,7 @@ type LibrarySection = (typeof SECTIONS)[number];
 
 interface Filter {
   readonly query: string;
-  /** An algorithm or workload ID. Like `level`, it is empty to show all. */
+  /** The ID of the algorithm or workload to filter by. Empty to show all. */
   readonly owner: string;
   readonly level: string;
 }
@@ -58,7 +58,7 @@ export function ScenarioLibrary({ section }: Pick<BrowserProps, 'section'>): Rea
 interface BrowserProps {
   readonly examples: readonly ExampleScenario[];
   readonly lessons: readonly LessonCatalogEntry[];
-  /** The section to open at. */
+  /** The library section to show when the dialog opens. */
   readonly section: LibrarySection;
 }
 
@@ -110,7 +110,8 @@ function LibraryBrowser(props: BrowserProps): ReactNode {
     setFilter({ ...filter, ...change });
     list.current?.scrollTo(0, 0);
   };
-  // After a search result is added, typing starts a new search.
+  // Selects the search text after a result is added to the lesson, so that typing starts a new
+  // search.
   const selectQuery = useCallback(() => {
     if (field.current === null || field.current.value === '') return;
     field.current.focus();
@@ -127,7 +128,7 @@ function LibraryBrowser(props: BrowserProps): ReactNode {
           className="field library__search"
           aria-label={t('library.search')}
           placeholder={t('library.hint')}
-          // On a touch screen, the keyboard would cover the cards.
+          // Do not autofocus on a touch screen, where the on-screen keyboard would cover the cards.
           autoFocus={!window.matchMedia('(pointer: coarse)').matches}
           autoComplete="off"
           spellCheck={false}

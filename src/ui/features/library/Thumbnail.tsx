@@ -31,7 +31,8 @@ function paintThumbnail(svg: SVGSVGElement, { scene, crop }: ThumbnailScene): vo
   new SceneSvgPainter(svg, createSvgElementFactory(document), () => '').paint(scene);
   svg.setAttribute('viewBox', `${crop.x} ${crop.y} ${crop.w} ${crop.h}`);
   for (const unused of svg.querySelectorAll('text, [display="none"]')) unused.remove();
-  // The painter makes each node a button, but here the whole card is one.
+  // The cluster renderer makes each node a button. Undo that here, because the whole card is one
+  // button.
   for (const node of svg.querySelectorAll('[data-node]')) {
     for (const name of ['data-node', 'role', 'tabindex', 'aria-label', 'aria-pressed'])
       node.removeAttribute(name);
@@ -52,7 +53,7 @@ export function Thumbnail({ item }: { readonly item: RunnableItem }): ReactNode 
       else {
         requestThumbnail(item, () => isVisible).then(
           (found) => found !== null && setPicture(found),
-          // The card still works, and opening it reports the error.
+          // If the thumbnail fails, the card still works, and opening it reports the error.
           () => setPicture('failed'),
         );
       }

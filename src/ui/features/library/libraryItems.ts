@@ -73,7 +73,8 @@ function createScenarioItem(example: ExampleScenario, t: TFunction): ScenarioIte
     fields: {
       names: [...getSearchNames(owner.id), ...(isWorkload ? [] : getVariantSearchNames(example))],
       title: [title],
-      // A variant's ID may be a common word such as `lease`, so it ranks below the names.
+      // Index a variant's ID as a topic, which ranks below names, because the ID may be a common
+      // word such as `lease`.
       topics: [
         levelName,
         t(`library.keywords.${question}`),
@@ -141,7 +142,10 @@ export function buildLibraryItems(
   ];
 }
 
-/** Scenes without an exercise are skipped, because they depend on their neighbors. */
+/**
+ * Builds a library item for each lesson scene that has a question or task. Other scenes are
+ * skipped, because they make no sense without the scenes around them.
+ */
 export function buildSceneItems(lesson: LessonCatalogEntry, t: TFunction): readonly SceneItem[] {
   let part = '';
   return lesson.scenes.flatMap((scene, at): readonly SceneItem[] => {

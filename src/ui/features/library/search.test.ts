@@ -9,7 +9,10 @@ import { loadExampleScenarios } from './exampleScenarios';
 import { buildLibraryItems } from './libraryItems';
 import { createLibrarySearch } from './search';
 
-/** A query, the results that must be in its top three, and what may fill the remaining places. */
+/**
+ * Each case has a query, the results that must be in its top three, and an optional pattern that
+ * the other top results must match.
+ */
 const QUERIES: readonly (readonly [string, readonly string[], RegExp?])[] = [
   ['herd', ['lesson:course/3-the-herd', 'zookeeper/herd'], /zookeeper|term:watch/],
   ['thundering herd', ['lesson:course/3-the-herd', 'zookeeper/herd'], /zookeeper|term:watch/],

@@ -1,7 +1,7 @@
 /**
- * Ranked search for the library. A query is split into concepts, each a word or a phrase with its
- * synonyms. An item scores by the best field in which each concept occurs, not by how often it
- * occurs, so similar items tie and the open algorithm can decide their order.
+ * Ranked search for the library. A query is split into concepts: words or phrases together with
+ * their synonyms. An item's score depends on which fields contain each concept, not on how often.
+ * Ties go to the items of the open algorithm.
  */
 import { findClosestWord } from '../../../scenario/fuzzyMatch';
 
@@ -22,20 +22,26 @@ export interface SearchableItem {
 
 export interface SearchVocabulary {
   readonly stopWords: readonly string[];
-  /** In the format of `searchSynonyms`. */
+  /** Lists of synonyms, in the same format as `searchSynonyms`. */
   readonly synonyms: readonly string[];
 }
 
-/** Names outweigh titles, so that "raft leader crash" prefers Raft to a title that mentions Raft. */
+/**
+ * The search weight of each field. Algorithm names weigh more than titles, so that "raft leader
+ * crash" ranks Raft's scenarios above others whose title mentions Raft.
+ */
 const FIELD_WEIGHTS = [
   ['names', 6],
   ['title', 4],
   ['topics', 2.5],
   ['text', 1],
 ] as const;
-/** Added in proportion to how much of an item's title the query covers. */
+/**
+ * The score bonus for a query that matches an item's whole title. A partial match gets a
+ * proportional share.
+ */
 const TITLE_COVERAGE_WEIGHT = 2;
-/** The value of an inexact match, relative to the typed word. */
+/** Score multipliers for inexact matches. An exact match of the typed word scores 1. */
 const QUALITY = { synonym: 0.9, prefix: 0.7, related: 0.6 };
 /** Results below this fraction of the best score are left out. */
 const MIN_RELATIVE_SCORE = 0.15;
@@ -66,7 +72,10 @@ function splitWords(text: string): readonly string[] {
   return plain.match(/[\p{L}\p{N}]+/gu) ?? [];
 }
 
-/** Returns the closest known word, unless `word` is already one or the start of one. */
+/**
+ * Corrects a typo by returning the closest known word. Returns `word` unchanged if it is a known
+ * word or a prefix of one.
+ */
 function correctTypos(word: string, known: readonly string[]): string {
   if (known.some((one) => one.startsWith(word) || stem(one) === stem(word))) return word;
   return (word.length >= MIN_LENGTH_FOR_TYPOS ? findClosestWord(word, known) : null) ?? word;
@@ -89,7 +98,9 @@ function parseSynonyms(
   );
 }
 
-/** Groups words into concepts, taking the longest phrase that has synonyms. */
+/**
+ * Splits the query's words into search terms, preferring the longest phrases that have synonyms.
+ */
 function parseConcepts(
   words: readonly string[],
   synonyms: ReadonlyMap<Phrase, Concept>,
@@ -100,7 +111,8 @@ function parseConcepts(
     let to = words.length;
     while (to > from + 1 && !synonyms.has(toPhrase(words.slice(from, to)))) to--;
     const phrase = toPhrase(words.slice(from, to));
-    // A known word is taken as complete, so that "log" does not find "logic".
+    // Match by prefix only if the typed word is not a known word, so that "log" does not find
+    // "logic".
     const isUnfinished = to === from + 1 && !isWholeWord(words[from]!);
     concepts.push([
       { phrase, quality: 1 },
@@ -134,7 +146,10 @@ function getTitleCoverage({ title }: IndexedFields, concepts: readonly Concept[]
 
 const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
 
-/** Scores every item. Rare concepts count more, and each concept that an item lacks costs a lot. */
+/**
+ * Scores every item against the query. Rare search terms count more, and each term that an item
+ * lacks lowers its score sharply.
+ */
 function scoreItems(index: readonly IndexedFields[], concepts: readonly Concept[]): number[] {
   const matches = concepts
     .map((concept) => index.map((fields) => scoreConcept(fields, concept)))
@@ -152,8 +167,8 @@ function scoreItems(index: readonly IndexedFields[], concepts: readonly Concept[
 }
 
 /**
- * Returns a search function that lists the best matches first. Equal matches list the items of
- * `openOwner` first, and otherwise keep their order.
+ * Returns a search function that lists the best matches first. Among equal matches, items about the
+ * open algorithm or workload (`openOwner`) come first.
  */
 export function createLibrarySearch<T extends SearchableItem>(
   items: readonly T[],

@@ -12,10 +12,16 @@ import type { ExampleScenario } from './exampleScenarios';
 import type { RunnableItem } from './libraryItems';
 
 const EVENTS_PER_STEP = 50;
-/** Bounds the work for a scenario whose highlight never occurs. */
+/**
+ * The maximum number of events to simulate for a thumbnail, in case the moment that it should show
+ * never occurs.
+ */
 const MAX_EVENTS = 50_000;
 
-/** The title of the scene that best shows what a lesson is about, by lesson ID. The default is the first scene. */
+/**
+ * Maps a lesson ID to the title of the scene to show in the lesson's thumbnail. Unlisted lessons
+ * show their first scene.
+ */
 export const COVER_SCENES: { readonly [lesson: string]: string } = {
   'course/1-start-here': 'A partition: two against three',
   'course/2-leases-and-clocks': 'A clock that runs at half speed',
@@ -33,7 +39,10 @@ function unwrap<T>(result: Result<T>): T {
   return result.value;
 }
 
-/** Lets messages that were just sent leave their sender, without reaching the next event. */
+/**
+ * Advances time without reaching the next event, so that messages that were just sent are drawn
+ * apart from their sender.
+ */
 function advanceBeforeNextEvent(session: Session): void {
   const { event, us } = session.playhead;
   const wantedUs = us + Math.round(session.delayUs.mean / 2);
@@ -43,7 +52,10 @@ function advanceBeforeNextEvent(session: Session): void {
   if (targetUs > us) session.seekUs(targetUs);
 }
 
-/** A scenario without a highlight stops when its first leader is established. */
+/**
+ * Simulates a scenario up to its most important moment or, if it defines none, until its first
+ * leader is established.
+ */
 async function runToHighlight(example: ExampleScenario, isNeeded: () => boolean) {
   const { scenario, algorithm } = unwrap(example.load());
   const point = scenario.point ?? { when: 'seated' };
@@ -58,7 +70,10 @@ async function runToHighlight(example: ExampleScenario, isNeeded: () => boolean)
   return session;
 }
 
-/** Stops at the end of the scene or, if the scene waits for the learner to act, at its start. */
+/**
+ * Simulates a lesson scene to its end, or only to its start if the scene waits for the learner to
+ * act.
+ */
 async function runScene(scene: LessonScene, isNeeded: () => boolean) {
   const { scenario, algorithm } = unwrap(await loadSceneScenario(scene.scenario, 'link'));
   await loadProperties(algorithm.id, algorithm.workload?.id);
@@ -75,7 +90,10 @@ function getCoverScene({ id, scenes }: LessonCatalogEntry): LessonScene {
   return scenes.find(({ title }) => title === getOwnProperty(COVER_SCENES, id)) ?? scenes[0]!;
 }
 
-/** Resolves to null if `isNeeded` returns false before the moment is reached. */
+/**
+ * Simulates a library item up to the moment that its thumbnail shows. Resolves to null if
+ * `isNeeded` returns false first.
+ */
 export async function runToThumbnail(
   item: RunnableItem,
   isNeeded: () => boolean,

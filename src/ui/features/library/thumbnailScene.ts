@@ -29,7 +29,9 @@ const NODE_RADIUS_RATIO = 0.33;
 const CROP_MARGIN = 1.6;
 const MESSAGE_DOT_SIZE = 14;
 
-/** Nodes grow into the space that their labels would take. */
+/**
+ * Returns a larger node radius for thumbnails, which have extra space because they show no labels.
+ */
 function getEnlargedRadius(nodes: readonly NodeDrawingData[]): number {
   const distances = nodes.flatMap((a, at) =>
     nodes.slice(at + 1).map((b) => Math.hypot(a.x - b.x, a.y - b.y)),
@@ -40,7 +42,7 @@ function getEnlargedRadius(nodes: readonly NodeDrawingData[]): number {
 function getCrop(nodes: readonly NodeDrawingData[], circle: StageScene['table']): Box {
   const margin = Math.max(...nodes.map(({ radius }) => radius)) * CROP_MARGIN;
   const [xs, ys] = [nodes.map(({ x }) => x), nodes.map(({ y }) => y)];
-  // With few nodes, the cluster's circle extends beyond them.
+  // With few nodes, the circle on which they are arranged extends beyond the nodes' bounding box.
   const reach = circle.radius - margin;
   if (reach > 0) ys.push(circle.y - reach, circle.y + reach);
   const [x, y] = [Math.min(...xs) - margin, Math.min(...ys) - margin];

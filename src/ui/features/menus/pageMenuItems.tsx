@@ -27,7 +27,7 @@ interface ActionItemProps extends Partial<MenuItemProps> {
   readonly action: PageActionId;
 }
 
-/** An item for a page action. Explicit props override the action's definition. */
+/** A menu item for a page action. Props passed explicitly override the action's defaults. */
 export function ActionItem({ action, ...overrides }: ActionItemProps): ReactNode {
   const { t } = useTranslation();
   const app = useApp();

@@ -14,7 +14,10 @@ import { Button } from '../../components/Button';
 /** Wall-clock time after which a notice that needs no response is dismissed automatically. */
 const DONE_MS = 5000;
 const INFO_MS = 12_000;
-/** On narrower pages a notice covers the leader bar, so only alerts persist. */
+/**
+ * Below this page width, notifications cover the leader bar, so all except alerts close
+ * automatically.
+ */
 const NARROW_PAGE_PX = 1024;
 
 export function ToastNotices(): ReactNode {
@@ -38,7 +41,7 @@ function NoticeCard({ notice }: { readonly notice: Notice }): ReactNode {
     const timer = window.setTimeout(closeNotice, tone === 'done' ? DONE_MS : INFO_MS, id);
     return () => window.clearTimeout(timer);
   }, [id, tone]);
-  // A lesson has its own instructions, which replace a "what to watch" notice.
+  // Hide "what to watch" notifications during a lesson, which has its own instructions.
   const { stores } = useApp();
   const isReplaced = useStore(stores.lesson, isLessonPanelOpen) && tone === 'watch';
   useEffect(() => {

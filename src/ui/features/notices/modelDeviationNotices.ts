@@ -10,7 +10,7 @@ export function watchModelDeviations(frames: FrameLoop, session: Session, stores
     if (now.opened !== before.opened) shown.clear();
   });
   frames.on('after', () => {
-    // In a lesson the notice could give away an answer.
+    // Do not show the notification during a lesson, where it could give away an answer.
     if (stores.lesson.getState().active !== null) return;
     for (const { key, text, event, isRoutine } of session.deviations) {
       if (isRoutine || event >= session.playhead.event || shown.has(key)) continue;

@@ -14,7 +14,10 @@ import type { ServiceWorkerReply, ServiceWorkerRequest } from './worker';
 
 registerUiTranslations(offlineTexts);
 
-/** Asks the host directly: the service worker handles only GET requests. Null if the host is unreachable. */
+/**
+ * Requests a path from the host, bypassing the service worker, which handles only GET requests.
+ * Resolves to null if the host is unreachable.
+ */
 const probe = (path: string): Promise<Response | null> =>
   fetch(path, { method: 'HEAD', cache: 'no-store', redirect: 'manual' }).catch(() => null);
 
@@ -53,7 +56,8 @@ export async function enableOfflineCaching(): Promise<void> {
   if (serviceWorker === null) return;
   if (await isAppGoneFromHost()) return deleteOfflineCopy(serviceWorker);
   let registration: ServiceWorkerRegistration | undefined;
-  // Chromium can leave an installed worker waiting for minutes despite `skipWaiting`, so address the newest one.
+  // Posts a message to the newest service worker, because Chromium can leave an installed worker
+  // waiting for minutes despite `skipWaiting`.
   const postToWorker = (message: ServiceWorkerRequest): void =>
     (registration?.waiting ?? serviceWorker.controller)?.postMessage(message);
   serviceWorker.addEventListener('message', ({ data }: MessageEvent<ServiceWorkerReply>) => {

@@ -12,10 +12,10 @@ export function getServiceWorkerContainer(): ServiceWorkerContainer | null {
   // Only the hosted build has `sw.js`. On localhost a cached copy would hide whatever is served on that port next.
   if (!import.meta.env.PROD || isSingleFileBuild || isLocalhost()) return null;
   try {
-    // Undefined outside a secure context.
+    // `navigator.serviceWorker` is undefined outside a secure context.
     return (navigator as Partial<Navigator>).serviceWorker ?? null;
   } catch {
-    // Reading the property throws in a sandboxed frame.
+    // Reading `navigator.serviceWorker` throws in a sandboxed iframe.
     return null;
   }
 }

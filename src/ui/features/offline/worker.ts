@@ -7,7 +7,7 @@
 import { fetchWithCache, getHostedFilesCacheName } from './hostedFileCache';
 import { getCacheName } from './cacheNames';
 
-/** Injected by the build. */
+/** Describes this version of the app. The build injects the values. */
 interface BuildManifest {
   readonly name: string;
   /** The entry script that this version's HTML references. */
@@ -16,7 +16,7 @@ interface BuildManifest {
   readonly files: readonly string[];
 }
 
-/** Messages from a page to the service worker. The replies are listed below. */
+/** The messages that a page can send to the service worker. */
 export type ServiceWorkerRequest = 'isThereNewer' | 'take';
 export type ServiceWorkerReply = 'newer' | 'taken';
 
@@ -50,7 +50,7 @@ const { VERSION } = worker;
 /** The URL of the app's folder. */
 const { scope } = worker.registration;
 const PAGE_URL = `${scope}index.html`;
-/** One cache records the active version. The other holds hosted lesson files. */
+/** The name of the cache that records which version of the app is being served. */
 const ACTIVE_VERSION_CACHE = getCacheName(scope, 'choice');
 const HOSTED_FILES_CACHE = getHostedFilesCacheName(scope);
 
@@ -94,8 +94,8 @@ async function precache(): Promise<void> {
 }
 
 /**
- * Deletes the caches of all but the active and the pending version. Until then, open pages keep
- * using their own version's files.
+ * Deletes the caches of all app versions except the one being served and the one waiting to be
+ * accepted.
  */
 async function deleteStaleCaches(): Promise<void> {
   const retained = [

@@ -1,6 +1,6 @@
 /**
- * Suggests one next step: the remedy if the run is stuck, otherwise the current onboarding prompt.
- * Its space is always reserved, so that the layout does not shift.
+ * Suggests one next step: a way to recover if the cluster is stuck, otherwise the current
+ * onboarding prompt. Its space is always reserved, so that the layout does not shift.
  */
 import { ArrowRight, X } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -121,7 +121,7 @@ function acceptInvitation(app: App, prompt: OnboardingPrompt): void {
   const { controls, session, stores } = app;
   switch (prompt.id) {
     case 'lesson':
-      // This prompt stays until the lesson is finished.
+      // Do not mark the prompt as done, because it should stay until the lesson is finished.
       launchLatestOrFirstLesson(app);
       return;
     case 'why': {

@@ -1,6 +1,6 @@
 /**
- * The prompts that follow a new user's first fault. One is shown at a time until it is followed or
- * dismissed. The choice depends only on the run and the completed steps.
+ * The onboarding prompts shown after a new user injects a first fault. One prompt is shown at a
+ * time, until the user follows or dismisses it.
  */
 import type { NodeId } from '../../../engine/protocol';
 import type { RunView } from '../../../session/types';

@@ -22,7 +22,10 @@ import { useActionLabels } from '../actions/useActionLabels';
 import { Combobox } from '../../components/Combobox';
 
 const MAX_RESULTS = 60;
-/** Ranks scenarios and lessons below equally good matches among the actions. */
+/**
+ * The search weight of scenarios and lessons, which ranks them below actions that match equally
+ * well.
+ */
 const EXAMPLE_WEIGHT = 0.3;
 /** Actions whose label takes the target as its object (“Crash n3”). The rest read “n3: Power loss”. */
 const TRANSITIVE_ACTIONS = new Set([

@@ -123,7 +123,10 @@ export function PlaybackButtons(): ReactNode {
   );
 }
 
-/** The Speed menu's button, followed by the current automatic speed and its reason. */
+/**
+ * The button that opens the Speed menu. In Auto mode, it is followed by the current speed and the
+ * reason for that speed.
+ */
 export function SpeedControl(): ReactNode {
   const { stores } = useApp();
   const { t, i18n } = useTranslation();
@@ -158,7 +161,7 @@ export function SpeedControl(): ReactNode {
   );
 }
 
-/** Appears with the first change that can be undone. */
+/** The Undo and Redo buttons, which appear once there is a change to undo. */
 function UndoButtons(): ReactNode {
   const { controls } = useApp();
   useSessionTick();
@@ -171,7 +174,10 @@ function UndoButtons(): ReactNode {
   );
 }
 
-/** Shown while a breakpoint or loop is set, because either one changes how playback behaves. */
+/**
+ * The button that opens the breakpoints dialog. It is shown while a breakpoint or loop is set,
+ * because either one changes how playback behaves.
+ */
 function BreakpointsButton(): ReactNode {
   const { stores } = useApp();
   const isOpen = useStore(stores.time, (state) => state.sheet === 'stops');

@@ -66,8 +66,8 @@ export function openPresenterNotes(app: App): void {
 }
 
 /**
- * Clicker keys drive a lesson. For a plain run they fall through to the global shortcuts, which
- * handle them too.
+ * Handles a presentation remote's key during a lesson. Outside a lesson, the key is left to the
+ * global shortcuts.
  */
 function handleClickerKey(app: App, click: ClickerAction): boolean {
   const { stores } = app;
@@ -102,8 +102,8 @@ function usePresentationMode(): void {
 }
 
 /**
- * Presentation remotes use one key to start and end a slide show, so after that key has exited a
- * lesson, pressing it again resumes the lesson.
+ * Resumes the lesson when the remote's "start slide show" key is pressed again, because remotes use
+ * the same key to end and start a slide show.
  */
 function resumeOnClickerStart(stores: RunStores): void {
   const stop = listenForClickerKeys((click) => {

@@ -199,7 +199,7 @@ interface ControlsProps {
   readonly send: SendRequest;
 }
 
-/** Jumps to any scene. The audience sees only the scene, not this list. */
+/** Lets the presenter jump to any lesson scene. The audience does not see this list. */
 function SceneNavigation({ notes: { scenes, at }, send }: ControlsProps): ReactNode {
   const { t } = useTranslation();
   return (

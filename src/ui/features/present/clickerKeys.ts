@@ -4,8 +4,8 @@
  */
 
 /**
- * `on` means next. `pause` pauses playback, or else acts as `on`. `start` is a clicker's "start
- * slide show" key.
+ * An action of a presentation remote. `on` advances. `pause` pauses playback, or advances if
+ * already paused. `start` is the remote's "start slide show" key.
  */
 export type ClickerAction = 'on' | 'back' | 'pause' | 'dark' | 'start';
 

@@ -13,8 +13,8 @@ let isLeaving = false;
 export async function enterFullscreen(): Promise<void> {
   try {
     await document.documentElement.requestFullscreen({ navigationUI: 'hide' });
-    // Where Keyboard Lock is supported, Escape closes one thing at a time, and holding it exits
-    // fullscreen.
+    // Where supported, use Keyboard Lock so that the app receives Escape. Holding Escape still
+    // exits fullscreen.
     const { keyboard } = navigator as { keyboard?: { lock?(keys: string[]): Promise<void> } };
     await keyboard?.lock?.(['Escape']);
   } catch {
@@ -32,7 +32,10 @@ export async function exitFullscreen(): Promise<void> {
   isLeaving = false;
 }
 
-/** Browsers only allow fullscreen in response to user input. */
+/**
+ * Enters fullscreen on the next key press or click, because browsers only allow fullscreen in
+ * response to user input.
+ */
 export function enterFullscreenOnNextInput(): void {
   const eventTypes = ['keydown', 'pointerdown'] as const;
   const fill = (): void => {
@@ -76,7 +79,7 @@ export function scaleTextToScreen(): () => void {
     if (fitting === size) return;
     size = fitting;
     style.fontSize = size;
-    // Makes components that measure text measure it again.
+    // Fire a resize event, so that components measure their text again.
     window.dispatchEvent(new Event('resize'));
   };
   fit();

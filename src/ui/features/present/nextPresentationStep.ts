@@ -14,7 +14,7 @@ export type PresentationStep = 'wait' | 'play' | 'hurry' | 'reveal' | 'scene' | 
 
 export interface ScenePlaybackState {
   readonly playing: boolean;
-  /** True if the playhead is at the end of the scene. */
+  /** True if the playhead is at the end of the lesson scene. */
   readonly over: boolean;
 }
 
@@ -27,7 +27,7 @@ export function getNextPresentationStep(
   if (scene === undefined) return 'stay';
   if (phase === 'opens') return 'wait';
   const advance = at === loaded.scenes.length - 1 ? 'end' : 'scene';
-  // A scene that failed or has no end cannot be played through, so move on.
+  // Skip a lesson scene that failed to open or has no end, because it cannot be played through.
   if (phase === 'failed' || run === null || run.until === null) return advance;
   if (playing) return 'hurry';
   if (scene.task !== undefined) return advance;

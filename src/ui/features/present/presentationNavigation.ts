@@ -1,7 +1,6 @@
 /**
- * Next and Back navigation for presentations, through a whole lesson or through the key events of a
- * single run. This module only decides the order. The lesson controller decides what each scene
- * shows.
+ * Next and Back navigation for presentations, through a lesson's scenes or the key events of a
+ * single run. The lesson controller decides what each scene shows.
  */
 import type { KeyEvent } from '../../../narration/keyEvent';
 import { getKeyEvents } from '../../../narration/keyEventList';
@@ -27,13 +26,13 @@ import { presentationStore } from './presentationStore';
 
 /** Virtual time to compute per step while searching for the next key event. */
 const SEARCH_STEP_US = 1000;
-/** Search limits in virtual time, for the next key event and for a task's solution. */
+/** How far ahead to search for the next key event, in simulated time. */
 const MAX_KEY_EVENT_SEARCH_US = 60_000_000;
 const MAX_TASK_SEARCH_US = 10_000_000;
 
 /**
- * Returns what Next does in the current lesson. Null means that no lesson is open, so Next steps to
- * the next key event.
+ * Returns what the Next button will do in the current lesson. Returns null if no lesson is open, in
+ * which case Next steps to the next key event.
  */
 export function getCurrentPresentationStep({ session, stores }: App): PresentationStep | null {
   const { active, isLoading } = stores.lesson.getState();
@@ -56,7 +55,7 @@ export async function advancePresentation(app: App): Promise<void> {
   else if (step === 'scene' || step === 'end') goToScene(app, active.at + 1);
 }
 
-/** Undoes whatever the last Next showed. */
+/** Goes back one step in the presentation, undoing the last press of Next. */
 export function rewindPresentation(app: App): void {
   if (clearBlackScreen()) return;
   const { session, stores } = app;
@@ -83,7 +82,7 @@ export function rewindPresentation(app: App): void {
   }
 }
 
-/** Opens a scene at its start. */
+/** Presents lesson scene `at` from its start. */
 export function presentScene(app: App, at: number): void {
   clearBlackScreen();
   goToScene(app, at);
@@ -95,7 +94,10 @@ export function toggleBlackScreen({ controls }: App): void {
   presentationStore.setState(({ dark }) => ({ dark: !dark }));
 }
 
-/** Returns true if the screen was black, in which case the key press does nothing else. */
+/**
+ * Restores the audience's screen. Returns true if the screen was black, in which case the key press
+ * should do nothing else.
+ */
 function clearBlackScreen(): boolean {
   const { dark } = presentationStore.getState();
   if (dark) presentationStore.setState({ dark: false });
@@ -130,14 +132,17 @@ async function playToNextKeyEvent(app: App, standing: ActiveLesson): Promise<voi
   });
 }
 
-/** True if the scene ends with this key event, so playback stops there anyway. */
+/** True if the lesson scene ends with this key event, so that playback stops there anyway. */
 function isLastKeyEvent({ session, stores }: App, { us, until }: KeyEvent): boolean {
   const { run = null } = stores.lesson.getState().active ?? {};
   const last = run?.until?.event ?? Infinity;
   return until >= last || us >= (getRunEndUs(session.scenario) ?? Infinity);
 }
 
-/** Jumps to where playback would have paused. In a task, that is where the task is solved. */
+/**
+ * Jumps to the point where playback would have paused. For a lesson task, that is the point where
+ * the task is solved.
+ */
 function skipAhead(app: App, { loaded, at }: ActiveLesson): void {
   const { session, controls } = app;
   const hasTask = loaded.lesson.scenes[at]?.task !== undefined;

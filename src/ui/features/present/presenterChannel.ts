@@ -12,7 +12,7 @@ export interface PresenterNotes {
   /** Unix time at which the presentation started, or null if it has not. */
   readonly startedMs: number | null;
   readonly title: string;
-  /** Scene titles. Empty when a single run is presented. */
+  /** The titles of the lesson's scenes. Empty if a single run is presented instead of a lesson. */
   readonly scenes: readonly string[];
   /** Index of the current scene. Equals the number of scenes at the end of the lesson. */
   readonly at: number;
@@ -43,7 +43,10 @@ export type PresenterRequest =
   | { readonly do: 'act'; readonly act: PresenterFaultActionId }
   | { readonly do: 'look'; readonly look: PresentationPanelId };
 
-/** `gone` means that the audience window was closed or is reloading. */
+/**
+ * A message between the audience window and the presenter's window. `gone` means that the audience
+ * window was closed or is reloading.
+ */
 export type PresenterMessage =
   | { readonly notes: PresenterNotes }
   | { readonly gone: true }

@@ -22,7 +22,7 @@ export interface PresenterFaultAction {
   readonly icon: LucideIcon;
   /** The keyboard shortcut for this action. */
   readonly key: string;
-  /** Returns null if the action has no target. */
+  /** Returns the command to issue, or null if there is nothing to apply the action to. */
   readonly getCommand: (run: RunView) => CommandAction | null;
   /** The i18n key that explains why the action has no target. */
   readonly unavailableKey: string;
@@ -76,7 +76,8 @@ export function getPresenterActionBlockReason(
 ): string | null {
   const { active } = app.stores.lesson.getState();
   if (active !== null && isAwaitingAnswer(active)) return 'present.asked';
-  // At the end of a scene playback is blocked, so the effects of a fault could not be shown.
+  // Playback cannot continue at the end of a lesson scene, so the effects of a fault could not be
+  // shown.
   return (
     getPageAction('toggle').blocked?.(app) ??
     (getCommand(app.session) === null ? unavailableKey : null)

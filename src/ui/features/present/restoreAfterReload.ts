@@ -44,8 +44,8 @@ export function savePresentationOnPageHide({ stores }: App): void {
 }
 
 /**
- * Until the scene opens, the page shows the previous run, which could give away the answer to a
- * question.
+ * Resolves once the lesson scene has opened. Until then the page holds the previous run, which
+ * could give away the answer to a question.
  */
 function waitForSceneOpen({ stores }: App): Promise<void> {
   const isSceneOpen = (): boolean => stores.lesson.getState().active?.phase !== 'opens';

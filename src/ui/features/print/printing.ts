@@ -47,8 +47,8 @@ function createRunFooter({ session, algorithms, runAccess }: App): HTMLElement {
 }
 
 /**
- * Crops each stage to its content, removing the space reserved for panels. Returns a function that
- * undoes the crop.
+ * Crops each cluster drawing to its content, removing the space reserved for panels. Returns a
+ * function that undoes the crop.
  */
 function cropStages(): () => void {
   const all = [...document.querySelectorAll<SVGSVGElement>('.stage-frame > svg')].map((svg) => {

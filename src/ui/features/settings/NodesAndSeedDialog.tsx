@@ -1,4 +1,4 @@
-/** The dialog for the node count and the seed. Both apply at once. */
+/** The dialog for the node count and the random seed. Changes to either apply immediately. */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { NodeCountPicker, SeedField } from './RunSetupPickers';

@@ -1,6 +1,6 @@
 /**
- * One parameter row in Settings: its label, input and validation error, with its description,
- * default, bounds and source on demand. The input is chosen by the parameter's shape, never by its name.
+ * One parameter row in Settings: its label, input, validation error and expandable help. The kind
+ * of input depends on the parameter's type, never on its name.
  */
 import { Info, RotateCcw } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -20,7 +20,7 @@ export interface ParamFieldProps {
   readonly spec: ParamSpec;
   readonly draft: ParamDraft;
   readonly nodes: readonly NodeId[];
-  /** The texts from the algorithm's presentation. */
+  /** The algorithm's translated texts, by key. */
   readonly texts: { readonly [key: string]: string };
   readonly problem: Problem | null;
   readonly onChange: (draft: ParamDraft) => void;

@@ -40,8 +40,8 @@ export function AlgorithmPicker(): ReactNode {
 }
 
 /**
- * Picks the number of candidates, from 1 to 25 or the scenario's own count. Service and workload
- * nodes also count toward the node limit.
+ * Picks the number of electable nodes, from 1 to 25 or the scenario's own count. Service and
+ * workload nodes also count toward the node limit.
  */
 export function NodeCountPicker(): ReactNode {
   const { t } = useTranslation();
@@ -54,7 +54,7 @@ export function NodeCountPicker(): ReactNode {
     Math.min(MAX_PICKER_NODES, MAX_NODES - world.ids.length + count),
     count,
   );
-  // With a coordination service, the number counts its clients and not its replicas.
+  // With a coordination service, the node count refers to the service's clients, not its replicas.
   const usesService = algorithm.presentation.kinds?.[algorithm.candidates]?.place === 'main';
   const words = usesService ? 'title.candidates' : 'title.nodesCount';
   return (

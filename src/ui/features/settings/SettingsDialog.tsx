@@ -1,7 +1,6 @@
 /**
- * The Settings dialog: algorithm parameters, workload, disks, clocks and crash behavior. All
- * changes are applied together, at the playhead if every one allows it, and otherwise by restarting
- * the run.
+ * The Settings dialog: algorithm parameters, workload, disks, clocks and crash behavior. Changes
+ * apply at the playhead if all of them can be made during a run. Otherwise the run restarts.
  */
 import { RotateCcw } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -95,7 +94,10 @@ function SettingsForm({ offered }: { readonly offered: SettingsOptions }): React
   );
 }
 
-/** Returns the label of the first invalid parameter, or the error itself if it belongs to none. */
+/**
+ * Returns the label of the first invalid parameter, or the error message if the error is not about
+ * a parameter.
+ */
 function describeFirstError({ plan, presentation, chosen }: SettingsFormModel): string | null {
   const [first] = [...plan.problems, ...plan.above];
   if (first === undefined) return null;

@@ -55,7 +55,10 @@ interface ParamListProps extends ParamsSectionProps {
   readonly specs: readonly ParamSpec[];
 }
 
-/** Opens by itself when one of its parameters is invalid or differs from the default. */
+/**
+ * The collapsible list of advanced parameters. It expands automatically if one of them is invalid
+ * or differs from its default.
+ */
 function AdvancedParams(props: ParamListProps): ReactNode {
   const { t } = useTranslation();
   const { specs, drafts, problems } = props;
@@ -131,7 +134,7 @@ export function CrashedInboxField({ fields, change }: SectionProps): ReactNode {
   );
 }
 
-/** Chooses whether timers start fresh or at a random point. */
+/** Chooses whether the nodes' timers start from zero or from a random point when the run begins. */
 export function InitialTimersField({ fields, change }: SectionProps): ReactNode {
   const { t } = useTranslation();
   return (

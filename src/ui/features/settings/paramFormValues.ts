@@ -7,11 +7,13 @@ import { parseTypedNumber, parseTypedNumberList } from '../../../scenario/parseT
 
 export type ParamValues = { readonly [name: string]: Json };
 
-/** The form contents for one parameter. Its shape determines which fields are used. */
+/**
+ * The form field contents for one parameter. The parameter's type determines which fields are used.
+ */
 export interface ParamDraft {
   /**
-   * A number, a list of numbers, the low end of a range, or a choice. Empty when individual nodes
-   * are selected.
+   * The main field's text: a number, a list of numbers, the low end of a range, or a choice. Empty
+   * if individual nodes are selected.
    */
   readonly text: string;
   /** The high end of a range. */
@@ -34,7 +36,10 @@ export function isSameParamValue(spec: ParamSpec, one: Json, other: Json): boole
   return JSON.stringify(normalize(one)) === JSON.stringify(normalize(other));
 }
 
-/** A disabled optional number is prefilled with the value that it would take when enabled. */
+/**
+ * Converts a parameter value to form field contents. A disabled optional number is prefilled with
+ * the value that it would have if enabled.
+ */
 export function paramValueToDraft(spec: ParamSpec, value: Json): ParamDraft {
   switch (spec.shape) {
     case 'flag':
@@ -89,7 +94,7 @@ export function paramValuesToDrafts(specs: readonly ParamSpec[], values: ParamVa
   );
 }
 
-/** Null is a valid value. Only absent parameters use the default. */
+/** Returns a parameter's value, or its default if the value is absent. Null counts as a value. */
 function fallback({ name, default: defaults }: ParamSpec, values: ParamValues): Json {
   return Object.hasOwn(values, name) ? null : defaults;
 }
@@ -104,8 +109,8 @@ export function paramDraftsToValues(specs: readonly ParamSpec[], drafts: ParamDr
 }
 
 /**
- * Converts drafts for another variant. Values that the user changed are kept if the new variant has
- * them, and the rest take its defaults.
+ * Converts the parameter form's contents for another variant of the algorithm. Values that the user
+ * changed are kept if the new variant has those parameters, and the rest get its defaults.
  */
 export function migrateDraftsToVariant(
   next: readonly ParamSpec[],

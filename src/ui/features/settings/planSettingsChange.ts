@@ -28,7 +28,7 @@ export interface RequestedSettings {
   readonly variant: string | null;
   /** Null to run the election without a workload. */
   readonly workload: RequestedWorkload | null;
-  /** The remaining settings, or null if they are unchanged. */
+  /** The disk, clock, timer and inbox settings, or null if they are unchanged. */
   readonly setup: RunSetup | null;
 }
 
@@ -52,7 +52,10 @@ export interface SettingsChangePlan {
   readonly above: Problems;
 }
 
-/** For example, `params.heartbeatMs[0]` yields `heartbeatMs`. */
+/**
+ * Extracts the parameter name from an error path. For example, `params.heartbeatMs[0]` yields
+ * `heartbeatMs`.
+ */
 function getParamNameFromPath(path: string, under: 'params' | 'workload'): string {
   const [, where, name = ''] = /^(\w+)\.([A-Za-z0-9_]+)/.exec(path) ?? [];
   return where === under ? name : '';

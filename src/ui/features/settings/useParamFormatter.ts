@@ -22,7 +22,7 @@ type Texts = { readonly [key: string]: string };
 
 const HOUR_MS = 3_600_000;
 
-/** For example, `chang-roberts` becomes "Chang-Roberts". */
+/** Converts an ID to title case. For example, `chang-roberts` becomes "Chang-Roberts". */
 function toTitleCase(id: string): string {
   const formatter = id.split('-').map((word) => word.slice(0, 1).toUpperCase() + word.slice(1));
   return formatter.join('-');

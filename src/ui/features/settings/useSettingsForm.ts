@@ -35,7 +35,8 @@ export interface SettingsOptions {
 
 async function loadSettingsOptions(id: string): Promise<SettingsOptions | null> {
   const [whole, found] = await Promise.all([
-    // The session holds only one variant of the algorithm, but the form offers all of them.
+    // Load the full algorithm, because the form offers all its variants and the session holds only
+    // one.
     loadAlgorithm(id),
     Promise.all(
       workloadRegistry.map(async ({ name, load }) => ({ name, of: (await load()).workload })),

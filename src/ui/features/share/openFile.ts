@@ -18,7 +18,7 @@ export async function openScenarioOrLessonFile(app: App, file: File): Promise<vo
     }
     ({ problems } = text);
   } catch (error) {
-    // For example, the path is a folder or the file was deleted.
+    // Reading can fail if, for example, the path is a folder or the file was deleted.
     const problem = error instanceof Error ? error.message : String(error);
     problems = [{ path: '', problem, hint: '' }];
   }

@@ -12,7 +12,10 @@ import { TIMELINE_KEYS } from '../timeline/timelineKeys';
 
 const GROUPS: readonly ShortcutGroup[] = ['time', 'nodes', 'network', 'timeline', 'page'];
 
-/** Pointer gestures. Each has two texts: how to perform it and what it does. */
+/**
+ * The pointer gestures listed in the Shortcuts dialog. Each has one text for how to perform it and
+ * one for what it does.
+ */
 const GESTURES = [
   'select',
   'drag',

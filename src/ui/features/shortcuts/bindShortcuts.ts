@@ -7,8 +7,8 @@ import { comparisonStore } from '../../state/context/comparisonStore';
 import { createKeyBindingMap, shouldIgnoreShortcut } from '../../lib/keyboardShortcuts';
 
 /**
- * Reenables shortcuts after a choice in a `<select>`. A mouse choice blurs it. A keyboard choice
- * keeps focus, but only Up and Down still control the list.
+ * Makes keyboard shortcuts work again after the user picks an option in a `<select>`. After a mouse
+ * pick, the select loses focus. After a keyboard pick, it keeps focus but handles only Up and Down.
  */
 function releaseSelectsAfterChange(): void {
   document.addEventListener('change', ({ target }) => {
@@ -19,8 +19,8 @@ function releaseSelectsAfterChange(): void {
   document.addEventListener('focusout', ({ target }) => {
     if (target instanceof HTMLSelectElement) delete target.dataset['chosen'];
   });
-  // Runs after the global shortcuts, and stops unbound letters from changing the selection by
-  // type-ahead.
+  // This listener runs after the global shortcuts, and stops other letter keys from changing the
+  // `<select>` by type-ahead.
   window.addEventListener('keydown', (event) => {
     const { target, key, ctrlKey, metaKey } = event;
     const chosen = target instanceof HTMLSelectElement && target.dataset['chosen'] !== undefined;
@@ -31,7 +31,8 @@ function releaseSelectsAfterChange(): void {
 /** Returns a function that unbinds the shortcuts. */
 export function bindShortcuts(app: App): () => void {
   const shouldIgnore = (event: KeyboardEvent): boolean => {
-    // The user may start typing before a dialog has finished loading.
+    // Ignore shortcuts once a dialog is requested, because the user may start typing before it has
+    // loaded.
     if (pageStore.getState().dialog !== null) return true;
     const { target } = event;
     return shouldIgnoreShortcut({

@@ -1,4 +1,4 @@
-/** The Full legend dialog: every mark of the cluster view and the leader bar. */
+/** The Full legend dialog, which explains every symbol in the cluster view and the leader bar. */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';

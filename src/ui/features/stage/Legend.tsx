@@ -1,5 +1,5 @@
 /**
- * The legend below the cluster view: the workload's metrics, up to five marks, and a button that
+ * The legend below the cluster view: the workload's metrics, up to five symbols, and a button that
  * opens the full legend. Its height is fixed, so the cluster view never moves.
  */
 import { CircleQuestionMark } from 'lucide-react';
@@ -40,7 +40,10 @@ interface MeasuredSpace extends LegendSpace {
   readonly fontPx: number;
 }
 
-/** Returns the space for entries, which does not depend on the entries themselves. */
+/**
+ * Measures the space available for legend entries. The result does not depend on the entries
+ * themselves.
+ */
 function useLegendSpace(list: RefObject<HTMLUListElement | null>): MeasuredSpace {
   const [space, setSpace] = useState<MeasuredSpace>({ width: 0, lines: 0, gap: 0, fontPx: 0 });
   useLayoutEffect(() => {

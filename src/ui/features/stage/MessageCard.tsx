@@ -22,7 +22,10 @@ function formatFieldValue(value: unknown, none: string): string {
   return typeof value === 'object' ? JSON.stringify(value) : String(value);
 }
 
-/** The anchor for a message that has no mark: halfway between its sender and receiver. */
+/**
+ * Returns the point halfway between a message's sender and receiver, which anchors the card of a
+ * message that is not drawn.
+ */
 function getMidpoint(scene: StageScene, from: NodeId, to: NodeId): Point {
   const [a, b] = [from, to].map((id) => scene.nodes.find((node) => node.id === id));
   return a === undefined || b === undefined
@@ -31,8 +34,8 @@ function getMidpoint(scene: StageScene, from: NodeId, to: NodeId): Point {
 }
 
 /**
- * True once a frame has been painted with the selection. Until then, a hidden message has no mark
- * to anchor the card to.
+ * True once a frame has been painted since the message was selected. Until then, a normally hidden
+ * message has no position to anchor the card to.
  */
 function useHasPainted(): boolean {
   const { frames } = useApp();
@@ -52,7 +55,7 @@ export interface MessageCardProps {
   readonly run: RunView;
   readonly sent: number;
   readonly scene: () => StageScene | null;
-  /** Available width: the stage minus any open panel. */
+  /** The width available for the card: the cluster view's width minus any open panel. */
   readonly width: number;
 }
 

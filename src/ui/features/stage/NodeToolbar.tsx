@@ -18,7 +18,7 @@ import { QUICK_ACTIONS } from '../../state/player/quickNodeActions';
 export interface NodeToolbarProps {
   readonly node: NodeId;
   readonly scene: () => StageScene | null;
-  /** Available width: the stage minus any open panel. */
+  /** The width available for the toolbar: the cluster view's width minus any open panel. */
   readonly width: number;
   /** Focuses the first button. Set when the toolbar was opened by keyboard. */
   readonly focus: boolean;
@@ -29,19 +29,19 @@ export interface NodeToolbarProps {
 }
 
 /**
- * Toolbar layouts, from most to least informative. `handicap` is a penalty added to the cost of
- * placing that layout.
+ * The possible toolbar layouts, from most to least informative. `handicap` makes a layout less
+ * likely to be chosen, by adding to its placement cost.
  */
 const LAYOUTS = [
   { name: 'is-column', handicap: 0 },
   { name: 'is-row', handicap: 60 },
   { name: 'is-icons', handicap: 160 },
 ] as const;
-/** On a narrow stage the toolbar may extend this far over the legend below. */
+/** In a narrow cluster view, the toolbar may overlap the legend below by this many px. */
 const BELOW_PX = 48;
 const NARROW_PX = 560;
 
-/** Chooses the layout and position that cover the least of the scene. */
+/** Chooses the toolbar layout and position that cover the least of the cluster drawing. */
 function positionToolbar(bar: HTMLElement, scene: StageScene, id: NodeId, width: number): void {
   if (!scene.nodes.some((one) => one.id === id)) return;
   const anchor = createNodePopoverAnchor(scene, id);
@@ -67,7 +67,7 @@ function positionToolbar(bar: HTMLElement, scene: StageScene, id: NodeId, width:
   bar.style.visibility = 'visible';
 }
 
-/** Closes the toolbar when the partition groups change, because the nodes then move. */
+/** Closes the toolbar when the network partition changes, because the nodes then move. */
 function useCloseOnRegroup(groups: readonly (readonly NodeId[])[], onClose: () => void): void {
   const now = groups.map((ids) => ids.join(' ')).join('|');
   const opened = useRef(now);

@@ -55,7 +55,7 @@ function useRovingTabIndex({ renderer, sceneStore }: StageHandles, selected: Nod
     if (first !== undefined) set(first);
     const onFocus = (event: FocusEvent): void => {
       const id = findNodeIdOfEventTarget(event.target);
-      // In a comparison, another stage may have a node with the same ID.
+      // Ignore a node element from another cluster in a comparison, which may have the same ID.
       if (id === null || renderer.current?.nodeElement(id) !== findNodeElement(event.target))
         return;
       set(id);
@@ -72,8 +72,8 @@ interface PartitionToolHintProps {
 }
 
 /**
- * Previews the Partition tool: a hint, the selected group of nodes, or the links that the stroke
- * crosses.
+ * Shows what the Partition tool will do: a usage hint, the selected nodes, or the links crossed by
+ * the line being drawn.
  */
 function PartitionToolHint({ stroke, gathered }: PartitionToolHintProps): ReactNode {
   const { t } = useTranslation();

@@ -1,4 +1,4 @@
-/** Connects the legend below the stage to the current scene. */
+/** Supplies the legend with the symbols that are currently drawn in the cluster view. */
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useApp } from '../../state/context/appContext';
@@ -6,14 +6,15 @@ import { SectionBoundary } from '../../components/ErrorBoundary';
 import { Legend } from './Legend';
 import type { StageHandles } from './useStage';
 
-/** Rerenders a few times per second at most. */
+/** The legend for the current cluster drawing. It rerenders at most a few times per second. */
 export function StageLegend({
   sceneStore,
   words,
 }: Pick<StageHandles, 'sceneStore' | 'words'>): ReactNode {
   const { session, stores } = useApp();
   useStore(stores.player, (state) => state.opened);
-  // Ignore a scene left over from the previous algorithm, whose marks have no labels in this one.
+  // Ignore a drawing left over from the previous algorithm, because the current algorithm has no
+  // labels for its symbols.
   const scene = useStore(sceneStore, (now) =>
     now.algorithm === session.algorithm ? now.scene : null,
   );

@@ -1,4 +1,7 @@
-/** Passes the marks of the cluster view whose legend button was pressed to the Full legend dialog. */
+/**
+ * Holds the rows that the Full legend dialog shows. They come from the cluster view whose legend
+ * button was pressed.
+ */
 import { createStore } from 'zustand/vanilla';
 import type { LegendIconProps } from '../../../render/LegendIcon';
 import { pageStore } from '../../state/stores/pageStore';

@@ -1,6 +1,4 @@
-/**
- * Tests that in common states the full legend explains every mark that has no label.
- */
+/** Tests that the full legend explains every unlabeled symbol drawn in common cluster states. */
 import { describe, expect, it } from 'vitest';
 import { buildLegend } from '../../../scene/buildLegend';
 import { buildStageScene } from '../../../scene/buildScene';
@@ -34,7 +32,7 @@ function getEntryLabel(key: LegendKey, scene: StageScene, algorithm: Algorithm):
   );
 }
 
-/** Returns the legend key of every mark in the scene. */
+/** Returns the legend key of every symbol in the cluster drawing. */
 function getDrawnMarks(scene: StageScene): Set<string> {
   const marks = new Set<string>();
   for (const node of scene.nodes) {
@@ -58,7 +56,7 @@ function getDrawnMarks(scene: StageScene): Set<string> {
     if (label?.cells) marks.add('cells');
   }
   for (const { form, shape, word } of scene.messages) {
-    // A pill that shows its message name needs no legend entry.
+    // A message that is drawn with its name needs no legend entry.
     if (form !== 'pill' || word !== '') marks.add(form === 'tick' ? 'tick' : shape);
   }
   for (const { kind } of scene.breaks) marks.add(kind === 'loss' ? 'lost' : 'broken');

@@ -1,6 +1,6 @@
 /**
- * Chooses the legend's entries. When paused they match the scene exactly. During playback an entry
- * stays after its mark disappears, because a legend that keeps changing cannot be read.
+ * Chooses the legend's entries. While paused, they match the drawing exactly. During playback, an
+ * entry stays after its symbol disappears, because a legend that keeps changing cannot be read.
  */
 import { useState } from 'react';
 import { useStore } from 'zustand';
@@ -8,19 +8,28 @@ import type { LegendContent, LegendEntry } from '../../../scene/buildLegend';
 import { LEGEND_ORDER, MAX_LEGEND_ENTRIES, getMainLegendEntries } from '../../../scene/buildLegend';
 import { useApp } from '../../state/context/appContext';
 
-/** After its mark has been gone this long (wall clock), an entry yields to any new entry. */
+/**
+ * A legend entry can be replaced by any new entry once its symbol has not been drawn for this much
+ * wall-clock time.
+ */
 const STALE_MS = 10_000;
 
 interface TrackedLegendEntry extends LegendEntry {
-  /** Wall-clock time at which the mark was last visible. */
+  /** The wall-clock time at which this legend entry's symbol was last drawn. */
   readonly seenMs: number;
-  /** Wall-clock time at which the entry last matched the scene's text for its mark. */
+  /**
+   * The wall-clock time at which this legend entry's text last matched what its symbol meant in the
+   * drawing.
+   */
   readonly matchedMs: number;
 }
 
 const getRank = ({ key }: LegendEntry): number => LEGEND_ORDER.indexOf(key);
 
-/** One mark can stand for several message types in turn. Its text changes only once it is stale. */
+/**
+ * Updates a legend entry. One symbol can represent different message types over time, so the
+ * entry's text changes only after it has been outdated for a while.
+ */
 function refreshEntry(
   entry: TrackedLegendEntry,
   of: LegendContent,
@@ -35,8 +44,8 @@ function refreshEntry(
 }
 
 /**
- * Updates the entries during playback. An entry leaves only to make room, either for a more
- * important one or because it is stale. The order is always `LEGEND_ORDER`.
+ * Updates the legend entries during playback, sorted by `LEGEND_ORDER`. An entry is removed only to
+ * make room, and only if it is outdated or less important than the new entry.
  */
 export function mergeLegendEntries(
   previous: readonly TrackedLegendEntry[],
@@ -67,7 +76,8 @@ export function useLegendEntries(of: LegendContent): readonly LegendEntry[] {
     entries: [],
   });
   if (!playing) {
-    // Playback resumes from the paused scene, not from the entries of before the pause.
+    // Forget the remembered legend entries while paused, so that playback resumes with those of the
+    // paused drawing.
     if (previous.for !== null) setPrevious({ opened: -1, for: null, entries: [] });
     return getMainLegendEntries(of);
   }

@@ -1,6 +1,6 @@
 /**
- * Tests that node descriptions built from the world match the ones built from the scene, throughout
- * an eventful run.
+ * Tests that node descriptions built from the simulation state match those built from the drawing,
+ * throughout a run with many events.
  */
 import { describe, expect, it } from 'vitest';
 import type { TFunction } from 'i18next';

@@ -22,7 +22,7 @@ import type { TouchPair } from '../../state/actions/zoomGestures';
  */
 export const DRAG_THRESHOLD_PX = 6;
 export const TOUCH_DRAG_THRESHOLD_PX = 10;
-/** Minimum distance between consecutive points of a stroke. */
+/** The minimum distance between consecutive points of the line drawn with the Partition tool. */
 const STROKE_STEP_PX = 4;
 
 /** The topmost clickable item at a point. */
@@ -46,9 +46,11 @@ export interface StageGestureHandlers {
   readonly pans: () => boolean;
   readonly pan: (dx: number, dy: number) => void;
   readonly pinch: (from: TouchPair, to: TouchPair) => void;
-  /** Reports the partition stroke so far, or null when it ends. */
+  /**
+   * Reports the points of the line being drawn with the Partition tool, or null when drawing ends.
+   */
   readonly stroke: (points: readonly Point[] | null) => void;
-  /** Applies a completed partition stroke. */
+  /** Cuts the network links that the finished line crosses. */
   readonly cut: (points: readonly Point[]) => void;
 }
 
@@ -78,8 +80,8 @@ type State =
   | { readonly at: 'spent' };
 
 /**
- * The fraction of the free space around a crowded node that counts as a touch on the node. The rest
- * is left for messages.
+ * When nodes are close together, a touch within this fraction of the free space around a node hits
+ * the node. The remaining space is left for messages.
  */
 const TOUCH_REACH_FRACTION = 0.75;
 
@@ -93,8 +95,8 @@ function findTouchedNode(scene: StageScene, point: Point): NodeId | null {
 }
 
 /**
- * Hit priority is node disc, message, the area around a node, then link. For touch, a nearby node
- * takes priority over messages.
+ * Returns the item at a point, checking nodes first, then messages, the area around nodes, and
+ * links. For touch input, a nearby node takes priority over messages.
  */
 export function hitTestStage(
   scene: StageScene | null,

@@ -1,6 +1,6 @@
 /**
- * The app's response to each stage gesture: selecting, opening toolbars, cards and menus, moving
- * nodes and partitioning the network.
+ * Handles gestures in the cluster view: selecting items, opening toolbars and menus, moving nodes
+ * and partitioning the network.
  */
 import type { NodeId } from '../../../engine/protocol';
 import {
@@ -41,7 +41,7 @@ export interface StageGestureContext {
   readonly stroke: (points: readonly Point[] | null) => void;
 }
 
-/** Cuts the links that the stroke crosses and turns the Partition tool off. */
+/** Cuts the network links that the drawn line crosses, and turns the Partition tool off. */
 function finishStroke(
   { session, controls, stores }: App,
   scene: StageScene | null,

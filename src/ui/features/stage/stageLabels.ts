@@ -1,6 +1,6 @@
 /**
- * Text for the stage: node descriptions for screen readers, and the algorithm's own labels. Lookups
- * are cached, because the frame loop requests them 60 times per second.
+ * Text for the cluster view: node descriptions for screen readers, and the algorithm's labels.
+ * Lookups are cached, because they happen on every frame.
  */
 import type { TFunction } from 'i18next';
 import type { Algorithm } from '../../../engine/protocol';
@@ -28,7 +28,10 @@ export function createAlgorithmTranslator(
   };
 }
 
-/** The data needed to describe a node, taken from either the world or a scene's node mark. */
+/**
+ * The data needed to describe a node. It can come from the simulation state or from the node's
+ * drawing data.
+ */
 export type NodeSummary = Pick<
   NodeDrawingData,
   | 'id'
@@ -43,7 +46,10 @@ export type NodeSummary = Pick<
   | 'writing'
   | 'diskStuck'
 > & {
-  /** Either formatted text, or a label key and a value. */
+  /**
+   * The node's badge, such as its term: formatted text, or a label key and a value. Null if the
+   * node has no badge.
+   */
   readonly badge: string | { readonly word: string; readonly value: string | number } | null;
   /**
    * Votes received and needed during an election. `word` names what is counted if it is not votes.
@@ -58,7 +64,10 @@ export function nodeMarkToSummary(node: NodeDrawingData): NodeSummary {
   return { ...node, votes };
 }
 
-/** Describes a node's role and belief in one line. A crashed node is only described as crashed. */
+/**
+ * Describes in one line a node's role and who it believes is the leader. A crashed node is only
+ * described as crashed.
+ */
 export function describeNode(
   t: TFunction,
   words: SceneViewOptions['words'],

@@ -154,7 +154,8 @@ export function addStageListeners(app: App, svg: SVGSVGElement, stage: StageHand
     },
     { signal, passive: false },
   );
-  // Escape cancels a stroke or drag. Use the capture phase to run before other Escape handlers.
+  // Escape cancels a drag or a line being drawn. Use the capture phase to run before other Escape
+  // handlers.
   window.addEventListener(
     'keydown',
     (event) => {

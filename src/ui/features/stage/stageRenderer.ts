@@ -15,8 +15,8 @@ import type { RunView } from '../../../session/types';
 export const NODE_MOVE_ANIMATION_MS = 400;
 
 /**
- * The scene's view settings without the node movement animation (`glide`), which the renderer
- * manages itself.
+ * The cluster view's drawing options, except `glide` (the node movement animation), which the
+ * renderer manages itself.
  */
 export type StageRendererOptions = Omit<SceneViewOptions, 'glide'>;
 
@@ -27,8 +27,8 @@ function easeInOutCubic(fraction: number): number {
 }
 
 /**
- * Identifies the current partition groups. When the key changes, the nodes animate to their new
- * positions.
+ * Returns a key that identifies how the network is partitioned. When the key changes, the nodes
+ * animate to new positions.
  */
 function groupsKey(run: RunView): string {
   return run.world.groups.map((ids) => ids.join(' ')).join('|');
@@ -37,7 +37,7 @@ function groupsKey(run: RunView): string {
 export class StageRenderer {
   private readonly painter: SceneSvgPainter;
   private readonly memory = createSceneCache();
-  /** The last painted scene, or null before the first frame. */
+  /** The most recently painted drawing of the cluster, or null before the first frame. */
   scene: StageScene | null = null;
   private plan: NodeLayout | null = null;
   private groups = '';
@@ -67,7 +67,7 @@ export class StageRenderer {
   }
 
   /**
-   * Starts animating the nodes to new positions if the partition groups have changed, and returns
+   * Starts animating the nodes to new positions if the network partition has changed, and returns
    * the animation's progress.
    */
   private glideAt(run: RunView, view: SceneViewOptions, wallMs: number): SceneViewOptions['glide'] {

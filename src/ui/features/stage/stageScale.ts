@@ -1,6 +1,6 @@
 /**
- * The stage's scale, in CSS px per scene unit. It is normally 1, and larger in presentation mode or
- * with an enlarged browser font. The whole scene is scaled at once, so all proportions are kept.
+ * Computes the cluster view's scale, in CSS px per drawing unit. The scale is normally 1, and
+ * larger in presentation mode or with an enlarged browser font.
  */
 import { pageStore } from '../../state/stores/pageStore';
 import { getTextScale } from '../../lib/pageWidth';
@@ -9,8 +9,8 @@ import { getTextScale } from '../../lib/pageWidth';
 export const PRESENTATION_SCALE = 22 / 14;
 
 /**
- * Above this screen size the content scales up, because more pixels do not make it more readable
- * from the back row.
+ * On screens larger than this, presentation mode scales up its content, so that it stays readable
+ * from the back of a room.
  */
 const REFERENCE_SCREEN_PX = [1600, 900] as const;
 
@@ -26,8 +26,8 @@ export function getPresentationScreenScale(): number {
 }
 
 /**
- * A stage narrower than this, as beside a lesson, uses smaller text so that the nodes keep their
- * size, down to `MIN_NARROW_SCALE`.
+ * Below this width, the cluster view shrinks its text (down to `MIN_NARROW_SCALE`) so that the
+ * nodes can keep their size.
  */
 const NARROW_PX = 760;
 const MIN_NARROW_SCALE = 0.75;
@@ -39,8 +39,8 @@ function getPresentationScale(widthPx: number): number {
 }
 
 /**
- * Returns CSS px per scene unit. A larger browser font magnifies the stage, but a smaller one never
- * shrinks it.
+ * Returns the cluster view's scale, in CSS px per drawing unit. A larger browser font increases the
+ * scale, but a smaller font never reduces it.
  */
 export function getStageScale(widthPx: number): number {
   return Math.max(pageStore.getState().present ? getPresentationScale(widthPx) : 1, getTextScale());

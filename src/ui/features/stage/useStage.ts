@@ -1,6 +1,6 @@
 /**
- * Connects the stage to its size, the stores, the frame loop and user input. Animation bypasses
- * React, which receives the scene a few times per second at most.
+ * Connects the cluster view to its size, the stores, the frame loop and user input. Animation
+ * bypasses React, which is updated at most a few times per second.
  */
 import type { RefObject } from 'react';
 import { useEffect, useMemo, useRef, useState } from 'react';
@@ -24,31 +24,34 @@ import { getStageScale } from './stageScale';
 import { createAlgorithmTranslator, describeNode, nodeMarkToSummary } from './stageLabels';
 import { panNodeIntoView, clampZoomToStage } from '../../state/actions/zoomGestures';
 
-/** Minimum wall-clock time between scene updates to React. */
+/** The minimum wall-clock time between updates of React with the latest drawing. */
 const PUBLISH_INTERVAL_MS = 250;
 /**
- * A shorter interval while a partition stroke is drawn, so that its link count keeps up with the
- * pointer.
+ * A shorter update interval for while the user draws with the Partition tool, so that the count of
+ * crossed links keeps up with the pointer.
  */
 const STROKE_PUBLISH_INTERVAL_MS = 60;
 
-/** React's throttled snapshot of the stage. The scene can be up to 250 ms old. */
+/** A snapshot of the cluster drawing for React components. It can be up to 250 ms old. */
 export interface StageSnapshotState {
   readonly scene: StageScene | null;
-  /** The algorithm that produced `scene`. Briefly stale after the algorithm changes. */
+  /**
+   * The algorithm that the drawing in `scene` belongs to. It is briefly out of date after the user
+   * switches algorithms.
+   */
   readonly algorithm: Algorithm | null;
   readonly width: number;
-  /** CSS px per scene unit. */
+  /** The scale of the cluster view, in CSS px per drawing unit. */
   readonly unit: number;
 }
 
 export interface StageHandles {
   /**
-   * The store with the stage's latest scene. Read it with narrow selectors in small components, so
-   * that playback rerenders as little as possible.
+   * The store with the latest cluster drawing. Read it with narrow selectors in small components,
+   * so that playback rerenders as little as possible.
    */
   readonly sceneStore: StoreApi<StageSnapshotState>;
-  /** Returns the last painted scene. */
+  /** Returns the most recently painted drawing of the cluster. */
   readonly scene: () => StageScene | null;
   readonly toolbar: OpenNodeToolbarState | null;
   readonly openToolbar: (open: OpenNodeToolbarState | null) => void;
@@ -63,7 +66,7 @@ export interface StageHandles {
 
 /** State that changes between frames without going through React or a store. */
 interface MutableStageState {
-  /** The stage size in scene units. `unit` is CSS px per scene unit. */
+  /** The width of the cluster view, in drawing units rather than CSS px. */
   width: number;
   height: number;
   unit: number;
@@ -121,7 +124,10 @@ function startPainting(
   };
   const size = new ResizeObserver(measure);
   size.observe(svg);
-  /** Returns true if the update was postponed and needs another frame. */
+  /**
+   * Passes the latest drawing to React, throttled. Returns true if the update was postponed and
+   * needs another frame.
+   */
   const publishThrottled = (scene: StageScene, wallMs: number): boolean => {
     const rest = scene.stroke === null ? PUBLISH_INTERVAL_MS : STROKE_PUBLISH_INTERVAL_MS;
     if (wallMs - mutable.publishedMs < rest) return true;

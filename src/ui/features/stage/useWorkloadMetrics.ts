@@ -21,7 +21,8 @@ interface CachedMetrics {
 }
 
 /**
- * Updates whenever the legend renders. During playback, updates are throttled to the time budget.
+ * Returns the workload's metrics at the playhead. During playback, they are recomputed only as
+ * often as `TIME_BUDGET_FRACTION` allows.
  */
 export function useWorkloadMetrics(
   words: SceneViewOptions['words'],

@@ -33,7 +33,7 @@ const MIN_WIDTH_FOR_BOTH_PX = 640;
  * When the timeline takes more than this fraction of the height, its filter dialog opens downward.
  */
 const TALL_FRACTION = 0.6;
-/** The stage is hidden if it would be shorter than this. */
+/** The cluster view is hidden if the timeline leaves it less than this height. */
 const MIN_STAGE_HEIGHT_PX = 130;
 
 export function Timeline(): ReactNode {

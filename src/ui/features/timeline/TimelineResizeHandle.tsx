@@ -37,7 +37,8 @@ export function getMaxTimelineHeight(region: HTMLElement | null): number {
 }
 
 export function getDefaultTimelineHeight(maxHeight: number, zoom: number, lanes: number): number {
-  // A zoomed timeline takes a larger share by default, so that as many lanes fit.
+  // If CSS zoom enlarges the timeline, increase its default height too, so that the same number of
+  // lanes fits.
   const usual = Math.max(220, maxHeight * DEFAULT_HEIGHT_FRACTION * zoom);
   const named = HEIGHT_WITHOUT_LANES_PX + lanes * NAMED_LANE_HEIGHT_PX;
   return named <= maxHeight * MAX_DEFAULT_HEIGHT_FRACTION ? Math.max(usual, named) : usual;

@@ -25,8 +25,8 @@ export function selectTimelineMessage(app: App, sent: number): void {
 }
 
 /**
- * Clears one thing per call: the event, then the message, then the cursor. Returns false if nothing
- * was selected.
+ * Clears one selection per call: first the event, then the message, then the keyboard cursor.
+ * Returns false if nothing was selected.
  */
 export function clearTimelineSelection(app: App): boolean {
   const { event, cursor, following } = app.stores.timeline.getState();

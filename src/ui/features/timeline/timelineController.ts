@@ -36,7 +36,10 @@ import { clearTimelineSelection } from '../../state/stores/timelineStore';
 
 /** Maximum number of events indexed per frame, which takes a few ms on a slow machine. */
 const EVENTS_PER_FRAME = 8000;
-/** Maximum number of messages whose kind is resolved by replay per frame. */
+/**
+ * The maximum number of messages whose kind is looked up per frame. Each lookup replays part of the
+ * run.
+ */
 const RESOLVE_PER_FRAME = 96;
 /** Minimum wall-clock time between updates of the visible range in the store. */
 const PUBLISH_INTERVAL_MS = 250;
@@ -68,7 +71,10 @@ export class TimelineController {
   /** Device pixels per canvas CSS pixel. */
   private scale = 1;
   private playheadFraction = PLAYHEAD_ANCHOR_FRACTION;
-  /** Panning during playback turns auto-scrolling off until the next preset or Play. */
+  /**
+   * Whether the timeline scrolls with the playhead. Panning during playback turns this off until
+   * the user picks a zoom preset or presses Play.
+   */
   private followsPlayhead = true;
   private wasPlaying = false;
   private lastUs = -1;
@@ -316,7 +322,8 @@ export class TimelineController {
         MAX_PLAYHEAD_FRACTION,
         getFractionOfTimeWindow(this.window, us),
       );
-      // Show the election even if the playhead is long past it.
+      // Record the playhead time as already handled, so that the timeline stays on the election
+      // even if the playhead is long past it.
       this.lastUs = us;
     }
     this.wantsPreset = false;
@@ -328,7 +335,10 @@ export class TimelineController {
     this.lastUs = us;
   }
 
-  /** With the Election preset, seeking into another election fits that election. */
+  /**
+   * Scrolls the playhead into view. With the Election zoom preset, seeking into another election
+   * zooms to fit that election.
+   */
   private revealPlayhead(us: number, runSpanUs: number): void {
     const scrolled = scrollTimeIntoView(this.window, us);
     if (scrolled === this.window) return;
@@ -357,7 +367,8 @@ export class TimelineController {
     if (share < 0) this.window = scrollTimeIntoView(this.window, us);
     if (share <= PLAYHEAD_ANCHOR_FRACTION) return;
     if (this.stores.timeline.getState().preset === 'election') {
-      // A window that fits a short election would race past, so it widens before it scrolls.
+      // Widen the visible time range before scrolling, because a range that fits a short election
+      // would scroll too fast to read.
       const { fromUs, spanUs } = this.window;
       const widerUs = Math.min(
         getFlightSpanUs(this.app.session),

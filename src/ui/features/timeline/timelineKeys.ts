@@ -38,8 +38,7 @@ export const TIMELINE_KEYS = [
 const ZOOM_FACTOR = 1.6;
 
 /**
- * Before the first key press, the cursor is the event on the first lane that is nearest to the
- * playhead.
+ * Returns the keyboard cursor. It starts at the first lane's event that is nearest to the playhead.
  */
 function getCursor(app: App, driver: TimelineController): TimelineLaneEvent | null {
   const { cursor } = app.stores.timeline.getState();

@@ -11,8 +11,8 @@ export interface FakeNode {
 }
 
 /**
- * Creates a world of candidates n1 to nN. `cut` lists the directed links that are down, such as
- * `n1>n2`.
+ * Creates a fake cluster state with electable nodes n1 to nN. `cut` lists the directed links that
+ * are down, such as `n1>n2`.
  */
 export function createFakeWorld(
   nodes: readonly FakeNode[],
@@ -49,7 +49,7 @@ export function createFakeWorld(
   } as unknown as WorldView;
 }
 
-/** Creates a run whose playhead and frontier are both at the world's current time. */
+/** Creates a fake run that has been simulated and played up to the time of `world`. */
 export function createFakeRun(world: WorldView, overrides: Partial<RunView> = {}): RunView {
   const playhead = { event: 100, us: world.us };
   return {

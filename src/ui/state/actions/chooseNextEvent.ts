@@ -40,8 +40,9 @@ function isLastEventChosen(session: Session, pending: PendingEvent): boolean {
 const MAX_PRECEDING_EVENTS = 20_000;
 
 /**
- * Runs through the chosen event. Events that are due earlier and not on hold run first. Returns how
- * many did, or null if one of them canceled the chosen event.
+ * Advances the run to just after the chosen event. Returns the number of other events that ran
+ * first because they were due earlier and not on hold, or null if one of them canceled the chosen
+ * event.
  */
 export function runToChosenEvent(session: Session, pending: PendingEvent): number | null {
   const untilUs: Micros = Math.max(session.playhead.us, pending.dueUs);

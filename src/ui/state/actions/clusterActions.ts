@@ -54,7 +54,7 @@ export const CLUSTER_ACTIONS: readonly AnyMenuAction[] = [
 
 const TOOLBAR_ACTION_IDS: ReadonlySet<string> = new Set(QUICK_NODE_ACTIONS.map(({ id }) => id));
 
-/** Only quick actions have an icon. Returns null for all others. */
+/** Returns the icon of a one-click action, or null for any other action. */
 export function getActionIcon({ id }: AnyMenuAction): LucideIcon | null {
   return QUICK_ACTIONS.find((one) => one.id === id)?.icon ?? null;
 }

@@ -36,7 +36,10 @@ export type ViewCommand =
   | { readonly do: 'move'; readonly node: NodeId }
   | { readonly do: 'putBack'; readonly node: NodeId | null };
 
-/** Amounts typed in the command palette (`20 %`, `35 ms`), offered in addition to the defaults. */
+/**
+ * The percentage or duration typed in the command palette, such as `20 %` or `35 ms`. Actions offer
+ * it in addition to their default values.
+ */
 export interface PaletteQueryAmounts {
   readonly percent: number | null;
   readonly ms: number | null;
@@ -54,7 +57,9 @@ export interface MenuAction<K extends ActionTarget['of']> {
   readonly id: string;
   readonly of: K;
   readonly labelKey: string;
-  /** The page actions whose shortcuts, pressed in sequence, perform this action. */
+  /**
+   * The page actions whose keyboard shortcuts perform this action when pressed one after another.
+   */
   readonly byKeys?: readonly PageActionId[];
   /** Returns the choices that currently apply. An action without choices is hidden. */
   choices(
@@ -74,8 +79,8 @@ export function createSingleMenuChoice(deed: CommandAction): readonly MenuAction
 }
 
 /**
- * Puts the typed amount before the defaults, without duplicates. Ignores an amount that is out of
- * range.
+ * Puts the number typed in the command palette before the default values, without duplicates.
+ * Ignores a number that is out of range.
  */
 export function mergeQueryAmountWithDefaults(
   defaults: readonly number[],

@@ -13,8 +13,8 @@ export function findInFlightMessage(run: RunView, sent: number): InFlightMessage
 }
 
 /**
- * Builds the selector that identifies a message in a command. It includes the message type, so that
- * the command is skipped if a different message gets the same name.
+ * Builds the selector that identifies a message in a command. The selector includes the message
+ * type, so the command is skipped if the same ID later belongs to a message of another type.
  */
 function identifyMessage(run: RunView, { name: message, sent }: InFlightMessage): MessageSelector {
   return { message, type: run.trace.sent(sent).type };

@@ -99,8 +99,9 @@ function createBlockAction<K extends 'link' | 'network'>(of: K): MenuAction<K> {
 }
 
 /**
- * Creates the action that unblocks a message type. A block can only be removed as a whole, so a
- * link's menu lists every block that affects the link, even if it also covers other links.
+ * Creates the action that unblocks a message type. A link's menu lists every block that affects the
+ * link, including blocks that also cover other links, because a block can only be removed as a
+ * whole.
  */
 function createUnblockAction<K extends 'link' | 'network'>(of: K): MenuAction<K> {
   return {

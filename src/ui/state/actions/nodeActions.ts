@@ -49,7 +49,8 @@ const pauseThen: MenuAction<'node'> = {
 };
 
 /**
- * Offered only if the algorithm uses connections. Otherwise a power loss is the same as a crash.
+ * The Power loss action is offered only if the algorithm uses connections, because it is otherwise
+ * the same as a crash.
  */
 const powerLoss: MenuAction<'node'> = {
   id: 'power',
@@ -117,7 +118,10 @@ function getClockDriftChoices(
     });
 }
 
-/** If the algorithm never reads the wall clock, the labels say that a jump has no effect. */
+/**
+ * Returns the menu choices that make a node's clock jump. If the algorithm never reads the wall
+ * clock, their labels say that a jump has no effect.
+ */
 function getClockJumpChoices(
   run: RunView,
   subject: NodeTarget,
@@ -284,7 +288,7 @@ const linkTo: MenuAction<'node'> = {
           })),
 };
 
-/** Holds this node's events until the user chooses them. */
+/** Puts this node's events on hold, so that each happens only when the user chooses it. */
 const holdHere: MenuAction<'node'> = {
   id: 'holdHere',
   of: 'node',
@@ -342,8 +346,8 @@ export const NODE_ACTIONS: readonly MenuAction<'node'>[] = [
 ];
 
 /**
- * Finds a number in the text. It is a duration if followed by `ms` or `s`, and may otherwise be a
- * percentage or a duration.
+ * Finds a number in a command palette query. A number followed by `ms` or `s` is a duration. Any
+ * other number may be a percentage or a duration.
  */
 export function parsePaletteQueryAmounts(text: string): PaletteQueryAmounts {
   const found = /(?:^|\s)(\d+(?:\.\d{1,3})?)\s*(ms|s|%)?(?=\s|$)/i.exec(text);

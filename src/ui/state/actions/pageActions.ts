@@ -82,8 +82,8 @@ export interface PageAction extends KeyBindings {
   /** Runs the action. `binding` is the key that was pressed, if any. */
   readonly go: (app: App, binding: string) => void;
   /**
-   * Hides the action from the command palette, because it needs a selection or is already listed
-   * under its target.
+   * Hides the action from the command palette, because the action needs a selection or the palette
+   * already lists it for each node or link.
    */
   readonly unlisted?: true;
 }

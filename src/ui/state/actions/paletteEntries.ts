@@ -40,7 +40,10 @@ function getLinkTargets(ids: readonly NodeId[], named: readonly NodeId[]): reado
 
 const createLinkTarget = (from: NodeId, to: NodeId): ActionTarget => ({ of: 'link', from, to });
 
-/** Targets the node by its role. Returns an empty list if no node has the role. */
+/**
+ * Returns action targets that refer to a node by its role, such as leader, instead of by ID. Empty
+ * if no node has the role.
+ */
 function getRoleTargets(
   role: 'leader' | 'store-leader',
   node: NodeId | null,
@@ -79,7 +82,8 @@ export function buildPaletteActionEntries(
   return subjects.flatMap((subject) =>
     getAvailableActions(run, positions, subject, true, asked).flatMap(({ act, choices }) =>
       choices
-        // Links and dialogs have their own entries.
+        // Skip choices that open a link's menu or a dialog, because the palette lists those
+        // separately.
         .filter((choice) => !('opens' in choice || 'sheet' in choice))
         .map((choice): PaletteActionEntry => ({ act, subject, choice })),
     ),

@@ -21,7 +21,7 @@ import type { RunStores } from '../stores/createRunStores';
 import { clearPlaybackLoop } from '../stores/timeNavigationStore';
 import { openNetworkSettings } from './runMenuChoice';
 
-/** Calls `act` with the nth candidate node (starting at 1), if it exists. */
+/** Calls `act` with the nth electable node, counting from 1, if that node exists. */
 export function withNthNode({ session, frames }: App, n: number, act: (id: NodeId) => void): void {
   const id = session.world.candidates[n - 1];
   if (id !== undefined) act(id);
@@ -32,7 +32,7 @@ export function toggleNodeSelection(stores: RunStores, id: NodeId): void {
   selectNode(stores.selection, stores.selection.getState().node === id ? null : id);
 }
 
-/** Runs the first of two actions that applies to the selected node, or to the leader. */
+/** Toggles a fault, such as crash and restart, on the selected node or else on the leader. */
 export function toggleNodeFault(
   { session, controls, stores }: App,
   first: 'crash' | 'resume',
@@ -104,8 +104,8 @@ export function selectNextMessage({ session, frames, stores }: App): void {
 }
 
 /**
- * Holds all events. If events are already held, opens the panel that lists them, or releases them
- * if that panel is open.
+ * Puts all events on hold. If events are already on hold, opens the panel that lists them, or
+ * releases them if that panel is open.
  */
 export function toggleEventHold({ session, controls, stores }: App): void {
   pageStore.setState({ dialog: null });
@@ -131,8 +131,8 @@ export function togglePartitionTool(stores: RunStores): void {
 }
 
 /**
- * Isolates the selected group or node from the others. Does nothing unless the Partition tool is
- * active.
+ * Partitions the selected nodes from the rest of the cluster. Does nothing unless the Partition
+ * tool is active.
  */
 export function partitionSelectedNodes({ controls, stores }: App): void {
   const group = getNodesToPartition(stores.selection.getState());

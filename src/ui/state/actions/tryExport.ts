@@ -1,4 +1,7 @@
-/** Every download on the page runs through `tryExport`, so that none fails silently. */
+/**
+ * Runs downloads and reports their errors. Every download on the page uses this module, so that
+ * none fails silently.
+ */
 import { closeNotice, noticeStore, showNotice } from '../stores/noticeStore';
 
 export const EXPORT_FAILED_NOTICE_KEY = 'notice.exportFailed';

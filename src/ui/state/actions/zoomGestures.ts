@@ -20,11 +20,13 @@ export type TouchPair = readonly [Point, Point];
 
 /** Wall-clock duration of the zoom animation after a key or button press. */
 const EASE_MS = 150;
-/** The natural logarithm of the zoom factor per px, for a wheel and for a trackpad pinch. */
+/**
+ * The zoom rate of the mouse wheel, as the natural logarithm of the zoom factor per px scrolled.
+ */
 const WHEEL_RATE = 0.0016;
 const PINCH_RATE = 0.01;
 const LINE_PX = 16;
-/** The zoom factor for a key press, and the minimum for a tap. */
+/** The zoom factor applied by the zoom key. A tap zooms in by at least this factor. */
 const DEFAULT_ZOOM_SCALE = 2.5;
 /** A tap zooms in until nodes have at least this much space. */
 const MIN_TOUCH_TARGET_PX = 44;
@@ -41,7 +43,10 @@ function setZoom({ gestures, stores }: App, zoom: StageZoom | null): void {
 
 const getZoom = ({ stores }: App): StageZoom | null => stores.view.getState().zoom;
 
-/** Also handles trackpad pinches, which browsers report as wheel events with Ctrl. */
+/**
+ * Zooms on wheel events, including trackpad pinches, which browsers report as wheel events with
+ * Ctrl pressed.
+ */
 export function handleWheelZoom(
   app: App,
   point: Point,

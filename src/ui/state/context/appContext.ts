@@ -17,7 +17,10 @@ import type { RunStores } from '../stores/createRunStores';
  */
 export interface AppModeHandlers {
   readonly resumeLesson: (app: App) => void;
-  /** `turn` opens or closes the editor; `add` adds the current run to the draft as a scene. */
+  /**
+   * Opens or closes the lesson editor (`turn`), or adds the current run to the draft lesson
+   * (`add`).
+   */
   readonly openLessonEditor: (app: App, how: 'turn' | 'add') => void;
   readonly togglePresentation: (stores: RunStores) => void;
   readonly openSpeakerNotes: (app: App) => void;

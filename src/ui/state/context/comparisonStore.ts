@@ -17,22 +17,25 @@ export interface ComparedCluster {
 }
 
 export interface ActiveComparison {
-  /** The main run's app, unaffected by the comparison. */
+  /** The `App` of the main run. Unlike `combinedApp`, it acts on that run only. */
   readonly own: App;
-  /** The first cluster shows the main run. */
+  /** The compared clusters. The first one is the main run. */
   readonly sides: readonly ComparedCluster[];
   /** The time by which every cluster has had a leader. */
   readonly ledUs: number;
   /** The app that buttons and dialogs use. It acts on all clusters at once. */
   readonly combinedApp: App;
-  /** Returns the cluster that has a selection, or the app for all clusters if none does. */
+  /**
+   * Returns the `App` that keyboard shortcuts act on: the cluster with a selection, or all clusters
+   * if none has one.
+   */
   readonly getShortcutTarget: () => App;
   /** Returns the other runs in share link format. */
   readonly runs: (withPosition: boolean) => readonly RunInShareLink[];
   /**
-   * Replaces the main run, restarts the others and seeks all of them to `position`. Returns false
-   * if `others` are not the runs being compared. Lets a lesson step through a scene without
-   * remounting the page.
+   * Replaces the main run, restarts the compared runs and seeks all of them to `position`, without
+   * remounting the page. Lessons use this. Returns false if `others` are not the runs being
+   * compared.
    */
   readonly restart: (
     scenario: Scenario,

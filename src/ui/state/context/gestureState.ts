@@ -8,12 +8,15 @@ import type { ViewState } from '../stores/viewStore';
 import type { FrameLoop } from '../../lib/frameLoop';
 
 export interface StageHandle {
-  /** The size of the cluster view in scene units, and the width that the panel may cover. */
+  /**
+   * Returns the size of the cluster view in drawing units, and how much of its width the side panel
+   * may cover.
+   */
   readonly size: () => {
     readonly width: number;
     readonly height: number;
   };
-  /** The most recently drawn scene. */
+  /** Returns the most recently painted drawing of the cluster. */
   readonly scene: () => StageScene | null;
   /** Returns the SVG element that receives a node's keyboard events. */
   readonly nodeElement: (node: NodeId) => SVGElement | null;
@@ -29,8 +32,8 @@ export interface GestureState {
   /** Node positions before the current keyboard move, or null if there is no move. */
   positionsBeforeMove: ViewState['positions'] | null;
   /**
-   * The moved node's latest position in unzoomed coordinates, or null before the first key press.
-   * The drawn position can be a frame behind when presses come quickly.
+   * The latest position of the node being moved by keyboard, or null before the first key press. It
+   * is tracked here, in unzoomed coordinates, because the drawn position can lag one frame behind.
    */
   movedTo: Point | null;
 }

@@ -1,4 +1,7 @@
-/** Decides whether a lesson has the page to itself or shares it with the full set of controls. */
+/**
+ * Chooses the page layout during a lesson: `focused` shows only the controls that the lesson needs,
+ * and `exploring` shows all controls.
+ */
 import { useStore } from 'zustand';
 import { pageStore } from '../stores/pageStore';
 import type { RunStores } from '../stores/createRunStores';
@@ -7,8 +10,8 @@ import { useApp } from './appContext';
 export type LessonLayout = 'focused' | 'exploring';
 
 /**
- * Returns undefined outside a lesson and in presentation mode, which has its own layout. Opening
- * the inspector or the timeline with a shortcut counts as exploring.
+ * Returns the lesson's page layout, or undefined outside a lesson and in presentation mode. The
+ * layout is `exploring` if the user has opened the inspector or the timeline.
  */
 export function getLessonLayout({ lesson, view }: RunStores): LessonLayout | undefined {
   const { active, isExploring } = lesson.getState();

@@ -38,13 +38,13 @@ export interface RunOpenSaveApi {
   content(withPosition?: boolean): ShareLinkContent;
   link(withPosition?: boolean): Promise<Result<string>>;
   /**
-   * Returns the run's share link, or a reference to local storage if the run is too large. Set
-   * `isNew` for a new history entry.
+   * Returns the URL fragment for the run: a share link, or a reference to local storage if the run
+   * is too large. Set `isNew` when creating a browser history entry.
    */
   getUrlFragment(withPosition: boolean, isNew: boolean): Promise<string>;
   /**
-   * A synchronous version for page unload that always includes the position. Returns null if the
-   * link codec has not loaded.
+   * A synchronous version of `getUrlFragment` for use during page unload. It always includes the
+   * playback position, and returns null if the link encoder has not loaded.
    */
   getUrlFragmentSync(): string | null;
   /** Downloads the run as a JSON file. */

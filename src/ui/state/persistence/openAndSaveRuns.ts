@@ -29,7 +29,10 @@ import {
   applyScenarioViewSettings,
 } from '../stores/scenarioViewSettings';
 
-/** The codec loads on first use, because it includes the scenario schema. */
+/**
+ * Loads the code that encodes and decodes share links. It loads on first use, because it includes
+ * the scenario schema.
+ */
 export const loadLinkCodec = () => import('./shareLinkCodec');
 
 export interface RunOpenSaveDependencies {
@@ -52,7 +55,7 @@ export interface RunOpenSaveDependencies {
   readonly mayPlay: () => boolean;
 }
 
-/** Limits on the search for a run's first leader, in simulated time and in events. */
+/** How far to search for a run's first leader, in simulated time. */
 const FIRST_LEADER_SEARCH_US = 20_000_000;
 const FIRST_LEADER_SEARCH_EVENTS = 40_000;
 /** A run that ends within this time after its first election is shown from the start. */
@@ -201,7 +204,7 @@ async function keepWork(ports: RunOpenSaveDependencies, runAccess: RunOpenSaveAp
   if (work !== null) await runAccess.openLink(work, 'keep');
 }
 
-/** Returns the run in share link format, including its view hints. */
+/** Returns the run in share link format, including its view settings. */
 function getLinkContent(
   stores: RunStores,
   session: Session,
@@ -255,8 +258,8 @@ function toFailedResult(error: unknown): Result<never> {
 }
 
 /**
- * The notification shows at most this many characters of the description. The About dialog has the
- * rest.
+ * The maximum number of characters of a scenario's description shown in a notification. The About
+ * dialog shows the full text.
  */
 const MAX_ABOUT_LENGTH = 320;
 const MAX_ABOUT_LENGTH_SMALL = 110;

@@ -15,7 +15,10 @@ const PACKED: ShareLinkKind = { prefix: '', of: 'scenario' };
 const MAX_RUNS = 12;
 /** The storage budget for all runs, which leaves space for lessons. A single run may exceed it. */
 const MAX_TOTAL_CHARACTERS = 600_000;
-/** Enough for three compared runs at the maximum file size, plus metadata. */
+/**
+ * The size limit for a decompressed stored run. It allows three compared runs at the maximum file
+ * size, plus metadata.
+ */
 const MAX_UNPACKED_BYTES = 8 * 1024 * 1024;
 
 /** A run's ID and its content in share link encoding. Stored oldest first. */

@@ -5,7 +5,10 @@ import { MAX_SCENARIO_FILE_BYTES } from '../../../scenario/limits';
 import { isJsonObject } from '../../../scenario/copyAsPlainJson';
 import type { Result } from '../../../scenario/types';
 
-/** An oversized file is not read. It yields placeholder text that fails the later size check. */
+/**
+ * Reads a file that the user opened. An oversized file is not read: placeholder text is returned
+ * that fails the later size check.
+ */
 export async function readUploadedFile(file: Blob): Promise<Result<string>> {
   if (file.size > MAX_SCENARIO_FILE_BYTES)
     return { ok: true, value: ' '.repeat(MAX_SCENARIO_FILE_BYTES + 1) };

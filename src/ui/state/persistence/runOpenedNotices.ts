@@ -32,8 +32,9 @@ export function showDocumentWarnings(
 }
 
 /**
- * Reports whether the run matches the trace hash in its link. A different version may explain a
- * mismatch. With the same version, the link was edited or the browser computes different results.
+ * Tells the user whether the replayed run matches the trace hash in its share link. A mismatch
+ * means that the link is from another version, was edited, or gives different results in this
+ * browser.
  */
 function notifyIfReproduced(session: Session, { at, made }: LoadedScenario): void {
   if (at === undefined) return;

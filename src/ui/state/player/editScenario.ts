@@ -51,15 +51,18 @@ function isSorted(nodes: Nodes, direction: 1 | -1): boolean {
 }
 
 /**
- * Changes the number of nodes. Descending priorities, the worst case for a ring, are kept at any
- * size. Any other order becomes the default.
+ * Changes the number of nodes. Descending priorities (the worst case for ring algorithms) stay
+ * descending, and any other order is reset to the default.
  */
 function resize(nodes: Nodes, count: number): Nodes {
   if (isSorted(nodes, 1) || !isSorted(nodes, -1)) return count;
   return getCandidateIds(count).map((id, at) => ({ id, priority: count - at }));
 }
 
-/** True if `after` has the names and the priority order of `before`, whatever its size. */
+/**
+ * True if `after` follows the same node naming and priority order as `before`, even if the number
+ * of nodes differs.
+ */
 export function hasSameNodeNamesAndOrder(before: Nodes, after: Nodes): boolean {
   if (before === after) return true;
   const hasDefaultNames = getCandidateIds(before).every((id, at) => id === `n${at + 1}`);

@@ -1,6 +1,6 @@
 /**
- * Interleaves manual node moves with changes to the run, so that undo reverts whichever came last.
- * The session stores the run's changes, and this class only counts them. It has no side effects.
+ * Keeps node moves and run changes in one undo order, so that undo reverts whichever came last. The
+ * session stores the run changes, and this class only counts them.
  */
 import type { Playhead } from '../../../session/types';
 import type { ViewState } from '../stores/viewStore';
@@ -28,12 +28,15 @@ export class NodeMoveUndoHistory {
   private readonly done: Entry[] = [];
   private readonly undone: Entry[] = [];
   /**
-   * The node positions before and after each run was opened, keyed by the undo depth after opening
-   * it.
+   * The node positions before and after each run was opened, keyed by the length of the undo
+   * history at that point.
    */
   private readonly openings = new Map<number, Pick<NodePositionChange, 'before' | 'after'>>();
   private depth = 0;
-  /** The highest undo depth that redo can reach. Any new change resets it to the current depth. */
+  /**
+   * The largest undo history length that redo can restore. Any new change resets it to the current
+   * length.
+   */
   private maxRedoDepth = 0;
   private current: NodePositions = {};
 
@@ -58,7 +61,7 @@ export class NodeMoveUndoHistory {
     this.current = after;
   }
 
-  /** True if no change to the run is in effect since it was opened. */
+  /** True if the run has no changes since it was opened, or if all of them were undone. */
   get hasJustOpened(): boolean {
     return this.openings.has(this.depth);
   }
@@ -80,7 +83,8 @@ export class NodeMoveUndoHistory {
   }
 
   /**
-   * Returns the latest step. `isRunChangeAvailable` says whether the session has a change to undo.
+   * Returns the latest step to undo, or null if there is none. `isRunChangeAvailable` is true if
+   * the session has a change to undo.
    */
   undo(isRunChangeAvailable: boolean): UndoStep | null {
     const last = this.done[this.done.length - 1];

@@ -13,7 +13,7 @@ import type { RunControls, RunControlsDependencies } from './runControls';
 import { getFasterSpeed, getNearestSpeed, getSlowerSpeed } from './playbackSpeed';
 import { isAtRunEnd } from './isAtRunEnd';
 
-/** Limits on how far a forward search simulates, in events and in simulated time. */
+/** The maximum number of events that a forward search simulates. */
 const SEARCH_EVENTS = 60_000;
 const SEARCH_US = 60_000_000;
 const CHUNK_US = 10_000;

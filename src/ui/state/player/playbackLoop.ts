@@ -20,8 +20,8 @@ export interface LoopController {
   /** Limits a time to the end of the loop. */
   clamp(us: Micros): Micros;
   /**
-   * Call before advancing playback. Returns `rests` if this frame should not advance, or `turned`
-   * if the playhead returned to the loop's start.
+   * Call before advancing playback. Returns `rests` while playback waits at the end of the loop,
+   * `turned` if the playhead just jumped to the loop's start, and `goesOn` otherwise.
    */
   update(elapsedMs: number): 'goesOn' | 'rests' | 'turned';
   /** True if a finished run can return to the start of a loop. */

@@ -31,8 +31,8 @@ const MAX_SEEK_BATCHES_PER_FRAME = 16;
 /** The regular interval between panel updates during playback. */
 export const PANEL_UPDATE_INTERVAL_MS = 250;
 /**
- * A shorter interval for when a role or belief has changed, so that the caption keeps up with the
- * cluster view.
+ * A shorter panel update interval, used after a node changes its role or its known leader, so that
+ * the caption keeps up with the cluster view.
  */
 const URGENT_TICK_INTERVAL_MS = 80;
 
@@ -108,8 +108,8 @@ export function createPlaybackDriver(ports: PlaybackDriverDependencies): Playbac
     return advanceTo(Math.floor(exactUs), MAX_EVENTS_PER_FRAME);
   };
   /**
-   * Playback pauses at the scenario's highlight so that the user can read the caption. Lessons and
-   * loops have their own stopping points.
+   * Pauses playback at the scenario's most important moment, so that the user can read the caption.
+   * Does not apply to lessons or loops, which have their own stopping points.
    */
   const pauseAtHighlight = (from: number): boolean => {
     if (loop.canWrapAround() || stores.lesson.getState().active !== null) return false;

@@ -13,7 +13,9 @@ export interface QuickAction {
   readonly id: 'crash' | 'restart' | 'pause' | 'resume' | 'timeout' | 'cutOff' | 'request';
   /** The i18n key of the label. */
   readonly labelKey: string;
-  /** The page actions whose shortcuts, pressed in sequence, perform this action. */
+  /**
+   * The page actions whose keyboard shortcuts perform this action when pressed one after another.
+   */
   readonly byKeys?: readonly ('crash' | 'pause' | 'timeout' | 'knife' | 'cut')[];
   readonly icon: LucideIcon;
   /** True if the action currently applies. A null `node` targets the leader. */
@@ -53,7 +55,7 @@ export function findCurrentLeader(world: WorldView): NodeId | null {
   return best;
 }
 
-/** True if the algorithm's candidate nodes handle client requests. */
+/** True if the algorithm's electable nodes handle client requests. */
 export function acceptsClientRequests(run: RunView): boolean {
   const kind = run.algorithm.kinds[run.algorithm.candidates];
   return kind?.order.some((name) => kind.parts[name]?.onRequest !== undefined) ?? false;

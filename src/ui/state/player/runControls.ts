@@ -46,14 +46,17 @@ export interface RunControls {
   faster(): void;
   slower(): void;
   /**
-   * Runs a command at the playhead and then calls `then`. Without `then`, a paused run advances
-   * past the command's immediate effects, and a lesson task resumes playback.
+   * Issues a command at the playhead and then calls the `then` callback. If no callback is given, a
+   * paused run steps past the command's immediate effects, and a lesson task resumes playback.
    */
   act(command: CommandAction, then?: () => void): UserActionResult | null;
   intervene(what: QuickAction, node: NodeId | null): UserActionResult | null;
   /** Replaces all of the user's commands in this run and keeps the playhead at the same time. */
   amend(userCommands: readonly Command[]): void;
-  /** Holds all events, or only the given kinds, so that the user can choose what happens next. */
+  /**
+   * Puts all events, or only the given kinds, on hold so that the user can choose which happens
+   * next.
+   */
   hold(kinds?: readonly HeldEventKind[]): void;
   /** Releases the held events in their original order. */
   unhold(): void;

@@ -58,8 +58,8 @@ export function createUndoManager({
     onChange();
   };
   /**
-   * Undo must not go back past the opening of a lesson scene. The lesson restores the earlier run
-   * itself.
+   * Undo stops at the start of a lesson scene. The lesson itself restores the run that was open
+   * before it.
    */
   const isAtSceneStart = (): boolean =>
     stores.lesson.getState().active !== null && history.hasJustOpened;

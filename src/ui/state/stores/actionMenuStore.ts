@@ -4,8 +4,8 @@ import type { StoreApi } from 'zustand/vanilla';
 import type { NodeId } from '../../../engine/protocol';
 
 /**
- * The target of an action. If `role` is set, the command refers to the role rather than to the node
- * that currently has it.
+ * The target of an action. If `role` is set, the command names that role (such as the leader)
+ * instead of a node ID.
  */
 export type ActionTarget =
   | { readonly of: 'node'; readonly node: NodeId; readonly role?: 'leader' | 'store-leader' }
@@ -18,8 +18,8 @@ export interface ActionMenuState {
   /** The ID of the action whose choices are open, or null to show the list of actions. */
   readonly act: string | null;
   /**
-   * The pointer position at which the menu was opened, for targets without a position of their own.
-   * Null if not opened by pointer.
+   * The pointer position at which the menu was opened, or null if it was not opened by pointer.
+   * Used to place the menu if its target has no position.
    */
   readonly at: { readonly x: number; readonly y: number } | null;
   /**

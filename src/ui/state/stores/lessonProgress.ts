@@ -14,7 +14,8 @@ export interface LessonProgress {
    */
   readonly id: string;
   /**
-   * The index of the current scene. Equals `of`, the number of scenes, once the lesson is complete.
+   * The index of the lesson's current scene. Equals the number of scenes (`of`) once the lesson is
+   * complete.
    */
   readonly at: number;
   readonly of: number;

@@ -26,22 +26,28 @@ export interface ActiveLesson {
    */
   readonly at: number;
   readonly phase: LessonScenePhase;
-  /** A dry run of the scene without user actions, or null if not yet computed. */
+  /**
+   * The result of simulating the lesson scene in advance without user actions, or null if that has
+   * not finished.
+   */
   readonly run: SceneDryRun | null;
-  /** The scenario being shown, cut off at the end of the scene or at its question. */
+  /**
+   * The scenario being shown, truncated so that it ends at the lesson scene's end or at its
+   * question.
+   */
   readonly onStage: Scenario | null;
   /**
    * The index of the chosen option. Null if none was chosen or the question was put to an audience.
    */
   readonly chosen: number | null;
   /**
-   * Whether the correct answer may be shown after the scene ends. Set once the user answers or the
-   * presenter reveals it.
+   * Whether the correct answer may be shown once the lesson scene ends. Set when the user answers
+   * or the presenter reveals the answer.
    */
   readonly revealed: boolean;
   /**
-   * The position at which the scene ended, once the playhead has reached it. Later events are not
-   * shown.
+   * The position at which the lesson scene ended, or null if the playhead has not reached it. Later
+   * events are not shown.
    */
   readonly end: Playhead | null;
   /**
@@ -51,7 +57,10 @@ export interface ActiveLesson {
   readonly solved: string | null;
   /** Which questions were answered correctly on the first try. */
   readonly tried: FirstTryResults;
-  /** The index of the question to return to after viewing the scene that explains it. */
+  /**
+   * If the learner is reviewing the explanation of an answer, the index of the lesson scene with
+   * that question. Otherwise null.
+   */
   readonly questionIndex: number | null;
 }
 
@@ -62,7 +71,7 @@ export interface RunBeforeLesson {
   readonly withCommands: Scenario;
   readonly place: Playhead;
   readonly pace: PlaybackSpeed;
-  /** The runs that it was being compared with. */
+  /** The runs that were being compared with this run before the lesson opened. */
   readonly beside: readonly ComparedRun[];
 }
 
@@ -70,7 +79,7 @@ export interface LessonState {
   /** Reserves space for the panel while a lesson loads. */
   readonly isLoading: boolean;
   readonly active: ActiveLesson | null;
-  /** Whether the learner has switched from the focused layout to the full page. */
+  /** True if the learner has switched from the simplified lesson layout to the full page. */
   readonly isExploring: boolean;
   readonly before: RunBeforeLesson | null;
   /** The lesson that the URL refers to, or null if the URL refers to a run. */
@@ -117,8 +126,8 @@ export async function reservePanelWhileLoading(
 }
 
 /**
- * True if captions should only describe events and not warn about a stuck run. A scene's end is
- * expected, and being stuck may be the answer to its question.
+ * True if captions must not warn that the cluster is stuck. In a lesson, the run is expected to
+ * end, and the warning could give away an answer.
  */
 export function shouldHideStuckRunWarning({ active }: LessonState): boolean {
   if (active === null) return false;
@@ -140,20 +149,22 @@ export function shouldPlayAfterCommand({ active }: LessonState, command: Command
 }
 
 /**
- * True if the playhead has reached the end of the scene, even if more events have the same
- * timestamp.
+ * True if the playhead has reached the end of the current lesson scene, even if later events have
+ * the same timestamp.
  */
 export function isAtSceneEnd({ active }: LessonState, { event, us }: Playhead): boolean {
   const end = active?.end ?? null;
   return end !== null && event >= end.event && us >= end.us;
 }
 
-/** Playback is blocked until the question is answered. */
+/** True while a lesson question is waiting for an answer, which blocks playback. */
 export function isAwaitingAnswer({ phase, loaded, at }: ActiveLesson): boolean {
   return phase === 'stands' && loaded.lesson.scenes[at]?.ask !== undefined;
 }
 
-/** Replaces the scene's end time with the end time that the scenario itself specifies. */
+/**
+ * A lesson scene ends its scenario early. Returns the scenario with its original end time restored.
+ */
 export function restoreOriginalEndTime(store: LessonStore, scenario: Scenario): Scenario {
   const { run = null } = store.getState().active ?? {};
   if (run === null) return scenario;

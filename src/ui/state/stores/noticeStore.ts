@@ -34,7 +34,10 @@ export function showNotice(notice: Omit<Notice, 'id'>): void {
   }));
 }
 
-/** The version warning is an alert, because a lesson closes `watch` notices. It still ends with its run. */
+/**
+ * The i18n key of the warning that a run comes from another version. It is shown as an alert, so
+ * that a lesson does not close it, but it is cleared when another run opens.
+ */
 export const VERSION_WARNING_KEY = 'opened.otherVersion';
 
 /** Removes the notifications about a run that is no longer open. */

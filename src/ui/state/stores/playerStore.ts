@@ -11,7 +11,10 @@ export type PlaybackSpeed = 'auto' | number;
 export interface PlayerState {
   readonly playing: boolean;
   readonly pace: PlaybackSpeed;
-  /** The current Auto speed, rounded for display, and a key for the reason. */
+  /**
+   * The current automatic playback speed, rounded for display, and a key that identifies the reason
+   * for that speed.
+   */
   readonly auto: { readonly msPerSecond: number; readonly why: string };
   /** Set while playback waits for a caption to be read. Each wait is a new object. */
   readonly readingPause: { readonly ms: number } | null;

@@ -1,6 +1,6 @@
 /**
- * View hints are the view settings stored in a scenario. They are applied when it is opened and
- * written when it is shared.
+ * Applies a scenario's saved view settings when it is opened, and collects the current view
+ * settings when it is shared.
  */
 import type { SavedViewSettings } from '../../../scenario/types';
 import { selectNode } from './selectionStore';

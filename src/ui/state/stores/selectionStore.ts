@@ -5,11 +5,18 @@ import type { NodeId } from '../../../engine/protocol';
 
 export interface SelectionState {
   readonly node: NodeId | null;
-  /** The nodes added with Shift+1 to Shift+9, in the order they were added. */
+  /**
+   * The nodes selected for the Partition tool with Shift+1 to Shift+9, in the order of selection.
+   */
   readonly partitionGroup: readonly NodeId[];
-  /** The send index of the selected message, or null. */
+  /**
+   * The index of the selected message among all sent messages, or null if no message is selected.
+   */
   readonly message: number | null;
-  /** The send index of the message being hovered in a list next to the cluster view, or null. */
+  /**
+   * The index, among all sent messages, of the message being hovered in a list. Null if none is
+   * hovered.
+   */
   readonly pointed: number | null;
   /** Whether the message was selected by keyboard, in which case its card takes focus. */
   readonly byKey: boolean;
@@ -45,7 +52,10 @@ export function toggleInPartitionGroup(selection: SelectionStore, node: NodeId):
   }));
 }
 
-/** Returns the partition group, or the selected node if the group is empty. */
+/**
+ * Returns the nodes selected for the Partition tool or, if there are none, the single selected
+ * node.
+ */
 export function getNodesToPartition({ partitionGroup, node }: SelectionState): readonly NodeId[] {
   return partitionGroup.length > 0 || node === null ? partitionGroup : [node];
 }

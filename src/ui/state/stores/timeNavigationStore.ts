@@ -23,7 +23,10 @@ export interface LoopRange {
 export interface BreakpointHit {
   readonly key: string;
   readonly values: { readonly [name: string]: string };
-  /** The event count at which playback paused. Valid only for this `revision` of the run. */
+  /**
+   * The number of events that had run when playback paused. It is valid only while the run's
+   * `revision` is unchanged.
+   */
   readonly event: number;
   readonly revision: number;
 }
@@ -109,7 +112,10 @@ export function requestTimelineWindow(
 /** The latest time that a document may specify: four hours. */
 const MAX_TIME_MS = 14_400_000;
 
-/** Returns the visible range as `[from, to]` for a document, or null if the timeline is closed. */
+/**
+ * Returns the timeline's visible range as `[from, to]` in ms, for saving in a scenario. Returns
+ * null if the timeline is closed.
+ */
 export function getTimelineWindowMs(time: TimeNavigationStore): readonly [number, number] | null {
   const { timelineWindow, requestedTimelineWindow } = time.getState();
   const shown = requestedTimelineWindow ?? timelineWindow;

@@ -29,7 +29,7 @@ export interface TimelineState {
   readonly list: boolean;
   /** The message kinds seen so far. */
   readonly kinds: readonly TimelineMessageKind[];
-  /** A recent copy of the visible range. */
+  /** The start of the timeline's visible range. This copy can lag slightly behind the drawing. */
   readonly fromUs: number;
   readonly spanUs: number;
   /** True if there are too many messages to draw individually, so that bars are drawn instead. */

@@ -16,7 +16,10 @@ export interface ViewState {
   /** Null when not zoomed in. Never part of the run, the share link or the undo history. */
   readonly zoom: { readonly scale: number; readonly x: number; readonly y: number } | null;
   readonly panel: PanelId | null;
-  /** The panel that is open unless the user chooses another, and that temporary panels return to. */
+  /**
+   * The panel that is open unless the user chooses another. It reopens when a temporary panel
+   * closes.
+   */
   readonly defaultPanel: PanelId | null;
   /**
    * Whether the timeline is open. It takes focus if it was opened by keyboard (`timelineByKey`).

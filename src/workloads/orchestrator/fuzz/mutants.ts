@@ -1,4 +1,7 @@
-/** Orchestrator mutants. Each has one deliberate bug in health checks, restarts or orders. */
+/**
+ * Deliberately broken versions of the orchestrator, which the tests must detect. Each has one bug
+ * in health checks, restarts, or the leader's commands to serve or stop.
+ */
 import type { OrchestratorWorkerState } from '../protocol/types';
 import type { WorkloadMutant } from '../../../fuzz/mutation/types';
 import {

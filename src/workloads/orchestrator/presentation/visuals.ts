@@ -78,7 +78,10 @@ function isFaulty({ candidates, params }: WorldView, node: NodeId): boolean {
   );
 }
 
-/** Reports a faulty leader, or API servers that are still stopped by an earlier leader's order. */
+/**
+ * Describes a faulty leader, or API servers that are still stopped because an earlier leader told
+ * them to stop.
+ */
 function describeLeaderProblem(
   _app: LayerState,
   world: WorldView,

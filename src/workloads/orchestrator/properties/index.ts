@@ -14,5 +14,7 @@ export const properties: readonly Property[] = [
   workersFollowOrdersProperty,
 ];
 
-/** The workload's message types, which are hidden from the algorithm's checkers. */
+/**
+ * The workload's message types. The election algorithm's property checkers ignore these messages.
+ */
 export const messages: readonly string[] = ['Check', 'CheckReply', 'Order', 'Switch'];

@@ -1,6 +1,6 @@
 /**
- * Property ORC4: a worker forwards each of the leader's orders (to serve or to stop) to its API
- * servers unchanged.
+ * Property ORC4: when the leader tells a worker to serve or to stop, the worker passes the same
+ * command to its API servers.
  */
 import { createViolation, createStatelessChecker } from '../../../properties/rewindableState';
 import type { Property } from '../../../properties/types';

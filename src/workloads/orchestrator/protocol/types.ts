@@ -8,7 +8,9 @@ import type { WithWorkloadParams } from '../../types';
 
 /** Resolved parameters, as handlers read them. */
 export interface OrchestratorParams {
-  /** The kind of node that hosts the workers: the algorithm's candidates. */
+  /**
+   * The kind of node that the workers run on, which is the kind that takes part in the election.
+   */
   readonly hosts: string;
   /**
    * The number of candidates that monitor API servers, starting with the first. Null means all of
@@ -20,8 +22,8 @@ export interface OrchestratorParams {
   readonly spawnUs: Micros;
   readonly elect: boolean;
   /**
-   * The 1-based position of the candidate that sends faulty orders while it leads. If null, leaders
-   * send no orders.
+   * The 1-based position of the faulty candidate, which tells the workers to stop their API servers
+   * while it leads. If null, no leader sends serve or stop commands.
    */
   readonly wrong: number | null;
 }
@@ -49,7 +51,7 @@ export type OrchestratorMessages = {
   readonly Switch: ServeOrStopOrder;
 };
 
-/** The workload's state on a candidate. None of it survives a crash. */
+/** A worker's state. None of it survives a crash. */
 export interface OrchestratorWorkerState {
   stable: object;
   /** True while this worker believes that it is the leader. */

@@ -71,8 +71,8 @@ function onCheckRound(s: OrchestratorWorkerState, ctx: WorkerHandlerContext): vo
 }
 
 /**
- * The leader orders all workers to keep serving. A faulty leader orders them to stop, and they do
- * not validate the order.
+ * The leader tells all workers to keep serving. A faulty leader tells them to stop, and they obey
+ * without checking.
  */
 function sendOrder(s: OrchestratorWorkerState, ctx: WorkerHandlerContext): void {
   const { wrong } = ctx.params.workload;

@@ -50,7 +50,8 @@ describe('orchestrator scenarios', () => {
   it('bad-leader: API servers stay stopped until the faulty leader is replaced', async () => {
     const { workload } = await outcome('bad-leader');
     expect(workload).toMatchObject({ apisUp: 3 });
-    // The downtime lasts from the faulty leader's first order to its successor's first order.
+    // The API servers are down from when the faulty leader tells them to stop until the next leader
+    // tells them to serve.
     expect(workload?.['apiDownMs']).toBeGreaterThan(3 * (2500 - 250));
     expect(workload?.['apiDownMs']).toBeLessThan(3 * 3200);
   });

@@ -1,6 +1,7 @@
 /**
- * Fault experiments for payments on Raft, measured by the charges at the bank. Processing takes 100
- * ms of every 200, so a randomly timed fault often interrupts it.
+ * Fault experiments for the payments workload on Raft, judged by the charges that the bank makes. A
+ * server is busy with a payment for 100 ms of every 200 ms, so a randomly timed fault often
+ * interrupts one.
  */
 import type { Command, Scenario } from '../../../scenario/types';
 import { computePaymentMetrics } from '../metrics';
@@ -38,7 +39,10 @@ function hasDoubleCharge({ kernel }: PropertyCheckedRun): boolean {
   return (computePaymentMetrics(kernel.view)['doubleCharges'] ?? 0) > 0;
 }
 
-/** Pauses the leader for one second between its leadership check and its charge. */
+/**
+ * Pauses the leader for one second, after it has checked that it leads and before it charges the
+ * customer.
+ */
 const PAUSE_LEADER: Command = { atMs: [235, 325], do: 'pause', node: 'n1', forMs: 1000 };
 
 function createExperiment(

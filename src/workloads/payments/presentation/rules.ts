@@ -70,7 +70,10 @@ function readRequest({ step, message }: RuleCaptionContext<unknown, unknown>): R
   return { invoice, token, hasToken: token !== null };
 }
 
-/** With a slow disk, a new Order is only sent in a later step. */
+/**
+ * Reads the caption values of a customer's `Order` message. With a slow disk, that message is not
+ * sent until a later step.
+ */
 function readOrder({ step }: RuleCaptionContext<unknown, unknown>): RuleConditionValues {
   const sent = step.effects.find((effect) => effect.do === 'send');
   return { invoice: Number(sent?.message['invoice']), isSent: sent !== undefined };

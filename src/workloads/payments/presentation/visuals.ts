@@ -86,7 +86,7 @@ const messages: Presentation['messages'] = {
   Paid: createStyle('Paid', 'PD', 'announce', 'yes'),
 };
 
-/** Background traffic that accompanies every order. */
+/** Message types that are sent for every purchase, which the UI treats as background traffic. */
 const ROUTINE_MESSAGES: readonly string[] = ['Order', 'Lookup', 'LookupReply', 'Mark', 'MarkReply'];
 
 function getFenceDecorations(
@@ -141,7 +141,7 @@ function getDecorations(state: LayerState, world: WorldView, node: NodeId): Node
   return [countCharges(world, node)];
 }
 
-// Builds one row of the node's variable list.
+// Builds one row of the list of state variables shown for a node.
 
 function createVariable(name: string, value: Json, durable = false) {
   return { name, value, durable, help: `payments.var.${name}` };

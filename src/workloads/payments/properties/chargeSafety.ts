@@ -50,8 +50,8 @@ export const oneChargePerIdempotencyKeyProperty: Property = {
 };
 
 /**
- * Without idempotency keys, this holds only if one server leads for the whole run and every reply
- * arrives in time.
+ * Each invoice is charged at most once. Without idempotency keys, this holds only if one server
+ * leads for the whole run and every reply arrives in time.
  */
 export const oneChargePerInvoiceProperty: Property = {
   id: 'PAY4',

@@ -20,7 +20,9 @@ export const properties: readonly Property[] = [
   onlyLeaderAcceptsOrdersProperty,
 ];
 
-/** The workload's message types, which are hidden from the algorithm's checkers. */
+/**
+ * The workload's message types. The election algorithm's property checkers ignore these messages.
+ */
 export const messages: readonly string[] = [
   'Order',
   'Lookup',

@@ -50,7 +50,8 @@ export function getTotalChargeCount(world: WorldView, invoice: number): number {
 }
 
 /**
- * A disk wipe erases fencing tokens, idempotency keys and paid marks. Returns '' if there was none.
+ * Returns an explanation if a disk was wiped in this run, and '' otherwise. A wipe erases fencing
+ * tokens, idempotency keys and the record of paid invoices.
  */
 export function explainDiskWipeViolation({ wiped }: FaultStats): string {
   return wiped > 0 ? 'a disk was wiped' : '';

@@ -23,11 +23,14 @@ function startOrdering(s: CustomerNodeState, ctx: CustomerHandlerContext): void 
   ctx.becomes('shopping', 'payments.begins');
   const index = ctx.all.indexOf(ctx.self);
   const { everyUs } = ctx.params.workload;
-  // Stagger the customers' first orders over one interval.
+  // Spread the customers' first purchases evenly over one purchase interval.
   ctx.setTimer('order', Math.floor((everyUs * (index + 1)) / ctx.all.length));
 }
 
-/** Orders a new invoice, or retries the open one. */
+/**
+ * Sends a purchase order for a new invoice, or resends the order for an invoice that is still
+ * unpaid.
+ */
 function onOrderDue(s: CustomerNodeState, ctx: CustomerHandlerContext): void {
   ctx.setTimer('order', ctx.params.workload.everyUs);
   if (ctx.when('PC1', s.open === null, { open: s.open })) {

@@ -69,7 +69,8 @@ export function resolveParams(
     customers: Number(given['customers']),
     everyUs,
     workUs: readDurationParamUs(given, 'workMs'),
-    // Longer than the customer's retry interval, because giving up sooner would waste the work.
+    // The server's reply timeout is longer than the customer's retry interval, because giving up
+    // sooner would waste work already done.
     patienceUs: everyUs * 2,
     elect: given['elect'] === true,
     fence: String(given['fence']) as FencingMode,

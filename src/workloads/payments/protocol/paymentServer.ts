@@ -29,8 +29,8 @@ import type {
 } from './types';
 
 /**
- * Returns the invoice's job if it is at this stage, and records that as the first condition of each
- * of `rules`.
+ * Returns the payment job for this invoice if it is at the given stage. Also records the result, so
+ * that the UI can show why each of `rules` did or did not apply.
  */
 function findJob(
   s: PaymentServerState,

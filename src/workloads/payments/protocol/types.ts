@@ -13,12 +13,15 @@ import type {
   MESSAGES_TO_SERVERS,
 } from './messages';
 
-/** The service that rejects requests from stale leaders. */
+/** Selects which service, if any, checks fencing tokens to reject requests from a stale leader. */
 export type FencingMode = 'none' | 'database' | 'bank';
 
 /** Resolved parameters, as handlers read them. */
 export interface PaymentsParams {
-  /** The kind of node that hosts the servers: the algorithm's candidates. */
+  /**
+   * The kind of node that the payment servers run on, which is the kind that takes part in the
+   * election.
+   */
   readonly servers: string;
   readonly customers: number;
   readonly everyUs: Micros;
@@ -60,7 +63,7 @@ export interface PaymentJob {
   readonly token: number | null;
 }
 
-/** The workload's state on a candidate. None of it survives a crash. */
+/** A payment server's state. None of it survives a crash. */
 export interface PaymentServerState {
   stable: object;
   mine: boolean;
@@ -83,7 +86,7 @@ export interface BankNodeState {
 export interface DatabaseNodeState {
   stable: {
     maxToken: number | null;
-    /** At least 1 for each invoice that is marked paid. */
+    /** A count per invoice. A count of 1 or more means that the invoice is marked paid. */
     paid: ChunkedCounts;
   };
   refused: number | null;

@@ -11,8 +11,8 @@ import { scenarios } from '../scenarios';
 type JsonObject = { readonly [name: string]: Json };
 
 /**
- * The leader n1 accepts an order at 210 ms, pauses at 240 ms before sending the charge, and resumes
- * at 1240 ms.
+ * Builds a scenario in which the leader n1 accepts a purchase at 210 ms, pauses at 240 ms before
+ * charging the customer, and resumes at 1240 ms.
  */
 function createPauseScenario(workload: JsonObject, more: readonly Json[] = []): JsonObject {
   return {
@@ -90,7 +90,8 @@ describe('C-F2: a resource that remembers the highest token', () => {
   });
 
   it('C-F2: accepts the late charge if it has not seen the new leader’s token', async () => {
-    // No order reaches the other servers, so the next leader has nothing to charge.
+    // Block the customer's `Order` messages to the other servers, so that the next leader has
+    // nothing to charge.
     const blockOrders = { atMs: 200, do: 'block', types: ['Order'], to: ['n2', 'n3'] };
     const { refused, charges = 0 } = await getMetrics(
       createPauseScenario({ fence: 'bank' }, [blockOrders]),

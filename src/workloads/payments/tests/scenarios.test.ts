@@ -37,8 +37,8 @@ describe('payments scenarios', () => {
     expect(workload?.['paid']).toBeGreaterThan(30);
   });
 
-  // Published case C5: without fencing, a paused leader's late charge succeeds. Fencing at the bank
-  // or an idempotency key prevents it; fencing at the database does not.
+  // Without fencing, a paused leader's late charge succeeds (published result C5). Fencing at the
+  // bank or an idempotency key prevents the charge, but fencing at the database does not.
   it('twice, fenced-bank, fenced-database, idempotent: only bank fencing or a key prevents the double charge', async () => {
     expect(await getMetrics('twice')).toMatchObject({ doubleCharges: 1, refused: 0 });
     expect(await getMetrics('fenced-bank')).toMatchObject({ doubleCharges: 0, refused: 1 });

@@ -57,7 +57,10 @@ const describeToken =
     value: `token ${formatPseudocodeValue(token)}, ${formatPseudocodeValue(promised)}`,
   });
 
-/** The value that the step sends, or else the one it received. A slow disk defers sending to a later step. */
+/**
+ * Returns the register value for a caption: the value that the step sends, or else the value that
+ * it received. With a slow disk, nothing is sent until a later step.
+ */
 function readValue({ step, message }: RuleCaptionContext<unknown, unknown>): RuleConditionValues {
   const sent = step.effects.find((effect) => effect.do === 'send');
   const { value = null } = (sent?.message ?? message) as RuleConditionValues;

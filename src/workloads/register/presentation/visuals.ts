@@ -43,8 +43,8 @@ const messages: Presentation['messages'] = {
 };
 
 /**
- * Only redirects stand out, because this workload is about failed requests and stale reads. Other
- * messages are routine.
+ * Message types that the UI emphasizes. The rest are background traffic, because this workload is
+ * about failed requests and stale reads.
  */
 const NOTABLE_MESSAGES: readonly string[] = ['Redirect'];
 

@@ -4,7 +4,9 @@ import type { Property } from '../../../properties/types';
 
 export const properties: readonly Property[] = [linearizabilityProperty];
 
-/** The workload's message types, which are hidden from the algorithm's checkers. */
+/**
+ * The workload's message types. The election algorithm's property checkers ignore these messages.
+ */
 export const messages: readonly string[] = [
   'Write',
   'WriteReply',

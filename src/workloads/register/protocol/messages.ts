@@ -13,10 +13,10 @@ export const MESSAGES_TO_SERVERS = {
   Follow: { token: 'int', round: 'int' },
   FollowReply: {
     round: 'int',
-    /** The token from the Follow request. */
+    /** The leader's fencing token, copied from the `Follow` request that this reply answers. */
     asked: 'int',
     done: 'bool',
-    /** `token`, `seq` and `value` describe the sender's stored copy. */
+    /** The fencing token of the leader that wrote the sender's stored value. */
     token: 'int',
     seq: 'int',
     value: 'int',

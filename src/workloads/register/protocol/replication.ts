@@ -13,7 +13,10 @@ import type {
   RegisterServerState,
 } from './types';
 
-/** True if the server has seen no newer leader and no lease binds it to another. */
+/**
+ * True if the server may follow this leader: it has seen no newer leader, and has granted no
+ * unexpired lease to a different one.
+ */
 function canFollow(
   s: RegisterServerState,
   token: number,
@@ -27,7 +30,10 @@ function canFollow(
   return token === promised || !isBound || reads !== 'lease';
 }
 
-/** Promises to follow this token, if allowed. The caller must persist the state. */
+/**
+ * Promises to follow the leader that has this fencing token, if the server may. The caller must
+ * persist the state.
+ */
 export function tryFollowLeader(
   s: RegisterServerState,
   token: number,
@@ -54,7 +60,7 @@ export function onFollowLeaderRequest(
   ctx.reply({ type: 'FollowReply', round, asked, done, token, seq, value });
 }
 
-/** True if the copy is newer than the stored value. */
+/** True if the value that the leader sent is newer than the value that this server has stored. */
 function isNewerCopy(
   s: RegisterServerState,
   { token, seq }: ReplicateValueRequest,

@@ -44,15 +44,15 @@ function onLeads(
   s.leaseEnd = null;
   s.pending = [];
   s.token = token ?? 0;
-  // Defer to a separate step, because the step that elected this node may already be writing to
-  // disk.
+  // Start recovery from a zero-delay timer, because the step that elected this node may already be
+  // writing to disk.
   if (mine) ctx.setTimer('follow', 0);
   else ctx.cancelTimer('follow');
 }
 
 /**
- * Sends Follow to all servers. Rounds repeat until a quorum follows, and continue if reads use a
- * lease.
+ * Asks all servers to follow this leader. The request repeats until a quorum agrees, and keeps
+ * repeating if reads rely on a lease.
  */
 function startFollowRound(s: RegisterServerState, ctx: ServerHandlerContext): void {
   ctx.setTimer('follow', ctx.params.workload.waitUs);
@@ -69,8 +69,9 @@ function getSelfAck(s: RegisterServerState, ctx: ServerHandlerContext): readonly
 }
 
 /**
- * Once a quorum follows, the lease runs from the time the round was sent, and a new leader writes
- * back the recovered value. Returns true if it wrote.
+ * If a quorum has agreed to follow this leader, extends its lease, counted from when the request
+ * was sent. A new leader also replicates the value that it recovered. Returns true if it replicated
+ * a value.
  */
 function completeFollowRound(s: RegisterServerState, ctx: ServerHandlerContext): boolean {
   const acks = s.acks.length;
@@ -312,7 +313,8 @@ function onCopyReply(
 }
 
 /**
- * The server may have granted a lease before the crash, so it stays bound for a full lease period.
+ * The server may have granted a lease before it crashed, so it follows no other leader for a full
+ * lease period.
  */
 function onRestart(s: RegisterServerState, ctx: ServerHandlerContext): void {
   s.boundUntil = ctx.now + ctx.params.workload.leaseUs;

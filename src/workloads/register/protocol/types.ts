@@ -12,12 +12,18 @@ export type ReadMode = 'local' | 'leader' | 'lease' | 'readIndex';
 
 /** Resolved parameters, as handlers read them. */
 export interface RegisterParams {
-  /** The kind of node that hosts the servers: the algorithm's candidates. */
+  /**
+   * The kind of node that the register's servers run on, which is the kind that takes part in the
+   * election.
+   */
   readonly servers: string;
   /** True if the algorithm needs a majority to elect a leader. Writes then need a majority too. */
   readonly quorum: boolean;
   readonly everyUs: Micros;
-  /** The timeout for a user's request, and for a leader's Follow round. */
+  /**
+   * How long a user waits for a reply, and how long a leader waits for servers to agree to follow
+   * it.
+   */
   readonly waitUs: Micros;
   /** The duration of a promise to follow one leader. */
   readonly leaseUs: Micros;
@@ -47,7 +53,10 @@ export type RegisterMessages = ServerMessages & UserMessages;
 export type OperationAwaitingQuorum =
   | {
       readonly what: 'write';
-      /** Null for the write-back of the value recovered at the start of a leadership. */
+      /**
+       * The user who requested the write. Null if a new leader is rewriting the value that it
+       * recovered.
+       */
       readonly user: NodeId | null;
       readonly op: number;
       readonly seq: number;
@@ -69,14 +78,12 @@ export interface UserReadOrWriteRequest {
   readonly value: number | null;
 }
 
-/** The workload's state on a candidate. */
+/** A register server's state. */
 export interface RegisterServerState {
   stable: {
-    /** The highest token that this server has promised to follow. */
+    /** The highest fencing token of any leader that this server has promised to follow. */
     promised: number;
-    /**
-     * The stored copy: the writing leader's token, that leader's sequence number, and the value.
-     */
+    /** The fencing token of the leader that wrote the stored value. */
     token: number;
     seq: number;
     value: number;
@@ -87,14 +94,17 @@ export interface RegisterServerState {
   /** True once the leader has recovered the latest value and serves requests. */
   ready: boolean;
   round: number;
-  /** The send time of the current Follow round. `acks` lists the servers that accepted it. */
+  /** The local time at which the leader last asked the servers to follow it. */
   askedUs: Micros;
   acks: readonly NodeId[];
   /**
    * Until this local time, the leader may answer reads without a quorum. Null if it has no lease.
    */
   leaseEnd: Micros | null;
-  /** Until this local time, the server follows no other leader. Null if it is not bound. */
+  /**
+   * Until this local time, the server follows no other leader, because it has granted a lease. Null
+   * if it has granted none.
+   */
   boundUntil: Micros | null;
   seq: number;
   /** The latest value stored by a quorum, which the leader returns to reads. */
@@ -137,7 +147,7 @@ export interface RegisterUserState {
   /** The index of the server that the user believes is the leader. */
   guess: number;
   seen: PersistentList<ObservedOperation>;
-  /** The total time spent on operations that timed out. `failed` counts them. */
+  /** The total time that this user has spent waiting for operations that timed out. */
   vainUs: Micros;
   failed: number;
   /** True if the user's latest finished operation timed out. */

@@ -55,7 +55,8 @@ function onOperationDue(s: RegisterUserState, ctx: UserHandlerContext): void {
     value = s.stable.made * ctx.all.length + ctx.all.indexOf(ctx.self) + 1;
     s.stable.made += 1;
   }
-  // Local reads go to the user's own server, regardless of the leader.
+  // In the `local` read mode, each user reads from a fixed server, whether or not that server is
+  // the leader.
   if (isRead && reads === 'local') s.guess = ctx.all.indexOf(ctx.self);
   s.stable.op += 1;
   s.open = { op: s.stable.op, kind, value, from: ctx.now, hops: 0 };

@@ -1,8 +1,8 @@
 /**
- * The rule table of Garcia-Molina's original algorithm: pseudocode, conditions and captions. `i` is
- * the node itself and `j` is the caller or callee. The handlers decide which rule applies. A step
- * can pass through several stages of an election, and the caption of its last rule describes all of
- * them.
+ * Pseudocode, conditions and captions for each rule of Garcia-Molina's original algorithm. In the
+ * pseudocode, `i` is the node itself and `j` is the other node in a call. The handlers decide which
+ * rule applies. If one step applies several rules, the caption of the last rule describes the whole
+ * step.
  */
 import type { RuleConditionValues } from '../../../../engine/protocol';
 import { formatPseudocodeValue } from '../../../../sdk/ruleConditionHelpers';
@@ -31,7 +31,6 @@ const CALLED = inSection('Handling calls');
 const CHECK = inSection('Check: poll the other nodes');
 const TIMEOUT = inSection('Timeout: detect a failed coordinator');
 
-// Helpers that build the rule table's conditions.
 
 const expectStage = (stages: string): RuleCondition =>
   createRuleCondition(`the call stage is ${stages}`, ({ stage }) =>
@@ -56,8 +55,8 @@ const IS_EXPECTED = withCall('i is waiting for this reply');
 const LAST_CALL = 'this was the last node to call';
 
 /**
- * Builds the condition that ends an election stage: its last call has finished, or it has no node
- * to call.
+ * Builds the displayed condition "the last call has finished". The text `noNode` is shown instead
+ * if there was no node to call.
  */
 const lastCallOr =
   (noNode: string): RuleCondition =>
@@ -66,9 +65,8 @@ const lastCallOr =
       ? { text: noNode, value: formatPseudocodeValue(nodes) }
       : { text: LAST_CALL, value: formatPseudocodeValue(calling) };
 
-// Helpers that fill in the step captions.
 
-/** Placeholder values that are available to every caption. */
+/** Returns the values for the `{{placeholders}}` that any Garcia-Molina caption may use. */
 export function getGarciaMolinaCaptionValues({
   before,
   after,
@@ -95,7 +93,10 @@ const CAUSES = {
 type Cause = keyof typeof CAUSES;
 
 const ONLY_NODE_CAUSES: readonly Cause[] = ['first', 'again', 'made'];
-/** The highest node is never halted, so it cannot time out in an unfinished election. */
+/**
+ * The election causes that can apply to the node with the highest ID. No node halts it, so it never
+ * times out waiting for another node's election.
+ */
 const HIGHEST_NODE_CAUSES: readonly Cause[] = [
   ...ONLY_NODE_CAUSES,
   'silentCoordinator',
@@ -112,8 +113,8 @@ function buildCaptionsByCause(
 }
 
 /**
- * Returns the reason the step started an election, or `silence` if it continues an election in
- * which no higher node replied.
+ * Returns why the node started an election in this step. The cause is `silence` if the node
+ * continues an election because no higher node replied.
  */
 function findCause({ step, before }: GarciaMolinaStep): RuleConditionValues {
   const roleChange = step.effects.find((effect) => effect.do === 'becomes');

@@ -1,7 +1,6 @@
 /**
- * The presentation of the Garcia-Molina variant, as data and pure functions of node state. It shows
- * which node halted which, the progress of a candidate's calls, and a crown once all lower nodes
- * have halted.
+ * Describes how the UI draws the Garcia-Molina variant: which node halted which, a candidate's
+ * progress, and a crown once all lower nodes have halted. Contains only data and pure functions.
  */
 import type {
   Presentation,
@@ -30,8 +29,8 @@ function createMessageStyle(
 
 const ARE_YOU_THERE = createMessageStyle('there', 'AT', 'request', 'ask');
 /**
- * Styled as neutral: the reply is neither a grant nor a rejection, and only shows that a higher
- * node is alive.
+ * This reply is drawn in a neutral color because it neither grants nor rejects anything. It only
+ * shows that a higher node is alive.
  */
 const ARE_YOU_THERE_REPLY = createMessageStyle('here', 'ATR', 'answer', 'quiet');
 const ARE_YOU_NORMAL = createMessageStyle('normal', 'AN', 'routine', 'quiet');
@@ -44,7 +43,10 @@ const NEW_COORDINATOR_REPLY = createMessageStyle('agreed', 'NCR', 'answer', 'qui
 const READY = createMessageStyle('ready', 'R', 'announce', 'lead');
 const READY_REPLY = createMessageStyle('isReady', 'RR', 'answer', 'quiet');
 
-/** Shows each lower node, in list order, as halted, still to be called, or unresponsive. */
+/**
+ * Builds a progress indicator that shows each node with a lower ID as halted, not yet called, or
+ * unresponsive.
+ */
 function getHaltProgress(s: GarciaMolinaState, world: WorldView, node: NodeId): NodeDecoration {
   const ownPriority = world.node(node).priority;
   const lowerNodes = world.candidates.filter((id) => world.node(id).priority < ownPriority);

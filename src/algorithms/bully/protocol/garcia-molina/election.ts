@@ -2,7 +2,7 @@
  * The Election procedure of the original Bully algorithm (H. Garcia-Molina, "Elections in a
  * Distributed Computing System", 1982). A node checks that no higher node is alive, halts all lower
  * nodes, and only then becomes the coordinator and distributes the task. Start reading at
- * `startElection`.
+ * `startGarciaMolinaElection`.
  */
 import type { NodeId } from '../../../../engine/protocol';
 import type {
@@ -43,8 +43,8 @@ export function stopCallsAndTimers(s: GarciaMolinaState, ctx: GarciaMolinaContex
  */
 export function startElection(s: GarciaMolinaState, why: string, ctx: GarciaMolinaContext): void {
   stopCallsAndTimers(s, ctx);
-  // The paper has no terms. The attempt number is derived from the node's index and election count,
-  // and is never sent.
+  // Number this election for display, because the algorithm has no terms. The number is never sent
+  // in a message.
   ctx.attempt(s.bids * ctx.all.length + ctx.all.indexOf(ctx.self) + 1);
   s.bids += 1;
   const higherNodes = ctx.peers.filter((peer) => ctx.rank(peer) > ctx.rank(ctx.self));
@@ -87,8 +87,8 @@ function becomeCoordinator(s: GarciaMolinaState, ctx: GarciaMolinaContext): void
 }
 
 /**
- * Step 4: distribute the task. Any task would do; here it is the list of nodes that the coordinator
- * believes are up.
+ * Step 4 of the election: the new coordinator sends each node its task. In this simulation, the
+ * task is the list of nodes that the coordinator believes are up.
  */
 function distributeTask(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
   s.d = [ctx.self, ...s.up];
@@ -96,7 +96,7 @@ function distributeTask(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
   else startSequentialCalls(s, 'readying', s.up, ctx);
 }
 
-/** Step 5: normal operation begins. */
+/** Step 5 of the election: the coordinator enters the NORMAL state. */
 function enterNormalState(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
   s.s = 'NORMAL';
   cancelPendingCalls(s, ctx);

@@ -28,7 +28,8 @@ export function onCoordinatorCheckTimer(s: GarciaMolinaState, ctx: GarciaMolinaC
   if (!ctx.given('CK1', s.c === ctx.self, { c: s.c })) return;
   if (!ctx.given('CK1', ctx.peers.length > 0, { nodes: ctx.peers.length })) return;
   ctx.setTimer('check', ctx.params.pingEveryUs);
-  // The previous check may still be running if many nodes are down.
+  // Skip this check if the previous one is still running, which can happen when many nodes are
+  // down.
   if (!ctx.when('CK1', s.stage === null, { stage: s.stage })) return;
   startSequentialCalls(s, 'checking', ctx.peers, ctx);
 }
@@ -53,17 +54,19 @@ function checkNext(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
 
 /** Handles a call that timed out. */
 export function onCallTimeout(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
-  // A crashed node is no reason for an election, because it makes itself known when it recovers.
+  // An unresponsive node does not trigger an election, because a crashed node announces itself when
+  // it recovers.
   if (ctx.when('CK4', s.stage === 'checking', { stage: s.stage })) checkNext(s, ctx);
   else onElectionCallTimeout(s, ctx);
 }
 
 /**
- * The Timeout procedure in NORMAL or REORGANIZATION: the coordinator has been silent for a full
- * period.
+ * Runs when a follower has not heard from its coordinator for a full period (the paper's Timeout
+ * procedure in the NORMAL and REORGANIZATION states).
  */
 export function onCoordinatorSilent(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
-  // If the timer was fired manually, the node may be busy or have no other coordinator to call.
+  // The user can fire this timer manually, even while the node is making other calls or has no
+  // coordinator to call.
   const { c, stage } = s;
   const hasCoordinator = c !== null && c !== ctx.self;
   if (!ctx.given('TO1', s.s !== 'ELECTION', { s: s.s })) return;
@@ -98,7 +101,8 @@ export function onCoordinatorSuspected(s: GarciaMolinaState, ctx: GarciaMolinaCo
 }
 
 /**
- * The Timeout procedure in ELECTION: the node that halted this one has not finished its election.
+ * Runs when a halted node has waited too long for the election to finish (the paper's Timeout
+ * procedure in the ELECTION state).
  */
 export function onElectionTimeout(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
   const isStalled = s.s === 'ELECTION' || (s.s === 'REORGANIZATION' && s.c === ctx.self);

@@ -12,10 +12,10 @@ export function getIdleRole({ s, c }: GarciaMolinaState, ctx: GarciaMolinaContex
 }
 
 /**
- * Starts the timer for the node's state: the periodic check for a coordinator, the inactivity
- * timeout for a follower, or the election timeout for a halted node. A coordinator that yielded to
- * a higher node during its own reorganization also uses the election timeout, because it has no
- * other coordinator to call.
+ * Starts the timer that the node's state requires. A coordinator starts its periodic check, a
+ * follower its inactivity timeout, and a halted node its election timeout. A would-be coordinator
+ * that yielded to a higher node also uses the election timeout, because it has no coordinator to
+ * call.
  */
 export function startIdleTimer(state: GarciaMolinaState, ctx: GarciaMolinaContext): void {
   const { s, c } = state;

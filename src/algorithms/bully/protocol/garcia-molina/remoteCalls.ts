@@ -14,8 +14,8 @@ import type {
 } from '../types';
 
 /**
- * Call IDs start in a randomly chosen block, so that a reply from before a crash does not match a
- * new call. This is the highest block number.
+ * The highest block number for call IDs. A starting node picks a random block of IDs, so that a
+ * reply from before a crash does not match a new call.
  */
 const MAX_CALL_ID_BLOCK = 999_999;
 const CALL_ID_BLOCK_SIZE = 1000;
@@ -26,8 +26,7 @@ export function initCallIds(s: GarciaMolinaState, ctx: GarciaMolinaContext): voi
 }
 
 /**
- * Starts calling `nodes` one after another with the call that belongs to `stage`. `nodes` must not
- * be empty.
+ * Calls each of `nodes` in turn. `stage` determines the type of call. `nodes` must not be empty.
  */
 export function startSequentialCalls(
   s: GarciaMolinaState,
@@ -40,7 +39,7 @@ export function startSequentialCalls(
   sendCurrentCall(s, ctx);
 }
 
-/** Returns false if there is no node left to call. */
+/** Calls the next node in the queue. Returns false if the queue is empty. */
 export function callNextNode(s: GarciaMolinaState, ctx: GarciaMolinaContext): boolean {
   s.calling = s.calling.slice(1);
   if (s.calling.length === 0) return false;
@@ -48,7 +47,10 @@ export function callNextNode(s: GarciaMolinaState, ctx: GarciaMolinaContext): bo
   return true;
 }
 
-/** Calls the next node. If none is left, the stage is over: `nextRule` applies and the result is true. */
+/**
+ * Calls the next node in the queue and returns false. If no node is left, records that `nextRule`
+ * applied and returns true.
+ */
 export function finishCallAndCallNext(
   nextRule: string,
   s: GarciaMolinaState,
@@ -81,8 +83,8 @@ function sendCurrentCall(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
 }
 
 /**
- * Returns true and cancels the timeout if `m` replies to the pending call. The check is recorded as
- * a condition of `rule`; any other reply is ignored as late (rule LA1).
+ * If `m` is the reply to the pending call, cancels the call timeout and returns true. Any other
+ * reply is ignored as late (rule LA1). The comparison is recorded under `rule` for display.
  */
 export function acceptReplyToPendingCall(
   rule: string,

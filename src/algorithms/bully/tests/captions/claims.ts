@@ -1,4 +1,7 @@
-/** Test checks that verify Bully's captions against messages, ranks and timeouts. */
+/**
+ * Checks that each statement in a Bully caption matches the run's actual messages, node IDs and
+ * timeouts.
+ */
 import type { BullyState } from '../../protocol/types';
 import type {
   CaptionClaim,

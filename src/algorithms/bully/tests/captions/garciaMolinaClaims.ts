@@ -1,6 +1,6 @@
 /**
- * Test checks that verify the captions of the original paper's Bully algorithm against calls, ranks
- * and node states.
+ * Checks that each statement in a Garcia-Molina caption matches the run's actual calls, node IDs
+ * and states.
  */
 import type { AreYouNormalReply, GarciaMolinaState } from '../../protocol/types';
 import type {

@@ -40,8 +40,8 @@ function randomScenario(seed: number): Scenario {
   const random = new RandomStream(`bully-properties/${seed}`);
   const nodes = random.between(1, 7);
   const commands = createRandomFaults(random, nodes);
-  // With the shortcut, manually suspecting a live leader causes split brain, which is a separate
-  // expected violation.
+  // Enable the `shortcut` option only if no timeout is forced. Together they can cause split brain,
+  // which is expected and not tested here.
   const allowsShortcut = commands.every((command) => command.do !== 'timeout');
   return {
     v: 2,

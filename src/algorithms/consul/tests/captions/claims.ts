@@ -67,7 +67,8 @@ const serverClaims: readonly CaptionClaim[] = [
     holds: (context, node = '', ms = '') =>
       isStepOf(context, node) &&
       serverAfter(context).ready &&
-      // If the caption follows a disk write, the deadline was computed when the write began.
+      // If the step waited for a disk write, the session deadline was computed earlier, when that
+      // write began.
       serverAfter(context).timers.every(({ endUs }) =>
         context.step?.event.kind === 'written'
           ? endUs < now(context) + parseMsToUs(ms)

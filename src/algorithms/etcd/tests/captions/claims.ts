@@ -35,7 +35,7 @@ const storeAfter = ({ step }: CaptionCheckContext): EtcdServerState =>
   step?.after as unknown as EtcdServerState;
 const storeBefore = ({ step }: CaptionCheckContext): EtcdServerState =>
   step?.before as unknown as EtcdServerState;
-/** Returns the time on the clock that the stepping node uses. */
+/** Returns the current time on the local clock of the node that ran this step. */
 const now = ({ step }: CaptionCheckContext): number => {
   if (step === null) return 0;
   const { kind, clock } = step.world.node(step.node ?? '');

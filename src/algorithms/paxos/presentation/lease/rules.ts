@@ -57,8 +57,8 @@ function compareBallots(text: string): RuleCondition {
 }
 
 /**
- * Returns the placeholder values for PaxosLease captions. `from` is always a node ID, while `asker`
- * (the sender) and `whom` (the receiver) may be "itself".
+ * Returns the values for the `{{placeholders}}` in PaxosLease captions. `from` is always a node ID.
+ * `asker` and `whom` name the sender and the receiver, and may be the word "itself".
  */
 export function getLeaseCaptionValues(
   input: RuleCaptionContext<unknown, unknown>,

@@ -71,7 +71,7 @@ const LEARN: MessageStyle = {
   color: 'lead',
 };
 
-/** Formats a ballot as its run counter and proposer position, such as `3.2`. */
+/** Formats a ballot as `<round counter>.<proposer position>`, such as `3.2`. */
 function formatShortBallot(ballot: unknown): string {
   return `${getBallotRunCounter(Number(ballot))}.${getBallotProposerPosition(Number(ballot))}`;
 }
@@ -95,8 +95,8 @@ const messages: Presentation['messages'] = {
 };
 
 /**
- * Finds the timer that stops an acceptor from granting the lease to any node but `owner`. `dueUs`
- * is in simulation time.
+ * Finds the timer that must expire before acceptor `id` can grant the lease to a node other than
+ * `owner`. `dueUs` is in simulation time.
  */
 function findBlockingTimer(
   world: WorldView,
@@ -112,8 +112,7 @@ function findBlockingTimer(
 }
 
 /**
- * Returns the timer after which another proposer could find the lease free on a majority of
- * acceptors.
+ * Returns the timer whose expiry lets a proposer other than `owner` get the lease from a majority.
  */
 function findProtectionEnd(world: WorldView, owner: NodeId): Deadline | null {
   const all = world.candidates;
@@ -127,14 +126,14 @@ function findProtectionEnd(world: WorldView, owner: NodeId): Deadline | null {
 }
 
 /**
- * While there is no leader, finds a former holder's lease that enough acceptors still honor to
- * block every other proposer.
+ * Finds a former leader's lease that still blocks new proposers because too many acceptors honor
+ * it. Used while there is no leader.
  */
 function findLingeringLease(world: WorldView): BlockingLease | null {
   for (const of of world.candidates) {
     const { up, state } = world.node(of);
-    // Skip a proposer that is still acquiring the lease: its grants are not left over from an old
-    // lease.
+    // Skip a proposer that is still acquiring the lease, because only leases of former leaders
+    // matter here.
     if (up && (state as PaxosLeaseNodeState).phase !== 'none') continue;
     const until = findProtectionEnd(world, of);
     if (until === null || !('timer' in until) || until.timer !== 'accepted') continue;

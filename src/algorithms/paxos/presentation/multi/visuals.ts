@@ -47,7 +47,10 @@ const messages: Presentation['messages'] = {
   HeartbeatReply: ({ b }) => ({ ...HEARTBEAT_REPLY, carries: Number(b) }),
 };
 
-/** Shows the ballot in which each recent slot was accepted or chosen. An empty slot is null. */
+/**
+ * Builds the row of log cells drawn beside a node. Each cell shows the ballot in which that slot
+ * was accepted or chosen, or is null if the slot is empty.
+ */
 function createLogDecoration({ stable }: MultiPaxosNodeState): NodeDecoration | null {
   const { accepted, ledger } = stable;
   const last = Math.max(accepted.length, ledger.length);

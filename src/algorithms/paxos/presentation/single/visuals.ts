@@ -35,7 +35,7 @@ function getMessageStyle(kind: string): MessageStyle {
   return MESSAGE_STYLES[kind] ?? { word: kind, initial: kind, shape: 'answer', color: 'quiet' };
 }
 
-/** Returns a function that styles a message of this kind and labels it with its ballot. */
+/** Returns a function that styles a message and labels it with its ballot number. */
 export const createBallotMessageStyle =
   (kind: string) =>
   ({ b }: AnyMessage): MessageStyle => ({ ...getMessageStyle(kind), carries: Number(b) });
@@ -50,7 +50,7 @@ const messages: Presentation['messages'] = {
   Chosen: createBallotMessageStyle('Chosen'),
 };
 
-/** Creates the ring of replies around a proposer, with one segment per acceptor. */
+/** Builds the ring drawn around a proposer. Each segment shows one acceptor's reply. */
 export function createReplyRingDecoration(
   all: readonly NodeId[],
   yes: readonly NodeId[],
@@ -122,8 +122,8 @@ function getVariables(state: LayerState): ReturnType<Presentation['variables']> 
 }
 
 /**
- * An accepted value is not yet a leader: a majority must accept it in the same ballot, and the
- * chosen node must learn the result.
+ * Explains why there is no leader yet. A node leads only after a majority accepts it in one ballot
+ * and the node learns of that result.
  */
 function explainMissingLeader({ candidates, node }: WorldView): LeaderlessExplanation | null {
   const states = candidates.map((id) => ({ id, is: node(id).state as SingleDecreeNodeState }));

@@ -1,6 +1,7 @@
 /**
- * Properties PL1 and PL2: there are never two leaseholders. PL1 uses the holders' own timers, which
- * is what the lease guarantees. PL2 uses their beliefs, which can outlast the lease during a pause.
+ * Checks that there are never two leaseholders. Property PL1 counts nodes whose lease timer is
+ * still running. PL2 counts nodes that believe they hold the lease, which a paused node may do
+ * after its lease expires.
  */
 import type { LeaseParams } from '../../protocol/types';
 import type { Fact, NodeId } from '../../../../engine/protocol';
@@ -53,7 +54,7 @@ export const singleLeaseholderProperty: Property = restrictToLeaseVariant({
   },
 });
 
-/** Returns the nodes that believe they hold the lease after these facts. */
+/** Returns the updated list of nodes that believe they hold the lease, given the step's events. */
 function updateBelievers(now: readonly NodeId[], facts: readonly Fact[]): readonly NodeId[] {
   let found = now;
   for (const fact of facts) {

@@ -1,6 +1,6 @@
 /**
- * Properties PL3 to PL7: invariants that each PaxosLease node keeps under any fault. Each step is
- * checked against timers, states and messages, not against the rules that the node reports.
+ * Checks the invariants that each PaxosLease node keeps under any fault (PL3 to PL7). The checks
+ * inspect timers, states and messages, and do not trust the rule IDs that handlers report.
  */
 import type { NodeId, Step, Micros } from '../../../../engine/protocol';
 import {
@@ -120,8 +120,8 @@ export const restartWaitProperty: Property = restrictToLeaseVariant({
 });
 
 /**
- * The promised ballot never decreases, replies respect it, and an accepted proposal is dropped only
- * when it is replaced, released or expired.
+ * Checks that an acceptor never lowers its promised ballot or replies against its promise. It may
+ * drop an accepted proposal only when the proposal is replaced, released or expired.
  */
 function checkPromiseKept(
   step: Step,
@@ -219,8 +219,8 @@ export const majorityRequiredProperty: Property = restrictToLeaseVariant({
   start: (run) => {
     const needed = getMajoritySize(run.candidates);
     /**
-     * Acceptors that replied positively, keyed by message type and ballot. Only each proposer's
-     * latest ballot is kept.
+     * The acceptors that replied yes, keyed by message type and ballot. Only each proposer's latest
+     * ballot is kept.
      */
     const positiveReplies = createRewindableMap<string, readonly NodeId[]>();
     const current = createRewindableMap<NodeId, number>();

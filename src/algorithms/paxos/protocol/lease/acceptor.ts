@@ -23,7 +23,10 @@ function observeBallot(s: PaxosLeaseNodeState, ballot: number): void {
   s.run = Math.max(s.run, getBallotRunCounter(ballot));
 }
 
-/** Applies the rule if `b` is at least the promised ballot, and otherwise rejects `b`. */
+/**
+ * Returns true and records `rule` if ballot `b` is at least the promised ballot. Otherwise rejects
+ * the ballot and returns false.
+ */
 function admitBallot(
   rule: 'LAC1' | 'LAC3',
   { promised }: PaxosLeaseNodeState,

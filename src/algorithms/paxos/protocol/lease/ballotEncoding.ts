@@ -1,10 +1,13 @@
 /**
- * Encodes PaxosLease ballots. The run counter (most significant), restart counter and proposer are
- * packed into one integer that preserves their order.
+ * Packs a PaxosLease ballot into one integer that sorts like the ballot. From most to least
+ * significant, its parts are the round counter (`run`), the restart counter and the proposer.
  */
 import type { NodeId } from '../../../../engine/protocol';
 
-/** The radixes exceed the possible number of restarts per node and the maximum cluster size. */
+/**
+ * Each radix must exceed the largest value of its ballot field: a node's restart count, or the
+ * cluster size.
+ */
 const RESTART_RADIX = 10_000;
 const PROPOSER_RADIX = 64;
 
@@ -42,8 +45,8 @@ export function formatLeaseBallot(ballot: number, all: readonly NodeId[]): strin
 }
 
 /**
- * Returns the number that identifies a leadership period in the UI: the ballot without its restart
- * counter.
+ * Returns the number with which the UI labels a leadership period. It is the ballot without its
+ * restart counter.
  */
 export function ballotToAttemptNumber(ballot: number): number {
   return getBallotRunCounter(ballot) * PROPOSER_RADIX + getBallotProposerPosition(ballot);

@@ -1,6 +1,6 @@
 /**
- * Determines which node holds the lease according to its own timer and clock, a global view that no
- * node has. PaxosLease cannot fence two holders, so the one with the higher ballot is shown.
+ * Determines which node really holds the lease by inspecting every node's lease timer. If two nodes
+ * hold it, PaxosLease cannot fence either one, so the node with the higher ballot is shown.
  */
 import type { NodeId, WorldView } from '../../../../engine/protocol';
 import { ballotToAttemptNumber } from './ballotEncoding';

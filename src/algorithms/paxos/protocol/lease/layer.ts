@@ -1,6 +1,6 @@
 /**
- * The PaxosLease protocol layer, which maps each message and timer to its handler. Start here, then
- * read the proposer.
+ * Maps each PaxosLease message and timer to its handler. Start reading here, then continue with the
+ * proposer.
  */
 import type { ProtocolLayer } from '../../../../engine/protocol';
 import {

@@ -1,6 +1,6 @@
 /**
- * PaxosLease message schemas, with fields in hash order. `extends` means that the proposer is
- * extending a lease it holds. The protocol logic does not depend on that flag.
+ * PaxosLease message schemas. Field order matters, because messages are hashed field by field. The
+ * `extends` flag marks a lease extension and does not affect the protocol logic.
  */
 import type { AnyMessage, ElectionMessages } from '../../../../engine/protocol';
 import { idOrNull, intOrNull } from '../../../../lib/nullableMessageFields';
@@ -19,15 +19,15 @@ export const LEASE_MESSAGE_SCHEMAS = {
   Nack: { b: 'int', maxBal: 'int' },
   Release: { b: 'int' },
   /**
-   * `first` is the ballot that acquired the lease. `forUs` is the lease time left when the message
-   * is sent.
+   * Announces the leaseholder. `first` is the ballot that acquired the lease, and `forUs` is the
+   * lease time left at sending.
    */
   Learn: { b: 'int', first: 'int', forUs: 'int' },
 } as const;
 
 const isAcquiring = (message: AnyMessage): boolean => message['extends'] === false;
 
-/** Extending a lease uses the same messages as acquiring it, and is not counted. */
+/** The messages that count as election traffic. Messages that only extend a lease are excluded. */
 export const ELECTION_MESSAGES: ElectionMessages<keyof typeof LEASE_MESSAGE_SCHEMAS> = {
   Prepare: isAcquiring,
   PrepareReply: isAcquiring,

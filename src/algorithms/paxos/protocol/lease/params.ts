@@ -18,7 +18,8 @@ const RETRY_MS = [2000, 2500] as const;
 const RESTART_WAIT_MS = 10_000;
 
 export const leaseParamSpecs: readonly ParamSpec[] = [
-  // `one` is not offered: if the highest-priority node were down, no node would request the lease.
+  // A single proposer (`one`) is not offered, because no node would request the lease if that
+  // proposer were down.
   { ...defineProposersParam(), choices: ['all'] },
   defineFirstProposalTimeParam(),
   defineRetryTimeoutParam(

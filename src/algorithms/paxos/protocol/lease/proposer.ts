@@ -19,14 +19,17 @@ import type {
 } from './types';
 
 /**
- * As in Keyspace, a 7000 ms lease is not claimed with less than 500 ms left, and hints expire 500
- * ms early.
+ * Returns the least remaining time for which a lease is worth claiming. Other nodes also forget the
+ * holder this long before the lease ends. As in Keyspace, it is 500 ms for a 7000 ms lease.
  */
 export function getMinUsableLeaseUs(leaseUs: Micros): Micros {
   return Math.max(1, Math.floor(leaseUs / 14));
 }
 
-/** As in Keyspace, the holder extends its lease after one seventh of the remaining time. */
+/**
+ * Returns how long the holder waits before extending its lease: one seventh of the remaining time,
+ * as in Keyspace.
+ */
 export function getLeaseExtensionDelayUs(remainingUs: Micros): Micros {
   return Math.floor(remainingUs / 7);
 }
@@ -76,7 +79,10 @@ export function dropProposal(s: PaxosLeaseNodeState, ctx: LeaseHandlerContext): 
   s.phase = 'none';
 }
 
-/** Stops competing for the lease until the next retry. Any hint about the holder is kept. */
+/**
+ * Stops competing for the lease until the next retry. The node still remembers which node holds the
+ * lease.
+ */
 function abandonRound(s: PaxosLeaseNodeState, why: string, ctx: LeaseHandlerContext): void {
   dropProposal(s, ctx);
   if (s.held === null) ctx.becomes(s.hint === null ? 'waiting' : 'follower', why);

@@ -15,8 +15,8 @@ import {
 import type { LeaseHandlerContext, PaxosLeaseNodeState } from './types';
 
 /**
- * Returns the delay before a proposer's first round. `proposeAtUs` is in proposer order, and its
- * last value applies to all remaining proposers.
+ * Returns how long a proposer waits before its first round. If `proposeAtUs` has fewer values than
+ * there are proposers, the last value is reused.
  */
 function getFirstRoundDelayUs({ self, all, rank, params }: LeaseHandlerContext): number {
   const { proposeAtUs } = params;

@@ -31,14 +31,14 @@ export interface HeldLease {
 }
 
 /**
- * Distinguishes the two `lease` timers that run during an extension: one for the current lease and
- * one for the proposal. The keys alternate.
+ * Identifies one of a node's two `lease` timers. During an extension, one times the current lease
+ * and the other times the proposed one. They swap roles with each extension.
  */
 export type LeaseTimerKey = 'a' | 'b';
 
 /**
- * The leaseholder according to a Learn message. This is only a hint, because the message delay is
- * unknown.
+ * The leaseholder named in a Learn message. The information may be stale, because the message delay
+ * is unknown.
  */
 export interface LeaseholderHint {
   readonly owner: NodeId;
@@ -53,8 +53,8 @@ export interface PaxosLeaseNodeState {
   /** The restart counter is part of every ballot, so that no ballot is used twice. */
   stable: { readonly restarts: number };
   /**
-   * The highest run counter (the most significant part of a ballot) that this proposer has used or
-   * seen.
+   * The highest round counter that this proposer has used or seen. The round counter is the most
+   * significant part of a ballot.
    */
   run: number;
   phase: LeaseProposerPhase;
@@ -62,25 +62,25 @@ export interface PaxosLeaseNodeState {
   ballot: number;
   /** Deadline for replies to this round's Prepare, on the local clock. */
   roundUntilUs: Micros;
-  /** When the proposal's lease timer expires, on the local clock. `timer` is that timer's key. */
+  /** The local time at which the lease timer of the pending proposal expires. */
   untilUs: Micros;
   timer: LeaseTimerKey;
-  /** Acceptors that replied to Prepare with no proposal or with this node's own. */
+  /** The acceptors whose reply to Prepare showed that no other node holds the lease. */
   open: readonly NodeId[];
   /** Acceptors that reported another owner or rejected the ballot. */
   against: readonly NodeId[];
   /** Acceptors that accepted this node's proposal. */
   accepts: readonly NodeId[];
   held: HeldLease | null;
-  /**
-   * Acceptor: true from a restart until the `silence` timer fires. The acceptor does not reply
-   * during this time.
-   */
+  /** True while a restarted acceptor must not reply. Cleared when the `silence` timer fires. */
   silent: boolean;
   /** The highest ballot promised, or 0 if none. */
   promised: number;
   accepted: AcceptedLeaseProposal | null;
-  /** Learner: the reported leaseholder, kept until the `hint` timer fires. */
+  /**
+   * The node last reported to hold the lease, or null if none is known. Cleared when the `hint`
+   * timer fires.
+   */
   hint: LeaseholderHint | null;
 }
 
@@ -110,7 +110,7 @@ export interface LeaseParams {
    * remaining proposers.
    */
   readonly proposeAtUs: readonly Micros[];
-  /** Range of the random retry timeout, measured from Prepare. */
+  /** The lower bound of the random retry timeout, which starts when Prepare is sent. */
   readonly retryUsMin: Micros;
   readonly retryUsMax: Micros;
   /** Whether acceptors send a Nack when they reject a ballot. */

@@ -59,8 +59,8 @@ export function onAccept(
 }
 
 /**
- * Sends a Nack for a ballot below the promised one, if Nacks are on. A duplicate Prepare gets no
- * reply.
+ * Sends a Nack if the ballot is lower than the promised one and the `nack` option is on. A
+ * duplicate Prepare gets no reply.
  */
 export function rejectBallot(
   s: MultiPaxosNodeState,

@@ -1,6 +1,6 @@
 /**
- * Applies the scenario's initial logs and optional leader. Log numbers are treated as ballots and
- * all entries as no-ops, so that the logs cannot conflict.
+ * Applies the scenario's initial logs and leader, if any. Each number in an initial log is the
+ * ballot of a no-op entry, so the logs cannot conflict.
  */
 import type { InitialState } from '../../../../engine/protocol';
 import { getOwnProperty } from '../../../../lib/getOwnProperty';

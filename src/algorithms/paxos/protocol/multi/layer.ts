@@ -1,7 +1,4 @@
-/**
- * The Multi-Paxos protocol layer, which maps each message and timer to its handler. Start reading
- * here.
- */
+/** Maps each Multi-Paxos message and timer to its handler. Start reading here. */
 import type { ProtocolLayer } from '../../../../engine/protocol';
 import type {
   MultiPaxosMessages,

@@ -17,7 +17,7 @@ import type {
 } from '../types';
 import { recordChosenValue } from './learner';
 
-/** Maximum number of slots retransmitted, or sent to a lagging follower, at a time. */
+/** The maximum number of log slots that the leader resends in one batch. */
 const MAX_RESEND_BATCH = 32;
 
 type AcceptMessage = { readonly type: 'Accept' } & MultiPaxosMessages['Accept'];
@@ -86,7 +86,7 @@ function addUnique(nodes: readonly NodeId[], node: NodeId): readonly NodeId[] {
 }
 
 /**
- * Sends a heartbeat and retransmits the proposals that have been pending since the previous one.
+ * Sends a heartbeat, and resends every proposal that was already pending at the previous heartbeat.
  */
 export function onHeartbeatDue(s: MultiPaxosNodeState, ctx: MultiPaxosHandlerContext): void {
   // The timer can be fired manually on a node that is not the leader.
@@ -108,7 +108,10 @@ export function sendHeartbeat(s: MultiPaxosNodeState, ctx: MultiPaxosHandlerCont
   ctx.broadcast({ type: 'Heartbeat', b: s.ballot, chosen: s.beatLedger });
 }
 
-/** Sends a follower the values it missed among those chosen before the last heartbeat. */
+/**
+ * Sends a lagging follower the values that it is missing. Only values chosen before the last
+ * heartbeat are sent.
+ */
 export function onHeartbeatReply(
   s: MultiPaxosNodeState,
   m: HeartbeatReply,

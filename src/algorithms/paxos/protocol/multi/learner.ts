@@ -18,8 +18,8 @@ export function isSlotLearned(s: MultiPaxosNodeState, slot: number): boolean {
 }
 
 /**
- * Records a chosen value. It is persisted only with the next promise or acceptance, because it can
- * be learned again.
+ * Records a chosen value without writing to disk, because a lost value can be learned again. The
+ * next promise or acceptance persists it.
  */
 export function recordChosenValue(s: MultiPaxosNodeState, chosen: NumberedLogEntry): void {
   if (isSlotLearned(s, chosen.slot)) return;

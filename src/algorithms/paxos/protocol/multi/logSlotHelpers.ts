@@ -28,7 +28,10 @@ export function listAcceptedFromSlot(
   return found;
 }
 
-/** Merges two lists of reports in slot order, keeping the higher ballot for each slot. */
+/**
+ * Merges two lists of accepted log entries, sorted by slot. If both have an entry for a slot, the
+ * one with the higher ballot wins.
+ */
 export function mergeByHighestBallot(
   known: readonly NumberedLogEntry[],
   more: readonly NumberedLogEntry[],

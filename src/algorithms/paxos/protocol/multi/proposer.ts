@@ -49,7 +49,7 @@ export function onElectionTimeout(s: MultiPaxosNodeState, ctx: MultiPaxosHandler
   ctx.send(ctx.self, prepare);
 }
 
-/** Applies the rule if `b` is the ballot for which this node is running phase 1. */
+/** Returns true and records the rule if this node is running phase 1 for ballot `b`. */
 function whenPreparing(
   rule: MultiPaxosRuleId,
   { ballot, role }: MultiPaxosNodeState,

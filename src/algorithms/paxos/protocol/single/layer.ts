@@ -1,7 +1,4 @@
-/**
- * The single-decree Paxos protocol layer, which maps each message and timer to its handler. Start
- * reading here.
- */
+/** Maps each message and timer of single-decree Paxos to its handler. Start reading here. */
 import type { ProtocolLayer } from '../../../../engine/protocol';
 import type {
   SingleDecreeMessages,

@@ -15,7 +15,10 @@ import type {
   SingleDecreeNodeState,
 } from '../types';
 
-/** The learner keeps acceptances only for this many of the highest ballots. */
+/**
+ * The maximum number of ballots for which a learner counts acceptances. The lowest ballots are
+ * dropped first.
+ */
 const MAX_TRACKED_BALLOTS = 32;
 
 export function onAccepted(

@@ -8,7 +8,7 @@ import type { SingleDecreeHandlerContext, SingleDecreeNodeState } from '../types
 import { recordChosenValue } from './learner';
 import { beginBallot, startRetryTimer } from './proposer';
 
-/** Applies the rule if this node is a proposer. */
+/** Returns true and records the rule if this node is a proposer. */
 function whenProposer(rule: 'ST1' | 'ST3', ctx: SingleDecreeHandlerContext): boolean {
   const { self, all, rank, params } = ctx;
   const proposers = selectProposers(params, all, rank);
@@ -45,7 +45,10 @@ export function onNodeRestart(_s: SingleDecreeNodeState, ctx: SingleDecreeHandle
   else ctx.rule('ST4');
 }
 
-/** Starts as if all nodes had accepted and learned the initial leader in its first ballot. */
+/**
+ * Initializes a node as if the scenario's initial leader had already been chosen, in that leader's
+ * first ballot, and all nodes knew it.
+ */
 export function onInitialState(
   s: SingleDecreeNodeState,
   { leader }: InitialState,

@@ -67,8 +67,8 @@ describe('the proposer', () => {
     ] as const;
     const params = { proposers: ['n1', 'n2'], proposeAtMs: [5000, 0] };
     const run = createLeaseRun({ params, commands }).to(100);
-    // n2 prepares ballot 1.n2 at time 0. n1's first ballot, 1.n1, is lower and loses. Its second is
-    // higher.
+    // n1's first ballot is lower than the one n2 prepared at time 0, so n1 gets a Nack (rule LNK1)
+    // and retries with a higher ballot.
     expect(run.rulesAt('n1')).toContain('LNK1');
     expect(run.rulesAt('n1')).toContain('LPR5');
     expect(formatLeaseBallot(run.state('n1').ballot, ALL)).toBe('2.n1');
@@ -147,8 +147,8 @@ describe('O-P13: Keyspace constants', () => {
     expect(getLeaseExtensionDelayUs(7_000_000)).toBe(1_000_000);
     expect(getMinUsableLeaseUs(7_000_000)).toBe(500_000);
     const run = createLeaseRun({ params: { proposers: ['n1'] } }).to(1100);
-    // Proposed at 20 ms and acquired at 40 ms with 6980 ms left, so the extension starts 6980 / 7
-    // ms later.
+    // The lease is acquired at 40 ms with 6980 ms left. The holder starts extending it after one
+    // seventh of that time.
     const asked = run.paxos.steps.find(({ event }) => event.timer?.name === 'extend');
     expect(asked?.event.us).toBe(40_000 + Math.floor(6_980_000 / 7));
   });

@@ -30,7 +30,8 @@ describe('decorations', () => {
         kind: 'lease',
         wholeUs: 7_000_000,
         holder: { timer: 'lease', of: 'n1', key: 'a' },
-        // Two of three acceptors must honor the lease, so the second-to-last expiry counts.
+        // The lease blocks other proposers while two of the three acceptors honor it, so it ends
+        // with the second-to-last acceptor timer.
         service: { timer: 'accepted', of: 'n3' },
         label: 'lease.lease',
       },

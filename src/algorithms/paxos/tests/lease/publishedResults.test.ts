@@ -30,7 +30,7 @@ describe('O-P8: acquisition with a constant delay d', () => {
     const run = createLeaseRun({
       network: { delayMs: d },
       params: { proposers: ['n1'], leaseMs: T },
-      // The partition prevents any extension.
+      // Partition n1 so that it cannot extend its lease.
       commands: [{ atMs: 5 * d, do: 'partition', groups: [['n1'], ['rest']] }],
     }).to(9000);
     expect(run.holdings()).toEqual([['n1', 4 * d, 2 * d + T]]);
@@ -171,7 +171,8 @@ describe('O-L1: safety requires equal clock rates', () => {
       (asked + 30_000 + 7_000_000 / 1.01) / 1000,
       1,
     );
-    // Another node could acquire the lease this long before n1 gives it up.
+    // The acceptor's timer expires over 100 ms before n1's lease does. Another node could acquire
+    // the lease in that gap.
     expect((endsMs ?? 0) - (expired?.event.us ?? 0) / 1000).toBeGreaterThan(100);
   });
 

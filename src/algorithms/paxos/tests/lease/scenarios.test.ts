@@ -1,4 +1,4 @@
-/** Checks that each PaxosLease preset behaves as its `watch` text describes. */
+/** Checks that each built-in PaxosLease scenario behaves as its description says. */
 import { describe, expect, it } from 'vitest';
 import { findLeaseholder } from '../../protocol/lease/effectiveLeader';
 import { runLeasePreset } from './runScenario';
@@ -10,8 +10,8 @@ describe('presets of PaxosLease', () => {
     expect(first).toBe('n5');
     expect(crashedMs).toBe(3000);
     expect(second).not.toBe('n5');
-    // The holder had just extended, so failover takes the rest of the 7 s lease plus up to one 2 s
-    // retry.
+    // The holder had just extended its lease, so failover takes the rest of the 7 s lease plus a
+    // retry timeout of up to 2 s.
     expect(againMs).toBeGreaterThan(3000 + 6000 - 1100);
     expect(againMs).toBeLessThan(3000 + 7000 + 2100);
     expect(run.rulesAt('n5')).toContain('LAC7');

@@ -1,4 +1,4 @@
-/** Checks that each Multi-Paxos preset behaves as its `watch` text describes. */
+/** Checks that each built-in Multi-Paxos scenario behaves as its description says. */
 import { describe, expect, it } from 'vitest';
 import { listToArray } from '../../../../lib/persistentList';
 import type { PaxosTestRun } from '../runScenario';

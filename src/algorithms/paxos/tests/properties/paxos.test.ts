@@ -29,7 +29,10 @@ function createScenario({ params, ...rest }: ScenarioOverrides): Scenario {
   };
 }
 
-/** Runs a scenario, optionally with a mutant, and returns the results by property ID. */
+/**
+ * Runs a scenario and returns the result of each property, keyed by property ID. `mutant` names a
+ * bug to inject.
+ */
 function checkProperties(scenario: Scenario, mutant?: string): ReadonlyMap<string, PropertyResult> {
   const findings = (played: typeof algorithm): readonly PropertyResult[] =>
     runToEnd(scenario, played, getLoadedProperties).findings();
@@ -59,7 +62,10 @@ const MULTI_PAXOS_FAILOVER: ScenarioOverrides = {
 /** n3 collects promises while n2's Accept is in flight. */
 const OVERLAP: ScenarioOverrides = { params: { proposers: ['n2', 'n3'], proposeAtMs: [0, 15] } };
 
-/** n3 proposes after the acceptors have accepted n1 but before any node has learned it. */
+/**
+ * n3 starts proposing after the acceptors have accepted n1 as the leader, but before any node has
+ * learned that result.
+ */
 const ACCEPTED_BUT_NOT_LEARNED: ScenarioOverrides = {
   params: { proposers: ['n1', 'n3'], proposeAtMs: [0, 100] },
   commands: [{ atMs: 0, do: 'block', types: ['Accepted'] }],

@@ -1,4 +1,6 @@
-/** Test checks that verify Raft's captions against messages, votes and logs. */
+/**
+ * Checks that each statement in a Raft caption matches the run's actual messages, votes and logs.
+ */
 import type { RaftState } from '../../protocol/types';
 import type {
   CaptionClaim,
@@ -320,7 +322,8 @@ const logClaims: readonly CaptionClaim[] = [
     words: globalRegex('learns that the entries up to index (\\d+) are committed'),
     holds: (context, index) =>
       after(context).commitIndex === Number(index) &&
-      // If the caption follows a disk write, the step no longer has the message.
+      // A caption shown after a disk write belongs to a step without a message, so there is no
+      // message to compare.
       (context.step?.message === null || Number(message(context)['leaderCommit']) >= Number(index)),
   },
   {

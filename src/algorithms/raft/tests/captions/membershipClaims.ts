@@ -23,8 +23,8 @@ const self = ({ step }: CaptionCheckContext): string => step?.node ?? '';
 const majoritySize = (group: readonly string[]): number => Math.floor(group.length / 2) + 1;
 
 /**
- * Returns the latest configuration in a node's log or snapshot. If there is none, the voters are
- * all nodes, or the first `members` of them.
+ * Returns the latest cluster configuration in a node's log or snapshot. If there is none, returns
+ * the scenario's initial configuration.
  */
 export function getLatestConfiguration(
   { stable: { log, snapshot } }: RaftState,
@@ -48,7 +48,7 @@ export function getLatestConfiguration(
 export const getVotersBeforeStep = (context: CaptionCheckContext): readonly string[] =>
   getLatestConfiguration(before(context), context).voters;
 
-/** Returns the nodes, other than the stepping node, that are asked for a vote. */
+/** Returns the voters other than the node that ran in this step. */
 export function getOtherVoters(context: CaptionCheckContext): readonly string[] {
   const { voters, old } = getLatestConfiguration(after(context), context);
   return [...new Set([...voters, ...(old ?? [])])].filter((id) => id !== self(context));

@@ -42,7 +42,10 @@ function countPreVotes(context: CaptionCheckContext, granted: boolean): number {
 const isPreVoteReply = (context: CaptionCheckContext, granted: boolean): boolean =>
   message(context)['type'] === 'PreVoteReply' && message(context)['granted'] === granted;
 
-/** True if a caption names the pre-candidate, the voter, the pre-votes so far and the number needed. */
+/**
+ * True if the caption correctly states the pre-candidate, the voter, the pre-votes so far and the
+ * number needed.
+ */
 const isTally = (context: CaptionCheckContext, stated: readonly (string | undefined)[]): boolean =>
   [self(context), context.step?.from, countPreVotes(context, true), majority(context)].join() ===
   stated.join();

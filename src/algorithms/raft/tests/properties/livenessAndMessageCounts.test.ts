@@ -1,6 +1,6 @@
 /**
- * Tests the liveness (R11) and message count (R13) checkers against mutants, and rewinding checkers
- * to an earlier event.
+ * Tests that the liveness (R11) and message count (R13) checkers detect injected bugs, and that
+ * checkers can be rewound to an earlier event.
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../../index';

@@ -38,7 +38,9 @@ function createStaleReadScenario(params: NonNullable<Scenario['params']>): Scena
   };
 }
 
-/** The leader serves reads from its local state regardless of the configured read mode. */
+/**
+ * Injected bug: the leader serves reads from its local state, whatever the configured read mode.
+ */
 const skipsLeadershipCheck = createRaftMutant({
   onRequest: (s, op, ctx) => {
     const params = { value: { ...ctx.params, reads: 'leader' } };

@@ -48,7 +48,10 @@ const STALE_CANDIDATE_SCENARIO = createScriptedScenario(
   { initial: { leader: 'n1' } },
 );
 
-/** Figure 8: an entry from an earlier term is replicated to a majority and is later overwritten. */
+/**
+ * Reproduces Figure 8 of the Raft paper: an entry from an earlier term is replicated to a majority
+ * and later overwritten.
+ */
 const FIGURE_8 = createScriptedScenario(
   5,
   [

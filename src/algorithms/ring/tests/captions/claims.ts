@@ -1,4 +1,7 @@
-/** Test checks that verify the ring elections' captions against IDs, messages and timeouts. */
+/**
+ * Checks that each statement in a ring election caption matches the run's actual IDs, messages and
+ * timeouts.
+ */
 import type { RingParams, RingNodeState } from '../../protocol/types';
 import type { AnyMessage } from '../../../../engine/protocol';
 import type {
@@ -36,7 +39,10 @@ function outranks(context: CaptionCheckContext, a: string | number, b: string | 
   return params(context).winner === 'max' ? difference > 0 : difference < 0;
 }
 
-/** True if `word` is the comparison that the `winner` parameter favors, and it holds for `a` against `b`. */
+/**
+ * True if ID `a` beats ID `b`, and the caption's comparison `word` matches whether the highest or
+ * the lowest ID wins.
+ */
 function isBetter(context: CaptionCheckContext, a: string, word: string, b: string): boolean {
   return word === getComparison(context) && outranks(context, a, b);
 }
@@ -191,7 +197,7 @@ const deliveryClaims: readonly CaptionClaim[] = [
   },
 ];
 
-/** Claims about comparing IDs and forwarding messages. */
+/** Checks for the captions about comparing IDs and forwarding messages. */
 const comparisonClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`^${N} forwards .* because ${ID} is ${BETTER} than its own ID, ${ID}`),

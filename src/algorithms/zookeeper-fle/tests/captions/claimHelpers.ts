@@ -37,7 +37,7 @@ export function formatLastZxid({ stable }: FleServerState): string {
   return formatZxid(stable.log.chunks.at(-1)?.at(-1)?.zxid ?? 0);
 }
 
-/** Returns true if the stepping node asks to join this leader by sending FOLLOWERINFO. */
+/** Returns true if the node that ran this step sent FOLLOWERINFO to join the given leader. */
 export const isJoiningLeader = (context: CaptionCheckContext, leader: string): boolean =>
   getNodeSnapshot(context.now, getNodeOfStep(context)).role === 'joining' &&
   getMessageRecipients(context, 'FOLLOWERINFO').includes(leader);

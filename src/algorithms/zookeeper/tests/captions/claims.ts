@@ -65,7 +65,10 @@ function getZnodeOwners(context: CaptionCheckContext): ReadonlyMap<number, strin
   return new Map(children.map(({ node, owner }) => [node, owner]));
 }
 
-/** Claims about routine traffic that keeps sessions alive and reads the queue. */
+/**
+ * Checks for the captions of routine messages, which keep sessions alive and read the election
+ * queue.
+ */
 const routineClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(
@@ -495,8 +498,8 @@ function isSessionExpired(context: CaptionCheckContext, session: number): boolea
 }
 
 /**
- * Returns a snapshot in which each server's belief refers to the ensemble leader instead of the
- * leader among the clients.
+ * Returns a copy of the cluster snapshot in which each server names the servers' own leader, rather
+ * than the leader elected among the clients.
  */
 function withEnsembleBeliefs(
   snapshot: ClusterSnapshot,
@@ -518,7 +521,10 @@ function withEnsembleBeliefs(
   return { ...snapshot, nodes };
 }
 
-/** Adapts a Fast Leader Election claim to the servers embedded in this algorithm. */
+/**
+ * Adapts a caption check written for standalone Fast Leader Election, so that it works on the
+ * servers in this algorithm.
+ */
 function adaptEnsembleClaim({ words, holds }: CaptionClaim): CaptionClaim {
   const named = words.source.replaceAll('n\\d+', '[ns]\\d+').replaceAll('[nc]\\d', '[ncs]\\d');
   const source = named.replaceAll('the leader', 'the ensemble leader');
@@ -539,7 +545,10 @@ function adaptEnsembleClaim({ words, holds }: CaptionClaim): CaptionClaim {
   };
 }
 
-/** These claims also cover the ensemble's own election. */
+/**
+ * Tells the test runner to also check the captions of the election that the servers run among
+ * themselves.
+ */
 export const ofParts = true;
 
 export const claims: readonly CaptionClaim[] = [

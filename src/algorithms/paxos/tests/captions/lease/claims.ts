@@ -1,4 +1,7 @@
-/** Test checks that verify the captions of PaxosLease against ballots, timers and messages. */
+/**
+ * Checks that each statement in a PaxosLease caption matches the run's actual ballots, timers and
+ * messages.
+ */
 import type { LeaseParams, PaxosLeaseNodeState } from '../../../protocol/types';
 import type { AnyMessage } from '../../../../../engine/protocol';
 import type {

@@ -1,5 +1,6 @@
 /**
- * Test checks that verify the captions of Multi-Paxos against messages, node states and the ledger.
+ * Checks that each statement in a Multi-Paxos caption matches the run's actual messages, node
+ * states and chosen values.
  */
 import type { MultiPaxosNodeState } from '../../../protocol/types';
 import type {

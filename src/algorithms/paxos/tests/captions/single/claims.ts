@@ -1,6 +1,6 @@
 /**
- * Test checks that verify the captions of single-decree Paxos, and those shared with Multi-Paxos,
- * against messages, node states and timers.
+ * Checks that each statement in a single-decree Paxos caption matches the run's actual messages,
+ * node states and timers. Some checks are shared with Multi-Paxos.
  */
 import type { CommonPaxosParams, SingleDecreeNodeState } from '../../../protocol/types';
 import type { AnyMessage } from '../../../../../engine/protocol';
@@ -29,7 +29,10 @@ const before = ({ step }: CaptionCheckContext): SingleDecreeNodeState =>
 const after = ({ step }: CaptionCheckContext): SingleDecreeNodeState =>
   step?.after as SingleDecreeNodeState;
 
-/** Returns true if `whom`, a node ID or "itself", names the sender of the handled message. */
+/**
+ * True if `whom` names the sender of the message handled in this step. `whom` is a node ID or the
+ * word "itself".
+ */
 export function isMessageSender(context: CaptionCheckContext, whom: string): boolean {
   return whom === 'itself'
     ? getMessageSender(context) === self(context)
@@ -89,7 +92,10 @@ export function hasSentNack(context: CaptionCheckContext, b: string, maxBal: str
   return getMessageRecipients(context, 'Nack', matches).includes(getMessageSender(context));
 }
 
-/** Claims about ballots, promises and rejections that both Paxos variants share. */
+/**
+ * Caption checks about ballots, promises and rejections, shared by single-decree Paxos and
+ * Multi-Paxos.
+ */
 export const sharedBallotCaptionClaims: readonly CaptionClaim[] = [
   {
     words: createGlobalRegex(`starts ballot ${NUMBER_PATTERN}`),
