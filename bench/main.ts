@@ -4,7 +4,7 @@
  */
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { isWorkerThread, listenForWorkerJobs } from '../src/cli/worker';
+import { isPoolWorkerThread, listenForWorkerJobs } from '../src/cli/worker';
 import { createReport } from './report';
 import type { Bench, BenchResult } from './types';
 
@@ -53,5 +53,5 @@ function isSelected(name: string, filters: readonly string[]): boolean {
 }
 
 // The worker pool starts its threads from this same bundle.
-if (isWorkerThread()) listenForWorkerJobs();
+if (isPoolWorkerThread()) listenForWorkerJobs();
 else await main(process.argv.slice(2), process.env['BENCH_COMMIT'] ?? 'none');

@@ -6,7 +6,7 @@ import type { Locator } from 'playwright/test';
 import { expect, SLOW, test } from './support/playwrightFixtures';
 import { ConclavePage } from './support/conclavePageObject';
 import { findFirstMatchingMoment } from './support/findRunMoment';
-import { getServiceTestSettings } from './support/serviceTestSettings';
+import { getCoordinationServiceTestSettings } from './support/serviceTestSettings';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -81,7 +81,7 @@ test(
       algorithm: 'etcd',
       nodes: 5,
       seed: '3',
-      ...getServiceTestSettings('etcd'),
+      ...getCoordinationServiceTestSettings('etcd'),
     } as const;
     const steady = await findFirstMatchingMoment(
       scenario,

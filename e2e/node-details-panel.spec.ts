@@ -2,7 +2,7 @@
 import type { Locator, Page } from 'playwright/test';
 import type { Scenario } from '../src/scenario/types';
 import { ConclavePage } from './support/conclavePageObject';
-import { hasAppliedRule, findFirstMatchingStep } from './support/findStepLink';
+import { hasStepAppliedRule, findFirstMatchingStep } from './support/findStepLink';
 import { expect, SLOW, test } from './support/playwrightFixtures';
 
 const CRASH: Scenario = {
@@ -30,7 +30,7 @@ function getVariableRow(page: Page, name: string): Locator {
 test('shows and announces the old and new values that an event changed', async ({ page }) => {
   const candidacy = await findFirstMatchingStep(
     CRASH,
-    (step) => step.event.us > 1_200_000 && hasAppliedRule(step, 'E1'),
+    (step) => step.event.us > 1_200_000 && hasStepAppliedRule(step, 'E1'),
   );
   const node = candidacy.step.node ?? '';
   await openNode(page, candidacy.fragment);
@@ -61,7 +61,7 @@ test('shows and announces the old and new values that an event changed', async (
 });
 
 test("a variable's description toggles by keyboard", SLOW, async ({ page }) => {
-  const candidacy = await findFirstMatchingStep(CRASH, (step) => hasAppliedRule(step, 'E1'));
+  const candidacy = await findFirstMatchingStep(CRASH, (step) => hasStepAppliedRule(step, 'E1'));
   await openNode(page, candidacy.fragment);
   const name = getVariableRow(page, 'votedFor').getByRole('button');
   await name.focus();
@@ -75,7 +75,7 @@ test("a variable's description toggles by keyboard", SLOW, async ({ page }) => {
 test("correctly predicts the node's next step", async ({ page }) => {
   const candidacy = await findFirstMatchingStep(
     CRASH,
-    (step) => step.event.us > 1_200_000 && hasAppliedRule(step, 'E1'),
+    (step) => step.event.us > 1_200_000 && hasStepAppliedRule(step, 'E1'),
   );
   const node = candidacy.step.node ?? '';
   const conclave = await openNode(page, candidacy.fragment);

@@ -5,7 +5,7 @@
 import type { Page } from 'playwright/test';
 import type { Scenario } from '../src/scenario/types';
 import { ConclavePage } from './support/conclavePageObject';
-import { hasAppliedRule, findFirstMatchingStep } from './support/findStepLink';
+import { hasStepAppliedRule, findFirstMatchingStep } from './support/findStepLink';
 import { expect, SLOW, test } from './support/playwrightFixtures';
 
 const CRASH: Scenario = {
@@ -45,7 +45,7 @@ test('highlights the rule that granted a vote, and shows which other conditions 
 }) => {
   const vote = await findFirstMatchingStep(
     CRASH,
-    (step) => step.event.us > 1_200_000 && hasAppliedRule(step, 'RV4'),
+    (step) => step.event.us > 1_200_000 && hasStepAppliedRule(step, 'RV4'),
   );
   await openWhy(page, vote.fragment);
   await expect(getCurrentRule(page)).toContainText('RV4');
@@ -64,7 +64,7 @@ test('highlights the rule that granted a vote, and shows which other conditions 
 test('a rejected vote shows which node already has the vote', SLOW, async ({ page }) => {
   const rejection = await findFirstMatchingStep(
     SPLIT,
-    (step) => hasAppliedRule(step, 'RV3') && step.node !== 'n1',
+    (step) => hasStepAppliedRule(step, 'RV3') && step.node !== 'n1',
   );
   await openWhy(page, rejection.fragment);
   await expect(getCurrentRule(page)).toContainText('RV3');
@@ -77,7 +77,7 @@ test('a rejected vote shows which node already has the vote', SLOW, async ({ pag
 test('steps through rules and across events by keyboard', async ({ page }) => {
   const vote = await findFirstMatchingStep(
     CRASH,
-    (step) => step.event.us > 1_200_000 && hasAppliedRule(step, 'RV4'),
+    (step) => step.event.us > 1_200_000 && hasStepAppliedRule(step, 'RV4'),
   );
   const conclave = await openWhy(page, vote.fragment);
   const steps = page.getByRole('group', { name: 'Step through the rules' });
@@ -106,7 +106,7 @@ test(
   async ({ page }) => {
     const vote = await findFirstMatchingStep(
       CRASH,
-      (step) => step.event.us > 1_200_000 && hasAppliedRule(step, 'RV4'),
+      (step) => step.event.us > 1_200_000 && hasStepAppliedRule(step, 'RV4'),
     );
     await openWhy(page, vote.fragment);
     const body = page.getByRole('tabpanel');

@@ -8,7 +8,7 @@ import { ConclavePage } from './support/conclavePageObject';
 import { expect, SLOW, test } from './support/playwrightFixtures';
 import { TimelinePage } from './support/timelinePageObject';
 import { recordCanvasCalls } from './support/truth/canvasRecorder';
-import type { RenderedFrame } from './support/truth/captureRenderedFrame';
+import type { SerializedRenderedFrame } from './support/truth/captureRenderedFrame';
 import { captureRenderedFrame } from './support/truth/captureRenderedFrame';
 import { UI_SETTLE_MS, generateRandomRun, openRandomRun } from './support/truth/randomRuns';
 
@@ -78,7 +78,7 @@ test(
         'stage',
         'strip',
         'timeline',
-      ] as const satisfies readonly (keyof RenderedFrame)[]) {
+      ] as const satisfies readonly (keyof SerializedRenderedFrame)[]) {
         expect(forward[area], `${randomRun.name}: ${area}, forward`).toEqual(backward[area]);
         expect(direct[area], `${randomRun.name}: ${area}, at once`).toEqual(backward[area]);
       }

@@ -14,10 +14,13 @@ import { recordCanvasCalls } from './support/truth/canvasRecorder';
 import type { InjectedSnapshotError } from './support/truth/injectSnapshotErrors';
 import { injectGeneralSnapshotErrors } from './support/truth/injectSnapshotErrors';
 import {
-  injectLeaderDisplayErrors,
-  injectVoteDisplayErrors,
+  createSnapshotsWithWrongLeaders,
+  createSnapshotsWithWrongVotes,
 } from './support/truth/leadershipSnapshotErrors';
-import { injectWrongRingIds, injectWrongNodeKinds } from './support/truth/algorithmSnapshotErrors';
+import {
+  createSnapshotsWithWrongRingIds,
+  createSnapshotsWithWrongNodeKinds,
+} from './support/truth/algorithmSnapshotErrors';
 import {
   findUiMismatchesInPlayback,
   capturePageDuringPlayback,
@@ -29,7 +32,7 @@ import { CaptionVerifier, findCaptionErrors } from './support/truth/captionVerif
 import { ReferenceSimulation } from './support/truth/referenceSimulation';
 import type { RandomRun } from './support/truth/randomRuns';
 import {
-  CHECKPOINTS_PER_RANDOM_RUN,
+  TIMES_CHECKED_PER_RANDOM_RUN,
   UI_SETTLE_MS,
   generateRandomRun,
   openRandomRun,
@@ -149,7 +152,7 @@ for (let share = 0; share < SHARDS; share += 1) {
       await openRandomRun(conclave, randomRun);
       for (
         let instant = 0;
-        instant < CHECKPOINTS_PER_RANDOM_RUN && pairs < SAMPLES_PER_SHARD;
+        instant < TIMES_CHECKED_PER_RANDOM_RUN && pairs < SAMPLES_PER_SHARD;
         instant += 1
       ) {
         const snapshot: PageSnapshot = await capturePageSnapshot(page);
@@ -163,7 +166,7 @@ for (let share = 0; share < SHARDS; share += 1) {
           ...(await findPausedMismatches(page, randomRun, await capturePageSnapshot(page))),
         );
         await conclave.openPanel('Node');
-        const isLast = instant === CHECKPOINTS_PER_RANDOM_RUN - 1;
+        const isLast = instant === TIMES_CHECKED_PER_RANDOM_RUN - 1;
         if (isLast) wrong.push(...(await findPlayingMismatches(page, randomRun)));
         pairs += 1;
         await seekRandomly(conclave, snapshot, randomRun.draws);
@@ -194,19 +197,19 @@ const INJECTION_CASES: { readonly [what: string]: InjectionCase } = {
     },
     lies: (snapshot) => [
       ...injectGeneralSnapshotErrors(snapshot),
-      ...injectLeaderDisplayErrors(snapshot),
+      ...createSnapshotsWithWrongLeaders(snapshot),
     ],
   },
   'a vote refused': {
     scenario: SPLIT_VOTE,
     seen: ({ us, flights }) =>
       flights().some(({ message, sentUs }) => sentUs === us && message['granted'] === false),
-    lies: injectVoteDisplayErrors,
+    lies: createSnapshotsWithWrongVotes,
   },
   'ids on a ring': {
     scenario: { v: 2, algorithm: 'ring', nodes: 5, seed: '3', view: { messages: 'all' } },
     seen: ({ us, story }) => story().length > 1 && us > story()[0]!.sentUs,
-    lies: injectWrongRingIds,
+    lies: createSnapshotsWithWrongRingIds,
   },
   'servers and clients': {
     scenario: {
@@ -217,7 +220,7 @@ const INJECTION_CASES: { readonly [what: string]: InjectionCase } = {
       view: { messages: 'all', select: 'c1' },
     },
     seen: ({ world, flights }) => world.leaderships.length > 0 && flights().length > 1,
-    lies: injectWrongNodeKinds,
+    lies: createSnapshotsWithWrongNodeKinds,
   },
 };
 

@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, describe, expect, it } from 'vitest';
 import { algorithmRegistry } from '../src/algorithms/registry';
-import { isFullFeaturedAlgorithm } from '../src/algorithms/testing/completeAlgorithms';
+import { isRequiredToHaveAllDocsAndTests } from '../src/algorithms/testing/completeAlgorithms';
 import { ROOT } from './lib/project.mjs';
 
 const listPages = (folder: string): string[] =>
@@ -51,7 +51,8 @@ it.each(ALL_PAGES)('%s links to files and headings that exist', (page) => {
 });
 
 const DOCUMENTED = algorithmRegistry.filter(
-  ({ id }) => isFullFeaturedAlgorithm(id) || ALL_PAGES.includes(`src/algorithms/${id}/README.md`),
+  ({ id }) =>
+    isRequiredToHaveAllDocsAndTests(id) || ALL_PAGES.includes(`src/algorithms/${id}/README.md`),
 );
 
 it.each(DOCUMENTED)('the index of algorithms lists $id with its variants', async ({ id, load }) => {

@@ -7,7 +7,7 @@ import { ConclavePage } from '../support/conclavePageObject';
 import { createShareLink, findFirstMatchingMoment } from '../support/findRunMoment';
 import {
   COORDINATION_SERVICE_ALGORITHMS,
-  getServiceTestSettings,
+  getCoordinationServiceTestSettings,
 } from '../support/serviceTestSettings';
 import { expect, test } from '../support/playwrightFixtures';
 import type { FrameTimingStats } from './frameTiming';
@@ -68,7 +68,7 @@ for (const algorithm of COORDINATION_SERVICE_ALGORITHMS) {
         algorithm,
         nodes: 5,
         seed: '3',
-        ...getServiceTestSettings(algorithm),
+        ...getCoordinationServiceTestSettings(algorithm),
       }),
     );
     await conclave.expectPlaying(true);

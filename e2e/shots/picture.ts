@@ -6,7 +6,7 @@ import type { Page } from 'playwright/test';
 import { expect } from '../support/playwrightFixtures';
 import { ConclavePage } from '../support/conclavePageObject';
 import type { TestClusterStateName } from '../support/findClusterState';
-import type { RunMoment } from '../support/findRunMoment';
+import type { RunMomentWithShareLink } from '../support/findRunMoment';
 import { tryFindMomentInClusterState, findMomentInClusterState } from '../support/findClusterState';
 import { algorithmRegistry } from '../../src/algorithms/registry';
 
@@ -47,7 +47,10 @@ export function getScreenshotPath(
 }
 
 /** Opens the page paused at the given moment and closes its notification. */
-export async function openPageAtMoment(page: Page, { fragment, us }: RunMoment): Promise<void> {
+export async function openPageAtMoment(
+  page: Page,
+  { fragment, us }: RunMomentWithShareLink,
+): Promise<void> {
   const conclave = new ConclavePage(page);
   await conclave.openWithFullLoad(fragment);
   await conclave.expectMs(us);

@@ -13,7 +13,7 @@ import { PlaybackBar } from '../../src/ui/features/playback/PlaybackBar';
 import { composeApp } from '../../src/ui/app/composeApp';
 import { loadAlgorithmWithProperties } from '../../src/ui/state/persistence/loadAlgorithm';
 import { initPageTranslations } from '../../src/ui/app/i18nSetup';
-import { seekToFirstLeader } from '../../src/ui/state/persistence/openAndSaveRuns';
+import { seekToEndOfFirstElection } from '../../src/ui/state/persistence/openAndSaveRuns';
 import { ClusterStage } from '../../src/ui/features/stage/Stage';
 import { LeaderBar } from '../../src/ui/features/leader-bar/LeaderBar';
 
@@ -27,7 +27,7 @@ async function createApp(scenario: Scenario): Promise<App> {
   const algorithm = await loadAlgorithmWithProperties(scenario.algorithm);
   if (algorithm === null) throw new Error(`no algorithm ${scenario.algorithm}`);
   const session = createSession(scenario, algorithm);
-  seekToFirstLeader(session);
+  seekToEndOfFirstElection(session);
   return composeApp(session).app;
 }
 

@@ -5,7 +5,7 @@
 import type { Locator, Page } from 'playwright/test';
 import type { DecodedShareLink } from '../../src/scenario/shareLink';
 import { decodeShareLink } from '../../src/scenario/shareLink';
-import { findTimeMs, TIME } from './displayedTime';
+import { parseFirstDisplayedTimeMs, DISPLAYED_TIME_PATTERN } from './displayedTime';
 import { expect } from './playwrightFixtures';
 
 const LEADER_LABEL = /is the leader/;
@@ -212,9 +212,9 @@ export class ConclavePage {
   /** Returns the simulated time shown on the clock. */
   async ms(): Promise<number> {
     // Wait for a time to appear, because the clock is empty when it is first rendered.
-    await expect(this.clock).toContainText(TIME);
+    await expect(this.clock).toContainText(DISPLAYED_TIME_PATTERN);
     const text = (await this.clock.textContent()) ?? '';
-    const ms = findTimeMs(text);
+    const ms = parseFirstDisplayedTimeMs(text);
     if (ms === null) throw new Error(`the clock says ${text}`);
     return ms;
   }

@@ -1,11 +1,12 @@
 /** Reads the times that the page displays: `812.4 ms`, `12.5 s` or `18:51.8725`. */
 
 /** Matches a displayed time such as `812.4 ms`. The pattern has no capture groups. */
-export const TIME = /[\d,.]+ m?s\b|\d+:\d\d(?:\.\d+)?/;
+export const DISPLAYED_TIME_PATTERN = /[\d,.]+ m?s\b|\d+:\d\d(?:\.\d+)?/;
 
 /** Returns the first time in `text` in ms, or null if there is none. */
-export function findTimeMs(text: string): number | null {
-  const [digits, unit] = TIME.exec(text)?.[0].replaceAll(',', '').split(' ') ?? [];
+export function parseFirstDisplayedTimeMs(text: string): number | null {
+  const [digits, unit] =
+    DISPLAYED_TIME_PATTERN.exec(text)?.[0].replaceAll(',', '').split(' ') ?? [];
   if (digits === undefined) return null;
   if (unit === 'ms') return Number(digits);
   const seconds = digits.split(':').reduce((sum, part) => 60 * sum + Number(part), 0);

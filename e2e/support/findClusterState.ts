@@ -7,9 +7,12 @@ import { selectAlgorithmVariant } from '../../src/engine/algorithmVariants';
 import type { InFlightMessage } from '../../src/engine/protocol';
 import { supportsInitialState } from '../../src/scenario/algorithmCompatibility';
 import type { Command, Scenario } from '../../src/scenario/types';
-import type { MomentPredicateInput, RunMoment } from './findRunMoment';
+import type { MomentPredicateInput, RunMomentWithShareLink } from './findRunMoment';
 import { getSelfDeclaredLeaders, findHighestScoringMoment } from './findRunMoment';
-import { getServiceTestSettings, getFirstLeaderDeadlineMs } from './serviceTestSettings';
+import {
+  getCoordinationServiceTestSettings,
+  getFirstLeaderDeadlineMs,
+} from './serviceTestSettings';
 
 export const TEST_CLUSTER_STATES = [
   'rest',
@@ -130,9 +133,9 @@ export async function tryFindMomentInClusterState(
   algorithm: string,
   nodes: number,
   overrides: Partial<Scenario> = {},
-): Promise<RunMoment | null> {
+): Promise<RunMomentWithShareLink | null> {
   const faultMs = getFirstLeaderDeadlineMs(algorithm);
-  const extras = { ...getServiceTestSettings(algorithm), ...overrides };
+  const extras = { ...getCoordinationServiceTestSettings(algorithm), ...overrides };
   const commands = getCommandsForState(state, faultMs, nodes);
   const plain: Scenario = { v: 2, algorithm, nodes, seed: '3', ...extras };
   const scenario: Scenario = {
@@ -163,7 +166,7 @@ export async function findMomentInClusterState(
   algorithm: string,
   nodes: number,
   extras: Partial<Scenario> = {},
-): Promise<RunMoment> {
+): Promise<RunMomentWithShareLink> {
   const moment = await tryFindMomentInClusterState(state, algorithm, nodes, extras);
   if (moment === null) throw new Error(`${algorithm} never comes to ${state}`);
   return moment;

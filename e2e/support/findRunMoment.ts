@@ -11,7 +11,7 @@ import { loadAlgorithmWithWorkload } from '../../src/scenario/loadWorkload';
 import type { SimulatorVersions, Scenario } from '../../src/scenario/types';
 
 /** A position in a run, with a link to it. */
-export interface RunMoment {
+export interface RunMomentWithShareLink {
   readonly scenario: Scenario;
   /** The number of events handled so far. */
   readonly event: number;
@@ -77,7 +77,7 @@ export async function createShareLink(
 export async function findFirstMatchingMoment(
   scenario: Scenario,
   predicate: (state: MomentPredicateInput) => boolean,
-): Promise<RunMoment> {
+): Promise<RunMomentWithShareLink> {
   const moment = await findHighestScoringMoment(scenario, (state) => Number(predicate(state)), 1);
   if (moment !== null) return moment;
   throw new Error(`the run of ${scenario.algorithm} never shows what was asked for`);
@@ -92,7 +92,7 @@ export async function findHighestScoringMoment(
   score: (state: MomentPredicateInput) => number,
   targetScore: number,
   untilUs = Infinity,
-): Promise<RunMoment | null> {
+): Promise<RunMomentWithShareLink | null> {
   const spec = buildRunSpec(scenario, await loadScenarioAlgorithm(scenario));
   const kernel = new Kernel(spec);
   let best = { score: 0, event: 0, us: 0, hash: '' };

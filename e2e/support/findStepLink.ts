@@ -39,6 +39,6 @@ export async function findFirstMatchingStep(
   throw new Error('the run has no such step');
 }
 
-export function hasAppliedRule(step: Step, rule: string): boolean {
+export function hasStepAppliedRule(step: Step, rule: string): boolean {
   return step.effects.some((effect) => effect.do === 'rule' && effect.id === rule);
 }

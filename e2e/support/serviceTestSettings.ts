@@ -36,7 +36,7 @@ export const WORKLOAD_ALGORITHM_PAIRS = [
   ['register', 'etcd'],
 ] as const;
 
-export function getServiceTestSettings(algorithm: string): ScenarioParamsAndWorkload {
+export function getCoordinationServiceTestSettings(algorithm: string): ScenarioParamsAndWorkload {
   return SERVICE_SETTINGS[algorithm] ?? {};
 }
 

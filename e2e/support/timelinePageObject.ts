@@ -2,11 +2,11 @@
 import type { Locator } from 'playwright/test';
 import {
   computeTimelinePlotArea,
-  timeToX,
-  laneToY,
+  timeToTimelineX,
+  timelineLaneToY,
 } from '../../src/scene/timeline/buildTimelineScene';
-import type { TimelineView } from '../../src/scene/timeline/types';
-import { findTimeMs } from './displayedTime';
+import type { TimelineViewOptions } from '../../src/scene/timeline/types';
+import { parseFirstDisplayedTimeMs } from './displayedTime';
 import type { ConclavePage } from './conclavePageObject';
 import { expect } from './playwrightFixtures';
 
@@ -50,7 +50,10 @@ export class TimelinePage {
     const label = this.region.getByRole('group', { name: /^[\d,.:]+ (ms|s|min) to .+ \(.+\)$/ });
     const name = (await label.getAttribute('aria-label')) ?? '';
     const [from = '', to = ''] = name.split(' to ');
-    return { fromMs: findTimeMs(from) ?? NaN, toMs: findTimeMs(to) ?? NaN };
+    return {
+      fromMs: parseFirstDisplayedTimeMs(from) ?? NaN,
+      toMs: parseFirstDisplayedTimeMs(to) ?? NaN,
+    };
   }
 
   /**
@@ -69,8 +72,8 @@ export class TimelinePage {
     if (box === null) throw new Error('no timeline');
     const { fromMs, toMs } = await this.window();
     const window = { fromUs: fromMs * 1000, spanUs: (toMs - fromMs) * 1000 };
-    const view = { width: box.width, height: box.height, window } as TimelineView;
+    const view = { width: box.width, height: box.height, window } as TimelineViewOptions;
     const plot = computeTimelinePlotArea(view, lanes);
-    return { x: box.x + timeToX(plot, ms * 1000), y: box.y + laneToY(plot, lane) };
+    return { x: box.x + timeToTimelineX(plot, ms * 1000), y: box.y + timelineLaneToY(plot, lane) };
   }
 }

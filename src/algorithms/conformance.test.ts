@@ -14,7 +14,7 @@ import { freezeDeep } from '../engine/testing/freezeDeep';
 import { sampleTestCases } from '../lib/testing/testDepth';
 import { getPropertyCategory } from '../properties/propertyCategory';
 import { loadProperties } from '../properties/registry';
-import { isFullFeaturedAlgorithm } from './testing/completeAlgorithms';
+import { isRequiredToHaveAllDocsAndTests } from './testing/completeAlgorithms';
 import {
   createFaultFreeRunSpec,
   allAlgorithmVariants,
@@ -145,11 +145,13 @@ describe.each(sampleTestCases(allAlgorithmVariants).map((one) => [one.name, one]
         expect(texts[wait.word]).toBeTypeOf('string');
       for (const param of algorithm.params)
         expect(texts[param.help], param.name).toBeTypeOf('string');
-      for (const { help, name } of isFullFeaturedAlgorithm(algorithm.id) ? algorithm.params : [])
+      for (const { help, name } of isRequiredToHaveAllDocsAndTests(algorithm.id)
+        ? algorithm.params
+        : [])
         expect(texts[`${help}.label`], name).toBeTypeOf('string');
       const { assumes, differs } = presentation.about;
       expect(assumes).not.toEqual([]);
-      if (isFullFeaturedAlgorithm(algorithm.id)) expect(differs).not.toEqual([]);
+      if (isRequiredToHaveAllDocsAndTests(algorithm.id)) expect(differs).not.toEqual([]);
       for (const { key } of presentation.deviations ?? []) expect(differs).toContain(key);
       for (const key of [...assumes, ...differs]) expect(texts[key], key).toBeTypeOf('string');
     });
@@ -186,7 +188,7 @@ describe.each(sampleTestCases(allAlgorithmVariants).map((one) => [one.name, one]
     it('has scenarios with titles and descriptions', () => {
       const presetTexts = getAlgorithmAndPresetTexts(algorithm);
       expect(getAlgorithmPresets(algorithm).length).toBeGreaterThanOrEqual(
-        isFullFeaturedAlgorithm(algorithm.id) ? 4 : 1,
+        isRequiredToHaveAllDocsAndTests(algorithm.id) ? 4 : 1,
       );
       // Skip algorithms that have only the default scenarios, whose texts are inline rather than
       // translation keys.

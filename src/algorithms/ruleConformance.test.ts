@@ -6,10 +6,10 @@ import { describe, expect, it } from 'vitest';
 import type { RuleCondition, RuleConditionTable, Step } from '../engine/protocol';
 import { sampleTestCases } from '../lib/testing/testDepth';
 import { doesRuleApply } from '../sdk/ruleConditionHelpers';
-import { isFullFeaturedAlgorithm } from './testing/completeAlgorithms';
+import { isRequiredToHaveAllDocsAndTests } from './testing/completeAlgorithms';
 import type { VariantUnderTest } from './testing/conformanceRuns';
 import {
-  exerciseAllRules,
+  runScenariosCoveringAllRules,
   allAlgorithmVariants,
   runToCompletion,
   createFaultyRunSpec,
@@ -75,7 +75,7 @@ function measureRuleCoverage(variant: VariantUnderTest): RuleCoverage {
   const guards: GuardEntries = Object.entries(variant.guards);
   const tally: Tally = { steps: 0, held: new Set(), failed: new Set() };
   let wrong: Error | null = null;
-  exerciseAllRules(variant, (step) => {
+  runScenariosCoveringAllRules(variant, (step) => {
     for (const effect of step.effects) if (effect.do === 'rule') applied.add(effect.id);
     if (wrong !== null) return;
     try {
@@ -116,10 +116,10 @@ describe.each(
     for (const seed of ['g1', 'g2', 'g3'])
       runToCompletion(createFaultyRunSpec(variant, 5, seed, slow), see);
     runToCompletion(createFaultyRunSpec(variant, 1, 'g1', slow), see);
-    expect(tally.steps).toBeGreaterThan(isFullFeaturedAlgorithm(algorithm.id) ? 1500 : 0);
+    expect(tally.steps).toBeGreaterThan(isRequiredToHaveAllDocsAndTests(algorithm.id) ? 1500 : 0);
     for (const { id } of algorithm.rules)
       expect([...tally.held], `${id} never holds`).toContain(id);
-    if (!isFullFeaturedAlgorithm(algorithm.id)) return;
+    if (!isRequiredToHaveAllDocsAndTests(algorithm.id)) return;
     // Conditions that are always true explain nothing, so require that many rules also had a false
     // condition at some point.
     expect(tally.failed.size).toBeGreaterThan(tally.held.size / 3);

@@ -63,7 +63,11 @@ export function parseElectionOption(text: string | undefined): ElectionToMeasure
  * Creates a worker pool that runs batches of seeds and shows one progress bar for all `totalRuns`
  * runs.
  */
-export function createJobRunner(workers: number, totalRuns: number, io: CliIo): JobRunner {
+export function createJobRunnerWithProgressBar(
+  workers: number,
+  totalRuns: number,
+  io: CliIo,
+): JobRunner {
   const advance = startProgressBar(io, totalRuns, 'runs');
   return (kind, jobs) =>
     runJobsInWorkerPool(kind, jobs, workers, {
@@ -106,7 +110,7 @@ export function formatBatchOutcomeNotes(report: BatchStatisticsReport, prefix = 
 }
 
 /** Names the first few runs that reached a resource limit. */
-export function formatStoppedRuns(stopped: readonly RunStoppedAtLimit[]): string[] {
+export function formatRunsStoppedAtLimit(stopped: readonly RunStoppedAtLimit[]): string[] {
   const lines = stopped
     .slice(0, MAX_STOPPED_RUNS_LISTED)
     .map(

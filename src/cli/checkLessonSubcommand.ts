@@ -3,7 +3,7 @@
  * behaves as its author intended.
  */
 import type { SceneCheckReport } from '../lessons/sceneCheckReport';
-import { createSceneCheckReport } from '../lessons/sceneCheckReport';
+import { createLessonSceneCheckReport } from '../lessons/sceneCheckReport';
 import { readTaskSolutions } from '../lessons/taskSolutions';
 import type { TaskSolutions } from '../lessons/taskSolutions';
 import type { LoadedLesson } from '../lessons/index';
@@ -51,7 +51,7 @@ export async function runLessonSubcommand(args: CliArgs, io: CliIo): Promise<Exi
   const path = args.options['solutions'];
   const solutions = path === undefined ? null : await loadSolutions(path, loaded, io);
   const scenes = loaded.scenes.map((one) =>
-    createSceneCheckReport(one, solutions?.get(one.scene.title)),
+    createLessonSceneCheckReport(one, solutions?.get(one.scene.title)),
   );
   const passed = scenes.filter(({ problems }) => problems.length === 0).length;
   const holds = passed === scenes.length;

@@ -8,7 +8,7 @@ import type { LoadedLesson } from '../lessons/index';
 import { readLessonText, loadLessonCatalog } from '../lessons/index';
 import { looksLikeLessonLink } from '../lessons/lessonLink';
 import { parseJsonFile } from '../scenario/parseJsonText';
-import { findLibraryEntry, loadScenarioLibrary } from '../scenario/scenarioLibrary';
+import { findScenarioLibraryEntry, loadScenarioLibrary } from '../scenario/scenarioLibrary';
 import { encodeShareLink } from '../scenario/shareLink';
 import { looksLikeScenarioLink } from '../scenario/loadScenario';
 import type { Result, Scenario } from '../scenario/types';
@@ -136,7 +136,7 @@ export async function resolveStartContent(
     if (!read.ok) throw createInvalidInputError(name, read.problems);
     return createLessonContent(read.value);
   }
-  if (text !== null || (await findLibraryEntry(name)) !== null)
+  if (text !== null || (await findScenarioLibraryEntry(name)) !== null)
     return createScenarioContent(await loadScenarioInput(name, io), name);
   const lessons = await loadLessonCatalog();
   const entry = lessons.find(({ id }) => id === name);

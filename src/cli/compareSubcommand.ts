@@ -6,13 +6,13 @@
 import type { Algorithm } from '../engine/protocol';
 import type {
   ClusterComparisonRow,
-  ClusterReport,
+  ComparedClusterReport,
   ClusterComparisonReport,
 } from '../lab/clusterComparison';
 import {
   runClusterComparison,
   buildScenarioForResultRow,
-  applySharedFaults,
+  copyFaultsFromFirstScenario,
 } from '../lab/clusterComparison';
 import type { LoadedScenario } from '../scenario/loadScenario';
 import type { Scenario } from '../scenario/types';
@@ -26,14 +26,14 @@ import type { CliArgs } from './optionParsing';
 import type { ExitCode } from './exitCodes';
 import type { CliIo } from './io';
 import { printSubcommandOutput } from './printOutput';
-import { summarizeClusterComparison } from './textSummaries';
+import { formatClusterComparisonTable } from './textSummaries';
 import { EXIT_CODES, createInvalidInputError, createUsageError } from './exitCodes';
 import {
   formatBatchOutcomeNotes,
   formatCountOfRuns,
-  formatStoppedRuns,
+  formatRunsStoppedAtLimit,
   parseBatchRunOptions,
-  createJobRunner,
+  createJobRunnerWithProgressBar,
 } from './batchOptions';
 import { printJsonWithRows } from './printJsonRows';
 import { loadScenarioInput } from './loadInput';
@@ -86,7 +86,7 @@ function withLink(scenario: Scenario, algorithm: Algorithm) {
   };
 }
 
-function formatRecovery(cluster: ClusterReport, name: string): string[] {
+function formatRecovery(cluster: ComparedClusterReport, name: string): string[] {
   const { neverRecovered, runs } = cluster;
   const line = `${name}: The cluster did not recover from the faults in ${formatCountOfRuns(neverRecovered, runs)}.`;
   return [...(neverRecovered > 0 ? [line] : []), ...formatBatchOutcomeNotes(cluster, `${name}: `)];
@@ -122,7 +122,7 @@ export async function runCompareCommand(args: CliArgs, io: CliIo): Promise<ExitC
   const loaded: LoadedScenario[] = [];
   for (const source of given) loaded.push(await loadScenarioInput(source, io));
   const algorithms = loaded.map(({ algorithm }) => algorithm);
-  const scenarios = applySharedFaults(
+  const scenarios = copyFaultsFromFirstScenario(
     loaded.map((one, index) => chooseStart(one, loaded[0] ?? one, names[index] ?? '', io)),
     algorithms,
     flags.has('vary'),
@@ -136,7 +136,7 @@ export async function runCompareCommand(args: CliArgs, io: CliIo): Promise<ExitC
   }
   const comparison = await runClusterComparison(
     { scenarios, ...seeds },
-    createJobRunner(workers, seeds.runs, io),
+    createJobRunnerWithProgressBar(workers, seeds.runs, io),
   );
   const { clusters, stopped } = comparison;
   const isDistinct = new Set(algorithms.map(({ id }) => id)).size === algorithms.length;
@@ -146,10 +146,10 @@ export async function runCompareCommand(args: CliArgs, io: CliIo): Promise<ExitC
   }));
   printSubcommandOutput(args, io, {
     json: () => printJson(comparison, algorithms, seeds.runs, io),
-    summarize: () => summarizeClusterComparison(series, seeds.runs),
+    summarize: () => formatClusterComparisonTable(series, seeds.runs),
     findings: [
       ...clusters.flatMap((cluster, index) => formatRecovery(cluster, names[index] ?? '')),
-      ...formatStoppedRuns(stopped),
+      ...formatRunsStoppedAtLimit(stopped),
     ],
   });
   return stopped.length > 0 ? EXIT_CODES.budget : EXIT_CODES.fine;

@@ -6,12 +6,12 @@ import type { Algorithm, ParamSpec, ProtocolLayer, ScenarioPreset } from '../eng
 import { loadAlgorithm, algorithmRegistry } from '../algorithms/registry';
 import { COMMAND_NAMES } from '../scenario/commandSchema';
 import {
-  getActionNames,
+  getAlgorithmActionNames,
   supportsInitialState,
   supportsClientRequests,
   getParamsChangeableDuringRun,
   getParamBounds,
-  getTimerNames,
+  getAlgorithmTimerNames,
 } from '../scenario/algorithmCompatibility';
 import { listVariantsWithNames } from '../scenario/variantFormSpecs';
 import { matchIgnoringCase } from '../scenario/fuzzyMatch';
@@ -128,8 +128,8 @@ function describeVariant(name: string, variant: Algorithm): object {
     mandate: variant.leadershipRule,
     params: variant.params.map((spec) => describeParam(spec, texts.en)),
     messages: describeMessages(variant),
-    timers: getTimerNames(variant),
-    actions: getActionNames(variant),
+    timers: getAlgorithmTimerNames(variant),
+    actions: getAlgorithmActionNames(variant),
     live: getParamsChangeableDuringRun(variant).map(({ name }) => name),
     suspect: getElectionLayer(variant)?.suspect ?? null,
     seats: supportsInitialState(variant),
@@ -170,8 +170,8 @@ export function buildAlgorithmDescriptionJson(
     variants: algorithm.variantNames,
     params: describeParams(algorithm),
     messages: describeMessages(algorithm),
-    timers: getTimerNames(algorithm),
-    actions: getActionNames(algorithm),
+    timers: getAlgorithmTimerNames(algorithm),
+    actions: getAlgorithmActionNames(algorithm),
     live: getParamsChangeableDuringRun(algorithm).map(({ name }) => name),
     commands: COMMAND_NAMES,
     suspect: getElectionLayer(algorithm)?.suspect ?? null,

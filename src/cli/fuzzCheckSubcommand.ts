@@ -23,7 +23,7 @@ import { workloadKinds } from '../workloads/registry';
 import type { CliArgs } from './optionParsing';
 import type { ExitCode } from './exitCodes';
 import type { CliIo } from './io';
-import { createJobRunner } from './batchOptions';
+import { createJobRunnerWithProgressBar } from './batchOptions';
 import { shouldPrintTextSummary, printSubcommandOutput } from './printOutput';
 import { startProgressBar } from './progressBar';
 import { formatCountWithNoun, formatNumber, formatNumberTable } from './terminalFormatting';
@@ -229,7 +229,7 @@ export async function runFuzzCheckCommand(args: CliArgs, io: CliIo): Promise<Exi
   const log = (lines: readonly string[]): void => {
     if (!shouldPrintTextSummary(args, io)) for (const line of lines) io.log(line);
   };
-  const pool = createJobRunner(workers, algorithms.length * runs, io);
+  const pool = createJobRunnerWithProgressBar(workers, algorithms.length * runs, io);
   for (const algorithm of algorithms) {
     const report = await runSwarm(algorithm, firstSeed, runs, pool);
     swarm.push(report);

@@ -8,7 +8,7 @@ import {
   makeAnswerLinksAbsolute,
 } from '../lessons/gradedAnswersCsv';
 import type { GradedAnswer, GradingJob } from '../lessons/grading';
-import { startGrading as gradeAnswers } from '../lessons/grading';
+import { startGradingAnswers as gradeAnswers } from '../lessons/grading';
 import { MAX_ANSWERS_FILE_BYTES } from '../lessons/limits';
 import { decodeAnswersFile } from '../lessons/submissions/textEncoding';
 import { truncateWithEllipsis } from '../scenario/validationProblems';

@@ -14,16 +14,16 @@ import type { CliArgs } from './optionParsing';
 import type { ExitCode } from './exitCodes';
 import type { CliIo } from './io';
 import { printSubcommandOutput } from './printOutput';
-import { summarizeBatchReport } from './textSummaries';
+import { formatBatchReportSummary } from './textSummaries';
 import type { BatchRunOptions } from './batchOptions';
 import { EXIT_CODES, createUsageError } from './exitCodes';
 import {
   parseElectionOption,
   formatBatchOutcomeNotes,
   formatCountOfRuns,
-  formatStoppedRuns,
+  formatRunsStoppedAtLimit,
   parseBatchRunOptions,
-  createJobRunner,
+  createJobRunnerWithProgressBar,
 } from './batchOptions';
 import { printJsonWithRows } from './printJsonRows';
 import { applySeedAndEndTimeOptions } from './runSubcommand';
@@ -77,8 +77,12 @@ export function printBatchReport(
   );
   printSubcommandOutput(args, io, {
     json: () => printJson(file, io),
-    summarize: (width) => summarizeBatchReport(file, width),
-    findings: [...formatBatchOutcomeNotes(file), ...formatStoppedRuns(stopped), ...violations],
+    summarize: (width) => formatBatchReportSummary(file, width),
+    findings: [
+      ...formatBatchOutcomeNotes(file),
+      ...formatRunsStoppedAtLimit(stopped),
+      ...violations,
+    ],
   });
   if (violated.some(({ bugs }) => bugs > 0)) return EXIT_CODES.safety;
   if (violated.length > 0) return EXIT_CODES.liveness;
@@ -117,7 +121,10 @@ export async function runBatchStatisticsCommand(args: CliArgs, io: CliIo): Promi
     properties: await loadProperties(algorithm.id, algorithm.workload?.id),
   };
   const order = { scenario, runs, firstSeed, election, ...properties };
-  const { report, stopped } = await runBatchExperiment(order, createJobRunner(workers, runs, io));
+  const { report, stopped } = await runBatchExperiment(
+    order,
+    createJobRunnerWithProgressBar(workers, runs, io),
+  );
   if (sink !== null) {
     for (const line of formatBatchResultsCsv(report.perRun)) await sink.line(line);
     await sink.close();

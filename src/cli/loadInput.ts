@@ -5,7 +5,7 @@
 import type { LoadedLesson } from '../lessons/index';
 import { readLessonLink, readLessonText, loadLessonCatalog } from '../lessons/index';
 import { looksLikeLessonLink } from '../lessons/lessonLink';
-import { findLibraryEntry, loadScenarioLibrary } from '../scenario/scenarioLibrary';
+import { findScenarioLibraryEntry, loadScenarioLibrary } from '../scenario/scenarioLibrary';
 import { findClosestWord } from '../scenario/fuzzyMatch';
 import type { LoadedScenario } from '../scenario/loadScenario';
 import type { Result } from '../scenario/types';
@@ -128,7 +128,7 @@ async function load(source: string, io: CliIo): Promise<Result<LoadedScenario>> 
   if (looksLikeScenarioLink(source)) return loadScenarioLink(source);
   const text = await readFileIfExists(source, io);
   if (text !== null) return loadScenarioText(text);
-  const entry = await findLibraryEntry(source);
+  const entry = await findScenarioLibraryEntry(source);
   if (entry === null)
     throw createInputNotFoundError(source, 'scenario', await loadScenarioLibrary());
   const loaded = entry.load();

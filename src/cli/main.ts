@@ -1,8 +1,8 @@
 /** The entry point of the CLI (`npm run -s sim -- <subcommand>`) and of its worker threads. */
 import { fileURLToPath } from 'node:url';
-import { isWorkerThread, listenForWorkerJobs } from './worker';
+import { isPoolWorkerThread, listenForWorkerJobs } from './worker';
 
-if (isWorkerThread()) {
+if (isPoolWorkerThread()) {
   listenForWorkerJobs();
 } else {
   // A closed pipe, as with `| head`, is not an error.

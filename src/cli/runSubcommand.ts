@@ -14,7 +14,7 @@ import type { CliArgs } from './optionParsing';
 import type { ExitCode } from './exitCodes';
 import type { CliIo } from './io';
 import { printSubcommandOutput } from './printOutput';
-import { summarizeRun } from './textSummaries';
+import { formatRunSummaryLines } from './textSummaries';
 import { parseNumberOption } from './optionParsing';
 import { EXIT_CODES, createUsageError } from './exitCodes';
 import { verifyLinkReproducesRun } from './verifyShareLink';
@@ -80,7 +80,7 @@ export async function runScenarioCommand(args: CliArgs, io: CliIo): Promise<Exit
   const summary = buildRunSummary(session);
   printSubcommandOutput(args, io, {
     json: summary,
-    summarize: (width) => summarizeRun(summary, width),
+    summarize: (width) => formatRunSummaryLines(summary, width),
     findings: formatFindings(summary, session),
   });
   const code = getSummaryExitCode(summary);

@@ -5,7 +5,7 @@ import type { CliArgs } from './optionParsing';
 import type { ExitCode } from './exitCodes';
 import type { CliIo } from './io';
 import { printSubcommandOutput } from './printOutput';
-import { summarizeScenario } from './textSummaries';
+import { formatScenarioSummary } from './textSummaries';
 import {
   EXIT_CODES,
   formatValidationProblem,
@@ -48,14 +48,14 @@ export async function runCreateLinkCommand(args: CliArgs, io: CliIo): Promise<Ex
  * `open LINK`: prints the link's scenario and versions as a file, and reports whether its run is
  * reproduced.
  */
-export async function runOpenLinkCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
+export async function runDecodeLinkCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const [source = ''] = args.given;
   const loaded = await loadScenarioInput(source, io);
   const { scenario } = loaded.saved ?? loaded;
   const file = addVersionsToScenario(scenario, loaded.made ?? getCurrentVersions(loaded.algorithm));
   printSubcommandOutput(args, io, {
     json: file,
-    summarize: (width) => summarizeScenario(scenario, width),
+    summarize: (width) => formatScenarioSummary(scenario, width),
   });
   return verifyLinkReproducesRun(loaded, io) ? EXIT_CODES.fine : EXIT_CODES.nondeterminism;
 }

@@ -9,7 +9,7 @@ import { runGradeAnswersCommand } from './gradeSubcommand';
 import type { CliIo } from './io';
 import { runBatchStatisticsCommand } from './labSubcommand';
 import { runLessonSubcommand } from './checkLessonSubcommand';
-import { runCreateLinkCommand, runOpenLinkCommand } from './shareLinkSubcommands';
+import { runCreateLinkCommand, runDecodeLinkCommand } from './shareLinkSubcommands';
 import { runListBuiltInsCommand } from './listSubcommand';
 import { runMergeReportsCommand } from './mergeReportsSubcommand';
 import { runScenarioCommand } from './runSubcommand';
@@ -175,7 +175,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     arguments: [SCENARIO],
     options: [REPORT_FORMAT_OPTION],
     examples: ['open raft/split-vote > split-vote.json', 'open raft/split-vote --format text'],
-    perform: runOpenLinkCommand,
+    perform: runDecodeLinkCommand,
   },
   {
     name: 'lab',

@@ -16,15 +16,15 @@ import type { CliArgs } from './optionParsing';
 import type { ExitCode } from './exitCodes';
 import type { CliIo } from './io';
 import { printSubcommandOutput } from './printOutput';
-import { summarizeParameterSweep } from './textSummaries';
+import { formatParameterSweepTable } from './textSummaries';
 import { parseNumberOption } from './optionParsing';
 import { EXIT_CODES, createInvalidInputError, createUsageError } from './exitCodes';
 import {
   parseElectionOption,
   formatBatchOutcomeNotes,
-  formatStoppedRuns,
+  formatRunsStoppedAtLimit,
   parseBatchRunOptions,
-  createJobRunner,
+  createJobRunnerWithProgressBar,
 } from './batchOptions';
 import { loadScenarioInput } from './loadInput';
 
@@ -85,7 +85,7 @@ export async function runParameterSweepCommand(args: CliArgs, io: CliIo): Promis
   const points = [];
   const stopped = [];
   const findings = [];
-  const pool = createJobRunner(workers, values.length * seeds.runs, io);
+  const pool = createJobRunnerWithProgressBar(workers, values.length * seeds.runs, io);
   for (const [index, value] of values.entries()) {
     const unshifted = scenarios[index] as Scenario;
     const scenario = flags.has('vary')
@@ -101,8 +101,8 @@ export async function runParameterSweepCommand(args: CliArgs, io: CliIo): Promis
   const series = points.map(({ value, measures }) => ({ label: JSON.stringify(value), measures }));
   printSubcommandOutput(args, io, {
     json: { over: name, runs: seeds.runs, election, made, points },
-    summarize: () => summarizeParameterSweep(name, series, seeds.runs),
-    findings: [...findings, ...formatStoppedRuns(stopped)],
+    summarize: () => formatParameterSweepTable(name, series, seeds.runs),
+    findings: [...findings, ...formatRunsStoppedAtLimit(stopped)],
   });
   return stopped.length > 0 ? EXIT_CODES.budget : EXIT_CODES.fine;
 }

@@ -31,7 +31,7 @@ function formatTitle({ name, algorithm, workload }: Scenario): string {
   return name ? `${name} (${setup})` : setup;
 }
 
-export function summarizeScenario(scenario: Scenario, width: number): string[] {
+export function formatScenarioSummary(scenario: Scenario, width: number): string[] {
   const { about, nodes, seed = DEFAULT_SEED, untilMs, params = {}, commands = [] } = scenario;
   const settings = [
     ['Nodes', `${typeof nodes === 'number' ? nodes : nodes.length}`],
@@ -69,7 +69,7 @@ function formatVerdicts({ properties }: Summary): string {
   return [`${holding} of ${properties.length} hold`, ...failed].join('; ');
 }
 
-export function summarizeRun(summary: Summary, width: number): string[] {
+export function formatRunSummaryLines(summary: Summary, width: number): string[] {
   const { scenario, seed, endMs, events, reigns, elections, messages, workload = {} } = summary;
   const open = elections.filter((election) => election.endMs === null).length;
   const totals = [
@@ -137,7 +137,7 @@ function formatSelection(election: ElectionToMeasure): string {
   return typeof election === 'number' ? `election ${election}` : `the ${election} election`;
 }
 
-export function summarizeBatchReport(
+export function formatBatchReportSummary(
   { scenario, runs, election, measures, claims }: BatchReportFile,
   width: number,
 ): string[] {
@@ -173,7 +173,7 @@ const formatSpread = (measure: MetricDistribution): string =>
   `${formatStatistic(measure, 'p50')} / ${formatStatistic(measure, 'p95')}`;
 
 /** Formats the results of a cluster comparison as a table with one column per cluster. */
-export function summarizeClusterComparison(clusters: readonly Series[], runs: number): string[] {
+export function formatClusterComparisonTable(clusters: readonly Series[], runs: number): string[] {
   const columns = clusters.map(({ measures }) => new Map(listMetrics(measures)));
   const labels = [...new Set(columns.flatMap((column) => [...column.keys()]))];
   const rows = labels.map((label) => [
@@ -191,7 +191,7 @@ export function summarizeClusterComparison(clusters: readonly Series[], runs: nu
 }
 
 /** Formats the results of a parameter sweep as a table with one row per swept value. */
-export function summarizeParameterSweep(
+export function formatParameterSweepTable(
   name: string,
   points: readonly Series[],
   runs: number,

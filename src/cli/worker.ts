@@ -51,7 +51,7 @@ export async function performWorkerJob(kind: string, job: object): Promise<unkno
 export const POOL_WORKER_MARKER = 'conclave:jobs';
 
 /** True in a thread that the pool started. */
-export function isWorkerThread(): boolean {
+export function isPoolWorkerThread(): boolean {
   return parentPort !== null && workerData === POOL_WORKER_MARKER;
 }
 

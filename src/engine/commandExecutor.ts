@@ -4,7 +4,7 @@
  * commands have their own files.
  */
 import type { Actor, TimerSlot } from './simulatedNode';
-import { getLocalTime, createUnarmedTimer } from './simulatedNode';
+import { getNodeLocalTime, createUnarmedTimer } from './simulatedNode';
 import { toSimulationDueTime } from './nodeClock';
 import { HoldCommands } from './holdCommands';
 import { writeInitialDiskState } from './initialDisk';
@@ -280,7 +280,12 @@ export class CommandExecutor {
     const jumpUs = Math.round((command.jumpMs ?? 0) * 1000);
     const { ppm: before, aheadUs } = actor.clock;
     const ppm = command.ppm ?? before;
-    actor.clock = { trueUs: us, localUs: getLocalTime(actor, us), aheadUs: aheadUs + jumpUs, ppm };
+    actor.clock = {
+      trueUs: us,
+      localUs: getNodeLocalTime(actor, us),
+      aheadUs: aheadUs + jumpUs,
+      ppm,
+    };
     for (const [index, slot] of actor.slots.entries()) {
       if (!slot.armed || ppm === before || slot.dueUs <= us) continue;
       stepper.effects.arm(

@@ -2,7 +2,7 @@
  * Handles due items: delivers, drops or queues a message, fires a timer, or completes a disk write.
  * Each method handles at most one event.
  */
-import { isActorBusy } from './simulatedNode';
+import { isNodeBusy } from './simulatedNode';
 import type {
   Actor,
   ExternalNodeRequest,
@@ -13,7 +13,7 @@ import type {
 } from './simulatedNode';
 import type { LayerHandlerContext } from './handlerContext';
 import { EffectExecutor } from './handlerEffects';
-import { hashTextCached } from './messageHashing';
+import { hashStringCached } from './messageHashing';
 import type { NodeId, ProtocolLayer, LayerState, Step } from './protocol';
 import { findLeadershipChanges } from './leadershipTracking';
 import { MESSAGE_STATUS_CODES, EVENT_KIND_CODES } from './packedTrace';
@@ -252,7 +252,7 @@ export class EventStepper {
     if (!actor.up && world.spec.crashedInbox === 'lost') {
       return this.drop(actor, flying, MESSAGE_STATUS_CODES.crashed);
     }
-    if (!actor.up || isActorBusy(actor) || actor.inbox.length > 0) return this.wait(actor, flying);
+    if (!actor.up || isNodeBusy(actor) || actor.inbox.length > 0) return this.wait(actor, flying);
     this.deliver(actor, flying);
   }
 
@@ -336,7 +336,7 @@ export class EventStepper {
     this.byHand = slot.byHand;
     slot.byHand = false;
     this.world.hash.word(slot.word);
-    if (key !== '') this.world.hash.word(hashTextCached(key));
+    if (key !== '') this.world.hash.word(hashStringCached(key));
     const runtime = actor.parts[part] as ProtocolLayerInstance;
     const handler = runtime.part.timeouts[name];
     if (handler === undefined) throw new Error(`${actor.id} has no handler for timer ${name}`);
@@ -359,7 +359,7 @@ export class EventStepper {
     if ('op' in request) {
       const { op } = request;
       this.begin(EVENT_KIND_CODES.request, actor, -1);
-      for (const text of 'put' in op ? op.put : [op.get]) hash.word(hashTextCached(text));
+      for (const text of 'put' in op ? op.put : [op.get]) hash.word(hashStringCached(text));
       this.handle(actor, (runtime, ctx) => {
         this.effects.command = request.command;
         runtime.part.onRequest?.(runtime.state, op, ctx);
@@ -368,7 +368,7 @@ export class EventStepper {
     }
     const { action, args } = request;
     this.begin(EVENT_KIND_CODES.act, actor, -1);
-    hash.word(hashTextCached(action));
+    hash.word(hashStringCached(action));
     this.handle(actor, (runtime, ctx) => {
       this.effects.command = request.command;
       runtime.part.actions?.[action]?.(runtime.state, args, ctx);
@@ -377,7 +377,7 @@ export class EventStepper {
 
   /** Schedules the node to handle the items in its inbox one by one, starting now. */
   drain(actor: Actor): void {
-    if (actor.draining || actor.inbox.length === 0 || isActorBusy(actor)) return;
+    if (actor.draining || actor.inbox.length === 0 || isNodeBusy(actor)) return;
     actor.draining = true;
     this.world.schedule(this.world.us, 'inbox', actor);
   }

@@ -2,7 +2,7 @@
  * The `ctx` object passed to handlers. Each protocol layer of each node has one, which forwards
  * calls to the kernel.
  */
-import { getLocalTime } from './simulatedNode';
+import { getNodeLocalTime } from './simulatedNode';
 import type { Actor, ProtocolLayerInstance } from './simulatedNode';
 import type {
   AnyMessage,
@@ -82,13 +82,13 @@ export class LayerHandlerContext implements MessageContext {
 
   get now(): Micros {
     // Fast path: nearly every step reads the time, and most layers never use the wall clock.
-    if (this.readsWall === undefined) return getLocalTime(this.actor, this.host.us);
+    if (this.readsWall === undefined) return getNodeLocalTime(this.actor, this.host.us);
     return this.readsWall(this.host.params)
       ? this.wallTime
-      : getLocalTime(this.actor, this.host.us);
+      : getNodeLocalTime(this.actor, this.host.us);
   }
   get wallTime(): Micros {
-    return getLocalTime(this.actor, this.host.us) + this.actor.clock.aheadUs;
+    return getNodeLocalTime(this.actor, this.host.us) + this.actor.clock.aheadUs;
   }
   /** The current parameters, which a `set` command may have changed since the last step. */
   get params(): object {

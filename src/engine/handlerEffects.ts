@@ -3,7 +3,7 @@
  * to disk. Effects requested after a `persist()` with nonzero latency wait until the write
  * completes.
  */
-import { getLocalTime, createUnarmedTimer } from './simulatedNode';
+import { getNodeLocalTime, createUnarmedTimer } from './simulatedNode';
 import type {
   Actor,
   DeferredEffect,
@@ -17,7 +17,7 @@ import { toSimulationDueTime } from './nodeClock';
 import { LayerHandlerContext } from './handlerContext';
 import type { LayerRuleDecision, KernelHandlerApi } from './handlerContext';
 import { sampleNetworkDelay } from './networkDelay';
-import { hashMessageFields, hashTextCached } from './messageHashing';
+import { hashMessageFields, hashStringCached } from './messageHashing';
 import type {
   AnyMessage,
   Attempt,
@@ -394,7 +394,7 @@ export class EffectExecutor implements KernelHandlerApi {
     const first = world.starting && world.spec.initial.timers === 'random';
     const us = first ? world.init.between(0, duration) : duration;
     const { clock } = actor;
-    const localDue = getLocalTime(actor, world.us) + us;
+    const localDue = getNodeLocalTime(actor, world.us) + us;
     const due = clock.ppm === 0 ? world.us + us : toSimulationDueTime(clock, localDue, world.us);
     const index = this.slotOf(actor, part, name, key);
     const slot = actor.slots[index] as TimerSlot;
@@ -402,7 +402,7 @@ export class EffectExecutor implements KernelHandlerApi {
     this.arm(actor, index, due, localDue);
     world.hash.word(EFFECT_HASH_TAGS.timer);
     world.hash.word(slot.word);
-    if (key !== '') world.hash.word(hashTextCached(key));
+    if (key !== '') world.hash.word(hashStringCached(key));
     world.hash.number(us);
     world.effects?.push({ do: 'setTimer', name, key, us });
   }
@@ -469,7 +469,7 @@ export class EffectExecutor implements KernelHandlerApi {
     }
     const { world } = this;
     world.hash.word(EFFECT_HASH_TAGS.becomes);
-    world.hash.word(hashTextCached(role));
+    world.hash.word(hashStringCached(role));
     if (part !== 0) return;
     world.effects?.push({ do: 'becomes', role, why });
     if (actor.role === role) return;

@@ -1,6 +1,6 @@
 /** Commands that act on network links: partitions, cuts, message blocks and link settings. */
 import type { Actor } from './simulatedNode';
-import { getDelayBounds } from './networkDelay';
+import { getNetworkDelayBounds } from './networkDelay';
 import type { MessageDropFilter } from './networkLinks';
 import type { NetworkLinkSpec } from './runSpec';
 import type { CommandAction, LinkSettingsChange, NetworkLinkSettings } from '../scenario/types';
@@ -149,7 +149,7 @@ export class LinkCommands {
     const { world } = this;
     world.links.setRules(links, spec);
     const named = links?.map((link) => world.links.nameOf(link)) ?? null;
-    const delay = spec.delay === undefined ? {} : { delayUs: getDelayBounds(spec.delay) };
+    const delay = spec.delay === undefined ? {} : { delayUs: getNetworkDelayBounds(spec.delay) };
     world.fact({ fact: 'rules', links: named, rules, ...delay });
   }
 }

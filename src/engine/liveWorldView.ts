@@ -2,7 +2,7 @@
  * Live, read-only views of the kernel's world and nodes. They copy nothing, so they are free until
  * read and always show the current state.
  */
-import { getLocalTime } from './simulatedNode';
+import { getNodeLocalTime } from './simulatedNode';
 import type { Actor, ProtocolLayerInstance } from './simulatedNode';
 import type { HeldEvents } from './heldEvents';
 import type { NetworkLinks } from './networkLinks';
@@ -72,7 +72,7 @@ class ActorView implements NodeView {
   }
   get clock(): NodeView['clock'] {
     const { ppm, aheadUs } = this.actor.clock;
-    const localUs = getLocalTime(this.actor, this.kernel.us);
+    const localUs = getNodeLocalTime(this.actor, this.kernel.us);
     return { localUs, wallUs: localUs + aheadUs, ppm };
   }
   get state(): LayerState {

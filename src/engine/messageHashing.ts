@@ -13,7 +13,7 @@ const textHashCache = new Map<string, number>();
 /**
  * Returns the 32-bit hash of a string. Cached because names, types and IDs recur millions of times.
  */
-export function hashTextCached(text: string): number {
+export function hashStringCached(text: string): number {
   let word = textHashCache.get(text);
   if (word === undefined) {
     word = hashText(text) | 0;
@@ -47,7 +47,7 @@ function hashBool(hasher: RollingHash, value: unknown): void {
 }
 
 function hashTextField(hasher: RollingHash, value: unknown): void {
-  hasher.word(value === null ? NULL_WORD : hashTextCached(value as string));
+  hasher.word(value === null ? NULL_WORD : hashStringCached(value as string));
 }
 
 function createListHasher(items: MessageFieldKind | MessageSchema): FieldHasher {
@@ -119,7 +119,7 @@ export function compileMessageSchema(schema: MessageSchema): CompiledMessageSche
 function hashSimpleValue(value: unknown): number | null {
   if (typeof value === 'boolean') return value ? 1 : 2;
   if (value === null) return NULL_WORD;
-  if (typeof value === 'string') return hashTextCached(value);
+  if (typeof value === 'string') return hashStringCached(value);
   return Array.isArray(value) && value.length === 0 ? 0 : null;
 }
 

@@ -1,7 +1,7 @@
 /** Tests the bounds, medians and percentiles of the delay distributions. */
 import { expect, it } from 'vitest';
 import { RandomStream } from '../lib/random';
-import { getDelayBounds, sampleNetworkDelay } from './networkDelay';
+import { getNetworkDelayBounds, sampleNetworkDelay } from './networkDelay';
 import type { NetworkDelaySpec } from './runSpec';
 
 function sampleSortedDelays(spec: NetworkDelaySpec): number[] {
@@ -38,7 +38,7 @@ it('samples only delays within the reported bounds', () => {
   ];
   for (const spec of specs) {
     const delays = sampleSortedDelays(spec);
-    const { min, max } = getDelayBounds(spec);
+    const { min, max } = getNetworkDelayBounds(spec);
     expect(delays[0]).toBeGreaterThanOrEqual(min);
     expect(delays.at(-1)).toBeLessThanOrEqual(max);
   }

@@ -90,7 +90,11 @@ export function sampleNetworkDelay(spec: NetworkDelaySpec, draw: number): Micros
 }
 
 /** Returns the minimum, median (as `mean`) and maximum delay of a distribution, in microseconds. */
-export function getDelayBounds(spec: NetworkDelaySpec): { min: Micros; mean: Micros; max: Micros } {
+export function getNetworkDelayBounds(spec: NetworkDelaySpec): {
+  min: Micros;
+  mean: Micros;
+  max: Micros;
+} {
   switch (spec.dist) {
     case 'fixed':
       return { min: spec.us, mean: spec.us, max: spec.us };

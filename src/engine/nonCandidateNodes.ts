@@ -11,7 +11,10 @@ type Params = { readonly [name: string]: Json };
  * Returns the kernel's description of each node that cannot become leader, such as a client. These
  * nodes never outrank a candidate.
  */
-export function getNonCandidateSpecs(algorithm: Algorithm, given: Params): readonly ActorSpec[] {
+export function getNonCandidateNodeSpecs(
+  algorithm: Algorithm,
+  given: Params,
+): readonly ActorSpec[] {
   const otherNodes = algorithm.otherNodes?.(given) ?? [];
   return otherNodes.map(({ id, kind, priority = 0 }) => ({ id, kind, candidate: false, priority }));
 }

@@ -6,7 +6,7 @@ import { RandomStream } from '../lib/random';
 import type { RandomStreamState } from '../lib/random';
 import { toLocalTime } from './nodeClock';
 import type { NodeClock } from './nodeClock';
-import { compileMessageSchema, hashTextCached } from './messageHashing';
+import { compileMessageSchema, hashStringCached } from './messageHashing';
 import type { CompiledMessageSchema } from './messageHashing';
 import type { LayerRuleDecision } from './handlerContext';
 import type {
@@ -267,7 +267,7 @@ function compileTypes(part: ProtocolLayer, prefix: string): readonly CompiledMes
     types.push({
       name: type,
       wire,
-      word: hashTextCached(wire),
+      word: hashStringCached(wire),
       schema,
       part,
       handler: part.on[type],
@@ -336,7 +336,7 @@ class ActorEnv implements NodeEnv {
 }
 
 /** Creates an actor in its state before `onStart`. `live` holds the current parameters. */
-export function createActor(
+export function createSimulatedNode(
   spec: RunSpec,
   of: ActorSpec,
   index: number,
@@ -410,7 +410,7 @@ export function createUnarmedTimer(part: number, name: string, key: string): Tim
   return {
     part,
     name,
-    word: hashTextCached(name),
+    word: hashStringCached(name),
     key,
     armed: false,
     setUs: 0,
@@ -423,16 +423,16 @@ export function createUnarmedTimer(part: number, name: string, key: string): Tim
   };
 }
 
-export function getLocalTime(actor: Actor, us: Micros): Micros {
+export function getNodeLocalTime(actor: Actor, us: Micros): Micros {
   return toLocalTime(actor.clock, us);
 }
 
 /** True if the actor cannot handle events now: it is writing, paused or not yet started. */
-export function isActorBusy(actor: Actor): boolean {
+export function isNodeBusy(actor: Actor): boolean {
   return actor.writing !== null || actor.paused || !actor.started;
 }
 
-export function saveActorState(actor: Actor): ActorState {
+export function saveSimulatedNodeState(actor: Actor): ActorState {
   const { clock, up, started, paused, resumeFirst, pauses, writing, incarnation } = actor;
   const { role, leader, attempt, draining, writeTime, stuck, writeTurns, isHostUp } = actor;
   return {
@@ -465,7 +465,7 @@ export function saveActorState(actor: Actor): ActorState {
   };
 }
 
-export function restoreActorState(actor: Actor, saved: ActorState): void {
+export function restoreSimulatedNodeState(actor: Actor, saved: ActorState): void {
   Object.assign(actor, saved.rest);
   actor.inbox = saved.inbox.slice();
   actor.slots.length = 0;

@@ -7,7 +7,11 @@ import type { RollingHashState } from '../lib/hash';
 import { PriorityQueue } from '../lib/priorityQueue';
 import { RandomStream } from '../lib/random';
 import type { RandomStreamState } from '../lib/random';
-import { restoreActorState, createActor, saveActorState } from './simulatedNode';
+import {
+  restoreSimulatedNodeState,
+  createSimulatedNode,
+  saveSimulatedNodeState,
+} from './simulatedNode';
 import type {
   Actor,
   ActorState,
@@ -188,7 +192,7 @@ export class World {
   constructor(readonly spec: RunSpec) {
     this.given = spec.given;
     this.params = spec.params;
-    this.actors = spec.actors.map((actor, index) => createActor(spec, actor, index, this));
+    this.actors = spec.actors.map((actor, index) => createSimulatedNode(spec, actor, index, this));
     this.links = new NetworkLinks(
       this.actors.map((actor) => actor.id),
       spec,
@@ -347,7 +351,7 @@ export class World {
       voided: this.voided.size === 0 ? EMPTY_SET : new Set(this.voided),
       given: this.given,
       params: this.params,
-      actors: this.actors.map(saveActorState),
+      actors: this.actors.map(saveSimulatedNodeState),
       queue: this.queue.save(),
       immediate: this.immediate.slice(),
       earlyTimeouts: this.earlyTimeouts,
@@ -373,7 +377,7 @@ export class World {
     this.given = state.given;
     this.params = state.params;
     this.actors.forEach((actor, index) =>
-      restoreActorState(actor, state.actors[index] as ActorState),
+      restoreSimulatedNodeState(actor, state.actors[index] as ActorState),
     );
     this.queue.load(state.queue);
     this.immediate = state.immediate.slice();

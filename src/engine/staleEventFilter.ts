@@ -3,7 +3,7 @@
  * and manually rescheduled messages are discarded. Items that are held or go straight into an inbox
  * become events later.
  */
-import { isActorBusy } from './simulatedNode';
+import { isNodeBusy } from './simulatedNode';
 import type { Actor, MessageEnvelope, TimerSlot } from './simulatedNode';
 import type { EventQueueItem, World } from './simulationState';
 
@@ -35,7 +35,7 @@ export class StaleEventFilter {
         return false;
       case 'asked':
         if (item.incarnation !== actor.incarnation || !actor.up) return false;
-        if (!isActorBusy(actor) || item.asked === null) return true;
+        if (!isNodeBusy(actor) || item.asked === null) return true;
         actor.inbox.push({ what: 'asked', asked: item.asked });
         return false;
       case 'spawn':
@@ -71,7 +71,7 @@ export class StaleEventFilter {
       slot.entrySeq = -1;
       return false;
     }
-    if (isActorBusy(actor) || actor.inbox.length > 0) {
+    if (isNodeBusy(actor) || actor.inbox.length > 0) {
       slot.entrySeq = -1;
       actor.inbox.push({ what: 'timer', slot: item.slot, seq: slot.seq });
       return false;
@@ -84,7 +84,7 @@ export class StaleEventFilter {
    * now.
    */
   private inboxIsLive(actor: Actor): boolean {
-    const stuck = actor.paused || (isActorBusy(actor) && actor.inbox[0]?.what !== 'written');
+    const stuck = actor.paused || (isNodeBusy(actor) && actor.inbox[0]?.what !== 'written');
     for (;;) {
       const first = actor.inbox[0];
       if (stuck || first === undefined) {

@@ -28,7 +28,12 @@ const NOTE_PX = 14;
 const NOTE_LINE = 20;
 const GAP = 16;
 
-export function drawCharts({ title, subtitle, charts, how }: ExportedChartGroup): SvgDrawing {
+export function drawChartsForExport({
+  title,
+  subtitle,
+  charts,
+  how,
+}: ExportedChartGroup): SvgDrawing {
   const inner = Math.max(...charts.map(({ width }) => width));
   const shape = new SvgNode('g');
   let y = MARGIN;
@@ -74,7 +79,7 @@ export function renderChartsSvg(
   style: ImageExportStyle & { readonly wide: boolean },
   scale: number,
 ): string {
-  const drawing = drawCharts(charts);
+  const drawing = drawChartsForExport(charts);
   const unit = Math.ceil(Math.max(drawing.width / 16, drawing.height / 9));
   return renderSvgDocument(
     style.wide ? centerSvgDrawing(drawing, 16 * unit, 9 * unit) : drawing,

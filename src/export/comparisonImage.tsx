@@ -62,7 +62,7 @@ function addCluster(
   });
 }
 
-export function drawComparison(
+export function drawClusterComparisonImage(
   runs: readonly ComparedRun[],
   { width, height }: { readonly width: number; readonly height: number },
 ): SvgDrawing {

@@ -1,6 +1,6 @@
 /** Exports the events in a time range as a Mermaid diagram, a ShiViz log or NDJSON. */
 import type { Micros } from '../engine/protocol';
-import { getElectionContextWindow } from '../scene/timeline/timeWindow';
+import { getTimeWindowAroundElection } from '../scene/timeline/timeWindow';
 import type { RunView } from '../session/types';
 import { iterateTraceEvents } from '../session/traceJsonExport';
 import { formatMermaidDiagram } from './mermaidSequenceDiagram';
@@ -21,7 +21,7 @@ export interface ExportTimeRange {
  * may end later than the run has been simulated.
  */
 export function getDefaultExportTimeRange(run: RunView): ExportTimeRange {
-  const { fromUs, spanUs } = getElectionContextWindow(run);
+  const { fromUs, spanUs } = getTimeWindowAroundElection(run);
   return { fromUs, toUs: fromUs + spanUs };
 }
 

@@ -4,8 +4,8 @@ import { createInstance } from 'i18next';
 import type { Algorithm, Micros, TranslatablePhrase } from '../engine/protocol';
 import { narrationTexts as narration } from '../narration/narrationTexts';
 import { NARRATION_NAMESPACE, formatPhrase } from '../narration/phraseFormat';
-import type { SceneViewOptions } from '../scene/types';
-import { formatAxisTick, formatTime } from '../i18n/formatNumbersAndTimes';
+import type { StageViewOptions } from '../scene/types';
+import { formatLeaderBarAxisTick, formatTime } from '../i18n/formatNumbersAndTimes';
 import { legendTexts } from '../i18n/en/legend';
 import { initialPageTexts } from '../i18n/en/initialPage';
 import { timeNavigationTexts } from '../i18n/en/timeNavigation';
@@ -17,9 +17,9 @@ const LANGUAGE = 'en';
 
 export interface ExportTextFormatter {
   /** Translates a UI text key. */
-  readonly t: SceneViewOptions['words'];
+  readonly t: StageViewOptions['words'];
   /** Translates one of the algorithm's text keys. */
-  readonly words: SceneViewOptions['words'];
+  readonly words: StageViewOptions['words'];
   readonly say: (phrase: TranslatablePhrase) => string;
   readonly instant: (us: Micros) => string;
   readonly axis: (us: Micros, lastUs: Micros) => string;
@@ -43,7 +43,7 @@ export function createExportTextFormatter({
     initAsync: false,
   });
   const createTranslator =
-    (ns: string): SceneViewOptions['words'] =>
+    (ns: string): StageViewOptions['words'] =>
     (key, values: TOptions = {}) =>
       i18n.t(key, { ns, ...values });
   const words = createTranslator('face');
@@ -52,7 +52,7 @@ export function createExportTextFormatter({
     words,
     say: (phrase) => formatPhrase(phrase, words),
     instant: (us) => formatTime(us, LANGUAGE),
-    axis: (us, lastUs) => formatAxisTick(us, lastUs, LANGUAGE),
+    axis: (us, lastUs) => formatLeaderBarAxisTick(us, lastUs, LANGUAGE),
     fineAxis: (us, stepUs, lastUs) => formatZoomedAxisTick(us, stepUs, lastUs, LANGUAGE),
   };
 }

@@ -7,7 +7,7 @@ import type { TimeWindow } from '../scene/timeline/timeWindow';
 import type { RunView } from '../session/types';
 import { buildImageCaption } from './imageCaption';
 import type { ComparedRun } from './comparisonImage';
-import { drawComparison } from './comparisonImage';
+import { drawClusterComparisonImage } from './comparisonImage';
 import type { SvgDrawing, ImageExportStyle } from './svgDocument';
 import { centerSvgDrawing, renderSvgDocument } from './svgDocument';
 import { createExportTextFormatter } from './exportTextFormatter';
@@ -15,7 +15,7 @@ import type { StageExportOptions } from './stageImage';
 import {
   paintStageToSvg,
   getExportedStageHeight,
-  drawStageWithCaption,
+  drawStageWithLegendAndCaption,
   createStaticSceneOptions,
 } from './stageImage';
 import { drawLeaderBarWithLegend } from './leaderBarImage';
@@ -60,7 +60,7 @@ function drawView(run: RunView, options: ImageExportOptions): SvgDrawing {
         run,
         createStaticSceneOptions(formatter, stageSize, options.stage ?? DEFAULT_STAGE_OPTIONS),
       );
-      return drawStageWithCaption(
+      return drawStageWithLegendAndCaption(
         run,
         formatter,
         buildImageCaption(run, formatter, null),
@@ -97,5 +97,5 @@ export function renderRunSvg(run: RunView, options: ImageExportOptions): string 
 
 /** Draws the clusters side by side, always in the 16:9 slide layout. */
 export function renderComparisonSvg(runs: readonly ComparedRun[], style: ImageExportStyle): string {
-  return renderSvgDocument(drawComparison(runs, SLIDE_SIZE_PX), style);
+  return renderSvgDocument(drawClusterComparisonImage(runs, SLIDE_SIZE_PX), style);
 }

@@ -1,21 +1,21 @@
 /** Exports the cluster view as an image, with its legend and caption. */
 import { LegendIcon as Mark, getLegendIconWidth } from '../render/LegendIcon';
-import { SceneSvgPainter } from '../render/sceneSvgPainter';
+import { StageSvgPainter } from '../render/sceneSvgPainter';
 import { buildStageScene } from '../scene/buildScene';
 import { getWorkloadMetricLabels } from '../scene/workloadMetrics';
 import { estimateTextWidth } from '../scene/fontMetrics';
 import type { LegendEntry } from '../scene/buildLegend';
-import { getMainLegendEntries, buildLegend } from '../scene/buildLegend';
+import { getMainLegendEntries, buildStageLegend } from '../scene/buildLegend';
 import { layoutLegendEntries } from '../scene/legendLayout';
 import { formatLegendEntry } from '../scene/legendText';
-import type { StageScene, SceneViewOptions } from '../scene/types';
+import type { StageScene, StageViewOptions } from '../scene/types';
 import type { RunView } from '../session/types';
 import type { ImageCaption } from './imageCaption';
 import { wrapBalancedLines } from './imageCaption';
 import { renderReactToSvgTree } from './reactToSvg';
 import type { SvgDrawing } from './svgDocument';
 import type { ExportTextFormatter } from './exportTextFormatter';
-import { SvgNode, appendSvgNode, asSvgElement, createSvgElement } from './svgTree';
+import { SvgNode, appendSvgNode, castToDomSvgElement, createHeadlessSvgElement } from './svgTree';
 
 const MARGIN = 24;
 const CAPTION_PX = 22;
@@ -27,7 +27,7 @@ const GAP = 8;
 
 /** The user's view settings that carry over to an exported image. */
 export type StageExportOptions = Pick<
-  SceneViewOptions,
+  StageViewOptions,
   'messages' | 'plainLabels' | 'positions' | 'zoom' | 'named'
 >;
 
@@ -157,15 +157,17 @@ export function createStaticSceneOptions(
   { words }: ExportTextFormatter,
   size: { readonly width: number; readonly height: number },
   look: StageExportOptions,
-): SceneViewOptions {
+): StageViewOptions {
   return { ...NO_INTERACTION, ...look, ...size, words };
 }
 
 /** Paints the cluster view at the playhead with the app's own SVG painter. */
-export function paintStageToSvg(run: RunView, view: SceneViewOptions): PaintedStageSvg {
+export function paintStageToSvg(run: RunView, view: StageViewOptions): PaintedStageSvg {
   const shape = new SvgNode('g');
   const scene = buildStageScene(run, view);
-  new SceneSvgPainter(asSvgElement(shape), createSvgElement, ({ id }) => id).paint(scene);
+  new StageSvgPainter(castToDomSvgElement(shape), createHeadlessSvgElement, ({ id }) => id).paint(
+    scene,
+  );
   return { scene, shape };
 }
 
@@ -173,13 +175,13 @@ export function paintStageToSvg(run: RunView, view: SceneViewOptions): PaintedSt
  * Adds the legend and the caption below a painted cluster view. `height` is the total height, or
  * null to fit the content.
  */
-export function drawStageWithCaption(
+export function drawStageWithLegendAndCaption(
   run: RunView,
   formatter: ExportTextFormatter,
   caption: ImageCaption,
   { scene, shape: stage }: PaintedStageSvg,
   height: number | null,
-  legend: readonly LegendEntry[] = getMainLegendEntries(buildLegend(scene)),
+  legend: readonly LegendEntry[] = getMainLegendEntries(buildStageLegend(scene)),
 ): SvgDrawing {
   const { width } = scene;
   const shape = new SvgNode('g', { class: 'stage-svg' });

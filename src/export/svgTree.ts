@@ -61,10 +61,10 @@ export const getChildElements = (shape: Element): readonly Element[] =>
   shape.children.filter(isTag);
 
 /** The casts are safe because `SvgNode` has every `SVGElement` member that the painters use. */
-export const createSvgElement: SvgElementFactory = (tag) =>
+export const createHeadlessSvgElement: SvgElementFactory = (tag) =>
   new SvgNode(tag) as unknown as SVGElement;
 
-export const asSvgElement = (shape: SvgNode): SVGElement => shape as unknown as SVGElement;
+export const castToDomSvgElement = (shape: SvgNode): SVGElement => shape as unknown as SVGElement;
 
 export const serializeSvg = (shape: Element): string =>
   render(shape, { xmlMode: true, encodeEntities: 'utf8' });

@@ -8,10 +8,10 @@ import { getKeyEvents } from '../narration/keyEventList';
 import { TimelinePainter } from '../render/timeline/timelinePainter';
 import { MessageHistogram } from '../scene/timeline/messageHistogram';
 import { TimelineMessageIndex } from '../scene/timeline/messageIndex';
-import { MessageKindRegistry } from '../scene/timeline/messageKinds';
+import { TimelineMessageClassifier } from '../scene/timeline/messageKinds';
 import { buildTimelineScene } from '../scene/timeline/buildTimelineScene';
 import { NodeStatusHistory } from '../scene/timeline/nodeStatusHistory';
-import type { TimelineScene, TimelineView } from '../scene/timeline/types';
+import type { TimelineScene, TimelineViewOptions } from '../scene/timeline/types';
 import type { TimeWindow } from '../scene/timeline/timeWindow';
 import type { RunView } from '../session/types';
 import { renderReactToSvgTree } from './reactToSvg';
@@ -29,10 +29,10 @@ const ID = 'timeline';
  * Builds the timeline in two passes. The first pass finds the visible messages of unknown kind, and
  * the second runs after a replay has classified them.
  */
-function buildResolvedTimeline(run: RunView, view: TimelineView): TimelineScene {
+function buildResolvedTimeline(run: RunView, view: TimelineViewOptions): TimelineScene {
   const index = new TimelineMessageIndex(run, run.revision);
   index.extend(Infinity);
-  const kinds = new MessageKindRegistry(run);
+  const kinds = new TimelineMessageClassifier(run);
   const spans = new NodeStatusHistory(run);
   spans.extend();
   const sources = { run, index, kinds, spans, bins: new MessageHistogram(index), cone: null };

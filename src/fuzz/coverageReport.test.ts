@@ -9,7 +9,7 @@ import type { Algorithm } from '../engine/protocol';
 import { loadProperties } from '../properties/registry';
 import type { Property } from '../properties/types';
 import type { FaultExperiment, CoverageReportRow } from './coverage/types';
-import { measureCoverage } from './measureCoverage';
+import { measureFuzzCoverageGoals } from './measureCoverage';
 import { MIN_COVERAGE_SEEDS, buildCoverageReport } from './coverageReport';
 import { getFaultExperiments, runFaultExperiment } from './runFaultExperiment';
 import { isDeepTestRun, isFullTestRun } from '../lib/testing/testDepth';
@@ -104,7 +104,10 @@ describe('coverage report', () => {
   it('reports vacuous if a rule is never applied', () => {
     const { algorithm } = getLoaded('bully');
     const unusedRule = { id: 'XX9', source: '', group: 'Never', lines: [] };
-    const rows = measureCoverage({ ...algorithm, rules: [...algorithm.rules, unusedRule] }, 5);
+    const rows = measureFuzzCoverageGoals(
+      { ...algorithm, rules: [...algorithm.rules, unusedRule] },
+      5,
+    );
     const row = rows.find(({ id }) => id === 'rule:XX9');
     expect(row).toMatchObject({
       verdict: 'vacuous',

@@ -2,7 +2,7 @@
 import type { Algorithm } from '../engine/protocol';
 import type { Property } from '../properties/types';
 import type { CoverageReportRow } from './coverage/types';
-import { measureCoverage } from './measureCoverage';
+import { measureFuzzCoverageGoals } from './measureCoverage';
 import { getFaultExperiments, runFaultExperiment } from './runFaultExperiment';
 
 /** The minimum number of seeds for which coverage results are meaningful. */
@@ -29,7 +29,7 @@ export function buildCoverageReport(
   const { id, workload } = algorithm;
   // Coverage goals belong to the algorithm, so they are measured only without a workload.
   const rows: CoverageReportRow[] =
-    workload === undefined ? [...measureCoverage(algorithm, seedsASide)] : [];
+    workload === undefined ? [...measureFuzzCoverageGoals(algorithm, seedsASide)] : [];
   rows.forEach(onRow);
   for (const experiment of getFaultExperiments(workload?.id ?? id)) {
     if (experiment.scenario('1', true).algorithm !== id) continue;

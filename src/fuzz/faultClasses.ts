@@ -5,7 +5,7 @@
 import { listAlgorithmVariants } from '../engine/algorithmVariants';
 import type { Algorithm } from '../engine/protocol';
 import {
-  getActionNames,
+  getAlgorithmActionNames,
   supportsClientRequests,
   getParamsChangeableDuringRun,
 } from '../scenario/algorithmCompatibility';
@@ -40,7 +40,7 @@ export type FaultClass = (typeof FAULT_CLASSES)[number];
 const HARMLESS_CLASSES: readonly FaultClass[] = ['request'];
 
 /** Returns the fault classes that apply to at least one variant of the algorithm. */
-export function listFaultClasses(
+export function listApplicableFaultClasses(
   algorithm: Algorithm,
   allowsDiskLoss: boolean,
 ): readonly FaultClass[] {
@@ -48,7 +48,8 @@ export function listFaultClasses(
   return FAULT_CLASSES.filter((one) => {
     if (one === 'wipe') return allowsDiskLoss;
     if (one === 'request') return variants.some(supportsClientRequests);
-    if (one === 'act') return variants.some((variant) => getActionNames(variant).length > 0);
+    if (one === 'act')
+      return variants.some((variant) => getAlgorithmActionNames(variant).length > 0);
     if (one === 'params')
       return variants.some((variant) => getParamsChangeableDuringRun(variant).length > 0);
     return true;
@@ -59,7 +60,7 @@ export function listFaultClasses(
  * Picks the fault classes for a fuzz trial, each with probability 1/2. One trial in four gets only
  * one or two classes, so that properties that assume few faults are also tested.
  */
-export function pickFaultClasses(
+export function pickRandomFaultClasses(
   classes: readonly FaultClass[],
   random: FuzzTrialRandom,
 ): ReadonlySet<FaultClass> {

@@ -11,7 +11,7 @@ import { encodeShareLink } from '../scenario/shareLink';
 import { getCurrentVersions } from '../scenario/simulatorVersions';
 import { validateScenario } from '../scenario/validateScenario';
 import { runToEnd } from '../session/runToEnd';
-import { FAULT_CLASSES, listFaultClasses } from './faultClasses';
+import { FAULT_CLASSES, listApplicableFaultClasses } from './faultClasses';
 import type { FaultClass } from './faultClasses';
 import { generateFuzzTrial, isDisklessAlgorithm } from './generateTrial';
 import { runFuzzTrial } from './runTrial';
@@ -146,7 +146,7 @@ describe('fault classes', () => {
         counts.set(one, (counts.get(one) ?? 0) + 1);
       }
     }
-    for (const one of listFaultClasses(algorithm, false)) {
+    for (const one of listApplicableFaultClasses(algorithm, false)) {
       const share = (counts.get(one) ?? 0) / seeds.length;
       expect(share, one).toBeGreaterThan(0.3);
       expect(share, one).toBeLessThan(0.65);
@@ -164,10 +164,10 @@ describe('fault classes', () => {
   it('exclude disk loss for algorithms that use a disk', () => {
     expect(isDisklessAlgorithm(getAlgorithm('raft'))).toBe(false);
     expect(isDisklessAlgorithm(getAlgorithm('bully'))).toBe(true);
-    expect(listFaultClasses(getAlgorithm('raft'), false)).not.toContain('wipe');
-    expect(listFaultClasses(getAlgorithm('bully'), true)).toContain('wipe');
+    expect(listApplicableFaultClasses(getAlgorithm('raft'), false)).not.toContain('wipe');
+    expect(listApplicableFaultClasses(getAlgorithm('bully'), true)).toContain('wipe');
     expect(Object.keys(bullyLayer.actions ?? {})).toEqual([]);
-    expect(listFaultClasses(getAlgorithm('bully'), true)).not.toContain('act');
+    expect(listApplicableFaultClasses(getAlgorithm('bully'), true)).not.toContain('act');
     expect(FAULT_CLASSES).toContain('act');
   });
 });

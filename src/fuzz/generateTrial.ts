@@ -9,10 +9,10 @@ import type { Algorithm, NodeId, Micros } from '../engine/protocol';
 import { buildRunSpec } from '../scenario/buildRunSpec';
 import type { Command, Scenario } from '../scenario/types';
 import { buildRecoveryCommands, pickNodesToRepair, getMinNodesToRepair } from './recoveryPhase';
-import type { RecoveryPlan } from './recoveryPhase';
+import type { FuzzRecoveryPhasePlan } from './recoveryPhase';
 import { FuzzTrialRandom } from './trialRandom';
 import type { FaultClass } from './faultClasses';
-import { listFaultClasses, pickFaultClasses } from './faultClasses';
+import { listApplicableFaultClasses, pickRandomFaultClasses } from './faultClasses';
 import { MAX_TIMEOUT_SCALE, generateDiskFaults, generateRandomFaults } from './randomFaults';
 import type { FaultGenerationContext } from './randomFaults';
 import { addSimulatedUserCommands } from './simulatedUserCommands';
@@ -101,7 +101,7 @@ function generateRecoveryPlan(
   algorithm: Algorithm,
   setting: RandomClusterSetup,
   draws: FuzzTrialRandom,
-): RecoveryPlan {
+): FuzzRecoveryPhasePlan {
   const { ids, shortestMs, longestMs } = setting;
   const calmMs = roundToMicrosecond(longestMs * draws.integer(3, 12) + 200);
   // Allow time for delayed messages to arrive. A message takes at most six times the shortest
@@ -124,7 +124,7 @@ function pickCommandTimes(
   isOn: boolean,
   maxCount: number,
   fromMs: number,
-  plan: RecoveryPlan,
+  plan: FuzzRecoveryPhasePlan,
   draws: FuzzTrialRandom,
 ): Micros[] {
   if (!isOn) return [];
@@ -157,8 +157,9 @@ export function generateFuzzTrial(
 ): FuzzTrial {
   const draws = new FuzzTrialRandom(`trial/${baseAlgorithm.id}/${seed}`);
   const classes =
-    options.classes ?? listFaultClasses(baseAlgorithm, isDisklessAlgorithm(baseAlgorithm));
-  const picked = pickFaultClasses(classes, draws);
+    options.classes ??
+    listApplicableFaultClasses(baseAlgorithm, isDisklessAlgorithm(baseAlgorithm));
+  const picked = pickRandomFaultClasses(classes, draws);
   const on = options.exactly === undefined ? picked : new Set(options.exactly);
   const setting = generateClusterSetup(baseAlgorithm, seed, on, draws, options.nodes);
   const algorithm = selectAlgorithmVariant(baseAlgorithm, setting.scenario.params);
@@ -168,7 +169,9 @@ export function generateFuzzTrial(
   const fromMs = roundToMicrosecond(shortestMs);
   const untilMs = roundToMicrosecond(plan.calmMs - 0.001);
   // A chosen fault class may not apply to the chosen variant.
-  const possible = new Set(listFaultClasses(algorithm, true).filter((one) => on.has(one)));
+  const possible = new Set(
+    listApplicableFaultClasses(algorithm, true).filter((one) => on.has(one)),
+  );
   const context = { algorithm, setting, draws, fromMs, untilMs, on: possible };
   const faults = [
     ...generateRandomFaults(context),

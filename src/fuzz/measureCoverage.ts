@@ -78,7 +78,10 @@ function createGoalRow(goal: CoverageGoal, seen: number, seeds: number): Coverag
 const SOURCE_LABELS = { swarm: 'random faults', crashes: 'random crashes and timeouts' } as const;
 
 /** Returns one row for each of the algorithm's coverage goals. */
-export function measureCoverage(algorithm: Algorithm, seeds: number): readonly CoverageReportRow[] {
+export function measureFuzzCoverageGoals(
+  algorithm: Algorithm,
+  seeds: number,
+): readonly CoverageReportRow[] {
   const counted = new Map<CoverageGoal['where'], ReadonlyMap<string, number>>();
   return listCoverageGoals(algorithm).map((goal) => {
     const counts = counted.get(goal.where) ?? countGoalHits(algorithm, seeds, goal.where);

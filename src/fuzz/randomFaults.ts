@@ -5,8 +5,8 @@
  */
 import type { Algorithm, Json } from '../engine/protocol';
 import {
-  getActionNames,
-  getTimerNames,
+  getAlgorithmActionNames,
+  getAlgorithmTimerNames,
   listMessageTypeNames,
 } from '../scenario/algorithmCompatibility';
 import { usesNetworkConnections } from '../scenario/algorithmTraits';
@@ -312,7 +312,7 @@ const jump: FaultGenerator = (context, atMs) => {
 
 const timeout: FaultGenerator = (context, atMs) => {
   const timer = context.draws.chance(1, 2)
-    ? context.draws.pick(getTimerNames(context.algorithm))
+    ? context.draws.pick(getAlgorithmTimerNames(context.algorithm))
     : '';
   return [{ atMs, do: 'timeout', node: pickTarget(context), ...(timer !== '' && { timer }) }];
 };
@@ -336,10 +336,10 @@ const request: FaultGenerator = (context, atMs) => {
 
 const act: FaultGenerator = (context, atMs) => {
   const { algorithm, draws, setting } = context;
-  const changes = getActionNames(algorithm).filter(
+  const changes = getAlgorithmActionNames(algorithm).filter(
     (name) => algorithm.presentation.aboutNodes?.[name],
   );
-  const others = getActionNames(algorithm).filter((name) => !changes.includes(name));
+  const others = getAlgorithmActionNames(algorithm).filter((name) => !changes.includes(name));
   // Pick a membership change only half of the time, however many kinds there are, so that other
   // actions still occur.
   if (changes.length === 0 || (others.length > 0 && draws.chance(1, 2))) {

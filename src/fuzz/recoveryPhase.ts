@@ -18,7 +18,7 @@ export const LIVENESS_START_COMMAND_ID = 'demand';
  */
 const REQUEST_OFFSETS: readonly number[] = [0.5, 1.5, 3, 6, 12, 25, 45];
 
-export interface RecoveryPlan {
+export interface FuzzRecoveryPhasePlan {
   readonly core: readonly NodeId[];
   /** When the leader elected after recovery is crashed, or null if it is left running. */
   readonly leaderCrashMs: number | null;
@@ -72,7 +72,7 @@ function getServiceNodes(
 
 /** Crashes the nodes that are not being repaired, or partitions them from the repaired nodes. */
 function excludeNonCoreNodes(
-  { core, calmMs: atMs }: RecoveryPlan,
+  { core, calmMs: atMs }: FuzzRecoveryPhasePlan,
   ids: readonly NodeId[],
   service: readonly NodeId[],
   random: FuzzTrialRandom,
@@ -91,7 +91,7 @@ function excludeNonCoreNodes(
 function forceLeaderDiscovery(
   { leadershipRule, rejoinsBy }: Algorithm,
   { scenario: { params = {} } }: RandomClusterSetup,
-  { core, calmMs, drainMs }: RecoveryPlan,
+  { core, calmMs, drainMs }: FuzzRecoveryPhasePlan,
   random: FuzzTrialRandom,
 ): readonly Command[] {
   const node = [...core];
@@ -114,7 +114,7 @@ function forceLeaderDiscovery(
  */
 function triggerFaultFreeElections(
   { recovers }: Algorithm,
-  { core, demandMs }: RecoveryPlan,
+  { core, demandMs }: FuzzRecoveryPhasePlan,
   longestMs: number,
   random: FuzzTrialRandom,
 ): readonly Command[] {
@@ -133,7 +133,7 @@ function triggerFaultFreeElections(
 export function buildRecoveryCommands(
   algorithm: Algorithm,
   setup: RandomClusterSetup,
-  plan: RecoveryPlan,
+  plan: FuzzRecoveryPhasePlan,
   faults: readonly Command[],
   random: FuzzTrialRandom,
 ): readonly Command[] {

@@ -11,7 +11,7 @@ import { encodeShareLink } from '../scenario/shareLink';
 import { getCurrentVersions } from '../scenario/simulatorVersions';
 import type { SimulatorVersions } from '../scenario/types';
 import { listCoverageGoals } from './coverage/coverageGoals';
-import { listFaultClasses } from './faultClasses';
+import { listApplicableFaultClasses } from './faultClasses';
 import { generateFuzzTrial, isDisklessAlgorithm } from './generateTrial';
 import type { FuzzTrial } from './generateTrial';
 import { runFuzzTrial } from './runTrial';
@@ -163,7 +163,7 @@ function listRequiredCoverage(
   const isRequired = ({ kind }: Property): boolean =>
     kind === 'MUST' || (kind === 'IF' && algorithm.workload === undefined);
   const requiredProperties = properties.filter(isRequired);
-  const classes = listFaultClasses(algorithm, isDisklessAlgorithm(algorithm));
+  const classes = listApplicableFaultClasses(algorithm, isDisklessAlgorithm(algorithm));
   const faultCommands = [
     'crash',
     'restart',

@@ -1,6 +1,11 @@
 /** Formats tick labels for a zoomable time axis. */
 import type { Micros } from '../engine/protocol';
-import { formatMinutes, formatNumber, MINUTE_US, SECONDS_FROM_US } from './formatNumbersAndTimes';
+import {
+  formatMinutesAndSeconds,
+  formatNumber,
+  MINUTE_US,
+  SECONDS_FROM_US,
+} from './formatNumbersAndTimes';
 
 /**
  * Formats one tick label. The unit depends on the tick spacing and the last tick, so all ticks of
@@ -17,5 +22,5 @@ export function formatZoomedAxisTick(
     return `${formatNumber(us / 1000, 1, language)} ms`;
   const decimals = Math.max(0, Math.ceil(6 - Math.log10(stepUs)));
   if (lastUs <= MINUTE_US) return `${formatNumber(us / 1_000_000, decimals, language)} s`;
-  return formatMinutes(us, [decimals, decimals], language);
+  return formatMinutesAndSeconds(us, [decimals, decimals], language);
 }

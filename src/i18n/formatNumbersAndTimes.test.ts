@@ -1,6 +1,11 @@
 /** Tests the units of long times, and that the fast formatting path gives the same results as `Intl.NumberFormat`. */
 import { expect, it } from 'vitest';
-import { formatAxisTick, formatClockTime, formatTime, formatNumber } from './formatNumbersAndTimes';
+import {
+  formatLeaderBarAxisTick,
+  formatPlaybackClockTime,
+  formatTime,
+  formatNumber,
+} from './formatNumbersAndTimes';
 
 const createEnglishFormat = (minDecimals: number, maxDecimals: number): Intl.NumberFormat =>
   new Intl.NumberFormat('en', {
@@ -12,7 +17,7 @@ it('formats times in the first two seconds like Intl.NumberFormat', () => {
   const [timeFormat, clockFormat] = [createEnglishFormat(0, 1), createEnglishFormat(1, 1)];
   const mismatches: string[] = [];
   for (let us = 0; us < 2_000_000; us += 50) {
-    const actual = `${formatTime(us, 'en')}, ${formatClockTime(us, 'en')}`;
+    const actual = `${formatTime(us, 'en')}, ${formatPlaybackClockTime(us, 'en')}`;
     const expected = `${timeFormat.format(us / 1000)} ms, ${clockFormat.format(us / 1000)} ms`;
     if (actual !== expected) mismatches.push(`${actual}, not ${expected}`);
   }
@@ -36,12 +41,12 @@ it.each([
   [1_131_872_500, '18:51.8725 min', '18:51.8725'],
   [3_605_500_000, '60:05.5 min', '60:05.5000'],
 ])('formats %i us as %s, and as %s on the clock', (us, time, clock) => {
-  expect([formatTime(us, 'en'), formatClockTime(us, 'en')]).toEqual([time, clock]);
+  expect([formatTime(us, 'en'), formatPlaybackClockTime(us, 'en')]).toEqual([time, clock]);
 });
 
 it('gives all ticks of an axis the same unit', () => {
   const format = (ticks: readonly number[]): readonly string[] =>
-    ticks.map((us) => formatAxisTick(us, ticks.at(-1) ?? 0, 'en'));
+    ticks.map((us) => formatLeaderBarAxisTick(us, ticks.at(-1) ?? 0, 'en'));
   expect(format([0, 400_000, 800_000])).toEqual(['0', '400 ms', '800 ms']);
   expect(format([0, 500_000, 1_000_000])).toEqual(['0', '0.5 s', '1 s']);
   expect(format([60_000_000, 600_000_000])).toEqual(['1 min', '10 min']);

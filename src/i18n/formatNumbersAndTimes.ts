@@ -47,7 +47,7 @@ export const MINUTE_US = 60_000_000;
 /**
  * Formats a time as `m:ss`. The caller must first round `us` to the requested number of decimals.
  */
-export function formatMinutes(
+export function formatMinutesAndSeconds(
   us: Micros,
   [minDecimals, maxDecimals]: readonly [number, number],
   language: string,
@@ -64,7 +64,7 @@ export function formatMinutes(
 function formatLongTime(us: Micros, minDecimals: number, language: string): string | null {
   const rounded = Math.round(us / 100) * 100;
   if (rounded < SECONDS_FROM_US) return null;
-  if (rounded >= MINUTE_US) return formatMinutes(rounded, [minDecimals, 4], language);
+  if (rounded >= MINUTE_US) return formatMinutesAndSeconds(rounded, [minDecimals, 4], language);
   return `${getNumberFormat(language, minDecimals, 4).format(rounded / 1_000_000)} s`;
 }
 
@@ -77,7 +77,7 @@ export function formatTime(us: Micros, language: string): string {
  * Formats the time for the playback clock. Trailing zeros are kept, so that the clock's width does
  * not jitter.
  */
-export function formatClockTime(us: Micros, language: string): string {
+export function formatPlaybackClockTime(us: Micros, language: string): string {
   const long = formatLongTime(us, 4, language);
   if (long !== null) return long.replace(' min', '');
   const ms = us / 1000;
@@ -87,7 +87,7 @@ export function formatClockTime(us: Micros, language: string): string {
 }
 
 /** Formats a tick label on the leader bar. The last tick, `lastUs`, sets the unit for all ticks. */
-export function formatAxisTick(us: Micros, lastUs: Micros, language: string): string {
+export function formatLeaderBarAxisTick(us: Micros, lastUs: Micros, language: string): string {
   if (us === 0) return '0';
   if (lastUs < 1_000_000) return `${formatNumber(us / 1000, 0, language)} ms`;
   if (lastUs < 5 * MINUTE_US) return `${formatNumber(us / 1_000_000, 2, language)} s`;

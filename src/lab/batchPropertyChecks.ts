@@ -19,7 +19,7 @@ export interface PropertyViolationWithSeed {
 }
 
 /** The results of one property across all runs. */
-export interface PropertyReport {
+export interface BatchPropertyReport {
   readonly id: string;
   readonly claim: string;
   /** The number of runs that violated the property, whether or not the violation was expected. */
@@ -69,7 +69,7 @@ export class PropertyEvaluator {
 export function buildPropertyReports(
   properties: readonly Property[],
   broken: readonly PropertyViolationWithSeed[],
-): readonly PropertyReport[] {
+): readonly BatchPropertyReport[] {
   return properties.filter(isPropertyCheckedPerRun).map(({ id, claim }) => {
     const violations = broken.filter((one) => one.id === id);
     const count = (verdict: PropertyVerdict): number =>

@@ -23,7 +23,7 @@ import type { MessageCounts } from '../session/runSummary';
 import type { LeadershipClaim } from '../session/types';
 import type { ElectionOutcome } from './unfinishedMetrics';
 import {
-  findClusterEndState,
+  getLeadershipStateAtRunEnd,
   findElectionOutcome,
   listMetricsCutOffByRunEnd,
 } from './unfinishedMetrics';
@@ -254,7 +254,7 @@ export class BatchRunner {
         },
       }),
     };
-    const end = findClusterEndState(history);
+    const end = getLeadershipStateAtRunEnd(history);
     const ongoing = spec.algorithm.workload?.ongoing?.(kernel.view) ?? [];
     const buildRow = (
       election: ElectionRecord | null,

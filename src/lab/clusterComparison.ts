@@ -59,7 +59,7 @@ interface ClusterResult {
   readonly broken: readonly PropertyViolationWithSeed[];
 }
 
-export interface ClusterReport extends Omit<BatchStatisticsReport, 'perRun'> {
+export interface ComparedClusterReport extends Omit<BatchStatisticsReport, 'perRun'> {
   readonly scenario: Scenario;
   /** The number of runs that ended before the cluster recovered. */
   readonly neverRecovered: number;
@@ -68,7 +68,7 @@ export interface ClusterReport extends Omit<BatchStatisticsReport, 'perRun'> {
 
 export interface ClusterComparisonReport {
   readonly election: ElectionToMeasure;
-  readonly clusters: readonly ClusterReport[];
+  readonly clusters: readonly ComparedClusterReport[];
   readonly stopped: readonly RunStoppedAtLimit[];
 }
 
@@ -77,7 +77,7 @@ const MAX_LEADER_WAIT_US = 120_000_000;
 /**
  * A cluster counts as never recovering after this multiple of the longest failure detection time.
  */
-export const RECOVERY_TIMEOUT_FACTOR = 10;
+export const MAX_RECOVERY_WAIT_IN_DETECTION_TIMES = 10;
 
 /** An open-ended run, used to find out how long the measured run must last. */
 class ProbeRun {
@@ -187,7 +187,7 @@ function computeSeedTiming(
     ...scenarios.map((one, index) => findLastCommandEndUs(one, getAlgorithm(index))),
   );
   const limitUs = Math.min(
-    lastUs + RECOVERY_TIMEOUT_FACTOR * detectionUs,
+    lastUs + MAX_RECOVERY_WAIT_IN_DETECTION_TIMES * detectionUs,
     shiftUs + 1000 * MAX_TIME_MS,
   );
   // Run every cluster for at least the slowest failure detection time, because a cluster that has
@@ -250,7 +250,7 @@ export function buildScenarioForResultRow(scenario: Scenario, row: ClusterCompar
  * Copies the first scenario's commands and time offset to every scenario. If `vary` is set and
  * there is no offset, a random one is used, up to the longest heartbeat or ping interval.
  */
-export function applySharedFaults(
+export function copyFaultsFromFirstScenario(
   scenarios: readonly Scenario[],
   algorithms: readonly Algorithm[],
   vary: boolean,
@@ -272,7 +272,7 @@ export interface ClusterComparisonRequest extends Omit<ClusterComparisonJob, 'cl
 }
 
 /**
- * Runs all seeds of all clusters. The scenarios must come from `applySharedFaults` and be
+ * Runs all seeds of all clusters. The scenarios must come from `copyFaultsFromFirstScenario` and be
  * validated.
  */
 export async function runClusterComparison(
@@ -283,7 +283,7 @@ export async function runClusterComparison(
   const claims = properties !== undefined && { claims: true };
   const jobs = splitSeedRange(request).map((range) => ({ scenarios, ...range, ...claims }));
   const results = await runJobs<readonly ClusterResult[]>('compare', jobs);
-  const clusters = scenarios.map((scenario, index): ClusterReport => {
+  const clusters = scenarios.map((scenario, index): ComparedClusterReport => {
     const perRun = results.flatMap((one) => one[index]?.rows ?? []);
     const neverRecovered = perRun.filter(({ recovered }) => !recovered).length;
     const checkedProperties = properties?.[index];

@@ -5,7 +5,7 @@
 import type { Scenario, SimulatorVersions } from '../scenario/types';
 import type { ElectionResultRow } from './batchRunner';
 import { ELECTION_METRIC_NAMES } from './unfinishedMetrics';
-import type { PropertyReport } from './batchPropertyChecks';
+import type { BatchPropertyReport } from './batchPropertyChecks';
 import type { BatchStatisticsReport } from './statistics';
 import { buildBatchStatisticsReport } from './statistics';
 import type { ElectionToMeasure } from './electionSelection';
@@ -53,10 +53,10 @@ function findShardMismatch(before: ReportShard, after: ReportShard): string | nu
 /** Sums each property's counts across all shards. */
 function mergePropertyReports(
   files: readonly BatchReportFile[],
-): readonly PropertyReport[] | undefined {
+): readonly BatchPropertyReport[] | undefined {
   return files[0]?.claims?.map((first, index) => {
     const same = files.flatMap(({ claims = [] }) => claims[index] ?? []);
-    const sum = (select: (claim: PropertyReport) => number): number =>
+    const sum = (select: (claim: BatchPropertyReport) => number): number =>
       same.reduce((total, claim) => total + select(claim), 0);
     return {
       ...first,

@@ -5,7 +5,7 @@
 import type { ClusterComparisonMetrics, ElectionResultRow } from './batchRunner';
 import type { ElectionOutcome } from './unfinishedMetrics';
 import { isMetricCutOffByRunEnd, ELECTION_OUTCOMES } from './unfinishedMetrics';
-import type { PropertyReport } from './batchPropertyChecks';
+import type { BatchPropertyReport } from './batchPropertyChecks';
 
 /** The distribution of a metric. A statistic is null if there is no data, or if it depends on a run that never recovered. */
 export interface MetricDistribution {
@@ -56,7 +56,7 @@ export interface BatchStatisticsReport {
     };
   };
   /** The results of the property checks. Absent unless they were requested. */
-  readonly claims?: readonly PropertyReport[];
+  readonly claims?: readonly BatchPropertyReport[];
   readonly perRun: readonly ElectionResultRow[];
 }
 

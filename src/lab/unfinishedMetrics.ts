@@ -32,12 +32,15 @@ const OPEN_ELECTION_METRICS = ['doubtMs', 'electedMs', 'rounds', 'messages'];
 export const ELECTION_METRIC_NAMES: readonly string[] = ['downtimeMs', ...OPEN_ELECTION_METRICS];
 
 /** The state of a cluster when its run ends. */
-export interface ClusterEndState {
+export interface LeadershipStateAtRunEnd {
   readonly hasLeader: boolean;
   readonly hasSplitBrain: boolean;
 }
 
-export function findClusterEndState({ reigns, selfBeliefs }: LeadershipHistory): ClusterEndState {
+export function getLeadershipStateAtRunEnd({
+  reigns,
+  selfBeliefs,
+}: LeadershipHistory): LeadershipStateAtRunEnd {
   return {
     hasLeader: reigns.some(({ toUs }) => toUs === null),
     hasSplitBrain: selfBeliefs.filter(({ toUs }) => toUs === null).length > 1,
@@ -48,7 +51,7 @@ export function findClusterEndState({ reigns, selfBeliefs }: LeadershipHistory):
 export function findElectionOutcome(
   election: ElectionRecord | null,
   { reigns, elections }: LeadershipHistory,
-  { hasLeader, hasSplitBrain }: ClusterEndState,
+  { hasLeader, hasSplitBrain }: LeadershipStateAtRunEnd,
   selection: ElectionToMeasure,
 ): ElectionOutcome {
   if (election !== null && election.endUs !== null) return 'elected';
@@ -65,7 +68,7 @@ export function findElectionOutcome(
 /** The names of the cluster's metrics that the end of the run cut off. */
 export function listMetricsCutOffByRunEnd(
   election: ElectionRecord | null,
-  end: ClusterEndState,
+  end: LeadershipStateAtRunEnd,
 ): readonly string[] {
   const names: string[] = [];
   const hasEnded = election !== null && election.endUs !== null;

@@ -8,7 +8,7 @@ import { getCurrentVersions } from '../scenario/simulatorVersions';
 import { FORMER_LESSON_TITLES, findLessonByTitle } from './renamedLessonTitles';
 import { readLesson } from './readLesson';
 import type { LoadedLesson, LoadedLessonScene } from './readLesson';
-import { createSceneCheckReport } from './sceneCheckReport';
+import { createLessonSceneCheckReport } from './sceneCheckReport';
 import { loadLessonCatalog } from './lessonCatalog';
 import { isRunOfLessonScene } from './matchSceneRun';
 import { loadBuiltInSolutions, LESSON_IDS_WITH_SOLUTIONS } from './testing/builtInSolutions';
@@ -22,7 +22,10 @@ describe.each(lessons.map((lesson) => [lesson.id, lesson] as const))('%s', (id, 
     const solutions = await loadBuiltInSolutions(id, lesson);
     for (const loaded of lesson.scenes) {
       const { title, task } = loaded.scene;
-      const { problems, task: taskReport } = createSceneCheckReport(loaded, solutions.get(title));
+      const { problems, task: taskReport } = createLessonSceneCheckReport(
+        loaded,
+        solutions.get(title),
+      );
       expect({ title, problems }).toEqual({ title, problems: [] });
       if (task) {
         expect({ title, solved: taskReport?.solution?.solved }).toEqual({ title, solved: true });
@@ -122,7 +125,7 @@ describe('detection of broken conditions', () => {
   }
   async function getProblems(scene: LessonScene): Promise<string> {
     const { scenes } = await loadLesson(scene);
-    return createSceneCheckReport(
+    return createLessonSceneCheckReport(
       scenes[0] as LoadedLessonScene,
       scene.task && CRASH,
     ).problems.join(' ');
@@ -171,7 +174,7 @@ describe('detection of broken conditions', () => {
     );
     const { scenes } = await loadLesson(TASK);
     const twice = [{ atMs: 400, do: 'crash', node: 'n1' } as const, ...CRASH];
-    expect(createSceneCheckReport(scenes[0] as LoadedLessonScene, twice).problems).toEqual([
+    expect(createLessonSceneCheckReport(scenes[0] as LoadedLessonScene, twice).problems).toEqual([
       'The model solution does not complete the task.',
     ]);
   });

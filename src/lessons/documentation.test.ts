@@ -12,7 +12,7 @@ import { RUN_METRICS, listMetricNames } from '../session/runMetrics';
 import { workloadKinds } from '../workloads/registry';
 import { BUILT_IN_PLACEHOLDER_NAMES } from './placeholders';
 import { readLesson } from './readLesson';
-import { createSceneCheckReport } from './sceneCheckReport';
+import { createLessonSceneCheckReport } from './sceneCheckReport';
 import { readTaskSolutions } from './taskSolutions';
 import type { Lesson, LessonScene } from './types';
 
@@ -74,7 +74,7 @@ it('the example lesson passes its checks, and its solution solves the task', asy
   const solutions = readTaskSolutions(SOLUTIONS, read.value);
   if (!solutions.ok) throw new Error(JSON.stringify(solutions.problems));
   const reports = read.value.scenes.map((one) =>
-    createSceneCheckReport(one, solutions.value.get(one.scene.title)),
+    createLessonSceneCheckReport(one, solutions.value.get(one.scene.title)),
   );
   expect(reports.map(({ problems }) => problems)).toEqual([[], []]);
   expect(reports[1]?.task?.solution?.solved).toBe(true);

@@ -5,7 +5,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { packScenarioFragment, unpackScenarioFragment } from '../scenario/shareLink';
 import type { Command, ShareLinkContent } from '../scenario/types';
-import { startGrading, findLessonTitleInAnswers } from './grading';
+import { startGradingAnswers, findLessonTitleInAnswers } from './grading';
 import type { GradedAnswer, GradingJob } from './grading';
 import { readLesson } from './readLesson';
 import type { LoadedLesson, LoadedLessonScene } from './readLesson';
@@ -17,7 +17,7 @@ import {
 import type { Lesson } from './types';
 
 function gradeAll(lesson: LoadedLesson, text: string): GradingJob {
-  const grading = startGrading(lesson, text);
+  const grading = startGradingAnswers(lesson, text);
   while (!grading.advance());
   return grading;
 }
@@ -164,7 +164,7 @@ it('enforces the limits on events per run and on the number of answers', () => {
   const solved = createAnswerLink(lesson, crashScene, [CRASH]);
   const links = [solved, createAnswerLink(lesson, splitBrainScene, []), solved];
   const events = (gradeSingleLink(solved).event ?? 0) + 1;
-  const grading = startGrading(lesson, links.join('\n'), { answers: 2, events });
+  const grading = startGradingAnswers(lesson, links.join('\n'), { answers: 2, events });
   while (!grading.advance());
   expect(grading).toMatchObject({ found: 2, isTruncated: true });
   expect(grading.answers.map(({ why }) => why)).toEqual([

@@ -14,7 +14,7 @@ import type { LessonTaskProgress } from './sceneProgress';
 import { MAX_GRADED_ANSWERS, MAX_EVENTS_PER_ANSWER } from './limits';
 import type { LoadedLesson } from './readLesson';
 import { isRunOfLessonScene } from './matchSceneRun';
-import { readSubmissions } from './submissions/readSubmissions';
+import { readStudentSubmissions } from './submissions/readSubmissions';
 import type { StudentSubmission } from './submissions/types';
 import { TaskReplayer } from './taskReplayer';
 import type { IncrementalWork } from './taskReplayer';
@@ -139,7 +139,7 @@ export class GradingJob {
   }
 
   private *read(text: string): IncrementalWork<readonly StudentSubmission[]> {
-    const scan = readSubmissions(text);
+    const scan = readStudentSubmissions(text);
     let step = scan.next();
     for (; step.done !== true; step = scan.next()) yield;
     const { submissions, skippedLines } = step.value;
@@ -235,7 +235,7 @@ const MAX_LINKS_INSPECTED = 20;
  */
 export function findLessonTitleInAnswers(text: string): string | null {
   let inspected = 0;
-  for (const fragment of readSubmissions(text)) {
+  for (const fragment of readStudentSubmissions(text)) {
     const link = decodeShareLink(fragment);
     if (link.ok && link.value.answer !== undefined) return link.value.answer.lesson;
     if (++inspected === MAX_LINKS_INSPECTED) break;
@@ -243,7 +243,7 @@ export function findLessonTitleInAnswers(text: string): string | null {
   return null;
 }
 
-export function startGrading(
+export function startGradingAnswers(
   lesson: LoadedLesson,
   text: string,
   most: GradingLimits = DEFAULT_LIMITS,

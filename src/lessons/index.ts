@@ -38,7 +38,7 @@ export type {
 export type { LoadedLesson, LoadedLessonScene } from './readLesson';
 export {
   convertUserCommandsToScript,
-  loadSceneScenario,
+  loadLessonSceneScenario,
   readLesson,
   readLessonText,
 } from './readLesson';
@@ -52,12 +52,12 @@ export type { LessonTaskProgress } from './sceneProgress';
 export {
   evaluateAnswerOptions,
   findSceneEnd,
-  seekToPosition,
+  seekSessionToPosition,
   evaluateLessonTask,
 } from './sceneProgress';
 export {
   fillPlaceholders,
-  getAvailablePlaceholders,
+  getAvailablePlaceholderNames,
   escapeUnknownPlaceholders,
 } from './placeholders';
 export type { LessonCatalogEntry } from './lessonCatalog';

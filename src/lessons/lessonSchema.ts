@@ -33,7 +33,11 @@ import {
 } from '../scenario/sharedSchemas';
 import type { ObjectSchemaFactory } from '../scenario/sharedSchemas';
 import { isJsonObject, copyAsPlainJson } from '../scenario/copyAsPlainJson';
-import { formatOrList, quoteValue, failWithProblem } from '../scenario/validationProblems';
+import {
+  formatOrList,
+  formatValueForErrorMessage,
+  failWithProblem,
+} from '../scenario/validationProblems';
 import { normalizeDocumentKeys } from '../scenario/normalizeSpelling';
 import type { Goal, StateCondition, Result, Scenario } from '../scenario/types';
 import {
@@ -61,7 +65,10 @@ const version: FieldSchema<LessonFormatVersion> = customSchema((value, report) =
     const problem = `This lesson was saved by a newer version of Conclave (format version ${value}).`;
     return report(problem, 'Update Conclave, or reload the page.');
   }
-  return report(`${quoteValue(value)} is not a valid lesson format version.`, 'Use 1.');
+  return report(
+    `${formatValueForErrorMessage(value)} is not a valid lesson format version.`,
+    'Use 1.',
+  );
 });
 
 function createGoalSchema(object: ObjectSchemaFactory, depth = MAX_GOAL_DEPTH): FieldSchema<Goal> {
@@ -94,7 +101,7 @@ function createGoalSchema(object: ObjectSchemaFactory, depth = MAX_GOAL_DEPTH): 
     if (kind === undefined || given.length > 1) {
       const what =
         kind === undefined
-          ? `${quoteValue(value)} is not a valid condition.`
+          ? `${formatValueForErrorMessage(value)} is not a valid condition.`
           : `A condition can have only one of ${given.join(' and ')}.`;
       return report(what, `Use an object with one of these keys: ${formatOrList(GOAL_KEYS)}.`);
     }
@@ -185,7 +192,7 @@ export function parseLessonSchema(document: unknown, mode: ValidationMode): Resu
   const plain = copyAsPlainJson(document);
   if (!plain.ok) return plain;
   if (!isJsonObject(plain.value)) {
-    const problem = `A lesson must be a JSON object, not ${quoteValue(plain.value)}.`;
+    const problem = `A lesson must be a JSON object, not ${formatValueForErrorMessage(plain.value)}.`;
     return failWithProblem('', problem, 'Open a lesson file, or use one as a template.');
   }
   const written = parseWithSchema(strictLessonSchema, looseLessonSchema, plain.value, mode);

@@ -58,12 +58,12 @@ const BUILT_IN_PLACEHOLDERS: Readonly<Record<string, PlaceholderFormatter>> = {
 export const BUILT_IN_PLACEHOLDER_NAMES: readonly string[] = Object.keys(BUILT_IN_PLACEHOLDERS);
 
 /** Returns the placeholder names that lesson text may use with this run. */
-export function getAvailablePlaceholders(run: RunDataForGoals): readonly string[] {
+export function getAvailablePlaceholderNames(run: RunDataForGoals): readonly string[] {
   return [...BUILT_IN_PLACEHOLDER_NAMES, ...listMetricNames(run)];
 }
 
 /** Returns the names of the placeholders that appear in `text`. */
-export function findPlaceholders(text: string): readonly string[] {
+export function findPlaceholderNames(text: string): readonly string[] {
   return [...text.matchAll(PLACEHOLDER)].map(([, name = '']) => name);
 }
 

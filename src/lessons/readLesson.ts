@@ -5,12 +5,12 @@
 import type { Algorithm } from '../engine/protocol';
 import { loadProperties } from '../properties/registry';
 import { parseJsonFile } from '../scenario/parseJsonText';
-import { findLibraryEntry } from '../scenario/scenarioLibrary';
+import { findScenarioLibraryEntry } from '../scenario/scenarioLibrary';
 import { loadScenarioDocument } from '../scenario/loadScenario';
 import { ValidationProblemCollector } from '../scenario/semanticValidation';
 import {
   createValidationProblem,
-  quoteValue,
+  formatValueForErrorMessage,
   failWithProblems,
   failWithProblem,
 } from '../scenario/validationProblems';
@@ -64,7 +64,7 @@ export function convertUserCommandsToScript(scenario: Scenario): Scenario {
  * Loads the scenario and algorithm of a lesson step. `scenario` is the ID of a built-in scenario or
  * a full scenario document.
  */
-export async function loadSceneScenario(
+export async function loadLessonSceneScenario(
   scenario: LessonScene['scenario'],
   mode: ValidationMode,
 ): Promise<Result<Run>> {
@@ -73,9 +73,9 @@ export async function loadSceneScenario(
     const warning = read.ok ? findVersionWarning(read.value) : null;
     return read.ok && warning ? { ...read, notes: [warning, ...(read.notes ?? [])] } : read;
   }
-  const entry = await findLibraryEntry(scenario);
+  const entry = await findScenarioLibraryEntry(scenario);
   if (entry !== null) return entry.load();
-  const problem = `The library has no scenario named ${quoteValue(scenario)}.`;
+  const problem = `The library has no scenario named ${formatValueForErrorMessage(scenario)}.`;
   return failWithProblem('', problem, 'Use a scenario library ID, such as raft/old-leader.');
 }
 
@@ -97,7 +97,7 @@ export async function readLesson(
   const notes: Problem[] = [...(shape.notes ?? [])];
   const scenes: LoadedLessonScene[] = [];
   for (const [at, scene] of shape.value.scenes.entries()) {
-    const run = await loadSceneScenario(scene.scenario, mode);
+    const run = await loadLessonSceneScenario(scene.scenario, mode);
     const path = `scenes[${at}].scenario`;
     if (!run.ok) {
       problems.push(...prefixProblemPaths(path, run.problems));

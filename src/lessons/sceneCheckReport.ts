@@ -14,7 +14,7 @@ import { fillPlaceholders } from './placeholders';
 import {
   getSceneDeadlineUs,
   findSceneEnd,
-  seekToPosition,
+  seekSessionToPosition,
   evaluateLessonTask,
 } from './sceneProgress';
 import type { LoadedLessonScene } from './readLesson';
@@ -111,13 +111,13 @@ function createOptionReports({
 }
 
 /** Plays a lesson step from start to end, and applies `commands` as user actions at their times. */
-export function playSceneWithCommands(
+export function playLessonSceneWithCommands(
   { scene, scenario, algorithm }: LoadedLessonScene,
   from: Playhead,
   commands: readonly Command[],
   session = createSession(scenario, algorithm),
 ): Session {
-  seekToPosition(session, from);
+  seekSessionToPosition(session, from);
   for (const { atMs, ...command } of commands) {
     const us = msToUs(typeof atMs === 'number' ? atMs : atMs[0]);
     if (us > session.playhead.us) session.seekUs(us);
@@ -125,7 +125,7 @@ export function playSceneWithCommands(
   }
   session.seekUs(getSceneDeadlineUs(scene, session, from));
   const end = findSceneEnd(session, scene, from);
-  if (end !== null) seekToPosition(session, end);
+  if (end !== null) seekSessionToPosition(session, end);
   return session;
 }
 
@@ -145,7 +145,7 @@ function listCommandsBetween(
  * Plays one lesson step and reports any problems. `solution` holds the user commands that should
  * solve its task.
  */
-export function createSceneCheckReport(
+export function createLessonSceneCheckReport(
   loaded: LoadedLessonScene,
   solution?: readonly Command[],
 ): SceneCheckReport {
@@ -193,7 +193,7 @@ function createTaskReport(
   const { text } = task;
   const solvedByDoingNothing = evaluateGoal(run, task.goal, from, until ?? run.frontier).met;
   if (solution === undefined) return { text, solvedByDoingNothing };
-  const tried = playSceneWithCommands(scene, from, solution);
+  const tried = playLessonSceneWithCommands(scene, from, solution);
   const { solved, acts, at } = evaluateLessonTask(tried, task, from, true);
   return {
     text,

@@ -6,7 +6,7 @@ import { formatRoundedDuration, fillPlaceholders } from './placeholders';
 import {
   evaluateAnswerOptions,
   findSceneEnd,
-  seekToPosition,
+  seekSessionToPosition,
   evaluateLessonTask,
 } from './sceneProgress';
 import { readLesson } from './readLesson';
@@ -36,7 +36,7 @@ function openScene(loaded: LoadedLessonScene): { session: Session; from: Playhea
   const dryRun = startSceneDryRun(loaded);
   while (dryRun.from === null) dryRun.advance();
   const session = createSession(loaded.scenario, loaded.algorithm);
-  seekToPosition(session, dryRun.from);
+  seekSessionToPosition(session, dryRun.from);
   return { session, from: dryRun.from };
 }
 
@@ -59,14 +59,14 @@ describe('a task', () => {
     session.seekUs(from.us + 5_000_000);
     const { at, ...state } = evaluateLessonTask(session, task, from);
     expect(state).toEqual({ solved: true, met: true, acts: 1 });
-    seekToPosition(session, { event: session.trace.countAt(at!.us - 1), us: at!.us - 1 });
+    seekSessionToPosition(session, { event: session.trace.countAt(at!.us - 1), us: at!.us - 1 });
     expect(evaluateLessonTask(session, task, from)).toEqual({
       solved: false,
       met: false,
       at: null,
       acts: 1,
     });
-    seekToPosition(session, at!);
+    seekSessionToPosition(session, at!);
     expect(evaluateLessonTask(session, task, from).solved).toBe(true);
     session.undo();
     session.seekUs(from.us + 5_000_000);
@@ -132,7 +132,7 @@ it('the correct answer changes when the user changes the run', async () => {
   };
   expect(answers()).toEqual([true, false]);
   expect(dryRun.options.map(({ met }) => met)).toEqual([true, false]);
-  seekToPosition(session, from);
+  seekSessionToPosition(session, from);
   session.act({ do: 'crash', node: 'leader' });
   expect(answers()).toEqual([false, true]);
 });

@@ -16,7 +16,7 @@ import type { LessonQuestion, LessonScene, LessonTask } from './types';
  * Moves the playhead to an exact position, even between events with the same timestamp. Simulates
  * up to there if needed.
  */
-export function seekToPosition(session: Session, position: Playhead): void {
+export function seekSessionToPosition(session: Session, position: Playhead): void {
   session.seekEvent(position.event);
   if (session.playhead.us < position.us) session.advanceTo(position.us, 0);
 }

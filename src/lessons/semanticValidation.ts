@@ -4,16 +4,16 @@
  * metric and scene exists.
  */
 import type { ValidationProblemCollector } from '../scenario/semanticValidation';
-import { findConditionKeyProblem } from '../scenario/eventConditionSchema';
+import { findEventConditionKeyProblem } from '../scenario/eventConditionSchema';
 import type { PathSegment } from '../scenario/validationProblems';
-import { formatOrList, quoteValue } from '../scenario/validationProblems';
+import { formatOrList, formatValueForErrorMessage } from '../scenario/validationProblems';
 import type { EventCondition, MetricGoal, Goal, StateCondition } from '../scenario/types';
 import { formatDidYouMeanHint } from '../scenario/fuzzyMatch';
-import { getConditionNodes } from '../session/findMatchingEvents';
+import { getEventConditionNodes } from '../session/findMatchingEvents';
 import { listMetricNames } from '../session/runMetrics';
 import { isAwaitableGoal, isDurationGoal } from '../session/goalEvaluation';
 import type { Session } from '../session/types';
-import { getAvailablePlaceholders, findPlaceholders } from './placeholders';
+import { getAvailablePlaceholderNames, findPlaceholderNames } from './placeholders';
 import type { Lesson, SceneBoundary, LessonQuestion, LessonScene, LessonTask } from './types';
 
 type Path = readonly PathSegment[];
@@ -28,7 +28,7 @@ class SceneChecker {
     private readonly found: ValidationProblemCollector,
   ) {
     this.metrics = listMetricNames(run);
-    this.placeholders = getAvailablePlaceholders(run);
+    this.placeholders = getAvailablePlaceholderNames(run);
   }
 
   scene(scene: LessonScene, path: Path): void {
@@ -72,7 +72,7 @@ class SceneChecker {
       this.goal(option.right, [...here, 'right']);
       const { see } = option;
       if (see === undefined || this.titles.includes(see)) continue;
-      const problem = `This lesson has no scene titled ${quoteValue(see)}.`;
+      const problem = `This lesson has no scene titled ${formatValueForErrorMessage(see)}.`;
       this.found.add([...here, 'see'], problem, 'Use the title of a scene in this lesson.');
     }
   }
@@ -85,9 +85,9 @@ class SceneChecker {
   }
 
   private text(text: string | undefined, path: Path): void {
-    for (const name of findPlaceholders(text ?? '')) {
+    for (const name of findPlaceholderNames(text ?? '')) {
       if (this.placeholders.includes(name)) continue;
-      const problem = `This run has no metric named ${quoteValue(name)}.`;
+      const problem = `This run has no metric named ${formatValueForErrorMessage(name)}.`;
       this.found.add(path, problem, `Available: ${this.placeholders.join(', ')}.`);
     }
   }
@@ -96,7 +96,7 @@ class SceneChecker {
     const { ids } = this.run.world;
     if (ids.includes(id)) return;
     const hint = formatDidYouMeanHint(id, ids, `Use ${formatOrList(ids)}.`);
-    this.found.add(path, `There is no node ${quoteValue(id)}.`, hint);
+    this.found.add(path, `There is no node ${formatValueForErrorMessage(id)}.`, hint);
   }
 
   private goal(goal: Goal, path: Path): void {
@@ -128,29 +128,29 @@ class SceneChecker {
 
   private instant(goal: EventCondition | StateCondition, path: Path): void {
     const { node, when } = goal;
-    for (const [at, id] of (getConditionNodes(goal) ?? []).entries()) {
+    for (const [at, id] of (getEventConditionNodes(goal) ?? []).entries()) {
       this.node(id, typeof node === 'string' ? [...path, 'node'] : [...path, 'node', at]);
     }
     if (isDurationGoal(goal)) {
       if (node === undefined || when === 'led' || when === 'rivals') return;
       this.found.add(
         [...path, 'node'],
-        `The condition ${quoteValue(when)} does not take a node.`,
+        `The condition ${formatValueForErrorMessage(when)} does not take a node.`,
         'Remove this key.',
       );
       return;
     }
-    const mismatch = findConditionKeyProblem(goal);
+    const mismatch = findEventConditionKeyProblem(goal);
     if (mismatch !== null) this.found.add([...path, mismatch.key], mismatch.problem, mismatch.hint);
     const { algorithm } = this.run;
     const { type, rule } = goal;
     const types = Object.keys(algorithm.presentation.messages);
     if (type !== undefined && !types.includes(type)) {
-      const problem = `${algorithm.id} has no message named ${quoteValue(type)}.`;
+      const problem = `${algorithm.id} has no message named ${formatValueForErrorMessage(type)}.`;
       this.found.add([...path, 'type'], problem, `Use ${formatOrList(types)}.`);
     }
     if (rule !== undefined && !algorithm.rules.some(({ id }) => id === rule)) {
-      const problem = `${algorithm.id} has no rule named ${quoteValue(rule)}.`;
+      const problem = `${algorithm.id} has no rule named ${formatValueForErrorMessage(rule)}.`;
       this.found.add(
         [...path, 'rule'],
         problem,
@@ -161,7 +161,7 @@ class SceneChecker {
 
   private figure({ figure, atLeast, atMost }: MetricGoal, path: Path): void {
     if (!this.metrics.includes(figure)) {
-      const problem = `This run has no metric named ${quoteValue(figure)}.`;
+      const problem = `This run has no metric named ${formatValueForErrorMessage(figure)}.`;
       this.found.add([...path, 'figure'], problem, `Available: ${this.metrics.join(', ')}.`);
     }
     if (atLeast === undefined && atMost === undefined) {
@@ -179,8 +179,8 @@ export function validateLessonClosingText(
   { end = '' }: Lesson,
   found: ValidationProblemCollector,
 ): void {
-  for (const name of findPlaceholders(end)) {
-    const problem = `The closing text is not associated with a run, so the placeholder ${quoteValue(name)} cannot be filled in.`;
+  for (const name of findPlaceholderNames(end)) {
+    const problem = `The closing text is not associated with a run, so the placeholder ${formatValueForErrorMessage(name)} cannot be filled in.`;
     found.add(['end'], problem, 'Remove the placeholder, or move it to the last scene.');
   }
 }
@@ -198,7 +198,7 @@ export function validateLessonScene(
   const scene = lesson.scenes[at] as LessonScene;
   const titles = lesson.scenes.map(({ title }) => title);
   if (titles.indexOf(scene.title) < at) {
-    const problem = `Another scene already has the title ${quoteValue(scene.title)}.`;
+    const problem = `Another scene already has the title ${formatValueForErrorMessage(scene.title)}.`;
     found.add(['scenes', at, 'title'], problem, 'Give each scene a unique title.');
   }
   new SceneChecker(run, titles, found).scene(scene, ['scenes', at]);

@@ -6,7 +6,7 @@ import { isJsonObject, copyAsPlainJson } from '../scenario/copyAsPlainJson';
 import {
   formatOrList,
   createValidationProblem,
-  quoteValue,
+  formatValueForErrorMessage,
   failWithProblems,
   failWithProblem,
 } from '../scenario/validationProblems';
@@ -31,7 +31,7 @@ export function readTaskSolutions(
   if (!isJsonObject(plain.value)) {
     return failWithProblem(
       '',
-      `The solutions must be a JSON object, not ${quoteValue(plain.value)}.`,
+      `The solutions must be a JSON object, not ${formatValueForErrorMessage(plain.value)}.`,
       hint,
     );
   }
@@ -47,7 +47,7 @@ export function readTaskSolutions(
       problems.push(
         createValidationProblem(
           [title],
-          `No scene titled ${quoteValue(title)} contains a task.`,
+          `No scene titled ${formatValueForErrorMessage(title)} contains a task.`,
           known,
         ),
       );

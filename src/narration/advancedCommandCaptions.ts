@@ -65,7 +65,7 @@ export function describeClockCommand(
   });
 }
 
-export function describeMessageCommand(
+export function describeMessageFaultCommand(
   run: RunView,
   deed: CommandOfType<'drop' | 'duplicate' | 'deliver' | 'delay'>,
   command: CommandFact,

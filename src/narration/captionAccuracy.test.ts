@@ -13,11 +13,11 @@ import type { Command } from '../scenario/types';
 import {
   defineCaptionAccuracyTests,
   defineCaptionAccuracyTest,
-  createTrialSeeds,
+  createCaptionTestSeeds,
   verifyCaptionsOfRandomRuns,
 } from './testing/captionAccuracySuite';
 import { verifyCaptionClaims } from './testing/captionClaimHelpers';
-import { generalCaptionClaims } from './testing/generalCaptionClaims';
+import { sharedCaptionChecks } from './testing/generalCaptionClaims';
 import { IndependentRunRecord } from './testing/independentRunRecord';
 import { RecordedRun } from './testing/recordedRun';
 import type { CaptionTransform } from './testing/verifyTrialCaptions';
@@ -98,7 +98,7 @@ describe('the caption verifier', () => {
     expect(other.length).toBeGreaterThan(5);
     // Start at the 34th seed. It is the first with a stale leader that has not yet been notified,
     // which is rare.
-    const runs = [...createTrialSeeds(60).slice(33), ...createTrialSeeds(33)];
+    const runs = [...createCaptionTestSeeds(60).slice(33), ...createCaptionTestSeeds(33)];
     const blamePartition: CaptionTransform = (_sentence, text) =>
       text.replace('yet.', 'because of the partition.');
     const isFound = runs.some(
@@ -125,7 +125,7 @@ describe('the caption verifier', () => {
       const events = record.after.length - 1;
       const context = { record, was: now, now, events, step: null, ids: [], rank: () => 0 };
       const text = 'and some message types are blocked';
-      return verifyCaptionClaims(generalCaptionClaims, text, context).wrong.length;
+      return verifyCaptionClaims(sharedCaptionChecks, text, context).wrong.length;
     };
     expect([50_000, 150_000, 250_000].map(countErrorsAt)).toEqual([1, 0, 1]);
   });

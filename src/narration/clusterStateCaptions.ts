@@ -8,7 +8,7 @@ import type { RunView } from '../session/types';
 import { describePartitionedLeader } from './partitionedLeaderCaption';
 import { createPhraseWithTerm } from './termLabels';
 import { getRunHistory } from './runHistory';
-import type { LeaderClaim, RunHistory } from './runHistory';
+import type { SelfDeclaredLeader, RunHistory } from './runHistory';
 import { describeLeaderConflict } from './leaderConflictCaptions';
 import { areAllNodesVoters, filterClusterMembers } from './clusterMembership';
 import { getCoordinationServers } from './coordinationServiceCaptions';
@@ -51,7 +51,7 @@ function describeEstablishedLeader(
   history: RunHistory,
   us: Micros,
   live: readonly NodeId[],
-  claim: LeaderClaim,
+  claim: SelfDeclaredLeader,
 ): TranslatablePhrase {
   const { node, attempt } = claim;
   const describeLeader = (key: string, values = {}): TranslatablePhrase =>
@@ -79,7 +79,7 @@ function describeEstablishedLeader(
  * Returns true if the node was the established leader in this term or ballot at any time up to
  * `us`.
  */
-export function hasBeenLeader(
+export function hasBeenLeaderInTerm(
   run: RunView,
   node: NodeId,
   attempt: Attempt | null,
@@ -99,7 +99,7 @@ function describeUnestablishedLeader(
   history: RunHistory,
   us: Micros,
   live: readonly NodeId[],
-  { node, attempt }: LeaderClaim,
+  { node, attempt }: SelfDeclaredLeader,
 ): TranslatablePhrase {
   const total = run.world.candidates.length;
   const needed = Math.floor(total / 2) + 1;
@@ -107,7 +107,7 @@ function describeUnestablishedLeader(
   if (run.algorithm.leadershipRule === 'majority' && reached < needed && areAllNodesVoters(run)) {
     return createPhraseWithTerm(run, 'stateMinority', attempt, { node, reached, total, needed });
   }
-  if (run.algorithm.leadershipRule === 'majority' && hasBeenLeader(run, node, attempt, us)) {
+  if (run.algorithm.leadershipRule === 'majority' && hasBeenLeaderInTerm(run, node, attempt, us)) {
     return createPhraseWithTerm(run, 'stateLostMajority', attempt, { node });
   }
   if (run.algorithm.leadershipRule === 'granted') {
@@ -198,7 +198,10 @@ function describeLeaderlessCluster(
  * Describes a node at the playhead for screen readers, as short phrases to be joined with commas:
  * its role, term, believed leader and any impairments.
  */
-export function describeNode(run: RunView, id: NodeId): readonly TranslatablePhrase[] {
+export function describeNodeForScreenReader(
+  run: RunView,
+  id: NodeId,
+): readonly TranslatablePhrase[] {
   const node = run.world.node(id);
   if (!node.up) return [createNarrationPhrase('nodeDown')];
   const { presentation } = run.algorithm;

@@ -15,7 +15,7 @@ import {
   describeReleaseHeldEventCommand,
   describeClockCommand,
   describeHoldEventsCommand,
-  describeMessageCommand,
+  describeMessageFaultCommand,
   describeSettingsChangeCommand,
   createPhraseForNodes,
 } from './advancedCommandCaptions';
@@ -25,7 +25,7 @@ import type { CommandFact, SimultaneousFactsSummary } from './factSummary';
 import { describeLeaderConflict } from './leaderConflictCaptions';
 import {
   formatNameList,
-  formatCommaList,
+  formatTruncatedCommaList,
   createNarrationPhrase,
   formatSimulationTime,
   markAsTranslationKey,
@@ -58,7 +58,7 @@ export function describeCommand(
         return createKeyEventDescription(
           kind,
           targets,
-          createPhraseForNodes('wipeKeep', targets, { kept: formatCommaList(deed.keep) }),
+          createPhraseForNodes('wipeKeep', targets, { kept: formatTruncatedCommaList(deed.keep) }),
         );
       }
       return describeCrash(run, 'how' in deed ? deed.how : deed.do, targets, summary);
@@ -118,7 +118,7 @@ function describeManualCommand(
       return createKeyEventDescription(
         deed.do,
         targets,
-        describeMessageCommand(run, deed, command),
+        describeMessageFaultCommand(run, deed, command),
       );
     case 'set':
       return createKeyEventDescription(
@@ -262,7 +262,7 @@ function describePartition(
   summary: SimultaneousFactsSummary,
 ): TranslatablePhrase {
   const { sides, between } = getPartitionSides(summary.groups ?? [targets]);
-  const groups = formatNameList(sides.map((side) => `[${formatCommaList(side)}]`));
+  const groups = formatNameList(sides.map((side) => `[${formatTruncatedCommaList(side)}]`));
   const sentence =
     between.length === 0
       ? createNarrationPhrase('partition', { groups })

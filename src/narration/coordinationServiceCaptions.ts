@@ -26,7 +26,7 @@ export function canNodesCommunicate({ world }: RunView, a: NodeId, b: NodeId): b
  * Describes a leader that cannot renew its lease because it cannot reach enough of the nodes that
  * grant it. Returns null if it can renew, or if the algorithm does not grant leadership.
  */
-export function describeIsolatedLeader(run: RunView): TranslatablePhrase | null {
+export function describeLeaderUnableToRenewLease(run: RunView): TranslatablePhrase | null {
   const { world, algorithm } = run;
   const [seat, second] = world.leaderships;
   if (seat === undefined || second !== undefined || algorithm.leadershipRule !== 'granted')
@@ -68,7 +68,7 @@ export function describeUnclaimedLeadership(run: RunView): TranslatablePhrase | 
  * Describes servers that have not yet elected their own leader, and so cannot grant leadership to a
  * client.
  */
-export function describeServerElection(run: RunView): TranslatablePhrase | null {
+export function describeLeaderlessCoordinationService(run: RunView): TranslatablePhrase | null {
   const { world, algorithm } = run;
   const { roles } = algorithm.presentation;
   const all = getCoordinationServers(run);

@@ -15,7 +15,7 @@ import { describeLeaderConflict } from './leaderConflictCaptions';
 import { formatNameList, createNarrationPhrase, markAsTranslationKey } from './phraseFormat';
 
 /** English caption templates for election events. */
-export const electionTexts = {
+export const electionCaptionTexts = {
   openedAtStart: 'The run begins with no leader.',
   opened: 'An election begins.',
   openedBy: '{{node}} has lost its leader, so an election begins.',
@@ -142,7 +142,7 @@ function describeEstablishedLeader(
         createPhraseWithTerm(run, key, attempt, { node }),
       );
     }
-    const count = countFollowers(run, node, summary.until);
+    const count = countFollowersIncludingLeader(run, node, summary.until);
     return createKeyEventDescription(
       'accepted',
       [node],
@@ -160,7 +160,11 @@ function describeEstablishedLeader(
 }
 
 /** Counts the live candidates that believe in this leader, including the leader itself. */
-export function countFollowers(run: RunView, leader: NodeId, events: number): number {
+export function countFollowersIncludingLeader(
+  run: RunView,
+  leader: NodeId,
+  events: number,
+): number {
   const history = getRunHistory(run);
   return run.world.candidates.filter(
     (id) => history.node(id).belief.after(events).leader === leader,
@@ -243,7 +247,7 @@ function describeNewClaim(
   const winner = findNewLeaderClaims(summary).at(-1);
   if (winner === undefined) return null;
   const { node, attempt } = winner;
-  const alone = countFollowers(run, node, summary.until) === 1;
+  const alone = countFollowersIncludingLeader(run, node, summary.until) === 1;
   const key = alone ? 'takesLeadUnheard' : 'takesLead';
   return createKeyEventDescription(
     'ballotDecided',

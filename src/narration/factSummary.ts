@@ -5,7 +5,7 @@
 import type { Attempt, Fact, NodeId, LeadershipEndReason } from '../engine/protocol';
 import type { Election, RunView } from '../session/types';
 import { getRunHistory } from './runHistory';
-import type { LeaderClaim } from './runHistory';
+import type { SelfDeclaredLeader } from './runHistory';
 
 export type CommandFact = Extract<Fact, { fact: 'command' }>;
 
@@ -30,8 +30,8 @@ export interface SimultaneousFactsSummary {
   readonly roles: readonly { readonly node: NodeId; readonly why: string }[];
   readonly election: Election | null;
   /** The live nodes that believed they were the leader just before these events. */
-  readonly before: readonly LeaderClaim[];
-  readonly after: readonly LeaderClaim[];
+  readonly before: readonly SelfDeclaredLeader[];
+  readonly after: readonly SelfDeclaredLeader[];
 }
 
 /**
@@ -70,7 +70,9 @@ export function summarizeSimultaneousFacts(
  * Returns the nodes that have just started to believe they are the leader, including those that led
  * in an earlier term or ballot.
  */
-export function findNewLeaderClaims(summary: SimultaneousFactsSummary): readonly LeaderClaim[] {
+export function findNewLeaderClaims(
+  summary: SimultaneousFactsSummary,
+): readonly SelfDeclaredLeader[] {
   return summary.after.filter(
     ({ node, attempt }) =>
       !summary.before.some((old) => old.node === node && old.attempt === attempt),

@@ -4,7 +4,7 @@
  */
 import type { Attempt, NodeId } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import type { LeaderClaim } from './runHistory';
+import type { SelfDeclaredLeader } from './runHistory';
 
 /**
  * Tracks which nodes could have learned that a node claims to be the leader. If the algorithm has
@@ -20,7 +20,7 @@ class ClaimPropagation {
 
   constructor(
     private readonly run: RunView,
-    private readonly claim: LeaderClaim,
+    private readonly claim: SelfDeclaredLeader,
     /** The term or ballot number being traced, or null if the algorithm has no such numbers. */
     private readonly attempt: Attempt | null,
   ) {
@@ -116,7 +116,7 @@ const caches = new WeakMap<RunView, PropagationCache>();
  */
 export function getLeaderClaimPropagation(
   run: RunView,
-  claim: LeaderClaim,
+  claim: SelfDeclaredLeader,
   isNumbered: boolean,
 ): ClaimPropagation {
   let cache = caches.get(run);

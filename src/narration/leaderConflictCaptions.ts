@@ -7,7 +7,7 @@ import type { TranslatablePhrase, Leadership } from '../engine/protocol';
 import type { RunView } from '../session/types';
 import { createPhraseWithTerm, getTermLabelKey } from './termLabels';
 import { getRunHistory } from './runHistory';
-import type { LeaderClaim } from './runHistory';
+import type { SelfDeclaredLeader } from './runHistory';
 import { getLeaderClaimPropagation } from './leaderClaimPropagation';
 import { areAllNodesVoters } from './clusterMembership';
 import { getCoordinationServers } from './coordinationServiceCaptions';
@@ -39,11 +39,14 @@ interface ConflictPair {
    * The newer of the two leaders: the one with the higher term or ballot, or else the one that
    * claimed leadership last.
    */
-  readonly ahead: LeaderClaim;
-  readonly behind: LeaderClaim;
+  readonly ahead: SelfDeclaredLeader;
+  readonly behind: SelfDeclaredLeader;
 }
 
-function orderClaims(run: RunView, [first, second]: readonly LeaderClaim[]): ConflictPair | null {
+function orderClaims(
+  run: RunView,
+  [first, second]: readonly SelfDeclaredLeader[],
+): ConflictPair | null {
   if (first === undefined || second === undefined) return null;
   const isNumbered =
     getTermLabelKey(run) !== null && first.attempt !== null && second.attempt !== null;
@@ -113,7 +116,7 @@ export function describeLeaderConflict(
   if (pair === null) return null;
   const { ahead, behind } = pair;
   const leaderships = history.leaderships.after(events);
-  const holdsLeadership = (one: LeaderClaim): boolean =>
+  const holdsLeadership = (one: SelfDeclaredLeader): boolean =>
     leaderships.some(({ node }) => node === one.node);
   const isEstablished = holdsLeadership(ahead);
   const values = { node: ahead.node, other: behind.node };

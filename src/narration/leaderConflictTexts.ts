@@ -42,7 +42,7 @@ function buildCombinations(): { readonly [key: string]: string } {
   return all;
 }
 
-export const leaderConflictTexts: { readonly [key: string]: string } = {
+export const leaderConflictCaptionTexts: { readonly [key: string]: string } = {
   ...buildCombinations(),
   rivalsLate: '{{node}} is the leader, but {{other}} now also believes it is the leader.',
   rivalsLateIn:

@@ -11,7 +11,7 @@ import { findWhyRunIsStuck } from './stuckClusterDetection';
 import { createTestTranslator } from './testing/testTranslator';
 import { formatPhrase } from './phraseFormat';
 import { getAlgorithmPresets } from '../scenario/algorithmPresets';
-import { findLibraryEntry } from '../scenario/scenarioLibrary';
+import { findScenarioLibraryEntry } from '../scenario/scenarioLibrary';
 
 const CRASH_LEADER: Command = { atMs: 20_000, do: 'crash', node: 'leader' };
 
@@ -63,7 +63,7 @@ describe('a stalled disk', () => {
 describe('unusual conditions under a leader', () => {
   /** Collects the distinct captions of a library scenario, sampled every 10 ms. */
   async function collectCaptions(id: string): Promise<string> {
-    const loaded = (await findLibraryEntry(id))?.load();
+    const loaded = (await findScenarioLibraryEntry(id))?.load();
     if (loaded?.ok !== true) throw new Error(`There is no scenario ${id}`);
     const run = createSession(loaded.value.scenario, loaded.value.algorithm, 0, () => []);
     const captions = new Set<string>();

@@ -4,11 +4,11 @@
  */
 import type { BlockingLease, NodeId, TranslatablePhrase, WorldView } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { findNodeBlockedOnDisk, findMissingQuorum } from './missingQuorum';
+import { findNodeBlockedOnDisk, diagnoseMissingQuorum } from './missingQuorum';
 import { findFirstDueTimer, formatTimeUntil } from './remainingTime';
 import {
-  describeIsolatedLeader,
-  describeServerElection,
+  describeLeaderUnableToRenewLease,
+  describeLeaderlessCoordinationService,
   describeUnclaimedLeadership,
 } from './coordinationServiceCaptions';
 import { formatNameList, createNarrationPhrase, markAsTranslationKey } from './phraseFormat';
@@ -22,17 +22,19 @@ export function describeLeadershipObstacle(run: RunView): TranslatablePhrase | n
   if (world.leaderships.length > 0)
     return (
       describePausedLeader(run) ??
-      describeIsolatedLeader(run) ??
+      describeLeaderUnableToRenewLease(run) ??
       describeStalledDisk(run) ??
       describeRemovedVoter(run) ??
       describeActivityUnderLeader(run)
     );
   if (getClaimedLeaders(world).length > 0) return null;
   const known =
-    findMissingQuorum(run)?.phrase ?? describeAwaitedCondition(run) ?? describeBlockingLease(run);
+    diagnoseMissingQuorum(run)?.phrase ??
+    describeAwaitedCondition(run) ??
+    describeBlockingLease(run);
   return (
     known ??
-    describeServerElection(run) ??
+    describeLeaderlessCoordinationService(run) ??
     describeRemovedCandidate(run) ??
     votes(run) ??
     describeStalledDisk(run) ??

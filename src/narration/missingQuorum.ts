@@ -8,13 +8,13 @@ import { canNodesCommunicate, getCoordinationServers } from './coordinationServi
 import { formatNameList, createNarrationPhrase } from './phraseFormat';
 import type { PhrasePlaceholderValues } from './phraseFormat';
 
-export type StuckClusterRemedy =
+export type StuckClusterSuggestedFix =
   | ('restart' | 'resume' | 'timeout' | 'freeDisk')
   | ('heal' | 'unblock' | 'unhold' | 'newSeed' | 'replay');
 
 export interface StuckClusterDiagnosis {
   readonly phrase: TranslatablePhrase;
-  readonly remedy: StuckClusterRemedy;
+  readonly remedy: StuckClusterSuggestedFix;
   /** The node that the suggested fix applies to, such as the node to restart. */
   readonly node?: NodeId;
 }
@@ -23,7 +23,7 @@ export interface StuckClusterDiagnosis {
  * Explains that the cluster is stuck because a quorum is missing, or returns null if enough nodes
  * are available. Call only when there is no established leader.
  */
-export function findMissingQuorum(run: RunView): StuckClusterDiagnosis | null {
+export function diagnoseMissingQuorum(run: RunView): StuckClusterDiagnosis | null {
   const { algorithm } = run;
   const byMajority = algorithm.leadershipRule === 'majority' || algorithm.quorum === true;
   return (byMajority ? findMissingNodeQuorum(run) : null) ?? findMissingServerQuorum(run);

@@ -4,10 +4,10 @@
  */
 import { COMMAND_SKIP_REASONS } from '../engine/skipReasons';
 import { commandCaptionTexts } from './commandCaptionTexts';
-import { stuckClusterTexts } from './stuckClusterTexts';
-import { leaderConflictTexts } from './leaderConflictTexts';
+import { stuckClusterCaptionTexts } from './stuckClusterTexts';
+import { leaderConflictCaptionTexts } from './leaderConflictTexts';
 import { stepCaptionTexts } from './stepCaptionTexts';
-import { electionTexts } from './electionCaptions';
+import { electionCaptionTexts } from './electionCaptions';
 
 /**
  * Templates for property violations. Only an unexpected violation, which indicates a bug, names the
@@ -168,14 +168,14 @@ const skippedCommandTexts = Object.fromEntries(
 );
 
 export const narrationTexts: { readonly [key: string]: string } = {
-  ...electionTexts,
+  ...electionCaptionTexts,
   ...stateTexts,
   ...speedReasonTexts,
   ...commandCaptionTexts,
   ...skippedCommandTexts,
   refused: 'The request to {{node}} has no effect because {{why}}.',
-  ...leaderConflictTexts,
-  ...stuckClusterTexts,
+  ...leaderConflictCaptionTexts,
+  ...stuckClusterCaptionTexts,
   ...violationTexts,
   ...stepCaptionTexts,
   ...highlightTexts,

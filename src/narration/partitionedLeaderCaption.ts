@@ -6,7 +6,7 @@ import type { NodeId, TranslatablePhrase } from '../engine/protocol';
 import type { RunView } from '../session/types';
 import { createPhraseWithTerm } from './termLabels';
 import { getRunHistory } from './runHistory';
-import type { LeaderClaim } from './runHistory';
+import type { SelfDeclaredLeader } from './runHistory';
 import { areAllNodesVoters } from './clusterMembership';
 import { getCoordinationServers } from './coordinationServiceCaptions';
 import { formatNameList } from './phraseFormat';
@@ -17,7 +17,7 @@ import { formatNameList } from './phraseFormat';
  */
 export function describePartitionedLeader(
   run: RunView,
-  { node, attempt }: LeaderClaim,
+  { node, attempt }: SelfDeclaredLeader,
   live: readonly NodeId[],
   events: number,
 ): TranslatablePhrase | null {

@@ -4,7 +4,7 @@ import { algorithm as bully } from '../algorithms/bully/index';
 import { algorithm as raft } from '../algorithms/raft/index';
 import type { Command } from '../scenario/types';
 import { getPlaybackCaption } from './playbackCaption';
-import { describeNode, describeClusterState } from './clusterStateCaptions';
+import { describeNodeForScreenReader, describeClusterState } from './clusterStateCaptions';
 import { describeEvent } from './stepCaptions';
 import { RecordedRun, createTestScenario } from './testing/recordedRun';
 import { createTestTranslator } from './testing/testTranslator';
@@ -192,7 +192,7 @@ describe('describeClusterState', () => {
 
 describe('describeNode', () => {
   const formatNode = (run: RecordedRun, id: string): string =>
-    describeNode(run, id)
+    describeNodeForScreenReader(run, id)
       .map((phrase) => formatPhrase(phrase, translate))
       .join(', ');
 

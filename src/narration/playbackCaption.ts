@@ -11,7 +11,7 @@ import { getKeyEventCaption } from './keyEventCaption';
 import { describeLeadershipObstacle } from './leadershipObstacleCaptions';
 import { findSimulationTimeSecondsEarlier } from './playbackSpeed';
 import { describeClusterState } from './clusterStateCaptions';
-import { countFollowers } from './electionCaptions';
+import { countFollowersIncludingLeader } from './electionCaptions';
 
 /** How long a key event stays in the caption, in wall-clock seconds. */
 export const CAPTION_DISPLAY_SECONDS = 1.8;
@@ -88,7 +88,10 @@ function isOutdated(
   const current = believers.at(us).map((believer) => believer.node);
   if (believers.after(until).some((believer) => !current.includes(believer.node))) return true;
   if (node === null || !/:(accepted(In)?|takesLeadUnheard(In)?)$/.test(phrase.key)) return false;
-  return countFollowers(run, node, until) !== countFollowers(run, node, run.trace.countAt(us));
+  return (
+    countFollowersIncludingLeader(run, node, until) !==
+    countFollowersIncludingLeader(run, node, run.trace.countAt(us))
+  );
 }
 
 /**

@@ -11,8 +11,8 @@ import { advanceAutoPlayback } from './autoSpeedPlayback';
 import {
   computeAutoPlaybackSpeed,
   easePlaybackSpeed,
-  SPEED_EASE_SECONDS,
-  PLAYBACK_SPEEDS,
+  PLAYBACK_SPEED_EASE_SECONDS,
+  SELECTABLE_PLAYBACK_SPEEDS,
   findSimulationTimeSecondsEarlier,
 } from './playbackSpeed';
 import { computeAutoPlaybackSeconds } from './playbackDuration';
@@ -31,15 +31,17 @@ function median(numbers: readonly number[]): number {
 
 describe('playback speeds', () => {
   it('form a 1-2-5 series from 1 to 100,000', () => {
-    expect([PLAYBACK_SPEEDS[0], PLAYBACK_SPEEDS.at(-1), PLAYBACK_SPEEDS.length]).toEqual([
-      1, 100_000, 16,
-    ]);
+    expect([
+      SELECTABLE_PLAYBACK_SPEEDS[0],
+      SELECTABLE_PLAYBACK_SPEEDS.at(-1),
+      SELECTABLE_PLAYBACK_SPEEDS.length,
+    ]).toEqual([1, 100_000, 16]);
   });
 
   it('drop immediately and rise within 300 ms, regardless of step size', () => {
     expect(easePlaybackSpeed(50, 8, 0.001)).toBe(8);
     expect(easePlaybackSpeed(8, 50, 0)).toBe(8);
-    expect(easePlaybackSpeed(8, 50, SPEED_EASE_SECONDS)).toBeGreaterThan(8 + 0.94 * 42);
+    expect(easePlaybackSpeed(8, 50, PLAYBACK_SPEED_EASE_SECONDS)).toBeGreaterThan(8 + 0.94 * 42);
     let speed = 8;
     for (let i = 0; i < 10; i++) speed = easePlaybackSpeed(speed, 50, 0.01);
     expect(speed).toBeCloseTo(easePlaybackSpeed(8, 50, 0.1), 9);

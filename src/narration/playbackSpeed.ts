@@ -12,7 +12,7 @@ import { hasNotableMessageInFlight } from './notableEvents';
  * The speeds the user can choose: a 1-2-5 series from 1 to 100,000 virtual ms per wall-clock
  * second.
  */
-export const PLAYBACK_SPEEDS: readonly number[] = [
+export const SELECTABLE_PLAYBACK_SPEEDS: readonly number[] = [
   1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000, 20_000, 50_000, 100_000,
 ];
 
@@ -42,7 +42,7 @@ export const MAX_FAILED_ELECTIONS_IN_SLOW_MOTION = 2;
  * Wall-clock seconds in which a rising speed covers 95% of the way to its target. Slowing down is
  * immediate.
  */
-export const SPEED_EASE_SECONDS = 0.3;
+export const PLAYBACK_SPEED_EASE_SECONDS = 0.3;
 
 /** The Auto speed stays within these bounds regardless of the scenario's timing. */
 const MIN_SPEED = 0.01;
@@ -113,7 +113,7 @@ function isElectionInProgress(run: RunView, us: Micros): boolean {
  */
 export function easePlaybackSpeed(before: number, target: number, seconds: number): number {
   if (target <= before) return target;
-  const share = 1 - Math.exp((-3 * seconds) / SPEED_EASE_SECONDS);
+  const share = 1 - Math.exp((-3 * seconds) / PLAYBACK_SPEED_EASE_SECONDS);
   const speed = before + (target - before) * share;
   return speed > target * 0.98 ? target : speed;
 }

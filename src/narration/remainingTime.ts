@@ -12,7 +12,7 @@ import type {
   WorldView,
 } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { PLAYBACK_SPEEDS } from './playbackSpeed';
+import { SELECTABLE_PLAYBACK_SPEEDS } from './playbackSpeed';
 
 const MILLION = 1_000_000;
 
@@ -43,7 +43,7 @@ export function getRemainingUs(world: WorldView, us: Micros, until: Deadline): M
  */
 export function formatRemainingTime({ algorithm, params }: RunView, us: Micros): string {
   const { routineUs } = algorithm.presentation.periods(params);
-  const step = PLAYBACK_SPEEDS.find((one) => one >= routineUs / 5000) ?? 1;
+  const step = SELECTABLE_PLAYBACK_SPEEDS.find((one) => one >= routineUs / 5000) ?? 1;
   const ms = Math.ceil(us / 1000 / step) * step;
   return ms < 1000 ? `${ms} ms` : `${Number((ms / 1000).toFixed(1))} s`;
 }

@@ -54,7 +54,7 @@ export interface TimedValue<T> {
 }
 
 /** A live node that believes it is the leader. */
-export interface LeaderClaim {
+export interface SelfDeclaredLeader {
   readonly node: NodeId;
   readonly attempt: Attempt | null;
   /** Index of the event in which the node started to believe that it is the leader. */
@@ -103,7 +103,7 @@ function createNodeHistory(): NodeHistory {
 /** The time series of a run's cluster and node state. Obtain an instance with `getRunHistory`. */
 export class RunHistory {
   readonly leaderships = new TimeSeries<readonly Leadership[]>([]);
-  readonly believers = new TimeSeries<readonly LeaderClaim[]>([]);
+  readonly believers = new TimeSeries<readonly SelfDeclaredLeader[]>([]);
   /** The directed network links that are down. */
   readonly cuts = new TimeSeries<ReadonlySet<LinkName>>(new Set());
   readonly rules = new TimeSeries<NetworkSettingsState>(INITIAL_NETWORK_SETTINGS);
@@ -125,7 +125,7 @@ export class RunHistory {
   private readonly candidates: ReadonlySet<NodeId>;
   private readonly factEvents: number[] = [];
   private seated: readonly Leadership[] = [];
-  private currentClaims: readonly LeaderClaim[] = [];
+  private currentClaims: readonly SelfDeclaredLeader[] = [];
   private readonly attemptsByNode = new Map<NodeId, number>();
 
   constructor(

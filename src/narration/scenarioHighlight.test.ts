@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { sampleTestCases } from '../lib/testing/testDepth';
 import { loadProperties } from '../properties/registry';
 import { algorithmRegistry } from '../algorithms/registry';
-import { isFullFeaturedAlgorithm } from '../algorithms/testing/completeAlgorithms';
+import { isRequiredToHaveAllDocsAndTests } from '../algorithms/testing/completeAlgorithms';
 import { loadScenarioLibrary } from '../scenario/scenarioLibrary';
 import { getPresetHighlights } from '../scenario/presetHighlights';
 import type { Scenario } from '../scenario/types';
@@ -32,7 +32,7 @@ enableScenarioHighlights(findHighlightEvent);
  */
 const isOptional = (id: string): boolean =>
   algorithmRegistry.some(
-    (entry) => id.startsWith(`${entry.id}/`) && !isFullFeaturedAlgorithm(entry.id),
+    (entry) => id.startsWith(`${entry.id}/`) && !isRequiredToHaveAllDocsAndTests(entry.id),
   );
 
 const all = (await loadScenarioLibrary()).filter(

@@ -6,7 +6,7 @@ import type { NodeId, TranslatablePhrase } from '../engine/protocol';
 import type { RunView } from '../session/types';
 import { getRunHistory } from './runHistory';
 import type { StuckClusterDiagnosis } from './missingQuorum';
-import { findNodeBlockedOnDisk, findMissingQuorum, findLastCrashedNode } from './missingQuorum';
+import { findNodeBlockedOnDisk, diagnoseMissingQuorum, findLastCrashedNode } from './missingQuorum';
 import { explainWhyNodeLeads } from './leadershipStatus';
 import { isRoutineMessage } from './notableEvents';
 import { formatNameList, createNarrationPhrase } from './phraseFormat';
@@ -133,7 +133,7 @@ function findStuckCluster(run: RunView): StuckClusterDiagnosis | null {
   if (running.length === 0 && pausedNode !== undefined) {
     return { phrase: createNarrationPhrase('endAllPaused'), remedy: 'resume', node: pausedNode };
   }
-  return findMissingQuorum(run) ?? findEndlessElection(run);
+  return diagnoseMissingQuorum(run) ?? findEndlessElection(run);
 }
 
 /** Returns true if the link between any two candidates is down. */

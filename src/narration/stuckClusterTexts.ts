@@ -97,7 +97,7 @@ const runEndTemplates = {
   endedError: 'The run stopped because of a simulator error: {{detail}}',
 };
 
-export const stuckClusterTexts: { readonly [key: string]: string } = {
+export const stuckClusterCaptionTexts: { readonly [key: string]: string } = {
   ...deadEndTemplates,
   ...runEndTemplates,
 };

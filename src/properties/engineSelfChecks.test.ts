@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../algorithms/bully/index';
-import { createRunInfo as createRunFacts } from '../algorithms/bully/tests/runScenario';
+import { createCheckerRunInfo as createRunFacts } from '../algorithms/bully/tests/runScenario';
 import { algorithm as raft } from '../algorithms/raft/index';
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, Fact, NodeView, Step, WorldView } from '../engine/protocol';

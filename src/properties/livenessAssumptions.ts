@@ -2,7 +2,7 @@
 import type { NodeId, Step, WorldView } from '../engine/protocol';
 
 /** True if the step dropped a message although its link and its receiver were up. */
-export function losesMessage({ event, node, from, world }: Step): boolean {
+export function isMessageLossStep({ event, node, from, world }: Step): boolean {
   if (event.kind !== 'drop' || node === null || from === null) return false;
   return world.node(node).up && world.linked(from, node);
 }

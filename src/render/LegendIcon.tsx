@@ -5,9 +5,13 @@
 import type { ReactNode } from 'react';
 import type { NodeKindGlyph, MessageShape } from '../engine/protocol';
 import type { LegendKey } from '../scene/legendKey';
-import { formatTally } from '../scene/labelTexts';
+import { formatVoteTally } from '../scene/labelTexts';
 import { buildMessageDotPath } from './messageDotPaths';
-import { NODE_KIND_ICON_PATHS, buildBeliefArrowPath, buildQuorumNotchPath } from './nodeIconPaths';
+import {
+  NODE_KIND_ICON_PATHS,
+  buildBelievedLeaderArrowPath,
+  buildQuorumNotchPath,
+} from './nodeIconPaths';
 import {
   ROLE_ICON_PATHS,
   STATUS_ICON_PATHS,
@@ -151,7 +155,7 @@ function renderTally(): ReactNode {
     <g>
       <rect className="tally" x={-width / 2} y={-9} width={width} height={18} />
       <text className="tally-word" y={4.5}>
-        {formatTally({ have: 2, need: 3 }, true)}
+        {formatVoteTally({ have: 2, need: 3 }, true)}
       </text>
     </g>
   );
@@ -160,7 +164,7 @@ function renderTally(): ReactNode {
 function renderBelief(text: string, className = ''): ReactNode {
   return (
     <g>
-      <path className="belief-arrow" d={buildBeliefArrowPath(-13.5, 0)} />
+      <path className="belief-arrow" d={buildBelievedLeaderArrowPath(-13.5, 0)} />
       <text className={`belief-word ${className}`} x={-1.5} y={4.5}>
         {text}
       </text>

@@ -115,7 +115,12 @@ export function buildMessageDotPath(
 /**
  * Builds the short stroke that represents a routine request, aligned with its direction of travel.
  */
-export function buildMessageTickPath(x: number, y: number, angle: number, length: number): string {
+export function buildRoutineMessageTickPath(
+  x: number,
+  y: number,
+  angle: number,
+  length: number,
+): string {
   return `M${n(x)} ${n(y)}${getCachedPath('tick', length, angle, buildRelativeTickPath)}`;
 }
 

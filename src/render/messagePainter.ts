@@ -7,7 +7,7 @@ import {
   buildMessageRemainingRoutePath,
   buildMessageDotPath,
   buildMessageTrailPath,
-  buildMessageTickPath,
+  buildRoutineMessageTickPath,
 } from './messageDotPaths';
 import type { SvgElementFactory, CachedSvgElement } from './cachedSvgElements';
 import { SvgElementPool, appendSvgChild, roundToTenth } from './cachedSvgElements';
@@ -187,7 +187,7 @@ function buildFullTrailPath(mark: MessageDrawingData): string {
 }
 
 function buildTickPath({ x, y, angle, w }: MessageDrawingData): string {
-  return buildMessageTickPath(x, y, angle, w);
+  return buildRoutineMessageTickPath(x, y, angle, w);
 }
 
 /** Builds a message dot. A duplicated message gets a second, smaller dot behind it. */

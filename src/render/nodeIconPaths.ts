@@ -28,6 +28,6 @@ export function buildQuorumNotchPath(radius: number, angle: number, size: number
 }
 
 /** Builds the arrow before the name of the leader that a node follows. It starts at (x, y). */
-export function buildBeliefArrowPath(x: number, y: number): string {
+export function buildBelievedLeaderArrowPath(x: number, y: number): string {
   return `M${n(x)} ${n(y)}h10m-3.5 -3.5l3.5 3.5l-3.5 3.5`;
 }

@@ -4,7 +4,7 @@
  * button has the same information.
  */
 import {
-  BADGE_FONT_PX,
+  NODE_BADGE_FONT_PX,
   LOG_CELL_SIZE,
   LOG_CELL_FONT_PX,
   BELIEF_ARROW_WIDTH,
@@ -13,15 +13,15 @@ import {
   getNodeLabelBoxes,
 } from '../scene/boundingBoxes';
 import type { SceneElementBox } from '../scene/boundingBoxes';
-import { formatBelief, formatTally } from '../scene/labelTexts';
+import { formatBelievedLeader, formatVoteTally } from '../scene/labelTexts';
 import type {
-  LogCellsMark,
+  NodeLogEntriesMark,
   LabelChipMark,
   NodeDrawingData,
   StageScene,
-  TallyMark,
+  VoteTallyMark,
 } from '../scene/types';
-import { buildBeliefArrowPath } from './nodeIconPaths';
+import { buildBelievedLeaderArrowPath } from './nodeIconPaths';
 import type { SvgElementFactory, CachedSvgElement } from './cachedSvgElements';
 import { SvgElementPool, appendSvgChild, roundToTenth } from './cachedSvgElements';
 
@@ -171,7 +171,7 @@ export class NodeLabelPainter {
         .set('height', box.h - 1);
       chip.word
         .set('x', box.x + box.w / 2)
-        .set('y', box.y + box.h / 2 + BADGE_FONT_PX * 0.32)
+        .set('y', box.y + box.h / 2 + NODE_BADGE_FONT_PX * 0.32)
         .text(mark.text);
       const struck = mark.what === 'swallowed' || mark.what === 'refused';
       chip.strike.show(struck);
@@ -218,18 +218,18 @@ export class NodeLabelPainter {
     const baseline =
       box.y +
       box.h / 2 +
-      (box.h === NODE_NAME_LINE_HEIGHT ? NODE_NAME_FONT_PX : BADGE_FONT_PX) * 0.34;
-    if (isShort) parts.arrow.set('d', buildBeliefArrowPath(box.x, baseline - 4.5));
+      (box.h === NODE_NAME_LINE_HEIGHT ? NODE_NAME_FONT_PX : NODE_BADGE_FONT_PX) * 0.34;
+    if (isShort) parts.arrow.set('d', buildBelievedLeaderArrowPath(box.x, baseline - 4.5));
     parts.belief
       .set('class', belief.differs ? 'belief-word is-different' : 'belief-word')
       .set('x', box.x + (isShort ? BELIEF_ARROW_WIDTH : 0))
       .set('y', baseline)
-      .text(formatBelief(belief, isShort));
+      .text(formatBelievedLeader(belief, isShort));
   }
 
   private paintTally(
     parts: LabelElements,
-    tally: TallyMark | null,
+    tally: VoteTallyMark | null,
     box: SceneElementBox | undefined,
   ): void {
     parts.tallyBox.show(box !== undefined);
@@ -243,12 +243,12 @@ export class NodeLabelPainter {
     parts.tally
       .set('x', box.x + box.w / 2)
       .set('y', box.y + box.h / 2 + box.fontPx * 0.32)
-      .text(formatTally(tally, box.isShort === true));
+      .text(formatVoteTally(tally, box.isShort === true));
   }
 
   private paintCells(
     parts: LabelElements,
-    cells: LogCellsMark | null,
+    cells: NodeLogEntriesMark | null,
     box: SceneElementBox | undefined,
   ): void {
     parts.cells.begin();

@@ -3,10 +3,10 @@
  * display settings alone.
  */
 import { describe, expect, it } from 'vitest';
-import { buildLegend } from '../scene/buildLegend';
+import { buildStageLegend } from '../scene/buildLegend';
 import type { NodeId } from '../engine/protocol';
 import { describeEvent } from '../narration/stepCaptions';
-import { SceneSvgPainter } from './sceneSvgPainter';
+import { StageSvgPainter } from './sceneSvgPainter';
 import { FakeSvgElement } from './testing/fakeSvg';
 import { buildStageScene } from '../scene/buildScene';
 import { createTestViewOptions } from '../scene/testing/fixtures';
@@ -15,7 +15,7 @@ import {
   TOY_HOLDER_LEASE_US,
   TOY_CLIENT_IDS,
   TOY_STORE_LEASE_US,
-  TOY_STORE_IDS,
+  TOY_STORE_NODE_IDS,
   toyPresentation,
   toyAlgorithm,
   createToySession,
@@ -46,7 +46,7 @@ function getNode(scene: StageScene, id: NodeId): NodeDrawingData {
 
 function paintScene(scene: StageScene): FakeSvgElement {
   const svg = new FakeSvgElement('svg');
-  const painter = new SceneSvgPainter(
+  const painter = new StageSvgPainter(
     svg as unknown as SVGElement,
     (tag) => new FakeSvgElement(tag) as unknown as SVGElement,
     (node) => node.id,
@@ -74,13 +74,13 @@ function getTextsByClass(svg: FakeSvgElement, name: string): readonly string[] {
 describe('toy service algorithm', () => {
   it('places the service above its clients, with the bank at the side', () => {
     const scene = buildSceneAt(10_000);
-    const low = Math.max(...TOY_STORE_IDS.map((id) => getNode(scene, id).y));
+    const low = Math.max(...TOY_STORE_NODE_IDS.map((id) => getNode(scene, id).y));
     const high = Math.min(...TOY_CLIENT_IDS.map((id) => getNode(scene, id).y));
     expect(high - low).toBeGreaterThan(100);
     const bank = getNode(scene, TOY_BANK_ID);
     for (const node of scene.nodes)
       if (node.id !== TOY_BANK_ID) expect(node.x).toBeLessThan(bank.x - 60);
-    const [a, b, c] = TOY_STORE_IDS.map((id) => getNode(scene, id));
+    const [a, b, c] = TOY_STORE_NODE_IDS.map((id) => getNode(scene, id));
     expect(a!.x).toBeLessThan(b!.x);
     expect(b!.x).toBeLessThan(c!.x);
     // The middle server is drawn out of line, so that it does not cover the link between the other
@@ -107,10 +107,10 @@ describe('toy service algorithm', () => {
       'client',
       'bank',
     ]);
-    expect(buildLegend(scene).legend).toEqual(
+    expect(buildStageLegend(scene).legend).toEqual(
       expect.arrayContaining(['kind.store', 'kind.client', 'kind.bank', 'tie']),
     );
-    expect(buildLegend(scene).legendWords['kind.bank']).toBe('kind.bank');
+    expect(buildStageLegend(scene).legendWords['kind.bank']).toBe('kind.bank');
     expect(scene.links.map(({ a, b }) => `${a}${b}`)).toEqual(['n1n2', 'n1n3', 'n2n3']);
     expect(getNode(scene, 'n1').label?.belief).toBeNull();
     expect(getNode(scene, 'n4').label?.belief).toEqual({ leader: null, differs: false });
@@ -133,14 +133,14 @@ describe('toy service algorithm', () => {
     const before = getNode(buildSceneAt(ASKED_US + 5000), 'n4').ring;
     expect(before).toMatchObject({ kind: 'voters', have: 0, need: 2, word: 'word.promises' });
     if (before?.kind !== 'voters') throw new Error('no ring of voters');
-    expect(before.segments.map(({ node }) => node)).toEqual(TOY_STORE_IDS);
+    expect(before.segments.map(({ node }) => node)).toEqual(TOY_STORE_NODE_IDS);
     const turn = 2 * Math.PI;
     expect(before.notch).toBeCloseTo(-turn / 4 + (turn * 2) / 3, 9);
     expect(before.filled).toBeCloseTo(-turn / 4, 9);
     const scene = buildSceneAt(ASKED_US + 5000);
     expect(getTextsByClass(paintScene(scene), 'tally-word')).toEqual(['has 0, needs 2']);
-    expect(buildLegend(scene).legendWords.votes).toBe('word.promises');
-    expect(getTextsByClass(paintScene(scene), 'vote-name')).toEqual(TOY_STORE_IDS);
+    expect(buildStageLegend(scene).legendWords.votes).toBe('word.promises');
+    expect(getTextsByClass(paintScene(scene), 'vote-name')).toEqual(TOY_STORE_NODE_IDS);
   });
 
   it('shrinks a time window arc and removes it when its timer is canceled', () => {
@@ -198,7 +198,7 @@ describe('toy service algorithm', () => {
       word: 'word.kept',
     });
     expect(getNode(scene, 'n3').ring).toMatchObject({ kind: 'arc', danger: true });
-    expect(buildLegend(scene).legendWords.arc).toBe('word.kept');
+    expect(buildStageLegend(scene).legendWords.arc).toBe('word.kept');
   });
 
   it('shows tokens, fencing numbers, queues, counters, logs and connections', () => {
@@ -235,7 +235,7 @@ describe('toy service algorithm', () => {
     expect(findVisibleByClass(svg, 'chip-strike')).toHaveLength(2);
     expect(getTextsByClass(svg, 'cell-term').slice(0, 3)).toEqual(['40', '50', '']);
     expect(findVisibleByClass(svg, 'sight')[0]?.attributes.get('d')).toMatch(/^M.*Q/);
-    expect(buildLegend(scene).legend).toEqual(
+    expect(buildStageLegend(scene).legend).toEqual(
       expect.arrayContaining(['token', 'swallowed', 'door', 'refused', 'queue', 'sight', 'tie']),
     );
   });
@@ -294,7 +294,7 @@ describe('toy ring algorithm', () => {
     ]);
     expect(scene.ring.some(({ closed }) => closed)).toBe(false);
     expect(scene.links).toHaveLength(7);
-    expect(buildLegend(scene).legend).toContain('ringStep');
+    expect(buildStageLegend(scene).legend).toContain('ringStep');
   });
 
   it('skips crashed nodes', () => {
@@ -307,7 +307,7 @@ describe('toy ring algorithm', () => {
       'n7>n1',
     ]);
     expect(scene.ring.find(({ from }) => from === 'n2')?.closed).toBe(true);
-    expect(buildLegend(scene).legend).toContain('closed');
+    expect(buildStageLegend(scene).legend).toContain('closed');
     expect(
       findVisibleByClass(paintScene(scene), 'ring-step--closed')[0]?.attributes.get('d'),
     ).toMatch(/^M/);

@@ -3,22 +3,22 @@
  * what changed.
  */
 import { describe, expect, it } from 'vitest';
-import { buildStageScene, createSceneCache } from '../scene/buildScene';
+import { buildStageScene, createStageSceneCache } from '../scene/buildScene';
 import {
   CRASH_AND_PARTITION_SCENARIO,
   createTestSession,
   createTestViewOptions,
 } from '../scene/testing/fixtures';
-import { SceneSvgPainter } from './sceneSvgPainter';
+import { StageSvgPainter } from './sceneSvgPainter';
 import { FakeSvgElement } from './testing/fakeSvg';
 
 /** All tests share one cache, just as consecutive frames do in the app. */
-const cache = createSceneCache();
+const cache = createStageSceneCache();
 
 function createPainter() {
   const svg = new FakeSvgElement('svg');
   const describedIds: string[] = [];
-  const painter = new SceneSvgPainter(
+  const painter = new StageSvgPainter(
     svg as unknown as SVGElement,
     (tag) => new FakeSvgElement(tag) as unknown as SVGElement,
     (node) => {

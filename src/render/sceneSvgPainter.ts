@@ -13,11 +13,11 @@ import type { NodeAriaLabelFormatter } from './nodePainter';
 import { NodePainter } from './nodePainter';
 import { ConnectionPainter } from './connectionPainter';
 
-export function createSvgElementFactory(document: Document): SvgElementFactory {
+export function createDomSvgElementFactory(document: Document): SvgElementFactory {
   return (tag) => document.createElementNS('http://www.w3.org/2000/svg', tag);
 }
 
-export class SceneSvgPainter {
+export class StageSvgPainter {
   private readonly root: CachedSvgElement;
   private readonly nodeLayer: CachedSvgElement;
   private readonly network: NetworkPainter;

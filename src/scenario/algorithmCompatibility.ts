@@ -14,7 +14,11 @@ import { MAX_NODES, MAX_DOCUMENT_INTEGER, MAX_TIME_MS, MIN_TIME_MS } from './lim
 import { parseBoundedNumber, parseBoundedRange } from './valueSchemas';
 import { getCandidateIds } from './expandNodeList';
 import { formatDidYouMeanHint, matchIgnoringCase } from './fuzzyMatch';
-import { formatOrList, createValidationProblem, quoteValue } from './validationProblems';
+import {
+  formatOrList,
+  createValidationProblem,
+  formatValueForErrorMessage,
+} from './validationProblems';
 
 /**
  * Returns the outermost protocol layer of the candidate nodes, which is the layer that receives
@@ -48,7 +52,7 @@ function getOutermostLayers(algorithm: Algorithm): readonly ProtocolLayer[] {
 }
 
 /** Lists the timers that a command can fire, across all node kinds. */
-export function getTimerNames(algorithm: Algorithm): readonly string[] {
+export function getAlgorithmTimerNames(algorithm: Algorithm): readonly string[] {
   const kinds = Object.values(algorithm.kinds);
   const embedded = kinds.flatMap(({ order, parts }) => order.slice(1).map((name) => parts[name]));
   const all = [...getOutermostLayers(algorithm), ...embedded];
@@ -56,7 +60,7 @@ export function getTimerNames(algorithm: Algorithm): readonly string[] {
 }
 
 /** Lists the actions that an `act` command can request from this algorithm's nodes. */
-export function getActionNames(algorithm: Algorithm): readonly string[] {
+export function getAlgorithmActionNames(algorithm: Algorithm): readonly string[] {
   const names = getOutermostLayers(algorithm).flatMap(({ actions }) => Object.keys(actions ?? {}));
   return [...new Set(names)];
 }
@@ -128,7 +132,7 @@ function readParam(spec: ParamSpec, value: Json, report: ProblemReporter): Json 
       return typeof value === 'boolean'
         ? value
         : report(
-            `Expected true or false, but found ${quoteValue(value)}.`,
+            `Expected true or false, but found ${formatValueForErrorMessage(value)}.`,
             'Use true or false, without quotes.',
           );
     case 'choice': {
@@ -136,7 +140,10 @@ function readParam(spec: ParamSpec, value: Json, report: ProblemReporter): Json 
       const choice = typeof value === 'string' ? matchIgnoringCase(value, choices) : null;
       return choice !== null
         ? choice
-        : report(`${quoteValue(value)} is not a valid value.`, `Use ${formatOrList(choices)}.`);
+        : report(
+            `${formatValueForErrorMessage(value)} is not a valid value.`,
+            `Use ${formatOrList(choices)}.`,
+          );
     }
     case 'range':
       return parseBoundedRange(value, getParamBounds(spec), report);
@@ -195,11 +202,11 @@ class ParamChecker {
         else
           this.found.add(
             path,
-            `Unknown variant ${quoteValue(value)}.`,
+            `Unknown variant ${formatValueForErrorMessage(value)}.`,
             formatDidYouMeanHint(value, variantNames, `Use ${formatOrList(variantNames)}.`),
           );
       } else {
-        const problem = `${id} has no parameter named ${quoteValue(name)}.`;
+        const problem = `${id} has no parameter named ${formatValueForErrorMessage(name)}.`;
         const names = [...this.specs.keys()];
         const hint = formatDidYouMeanHint(name, names, this.formatNamesHint(names));
         this.unknownKeys.push(createValidationProblem(path, problem, hint));
@@ -223,10 +230,10 @@ class ParamChecker {
       const here = [...path, name];
       const spec = this.specs.get(name);
       if (spec === undefined && name !== 'variant') {
-        const problem = `${id} has no parameter named ${quoteValue(name)}.`;
+        const problem = `${id} has no parameter named ${formatValueForErrorMessage(name)}.`;
         this.found.add(here, problem, formatDidYouMeanHint(name, names, hint));
       } else if (spec?.live !== true) {
-        const problem = `The ${id} parameter ${quoteValue(name)} cannot be changed during a run.`;
+        const problem = `The ${id} parameter ${formatValueForErrorMessage(name)} cannot be changed during a run.`;
         this.found.add(
           here,
           problem,
@@ -249,7 +256,11 @@ class ParamChecker {
     for (const [index, node] of (value as readonly string[]).entries()) {
       if (this.nodes.includes(node)) continue;
       const hint = formatDidYouMeanHint(node, this.nodes, `Use ${formatOrList(this.nodes)}.`);
-      this.found.add([...path, index], `There is no node ${quoteValue(node)}.`, hint);
+      this.found.add(
+        [...path, index],
+        `There is no node ${formatValueForErrorMessage(node)}.`,
+        hint,
+      );
     }
     return value;
   }
@@ -282,8 +293,8 @@ class CommandChecker {
     private readonly found: ValidationProblemCollector,
   ) {
     this.types = listMessageTypeNames(algorithm);
-    this.timers = getTimerNames(algorithm);
-    this.actions = getActionNames(algorithm);
+    this.timers = getAlgorithmTimerNames(algorithm);
+    this.actions = getAlgorithmActionNames(algorithm);
     this.serves = supportsClientRequests(algorithm);
   }
 
@@ -336,7 +347,7 @@ class CommandChecker {
     this.checkName('message', type, this.types, ['point', 'type']);
     if (rule === undefined || this.algorithm.rules.some(({ id }) => id === rule)) return;
     const hint = 'See the list of rules in the app for valid rule IDs.';
-    const problem = `${this.algorithm.id} has no rule named ${quoteValue(rule)}.`;
+    const problem = `${this.algorithm.id} has no rule named ${formatValueForErrorMessage(rule)}.`;
     this.found.add(['point', 'rule'], problem, hint);
   }
 
@@ -348,7 +359,7 @@ class CommandChecker {
   ): void {
     if (name === undefined || names.includes(name)) return;
     const hint = names.length === 0 ? 'Remove this command.' : `Use ${formatOrList(names)}.`;
-    const problem = `${this.algorithm.id} has no ${what} named ${quoteValue(name)}.`;
+    const problem = `${this.algorithm.id} has no ${what} named ${formatValueForErrorMessage(name)}.`;
     this.found.add(path, problem, formatDidYouMeanHint(name, names, hint));
   }
 }
@@ -364,7 +375,7 @@ export function checkAlgorithmCompatibility(
 ): AlgorithmCompatibilityResult {
   const algorithm = selectAlgorithmVariant(whole, scenario.params);
   if (scenario.algorithm !== algorithm.id) {
-    const problem = `This is a scenario for ${quoteValue(scenario.algorithm)}, not ${algorithm.id}.`;
+    const problem = `This is a scenario for ${formatValueForErrorMessage(scenario.algorithm)}, not ${algorithm.id}.`;
     found.add(['algorithm'], problem, 'Open the scenario with the algorithm it was written for.');
   }
   const { leader, logs } = scenario.initial ?? {};
@@ -381,7 +392,7 @@ export function checkAlgorithmCompatibility(
     const hint = 'Open the scenario with the workload it was written for.';
     found.add(
       ['workload', 'kind'],
-      `The workload ${quoteValue(requestedWorkload)} is not loaded.`,
+      `The workload ${formatValueForErrorMessage(requestedWorkload)} is not loaded.`,
       hint,
     );
   }

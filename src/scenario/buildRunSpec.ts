@@ -25,7 +25,7 @@ import {
 } from './defaultSettings';
 import { selectAlgorithmVariant } from '../engine/algorithmVariants';
 import { RandomStream } from '../lib/random';
-import { getNonCandidateIds, getNonCandidateSpecs } from '../engine/nonCandidateNodes';
+import { getNonCandidateIds, getNonCandidateNodeSpecs } from '../engine/nonCandidateNodes';
 import { getCandidateIds, getCandidatePriorities } from './expandNodeList';
 import { getCommandTimeShiftUs, getScenarioTimeShiftUs, getRunEndUs } from './commandTimeShift';
 import { rangeMsToUs, msToUs } from './timeUnits';
@@ -98,7 +98,7 @@ function buildActorSpecs(
     candidate: true,
     priority: priorities[index] ?? index + 1,
   }));
-  return [...candidates, ...getNonCandidateSpecs(algorithm, given)];
+  return [...candidates, ...getNonCandidateNodeSpecs(algorithm, given)];
 }
 
 /**

@@ -38,7 +38,7 @@ import {
   messageNameSchema,
 } from './sharedSchemas';
 import { formatDidYouMeanHint } from './fuzzyMatch';
-import { formatOrList, quoteValue } from './validationProblems';
+import { formatOrList, formatValueForErrorMessage } from './validationProblems';
 
 /** The kinds of event that a `hold` command can hold back, in documentation order. */
 export const HOLDABLE_EVENT_KINDS = ['messages', 'timers', 'writes'] as const;
@@ -281,13 +281,18 @@ export function createCommandListSchema(object: ObjectSchemaFactory): FieldSchem
   const command = selectSchemaByValue<Command>((value, report) => {
     if (typeof value !== 'object' || value === null || Array.isArray(value)) {
       const hint = 'Example: {"atMs": 1000, "do": "crash", "node": "leader"}.';
-      return report(`Expected a command object, but found ${quoteValue(value)}.`, hint);
+      return report(
+        `Expected a command object, but found ${formatValueForErrorMessage(value)}.`,
+        hint,
+      );
     }
     const word: unknown = Reflect.get(value, 'do');
     const schema = typeof word === 'string' ? schemasByName.get(word) : undefined;
     if (schema !== undefined) return schema;
     const problem =
-      word === undefined ? 'The command has no "do" key.' : `Unknown command ${quoteValue(word)}.`;
+      word === undefined
+        ? 'The command has no "do" key.'
+        : `Unknown command ${formatValueForErrorMessage(word)}.`;
     const others = `Use a command such as ${formatOrList(commandNames.slice(0, 5))}.`;
     const hint = formatDidYouMeanHint(word, commandNames, others);
     return report(problem, hint, ['do']);

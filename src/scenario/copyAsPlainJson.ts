@@ -13,7 +13,11 @@ import {
   MAX_OBJECT_KEYS,
   MAX_REPORTED_VALIDATION_PROBLEMS,
 } from './limits';
-import { createValidationProblem, quoteValue, failWithProblems } from './validationProblems';
+import {
+  createValidationProblem,
+  formatValueForErrorMessage,
+  failWithProblems,
+} from './validationProblems';
 
 const LONE_SURROGATE = /\p{Cs}/u;
 
@@ -43,7 +47,7 @@ class JsonCopier {
   private text(value: string): Json {
     if (!LONE_SURROGATE.test(value)) return value;
     return this.report(
-      `${quoteValue(value)} contains an incomplete Unicode character.`,
+      `${formatValueForErrorMessage(value)} contains an incomplete Unicode character.`,
       'The text may have been truncated. Type it again.',
     );
   }
@@ -51,7 +55,10 @@ class JsonCopier {
   private number(value: number): Json {
     // JSON serializes negative zero as 0, so normalize it to keep round trips lossless.
     if (Number.isFinite(value)) return value === 0 ? 0 : value;
-    return this.report(`${quoteValue(value)} is not a finite number.`, 'Use a finite number.');
+    return this.report(
+      `${formatValueForErrorMessage(value)} is not a finite number.`,
+      'Use a finite number.',
+    );
   }
 
   private list(value: readonly unknown[], depth: number): Json {
@@ -75,7 +82,10 @@ class JsonCopier {
       if (!this.isBelowProblemLimit()) break;
       this.within(key, () => {
         if (PROTOTYPE_POLLUTION_KEYS.includes(key)) {
-          return this.report(`The key ${quoteValue(key)} is not allowed.`, 'Remove this key.');
+          return this.report(
+            `The key ${formatValueForErrorMessage(key)} is not allowed.`,
+            'Remove this key.',
+          );
         }
         // Treat an undefined value as an absent key. Only objects built in memory can have one.
         if (item !== undefined) copy[key] = this.copy(item, depth);

@@ -4,7 +4,11 @@
  * link, never reach a server, and let the browser cache one `embed.html` for all frames.
  */
 import { parseTypedNumber } from './parseTypedNumber';
-import { createValidationProblem, quoteValue, failWithProblems } from './validationProblems';
+import {
+  createValidationProblem,
+  formatValueForErrorMessage,
+  failWithProblems,
+} from './validationProblems';
 import type { Problem, Result } from './types';
 
 export interface EmbedOptions {
@@ -90,7 +94,7 @@ export function parseEmbedLink(fragment: string): Result<ParsedEmbedLink> {
     problems.push(
       createValidationProblem(
         name,
-        `${quoteValue(text)} is not a valid value for "${name}".`,
+        `${formatValueForErrorMessage(text)} is not a valid value for "${name}".`,
         `Use ${allowedValues}.`,
       ),
     );

@@ -16,7 +16,7 @@ import {
 import { MAX_NODES, MAX_DOCUMENT_INTEGER, MAX_SENTENCE_CODE_POINTS } from './limits';
 import { listSchema } from './schemaCombinators';
 import { optionalKey } from './sharedSchemas';
-import { quoteValue } from './validationProblems';
+import { formatValueForErrorMessage } from './validationProblems';
 
 /**
  * The extra keys of each event condition: true means required, false optional, and absent not
@@ -42,7 +42,7 @@ const CONDITION_KEYS: Readonly<
 export const EVENT_CONDITION_NAMES = Object.keys(CONDITION_KEYS) as readonly EventConditionName[];
 
 /** Returns whether a condition accepts a message `type`, and whether it requires a `rule`. */
-export function getSupportedConditionKeys(when: EventConditionName): {
+export function getSupportedEventConditionKeys(when: EventConditionName): {
   readonly type: boolean;
   readonly rule: boolean;
 } {
@@ -78,17 +78,19 @@ export interface ConditionKeyProblem {
   readonly hint: string;
 }
 
-export function findConditionKeyProblem(condition: EventCondition): ConditionKeyProblem | null {
+export function findEventConditionKeyProblem(
+  condition: EventCondition,
+): ConditionKeyProblem | null {
   const supported = CONDITION_KEYS[condition.when];
   for (const key of ['type', 'rule'] as const) {
     const what = key === 'type' ? 'message type' : 'rule';
     const isGiven = condition[key] !== undefined;
     if (supported[key] === true && !isGiven) {
-      const problem = `The condition ${quoteValue(condition.when)} requires a ${what}.`;
+      const problem = `The condition ${formatValueForErrorMessage(condition.when)} requires a ${what}.`;
       return { key, problem, hint: `Add "${key}", or use a different condition.` };
     }
     if (supported[key] === undefined && isGiven) {
-      const problem = `The condition ${quoteValue(condition.when)} does not take a ${what}.`;
+      const problem = `The condition ${formatValueForErrorMessage(condition.when)} does not take a ${what}.`;
       return { key, problem, hint: 'Remove this key.' };
     }
   }

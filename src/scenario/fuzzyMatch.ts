@@ -1,5 +1,5 @@
 /** Matches a mistyped word to a list of valid words, for corrections and "Did you mean" hints. */
-import { quoteValue } from './validationProblems';
+import { formatValueForErrorMessage } from './validationProblems';
 
 const normalize = (word: string): string => word.trim().toLowerCase();
 
@@ -63,5 +63,7 @@ export function formatDidYouMeanHint(
   fallbackHint: string,
 ): string {
   const near = typeof word === 'string' ? findClosestWord(word, known) : null;
-  return near === null ? fallbackHint : `Did you mean ${quoteValue(near)}? ${fallbackHint}`.trim();
+  return near === null
+    ? fallbackHint
+    : `Did you mean ${formatValueForErrorMessage(near)}? ${fallbackHint}`.trim();
 }

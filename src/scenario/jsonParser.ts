@@ -15,7 +15,7 @@ import {
 import {
   formatJsonPath,
   createValidationProblem,
-  quoteValue,
+  formatValueForErrorMessage,
   failWithProblems,
 } from './validationProblems';
 import type { PathSegment } from './validationProblems';
@@ -122,7 +122,12 @@ function buildValue(text: string, isLenient: boolean): Json {
       reject(end, [...path, key], 'Duplicate key.', 'Remove one of the two occurrences.');
     }
     if (PROTOTYPE_POLLUTION_KEYS.includes(key)) {
-      reject(end, [...path, key], `The key ${quoteValue(key)} is not allowed.`, 'Remove this key.');
+      reject(
+        end,
+        [...path, key],
+        `The key ${formatValueForErrorMessage(key)} is not allowed.`,
+        'Remove this key.',
+      );
     }
     if (++current.keyCount > MAX_OBJECT_KEYS) {
       reject(end, path, `The object has more than ${MAX_OBJECT_KEYS} keys.`, 'Remove some keys.');

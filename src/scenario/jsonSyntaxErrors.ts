@@ -1,5 +1,5 @@
 /** Turns a token that the JSON parser rejected into a message that names the likely mistake. */
-import { quoteValue } from './validationProblems';
+import { formatValueForErrorMessage } from './validationProblems';
 
 export interface JsonSyntaxError {
   readonly offset: number;
@@ -91,11 +91,11 @@ function explainKey(rest: string): Explanation {
 function explainValue(rest: string): Explanation {
   if (rest === '') return ['Unexpected end of input.'];
   if (rest.startsWith('-')) return ['Expected a number.'];
-  const message = `Expected a value, but found ${quoteValue(rest.charAt(0))}.`;
+  const message = `Expected a value, but found ${formatValueForErrorMessage(rest.charAt(0))}.`;
   const word = readWord(rest);
   if (word === undefined) return [message];
   if (KEYWORDS.includes(word.toLowerCase())) {
-    return [`${quoteValue(word)} must be lowercase.`, `Use ${word.toLowerCase()}.`];
+    return [`${formatValueForErrorMessage(word)} must be lowercase.`, `Use ${word.toLowerCase()}.`];
   }
   if (UNSUPPORTED_VALUES.includes(word)) {
     return [`JSON does not support ${word}.`, 'Use a number, or omit this key.'];

@@ -6,7 +6,7 @@ import type { Algorithm } from '../engine/protocol';
 import type { Result } from './types';
 import { loadAlgorithm } from '../algorithms/registry';
 import { loadWorkload, workloadKinds } from '../workloads/registry';
-import { formatOrList, quoteValue, failWithProblem } from './validationProblems';
+import { formatOrList, formatValueForErrorMessage, failWithProblem } from './validationProblems';
 
 /**
  * Returns the document's workload kind, or undefined if it has no workload. Fails for an unknown
@@ -25,7 +25,11 @@ export function parseWorkloadKind(document: unknown): Result<string | undefined>
   const kind: unknown = Reflect.get(workload, 'kind');
   const found = workloadKinds.find((one) => one === kind);
   if (found !== undefined) return { ok: true, value: found };
-  return failWithProblem('workload.kind', `Unknown workload ${quoteValue(kind)}.`, hint);
+  return failWithProblem(
+    'workload.kind',
+    `Unknown workload ${formatValueForErrorMessage(kind)}.`,
+    hint,
+  );
 }
 
 /**

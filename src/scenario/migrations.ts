@@ -8,7 +8,7 @@ import type { Result } from './types';
 import { migrateFormatV1ToV2 } from './migrateFormatV1';
 import type { JsonObject } from './copyAsPlainJson';
 import { isJsonObject } from './copyAsPlainJson';
-import { quoteValue, failWithProblem } from './validationProblems';
+import { formatValueForErrorMessage, failWithProblem } from './validationProblems';
 
 /** The current scenario format version. */
 export const SCHEMA_VERSION = 2;
@@ -38,7 +38,7 @@ export function migrateSchemaVersion(
   if (typeof version !== 'number' || !Number.isInteger(version) || version < 1) {
     return failWithProblem(
       'v',
-      `${quoteValue(version)} is not a valid format version.`,
+      `${formatValueForErrorMessage(version)} is not a valid format version.`,
       `Use "v": ${current}.`,
     );
   }

@@ -7,7 +7,7 @@ import { algorithm as chubby } from '../algorithms/chubby/index';
 import { algorithm as raft } from '../algorithms/raft/index';
 import { Kernel } from '../engine/kernel';
 import { buildRunSpec } from './buildRunSpec';
-import { getActionNames, getTimerNames } from './algorithmCompatibility';
+import { getAlgorithmActionNames, getAlgorithmTimerNames } from './algorithmCompatibility';
 import { validateScenario } from './validateScenario';
 
 function createDocument(more: object): object {
@@ -50,8 +50,8 @@ describe('auxiliary nodes', () => {
     expect(getProblems(named)).toEqual([]);
     const checked = validateScenario(createDocument(named), chubby, 'link');
     expect(checked.ok && Object.keys(checked.value.clocks ?? {})).toEqual(['n1', 'c2']);
-    expect(getTimerNames(chubby)).toContain('grace');
-    expect(getActionNames(chubby)).toEqual(['release']);
+    expect(getAlgorithmTimerNames(chubby)).toContain('grace');
+    expect(getAlgorithmActionNames(chubby)).toEqual(['release']);
   });
 
   it('are rejected if unknown, used as the leader, duplicated or too many', () => {

@@ -14,7 +14,7 @@ import { matchIgnoringCase } from './fuzzyMatch';
 import type { JsonObject } from './copyAsPlainJson';
 import { isJsonObject } from './copyAsPlainJson';
 import type { PathSegment } from './validationProblems';
-import { createValidationProblem, quoteValue } from './validationProblems';
+import { createValidationProblem, formatValueForErrorMessage } from './validationProblems';
 import { SCENARIO_KEYS } from './scenarioSchema';
 import type { Problem } from './types';
 
@@ -55,7 +55,7 @@ function normalizeKeys(
 const createCorrectionNote = (path: readonly PathSegment[], typed: string, key: string): Problem =>
   createValidationProblem(
     [...path, typed],
-    `The key ${quoteValue(typed)} was interpreted as ${quoteValue(key)}.`,
+    `The key ${formatValueForErrorMessage(typed)} was interpreted as ${formatValueForErrorMessage(key)}.`,
     'Correct the spelling.',
   );
 

@@ -139,7 +139,7 @@ async function loadOwnerEntries(owner: string): Promise<readonly ScenarioLibrary
  * Finds a built-in scenario by ID without loading the entire library. Returns null if there is
  * none.
  */
-export async function findLibraryEntry(id: string): Promise<ScenarioLibraryEntry | null> {
+export async function findScenarioLibraryEntry(id: string): Promise<ScenarioLibraryEntry | null> {
   const entries = await loadOwnerEntries(id.slice(0, Math.max(0, id.indexOf('/'))));
   return entries.find((entry) => entry.id === id) ?? null;
 }

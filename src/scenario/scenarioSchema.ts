@@ -58,7 +58,7 @@ import {
   ratioSchema,
   strictObjectSchema,
 } from './sharedSchemas';
-import { quoteValue } from './validationProblems';
+import { formatValueForErrorMessage } from './validationProblems';
 
 function createNodesSchema(object: ObjectSchemaFactory): FieldSchema<Scenario['nodes']> {
   const priority = optionalKey(integerSchema(0, MAX_DOCUMENT_INTEGER));
@@ -173,7 +173,10 @@ const linkRunFields = {
       hash: customSchema((value, report) =>
         typeof value === 'string' && /^[0-9a-f]{32}$/.test(value)
           ? value
-          : report(`${quoteValue(value)} is not a valid trace hash.`, 'Copy the link again.'),
+          : report(
+              `${formatValueForErrorMessage(value)} is not a valid trace hash.`,
+              'Copy the link again.',
+            ),
       ),
     }),
   ),

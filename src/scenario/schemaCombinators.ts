@@ -5,7 +5,7 @@
 import * as z from 'zod/mini';
 import type { PathSegment } from './validationProblems';
 import { MAX_REPORTED_VALIDATION_PROBLEMS } from './limits';
-import { quoteValue } from './validationProblems';
+import { formatValueForErrorMessage } from './validationProblems';
 
 /**
  * Reports a problem with the current value, or with the part of it at `path`. Returns undefined so
@@ -102,7 +102,7 @@ export function listSchema<T>(
   return createSchema<T[]>((value, report, issues) => {
     if (!Array.isArray(value)) {
       return report(
-        `Expected a list of ${what}, but found ${quoteValue(value)}.`,
+        `Expected a list of ${what}, but found ${formatValueForErrorMessage(value)}.`,
         'Put the items in square brackets.',
       );
     }
@@ -138,7 +138,7 @@ export function recordSchema<T>(
   return createSchema<{ [key: string]: T }>((given, report, issues) => {
     if (typeof given !== 'object' || given === null || Array.isArray(given)) {
       return report(
-        `Expected an object, but found ${quoteValue(given)}.`,
+        `Expected an object, but found ${formatValueForErrorMessage(given)}.`,
         'Use the form {"key": value}.',
       );
     }

@@ -8,7 +8,11 @@ import type { Problem, Result } from './types';
 import type { PathSegment } from './validationProblems';
 import { MAX_REPORTED_VALIDATION_PROBLEMS } from './limits';
 import { formatDidYouMeanHint } from './fuzzyMatch';
-import { createValidationProblem, quoteValue, failWithProblems } from './validationProblems';
+import {
+  createValidationProblem,
+  formatValueForErrorMessage,
+  failWithProblems,
+} from './validationProblems';
 
 /** Schema violations, with unknown keys listed separately. */
 export interface SchemaProblems {
@@ -44,14 +48,14 @@ function describeIssue(issue: z.core.$ZodIssue): {
   if (issue.code === 'invalid_type') {
     const wanted = TYPE_LABELS[issue.expected] ?? 'a different type of value';
     return {
-      problem: `Expected ${wanted}, but found ${quoteValue(issue.input)}.`,
+      problem: `Expected ${wanted}, but found ${formatValueForErrorMessage(issue.input)}.`,
       hint: `Replace the value with ${wanted}.`,
     };
   }
   if (issue.code === 'invalid_value') {
-    const wanted = issue.values.map((value) => quoteValue(value)).join(' or ');
+    const wanted = issue.values.map((value) => formatValueForErrorMessage(value)).join(' or ');
     return {
-      problem: `Expected ${wanted}, but found ${quoteValue(issue.input)}.`,
+      problem: `Expected ${wanted}, but found ${formatValueForErrorMessage(issue.input)}.`,
       hint: 'Correct the value.',
     };
   }
@@ -78,7 +82,11 @@ export function convertZodIssues(issues: readonly z.core.$ZodIssue[]): SchemaPro
       for (const key of issue.keys.slice(0, MAX_REPORTED_VALIDATION_PROBLEMS)) {
         const hint = formatDidYouMeanHint(key, issue.message.split(' '), '') || UNKNOWN_KEY_HINT;
         unknownKeys.push(
-          createValidationProblem([...path, key], `Unknown key ${quoteValue(key)}.`, hint),
+          createValidationProblem(
+            [...path, key],
+            `Unknown key ${formatValueForErrorMessage(key)}.`,
+            hint,
+          ),
         );
       }
     } else if (issue.code === 'invalid_key') {

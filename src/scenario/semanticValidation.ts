@@ -14,9 +14,13 @@ import type {
 } from './types';
 import type { PathSegment } from './validationProblems';
 import { MAX_NODES, MAX_REPORTED_VALIDATION_PROBLEMS } from './limits';
-import { formatOrList, createValidationProblem, quoteValue } from './validationProblems';
+import {
+  formatOrList,
+  createValidationProblem,
+  formatValueForErrorMessage,
+} from './validationProblems';
 import { COMMAND_TARGET_ROLES, STORE_LEADER_ROLE } from './valueSchemas';
-import { findConditionKeyProblem } from './eventConditionSchema';
+import { findEventConditionKeyProblem } from './eventConditionSchema';
 import { formatDidYouMeanHint } from './fuzzyMatch';
 import { parseMessageEndpoints } from './sharedSchemas';
 import { getCandidateIds, getCandidatePriorities } from './expandNodeList';
@@ -130,7 +134,7 @@ class ScenarioChecker {
     const { node = [] } = point;
     if (typeof node === 'string') this.node(node, ['point', 'node']);
     else for (const [index, id] of node.entries()) this.node(id, ['point', 'node', index]);
-    const mismatch = findConditionKeyProblem(point);
+    const mismatch = findEventConditionKeyProblem(point);
     if (mismatch !== null) this.found.add(['point', mismatch.key], mismatch.problem, mismatch.hint);
   }
 
@@ -202,7 +206,7 @@ class ScenarioChecker {
       if (first === undefined) {
         seen.set(id, index);
       } else {
-        const problem = `The ID ${quoteValue(id)} is already used by commands[${first}].`;
+        const problem = `The ID ${formatValueForErrorMessage(id)} is already used by commands[${first}].`;
         this.found.add(['commands', index, 'id'], problem, 'Rename one of the two commands.');
       }
     }
@@ -285,7 +289,7 @@ class ScenarioChecker {
         if (once.has(target)) {
           this.found.add(
             here,
-            `${quoteValue(target)} is listed twice in the groups.`,
+            `${formatValueForErrorMessage(target)} is listed twice in the groups.`,
             'List it only once.',
           );
         }
@@ -320,7 +324,7 @@ class ScenarioChecker {
     if (id === undefined || this.known.has(id)) return;
     if (this.otherNodes === null && AUXILIARY_NODE_ID.test(id)) return;
     const hint = formatDidYouMeanHint(id, [...this.known, ...COMMAND_TARGET_ROLES], this.hint);
-    this.found.add(path, `There is no node ${quoteValue(id)}.`, hint);
+    this.found.add(path, `There is no node ${formatValueForErrorMessage(id)}.`, hint);
   }
 }
 

@@ -16,7 +16,7 @@ import {
   parseNodeId,
   enumSchema,
 } from './valueSchemas';
-import { quoteValue } from './validationProblems';
+import { formatValueForErrorMessage } from './validationProblems';
 
 /** Creates an object schema that either rejects or drops unknown keys. */
 export type ObjectSchemaFactory = <S extends z.core.$ZodLooseShape>(
@@ -67,7 +67,7 @@ export const networkLinkNameSchema: FieldSchema<string> = customSchema((value, r
   typeof value === 'string' && parseLinkEndpoints(value) !== null
     ? value
     : report(
-        `${quoteValue(value)} is not a valid network link name.`,
+        `${formatValueForErrorMessage(value)} is not a valid network link name.`,
         'Use the form sender>receiver, as in "n1>n2".',
       ),
 );
@@ -97,7 +97,7 @@ export const messageNameSchema: FieldSchema<string> = customSchema((value, repor
   typeof value === 'string' && parseMessageEndpoints(value) !== null
     ? value
     : report(
-        `${quoteValue(value)} is not a valid message name.`,
+        `${formatValueForErrorMessage(value)} is not a valid message name.`,
         'Use the link and the message number, as in "n1>n2#14" (or "n1>n2#14b" for a duplicate).',
       ),
 );

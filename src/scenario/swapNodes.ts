@@ -47,7 +47,7 @@ export function swapNodesInCommands(
 }
 
 /** Swaps the nodes in the initial state, clocks, disks and network links. */
-export function swapNodesInSetup(scenario: Scenario, swap: NodeSwap): Scenario {
+export function swapNodesInScenarioSetup(scenario: Scenario, swap: NodeSwap): Scenario {
   const { initial, clocks, disk, network } = scenario;
   return {
     ...scenario,

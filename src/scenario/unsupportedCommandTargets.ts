@@ -8,7 +8,7 @@ import { COMMAND_TARGET_ROLES, STORE_LEADER_ROLE } from './valueSchemas';
 import { MAX_REPORTED_VALIDATION_PROBLEMS } from './limits';
 import { isJsonObject } from './copyAsPlainJson';
 import type { JsonObject } from './copyAsPlainJson';
-import { createValidationProblem, quoteValue } from './validationProblems';
+import { createValidationProblem, formatValueForErrorMessage } from './validationProblems';
 import type { PathSegment } from './validationProblems';
 import type { Command, Problem, Scenario } from './types';
 
@@ -83,7 +83,7 @@ export function markCommandsWithUnsupportedTargets(
   for (const [setting, fix] of SETTING_FIXES) {
     const [key] = findDroppedTarget(document[setting], parsed[setting] ?? {}, names) ?? [];
     if (key === undefined) continue;
-    const problem = `The key ${quoteValue(key)} is ignored, so ${quoteValue(setting)} applies to all nodes.`;
+    const problem = `The key ${formatValueForErrorMessage(key)} is ignored, so ${formatValueForErrorMessage(setting)} applies to all nodes.`;
     notes.push(createValidationProblem([setting, key], problem, fix));
   }
   const commands = parsed.commands?.map((command, index) => {
@@ -91,7 +91,7 @@ export function markCommandsWithUnsupportedTargets(
     const keys = fix === null ? null : findDroppedTarget(written[index], command, names);
     if (fix === null || keys === null) return command;
     const path: readonly PathSegment[] = ['commands', index, ...keys];
-    const problem = `A ${quoteValue(command.do)} command cannot be restricted with ${quoteValue(keys.at(-1))}, so it is skipped.`;
+    const problem = `A ${formatValueForErrorMessage(command.do)} command cannot be restricted with ${formatValueForErrorMessage(keys.at(-1))}, so it is skipped.`;
     notes.push(createValidationProblem(path, problem, fix));
     return { ...command, unsupportedTarget: true as const };
   });

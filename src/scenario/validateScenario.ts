@@ -20,7 +20,7 @@ import { getCandidateIds } from './expandNodeList';
 import {
   formatOrList,
   createValidationProblem,
-  quoteValue,
+  formatValueForErrorMessage,
   failWithProblems,
   failWithProblem,
 } from './validationProblems';
@@ -42,7 +42,7 @@ export function parseAlgorithmId(
     const hint = 'Open a file saved by Conclave, or use one as a template.';
     return failWithProblem(
       '',
-      `A scenario must be a JSON object, not ${quoteValue(document)}.`,
+      `A scenario must be a JSON object, not ${formatValueForErrorMessage(document)}.`,
       hint,
     );
   }
@@ -60,7 +60,7 @@ export function parseAlgorithmId(
   if (found !== undefined) return { ok: true, value: found };
   return failWithProblem(
     'algorithm',
-    `Unknown algorithm ${quoteValue(id)}.`,
+    `Unknown algorithm ${formatValueForErrorMessage(id)}.`,
     formatDidYouMeanHint(id, known, hint),
   );
 }
@@ -80,7 +80,7 @@ export function validateScenario(
     const hint = 'Open a file saved by Conclave, or use one as a template.';
     return failWithProblem(
       '',
-      `A scenario must be a JSON object, not ${quoteValue(plain.value)}.`,
+      `A scenario must be a JSON object, not ${formatValueForErrorMessage(plain.value)}.`,
       hint,
     );
   }

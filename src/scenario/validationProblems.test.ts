@@ -5,7 +5,7 @@ import {
   formatOrList,
   formatJsonPath,
   createValidationProblem,
-  quoteValue,
+  formatValueForErrorMessage,
   failWithProblems,
   sanitizeForErrorMessage,
 } from './validationProblems';
@@ -38,13 +38,13 @@ describe('quoting', () => {
   });
 
   it('truncates long text without splitting a surrogate pair', () => {
-    expect(quoteValue('x'.repeat(100)).length).toBeLessThanOrEqual(50);
+    expect(formatValueForErrorMessage('x'.repeat(100)).length).toBeLessThanOrEqual(50);
     expect(truncateWithEllipsis('🗳🗳🗳', 4)).toBe('🗳…');
     expect(truncateWithEllipsis('abc', 3)).toBe('abc');
   });
 
   it('formats non-string values as a literal or by type', () => {
-    expect([1, true, null, undefined, [], {}, -0].map(quoteValue)).toEqual([
+    expect([1, true, null, undefined, [], {}, -0].map(formatValueForErrorMessage)).toEqual([
       '1',
       'true',
       'null',

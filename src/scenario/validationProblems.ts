@@ -40,7 +40,7 @@ export function sanitizeForErrorMessage(text: string): string {
  * Formats a document value for an error message. Strings are truncated and quoted, and lists and
  * objects are named by type.
  */
-export function quoteValue(value: unknown): string {
+export function formatValueForErrorMessage(value: unknown): string {
   if (typeof value === 'string') return `"${sanitizeForErrorMessage(value)}"`;
   if (typeof value === 'number' || typeof value === 'boolean') return String(value);
   if (value === null) return 'null';

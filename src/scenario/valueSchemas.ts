@@ -15,7 +15,7 @@ import {
 } from './limits';
 import { customSchema } from './schemaCombinators';
 import { matchIgnoringCase } from './fuzzyMatch';
-import { formatOrList, quoteValue } from './validationProblems';
+import { formatOrList, formatValueForErrorMessage } from './validationProblems';
 
 /** Takes and returns milliseconds, rounded to three decimals. */
 export function roundToMicrosecond(ms: number): number {
@@ -41,7 +41,7 @@ export function parseBoundedNumber(
   const kind = whole ? 'a whole number' : ms ? 'a number of milliseconds' : 'a number';
   const hint = `Use ${kind} from ${min} to ${max}.`;
   if (typeof value !== 'number')
-    return report(`Expected ${kind}, but found ${quoteValue(value)}.`, hint, path);
+    return report(`Expected ${kind}, but found ${formatValueForErrorMessage(value)}.`, hint, path);
   if (whole && !Number.isInteger(value))
     return report(`${value} is not a whole number.`, hint, path);
   const exact = ms ? roundToMicrosecond(value) : value;
@@ -60,7 +60,7 @@ export function parseBoundedRange(
 ): NumberOrRange | undefined {
   if (!Array.isArray(value)) {
     if (typeof value === 'number') return parseBoundedNumber(value, bounds, report);
-    const what = `Expected a number or a range [low, high], but found ${quoteValue(value)}.`;
+    const what = `Expected a number or a range [low, high], but found ${formatValueForErrorMessage(value)}.`;
     return report(what, 'Use a value such as 10 or [5, 15].');
   }
   if (value.length !== 2) {
@@ -99,7 +99,7 @@ export const booleanSchema: FieldSchema<boolean> = customSchema((value, report) 
   typeof value === 'boolean'
     ? value
     : report(
-        `Expected true or false, but found ${quoteValue(value)}.`,
+        `Expected true or false, but found ${formatValueForErrorMessage(value)}.`,
         'Use true or false, without quotes.',
       ),
 );
@@ -109,7 +109,7 @@ export function enumSchema<const W extends string>(words: readonly W[]): FieldSc
   return customSchema((value, report) => {
     const word = typeof value === 'string' ? matchIgnoringCase(value, words) : null;
     const hint = `Use ${formatOrList(words)}.`;
-    return word ?? report(`${quoteValue(value)} is not a valid value.`, hint);
+    return word ?? report(`${formatValueForErrorMessage(value)} is not a valid value.`, hint);
   });
 }
 
@@ -128,7 +128,7 @@ export function parseBoundedText(
 ): string | undefined {
   if (typeof value !== 'string') {
     return report(
-      `Expected a string, but found ${quoteValue(value)}.`,
+      `Expected a string, but found ${formatValueForErrorMessage(value)}.`,
       'Put the value in double quotes.',
     );
   }
@@ -139,7 +139,7 @@ export function parseBoundedText(
   }
   if ((isMultiline ? NON_WHITESPACE_CONTROL_CHARACTER : CONTROL_CHARACTER).test(value)) {
     return report(
-      `${quoteValue(value)} contains a control character.`,
+      `${formatValueForErrorMessage(value)} contains a control character.`,
       'Remove the invisible character.',
     );
   }
@@ -182,16 +182,19 @@ export function parseNodeId(value: unknown, report: ProblemReporter): string | u
   const hint =
     'Start with a letter and use only letters, digits, hyphens and underscores, as in n1.';
   if (typeof value !== 'string' || !NAME.test(value)) {
-    return report(`${quoteValue(value)} is not a valid node ID.`, hint);
+    return report(`${formatValueForErrorMessage(value)} is not a valid node ID.`, hint);
   }
   if (value.length > MAX_NODE_ID_LENGTH) {
     return report(
-      `The ID ${quoteValue(value)} is too long.`,
+      `The ID ${formatValueForErrorMessage(value)} is too long.`,
       `Use at most ${MAX_NODE_ID_LENGTH} characters.`,
     );
   }
   if (RESERVED_NODE_IDS.includes(value)) {
-    return report(`${quoteValue(value)} is a reserved word and cannot be used as a node ID.`, hint);
+    return report(
+      `${formatValueForErrorMessage(value)} is a reserved word and cannot be used as a node ID.`,
+      hint,
+    );
   }
   return value;
 }
@@ -205,7 +208,7 @@ export const commandIdSchema: FieldSchema<string> = customSchema((value, report)
   const text = parseBoundedText(value, MAX_LABEL_CODE_POINTS, false, report);
   if (text === undefined || NAME.test(text)) return text;
   return report(
-    `${quoteValue(text)} is not a valid command ID.`,
+    `${formatValueForErrorMessage(text)} is not a valid command ID.`,
     'Start with a letter and use only letters, digits, hyphens and underscores, as in first-crash.',
   );
 });
@@ -220,7 +223,7 @@ function parseTarget(
     return value;
   }
   return report(
-    `${quoteValue(value)} is not a valid node ID or role.`,
+    `${formatValueForErrorMessage(value)} is not a valid node ID or role.`,
     `Use a node ID such as n1, or a role: ${formatOrList(COMMAND_TARGET_ROLES)}.`,
     path,
   );
@@ -253,7 +256,7 @@ export const partitionGroupSchema: FieldSchema<string[]> = customSchema((value, 
   Array.isArray(value)
     ? parseTargetList(value, report)
     : report(
-        `Each group must be a list, not ${quoteValue(value)}.`,
+        `Each group must be a list, not ${formatValueForErrorMessage(value)}.`,
         'Use a list such as ["n1", "n2"].',
       ),
 );

@@ -3,15 +3,15 @@
  * boxes to detect overlaps, clipping, and text or click targets that are too small.
  */
 import type { NodeId } from '../engine/protocol';
-import { SMALL_NAME_FONT_PX, estimateTextWidth } from './fontMetrics';
+import { SMALL_NODE_NAME_FONT_PX, estimateTextWidth } from './fontMetrics';
 import { getExclusiveHitRadius } from './hitTest';
-import { formatBelief, formatTally } from './labelTexts';
+import { formatBelievedLeader, formatVoteTally } from './labelTexts';
 import { MESSAGE_PILL_FONT_PX } from './messagePillSizes';
 import type { Box, NodeLabelMark, NodeDrawingData, StageScene } from './types';
 
 export const NODE_NAME_FONT_PX = 18;
-export const BADGE_FONT_PX = 14;
-export const STATUS_FONT_PX = 13;
+export const NODE_BADGE_FONT_PX = 14;
+export const NODE_STATUS_FONT_PX = 13;
 export const LOG_CELL_FONT_PX = 13;
 export const LOG_CELL_SIZE = 17;
 /** Height of the first line of a node's label, which holds the node's name. */
@@ -71,13 +71,13 @@ function createStatusItem(
   { tally, belief }: NodeLabelMark,
   isShort: boolean,
 ): readonly LabelItem[] {
-  const fontPx = STATUS_FONT_PX;
+  const fontPx = NODE_STATUS_FONT_PX;
   if (tally !== null) {
-    const w = estimateTextWidth(formatTally(tally, isShort), fontPx) + 2 * TALLY_PADDING;
+    const w = estimateTextWidth(formatVoteTally(tally, isShort), fontPx) + 2 * TALLY_PADDING;
     return [{ what: 'tally', w, fontPx, isShort }];
   }
   if (belief === null) return [];
-  const textPx = estimateTextWidth(formatBelief(belief, isShort), fontPx, belief.differs);
+  const textPx = estimateTextWidth(formatBelievedLeader(belief, isShort), fontPx, belief.differs);
   return [{ what: 'belief', w: textPx + (isShort ? BELIEF_ARROW_WIDTH : 0), fontPx, isShort }];
 }
 
@@ -86,10 +86,10 @@ function createStatusItem(
  * believed leader is abbreviated only if space is short.
  */
 function buildLabelLines(id: string, label: NodeLabelMark): readonly (readonly LabelItem[])[] {
-  if (label.form === 'small') return [createTextItem('name', id, SMALL_NAME_FONT_PX)];
+  if (label.form === 'small') return [createTextItem('name', id, SMALL_NODE_NAME_FONT_PX)];
   const name = createTextItem('name', id, NODE_NAME_FONT_PX, 0, true);
   if (label.form === 'name') return [name];
-  const badge = createTextItem('badge', label.badge, BADGE_FONT_PX);
+  const badge = createTextItem('badge', label.badge, NODE_BADGE_FONT_PX);
   const short = createStatusItem(label, true);
   if (label.form === 'line') return [[...name, ...badge, ...short]];
   const cells: readonly LabelItem[] =
@@ -97,7 +97,7 @@ function buildLabelLines(id: string, label: NodeLabelMark): readonly (readonly L
       ? []
       : [{ what: 'cells', w: label.cells.terms.length * LOG_CELL_SIZE, fontPx: LOG_CELL_FONT_PX }];
   const chips = label.chips.flatMap(({ text }) =>
-    createTextItem('chip', text, BADGE_FONT_PX, CHIP_PADDING),
+    createTextItem('chip', text, NODE_BADGE_FONT_PX, CHIP_PADDING),
   );
   const long = createStatusItem(label, false);
   const arrangements = [

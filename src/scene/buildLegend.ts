@@ -8,7 +8,7 @@ import type { LegendKey } from './legendKey';
 import type { MessageDrawingData, NodeDrawingData, NodeRingMark, StageScene } from './types';
 
 /** The symbols that the legend explains for one frame of the cluster view. */
-export interface LegendContent {
+export interface StageLegendContent {
   readonly legend: readonly LegendKey[];
   /** Algorithm-specific text keys that replace the generic legend text. */
   readonly legendWords: { readonly [K in LegendKey]?: string };
@@ -29,10 +29,10 @@ export interface LegendEntry {
    * The legend content from the last frame that showed this symbol. It keeps the entry's text
    * available after the symbol disappears.
    */
-  readonly of: LegendContent;
+  readonly of: StageLegendContent;
 }
 
-export const getLegendEntries = (of: LegendContent): readonly LegendEntry[] =>
+export const getLegendEntries = (of: StageLegendContent): readonly LegendEntry[] =>
   of.legend.map((key) => ({ key, of }));
 
 type TextByLegendKey = { [K in LegendKey]?: string };
@@ -142,7 +142,7 @@ function collectLabel(collector: LegendCollector, node: NodeDrawingData): void {
 }
 
 /** Lists the symbols drawn in one frame of the cluster view, in legend order. */
-export function buildLegend(scene: StageScene): LegendContent {
+export function buildStageLegend(scene: StageScene): StageLegendContent {
   const collector = new LegendCollector();
   if (scene.tear !== null) collector.add('tear');
   for (const { apart } of scene.grounds) collector.add(apart ? 'apart' : 'ground');
@@ -161,7 +161,7 @@ export function buildLegend(scene: StageScene): LegendContent {
     (node) => node.glyph === 'crown' && getCrownLegendKey(node) === 'claims',
   );
   return {
-    legend: LEGEND_ORDER.filter((key) => collector.keys.has(key)),
+    legend: LEGEND_ENTRY_ORDER.filter((key) => collector.keys.has(key)),
     legendWords: collector.words,
     legendInitials: collector.initials,
     legendLetters: Object.fromEntries(mixed),
@@ -176,14 +176,14 @@ export function buildLegend(scene: StageScene): LegendContent {
 export const MAX_LEGEND_ENTRIES = 5;
 
 /** Returns the highest-priority legend entries, for the short legend beside a still image. */
-export const getMainLegendEntries = (of: LegendContent): readonly LegendEntry[] =>
+export const getMainLegendEntries = (of: StageLegendContent): readonly LegendEntry[] =>
   getLegendEntries(of).slice(0, MAX_LEGEND_ENTRIES);
 
 /**
  * Legend entries in order of priority. Leadership symbols come first, and self-explanatory symbols
  * come last.
  */
-export const LEGEND_ORDER: readonly LegendKey[] = [
+export const LEGEND_ENTRY_ORDER: readonly LegendKey[] = [
   'leader',
   'split',
   'claims',

@@ -17,29 +17,29 @@ import { getRunHistory } from '../narration/runHistory';
 import { findBlockingLease } from '../narration/leadershipObstacleCaptions';
 import { getTermLabelKey } from '../narration/termLabels';
 import { isSplitBrain } from '../narration/leaderConflictCaptions';
-import { hasBeenLeader } from '../narration/clusterStateCaptions';
+import { hasBeenLeaderInTerm } from '../narration/clusterStateCaptions';
 import type { RunView } from '../session/types';
 import type { NodeLabelFormat } from './labelSizes';
-import type { LabelPlacement } from './labelPlacement';
+import type { NodeLabelPlacement } from './labelPlacement';
 import { buildNodeLabelChips, buildNodeNumberMark } from './nodeDecorations';
 import { findNodeDecoration, buildNodeTimerOrVoteRing } from './nodeRingMarks';
 import type { NodeLayout } from './nodeLayout';
 import type {
-  LogCellsMark,
-  BeliefMark,
+  NodeLogEntriesMark,
+  BelievedLeaderMark,
   NodeLabelMark,
   NodeRoleIcon,
   NodeDrawingData,
   Point,
-  SceneViewOptions,
-  TallyMark,
+  StageViewOptions,
+  VoteTallyMark,
 } from './types';
 
 /** Number of most recent log entries shown beside a node. */
 const MAX_LOG_CELLS = 4;
 
 /** Values that are computed once per frame and used to draw every node. */
-export interface NodeMarkContext {
+export interface NodeDrawingContext {
   readonly run: RunView;
   readonly world: WorldView;
   readonly us: Micros;
@@ -92,7 +92,7 @@ function findCountdownTimer(node: NodeView, face: Presentation): TimerView | nul
  * For each side of a network partition, finds the leader that more than half of its live candidates
  * follow.
  */
-function getMajorityBeliefs({ groups, node }: WorldView): NodeMarkContext['common'] {
+function getMajorityBeliefs({ groups, node }: WorldView): NodeDrawingContext['common'] {
   const common = new Map<NodeId, NodeId | null>();
   for (const group of groups) {
     const live = group.map(node).filter(({ up, candidate }) => up && candidate);
@@ -105,7 +105,10 @@ function getMajorityBeliefs({ groups, node }: WorldView): NodeMarkContext['commo
   return common;
 }
 
-export function createNodeMarkContext(run: RunView, nodes: readonly NodeView[]): NodeMarkContext {
+export function createNodeDrawingContext(
+  run: RunView,
+  nodes: readonly NodeView[],
+): NodeDrawingContext {
   const { presentation } = run.algorithm;
   const world = run.world;
   const periods = presentation.periods(run.params);
@@ -139,7 +142,7 @@ export function isDiskWiped(run: RunView, { id, up }: NodeView): boolean {
   return !up && getRunHistory(run).node(id).wiped.after(run.playhead.event);
 }
 
-export function getNodeGlyph(context: NodeMarkContext, node: NodeView): NodeRoleIcon {
+export function getNodeRoleIcon(context: NodeDrawingContext, node: NodeView): NodeRoleIcon {
   return node.up ? (context.face.roles[node.role]?.glyph ?? 'plain') : 'crashed';
 }
 
@@ -147,7 +150,10 @@ export function getNodeGlyph(context: NodeMarkContext, node: NodeView): NodeRole
  * Returns the data for showing which leader a node follows. Returns null if the node considers
  * itself the leader, because a crown shows that.
  */
-export function buildBeliefMark(context: NodeMarkContext, node: NodeView): BeliefMark | null {
+export function buildBelievedLeaderMark(
+  context: NodeDrawingContext,
+  node: NodeView,
+): BelievedLeaderMark | null {
   if (!node.up || !node.candidate || node.belief.leader === node.id) return null;
   const leader = node.belief.leader;
   const common = context.common.get(node.id);
@@ -157,7 +163,7 @@ export function buildBeliefMark(context: NodeMarkContext, node: NodeView): Belie
 export function buildLogCells(
   node: NodeView,
   decorations: readonly NodeDecoration[],
-): LogCellsMark | null {
+): NodeLogEntriesMark | null {
   const log = findNodeDecoration(decorations, 'log');
   if (log === undefined || log.cells.length === 0 || !node.up) return null;
   const skipped = Math.max(0, log.cells.length - MAX_LOG_CELLS);
@@ -178,7 +184,7 @@ export function getClockDriftDirection({ up, clock }: NodeView): NodeDrawingData
  * True if one of the node's timers is due but has not fired, because the user is holding back
  * timers.
  */
-export function hasHeldTimer({ world, us }: NodeMarkContext, node: NodeView): boolean {
+export function hasHeldTimer({ world, us }: NodeDrawingContext, node: NodeView): boolean {
   if (!node.up || node.paused || !world.holding.includes('timers')) return false;
   return node.timers.some((timer) => timer.dueUs < us);
 }
@@ -193,7 +199,7 @@ const NO_DECORATIONS: readonly NodeDecoration[] = [];
  * node has none.
  */
 export function getNodeDecorations(
-  context: NodeMarkContext,
+  context: NodeDrawingContext,
   node: NodeView,
 ): readonly NodeDecoration[] {
   return node.up ? context.face.decorations(node.state, context.world, node.id) : NO_DECORATIONS;
@@ -219,9 +225,9 @@ function getQuorumProgress(supporters: readonly NodeId[], groups: VoterGroups) {
  * be too low when the others replace a paused leader.
  */
 function countSupport(
-  { run, world, seated }: NodeMarkContext,
+  { run, world, seated }: NodeDrawingContext,
   { id, belief }: NodeView,
-): TallyMark | null {
+): VoteTallyMark | null {
   const { leadershipRule } = run.algorithm;
   if (belief.leader !== id || leadershipRule === 'granted') return null;
   const up = world.candidates.map((one) => world.node(one)).filter((one) => one.up);
@@ -242,12 +248,13 @@ function countSupport(
  * stale leader, it can reach enough nodes, and none of them knows a newer term or ballot.
  */
 function isNewlyElected(
-  { run, world, us, seated }: NodeMarkContext,
+  { run, world, us, seated }: NodeDrawingContext,
   { id, belief }: NodeView,
 ): boolean {
   const { leadershipRule } = run.algorithm;
   if (belief.leader !== id || seated.has(id) || leadershipRule === 'granted') return false;
-  if (leadershipRule === 'majority' && hasBeenLeader(run, id, belief.attempt, us)) return false;
+  if (leadershipRule === 'majority' && hasBeenLeaderInTerm(run, id, belief.attempt, us))
+    return false;
   const reachable = world.candidates
     .filter((one) => one !== id && world.linked(id, one) && world.linked(one, id))
     .map((one) => world.node(one))
@@ -261,23 +268,26 @@ function isNewlyElected(
 }
 
 /** True if the node is one of several simultaneous leaders that can each make decisions. */
-function isInSplitBrain({ run, world, seated }: NodeMarkContext, { id, up }: NodeView): boolean {
+function isInSplitBrain({ run, world, seated }: NodeDrawingContext, { id, up }: NodeView): boolean {
   return up && seated.has(id) && isSplitBrain(run, world.leaderships);
 }
 
-function isSuperseded({ run, world, seated }: NodeMarkContext, { id, belief }: NodeView): boolean {
+function isSuperseded(
+  { run, world, seated }: NodeDrawingContext,
+  { id, belief }: NodeView,
+): boolean {
   if (run.algorithm.leadershipRule !== 'majority' || !seated.has(id)) return false;
   return world.leaderships.some(({ attempt }) => attempt > (belief.attempt ?? 0));
 }
 
-function isStaleLeader({ run, world }: NodeMarkContext, { id, up, belief }: NodeView): boolean {
+function isStaleLeader({ run, world }: NodeDrawingContext, { id, up, belief }: NodeView): boolean {
   if (!up || belief.leader !== id || getTermLabelKey(run) === null) return false;
   return world.leaderships.some(
     ({ node, attempt }) => node !== id && attempt > (belief.attempt ?? Infinity),
   );
 }
 
-function formatBadge(context: NodeMarkContext, node: NodeView, view: SceneViewOptions): string {
+function formatBadge(context: NodeDrawingContext, node: NodeView, view: StageViewOptions): string {
   if (!node.up) return '';
   const badge = (context.face.kinds?.[node.kind]?.badge ?? context.face.badge)(node.state);
   return badge === null ? '' : `${view.words(badge.word)} ${badge.value}`;
@@ -297,13 +307,13 @@ function hasVoted(decorations: readonly NodeDecoration[]): boolean {
 
 /** Builds a node's label with as much content as its format allows. */
 function buildLabelMark(
-  context: NodeMarkContext,
+  context: NodeDrawingContext,
   node: NodeView,
   point: Point,
-  place: LabelPlacement,
-  words: { readonly badge: string; readonly tally: TallyMark | null },
+  place: NodeLabelPlacement,
+  words: { readonly badge: string; readonly tally: VoteTallyMark | null },
   decorations: readonly NodeDecoration[],
-  view: SceneViewOptions,
+  view: StageViewOptions,
 ): NodeLabelMark {
   const { form } = place;
   const nameOnly = form === 'name' || form === 'small';
@@ -319,21 +329,21 @@ function buildLabelMark(
     belief:
       !rows || words.tally !== null || (node.belief.leader === null && hasVoted(decorations))
         ? null
-        : buildBeliefMark(context, node),
+        : buildBelievedLeaderMark(context, node),
     tally: nameOnly ? null : words.tally,
     cells: form === 'rows' ? buildLogCells(node, decorations) : null,
     chips: rows ? buildNodeLabelChips(decorations, view.words) : [],
   };
 }
 
-export function buildNodeMark(
-  context: NodeMarkContext,
+export function buildNodeDrawingData(
+  context: NodeDrawingContext,
   node: NodeView,
   decorations: readonly NodeDecoration[],
   point: Point,
   plan: NodeLayout,
-  place: LabelPlacement | undefined,
-  view: SceneViewOptions,
+  place: NodeLabelPlacement | undefined,
+  view: StageViewOptions,
 ): NodeDrawingData {
   const badge = formatBadge(context, node, view);
   const named = plan.detail === 'words' && plan.nodeRadius >= MIN_RADIUS_FOR_VOTER_NAMES;
@@ -355,7 +365,7 @@ export function buildNodeMark(
     x: point.x,
     y: point.y,
     radius: plan.nodeRadius,
-    glyph: getNodeGlyph(context, node),
+    glyph: getNodeRoleIcon(context, node),
     kind: kind?.glyph ?? 'server',
     kindWord: kind?.word ?? '',
     roleWord,

@@ -3,9 +3,9 @@
  * events, and has labels that suit the cluster's size.
  */
 import { describe, expect, it } from 'vitest';
-import { buildLegend } from './buildLegend';
+import { buildStageLegend } from './buildLegend';
 import type { Session } from '../session/types';
-import { buildStageScene, createSceneCache } from './buildScene';
+import { buildStageScene, createStageSceneCache } from './buildScene';
 import {
   CRASH_AND_PARTITION_SCENARIO,
   createTestSession,
@@ -13,7 +13,7 @@ import {
 } from './testing/fixtures';
 
 /** All tests share one cache, just as consecutive frames do in the app. */
-const cache = createSceneCache();
+const cache = createStageSceneCache();
 
 /** Returns times spread over a run, each shortly after an event so that messages are in flight. */
 function sampleTimes(session: Session, untilUs: number, count: number): readonly number[] {
@@ -210,6 +210,6 @@ describe('buildScene', () => {
     session.seekUs(3_110_000);
     const scene = buildStageScene(session, createTestViewOptions(), cache);
     expect(scene.nodes.filter((node) => node.ring?.kind === 'window').length).toBeGreaterThan(1);
-    expect(buildLegend(scene).legend).toContain('window');
+    expect(buildStageLegend(scene).legend).toContain('window');
   });
 });

@@ -11,19 +11,23 @@ import { getOwnProperty } from '../lib/getOwnProperty';
 import { chooseNodeLayout, getClusterTopology } from './chooseNodeLayout';
 import { buildMessageDropMarks } from './messageDropMarks';
 import type { MessageMarkCache } from './inFlightMessageMarks';
-import { getCurrentNetworkRules } from './currentNetworkRules';
+import { getCurrentNetworkSettings } from './currentNetworkRules';
 import { placeNodeLabels } from './labelPlacement';
-import type { LabelPlacement } from './labelPlacement';
+import type { NodeLabelPlacement } from './labelPlacement';
 import { MessagePathCache } from './messagePaths';
-import { appendConnectionLines, buildRingEdges } from './connectionLines';
+import { appendConnectionLines, buildRingSuccessorArrows } from './connectionLines';
 import { buildNetworkLinkMarks } from './networkLinkMarks';
-import { buildMessageMarks } from './inFlightMessageMarks';
-import { createNodeMarkContext, buildNodeMark, getNodeDecorations } from './buildNodeMarks';
-import type { NodeMarkContext } from './buildNodeMarks';
+import { buildInFlightMessageMarks } from './inFlightMessageMarks';
+import {
+  createNodeDrawingContext,
+  buildNodeDrawingData,
+  getNodeDecorations,
+} from './buildNodeMarks';
+import type { NodeDrawingContext } from './buildNodeMarks';
 import { interpolateNodePositions } from './nodeLayout';
-import type { ClusterTopology, NodeLayout } from './nodeLayout';
+import type { NodeLayoutTopology, NodeLayout } from './nodeLayout';
 import { previewPartitionStroke } from './partitionToolGeometry';
-import { chooseSteadyLayout } from './steadyLayout';
+import { chooseLessonNodeLayout } from './steadyLayout';
 import type {
   PartitionTintMark,
   NetworkLinkMark,
@@ -31,7 +35,7 @@ import type {
   Point,
   RingSuccessorArrow,
   StageScene,
-  SceneViewOptions,
+  StageViewOptions,
   ConnectionLineMark,
   StageZoom,
 } from './types';
@@ -45,9 +49,9 @@ import {
 /** A node layout, with the inputs that it was computed from. */
 interface CachedLayout {
   readonly key: string;
-  readonly cast: ClusterTopology;
+  readonly cast: NodeLayoutTopology;
   readonly plan: NodeLayout;
-  readonly labels: Map<string, ReadonlyMap<NodeId, LabelPlacement>>;
+  readonly labels: Map<string, ReadonlyMap<NodeId, NodeLabelPlacement>>;
 }
 
 interface CachedLinks {
@@ -62,7 +66,7 @@ interface CachedLinks {
  * Intermediate results from drawing the previous frame of the cluster view, kept to speed up the
  * next frame.
  */
-export interface SceneCache {
+export interface StageSceneCache {
   layout: CachedLayout | null;
   closer: { readonly of: CachedLayout; readonly zoom: StageZoom; readonly plan: NodeLayout } | null;
   links: CachedLinks | null;
@@ -70,7 +74,7 @@ export interface SceneCache {
   readonly messages: MessageMarkCache;
 }
 
-export function createSceneCache(): SceneCache {
+export function createStageSceneCache(): StageSceneCache {
   return {
     layout: null,
     closer: null,
@@ -80,7 +84,7 @@ export function createSceneCache(): SceneCache {
   };
 }
 
-function getLayoutKey(topology: ClusterTopology, view: SceneViewOptions): string {
+function getLayoutKey(topology: NodeLayoutTopology, view: StageViewOptions): string {
   const groups = topology.groups.map((ids) => ids.join(' ')).join('|');
   let positions = '';
   for (const id of topology.ids) {
@@ -92,11 +96,15 @@ function getLayoutKey(topology: ClusterTopology, view: SceneViewOptions): string
   return `${topology.layout};${topology.ids.join(' ')};${topology.main.join(' ')};${places};${groups};${view.width}x${view.height}${view.present === true ? 'p' : ''}${view.steady === true ? 's' : ''};${positions}`;
 }
 
-function getCachedLayout(run: RunView, view: SceneViewOptions, cache: SceneCache): CachedLayout {
+function getCachedLayout(
+  run: RunView,
+  view: StageViewOptions,
+  cache: StageSceneCache,
+): CachedLayout {
   const topology = getClusterTopology(run);
   const key = getLayoutKey(topology, view);
   if (cache.layout?.key === key) return cache.layout;
-  const plan = (view.steady === true ? chooseSteadyLayout : chooseNodeLayout)(topology, view);
+  const plan = (view.steady === true ? chooseLessonNodeLayout : chooseNodeLayout)(topology, view);
   cache.layout = { key, cast: topology, plan, labels: new Map() };
   return cache.layout;
 }
@@ -107,14 +115,18 @@ function getCachedLayout(run: RunView, view: SceneViewOptions, cache: SceneCache
  */
 export function getTargetNodeLayout(
   run: RunView,
-  view: SceneViewOptions,
-  cache: SceneCache,
+  view: StageViewOptions,
+  cache: StageSceneCache,
 ): NodeLayout {
   return applyZoom(getCachedLayout(run, view, cache), view, cache);
 }
 
 /** Returns the node layout with the user's zoom and pan applied. */
-function applyZoom(layout: CachedLayout, view: SceneViewOptions, cache: SceneCache): NodeLayout {
+function applyZoom(
+  layout: CachedLayout,
+  view: StageViewOptions,
+  cache: StageSceneCache,
+): NodeLayout {
   const { zoom } = view;
   if (!zoom) return layout.plan;
   if (cache.closer?.of !== layout || cache.closer.zoom !== zoom) {
@@ -127,8 +139,8 @@ function getLabelPlacements(
   layout: CachedLayout,
   named: readonly NodeId[],
   small: readonly NodeId[],
-  view: SceneViewOptions,
-): ReadonlyMap<NodeId, LabelPlacement> {
+  view: StageViewOptions,
+): ReadonlyMap<NodeId, NodeLabelPlacement> {
   const step = view.zoom ? getZoomStep(view.zoom.scale) : null;
   const key = `${step} ${named.join(' ')}`;
   let places = layout.labels.get(key);
@@ -150,7 +162,7 @@ function createIdleLinkFilter({
   layout,
   main,
   places,
-}: ClusterTopology): (a: NodeId, b: NodeId) => boolean {
+}: NodeLayoutTopology): (a: NodeId, b: NodeId) => boolean {
   if (layout === 'tiers') {
     return (a, b) => places.get(a) === 'service' && places.get(b) === 'service';
   }
@@ -164,15 +176,15 @@ function createIdleLinkFilter({
 
 function getLinkMarks(
   run: RunView,
-  topology: ClusterTopology,
+  topology: NodeLayoutTopology,
   plan: NodeLayout,
   positions: ReadonlyMap<NodeId, Point>,
-  picked: SceneViewOptions['pickedLink'],
-  cache: SceneCache,
+  picked: StageViewOptions['pickedLink'],
+  cache: StageSceneCache,
 ): readonly NetworkLinkMark[] {
   // The cut links and the network rules keep their object identity until a command changes them.
   const cuts = getRunHistory(run).cuts.after(run.playhead.event);
-  const networkRules = getCurrentNetworkRules(run);
+  const networkRules = getCurrentNetworkSettings(run);
   const key = picked?.join('-') ?? '';
   const last = cache.links;
   const isSame =
@@ -202,7 +214,7 @@ function getLinkMarks(
 function getMessagePaths(
   plan: NodeLayout,
   positions: ReadonlyMap<NodeId, Point>,
-  cache: SceneCache,
+  cache: StageSceneCache,
 ): MessagePathCache {
   if (cache.paths?.plan !== plan || cache.paths.positions !== positions) {
     cache.paths = new MessagePathCache(plan, positions);
@@ -217,7 +229,11 @@ const MAX_FULL_LABELS = 12;
  * True if the node is a leader, or is selected, hovered or named in the caption. Such nodes get a
  * full-size label at any cluster size.
  */
-function isLeaderOrFocused(at: NodeMarkContext, node: NodeView, view: SceneViewOptions): boolean {
+function isLeaderOrFocused(
+  at: NodeDrawingContext,
+  node: NodeView,
+  view: StageViewOptions,
+): boolean {
   return (
     (node.up && at.face.roles[node.role]?.glyph === 'crown') ||
     node.id === view.selected ||
@@ -227,7 +243,7 @@ function isLeaderOrFocused(at: NodeMarkContext, node: NodeView, view: SceneViewO
 }
 
 /** True if the node is up and has a role with its own icon, such as candidate. */
-function hasNotableRole(at: NodeMarkContext, node: NodeView): boolean {
+function hasNotableRole(at: NodeDrawingContext, node: NodeView): boolean {
   return node.up && (at.face.roles[node.role]?.glyph ?? 'plain') !== 'plain';
 }
 
@@ -236,10 +252,10 @@ function hasNotableRole(at: NodeMarkContext, node: NodeView): boolean {
  * clusters, only leaders and other notable nodes do.
  */
 function splitByLabelSize(
-  at: NodeMarkContext,
+  at: NodeDrawingContext,
   nodes: readonly NodeView[],
   plan: NodeLayout,
-  view: SceneViewOptions,
+  view: StageViewOptions,
 ): { readonly large: readonly NodeId[]; readonly small: readonly NodeId[] } {
   if (plan.detail !== 'dots') return { large: nodes.map((node) => node.id), small: [] };
   const focused: NodeId[] = [];
@@ -268,7 +284,7 @@ const TINT_MARGIN_PX = 6;
  * servers. Returns null if there is no service or no such side.
  */
 function findServiceMajorityGroup(
-  { places }: ClusterTopology,
+  { places }: NodeLayoutTopology,
   { groupOf }: NodeLayout,
 ): number | null {
   const service = [...places].flatMap(([id, place]) => (place === 'service' ? [id] : []));
@@ -282,7 +298,7 @@ function findServiceMajorityGroup(
  * a majority of the service's servers, only the other sides are colored.
  */
 function buildGroupTints(
-  topology: ClusterTopology,
+  topology: NodeLayoutTopology,
   plan: NodeLayout,
   positions: ReadonlyMap<NodeId, Point>,
 ): readonly PartitionTintMark[] {
@@ -302,20 +318,20 @@ const NO_RING_EDGES: readonly RingSuccessorArrow[] = [];
 /** Builds the list of shapes to draw in the cluster view at the playhead. */
 export function buildStageScene(
   run: RunView,
-  view: SceneViewOptions,
-  cache: SceneCache = createSceneCache(),
+  view: StageViewOptions,
+  cache: StageSceneCache = createStageSceneCache(),
 ): StageScene {
   const layout = getCachedLayout(run, view, cache);
   const { cast: topology } = layout;
   const plan = applyZoom(layout, view, cache);
   const positions = interpolateNodePositions(plan, view.glide);
   const nodes = run.world.ids.map((id) => run.world.node(id));
-  const at = createNodeMarkContext(run, nodes);
+  const at = createNodeDrawingContext(run, nodes);
   const { large, small } = splitByLabelSize(at, nodes, plan, view);
   const places = getLabelPlacements(layout, large, small, view);
   const paths = getMessagePaths(plan, positions, cache);
   const messageDetail = plan.crowded && view.present !== true ? 'initials' : plan.detail;
-  const { marks, counts } = buildMessageMarks(
+  const { marks, counts } = buildInFlightMessageMarks(
     run,
     view,
     messageDetail,
@@ -330,7 +346,9 @@ export function buildStageScene(
     const point = positions.get(node.id) ?? plan.center;
     if (decorations.length > 0)
       appendConnectionLines(ties, run.world, node.id, decorations, positions, plan);
-    nodeMarks.push(buildNodeMark(at, node, decorations, point, plan, places.get(node.id), view));
+    nodeMarks.push(
+      buildNodeDrawingData(at, node, decorations, point, plan, places.get(node.id), view),
+    );
   }
   return {
     us: run.playhead.us,
@@ -343,7 +361,7 @@ export function buildStageScene(
     links: getLinkMarks(run, topology, plan, positions, view.pickedLink, cache),
     ring:
       topology.layout === 'ring'
-        ? buildRingEdges(at.face, run.world, topology, positions, plan)
+        ? buildRingSuccessorArrows(at.face, run.world, topology, positions, plan)
         : NO_RING_EDGES,
     ties,
     nodes: nodeMarks,

@@ -7,12 +7,12 @@ import type { RunView } from '../session/types';
 import type { NodeLabelSize } from './labelSizes';
 import {
   NARROW_STAGE_WIDTH_PX,
-  getDetailLevelForNodeCount,
+  getLabelDetailLevelForNodeCount,
   getLabelSizesToTry,
 } from './labelSizes';
-import { countLabelConflicts, placeNodeLabels } from './labelPlacement';
+import { countNodeLabelConflicts, placeNodeLabels } from './labelPlacement';
 import { computeNodeLayout } from './nodeLayout';
-import type { ClusterTopology, NodeLayout, StageLayoutOptions } from './nodeLayout';
+import type { NodeLayoutTopology, NodeLayout, StageLayoutOptions } from './nodeLayout';
 
 /**
  * Minimum radius of the circle of nodes, as a fraction of the drawing area's shorter side. A
@@ -34,7 +34,7 @@ function getKindRegion(face: Presentation, kind: string): NodeKindPlacement {
  * Collects the inputs for node layout: the nodes, their sides of any partition, and the screen
  * region that each node belongs in.
  */
-export function getClusterTopology(run: RunView): ClusterTopology {
+export function getClusterTopology(run: RunView): NodeLayoutTopology {
   const { world } = run;
   const { presentation } = run.algorithm;
   const places = new Map<NodeId, NodeKindPlacement>();
@@ -62,12 +62,12 @@ export function getClusterTopology(run: RunView): ClusterTopology {
 
 /** Returns the layouts to try, best first: labels beside the circle, or above and below it. */
 function getCandidateLayouts(
-  topology: ClusterTopology,
+  topology: NodeLayoutTopology,
   stage: StageLayoutOptions,
   label: NodeLabelSize,
 ): readonly NodeLayout[] {
   const { width } = stage;
-  const hasFullLabels = getDetailLevelForNodeCount(topology.ids.length) === 'words';
+  const hasFullLabels = getLabelDetailLevelForNodeCount(topology.ids.length) === 'words';
   const plan = (beside: boolean): NodeLayout => computeNodeLayout(topology, stage, label, beside);
   if (topology.layout === 'tiers') return [plan(true)];
   if (label.form === 'short' && hasFullLabels) return [plan(true)];
@@ -81,8 +81,11 @@ function getCandidateLayouts(
  * Returns the layout with the largest labels that fit or, if none fits, the one with the fewest
  * conflicts.
  */
-export function chooseNodeLayout(topology: ClusterTopology, stage: StageLayoutOptions): NodeLayout {
-  const detail = getDetailLevelForNodeCount(topology.ids.length);
+export function chooseNodeLayout(
+  topology: NodeLayoutTopology,
+  stage: StageLayoutOptions,
+): NodeLayout {
+  const detail = getLabelDetailLevelForNodeCount(topology.ids.length);
   const width = Math.max(1, stage.width);
   const minRadius = MIN_CIRCLE_RADIUS_RATIO * Math.min(width, stage.height);
   // In a large cluster only a few nodes get a full label at a time, so testing a sample is enough.
@@ -95,7 +98,7 @@ export function chooseNodeLayout(topology: ClusterTopology, stage: StageLayoutOp
   for (const label of getLabelSizesToTry(detail, width, topology.ids.length)) {
     for (const plan of getCandidateLayouts(topology, stage, label)) {
       const places = placeNodeLabels(plan, sampledIds, width, stage.height);
-      const conflicts = countLabelConflicts(plan, places, sampledIds, width, stage.height);
+      const conflicts = countNodeLabelConflicts(plan, places, sampledIds, width, stage.height);
       const tight = plan.table.radius > 0 && plan.table.radius < minRadius;
       const cramped =
         tight || (sampledIds === topology.ids && plan.nodeRadius < MIN_COMFORTABLE_NODE_RADIUS)

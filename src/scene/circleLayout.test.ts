@@ -3,7 +3,7 @@
  * small, every node can be clicked, and partition groups are separated.
  */
 import { describe, expect, it } from 'vitest';
-import { buildLegend } from './buildLegend';
+import { buildStageLegend } from './buildLegend';
 import { buildStageScene } from './buildScene';
 import { findSegmentIntersection, distance, isBoxWithinBounds, doBoxesOverlap } from './geometry';
 import { getSceneBoundingBoxes } from './boundingBoxes';
@@ -156,6 +156,6 @@ describe('single cut link', () => {
     const broken = scene.links.filter((link) => link.state !== 'whole');
     expect(broken).toHaveLength(1);
     expect(broken[0]).toMatchObject({ a: 'n3', b: 'n1', state: 'oneWay' });
-    expect(buildLegend(scene).legend).toContain('oneWay');
+    expect(buildStageLegend(scene).legend).toContain('oneWay');
   });
 });

@@ -50,7 +50,7 @@ export function getNodeRadiusForSpacing(
 /**
  * Returns a node's angle on the circle when there is no partition. The first node is at the top.
  */
-export function getDefaultNodeAngle(index: number, count: number): number {
+export function getUnpartitionedNodeAngle(index: number, count: number): number {
   const start = count === 2 ? -0.5 * TAU : -0.25 * TAU;
   return start + (index * TAU) / count;
 }
@@ -108,7 +108,7 @@ export function computePartitionedNodeAngles(
     .map((members) => ({
       members,
       middle: normalizeAngle(
-        getMeanAngle(members.map((index) => getDefaultNodeAngle(index, count))) + 0.25 * TAU,
+        getMeanAngle(members.map((index) => getUnpartitionedNodeAngle(index, count))) + 0.25 * TAU,
       ),
     }))
     .sort((a, b) => a.middle - b.middle || (a.members[0] ?? 0) - (b.members[0] ?? 0));
@@ -130,7 +130,7 @@ export function computePartitionedNodeAngles(
     at += extra;
   }
   const shift = getMeanAngle(
-    angles.map((angle, index) => getDefaultNodeAngle(index, count) - angle),
+    angles.map((angle, index) => getUnpartitionedNodeAngle(index, count) - angle),
   );
   return { angles: angles.map((angle) => angle + shift), gaps: gaps.map((gap) => gap + shift) };
 }

@@ -4,7 +4,7 @@
  */
 import type { Presentation, NodeId, NodeDecoration, WorldView } from '../engine/protocol';
 import { TAU, trimSegment } from './geometry';
-import type { ClusterTopology, NodeLayout } from './nodeLayout';
+import type { NodeLayoutTopology, NodeLayout } from './nodeLayout';
 import type { Point, RingSuccessorArrow, ConnectionLineMark } from './types';
 
 /**
@@ -59,7 +59,7 @@ export function appendConnectionLines(
 function findRingSuccessor(
   face: Presentation,
   world: WorldView,
-  topology: ClusterTopology,
+  topology: NodeLayoutTopology,
   index: number,
   up: (id: NodeId) => boolean,
 ): { readonly to: NodeId | null; readonly closed: boolean } {
@@ -78,10 +78,10 @@ function findRingSuccessor(
 }
 
 /** Returns an arrow from each live ring node to its current successor. */
-export function buildRingEdges(
+export function buildRingSuccessorArrows(
   face: Presentation,
   world: WorldView,
-  topology: ClusterTopology,
+  topology: NodeLayoutTopology,
   positions: ReadonlyMap<NodeId, Point>,
   plan: NodeLayout,
 ): readonly RingSuccessorArrow[] {

@@ -3,15 +3,15 @@
  * stepping forward and backward.
  */
 import { describe, expect, it } from 'vitest';
-import { buildLegend } from './buildLegend';
+import { buildStageLegend } from './buildLegend';
 import type { CommandAction } from '../scenario/types';
 import type { Session } from '../session/types';
 import { buildStageScene } from './buildScene';
 import {
   getBlockedMessageTypes,
-  getEffectiveLinkRules,
-  getCurrentNetworkRules,
-  hasModifiedLinkRules,
+  getEffectiveLinkSettings,
+  getCurrentNetworkSettings,
+  hasModifiedLinkSettings,
 } from './currentNetworkRules';
 import { createTestSession, createTestViewOptions } from './testing/fixtures';
 
@@ -28,10 +28,10 @@ describe('link settings', () => {
       { do: 'set', link: { from: 'n1', to: 'n2', oneWay: true, loss: 0.5 } },
       { do: 'set', network: { delayMs: 7 } },
     );
-    expect(getEffectiveLinkRules(session, 'n1', 'n2')).toMatchObject({ loss: 0.5, delayMs: 7 });
-    expect(getEffectiveLinkRules(session, 'n2', 'n1')).toMatchObject({ loss: 0, delayMs: 7 });
+    expect(getEffectiveLinkSettings(session, 'n1', 'n2')).toMatchObject({ loss: 0.5, delayMs: 7 });
+    expect(getEffectiveLinkSettings(session, 'n2', 'n1')).toMatchObject({ loss: 0, delayMs: 7 });
     session.act({ do: 'set', network: { loss: 0 } });
-    expect(getEffectiveLinkRules(session, 'n1', 'n2')).toMatchObject({ loss: 0 });
+    expect(getEffectiveLinkSettings(session, 'n1', 'n2')).toMatchObject({ loss: 0 });
   });
 
   it('mark the link as modified only after the command', async () => {
@@ -41,12 +41,12 @@ describe('link settings', () => {
         .links.filter((link) => link.altered)
         .map(({ a, b }) => `${a}-${b}`);
     expect(altered()).toEqual(['n1-n2']);
-    expect(buildLegend(buildStageScene(session, createTestViewOptions())).legend).toContain(
+    expect(buildStageLegend(buildStageScene(session, createTestViewOptions())).legend).toContain(
       'altered',
     );
     session.stepBack();
     expect(altered()).toEqual([]);
-    expect(hasModifiedLinkRules(getCurrentNetworkRules(session), 'n1', 'n2')).toBe(false);
+    expect(hasModifiedLinkSettings(getCurrentNetworkSettings(session), 'n1', 'n2')).toBe(false);
   });
 });
 
@@ -56,12 +56,12 @@ describe('message blocks', () => {
       { do: 'block', types: ['RequestVote'] },
       { do: 'block', types: ['AppendEntries', 'RequestVote'], from: 'n1', to: 'n2' },
     );
-    const now = getCurrentNetworkRules(session);
+    const now = getCurrentNetworkSettings(session);
     expect(getBlockedMessageTypes(now, 'n3', 'n4')).toEqual(['RequestVote']);
     expect(getBlockedMessageTypes(now, 'n1', 'n2')).toEqual(['RequestVote', 'AppendEntries']);
     session.act({ do: 'unblock', types: ['RequestVote'] });
-    expect(getBlockedMessageTypes(getCurrentNetworkRules(session), 'n3', 'n4')).toEqual([]);
-    expect(getBlockedMessageTypes(getCurrentNetworkRules(session), 'n1', 'n2')).toEqual([
+    expect(getBlockedMessageTypes(getCurrentNetworkSettings(session), 'n3', 'n4')).toEqual([]);
+    expect(getBlockedMessageTypes(getCurrentNetworkSettings(session), 'n1', 'n2')).toEqual([
       'AppendEntries',
     ]);
   });
@@ -80,7 +80,7 @@ describe('fault marks in the scene', () => {
     expect(getNodeMark(session, 'n1')?.clock).toBe('fast');
     expect(getNodeMark(session, 'n2')?.clock).toBe('slow');
     expect(getNodeMark(session, 'n3')?.wiped).toBe(true);
-    expect(buildLegend(buildStageScene(session, createTestViewOptions())).legend).toEqual(
+    expect(buildStageLegend(buildStageScene(session, createTestViewOptions())).legend).toEqual(
       expect.arrayContaining(['fast', 'slow', 'wiped']),
     );
     session.act({ do: 'restart', node: 'n3' });
@@ -100,7 +100,7 @@ describe('fault marks in the scene', () => {
     const scene = buildStageScene(session, createTestViewOptions());
     const held = scene.messages.filter((mark) => mark.heldBack);
     expect(held.length).toBe(flying.length);
-    expect(buildLegend(scene).legend).toContain('held');
+    expect(buildStageLegend(scene).legend).toContain('held');
     expect(scene.nodes.some((node) => node.heldTimer)).toBe(true);
   });
 });

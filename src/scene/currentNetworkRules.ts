@@ -12,12 +12,12 @@ import type { RunView } from '../session/types';
  * Returns the network settings at the playhead. The result is the same object until a command
  * changes the settings.
  */
-export function getCurrentNetworkRules(run: RunView): NetworkSettingsState {
+export function getCurrentNetworkSettings(run: RunView): NetworkSettingsState {
   return getRunHistory(run).rules.after(run.playhead.event);
 }
 
 /** True if a command has changed the link's settings in either direction since the run began. */
-export function hasModifiedLinkRules(
+export function hasModifiedLinkSettings(
   { everywhere, links }: NetworkSettingsState,
   a: NodeId,
   b: NodeId,
@@ -29,9 +29,13 @@ export function hasModifiedLinkRules(
  * Returns the settings of one direction of a link at the playhead: the scenario's values,
  * overridden by later commands.
  */
-export function getEffectiveLinkRules(run: RunView, from: NodeId, to: NodeId): NetworkLinkSettings {
+export function getEffectiveLinkSettings(
+  run: RunView,
+  from: NodeId,
+  to: NodeId,
+): NetworkLinkSettings {
   const { links, ...all } = run.scenario.network ?? {};
-  const { everywhere, links: set } = getCurrentNetworkRules(run);
+  const { everywhere, links: set } = getCurrentNetworkSettings(run);
   const { delayMs, loss, duplicate, fifo } = {
     delayMs: [5, 15] as const,
     loss: 0,
@@ -46,7 +50,11 @@ export function getEffectiveLinkRules(run: RunView, from: NodeId, to: NodeId): N
 }
 
 /** True if a rule that blocks messages applies to traffic from node `a` to node `b`. */
-export function doesBlockApplyToLink({ from, to }: BlockedMessages, a: NodeId, b: NodeId): boolean {
+export function doesMessageBlockApplyToLink(
+  { from, to }: BlockedMessages,
+  a: NodeId,
+  b: NodeId,
+): boolean {
   return (from === null || from.includes(a)) && (to === null || to.includes(b));
 }
 
@@ -58,7 +66,8 @@ export function getBlockedMessageTypes(
 ): readonly string[] {
   const found = new Set<string>();
   for (const block of blocked) {
-    if (doesBlockApplyToLink(block, from, to)) for (const type of block.types) found.add(type);
+    if (doesMessageBlockApplyToLink(block, from, to))
+      for (const type of block.types) found.add(type);
   }
   return [...found];
 }

@@ -6,7 +6,7 @@
  */
 
 /** Font size of node names in a large cluster. */
-export const SMALL_NAME_FONT_PX = 13;
+export const SMALL_NODE_NAME_FONT_PX = 13;
 
 const FIRST_CHAR_CODE = 32;
 const REGULAR_WIDTHS = [

@@ -5,15 +5,15 @@
 import { describe, expect, it } from 'vitest';
 import { isNotableMessage } from '../narration/notableEvents';
 import type { Session } from '../session/types';
-import { buildStageScene, createSceneCache } from './buildScene';
+import { buildStageScene, createStageSceneCache } from './buildScene';
 import { getSceneBoundingBoxes } from './boundingBoxes';
 import { distanceToBox, getOverlapArea } from './geometry';
 import { createTestSession, createTestViewOptions } from './testing/fixtures';
-import type { MessageDrawingData, NodeDrawingData, StageScene, SceneViewOptions } from './types';
+import type { MessageDrawingData, NodeDrawingData, StageScene, StageViewOptions } from './types';
 import { sampleTestCases } from '../lib/testing/testDepth';
 
 /** All tests share one cache, just as consecutive frames do in the app. */
-const cache = createSceneCache();
+const cache = createStageSceneCache();
 
 const DESKTOP = { width: 920, height: 530 } as const;
 const PHONE = { width: 390, height: 390 } as const;
@@ -24,8 +24,8 @@ const PHONE = { width: 390, height: 390 } as const;
  */
 function createTranslatedView(
   session: Session,
-  more: Partial<SceneViewOptions> = {},
-): SceneViewOptions {
+  more: Partial<StageViewOptions> = {},
+): StageViewOptions {
   const texts = session.algorithm.presentation.texts.en;
   return createTestViewOptions({ words: (key) => texts[key] ?? key, ...more });
 }

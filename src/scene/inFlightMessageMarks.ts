@@ -5,9 +5,9 @@
 import type { NodeId, Micros } from '../engine/protocol';
 import { isNotableMessage } from '../narration/notableEvents';
 import type { InFlightMessage, RunView } from '../session/types';
-import { layoutMessageBurst, interpolateMessageRoute } from './messageBurstLayout';
-import type { MessageBurstLayout, CachedBurstLayout } from './messageBurstLayout';
-import type { LabelPlacement } from './labelPlacement';
+import { layoutInFlightMessages, interpolateMessageRoute } from './messageBurstLayout';
+import type { InFlightMessageLayout, CachedInFlightMessageLayout } from './messageBurstLayout';
+import type { NodeLabelPlacement } from './labelPlacement';
 import type { MessagePath } from './messagePaths';
 import { MessagePathCache, getPointOnPath } from './messagePaths';
 import { getInFlightMessageAppearance, isRoutineMessageDrawn } from './messageAppearance';
@@ -35,18 +35,18 @@ import type { CutLinksChange } from './messageProgress';
 import type {
   Box,
   LabelDetailLevel,
-  MessageCounts,
+  InFlightMessageCounts,
   MessageDisplayForm,
   MessageDrawingData,
-  SceneViewOptions,
+  StageViewOptions,
 } from './types';
 
 /** Maximum number of messages drawn at once. Messages beyond the limit are still counted. */
-export const MAX_MESSAGE_MARKS = 1500;
+export const MAX_DRAWN_MESSAGES = 1500;
 
 export interface MessageMarks {
   readonly marks: readonly MessageDrawingData[];
-  readonly counts: MessageCounts;
+  readonly counts: InFlightMessageCounts;
 }
 
 interface VisibleMessage {
@@ -60,7 +60,7 @@ interface VisibleMessage {
 
 interface VisibleMessages {
   readonly chosen: readonly VisibleMessage[];
-  readonly counts: MessageCounts;
+  readonly counts: InFlightMessageCounts;
   /** True if routine messages, such as heartbeats, are drawn like all other messages. */
   readonly all: boolean;
 }
@@ -74,7 +74,7 @@ interface CachedVisibleMessages {
 
 interface CachedRoutes {
   readonly plan: NodeLayout;
-  readonly places: ReadonlyMap<NodeId, LabelPlacement>;
+  readonly places: ReadonlyMap<NodeId, NodeLabelPlacement>;
   readonly routes: MessageRouteFinder;
 }
 
@@ -86,13 +86,13 @@ export interface MessageMarkCache {
    */
   choice: CachedVisibleMessages | null;
   settled: CachedRoutes | null;
-  burst: CachedBurstLayout | null;
+  burst: CachedInFlightMessageLayout | null;
 }
 
 /** Returns the messages to draw. The result is cached until the next event. */
 function getVisibleMessages(
   run: RunView,
-  view: SceneViewOptions,
+  view: StageViewOptions,
   paths: MessagePathCache,
   cache: MessageMarkCache,
 ): VisibleMessages {
@@ -127,7 +127,7 @@ function selectVisibleMessages(
     }
   }
   const counts = { shown, quiet, ticks: chosen.length - shown };
-  if (chosen.length > MAX_MESSAGE_MARKS) chosen.length = MAX_MESSAGE_MARKS;
+  if (chosen.length > MAX_DRAWN_MESSAGES) chosen.length = MAX_DRAWN_MESSAGES;
   return { chosen, counts, all };
 }
 
@@ -156,10 +156,10 @@ class MessageMarkBuilder {
 
   constructor(
     private readonly run: RunView,
-    private readonly view: SceneViewOptions,
+    private readonly view: StageViewOptions,
     private readonly paths: MessagePathCache,
     private readonly routes: MessageRouteFinder,
-    private readonly burst: MessageBurstLayout,
+    private readonly burst: InFlightMessageLayout,
     private readonly queues: MessageQueueLayout,
   ) {
     this.us = run.playhead.us;
@@ -330,7 +330,7 @@ class MessageMarkBuilder {
  */
 function getRouteFinder(
   plan: NodeLayout,
-  places: ReadonlyMap<NodeId, LabelPlacement>,
+  places: ReadonlyMap<NodeId, NodeLabelPlacement>,
   cache: MessageMarkCache,
 ): MessageRouteFinder {
   const last = cache.settled;
@@ -348,12 +348,12 @@ function getRouteFinder(
  * Builds the drawing data for all messages in flight at the playhead, in send order. `maxDetail`
  * limits the length of message labels. `places` holds the node labels that messages must avoid.
  */
-export function buildMessageMarks(
+export function buildInFlightMessageMarks(
   run: RunView,
-  view: SceneViewOptions,
+  view: StageViewOptions,
   maxDetail: LabelDetailLevel,
   paths: MessagePathCache,
-  places: ReadonlyMap<NodeId, LabelPlacement>,
+  places: ReadonlyMap<NodeId, NodeLabelPlacement>,
   cache: MessageMarkCache,
 ): MessageMarks {
   const { chosen, counts, all } = getVisibleMessages(run, view, paths, cache);
@@ -366,7 +366,7 @@ export function buildMessageMarks(
   const flying = counts.shown > waiting.length;
   // For consistency, moving messages never get longer labels than the messages that are already
   // waiting at a receiver.
-  const burst = layoutMessageBurst(
+  const burst = layoutInFlightMessages(
     run,
     view,
     flying ? queues.detail : 'dots',

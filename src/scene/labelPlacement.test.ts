@@ -4,11 +4,11 @@ import type { NodeId } from '../engine/protocol';
 import { distanceToBox } from './geometry';
 import { chooseNodeLayout } from './chooseNodeLayout';
 import { placeNodeLabels } from './labelPlacement';
-import type { ClusterTopology } from './nodeLayout';
+import type { NodeLayoutTopology } from './nodeLayout';
 
 const STAGE = { width: 920, height: 524, positions: {} };
 
-function createTopology(count: number, layout: ClusterTopology['layout']): ClusterTopology {
+function createTopology(count: number, layout: NodeLayoutTopology['layout']): NodeLayoutTopology {
   const ids = Array.from({ length: count }, (_, at) => `n${at + 1}`);
   const places = new Map(ids.map((id) => [id, 'service' as const]));
   return layout === 'tiers'
@@ -18,7 +18,7 @@ function createTopology(count: number, layout: ClusterTopology['layout']): Clust
 
 /** Returns the nodes whose label is closer to another node than to themselves. */
 function findMisplacedLabels(
-  topology: ClusterTopology,
+  topology: NodeLayoutTopology,
   named: readonly NodeId[],
 ): readonly NodeId[] {
   const plan = chooseNodeLayout(topology, STAGE);

@@ -4,8 +4,8 @@
  */
 import type { NodeId } from '../engine/protocol';
 import type { NodeLabelFormat, NodeLabelSize } from './labelSizes';
-import { SMALL_LABEL_SIZE } from './labelSizes';
-import { SMALL_NAME_FONT_PX, estimateTextWidth } from './fontMetrics';
+import { SMALL_NODE_LABEL_SIZE } from './labelSizes';
+import { SMALL_NODE_NAME_FONT_PX, estimateTextWidth } from './fontMetrics';
 import {
   TAU,
   distanceToBox,
@@ -18,7 +18,7 @@ import type { NodeLayout } from './nodeLayout';
 import type { Box, NodeLabelMark, Point } from './types';
 
 /** A label's position relative to its node, so that the label follows when the node moves. */
-export interface LabelPlacement {
+export interface NodeLabelPlacement {
   readonly form: NodeLabelFormat;
   readonly dx: number;
   readonly dy: number;
@@ -27,7 +27,7 @@ export interface LabelPlacement {
   readonly align: NodeLabelMark['align'];
 }
 
-interface Candidate extends LabelPlacement {
+interface Candidate extends NodeLabelPlacement {
   /** Unit vector from the node toward the label. */
   readonly ux: number;
   readonly uy: number;
@@ -103,7 +103,7 @@ function getOffCenterPlacements(
   ]);
 }
 
-function getLabelBox(node: Point, place: LabelPlacement): Box {
+function getLabelBox(node: Point, place: NodeLabelPlacement): Box {
   return { x: node.x + place.dx, y: node.y + place.dy, w: place.w, h: place.h };
 }
 
@@ -197,9 +197,9 @@ function getVisibleLinks(plan: NodeLayout): readonly (readonly [Point, Point])[]
 }
 
 /** Places a small label directly outward from its node. */
-function placeSmallLabel(plan: NodeLayout, id: NodeId): LabelPlacement {
-  const w = Math.ceil(estimateTextWidth(id, SMALL_NAME_FONT_PX)) + 2;
-  const { h } = SMALL_LABEL_SIZE;
+function placeSmallLabel(plan: NodeLayout, id: NodeId): NodeLabelPlacement {
+  const w = Math.ceil(estimateTextWidth(id, SMALL_NODE_NAME_FONT_PX)) + 2;
+  const { h } = SMALL_NODE_LABEL_SIZE;
   const out = plan.outward.get(id) ?? { x: 0, y: 1 };
   const away = plan.clearance + SMALL_GAP + (Math.abs(out.x) * w + Math.abs(out.y) * (h - 4)) / 2;
   return {
@@ -243,7 +243,7 @@ function findBestPlacement(
 function addSmallLabels(
   ids: readonly NodeId[],
   context: PlacementContext,
-  places: Map<NodeId, LabelPlacement>,
+  places: Map<NodeId, NodeLabelPlacement>,
   boxes: Map<NodeId, Box>,
 ): void {
   const reach = context.plan.nodeRadius * RING_RADIUS_FACTOR + 1;
@@ -270,7 +270,7 @@ export function placeNodeLabels(
   width: number,
   height: number,
   small: readonly NodeId[] = [],
-): ReadonlyMap<NodeId, LabelPlacement> {
+): ReadonlyMap<NodeId, NodeLabelPlacement> {
   const { form, w, h } = plan.label;
   const context: PlacementContext = {
     plan,
@@ -280,14 +280,14 @@ export function placeNodeLabels(
     rim: sampleCircleOutline(plan),
     small: getSmallLabelBoxes(plan, form === 'small' ? [...named, ...small] : small),
   };
-  const places = new Map<NodeId, LabelPlacement>();
+  const places = new Map<NodeId, NodeLabelPlacement>();
   const boxes = new Map<NodeId, Box>();
   if (form === 'small') {
     addSmallLabels([...named, ...small], context, places, boxes);
     return places;
   }
   const near = getCandidatePlacements(form, w, h, plan.clearance + LABEL_GAP);
-  const beyond = plan.clearance + LABEL_GAP + SMALL_LABEL_SIZE.h;
+  const beyond = plan.clearance + LABEL_GAP + SMALL_NODE_LABEL_SIZE.h;
   const choices =
     plan.detail === 'dots' ? [...near, ...getCandidatePlacements(form, w, h, beyond)] : near;
   for (let round = 0; round < 2; round++) {
@@ -304,7 +304,7 @@ export function placeNodeLabels(
 }
 
 /** Returns the part of a label's reserved box that text usually fills. */
-function getTypicalTextBox(box: Box, { align, form }: LabelPlacement): Box {
+function getTypicalTextBox(box: Box, { align, form }: NodeLabelPlacement): Box {
   if (form === 'name' || form === 'small') return box;
   const w = box.w * TYPICAL_TEXT_WIDTH_RATIO;
   const free = box.w - w;
@@ -316,9 +316,9 @@ function getTypicalTextBox(box: Box, { align, form }: LabelPlacement): Box {
  * Counts labels that are missing, clipped, or overlapping a node, another label or the message
  * area.
  */
-export function countLabelConflicts(
+export function countNodeLabelConflicts(
   plan: NodeLayout,
-  places: ReadonlyMap<NodeId, LabelPlacement>,
+  places: ReadonlyMap<NodeId, NodeLabelPlacement>,
   named: readonly NodeId[],
   width: number,
   height: number,

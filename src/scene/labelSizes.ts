@@ -6,7 +6,7 @@ import type { LabelDetailLevel } from './types';
 
 /** The largest cluster in which messages show their full labels. */
 export const MAX_NODES_FOR_FULL_LABELS = 9;
-export const MAX_NODES_FOR_INITIALS = 15;
+export const MAX_NODES_FOR_MESSAGE_INITIALS = 15;
 /** If the cluster view is narrower than this, labels do not fit beside the circle of nodes. */
 export const NARROW_STAGE_WIDTH_PX = 560;
 /** With this many nodes or more, the layout is tighter and partition gaps take less space. */
@@ -26,28 +26,29 @@ export interface NodeLabelSize {
 }
 
 /** The preferred size of a node's label. Larger clusters use less detailed, smaller labels. */
-export const LABEL_SIZE_BY_DETAIL: { readonly [D in LabelDetailLevel]: NodeLabelSize } = {
-  words: { form: 'rows', w: 108, h: 44 },
-  initials: { form: 'short', w: 66, h: 42 },
-  dots: { form: 'line', w: 92, h: 24 },
-};
+export const NODE_LABEL_SIZE_BY_DETAIL_LEVEL: { readonly [D in LabelDetailLevel]: NodeLabelSize } =
+  {
+    words: { form: 'rows', w: 108, h: 44 },
+    initials: { form: 'short', w: 66, h: 42 },
+    dots: { form: 'line', w: 92, h: 24 },
+  };
 /**
  * The size of a node's label on narrow screens, where labels go above and below the circle of
  * nodes.
  */
-export const NARROW_LABEL_SIZE: NodeLabelSize = { form: 'rows', w: 84, h: 42 };
+export const NARROW_STAGE_NODE_LABEL_SIZE: NodeLabelSize = { form: 'rows', w: 84, h: 42 };
 /**
  * The size of a node's label on narrow screens with many nodes. The node's name and its believed
  * leader share one line.
  */
-export const COMPACT_LABEL_SIZE: NodeLabelSize = { form: 'short', w: 66, h: 42 };
+export const COMPACT_NODE_LABEL_SIZE: NodeLabelSize = { form: 'short', w: 66, h: 42 };
 export const NAME_ONLY_LABEL_SIZE: NodeLabelSize = { form: 'name', w: 36, h: 22 };
 /** The size of the name-only label that ordinary nodes get in a large cluster. */
-export const SMALL_LABEL_SIZE: NodeLabelSize = { form: 'small', w: 28, h: 16 };
+export const SMALL_NODE_LABEL_SIZE: NodeLabelSize = { form: 'small', w: 28, h: 16 };
 
-export function getDetailLevelForNodeCount(count: number): LabelDetailLevel {
+export function getLabelDetailLevelForNodeCount(count: number): LabelDetailLevel {
   if (count <= MAX_NODES_FOR_FULL_LABELS) return 'words';
-  return count <= MAX_NODES_FOR_INITIALS ? 'initials' : 'dots';
+  return count <= MAX_NODES_FOR_MESSAGE_INITIALS ? 'initials' : 'dots';
 }
 
 /** Returns the label sizes to try, largest first. */
@@ -61,22 +62,27 @@ export function getLabelSizesToTry(
     case 'words':
       if (!narrow)
         return [
-          LABEL_SIZE_BY_DETAIL.words,
-          NARROW_LABEL_SIZE,
-          COMPACT_LABEL_SIZE,
+          NODE_LABEL_SIZE_BY_DETAIL_LEVEL.words,
+          NARROW_STAGE_NODE_LABEL_SIZE,
+          COMPACT_NODE_LABEL_SIZE,
           NAME_ONLY_LABEL_SIZE,
-          SMALL_LABEL_SIZE,
+          SMALL_NODE_LABEL_SIZE,
         ];
       return count >= MIN_NODES_FOR_COMPACT_LAYOUT
-        ? [COMPACT_LABEL_SIZE, NAME_ONLY_LABEL_SIZE, SMALL_LABEL_SIZE]
-        : [NARROW_LABEL_SIZE, COMPACT_LABEL_SIZE, NAME_ONLY_LABEL_SIZE, SMALL_LABEL_SIZE];
+        ? [COMPACT_NODE_LABEL_SIZE, NAME_ONLY_LABEL_SIZE, SMALL_NODE_LABEL_SIZE]
+        : [
+            NARROW_STAGE_NODE_LABEL_SIZE,
+            COMPACT_NODE_LABEL_SIZE,
+            NAME_ONLY_LABEL_SIZE,
+            SMALL_NODE_LABEL_SIZE,
+          ];
     case 'initials':
       return narrow
-        ? [NAME_ONLY_LABEL_SIZE, SMALL_LABEL_SIZE]
-        : [LABEL_SIZE_BY_DETAIL.initials, NAME_ONLY_LABEL_SIZE, SMALL_LABEL_SIZE];
+        ? [NAME_ONLY_LABEL_SIZE, SMALL_NODE_LABEL_SIZE]
+        : [NODE_LABEL_SIZE_BY_DETAIL_LEVEL.initials, NAME_ONLY_LABEL_SIZE, SMALL_NODE_LABEL_SIZE];
     case 'dots':
       return narrow
-        ? [NAME_ONLY_LABEL_SIZE, SMALL_LABEL_SIZE]
-        : [LABEL_SIZE_BY_DETAIL.dots, NAME_ONLY_LABEL_SIZE, SMALL_LABEL_SIZE];
+        ? [NAME_ONLY_LABEL_SIZE, SMALL_NODE_LABEL_SIZE]
+        : [NODE_LABEL_SIZE_BY_DETAIL_LEVEL.dots, NAME_ONLY_LABEL_SIZE, SMALL_NODE_LABEL_SIZE];
   }
 }

@@ -2,13 +2,13 @@
  * Formats the texts in a node's label. Each text has a short form for tight spaces, which the
  * legend explains.
  */
-import type { BeliefMark, TallyMark } from './types';
+import type { BelievedLeaderMark, VoteTallyMark } from './types';
 
 /**
  * Formats the leader that a node follows. The short form is only the leader's name, which is drawn
  * after an arrow.
  */
-export function formatBelief({ leader }: BeliefMark, isShort: boolean): string {
+export function formatBelievedLeader({ leader }: BelievedLeaderMark, isShort: boolean): string {
   if (isShort) return leader ?? '?';
   return leader === null ? 'no leader' : `follows ${leader}`;
 }
@@ -16,6 +16,6 @@ export function formatBelief({ leader }: BeliefMark, isShort: boolean): string {
 /**
  * Formats votes received and votes needed. A slash is avoided, because "2/3" reads as two thirds.
  */
-export function formatTally({ have, need }: TallyMark, isShort: boolean): string {
+export function formatVoteTally({ have, need }: VoteTallyMark, isShort: boolean): string {
   return isShort ? `${have} of ${need}` : `has ${have}, needs ${need}`;
 }

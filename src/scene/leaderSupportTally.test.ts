@@ -3,7 +3,7 @@
  * but before it knows the leader.
  */
 import { describe, expect, it } from 'vitest';
-import { buildLegend } from './buildLegend';
+import { buildStageLegend } from './buildLegend';
 import type { Scenario } from '../scenario/types';
 import type { Session } from '../session/types';
 import { buildStageScene } from './buildScene';
@@ -63,7 +63,7 @@ describe('leader crown', () => {
     const partitioned = buildStageScene(session, createTestViewOptions());
     expect(describeLeaders(partitioned)).toEqual(['claims 2/3']);
     const narrow = createTestViewOptions({ width: 390, height: 420 });
-    expect(buildLegend(buildStageScene(session, narrow)).legend).toContain('agreed');
+    expect(buildStageLegend(buildStageScene(session, narrow)).legend).toContain('agreed');
     const seen = new Set(
       [...scenesBetween(session, 1_200_000, 1_600_000)].flatMap(describeLeaders),
     );
@@ -95,7 +95,7 @@ describe('leader crown', () => {
     session.seekUs(2_400_000);
     const split = buildStageScene(session, createTestViewOptions());
     expect(getCrownedNodes(split).map((node) => node.split)).toEqual([true, true]);
-    expect(buildLegend(split).legend).toContain('split');
+    expect(buildStageLegend(split).legend).toContain('split');
     for (const line of seen) {
       for (const [, is, have, need] of line.matchAll(/(leads|claims) (\d+)\/(\d+)/g)) {
         expect(is === 'leads', line).toBe(have === need);
@@ -117,7 +117,7 @@ it("shows a leaderless voter's candidate instead of “no leader”", async () =
       expect(label?.belief, id).toBeNull();
       expect(belief).toBeNull();
       expect(scene.nodes.find((node) => node.id === chip.text)?.glyph).toMatch(/hand|crown/);
-      expect(buildLegend(scene).legend).toContain('backs');
+      expect(buildStageLegend(scene).legend).toContain('backs');
       voterCount++;
     }
   }

@@ -8,7 +8,7 @@ import { isFullTestRun, sampleTestCases } from '../lib/testing/testDepth';
 import type { Scenario } from '../scenario/types';
 import type { Session } from '../session/types';
 import { buildStageScene } from './buildScene';
-import { buildLegend } from './buildLegend';
+import { buildStageLegend } from './buildLegend';
 import { formatLegendEntry } from './legendText';
 import { createTestSession, createTestViewOptions } from './testing/fixtures';
 import type { StageScene } from './types';
@@ -27,7 +27,7 @@ function buildSceneAt(session: Session, us: number): StageScene {
 function formatTickEntry(session: Session, scene: StageScene): string {
   return formatLegendEntry(
     'tick',
-    buildLegend(scene),
+    buildStageLegend(scene),
     session.algorithm,
     (key) => (key === 'legend.or' ? ' or ' : key),
     (key) => translate(session, key),

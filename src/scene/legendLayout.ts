@@ -3,7 +3,7 @@
  * layout.
  */
 
-export interface LegendSpace {
+export interface AvailableLegendSpace {
   readonly width: number;
   readonly lines: number;
   /** Horizontal gap between entries, in px. */
@@ -19,7 +19,7 @@ export interface LegendEntryPosition {
 /** Lays out entries of the given widths in order, and skips any that does not fit. */
 export function layoutLegendEntries(
   widths: readonly number[],
-  { width, lines, gap }: LegendSpace,
+  { width, lines, gap }: AvailableLegendSpace,
 ): readonly LegendEntryPosition[] {
   const positions: LegendEntryPosition[] = [];
   let [x, line] = [0, 0];

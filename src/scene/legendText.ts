@@ -3,9 +3,9 @@
  * wording.
  */
 import type { Algorithm } from '../engine/protocol';
-import type { LegendContent } from './buildLegend';
+import type { StageLegendContent } from './buildLegend';
 import type { LegendKey } from './legendKey';
-import type { SceneViewOptions } from './types';
+import type { StageViewOptions } from './types';
 
 /** The legend entries that an algorithm can reword by defining a `mark.<key>` translation. */
 const OVERRIDABLE_KEYS: readonly LegendKey[] = ['leader', 'claims', 'spent', 'danger', 'cells'];
@@ -30,10 +30,10 @@ const DETAILS = /( \(|: ).*/;
  */
 export function formatLegendEntry(
   key: LegendKey,
-  { legendWords, legendLetters, areClaimsStale }: LegendContent,
+  { legendWords, legendLetters, areClaimsStale }: StageLegendContent,
   { leadershipRule, presentation }: Pick<Algorithm, 'leadershipRule' | 'presentation'>,
-  translateUi: SceneViewOptions['words'],
-  translateAlgorithm: SceneViewOptions['words'],
+  translateUi: StageViewOptions['words'],
+  translateAlgorithm: StageViewOptions['words'],
   length: 'full' | 'short' = 'full',
 ): string {
   const shorten = (text: string): string => (length === 'full' ? text : text.replace(DETAILS, ''));

@@ -9,11 +9,11 @@ import { wasNotableWhenSent } from '../narration/notableEvents';
 import type { InFlightMessage, RunView } from '../session/types';
 import type {
   RoutedMessage,
-  BurstMessage,
+  MessageToLayOut,
   MessageRouteAssignment,
-  PillDetailLevel,
+  MessagePillDetailLevel,
 } from './messageCollisions';
-import { HELD_MESSAGE_DUE_US, doMessagesCollide } from './messageCollisions';
+import { HELD_MESSAGE_DUE_US, doMessagePillsOverlap } from './messageCollisions';
 import { getSentMessageAppearance } from './messageAppearance';
 import type { MessageAppearance } from './messageAppearance';
 import type { MessageLabelOptions } from './messagePillSizes';
@@ -21,7 +21,7 @@ import { measureMessagePill, formatMessagePillText } from './messagePillSizes';
 import type { MessageQueueLayout } from './messageQueueLayout';
 import type { MessageRoute, MessageRouteFinder } from './messageRoutes';
 import { getDistanceToLeadingEdge, getHalfExtentAcrossPath } from './messageRoutes';
-import type { LabelDetailLevel, SceneViewOptions } from './types';
+import type { LabelDetailLevel, StageViewOptions } from './types';
 
 /** With more messages than this in flight at once, all are drawn as dots. */
 export const MAX_MESSAGE_PILLS = 60;
@@ -35,7 +35,7 @@ const MAX_ROUTE_ATTEMPTS = 300;
 /** Fraction of its flight time that a message takes to move aside for an oncoming message. */
 const YIELD_FRACTION = 0.15;
 
-export interface MessageBurstLayout {
+export interface InFlightMessageLayout {
   readonly detail: LabelDetailLevel;
   /** The route of each labeled message, keyed by the message's index in send order. */
   readonly runs: ReadonlyMap<number, MessageRouteAssignment>;
@@ -77,8 +77,8 @@ function countSendsAtPlayhead(run: RunView): number {
 /**
  * Returns the latest series of non-routine messages whose flights overlap in time, in send order.
  */
-function getBurstMessages(run: RunView, all: boolean): readonly BurstMessage[] {
-  const members: BurstMessage[] = [];
+function getBurstMessages(run: RunView, all: boolean): readonly MessageToLayOut[] {
+  const members: MessageToLayOut[] = [];
   const end = countSendsAtPlayhead(run);
   let earliest = run.playhead.us;
   const longest = run.delayUs.max;
@@ -96,7 +96,7 @@ function getBurstMessages(run: RunView, all: boolean): readonly BurstMessage[] {
 
 /** A message that has no route yet, with its possible routes, best first. */
 interface UnroutedMessage {
-  readonly member: BurstMessage;
+  readonly member: MessageToLayOut;
   readonly choices: readonly MessageRoute[];
 }
 
@@ -108,14 +108,14 @@ class RouteSolver {
   private tries = 0;
 
   constructor(
-    private readonly detail: PillDetailLevel,
+    private readonly detail: MessagePillDetailLevel,
     private readonly routes: MessageRouteFinder,
     private readonly naming: MessageLabelOptions,
     private readonly standing: readonly RoutedMessage[],
   ) {}
 
   /** Routes all messages that one event sent. Returns false if any did not fit. */
-  add(members: readonly BurstMessage[]): boolean {
+  add(members: readonly MessageToLayOut[]): boolean {
     const flying = this.flyingAt(members[0]?.sentUs ?? 0);
     const open = members.map((member) => this.getRouteChoices(member, flying));
     this.tries = 0;
@@ -145,7 +145,7 @@ class RouteSolver {
     return [...flying, ...this.standing];
   }
 
-  private getRoutes(member: BurstMessage, detail = this.detail): readonly MessageRoute[] {
+  private getRoutes(member: MessageToLayOut, detail = this.detail): readonly MessageRoute[] {
     const { face } = member.look;
     const text = formatMessagePillText(member.look, detail, this.naming);
     const { w, h } = measureMessagePill(face.shape, text, detail);
@@ -156,7 +156,10 @@ class RouteSolver {
    * Lists a message's possible routes. If another message is coming the opposite way, both prefer
    * their own half of the link.
    */
-  private getRouteChoices(member: BurstMessage, flying: readonly RoutedMessage[]): UnroutedMessage {
+  private getRouteChoices(
+    member: MessageToLayOut,
+    flying: readonly RoutedMessage[],
+  ): UnroutedMessage {
     const choices = this.getRoutes(member);
     const oncoming = flying.filter(
       (other) =>
@@ -177,7 +180,7 @@ class RouteSolver {
     const moved = this.getRoutes(other.member)
       .filter(isOnOwnSide)
       .map((route): RoutedMessage => ({ ...other, route, before: other.route, sinceUs, overUs }))
-      .find((routed) => !rest.some((one) => doMessagesCollide(routed, one)));
+      .find((routed) => !rest.some((one) => doMessagePillsOverlap(routed, one)));
     if (moved !== undefined) this.runs.set(other.member.sent, moved);
   }
 
@@ -197,8 +200,8 @@ class RouteSolver {
       const { member } = next;
       const { detail } = this;
       const routed = { member, detail, route, before: route, sinceUs: member.sentUs, overUs: 1 };
-      if (flying.some((other) => doMessagesCollide(routed, other))) continue;
-      if (found.some((other) => doMessagesCollide(routed, other))) continue;
+      if (flying.some((other) => doMessagePillsOverlap(routed, other))) continue;
+      if (found.some((other) => doMessagePillsOverlap(routed, other))) continue;
       const rest = this.solve(open, [...found, routed], flying);
       if (rest !== null) return rest;
     }
@@ -211,8 +214,10 @@ function isOnOwnSide({ path, w, h, shift }: MessageRoute): boolean {
   return shift >= getHalfExtentAcrossPath(path, w, h) - path.side - 0.5;
 }
 
-function groupBySendEvent(members: readonly BurstMessage[]): readonly (readonly BurstMessage[])[] {
-  const groups: BurstMessage[][] = [];
+function groupBySendEvent(
+  members: readonly MessageToLayOut[],
+): readonly (readonly MessageToLayOut[])[] {
+  const groups: MessageToLayOut[][] = [];
   for (const member of members) {
     const last = groups.at(-1);
     if (last?.[0]?.sentBy === member.sentBy) last.push(member);
@@ -233,21 +238,21 @@ class BurstPlanner {
   private isFull = false;
 
   constructor(
-    maxDetail: PillDetailLevel,
+    maxDetail: MessagePillDetailLevel,
     private readonly words: RouteSolver,
     private readonly initials: RouteSolver,
   ) {
     this.allFitFullLabels = maxDetail === 'words';
   }
 
-  get burst(): MessageBurstLayout {
+  get burst(): InFlightMessageLayout {
     if (this.isFull) return DOTS_ONLY;
     if (this.allFitFullLabels) return { detail: 'words', runs: this.words.runs };
     return { detail: 'initials', runs: this.initials.runs };
   }
 
   /** Adds all messages that one event sent. */
-  add(group: readonly BurstMessage[]): void {
+  add(group: readonly MessageToLayOut[]): void {
     for (const { sent } of group) this.sends.push(sent);
     const { initials, words } = this;
     this.allFitFullLabels &&= words.add(group);
@@ -257,10 +262,10 @@ class BurstPlanner {
   }
 }
 
-const DOTS_ONLY: MessageBurstLayout = { detail: 'dots', runs: new Map() };
+const DOTS_ONLY: InFlightMessageLayout = { detail: 'dots', runs: new Map() };
 
 /** True if more than `MAX_MESSAGE_PILLS` of these messages were ever in flight at once. */
-function hasTooManyInFlight(members: readonly BurstMessage[]): boolean {
+function hasTooManyInFlight(members: readonly MessageToLayOut[]): boolean {
   if (members.length <= MAX_MESSAGE_PILLS) return false;
   return members.some(({ sentUs }, index) => {
     let inFlight = 0;
@@ -273,7 +278,7 @@ function hasTooManyInFlight(members: readonly BurstMessage[]): boolean {
  * The most recently computed layout of the messages in flight. Most frames reuse it, or extend it
  * by one event.
  */
-export interface CachedBurstLayout {
+export interface CachedInFlightMessageLayout {
   readonly key: string;
   readonly routes: MessageRouteFinder;
   readonly run: RunView;
@@ -284,15 +289,15 @@ export interface CachedBurstLayout {
  * Assigns non-overlapping routes to the messages in flight at the playhead. `maxDetail` limits the
  * length of their labels. Routes avoid the waiting messages in `queues`.
  */
-export function layoutMessageBurst(
+export function layoutInFlightMessages(
   run: RunView,
-  view: SceneViewOptions,
+  view: StageViewOptions,
   maxDetail: LabelDetailLevel,
   all: boolean,
   routes: MessageRouteFinder,
   queues: MessageQueueLayout,
-  cache: { burst: CachedBurstLayout | null },
-): MessageBurstLayout {
+  cache: { burst: CachedInFlightMessageLayout | null },
+): InFlightMessageLayout {
   if (maxDetail === 'dots') return DOTS_ONLY;
   const members = getBurstMessages(run, all);
   const held = run.world.holding.includes('messages');
@@ -305,7 +310,7 @@ export function layoutMessageBurst(
   let plan = same ? last?.plan : undefined;
   // The cached layout is reusable only if its messages are a prefix of the messages to lay out now.
   if (!plan?.sends.every((sent, index) => members[index]?.sent === sent)) {
-    const layout = (detail: PillDetailLevel): RouteSolver =>
+    const layout = (detail: MessagePillDetailLevel): RouteSolver =>
       new RouteSolver(detail, routes, view, waiting);
     plan = new BurstPlanner(maxDetail, layout('words'), layout('initials'));
     cache.burst = { key, routes, run, plan };

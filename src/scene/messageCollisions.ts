@@ -20,10 +20,10 @@ const ALLOWED_OVERLAP_Y = 4;
  */
 export const HELD_MESSAGE_DUE_US = Number.MAX_SAFE_INTEGER;
 
-export type PillDetailLevel = Exclude<LabelDetailLevel, 'dots'>;
+export type MessagePillDetailLevel = Exclude<LabelDetailLevel, 'dots'>;
 
 /** A message to lay out, described only by what was known when it was sent. */
-export interface BurstMessage {
+export interface MessageToLayOut {
   readonly sent: number;
   readonly from: NodeId;
   readonly to: NodeId;
@@ -40,7 +40,7 @@ export interface BurstMessage {
  */
 export interface MessageRouteAssignment {
   /** Whether the message shows its full label or only an initial. */
-  readonly detail: PillDetailLevel;
+  readonly detail: MessagePillDetailLevel;
   readonly route: MessageRoute;
   readonly before: MessageRoute;
   readonly sinceUs: Micros;
@@ -48,7 +48,7 @@ export interface MessageRouteAssignment {
 }
 
 export interface RoutedMessage extends MessageRouteAssignment {
-  readonly member: BurstMessage;
+  readonly member: MessageToLayOut;
 }
 
 /** Returns the expected screen position of a message's center at a given time. */
@@ -76,7 +76,7 @@ function findOverlapInterval(
 }
 
 /** True if two message labels would overlap on screen at any time while both are in flight. */
-export function doMessagesCollide(a: RoutedMessage, b: RoutedMessage): boolean {
+export function doMessagePillsOverlap(a: RoutedMessage, b: RoutedMessage): boolean {
   // A moving message stops behind held messages on its own path, so it cannot collide with them.
   const isEitherHeld =
     a.member.dueUs === HELD_MESSAGE_DUE_US || b.member.dueUs === HELD_MESSAGE_DUE_US;

@@ -7,13 +7,13 @@ import type { SentMessageRecord } from '../engine/protocol';
 import type { Scenario } from '../scenario/types';
 import type { Session } from '../session/types';
 import { getDropMarkDurationUs } from './messageDropMarks';
-import { buildStageScene, createSceneCache } from './buildScene';
+import { buildStageScene, createStageSceneCache } from './buildScene';
 import { doesSegmentIntersectBox } from './geometry';
 import { createTestSession, createTestViewOptions } from './testing/fixtures';
 import type { MessageDropMark, MessageDrawingData, Point, StageScene } from './types';
 
 /** All tests share one cache, just as consecutive frames do in the app. */
-const cache = createSceneCache();
+const cache = createStageSceneCache();
 
 const VIEW = createTestViewOptions({ messages: 'all' });
 

@@ -6,7 +6,7 @@ import type { MessageShape } from '../engine/protocol';
 import { estimateTextWidth } from './fontMetrics';
 import type { MessageAppearance } from './messageAppearance';
 import { formatMessageName } from '../narration/messageName';
-import type { LabelDetailLevel, SceneViewOptions } from './types';
+import type { LabelDetailLevel, StageViewOptions } from './types';
 
 export const MESSAGE_PILL_FONT_PX = 14;
 /** A value shown in a message's label is truncated to this many characters. */
@@ -46,7 +46,7 @@ export interface Size {
 }
 
 /** The view settings that determine how messages are labeled. */
-export type MessageLabelOptions = Pick<SceneViewOptions, 'words' | 'plainLabels'>;
+export type MessageLabelOptions = Pick<StageViewOptions, 'words' | 'plainLabels'>;
 
 export function formatMessagePillText(
   { face, type }: MessageAppearance,

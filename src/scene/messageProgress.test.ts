@@ -5,13 +5,13 @@
 import { describe, expect, it } from 'vitest';
 import { getAlgorithmLibraryEntries } from '../scenario/scenarioLibrary';
 import { loadAlgorithmWithWorkload } from '../scenario/loadWorkload';
-import { buildStageScene, createSceneCache } from './buildScene';
+import { buildStageScene, createStageSceneCache } from './buildScene';
 import type { CutLinksChange } from './messageProgress';
 import { getCutLinksChanges, computeMessageProgress } from './messageProgress';
 import { createTestSession, createTestViewOptions } from './testing/fixtures';
 
 /** All tests share one cache, just as consecutive frames do in the app. */
-const cache = createSceneCache();
+const cache = createStageSceneCache();
 
 const transit = { from: 'n1', to: 'n2', sentUs: 1000, arrivesUs: 2000, partitionLineAt: 0.5 };
 const cutAt = (us: number): CutLinksChange => ({ us, value: new Set(['n1>n2']) });

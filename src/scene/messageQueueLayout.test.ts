@@ -8,12 +8,12 @@ import { buildStageScene } from './buildScene';
 import { distanceToBox, getOverlapArea } from './geometry';
 import { getNodeLabelBoxes } from './boundingBoxes';
 import { createTestSession, createTestViewOptions } from './testing/fixtures';
-import type { StageScene, SceneViewOptions } from './types';
+import type { StageScene, StageViewOptions } from './types';
 
 async function buildSceneAt(
   scenario: Partial<Scenario>,
   us: number,
-  size: Partial<SceneViewOptions>,
+  size: Partial<StageViewOptions>,
 ): Promise<StageScene> {
   const session = await createTestSession(scenario);
   session.seekUs(us);

@@ -4,7 +4,7 @@
  */
 import type { NodeId, WorldView } from '../engine/protocol';
 import type { NetworkSettingsState } from '../narration/networkSettingsState';
-import { hasModifiedLinkRules } from './currentNetworkRules';
+import { hasModifiedLinkSettings } from './currentNetworkRules';
 import { trimSegment } from './geometry';
 import { areInDifferentPartitions } from './nodeLayout';
 import type { NodeLayout } from './nodeLayout';
@@ -12,7 +12,7 @@ import {
   findFirstPartitionGapCrossing,
   findLastPartitionGapCrossing,
 } from './partitionGapGeometry';
-import type { NetworkLinkMark, Point, SceneViewOptions } from './types';
+import type { NetworkLinkMark, Point, StageViewOptions } from './types';
 
 /** Maximum number of cut links that are drawn in a cluster of more than 9 nodes. */
 const MAX_CUT_LINKS = 80;
@@ -24,7 +24,7 @@ export interface NetworkLinkMarkOptions {
   /** True for node pairs that never communicate. */
   readonly strangers: (a: NodeId, b: NodeId) => boolean;
   readonly networkRules: NetworkSettingsState;
-  readonly picked: SceneViewOptions['pickedLink'];
+  readonly picked: StageViewOptions['pickedLink'];
 }
 
 /** Returns the drawing data for each visible network link. */
@@ -70,7 +70,7 @@ export function buildNetworkLinkMarks(
         partitionLineAt: isUp ? 0.5 : findFirstPartitionGapCrossing(plan.tear, from, to),
         partitionLineEnd: isUp ? 0.5 : findLastPartitionGapCrossing(plan.tear, from, to),
         crossesPartition: apart && plan.tear !== null,
-        altered: hasModifiedLinkRules(networkRules, a, b),
+        altered: hasModifiedLinkSettings(networkRules, a, b),
         picked: isPicked,
       });
     }

@@ -4,7 +4,7 @@
  */
 import type { NodeDecoration } from '../engine/protocol';
 import { findNodeDecoration } from './nodeRingMarks';
-import type { LabelChipMark, NodeDrawingData, NodeNumberPlateMark } from './types';
+import type { LabelChipMark, NodeDrawingData, NumberInsideNodeMark } from './types';
 
 /** Maximum number of characters in the number inside a node or in a value beside its name. */
 const MAX_PLATE_CHARS = 4;
@@ -21,7 +21,7 @@ export function truncateNodeNumberText(value: number | string): string {
  */
 export function buildNodeNumberMark(
   decorations: readonly NodeDecoration[],
-): NodeNumberPlateMark | null {
+): NumberInsideNodeMark | null {
   if (decorations.length === 0) return null;
   const door = findNodeDecoration(decorations, 'door');
   if (door !== undefined && door.number !== null) {

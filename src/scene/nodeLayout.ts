@@ -10,11 +10,11 @@ import type { NodeLabelSize } from './labelSizes';
 import {
   MIN_NODES_FOR_COMPACT_LAYOUT,
   NARROW_STAGE_WIDTH_PX,
-  getDetailLevelForNodeCount,
+  getLabelDetailLevelForNodeCount,
 } from './labelSizes';
 import { TAU, getPointOnEllipse } from './geometry';
 import {
-  getDefaultNodeAngle,
+  getUnpartitionedNodeAngle,
   getNodeRadiusWithRing,
   fitNodeCircleInBox,
   getCircleNodeSpacing,
@@ -28,7 +28,7 @@ import {
   layoutNodeGrid,
   layoutCompactNodeRow,
   layoutNodeColumn,
-  layoutNodeTier,
+  layoutCurvedNodeRow,
 } from './rowLayout';
 import type { RowLayout } from './rowLayout';
 import { distributePointsOnEllipse } from './connectionLines';
@@ -36,7 +36,7 @@ import type {
   Box,
   LabelDetailLevel,
   Point,
-  SceneViewOptions,
+  StageViewOptions,
   ClusterCircleMark,
   PartitionGapMark,
 } from './types';
@@ -87,7 +87,7 @@ const RESOURCE_MARGIN_PX = 40;
 const TIER_HEIGHT_RATIO = 0.42;
 
 /** The nodes to lay out, with their partition groups and the algorithm's layout preferences. */
-export interface ClusterTopology {
+export interface NodeLayoutTopology {
   /** All node IDs, in list order. */
   readonly ids: readonly NodeId[];
   /** The nodes in the central area of the layout, in ring or queue order. */
@@ -136,7 +136,7 @@ export interface NodeLayout {
 }
 
 export type StageLayoutOptions = Pick<
-  SceneViewOptions,
+  StageViewOptions,
   'width' | 'height' | 'positions' | 'present'
 >;
 
@@ -152,7 +152,10 @@ interface Regions {
   readonly aside: boolean;
 }
 
-function getNodesInRegion(topology: ClusterTopology, place: NodeKindPlacement): readonly NodeId[] {
+function getNodesInRegion(
+  topology: NodeLayoutTopology,
+  place: NodeKindPlacement,
+): readonly NodeId[] {
   return topology.ids.filter((id) => topology.places.get(id) === place);
 }
 
@@ -160,7 +163,7 @@ function getNodesInRegion(topology: ClusterTopology, place: NodeKindPlacement): 
  * Divides the drawing area into regions for workload nodes, a coordination service's servers, and
  * its clients.
  */
-function computeRegions(topology: ClusterTopology, width: number, height: number): Regions {
+function computeRegions(topology: NodeLayoutTopology, width: number, height: number): Regions {
   let main: Box = { x: 0, y: 0, w: width, h: height };
   let callers: Box | null = null;
   let resource: Box | null = null;
@@ -228,7 +231,7 @@ const ELLIPSE_NODE_RADIUS_RATIO = 0.4;
  * rows.
  */
 function computeCircularLayout(
-  topology: ClusterTopology,
+  topology: NodeLayoutTopology,
   box: Box,
   detail: LabelDetailLevel,
   label: NodeLabelSize,
@@ -262,7 +265,7 @@ function computeCircularLayout(
 
 /** Lays out the nodes that go in rows, columns or a grid instead of on the circle. */
 function computeRowLayouts(
-  topology: ClusterTopology,
+  topology: NodeLayoutTopology,
   regions: Regions,
   round: CircularLayout | null,
   detail: LabelDetailLevel,
@@ -271,7 +274,9 @@ function computeRowLayouts(
   const rows: RowLayout[] = [];
   const { main, service, callers, resource, aside } = regions;
   if (service !== null)
-    rows.push(layoutNodeTier(getNodesInRegion(topology, 'service'), service, true, detail, label));
+    rows.push(
+      layoutCurvedNodeRow(getNodesInRegion(topology, 'service'), service, true, detail, label),
+    );
   for (const [place, box] of [
     ['callers', callers],
     ['resource', resource],
@@ -281,13 +286,13 @@ function computeRowLayouts(
     if (aside) rows.push(layoutNodeColumn(ids, box, detail, label));
     else if (ids.length <= MAX_NODES_IN_COMPACT_ROW)
       rows.push(layoutCompactNodeRow(ids, box, detail));
-    else rows.push(layoutNodeTier(ids, box, place === 'resource', detail, label));
+    else rows.push(layoutCurvedNodeRow(ids, box, place === 'resource', detail, label));
   }
   if (round === null && topology.main.length > 0) {
     const tiers = topology.layout === 'tiers';
     rows.push(
       tiers
-        ? layoutNodeTier(topology.main, main, false, detail, label)
+        ? layoutCurvedNodeRow(topology.main, main, false, detail, label)
         : layoutNodeGrid(topology.main, main, detail, label),
     );
   }
@@ -300,7 +305,7 @@ interface PositionMaps {
 }
 
 function placeOnCircle(
-  topology: ClusterTopology,
+  topology: NodeLayoutTopology,
   { circle, center, wide, oval }: CircularLayout,
   angles: readonly number[] | null,
   { positions, outward }: PositionMaps,
@@ -313,7 +318,7 @@ function placeOnCircle(
       outward.set(id, onOval.out);
       return;
     }
-    const angle = angles?.[index] ?? getDefaultNodeAngle(index, count);
+    const angle = angles?.[index] ?? getUnpartitionedNodeAngle(index, count);
     const alone = count === 1;
     positions.set(id, alone ? center : getPointOnEllipse(center, circle.radius, angle, wide));
     outward.set(
@@ -329,12 +334,12 @@ function placeOnCircle(
  * moving would reorder a ring.
  */
 export function computeNodeLayout(
-  topology: ClusterTopology,
+  topology: NodeLayoutTopology,
   stage: StageLayoutOptions,
   label: NodeLabelSize,
   beside: boolean,
 ): NodeLayout {
-  const detail = getDetailLevelForNodeCount(topology.ids.length);
+  const detail = getLabelDetailLevelForNodeCount(topology.ids.length);
   const width = Math.max(1, stage.width);
   const regions = computeRegions(topology, width, stage.height);
   const round = computeCircularLayout(
@@ -417,7 +422,7 @@ export function areInDifferentPartitions({ groupOf }: NodeLayout, a: NodeId, b: 
  */
 export function interpolateNodePositions(
   plan: NodeLayout,
-  glide: SceneViewOptions['glide'],
+  glide: StageViewOptions['glide'],
 ): ReadonlyMap<NodeId, Point> {
   if (glide === null || glide.progress >= 1) return plan.positions;
   const moved = new Map<NodeId, Point>();
@@ -437,7 +442,7 @@ export function interpolateNodePositions(
  */
 export function clampToStage(
   { x, y }: Point,
-  { width, height }: Pick<SceneViewOptions, 'width' | 'height'>,
+  { width, height }: Pick<StageViewOptions, 'width' | 'height'>,
   margin: number,
 ): Point {
   const right = Math.max(1, width) - margin;
@@ -452,7 +457,7 @@ export function clampToStage(
  */
 export function toRelativeStagePosition(
   point: Point,
-  stage: Pick<SceneViewOptions, 'width' | 'height'>,
+  stage: Pick<StageViewOptions, 'width' | 'height'>,
   margin: number,
 ): readonly [number, number] {
   const { x, y } = clampToStage(point, stage, margin);

@@ -5,7 +5,7 @@
 import type { NodeView, NodeDecoration, TimerView, Micros } from '../engine/protocol';
 import { getRemainingUs, findNodeTimer } from '../narration/remainingTime';
 import { TAU } from './geometry';
-import type { NodeMarkContext } from './buildNodeMarks';
+import type { NodeDrawingContext } from './buildNodeMarks';
 import type { NodeRingMark, VoteSegmentMark } from './types';
 
 const TOP_ANGLE = -0.25 * TAU;
@@ -35,7 +35,7 @@ function getRemainingFraction(remainingUs: Micros | null, totalUs: Micros): numb
  * scale, so their arcs are comparable. The scale is the longest failure detection timeout, except
  * that much shorter waits, such as for a ping reply, use their own maximum.
  */
-function getCountdownScaleUs(context: NodeMarkContext, timer: TimerView): Micros {
+function getCountdownScaleUs(context: NodeDrawingContext, timer: TimerView): Micros {
   const longest = context.longestUs.get(timer.name) ?? 0;
   return longest * 3 <= context.detectionUs ? longest : Math.max(context.detectionUs, longest);
 }
@@ -76,7 +76,7 @@ function buildVoteRing(decoration: DecorationOfKind<'voters'>, named: boolean): 
 
 function buildLeaseRing(
   lease: DecorationOfKind<'lease'>,
-  { world, us }: NodeMarkContext,
+  { world, us }: NodeDrawingContext,
 ): NodeRingMark | null {
   const holder = lease.holder === null ? null : getRemainingUs(world, us, lease.holder);
   const service = lease.service === null ? null : getRemainingUs(world, us, lease.service);
@@ -103,7 +103,7 @@ function buildWindowRing(
 
 function buildArcRing(
   arc: DecorationOfKind<'arc'>,
-  { world, us }: NodeMarkContext,
+  { world, us }: NodeDrawingContext,
 ): NodeRingMark | null {
   const remainingUs = getRemainingUs(world, us, arc.until);
   if (remainingUs === null || remainingUs <= 0) return null;
@@ -116,7 +116,7 @@ function buildArcRing(
  * now.
  */
 function buildDecorationRing(
-  context: NodeMarkContext,
+  context: NodeDrawingContext,
   node: NodeView,
   decoration: NodeDecoration,
   named: boolean,
@@ -139,7 +139,7 @@ function buildDecorationRing(
  * Builds a ring that shows how much longer this node's lease or delay blocks a new leader from
  * taking over.
  */
-function buildTakeoverDelayRing(context: NodeMarkContext, node: NodeView): NodeRingMark | null {
+function buildTakeoverDelayRing(context: NodeDrawingContext, node: NodeView): NodeRingMark | null {
   if (context.held === null) return null;
   const { until, wholeUs, label } = context.held;
   const keeper = 'clock' in until ? until.clock : until.of;
@@ -150,7 +150,7 @@ const RING_PRIORITY = ['voters', 'lease', 'window', 'arc'] as const;
 
 /** Returns the ring to draw around a node at the playhead, or null. */
 export function buildNodeTimerOrVoteRing(
-  context: NodeMarkContext,
+  context: NodeDrawingContext,
   node: NodeView,
   decorations: readonly NodeDecoration[],
   named: boolean,

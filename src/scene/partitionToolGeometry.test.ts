@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import {
   createIsolateGroupCommand,
   getPartitionCommandForStroke,
-  findConnectedGroups,
+  findConnectedNodeGroups,
   previewPartitionStroke,
 } from './partitionToolGeometry';
 import type { Point } from './types';
@@ -80,7 +80,7 @@ describe('previewPartitionStroke', () => {
 describe('node groups', () => {
   it('require links in both directions', () => {
     const oneWay = { ids, linked: (a: string, _b: string) => a !== 'n1' };
-    expect(findConnectedGroups(oneWay, [])).toEqual([['n1'], ['n2', 'n3', 'n4']]);
+    expect(findConnectedNodeGroups(oneWay, [])).toEqual([['n1'], ['n2', 'n3', 'n4']]);
   });
 
   it('isolates the selected nodes from all others', () => {

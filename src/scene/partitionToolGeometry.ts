@@ -14,7 +14,7 @@ type Connectivity = Pick<WorldView, 'ids' | 'linked'>;
  * Returns the sets of nodes that can still communicate in both directions after the given links are
  * cut, in list order.
  */
-export function findConnectedGroups(
+export function findConnectedNodeGroups(
   world: Connectivity,
   cutPairs: readonly NodePair[],
 ): readonly (readonly NodeId[])[] {
@@ -76,7 +76,7 @@ function getPairsBetween(
  * would restore that link.
  */
 function hasCutsWithinGroups(world: Connectivity): boolean {
-  return findConnectedGroups(world, []).some((group) =>
+  return findConnectedNodeGroups(world, []).some((group) =>
     group.some((a) => group.some((b) => a !== b && !world.linked(a, b))),
   );
 }
@@ -101,8 +101,8 @@ export function previewPartitionStroke(
       crossed.push(isLeftOfStroke(points, pa) || !isLeftOfStroke(points, pb) ? [a, b] : [b, a]);
     }
   }
-  const before = findConnectedGroups(world, []);
-  const after = findConnectedGroups(world, crossed);
+  const before = findConnectedNodeGroups(world, []);
+  const after = findConnectedNodeGroups(world, crossed);
   if (after.length > before.length && !hasCutsWithinGroups(world)) {
     return { points, pairs: crossed, groups: after };
   }

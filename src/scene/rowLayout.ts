@@ -53,7 +53,7 @@ function fitNodeRadius(available: number, spacing: number, detail: LabelDetailLe
  * Lays out nodes in one curved row, or in several rows if they do not fit. If `up` is true, the row
  * curves upward with labels above it. Otherwise it curves downward with labels below.
  */
-export function layoutNodeTier(
+export function layoutCurvedNodeRow(
   ids: readonly NodeId[],
   box: Box,
   up: boolean,

@@ -3,7 +3,7 @@
  * lock holder and the service's own master. Also checks that labels fit.
  */
 import { describe, expect, it } from 'vitest';
-import { buildLegend } from './buildLegend';
+import { buildStageLegend } from './buildLegend';
 import { loadAlgorithm, algorithmRegistry } from '../algorithms/registry';
 import type { Scenario } from '../scenario/types';
 import type { Session } from '../session/types';
@@ -54,7 +54,7 @@ describe('two nodes that believe they lead', () => {
       const [named] = crowns.filter(({ seated }) => seated);
       const ring = named?.ring;
       expect(ring?.kind === 'lease' && ring.service !== null && ring.danger === null).toBe(true);
-      expect(buildLegend(scene).legend).toEqual(
+      expect(buildStageLegend(scene).legend).toEqual(
         expect.arrayContaining(['leader', 'claims', 'spent', 'lease']),
       );
     },

@@ -4,14 +4,14 @@
  * the pointer stays in place. Gestures and easing are handled in the UI.
  */
 import {
-  LABEL_SIZE_BY_DETAIL,
+  NODE_LABEL_SIZE_BY_DETAIL_LEVEL,
   NARROW_STAGE_WIDTH_PX,
-  getDetailLevelForNodeCount,
+  getLabelDetailLevelForNodeCount,
 } from './labelSizes';
 import { getNodeRadiusWithRing } from './circleLayout';
 import type { NodeLayout } from './nodeLayout';
 import { MIN_RADIUS_FOR_MESSAGE_LABELS_PX } from './nodeLayout';
-import type { Point, SceneViewOptions, StageZoom } from './types';
+import type { Point, StageViewOptions, StageZoom } from './types';
 
 export const MAX_STAGE_ZOOM = 6;
 /**
@@ -39,7 +39,7 @@ const ZOOM_STEPS = [
  */
 const READABLE_RADIUS = 28;
 
-type StageSize = Pick<SceneViewOptions, 'width' | 'height'>;
+type StageSize = Pick<StageViewOptions, 'width' | 'height'>;
 
 /** Converts a point in the zoomed cluster view to unzoomed coordinates. */
 export function toUnzoomedPoint(point: Point, zoom: StageZoom | null): Point {
@@ -76,7 +76,7 @@ function scaleLayout(
   // Zooming in on a large cluster never turns on full labels and links, because drawing every link
   // would be unreadable at any scale.
   const step = ZOOM_STEPS[getZoomStep(scale)] as number;
-  const zoomedDetail = getDetailLevelForNodeCount(Math.ceil(count / step));
+  const zoomedDetail = getLabelDetailLevelForNodeCount(Math.ceil(count / step));
   const detail = plan.detail === 'words' || zoomedDetail === 'dots' ? plan.detail : 'initials';
   const hasSpaceForLabels =
     plan.detail !== detail || (detail !== 'dots' && width * step >= NARROW_STAGE_WIDTH_PX);
@@ -91,7 +91,7 @@ function scaleLayout(
     crowded:
       width * scale < NARROW_STAGE_WIDTH_PX ||
       plan.radius * scale < MIN_RADIUS_FOR_MESSAGE_LABELS_PX,
-    label: hasSpaceForLabels ? LABEL_SIZE_BY_DETAIL[detail] : plan.label,
+    label: hasSpaceForLabels ? NODE_LABEL_SIZE_BY_DETAIL_LEVEL[detail] : plan.label,
     table: { ...plan.table, ...scalePoint(plan.table, scale), radius: plan.table.radius * scale },
     positions: new Map([...plan.positions].map(([id, at]) => [id, scalePoint(at, scale)])),
     tear: plan.tear && {

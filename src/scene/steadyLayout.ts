@@ -6,13 +6,13 @@ import type { NodeId } from '../engine/protocol';
 import { chooseNodeLayout } from './chooseNodeLayout';
 import {
   arePartitionGroupsContiguous,
-  getDefaultNodeAngle,
+  getUnpartitionedNodeAngle,
   getNodeRadiusWithRing,
 } from './circleLayout';
 import { getPointOnEllipse } from './geometry';
-import { countLabelConflicts, placeNodeLabels } from './labelPlacement';
+import { countNodeLabelConflicts, placeNodeLabels } from './labelPlacement';
 import { getLabelSizesToTry } from './labelSizes';
-import type { ClusterTopology, NodeLayout, StageLayoutOptions } from './nodeLayout';
+import type { NodeLayoutTopology, NodeLayout, StageLayoutOptions } from './nodeLayout';
 import { computeNodeLayout } from './nodeLayout';
 import type { PartitionGapMark } from './types';
 
@@ -28,8 +28,8 @@ const MIN_CIRCLE_RADIUS = 48;
 const MIN_TIER_SPACING = 64;
 const STAGGER_HEIGHT = 76;
 
-export function chooseSteadyLayout(
-  topology: ClusterTopology,
+export function chooseLessonNodeLayout(
+  topology: NodeLayoutTopology,
   stage: StageLayoutOptions,
 ): NodeLayout {
   const connected = { ...topology, groups: [topology.ids] };
@@ -45,7 +45,7 @@ export function chooseSteadyLayout(
  * Enlarges the nodes and returns the layout with the fewest label conflicts. Ties go to larger
  * labels, then to a larger circle. Returns null if the enlarged nodes would touch.
  */
-function enlargeNodes(topology: ClusterTopology, stage: StageLayoutOptions): NodeLayout | null {
+function enlargeNodes(topology: NodeLayoutTopology, stage: StageLayoutOptions): NodeLayout | null {
   const { ids } = topology;
   const { width, height } = stage;
   const clearance = getNodeRadiusWithRing(MIN_NODE_RADIUS);
@@ -63,7 +63,7 @@ function enlargeNodes(topology: ClusterTopology, stage: StageLayoutOptions): Nod
     for (const plan of plans) {
       if (doNodesTouch(plan)) continue;
       const places = placeNodeLabels(plan, ids, width, height);
-      const conflicts = countLabelConflicts(plan, places, ids, width, height);
+      const conflicts = countNodeLabelConflicts(plan, places, ids, width, height);
       if (conflicts === 0) return plan;
       if (conflicts < fewestConflicts) [best, fewestConflicts] = [plan, conflicts];
     }
@@ -74,7 +74,7 @@ function enlargeNodes(topology: ClusterTopology, stage: StageLayoutOptions): Nod
 /** Lists the layout at each circle radius that fits, largest first. */
 function listCircleSizes(
   plan: NodeLayout,
-  { main, places }: ClusterTopology,
+  { main, places }: NodeLayoutTopology,
   stage: StageLayoutOptions,
 ): readonly NodeLayout[] {
   const { table, clearance } = plan;
@@ -89,7 +89,7 @@ function listCircleSizes(
   for (let radius = largest; radius >= MIN_CIRCLE_RADIUS; radius -= RADIUS_STEP) {
     const positions = new Map(plan.positions);
     main.forEach((id, index) => {
-      const angle = getDefaultNodeAngle(index, main.length);
+      const angle = getUnpartitionedNodeAngle(index, main.length);
       const isPlacedManually = Object.hasOwn(stage.positions, id);
       if (!isPlacedManually) positions.set(id, getPointOnEllipse(table, radius, angle, 1));
     });
@@ -101,7 +101,7 @@ function listCircleSizes(
 /** Staggers the main row of nodes into a zigzag, keeping their left-to-right order. */
 function staggerTier(
   plan: NodeLayout,
-  { main }: ClusterTopology,
+  { main }: NodeLayoutTopology,
   stage: StageLayoutOptions,
 ): NodeLayout {
   const positions = new Map(plan.positions);
@@ -141,7 +141,7 @@ function buildGapBetweenNeighbors(
   const lines = indexes
     .filter((at) => groups[at] !== groups[(at + 1) % main.length])
     .map((at) => {
-      const angle = getDefaultNodeAngle(at + 0.5, main.length);
+      const angle = getUnpartitionedNodeAngle(at + 0.5, main.length);
       return [center, getPointOnEllipse(center, radius + nodeRadius, angle, table.wide)] as const;
     });
   return { lines, center, width };

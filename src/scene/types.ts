@@ -37,7 +37,7 @@ export interface StageZoom {
 }
 
 /** Display settings for the cluster view that do not depend on the run. */
-export interface SceneViewOptions {
+export interface StageViewOptions {
   /** Width of the cluster view, in CSS px. */
   readonly width: number;
   readonly height: number;
@@ -220,7 +220,7 @@ export interface LabelChipMark {
 }
 
 /** The number shown inside a node's disc. */
-export interface NodeNumberPlateMark {
+export interface NumberInsideNodeMark {
   readonly what: 'token' | 'door' | 'queue';
   readonly text: string;
   /** True if the issuer has revoked the token. The number is then struck through. */
@@ -238,9 +238,9 @@ export interface NodeLabelMark {
   /** Horizontal alignment of the text within the box. */
   readonly align: 'start' | 'middle' | 'end';
   readonly badge: string;
-  readonly belief: BeliefMark | null;
-  readonly tally: TallyMark | null;
-  readonly cells: LogCellsMark | null;
+  readonly belief: BelievedLeaderMark | null;
+  readonly tally: VoteTallyMark | null;
+  readonly cells: NodeLogEntriesMark | null;
   readonly chips: readonly LabelChipMark[];
 }
 
@@ -248,7 +248,7 @@ export interface NodeLabelMark {
  * The number of votes that a candidate has and needs. For a leader whose support is in doubt, the
  * numbers count reachable supporters instead.
  */
-export interface TallyMark {
+export interface VoteTallyMark {
   readonly have: number;
   readonly need: number;
 }
@@ -257,13 +257,13 @@ export interface TallyMark {
  * The leader that a node believes in, or null if it knows none. `differs` is true if most other
  * nodes follow a different leader.
  */
-export interface BeliefMark {
+export interface BelievedLeaderMark {
   readonly leader: NodeId | null;
   readonly differs: boolean;
 }
 
 /** The last entries of a node's log: the term of each, and how many of them are committed. */
-export interface LogCellsMark {
+export interface NodeLogEntriesMark {
   readonly terms: readonly (number | null)[];
   readonly committed: number;
   /** Number of log entries before the first one shown. */
@@ -339,7 +339,7 @@ export interface NodeDrawingData {
   /** The node's term, ballot or epoch as text. Empty if it has none. */
   readonly badge: string;
   readonly ring: NodeRingMark | null;
-  readonly plate: NodeNumberPlateMark | null;
+  readonly plate: NumberInsideNodeMark | null;
   /** The node's position in a queue, starting at 1. It is 0 if the node is not queued. */
   readonly place: number;
   /** Null if there is no space for the node's label. */
@@ -421,7 +421,7 @@ export interface MessageDropMark {
 /**
  * Counts of the messages in flight, with routine messages such as heartbeats counted separately.
  */
-export interface MessageCounts {
+export interface InFlightMessageCounts {
   readonly shown: number;
   readonly quiet: number;
   readonly ticks: number;
@@ -454,5 +454,5 @@ export interface StageScene {
   readonly messages: readonly MessageDrawingData[];
   readonly breaks: readonly MessageDropMark[];
   readonly stroke: PartitionStrokePreview | null;
-  readonly counts: MessageCounts;
+  readonly counts: InFlightMessageCounts;
 }

@@ -3,7 +3,7 @@
  * to the playhead.
  */
 import type { RunView } from '../session/types';
-import type { SceneViewOptions } from './types';
+import type { StageViewOptions } from './types';
 
 export interface WorkloadMetricLabel {
   readonly name: string;
@@ -20,7 +20,7 @@ const formatPercent = (share: number): string => `${Math.floor(share * 1000) / 1
  */
 export function getWorkloadMetricLabels(
   run: RunView,
-  words: SceneViewOptions['words'],
+  words: StageViewOptions['words'],
 ): readonly WorkloadMetricLabel[] {
   const { workload, presentation } = run.algorithm;
   if (workload === undefined) return [];

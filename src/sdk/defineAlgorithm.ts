@@ -6,7 +6,7 @@ import type {
   Presentation,
   Step,
 } from '../engine/protocol';
-import { findEffectiveLeader } from './effectiveLeader';
+import { findLeaderWithMostFollowers } from './effectiveLeader';
 import {
   createParamResolver,
   createParamSpecs,
@@ -104,7 +104,7 @@ export function defineAlgorithm<
     resolveParams: createParamResolver(params),
     kinds: { replica: { parts: { [id]: createProtocolLayer(definition) }, order: [id] } },
     candidates: 'replica',
-    authority: definition.authority ?? findEffectiveLeader,
+    authority: definition.authority ?? findLeaderWithMostFollowers,
     electionMessages: definition.electionMessages ?? inferElectionMessages(definition),
     rules: buildPseudocode(rules),
     guards: buildRuleConditionEvaluators(rules),

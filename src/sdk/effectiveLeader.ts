@@ -9,7 +9,7 @@ import type { NodeId, WorldView } from '../engine/protocol';
  * Returns the established leader with the most reachable followers, preferring the higher rank on a
  * tie; null if there is no established leader.
  */
-export function findEffectiveLeader(
+export function findLeaderWithMostFollowers(
   world: WorldView,
 ): { readonly leader: NodeId; readonly token: number } | null {
   let best: { readonly leader: NodeId; readonly token: number } | null = null;

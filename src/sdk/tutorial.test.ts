@@ -4,7 +4,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { measureCoverage } from '../fuzz/measureCoverage';
+import { measureFuzzCoverageGoals } from '../fuzz/measureCoverage';
 import { defineCaptionAccuracyTest } from '../narration/testing/captionAccuracySuite';
 import { getAlgorithmLibraryEntries } from '../scenario/scenarioLibrary';
 import { buildRunSummary } from '../session/runSummary';
@@ -35,7 +35,9 @@ it.each([
 });
 
 it('has only coverage goals that the fuzzer reaches', () => {
-  expect(measureCoverage(algorithm, 4).filter(({ verdict }) => verdict !== 'ok')).toEqual([]);
+  expect(measureFuzzCoverageGoals(algorithm, 4).filter(({ verdict }) => verdict !== 'ok')).toEqual(
+    [],
+  );
 });
 
 defineCaptionAccuracyTest('has true captions', 2, algorithm);

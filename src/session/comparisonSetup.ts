@@ -8,7 +8,7 @@ import type { Algorithm, Micros, NodeId } from '../engine/protocol';
 import { buildRunSpec } from '../scenario/buildRunSpec';
 import { getCandidateIds } from '../scenario/expandNodeList';
 import type { NodeSwap } from '../scenario/swapNodes';
-import { swapNodesInCommands, swapNodesInSetup } from '../scenario/swapNodes';
+import { swapNodesInCommands, swapNodesInScenarioSetup } from '../scenario/swapNodes';
 import type { Scenario } from '../scenario/types';
 
 export interface ComparedCluster {
@@ -74,7 +74,7 @@ export function withElectableInitialLeader(
     first.algorithm.id === other.algorithm.id &&
     first.scenario.initial?.leader === leader &&
     findElectableLeader(first) === reachable;
-  return isSameStart ? scenario : swapNodesInSetup(scenario, [leader, reachable]);
+  return isSameStart ? scenario : swapNodesInScenarioSetup(scenario, [leader, reachable]);
 }
 
 /** The leader at `us` in a run without faults. */

@@ -28,8 +28,8 @@ import {
   splitCommandsAtEvent,
 } from './commandLog';
 import { StepDetailsCache } from './stepDetailsCache';
-import { RunRecorder, getRunDelayBounds } from './runRecorder';
-import { findQueueOrder } from './queueOrder';
+import { RunRecorder, getRunNetworkDelayBounds } from './runRecorder';
+import { findCandidateQueueOrder } from './queueOrder';
 import { ReplayKernel } from './replayKernel';
 import type {
   UserActionResult,
@@ -106,7 +106,7 @@ class SessionImpl implements Session {
 
   get queueOrder(): readonly NodeId[] | null {
     if (this.module.presentation.hasQueue !== true) return null;
-    this.queue ??= findQueueOrder(
+    this.queue ??= findCandidateQueueOrder(
       new SessionImpl({ ...this.document, commands: [] }, this.module, () => []),
     );
     return this.queue;
@@ -124,7 +124,7 @@ class SessionImpl implements Session {
     this.log = new CommandLog(commands, this.recorder.kernel.commandTimes());
     this.viewer = new ReplayKernel(this.recorder);
     this.details = new StepDetailsCache(this.recorder);
-    this.delayUs = getRunDelayBounds(this.spec);
+    this.delayUs = getRunNetworkDelayBounds(this.spec);
     const candidates = this.spec.actors.filter((actor) => actor.candidate).map(({ id }) => id);
     this.history = new LeadershipHistory(
       candidates,

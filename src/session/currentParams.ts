@@ -9,7 +9,7 @@ import type { RunView } from './types';
 type Run = Pick<RunView, 'scenario' | 'algorithm' | 'facts' | 'playhead'>;
 
 /** Returns all parameters by name, including the variant. Ranges are always pairs. */
-export function getCurrentParams({ scenario, algorithm, facts, playhead }: Run): ScenarioParams {
+export function getParamsAtPlayhead({ scenario, algorithm, facts, playhead }: Run): ScenarioParams {
   const set = facts.findLast((fact) => fact.fact === 'params' && fact.event < playhead.event);
   return set?.fact === 'params' ? set.params : getParamsWithDefaults(scenario, algorithm);
 }

@@ -4,7 +4,7 @@
  */
 import type { Fact, NodeId, SentMessageRecord } from '../engine/protocol';
 import { countSortedValuesAtMost } from '../lib/countAtMost';
-import { findCause } from './markElectionMessages';
+import { findMessageThatCausedEvent } from './markElectionMessages';
 import type { RunView } from './types';
 
 /**
@@ -89,7 +89,7 @@ export class ProtocolMessageCounter {
     if (latest !== undefined && sentBy <= (endEvent ?? Infinity)) return latest;
     // The election is over. Responses and retransmissions still count toward it, but messages of a
     // new attempt do not.
-    const ofCause = this.tallyOfSend.get(findCause(this.run.trace, sentBy));
+    const ofCause = this.tallyOfSend.get(findMessageThatCausedEvent(this.run.trace, sentBy));
     if (ofCause !== undefined) return ofCause;
     const attempt = this.attempts.get(from);
     if (attempt !== undefined && attempt.event > (endEvent ?? -1)) return attempt.tally;
@@ -120,7 +120,7 @@ export class ProtocolMessageCounter {
    * node's announcement, the attempt that sent that message is counted too.
    */
   private startElection(startEvent: number): void {
-    const cause = this.tallyOfSend.get(findCause(this.run.trace, startEvent));
+    const cause = this.tallyOfSend.get(findMessageThatCausedEvent(this.run.trace, startEvent));
     const opening = cause === undefined || this.claimedAt.has(cause) ? undefined : cause;
     const tally: Tally = new Map();
     if (opening !== undefined) this.claimedAt.set(opening, startEvent);

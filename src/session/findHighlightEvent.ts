@@ -3,7 +3,7 @@
  * `point`).
  */
 import { getScenarioTimeShiftUs } from '../scenario/commandTimeShift';
-import { findFirstMatchingEvent, isConditionApplicable } from './findMatchingEvents';
+import { findFirstMatchingEvent, canEventConditionMatch } from './findMatchingEvents';
 import type { RunView } from './types';
 
 interface HighlightSearch {
@@ -28,7 +28,7 @@ export function findHighlightEvent(run: RunView): number {
   if (point === undefined) return -1;
   let search = searchCache.get(run);
   if (search?.revision !== revision) {
-    search = { revision, seen: 0, event: -1, isApplicable: isConditionApplicable(run, point) };
+    search = { revision, seen: 0, event: -1, isApplicable: canEventConditionMatch(run, point) };
     searchCache.set(run, search);
   }
   if (search.isApplicable && search.event < 0 && search.seen < trace.length) {

@@ -2,10 +2,10 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../algorithms/registry';
 import { loadProperties } from '../properties/registry';
-import { findLibraryEntry } from '../scenario/scenarioLibrary';
+import { findScenarioLibraryEntry } from '../scenario/scenarioLibrary';
 import type { Scenario } from '../scenario/types';
 import type { EventCondition } from './findMatchingEvents';
-import { findFirstMatchingEvent, isConditionApplicable } from './findMatchingEvents';
+import { findFirstMatchingEvent, canEventConditionMatch } from './findMatchingEvents';
 import { createSession } from './createSession';
 import type { Session } from './types';
 
@@ -168,19 +168,19 @@ describe('raft', () => {
   });
 
   it('checks that the run has the named nodes, message types, rules and votes', () => {
-    expect(isConditionApplicable(run, { when: 'grants' })).toBe(true);
-    expect(isConditionApplicable(run, { when: 'crashes', node: 'n9' })).toBe(false);
-    expect(isConditionApplicable(run, { when: 'delivered', type: 'ELECTION' })).toBe(false);
-    expect(isConditionApplicable(run, { when: 'applies', rule: 'L1' })).toBe(true);
-    expect(isConditionApplicable(run, { when: 'applies', rule: 'X1' })).toBe(false);
-    expect(isConditionApplicable(run, { when: 'delivered', node: 'n2', type: 'RequestVote' })).toBe(
-      true,
-    );
+    expect(canEventConditionMatch(run, { when: 'grants' })).toBe(true);
+    expect(canEventConditionMatch(run, { when: 'crashes', node: 'n9' })).toBe(false);
+    expect(canEventConditionMatch(run, { when: 'delivered', type: 'ELECTION' })).toBe(false);
+    expect(canEventConditionMatch(run, { when: 'applies', rule: 'L1' })).toBe(true);
+    expect(canEventConditionMatch(run, { when: 'applies', rule: 'X1' })).toBe(false);
+    expect(
+      canEventConditionMatch(run, { when: 'delivered', node: 'n2', type: 'RequestVote' }),
+    ).toBe(true);
   });
 });
 
 it("does not treat a bank's reply as a vote", async () => {
-  const loaded = (await findLibraryEntry('payments/no-election'))!.load();
+  const loaded = (await findScenarioLibraryEntry('payments/no-election'))!.load();
   if (!loaded.ok) throw new Error('Invalid scenario');
   const { scenario, algorithm } = loaded.value;
   await loadProperties(algorithm.id, algorithm.workload?.id);
@@ -209,7 +209,7 @@ describe('bully', () => {
       ],
       untilMs: 6000,
     });
-    expect(isConditionApplicable(run, { when: 'grants' })).toBe(false);
+    expect(canEventConditionMatch(run, { when: 'grants' })).toBe(false);
     const event = findFirstMatchingEvent(run, [{ when: 'rivals' }], 0, run.trace.length)!.event;
     const { us } = run.trace.event(event);
     const getClaimsAt = (at: number) =>

@@ -38,7 +38,7 @@ export function findFirstMatchingEvent(
 }
 
 /** Returns the nodes that a condition names, or null if it matches any node. */
-export function getConditionNodes({
+export function getEventConditionNodes({
   node,
 }: Pick<EventCondition, 'node'>): readonly NodeId[] | null {
   if (node === undefined) return null;
@@ -53,7 +53,7 @@ function findMatchingEvent(
   since: number,
 ): number {
   const { when, type = '', rule = '', nth, afterMs = 0 } = condition;
-  const filter = { nodes: getConditionNodes(condition), type, rule };
+  const filter = { nodes: getEventConditionNodes(condition), type, rule };
   const firstAllowedEvent = afterMs > 0 ? run.trace.countAt(msToUs(afterMs) - 1) : 0;
   const next = (start: number, end: number): number => {
     const first = Math.max(start, firstAllowedEvent);
@@ -71,12 +71,12 @@ function findMatchingEvent(
  * True if the condition can match in this run: the named nodes, message type and rule exist, and
  * the algorithm has such events.
  */
-export function isConditionApplicable(
+export function canEventConditionMatch(
   run: Pick<RunView, 'algorithm' | 'world'>,
   condition: EventCondition,
 ): boolean {
   const { when, type, rule } = condition;
-  if (getConditionNodes(condition)?.some((id) => !run.world.ids.includes(id)) === true)
+  if (getEventConditionNodes(condition)?.some((id) => !run.world.ids.includes(id)) === true)
     return false;
   if (EVENT_CONDITIONS[when].happens?.(run) === false) return false;
   if (rule !== undefined && !run.algorithm.rules.some(({ id }) => id === rule)) return false;

@@ -4,7 +4,7 @@
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { loadScenarioDocument } from '../scenario/loadScenario';
-import { findLibraryEntry } from '../scenario/scenarioLibrary';
+import { findScenarioLibraryEntry } from '../scenario/scenarioLibrary';
 import { loadProperties } from '../properties/registry';
 import type { Goal } from '../scenario/types';
 import { createSession } from './createSession';
@@ -18,7 +18,7 @@ const START: Playhead = { event: 0, us: 0 };
 async function runScenario(source: string | object, ms: number): Promise<Session> {
   const loaded =
     typeof source === 'string'
-      ? (await findLibraryEntry(source))!.load()
+      ? (await findScenarioLibraryEntry(source))!.load()
       : await loadScenarioDocument(source, 'link');
   if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
   const { scenario, algorithm } = loaded.value;

@@ -6,7 +6,7 @@
 import type { Micros } from '../engine/protocol';
 import { msToUs } from '../scenario/buildRunSpec';
 import type { EventCondition, MetricGoal, Goal, StateCondition } from '../scenario/types';
-import { findFirstMatchingEvent, getConditionNodes } from './findMatchingEvents';
+import { findFirstMatchingEvent, getEventConditionNodes } from './findMatchingEvents';
 import { isCumulativeMetric, getMetricAt, getMetricOverRange } from './runMetrics';
 import type { RunDataForMetrics } from './runMetrics';
 import type { RunDataForConditions } from './eventConditionKinds';
@@ -89,7 +89,7 @@ function watchCondition(condition: EventCondition, from: Playhead): GoalWatcher 
 function watchLasting(goal: StateCondition, from: Playhead): GoalWatcher {
   const forUs = msToUs(goal.forMs);
   return createLatchingWatcher((run, to) => {
-    for (const span of findTimeRangesOfState(run, goal.when, getConditionNodes(goal), to.us)) {
+    for (const span of findTimeRangesOfState(run, goal.when, getEventConditionNodes(goal), to.us)) {
       const us = Math.max(span.fromUs, from.us) + forUs;
       if (us <= Math.min(span.toUs, to.us)) {
         return { event: Math.min(run.trace.countAt(us), to.event), us };

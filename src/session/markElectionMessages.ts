@@ -7,7 +7,7 @@ import type { TraceView } from './types';
  * Returns the index of the message that caused an event, even if a disk write came in between.
  * Returns -1 if no message caused it.
  */
-export function findCause(trace: TraceView, event: number): number {
+export function findMessageThatCausedEvent(trace: TraceView, event: number): number {
   const actor = trace.actorOf(event);
   for (let at = event; at >= 0; at--) {
     const kind = trace.kind(at);
@@ -31,7 +31,7 @@ export function markElectionMessages(algorithm: Algorithm, step: Step, trace: Tr
     if (rule === undefined) continue;
     const isCounted =
       rule === 'reply'
-        ? trace.isElectionMessage(findCause(trace, step.event.number))
+        ? trace.isElectionMessage(findMessageThatCausedEvent(trace, step.event.number))
         : rule === 'always' || rule(effect.message, step);
     if (isCounted) trace.markElectionMessage(effect.sent);
   }

@@ -9,7 +9,7 @@ import { describeClusterState } from '../narration/clusterStateCaptions';
 import { describeEvent } from '../narration/stepCaptions';
 import { formatPhrase } from '../narration/phraseFormat';
 import { supportsInitialState, supportsClientRequests } from '../scenario/algorithmCompatibility';
-import { findLibraryEntry } from '../scenario/scenarioLibrary';
+import { findScenarioLibraryEntry } from '../scenario/scenarioLibrary';
 import { loadScenarioDocument } from '../scenario/loadScenario';
 import { buildStageScene } from '../scene/buildScene';
 import { createTestViewOptions } from '../scene/testing/fixtures';
@@ -153,7 +153,7 @@ it.each(KEYS)(
     ]) {
       expect(await loadScenarioDocument(document, 'link')).toMatchObject({ ok: false });
     }
-    expect(await findLibraryEntry(`raft/${name}`)).toBeNull();
-    expect(await findLibraryEntry(`${name}/typical`)).toBeNull();
+    expect(await findScenarioLibraryEntry(`raft/${name}`)).toBeNull();
+    expect(await findScenarioLibraryEntry(`${name}/typical`)).toBeNull();
   },
 );

@@ -17,7 +17,7 @@ function getQueuePosition({ algorithm, world }: Session, id: NodeId): number {
  * Returns the order in which candidates queue for leadership, by simulating the throwaway session
  * `scratch`. Candidates that never queue come last.
  */
-export function findQueueOrder(scratch: Session): readonly NodeId[] {
+export function findCandidateQueueOrder(scratch: Session): readonly NodeId[] {
   const { candidates } = scratch.world;
   while (scratch.playhead.event < MAX_EVENTS && scratch.stepForward()) {
     if (candidates.every((id) => getQueuePosition(scratch, id) < Infinity)) break;

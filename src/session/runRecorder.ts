@@ -5,7 +5,7 @@
 import { Kernel } from '../engine/kernel';
 import type { Fact, Micros, Step } from '../engine/protocol';
 import type { CommandSpec, RunSpec } from '../engine/runSpec';
-import { getDelayBounds } from '../engine/networkDelay';
+import { getNetworkDelayBounds } from '../engine/networkDelay';
 import { Trace } from '../engine/packedTrace';
 import { PropertyMonitor } from '../properties/propertyMonitor';
 import type { PropertyResult, Property, CheckerRunInfo } from '../properties/types';
@@ -14,15 +14,15 @@ import { markElectionMessages } from './markElectionMessages';
 import type { TriggeredModelDeviation, RunEndInfo } from './types';
 
 /** Returns the minimum, typical and maximum one-way delay over a run's links. */
-export function getRunDelayBounds({ link, links }: RunSpec): {
+export function getRunNetworkDelayBounds({ link, links }: RunSpec): {
   min: Micros;
   mean: Micros;
   max: Micros;
 } {
-  const bounds = [link, ...links.values()].map((rules) => getDelayBounds(rules.delay));
+  const bounds = [link, ...links.values()].map((rules) => getNetworkDelayBounds(rules.delay));
   return {
     min: Math.min(...bounds.map((bound) => bound.min)),
-    mean: getDelayBounds(link.delay).mean,
+    mean: getNetworkDelayBounds(link.delay).mean,
     max: Math.max(...bounds.map((bound) => bound.max)),
   };
 }
@@ -35,7 +35,7 @@ export function buildCheckerRunInfo(spec: RunSpec): CheckerRunInfo {
     algorithm: spec.algorithm.id,
     candidates: spec.actors.filter((actor) => actor.candidate).map((actor) => actor.id),
     params: spec.params,
-    delayUs: getRunDelayBounds(spec),
+    delayUs: getRunNetworkDelayBounds(spec),
     writeUsMax: spec.disk.hiUs,
     rank: (id) => ranks.get(id) ?? 0,
     keepsOrder: (from, to) => (links.size === 0 ? link : (links.get(`${from}>${to}`) ?? link)).fifo,

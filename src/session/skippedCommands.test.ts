@@ -3,7 +3,10 @@ import { describe, expect, it } from 'vitest';
 import { COMMAND_SKIP_REASONS } from '../engine/skipReasons';
 import type { CommandSkipReason } from '../engine/skipReasons';
 import { getKeyEvents } from '../narration/keyEventList';
-import { getActionNames, supportsClientRequests } from '../scenario/algorithmCompatibility';
+import {
+  getAlgorithmActionNames,
+  supportsClientRequests,
+} from '../scenario/algorithmCompatibility';
 import { loadScenarioDocument } from '../scenario/loadScenario';
 import { buildRunSummary } from './runSummary';
 import { loadAllAlgorithmVariants, runScenarioDocument } from './testing/runScenarioDocument';
@@ -58,10 +61,10 @@ describe('a refused request or action', () => {
     },
   );
 
-  it.each(variants.filter(({ algorithm }) => getActionNames(algorithm).length > 0))(
+  it.each(variants.filter(({ algorithm }) => getAlgorithmActionNames(algorithm).length > 0))(
     'is skipped for every action right after the start: $name',
     async ({ base, algorithm }) => {
-      const commands = getActionNames(algorithm).map((action) => ({
+      const commands = getAlgorithmActionNames(algorithm).map((action) => ({
         atMs: 0,
         do: 'act',
         node: 'rest',

@@ -13,7 +13,9 @@ const changeId = (text: string): string => String((Number(text) % 9) + 1);
  * Returns copies of a page snapshot with wrong IDs on nodes and messages. The snapshot must show a
  * ring algorithm in mid-election.
  */
-export function injectWrongRingIds(painted: PageSnapshot): readonly InjectedSnapshotError[] {
+export function createSnapshotsWithWrongRingIds(
+  painted: PageSnapshot,
+): readonly InjectedSnapshotError[] {
   const { nodes, pills, twin, twinMessages, caption } = painted;
   const [pill, ...others] = pills;
   const [node, ...rest] = nodes;
@@ -61,7 +63,9 @@ export function injectWrongRingIds(painted: PageSnapshot): readonly InjectedSnap
  * Returns copies of a page snapshot with wrong node kinds. The snapshot must show a service and its
  * clients, with the Node panel open for a client.
  */
-export function injectWrongNodeKinds(painted: PageSnapshot): readonly InjectedSnapshotError[] {
+export function createSnapshotsWithWrongNodeKinds(
+  painted: PageSnapshot,
+): readonly InjectedSnapshotError[] {
   const { nodes, panel, twin } = painted;
   const client = nodes.find(({ id }) => id === panel?.node);
   const server = nodes.find(({ id }) => id[0] !== client?.id[0]);

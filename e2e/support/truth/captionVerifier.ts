@@ -4,18 +4,18 @@
  * run.
  */
 import { existsSync } from 'node:fs';
-import { isFullFeaturedAlgorithm } from '../../../src/algorithms/testing/completeAlgorithms';
+import { isRequiredToHaveAllDocsAndTests } from '../../../src/algorithms/testing/completeAlgorithms';
 import { Kernel } from '../../../src/engine/kernel';
 import type { Algorithm, Fact, Step } from '../../../src/engine/protocol';
 import { Trace } from '../../../src/engine/packedTrace';
 import { selectAlgorithmVariant } from '../../../src/engine/algorithmVariants';
 import type {
-  CaptionClaim,
+  CaptionStatementCheck,
   CaptionCheckContext,
 } from '../../../src/narration/testing/captionClaimHelpers';
 import { verifyCaptionClaims } from '../../../src/narration/testing/captionClaimHelpers';
-import { createGenericStepCaptionClaims } from '../../../src/narration/testing/genericStepCaptionClaims';
-import { generalCaptionClaims } from '../../../src/narration/testing/generalCaptionClaims';
+import { createGenericStepCaptionChecks } from '../../../src/narration/testing/genericStepCaptionClaims';
+import { sharedCaptionChecks } from '../../../src/narration/testing/generalCaptionClaims';
 import { IndependentRunRecord } from '../../../src/narration/testing/independentRunRecord';
 import { buildRunSpec } from '../../../src/scenario/buildRunSpec';
 import type { Scenario } from '../../../src/scenario/types';
@@ -30,14 +30,16 @@ import { splitCaptionIntoEventAndStatus } from './splitCaption';
 async function loadAlgorithmClaims(
   id: string,
   variantName: string,
-): Promise<readonly CaptionClaim[]> {
+): Promise<readonly CaptionStatementCheck[]> {
   for (const folder of [`captions/${variantName}`, 'captions']) {
     const file = `../../../src/algorithms/${id}/tests/${folder}/claims`;
     if (!existsSync(new URL(`${file}.ts`, import.meta.url))) continue;
-    const { claims } = (await import(file)) as { readonly claims: readonly CaptionClaim[] };
+    const { claims } = (await import(file)) as {
+      readonly claims: readonly CaptionStatementCheck[];
+    };
     return claims;
   }
-  if (!isFullFeaturedAlgorithm(id)) return [];
+  if (!isRequiredToHaveAllDocsAndTests(id)) return [];
   throw new Error(`nobody has written down what the sentences of ${id} claim`);
 }
 
@@ -62,7 +64,7 @@ export class CaptionVerifier {
   private constructor(
     private readonly scenario: Scenario,
     private readonly algorithm: Algorithm,
-    private readonly own: readonly CaptionClaim[],
+    private readonly own: readonly CaptionStatementCheck[],
   ) {
     [this.kernel, this.trace] = this.begin();
   }
@@ -170,10 +172,10 @@ export class CaptionVerifier {
       ids: view.candidates,
       rank: (id) => view.node(id).priority,
     };
-    const single = createGenericStepCaptionClaims(
+    const single = createGenericStepCaptionChecks(
       () => this.trace.sent(step?.event.message ?? 0).fate,
     );
-    const results = [generalCaptionClaims, ...(step === null ? [] : [single, this.own])]
+    const results = [sharedCaptionChecks, ...(step === null ? [] : [single, this.own])]
       .map((claims) => verifyCaptionClaims(claims, text, context))
       .filter(({ found }) => found > 0);
     const isConfirmed = results.some(({ wrong }) => wrong.length === 0);

@@ -5,18 +5,18 @@
 import type { Page } from 'playwright/test';
 import type { CanvasCall } from './canvasRecorder';
 
-export interface RenderedFrame {
+export interface SerializedRenderedFrame {
   readonly stage: readonly string[];
   readonly strip: readonly string[];
   readonly timeline: readonly string[];
 }
 
-export async function captureRenderedFrame(page: Page): Promise<RenderedFrame> {
+export async function captureRenderedFrame(page: Page): Promise<SerializedRenderedFrame> {
   return page.evaluate(serializeFrame);
 }
 
 /** Runs in the page. Skips hidden and empty elements, which are only placeholders for reuse. */
-function serializeFrame(): RenderedFrame {
+function serializeFrame(): SerializedRenderedFrame {
   const serialize = (element: Element, depth: number, found: string[]): readonly string[] => {
     const { attributes, children } = element;
     if (element.getAttribute('display') === 'none' || element.getAttribute('d') === '')

@@ -3,14 +3,14 @@
  * text updates less often, and a caption may describe an earlier event, so each is checked against
  * its own time.
  */
-import { findTimeMs } from '../displayedTime';
+import { parseFirstDisplayedTimeMs } from '../displayedTime';
 import { capturePageSnapshot } from './pageSnapshot';
 import type { PageSnapshot } from './pageSnapshot';
 import type { Page } from 'playwright/test';
 import { findFalseUiClaims } from './findFalseUiClaims';
 import type { UiClaimMismatch } from './findFalseUiClaims';
 import { readStageLeadershipClaims } from './readLeadershipClaims';
-import { readNodeAriaLabelClaims, readStageClaims } from './readStageClaims';
+import { readNodeAriaLabelClaims, readClusterViewClaims } from './readStageClaims';
 import type { CaptionVerifier } from './captionVerifier';
 import { MAX_CAPTION_VERIFIED_EVENTS } from './captionVerifier';
 import { readNodeStateListClaims, readRunSummaryClaims } from './readTextClaims';
@@ -41,11 +41,11 @@ export function findUiMismatchesInPlayback(
   const [, time = '', count = ''] =
     /^At (\S+ \w+), after event ([\d,]+)\./.exec(snapshot.twinNow) ?? [];
   const events = Number(count.replaceAll(',', ''));
-  const stateAtTick = run.after(events, findTimeMs(time) ?? 0);
+  const stateAtTick = run.after(events, parseFirstDisplayedTimeMs(time) ?? 0);
   const { when, text } = snapshot.caption;
   const frame = findFewestMismatches(run.at(snapshot.us), (state) =>
     findFalseUiClaims(
-      [readStageClaims, readNodeAriaLabelClaims, readStageLeadershipClaims].flatMap((read) =>
+      [readClusterViewClaims, readNodeAriaLabelClaims, readStageLeadershipClaims].flatMap((read) =>
         read(snapshot),
       ),
       state,
@@ -58,7 +58,7 @@ export function findUiMismatchesInPlayback(
     ...standing,
   ];
   const tick = findFalseUiClaims(words, stateAtTick);
-  const since = findTimeMs(when);
+  const since = parseFirstDisplayedTimeMs(when);
   const captionErrors =
     events > MAX_CAPTION_VERIFIED_EVENTS ? [] : verifier.findPlaybackErrors(text, events, since);
   return [

@@ -15,7 +15,7 @@ import { readCaptionLeaderClaims } from './readCaptionLeaders';
 import { readTimelineClaims } from './readTimelineClaims';
 import type { PageSnapshot } from './pageSnapshot';
 import { readCaptionClaims } from './readCaptionClaims';
-import { readNodeAriaLabelClaims, readStageClaims } from './readStageClaims';
+import { readNodeAriaLabelClaims, readClusterViewClaims } from './readStageClaims';
 import { readLeaderBarClaims, readLeaderBarTextClaims } from './readLeaderBarClaims';
 import {
   readClockClaims,
@@ -27,7 +27,7 @@ import {
 import type { ExpectedRunState } from './referenceSimulation';
 
 const READERS: readonly ((snapshot: PageSnapshot) => readonly UiClaim[])[] = [
-  readStageClaims,
+  readClusterViewClaims,
   readNodeAriaLabelClaims,
   readLeaderBarClaims,
   readLeaderBarTextClaims,

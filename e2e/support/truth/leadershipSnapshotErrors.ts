@@ -2,7 +2,7 @@
  * Creates deliberately wrong page snapshots, in which one UI area contradicts the others about
  * leaders, votes or reasons.
  */
-import { parseBelief } from './readLeadershipClaims';
+import { parseLeaderFromFollowsLabel } from './readLeadershipClaims';
 import type { UiArea } from './uiClaimTypes';
 import type { InjectedSnapshotError } from './injectSnapshotErrors';
 import type { StageMarksSnapshot } from './captureStageMarks';
@@ -30,13 +30,17 @@ const injectCaption = (
  * Returns copies of a page snapshot that show leaders incorrectly. The original must show two
  * leaders on opposite sides of a partition.
  */
-export function injectLeaderDisplayErrors(painted: PageSnapshot): readonly InjectedSnapshotError[] {
+export function createSnapshotsWithWrongLeaders(
+  painted: PageSnapshot,
+): readonly InjectedSnapshotError[] {
   const { nodes, marks } = painted;
   const { links, flags, tallies, legend } = marks;
   const crowned = nodes.filter(({ glyph }) => glyph === 'crown');
   const old = crowned.find(({ classes }) => !classes.includes('is-seated'));
   const leader = crowned.find(({ classes }) => classes.includes('is-seated'));
-  const flagged = Object.keys(flags).find((id) => parseBelief(flags[id]?.word ?? '?') !== null);
+  const flagged = Object.keys(flags).find(
+    (id) => parseLeaderFromFollowsLabel(flags[id]?.word ?? '?') !== null,
+  );
   const [counted] = Object.keys(tallies);
   const { stub = '', cut = '', whole = '' } = links;
   if (old === undefined || leader === undefined || flagged === undefined || counted === undefined) {
@@ -68,7 +72,10 @@ export function injectLeaderDisplayErrors(painted: PageSnapshot): readonly Injec
     inject('stage', 'a label that names another leader', {
       flags: {
         ...flags,
-        [flagged]: { ...flag, word: old.id === parseBelief(flag.word) ? leader.id : old.id },
+        [flagged]: {
+          ...flag,
+          word: old.id === parseLeaderFromFollowsLabel(flag.word) ? leader.id : old.id,
+        },
       },
     }),
     inject('stage', 'a belief that is wrongly highlighted', {
@@ -107,7 +114,9 @@ export function injectLeaderDisplayErrors(painted: PageSnapshot): readonly Injec
  * Returns copies of a page snapshot that show votes incorrectly. The original must show a candidate
  * that is counting votes, and a rejected vote.
  */
-export function injectVoteDisplayErrors(painted: PageSnapshot): readonly InjectedSnapshotError[] {
+export function createSnapshotsWithWrongVotes(
+  painted: PageSnapshot,
+): readonly InjectedSnapshotError[] {
   const { marks, caption, nodes } = painted;
   const { votes, outlines } = marks;
   const [candidate, ring] = Object.entries(votes)[0] ?? [];

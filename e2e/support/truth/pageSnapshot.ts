@@ -7,7 +7,7 @@ import type { CanvasCall } from './canvasRecorder';
 import type { StageMarksSnapshot } from './captureStageMarks';
 import { captureStageMarks } from './captureStageMarks';
 
-export interface HorizontalSpan {
+export interface HorizontalPixelRange {
   readonly x: number;
   readonly width: number;
 }
@@ -26,7 +26,7 @@ export interface RenderedNodeSnapshot {
   readonly y: number;
 }
 
-export interface MessagePillSnapshot {
+export interface MessageLabelSnapshot {
   readonly text: string;
   readonly x: number;
   readonly y: number;
@@ -43,7 +43,7 @@ export interface PageSnapshot {
     readonly badge: string;
     readonly flag: string;
   }[];
-  readonly pills: readonly MessagePillSnapshot[];
+  readonly pills: readonly MessageLabelSnapshot[];
   /** The SVG paths that draw messages as small shapes. One path draws many messages. */
   readonly small: readonly { readonly look: string; readonly d: string }[];
   readonly messages: 'focus' | 'all';
@@ -58,7 +58,7 @@ export interface PageSnapshot {
     readonly box: { readonly x: number; readonly y: number; readonly width: number };
     readonly headX: number;
     readonly words: string;
-    readonly bands: readonly (HorizontalSpan & {
+    readonly bands: readonly (HorizontalPixelRange & {
       readonly tint: number;
       readonly pattern: number;
       readonly label: string;
@@ -69,9 +69,9 @@ export interface PageSnapshot {
       readonly said: string;
     })[];
     /** Periods without a leader. */
-    readonly gaps: readonly HorizontalSpan[];
-    readonly crowds: readonly HorizontalSpan[];
-    readonly lines: readonly (HorizontalSpan & { readonly tip: string })[];
+    readonly gaps: readonly HorizontalPixelRange[];
+    readonly crowds: readonly HorizontalPixelRange[];
+    readonly lines: readonly (HorizontalPixelRange & { readonly tip: string })[];
   };
   /** The timeline's canvas drawing calls, or null while the timeline is closed. */
   readonly timeline: { readonly drawn: readonly CanvasCall[]; readonly lead: string } | null;
@@ -169,7 +169,7 @@ function capturePage(): Omit<PageSnapshot, 'marks'> {
     }));
   const pills = all('[data-mark="pill"]', stage ?? document)
     .filter((pill) => isShown(pill))
-    .map((pill): MessagePillSnapshot => {
+    .map((pill): MessageLabelSnapshot => {
       const [x, y] = getTranslation(pill);
       return { text: text(pill.querySelector('.pill-word')), x, y };
     });
@@ -179,7 +179,7 @@ function capturePage(): Omit<PageSnapshot, 'marks'> {
 
   const strip = document.querySelector('.strip');
   const stripBox = strip?.getBoundingClientRect();
-  const span = (element: Element | null): HorizontalSpan => ({
+  const span = (element: Element | null): HorizontalPixelRange => ({
     x: getNumericAttribute(element, 'x'),
     width: getNumericAttribute(element, 'width'),
   });

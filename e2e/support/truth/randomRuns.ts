@@ -22,7 +22,7 @@ import { ReferenceSimulation } from './referenceSimulation';
  * The number of points in time checked in each random run. The share link opens at the first, and
  * seeking reaches the others.
  */
-export const CHECKPOINTS_PER_RANDOM_RUN = 5;
+export const TIMES_CHECKED_PER_RANDOM_RUN = 5;
 const MAX_NODES = 25;
 /**
  * Random runs with more events than this are skipped. Retries and duplicates can cause hundreds of

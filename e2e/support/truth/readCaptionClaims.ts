@@ -2,7 +2,7 @@
  * Parses the caption into checkable statements: which node acted, term numbers, and which nodes are
  * up, paused or leading. Unrecognized sentences are ignored.
  */
-import { findTimeMs } from '../displayedTime';
+import { parseFirstDisplayedTimeMs } from '../displayedTime';
 import type { UiClaim } from './uiClaimTypes';
 import type { PageSnapshot } from './pageSnapshot';
 import { splitCaptionIntoEventAndStatus } from './splitCaption';
@@ -120,6 +120,7 @@ export function readCaptionClaims({ caption, nodes }: PageSnapshot): readonly Ui
   ]) {
     claims.push({ by, on: 'tries', word: word.toLowerCase(), are: [Number(number)] });
   }
-  if (when !== '' && findTimeMs(when) === null) claims.push({ by, on: 'unreadable', text: when });
+  if (when !== '' && parseFirstDisplayedTimeMs(when) === null)
+    claims.push({ by, on: 'unreadable', text: when });
   return claims;
 }

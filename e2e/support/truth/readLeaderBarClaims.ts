@@ -1,9 +1,9 @@
 /**
  * Extracts claims from the leader bar: what is drawn under the playhead, and its accessible text.
  */
-import { findTimeMs } from '../displayedTime';
+import { parseFirstDisplayedTimeMs } from '../displayedTime';
 import type { UiClaim } from './uiClaimTypes';
-import type { HorizontalSpan, PageSnapshot } from './pageSnapshot';
+import type { HorizontalPixelRange, PageSnapshot } from './pageSnapshot';
 
 /**
  * The leader bar draws each leadership period at least 3 px wide. Within this distance of a
@@ -64,7 +64,7 @@ export function readLeaderBarClaims({ strip, nodes }: PageSnapshot): readonly Ui
 export function readLeaderBarTextClaims({ strip }: PageSnapshot): readonly UiClaim[] {
   const by = 'strip in words';
   const [, time = '', who = ''] = /^(\S+ \w+), (.*)$/.exec(strip.words) ?? [];
-  const ms = findTimeMs(time);
+  const ms = parseFirstDisplayedTimeMs(time);
   if (ms === null) return [{ by, on: 'unreadable', text: strip.words }];
   const instant: UiClaim = { by, on: 'instant', ms, within: 0.051 };
   if (who === 'no leader') return [instant, { by, on: 'leaders', sure: [], maybe: [] }];
@@ -79,11 +79,11 @@ function hasBandStyle(index: number, tint: number, pattern: number): boolean {
   return (index % TINTS) + 1 === tint && (Math.floor(index / TINTS) + index) % PATTERNS === pattern;
 }
 
-function covers({ x, width }: HorizontalSpan, at: number): boolean {
+function covers({ x, width }: HorizontalPixelRange, at: number): boolean {
   return x <= at - EDGE_PX && x + width >= at + EDGE_PX;
 }
 
-function touches({ x, width }: HorizontalSpan, at: number): boolean {
+function touches({ x, width }: HorizontalPixelRange, at: number): boolean {
   return !covers({ x, width }, at) && x <= at + EDGE_PX && x + width >= at - EDGE_PX;
 }
 

@@ -28,7 +28,7 @@ export function readStageLeadershipClaims(snapshot: PageSnapshot): readonly UiCl
     }),
     ...Object.entries(flags).flatMap(([node, { word, full }]): readonly UiClaim[] => [
       { by, on: 'odd', node, is: full },
-      { by, on: 'believes', node, is: parseBelief(word) },
+      { by, on: 'believes', node, is: parseLeaderFromFollowsLabel(word) },
     ]),
     ...outlines.flatMap(({ shape, signed, ...pill }): readonly UiClaim[] => {
       const ways = findLinksNearPoint(pill, nodes);
@@ -45,7 +45,7 @@ export function readStageLeadershipClaims(snapshot: PageSnapshot): readonly UiCl
  * Returns the leader named in a node label such as `follows n1`, or null if the label says that the
  * node knows no leader.
  */
-export function parseBelief(text: string): string | null {
+export function parseLeaderFromFollowsLabel(text: string): string | null {
   return text === '?' || text === 'no leader' ? null : text.replace(/^follows /, '');
 }
 

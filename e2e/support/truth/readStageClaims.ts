@@ -4,9 +4,9 @@
  */
 import type { UiClaim } from './uiClaimTypes';
 import { parseNodeDescriptionClaims } from './readNodeDescription';
-import type { PageSnapshot, RenderedNodeSnapshot, MessagePillSnapshot } from './pageSnapshot';
+import type { PageSnapshot, RenderedNodeSnapshot, MessageLabelSnapshot } from './pageSnapshot';
 
-type Point = Pick<MessagePillSnapshot, 'x' | 'y'>;
+type Point = Pick<MessageLabelSnapshot, 'x' | 'y'>;
 
 /** The farthest that a message label may be drawn from the line between its sender and receiver. */
 const MAX_PILL_OFFSET_PX = 70;
@@ -14,7 +14,7 @@ const MAX_PILL_OFFSET_PX = 70;
 /** The approximate radius of a drawn node. */
 const NODE_RADIUS_PX = 30;
 
-export function readStageClaims(snapshot: PageSnapshot): readonly UiClaim[] {
+export function readClusterViewClaims(snapshot: PageSnapshot): readonly UiClaim[] {
   const by = 'stage';
   return [
     { by, on: 'nodes', ids: snapshot.nodes.map(({ id }) => id) },

@@ -1,5 +1,5 @@
 /** Extracts claims from the text alternative, the Node panel, the Overview and the clock. */
-import { findTimeMs } from '../displayedTime';
+import { parseFirstDisplayedTimeMs } from '../displayedTime';
 import type { UiClaim } from './uiClaimTypes';
 import { parseNodeDescriptionClaims } from './readNodeDescription';
 import type { PageSnapshot } from './pageSnapshot';
@@ -26,7 +26,7 @@ export function readNodeStateListClaims({ twin }: PageSnapshot): readonly UiClai
 export function readRunSummaryClaims({ twinNow, twinMessages }: PageSnapshot): readonly UiClaim[] {
   const by = 'text twin';
   const [, time = '', count] = /^At (\S+ \w+), after event ([\d,]+)\./.exec(twinNow) ?? [];
-  const ms = findTimeMs(time);
+  const ms = parseFirstDisplayedTimeMs(time);
   if (ms === null || count === undefined) return [{ by, on: 'unreadable', text: twinNow }];
   const leading = /Leaders?: ([^.]*)\./.exec(twinNow)?.[1];
   if (leading === undefined && !twinNow.includes('There is no leader.')) {
@@ -103,7 +103,7 @@ export function readOverviewClaims({ overview, nodes }: PageSnapshot): readonly 
 
 export function readClockClaims({ clock, event }: PageSnapshot): readonly UiClaim[] {
   const by = 'clock';
-  const ms = findTimeMs(clock);
+  const ms = parseFirstDisplayedTimeMs(clock);
   if (ms === null) return [{ by, on: 'unreadable', text: clock }];
   const count = /([\d,]+)/.exec(event)?.[1];
   if (count === undefined) return [{ by, on: 'unreadable', text: event }];

@@ -5,18 +5,18 @@
  * README.md lists the guarantees and limits.
  */
 import type { Algorithm } from '../../engine/protocol';
-import { findEffectiveLeader } from '../../sdk/effectiveLeader';
+import { findLeaderWithMostFollowers } from '../../sdk/effectiveLeader';
 import { buildRuleConditionEvaluators, buildPseudocode } from '../../sdk/ruleTable';
-import { presentation } from './presentation/visuals';
+import { bullyPresentation } from './presentation/visuals';
 import { garciaMolinaPresentation } from './presentation/garcia-molina/visuals';
 import { garciaMolinaLayer } from './protocol/garcia-molina/layer';
 import { garciaMolinaRules as originalTable } from './presentation/garcia-molina/rules';
-import { ELECTION_MESSAGES, GARCIA_MOLINA_ELECTION_MESSAGES } from './protocol/messages';
+import { BULLY_ELECTION_MESSAGES, GARCIA_MOLINA_ELECTION_MESSAGES } from './protocol/messages';
 import {
   garciaMolinaParamSpecs,
-  paramSpecs,
+  bullyParamSpecs,
   resolveGarciaMolinaParams,
-  resolveParams,
+  resolveBullyParams,
 } from './protocol/params';
 import { bullyLayer } from './protocol/layer';
 import { bullyRules } from './presentation/rules';
@@ -37,13 +37,13 @@ export const algorithm: Algorithm = {
       presentation: garciaMolinaPresentation,
     },
   },
-  params: paramSpecs,
+  params: bullyParamSpecs,
   kinds: { replica: { parts: { bully: bullyLayer }, order: ['bully'] } },
   candidates: 'replica',
-  resolveParams,
-  authority: findEffectiveLeader,
-  electionMessages: ELECTION_MESSAGES,
+  resolveParams: resolveBullyParams,
+  authority: findLeaderWithMostFollowers,
+  electionMessages: BULLY_ELECTION_MESSAGES,
   rules: buildPseudocode(bullyRules),
-  presentation,
+  presentation: bullyPresentation,
   guards: buildRuleConditionEvaluators({ ...bullyRules, ...originalTable }),
 };

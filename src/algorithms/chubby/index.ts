@@ -6,11 +6,11 @@
 import type { Algorithm } from '../../engine/protocol';
 import { findActiveMaster } from './protocol/activeMaster';
 import { presentation } from './presentation/visuals';
-import { ELECTION_MESSAGES } from './protocol/messages';
-import { createClientNodes, paramSpecs, resolveParams } from './protocol/params';
-import { clientLayer, replicaLayer } from './protocol/layers';
+import { CHUBBY_ELECTION_MESSAGES } from './protocol/messages';
+import { createChubbyClientNodes, chubbyParamSpecs, resolveChubbyParams } from './protocol/params';
+import { chubbyClientLayer, chubbyReplicaLayer } from './protocol/layers';
 import { buildRuleConditionEvaluators } from '../../sdk/ruleTable';
-import { rules, chubbyRuleTable } from './presentation/rules';
+import { chubbyPseudocodeRules, chubbyRuleTable } from './presentation/rules';
 
 export const algorithm: Algorithm = {
   id: 'chubby',
@@ -19,17 +19,17 @@ export const algorithm: Algorithm = {
   leadershipRule: 'granted',
   quorum: true,
   variantNames: [],
-  params: paramSpecs,
+  params: chubbyParamSpecs,
   kinds: {
-    replica: { parts: { chubby: replicaLayer }, order: ['chubby'] },
-    client: { parts: { client: clientLayer }, order: ['client'] },
+    replica: { parts: { chubby: chubbyReplicaLayer }, order: ['chubby'] },
+    client: { parts: { client: chubbyClientLayer }, order: ['client'] },
   },
   candidates: 'replica',
-  otherNodes: createClientNodes,
-  resolveParams,
+  otherNodes: createChubbyClientNodes,
+  resolveParams: resolveChubbyParams,
   authority: findActiveMaster,
-  electionMessages: ELECTION_MESSAGES,
-  rules,
+  electionMessages: CHUBBY_ELECTION_MESSAGES,
+  rules: chubbyPseudocodeRules,
   presentation,
   guards: buildRuleConditionEvaluators(chubbyRuleTable),
 };

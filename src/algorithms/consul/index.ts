@@ -6,14 +6,18 @@
 import type { Algorithm } from '../../engine/protocol';
 import { getEmbeddedRaftRuleConditions, embeddedRaftLayer } from '../raft/embedded';
 import { buildRuleConditionEvaluators } from '../../sdk/ruleTable';
-import { RAFT_EMBEDDING, findLockHolder, findRaftLeader } from './protocol/effectiveLeader';
-import { presentation } from './presentation/visuals';
-import { ELECTION_MESSAGES } from './protocol/messages';
 import {
-  getParamWarnings,
-  createServerNodes,
+  CONSUL_RAFT_EMBEDDING,
+  findLockHolder,
+  findConsulRaftLeader,
+} from './protocol/effectiveLeader';
+import { presentation } from './presentation/visuals';
+import { CONSUL_ELECTION_MESSAGES } from './protocol/messages';
+import {
+  getConsulParamWarnings,
+  createConsulServerNodes,
   consulParamSpecs,
-  resolveParams,
+  resolveConsulParams,
 } from './protocol/params';
 import { consulClientLayer, consulServerLayer } from './protocol/layers';
 import { consulPseudocodeRules, consulRuleTable } from './presentation/rules';
@@ -33,16 +37,16 @@ export const algorithm: Algorithm = {
     },
   },
   candidates: 'candidate',
-  otherNodes: createServerNodes,
-  resolveParams,
-  getParamWarnings,
+  otherNodes: createConsulServerNodes,
+  resolveParams: resolveConsulParams,
+  getParamWarnings: getConsulParamWarnings,
   authority: findLockHolder,
-  storeLeader: findRaftLeader,
-  electionMessages: ELECTION_MESSAGES,
+  storeLeader: findConsulRaftLeader,
+  electionMessages: CONSUL_ELECTION_MESSAGES,
   rules: consulPseudocodeRules,
   presentation,
   guards: {
     ...buildRuleConditionEvaluators(consulRuleTable),
-    ...getEmbeddedRaftRuleConditions(RAFT_EMBEDDING),
+    ...getEmbeddedRaftRuleConditions(CONSUL_RAFT_EMBEDDING),
   },
 };

@@ -5,10 +5,14 @@
  */
 import type { Algorithm } from '../../engine/protocol';
 import { getEmbeddedRaftRuleConditions, embeddedRaftLayer } from '../raft/embedded';
-import { RAFT_EMBEDDING, findElectionLeader, findRaftLeader } from './protocol/effectiveLeader';
+import {
+  ETCD_RAFT_EMBEDDING,
+  findEtcdElectionLeader,
+  findEtcdRaftLeader,
+} from './protocol/effectiveLeader';
 import { presentation } from './presentation/visuals';
-import { ELECTION_MESSAGES } from './protocol/messages';
-import { createServerNodes, etcdParamSpecs, resolveParams } from './protocol/params';
+import { ETCD_ELECTION_MESSAGES } from './protocol/messages';
+import { createEtcdServerNodes, etcdParamSpecs, resolveEtcdParams } from './protocol/params';
 import { etcdClientLayer, etcdServerLayer } from './protocol/layers';
 import { buildRuleConditionEvaluators } from '../../sdk/ruleTable';
 import { etcdPseudocodeRules, etcdRuleTable } from './presentation/rules';
@@ -30,15 +34,15 @@ export const algorithm: Algorithm = {
     },
   },
   candidates: 'candidate',
-  otherNodes: createServerNodes,
-  resolveParams,
-  authority: findElectionLeader,
-  storeLeader: findRaftLeader,
-  electionMessages: ELECTION_MESSAGES,
+  otherNodes: createEtcdServerNodes,
+  resolveParams: resolveEtcdParams,
+  authority: findEtcdElectionLeader,
+  storeLeader: findEtcdRaftLeader,
+  electionMessages: ETCD_ELECTION_MESSAGES,
   rules: etcdPseudocodeRules,
   presentation,
   guards: {
     ...buildRuleConditionEvaluators(etcdRuleTable),
-    ...getEmbeddedRaftRuleConditions(RAFT_EMBEDDING),
+    ...getEmbeddedRaftRuleConditions(ETCD_RAFT_EMBEDDING),
   },
 };

@@ -6,16 +6,16 @@
 import type { Algorithm } from '../../engine/protocol';
 import { findLeaseHolder } from './protocol/effectiveLeader';
 import { presentation } from './presentation/visuals';
-import { ELECTION_MESSAGES } from './protocol/messages';
+import { KUBERNETES_ELECTION_MESSAGES } from './protocol/messages';
 import {
-  getParamWarnings,
+  getKubernetesParamWarnings,
   createApiServerNodes,
-  paramSpecs,
-  resolveParams,
+  kubernetesParamSpecs,
+  resolveKubernetesParams,
 } from './protocol/params';
-import { candidateLayer, apiServerLayer } from './protocol/layers';
+import { kubernetesCandidateLayer, kubernetesApiServerLayer } from './protocol/layers';
 import { buildRuleConditionEvaluators } from '../../sdk/ruleTable';
-import { pseudocodeRules, kubernetesRuleTable } from './presentation/rules';
+import { kubernetesPseudocodeRules, kubernetesRuleTable } from './presentation/rules';
 
 export const algorithm: Algorithm = {
   id: 'kubernetes',
@@ -23,18 +23,18 @@ export const algorithm: Algorithm = {
   idea: 'The leader keeps renewing a Lease object, and another candidate takes over if the renewals stop. Based on Kubernetes 1.27 and later.',
   leadershipRule: 'granted',
   variantNames: [],
-  params: paramSpecs,
+  params: kubernetesParamSpecs,
   kinds: {
-    candidate: { parts: { kubernetes: candidateLayer }, order: ['kubernetes'] },
-    replica: { parts: { store: apiServerLayer }, order: ['store'] },
+    candidate: { parts: { kubernetes: kubernetesCandidateLayer }, order: ['kubernetes'] },
+    replica: { parts: { store: kubernetesApiServerLayer }, order: ['store'] },
   },
   candidates: 'candidate',
   otherNodes: createApiServerNodes,
-  resolveParams,
-  getParamWarnings,
+  resolveParams: resolveKubernetesParams,
+  getParamWarnings: getKubernetesParamWarnings,
   authority: findLeaseHolder,
-  electionMessages: ELECTION_MESSAGES,
-  rules: pseudocodeRules,
+  electionMessages: KUBERNETES_ELECTION_MESSAGES,
+  rules: kubernetesPseudocodeRules,
   presentation,
   guards: buildRuleConditionEvaluators(kubernetesRuleTable),
 };

@@ -19,14 +19,14 @@ import type {
 } from '../../engine/protocol';
 import { getListItem } from '../../lib/persistentList';
 import { membershipRules } from './presentation/membershipRules';
-import { presentation } from './presentation/visuals';
-import { resolveParams } from './protocol/params';
+import { raftPresentation } from './presentation/visuals';
+import { resolveRaftScenarioParams } from './protocol/params';
 import { raftLayer } from './protocol/layer';
 import { clientReadRules } from './presentation/readRules';
 import { onClientRequest } from './protocol/leaderReplication';
 import { qualifyRaftLeaderInCaption } from '../shared/raftLeaderCaptions';
 import { buildRuleConditionEvaluators } from '../../sdk/ruleTable';
-import { pseudocodeRules, raftRuleTable } from './presentation/rules';
+import { raftPseudocodeRules, raftRuleTable } from './presentation/rules';
 import { snapshotMessageStyles, snapshotRules } from './presentation/snapshotRules';
 import {
   leadershipTransferMessageStyles,
@@ -154,7 +154,7 @@ export const embeddedRaftLayer: ProtocolLayer = {
  * Extracts Raft's parameters from the parameters of an algorithm that embeds Raft. That algorithm
  * must use Raft's parameter names, such as `electionTimeoutMs`.
  */
-export const resolveRaftParams = resolveParams;
+export const resolveRaftParams = resolveRaftScenarioParams;
 
 /** Declares that nodes of the given kind run Raft as their second protocol layer. */
 export function createRaftEmbedding(kind: string): EmbeddedLayerSpec {
@@ -211,7 +211,7 @@ const UNUSED_RULES: ReadonlySet<string> = new Set([
  * the path of the Raft layer.
  */
 export function getEmbeddedRaftRules(): readonly PseudocodeRule[] {
-  return pseudocodeRules
+  return raftPseudocodeRules
     .filter(({ id }) => !UNUSED_RULES.has(id))
     .map((rule) => ({ ...rule, id: PREFIX + rule.id, group: `Raft: ${rule.group}` }));
 }
@@ -239,7 +239,7 @@ export function getEmbeddedRaftRuleConditions(embedding: EmbeddedLayerSpec): Rul
 export function createEmbeddedRaftPresentation(embedding: EmbeddedLayerSpec) {
   const key = (text: string): string => `raft.${text}`;
   const sentences: { [rule: string]: Presentation['sentences'][string] } = {};
-  for (const [id, buildCaption] of Object.entries(presentation.sentences)) {
+  for (const [id, buildCaption] of Object.entries(raftPresentation.sentences)) {
     if (UNUSED_RULES.has(id)) continue;
     sentences[PREFIX + id] = (step) => {
       const caption = buildCaption(projectStepOntoEmbeddedLayer(step, embedding));
@@ -247,18 +247,18 @@ export function createEmbeddedRaftPresentation(embedding: EmbeddedLayerSpec) {
     };
   }
   const messages: { [type: string]: Presentation['messages'][string] } = {};
-  for (const [type, getStyle] of Object.entries(presentation.messages)) {
+  for (const [type, getStyle] of Object.entries(raftPresentation.messages)) {
     messages[`raft/${type}`] = (message) => {
       const style = getStyle({ ...message, type });
       return { ...style, word: key(style.word) };
     };
   }
   const texts: { [key: string]: string } = {};
-  for (const [name, text] of Object.entries(presentation.texts.en)) {
+  for (const [name, text] of Object.entries(raftPresentation.texts.en)) {
     texts[key(name)] = qualifyRaftLeaderInCaption(name, text);
   }
   const waits: { [timer: string]: Presentation['waits'][string] } = {};
-  for (const [timer, wait] of Object.entries(presentation.waits)) {
+  for (const [timer, wait] of Object.entries(raftPresentation.waits)) {
     const { word, arc, until } = wait;
     waits[timer] = { word: key(word), arc, ...(until !== undefined && { until: key(until) }) };
   }
@@ -269,11 +269,11 @@ export function createEmbeddedRaftPresentation(embedding: EmbeddedLayerSpec) {
     waits,
     routine: (message: Parameters<Presentation['routine']>[0]): boolean =>
       message.type.startsWith('raft/') &&
-      presentation.routine({ ...message, type: message.type.slice('raft/'.length) }),
+      raftPresentation.routine({ ...message, type: message.type.slice('raft/'.length) }),
     variables: (state: RaftState): ReturnType<Presentation['variables']> =>
-      presentation.variables(state).map((item) => ({ ...item, help: key(item.help ?? '') })),
+      raftPresentation.variables(state).map((item) => ({ ...item, help: key(item.help ?? '') })),
     decorations: (world: WorldView, node: NodeId): readonly NodeDecoration[] =>
-      presentation
+      raftPresentation
         .decorations(world.part(node, 'raft'), getEmbeddedLayerWorldView(world, embedding), node)
         .map((item) =>
           'label' in item ? { ...item, label: key(item.label) } : item,

@@ -4,13 +4,13 @@
  * protocol layer, then the election handlers. README.md lists the guarantees and omissions.
  */
 import type { Algorithm } from '../../engine/protocol';
-import { findEffectiveLeader, getVoterGroups } from './protocol/effectiveLeader';
-import { presentation } from './presentation/visuals';
-import { ELECTION_MESSAGES } from './protocol/messages';
-import { paramSpecs, resolveParams } from './protocol/params';
+import { findRaftLeaderWithQuorum, getVoterGroups } from './protocol/effectiveLeader';
+import { raftPresentation } from './presentation/visuals';
+import { RAFT_ELECTION_MESSAGES } from './protocol/messages';
+import { raftParamSpecs, resolveRaftScenarioParams } from './protocol/params';
 import { raftLayer } from './protocol/layer';
 import { buildRuleConditionEvaluators } from '../../sdk/ruleTable';
-import { pseudocodeRules, raftRuleTable } from './presentation/rules';
+import { raftPseudocodeRules, raftRuleTable } from './presentation/rules';
 
 export const algorithm: Algorithm = {
   id: 'raft',
@@ -18,14 +18,14 @@ export const algorithm: Algorithm = {
   idea: 'A majority elects at most one leader per term, and only a candidate with an up-to-date log can win.',
   leadershipRule: 'majority',
   variantNames: [],
-  params: paramSpecs,
+  params: raftParamSpecs,
   kinds: { replica: { parts: { raft: raftLayer }, order: ['raft'] } },
   candidates: 'replica',
-  resolveParams,
-  authority: findEffectiveLeader,
+  resolveParams: resolveRaftScenarioParams,
+  authority: findRaftLeaderWithQuorum,
   voters: getVoterGroups,
-  electionMessages: ELECTION_MESSAGES,
-  rules: pseudocodeRules,
-  presentation,
+  electionMessages: RAFT_ELECTION_MESSAGES,
+  rules: raftPseudocodeRules,
+  presentation: raftPresentation,
   guards: buildRuleConditionEvaluators(raftRuleTable),
 };

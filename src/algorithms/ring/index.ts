@@ -4,7 +4,7 @@
  * `changRobertsLayer`. README.md lists the guarantees and limits.
  */
 import type { Algorithm, VariantOverrides, ProtocolLayer } from '../../engine/protocol';
-import { findEffectiveLeader } from '../../sdk/effectiveLeader';
+import { findLeaderWithMostFollowers } from '../../sdk/effectiveLeader';
 import { buildRuleConditionEvaluators, buildPseudocode } from '../../sdk/ruleTable';
 import type { RuleTable } from '../../sdk/ruleTable';
 import {
@@ -14,8 +14,8 @@ import {
   passiveChangRobertsPresentation,
   petersonPresentation,
 } from './presentation/visuals';
-import { ELECTION_MESSAGES } from './protocol/messages';
-import { createParamSpecs, resolveParams } from './protocol/params';
+import { RING_ELECTION_MESSAGES } from './protocol/messages';
+import { createRingParamSpecs, resolveRingParams } from './protocol/params';
 import {
   changRobertsLayer,
   hirschbergSinclairLayer,
@@ -34,11 +34,11 @@ function createVariant(
   layer: ProtocolLayer,
   table: RuleTable,
   presentation: Algorithm['presentation'],
-  skipsCrashedNodes: Parameters<typeof createParamSpecs>[0],
+  skipsCrashedNodes: Parameters<typeof createRingParamSpecs>[0],
 ): VariantOverrides {
   return {
     kinds: { replica: { parts: { ring: layer }, order: ['ring'] } },
-    params: createParamSpecs(skipsCrashedNodes),
+    params: createRingParamSpecs(skipsCrashedNodes),
     rules: buildPseudocode(table),
     presentation,
   };
@@ -83,12 +83,12 @@ export const algorithm: Algorithm = {
     ),
     peterson: createVariant(petersonLayer, petersonRules, petersonPresentation, 'never'),
   },
-  params: createParamSpecs('can'),
+  params: createRingParamSpecs('can'),
   kinds: changRoberts.kinds ?? {},
   candidates: 'replica',
-  resolveParams,
-  authority: findEffectiveLeader,
-  electionMessages: ELECTION_MESSAGES,
+  resolveParams: resolveRingParams,
+  authority: findLeaderWithMostFollowers,
+  electionMessages: RING_ELECTION_MESSAGES,
   rules: buildPseudocode(changRobertsRules),
   presentation: changRobertsPresentation,
   guards: buildRuleConditionEvaluators({

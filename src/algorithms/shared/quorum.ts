@@ -41,7 +41,7 @@ export function getHighestReachedByMajority(reached: readonly number[]): number 
  * Reads term numbers (or epochs or ballots) from a node's state, to determine whether a leader
  * still has a quorum.
  */
-export interface TermAccessors {
+export interface ElectionTermAccessors {
   /** The term, epoch or ballot in which the node is the leader, or null if it is not the leader. */
   leads(state: LayerState): number | null;
   /** The highest term that the node has accepted. It rejects requests from earlier terms. */
@@ -62,7 +62,7 @@ export function createQuorumLeaderFinder({
   leads,
   agreedTo,
   voters,
-}: TermAccessors): (
+}: ElectionTermAccessors): (
   world: WorldView,
 ) => { readonly leader: NodeId; readonly token: number } | null {
   return (world) => {

@@ -16,4 +16,5 @@ export const COMPLETE_ALGORITHMS: readonly string[] = [
   'etcd',
 ];
 
-export const isFullFeaturedAlgorithm = (id: string): boolean => COMPLETE_ALGORITHMS.includes(id);
+export const isRequiredToHaveAllDocsAndTests = (id: string): boolean =>
+  COMPLETE_ALGORITHMS.includes(id);

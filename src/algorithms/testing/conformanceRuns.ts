@@ -212,7 +212,10 @@ export function runToCompletion(
  * Performs enough runs to apply every rule: faults, built-in scenarios and every parameter
  * variation.
  */
-export function exerciseAllRules(one: VariantUnderTest, see: (step: Step) => void): void {
+export function runScenariosCoveringAllRules(
+  one: VariantUnderTest,
+  see: (step: Step) => void,
+): void {
   for (const seed of ['r1', 'r2', 'r3']) runToCompletion(createFaultyRunSpec(one, 5, seed), see);
   runToCompletion(createFaultFreeRunSpec(one, 5), see);
   runToCompletion(createFaultyRunSpec(one, 5, 'seated', { initial: N5_LEADS }), see);

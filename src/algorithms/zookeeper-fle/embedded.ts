@@ -33,7 +33,7 @@ import type {
   FleRole,
   Zxid,
 } from './protocol/types';
-import { countEntriesUpToZxid, formatRuleValue } from './protocol/zxid';
+import { countEntriesUpToZxid, formatFleRuleValue } from './protocol/zxid';
 
 export type { FleParams, FleServerState } from './protocol/types';
 
@@ -204,7 +204,7 @@ export function createEmbeddedFleRuleConditions(
   embedding: EmbeddedLayerSpec,
   excludedRules: readonly string[],
 ): RuleConditionTable {
-  const guards = buildRuleConditionEvaluators(fleRuleTable, formatRuleValue);
+  const guards = buildRuleConditionEvaluators(fleRuleTable, formatFleRuleValue);
   const found: { [rule: string]: RuleConditionTable[string] } = {};
   for (const { id } of flePseudocodeRules) {
     const explain = guards[id];

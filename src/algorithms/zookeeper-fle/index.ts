@@ -4,14 +4,14 @@
  * reading at the `fle` layer, then `onVoteNotification`. README.md lists the guarantees.
  */
 import type { Algorithm } from '../../engine/protocol';
-import { findEffectiveLeader } from './protocol/effectiveLeader';
+import { findEffectiveFleLeader } from './protocol/effectiveLeader';
 import { presentation } from './presentation/visuals';
-import { ELECTION_MESSAGES } from './protocol/messages';
-import { paramSpecs, resolveParams } from './protocol/params';
+import { FLE_ELECTION_MESSAGES } from './protocol/messages';
+import { fleParamSpecs, resolveFleParams } from './protocol/params';
 import { fleLayer } from './protocol/layer';
 import { buildRuleConditionEvaluators } from '../../sdk/ruleTable';
 import { flePseudocodeRules, fleRuleTable } from './presentation/rules';
-import { formatRuleValue } from './protocol/zxid';
+import { formatFleRuleValue } from './protocol/zxid';
 
 export const algorithm: Algorithm = {
   id: 'zookeeper-fle',
@@ -19,16 +19,16 @@ export const algorithm: Algorithm = {
   idea: 'Servers exchange votes until a quorum agrees on the server with the most recent log. Based on ZooKeeper 3.9.3 and later.',
   leadershipRule: 'majority',
   variantNames: [],
-  params: paramSpecs,
+  params: fleParamSpecs,
   kinds: { replica: { parts: { fle: fleLayer }, order: ['fle'] } },
   candidates: 'replica',
-  resolveParams,
+  resolveParams: resolveFleParams,
   // A server that accepted an epoch in which no leader was established cannot rejoin until the next
   // election.
   rejoinsBy: () => 'suspicion',
-  authority: findEffectiveLeader,
-  electionMessages: ELECTION_MESSAGES,
+  authority: findEffectiveFleLeader,
+  electionMessages: FLE_ELECTION_MESSAGES,
   rules: flePseudocodeRules,
   presentation,
-  guards: buildRuleConditionEvaluators(fleRuleTable, formatRuleValue),
+  guards: buildRuleConditionEvaluators(fleRuleTable, formatFleRuleValue),
 };

@@ -6,10 +6,14 @@
  */
 import type { Algorithm } from '../../engine/protocol';
 import { embeddedFleLayer, createEmbeddedFleRuleConditions } from '../zookeeper-fle/embedded';
-import { findEffectiveLeader, findEnsembleLeader } from './protocol/effectiveLeader';
+import { findLowestZnodeOwner, findEnsembleLeader } from './protocol/effectiveLeader';
 import { FLE_EMBEDDING, presentation } from './presentation/visuals';
-import { ELECTION_MESSAGES } from './protocol/messages';
-import { createServerNodes, paramSpecs, resolveParams } from './protocol/params';
+import { ZOOKEEPER_ELECTION_MESSAGES } from './protocol/messages';
+import {
+  createZooKeeperServerNodes,
+  zooKeeperParamSpecs,
+  resolveZooKeeperParams,
+} from './protocol/params';
 import { zooKeeperClientLayer, zooKeeperServerLayer } from './protocol/layers';
 import { buildRuleConditionEvaluators } from '../../sdk/ruleTable';
 import {
@@ -24,7 +28,7 @@ export const algorithm: Algorithm = {
   idea: 'Each candidate creates a sequential znode and watches its predecessor. The znode with the lowest sequence number wins. Based on ZooKeeper 3.9.3 and later.',
   leadershipRule: 'granted',
   variantNames: ['successor', 'herd'],
-  params: paramSpecs,
+  params: zooKeeperParamSpecs,
   kinds: {
     client: { parts: { client: zooKeeperClientLayer }, order: ['client'] },
     server: { parts: { zookeeper: zooKeeperServerLayer }, order: ['zookeeper'] },
@@ -34,11 +38,11 @@ export const algorithm: Algorithm = {
     },
   },
   candidates: 'client',
-  otherNodes: createServerNodes,
-  resolveParams,
-  authority: findEffectiveLeader,
+  otherNodes: createZooKeeperServerNodes,
+  resolveParams: resolveZooKeeperParams,
+  authority: findLowestZnodeOwner,
   storeLeader: findEnsembleLeader,
-  electionMessages: ELECTION_MESSAGES,
+  electionMessages: ZOOKEEPER_ELECTION_MESSAGES,
   rules: zooKeeperPseudocodeRules,
   presentation,
   guards: {

@@ -4,7 +4,7 @@
  * and `fire`, and `settle` delivers messages until none are left.
  */
 import type { CommandAction } from '../../scenario/types';
-import { getNonCandidateSpecs } from '../nonCandidateNodes';
+import { getNonCandidateNodeSpecs } from '../nonCandidateNodes';
 import { selectAlgorithmVariant } from '../algorithmVariants';
 import { Kernel } from '../kernel';
 import type {
@@ -84,7 +84,7 @@ export function createTestRunSpec(baseAlgorithm: Algorithm, options: TestCluster
         candidate: true,
         priority: index + 1,
       })),
-      ...getNonCandidateSpecs(algorithm, fillDefaultParams(algorithm, options.params)),
+      ...getNonCandidateNodeSpecs(algorithm, fillDefaultParams(algorithm, options.params)),
     ],
     link,
     links: new Map(),

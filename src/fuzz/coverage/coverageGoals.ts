@@ -5,7 +5,10 @@
 import { findModuleByFolderId } from '../../lib/findGlobbedModule';
 import type { Algorithm } from '../../engine/protocol';
 import { listAlgorithmVariants } from '../../engine/algorithmVariants';
-import { getTimerNames, listMessageTypeNames } from '../../scenario/algorithmCompatibility';
+import {
+  getAlgorithmTimerNames,
+  listMessageTypeNames,
+} from '../../scenario/algorithmCompatibility';
 import { NodeRoleTracker, createCoverageGoal } from './coverageObservers';
 import type { CoverageObserver, CoverageGoal, AlgorithmCoverageGoals } from './types';
 
@@ -55,7 +58,9 @@ export function listCoverageGoals(algorithm: Algorithm): readonly CoverageGoal[]
         where: scenarioOverrides?.[`handled:${type}`] ?? 'swarm',
       }),
     ),
-    ...all(getTimerNames).map((name) => createCoverageGoal(`rings:${name}`, `Timer ${name} fires`)),
+    ...all(getAlgorithmTimerNames).map((name) =>
+      createCoverageGoal(`rings:${name}`, `Timer ${name} fires`),
+    ),
     ...roles.map((role) =>
       createCoverageGoal(`restart:${role}`, `A node in the ${role} role crashes and restarts`, {
         where: scenarioOverrides?.[`restart:${role}`] ?? 'crashes',

@@ -38,7 +38,7 @@ export function hasAppliedRule(step: Step, rule: string): boolean {
  * Reports the coverage goal `two-leaders` when two nodes believe that they lead in different terms
  * or ballots.
  */
-export const observeTwoLeaders: CoverageObserver = (_run, markReached) => {
+export const twoLeadersCoverageObserver: CoverageObserver = (_run, markReached) => {
   const believers = new SelfDeclaredLeaderTracker();
   return (_step, facts) => {
     for (const fact of facts) believers.note(fact);

@@ -36,7 +36,7 @@ export function hadSplitBrain({ facts }: PropertyCheckedRun, fromUs: Micros = 0)
 }
 
 /** Returns the live nodes that believe that they lead at the end of the run. */
-export function getSelfDeclaredLeaders({
+export function getSelfDeclaredLeadersAtEnd({
   kernel: { view },
 }: PropertyCheckedRun): readonly NodeId[] {
   return view.candidates.filter((id) => view.node(id).up && view.node(id).belief.leader === id);
@@ -63,7 +63,7 @@ export function countElectionAttempts({ facts }: PropertyCheckedRun, fromUs: Mic
 }
 
 /** True if there is no established leader at the end of the run. */
-export function isLeaderless({ kernel }: PropertyCheckedRun): boolean {
+export function isLeaderlessAtEndOfRun({ kernel }: PropertyCheckedRun): boolean {
   return kernel.view.leaderships.length === 0;
 }
 

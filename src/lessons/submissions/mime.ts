@@ -2,7 +2,7 @@
  * A minimal MIME parser (RFC 2045 to 2047), sufficient to get the sender and the text of an email.
  */
 import { fromBase64url } from '../../lib/base64url';
-import { decodeCharset } from './textEncoding';
+import { decodeBytesWithCharset } from './textEncoding';
 
 export interface MimePart {
   /** Header values by lowercase header name. */
@@ -31,7 +31,7 @@ export function getContentTypeParameter(headers: MimePart['headers'], name: stri
 function decodeBase64(text: string, charset: string): string {
   const letters = text.replace(/[\s=]/g, '').replaceAll('+', '-').replaceAll('/', '_');
   const decoded = fromBase64url(letters);
-  return decoded.ok ? decodeCharset(decoded.bytes, charset) : text;
+  return decoded.ok ? decodeBytesWithCharset(decoded.bytes, charset) : text;
 }
 
 function decodeQuotedPrintable(text: string, charset: string): string {
@@ -41,7 +41,7 @@ function decodeQuotedPrintable(text: string, charset: string): string {
       String.fromCharCode(Number.parseInt(hex, 16)),
     );
     if (bytes === run) return run;
-    return decodeCharset(
+    return decodeBytesWithCharset(
       Uint8Array.from(bytes, (char) => char.charCodeAt(0)),
       charset,
     );

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { packScenarioFragment } from '../../scenario/shareLink';
 import { decodeAnswersFile } from './textEncoding';
-import { readSubmissions } from './readSubmissions';
+import { readStudentSubmissions } from './readSubmissions';
 import type { ParsedSubmissions } from './types';
 
 const HOST = 'https://example.org/conclave/';
@@ -14,7 +14,7 @@ const FRAGMENTS = [1, 2].map((seed) =>
 const [A = '', B = ''] = FRAGMENTS.map((fragment) => HOST + fragment);
 
 function read(text: string): ParsedSubmissions {
-  const scan = readSubmissions(text);
+  const scan = readStudentSubmissions(text);
   for (;;) {
     const step = scan.next();
     if (step.done === true) return step.value;

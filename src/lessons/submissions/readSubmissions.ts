@@ -50,7 +50,7 @@ function* readDocument(text: string, found: ParsedSubmissions): LinkScanGenerato
   } else yield* readPlainTextSubmissions(text, found);
 }
 
-export function* readSubmissions(input: string): LinkScanGenerator<ParsedSubmissions> {
+export function* readStudentSubmissions(input: string): LinkScanGenerator<ParsedSubmissions> {
   const raw = input.replaceAll('\ufeff', '').replace(/\r\n?|[\u2028\u2029]/g, '\n');
   const text = restoreLinksRewrittenByEmailGateway(raw);
   const found: ParsedSubmissions = { submissions: [], skippedLines: [] };

@@ -39,7 +39,7 @@ function decodeByLine(bytes: Uint8Array): string {
 }
 
 /** Decodes part of an email. The encoding is guessed if the declared charset is unknown. */
-export function decodeCharset(bytes: Uint8Array, charset: string): string {
+export function decodeBytesWithCharset(bytes: Uint8Array, charset: string): string {
   try {
     const decoder = new TextDecoder(charset);
     if (decoder.encoding !== 'windows-1252') return decoder.decode(bytes);

@@ -9,7 +9,7 @@ import { createSession } from '../../session/createSession';
 import type { Session } from '../../session/types';
 import type { LoadedLesson, LoadedLessonScene } from '../readLesson';
 import { startSceneDryRun } from '../sceneDryRun';
-import { playSceneWithCommands } from '../sceneCheckReport';
+import { playLessonSceneWithCommands } from '../sceneCheckReport';
 import type { Lesson } from '../types';
 
 /** Plays a task to the end of its scene with `commands` as user actions. */
@@ -20,7 +20,7 @@ function playTask(scene: LoadedLessonScene, commands: readonly Command[]): Share
   const dryRun = startSceneDryRun(scene, createFreshSession());
   while (dryRun.from === null && !dryRun.advance());
   if (dryRun.from === null) throw new Error(`Scene ${scene.scene.title} never starts`);
-  return playSceneWithCommands(scene, dryRun.from, commands, createFreshSession()).toLink();
+  return playLessonSceneWithCommands(scene, dryRun.from, commands, createFreshSession()).toLink();
 }
 
 /** Caches runs so that identical answers are simulated only once. */

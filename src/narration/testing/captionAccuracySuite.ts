@@ -4,14 +4,14 @@
  */
 import { expect, it } from 'vitest';
 import type { AlgorithmRegistryEntry } from '../../algorithms/registry';
-import { isFullFeaturedAlgorithm } from '../../algorithms/testing/completeAlgorithms';
+import { isRequiredToHaveAllDocsAndTests } from '../../algorithms/testing/completeAlgorithms';
 import type { Algorithm } from '../../engine/protocol';
 import { countProtocolVariants, doCaptionClaimsCoverEmbeddedLayers } from './loadCaptionClaims';
 import type { CaptionTransform } from './verifyTrialCaptions';
 import { verifyTrialCaptions } from './verifyTrialCaptions';
 import { isDeepTestRun, isFullTestRun } from '../../lib/testing/testDepth';
 
-export const createTrialSeeds = (runs: number): readonly string[] =>
+export const createCaptionTestSeeds = (runs: number): readonly string[] =>
   Array.from({ length: runs }, (_, index) => `words-${index + 1}`);
 
 export function verifyCaptionsOfRandomRuns(
@@ -25,7 +25,7 @@ export function verifyCaptionsOfRandomRuns(
   claims: number;
 } {
   const all = { wrong: [] as string[], unchecked: new Set<string>(), sentences: 0, claims: 0 };
-  for (const seed of createTrialSeeds(runs)) {
+  for (const seed of createCaptionTestSeeds(runs)) {
     const verified = verifyTrialCaptions(algorithm, seed, transform);
     all.wrong.push(...verified.wrong);
     for (const one of verified.unchecked) all.unchecked.add(one);
@@ -78,7 +78,7 @@ export async function defineCaptionAccuracyTests(
 ): Promise<void> {
   for (const { id, load } of entries) {
     const { algorithm } = await load();
-    if (countProtocolVariants(id) === 0 && !isFullFeaturedAlgorithm(id)) {
+    if (countProtocolVariants(id) === 0 && !isRequiredToHaveAllDocsAndTests(id)) {
       // This algorithm has no checks for its own captions, so verify only the generic captions.
       defineCaptionAccuracyTest(id, RUNS, {
         ...algorithm,

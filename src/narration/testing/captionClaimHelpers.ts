@@ -27,7 +27,7 @@ export interface CaptionCheckContext {
  * A statement that captions can make. `words` is the pattern that finds it, and `holds` checks it,
  * given the capture groups as strings.
  */
-export interface CaptionClaim {
+export interface CaptionStatementCheck {
   readonly words: RegExp;
   readonly holds: (context: CaptionCheckContext, ...groups: readonly string[]) => boolean;
 }
@@ -40,7 +40,7 @@ export const NODE_LIST_PATTERN = String.raw`[ncs]\d+(?:, [ncs]\d+)*(?: … [ncs]
  * false claim or unknown node.
  */
 export function verifyCaptionClaims(
-  claims: readonly CaptionClaim[],
+  claims: readonly CaptionStatementCheck[],
   text: string,
   context: CaptionCheckContext,
 ): { readonly found: number; readonly wrong: readonly string[] } {
@@ -103,7 +103,7 @@ export function haveSameMembers(a: readonly string[], b: readonly string[]): boo
  * Returns true if the list names exactly these nodes. For a shortened list, the visible names must
  * be among them and the count must match.
  */
-export function listMatchesNodes(list: string, nodes: readonly string[]): boolean {
+export function doesCaptionListMatchNodes(list: string, nodes: readonly string[]): boolean {
   const named = parseNodeList(list);
   if (named !== null) return haveSameMembers(named, nodes);
   const ends = list.match(/[ncs]\d+/g) ?? [];
@@ -126,7 +126,7 @@ export function getMajoritySize({ ids }: CaptionCheckContext): number {
  * Finds the set of voters in `node`'s configuration whose majority size is `needed`. Returns
  * undefined if there is none.
  */
-export function findVoterGroup(
+export function findVoterSetWithMajoritySize(
   { ids, now }: CaptionCheckContext,
   node: NodeId,
   needed: string | undefined,

@@ -3,14 +3,14 @@
  * state, stuck clusters and commands.
  */
 import { COMMAND_SKIP_REASONS } from '../../engine/skipReasons';
-import type { CaptionClaim, CaptionCheckContext } from './captionClaimHelpers';
+import type { CaptionStatementCheck, CaptionCheckContext } from './captionClaimHelpers';
 import type { NodeSnapshot } from './independentRunRecord';
 import {
   NODE_LIST_PATTERN,
   believesItIsLeader,
   holdsForEveryListedNode,
-  findVoterGroup,
-  listMatchesNodes,
+  findVoterSetWithMajoritySize,
+  doesCaptionListMatchNodes,
   getMajoritySize,
   getNodeSnapshot,
   countReachableNodes,
@@ -87,7 +87,7 @@ const getClaimedLeaders = ({ ids, now }: CaptionCheckContext): readonly string[]
   ids.filter((id) => believesItIsLeader(now, id));
 
 /** Claims about leaders, conflicts between them, and why a stale leader has not stepped down. */
-const leadershipClaims: readonly CaptionClaim[] = [
+const leadershipClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(`^Split brain: ${N} and ${N} are both leaders`),
     holds: ({ now }, a = '', b = '') => isEstablishedLeader(now, a) && isEstablishedLeader(now, b),
@@ -245,7 +245,7 @@ const leadershipClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`${L} all believe they are the leader`),
-    holds: (context, list = '') => listMatchesNodes(list, getClaimedLeaders(context)),
+    holds: (context, list = '') => doesCaptionListMatchNodes(list, getClaimedLeaders(context)),
   },
   {
     words: globalRegex(`${N} and ${N} both believe they are the leader`),
@@ -284,7 +284,7 @@ const leadershipClaims: readonly CaptionClaim[] = [
 ];
 
 /** Claims about the state of the cluster. */
-const stateClaims: readonly CaptionClaim[] = [
+const stateClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(
       `${N} .*can reach only (\\d+) of (\\d+) nodes (?:\\(a majority is|but needs) (\\d+)`,
@@ -320,7 +320,7 @@ const stateClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`${N} is the leader.*, but ${L} (?:is|are) not following it`),
     holds: (context, node, list = '') =>
-      listMatchesNodes(
+      doesCaptionListMatchNodes(
         list,
         getLiveMembers(context).filter((id) => getNodeSnapshot(context.now, id).leader !== node),
       ),
@@ -338,7 +338,7 @@ const stateClaims: readonly CaptionClaim[] = [
       `${N} is the leader(?: for \\w+ \\d+)?, but ${L} cannot communicate with it\\b`,
     ),
     holds: (context, node = '', list = '') =>
-      listMatchesNodes(
+      doesCaptionListMatchNodes(
         list,
         context.ids.filter(
           (id) => getNodeSnapshot(context.now, id).up && isCutOff(context, node, id),
@@ -471,7 +471,7 @@ const stateClaims: readonly CaptionClaim[] = [
       getClaimedLeaders(context).length === 0 &&
       getLiveMembers(context)
         .filter((id) => isCampaigning(context, id))
-        .every((id) => findVoterGroup(context, id, needed) !== undefined),
+        .every((id) => findVoterSetWithMajoritySize(context, id, needed) !== undefined),
   },
   {
     words: globalRegex(`${N} has [^.]*\\. Its requests do not reach ${L}\\.`),
@@ -533,10 +533,10 @@ const stateClaims: readonly CaptionClaim[] = [
         /^(preparing|accepting)$/.test(getNodeSnapshot(now, id).role),
       );
       return (
-        listMatchesNodes(askers, asks) &&
+        doesCaptionListMatchNodes(askers, asks) &&
         Number(needed) === getMajoritySize(context) &&
         Number(ballot) === Math.max(...accepted) &&
-        listMatchesNodes(
+        doesCaptionListMatchNodes(
           list,
           ids.filter((_, at) => accepted[at] === Number(ballot)),
         )
@@ -579,7 +579,7 @@ const stateClaims: readonly CaptionClaim[] = [
 ];
 
 /** Checks for the captions that explain why a cluster is stuck. */
-const deadEndClaims: readonly CaptionClaim[] = [
+const deadEndClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(
       `^(?:The ring is broken at )?${N}(?:, so no election can| is down, and the other)`,
@@ -702,7 +702,7 @@ const deadEndClaims: readonly CaptionClaim[] = [
       `(?:restarts,|starts,|is the leader, but) ${L} (?:cannot complete an election|will have no leader|do(?:es)? not know that)\\.`,
     ),
     holds: (context, list = '') =>
-      listMatchesNodes(
+      doesCaptionListMatchNodes(
         list,
         getLiveMembers(context).filter((id) => getNodeSnapshot(context.now, id).leader === null),
       ),
@@ -725,7 +725,7 @@ const deadEndClaims: readonly CaptionClaim[] = [
 ];
 
 /** Claims about the effects of commands. */
-const commandClaims: readonly CaptionClaim[] = [
+const commandClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(
       `^${L}(?:, the leader${FOR},|, which believed it was the leader,)? (?:crash(?:es)?|loses? power)`,
@@ -883,7 +883,7 @@ const commandClaims: readonly CaptionClaim[] = [
   },
 ];
 
-export const generalCaptionClaims: readonly CaptionClaim[] = [
+export const sharedCaptionChecks: readonly CaptionStatementCheck[] = [
   ...leadershipClaims,
   ...stateClaims,
   ...deadEndClaims,

@@ -2,7 +2,7 @@
  * Test checks for the generic event captions, which are used when an algorithm has no caption of
  * its own.
  */
-import type { CaptionClaim, CaptionCheckContext } from './captionClaimHelpers';
+import type { CaptionStatementCheck, CaptionCheckContext } from './captionClaimHelpers';
 import { believesItIsLeader, getNodeSnapshot, hasPendingDiskWrite } from './captionClaimHelpers';
 
 const N = String.raw`([ncs]\d+)`;
@@ -30,9 +30,9 @@ const FATE_BY_WORDING: { readonly [words: string]: string } = {
  * Creates the checks for generic event captions. `getMessageFate` returns what the trace says
  * happened to the event's message.
  */
-export function createGenericStepCaptionClaims(
+export function createGenericStepCaptionChecks(
   getMessageFate: (context: CaptionCheckContext) => string,
-): readonly CaptionClaim[] {
+): readonly CaptionStatementCheck[] {
   return [
     {
       words: globalRegex(

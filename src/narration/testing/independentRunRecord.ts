@@ -51,7 +51,7 @@ export interface ClusterSnapshot {
 }
 
 /** A delivered message, identified by the events that handled it and sent it. */
-export interface DeliveryRecord {
+export interface MessageDeliveryRecord {
   readonly event: number;
   readonly sentBy: number;
 }
@@ -72,7 +72,7 @@ export class IndependentRunRecord {
   /** Cluster snapshots, indexed by the number of events processed. */
   readonly after: ClusterSnapshot[] = [EMPTY_SNAPSHOT];
   /** All deliveries, keyed by `from>to`. */
-  readonly deliveries = new Map<string, DeliveryRecord[]>();
+  readonly deliveries = new Map<string, MessageDeliveryRecord[]>();
   /** The event of each send, keyed by `from>to`. */
   readonly sent = new Map<string, number[]>();
   /** For each node, the events in which it started to believe it is the leader. */

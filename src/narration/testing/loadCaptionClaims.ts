@@ -2,10 +2,10 @@
  * Test helper that loads the checks for each algorithm's own captions: one file per algorithm, or
  * one per variant if the variants are separate protocols.
  */
-import type { CaptionClaim } from './captionClaimHelpers';
+import type { CaptionStatementCheck } from './captionClaimHelpers';
 
 interface ClaimsModule {
-  readonly claims: readonly CaptionClaim[];
+  readonly claims: readonly CaptionStatementCheck[];
   /** True if these checks also cover the captions of an embedded protocol. */
   readonly ofParts?: boolean;
 }
@@ -16,7 +16,10 @@ const files = import.meta.glob<ClaimsModule>('../../algorithms/*/tests/captions/
 
 const getFolder = (id: string): string => `../../algorithms/${id}/tests/captions`;
 
-export function getAlgorithmCaptionClaims(id: string, variant: string): readonly CaptionClaim[] {
+export function getAlgorithmCaptionClaims(
+  id: string,
+  variant: string,
+): readonly CaptionStatementCheck[] {
   const file =
     files[`${getFolder(id)}/${variant}/claims.ts`] ?? files[`${getFolder(id)}/claims.ts`];
   return file?.claims ?? [];

@@ -18,8 +18,8 @@ import { createTestTranslator } from './testTranslator';
 import { formatPhrase } from '../phraseFormat';
 import type { CaptionCheckContext } from './captionClaimHelpers';
 import { verifyCaptionClaims } from './captionClaimHelpers';
-import { createGenericStepCaptionClaims } from './genericStepCaptionClaims';
-import { generalCaptionClaims } from './generalCaptionClaims';
+import { createGenericStepCaptionChecks } from './genericStepCaptionClaims';
+import { sharedCaptionChecks } from './generalCaptionClaims';
 import { getAlgorithmCaptionClaims } from './loadCaptionClaims';
 import { CaptionPredictionChecker } from './captionPredictionChecker';
 import { RecordedRun } from './recordedRun';
@@ -85,7 +85,7 @@ export function verifyTrialCaptions(
     algorithm.id,
     String(scenario.params?.['variant']),
   );
-  const stepChecks = createGenericStepCaptionClaims(getMessageFate);
+  const stepChecks = createGenericStepCaptionChecks(getMessageFate);
   const verify = (
     sentence: TranslatablePhrase,
     from: number,
@@ -101,7 +101,7 @@ export function verifyTrialCaptions(
     // the wording.
     const isOwn = step === null || sentence.key.startsWith('narration:');
     const general =
-      step === null || step.event.kind === 'command' ? generalCaptionClaims : stepChecks;
+      step === null || step.event.kind === 'command' ? sharedCaptionChecks : stepChecks;
     const { found, wrong: errors } = verifyCaptionClaims(
       isOwn || step === null ? general : algorithmChecks,
       text,

@@ -4,7 +4,7 @@
  * the service available, and it checks only the current state.
  */
 import type { Micros, NodeId, WorldView } from '../../engine/protocol';
-import { losesMessage } from '../livenessAssumptions';
+import { isMessageLossStep } from '../livenessAssumptions';
 import { createRewindableValue, createStatefulChecker } from '../rewindableState';
 import type { FaultStats, Property } from '../types';
 
@@ -47,7 +47,7 @@ export function createFailoverProperty<P extends object>({
         findAvailabilityProblem(world, run.candidates);
       return createStatefulChecker([lastLossUs], {
         see: (step) => {
-          if (losesMessage(step)) lastLossUs.now = step.event.us;
+          if (isMessageLossStep(step)) lastLossUs.now = step.event.us;
           return null;
         },
         judge: (world, faultStats) => {

@@ -6,7 +6,7 @@ import type { ReactNode } from 'react';
 import type { Micros, TranslatablePhrase } from '../../engine/protocol';
 import { estimateTextWidth } from '../../scene/fontMetrics';
 import { placeSelfDeclaredLeaderLabels } from '../../scene/leader-bar/selfDeclaredLeaders';
-import type { LeaderOverlap } from '../../scene/leader-bar/leaderBarTypes';
+import type { SimultaneousLeadersRegion } from '../../scene/leader-bar/leaderBarTypes';
 import { MARKER_ICON_WIDTH_PX, getMarkerLabelKey } from '../../scene/leader-bar/leaderBarLayout';
 import type { LeaderBarLayout } from '../../scene/leader-bar/leaderBarTypes';
 import { KeyEventIcon } from './KeyEventIcon';
@@ -150,7 +150,7 @@ export function LeaderBarBandLabels({ picture, rows, words, atUs }: TimedLayerPr
     outdated,
     said,
     toUs,
-  }: Omit<LeaderOverlap, 'x'>): string => {
+  }: Omit<SimultaneousLeadersRegion, 'x'>): string => {
     const [node = '', ...old] = nodes.toReversed();
     if (outdated)
       return said

@@ -10,7 +10,7 @@ import type { TimelineColors } from './timelineStyles';
 type Context2D = CanvasRenderingContext2D;
 
 /** Paints the background color behind labels, so that they stay readable over histogram bars. */
-export function paintLabelBackgrounds(
+export function paintTimelineLabelBackgrounds(
   context: Context2D,
   words: readonly TimelineLabel[],
   colors: TimelineColors,
@@ -65,7 +65,7 @@ const LOOP_HANDLE_PX = 18;
  * Draws the start (A) and end (B) of the playback loop, each as a line with its letter at the
  * bottom.
  */
-export function paintLoopMarkers(
+export function paintPlaybackLoopMarkers(
   context: Context2D,
   { loop, plot }: TimelineScene,
   colors: TimelineColors,

@@ -12,14 +12,18 @@ import type {
 } from '../../scene/timeline/types';
 import { paintTrafficHistograms } from './trafficHistogram';
 import type { TimelineColors } from './timelineStyles';
-import { paintLabelBackgrounds, paintLoopMarkers, paintTimelineLabel } from './labelPainter';
+import {
+  paintTimelineLabelBackgrounds,
+  paintPlaybackLoopMarkers,
+  paintTimelineLabel,
+} from './labelPainter';
 import {
   MESSAGE_DASH_PATTERNS,
   MESSAGE_END_ICON_PATHS,
   getKeyEventIconColors,
   getMessageShapePath,
   getTimelineSpanHalfHeight,
-  getMessageColor,
+  getTimelineMessageColor,
 } from './timelineStyles';
 
 const TAU = 2 * Math.PI;
@@ -71,12 +75,12 @@ export class TimelinePainter {
     this.marks(scene, colors);
     const isKnown = ({ x, sinceX = x }: TimelineLabel): boolean =>
       sinceX <= scene.playheadX + PLAYHEAD_TOLERANCE_PX;
-    if (scene.bands.length > 0) paintLabelBackgrounds(context, scene.words, colors);
+    if (scene.bands.length > 0) paintTimelineLabelBackgrounds(context, scene.words, colors);
     for (const label of scene.words)
       if (!isKnown(label)) paintTimelineLabel(context, label, colors);
     this.fadeFuture(scene, colors, top);
     for (const label of scene.words) if (isKnown(label)) paintTimelineLabel(context, label, colors);
-    paintLoopMarkers(context, scene, colors);
+    paintPlaybackLoopMarkers(context, scene, colors);
     this.paintPlayhead(scene, colors);
     context.restore();
     for (const name of scene.names) {
@@ -234,7 +238,7 @@ export class TimelinePainter {
         light === 0 ? DIMMED_ALPHA : isRoutine && light === 1 && !picked ? routineAlpha : 1;
       context.strokeStyle = picked
         ? colors.focus
-        : getMessageColor(kind?.face.color ?? 'quiet', colors);
+        : getTimelineMessageColor(kind?.face.color ?? 'quiet', colors);
       context.lineWidth = picked ? 3.5 : light === 2 ? 2 : isRoutine ? 1 : 1.6;
       if (kind?.face.shape === 'announce' && !picked) context.lineWidth += 0.8;
       context.setLineDash(isRoutine ? [] : [...MESSAGE_DASH_PATTERNS[kind.face.shape]]);
@@ -268,7 +272,7 @@ export class TimelinePainter {
       const length = Math.hypot(dx, dy);
       if (length < 40) continue;
       const share = 16 / length;
-      const color = getMessageColor(kind.face.color, colors);
+      const color = getTimelineMessageColor(kind.face.color, colors);
       const angle = kind.face.shape === 'request' ? Math.atan2(dy, dx) : 0;
       const d = getMessageShapePath(kind.face.shape);
       this.drawIcon(d, x1 + dx * share, y1 + dy * share, angle, {
@@ -302,7 +306,9 @@ export class TimelinePainter {
     const isPlain = end === 'delivered' || end === 'flying';
     if (isPlain && count > MAX_LINES_WITH_ARROWHEADS) return;
     const angle = kneeX === x2 ? Math.atan2(y2 - y1, x2 - x1) : 0;
-    const color = picked ? colors.focus : getMessageColor(kind?.face.color ?? 'quiet', colors);
+    const color = picked
+      ? colors.focus
+      : getTimelineMessageColor(kind?.face.color ?? 'quiet', colors);
     if (end === 'delivered') {
       this.drawIcon(MESSAGE_END_ICON_PATHS.delivered, x2, y2, angle, { fill: color });
       if (waitsX !== x2) this.drawIcon(MESSAGE_END_ICON_PATHS.waiting, x2, y2 - 7, 0, box(colors));

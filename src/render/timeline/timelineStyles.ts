@@ -53,7 +53,7 @@ export const MESSAGE_END_ICON_PATHS: { readonly [E in MessageLineEnd]: string } 
   waiting: 'M-4 -4 L4 -4 L4 4 L-4 4 Z',
 };
 
-export function getMessageColor(role: SemanticColor, colors: TimelineColors): string {
+export function getTimelineMessageColor(role: SemanticColor, colors: TimelineColors): string {
   switch (role) {
     case 'ask':
       return colors.blue;

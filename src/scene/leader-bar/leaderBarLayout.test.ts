@@ -11,8 +11,8 @@ import { buildRunSummary } from '../../session/runSummary';
 import type { LeadershipPeriod, LeadershipClaim } from '../../session/types';
 import { placeSelfDeclaredLeaderLabels } from './selfDeclaredLeaders';
 import {
-  groupNearbyMarkers,
-  MARKER_MERGE_DISTANCE_PX,
+  groupNearbyEventMarkers,
+  EVENT_MARKER_MERGE_DISTANCE_PX,
   getScrubSensitivity,
   MARKER_ICON_WIDTH_PX,
   getLeaderBarSpanUs,
@@ -296,7 +296,7 @@ describe('key event markers', () => {
     const at = (
       ...kinds: readonly KeyEventMarker['kind'][]
     ): readonly (readonly [string, number])[] => {
-      const [mark, ...others] = groupNearbyMarkers(
+      const [mark, ...others] = groupNearbyEventMarkers(
         kinds.map((kind, index) => createMarker(kind, 100 + 2 * index)),
         x,
         400,
@@ -314,7 +314,7 @@ describe('key event markers', () => {
   });
 
   it('never hide a fault, an election, a leader or a violation', () => {
-    const [mark] = groupNearbyMarkers(
+    const [mark] = groupNearbyEventMarkers(
       [
         createMarker('leader', 50),
         createMarker('election', 52),
@@ -339,7 +339,7 @@ describe('key event markers', () => {
         createMarker(kind, 20 + k * step),
         createMarker(kind, 140 + k * step * 1.7),
       ]);
-      const marks = groupNearbyMarkers(crowd, x, 4000);
+      const marks = groupNearbyEventMarkers(crowd, x, 4000);
       const counts = marks.flatMap(({ signs }) => signs.map(({ count }) => count));
       expect(counts.reduce((sum, count) => sum + count, 0)).toBe(crowd.length);
       marks.forEach((mark, at) => {
@@ -357,13 +357,13 @@ describe('key event markers', () => {
   });
 
   it('omit the icons of election attempts next to a more important event', () => {
-    const [mark] = groupNearbyMarkers(
+    const [mark] = groupNearbyEventMarkers(
       [createMarker('election', 50, false), createMarker('leader', 55)],
       x,
       400,
     );
     expect(getIconCounts(mark)).toEqual([['leader', 1]]);
-    const [won] = groupNearbyMarkers(
+    const [won] = groupNearbyEventMarkers(
       [createMarker('fault', 48), createMarker('election', 50, false)],
       x,
       400,
@@ -372,14 +372,14 @@ describe('key event markers', () => {
   });
 
   it('are not clipped at either end of the bar', () => {
-    const marks = groupNearbyMarkers(
+    const marks = groupNearbyEventMarkers(
       [createMarker('fault', 0), createMarker('fault', 400)],
       x,
       400,
     );
     expect(marks.map((mark) => mark.x)).toEqual([
-      MARKER_MERGE_DISTANCE_PX / 2,
-      400 - MARKER_MERGE_DISTANCE_PX / 2,
+      EVENT_MARKER_MERGE_DISTANCE_PX / 2,
+      400 - EVENT_MARKER_MERGE_DISTANCE_PX / 2,
     ]);
   });
 });

@@ -12,7 +12,7 @@ import {
   splitIntoLeadershipIntervals,
   buildLeaderlessGaps,
   isInsideChurnRegion,
-  buildLeaderOverlaps,
+  buildSimultaneousLeadersRegions,
 } from './leadershipBands';
 import { buildSelfDeclaredLeaderLines } from './selfDeclaredLeaders';
 import type {
@@ -43,7 +43,7 @@ export const LEADER_BAR_SYMBOLS: readonly EventSymbol[] = [
 const MINUTE_US = 60_000_000;
 
 /** Event markers that are closer together than this are merged into one group. */
-export const MARKER_MERGE_DISTANCE_PX = 12;
+export const EVENT_MARKER_MERGE_DISTANCE_PX = 12;
 export const MARKER_ICON_WIDTH_PX = 12;
 const COUNT_PX = 20;
 
@@ -66,13 +66,13 @@ export function buildLeaderBarLayout(input: LeaderBarInput): LeaderBarLayout {
   );
   return {
     bands: buildLeadershipBands(pieces, input, x),
-    shared: buildLeaderOverlaps(pieces, input, x),
+    shared: buildSimultaneousLeadersRegions(pieces, input, x),
     gaps: buildLeaderlessGaps(pieces, input, x),
     crowds,
     lines: buildSelfDeclaredLeaderLines(input, x).filter(
       (line) => !isInsideChurnRegion(crowds, line.x, line.x + line.width),
     ),
-    marks: groupNearbyMarkers(
+    marks: groupNearbyEventMarkers(
       input.moments.filter(({ kind }) => LEADER_BAR_SYMBOLS.includes(kind)),
       x,
       widthPx,
@@ -135,21 +135,25 @@ function buildGroupIcons(members: readonly KeyEventMarker[]): readonly MarkerGro
 function getGroupWidth(signs: readonly MarkerGroupIcon[]): number {
   const last = signs.at(-1);
   return (
-    MARKER_MERGE_DISTANCE_PX + (last === undefined ? 0 : last.dx + (last.counted ? COUNT_PX : 0))
+    EVENT_MARKER_MERGE_DISTANCE_PX +
+    (last === undefined ? 0 : last.dx + (last.counted ? COUNT_PX : 0))
   );
 }
 
 /**
  * Merges event markers that would overlap on the leader bar. Severe events keep their own icons.
  */
-export function groupNearbyMarkers(
+export function groupNearbyEventMarkers(
   moments: readonly KeyEventMarker[],
   x: TimeToPixelScale,
   widthPx: number,
 ): KeyEventMarkerGroup[] {
   // Clamps the position so that the marker is not clipped at either end of the bar.
   const getMarkerX = ({ us }: KeyEventMarker): number =>
-    Math.min(widthPx - MARKER_MERGE_DISTANCE_PX / 2, Math.max(MARKER_MERGE_DISTANCE_PX / 2, x(us)));
+    Math.min(
+      widthPx - EVENT_MARKER_MERGE_DISTANCE_PX / 2,
+      Math.max(EVENT_MARKER_MERGE_DISTANCE_PX / 2, x(us)),
+    );
   /**
    * Returns the x coordinate for a group of merged markers, which is that of the first marker with
    * an icon.
@@ -171,15 +175,16 @@ export function groupNearbyMarkers(
     const signs = buildGroupIcons(members);
     // Keeps the icons from overflowing the right end of the bar.
     const end = Math.max(
-      MARKER_MERGE_DISTANCE_PX / 2,
-      widthPx - getGroupWidth(signs) + MARKER_MERGE_DISTANCE_PX / 2,
+      EVENT_MARKER_MERGE_DISTANCE_PX / 2,
+      widthPx - getGroupWidth(signs) + EVENT_MARKER_MERGE_DISTANCE_PX / 2,
     );
     return { x: Math.min(getGroupX(members), end), signs, moments: members };
   });
   return placed.map((group, at) => {
     const dx = getGroupWidth(group.signs) - 1;
     const nextX =
-      (placed[at + 1]?.x ?? widthPx + MARKER_MERGE_DISTANCE_PX) - MARKER_MERGE_DISTANCE_PX;
+      (placed[at + 1]?.x ?? widthPx + EVENT_MARKER_MERGE_DISTANCE_PX) -
+      EVENT_MARKER_MERGE_DISTANCE_PX;
     return { ...group, labelSpace: { dx, width: nextX - group.x - dx } };
   });
 }

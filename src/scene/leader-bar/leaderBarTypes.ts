@@ -66,7 +66,7 @@ export interface LeadershipBand {
  * A period with several simultaneous leaders. They share one label, because each leader's strip of
  * the bar is too thin for a name.
  */
-export interface LeaderOverlap {
+export interface SimultaneousLeadersRegion {
   /** The leaders, with the most recent last. */
   readonly nodes: readonly NodeId[];
   /** True if only the last leader can make decisions, and the others are stale. */
@@ -137,7 +137,7 @@ export interface TimeAxisTick {
 
 export interface LeaderBarLayout {
   readonly bands: readonly LeadershipBand[];
-  readonly shared: readonly LeaderOverlap[];
+  readonly shared: readonly SimultaneousLeadersRegion[];
   readonly gaps: readonly LeaderlessGap[];
   readonly crowds: readonly LeaderChurnRegion[];
   readonly lines: readonly SelfDeclaredLeaderLine[];

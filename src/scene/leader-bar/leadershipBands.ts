@@ -9,7 +9,7 @@ import type {
   LeaderChurnRegion,
   LeaderlessGap,
   TimeToPixelScale,
-  LeaderOverlap,
+  SimultaneousLeadersRegion,
   LeaderBarInput,
 } from './leaderBarTypes';
 
@@ -181,11 +181,11 @@ export function buildLeadershipBands(
  * Returns the periods that have several simultaneous leaders. Periods too narrow to show the
  * leaders' names are omitted.
  */
-export function buildLeaderOverlaps(
+export function buildSimultaneousLeadersRegions(
   intervals: readonly LeadershipInterval[],
   { frontierUs, spanUs, canBothLead }: LeaderBarInput,
   x: TimeToPixelScale,
-): LeaderOverlap[] {
+): SimultaneousLeadersRegion[] {
   return intervals
     .filter(({ reigns }) => reigns.length > 1)
     .flatMap(({ fromUs, toUs, reigns }) => {

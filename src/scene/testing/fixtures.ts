@@ -3,7 +3,7 @@ import { loadAlgorithmWithWorkload } from '../../scenario/loadWorkload';
 import type { Scenario } from '../../scenario/types';
 import { createSession } from '../../session/createSession';
 import type { Session } from '../../session/types';
-import type { SceneViewOptions } from '../types';
+import type { StageViewOptions } from '../types';
 
 /** Creates a session without property checkers. Defaults to Raft with five nodes. */
 export async function createTestSession(scenario: Partial<Scenario> = {}): Promise<Session> {
@@ -17,7 +17,7 @@ export async function createTestSession(scenario: Partial<Scenario> = {}): Promi
 }
 
 /** Creates view options that default to Focus mode, no selection and a desktop-sized stage. */
-export function createTestViewOptions(overrides: Partial<SceneViewOptions> = {}): SceneViewOptions {
+export function createTestViewOptions(overrides: Partial<StageViewOptions> = {}): StageViewOptions {
   return {
     width: 920,
     height: 530,

@@ -19,7 +19,7 @@ import { createSession } from '../../session/createSession';
 import type { RunView, Session } from '../../session/types';
 import { overrideProperties } from './overrideProperties';
 
-export const TOY_STORE_IDS: readonly NodeId[] = ['n1', 'n2', 'n3'];
+export const TOY_STORE_NODE_IDS: readonly NodeId[] = ['n1', 'n2', 'n3'];
 export const TOY_CLIENT_IDS: readonly NodeId[] = ['n4', 'n5'];
 export const TOY_BANK_ID: NodeId = 'n6';
 /** The lease duration that a store node enforces. The lease holder wrongly assumes a longer one. */
@@ -56,7 +56,8 @@ function onAsk(s: ToyState, ctx: Ctx): void {
   s.role = 'asking';
   ctx.becomes('asking', 'asks');
   ctx.attempt(getTicketNumber(ctx));
-  for (const store of TOY_STORE_IDS) ctx.send(store, { type: 'ASK', number: getTicketNumber(ctx) });
+  for (const store of TOY_STORE_NODE_IDS)
+    ctx.send(store, { type: 'ASK', number: getTicketNumber(ctx) });
   ctx.setTimer('answer', 60_000);
 }
 
@@ -151,7 +152,7 @@ function getClientDecorations(
     return [{ kind: 'window', timer: 'answer', label: 'wait.answer' }];
   }
   if (s.role === 'asking') {
-    const voters = TOY_STORE_IDS.map((store) => {
+    const voters = TOY_STORE_NODE_IDS.map((store) => {
       const vote = s.votes[store];
       return { node: store, vote: vote === undefined ? 'pending' : vote ? 'yes' : 'no' } as const;
     });

@@ -15,11 +15,16 @@ import {
   findAdjacentEventOnLane,
 } from './timelineHitTest';
 import { TimelineMessageIndex } from './messageIndex';
-import { MessageKindRegistry } from './messageKinds';
+import { TimelineMessageClassifier } from './messageKinds';
 import type { TimelineSources } from './buildTimelineScene';
-import { buildTimelineScene, MAX_TIMELINE_LINES, timeToX, laneToY } from './buildTimelineScene';
+import {
+  buildTimelineScene,
+  MAX_TIMELINE_MESSAGE_LINES,
+  timeToTimelineX,
+  timelineLaneToY,
+} from './buildTimelineScene';
 import { NodeStatusHistory } from './nodeStatusHistory';
-import type { TimelineView, MessageLineEnd } from './types';
+import type { TimelineViewOptions, MessageLineEnd } from './types';
 import { isEventSymbolAlwaysShown } from '../../narration/keyEvent';
 import { getKeyEvents } from '../../narration/keyEventList';
 import { CRASH_AND_PARTITION_SCENARIO, createTestSession } from '../testing/fixtures';
@@ -27,7 +32,7 @@ import { CRASH_AND_PARTITION_SCENARIO, createTestSession } from '../testing/fixt
 function createSources(run: Session, event: number | null = null): TimelineSources {
   const index = new TimelineMessageIndex(run, run.revision);
   index.extend(Infinity);
-  const kinds = new MessageKindRegistry(run);
+  const kinds = new TimelineMessageClassifier(run);
   for (let sent = 0; sent < Math.min(2000, index.sends); sent++) kinds.resolve(sent);
   const spans = new NodeStatusHistory(run);
   spans.extend();
@@ -38,8 +43,8 @@ function createSources(run: Session, event: number | null = null): TimelineSourc
 function createView(
   fromUs: number,
   spanUs: number,
-  more: Partial<TimelineView> = {},
-): TimelineView {
+  more: Partial<TimelineViewOptions> = {},
+): TimelineViewOptions {
   return {
     window: { fromUs, spanUs },
     width: 1200,
@@ -99,15 +104,15 @@ describe('message lines', () => {
       for (const line of scene.lines) {
         const { from, to, sentUs, fate, endedUs } = run.trace.sent(line.sent);
         seen.add(fate);
-        const [a, b] = [from, to].map((id) => laneToY(plot, run.world.ids.indexOf(id)));
-        expect(line.x1).toBeCloseTo(timeToX(plot, sentUs), 3);
+        const [a, b] = [from, to].map((id) => timelineLaneToY(plot, run.world.ids.indexOf(id)));
+        expect(line.x1).toBeCloseTo(timeToTimelineX(plot, sentUs), 3);
         expect(line.y1).toBeCloseTo(a ?? NaN, 3);
         expect(LINE_ENDS_BY_FATE[fate], fate).toContain(line.end);
         const arrives = line.end === 'delivered' || line.end === 'waiting';
         if (arrives) expect(line.y2).toBeCloseTo(b ?? NaN, 3);
         else expect(Math.abs(line.y2 - (b ?? NaN))).toBeGreaterThan(1);
         const overUs = endedUs < 0 ? run.frontier.us : endedUs;
-        expect(line.waitsX).toBeCloseTo(timeToX(plot, overUs), 3);
+        expect(line.waitsX).toBeCloseTo(timeToTimelineX(plot, overUs), 3);
         expect(line.x2).toBeLessThanOrEqual(line.waitsX + 0.001);
         if (sources.index.arrived[line.sent] === -1) expect(line.x2).toBeCloseTo(line.waitsX, 3);
       }
@@ -132,7 +137,7 @@ describe('message lines', () => {
     run.seekUs(400_000);
     while (run.flights().length < 2) run.stepForward();
     const scene = buildTimelineScene(createSources(run), createView(200_000, 400_000));
-    const edge = timeToX(scene.plot, run.frontier.us) + 0.001;
+    const edge = timeToTimelineX(scene.plot, run.frontier.us) + 0.001;
     expect(scene.lines.some(({ end }) => end === 'flying')).toBe(true);
     for (const { x2, waitsX } of scene.lines) expect(Math.max(x2, waitsX)).toBeLessThan(edge);
     for (const { x1, x2 } of scene.spans) expect(Math.max(x1, x2)).toBeLessThan(edge);
@@ -161,7 +166,7 @@ describe('message lines', () => {
     run.seekUs(3_000_000);
     const sources = createSources(run);
     const scene = buildTimelineScene(sources, createView(0, 3_000_000));
-    expect(run.trace.sends).toBeGreaterThan(MAX_TIMELINE_LINES);
+    expect(run.trace.sends).toBeGreaterThan(MAX_TIMELINE_MESSAGE_LINES);
     expect(scene.lines).toEqual([]);
     expect(scene.bands).toHaveLength(9);
     const always = getKeyEvents(run).all.filter(isEventSymbolAlwaysShown);
@@ -238,7 +243,7 @@ describe('hit testing and navigation', () => {
       const hit = hitTestTimeline(scene, sources, x, y, MOUSE_HIT_TOLERANCE);
       expect(hit?.on).toBe('event');
       if (hit?.on !== 'event') continue;
-      expect(timeToX(scene.plot, run.trace.timeUs(hit.event))).toBeCloseTo(x, 3);
+      expect(timeToTimelineX(scene.plot, run.trace.timeUs(hit.event))).toBeCloseTo(x, 3);
     }
     let found = 0;
     for (const { sent, x1, y1, x2, y2 } of scene.lines) {

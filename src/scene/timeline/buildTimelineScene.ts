@@ -15,23 +15,23 @@ import { getHistogramBinLevel, HISTOGRAM_BINS_PER_TILE } from './messageHistogra
 import type { CausalCone } from './causalCone';
 import { estimateTextWidth } from '../fontMetrics';
 import type { TimelineMessageIndex } from './messageIndex';
-import type { MessageKindRegistry } from './messageKinds';
-import { buildMessageLine } from './messageLine';
+import type { TimelineMessageClassifier } from './messageKinds';
+import { buildTimelineMessageLine } from './messageLine';
 import type { NodeStatusHistory } from './nodeStatusHistory';
 import type {
-  LaneHistogram,
+  NodeTrafficHistogram,
   TimelineKeyEventMark,
   TimelineEventDot,
-  EventDotKind,
+  TimelineEventDotKind,
   TimelineScene,
-  TimelineView,
-  EmphasisLevel,
+  TimelineViewOptions,
+  TimelineEmphasisLevel,
   TimelineMessageLine,
   PlaybackLoopMark,
   TimelinePlotArea,
   NodeStatusSpanMark,
 } from './types';
-import { placeMessageLabels } from './messageLabels';
+import { placeTimelineMessageLabels } from './messageLabels';
 import { placeTimelineNodeNames, placeTimelineTermLabels } from './laneLabels';
 import { getCutLinksChanges } from '../messageProgress';
 
@@ -39,7 +39,7 @@ import { getCutLinksChanges } from '../messageProgress';
  * If more messages than this are visible, the timeline shows histograms instead of one line per
  * message.
  */
-export const MAX_TIMELINE_LINES = 4000;
+export const MAX_TIMELINE_MESSAGE_LINES = 4000;
 /**
  * If the visible time range has more messages than this, the timeline switches to histograms
  * without counting how many the filter hides.
@@ -64,14 +64,14 @@ const TICK_SPACING_PX = 96;
 export interface TimelineSources {
   readonly run: RunView;
   readonly index: TimelineMessageIndex;
-  readonly kinds: MessageKindRegistry;
+  readonly kinds: TimelineMessageClassifier;
   readonly spans: NodeStatusHistory;
   readonly bins: MessageHistogram;
   readonly cone: CausalCone | null;
 }
 
 export function computeTimelinePlotArea(
-  { width, height, window }: TimelineView,
+  { width, height, window }: TimelineViewOptions,
   lanes: number,
 ): TimelinePlotArea {
   const bottom = Math.max(TOP_PX + 20, height - BOTTOM_PX);
@@ -81,19 +81,22 @@ export function computeTimelinePlotArea(
   return { width, height, left, top: TOP_PX, right, bottom, rowPx, window };
 }
 
-export function timeToX({ left, right, window }: TimelinePlotArea, us: number): number {
+export function timeToTimelineX({ left, right, window }: TimelinePlotArea, us: number): number {
   return left + ((us - window.fromUs) / window.spanUs) * (right - left);
 }
 
-export function xToTime({ left, right, window }: TimelinePlotArea, x: number): number {
+export function timelineXToTime({ left, right, window }: TimelinePlotArea, x: number): number {
   return window.fromUs + ((x - left) / (right - left)) * window.spanUs;
 }
 
-export function laneToY({ top, rowPx }: TimelinePlotArea, lane: number): number {
+export function timelineLaneToY({ top, rowPx }: TimelinePlotArea, lane: number): number {
   return top + (lane + 0.5) * rowPx;
 }
 
-export function buildTimelineScene(sources: TimelineSources, view: TimelineView): TimelineScene {
+export function buildTimelineScene(
+  sources: TimelineSources,
+  view: TimelineViewOptions,
+): TimelineScene {
   const { run, index, kinds, cone } = sources;
   const { ids } = run.world;
   const plot = computeTimelinePlotArea(view, ids.length);
@@ -108,7 +111,7 @@ export function buildTimelineScene(sources: TimelineSources, view: TimelineView)
   const lines = isDense ? [] : buildLines(sources, plot, shown, view);
   const spans = buildStatusSpans(sources, plot);
   const dots = isDense ? [] : buildEventDots(sources, plot);
-  const { words: messageLabels, room } = placeMessageLabels(lines, plot, view, (sent) =>
+  const { words: messageLabels, room } = placeTimelineMessageLabels(lines, plot, view, (sent) =>
     kinds.label(sent),
   );
   const words = [
@@ -117,7 +120,7 @@ export function buildTimelineScene(sources: TimelineSources, view: TimelineView)
   ];
   const unknown: number[] = [];
   for (const sent of shown ?? []) if (kinds.getKindId(sent) === 0) unknown.push(sent);
-  const rows = ids.map((_, lane) => laneToY(plot, lane));
+  const rows = ids.map((_, lane) => timelineLaneToY(plot, lane));
   return {
     plot,
     rows,
@@ -129,9 +132,9 @@ export function buildTimelineScene(sources: TimelineSources, view: TimelineView)
     words,
     names: placeTimelineNodeNames(sources.spans, run, rows, plot, view),
     ticks: buildAxisTicks(plot, view),
-    playheadX: timeToX(plot, run.playhead.us),
+    playheadX: timeToTimelineX(plot, run.playhead.us),
     loop: buildLoopMarks(plot, view),
-    knownX: timeToX(
+    knownX: timeToTimelineX(
       plot,
       Math.min(run.frontier.us, index.events < run.trace.length ? 0 : Infinity),
     ),
@@ -152,13 +155,13 @@ function getVisibleMessages(
   if (count > MAX_MESSAGES_TO_FILTER) return null;
   const found: number[] = [];
   index.forEachInFlight(fromUs, fromUs + spanUs, (sent) => {
-    if (found.length > MAX_TIMELINE_LINES || index.from[sent] === index.to[sent]) return;
+    if (found.length > MAX_TIMELINE_MESSAGE_LINES || index.from[sent] === index.to[sent]) return;
     if (kinds.isVisible(sent, index.types[index.type[sent] as number] as string)) found.push(sent);
   });
-  return found.length > MAX_TIMELINE_LINES ? null : found;
+  return found.length > MAX_TIMELINE_MESSAGE_LINES ? null : found;
 }
 
-function light(cone: CausalCone | null, lit: ReturnType<CausalCone['of']>): EmphasisLevel {
+function light(cone: CausalCone | null, lit: ReturnType<CausalCone['of']>): TimelineEmphasisLevel {
   if (cone === null) return 1;
   return lit === 'none' ? 0 : 2;
 }
@@ -167,18 +170,18 @@ function buildLines(
   sources: TimelineSources,
   plot: TimelinePlotArea,
   shown: readonly number[],
-  { message }: TimelineView,
+  { message }: TimelineViewOptions,
 ): readonly TimelineMessageLine[] {
   const { cone, run } = sources;
   const changes = getCutLinksChanges(run, run.frontier.event);
   return shown.map((sent) => ({
-    ...buildMessageLine(sources, plot, sent, changes),
+    ...buildTimelineMessageLine(sources, plot, sent, changes),
     light: light(cone, cone?.getMessageRelation(sent) ?? 'none'),
     picked: sent === message,
   }));
 }
 
-const DOT_KIND_BY_EVENT: { readonly [kind: string]: EventDotKind } = {
+const DOT_KIND_BY_EVENT: { readonly [kind: string]: TimelineEventDotKind } = {
   timer: 'timer',
   written: 'written',
   start: 'start',
@@ -205,9 +208,9 @@ function buildEventDots(
       const type = sent < 0 ? '' : (index.types[index.type[sent] as number] as string);
       if (sent >= 0 && !kinds.isVisible(sent, type)) continue;
     }
-    const y = laneToY(plot, trace.actorOf(event));
+    const y = timelineLaneToY(plot, trace.actorOf(event));
     const lit = light(cone, cone?.of(event) ?? 'none');
-    dots.push({ event, x: timeToX(plot, trace.timeUs(event)), y, kind, light: lit });
+    dots.push({ event, x: timeToTimelineX(plot, trace.timeUs(event)), y, kind, light: lit });
   }
   return dots;
 }
@@ -219,16 +222,16 @@ function buildStatusSpans(
   const { fromUs, spanUs } = plot.window;
   const marks: NodeStatusSpanMark[] = [];
   run.world.ids.forEach((id, lane) => {
-    const y = laneToY(plot, lane);
+    const y = timelineLaneToY(plot, lane);
     spans.visit(
       id,
       fromUs,
       fromUs + spanUs,
       run.frontier.us,
       ({ fromUs: at, look, paused }, to) => {
-        const x1 = Math.max(plot.left - 4, timeToX(plot, at));
+        const x1 = Math.max(plot.left - 4, timeToTimelineX(plot, at));
         const least = look === 'leads' || look === 'claims' ? MIN_SPAN_PX : 0;
-        const x2 = Math.min(plot.right + RIGHT_PX, Math.max(x1 + least, timeToX(plot, to)));
+        const x2 = Math.min(plot.right + RIGHT_PX, Math.max(x1 + least, timeToTimelineX(plot, to)));
         if (x2 > x1) marks.push({ x1, x2, y, look, paused });
       },
     );
@@ -250,7 +253,7 @@ function buildKeyEventMarks(
   for (const keyEvent of getKeyEvents(run).all) {
     const { us, event, until, kind, nodes } = keyEvent;
     if (us < plot.window.fromUs || us > plot.window.fromUs + plot.window.spanUs) continue;
-    const x = timeToX(plot, us);
+    const x = timeToTimelineX(plot, us);
     if (!isEventSymbolAlwaysShown(keyEvent) && x - lastX < MIN_MARKER_GAP_PX) continue;
     lastX = x;
     const signX = freeFrom - x > MAX_MARKER_SHIFT_PX ? x : Math.max(x, freeFrom);
@@ -258,7 +261,7 @@ function buildKeyEventMarks(
     const ys = nodes
       .map((id) => index.lane(id))
       .filter((lane) => lane >= 0)
-      .map((lane) => laneToY(plot, lane));
+      .map((lane) => timelineLaneToY(plot, lane));
     const lit = event < run.trace.length ? (cone?.of(event) ?? 'none') : 'none';
     const { symbol } = KEY_EVENT_KINDS[kind];
     const look = EVENT_SYMBOL_STYLES[symbol];
@@ -270,8 +273,8 @@ function buildKeyEventMarks(
 function buildHistograms(
   { run, index, kinds, bins }: TimelineSources,
   plot: TimelinePlotArea,
-  view: TimelineView,
-): LaneHistogram[] {
+  view: TimelineViewOptions,
+): NodeTrafficHistogram[] {
   const { fromUs, spanUs } = plot.window;
   const lanes = run.world.ids.length;
   const minBinPx = lanes > 15 ? 4 : 2;
@@ -285,7 +288,8 @@ function buildHistograms(
   const counts = tiles.length * HISTOGRAM_BINS_PER_TILE;
   let maxCount = 1;
   for (const tile of tiles) for (const count of tile.counts) if (count > maxCount) maxCount = count;
-  const binPx = timeToX(plot, first.fromUs + first.binUs) - timeToX(plot, first.fromUs);
+  const binPx =
+    timeToTimelineX(plot, first.fromUs + first.binUs) - timeToTimelineX(plot, first.fromUs);
   return run.world.ids.map((_, lane) => {
     const heights = new Float32Array(counts);
     tiles.forEach((tile, at) => {
@@ -294,12 +298,17 @@ function buildHistograms(
         heights[at * HISTOGRAM_BINS_PER_TILE + bin] = count === 0 ? 0 : Math.sqrt(count / maxCount);
       }
     });
-    return { y: laneToY(plot, lane), binPx, x: timeToX(plot, first.fromUs), heights };
+    return {
+      y: timelineLaneToY(plot, lane),
+      binPx,
+      x: timeToTimelineX(plot, first.fromUs),
+      heights,
+    };
   });
 }
 
 /** Returns round tick times, spaced so that their labels never overlap. */
-function buildAxisTicks(plot: TimelinePlotArea, view: TimelineView): TimelineScene['ticks'] {
+function buildAxisTicks(plot: TimelinePlotArea, view: TimelineViewOptions): TimelineScene['ticks'] {
   const { fromUs, spanUs } = plot.window;
   const wanted = Math.max(2, Math.floor((plot.right - plot.left) / TICK_SPACING_PX));
   const at = ticks(fromUs / 1000, (fromUs + spanUs) / 1000, wanted);
@@ -308,7 +317,7 @@ function buildAxisTicks(plot: TimelinePlotArea, view: TimelineView): TimelineSce
   return at.flatMap((ms) => {
     const us = Math.round(ms * 1000);
     const text = view.axis(us, stepUs, (at.at(-1) ?? ms) * 1000);
-    const x = timeToX(plot, us);
+    const x = timeToTimelineX(plot, us);
     const half = estimateTextWidth(text, 13) / 2;
     if (x - half < freeFrom || x + half > plot.width - 2) return [];
     freeFrom = x + half + 8;
@@ -319,21 +328,24 @@ function buildAxisTicks(plot: TimelinePlotArea, view: TimelineView): TimelineSce
 /** Returns the ends of the playback loop that lie within the window. */
 function buildLoopMarks(
   plot: TimelinePlotArea,
-  { loop }: TimelineView,
+  { loop }: TimelineViewOptions,
 ): readonly PlaybackLoopMark[] {
   const { fromUs, spanUs } = plot.window;
   const mark = (name: 'A' | 'B', us: number | null, inward: 1 | -1): readonly PlaybackLoopMark[] =>
     us === null || us < fromUs || us > fromUs + spanUs
       ? []
-      : [{ name, x: timeToX(plot, us), inward }];
+      : [{ name, x: timeToTimelineX(plot, us), inward }];
   return [...mark('A', loop.fromUs, 1), ...mark('B', loop.toUs, -1)];
 }
 
 function getCursorPosition(
   run: RunView,
   plot: TimelinePlotArea,
-  { cursor }: TimelineView,
+  { cursor }: TimelineViewOptions,
 ): { readonly x: number; readonly y: number } | null {
   if (cursor === null || cursor.event >= run.trace.length) return null;
-  return { x: timeToX(plot, run.trace.timeUs(cursor.event)), y: laneToY(plot, cursor.lane) };
+  return {
+    x: timeToTimelineX(plot, run.trace.timeUs(cursor.event)),
+    y: timelineLaneToY(plot, cursor.lane),
+  };
 }

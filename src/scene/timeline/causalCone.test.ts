@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Session } from '../../session/types';
-import { CausalCone, isNodeStep } from './causalCone';
+import { CausalCone, isNodeStepEventKind } from './causalCone';
 import { TimelineMessageIndex } from './messageIndex';
 import { CRASH_AND_PARTITION_SCENARIO, createTestSession } from '../testing/fixtures';
 
@@ -37,7 +37,7 @@ function computeVectorClocks(
         last[lane] = { ...before, commands: new Set([...before.commands, event]) };
       }
     }
-    if (!isNodeStep(kind)) continue;
+    if (!isNodeStepEventKind(kind)) continue;
     const lane = trace.actorOf(event);
     let clock = last[lane] as VectorClock;
     const message = trace.messageOf(event);

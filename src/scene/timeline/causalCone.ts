@@ -18,7 +18,7 @@ const MAX_EVENTS_SCANNED = 400_000;
 const NEVER = 0x7fffffff;
 
 /** True for event kinds in which a node runs a handler. */
-export function isNodeStep(kind: EventKind): boolean {
+export function isNodeStepEventKind(kind: EventKind): boolean {
   return kind !== 'drop' && kind !== 'arrive' && kind !== 'command';
 }
 
@@ -46,7 +46,7 @@ export class CausalCone {
     const kind = trace.kind(event);
     if (kind === 'command') {
       for (const lane of index.targetsOf(event)) this.first[lane] = event + 1;
-    } else if (isNodeStep(kind)) {
+    } else if (isNodeStepEventKind(kind)) {
       const lane = trace.actorOf(event);
       this.latest[lane] = event;
       this.first[lane] = event;
@@ -78,7 +78,7 @@ export class CausalCone {
     const { trace } = this.index.run;
     const kind = trace.kind(event);
     if (kind === 'command') return event < this.event && this.isCause(event) ? 'past' : 'none';
-    if (!isNodeStep(kind)) return this.getMessageRelation(trace.messageOf(event));
+    if (!isNodeStepEventKind(kind)) return this.getMessageRelation(trace.messageOf(event));
     const lane = trace.actorOf(event);
     if (event < this.event) return event <= (this.latest[lane] as number) ? 'past' : 'none';
     return event >= (this.first[lane] as number) ? 'future' : 'none';
@@ -110,14 +110,14 @@ export class CausalCone {
 
   private scanBackward(event: number): void {
     const { trace } = this.index.run;
-    if (!isNodeStep(trace.kind(event))) return;
+    if (!isNodeStepEventKind(trace.kind(event))) return;
     if (event > (this.latest[trace.actorOf(event)] as number)) return;
     this.addCause(trace.messageOf(event));
   }
 
   private scanForward(event: number): void {
     const { trace } = this.index.run;
-    if (!isNodeStep(trace.kind(event))) return;
+    if (!isNodeStepEventKind(trace.kind(event))) return;
     const lane = trace.actorOf(event);
     if ((this.first[lane] as number) <= event) return;
     const message = trace.messageOf(event);

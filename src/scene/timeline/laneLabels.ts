@@ -4,11 +4,15 @@
  */
 import type { RunView } from '../../session/types';
 import { estimateTextWidth } from '../fontMetrics';
-import { LANE_LABEL_OFFSET_PX, TIMELINE_FONT_PX, LABEL_LINE_HEIGHT_PX } from './messageLabels';
+import {
+  TIMELINE_LANE_LABEL_OFFSET_PX,
+  TIMELINE_FONT_PX,
+  TIMELINE_LABEL_LINE_HEIGHT_PX,
+} from './messageLabels';
 import type { LabelObstacleMap } from './labelObstacleMap';
 import { createCenteredBox } from './labelObstacleMap';
 import type { NodeStatusHistory } from './nodeStatusHistory';
-import type { TimelineView, TimelinePlotArea, TimelineLabel } from './types';
+import type { TimelineViewOptions, TimelinePlotArea, TimelineLabel } from './types';
 
 const NAME_FONT_PX = 15;
 /** Timeline rows shorter than this have no space for term or ballot labels. */
@@ -31,7 +35,7 @@ export function placeTimelineNodeNames(
   run: RunView,
   rows: readonly number[],
   plot: TimelinePlotArea,
-  view: TimelineView,
+  view: TimelineViewOptions,
 ): readonly TimelineLabel[] {
   const { us } = run.playhead;
   const getPriority = (id: string): number => {
@@ -76,7 +80,7 @@ function formatInitialAttempt(
   spans: NodeStatusHistory,
   id: string,
   plot: TimelinePlotArea,
-  view: TimelineView,
+  view: TimelineViewOptions,
 ): string | null {
   if (plot.rowPx < TWO_LINE_HEIGHT_PX) return null;
   const { fromUs } = plot.window;
@@ -94,7 +98,7 @@ export function placeTimelineTermLabels(
   spans: NodeStatusHistory,
   run: RunView,
   plot: TimelinePlotArea,
-  view: TimelineView,
+  view: TimelineViewOptions,
   obstacles: LabelObstacleMap,
 ): readonly TimelineLabel[] {
   if (plot.rowPx < MIN_ROW_HEIGHT_PX) return [];
@@ -115,7 +119,7 @@ export function placeTimelineTermLabels(
       const next = attempts[at + 1];
       const end = next === undefined ? plot.width : xOf(next.us);
       const sinceX = xOf(us);
-      const y = middle - LANE_LABEL_OFFSET_PX;
+      const y = middle - TIMELINE_LANE_LABEL_OFFSET_PX;
       const x = findAttemptLabelX(sinceX + 4, end, y, text, obstacles);
       if (x === null) continue;
       // Draw a callout line from the label to its node's row, because the row above is equally
@@ -142,7 +146,7 @@ function findAttemptLabelX(
   for (let step = 0; step < ATTEMPT_LABEL_STEPS; step++) {
     const x = from + step * ATTEMPT_LABEL_STEP_PX;
     if (step > 0 && x + width > end) break;
-    const box = createCenteredBox(x + width / 2, y, width + 4, LABEL_LINE_HEIGHT_PX);
+    const box = createCenteredBox(x + width / 2, y, width + 4, TIMELINE_LABEL_LINE_HEIGHT_PX);
     if (!obstacles.isFree(box) || obstacles.getCrossingCost(box) > 0) continue;
     obstacles.addBox(box);
     return x;

@@ -16,7 +16,7 @@ export interface TimelineMessageKind {
   readonly routine: boolean;
 }
 
-export class MessageKindRegistry {
+export class TimelineMessageClassifier {
   /**
    * All message kinds seen so far, in order. A kind's ID is its index plus 1, because ID 0 means
    * unclassified.

@@ -5,9 +5,14 @@
 import { describe, expect, it } from 'vitest';
 import { estimateTextWidth } from '../fontMetrics';
 import type { TimelineMessageKind } from './messageKinds';
-import { LABEL_LINE_HEIGHT_PX, placeMessageLabels } from './messageLabels';
+import { TIMELINE_LABEL_LINE_HEIGHT_PX, placeTimelineMessageLabels } from './messageLabels';
 import { createCenteredBox, LabelObstacleMap } from './labelObstacleMap';
-import type { TimelineView, TimelineMessageLine, TimelinePlotArea, TimelineLabel } from './types';
+import type {
+  TimelineViewOptions,
+  TimelineMessageLine,
+  TimelinePlotArea,
+  TimelineLabel,
+} from './types';
 
 const ROW = 40;
 const PLOT: TimelinePlotArea = {
@@ -20,10 +25,10 @@ const PLOT: TimelinePlotArea = {
   rowPx: ROW,
   window: { fromUs: 0, spanUs: 1_000_000 },
 };
-const VIEW = { initials: false } as unknown as TimelineView;
+const VIEW = { initials: false } as unknown as TimelineViewOptions;
 
 const place = (lines: readonly TimelineMessageLine[]) =>
-  placeMessageLabels(
+  placeTimelineMessageLabels(
     lines,
     PLOT,
     VIEW,
@@ -77,7 +82,7 @@ function createElectionLines(spread: number): readonly TimelineMessageLine[] {
 }
 
 const getLabelBox = ({ text, x, y }: TimelineLabel) =>
-  createCenteredBox(x, y, estimateTextWidth(text, 13), LABEL_LINE_HEIGHT_PX - 1);
+  createCenteredBox(x, y, estimateTextWidth(text, 13), TIMELINE_LABEL_LINE_HEIGHT_PX - 1);
 
 function expectNoOverlaps(
   words: readonly TimelineLabel[],

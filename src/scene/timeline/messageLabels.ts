@@ -6,10 +6,15 @@
 import { estimateTextWidth } from '../fontMetrics';
 import type { BoxEdges } from './labelObstacleMap';
 import { createCenteredBox, LabelObstacleMap } from './labelObstacleMap';
-import type { TimelineView, TimelineMessageLine, TimelinePlotArea, TimelineLabel } from './types';
+import type {
+  TimelineViewOptions,
+  TimelineMessageLine,
+  TimelinePlotArea,
+  TimelineLabel,
+} from './types';
 
 export const TIMELINE_FONT_PX = 13;
-export const LABEL_LINE_HEIGHT_PX = 17;
+export const TIMELINE_LABEL_LINE_HEIGHT_PX = 17;
 /** Timeline rows shorter than this have no space for message labels. */
 const MIN_ROW_HEIGHT_PX = 24;
 /** With more labeled lines than this, no labels are shown, because they would hide the diagram. */
@@ -19,7 +24,7 @@ const MAX_OBSTACLE_LINES = 400;
 /** Space kept free above and below each node's line, for the bar that shows its leadership. */
 const LANE_HALF_PX = 7;
 /** Vertical distance from a node's line on the timeline to the center of a label beside it. */
-export const LANE_LABEL_OFFSET_PX = LANE_HALF_PX + LABEL_LINE_HEIGHT_PX / 2;
+export const TIMELINE_LANE_LABEL_OFFSET_PX = LANE_HALF_PX + TIMELINE_LABEL_LINE_HEIGHT_PX / 2;
 /** Size reserved for the arrowhead or drop icon at the end of a line. */
 const END_ICON_PX = 12;
 /** Size reserved for the message shape near the start of a non-routine line. */
@@ -58,10 +63,10 @@ interface LabelCandidate {
  * Places the labels for message lines. Also returns the occupied areas, so that later labels can
  * avoid them.
  */
-export function placeMessageLabels(
+export function placeTimelineMessageLabels(
   lines: readonly TimelineMessageLine[],
   plot: TimelinePlotArea,
-  view: TimelineView,
+  view: TimelineViewOptions,
   labelOf: (sent: number) => string,
 ): { readonly words: readonly TimelineLabel[]; readonly room: LabelObstacleMap } {
   const labeled = lines.filter(
@@ -98,7 +103,7 @@ function sortByPriority(lines: readonly TimelineMessageLine[]): readonly Timelin
 
 function createLabelRequest(
   lines: readonly TimelineMessageLine[],
-  view: TimelineView,
+  view: TimelineViewOptions,
   labelOf: (sent: number) => string,
 ): LabelRequest {
   const { kind, picked, sent } = lines[0] as TimelineMessageLine;
@@ -169,7 +174,7 @@ function placeLabels(
       continue;
     }
     const { x, y, tie } = best;
-    room.addBox(createCenteredBox(x, y, width, LABEL_LINE_HEIGHT_PX));
+    room.addBox(createCenteredBox(x, y, width, TIMELINE_LABEL_LINE_HEIGHT_PX));
     words.push({
       text: request.text,
       x,
@@ -194,7 +199,12 @@ function findBestCandidate(
   let minCost = MAX_PLACEMENT_COST;
   for (const candidate of candidates) {
     if (candidate.cost >= minCost) continue;
-    const box: BoxEdges = createCenteredBox(candidate.x, candidate.y, width, LABEL_LINE_HEIGHT_PX);
+    const box: BoxEdges = createCenteredBox(
+      candidate.x,
+      candidate.y,
+      width,
+      TIMELINE_LABEL_LINE_HEIGHT_PX,
+    );
     if (!room.isFree(box)) continue;
     const cost = candidate.cost + room.getCrossingCost(box, owners);
     if (cost >= minCost) continue;
@@ -217,7 +227,7 @@ function getLaneGapYs(
   const first = Math.round((low - top) / rowPx - 0.5) + 1;
   for (let edge = top + first * rowPx; edge < high; edge += rowPx) {
     found.push(edge);
-    const room = rowPx / 2 - LANE_LABEL_OFFSET_PX;
+    const room = rowPx / 2 - TIMELINE_LANE_LABEL_OFFSET_PX;
     if (room > 8) found.push(edge - room, edge + room);
   }
   const middle = (low + high) / 2;
@@ -274,7 +284,7 @@ function getGroupLabelCandidates(
   const candidates: LabelCandidate[] = [];
   for (let lane = 0; lane < MAX_GROUP_LABEL_LANES; lane++) {
     for (const up of [-1, 1]) {
-      const y = hub.y + up * (LANE_LABEL_OFFSET_PX + lane * rowPx);
+      const y = hub.y + up * (TIMELINE_LANE_LABEL_OFFSET_PX + lane * rowPx);
       for (const [rank, side] of sides.entries()) {
         const x = hub.x + side * (width / 2 + CALLOUT_LENGTH_PX);
         candidates.push({ x, y, tie: hub, cost: 0.05 * (lane + rank) });

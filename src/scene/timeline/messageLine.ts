@@ -4,7 +4,7 @@
  * latest simulated time.
  */
 import type { TimelineMessageIndex } from './messageIndex';
-import type { MessageKindRegistry } from './messageKinds';
+import type { TimelineMessageClassifier } from './messageKinds';
 import type { TimelineMessageLine, MessageLineEnd, TimelinePlotArea } from './types';
 import type { RunView } from '../../session/types';
 import { DEFAULT_LINK_CUT_FRACTION } from '../partitionGapGeometry';
@@ -14,7 +14,7 @@ import { computeMessageProgress } from '../messageProgress';
 interface Sources {
   readonly run: RunView;
   readonly index: TimelineMessageIndex;
-  readonly kinds: MessageKindRegistry;
+  readonly kinds: TimelineMessageClassifier;
 }
 
 /**
@@ -35,7 +35,7 @@ interface LineEnding {
  */
 const UNDELIVERED_FRACTION = 0.9;
 
-export function buildMessageLine(
+export function buildTimelineMessageLine(
   from: Sources,
   plot: TimelinePlotArea,
   sent: number,

@@ -4,12 +4,12 @@
  */
 import { describe, expect, it } from 'vitest';
 import {
-  easePlayheadAnchor,
+  easePlayheadPositionInWindow,
   MIN_TIME_WINDOW_SPAN_US,
   MAX_TIME_WINDOW_SPAN_US,
   panTimeWindow,
   getPresetTimeWindow,
-  PLAYHEAD_ANCHOR_FRACTION,
+  PLAYHEAD_POSITION_IN_WINDOW,
   alignWindowToPlayhead,
   getFractionOfTimeWindow,
   scrollTimeIntoView,
@@ -24,7 +24,7 @@ describe('window presets', () => {
     run.seekUs(2_000_000);
     const window = getPresetTimeWindow('flight', run, 4_000_000);
     expect(window.spanUs).toBe(40 * run.delayUs.mean);
-    expect(getFractionOfTimeWindow(window, 2_000_000)).toBeCloseTo(PLAYHEAD_ANCHOR_FRACTION, 6);
+    expect(getFractionOfTimeWindow(window, 2_000_000)).toBeCloseTo(PLAYHEAD_POSITION_IN_WINDOW, 6);
   });
 
   it('election spans from the last fault to three message delays after the election ends', async () => {
@@ -82,7 +82,7 @@ it('keeps the playhead at its anchor during an unfinished election', async () =>
   expect(election?.endUs).toBeNull();
   const window = getPresetTimeWindow('election', run, 4_000_000);
   expect(window.fromUs).toBeLessThanOrEqual(election?.startUs ?? -1);
-  expect(getFractionOfTimeWindow(window, 1_950_000)).toBeCloseTo(PLAYHEAD_ANCHOR_FRACTION, 2);
+  expect(getFractionOfTimeWindow(window, 1_950_000)).toBeCloseTo(PLAYHEAD_POSITION_IN_WINDOW, 2);
 });
 
 describe('zooming and panning', () => {
@@ -109,15 +109,15 @@ describe('zooming and panning', () => {
 
   it('eases the playhead to 75% of the window and keeps it there', () => {
     let anchor = 0.95;
-    for (let frame = 0; frame < 60; frame++) anchor = easePlayheadAnchor(anchor, 16);
-    expect(anchor).toBeCloseTo(PLAYHEAD_ANCHOR_FRACTION, 2);
+    for (let frame = 0; frame < 60; frame++) anchor = easePlayheadPositionInWindow(anchor, 16);
+    expect(anchor).toBeCloseTo(PLAYHEAD_POSITION_IN_WINDOW, 2);
     expect(
       getFractionOfTimeWindow(
-        alignWindowToPlayhead(window, 5_000_000, PLAYHEAD_ANCHOR_FRACTION),
+        alignWindowToPlayhead(window, 5_000_000, PLAYHEAD_POSITION_IN_WINDOW),
         5_000_000,
       ),
-    ).toBeCloseTo(PLAYHEAD_ANCHOR_FRACTION, 6);
-    expect(easePlayheadAnchor(0.2, 16)).toBe(PLAYHEAD_ANCHOR_FRACTION);
+    ).toBeCloseTo(PLAYHEAD_POSITION_IN_WINDOW, 6);
+    expect(easePlayheadPositionInWindow(0.2, 16)).toBe(PLAYHEAD_POSITION_IN_WINDOW);
   });
 
   it('scrolls only when the playhead leaves the window', () => {

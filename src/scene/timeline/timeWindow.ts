@@ -17,7 +17,7 @@ export const MIN_TIME_WINDOW_SPAN_US = 10_000;
 export const MAX_TIME_WINDOW_SPAN_US = 3_600_000_000;
 
 /** The playhead's position during playback, as a fraction of the window's width. */
-export const PLAYHEAD_ANCHOR_FRACTION = 0.75;
+export const PLAYHEAD_POSITION_IN_WINDOW = 0.75;
 /**
  * Time constant of the animation that moves the playhead back to its usual position in the
  * timeline.
@@ -64,13 +64,13 @@ export function panTimeWindow({ fromUs, spanUs }: TimeWindow, fraction: number):
  * Returns the length of a time window in which individual messages are easy to follow: 40 times the
  * mean network delay.
  */
-export function getFlightSpanUs(run: RunView): Micros {
+export function getMessageLevelTimeSpanUs(run: RunView): Micros {
   return clampTimeWindowSpan(DELAYS_PER_FLIGHT_WINDOW * run.delayUs.mean);
 }
 
 function getFlightWindow(run: RunView): TimeWindow {
-  const spanUs = getFlightSpanUs(run);
-  return createWindow(run.playhead.us - PLAYHEAD_ANCHOR_FRACTION * spanUs, spanUs);
+  const spanUs = getMessageLevelTimeSpanUs(run);
+  return createWindow(run.playhead.us - PLAYHEAD_POSITION_IN_WINDOW * spanUs, spanUs);
 }
 
 const FAULT_KINDS: readonly EventSymbol[] = ['crash', 'tear', 'fault'];
@@ -107,7 +107,7 @@ function frameElection(run: RunView, fromUs: Micros, toUs: Micros | null): TimeW
   // While the election is in progress, size the window so that the playhead sits at its usual
   // position.
   const soFarUs = Math.max(
-    (run.playhead.us - fromUs) / (PLAYHEAD_ANCHOR_FRACTION - MARGIN_FRACTION),
+    (run.playhead.us - fromUs) / (PLAYHEAD_POSITION_IN_WINDOW - MARGIN_FRACTION),
     DELAYS_PER_FLIGHT_WINDOW * run.delayUs.mean,
   );
   const spanUs = toUs === null ? soFarUs : (toUs - fromUs) / (1 - MARGIN_FRACTION);
@@ -118,7 +118,7 @@ function frameElection(run: RunView, fromUs: Micros, toUs: Micros | null): TimeW
  * Returns a window from the last fault before an election to two heartbeat periods after the
  * election ends.
  */
-export function getElectionContextWindow(run: RunView): TimeWindow {
+export function getTimeWindowAroundElection(run: RunView): TimeWindow {
   const { routineUs } = run.algorithm.presentation.periods(run.params);
   const { fromUs, endUs } = findElectionAtPlayhead(run);
   return frameElection(run, fromUs, endUs === null ? null : endUs + 2 * routineUs);
@@ -164,14 +164,14 @@ export function getPresetTimeWindow(
 }
 
 /**
- * Eases the playhead's position in the window back to `PLAYHEAD_ANCHOR_FRACTION` within a few
+ * Eases the playhead's position in the window back to `PLAYHEAD_POSITION_IN_WINDOW` within a few
  * tenths of a second.
  */
-export function easePlayheadAnchor(anchor: number, elapsedMs: number): number {
-  if (anchor <= PLAYHEAD_ANCHOR_FRACTION) return PLAYHEAD_ANCHOR_FRACTION;
+export function easePlayheadPositionInWindow(anchor: number, elapsedMs: number): number {
+  if (anchor <= PLAYHEAD_POSITION_IN_WINDOW) return PLAYHEAD_POSITION_IN_WINDOW;
   return (
-    PLAYHEAD_ANCHOR_FRACTION +
-    (anchor - PLAYHEAD_ANCHOR_FRACTION) * Math.max(0, 1 - elapsedMs / EASE_MS)
+    PLAYHEAD_POSITION_IN_WINDOW +
+    (anchor - PLAYHEAD_POSITION_IN_WINDOW) * Math.max(0, 1 - elapsedMs / EASE_MS)
   );
 }
 
@@ -199,6 +199,6 @@ export function scrollTimeIntoView(window: TimeWindow, us: Micros): TimeWindow {
   return alignWindowToPlayhead(
     window,
     us,
-    fraction < 0 ? 1 - PLAYHEAD_ANCHOR_FRACTION : PLAYHEAD_ANCHOR_FRACTION,
+    fraction < 0 ? 1 - PLAYHEAD_POSITION_IN_WINDOW : PLAYHEAD_POSITION_IN_WINDOW,
   );
 }

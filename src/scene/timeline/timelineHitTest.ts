@@ -1,8 +1,8 @@
 /** Finds the timeline item under the pointer, and the next item for keyboard navigation. */
-import type { MessageKindRegistry } from './messageKinds';
+import type { TimelineMessageClassifier } from './messageKinds';
 import type { TimelineMessageIndex } from './messageIndex';
-import { isNodeStep } from './causalCone';
-import { xToTime, timeToX, laneToY } from './buildTimelineScene';
+import { isNodeStepEventKind } from './causalCone';
+import { timelineXToTime, timeToTimelineX, timelineLaneToY } from './buildTimelineScene';
 import type { TimelineScene, TimelineMessageLine, TimelinePlotArea } from './types';
 
 export type TimelineHit =
@@ -14,17 +14,17 @@ export type TimelineHit =
 const MAX_EVENTS_SCANNED = 4000;
 
 /** The distance by which a pointer may miss an event or a line and still hit it, in px. */
-export interface HitTolerance {
+export interface TimelineHitTolerance {
   readonly event: number;
   readonly line: number;
 }
 
-export const MOUSE_HIT_TOLERANCE: HitTolerance = { event: 9, line: 6 };
-export const TOUCH_HIT_TOLERANCE: HitTolerance = { event: 20, line: 14 };
+export const MOUSE_HIT_TOLERANCE: TimelineHitTolerance = { event: 9, line: 6 };
+export const TOUCH_HIT_TOLERANCE: TimelineHitTolerance = { event: 20, line: 14 };
 
 interface HitTestSources {
   readonly index: TimelineMessageIndex;
-  readonly kinds: MessageKindRegistry;
+  readonly kinds: TimelineMessageClassifier;
 }
 
 /**
@@ -39,7 +39,7 @@ export function isEventOnLane(
   const { trace } = index.run;
   const kind = trace.kind(event);
   if (kind === 'command') return index.targetsOf(event).includes(lane);
-  if (!isNodeStep(kind) || trace.actorOf(event) !== lane) return false;
+  if (!isNodeStepEventKind(kind) || trace.actorOf(event) !== lane) return false;
   const sent = trace.messageOf(event);
   return sent < 0 || kinds.isVisible(sent, index.types[index.type[sent] as number] as string);
 }
@@ -81,7 +81,7 @@ export function hitTestTimeline(
   sources: HitTestSources,
   x: number,
   y: number,
-  tolerance: HitTolerance,
+  tolerance: TimelineHitTolerance,
 ): TimelineHit | null {
   const { plot } = scene;
   if (x < plot.left - tolerance.event || x > plot.right + tolerance.event) return null;
@@ -113,15 +113,15 @@ function findEventAt(
   sources: HitTestSources,
   x: number,
   y: number,
-  tolerance: HitTolerance,
+  tolerance: TimelineHitTolerance,
 ): TimelineHit | null {
   const { index } = sources;
   const { trace, world } = index.run;
   const lane = Math.floor((y - plot.top) / plot.rowPx);
   if (lane < 0 || lane >= world.ids.length) return null;
-  if (Math.abs(y - laneToY(plot, lane)) > Math.min(tolerance.event + 1, plot.rowPx / 2))
+  if (Math.abs(y - timelineLaneToY(plot, lane)) > Math.min(tolerance.event + 1, plot.rowPx / 2))
     return null;
-  const middle = Math.min(index.events, trace.countAt(xToTime(plot, x)));
+  const middle = Math.min(index.events, trace.countAt(timelineXToTime(plot, x)));
   let best: number | null = null;
   let minDistance: number = tolerance.event;
   for (const step of [1, -1] as const) {
@@ -131,7 +131,7 @@ function findEventAt(
       seen < MAX_EVENTS_SCANNED && at >= 0 && at < index.events;
       seen++, at += step
     ) {
-      const far = Math.abs(timeToX(plot, trace.timeUs(at)) - x);
+      const far = Math.abs(timeToTimelineX(plot, trace.timeUs(at)) - x);
       if (far > minDistance) break;
       if (!isEventOnLane(sources, at, lane)) continue;
       minDistance = far;

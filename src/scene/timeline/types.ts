@@ -24,7 +24,7 @@ export const MESSAGE_LINE_ENDS = [
 export type MessageLineEnd = (typeof MESSAGE_LINE_ENDS)[number];
 
 /** 0 is dimmed, 1 is normal and 2 is highlighted. */
-export type EmphasisLevel = 0 | 1 | 2;
+export type TimelineEmphasisLevel = 0 | 1 | 2;
 
 export interface TimelineMessageLine {
   readonly sent: number;
@@ -41,18 +41,18 @@ export interface TimelineMessageLine {
   readonly waitsX: number;
   readonly kind: TimelineMessageKind | null;
   readonly end: MessageLineEnd;
-  readonly light: EmphasisLevel;
+  readonly light: TimelineEmphasisLevel;
   readonly picked: boolean;
 }
 
-export type EventDotKind = 'timer' | 'written' | 'start' | 'handled' | 'asked';
+export type TimelineEventDotKind = 'timer' | 'written' | 'start' | 'handled' | 'asked';
 
 export interface TimelineEventDot {
   readonly event: number;
   readonly x: number;
   readonly y: number;
-  readonly kind: EventDotKind;
-  readonly light: EmphasisLevel;
+  readonly kind: TimelineEventDotKind;
+  readonly light: TimelineEmphasisLevel;
 }
 
 export interface NodeStatusSpanMark {
@@ -76,7 +76,7 @@ export interface TimelineKeyEventMark {
   readonly look: EventSymbolStyle;
   /** Y coordinates of the affected nodes. Empty for cluster-wide events. */
   readonly ys: readonly number[];
-  readonly light: EmphasisLevel;
+  readonly light: TimelineEmphasisLevel;
 }
 
 /** A timeline label, placed so that it overlaps no other label and no end of a message line. */
@@ -107,7 +107,7 @@ export interface PlaybackLoopMark {
 }
 
 /** A histogram of the messages that one node sent. Heights range from 0 to 1. */
-export interface LaneHistogram {
+export interface NodeTrafficHistogram {
   readonly y: number;
   readonly binPx: number;
   readonly x: number;
@@ -119,7 +119,7 @@ export interface TimelineScene {
   readonly rows: readonly number[];
   readonly lines: readonly TimelineMessageLine[];
   /** Histograms that replace the message lines when there are too many to draw. */
-  readonly bands: readonly LaneHistogram[];
+  readonly bands: readonly NodeTrafficHistogram[];
   readonly dots: readonly TimelineEventDot[];
   readonly spans: readonly NodeStatusSpanMark[];
   readonly marks: readonly TimelineKeyEventMark[];
@@ -142,7 +142,7 @@ export interface TimelineScene {
 }
 
 /** The timeline's view settings: visible window, size, selection and formatters. */
-export interface TimelineView {
+export interface TimelineViewOptions {
   readonly window: TimeWindow;
   readonly width: number;
   readonly height: number;

@@ -46,19 +46,19 @@ const all = ALGORITHM_AND_WORKLOAD_IDS.flatMap((id) => findModuleByFolderId(file
  * All documented reasons why a measured result differs from theory. A test fails if any reason is
  * unused.
  */
-export const allDeviationReasons: readonly UnexpectedResultExplanation[] = all.flatMap(
+export const allUnexpectedResultExplanations: readonly UnexpectedResultExplanation[] = all.flatMap(
   (one) => one.reasons ?? [],
 );
 
 /** Returns the expected result code for a table cell, or null if the column has no expectations. */
-export function getExpectedResult(column: string, row: string): string | null {
+export function getExpectedFaultResultCode(column: string, row: string): string | null {
   const lists = all.flatMap(({ expected }) => expected);
   const matching = lists.filter(([name]) => `${column} `.startsWith(`${name} `));
   const best = matching.sort(([a], [b]) => b.length - a.length)[0];
   return best?.[1].split(', ')[ROW_IDS.indexOf(row)] ?? null;
 }
 
-export function matchesExpectedResult(measured: string, expected: string): boolean {
+export function matchesExpectedFaultResultCode(measured: string, expected: string): boolean {
   const [safety = '', live = ''] = measured.split(' ');
   const [wanted = '', wantedLive = ''] = expected.split(' ');
   // A measured `b` means that two nodes believed they led, but their leadership periods did not
@@ -75,7 +75,7 @@ export function findUnexpectedResultExplanation(
   column: string,
   row: string,
 ): UnexpectedResultExplanation | null {
-  const matching = allDeviationReasons.filter(
+  const matching = allUnexpectedResultExplanations.filter(
     (one) => one.row === row && `${column} `.startsWith(`${one.columns} `),
   );
   return matching.sort((a, b) => b.columns.length - a.columns.length)[0] ?? null;

@@ -5,12 +5,12 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { isFullFeaturedAlgorithm } from '../../algorithms/testing/completeAlgorithms';
+import { isRequiredToHaveAllDocsAndTests } from '../../algorithms/testing/completeAlgorithms';
 import {
-  matchesExpectedResult,
-  getExpectedResult,
+  matchesExpectedFaultResultCode,
+  getExpectedFaultResultCode,
   findUnexpectedResultExplanation,
-  allDeviationReasons,
+  allUnexpectedResultExplanations,
 } from './expectedResults';
 import { formatFaultResultCode, measureFaultTableCell } from './measureCell';
 import type { FaultTableColumn, FaultMeasurement } from './measureCell';
@@ -34,8 +34,8 @@ const registered = await loadFaultTableColumns();
 /** The table includes only the algorithms that declare their expected results. */
 const all = registered.filter(
   ({ id, algorithm }) =>
-    isFullFeaturedAlgorithm(algorithm.id) ||
-    FAULT_TABLE_ROWS.some((row) => getExpectedResult(id, row.id) !== null),
+    isRequiredToHaveAllDocsAndTests(algorithm.id) ||
+    FAULT_TABLE_ROWS.some((row) => getExpectedFaultResultCode(id, row.id) !== null),
 );
 const names = all.map(({ id }) => id);
 
@@ -81,7 +81,7 @@ describe('fault table', () => {
 
   it('has an expected result for every cell', () => {
     const missing = names.filter((column) =>
-      FAULT_TABLE_ROWS.some(({ id }) => (getExpectedResult(column, id) ?? '') === ''),
+      FAULT_TABLE_ROWS.some(({ id }) => (getExpectedFaultResultCode(column, id) ?? '') === ''),
     );
     expect(missing).toEqual([]);
   });
@@ -91,14 +91,14 @@ describe('fault table', () => {
     for (const column of names) {
       for (const { id } of FAULT_TABLE_ROWS) {
         const cell = shown.get(getFaultTableCellKey(column, id)) ?? '';
-        const expected = getExpectedResult(column, id);
-        if (expected === null || matchesExpectedResult(cell, expected)) continue;
+        const expected = getExpectedFaultResultCode(column, id);
+        if (expected === null || matchesExpectedFaultResultCode(cell, expected)) continue;
         const reason = findUnexpectedResultExplanation(column, id);
         expect(reason, `${column}, ${id}: ${cell}, not ${expected}`).not.toBeNull();
         needed.add(reason);
       }
     }
-    expect(allDeviationReasons.filter((reason) => !needed.has(reason))).toEqual([]);
+    expect(allUnexpectedResultExplanations.filter((reason) => !needed.has(reason))).toEqual([]);
     expect(written).toBe(
       `${written.slice(0, written.indexOf(GENERATED_TABLE_MARKER))}${formatFaultTable(names, shown)}`,
     );
@@ -161,12 +161,12 @@ describe('result codes', () => {
   });
 
   it('are matched against the expected codes', () => {
-    expect(matchesExpectedResult('b', 'H')).toBe(true);
-    expect(matchesExpectedResult('b', 'B')).toBe(true);
-    expect(matchesExpectedResult('H f', 'H S')).toBe(true);
-    expect(matchesExpectedResult('H S', 'H')).toBe(false);
-    expect(matchesExpectedResult('H S', 'H ?')).toBe(true);
-    expect(matchesExpectedResult('H', 'V')).toBe(false);
-    expect(matchesExpectedResult('B', 'H')).toBe(false);
+    expect(matchesExpectedFaultResultCode('b', 'H')).toBe(true);
+    expect(matchesExpectedFaultResultCode('b', 'B')).toBe(true);
+    expect(matchesExpectedFaultResultCode('H f', 'H S')).toBe(true);
+    expect(matchesExpectedFaultResultCode('H S', 'H')).toBe(false);
+    expect(matchesExpectedFaultResultCode('H S', 'H ?')).toBe(true);
+    expect(matchesExpectedFaultResultCode('H', 'V')).toBe(false);
+    expect(matchesExpectedFaultResultCode('B', 'H')).toBe(false);
   });
 });

@@ -3,8 +3,8 @@
  * parses it back.
  */
 import {
-  matchesExpectedResult,
-  getExpectedResult,
+  matchesExpectedFaultResultCode,
+  getExpectedFaultResultCode,
   findUnexpectedResultExplanation,
 } from './expectedResults';
 import { FAULT_TABLE_ROWS } from '../../lab/faultTableRows';
@@ -24,8 +24,8 @@ export function formatFaultTable(names: readonly string[], cells: FaultTableCell
   for (const { id, name } of FAULT_TABLE_ROWS) {
     const shown = names.map((column) => {
       const letters = cells.get(getFaultTableCellKey(column, id)) ?? '';
-      const expected = getExpectedResult(column, id);
-      if (expected === null || matchesExpectedResult(letters, expected)) return letters;
+      const expected = getExpectedFaultResultCode(column, id);
+      if (expected === null || matchesExpectedFaultResultCode(letters, expected)) return letters;
       const why = findUnexpectedResultExplanation(column, id)?.why ?? 'NOT EXPLAINED';
       notes.push(`- **${name}, ${column}**: ${letters}, not ${expected}. ${why}`);
       return `${letters} ≠`;

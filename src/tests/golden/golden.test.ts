@@ -27,11 +27,11 @@ import {
 import type { RecordedRun } from '../../session/findRunDivergence';
 import type { Session } from '../../session/types';
 import { IDS_REQUIRING_GOLDEN_RUNS } from '../algorithmAndWorkloadIds';
-import { loadGoldenSpec } from './goldenRuns';
+import { loadGoldenRunSpec } from './goldenRuns';
 import type { HashCheckpoints } from './hashCheckpoints';
 import {
   describeCheckpointMismatch,
-  getCheckpointEvents,
+  getHashCheckpointEventCounts,
   computeHashCheckpoints,
 } from './hashCheckpoints';
 import { GOLDEN_SCENARIOS } from './scenarios';
@@ -71,7 +71,7 @@ function getCurrentVersions(): GoldenFile['made'] {
 }
 
 beforeAll(async () => {
-  for (const golden of GOLDEN_SCENARIOS) specs.set(golden.name, await loadGoldenSpec(golden));
+  for (const golden of GOLDEN_SCENARIOS) specs.set(golden.name, await loadGoldenRunSpec(golden));
   if (process.env['UPDATE_GOLDEN'] === '1') {
     const all = GOLDEN_SCENARIOS.map(
       ({ name }) => [name, computeHashCheckpoints(getSpec(name))] as const,
@@ -207,7 +207,7 @@ describe('a golden run depends only on its scenario', () => {
         while (!session.advanceTo(endUs, 151)) exerciseSession(session, random);
         exerciseSession(session, random);
         expect(session.trace.length, name).toBe(events);
-        const found = getCheckpointEvents(events).map((end) => session.hashAt(end));
+        const found = getHashCheckpointEventCounts(events).map((end) => session.hashAt(end));
         expect(found, name).toEqual(hashes);
       }
     },

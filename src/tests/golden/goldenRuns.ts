@@ -18,7 +18,7 @@ export interface NamedHashCheckpoints extends HashCheckpoints {
 }
 
 /** Validates the scenario like a share link and assembles its run. Rejects if it is invalid. */
-export async function loadGoldenSpec({ name, scenario }: GoldenScenario): Promise<RunSpec> {
+export async function loadGoldenRunSpec({ name, scenario }: GoldenScenario): Promise<RunSpec> {
   const loaded = await loadScenarioDocument(scenario, 'link');
   if (!loaded.ok) {
     const problems = loaded.problems.map(({ path, problem }) => `${path}: ${problem}`);
@@ -36,7 +36,7 @@ export async function computeGoldenHashes(
 ): Promise<readonly NamedHashCheckpoints[]> {
   const all: NamedHashCheckpoints[] = [];
   for (const [index, one] of GOLDEN_SCENARIOS.entries()) {
-    const spec = await loadGoldenSpec(one);
+    const spec = await loadGoldenRunSpec(one);
     all.push({ name: one.name, ...computeHashCheckpoints(spec, expected[index]) });
   }
   return all;
@@ -49,5 +49,5 @@ export async function computeGoldenHashes(
 export async function recordGoldenRun(name: string): Promise<RecordedRun> {
   const one = GOLDEN_SCENARIOS.find((golden) => golden.name === name);
   if (one === undefined) throw new Error(`There is no golden scenario ${name}`);
-  return recordRunHashes(await loadGoldenSpec(one));
+  return recordRunHashes(await loadGoldenRunSpec(one));
 }

@@ -15,7 +15,7 @@ export interface HashCheckpoints {
 }
 
 /** Returns the event count at the end of each quarter of a run. */
-export function getCheckpointEvents(events: number): readonly number[] {
+export function getHashCheckpointEventCounts(events: number): readonly number[] {
   return [1, 2, 3, 4].map((quarter) => Math.floor((events * quarter) / 4));
 }
 
@@ -32,7 +32,7 @@ export function computeHashCheckpoints(
   const kernel = new Kernel(spec);
   kernel.observe(observer);
   const hashes: string[] = [];
-  for (const end of getCheckpointEvents(expected ?? countEvents(spec))) {
+  for (const end of getHashCheckpointEventCounts(expected ?? countEvents(spec))) {
     while (kernel.events < end && kernel.step());
     hashes.push(kernel.hash());
   }
@@ -51,7 +51,7 @@ export function describeCheckpointMismatch(
   golden: HashCheckpoints,
   found: HashCheckpoints,
 ): string | null {
-  const ends = getCheckpointEvents(golden.events);
+  const ends = getHashCheckpointEventCounts(golden.events);
   const wrong = golden.hashes.findIndex((hash, quarter) => hash !== found.hashes[quarter]);
   if (wrong >= 0) {
     const from = wrong === 0 ? 0 : (ends[wrong - 1] ?? 0);

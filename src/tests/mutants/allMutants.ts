@@ -40,12 +40,12 @@ export const MUTANT_TABLE_HEADER = [
 ].join('\n');
 
 /** Formats the start of a mutant's table row: the columns that do not depend on fuzzing results. */
-export function formatMutantColumns({ of, id, breaks, detectedBy }: Mutant): string {
+export function formatMutantDescriptionCells({ of, id, breaks, detectedBy }: Mutant): string {
   return `| ${of} | ${id} | ${breaks} | ${detectedBy.join(', ')} |`;
 }
 
 /** Formats a mutant's search result as a Markdown table row. */
-export function formatMutantRow({
+export function formatMutantTableRow({
   mutant,
   tried,
   found,
@@ -55,5 +55,5 @@ export function formatMutantRow({
 }: MutantDetectionResult): string {
   const first = firstSeed === null ? 'never' : `seed ${firstSeed}, ${firstBy.join(', ')}`;
   const counts = by.map(({ id, seeds }) => `${id} ${seeds}`).join(', ');
-  return `${formatMutantColumns(mutant)} ${first} | ${found} of ${tried}${counts && ` (${counts})`} |`;
+  return `${formatMutantDescriptionCells(mutant)} ${first} | ${found} of ${tried}${counts && ` (${counts})`} |`;
 }

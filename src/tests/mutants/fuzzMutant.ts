@@ -74,7 +74,7 @@ function collectFailureIds({ broken, verdict }: FuzzTrialOutcome): ReadonlySet<s
  * Runs a mutant on trials 1 to `seeds`. If `untilFound` is set, starts at that trial, wraps around,
  * and stops at the first detection.
  */
-export function fuzzMutant(
+export function runFuzzTrialsOnMutant(
   mutant: Mutant,
   trials: FuzzTrialCache,
   seeds: number,

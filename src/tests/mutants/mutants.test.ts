@@ -17,12 +17,12 @@ import type { Scenario } from '../../scenario/types';
 import {
   MUTANT_TABLE_HEADER,
   ALL_MUTANTS,
-  formatMutantColumns,
-  formatMutantRow,
+  formatMutantDescriptionCells,
+  formatMutantTableRow,
   getMutantSeedBudget,
 } from './allMutants';
 import { engineMutants } from './engineMutants';
-import { FuzzTrialCache, fuzzMutant } from './fuzzMutant';
+import { FuzzTrialCache, runFuzzTrialsOnMutant } from './fuzzMutant';
 import type { Mutant } from '../../fuzz/mutation/types';
 import { isDeepTestRun, sampleTestCases } from '../../lib/testing/testDepth';
 
@@ -62,7 +62,7 @@ function readDocumentedRows(): readonly string[] {
  * Returns the mutant's row in the README.md table, or undefined if the row is missing or outdated.
  */
 function findDocumentedRow(mutant: Mutant): string | undefined {
-  return documented.find((one) => one.startsWith(`${formatMutantColumns(mutant)} seed `));
+  return documented.find((one) => one.startsWith(`${formatMutantDescriptionCells(mutant)} seed `));
 }
 
 /** Returns the first detecting seed listed in the table, or 1 if none is listed. */
@@ -96,9 +96,11 @@ describe('fuzzing detects', () => {
       const swarm = trials.get(getHostAlgorithmId(mutant.of));
       if (swarm === undefined) throw new Error(`No trials for ${mutant.of}`);
       const untilFound = isDeepTestRun || isUpdate ? null : getDocumentedSeed(mutant);
-      const result = fuzzMutant(mutant, swarm, getMutantSeedBudget(mutant), { untilFound });
-      rows.push(formatMutantRow(result));
-      expect(result.firstSeed, formatMutantRow(result)).not.toBeNull();
+      const result = runFuzzTrialsOnMutant(mutant, swarm, getMutantSeedBudget(mutant), {
+        untilFound,
+      });
+      rows.push(formatMutantTableRow(result));
+      expect(result.firstSeed, formatMutantTableRow(result)).not.toBeNull();
     },
     isDeepTestRun || isUpdate ? 600_000 : 60_000,
   );
@@ -118,7 +120,7 @@ describe('the mutant list', () => {
     if (isUpdate) writeRows();
     const now = readDocumentedRows();
     expect(now.map((row) => row.split(' |').slice(0, 4).join(' |') + ' |')).toEqual(
-      ALL_MUTANTS.map(formatMutantColumns),
+      ALL_MUTANTS.map(formatMutantDescriptionCells),
     );
     for (const row of now) expect(row).not.toMatch(/never \||\b0 of/);
     if (isDeepTestRun) expect(now).toEqual(rows);

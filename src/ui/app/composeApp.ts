@@ -12,17 +12,23 @@ import {
   launchLessonFromUrl,
 } from '../features/lesson/lessonLauncher';
 import { runLessonEditorAction } from '../features/lesson-editor/openEditor';
-import { launchPresenterNotes, togglePresentation } from '../features/present/presentationLauncher';
+import {
+  launchPresenterNotes,
+  loadAndTogglePresentationMode,
+} from '../features/present/presentationLauncher';
 import { prefersReducedMotion } from '../state/persistence/theme';
 import { launchComparison } from '../features/compare/comparisonLauncher';
 import { watchModelDeviations } from '../features/notices/modelDeviationNotices';
 import type { FrameLoop } from '../lib/frameLoop';
 import { createBrowserFrameScheduler, createFrameLoop } from '../lib/frameLoop';
-import { restoreOriginalEndTime, isLessonInUrl } from '../state/stores/lessonStore';
+import { restoreScenarioEndTime, isLessonInUrl } from '../state/stores/lessonStore';
 import { loadAlgorithmWithProperties } from '../state/persistence/loadAlgorithm';
 import { generateSeed } from '../lib/randomSeed';
 import type { RunOpenSaveApi } from '../state/context/runIoTypes';
-import { createRunOpenSaveApi, seekToFirstLeader } from '../state/persistence/openAndSaveRuns';
+import {
+  createRunOpenSaveApi,
+  seekToEndOfFirstElection,
+} from '../state/persistence/openAndSaveRuns';
 import { createUrlSync } from '../state/player/urlSync';
 import type { RunControls } from '../state/player/runControls';
 import { notifyOfScenarioEdit } from '../state/player/scenarioEditNotices';
@@ -39,7 +45,7 @@ const FIRST_URL_WRITE_DELAY_MS = 400;
 const MODES: AppModeHandlers = {
   resumeLesson: launchLatestOrFirstLesson,
   openLessonEditor: runLessonEditorAction,
-  togglePresentation,
+  togglePresentation: loadAndTogglePresentationMode,
   openSpeakerNotes: launchPresenterNotes,
 };
 
@@ -117,7 +123,7 @@ export function composeApp(session: Session): ComposedApp {
     player,
     address: sync,
     edit: async (change) => {
-      const before = restoreOriginalEndTime(stores.lesson, session.scenario);
+      const before = restoreScenarioEndTime(stores.lesson, session.scenario);
       const after = editScenario(before, change);
       await runAccess.openScenario(after, 'firstReign');
       notifyOfScenarioEdit(before, after);
@@ -155,7 +161,7 @@ export function composeApp(session: Session): ComposedApp {
     else void runAccess.openStart();
   };
   const begin = async (): Promise<void> => {
-    seekToFirstLeader(session);
+    seekToEndOfFirstElection(session);
     const { hash } = window.location;
     if (isLessonUrl(window.location)) {
       await launchLessonFromUrl(app);

@@ -2,7 +2,7 @@
  * Opens the Overview panel by default on wide pages. The panel closes during lessons, presentations
  * and comparisons, and reopens afterward unless the user has closed it.
  */
-import { getPageWidth, isSmallPage } from '../lib/pageWidth';
+import { getPageWidthAdjustedForTextSize, isSmallPage } from '../lib/pageWidth';
 import { readLocalStorage, writeLocalStorage } from '../lib/browserStorage';
 import { comparisonStore } from '../state/context/comparisonStore';
 import { isLessonPanelOpen } from '../state/stores/lessonStore';
@@ -14,7 +14,7 @@ const MIN_PAGE_WIDTH_PX = 1000;
 
 function hasRoomForInspector({ lesson }: RunStores): boolean {
   return (
-    getPageWidth() >= MIN_PAGE_WIDTH_PX &&
+    getPageWidthAdjustedForTextSize() >= MIN_PAGE_WIDTH_PX &&
     !isSmallPage() &&
     !pageStore.getState().present &&
     comparisonStore.getState().now === null &&

@@ -1,9 +1,9 @@
 /** Enables printing and offline use once the page is idle and all lazy modules have loaded. */
 import type { App } from '../state/context/appContext';
 import { enableOfflineCaching } from '../features/offline/offlineCaching';
-import { bindPrinting } from '../features/print/printing';
+import { addPrintEventListeners } from '../features/print/printing';
 
 export async function setUpPrintingAndOffline(app: App): Promise<void> {
-  bindPrinting(app);
+  addPrintEventListeners(app);
   await enableOfflineCaching();
 }

@@ -8,7 +8,7 @@ import { findVersionWarning } from '../../scenario/versionWarning';
 import { addVersionsToScenario } from '../../scenario/simulatorVersions';
 import { createSession } from '../../session/createSession';
 import { findLessonByTitle, findTaskByTitle } from '../../lessons/renamedLessonTitles';
-import { startGrading, findLessonTitleInAnswers } from '../../lessons/grading';
+import { startGradingAnswers, findLessonTitleInAnswers } from '../../lessons/grading';
 import { loadLessonCatalog } from '../../lessons/lessonCatalog';
 import { readTaskSolutions } from '../../lessons/taskSolutions';
 import { parseLessonProgress } from '../state/stores/lessonProgress';
@@ -80,7 +80,7 @@ it.each([
   { link: SOLVED_BULLY_ANSWER, index: 3, solved: true },
 ])('grades an answer to a renamed task (solved: $solved)', async ({ link, index, solved }) => {
   const lesson = await findLessonByTitle(lessons, findLessonTitleInAnswers(link))!.load();
-  const grading = startGrading(lesson, link);
+  const grading = startGradingAnswers(lesson, link);
   while (!grading.advance());
   expect(grading.answers).toMatchObject([{ task: lesson.scenes[index]?.scene.title, solved }]);
 });

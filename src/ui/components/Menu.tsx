@@ -17,7 +17,7 @@ import {
   SubmenuTrigger,
   Text,
 } from 'react-aria-components';
-import { getViewportRect } from '../lib/cssZoom';
+import { getZoomCorrectedBoundingRect } from '../lib/cssZoom';
 import { BOTTOM_SHEET_BREAKPOINT_PX } from './usePopoverPlacement';
 import './menu.css';
 
@@ -175,7 +175,7 @@ export function MenuPopover({ label, triggerRef, onClose, children }: MenuPopove
         aria-label={label}
         aria-labelledby=""
         triggerRef={triggerRef}
-        getTargetRect={getViewportRect}
+        getTargetRect={getZoomCorrectedBoundingRect}
         offset={4}
       >
         <Menu label={label}>{children}</Menu>

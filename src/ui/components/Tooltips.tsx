@@ -7,7 +7,7 @@
 import type { ReactNode } from 'react';
 import { useEffect, useRef, useState } from 'react';
 import { Tooltip, TooltipTriggerStateContext } from 'react-aria-components';
-import { getViewportRect } from '../lib/cssZoom';
+import { getZoomCorrectedBoundingRect } from '../lib/cssZoom';
 import './tooltips.css';
 
 const HOVER_DELAY_MS = 450;
@@ -38,7 +38,7 @@ export function Tooltips(): ReactNode {
     };
     const show = (trigger: Element): void => {
       const text = trigger.getAttribute('data-tip');
-      if (text) setTip({ text, rect: getViewportRect(trigger) });
+      if (text) setTip({ text, rect: getZoomCorrectedBoundingRect(trigger) });
     };
     const onPointerOver = (event: PointerEvent): void => {
       const trigger = findTrigger(event);

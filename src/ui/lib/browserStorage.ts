@@ -63,7 +63,7 @@ export function takeUrlFragmentForReload(address: string): string | null {
 const RELOADED_KEY = 'conclave.reloaded';
 
 /** True if this tab has already reloaded because of a missing chunk. */
-export function hasTriedReload(): boolean {
+export function hasReloadedForMissingChunk(): boolean {
   try {
     return window.sessionStorage.getItem(RELOADED_KEY) !== null;
   } catch {
@@ -72,7 +72,7 @@ export function hasTriedReload(): boolean {
 }
 
 /** Sets or clears the reload flag. Returns false if storage is unavailable. */
-export function setReloadTried(tried: boolean): boolean {
+export function setReloadedForMissingChunk(tried: boolean): boolean {
   try {
     if (tried) window.sessionStorage.setItem(RELOADED_KEY, 'yes');
     else window.sessionStorage.removeItem(RELOADED_KEY);

@@ -14,7 +14,7 @@ export function getCssZoom(element: Element | null): number {
  * The bounding box in viewport pixels. WebKit, and Chromium before version 128, divide the result of
  * `getBoundingClientRect` by the zoom; the width of the box shows whether this browser does.
  */
-export function getViewportRect(element: Element): DOMRect {
+export function getZoomCorrectedBoundingRect(element: Element): DOMRect {
   const rect = element.getBoundingClientRect();
   const zoom = getCssZoom(element);
   if (zoom === 1 || !isRectDividedByZoom(element)) return rect;
@@ -35,7 +35,7 @@ export function getPointerPositionInElement(
   element: Element,
   { clientX, clientY }: Pick<MouseEvent, 'clientX' | 'clientY'>,
 ): Point {
-  const { left, top } = getViewportRect(element);
+  const { left, top } = getZoomCorrectedBoundingRect(element);
   const zoom = getCssZoom(element);
   return { x: (clientX - left) / zoom, y: (clientY - top) / zoom };
 }

@@ -20,7 +20,7 @@ export function getTextScale(maxAgeMs = CACHE_MS): number {
 }
 
 /** Returns the width that `@container page` queries see, in px at the default text size. */
-export function getPageWidth(): number {
+export function getPageWidthAdjustedForTextSize(): number {
   return window.innerWidth / getTextScale();
 }
 
@@ -28,9 +28,9 @@ export function getPageWidth(): number {
  * True on a phone in either orientation, or when large text makes the page effectively that small.
  */
 export function isSmallPage(): boolean {
-  return getPageWidth() < 640 || isLandscapePhone();
+  return getPageWidthAdjustedForTextSize() < 640 || isLandscapePhone();
 }
 
 export function isLandscapePhone(): boolean {
-  return getPageWidth() >= 640 && window.innerHeight / getTextScale() < 480;
+  return getPageWidthAdjustedForTextSize() >= 640 && window.innerHeight / getTextScale() < 480;
 }

@@ -2,7 +2,7 @@
  * Handles chunks that are missing because a new version was deployed after the page loaded. The
  * page reloads once and keeps the run's position. If that does not help, it only shows an error.
  */
-import { hasTriedReload, setReloadTried } from './browserStorage';
+import { hasReloadedForMissingChunk, setReloadedForMissingChunk } from './browserStorage';
 
 let isPrefetching = false;
 
@@ -12,14 +12,14 @@ export async function prefetchChunks(loaders: readonly (() => Promise<unknown>)[
   const results = await Promise.allSettled(loaders.map((load) => load()));
   isPrefetching = false;
   // All chunks loaded, so allow one more reload for a future deployment.
-  if (results.every(({ status }) => status === 'fulfilled')) setReloadTried(false);
+  if (results.every(({ status }) => status === 'fulfilled')) setReloadedForMissingChunk(false);
 }
 
 /** Reloads the page at most once. Does nothing offline, where the reload would fail. */
 export function reloadPageOnce(): void {
-  if (!navigator.onLine || hasTriedReload()) return;
+  if (!navigator.onLine || hasReloadedForMissingChunk()) return;
   // Reload only if the attempt could be recorded. Otherwise the page could reload forever.
-  if (setReloadTried(true)) window.location.reload();
+  if (setReloadedForMissingChunk(true)) window.location.reload();
 }
 
 /** Reloads the page when a chunk fails to load, unless the chunk was only being prefetched. */

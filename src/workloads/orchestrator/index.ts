@@ -5,20 +5,24 @@
 import type { Workload } from '../types';
 import { presentation } from './presentation/visuals';
 import { computeOrchestratorMetrics, listStillGrowingMetrics } from './metrics';
-import { createApiServerNodes, paramSpecs, resolveParams } from './protocol/params';
+import {
+  createApiServerNodes,
+  orchestratorParamSpecs,
+  resolveOrchestratorParams,
+} from './protocol/params';
 import { scenarios } from './scenarios';
 import { guards, rules } from './presentation/rules';
-import { apiServerLayer, orchestratorWorkerLayer } from './protocol/workerAndApiServer';
+import { monitoredApiServerLayer, orchestratorWorkerLayer } from './protocol/workerAndApiServer';
 
 export const workload: Workload = {
   id: 'orchestrator',
   version: 1,
   idea: 'Workers monitor and restart API servers, and the elected leader monitors the workers.',
-  params: paramSpecs,
+  params: orchestratorParamSpecs,
   app: orchestratorWorkerLayer,
-  kinds: { api: { parts: { app: apiServerLayer }, order: ['app'] } },
+  kinds: { api: { parts: { app: monitoredApiServerLayer }, order: ['app'] } },
   otherNodes: createApiServerNodes,
-  resolveParams,
+  resolveParams: resolveOrchestratorParams,
   metrics: computeOrchestratorMetrics,
   levels: ['apiUptime', 'apisUp'],
   ongoing: listStillGrowingMetrics,

@@ -7,7 +7,7 @@ import type { Workload } from '../types';
 import { customerProtocolLayer } from './protocol/customer';
 import { presentation } from './presentation/visuals';
 import { computePaymentMetrics } from './metrics';
-import { createPaymentNodes, paramSpecs, resolveParams } from './protocol/params';
+import { createPaymentNodes, paymentsParamSpecs, resolvePaymentsParams } from './protocol/params';
 import { scenarios } from './scenarios';
 import { bankProtocolLayer, databaseProtocolLayer } from './protocol/bankAndDatabase';
 import { guards, rules } from './presentation/rules';
@@ -17,7 +17,7 @@ export const workload: Workload = {
   id: 'payments',
   version: 2,
   idea: 'Several servers process payments through one bank, and each invoice must be charged exactly once.',
-  params: paramSpecs,
+  params: paymentsParamSpecs,
   app: paymentServerLayer,
   kinds: {
     customer: { parts: { app: customerProtocolLayer }, order: ['app'] },
@@ -25,7 +25,7 @@ export const workload: Workload = {
     database: { parts: { app: databaseProtocolLayer }, order: ['app'] },
   },
   otherNodes: createPaymentNodes,
-  resolveParams,
+  resolveParams: resolvePaymentsParams,
   metrics: computePaymentMetrics,
   rules,
   presentation,

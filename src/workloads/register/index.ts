@@ -6,7 +6,11 @@
 import type { Workload } from '../types';
 import { presentation } from './presentation/visuals';
 import { computeRegisterMetrics, listStillGrowingMetrics } from './metrics';
-import { createUserNodes, paramSpecs, resolveParams } from './protocol/params';
+import {
+  createRegisterUserNodes,
+  registerParamSpecs,
+  resolveRegisterParams,
+} from './protocol/params';
 import { scenarios } from './scenarios';
 import { guards, rules } from './presentation/rules';
 import { registerServerLayer } from './protocol/server';
@@ -16,11 +20,11 @@ export const workload: Workload = {
   id: 'register',
   version: 1,
   idea: 'Users read and write one replicated value. A partition forces a choice between consistency and availability.',
-  params: paramSpecs,
+  params: registerParamSpecs,
   app: registerServerLayer,
   kinds: { user: { parts: { app: registerUserLayer }, order: ['app'] } },
-  otherNodes: createUserNodes,
-  resolveParams,
+  otherNodes: createRegisterUserNodes,
+  resolveParams: resolveRegisterParams,
   metrics: computeRegisterMetrics,
   levels: ['waitMs'],
   ongoing: listStillGrowingMetrics,

@@ -8,7 +8,7 @@ import {
   NodeRoleTracker,
   hasAppliedRule,
   createCoverageGoal,
-  observeTwoLeaders,
+  twoLeadersCoverageObserver,
 } from '../../../fuzz/coverage/coverageObservers';
 import type { CoverageObserver, AlgorithmCoverageGoals } from '../../../fuzz/coverage/types';
 
@@ -32,7 +32,7 @@ const bullyObserver: CoverageObserver = (run, reportGoal) => {
 };
 
 export const coverageGoals: AlgorithmCoverageGoals = {
-  observers: [observeTwoLeaders, bullyObserver],
+  observers: [twoLeadersCoverageObserver, bullyObserver],
   goals: [
     createCoverageGoal('elections-at-once', 'Two nodes hold elections at the same time'),
     createCoverageGoal(

@@ -9,7 +9,7 @@ import {
   countElectionAttempts,
   violatesProperty,
   countStepDowns,
-  getSelfDeclaredLeaders,
+  getSelfDeclaredLeadersAtEnd,
   hadSplitBrain,
 } from '../../../fuzz/coverage/finishedRunQueries';
 import type { FaultExperiment } from '../../../fuzz/coverage/types';
@@ -55,7 +55,7 @@ const partition = createExperiment({
       2500,
       isFaulty ? [{ atMs: [300, 500], do: 'partition', groups: [['n5', 'any'], ['rest']] }] : [],
     ),
-  showsEffect: (run) => getSelfDeclaredLeaders(run).length > 1,
+  showsEffect: (run) => getSelfDeclaredLeadersAtEnd(run).length > 1,
 });
 
 const slowReplies = createExperiment({

@@ -4,7 +4,7 @@
  */
 import type { Presentation } from '../../../engine/protocol';
 
-export const getElectionReason: NonNullable<Presentation['electedBy']> = ({
+export const explainBullyElectionWin: NonNullable<Presentation['electedBy']> = ({
   node,
   world,
   began,
@@ -15,7 +15,7 @@ export const getElectionReason: NonNullable<Presentation['electedBy']> = ({
   return began ? null : 'elected.noneAbove';
 };
 
-export const electionReasonTexts = {
+export const bullyWinReasonTexts = {
   'elected.top': 'it has the highest ID',
   'elected.noneAbove': 'no node with a higher ID replied',
 };

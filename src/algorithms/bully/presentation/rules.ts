@@ -26,7 +26,6 @@ const ON_ELECTION = { group: 'On ELECTION from j', source: TEXTBOOK };
 const ON_OK = { group: 'On OK', source: TEXTBOOK };
 const ON_COORDINATOR = { group: 'On COORDINATOR from j', source: TEXTBOOK };
 
-
 const toUpperCase = (status: Json | undefined): string =>
   formatPseudocodeValue(status).toUpperCase();
 const expectStatus = (status: string): RuleCondition =>
@@ -49,7 +48,6 @@ const withAnnouncement =
     const okMs = (step.params as BullyParams).okWaitUs / 1000;
     return { text, value: `${age}; okWait ${okMs} ms; ${toUpperCase(status)}` };
   };
-
 
 /** Node lists longer than this are shortened to their first and last node. */
 const MAX_LISTED_NODES = 4;

@@ -1,5 +1,5 @@
 /** The English labels and help texts of textbook Bully. Step captions are in the rule table. */
-import { electionReasonTexts } from './electionReason';
+import { bullyWinReasonTexts } from './electionReason';
 
 const labels = {
   'role.leader': 'leader',
@@ -87,11 +87,11 @@ const aboutTexts = {
 };
 
 /** All English texts of textbook Bully, by translation key. */
-export const englishTexts: { readonly [key: string]: string } = {
+export const bullyEnglishTexts: { readonly [key: string]: string } = {
   toWin: 'A node wins if no node with a higher ID replies.',
   ...labels,
   ...roleChangeReasons,
-  ...electionReasonTexts,
+  ...bullyWinReasonTexts,
   ...helpTexts,
   ...aboutTexts,
 };

@@ -11,10 +11,10 @@ import type {
   LayerState,
 } from '../../../engine/protocol';
 import { didStepApplyRule } from '../../shared/stepPredicates';
-import { getElectionReason } from './electionReason';
+import { explainBullyElectionWin } from './electionReason';
 import { buildCaptionFunctions, buildCaptionTexts } from '../../../sdk/ruleTable';
 import { getBullyCaptionValues, bullyRules } from './rules';
-import { englishTexts } from './texts';
+import { bullyEnglishTexts } from './texts';
 import type { BullyParams, BullyState } from '../protocol/types';
 
 const ELECTION: MessageStyle = {
@@ -65,7 +65,7 @@ function getVariables(state: LayerState): ReturnType<Presentation['variables']> 
   ];
 }
 
-export const presentation: Presentation = {
+export const bullyPresentation: Presentation = {
   roles: {
     leader: { glyph: 'crown', word: 'role.leader' },
     follower: { glyph: 'plain', word: 'role.follower' },
@@ -90,7 +90,7 @@ export const presentation: Presentation = {
     const { pingEveryUs, pingWaitUs } = params as BullyParams;
     return { routineUs: pingEveryUs, detectionUs: pingEveryUs + pingWaitUs };
   },
-  electedBy: getElectionReason,
+  electedBy: explainBullyElectionWin,
   badge: () => null,
   sentences: buildCaptionFunctions(bullyRules, getBullyCaptionValues),
   variables: getVariables,
@@ -104,5 +104,5 @@ export const presentation: Presentation = {
     { key: 'about.differs.2', appliesTo: (step) => didStepApplyRule(step, 'ER3'), isRoutine: true },
   ],
   layout: 'circle',
-  texts: { en: { ...englishTexts, ...buildCaptionTexts(bullyRules) } },
+  texts: { en: { ...bullyEnglishTexts, ...buildCaptionTexts(bullyRules) } },
 };

@@ -21,7 +21,7 @@ export const BULLY_ASSUMPTIONS_TEXT =
  * Tracks the data needed to check Bully's assumptions: messages in flight, timers that the user
  * fired early or held back, and timeout settings.
  */
-export interface AssumptionTracker {
+export interface BullyAssumptionTracker {
   /**
    * The tracker's mutable state. It must be rewound whenever the property checker that owns the
    * tracker is rewound.
@@ -71,7 +71,7 @@ function createTimeoutHistory(
   };
 }
 
-export function createAssumptionTracker(params: AnyBullyParams): AssumptionTracker {
+export function createBullyAssumptionTracker(params: AnyBullyParams): BullyAssumptionTracker {
   const waits = createTimeoutHistory(params);
   const count = createRewindableMap<'afloat', number>();
   /** The time at which each node's reply timeout is due. */
@@ -192,7 +192,7 @@ function describeTimingViolation(params: AnyBullyParams, faultStats: FaultStats)
  */
 export function findUnmetAssumptionIgnoringPartitions(
   faultStats: FaultStats,
-  tracker: AssumptionTracker,
+  tracker: BullyAssumptionTracker,
 ): string {
   if (faultStats.lost > 0) return 'a message was lost';
   if (faultStats.duplicated > 0) return 'a message was duplicated';
@@ -208,7 +208,7 @@ export function findUnmetAssumptionIgnoringPartitions(
 /** Reports whether all of Bully's assumptions have held so far. */
 export function checkBullyAssumptions(
   faultStats: FaultStats,
-  tracker: AssumptionTracker,
+  tracker: BullyAssumptionTracker,
 ): PropertyAssumptionStatus {
   const isPartitioned = faultStats.partitions > 0 || faultStats.cut > 0;
   const why = isPartitioned

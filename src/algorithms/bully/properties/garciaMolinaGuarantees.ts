@@ -11,12 +11,12 @@ import {
   createStatefulChecker,
 } from '../../../properties/rewindableState';
 import type { Violation, Property, CheckerRunInfo } from '../../../properties/types';
-import { createConvergenceChecker } from './leaderAgreement';
+import { createLeaderConvergenceChecker } from './leaderAgreement';
 import type { LeaderDisagreement } from './leaderAgreement';
 import {
   BULLY_ASSUMPTIONS_TEXT,
   checkBullyAssumptions,
-  createAssumptionTracker,
+  createBullyAssumptionTracker,
 } from './assumptionChecks';
 import {
   findHighestLiveNode,
@@ -43,7 +43,7 @@ export const sameCoordinatorProperty: Property = restrictToBullyVariant('origina
   assumes: BULLY_ASSUMPTIONS_TEXT,
   source: `${SOURCE}, first assertion`,
   start: (run) => {
-    const tracker = createAssumptionTracker(run.params as GarciaMolinaParams);
+    const tracker = createBullyAssumptionTracker(run.params as GarciaMolinaParams);
     return createStatefulChecker(tracker.memory, {
       see: (step) => {
         tracker.see(step);
@@ -98,7 +98,7 @@ export const allNodesNormalProperty: Property = restrictToBullyVariant('original
       memory,
       see,
       judge,
-    } = createConvergenceChecker(run, () => [run.candidates], findNodeNotNormal);
+    } = createLeaderConvergenceChecker(run, () => [run.candidates], findNodeNotNormal);
     return createStatefulChecker(memory, {
       see,
       judge,
@@ -163,7 +163,7 @@ export const electionCallCountProperty: Property = restrictToBullyVariant('origi
   assumes: 'There are no other faults, and the second-highest node holds only one election.',
   source: 'Derived from the rules',
   start: (run) => {
-    const tracker = createAssumptionTracker(run.params as GarciaMolinaParams);
+    const tracker = createBullyAssumptionTracker(run.params as GarciaMolinaParams);
     const currentPhase = createRewindableMap<'phase', Phase>();
     const counted = createRewindableMap<'count', CallCounts>();
     const done = createRewindableMap<'yes', boolean>();

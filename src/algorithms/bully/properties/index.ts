@@ -4,29 +4,29 @@
  * are independent of the handlers.
  */
 import {
-  partitionAgreementProperty,
-  stableAgreementProperty,
-  timelyAgreementProperty,
+  leaderPerPartitionProperty,
+  stableLeaderAgreementProperty,
+  timelyLeaderAgreementProperty,
 } from './leaderAgreement';
 import { bullyNodeRulesProperty } from './nodeRules';
-import { messageCountProperty } from './messageCounts';
+import { bullyMessageCountProperty } from './messageCounts';
 import {
   allNodesNormalProperty,
   electionCallCountProperty,
   sameCoordinatorProperty,
 } from './garciaMolinaGuarantees';
-import { leaderOverlapProperty } from './leaderOverlap';
+import { boundedLeaderOverlapProperty } from './leaderOverlap';
 import { garciaMolinaProceduresProperty } from './garciaMolinaProcedures';
 import { restrictToBullyVariant } from './stateAccessors';
 import type { Property } from '../../../properties/types';
 
 export const properties: readonly Property[] = [
-  stableAgreementProperty,
-  timelyAgreementProperty,
-  leaderOverlapProperty,
+  stableLeaderAgreementProperty,
+  timelyLeaderAgreementProperty,
+  boundedLeaderOverlapProperty,
   restrictToBullyVariant('textbook', bullyNodeRulesProperty),
-  partitionAgreementProperty,
-  restrictToBullyVariant('textbook', messageCountProperty),
+  leaderPerPartitionProperty,
+  restrictToBullyVariant('textbook', bullyMessageCountProperty),
   sameCoordinatorProperty,
   allNodesNormalProperty,
   garciaMolinaProceduresProperty,

@@ -14,7 +14,7 @@ import {
   BULLY_ASSUMPTIONS_TEXT,
   checkBullyAssumptions,
   findUnmetAssumptionIgnoringPartitions,
-  createAssumptionTracker,
+  createBullyAssumptionTracker,
 } from './assumptionChecks';
 import {
   getMaxCrashDetectionUs,
@@ -83,7 +83,7 @@ function describeLeaderBelief(believedLeader: NodeId | null): string {
  * Property B1: all nodes follow the highest live node. Checked once the cluster has been idle for
  * longer than the failure detection time.
  */
-export const stableAgreementProperty: Property = {
+export const stableLeaderAgreementProperty: Property = {
   id: 'B1',
   kind: 'IF',
   claim:
@@ -91,7 +91,7 @@ export const stableAgreementProperty: Property = {
   assumes: BULLY_ASSUMPTIONS_TEXT,
   source: 'Garcia-Molina 1982; Coulouris et al., election properties E1 and E2',
   start: (run) => {
-    const tracker = createAssumptionTracker(run.params as AnyBullyParams);
+    const tracker = createBullyAssumptionTracker(run.params as AnyBullyParams);
     const lastChange = createRewindableMap<'us', Micros>();
     /**
      * The time of the last cluster change that was checked. Prevents checking the same idle period
@@ -140,12 +140,12 @@ export const stableAgreementProperty: Property = {
  * Creates a checker that reports a violation when connected nodes take too long to agree on a
  * leader after a fault.
  */
-export function createConvergenceChecker(
+export function createLeaderConvergenceChecker(
   run: CheckerRunInfo,
   getGroups: (world: WorldView) => readonly (readonly NodeId[])[],
   findInGroup: typeof findDisagreement = findDisagreement,
 ) {
-  const tracker = createAssumptionTracker(run.params as AnyBullyParams);
+  const tracker = createBullyAssumptionTracker(run.params as AnyBullyParams);
   const progress = createRewindableMap<'since' | 'crashes' | 'looked' | 'change', number>();
   const getProgress = (): { readonly since: Micros; readonly crashes: number } => {
     return { since: progress.get('since') ?? 0, crashes: progress.get('crashes') ?? 0 };
@@ -206,7 +206,7 @@ export function createConvergenceChecker(
  * Checks that nodes agree on a leader in time (B2). The limit is the failure detection time, plus
  * one OK timeout and one COORDINATOR timeout per crash during the election.
  */
-export const timelyAgreementProperty: Property = {
+export const timelyLeaderAgreementProperty: Property = {
   id: 'B2',
   kind: 'IF',
   liveness: true,
@@ -220,7 +220,7 @@ export const timelyAgreementProperty: Property = {
       memory,
       see,
       judge,
-    } = createConvergenceChecker(run, () => [run.candidates]);
+    } = createLeaderConvergenceChecker(run, () => [run.candidates]);
     return createStatefulChecker(memory, {
       see,
       judge,
@@ -248,7 +248,7 @@ function isCleanPartition(world: WorldView): boolean {
  * Checks that each side of a partition follows its own highest node (B5). Applies only to a run's
  * first partition, and only if no link crosses it.
  */
-export const partitionAgreementProperty: Property = {
+export const leaderPerPartitionProperty: Property = {
   id: 'B5',
   kind: 'IF',
   liveness: true,
@@ -263,7 +263,7 @@ export const partitionAgreementProperty: Property = {
       if (partitions.get('now') !== 1 || partitions.get('changes') !== 1) return [];
       return world.groups.map((group) => group.filter((id) => run.candidates.includes(id)));
     };
-    const { around: tracker, memory, see, judge } = createConvergenceChecker(run, getSides);
+    const { around: tracker, memory, see, judge } = createLeaderConvergenceChecker(run, getSides);
     return createStatefulChecker([...memory, partitions], {
       see: (step, facts) => {
         if (facts.some((fact) => fact.fact === 'links')) {

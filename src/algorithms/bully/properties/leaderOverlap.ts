@@ -13,7 +13,7 @@ import type { Property } from '../../../properties/types';
 import {
   BULLY_ASSUMPTIONS_TEXT,
   checkBullyAssumptions,
-  createAssumptionTracker,
+  createBullyAssumptionTracker,
 } from './assumptionChecks';
 import { getMaxSafeDelayUs } from './stateAccessors';
 import type { AnyBullyParams } from './stateAccessors';
@@ -69,7 +69,7 @@ function describeOverlap({ pair, us }: Overlap, limitUs: Micros): string {
   return `${pair[0]} and ${pair[1]} were both coordinators for ${us / 1000} ms, longer than the ${limitUs / 1000} ms bound on message delay`;
 }
 
-export const leaderOverlapProperty: Property = {
+export const boundedLeaderOverlapProperty: Property = {
   id: 'B3',
   kind: 'IF',
   claim: 'Two coordinators never coexist for longer than one message delay.',
@@ -79,7 +79,7 @@ export const leaderOverlapProperty: Property = {
   start: (run) => {
     const params = run.params as AnyBullyParams;
     const allowedUs = getMaxSafeDelayUs(params);
-    const tracker = createAssumptionTracker(params);
+    const tracker = createBullyAssumptionTracker(params);
     const currentLeaders = createRewindableMap<'leads', readonly ActiveLeader[]>();
     const longest = createRewindableMap<'overlap', Overlap>();
     return createStatefulChecker([...tracker.memory, currentLeaders, longest], {

@@ -16,7 +16,7 @@ import type {
   Property,
   CheckerRunInfo,
 } from '../../../properties/types';
-import { checkBullyAssumptions, createAssumptionTracker } from './assumptionChecks';
+import { checkBullyAssumptions, createBullyAssumptionTracker } from './assumptionChecks';
 import { getMessageRecipients } from './stateAccessors';
 
 interface ElectionCounts {
@@ -95,7 +95,7 @@ function invalidatesCount(facts: readonly Fact[]): boolean {
   return facts.some((fact) => ['up', 'paused', 'resumed', 'links'].includes(fact.fact));
 }
 
-export const messageCountProperty: Property = {
+export const bullyMessageCountProperty: Property = {
   id: 'B6',
   kind: 'COUNT',
   claim:
@@ -105,7 +105,7 @@ export const messageCountProperty: Property = {
     'Derived from the rules. The worst case is n² - n - 1 messages, which matches the O(n²) in Coulouris et al.',
   start: (run) => {
     const params = run.params as BullyParams;
-    const tracker = createAssumptionTracker(params);
+    const tracker = createBullyAssumptionTracker(params);
     const currentPhase = createRewindableMap<'phase', Phase>();
     const counted = createRewindableMap<'count', ElectionCounts>();
     const done = createRewindableMap<'us', Micros>();

@@ -8,7 +8,7 @@ import { startReplyTimeout } from './inclusiveTimeout';
 import type { BullyContext, BullyMessageContext, BullyState, CoordinatorMessage } from './types';
 
 /** The nodes with a higher ID than this node, in list order. */
-export function getHigherNodes(ctx: BullyContext): readonly NodeId[] {
+export function getNodesWithHigherId(ctx: BullyContext): readonly NodeId[] {
   return ctx.peers.filter((peer) => ctx.rank(peer) > ctx.rank(ctx.self));
 }
 
@@ -20,16 +20,16 @@ function getLowerNodes(ctx: BullyContext): readonly NodeId[] {
  * Starts an election unless one is in progress. `why` is the reason that the UI shows for the role
  * change.
  */
-export function startElection(s: BullyState, why: string, ctx: BullyContext): void {
+export function startBullyElection(s: BullyState, why: string, ctx: BullyContext): void {
   if (ctx.when('EL1', s.status !== 'normal', { status: s.status })) return;
-  const higherNodes = getHigherNodes(ctx);
+  const higherNodes = getNodesWithHigherId(ctx);
   if (ctx.when('EL3', higherNodes.length === 0, { higherNodes })) {
-    recordElectionAttempt(s, ctx);
+    recordElectionAttemptNumber(s, ctx);
     becomeLeader(s, 'highest', ctx);
     return;
   }
   ctx.rule('EL2');
-  recordElectionAttempt(s, ctx);
+  recordElectionAttemptNumber(s, ctx);
   stopTimers(s, ctx);
   s.status = 'electing';
   s.leader = null;
@@ -66,7 +66,7 @@ export function onElectionMessage(s: BullyState, _m: object, ctx: BullyMessageCo
   }
   ctx.rule('ER1');
   ctx.reply({ type: 'OK' });
-  startElection(s, 'asked', ctx);
+  startBullyElection(s, 'asked', ctx);
 }
 
 /**
@@ -101,7 +101,7 @@ export function onOkTimeout(s: BullyState, ctx: BullyContext): void {
 export function onCoordinatorTimeout(s: BullyState, ctx: BullyContext): void {
   if (!ctx.when('CW1', s.status === 'waiting', { status: s.status })) return;
   s.status = 'normal';
-  startElection(s, 'noAnnouncement', ctx);
+  startBullyElection(s, 'noAnnouncement', ctx);
 }
 
 export function onCoordinatorMessage(
@@ -112,7 +112,7 @@ export function onCoordinatorMessage(
   const j = ctx.rank(m.leader);
   const i = ctx.rank(ctx.self);
   if (ctx.when('CO2', j < i, { j, i })) {
-    startElection(s, 'lowerClaims', ctx);
+    startBullyElection(s, 'lowerClaims', ctx);
     return;
   }
   ctx.rule('CO1');
@@ -146,7 +146,7 @@ export function followLeader(s: BullyState, leader: NodeId, why: string, ctx: Bu
  * Assigns this election a number for display, because Bully has no terms. The number is unique
  * across nodes and is never sent in a message.
  */
-export function recordElectionAttempt(s: BullyState, ctx: BullyContext): void {
+export function recordElectionAttemptNumber(s: BullyState, ctx: BullyContext): void {
   ctx.attempt(s.bids * ctx.all.length + ctx.all.indexOf(ctx.self) + 1);
   s.bids += 1;
 }

@@ -3,7 +3,12 @@
  * algorithm, so followers use the shared ping-based detector.
  */
 import { onPingDue } from '../../shared/pingFailureDetector';
-import { getHigherNodes, becomeLeader, recordElectionAttempt, startElection } from './election';
+import {
+  getNodesWithHigherId,
+  becomeLeader,
+  recordElectionAttemptNumber,
+  startBullyElection,
+} from './election';
 import type { BullyContext, BullyState } from './types';
 
 /**
@@ -24,15 +29,15 @@ export function onLeaderSuspected(s: BullyState, ctx: BullyContext): void {
   ctx.rule('SU1');
   const { leader } = s;
   const { shortcut } = ctx.params;
-  const higherNodes = getHigherNodes(ctx);
+  const higherNodes = getNodesWithHigherId(ctx);
   const isOnlyLeaderHigher = higherNodes.length === 1 && higherNodes[0] === leader;
   if (
     ctx.given('SU2', shortcut, { shortcut }) &&
     ctx.when('SU2', isOnlyLeaderHigher, { higherNodes, leader })
   ) {
-    recordElectionAttempt(s, ctx);
+    recordElectionAttemptNumber(s, ctx);
     becomeLeader(s, 'onlyDeadAbove', ctx);
     return;
   }
-  startElection(s, 'suspects', ctx);
+  startBullyElection(s, 'suspects', ctx);
 }

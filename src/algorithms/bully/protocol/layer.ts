@@ -1,6 +1,6 @@
 /** Maps each message and timer of textbook Bully to its handler. Start reading here. */
 import type { ProtocolLayer } from '../../../engine/protocol';
-import { MESSAGE_SCHEMAS } from './messages';
+import { BULLY_MESSAGE_SCHEMAS } from './messages';
 import { onPing, onPong } from '../../shared/pingFailureDetector';
 import { deferTimeoutAfterMessages } from './inclusiveTimeout';
 import { onPingTimer, onLeaderSuspected } from './failureDetection';
@@ -11,19 +11,19 @@ import {
   onOkMessage,
   onOkTimeout,
 } from './election';
-import { onInitialState, onNodeStart } from './startup';
+import { applyBullyInitialState, onBullyNodeStart } from './startup';
 import { copyBullyState, createBullyState } from './state';
 import type { BullyMessages, BullyParams, BullyState, BullyTimer } from './types';
 
 export const bullyLayer: ProtocolLayer<BullyState, BullyMessages, BullyTimer, BullyParams> = {
-  messages: MESSAGE_SCHEMAS,
+  messages: BULLY_MESSAGE_SCHEMAS,
   timers: ['ping', 'pingWait', 'okWait', 'coordWait'],
   suspect: 'pingWait',
   init: createBullyState,
   copyState: copyBullyState,
-  onStart: onNodeStart,
-  onRestart: onNodeStart,
-  onInitialState,
+  onStart: onBullyNodeStart,
+  onRestart: onBullyNodeStart,
+  onInitialState: applyBullyInitialState,
   on: {
     ELECTION: onElectionMessage,
     OK: onOkMessage,

@@ -4,7 +4,7 @@
  */
 import type { ElectionMessages } from '../../../engine/protocol';
 
-export const MESSAGE_SCHEMAS = {
+export const BULLY_MESSAGE_SCHEMAS = {
   ELECTION: {},
   OK: {},
   COORDINATOR: {
@@ -34,7 +34,7 @@ export const GARCIA_MOLINA_MESSAGE_SCHEMAS = {
   ReadyReply: CALL_FIELDS,
 } as const;
 
-export const ELECTION_MESSAGES: ElectionMessages<keyof typeof MESSAGE_SCHEMAS> = {
+export const BULLY_ELECTION_MESSAGES: ElectionMessages<keyof typeof BULLY_MESSAGE_SCHEMAS> = {
   ELECTION: 'always',
   OK: 'always',
   COORDINATOR: 'always',

@@ -22,7 +22,7 @@ function createDurationParam(name: string, ms: number, source: string): ParamSpe
   };
 }
 
-export const paramSpecs: readonly ParamSpec[] = [
+export const bullyParamSpecs: readonly ParamSpec[] = [
   createDurationParam(
     'okWaitMs',
     50,
@@ -78,7 +78,7 @@ export const paramSpecs: readonly ParamSpec[] = [
 ];
 
 /** Converts validated parameters from milliseconds to microseconds and fills in defaults. */
-export function resolveParams(values: { readonly [name: string]: Json }): BullyParams {
+export function resolveBullyParams(values: { readonly [name: string]: Json }): BullyParams {
   const toMicros = (name: string, defaultMs: number): number =>
     Math.round(Number(values[name] ?? defaultMs) * 1000);
   return {
@@ -111,6 +111,6 @@ export const garciaMolinaParamSpecs: readonly ParamSpec[] = [
 export function resolveGarciaMolinaParams(values: {
   readonly [name: string]: Json;
 }): GarciaMolinaParams {
-  const { okWaitUs, coordinatorWaitUs, pingEveryUs, pingWaitUs } = resolveParams(values);
+  const { okWaitUs, coordinatorWaitUs, pingEveryUs, pingWaitUs } = resolveBullyParams(values);
   return { variant: 'garcia-molina', okWaitUs, coordinatorWaitUs, pingEveryUs, pingWaitUs };
 }

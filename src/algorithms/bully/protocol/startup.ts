@@ -4,32 +4,36 @@
  */
 import type { InitialState } from '../../../engine/protocol';
 import {
-  getHigherNodes,
+  getNodesWithHigherId,
   becomeLeader,
   followLeader,
-  recordElectionAttempt,
-  startElection,
+  recordElectionAttemptNumber,
+  startBullyElection,
 } from './election';
 import type { BullyContext, BullyState } from './types';
 
 /** No state survives a crash, so a first start and a restart are the same. */
-export function onNodeStart(s: BullyState, ctx: BullyContext): void {
-  const higherNodes = getHigherNodes(ctx);
+export function onBullyNodeStart(s: BullyState, ctx: BullyContext): void {
+  const higherNodes = getNodesWithHigherId(ctx);
   if (ctx.when('ST1', higherNodes.length === 0, { higherNodes })) {
-    recordElectionAttempt(s, ctx);
+    recordElectionAttemptNumber(s, ctx);
     becomeLeader(s, 'highest', ctx);
     return;
   }
   ctx.rule('ST2');
-  startElection(s, 'started', ctx);
+  startBullyElection(s, 'started', ctx);
 }
 
 /** If the scenario sets an initial leader, every node adopts it without sending any message. */
-export function onInitialState(s: BullyState, initialState: InitialState, ctx: BullyContext): void {
+export function applyBullyInitialState(
+  s: BullyState,
+  initialState: InitialState,
+  ctx: BullyContext,
+): void {
   const { leader } = initialState;
   ctx.when('ST3', leader !== null);
   if (leader === null) {
-    onNodeStart(s, ctx);
+    onBullyNodeStart(s, ctx);
     return;
   }
   if (leader !== ctx.self) {

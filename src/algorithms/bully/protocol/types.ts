@@ -5,7 +5,7 @@
  * in a Distributed Computing System", IEEE Trans. Computers C-31(1), 1982.
  */
 import type { Context, MessageContext, MessagesOf, Micros, NodeId } from '../../../engine/protocol';
-import type { MESSAGE_SCHEMAS, GARCIA_MOLINA_MESSAGE_SCHEMAS } from './messages';
+import type { BULLY_MESSAGE_SCHEMAS, GARCIA_MOLINA_MESSAGE_SCHEMAS } from './messages';
 
 /**
  * `electing`: the node has sent ELECTION and is waiting for an OK. `waiting`: it has received an OK
@@ -48,7 +48,7 @@ export interface ReplyDeadlineState {
   deadline: { readonly timer: string; readonly localUs: Micros } | null;
 }
 
-export type BullyMessages = MessagesOf<typeof MESSAGE_SCHEMAS>;
+export type BullyMessages = MessagesOf<typeof BULLY_MESSAGE_SCHEMAS>;
 export type CoordinatorMessage = BullyMessages['COORDINATOR'];
 
 /** When `pingWait` fires, the node suspects that the leader has crashed. */

@@ -6,11 +6,11 @@ import { describe, expect, it } from 'vitest';
 import type { Command, Scenario } from '../../../scenario/types';
 import { selectAlgorithmVariant } from '../../../engine/algorithmVariants';
 import type { Algorithm, Step } from '../../../engine/protocol';
-import { findEffectiveLeader } from '../../../sdk/effectiveLeader';
+import { findLeaderWithMostFollowers } from '../../../sdk/effectiveLeader';
 import { algorithm } from '../index';
 import { bullyLayer } from '../protocol/layer';
 import { startPresetRun, startScenarioRun } from './runScenario';
-import type { TestRun } from './runScenario';
+import type { BullyTestRun } from './runScenario';
 import type { BullyMessageContext, BullyState } from '../protocol/types';
 import { getAlgorithmPresets } from '../../../scenario/algorithmPresets';
 
@@ -78,12 +78,14 @@ describe('effective leader', () => {
     const run = startPresetRun('two-leaders').to(2000);
     const { view } = run.kernel;
 
-    expect(findEffectiveLeader(view)).toEqual({ leader: 'n3', token: 3 });
+    expect(findLeaderWithMostFollowers(view)).toEqual({ leader: 'n3', token: 3 });
     expect(run.nodesInRole('leader')).toEqual(['n3', 'n5']);
   });
 
   it('is null while there is no established leader', () => {
-    expect(findEffectiveLeader(startPresetRun('leader-crashes').to(1000).kernel.view)).toBeNull();
+    expect(
+      findLeaderWithMostFollowers(startPresetRun('leader-crashes').to(1000).kernel.view),
+    ).toBeNull();
   });
 });
 
@@ -180,7 +182,7 @@ describe('captions', () => {
   it('cover every role change reason and include no unused text', () => {
     const reasons = new Set<string>();
     const keys = new Set<string>();
-    const collectKeys = (run: TestRun): void => {
+    const collectKeys = (run: BullyTestRun): void => {
       for (const step of run.steps) {
         for (const effect of step.effects) {
           if (effect.do === 'becomes') reasons.add(`why.${effect.why}`);

@@ -17,13 +17,13 @@ import type { BullyState } from '../protocol/types';
 import { getAlgorithmPresets } from '../../../scenario/algorithmPresets';
 
 /** A simulation run that a test can advance and inspect. */
-export interface TestRun {
+export interface BullyTestRun {
   readonly kernel: Kernel;
   readonly steps: readonly Step[];
   readonly facts: readonly Fact[];
   readonly monitor: PropertyMonitor;
   /** Advances the run to the given time in ms. */
-  to(ms: number): TestRun;
+  to(ms: number): BullyTestRun;
   state(node: NodeId): BullyState;
   /** The nodes that have the given role, in list order. */
   nodesInRole(role: string): readonly NodeId[];
@@ -50,7 +50,7 @@ function getDelayBounds(spec: RunSpec): CheckerRunInfo['delayUs'] {
   };
 }
 
-export function createRunInfo(spec: RunSpec): CheckerRunInfo {
+export function createCheckerRunInfo(spec: RunSpec): CheckerRunInfo {
   const ranks = new Map(spec.actors.map((actor) => [actor.id, actor.priority]));
   return {
     algorithm: spec.algorithm.id,
@@ -74,11 +74,14 @@ function createMonitor(spec: RunSpec, trace: Trace, checked: readonly Property[]
     },
   };
   const ppm = [...spec.clocks.values()].map((clock) => clock.ppm);
-  return new PropertyMonitor(createRunInfo(spec), ppm, checked, sends);
+  return new PropertyMonitor(createCheckerRunInfo(spec), ppm, checked, sends);
 }
 
 /** Creates a run from a specification. Properties are checked on every step. */
-export function createTestRun(spec: RunSpec, checked: readonly Property[] = properties): TestRun {
+export function createBullyTestRun(
+  spec: RunSpec,
+  checked: readonly Property[] = properties,
+): BullyTestRun {
   const kernel = new Kernel(spec);
   const steps: Step[] = [];
   const facts: Fact[] = [];
@@ -97,7 +100,7 @@ export function createTestRun(spec: RunSpec, checked: readonly Property[] = prop
   const findings = (): readonly PropertyResult[] =>
     monitor.findings(view, kernel.us, kernel.flights()[0]?.sentUs ?? null);
   const at = (us: number): string => `@${us / 1000}`;
-  const run: TestRun = {
+  const run: BullyTestRun = {
     kernel,
     steps,
     facts,
@@ -131,12 +134,12 @@ export function createTestRun(spec: RunSpec, checked: readonly Property[] = prop
 }
 
 /** Creates a run from a scenario, optionally with a modified version of Bully. */
-export function startScenarioRun(scenario: Scenario, algorithm: Algorithm = bully): TestRun {
-  return createTestRun(buildRunSpec(scenario, algorithm));
+export function startScenarioRun(scenario: Scenario, algorithm: Algorithm = bully): BullyTestRun {
+  return createBullyTestRun(buildRunSpec(scenario, algorithm));
 }
 
 /** Creates a run from a preset, after validating it like any other scenario. */
-export function startPresetRun(id: string): TestRun {
+export function startPresetRun(id: string): BullyTestRun {
   const preset = getAlgorithmPresets(bully).find((one) => one.id === id);
   const checked = validateScenario(preset?.scenario, bully, 'link');
   if (!checked.ok) throw new Error(JSON.stringify(checked.problems));

@@ -3,7 +3,7 @@
  * timeout at a time, and records the effects in a mock context.
  */
 import type { AnyMessage, NodeId } from '../../../engine/protocol';
-import { resolveParams } from '../protocol/params';
+import { resolveBullyParams } from '../protocol/params';
 import { bullyLayer } from '../protocol/layer';
 import type {
   BullyMessageContext,
@@ -14,7 +14,7 @@ import type {
 } from '../protocol/types';
 
 /** The node under test is `self`, in a cluster of nodes n1 to nN. */
-export interface TestNodeOptions {
+export interface BullyTestNodeOptions {
   readonly self: NodeId;
   readonly nodes?: number;
   readonly state?: Partial<BullyState>;
@@ -26,16 +26,16 @@ export interface TestNodeOptions {
  * A node under test. `effects` lists what its handlers did, in order, such as `send n2 ELECTION` or
  * `set okWait 50`.
  */
-export interface TestNode {
+export interface BullyTestNode {
   readonly s: BullyState;
   readonly effects: readonly string[];
-  start(): TestNode;
-  startWithLeader(leader: NodeId | null): TestNode;
-  receive(from: NodeId, type: keyof BullyMessages): TestNode;
-  fireTimer(timer: BullyTimer): TestNode;
+  start(): BullyTestNode;
+  startWithLeader(leader: NodeId | null): BullyTestNode;
+  receive(from: NodeId, type: keyof BullyMessages): BullyTestNode;
+  fireTimer(timer: BullyTimer): BullyTestNode;
 }
 
-export function createTestNode(options: TestNodeOptions): TestNode {
+export function createBullyTestNode(options: BullyTestNodeOptions): BullyTestNode {
   const { self, nodes = 5 } = options;
   const all = Array.from({ length: nodes }, (_, i) => `n${i + 1}`);
   const env = {
@@ -44,7 +44,7 @@ export function createTestNode(options: TestNodeOptions): TestNode {
     peers: all.filter((id) => id !== self),
     of: () => all,
     rank: options.rank ?? ((id: NodeId) => Number(id.slice(1))),
-    params: { ...resolveParams({}), ...options.params },
+    params: { ...resolveBullyParams({}), ...options.params },
   };
   const s: BullyState = { ...bullyLayer.init(env), ...options.state };
   const effects: string[] = [];
@@ -77,7 +77,7 @@ export function createTestNode(options: TestNodeOptions): TestNode {
     spawn: () => undefined,
     refuse: () => undefined,
   });
-  const node: TestNode = {
+  const node: BullyTestNode = {
     s,
     effects,
     start: () => {

@@ -4,7 +4,10 @@
  * replica waits one lease period before voting, which hides their effect.
  */
 import type { Command, Scenario } from '../../../scenario/types';
-import { violatesProperty, isLeaderless } from '../../../fuzz/coverage/finishedRunQueries';
+import {
+  violatesProperty,
+  isLeaderlessAtEndOfRun,
+} from '../../../fuzz/coverage/finishedRunQueries';
 import type { FaultExperiment } from '../../../fuzz/coverage/types';
 
 /** Properties that must hold under every fault. */
@@ -96,7 +99,7 @@ const noMajority = createExperiment({
     createScenario(seed, 5000, [
       { atMs: [1000, 1500], do: 'crash', node: isFaulty ? ['n1', 'n2', 'n3'] : ['n1', 'n2'] },
     ]),
-  showsEffect: (run) => isLeaderless(run),
+  showsEffect: (run) => isLeaderlessAtEndOfRun(run),
 });
 
 const graceExpired = createExperiment({

@@ -3,7 +3,10 @@
  * handling.
  */
 import type { Algorithm, Context, MessageContext } from '../../../engine/protocol';
-import type { getClientTransition, getReplicaTransition } from '../properties/stateAccessors';
+import type {
+  getChubbyClientTransition,
+  getChubbyReplicaTransition,
+} from '../properties/stateAccessors';
 import type { Mutant } from '../../../fuzz/mutation/types';
 import {
   castLayerState,
@@ -19,8 +22,8 @@ import { createMutantFactory } from '../../../fuzz/mutation/mutantFactories';
 type After<Of extends (...step: never) => { readonly after: object } | null> = NonNullable<
   ReturnType<Of>
 >['after'];
-type ReplicaState = After<typeof getReplicaTransition>;
-type ClientState = After<typeof getClientTransition>;
+type ReplicaState = After<typeof getChubbyReplicaTransition>;
+type ClientState = After<typeof getChubbyClientTransition>;
 
 const MESSAGE_TYPES = [
   ...['VOTE_REQ', 'VOTE', 'RENEW', 'RENEW_ACK', 'WRITE', 'WRITE_ACK', 'WHO_IS_MASTER', 'OPEN'],

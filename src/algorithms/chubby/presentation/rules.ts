@@ -88,7 +88,7 @@ const KEEPS_LEADING = { of: 'RN4', if: describeRejections('a majority accepts it
 const toMs = (us: number): number => Math.round(us) / 1000;
 
 /** Returns the durations, in milliseconds, that any caption may use as placeholders. */
-export const getCaptionDurations = ({
+export const getChubbyCaptionDurations = ({
   params,
 }: RuleCaptionContext<unknown, ChubbyParams>): RuleConditionValues => ({
   leaseMs: toMs(params.leaseUs),
@@ -609,4 +609,4 @@ export const chubbyRuleTable: RuleTable = {
   },
 };
 
-export const rules = buildPseudocode(chubbyRuleTable);
+export const chubbyPseudocodeRules = buildPseudocode(chubbyRuleTable);

@@ -2,7 +2,7 @@
  * English UI text for Chubby. A caption must describe only what happened in its simulation step,
  * and why.
  */
-export const englishTexts: { readonly [key: string]: string } = {
+export const chubbyEnglishTexts: { readonly [key: string]: string } = {
   toWin: 'A replica becomes the master once a majority has voted for it.',
   'kind.replica': 'replica',
   'kind.client': 'client',

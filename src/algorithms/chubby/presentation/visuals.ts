@@ -19,8 +19,8 @@ import type {
 import { getMajoritySize, getHighestReachedByMajority } from '../../shared/quorum';
 import { findActiveMaster } from '../protocol/activeMaster';
 import { buildCaptionFunctions, buildCaptionTexts } from '../../../sdk/ruleTable';
-import { getCaptionDurations, chubbyRuleTable } from './rules';
-import { englishTexts } from './texts';
+import { getChubbyCaptionDurations, chubbyRuleTable } from './rules';
+import { chubbyEnglishTexts } from './texts';
 import type { ChubbyParams, ChubbyClientState, ChubbyReplicaState } from '../protocol/types';
 
 function createStyle(
@@ -371,7 +371,7 @@ export const presentation: Presentation = {
     word: 'badge.epoch',
     value: (state as ChubbyReplicaState).stable.database.epoch,
   }),
-  sentences: buildCaptionFunctions(chubbyRuleTable, getCaptionDurations),
+  sentences: buildCaptionFunctions(chubbyRuleTable, getChubbyCaptionDurations),
   variables: getReplicaVariables,
   keyVariables: ['generation', 'session', 'sequencer'],
   decorations: (state, world, node) =>
@@ -383,5 +383,5 @@ export const presentation: Presentation = {
     differs: ['about.differs.1', 'about.differs.2', 'about.differs.3', 'about.differs.4'],
   },
   layout: 'tiers',
-  texts: { en: { ...englishTexts, ...buildCaptionTexts(chubbyRuleTable) } },
+  texts: { en: { ...chubbyEnglishTexts, ...buildCaptionTexts(chubbyRuleTable) } },
 };

@@ -2,7 +2,7 @@
 import type { Step } from '../../../engine/protocol';
 import { createViolation, createStatefulChecker } from '../../../properties/rewindableState';
 import type { Property } from '../../../properties/types';
-import { getClientTransition, getLocalTime } from './stateAccessors';
+import { getChubbyClientTransition, getLocalTime } from './stateAccessors';
 
 const CALL_TYPES: readonly string[] = ['ACQUIRE', 'SET_CONTENTS', 'RELEASE'];
 
@@ -25,7 +25,7 @@ export const noCallsInJeopardyProperty: Property = {
     createStatefulChecker([], {
       see: (step) => {
         const call = findFirstCall(step);
-        const transition = call === null ? null : getClientTransition(step);
+        const transition = call === null ? null : getChubbyClientTransition(step);
         if (transition === null) return null;
         const { node, after } = transition;
         const { status, leaseEnd } = after;

@@ -19,7 +19,7 @@ import {
   isActiveMaster,
   getLocalTime,
   getChubbyParams,
-  getReplicaTransition,
+  getChubbyReplicaTransition,
   getSentMessages,
 } from './stateAccessors';
 
@@ -68,7 +68,7 @@ export const increasingLockGenerationsProperty: Property = {
     const clientOf = createRewindableMap<number, NodeId>();
     const spans = createRewindableValue<readonly GenerationRange[]>([]);
     const checkGrant = (step: Step): Violation | null => {
-      const transition = getReplicaTransition(step);
+      const transition = getChubbyReplicaTransition(step);
       if (transition === null) return null;
       const was = transition.before.stable.database;
       const is = transition.after.stable.database;
@@ -86,7 +86,7 @@ export const increasingLockGenerationsProperty: Property = {
     return createStatefulChecker([clientOf, spans], {
       see: (step) => {
         const violation = checkGrant(step);
-        const transition = getReplicaTransition(step);
+        const transition = getChubbyReplicaTransition(step);
         if (violation !== null || transition === null) return violation;
         for (const { to, message } of getSentMessages(step, 'LOCK')) {
           const { generation } = message;
@@ -122,7 +122,7 @@ export const fencedWritesProperty: Property = {
     const spans = createRewindableValue<readonly GenerationRange[]>([]);
     return createStatefulChecker([spans], {
       see: (step) => {
-        const transition = getReplicaTransition(step);
+        const transition = getChubbyReplicaTransition(step);
         if (transition === null) return null;
         for (const { to, message } of getSentMessages(step, 'CONTENTS_SET')) {
           if (!message.done) continue;
@@ -157,7 +157,7 @@ export const lockDelayRespectedProperty: Property = {
     const latest = createRewindableMap<NodeId, Micros>();
     return createStatefulChecker([since, latest], {
       see: (step) => {
-        const transition = getReplicaTransition(step);
+        const transition = getChubbyReplicaTransition(step);
         if (transition === null) return null;
         const { node, before, after } = transition;
         const now = getLocalTime(step, node);
@@ -203,7 +203,7 @@ export const noLateWritesProperty: Property = {
     return createStatefulChecker([released, sessionOf, mistaken], {
       see: (step) => {
         if (getSentMessages(step, 'RELEASE').length > 0) released.now = true;
-        const transition = getReplicaTransition(step);
+        const transition = getChubbyReplicaTransition(step);
         if (transition === null) return null;
         const given = transition.after.stable.database;
         if (isActiveMaster(transition.after) && given.holder !== null) {

@@ -18,9 +18,9 @@ import {
   explainClockDriftViolation,
   explainDiskWipeViolation,
   isActiveMaster,
-  hasValidLease,
+  hasValidMasterLease,
   getLocalTime,
-  getReplicaTransition,
+  getChubbyReplicaTransition,
 } from './stateAccessors';
 
 export const oneMasterPerEpochProperty: Property = {
@@ -34,7 +34,7 @@ export const oneMasterPerEpochProperty: Property = {
     const masterOf = createRewindableMap<number, string>();
     return createStatefulChecker([masterOf], {
       see: (step) => {
-        const transition = getReplicaTransition(step);
+        const transition = getChubbyReplicaTransition(step);
         if (transition === null || !isActiveMaster(transition.after)) return null;
         const { epoch } = transition.after.stable.database;
         const name = `${transition.node} (ballot ${transition.after.ballot})`;
@@ -62,7 +62,7 @@ export const oneValidLeaseProperty: Property = {
     /** Replicas that believe they are the master. */
     const masters = createRewindableValue<readonly NodeId[]>([]);
     const trackMasters = (step: Step): void => {
-      const transition = getReplicaTransition(step);
+      const transition = getChubbyReplicaTransition(step);
       if (transition === null) return;
       const isMaster = transition.after.role === 'master';
       if (isMaster === masters.now.includes(transition.node)) return;
@@ -76,7 +76,7 @@ export const oneValidLeaseProperty: Property = {
         const { world } = step;
         const valid = masters.now.filter((id) => {
           const { up, state } = world.node(id);
-          return up && hasValidLease(state as ChubbyReplicaState, getLocalTime(step, id));
+          return up && hasValidMasterLease(state as ChubbyReplicaState, getLocalTime(step, id));
         });
         if (valid.length < 2) return null;
         return createViolation(
@@ -106,10 +106,10 @@ export const noServiceAfterLeaseProperty: Property = {
   start: () =>
     createStatefulChecker([], {
       see: (step) => {
-        const transition = getReplicaTransition(step);
+        const transition = getChubbyReplicaTransition(step);
         if (
           transition === null ||
-          hasValidLease(transition.after, getLocalTime(step, transition.node))
+          hasValidMasterLease(transition.after, getLocalTime(step, transition.node))
         )
           return null;
         for (const effect of step.effects) {

@@ -17,7 +17,7 @@ import type { SentMessageFinder, NodeTransition } from '../../../properties/step
  * Returns the replica's state before and after the step, or null if the step did not run on a
  * replica.
  */
-export function getReplicaTransition(step: Step): NodeTransition<ChubbyReplicaState> | null {
+export function getChubbyReplicaTransition(step: Step): NodeTransition<ChubbyReplicaState> | null {
   return readNodeTransitionOfKind<ChubbyReplicaState>(step, 'replica');
 }
 
@@ -25,7 +25,7 @@ export function getReplicaTransition(step: Step): NodeTransition<ChubbyReplicaSt
  * Returns the client's state before and after the step, or null if the step did not run on a
  * client.
  */
-export function getClientTransition(step: Step): NodeTransition<ChubbyClientState> | null {
+export function getChubbyClientTransition(step: Step): NodeTransition<ChubbyClientState> | null {
   return readNodeTransitionOfKind<ChubbyClientState>(step, 'client');
 }
 
@@ -39,7 +39,7 @@ export function getLocalTime({ world }: Step, node: NodeId): Micros {
 }
 
 /** True for a master whose lease has not expired by its own clock. */
-export function hasValidLease({ role, leaseEnd }: ChubbyReplicaState, now: Micros): boolean {
+export function hasValidMasterLease({ role, leaseEnd }: ChubbyReplicaState, now: Micros): boolean {
   return role === 'master' && leaseEnd !== null && now < leaseEnd;
 }
 

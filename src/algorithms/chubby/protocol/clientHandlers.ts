@@ -11,8 +11,8 @@ import { FAILOVER_EVENT } from './masterSessionHandlers';
 import { isBeforeDeadline } from './masterElection';
 import type {
   ChubbyParams,
-  ClientHandlerContext,
-  ClientMessageContext,
+  ChubbyClientContext,
+  ChubbyClientMessageContext,
   ChubbyClientState,
   SetContentsReply,
   KeepAliveReply,
@@ -24,14 +24,14 @@ import type {
 } from './types';
 
 /** A client starts without a session, so it first locates the master. */
-export function onClientStart(s: ChubbyClientState, ctx: ClientHandlerContext): void {
+export function onChubbyClientStart(s: ChubbyClientState, ctx: ChubbyClientContext): void {
   ctx.rule('CS0');
   ctx.becomes('outside', 'started');
   locateMaster(s, ctx);
 }
 
 /** Sends WHO_IS_MASTER to the next replica in turn. */
-function locateMaster(s: ChubbyClientState, ctx: ClientHandlerContext): void {
+function locateMaster(s: ChubbyClientState, ctx: ChubbyClientContext): void {
   const replicas = ctx.of('replica');
   const to = replicas[s.asked % replicas.length];
   if (to === undefined) return;
@@ -43,7 +43,7 @@ function locateMaster(s: ChubbyClientState, ctx: ClientHandlerContext): void {
 }
 
 /** No reply arrived in time. The replica may be down, so the client tries the next one. */
-export function onMasterLookupTimeout(s: ChubbyClientState, ctx: ClientHandlerContext): void {
+export function onMasterLookupTimeout(s: ChubbyClientState, ctx: ChubbyClientContext): void {
   locateMaster(s, ctx);
 }
 
@@ -78,7 +78,7 @@ export function computeRedirectBackoff(
 export function onMasterLookupReply(
   s: ChubbyClientState,
   m: MasterLookupReply,
-  ctx: ClientMessageContext,
+  ctx: ChubbyClientMessageContext,
 ): void {
   if (!recordConditionForRules(ctx, ['CS2', 'CS3', 'CS11'], isRelevantReply(s, m, ctx.from)))
     return;
@@ -109,7 +109,7 @@ function computeOpenTimeout(tries: number, { retryUs }: ChubbyParams): Micros {
   return retryUs * (4 << Math.min(tries, 3));
 }
 
-function sendOpen(s: ChubbyClientState, ctx: ClientHandlerContext): void {
+function sendOpen(s: ChubbyClientState, ctx: ChubbyClientContext): void {
   if (s.master === null) return;
   s.seeking = false;
   s.number += 1;
@@ -123,7 +123,7 @@ function sendOpen(s: ChubbyClientState, ctx: ClientHandlerContext): void {
  * The client always has one KeepAlive outstanding. The master replies when the lease is about to
  * expire.
  */
-function sendKeepAlive(s: ChubbyClientState, ctx: ClientHandlerContext): void {
+function sendKeepAlive(s: ChubbyClientState, ctx: ChubbyClientContext): void {
   if (s.master === null || s.session === null) return;
   s.seeking = false;
   s.number += 1;
@@ -141,7 +141,7 @@ function findSendTime(
   { awaited }: ChubbyClientState,
   number: number,
   rule: string,
-  ctx: ClientHandlerContext,
+  ctx: ChubbyClientContext,
 ): Micros | null {
   const isAwaited = awaited?.number === number;
   ctx.given(rule, isAwaited, { number, awaited: awaited?.number ?? null });
@@ -151,7 +151,7 @@ function findSendTime(
 export function onSessionOpened(
   s: ChubbyClientState,
   m: OpenSessionReply,
-  ctx: ClientMessageContext,
+  ctx: ChubbyClientMessageContext,
 ): void {
   if (!ctx.given('CS4', s.session === null, { session: s.session })) return;
   const sentUs = findSendTime(s, m.number, 'CS4', ctx);
@@ -181,7 +181,7 @@ function computeLocalLeaseEnd(sentUs: Micros, m: KeepAliveReply, params: ChubbyP
 export function onKeepAliveReply(
   s: ChubbyClientState,
   m: KeepAliveReply,
-  ctx: ClientMessageContext,
+  ctx: ChubbyClientMessageContext,
 ): void {
   if (!ctx.given('CS5', s.session !== null, { session: s.session })) return;
   const sentUs = findSendTime(s, m.number, 'CS5', ctx);
@@ -204,7 +204,11 @@ export function onKeepAliveReply(
   sendKeepAlive(s, ctx);
 }
 
-function extendLease(s: ChubbyClientState, leaseEnd: Micros, ctx: ClientMessageContext): void {
+function extendLease(
+  s: ChubbyClientState,
+  leaseEnd: Micros,
+  ctx: ChubbyClientMessageContext,
+): void {
   if (!ctx.given('CS7', ctx.now < leaseEnd, { now: ctx.now, leaseEnd })) return;
   s.leaseEnd = leaseEnd;
   ctx.setTimer('clientLease', leaseEnd - ctx.now);
@@ -228,7 +232,7 @@ function isSafe(s: ChubbyClientState, now: Micros): boolean {
  * When the client's lease expires, its session is in doubt ("jeopardy") until a master extends the
  * lease.
  */
-export function onClientLeaseTimeout(s: ChubbyClientState, ctx: ClientHandlerContext): void {
+export function onClientLeaseTimeout(s: ChubbyClientState, ctx: ChubbyClientContext): void {
   if (s.leaseEnd === null || !ctx.given('CS6', s.status === 'safe', { status: s.status })) return;
   if (!ctx.when('CS6', ctx.now >= s.leaseEnd, { now: ctx.now, leaseEnd: s.leaseEnd })) {
     ctx.setTimer('clientLease', s.leaseEnd - ctx.now);
@@ -243,7 +247,7 @@ export function onClientLeaseTimeout(s: ChubbyClientState, ctx: ClientHandlerCon
   if (ctx.given('CS1', !s.seeking)) locateMaster(s, ctx);
 }
 
-export function onGracePeriodTimeout(s: ChubbyClientState, ctx: ClientHandlerContext): void {
+export function onGracePeriodTimeout(s: ChubbyClientState, ctx: ChubbyClientContext): void {
   if (s.graceEnd === null || !ctx.given('CS8', s.status === 'jeopardy', { status: s.status }))
     return;
   if (!ctx.when('CS8', ctx.now >= s.graceEnd, { now: ctx.now, graceEnd: s.graceEnd })) {
@@ -254,7 +258,7 @@ export function onGracePeriodTimeout(s: ChubbyClientState, ctx: ClientHandlerCon
 }
 
 /** Drops the session, the lock and the cached data, then starts over by locating the master. */
-function expireSession(s: ChubbyClientState, why: string, ctx: ClientHandlerContext): void {
+function expireSession(s: ChubbyClientState, why: string, ctx: ChubbyClientContext): void {
   s.status = 'expired';
   s.session = null;
   s.leaseEnd = null;
@@ -273,7 +277,7 @@ function expireSession(s: ChubbyClientState, why: string, ctx: ClientHandlerCont
 export function onSessionExpired(
   s: ChubbyClientState,
   m: SessionExpiredReply,
-  ctx: ClientMessageContext,
+  ctx: ChubbyClientMessageContext,
 ): void {
   if (!ctx.when('CS9', m.session === s.session, { reported: m.session, session: s.session }))
     return;
@@ -284,7 +288,7 @@ export function onSessionExpired(
 export function onWrongEpoch(
   s: ChubbyClientState,
   m: WrongEpochReply,
-  ctx: ClientMessageContext,
+  ctx: ChubbyClientMessageContext,
 ): void {
   if (!ctx.given('CS10', s.session !== null, { session: s.session })) return;
   if (!ctx.when('CS10', m.epoch > s.epoch, { epoch: m.epoch, mine: s.epoch })) return;
@@ -292,7 +296,7 @@ export function onWrongEpoch(
   sendKeepAlive(s, ctx);
 }
 
-function sendAcquire(s: ChubbyClientState, ctx: ClientHandlerContext): void {
+function sendAcquire(s: ChubbyClientState, ctx: ChubbyClientContext): void {
   const { master, session, epoch } = s;
   const canCall = master !== null && session !== null;
   ctx.when('CL1', canCall, { master });
@@ -307,7 +311,11 @@ function isGranted(s: ChubbyClientState, m: LockReply): boolean {
   return m.generation !== null && s.session !== null && s.holds === null;
 }
 
-export function onLockReply(s: ChubbyClientState, m: LockReply, ctx: ClientMessageContext): void {
+export function onChubbyLockReply(
+  s: ChubbyClientState,
+  m: LockReply,
+  ctx: ChubbyClientMessageContext,
+): void {
   if (!ctx.when('CL2', isGranted(s, m), { generation: m.generation })) {
     if (s.holds === null) s.primary = m.holder;
     return;
@@ -323,7 +331,7 @@ export function onLockReply(s: ChubbyClientState, m: LockReply, ctx: ClientMessa
  * The elected client (the primary) writes its name to the file. The request includes the lock's
  * generation number as proof that the client holds the lock.
  */
-function sendSetContents(s: ChubbyClientState, ctx: ClientHandlerContext): void {
+function sendSetContents(s: ChubbyClientState, ctx: ChubbyClientContext): void {
   const { master, session, epoch, holds } = s;
   const canCall = master !== null && session !== null && holds !== null;
   ctx.when('CL3', canCall, { master });
@@ -333,7 +341,7 @@ function sendSetContents(s: ChubbyClientState, ctx: ClientHandlerContext): void 
 export function onSetContentsReply(
   s: ChubbyClientState,
   m: SetContentsReply,
-  ctx: ClientMessageContext,
+  ctx: ChubbyClientMessageContext,
 ): void {
   const { generation, done } = m;
   if (!ctx.given('CL4', generation === s.holds, { generation, sequencer: s.holds })) return;
@@ -346,7 +354,11 @@ export function onSetContentsReply(
 }
 
 /** Handles the user action that releases the lock. */
-export function releaseLock(s: ChubbyClientState, _args: unknown, ctx: ClientHandlerContext): void {
+export function releaseChubbyLock(
+  s: ChubbyClientState,
+  _args: unknown,
+  ctx: ChubbyClientContext,
+): void {
   const { master, session, epoch, holds } = s;
   ctx.given('CL4', holds !== null, { holds });
   if (holds === null) return ctx.refuse('nothingHeld');

@@ -20,8 +20,8 @@ import type {
   ChubbyDatabase,
   SessionLease,
   OpenSessionRequest,
-  ReplicaHandlerContext,
-  ReplicaMessageContext,
+  ChubbyReplicaContext,
+  ChubbyReplicaMessageContext,
   ChubbyReplicaState,
   CallWithLockSequencer,
 } from './types';
@@ -30,7 +30,7 @@ import type {
  * A new master starts from the newest database that any voter reported, and first writes a new
  * epoch number to it.
  */
-export function onMasterTakeover(s: ChubbyReplicaState, ctx: ReplicaHandlerContext): void {
+export function onMasterTakeover(s: ChubbyReplicaState, ctx: ChubbyReplicaContext): void {
   if (!ctx.when('TK1', s.stage === 'elected', { stage: s.stage })) return;
   const { version, database } = s.newest;
   s.stage = 'epoch';
@@ -41,7 +41,7 @@ export function onMasterTakeover(s: ChubbyReplicaState, ctx: ReplicaHandlerConte
 export function onOpenSession(
   s: ChubbyReplicaState,
   m: OpenSessionRequest,
-  ctx: ReplicaMessageContext,
+  ctx: ChubbyReplicaMessageContext,
 ): void {
   if (!requireMasterOrRedirect(s, m.number, ['SE8'], ctx)) return;
   if (!ctx.when('SE8', s.stage === 'open', { stage: s.stage })) return;
@@ -62,9 +62,9 @@ export function onOpenSession(
 }
 
 /** Ends a session whose lease has expired. If the session held the lock, the lock-delay starts. */
-export function onSessionTimeout(
+export function onMasterSessionLeaseTimeout(
   s: ChubbyReplicaState,
-  ctx: ReplicaHandlerContext,
+  ctx: ChubbyReplicaContext,
   key: string,
 ): void {
   const lease = findSessionLease(s, Number(key));
@@ -79,7 +79,7 @@ export function onSessionTimeout(
 function endSession(
   s: ChubbyReplicaState,
   { session, client }: SessionLease,
-  ctx: ReplicaHandlerContext,
+  ctx: ChubbyReplicaContext,
 ): void {
   const { database } = s.stable;
   s.leases = s.leases.filter((one) => one.session !== session);
@@ -113,10 +113,10 @@ function canAcquire(s: ChubbyReplicaState, session: number, now: number): boolea
   return holder === session || (holder === null && !isLockDelayActive(s, now));
 }
 
-export function onAcquireLock(
+export function onChubbyAcquireLock(
   s: ChubbyReplicaState,
   m: AcquireLockRequest,
-  ctx: ReplicaMessageContext,
+  ctx: ChubbyReplicaMessageContext,
 ): void {
   if (!admitClientCall(s, m, ['LK1', 'LK2'], ctx)) return;
   const { database } = s.stable;
@@ -153,7 +153,7 @@ function isSequencerValid(
 export function onSetFileContents(
   s: ChubbyReplicaState,
   m: CallWithLockSequencer,
-  ctx: ReplicaMessageContext,
+  ctx: ChubbyReplicaMessageContext,
 ): void {
   if (!admitClientCall(s, m, ['LK2', 'LK3'], ctx, false)) return;
   const { database } = s.stable;
@@ -177,7 +177,7 @@ export function onSetFileContents(
 export function onReleaseLock(
   s: ChubbyReplicaState,
   m: CallWithLockSequencer,
-  ctx: ReplicaMessageContext,
+  ctx: ChubbyReplicaMessageContext,
 ): void {
   if (!admitClientCall(s, m, ['LK5'], ctx)) return;
   const valid = isSequencerValid(s.stable.database, m);
@@ -187,7 +187,7 @@ export function onReleaseLock(
 }
 
 /** When the lock-delay ends, notifies all sessions that they may request the lock again. */
-export function onLockDelayTimeout(s: ChubbyReplicaState, ctx: ReplicaHandlerContext): void {
+export function onLockDelayTimeout(s: ChubbyReplicaState, ctx: ChubbyReplicaContext): void {
   if (s.freeAt === null) return;
   if (!ctx.when('LK7', ctx.now >= s.freeAt, { now: ctx.now, freeAt: s.freeAt })) {
     ctx.setTimer('lockDelay', s.freeAt - ctx.now);

@@ -5,20 +5,20 @@
 import type { InitialState } from '../../../engine/protocol';
 import {
   broadcastLeaseRenewal,
-  computeLeaseEnd,
+  computeMasterLeaseEnd,
   computeNextBallot,
-  onReplicaStart,
+  onChubbyReplicaStart,
   makeLeasePromise,
 } from './masterElection';
-import type { ReplicaHandlerContext, ChubbyReplicaState } from './types';
+import type { ChubbyReplicaContext, ChubbyReplicaState } from './types';
 
-export function onInitialState(
+export function applyChubbyInitialMaster(
   s: ChubbyReplicaState,
   { leader }: InitialState,
-  ctx: ReplicaHandlerContext,
+  ctx: ChubbyReplicaContext,
 ): void {
   if (leader === null) {
-    onReplicaStart(s, ctx);
+    onChubbyReplicaStart(s, ctx);
     return;
   }
   ctx.rule('ST4');
@@ -38,7 +38,7 @@ export function onInitialState(
     s.stage = 'open';
     s.committed = 1;
     s.synced = ctx.all.map((node) => ({ node, version: 1 }));
-    s.leaseEnd = computeLeaseEnd(ctx.now, ctx.params);
+    s.leaseEnd = computeMasterLeaseEnd(ctx.now, ctx.params);
     ctx.becomes('master', 'seated');
     ctx.cancelTimer('promise');
     ctx.setTimer('lease', s.leaseEnd - ctx.now);

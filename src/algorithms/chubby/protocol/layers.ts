@@ -5,21 +5,30 @@
 import type { Json, ProtocolLayer } from '../../../engine/protocol';
 import * as changing from './databaseUpdates';
 import * as client from './clientHandlers';
-import { INTER_REPLICA_MESSAGES, MESSAGES_TO_CLIENTS, MESSAGES_TO_REPLICAS } from './messages';
+import {
+  CHUBBY_INTER_REPLICA_MESSAGE_SCHEMAS,
+  CHUBBY_CLIENT_REPLY_SCHEMAS,
+  CHUBBY_CLIENT_REQUEST_SCHEMAS,
+} from './messages';
 import * as renewing from './leaseRenewalAndReplication';
-import { onInitialState } from './initialState';
+import { applyChubbyInitialMaster } from './initialState';
 import * as sessions from './masterSessionHandlers';
-import { copyClientState, copyReplicaState, createClientState, createReplicaState } from './state';
+import {
+  copyChubbyClientState,
+  copyChubbyReplicaState,
+  createChubbyClientState,
+  createChubbyReplicaState,
+} from './state';
 import type {
   ChubbyParams,
-  ClientMessages,
+  ChubbyClientMessages,
   ChubbyClientState,
-  ClientTimerName,
-  ReplicaHandlerContext,
-  ReplicaMessageContext,
-  ReplicaMessages,
+  ChubbyClientTimerName,
+  ChubbyReplicaContext,
+  ChubbyReplicaMessageContext,
+  ChubbyReplicaMessages,
   ChubbyReplicaState,
-  ReplicaTimerName,
+  ChubbyReplicaTimerName,
 } from './types';
 import * as voting from './masterElection';
 
@@ -29,27 +38,27 @@ function withLeaseCheck<A extends readonly unknown[]>(
   ctxIndex: 0 | 1,
 ): (s: ChubbyReplicaState, ...rest: A) => void {
   return (s, ...rest) => {
-    voting.stepDownIfLeaseExpired(s, rest[ctxIndex] as ReplicaHandlerContext);
+    voting.stepDownIfLeaseExpired(s, rest[ctxIndex] as ChubbyReplicaContext);
     handle(s, ...rest);
   };
 }
 
-type OnMessage<M> = (s: ChubbyReplicaState, message: M, ctx: ReplicaMessageContext) => void;
+type OnMessage<M> = (s: ChubbyReplicaState, message: M, ctx: ChubbyReplicaMessageContext) => void;
 
 const guardMessage = <M>(handle: OnMessage<M>): OnMessage<M> => withLeaseCheck(handle, 1);
 
-type OnTimer = (s: ChubbyReplicaState, ctx: ReplicaHandlerContext, key: string) => void;
+type OnTimer = (s: ChubbyReplicaState, ctx: ChubbyReplicaContext, key: string) => void;
 
 const guardTimer = (handle: OnTimer): OnTimer => withLeaseCheck(handle, 0);
 
-export const replicaLayer: ProtocolLayer<
+export const chubbyReplicaLayer: ProtocolLayer<
   ChubbyReplicaState,
-  ReplicaMessages,
-  ReplicaTimerName,
+  ChubbyReplicaMessages,
+  ChubbyReplicaTimerName,
   ChubbyParams
 > = {
-  messages: { ...INTER_REPLICA_MESSAGES, ...MESSAGES_TO_REPLICAS },
-  sends: MESSAGES_TO_CLIENTS,
+  messages: { ...CHUBBY_INTER_REPLICA_MESSAGE_SCHEMAS, ...CHUBBY_CLIENT_REQUEST_SCHEMAS },
+  sends: CHUBBY_CLIENT_REPLY_SCHEMAS,
   timers: [
     'backoff',
     'promise',
@@ -62,59 +71,59 @@ export const replicaLayer: ProtocolLayer<
     'lockDelay',
   ],
   suspect: 'backoff',
-  init: createReplicaState,
-  copyState: copyReplicaState,
-  onStart: voting.onReplicaStart,
-  onRestart: voting.onReplicaRestart,
-  onInitialState,
+  init: createChubbyReplicaState,
+  copyState: copyChubbyReplicaState,
+  onStart: voting.onChubbyReplicaStart,
+  onRestart: voting.onChubbyReplicaRestart,
+  onInitialState: applyChubbyInitialMaster,
   on: {
-    VOTE_REQ: guardMessage(voting.onVoteRequest),
-    VOTE: guardMessage(voting.onVote),
+    VOTE_REQ: guardMessage(voting.onMasterVoteRequest),
+    VOTE: guardMessage(voting.onMasterVoteReply),
     RENEW: guardMessage(renewing.onRenewLease),
     RENEW_ACK: guardMessage(renewing.onRenewLeaseAck),
     WRITE: guardMessage(renewing.onReplicatedWrite),
-    WRITE_ACK: guardMessage(renewing.onWriteAck),
+    WRITE_ACK: guardMessage(renewing.onReplicatedWriteAck),
     WHO_IS_MASTER: guardMessage(sessions.onWhoIsMaster),
     OPEN: guardMessage(changing.onOpenSession),
     KEEPALIVE: guardMessage(sessions.onKeepAlive),
-    ACQUIRE: guardMessage(changing.onAcquireLock),
+    ACQUIRE: guardMessage(changing.onChubbyAcquireLock),
     SET_CONTENTS: guardMessage(changing.onSetFileContents),
     RELEASE: guardMessage(changing.onReleaseLock),
   },
   timeouts: {
     backoff: guardTimer(voting.onElectionBackoffTimeout),
-    promise: guardTimer(voting.onPromiseTimeout),
+    promise: guardTimer(voting.onLeasePromiseTimeout),
     wait: guardTimer(voting.onRestartWaitTimeout),
-    lease: guardTimer(voting.onLeaseTimeout),
+    lease: guardTimer(voting.onMasterLeaseTimeout),
     renew: guardTimer(renewing.onLeaseRenewalDue),
     takeOver: guardTimer(changing.onMasterTakeover),
     hold: guardTimer(sessions.onKeepAliveHoldTimeout),
-    session: guardTimer(changing.onSessionTimeout),
+    session: guardTimer(changing.onMasterSessionLeaseTimeout),
     lockDelay: guardTimer(changing.onLockDelayTimeout),
   },
 };
 
-export const clientLayer: ProtocolLayer<
+export const chubbyClientLayer: ProtocolLayer<
   ChubbyClientState,
-  ClientMessages,
-  ClientTimerName,
+  ChubbyClientMessages,
+  ChubbyClientTimerName,
   ChubbyParams
 > = {
-  messages: MESSAGES_TO_CLIENTS,
-  sends: MESSAGES_TO_REPLICAS,
+  messages: CHUBBY_CLIENT_REPLY_SCHEMAS,
+  sends: CHUBBY_CLIENT_REQUEST_SCHEMAS,
   timers: ['seek', 'clientLease', 'grace'],
   suspect: 'seek',
-  init: createClientState,
-  copyState: copyClientState,
-  onStart: client.onClientStart,
-  onRestart: client.onClientStart,
+  init: createChubbyClientState,
+  copyState: copyChubbyClientState,
+  onStart: client.onChubbyClientStart,
+  onRestart: client.onChubbyClientStart,
   on: {
     MASTER: client.onMasterLookupReply,
     OPENED: client.onSessionOpened,
     KEEPALIVE_REPLY: client.onKeepAliveReply,
     WRONG_EPOCH: client.onWrongEpoch,
     SESSION_EXPIRED: client.onSessionExpired,
-    LOCK: client.onLockReply,
+    LOCK: client.onChubbyLockReply,
     CONTENTS_SET: client.onSetContentsReply,
   },
   timeouts: {
@@ -124,7 +133,7 @@ export const clientLayer: ProtocolLayer<
   },
   actions: {
     release: (s, args: Json, ctx) => {
-      client.releaseLock(s, args, ctx);
+      client.releaseChubbyLock(s, args, ctx);
     },
   },
 };

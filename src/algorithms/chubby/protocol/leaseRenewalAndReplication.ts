@@ -5,14 +5,14 @@
  */
 import type { NodeId } from '../../../engine/protocol';
 import { getMajoritySize, getHighestReachedByMajority } from '../../shared/quorum';
-import { onWriteCommitted } from './masterSessionHandlers';
+import { restoreSessionsOnEpochCommit } from './masterSessionHandlers';
 import { pickDatabaseFields } from './state';
 import {
   broadcastLeaseRenewal,
   hasPromisedAnotherNode,
-  computeLeaseEnd,
+  computeMasterLeaseEnd,
   makeLeasePromise,
-  startElection,
+  startMasterElection,
   clearMasterState,
 } from './masterElection';
 import type {
@@ -20,14 +20,14 @@ import type {
   ChubbyDatabase,
   RenewLeaseMessage,
   RenewLeaseAck,
-  ReplicaHandlerContext,
-  ReplicaMessageContext,
+  ChubbyReplicaContext,
+  ChubbyReplicaMessageContext,
   ChubbyReplicaState,
   ReplicaWriteRequest,
   WriteAck,
 } from './types';
 
-export function onLeaseRenewalDue(s: ChubbyReplicaState, ctx: ReplicaHandlerContext): void {
+export function onLeaseRenewalDue(s: ChubbyReplicaState, ctx: ChubbyReplicaContext): void {
   if (!ctx.when('RN1', s.role === 'master', { role: s.role })) return;
   broadcastLeaseRenewal(s, ctx);
   // In a single-replica cell, the master alone is a majority.
@@ -46,7 +46,7 @@ function canFollow(s: ChubbyReplicaState, from: NodeId, now: number): boolean {
 export function onRenewLease(
   s: ChubbyReplicaState,
   m: RenewLeaseMessage,
-  ctx: ReplicaMessageContext,
+  ctx: ChubbyReplicaMessageContext,
 ): void {
   s.heard = Math.max(s.heard, m.ballot);
   if (!ctx.when('RN2', canFollow(s, ctx.from, ctx.now), { promisedTo: s.promisedTo })) return;
@@ -87,7 +87,7 @@ function isAckForCurrentBallot(
   s: ChubbyReplicaState,
   b: number,
   rule: string,
-  ctx: ReplicaHandlerContext,
+  ctx: ChubbyReplicaContext,
 ): boolean {
   const { role, ballot } = s;
   return (
@@ -98,14 +98,14 @@ function isAckForCurrentBallot(
 export function onRenewLeaseAck(
   s: ChubbyReplicaState,
   m: RenewLeaseAck,
-  ctx: ReplicaMessageContext,
+  ctx: ChubbyReplicaMessageContext,
 ): void {
   if (!isAckForCurrentBallot(s, m.ballot, 'RN4', ctx)) return;
   s.heard = Math.max(s.heard, m.promised);
   s.beyond = updateRejectors(s, m, ctx.from);
   if (ctx.when('RN4', hasLostWriteQuorum(s, ctx.all), { rejections: s.beyond.length })) {
     clearMasterState(s, ctx);
-    startElection(s, ctx);
+    startMasterElection(s, ctx);
     return;
   }
   s.rounds = addRenewAck(s, m, ctx.from);
@@ -147,11 +147,11 @@ function findNewestAckedRound(
  * Once a majority acknowledges a round, the lease is extended, measured from the time the round was
  * sent.
  */
-function extendLease(s: ChubbyReplicaState, ctx: ReplicaHandlerContext): void {
+function extendLease(s: ChubbyReplicaState, ctx: ChubbyReplicaContext): void {
   const done = findNewestAckedRound(s, ctx.all);
   ctx.given('RN3', done !== null, { round: done?.round ?? null });
   if (done === null) return;
-  const leaseEnd = computeLeaseEnd(done.sentUs, ctx.params);
+  const leaseEnd = computeMasterLeaseEnd(done.sentUs, ctx.params);
   const oldEnd = s.leaseEnd ?? 0;
   if (!ctx.when('RN3', leaseEnd > oldEnd, { leaseEnd, oldEnd })) return;
   s.leaseEnd = leaseEnd;
@@ -175,7 +175,7 @@ export function persistAndReplicateDatabase(
   s: ChubbyReplicaState,
   database: ChubbyDatabase,
   answer: Omit<ReplyAwaitingCommit, 'version'> | null,
-  ctx: ReplicaHandlerContext,
+  ctx: ChubbyReplicaContext,
 ): void {
   ctx.rule('WR1');
   const version = s.stable.version + 1;
@@ -198,7 +198,7 @@ function canAcceptWrite(s: ChubbyReplicaState, m: ReplicaWriteRequest): boolean 
 export function onReplicatedWrite(
   s: ChubbyReplicaState,
   m: ReplicaWriteRequest,
-  ctx: ReplicaMessageContext,
+  ctx: ChubbyReplicaMessageContext,
 ): void {
   const { promisedBallot } = s.stable;
   if (!ctx.when('WR2', canAcceptWrite(s, m), { b: m.ballot, promisedBallot })) return;
@@ -223,7 +223,11 @@ function computeCommitProgress(
   return { synced, committed: getHighestReachedByMajority(reached) };
 }
 
-export function onWriteAck(s: ChubbyReplicaState, m: WriteAck, ctx: ReplicaMessageContext): void {
+export function onReplicatedWriteAck(
+  s: ChubbyReplicaState,
+  m: WriteAck,
+  ctx: ChubbyReplicaMessageContext,
+): void {
   if (!isAckForCurrentBallot(s, m.ballot, 'WR4', ctx)) return;
   const { synced, committed } = computeCommitProgress(s, m, ctx.from, ctx.all);
   s.synced = synced;
@@ -232,5 +236,5 @@ export function onWriteAck(s: ChubbyReplicaState, m: WriteAck, ctx: ReplicaMessa
   const due = s.answers.filter(({ version }) => version <= committed);
   s.answers = s.answers.filter(({ version }) => version > committed);
   for (const { to, message } of due) ctx.send(to, message);
-  onWriteCommitted(s, ctx);
+  restoreSessionsOnEpochCommit(s, ctx);
 }

@@ -10,8 +10,8 @@ import { pickDatabaseFields } from './state';
 import type {
   ChubbyParams,
   DurableReplicaState,
-  ReplicaHandlerContext,
-  ReplicaMessageContext,
+  ChubbyReplicaContext,
+  ChubbyReplicaMessageContext,
   ChubbyReplicaState,
   VoteMessage,
   VoteRequestMessage,
@@ -43,7 +43,7 @@ export function computeNextBallot(
 }
 
 /** On its first start a replica has made no promises, so it need not wait. */
-export function onReplicaStart(s: ChubbyReplicaState, ctx: ReplicaHandlerContext): void {
+export function onChubbyReplicaStart(s: ChubbyReplicaState, ctx: ChubbyReplicaContext): void {
   ctx.rule('ST1');
   s.role = 'replica';
   ctx.becomes('replica', 'started');
@@ -51,7 +51,7 @@ export function onReplicaStart(s: ChubbyReplicaState, ctx: ReplicaHandlerContext
 }
 
 /** Promises are lost in a crash, so a restarted replica waits a full lease period before voting. */
-export function onReplicaRestart(s: ChubbyReplicaState, ctx: ReplicaHandlerContext): void {
+export function onChubbyReplicaRestart(s: ChubbyReplicaState, ctx: ChubbyReplicaContext): void {
   ctx.rule('ST2');
   s.role = 'waiting';
   s.heard = s.stable.promisedBallot;
@@ -64,7 +64,7 @@ export function onReplicaRestart(s: ChubbyReplicaState, ctx: ReplicaHandlerConte
  * The restarted replica may vote again, because any promise that it made before the crash has now
  * expired.
  */
-export function onRestartWaitTimeout(s: ChubbyReplicaState, ctx: ReplicaHandlerContext): void {
+export function onRestartWaitTimeout(s: ChubbyReplicaState, ctx: ChubbyReplicaContext): void {
   if (s.waitUntil === null) return;
   if (!ctx.when('ST3', ctx.now >= s.waitUntil, { now: ctx.now, waitUntil: s.waitUntil })) {
     ctx.setTimer('wait', s.waitUntil - ctx.now);
@@ -76,7 +76,7 @@ export function onRestartWaitTimeout(s: ChubbyReplicaState, ctx: ReplicaHandlerC
   if (!isBeforeDeadline(ctx.now, s.promiseUntil)) startRandomBackoff(ctx);
 }
 
-function startRandomBackoff(ctx: ReplicaHandlerContext): void {
+function startRandomBackoff(ctx: ChubbyReplicaContext): void {
   const [lo, hi] = ctx.params.backoffUs;
   ctx.setTimer('backoff', ctx.random.between(lo, hi));
 }
@@ -85,7 +85,7 @@ function startRandomBackoff(ctx: ReplicaHandlerContext): void {
 export function makeLeasePromise(
   s: ChubbyReplicaState,
   to: NodeId,
-  ctx: ReplicaHandlerContext,
+  ctx: ChubbyReplicaContext,
 ): void {
   s.promisedTo = to;
   s.promiseUntil = ctx.now + ctx.params.leaseUs;
@@ -94,7 +94,7 @@ export function makeLeasePromise(
 }
 
 /** Runs when the replica's promise to support one node expires without being renewed. */
-export function onPromiseTimeout(s: ChubbyReplicaState, ctx: ReplicaHandlerContext): void {
+export function onLeasePromiseTimeout(s: ChubbyReplicaState, ctx: ChubbyReplicaContext): void {
   const { role, promiseUntil } = s;
   if (promiseUntil === null || !ctx.given('PR1', role !== 'master', { role })) return;
   if (!ctx.when('PR1', ctx.now >= promiseUntil, { now: ctx.now, promiseUntil })) {
@@ -112,9 +112,9 @@ export function onPromiseTimeout(s: ChubbyReplicaState, ctx: ReplicaHandlerConte
 }
 
 /** No master or candidate was heard from during the backoff, so the replica starts an election. */
-export function onElectionBackoffTimeout(s: ChubbyReplicaState, ctx: ReplicaHandlerContext): void {
+export function onElectionBackoffTimeout(s: ChubbyReplicaState, ctx: ChubbyReplicaContext): void {
   if (!ctx.given('EL1', s.role !== 'master', { role: s.role })) return;
-  if (canVote(s, ctx.self, 'EL1', ctx)) startElection(s, ctx);
+  if (canVote(s, ctx.self, 'EL1', ctx)) startMasterElection(s, ctx);
 }
 
 /**
@@ -125,7 +125,7 @@ function canVote(
   s: ChubbyReplicaState,
   candidate: NodeId,
   rule: string,
-  ctx: ReplicaHandlerContext,
+  ctx: ChubbyReplicaContext,
 ): boolean {
   const { waitUntil, promisedTo } = s;
   if (!ctx.given(rule, waitUntil === null, { waitUntil })) return false;
@@ -134,7 +134,7 @@ function canVote(
 }
 
 /** Requests votes from all replicas in a new ballot. */
-export function startElection(s: ChubbyReplicaState, ctx: ReplicaHandlerContext): void {
+export function startMasterElection(s: ChubbyReplicaState, ctx: ChubbyReplicaContext): void {
   ctx.rule('EL1');
   const ballot = computeNextBallot(s, ctx.all, ctx.self);
   s.role = 'candidate';
@@ -181,7 +181,7 @@ function createVoteMessage(
 function canGrantVote(
   s: ChubbyReplicaState,
   { ballot, candidate }: VoteRequestMessage,
-  ctx: ReplicaHandlerContext,
+  ctx: ChubbyReplicaContext,
 ): boolean {
   if (!canVote(s, candidate, 'VR2', ctx)) return false;
   const { promisedBallot, acceptedMaster } = s.stable;
@@ -189,10 +189,10 @@ function canGrantVote(
   return ctx.given('VR2', ballot > promisedBallot || isRepeated, { ballot, promisedBallot });
 }
 
-export function onVoteRequest(
+export function onMasterVoteRequest(
   s: ChubbyReplicaState,
   m: VoteRequestMessage,
-  ctx: ReplicaMessageContext,
+  ctx: ChubbyReplicaMessageContext,
 ): void {
   s.heard = Math.max(s.heard, m.ballot);
   if (ctx.when('VR1', !canGrantVote(s, m, ctx))) {
@@ -222,7 +222,11 @@ export function isNewerDatabase(a: DurableReplicaState, b: DurableReplicaState):
   return a.version > b.version;
 }
 
-export function onVote(s: ChubbyReplicaState, m: VoteMessage, ctx: ReplicaMessageContext): void {
+export function onMasterVoteReply(
+  s: ChubbyReplicaState,
+  m: VoteMessage,
+  ctx: ChubbyReplicaMessageContext,
+): void {
   s.heard = Math.max(s.heard, m.promised);
   if (!ctx.given('VO1', s.role === 'candidate', { role: s.role })) return;
   if (!ctx.given('VO1', m.ballot === s.ballot, { b: m.ballot, ballot: s.ballot })) return;
@@ -239,7 +243,7 @@ export function onVote(s: ChubbyReplicaState, m: VoteMessage, ctx: ReplicaMessag
   const votes = s.votes.filter(({ granted }) => granted).length;
   const total = ctx.all.length;
   if (!ctx.given('VO3', votes >= getMajoritySize(total), { votes, total })) return;
-  const leaseEnd = computeLeaseEnd(s.sentUs, ctx.params);
+  const leaseEnd = computeMasterLeaseEnd(s.sentUs, ctx.params);
   if (ctx.when('VO3', ctx.now < leaseEnd, { now: ctx.now, leaseEnd }))
     becomeMaster(s, leaseEnd, ctx);
 }
@@ -257,7 +261,7 @@ function addGrantedVote(s: ChubbyReplicaState, from: NodeId): ChubbyReplicaState
  * A majority has promised to elect no other node, so this replica is the master until its lease
  * ends.
  */
-function becomeMaster(s: ChubbyReplicaState, leaseEnd: Micros, ctx: ReplicaHandlerContext): void {
+function becomeMaster(s: ChubbyReplicaState, leaseEnd: Micros, ctx: ChubbyReplicaContext): void {
   s.role = 'master';
   s.master = ctx.self;
   s.stage = 'elected';
@@ -282,7 +286,7 @@ function becomeMaster(s: ChubbyReplicaState, leaseEnd: Micros, ctx: ReplicaHandl
 /**
  * Starts a renewal round, which announces the master and asks every replica to extend its promise.
  */
-export function broadcastLeaseRenewal(s: ChubbyReplicaState, ctx: ReplicaHandlerContext): void {
+export function broadcastLeaseRenewal(s: ChubbyReplicaState, ctx: ChubbyReplicaContext): void {
   s.round += 1;
   // Keep only the eight most recent rounds.
   s.rounds = [...s.rounds.slice(-7), { round: s.round, sentUs: ctx.now, acks: [ctx.self] }];
@@ -302,7 +306,7 @@ export function broadcastLeaseRenewal(s: ChubbyReplicaState, ctx: ReplicaHandler
  * Runs before every handler, so that a master whose lease has expired steps down even if its timer
  * is late.
  */
-export function stepDownIfLeaseExpired(s: ChubbyReplicaState, ctx: ReplicaHandlerContext): void {
+export function stepDownIfLeaseExpired(s: ChubbyReplicaState, ctx: ChubbyReplicaContext): void {
   const { role, leaseEnd } = s;
   if (!ctx.given('LE1', role === 'master', { role })) return;
   if (!ctx.when('LE1', !isBeforeDeadline(ctx.now, leaseEnd), { now: ctx.now, leaseEnd })) return;
@@ -314,7 +318,7 @@ export function stepDownIfLeaseExpired(s: ChubbyReplicaState, ctx: ReplicaHandle
 }
 
 /** Drops all master-only state and timers. */
-export function clearMasterState(s: ChubbyReplicaState, ctx: ReplicaHandlerContext): void {
+export function clearMasterState(s: ChubbyReplicaState, ctx: ChubbyReplicaContext): void {
   s.role = 'replica';
   s.master = null;
   s.stage = null;
@@ -335,7 +339,7 @@ export function clearMasterState(s: ChubbyReplicaState, ctx: ReplicaHandlerConte
  * Sets the lease timer again if it fired early. If the lease has expired, `stepDownIfLeaseExpired`
  * has already made the master step down.
  */
-export function onLeaseTimeout(s: ChubbyReplicaState, ctx: ReplicaHandlerContext): void {
+export function onMasterLeaseTimeout(s: ChubbyReplicaState, ctx: ChubbyReplicaContext): void {
   if (s.role !== 'master' || s.leaseEnd === null) return;
   ctx.setTimer('lease', s.leaseEnd - ctx.now);
 }
@@ -344,6 +348,6 @@ export function onLeaseTimeout(s: ChubbyReplicaState, ctx: ReplicaHandlerContext
  * Computes when the master's lease ends. The lease is shortened by a safety margin for clock drift,
  * as client leases are.
  */
-export function computeLeaseEnd(sentUs: Micros, params: ChubbyParams): Micros {
+export function computeMasterLeaseEnd(sentUs: Micros, params: ChubbyParams): Micros {
   return sentUs + applyDriftMargin(params.leaseUs, params);
 }

@@ -11,8 +11,8 @@ import type {
   KeepAliveRequest,
   SessionLease,
   DeferredKeepAlive,
-  ReplicaHandlerContext,
-  ReplicaMessageContext,
+  ChubbyReplicaContext,
+  ChubbyReplicaMessageContext,
   ChubbyReplicaState,
   WhoIsMasterRequest,
 } from './types';
@@ -27,7 +27,7 @@ export const LOCK_FREE_EVENT = 'lockFree';
 export function onWhoIsMaster(
   s: ChubbyReplicaState,
   m: WhoIsMasterRequest,
-  ctx: ReplicaMessageContext,
+  ctx: ChubbyReplicaMessageContext,
 ): void {
   ctx.rule('SE1');
   ctx.reply({ type: 'MASTER', master: s.master, number: m.number });
@@ -41,7 +41,7 @@ export function requireMasterOrRedirect(
   s: ChubbyReplicaState,
   number: number | null,
   rules: readonly string[],
-  ctx: ReplicaMessageContext,
+  ctx: ChubbyReplicaMessageContext,
 ): boolean {
   const { role, master } = s;
   if (ctx.when('SE2', role !== 'master', { role })) ctx.reply({ type: 'MASTER', master, number });
@@ -53,7 +53,7 @@ function checkEpoch(
   client: NodeId,
   callerEpoch: number,
   rules: readonly string[],
-  ctx: ReplicaHandlerContext,
+  ctx: ChubbyReplicaContext,
 ): boolean {
   const { epoch } = s.stable.database;
   if (ctx.when('SE5', callerEpoch !== epoch, { callerEpoch, epoch })) {
@@ -68,7 +68,7 @@ function checkSession(
   client: NodeId,
   session: number,
   rules: readonly string[],
-  ctx: ReplicaHandlerContext,
+  ctx: ChubbyReplicaContext,
 ): SessionLease | undefined {
   const lease = findSessionLease(s, session);
   if (ctx.when('SE4', lease === undefined, { session })) {
@@ -91,7 +91,7 @@ export function grantSessionLease(
   s: ChubbyReplicaState,
   { session, client }: { readonly session: number; readonly client: NodeId },
   acknowledged: boolean,
-  ctx: ReplicaHandlerContext,
+  ctx: ChubbyReplicaContext,
 ): void {
   const { sessionLeaseUs } = ctx.params;
   const endUs = ctx.now + sessionLeaseUs;
@@ -106,7 +106,7 @@ export function grantSessionLease(
 export function onKeepAlive(
   s: ChubbyReplicaState,
   m: KeepAliveRequest,
-  ctx: ReplicaMessageContext,
+  ctx: ChubbyReplicaMessageContext,
 ): void {
   if (!requireMasterOrRedirect(s, m.number, ['SE3', 'SE4', 'SE5', 'SE6'], ctx)) return;
   const { stage } = s;
@@ -129,7 +129,7 @@ function acceptKeepAlive(
   s: ChubbyReplicaState,
   { client, session, epoch, number }: DeferredKeepAlive,
   acks: readonly string[],
-  ctx: ReplicaHandlerContext,
+  ctx: ChubbyReplicaContext,
 ): void {
   const lease = checkSession(s, client, session, ['SE5', 'SE6'], ctx);
   if (lease === undefined || !checkEpoch(s, client, epoch, ['SE6'], ctx)) return;
@@ -159,7 +159,7 @@ function isReplyDue(
 function replyToHeldKeepAlive(
   s: ChubbyReplicaState,
   session: number,
-  ctx: ReplicaHandlerContext,
+  ctx: ChubbyReplicaContext,
 ): void {
   const lease = findSessionLease(s, session);
   const isHeld = lease !== undefined && lease.kept !== null;
@@ -187,7 +187,7 @@ function replyToHeldKeepAlive(
 
 export function onKeepAliveHoldTimeout(
   s: ChubbyReplicaState,
-  ctx: ReplicaHandlerContext,
+  ctx: ChubbyReplicaContext,
   key: string,
 ): void {
   const lease = findSessionLease(s, Number(key));
@@ -204,7 +204,7 @@ export function onKeepAliveHoldTimeout(
 export function notifyAllSessions(
   s: ChubbyReplicaState,
   event: string,
-  ctx: ReplicaHandlerContext,
+  ctx: ChubbyReplicaContext,
 ): void {
   s.leases = s.leases.map((lease) =>
     lease.events.includes(event) ? lease : { ...lease, events: [...lease.events, event] },
@@ -213,7 +213,10 @@ export function notifyAllSessions(
 }
 
 /** Restores the sessions once a majority has stored the new epoch. */
-export function onWriteCommitted(s: ChubbyReplicaState, ctx: ReplicaHandlerContext): void {
+export function restoreSessionsOnEpochCommit(
+  s: ChubbyReplicaState,
+  ctx: ChubbyReplicaContext,
+): void {
   if (!ctx.when('TK2', s.stage === 'epoch', { stage: s.stage })) return;
   s.stage = 'keepalives';
   // Grant full leases starting now, so that they outlast any lease from the old master.
@@ -229,7 +232,7 @@ export function onWriteCommitted(s: ChubbyReplicaState, ctx: ReplicaHandlerConte
 }
 
 /** Starts serving all requests once every session has acknowledged the failover or expired. */
-export function resumeServiceIfAllAcked(s: ChubbyReplicaState, ctx: ReplicaHandlerContext): void {
+export function resumeServiceIfAllAcked(s: ChubbyReplicaState, ctx: ChubbyReplicaContext): void {
   if (!ctx.given('TK3', s.stage === 'keepalives', { stage: s.stage })) return;
   const count = s.leases.filter(({ acknowledged }) => acknowledged).length;
   if (!ctx.when('TK3', count === s.leases.length, { count, total: s.leases.length })) return;
@@ -246,7 +249,7 @@ export function admitClientCall(
   s: ChubbyReplicaState,
   m: AcquireLockRequest,
   rules: readonly string[],
-  ctx: ReplicaMessageContext,
+  ctx: ChubbyReplicaMessageContext,
   needsSession = true,
 ): boolean {
   const afterEpoch = needsSession ? ['SE4', ...rules] : rules;

@@ -23,7 +23,7 @@ const CALL_FIELDS = { session: 'int', epoch: 'int' } as const;
  */
 const SEQUENCED_CALL_FIELDS = { ...CALL_FIELDS, generation: 'int' } as const;
 
-export const MESSAGES_TO_REPLICAS = {
+export const CHUBBY_CLIENT_REQUEST_SCHEMAS = {
   WHO_IS_MASTER: { number: 'int' },
   OPEN: { number: 'int' },
   KEEPALIVE: { ...CALL_FIELDS, number: 'int', acks: { list: 'text' } },
@@ -32,7 +32,7 @@ export const MESSAGES_TO_REPLICAS = {
   RELEASE: SEQUENCED_CALL_FIELDS,
 } as const;
 
-export const INTER_REPLICA_MESSAGES = {
+export const CHUBBY_INTER_REPLICA_MESSAGE_SCHEMAS = {
   VOTE_REQ: { ballot: 'int', candidate: 'id', leaseLen: 'int' },
   /**
    * A vote carries the voter's durable state, so that the new master learns every committed write.
@@ -55,7 +55,7 @@ export const INTER_REPLICA_MESSAGES = {
   WRITE_ACK: { ballot: 'int', version: 'int' },
 } as const;
 
-export const MESSAGES_TO_CLIENTS = {
+export const CHUBBY_CLIENT_REPLY_SCHEMAS = {
   /**
    * `number` is the number of the request being answered. It is null for lock and file requests,
    * which are not numbered.
@@ -83,7 +83,9 @@ export const MESSAGES_TO_CLIENTS = {
 /**
  * Messages of the master election. Replicas learn the result from `RENEW`, the master's heartbeat.
  */
-export const ELECTION_MESSAGES: ElectionMessages<keyof typeof INTER_REPLICA_MESSAGES> = {
+export const CHUBBY_ELECTION_MESSAGES: ElectionMessages<
+  keyof typeof CHUBBY_INTER_REPLICA_MESSAGE_SCHEMAS
+> = {
   VOTE_REQ: 'always',
   VOTE: 'always',
 };

@@ -20,7 +20,7 @@ function createDurationParam(name: string, ms: number, source: string, min = 0.0
   };
 }
 
-export const paramSpecs: readonly ParamSpec[] = [
+export const chubbyParamSpecs: readonly ParamSpec[] = [
   createDurationParam(
     'leaseMs',
     3000,
@@ -78,7 +78,7 @@ export const paramSpecs: readonly ParamSpec[] = [
 ];
 
 /** Creates the clients c1, c2 and so on. The parameters may not have been validated yet. */
-export function createClientNodes(given: {
+export function createChubbyClientNodes(given: {
   readonly [name: string]: Json;
 }): readonly NonCandidateNode[] {
   const count = Number(given['clients']);
@@ -106,7 +106,7 @@ function computeHoldUs(sessionLeaseUs: Micros, marginPpm: number): Micros {
 }
 
 /** Converts milliseconds to microseconds, once at the start of a run. */
-export function resolveParams(given: { readonly [name: string]: Json }): ChubbyParams {
+export function resolveChubbyParams(given: { readonly [name: string]: Json }): ChubbyParams {
   const us = (name: string): Micros => Math.round(Number(given[name]) * 1000);
   const [lo = 0, hi = 0] = given['backoffMs'] as readonly number[];
   const marginPpm = Math.round(Number(given['driftMargin']) * MILLION);

@@ -27,7 +27,7 @@ const INITIAL_DURABLE_STATE: DurableReplicaState = {
   database: EMPTY_DATABASE,
 };
 
-export function createReplicaState(): ChubbyReplicaState {
+export function createChubbyReplicaState(): ChubbyReplicaState {
   return {
     stable: { ...INITIAL_DURABLE_STATE },
     role: 'replica',
@@ -54,11 +54,11 @@ export function createReplicaState(): ChubbyReplicaState {
   };
 }
 
-export function copyReplicaState(s: ChubbyReplicaState): ChubbyReplicaState {
+export function copyChubbyReplicaState(s: ChubbyReplicaState): ChubbyReplicaState {
   return { ...s, stable: { ...s.stable } };
 }
 
-export function createClientState(env: NodeEnv<ChubbyParams>): ChubbyClientState {
+export function createChubbyClientState(env: NodeEnv<ChubbyParams>): ChubbyClientState {
   return {
     stable: { id: env.self },
     status: 'outside',
@@ -80,7 +80,7 @@ export function createClientState(env: NodeEnv<ChubbyParams>): ChubbyClientState
   };
 }
 
-export function copyClientState(s: ChubbyClientState): ChubbyClientState {
+export function copyChubbyClientState(s: ChubbyClientState): ChubbyClientState {
   return { ...s, stable: { ...s.stable } };
 }
 

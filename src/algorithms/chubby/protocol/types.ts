@@ -10,7 +10,11 @@ import type {
   NodeId,
   LayerState,
 } from '../../../engine/protocol';
-import type { INTER_REPLICA_MESSAGES, MESSAGES_TO_CLIENTS, MESSAGES_TO_REPLICAS } from './messages';
+import type {
+  CHUBBY_INTER_REPLICA_MESSAGE_SCHEMAS,
+  CHUBBY_CLIENT_REPLY_SCHEMAS,
+  CHUBBY_CLIENT_REQUEST_SCHEMAS,
+} from './messages';
 
 /** An open session, as recorded in the database. */
 export interface ChubbySessionRecord {
@@ -54,13 +58,13 @@ export interface DurableReplicaState {
 }
 
 /** A `waiting` replica has restarted and may not vote yet. */
-export type ReplicaRole = 'waiting' | 'replica' | 'candidate' | 'master';
+export type ChubbyReplicaRole = 'waiting' | 'replica' | 'candidate' | 'master';
 
 /**
  * A new master's progress. `elected`: nothing is done yet. `epoch`: the new epoch is being
  * replicated. `keepalives`: only KeepAlives are accepted. `open`: all requests are served.
  */
-export type FailoverStage = 'elected' | 'epoch' | 'keepalives' | 'open';
+export type MasterFailoverStage = 'elected' | 'epoch' | 'keepalives' | 'open';
 
 export interface RecordedVote {
   readonly node: NodeId;
@@ -113,7 +117,7 @@ export interface ReplyAwaitingCommit {
 }
 
 /** The latest database version that a replica has acknowledged in this master's ballot. */
-export interface ReplicaProgress {
+export interface ReplicaAckedVersion {
   readonly node: NodeId;
   readonly version: number;
 }
@@ -121,7 +125,7 @@ export interface ReplicaProgress {
 /** A replica's state. Everything outside `stable` is lost in a crash. */
 export interface ChubbyReplicaState extends LayerState {
   stable: { -readonly [K in keyof DurableReplicaState]: DurableReplicaState[K] };
-  role: ReplicaRole;
+  role: ChubbyReplicaRole;
   /** The master as far as this replica knows, or null if unknown. */
   master: NodeId | null;
   /**
@@ -143,8 +147,8 @@ export interface ChubbyReplicaState extends LayerState {
   leaseEnd: Micros | null;
   round: number;
   rounds: readonly LeaseRenewalRound[];
-  stage: FailoverStage | null;
-  synced: readonly ReplicaProgress[];
+  stage: MasterFailoverStage | null;
+  synced: readonly ReplicaAckedVersion[];
   /** Replicas that have promised a higher ballot and therefore reject this master's writes. */
   beyond: readonly NodeId[];
   /** The latest database version that a majority has stored. */
@@ -163,7 +167,7 @@ export interface ChubbyReplicaState extends LayerState {
 export type ClientSessionStatus = 'outside' | 'safe' | 'jeopardy' | 'expired';
 
 /** A request awaiting its reply. The resulting lease is measured from `sentUs`. */
-export interface PendingRequest {
+export interface PendingSessionRequest {
   readonly number: number;
   readonly sentUs: Micros;
 }
@@ -193,7 +197,7 @@ export interface ChubbyClientState extends LayerState {
    * the client can ignore replies to earlier lookups.
    */
   number: number;
-  awaited: PendingRequest | null;
+  awaited: PendingSessionRequest | null;
   /** The local time at which the client's session lease ends. */
   leaseEnd: Micros | null;
   graceEnd: Micros | null;
@@ -212,37 +216,37 @@ export interface ChubbyClientState extends LayerState {
   acks: readonly string[];
 }
 
-export type ReplicaMessages = MessagesOf<
-  typeof INTER_REPLICA_MESSAGES & typeof MESSAGES_TO_REPLICAS
+export type ChubbyReplicaMessages = MessagesOf<
+  typeof CHUBBY_INTER_REPLICA_MESSAGE_SCHEMAS & typeof CHUBBY_CLIENT_REQUEST_SCHEMAS
 >;
-export type VoteRequestMessage = ReplicaMessages['VOTE_REQ'];
-export type VoteMessage = ReplicaMessages['VOTE'];
-export type RenewLeaseMessage = ReplicaMessages['RENEW'];
-export type RenewLeaseAck = ReplicaMessages['RENEW_ACK'];
-export type ReplicaWriteRequest = ReplicaMessages['WRITE'];
-export type WriteAck = ReplicaMessages['WRITE_ACK'];
-export type WhoIsMasterRequest = ReplicaMessages['WHO_IS_MASTER'];
-export type OpenSessionRequest = ReplicaMessages['OPEN'];
-export type KeepAliveRequest = ReplicaMessages['KEEPALIVE'];
-export type AcquireLockRequest = ReplicaMessages['ACQUIRE'];
-export type CallWithLockSequencer = ReplicaMessages['RELEASE'];
+export type VoteRequestMessage = ChubbyReplicaMessages['VOTE_REQ'];
+export type VoteMessage = ChubbyReplicaMessages['VOTE'];
+export type RenewLeaseMessage = ChubbyReplicaMessages['RENEW'];
+export type RenewLeaseAck = ChubbyReplicaMessages['RENEW_ACK'];
+export type ReplicaWriteRequest = ChubbyReplicaMessages['WRITE'];
+export type WriteAck = ChubbyReplicaMessages['WRITE_ACK'];
+export type WhoIsMasterRequest = ChubbyReplicaMessages['WHO_IS_MASTER'];
+export type OpenSessionRequest = ChubbyReplicaMessages['OPEN'];
+export type KeepAliveRequest = ChubbyReplicaMessages['KEEPALIVE'];
+export type AcquireLockRequest = ChubbyReplicaMessages['ACQUIRE'];
+export type CallWithLockSequencer = ChubbyReplicaMessages['RELEASE'];
 
-export type ClientMessages = MessagesOf<typeof MESSAGES_TO_CLIENTS>;
-export type MasterLookupReply = ClientMessages['MASTER'];
-export type OpenSessionReply = ClientMessages['OPENED'];
-export type KeepAliveReply = ClientMessages['KEEPALIVE_REPLY'];
-export type WrongEpochReply = ClientMessages['WRONG_EPOCH'];
-export type SessionExpiredReply = ClientMessages['SESSION_EXPIRED'];
-export type LockReply = ClientMessages['LOCK'];
-export type SetContentsReply = ClientMessages['CONTENTS_SET'];
+export type ChubbyClientMessages = MessagesOf<typeof CHUBBY_CLIENT_REPLY_SCHEMAS>;
+export type MasterLookupReply = ChubbyClientMessages['MASTER'];
+export type OpenSessionReply = ChubbyClientMessages['OPENED'];
+export type KeepAliveReply = ChubbyClientMessages['KEEPALIVE_REPLY'];
+export type WrongEpochReply = ChubbyClientMessages['WRONG_EPOCH'];
+export type SessionExpiredReply = ChubbyClientMessages['SESSION_EXPIRED'];
+export type LockReply = ChubbyClientMessages['LOCK'];
+export type SetContentsReply = ChubbyClientMessages['CONTENTS_SET'];
 
-export type ChubbyMessages = ReplicaMessages & ClientMessages;
+export type ChubbyMessages = ChubbyReplicaMessages & ChubbyClientMessages;
 
 /**
  * Names of a replica's timers. `backoff` is the election timeout: the replica requests votes when
  * it fires.
  */
-export type ReplicaTimerName =
+export type ChubbyReplicaTimerName =
   | 'backoff'
   | 'promise'
   | 'wait'
@@ -254,7 +258,7 @@ export type ReplicaTimerName =
   | 'lockDelay';
 
 /** Names of a client's timers. `seek` is the timeout for finding the master. */
-export type ClientTimerName = 'seek' | 'clientLease' | 'grace';
+export type ChubbyClientTimerName = 'seek' | 'clientLease' | 'grace';
 
 /** Resolved parameters, as handlers read them. Durations are microseconds on the local clock. */
 export interface ChubbyParams {
@@ -280,7 +284,15 @@ export interface ChubbyParams {
   readonly retryUs: Micros;
 }
 
-export type ReplicaHandlerContext = Context<ChubbyMessages, ReplicaTimerName, ChubbyParams>;
-export type ReplicaMessageContext = MessageContext<ChubbyMessages, ReplicaTimerName, ChubbyParams>;
-export type ClientHandlerContext = Context<ChubbyMessages, ClientTimerName, ChubbyParams>;
-export type ClientMessageContext = MessageContext<ChubbyMessages, ClientTimerName, ChubbyParams>;
+export type ChubbyReplicaContext = Context<ChubbyMessages, ChubbyReplicaTimerName, ChubbyParams>;
+export type ChubbyReplicaMessageContext = MessageContext<
+  ChubbyMessages,
+  ChubbyReplicaTimerName,
+  ChubbyParams
+>;
+export type ChubbyClientContext = Context<ChubbyMessages, ChubbyClientTimerName, ChubbyParams>;
+export type ChubbyClientMessageContext = MessageContext<
+  ChubbyMessages,
+  ChubbyClientTimerName,
+  ChubbyParams
+>;

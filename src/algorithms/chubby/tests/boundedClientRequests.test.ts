@@ -1,6 +1,6 @@
 /** A client's requests stay bounded while replicas disagree about the master. */
 import { describe, expect, it } from 'vitest';
-import { runScenarioDocument } from './runScenario';
+import { runChubbyScenarioDocument } from './runScenario';
 
 /**
  * Runs a scenario in which the master restarts. The other replicas still name it as the master, but
@@ -12,7 +12,7 @@ function playMasterRestart(network: object) {
     { atMs: 5050, do: 'restart', node: ['n1', 'n2', 'n3', 'c1'] },
     { atMs: 5060, do: 'timeout', node: 'c2' },
   ];
-  const run = runScenarioDocument({ v: 2, algorithm: 'chubby', nodes: 3, network, commands });
+  const run = runChubbyScenarioDocument({ v: 2, algorithm: 'chubby', nodes: 3, network, commands });
   // Cap the number of events, so that a regression fails the test instead of running out of memory.
   while (run.view.us < 40e6 && run.view.events < 5000 && run.kernel.step());
   return run;

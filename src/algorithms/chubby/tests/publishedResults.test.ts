@@ -4,16 +4,16 @@
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm } from '../index';
-import { paramSpecs, resolveParams, applyDriftMargin } from '../protocol/params';
-import { runScenarioDocument } from './runScenario';
+import { chubbyParamSpecs, resolveChubbyParams, applyDriftMargin } from '../protocol/params';
+import { runChubbyScenarioDocument } from './runScenario';
 import type { ChubbyTestRun } from './runScenario';
 
-const defaults = Object.fromEntries(paramSpecs.map((spec) => [spec.name, spec.default]));
+const defaults = Object.fromEntries(chubbyParamSpecs.map((spec) => [spec.name, spec.default]));
 
 /** Runs Chubby with the paper's timings. All replicas are down from 30 s until `untilMs`. */
 function runOutage(untilMs: number, seed = '7'): ChubbyTestRun {
   const node = ['n1', 'n2', 'n3', 'n4', 'n5'];
-  return runScenarioDocument({
+  return runChubbyScenarioDocument({
     v: 2,
     algorithm: 'chubby',
     nodes: 5,
@@ -36,7 +36,7 @@ function listRolesAfterOutage(run: ChubbyTestRun, client: string): readonly stri
 
 describe('O-L1', () => {
   it('O-L1: the default margin satisfies T_h (1 + rho) <= T_g (1 - rho)', () => {
-    const resolved = resolveParams(defaults);
+    const resolved = resolveChubbyParams(defaults);
     const holderUs = applyDriftMargin(resolved.leaseUs, resolved);
     // A 5% margin tolerates clocks that are off by 2.5% in either direction.
     expect(holderUs * 1.025).toBeLessThanOrEqual(resolved.leaseUs * 0.975);
@@ -48,7 +48,7 @@ describe('O-L1', () => {
     ['within the bound', 26_000, 0],
     ['beyond the bound', 400_000, 1],
   ])('O-L1: master leases overlap only with excessive drift (%s, %s ppm)', (_, ppm, overlaps) => {
-    const run = runScenarioDocument({
+    const run = runChubbyScenarioDocument({
       v: 2,
       algorithm: 'chubby',
       nodes: 5,
@@ -77,7 +77,7 @@ describe('O-L2', () => {
 
   it('O-L2: elects a new master within 6 s of a crash in all 30 seeds', () => {
     for (let seed = 1; seed <= 30; seed++) {
-      const run = runScenarioDocument({
+      const run = runChubbyScenarioDocument({
         v: 2,
         algorithm: 'chubby',
         nodes: 5,
@@ -91,7 +91,7 @@ describe('O-L2', () => {
   });
 
   it('O-L2: replaces a crashed primary after its session expires and the 60 s lock-delay ends', () => {
-    const run = runScenarioDocument({
+    const run = runChubbyScenarioDocument({
       v: 2,
       algorithm: 'chubby',
       nodes: 5,
@@ -157,7 +157,7 @@ describe('B6', () => {
     [7, 3],
   ])('B6: a cell of %i replicas tolerates %i crashes', (nodes, crashes) => {
     const runWithCrashes = (down: number): ChubbyTestRun =>
-      runScenarioDocument({
+      runChubbyScenarioDocument({
         v: 2,
         algorithm: 'chubby',
         nodes,

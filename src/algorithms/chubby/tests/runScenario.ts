@@ -16,13 +16,16 @@ export class ChubbyTestRun extends ServiceTestRun {
 }
 
 /** Validates a scenario with the strict rules used for shared URLs, then runs it. */
-export function runScenarioDocument(
+export function runChubbyScenarioDocument(
   document: unknown,
   algorithm: Algorithm = chubby,
 ): ChubbyTestRun {
   return new ChubbyTestRun(parseScenarioOrThrow(document, algorithm), algorithm);
 }
 
-export function runScenario(scenario: Scenario, algorithm: Algorithm = chubby): ChubbyTestRun {
+export function runChubbyScenario(
+  scenario: Scenario,
+  algorithm: Algorithm = chubby,
+): ChubbyTestRun {
   return new ChubbyTestRun(scenario, algorithm);
 }

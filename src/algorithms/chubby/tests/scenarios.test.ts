@@ -1,12 +1,14 @@
 /** Tests that each built-in Chubby scenario behaves as its description says. */
 import { describe, expect, it } from 'vitest';
 import { algorithm } from '../index';
-import { runScenarioDocument } from './runScenario';
+import { runChubbyScenarioDocument } from './runScenario';
 import type { ChubbyTestRun } from './runScenario';
 import { getAlgorithmPresets } from '../../../scenario/algorithmPresets';
 
 function runPreset(id: string): ChubbyTestRun {
-  return runScenarioDocument(getAlgorithmPresets(algorithm).find((one) => one.id === id)?.scenario);
+  return runChubbyScenarioDocument(
+    getAlgorithmPresets(algorithm).find((one) => one.id === id)?.scenario,
+  );
 }
 
 /** Returns the time at which the node first took the role, or undefined if it never did. */

@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { formatGoldenTrace } from '../../../engine/testing/goldenTrace';
 import type { Command, Scenario } from '../../../scenario/types';
-import { runScenario } from './runScenario';
+import { runChubbyScenario } from './runScenario';
 
 function createScenario(commands: readonly Command[], more: Partial<Scenario> = {}): Scenario {
   return {
@@ -46,7 +46,7 @@ const TRACES: readonly (readonly [string, Scenario, number])[] = [
 
 describe('golden traces', () => {
   it.each(TRACES)('%s', async (name, scenario, untilMs) => {
-    const { steps, facts } = runScenario(scenario).to(untilMs);
+    const { steps, facts } = runChubbyScenario(scenario).to(untilMs);
     await expect(formatGoldenTrace(steps, facts)).toMatchFileSnapshot(`traces/${name}.txt`);
   });
 });

@@ -3,7 +3,10 @@
  * lock-delay, and loss of the Raft quorum.
  */
 import type { Command, Scenario } from '../../../scenario/types';
-import { violatesProperty, isLeaderless } from '../../../fuzz/coverage/finishedRunQueries';
+import {
+  violatesProperty,
+  isLeaderlessAtEndOfRun,
+} from '../../../fuzz/coverage/finishedRunQueries';
 import type { FaultExperiment } from '../../../fuzz/coverage/types';
 
 /** Properties that hold in every Consul fault experiment. */
@@ -107,7 +110,7 @@ const noMajority = defineExperiment({
       [{ atMs: [2000, 2400], do: 'crash', node: isFaulty ? ['s1', 's2'] : ['s1'] }],
       { replicas: 3 },
     ),
-  showsEffect: (run) => isLeaderless(run),
+  showsEffect: (run) => isLeaderlessAtEndOfRun(run),
 });
 
 /**

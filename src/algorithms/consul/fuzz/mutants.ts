@@ -3,7 +3,10 @@
  * tokens.
  */
 import type { Algorithm } from '../../../engine/protocol';
-import type { getClientTransition, getServerTransition } from '../properties/stateAccessors';
+import type {
+  getConsulClientTransition,
+  getConsulServerTransition,
+} from '../properties/stateAccessors';
 import type { Mutant } from '../../../fuzz/mutation/types';
 import { castLayerState, wrapMessageHandler } from '../../../fuzz/mutation/mutationHelpers';
 import type { LayerMutation } from '../../../fuzz/mutation/mutationHelpers';
@@ -12,8 +15,8 @@ import { createMutantFactory } from '../../../fuzz/mutation/mutantFactories';
 type StateAfterStep<Of extends (...step: never) => { readonly after: object } | null> = NonNullable<
   ReturnType<Of>
 >['after'];
-type ServerState = StateAfterStep<typeof getServerTransition>;
-type ClientState = StateAfterStep<typeof getClientTransition>;
+type ServerState = StateAfterStep<typeof getConsulServerTransition>;
+type ClientState = StateAfterStep<typeof getConsulClientTransition>;
 
 const defineClientMutant = createMutantFactory('consul');
 

@@ -1,5 +1,5 @@
 /** English UI text for Consul. The embedded Raft layer supplies its own text. */
-export const englishTexts: { readonly [key: string]: string } = {
+export const consulEnglishTexts: { readonly [key: string]: string } = {
   'kind.replica': 'server',
   'kind.candidate': 'candidate',
 

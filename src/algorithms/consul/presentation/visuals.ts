@@ -17,13 +17,13 @@ import { createEmbeddedRaftPresentation } from '../../raft/embedded';
 import { buildCaptionFunctions, buildCaptionTexts } from '../../../sdk/ruleTable';
 import type { RaftState } from '../../raft/protocol/types';
 import { deviationsFromConsul } from './deviationsFromRealSystem';
-import { RAFT_EMBEDDING, findLatestDatabase } from '../protocol/effectiveLeader';
+import { CONSUL_RAFT_EMBEDDING, findLatestConsulDatabase } from '../protocol/effectiveLeader';
 import { EMPTY_LOCK_KEY } from '../protocol/replicatedStateMachine';
 import { consulRuleTable } from './rules';
-import { englishTexts } from './texts';
+import { consulEnglishTexts } from './texts';
 import type { ConsulClientState, ConsulParams, ConsulServerState } from '../protocol/types';
 
-const raft = createEmbeddedRaftPresentation(RAFT_EMBEDDING);
+const raft = createEmbeddedRaftPresentation(CONSUL_RAFT_EMBEDDING);
 
 function createMessageStyle(
   word: string,
@@ -112,7 +112,7 @@ function findServerSessionExpiry(
  */
 function findLockBlocker(world: WorldView): BlockingLease | null {
   const { ttlUs, lockDelayUs } = world.params as ConsulParams;
-  const key = findLatestDatabase(world)?.key ?? null;
+  const key = findLatestConsulDatabase(world)?.key ?? null;
   if (key !== null && key.holder !== null && key.session !== null) {
     const { holder: of, session } = key;
     const until = findServerSessionExpiry(session, world);
@@ -143,7 +143,7 @@ function getClientDecorations(
   const decorations: NodeDecoration[] = [];
   if (s.store !== null) decorations.push({ kind: 'tie', to: s.store, label: 'mark.tie' });
   if (s.lockIndex !== null) {
-    const key = findLatestDatabase(world)?.key;
+    const key = findLatestConsulDatabase(world)?.key;
     const spent = key !== undefined && key?.holder !== node;
     decorations.push({ kind: 'token', value: s.lockIndex, spent, label: 'mark.lock' });
   }
@@ -289,5 +289,5 @@ export const presentation: Presentation = {
   },
   deviations: deviationsFromConsul,
   layout: 'tiers',
-  texts: { en: { ...raft.texts, ...englishTexts, ...buildCaptionTexts(consulRuleTable) } },
+  texts: { en: { ...raft.texts, ...consulEnglishTexts, ...buildCaptionTexts(consulRuleTable) } },
 };

@@ -13,7 +13,7 @@ import { createFailoverProperty } from '../../../properties/election/failover';
 import type { PropertyAssumptionStatus, FaultStats, Property } from '../../../properties/types';
 import {
   findSelfBelievedLeaders,
-  getClientTransition,
+  getConsulClientTransition,
   describeDiskLoss,
   isStartOrRestart,
   getLocalTimeUs,
@@ -35,7 +35,7 @@ export const leaderHasValidSessionProperty: Property = {
     const granted = createRewindableMap<NodeId, Micros>();
     return createStatefulChecker([sent, granted], {
       see: (step) => {
-        const transition = getClientTransition(step);
+        const transition = getConsulClientTransition(step);
         if (transition === null) return null;
         const { node, before, after } = transition;
         const now = getLocalTimeUs(step, node);
@@ -64,7 +64,7 @@ export const leaderHasValidSessionProperty: Property = {
 
 /** True if the message answers the pending SessionCreate or SessionRenew request. */
 function isAwaitedSessionReply(
-  { awaited, renewal }: NonNullable<ReturnType<typeof getClientTransition>>['before'],
+  { awaited, renewal }: NonNullable<ReturnType<typeof getConsulClientTransition>>['before'],
   message: { readonly type?: unknown; readonly [field: string]: unknown },
 ): boolean {
   if (message.type === 'SessionCreateReply') return awaited?.number === message['number'];
@@ -115,7 +115,7 @@ function findStaleServerCause(params: ConsulParams, faultStats: FaultStats): str
   return slow ? 'messages or disk writes were too slow for the Raft election timeout' : '';
 }
 
-export const singleLeaderProperty: Property = {
+export const consulSingleLeaderProperty: Property = {
   id: 'K7',
   kind: 'IF',
   claim: 'At most one candidate believes it is the leader at any time.',
@@ -125,7 +125,7 @@ export const singleLeaderProperty: Property = {
   start: (run) =>
     createStatefulChecker([], {
       see: (step) => {
-        const transition = getClientTransition(step);
+        const transition = getConsulClientTransition(step);
         if (transition === null || transition.after.role !== 'leader') return null;
         const all = findSelfBelievedLeaders(step.world, run.candidates);
         if (all.length < 2) return null;
@@ -192,7 +192,7 @@ function findBrokenTimingAssumption(params: ConsulParams, faultStats: FaultStats
  */
 const TIMEOUTS_TO_ELECT = 50;
 
-export const eventualLeaderProperty: Property = createFailoverProperty<ConsulParams>({
+export const consulEventualLeaderProperty: Property = createFailoverProperty<ConsulParams>({
   id: 'K6',
   claim:
     'After a fault, a new leader is elected once the old sessions have expired and the lock-delay has passed.',

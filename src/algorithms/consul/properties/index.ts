@@ -3,8 +3,8 @@
  * by algorithm ID.
  */
 import {
-  eventualLeaderProperty,
-  singleLeaderProperty,
+  consulEventualLeaderProperty,
+  consulSingleLeaderProperty,
   leaderHasValidSessionProperty,
 } from './clientLeadership';
 import {
@@ -26,7 +26,7 @@ export const properties: readonly Property[] = [
   lockDelayProperty,
   increasingFencingTokenProperty,
   leaderHasValidSessionProperty,
-  eventualLeaderProperty,
-  singleLeaderProperty,
+  consulEventualLeaderProperty,
+  consulSingleLeaderProperty,
   ...adaptPropertiesToEmbeddedLayer(raft, createRaftEmbedding('replica')),
 ];

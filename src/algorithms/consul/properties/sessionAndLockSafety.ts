@@ -12,27 +12,27 @@ import {
 import type { RewindableMap } from '../../../properties/rewindableState';
 import type { Property } from '../../../properties/types';
 import {
-  DURABLE_DISK_ASSUMPTION,
+  DURABLE_DISK_ASSUMPTION_TEXT,
   describeDiskLoss,
   isStartOrRestart,
   getLocalTimeUs,
   getConsulParams,
   getSentMessages,
-  getServerTransition,
+  getConsulServerTransition,
 } from './stateAccessors';
 
 export const consistentDatabasesProperty: Property = {
   id: 'K1',
   kind: 'MUST',
   claim: 'Servers that have applied the same number of log entries hold the same data.',
-  assumes: DURABLE_DISK_ASSUMPTION,
+  assumes: DURABLE_DISK_ASSUMPTION_TEXT,
   unless: describeDiskLoss,
   source: 'consul agent/consul/fsm: one deterministic state machine',
   start: () => {
     const databases = createRewindableMap<number, string>();
     return createStatefulChecker([databases], {
       see: (step) => {
-        const transition = getServerTransition(step);
+        const transition = getConsulServerTransition(step);
         if (transition === null || transition.before.applied === transition.after.applied)
           return null;
         const { applied, database } = transition.after;
@@ -81,7 +81,7 @@ export const noEarlySessionExpiryProperty: Property = {
     const { began, decidedAt } = createDecisionTimeTracker();
     return createStatefulChecker([since, began], {
       see: (step) => {
-        const transition = getServerTransition(step);
+        const transition = getConsulServerTransition(step);
         if (transition === null) return null;
         const { node, before, after } = transition;
         const now = decidedAt(step, node);
@@ -144,7 +144,7 @@ export const lockDelayProperty: Property = {
     const { began, decidedAt } = createDecisionTimeTracker();
     return createStatefulChecker([lostAt, began], {
       see: (step: Step) => {
-        const transition = getServerTransition(step);
+        const transition = getConsulServerTransition(step);
         if (transition === null) return null;
         const { node, after } = transition;
         const now = decidedAt(step, node);
@@ -168,7 +168,7 @@ export const increasingFencingTokenProperty: Property = {
   id: 'K4',
   kind: 'MUST',
   claim: 'Each new lock holder gets a higher fencing token than the previous holder.',
-  assumes: DURABLE_DISK_ASSUMPTION,
+  assumes: DURABLE_DISK_ASSUMPTION_TEXT,
   unless: describeDiskLoss,
   source: 'consul agent/consul/state/kvs.go: kvsLockTxn',
   start: () => {
@@ -180,7 +180,7 @@ export const increasingFencingTokenProperty: Property = {
     const tokens = createRewindableMap<string, number>();
     return createStatefulChecker([sessionOf, tokens], {
       see: (step) => {
-        const transition = getServerTransition(step);
+        const transition = getConsulServerTransition(step);
         if (transition === null) return null;
         const isDelete = getConsulParams(step).behavior === 'delete';
         for (const { to, message } of getSentMessages(step, 'AcquireReply')) {

@@ -17,7 +17,7 @@ import type { SentMessageFinder, NodeTransition } from '../../../properties/step
  * Returns the server's state before and after the step, or null if the step did not run on a
  * server.
  */
-export function getServerTransition(step: Step): NodeTransition<ConsulServerState> | null {
+export function getConsulServerTransition(step: Step): NodeTransition<ConsulServerState> | null {
   return readNodeTransitionOfKind<ConsulServerState>(step, 'replica');
 }
 
@@ -25,7 +25,7 @@ export function getServerTransition(step: Step): NodeTransition<ConsulServerStat
  * Returns the client's state before and after the step, or null if the step did not run on a
  * client.
  */
-export function getClientTransition(step: Step): NodeTransition<ConsulClientState> | null {
+export function getConsulClientTransition(step: Step): NodeTransition<ConsulClientState> | null {
   return readNodeTransitionOfKind<ConsulClientState>(step, 'candidate');
 }
 
@@ -54,7 +54,7 @@ export function findSelfBelievedLeaders(
   });
 }
 
-export const DURABLE_DISK_ASSUMPTION =
+export const DURABLE_DISK_ASSUMPTION_TEXT =
   'No disk is wiped, so everything the servers have written survives a crash.';
 
 /** Returns an explanation if a disk was wiped in this run, and an empty string otherwise. */

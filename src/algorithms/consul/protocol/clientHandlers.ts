@@ -7,9 +7,9 @@
 import type { NodeId, Micros } from '../../../engine/protocol';
 import type {
   AcquireLockReply,
-  PendingRequest,
-  ClientHandlerContext,
-  ClientMessageContext,
+  PendingConsulRequest,
+  ConsulClientContext,
+  ConsulClientMessageContext,
   ConsulClientState,
   ConsulParams,
   NotLeaderReply,
@@ -18,7 +18,7 @@ import type {
 } from './types';
 
 /** Request numbers start at a random offset, so that replies from before a restart do not match. */
-export function onClientStart(s: ConsulClientState, ctx: ClientHandlerContext): void {
+export function onConsulClientStart(s: ConsulClientState, ctx: ConsulClientContext): void {
   ctx.rule('CL1');
   s.number = ctx.random.between(0, 999) * 1000;
   s.store = ctx.of('replica')[0] ?? null;
@@ -29,9 +29,9 @@ export function onClientStart(s: ConsulClientState, ctx: ClientHandlerContext): 
 /** Sends a request. If it times out, it is resent to the next server. */
 function sendRequest(
   s: ConsulClientState,
-  what: PendingRequest['what'],
+  what: PendingConsulRequest['what'],
   index: number,
-  ctx: ClientHandlerContext,
+  ctx: ConsulClientContext,
 ): void {
   const { store, session } = s;
   s.number += 1;
@@ -58,13 +58,13 @@ function isAwaited({ awaited }: ConsulClientState, number: number): boolean {
   return awaited !== null && awaited.number === number;
 }
 
-function clearPendingRequest(s: ConsulClientState, ctx: ClientHandlerContext): void {
+function clearPendingRequest(s: ConsulClientState, ctx: ConsulClientContext): void {
   s.awaited = null;
   ctx.cancelTimer('answer');
 }
 
 /** The server did not reply in time. It may be down, partitioned or unable to commit. */
-export function onRequestTimeout(s: ConsulClientState, ctx: ClientHandlerContext): void {
+export function onConsulRequestTimeout(s: ConsulClientState, ctx: ConsulClientContext): void {
   if (s.awaited !== null) retryOnNextServer(s, ctx);
 }
 
@@ -72,7 +72,7 @@ export function onRequestTimeout(s: ConsulClientState, ctx: ClientHandlerContext
  * Resends the pending request to the next server. A blocking query is resent as a non-blocking
  * query, because it may have missed a change.
  */
-function retryOnNextServer(s: ConsulClientState, ctx: ClientHandlerContext): void {
+function retryOnNextServer(s: ConsulClientState, ctx: ConsulClientContext): void {
   ctx.rule('CN1');
   if (s.awaited !== null) s.awaited = { ...s.awaited, index: 0 };
   connect(s, getNextServer(s, ctx), ctx);
@@ -82,7 +82,7 @@ function retryOnNextServer(s: ConsulClientState, ctx: ClientHandlerContext): voi
   if (s.lockIndex !== null) ctx.setTimer('answer', Math.max(answerUs, retryUs));
 }
 
-function getNextServer(s: ConsulClientState, ctx: ClientHandlerContext): NodeId | null {
+function getNextServer(s: ConsulClientState, ctx: ConsulClientContext): NodeId | null {
   const servers = ctx.of('replica');
   return servers[(servers.indexOf(s.store ?? '') + 1) % servers.length] ?? null;
 }
@@ -99,7 +99,7 @@ export function hasPendingRequestTo(
 export function onConnectionClosed(
   s: ConsulClientState,
   _m: object,
-  ctx: ClientMessageContext,
+  ctx: ConsulClientMessageContext,
 ): void {
   if (!ctx.when('CN3', hasPendingRequestTo(s, ctx.from))) return;
   const next = getNextServer(s, ctx);
@@ -114,7 +114,7 @@ export function onConnectionClosed(
 }
 
 /** Switches to another server and resends the pending request and renewal. */
-function connect(s: ConsulClientState, to: NodeId | null, ctx: ClientHandlerContext): void {
+function connect(s: ConsulClientState, to: NodeId | null, ctx: ConsulClientContext): void {
   s.store = to;
   if (s.awaited !== null) sendRequest(s, s.awaited.what, s.awaited.index, ctx);
   if (s.renewal !== null) sendRenewal(s, ctx);
@@ -129,7 +129,7 @@ function shouldFollowRedirect(s: ConsulClientState, m: NotLeaderReply, from: Nod
 export function onNotLeaderReply(
   s: ConsulClientState,
   m: NotLeaderReply,
-  ctx: ClientMessageContext,
+  ctx: ConsulClientMessageContext,
 ): void {
   const { leader } = m;
   if (ctx.when('CN2', shouldFollowRedirect(s, m, ctx.from), { leader })) {
@@ -148,7 +148,7 @@ function getSessionDeadline(sentUs: Micros, { ttlUs }: ConsulParams): Micros {
 export function onSessionCreateReply(
   s: ConsulClientState,
   m: SessionReply,
-  ctx: ClientMessageContext,
+  ctx: ConsulClientMessageContext,
 ): void {
   const { awaited } = s;
   const { number } = m;
@@ -169,18 +169,18 @@ function getRenewIntervalUs({ ttlUs }: ConsulParams): Micros {
   return Math.max(1, Math.floor(ttlUs / 2));
 }
 
-function extendSession(s: ConsulClientState, end: Micros, ctx: ClientHandlerContext): void {
+function extendSession(s: ConsulClientState, end: Micros, ctx: ConsulClientContext): void {
   s.sessionEnd = end;
   ctx.setTimer('sessionEnd', end - ctx.now);
 }
 
-export function onSessionRenewTimer(s: ConsulClientState, ctx: ClientHandlerContext): void {
+export function onSessionRenewTimer(s: ConsulClientState, ctx: ConsulClientContext): void {
   if (s.session === null) return;
   if (ctx.when('CL3', s.renewal === null)) sendRenewal(s, ctx);
   else retryOnNextServer(s, ctx);
 }
 
-function sendRenewal(s: ConsulClientState, ctx: ClientHandlerContext): void {
+function sendRenewal(s: ConsulClientState, ctx: ConsulClientContext): void {
   if (s.session === null || s.store === null) return;
   s.number += 1;
   s.renewal = { number: s.number, sentUs: ctx.now };
@@ -191,7 +191,7 @@ function sendRenewal(s: ConsulClientState, ctx: ClientHandlerContext): void {
 export function onSessionRenewReply(
   s: ConsulClientState,
   m: SessionReply,
-  ctx: ClientMessageContext,
+  ctx: ConsulClientMessageContext,
 ): void {
   const { renewal } = s;
   const { number } = m;
@@ -212,7 +212,7 @@ export function onSessionRenewReply(
  * `careful` parameter is on. Otherwise the library renews in the background and nothing checks the
  * result.
  */
-function reactsToSessionLoss({ lockIndex }: ConsulClientState, ctx: ClientHandlerContext): boolean {
+function reactsToSessionLoss({ lockIndex }: ConsulClientState, ctx: ConsulClientContext): boolean {
   return lockIndex === null || ctx.params.careful;
 }
 
@@ -220,7 +220,7 @@ function reactsToSessionLoss({ lockIndex }: ConsulClientState, ctx: ClientHandle
  * Runs before every client step. Returns true if it ended an expired session, in which case the
  * step's handler is skipped.
  */
-export function endSessionIfExpired(s: ConsulClientState, ctx: ClientHandlerContext): boolean {
+export function endSessionIfExpired(s: ConsulClientState, ctx: ConsulClientContext): boolean {
   const { sessionEnd } = s;
   if (!ctx.given('CL6', sessionEnd !== null, { sessionEnd }) || sessionEnd === null) return false;
   const { now } = ctx;
@@ -240,7 +240,7 @@ export function endSessionIfExpired(s: ConsulClientState, ctx: ClientHandlerCont
 function abandonSession(
   s: ConsulClientState,
   why: 'over' | 'unknown',
-  ctx: ClientHandlerContext,
+  ctx: ConsulClientContext,
 ): void {
   ctx.rule('CL7', { why });
   s.sessionEnd = null;
@@ -253,12 +253,12 @@ function abandonSession(
  * Sets the session timer again in case it fired early. `endSessionIfExpired` handles the actual
  * expiry.
  */
-export function onSessionEndTimer(s: ConsulClientState, ctx: ClientHandlerContext): void {
+export function onSessionEndTimer(s: ConsulClientState, ctx: ConsulClientContext): void {
   if (s.sessionEnd !== null) ctx.setTimer('sessionEnd', s.sessionEnd - ctx.now);
 }
 
 /** Discards the session and the lock, and immediately requests a new session. */
-function endSession(s: ConsulClientState, why: string, ctx: ClientHandlerContext): void {
+function endSession(s: ConsulClientState, why: string, ctx: ConsulClientContext): void {
   clearLock(s, ctx);
   s.session = null;
   s.sessionEnd = null;
@@ -285,7 +285,7 @@ export function getFencingToken(
 export function onAcquireLockReply(
   s: ConsulClientState,
   m: AcquireLockReply,
-  ctx: ClientMessageContext,
+  ctx: ConsulClientMessageContext,
 ): void {
   const { number, lockIndex } = m;
   if (!ctx.given('LK1', isAwaited(s, number), { number })) return;
@@ -305,7 +305,7 @@ export function onAcquireLockReply(
 function becomeLeader(
   s: ConsulClientState,
   m: AcquireLockReply | LockQueryReply,
-  ctx: ClientHandlerContext,
+  ctx: ConsulClientContext,
 ): void {
   const { waitUs, tcpUs } = ctx.params;
   ctx.setTimer('connection', waitUs + tcpUs);
@@ -321,7 +321,7 @@ function becomeLeader(
 }
 
 /** Called when the client has lost the lock or cannot be sure that it holds it. */
-function clearLock(s: ConsulClientState, ctx: ClientHandlerContext): void {
+function clearLock(s: ConsulClientState, ctx: ConsulClientContext): void {
   s.lockIndex = null;
   s.token = null;
   ctx.cancelTimer('connection');
@@ -332,7 +332,7 @@ function clearLock(s: ConsulClientState, ctx: ClientHandlerContext): void {
  * Gives up leadership. If the session was no longer being renewed, also requests a new session and
  * returns false.
  */
-function stepDown(s: ConsulClientState, why: string, ctx: ClientHandlerContext): boolean {
+function stepDown(s: ConsulClientState, why: string, ctx: ConsulClientContext): boolean {
   if (s.sessionEnd === null) {
     endSession(s, why, ctx);
     return false;
@@ -344,21 +344,21 @@ function stepDown(s: ConsulClientState, why: string, ctx: ClientHandlerContext):
 }
 
 /** The blocking query's connection has been silent for so long that TCP gives up. */
-export function onConnectionTimeout(s: ConsulClientState, ctx: ClientHandlerContext): void {
+export function onConnectionTimeout(s: ConsulClientState, ctx: ConsulClientContext): void {
   if (s.lockIndex === null) return; // Only a leader reaches this line. The user can also fire this timer on other clients, which return early above.
   ctx.rule('LK8', { why: 'silent' });
   handleQueryFailure(s, ctx);
 }
 
 /** The lock may be lost, so the leader steps down and reads the key again. */
-function handleQueryFailure(s: ConsulClientState, ctx: ClientHandlerContext): void {
+function handleQueryFailure(s: ConsulClientState, ctx: ConsulClientContext): void {
   if (stepDown(s, 'queryFailed', ctx)) sendRequest(s, 'query', 0, ctx);
 }
 
 export function onLockQueryReply(
   s: ConsulClientState,
   m: LockQueryReply,
-  ctx: ClientMessageContext,
+  ctx: ConsulClientMessageContext,
 ): void {
   const { awaited } = s;
   const { number, session, holder, lockIndex } = m;
@@ -391,14 +391,18 @@ export function onLockQueryReply(
   ctx.setTimer('retry', ctx.params.retryUs);
 }
 
-export function onLockRetryTimer(s: ConsulClientState, ctx: ClientHandlerContext): void {
+export function onLockRetryTimer(s: ConsulClientState, ctx: ConsulClientContext): void {
   if (s.session === null || s.awaited !== null) return;
   ctx.rule('LK9');
   sendRequest(s, 'query', 0, ctx);
 }
 
 /** Handles the release action. The client steps down before it sends Release. */
-export function releaseLock(s: ConsulClientState, _args: unknown, ctx: ClientHandlerContext): void {
+export function releaseConsulLock(
+  s: ConsulClientState,
+  _args: unknown,
+  ctx: ConsulClientContext,
+): void {
   if (!ctx.when('RL1', s.session !== null && s.lockIndex !== null))
     return ctx.refuse('nothingHeld');
   clearLock(s, ctx);
@@ -414,7 +418,7 @@ export function releaseLock(s: ConsulClientState, _args: unknown, ctx: ClientHan
 export function destroySession(
   s: ConsulClientState,
   _args: unknown,
-  ctx: ClientHandlerContext,
+  ctx: ConsulClientContext,
 ): void {
   if (!ctx.when('RL2', s.session !== null)) return ctx.refuse('noSession');
   clearLock(s, ctx);
@@ -427,7 +431,7 @@ export function destroySession(
 export function onReleaseLockReply(
   s: ConsulClientState,
   m: SessionReply,
-  ctx: ClientMessageContext,
+  ctx: ConsulClientMessageContext,
 ): void {
   if (!ctx.when('RL3', isAwaited(s, m.number))) return;
   clearPendingRequest(s, ctx);
@@ -439,7 +443,7 @@ export function onReleaseLockReply(
 export function onSessionDestroyReply(
   s: ConsulClientState,
   m: SessionReply,
-  ctx: ClientMessageContext,
+  ctx: ConsulClientMessageContext,
 ): void {
   if (!ctx.when('RL4', isAwaited(s, m.number))) return;
   endSession(s, 'destroyed', ctx);

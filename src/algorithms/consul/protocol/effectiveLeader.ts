@@ -8,13 +8,13 @@ import { getFencingToken } from './clientHandlers';
 import type { ConsulParams, ConsulDatabase, ConsulServerState } from './types';
 
 /** Tells the shared Raft code which nodes run Raft: the Consul servers. */
-export const RAFT_EMBEDDING = createRaftEmbedding('replica');
+export const CONSUL_RAFT_EMBEDDING = createRaftEmbedding('replica');
 
 /**
  * Returns the database of the live server that has applied the most entries, or null if all are
  * down.
  */
-export function findLatestDatabase(world: WorldView): ConsulDatabase | null {
+export function findLatestConsulDatabase(world: WorldView): ConsulDatabase | null {
   let best: ConsulServerState | null = null;
   for (const id of world.ids) {
     const { kind, up, state } = world.node(id);
@@ -28,11 +28,11 @@ export function findLatestDatabase(world: WorldView): ConsulDatabase | null {
 export function findLockHolder(
   world: WorldView,
 ): { readonly leader: NodeId; readonly token: number } | null {
-  const key = findLatestDatabase(world)?.key ?? null;
+  const key = findLatestConsulDatabase(world)?.key ?? null;
   if (key === null || key.holder === null) return null;
   return { leader: key.holder, token: getFencingToken(key, world.params as ConsulParams) };
 }
 
-export function findRaftLeader(world: WorldView): NodeId | null {
-  return findEmbeddedRaftLeader(world, RAFT_EMBEDDING);
+export function findConsulRaftLeader(world: WorldView): NodeId | null {
+  return findEmbeddedRaftLeader(world, CONSUL_RAFT_EMBEDDING);
 }

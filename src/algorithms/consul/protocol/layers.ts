@@ -4,30 +4,30 @@
  */
 import type { Json, ProtocolLayer } from '../../../engine/protocol';
 import * as client from './clientHandlers';
-import { EMPTY_DATABASE } from './replicatedStateMachine';
-import { CLIENT_MESSAGE_SCHEMAS, SERVER_MESSAGE_SCHEMAS } from './messages';
+import { EMPTY_CONSUL_DATABASE } from './replicatedStateMachine';
+import { CONSUL_REPLY_SCHEMAS, CONSUL_REQUEST_SCHEMAS } from './messages';
 import * as server from './serverHandlers';
 import type {
-  ClientHandlerContext,
-  ClientMessageContext,
-  ClientMessages,
+  ConsulClientContext,
+  ConsulClientMessageContext,
+  ConsulReplyMessages,
   ConsulClientState,
-  ClientTimerName,
+  ConsulClientTimerName,
   ConsulParams,
-  ServerMessages,
+  ConsulRequestMessages,
   ConsulServerState,
-  ServerTimerName,
+  ConsulServerTimerName,
 } from './types';
 
 /** The server's store layer, which runs on top of the Raft layer. */
 export const consulServerLayer: ProtocolLayer<
   ConsulServerState,
-  ServerMessages,
-  ServerTimerName,
+  ConsulRequestMessages,
+  ConsulServerTimerName,
   ConsulParams
 > = {
-  messages: SERVER_MESSAGE_SCHEMAS,
-  sends: CLIENT_MESSAGE_SCHEMAS,
+  messages: CONSUL_REQUEST_SCHEMAS,
+  sends: CONSUL_REPLY_SCHEMAS,
   timers: ['session', 'block'],
   suspect: '',
   init: (env) => ({
@@ -38,7 +38,7 @@ export const consulServerLayer: ProtocolLayer<
     applied: 0,
     appliedTerm: 0,
     ready: false,
-    database: EMPTY_DATABASE,
+    database: EMPTY_CONSUL_DATABASE,
     waiting: [],
     timers: [],
     blocked: [],
@@ -51,15 +51,19 @@ export const consulServerLayer: ProtocolLayer<
     SessionCreate: server.onSessionCreate,
     SessionRenew: server.onSessionRenew,
     SessionDestroy: server.createReplicatedRequestHandler('destroy'),
-    Acquire: server.onAcquireLock,
+    Acquire: server.onConsulAcquireLock,
     Release: server.createReplicatedRequestHandler('release'),
     Query: server.onBlockingQuery,
   },
   timeouts: { session: server.onSessionExpiryTimer, block: server.onBlockingQueryTimeout },
-  ups: { role: server.onRaftRoleChange, apply: server.onApplyLogEntry },
+  ups: { role: server.onConsulRaftRoleChange, apply: server.onConsulApplyLogEntry },
 };
 
-type MessageHandler<M> = (s: ConsulClientState, message: M, ctx: ClientMessageContext) => void;
+type MessageHandler<M> = (
+  s: ConsulClientState,
+  message: M,
+  ctx: ConsulClientMessageContext,
+) => void;
 
 /** Wraps a handler so that the client first checks whether its session has expired. */
 function guardMessageHandler<M>(handle: MessageHandler<M>): MessageHandler<M> {
@@ -68,7 +72,7 @@ function guardMessageHandler<M>(handle: MessageHandler<M>): MessageHandler<M> {
   };
 }
 
-type TimerHandler = (s: ConsulClientState, ctx: ClientHandlerContext) => void;
+type TimerHandler = (s: ConsulClientState, ctx: ConsulClientContext) => void;
 
 function guardTimerHandler(handle: TimerHandler): TimerHandler {
   return (s, ctx) => {
@@ -76,7 +80,7 @@ function guardTimerHandler(handle: TimerHandler): TimerHandler {
   };
 }
 
-type ActionHandler = (s: ConsulClientState, args: Json, ctx: ClientHandlerContext) => void;
+type ActionHandler = (s: ConsulClientState, args: Json, ctx: ConsulClientContext) => void;
 
 function guardActionHandler(handle: ActionHandler): ActionHandler {
   return (s, args, ctx) => {
@@ -87,12 +91,12 @@ function guardActionHandler(handle: ActionHandler): ActionHandler {
 
 export const consulClientLayer: ProtocolLayer<
   ConsulClientState,
-  ClientMessages,
-  ClientTimerName,
+  ConsulReplyMessages,
+  ConsulClientTimerName,
   ConsulParams
 > = {
-  messages: CLIENT_MESSAGE_SCHEMAS,
-  sends: SERVER_MESSAGE_SCHEMAS,
+  messages: CONSUL_REPLY_SCHEMAS,
+  sends: CONSUL_REQUEST_SCHEMAS,
   timers: ['answer', 'renew', 'sessionEnd', 'retry', 'connection'],
   suspect: 'retry',
   init: (env) => ({
@@ -108,8 +112,8 @@ export const consulClientLayer: ProtocolLayer<
     token: null,
   }),
   copyState: (s) => ({ ...s, stable: { ...s.stable } }),
-  onStart: client.onClientStart,
-  onRestart: client.onClientStart,
+  onStart: client.onConsulClientStart,
+  onRestart: client.onConsulClientStart,
   on: {
     SessionCreateReply: guardMessageHandler(client.onSessionCreateReply),
     SessionRenewReply: guardMessageHandler(client.onSessionRenewReply),
@@ -121,7 +125,7 @@ export const consulClientLayer: ProtocolLayer<
     Closed: guardMessageHandler(client.onConnectionClosed),
   },
   timeouts: {
-    answer: guardTimerHandler(client.onRequestTimeout),
+    answer: guardTimerHandler(client.onConsulRequestTimeout),
     renew: guardTimerHandler(client.onSessionRenewTimer),
     sessionEnd: guardTimerHandler(client.onSessionEndTimer),
     retry: guardTimerHandler(client.onLockRetryTimer),
@@ -129,7 +133,7 @@ export const consulClientLayer: ProtocolLayer<
   },
   connection: { closed: 'Closed', isOpen: client.hasPendingRequestTo },
   actions: {
-    release: guardActionHandler(client.releaseLock),
+    release: guardActionHandler(client.releaseConsulLock),
     destroy: guardActionHandler(client.destroySession),
   },
 };

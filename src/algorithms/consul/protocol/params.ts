@@ -118,7 +118,7 @@ export const consulParamSpecs: readonly ParamSpec[] = [
 ];
 
 /** Lists the servers s1, s2 and so on. The parameters may not have been validated yet. */
-export function createServerNodes(rawParams: {
+export function createConsulServerNodes(rawParams: {
   readonly [name: string]: Json;
 }): readonly NonCandidateNode[] {
   const count = Number(rawParams['replicas']);
@@ -133,7 +133,7 @@ export function createServerNodes(rawParams: {
  * Warns if the Raft leader checks its quorum at least as often as it sends heartbeats, which makes
  * every leader step down.
  */
-export function getParamWarnings(consulParamSpecs: object): readonly string[] {
+export function getConsulParamWarnings(consulParamSpecs: object): readonly string[] {
   const { checkQuorum, replicas, heartbeatUs, quorumUs } = consulParamSpecs as ConsulParams;
   return checkQuorum && replicas > 1 && heartbeatUs >= (quorumUs ?? Infinity)
     ? ['doubt.noLeader']
@@ -141,7 +141,7 @@ export function getParamWarnings(consulParamSpecs: object): readonly string[] {
 }
 
 /** Converts the scenario's parameters from milliseconds to microseconds at the start of a run. */
-export function resolveParams(rawParams: { readonly [name: string]: Json }): ConsulParams {
+export function resolveConsulParams(rawParams: { readonly [name: string]: Json }): ConsulParams {
   const us = (name: string): Micros => Math.round(Number(rawParams[name]) * 1000);
   const raft = resolveRaftParams({
     ...rawParams,

@@ -4,7 +4,7 @@
  */
 import type { ConsulLogCommand, ConsulDatabase, LockKeyEntry } from './types';
 
-export const EMPTY_DATABASE: ConsulDatabase = {
+export const EMPTY_CONSUL_DATABASE: ConsulDatabase = {
   index: 0,
   lastSession: 0,
   sessions: [],
@@ -38,7 +38,7 @@ function createOutcome(
   return { database, session, done, lost: false };
 }
 
-export function applyDatabaseCommand(
+export function applyConsulDatabaseCommand(
   database: ConsulDatabase,
   command: ConsulLogCommand,
 ): DatabaseCommandOutcome {

@@ -9,7 +9,7 @@ import {
   proposeRaftCommand as propose,
   applyRaftRoleChange,
 } from '../../shared/replicatedStore';
-import { EMPTY_LOCK_KEY, applyDatabaseCommand } from './replicatedStateMachine';
+import { EMPTY_LOCK_KEY, applyConsulDatabaseCommand } from './replicatedStateMachine';
 import type { DatabaseCommandOutcome } from './replicatedStateMachine';
 import type {
   BlockingQuery,
@@ -17,8 +17,8 @@ import type {
   NumberedRequest,
   SessionRequest,
   LockQueryRequest,
-  ServerHandlerContext,
-  ServerMessageContext,
+  ConsulServerContext,
+  ConsulServerMessageContext,
   ConsulServerState,
   SessionCreateRequest,
   UncommittedRequest,
@@ -26,7 +26,7 @@ import type {
 
 /** Only the Raft log survives a crash. All other state is rebuilt from it. */
 export function createServerStartHandler(call: 'start' | 'restart') {
-  return (_s: ConsulServerState, ctx: ServerHandlerContext): void => {
+  return (_s: ConsulServerState, ctx: ConsulServerContext): void => {
     ctx.rule('SV1', { call });
     ctx.becomes(STORE_REPLICA_ROLE_NAMES.follower, call);
     ctx.down({ call });
@@ -34,10 +34,10 @@ export function createServerStartHandler(call: 'start' | 'restart') {
 }
 
 /** Session timers run only on the Raft leader, so they start and stop with its leadership. */
-export function onRaftRoleChange(
+export function onConsulRaftRoleChange(
   s: ConsulServerState,
   update: object,
-  ctx: ServerHandlerContext,
+  ctx: ConsulServerContext,
 ): void {
   const change = applyRaftRoleChange(s, update, ctx);
   if (change === 'won') establishLeadership(s, ctx);
@@ -48,7 +48,7 @@ export function onRaftRoleChange(
  * Starts serving once an entry of the current term is applied, which proves that the database is up
  * to date.
  */
-function establishLeadership(s: ConsulServerState, ctx: ServerHandlerContext): void {
+function establishLeadership(s: ConsulServerState, ctx: ConsulServerContext): void {
   const { appliedTerm, term } = s;
   if (!ctx.when('SV2', appliedTerm === term, { appliedTerm, term })) return;
   s.ready = true;
@@ -58,7 +58,7 @@ function establishLeadership(s: ConsulServerState, ctx: ServerHandlerContext): v
 }
 
 /** Cancels the session timers and rejects pending blocking queries. */
-function stepDown(s: ConsulServerState, ctx: ServerHandlerContext): void {
+function stepDown(s: ConsulServerState, ctx: ConsulServerContext): void {
   ctx.rule('SV3');
   s.ready = false;
   for (const { session } of s.timers) ctx.cancelTimer('session', String(session));
@@ -71,7 +71,7 @@ function stepDown(s: ConsulServerState, ctx: ServerHandlerContext): void {
 }
 
 /** The server keeps a session for twice its TTL, because the TTL is only a lower bound. */
-function resetSessionTimer(s: ConsulServerState, session: number, ctx: ServerHandlerContext): void {
+function resetSessionTimer(s: ConsulServerState, session: number, ctx: ConsulServerContext): void {
   const wholeUs = 2 * ctx.params.ttlUs;
   const others = s.timers.filter((one) => one.session !== session);
   const timer = { session, fromUs: ctx.now, endUs: ctx.now + wholeUs, ending: false };
@@ -90,7 +90,7 @@ export function isReadyToServeRequests({ role, ready }: ConsulServerState): bool
 function ensureServing(
   s: ConsulServerState,
   { number }: NumberedRequest,
-  ctx: ServerMessageContext,
+  ctx: ConsulServerMessageContext,
 ): boolean {
   const { role } = s;
   const leader = role === 'leader' ? null : s.leader;
@@ -102,7 +102,7 @@ function ensureServing(
 function proposeCommand(
   s: ConsulServerState,
   command: ConsulLogCommand,
-  ctx: ServerHandlerContext,
+  ctx: ConsulServerContext,
 ): void {
   propose(s, command as Partial<UncommittedRequest>, ctx);
 }
@@ -110,7 +110,7 @@ function proposeCommand(
 export function onSessionCreate(
   s: ConsulServerState,
   m: SessionCreateRequest,
-  ctx: ServerMessageContext,
+  ctx: ConsulServerMessageContext,
 ): void {
   if (!ensureServing(s, m, ctx)) return;
   ctx.rule('SV5');
@@ -121,7 +121,7 @@ export function onSessionCreate(
 
 /** Creates a handler that appends a session's request to the log and replies once it is applied. */
 export function createReplicatedRequestHandler(op: 'release' | 'destroy') {
-  return (s: ConsulServerState, m: SessionRequest, ctx: ServerMessageContext): void => {
+  return (s: ConsulServerState, m: SessionRequest, ctx: ConsulServerMessageContext): void => {
     if (!ensureServing(s, m, ctx)) return;
     ctx.rule('SV5');
     proposeSessionCommand(s, op, m, ctx);
@@ -132,7 +132,7 @@ function proposeSessionCommand(
   s: ConsulServerState,
   op: 'acquire' | 'release' | 'destroy',
   { number, session }: SessionRequest,
-  ctx: ServerMessageContext,
+  ctx: ConsulServerMessageContext,
 ): void {
   proposeCommand(s, { op, from: ctx.from, number, session }, ctx);
 }
@@ -141,10 +141,10 @@ function proposeSessionCommand(
  * The lock-delay is checked before the request is logged, so that applying the log never depends on
  * a clock.
  */
-export function onAcquireLock(
+export function onConsulAcquireLock(
   s: ConsulServerState,
   m: SessionRequest,
-  ctx: ServerMessageContext,
+  ctx: ConsulServerMessageContext,
 ): void {
   if (!ensureServing(s, m, ctx)) return;
   const { now } = ctx;
@@ -164,10 +164,10 @@ function getKeyFields({ database }: ConsulServerState) {
 }
 
 /** Applies one committed Raft log entry. */
-export function onApplyLogEntry(
+export function onConsulApplyLogEntry(
   s: ConsulServerState,
   entry: object,
-  ctx: ServerHandlerContext,
+  ctx: ConsulServerContext,
 ): void {
   const { command: text, term } = entry as {
     readonly command: string | null;
@@ -181,10 +181,10 @@ export function onApplyLogEntry(
 }
 
 /** Every server applies the command. Only the serving Raft leader replies. */
-function execute(s: ConsulServerState, text: string, ctx: ServerHandlerContext): void {
+function execute(s: ConsulServerState, text: string, ctx: ConsulServerContext): void {
   const command = JSON.parse(text) as ConsulLogCommand;
   const previous = s.database;
-  const outcome = applyDatabaseCommand(previous, command);
+  const outcome = applyConsulDatabaseCommand(previous, command);
   s.database = outcome.database;
   const { holder, lockIndex } = outcome.database.key ?? EMPTY_LOCK_KEY;
   ctx.rule('AP1', { held: previous.key?.holder ?? null, holder, lockIndex, lost: outcome.lost });
@@ -202,7 +202,7 @@ function execute(s: ConsulServerState, text: string, ctx: ServerHandlerContext):
 }
 
 /** Cancels the timers of sessions that no longer exist. */
-function pruneSessionTimers(s: ConsulServerState, ctx: ServerHandlerContext): void {
+function pruneSessionTimers(s: ConsulServerState, ctx: ConsulServerContext): void {
   const gone = s.timers.filter(
     ({ session }) => !s.database.sessions.some((one) => one.session === session),
   );
@@ -215,7 +215,7 @@ function replyToCommand(
   s: ConsulServerState,
   command: ConsulLogCommand,
   outcome: DatabaseCommandOutcome,
-  ctx: ServerHandlerContext,
+  ctx: ConsulServerContext,
 ): void {
   if (command.op === 'expire') return;
   const { from: to, number } = command;
@@ -240,7 +240,7 @@ function replyToCommand(
 export function onSessionRenew(
   s: ConsulServerState,
   m: SessionRequest,
-  ctx: ServerMessageContext,
+  ctx: ConsulServerMessageContext,
 ): void {
   if (!ensureServing(s, m, ctx)) return;
   const { number, session } = m;
@@ -254,7 +254,7 @@ export function onSessionRenew(
 /** Proposes invalidating a session that has not been renewed for twice its TTL. */
 export function onSessionExpiryTimer(
   s: ConsulServerState,
-  ctx: ServerHandlerContext,
+  ctx: ConsulServerContext,
   key: string,
 ): void {
   if (!isReadyToServeRequests(s)) return;
@@ -277,7 +277,7 @@ function getQueryTimerKey({ client, number }: Pick<BlockingQuery, 'client' | 'nu
 export function onBlockingQuery(
   s: ConsulServerState,
   m: LockQueryRequest,
-  ctx: ServerMessageContext,
+  ctx: ConsulServerMessageContext,
 ): void {
   if (!ensureServing(s, m, ctx)) return;
   const { number, index, wait } = m;
@@ -299,14 +299,14 @@ export function onBlockingQuery(
 function sendQueryReply(
   s: ConsulServerState,
   { client, number }: { readonly client: string; readonly number: number },
-  ctx: ServerHandlerContext,
+  ctx: ConsulServerContext,
 ): void {
   const { session, holder } = s.database.key ?? EMPTY_LOCK_KEY;
   ctx.send(client, { type: 'QueryReply', number, session, holder, ...getKeyFields(s) });
 }
 
 /** Answers all blocking queries after the key has changed. */
-function notifyBlockedQueries(s: ConsulServerState, ctx: ServerHandlerContext): void {
+function notifyBlockedQueries(s: ConsulServerState, ctx: ConsulServerContext): void {
   if (!ctx.when('BQ3', s.blocked.length > 0)) return;
   for (const one of s.blocked) {
     ctx.cancelTimer('block', getQueryTimerKey(one));
@@ -318,7 +318,7 @@ function notifyBlockedQueries(s: ConsulServerState, ctx: ServerHandlerContext): 
 /** Answers a timed-out blocking query with the unchanged key. */
 export function onBlockingQueryTimeout(
   s: ConsulServerState,
-  ctx: ServerHandlerContext,
+  ctx: ConsulServerContext,
   key: string,
 ): void {
   const one = s.blocked.find((query) => getQueryTimerKey(query) === key);

@@ -10,7 +10,7 @@ import type {
   NodeId,
   LayerState,
 } from '../../../engine/protocol';
-import type { CLIENT_MESSAGE_SCHEMAS, SERVER_MESSAGE_SCHEMAS } from './messages';
+import type { CONSUL_REPLY_SCHEMAS, CONSUL_REQUEST_SCHEMAS } from './messages';
 import type { RaftParams } from '../../raft/protocol/types';
 import type { ConsulRuleId } from '../presentation/rules';
 
@@ -130,7 +130,7 @@ export type ConsulClientRole = 'outside' | 'standby' | 'leader';
  * Acquire or a Release, without trying to acquire it at once. `index` is the index that a blocking
  * query waits on, or 0 for a non-blocking query.
  */
-export interface PendingRequest {
+export interface PendingConsulRequest {
   readonly number: number;
   readonly sentUs: Micros;
   readonly what: 'create' | 'acquire' | 'query' | 'why' | 'release' | 'destroy';
@@ -144,7 +144,7 @@ export interface ConsulClientState extends LayerState {
   /** The server that the client is connected to. */
   store: NodeId | null;
   number: number;
-  awaited: PendingRequest | null;
+  awaited: PendingConsulRequest | null;
   session: number | null;
   /**
    * The local time until which the client can trust its session, counted from when the request was
@@ -158,32 +158,32 @@ export interface ConsulClientState extends LayerState {
   token: number | null;
 }
 
-export type ServerMessages = MessagesOf<typeof SERVER_MESSAGE_SCHEMAS>;
-export type SessionCreateRequest = ServerMessages['SessionCreate'];
-export type SessionRequest = ServerMessages['Acquire'];
-export type LockQueryRequest = ServerMessages['Query'];
+export type ConsulRequestMessages = MessagesOf<typeof CONSUL_REQUEST_SCHEMAS>;
+export type SessionCreateRequest = ConsulRequestMessages['SessionCreate'];
+export type SessionRequest = ConsulRequestMessages['Acquire'];
+export type LockQueryRequest = ConsulRequestMessages['Query'];
 /** Any request, identified by the number that its reply repeats. */
 export type NumberedRequest = Pick<LockQueryRequest, 'number'>;
 
-export type ClientMessages = MessagesOf<typeof CLIENT_MESSAGE_SCHEMAS>;
-export type SessionReply = ClientMessages['SessionRenewReply'];
-export type AcquireLockReply = ClientMessages['AcquireReply'];
-export type LockQueryReply = ClientMessages['QueryReply'];
-export type NotLeaderReply = ClientMessages['NotLeader'];
+export type ConsulReplyMessages = MessagesOf<typeof CONSUL_REPLY_SCHEMAS>;
+export type SessionReply = ConsulReplyMessages['SessionRenewReply'];
+export type AcquireLockReply = ConsulReplyMessages['AcquireReply'];
+export type LockQueryReply = ConsulReplyMessages['QueryReply'];
+export type NotLeaderReply = ConsulReplyMessages['NotLeader'];
 
-export type ConsulMessages = ServerMessages & ClientMessages;
+export type ConsulMessages = ConsulRequestMessages & ConsulReplyMessages;
 
 /**
  * Names of a server's timers. There is one `session` timer per session, which expires it, and one
  * `block` timer per blocking query, which times it out.
  */
-export type ServerTimerName = 'session' | 'block';
+export type ConsulServerTimerName = 'session' | 'block';
 
 /**
  * `answer` is the request timeout, `renew` sends the next renewal, `retry` checks the lock again,
  * and `connection` is the TCP timeout of a leader's query.
  */
-export type ClientTimerName = 'answer' | 'renew' | 'sessionEnd' | 'retry' | 'connection';
+export type ConsulClientTimerName = 'answer' | 'renew' | 'sessionEnd' | 'retry' | 'connection';
 
 /**
  * Resolved Consul parameters, including the servers' Raft parameters. Times are in microseconds.
@@ -208,27 +208,27 @@ export interface ConsulParams extends RaftParams {
   readonly answerUs: Micros;
 }
 
-export type ServerHandlerContext = Context<
+export type ConsulServerContext = Context<
   ConsulMessages,
-  ServerTimerName,
+  ConsulServerTimerName,
   ConsulParams,
   ConsulRuleId
 >;
-export type ServerMessageContext = MessageContext<
+export type ConsulServerMessageContext = MessageContext<
   ConsulMessages,
-  ServerTimerName,
+  ConsulServerTimerName,
   ConsulParams,
   ConsulRuleId
 >;
-export type ClientHandlerContext = Context<
+export type ConsulClientContext = Context<
   ConsulMessages,
-  ClientTimerName,
+  ConsulClientTimerName,
   ConsulParams,
   ConsulRuleId
 >;
-export type ClientMessageContext = MessageContext<
+export type ConsulClientMessageContext = MessageContext<
   ConsulMessages,
-  ClientTimerName,
+  ConsulClientTimerName,
   ConsulParams,
   ConsulRuleId
 >;

@@ -3,16 +3,19 @@
  * after the ID of the result that it checks.
  */
 import { describe, expect, it } from 'vitest';
-import { EMPTY_DATABASE, applyDatabaseCommand } from '../protocol/replicatedStateMachine';
-import { consulParamSpecs, resolveParams } from '../protocol/params';
-import { runScenarioDocument } from './runScenario';
+import {
+  EMPTY_CONSUL_DATABASE,
+  applyConsulDatabaseCommand,
+} from '../protocol/replicatedStateMachine';
+import { consulParamSpecs, resolveConsulParams } from '../protocol/params';
+import { runConsulScenarioDocument } from './runScenario';
 import type { ConsulTestRun } from './runScenario';
 import type { ConsulLogCommand, ConsulDatabase } from '../protocol/types';
 
 const defaults = Object.fromEntries(consulParamSpecs.map((spec) => [spec.name, spec.default]));
 
 function createRun(overrides: object): ConsulTestRun {
-  return runScenarioDocument({
+  return runConsulScenarioDocument({
     v: 2,
     algorithm: 'consul',
     nodes: 2,
@@ -27,10 +30,10 @@ function applyCommands(commands: readonly object[]): {
   database: ConsulDatabase;
   done: readonly boolean[];
 } {
-  let database = EMPTY_DATABASE;
+  let database = EMPTY_CONSUL_DATABASE;
   const done: boolean[] = [];
   for (const [number, command] of commands.entries()) {
-    const outcome = applyDatabaseCommand(database, {
+    const outcome = applyConsulDatabaseCommand(database, {
       from: 'n1',
       number,
       ...command,
@@ -64,7 +67,7 @@ describe('O-L21', () => {
     const [lost = 0] = run.applied('LD2');
     const next = run.leaderRoleStarts()[1]?.[1] ?? 0;
     expect(next - lost).toBeGreaterThan(15_000);
-    expect(next - lost).toBeLessThan(15_000 + resolveParams(defaults).retryUs / 1000 + 20);
+    expect(next - lost).toBeLessThan(15_000 + resolveConsulParams(defaults).retryUs / 1000 + 20);
   });
 });
 
@@ -129,7 +132,7 @@ describe('C-K8', () => {
         CREATE_SESSION,
         acquire(1),
       ]).database;
-      const { database, lost } = applyDatabaseCommand(before, {
+      const { database, lost } = applyConsulDatabaseCommand(before, {
         ...createRequestFields(9),
         op: 'destroy',
         session: 1,

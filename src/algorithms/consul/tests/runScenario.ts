@@ -2,7 +2,7 @@
 import type { Algorithm, NodeId } from '../../../engine/protocol';
 import { ServiceTestRun, parseScenarioOrThrow } from '../../shared/testing/serviceTestRun';
 import { algorithm as consul } from '../index';
-import { findLatestDatabase } from '../protocol/effectiveLeader';
+import { findLatestConsulDatabase } from '../protocol/effectiveLeader';
 import type { ConsulClientState, ConsulDatabase, ConsulServerState } from '../protocol/types';
 
 export class ConsulTestRun extends ServiceTestRun {
@@ -16,14 +16,14 @@ export class ConsulTestRun extends ServiceTestRun {
 
   /** Returns the most up-to-date database among the live servers. */
   database(): ConsulDatabase {
-    const found = findLatestDatabase(this.view);
+    const found = findLatestConsulDatabase(this.view);
     if (found === null) throw new Error('no server is up');
     return found;
   }
 }
 
 /** Validates a scenario with the strict rules used for shared URLs, then creates a run from it. */
-export function runScenarioDocument(
+export function runConsulScenarioDocument(
   document: unknown,
   algorithm: Algorithm = consul,
 ): ConsulTestRun {

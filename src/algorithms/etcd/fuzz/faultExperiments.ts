@@ -9,8 +9,8 @@ import type { PropertyCheckedRun } from '../../../fuzz/propertyCheckedRun';
 import {
   SelfDeclaredLeaderTracker,
   violatesProperty,
-  isLeaderless,
-  getSelfDeclaredLeaders,
+  isLeaderlessAtEndOfRun,
+  getSelfDeclaredLeadersAtEnd,
 } from '../../../fuzz/coverage/finishedRunQueries';
 import type { FaultExperiment } from '../../../fuzz/coverage/types';
 
@@ -92,7 +92,7 @@ const ignoresSessionEnd = defineExperiment({
         careful: !isFaulty,
       },
     ),
-  showsEffect: (run) => getSelfDeclaredLeaders(run).length > 1,
+  showsEffect: (run) => getSelfDeclaredLeadersAtEnd(run).length > 1,
 });
 
 const skipsKeyCheck = defineExperiment({
@@ -128,7 +128,7 @@ const noMajority = defineExperiment({
       [{ atMs: [4000, 4500], do: 'crash', node: isFaulty ? ['s1', 's2'] : ['s1'] }],
       { replicas: 3 },
     ),
-  showsEffect: (run) => isLeaderless(run),
+  showsEffect: (run) => isLeaderlessAtEndOfRun(run),
 });
 
 const leasesResetOnFailover = defineExperiment({
@@ -145,7 +145,7 @@ const leasesResetOnFailover = defineExperiment({
       ],
       { replicas: 3 },
     ),
-  showsEffect: (run) => isLeaderless(run),
+  showsEffect: (run) => isLeaderlessAtEndOfRun(run),
 });
 
 /**

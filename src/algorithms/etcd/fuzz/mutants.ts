@@ -4,9 +4,9 @@
  */
 import type { Algorithm, ProtocolLayer } from '../../../engine/protocol';
 import type {
-  getClientTransition,
+  getEtcdClientTransition,
   getEtcdParams,
-  getServerTransition,
+  getEtcdServerTransition,
 } from '../properties/stateAccessors';
 import type { Mutant } from '../../../fuzz/mutation/types';
 import {
@@ -22,8 +22,8 @@ import { createMutantFactory } from '../../../fuzz/mutation/mutantFactories';
 type StateAfterStep<Of extends (...step: never) => { readonly after: object } | null> = NonNullable<
   ReturnType<Of>
 >['after'];
-type StoreState = StateAfterStep<typeof getServerTransition>;
-type ClientState = StateAfterStep<typeof getClientTransition>;
+type StoreState = StateAfterStep<typeof getEtcdServerTransition>;
+type ClientState = StateAfterStep<typeof getEtcdClientTransition>;
 type EtcdParams = ReturnType<typeof getEtcdParams>;
 
 const defineClientMutant = createMutantFactory('etcd');

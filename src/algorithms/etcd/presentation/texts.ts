@@ -1,5 +1,5 @@
 /** English UI text for etcd. */
-export const englishTexts: { readonly [key: string]: string } = {
+export const etcdEnglishTexts: { readonly [key: string]: string } = {
   'kind.replica': 'server',
   'kind.candidate': 'candidate',
 

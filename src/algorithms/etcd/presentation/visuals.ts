@@ -19,14 +19,14 @@ import type {
 import { createEmbeddedRaftPresentation } from '../../raft/embedded';
 import type { RaftState } from '../../raft/protocol/types';
 import { deviationsFromEtcd } from './deviationsFromRealSystem';
-import { RAFT_EMBEDDING, findLatestDatabase } from '../protocol/effectiveLeader';
+import { ETCD_RAFT_EMBEDDING, findLatestEtcdDatabase } from '../protocol/effectiveLeader';
 import { getElectionQueue } from '../protocol/replicatedStateMachine';
 import { buildCaptionFunctions, buildCaptionTexts } from '../../../sdk/ruleTable';
 import { etcdRuleTable } from './rules';
-import { englishTexts } from './texts';
+import { etcdEnglishTexts } from './texts';
 import type { EtcdClientState, EtcdParams, EtcdServerState } from '../protocol/types';
 
-const raft = createEmbeddedRaftPresentation(RAFT_EMBEDDING);
+const raft = createEmbeddedRaftPresentation(ETCD_RAFT_EMBEDDING);
 
 type ShapeAndColor = Pick<MessageStyle, 'shape' | 'color'>;
 
@@ -121,7 +121,7 @@ function findServerLeaseExpiry(
  * queue.
  */
 function findLingeringLease(world: WorldView): BlockingLease | null {
-  const database = findLatestDatabase(world);
+  const database = findLatestEtcdDatabase(world);
   const first = database === null ? undefined : getElectionQueue(database)[0];
   const until = first === undefined ? null : findServerLeaseExpiry(first.lease, world);
   if (first === undefined || until === null) return null;
@@ -138,7 +138,7 @@ function findLingeringLease(world: WorldView): BlockingLease | null {
 
 /** Explains a missing leader when the candidate that is or will be first in the queue is paused. */
 function describePausedSuccessor(world: WorldView): LeaderlessExplanation | null {
-  const database = findLatestDatabase(world);
+  const database = findLatestEtcdDatabase(world);
   const held = findLingeringLease(world);
   const next = (database === null ? [] : getElectionQueue(database))[held === null ? 0 : 1]?.owner;
   if (next === undefined || !world.node(next).paused) return null;
@@ -149,7 +149,7 @@ function describePausedSuccessor(world: WorldView): LeaderlessExplanation | null
 
 /** Reports a candidate that is still waiting although its key was deleted with its lease. */
 function describeDroppedCandidate(world: WorldView, leader: NodeId): TranslatablePhrase | null {
-  const database = findLatestDatabase(world);
+  const database = findLatestEtcdDatabase(world);
   if (database === null) return null;
   const node = world.candidates.find((id) => {
     const { up, role, state } = world.node(id);
@@ -170,7 +170,7 @@ function getClientDecorations(
 ): readonly NodeDecoration[] {
   const decorations: NodeDecoration[] = [];
   if (s.store !== null) decorations.push({ kind: 'tie', to: s.store, label: 'mark.tie' });
-  const database = findLatestDatabase(world);
+  const database = findLatestEtcdDatabase(world);
   const keys = database === null ? [] : getElectionQueue(database);
   const place = keys.findIndex(({ createRev }) => createRev === s.rev);
   if (s.rev !== null && place > 0) {
@@ -325,5 +325,5 @@ export const presentation: Presentation = {
   deviations: deviationsFromEtcd,
   layout: 'tiers',
   hasQueue: true,
-  texts: { en: { ...englishTexts, ...buildCaptionTexts(etcdRuleTable), ...raft.texts } },
+  texts: { en: { ...etcdEnglishTexts, ...buildCaptionTexts(etcdRuleTable), ...raft.texts } },
 };

@@ -20,13 +20,13 @@ import type { RewindableValue } from '../../../properties/rewindableState';
 import type { PropertyAssumptionStatus, FaultStats, Property } from '../../../properties/types';
 import {
   findSelfBelievedLeaders,
-  getClientTransition,
+  getEtcdClientTransition,
   describeDiskLoss,
-  findLateNotificationCause,
+  explainLateLeaseExpiryNotice,
   getLocalTimeUs,
   getEtcdParams,
   getReplicaIds,
-  getClientState,
+  getEtcdClientState,
 } from './stateAccessors';
 import type { NodeTransition } from '../../../properties/stepAccessors';
 
@@ -37,7 +37,7 @@ import type { NodeTransition } from '../../../properties/stepAccessors';
 function findNewLeader(
   step: Step,
 ): { readonly node: NodeId; readonly reply: RangeReply | null } | null {
-  const transition = getClientTransition(step);
+  const transition = getEtcdClientTransition(step);
   if (
     transition === null ||
     transition.after.role !== 'leader' ||
@@ -103,7 +103,7 @@ export const leaderKeyExistsProperty: Property = {
 
 /** Returns the client that learns in this step that its session has ended, or null. */
 function findClientLosingSession(step: Step): NodeTransition<EtcdClientState> | null {
-  const transition = getClientTransition(step);
+  const transition = getEtcdClientTransition(step);
   if (transition === null || transition.before.lease === null || transition.before.isDone)
     return null;
   const { lease, leaseEnd } = transition.before;
@@ -129,7 +129,7 @@ function trackIgnoredSessionEnd(): {
   return {
     who,
     see: (step) => {
-      const transition = getClientTransition(step);
+      const transition = getEtcdClientTransition(step);
       if (transition?.after.isDone === true) who.now ??= transition.node;
     },
     why: () =>
@@ -174,7 +174,7 @@ function findBrokenClockAssumption(faultStats: FaultStats): string {
     : '';
 }
 
-export const singleLeaderProperty: Property = {
+export const etcdSingleLeaderProperty: Property = {
   id: 'K7',
   kind: 'IF',
   claim: 'At most one candidate believes it is the leader at any time.',
@@ -186,12 +186,12 @@ export const singleLeaderProperty: Property = {
     return createStatefulChecker([lost.who], {
       see: (step) => {
         lost.see(step);
-        const transition = getClientTransition(step);
+        const transition = getEtcdClientTransition(step);
         if (transition === null || transition.after.role !== 'leader') return null;
         const all = findSelfBelievedLeaders(step.world);
         if (all.length < 2) return null;
         // A client's session may have ended before this checker started.
-        lost.who.now ??= all.find((id) => getClientState(step.world, id).isDone) ?? null;
+        lost.who.now ??= all.find((id) => getEtcdClientState(step.world, id).isDone) ?? null;
         return createViolation(step, `${all.join(' and ')} both believe they are the leader`, all);
       },
       assumed: (faultStats, world): PropertyAssumptionStatus => {
@@ -205,7 +205,7 @@ export const singleLeaderProperty: Property = {
           findBrokenClockAssumption(faultStats) ||
           pausedReason ||
           describeDiskLoss(faultStats) ||
-          findLateNotificationCause(params, faultStats);
+          explainLateLeaseExpiryNotice(params, faultStats);
         return { held: why === '', why };
       },
     });
@@ -240,7 +240,7 @@ function findAvailabilityProblem(world: WorldView): string {
     world.node(id).up && !world.node(id).paused && all.every((one) => areConnected(world, id, one));
   const reachable = world.candidates.filter(canReachAllServers);
   if (reachable.length === 0) return 'no running candidate can reach all of the servers';
-  const isLost = reachable.every((id) => getClientState(world, id).isDone);
+  const isLost = reachable.every((id) => getEtcdClientState(world, id).isDone);
   return isLost
     ? 'every available candidate has lost its session and is not watching session.Done()'
     : '';
@@ -275,7 +275,7 @@ function findBrokenTimingAssumption(params: EtcdParams, faultStats: FaultStats):
  */
 const TIMEOUTS_TO_ELECT = 50;
 
-export const eventualLeaderProperty: Property = createFailoverProperty<EtcdParams>({
+export const etcdEventualLeaderProperty: Property = createFailoverProperty<EtcdParams>({
   id: 'K6',
   claim:
     'After a fault, a new leader is elected once etcd is available and the old leases have expired.',

@@ -9,8 +9,8 @@ import {
 import {
   leaderKeyExistsProperty,
   leaderIsFirstInQueueProperty,
-  eventualLeaderProperty,
-  singleLeaderProperty,
+  etcdEventualLeaderProperty,
+  etcdSingleLeaderProperty,
   stepsDownOnSessionEndProperty,
 } from './clientLeadership';
 import {
@@ -28,8 +28,8 @@ export const properties: readonly Property[] = [
   electionQueueOrderProperty,
   guardedWritesProperty,
   leaderKeyExistsProperty,
-  eventualLeaderProperty,
-  singleLeaderProperty,
+  etcdEventualLeaderProperty,
+  etcdSingleLeaderProperty,
   stepsDownOnSessionEndProperty,
   leaderIsFirstInQueueProperty,
   ...adaptPropertiesToEmbeddedLayer(raft, createRaftEmbedding('replica')),

@@ -15,13 +15,13 @@ import {
 } from '../../../properties/rewindableState';
 import type { Property } from '../../../properties/types';
 import {
-  DURABLE_DISK_ASSUMPTION,
+  DURABLE_DISK_ASSUMPTION_TEXT,
   describeDiskLoss,
   hasKeyWithCreateRevision,
-  getFirstKeyRevision,
+  getFirstElectionKeyRevision,
   getLocalTimeUs,
   getSentMessages,
-  getServerTransition,
+  getEtcdServerTransition,
 } from './stateAccessors';
 import type { EtcdServerState } from '../protocol/types';
 import type { NodeTransition } from '../../../properties/stepAccessors';
@@ -52,14 +52,14 @@ export const consistentDatabasesProperty: Property = {
   id: 'K1',
   kind: 'MUST',
   claim: 'Servers that have applied the same number of log entries hold the same data.',
-  assumes: DURABLE_DISK_ASSUMPTION,
+  assumes: DURABLE_DISK_ASSUMPTION_TEXT,
   unless: describeDiskLoss,
   source: 'etcd: data model; server/lease/lessor.go, Revoke',
   start: () => {
     const known = createRewindableMap<number, string>();
     return createStatefulChecker([known], {
       see: (step) => {
-        const transition = getServerTransition(step);
+        const transition = getEtcdServerTransition(step);
         if (transition === null) return null;
         const { node, before, after } = transition;
         if (after.applied === before.applied) return null;
@@ -120,7 +120,7 @@ export const noEarlyLeaseExpiryProperty: Property = {
     };
     return createStatefulChecker([renewed], {
       see: (step) => {
-        const transition = getServerTransition(step);
+        const transition = getEtcdServerTransition(step);
         if (transition === null) return null;
         const { node, before, after } = transition;
         const now = getLocalTimeUs(step, node);
@@ -147,7 +147,7 @@ export const electionQueueOrderProperty: Property = {
   id: 'K3',
   kind: 'MUST',
   claim: 'Each new leader’s key has a higher create revision than the previous leader’s key.',
-  assumes: DURABLE_DISK_ASSUMPTION,
+  assumes: DURABLE_DISK_ASSUMPTION_TEXT,
   unless: describeDiskLoss,
   source: 'etcd: client/v3/concurrency/election.go, Campaign',
   start: () => {
@@ -157,9 +157,9 @@ export const electionQueueOrderProperty: Property = {
     });
     return createStatefulChecker([newest], {
       see: (step) => {
-        const transition = getServerTransition(step);
+        const transition = getEtcdServerTransition(step);
         if (transition === null || transition.after.applied <= newest.now.applied) return null;
-        const head = getFirstKeyRevision(transition.after.database);
+        const head = getFirstElectionKeyRevision(transition.after.database);
         const previousHead = newest.now.head;
         newest.now = { applied: transition.after.applied, head: head ?? previousHead };
         if (head === null || head >= previousHead) return null;
@@ -181,7 +181,7 @@ export const guardedWritesProperty: Property = {
   source: 'etcd: client/v3/concurrency/election.go, Proclaim and Resign',
   start: () =>
     createStatelessChecker((step) => {
-      const transition = getServerTransition(step);
+      const transition = getEtcdServerTransition(step);
       if (transition === null) return null;
       const { node, before, after } = transition;
       for (const type of ['ProclaimReply', 'ResignReply'] as const) {

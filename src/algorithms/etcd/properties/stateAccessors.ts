@@ -18,7 +18,7 @@ import type { SentMessageFinder, NodeTransition } from '../../../properties/step
  * Returns the server's state before and after the step, or null if the step did not run on a
  * server.
  */
-export function getServerTransition(step: Step): NodeTransition<EtcdServerState> | null {
+export function getEtcdServerTransition(step: Step): NodeTransition<EtcdServerState> | null {
   return readNodeTransitionOfKind<EtcdServerState>(step, 'replica');
 }
 
@@ -26,7 +26,7 @@ export function getServerTransition(step: Step): NodeTransition<EtcdServerState>
  * Returns the client's state before and after the step, or null if the step did not run on a
  * client.
  */
-export function getClientTransition(step: Step): NodeTransition<EtcdClientState> | null {
+export function getEtcdClientTransition(step: Step): NodeTransition<EtcdClientState> | null {
   return readNodeTransitionOfKind<EtcdClientState>(step, 'candidate');
 }
 
@@ -44,7 +44,7 @@ export function getLocalTimeUs(step: Step, node: NodeId): Micros {
 export const getSentMessages: SentMessageFinder<EtcdMessages> = findSentMessages;
 
 /** Returns the create revision of the first election key, or null if there is none. */
-export function getFirstKeyRevision({ keys }: EtcdDatabase): number | null {
+export function getFirstElectionKeyRevision({ keys }: EtcdDatabase): number | null {
   return keys.find(({ key }) => key.startsWith('election/'))?.createRev ?? null;
 }
 
@@ -52,14 +52,14 @@ export function hasKeyWithCreateRevision({ keys }: EtcdDatabase, rev: number): b
   return keys.some(({ createRev }) => createRev === rev);
 }
 
-export function getClientState(world: WorldView, client: NodeId): EtcdClientState {
+export function getEtcdClientState(world: WorldView, client: NodeId): EtcdClientState {
   return world.node(client).state as EtcdClientState;
 }
 
 /** Returns the live clients that believe they are the leader. */
 export function findSelfBelievedLeaders(world: WorldView): readonly NodeId[] {
   return world.candidates.filter(
-    (id) => world.node(id).up && getClientState(world, id).role === 'leader',
+    (id) => world.node(id).up && getEtcdClientState(world, id).role === 'leader',
   );
 }
 
@@ -67,7 +67,7 @@ export function getReplicaIds(world: WorldView): readonly NodeId[] {
   return world.ids.filter((id) => world.node(id).kind === 'replica');
 }
 
-export const DURABLE_DISK_ASSUMPTION =
+export const DURABLE_DISK_ASSUMPTION_TEXT =
   'No disk is wiped, so everything the servers have written survives a crash.';
 
 /** Returns an explanation if a disk was wiped in this run, and an empty string otherwise. */
@@ -79,7 +79,7 @@ export function describeDiskLoss({ wiped }: FaultStats): string {
  * Explains why a client may learn of its lease's expiry too late or hear from a stale Raft leader.
  * Returns an empty string if neither can happen.
  */
-export function findLateNotificationCause(params: EtcdParams, faultStats: FaultStats): string {
+export function explainLateLeaseExpiryNotice(params: EtcdParams, faultStats: FaultStats): string {
   if (faultStats.lost + faultStats.blocked + faultStats.cut > 0) return 'messages were lost';
   const isSlow = (us: Micros): boolean => us * 10 > params.electionTimeoutUsMin;
   if (isSlow(faultStats.delayUsMax) || isSlow(faultStats.writeUsMax)) {

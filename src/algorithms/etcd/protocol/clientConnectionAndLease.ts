@@ -4,17 +4,17 @@
  * client/v3/concurrency/session.go.
  */
 import type { Micros, NodeId } from '../../../engine/protocol';
-import { joinElection, resendPendingRequest } from './election';
+import { joinEtcdElection, resendPendingRequest } from './election';
 import {
   clearPendingRequest,
-  requestLease,
+  requestEtcdLease,
   markSessionDone,
   isPendingRequest,
-  sendToServer,
+  sendToEtcdServer,
 } from './clientSessionHelpers';
 import type {
-  ClientHandlerContext,
-  ClientMessageContext,
+  EtcdClientContext,
+  EtcdClientMessageContext,
   EtcdClientState,
   ConnectionClosedMessage,
   LeaseGrantReply,
@@ -30,40 +30,40 @@ const EXPIRY_CHECK_INTERVAL_US: Micros = 1_000_000;
 const FIRST_KEEP_ALIVE_TIMEOUT_US: Micros = 5_000_000;
 
 /** Request numbers start at a random offset, so that replies from before a restart do not match. */
-export function onClientStart(s: EtcdClientState, ctx: ClientHandlerContext): void {
+export function onEtcdClientStart(s: EtcdClientState, ctx: EtcdClientContext): void {
   ctx.rule('SE1');
   s.number = ctx.random.between(0, 999) * 1000;
   s.store = ctx.of('replica')[0] ?? null;
   s.wanted = ctx.self;
   ctx.becomes('outside', 'started');
-  requestLease(s, ctx);
+  requestEtcdLease(s, ctx);
 }
 
 /** The server did not reply in time. It may be down, partitioned or unable to commit. */
-export function onRequestTimeout(s: EtcdClientState, ctx: ClientHandlerContext): void {
+export function onEtcdRequestTimeout(s: EtcdClientState, ctx: EtcdClientContext): void {
   if (s.awaited === null) return;
   ctx.rule('CN1');
   connect(s, getNextServer(s, ctx), ctx);
 }
 
-function getNextServer(s: EtcdClientState, ctx: ClientHandlerContext): NodeId | null {
+function getNextServer(s: EtcdClientState, ctx: EtcdClientContext): NodeId | null {
   const replicas = ctx.of('replica');
   return replicas[(replicas.indexOf(s.store ?? '') + 1) % replicas.length] ?? null;
 }
 
 /** Switches to another server and resends the pending request and the keep-alive or watch. */
-function connect(s: EtcdClientState, to: NodeId | null, ctx: ClientHandlerContext): void {
+function connect(s: EtcdClientState, to: NodeId | null, ctx: EtcdClientContext): void {
   s.store = to;
-  if (s.awaited?.what === 'grant') requestLease(s, ctx);
+  if (s.awaited?.what === 'grant') requestEtcdLease(s, ctx);
   else if (s.awaited !== null) resendPendingRequest(s, ctx);
   if (s.isRenewing) sendKeepAlive(s, ctx);
-  else if (s.before !== null) sendToServer(s, { type: 'Watch', rev: s.before.rev }, ctx);
+  else if (s.before !== null) sendToEtcdServer(s, { type: 'Watch', rev: s.before.rev }, ctx);
 }
 
-export function onNotLeaderReply(
+export function onEtcdNotLeaderReply(
   s: EtcdClientState,
   m: NotLeaderReply,
-  ctx: ClientMessageContext,
+  ctx: EtcdClientMessageContext,
 ): void {
   const { leader } = m;
   const isRedirect = ctx.from === s.store && leader !== null && leader !== ctx.from;
@@ -74,10 +74,10 @@ export function onNotLeaderReply(
  * The server crashed. Requests and watches move to the next server immediately, and keep-alives
  * follow after a delay.
  */
-export function onConnectionClosed(
+export function onEtcdConnectionClosed(
   s: EtcdClientState,
   _m: ConnectionClosedMessage,
-  ctx: ClientMessageContext,
+  ctx: EtcdClientMessageContext,
 ): void {
   if (!ctx.when('CN3', ctx.from === s.store)) return;
   if (s.isRenewing) ctx.setTimer('renew', KEEP_ALIVE_RETRY_US);
@@ -88,7 +88,7 @@ export function onConnectionClosed(
 export function onLeaseGrantReply(
   s: EtcdClientState,
   m: LeaseGrantReply,
-  ctx: ClientMessageContext,
+  ctx: EtcdClientMessageContext,
 ): void {
   if (!isPendingRequest(s, 'grant', m.number)) return;
   ctx.rule('SE2');
@@ -97,12 +97,12 @@ export function onLeaseGrantReply(
   s.leaseLengthUs = m.ttl;
   s.looksFromUs ??= ctx.now;
   setLeaseDeadline(s, ctx.now + FIRST_KEEP_ALIVE_TIMEOUT_US, ctx);
-  joinElection(s, ctx);
+  joinEtcdElection(s, ctx);
   sendKeepAlive(s, ctx);
 }
 
 /** The library checks the deadline only once a second, so it notices expiry up to a second late. */
-function setLeaseDeadline(s: EtcdClientState, end: Micros, ctx: ClientHandlerContext): void {
+function setLeaseDeadline(s: EtcdClientState, end: Micros, ctx: EtcdClientContext): void {
   s.leaseEnd = end;
   const sinceUs = end - (s.looksFromUs ?? end);
   ctx.setTimer(
@@ -112,11 +112,11 @@ function setLeaseDeadline(s: EtcdClientState, end: Micros, ctx: ClientHandlerCon
 }
 
 /** Returns the configured keep-alive interval, capped at a third of the TTL. */
-function getKeepAliveDelayUs(ttl: Micros, ctx: ClientHandlerContext): Micros {
+function getKeepAliveDelayUs(ttl: Micros, ctx: EtcdClientContext): Micros {
   return Math.max(1, Math.min(ctx.params.keepAliveUs, Math.floor(ttl / 3)));
 }
 
-export function onKeepAliveTimer(s: EtcdClientState, ctx: ClientHandlerContext): void {
+export function onKeepAliveTimer(s: EtcdClientState, ctx: EtcdClientContext): void {
   if (s.lease === null) return;
   if (ctx.when('SE3', !s.isRenewing)) {
     sendKeepAlive(s, ctx);
@@ -127,7 +127,7 @@ export function onKeepAliveTimer(s: EtcdClientState, ctx: ClientHandlerContext):
 }
 
 /** Each keep-alive also re-registers the watch, in case the server no longer has it. */
-function sendKeepAlive(s: EtcdClientState, ctx: ClientHandlerContext): void {
+function sendKeepAlive(s: EtcdClientState, ctx: EtcdClientContext): void {
   if (s.lease === null) return;
   s.isRenewing = true;
   ctx.setTimer('renew', KEEP_ALIVE_RETRY_US);
@@ -135,13 +135,13 @@ function sendKeepAlive(s: EtcdClientState, ctx: ClientHandlerContext): void {
   // Do not report the known leader while a request is pending, because the server already sends the
   // current leader in response to that request.
   const seen = s.awaited === null ? (s.observed?.rev ?? 0) : null;
-  sendToServer(s, { type: 'LeaseKeepAlive', lease: s.lease, waits, seen }, ctx);
+  sendToEtcdServer(s, { type: 'LeaseKeepAlive', lease: s.lease, waits, seen }, ctx);
 }
 
 export function onLeaseKeepAliveReply(
   s: EtcdClientState,
   m: LeaseKeepAliveReply,
-  ctx: ClientMessageContext,
+  ctx: EtcdClientMessageContext,
 ): void {
   if (s.lease !== m.lease || s.isDone) return;
   if (ctx.when('SE4', m.ttl === 0)) {
@@ -159,7 +159,7 @@ export function onLeaseKeepAliveReply(
  * Ends the session after a full TTL without a keep-alive reply, regardless of the lease's state on
  * the server.
  */
-export function onLeaseDeadlineCheck(s: EtcdClientState, ctx: ClientHandlerContext): void {
+export function onLeaseDeadlineCheck(s: EtcdClientState, ctx: EtcdClientContext): void {
   const { leaseEnd: end } = s;
   if (end === null) return;
   const { now } = ctx;

@@ -3,9 +3,9 @@
  * a session.
  */
 import type {
-  PendingRequest,
-  ClientHandlerContext,
-  ClientMessages,
+  PendingEtcdRequest,
+  EtcdClientContext,
+  EtcdClientMessages,
   EtcdClientState,
   EtcdMessages,
 } from './types';
@@ -14,7 +14,7 @@ type ClientRequest = Exclude<
   {
     [K in keyof EtcdMessages & string]: { readonly type: K } & EtcdMessages[K];
   }[keyof EtcdMessages & string],
-  { readonly type: keyof ClientMessages }
+  { readonly type: keyof EtcdClientMessages }
 >;
 
 /**
@@ -23,8 +23,8 @@ type ClientRequest = Exclude<
  */
 export function beginRequest(
   s: EtcdClientState,
-  what: PendingRequest['what'],
-  ctx: ClientHandlerContext,
+  what: PendingEtcdRequest['what'],
+  ctx: EtcdClientContext,
 ): number {
   s.number += 1;
   s.awaited = { number: s.number, sentUs: ctx.now, what };
@@ -32,34 +32,34 @@ export function beginRequest(
   return s.number;
 }
 
-export function sendToServer(
+export function sendToEtcdServer(
   s: EtcdClientState,
   message: ClientRequest,
-  ctx: ClientHandlerContext,
+  ctx: EtcdClientContext,
 ): void {
   if (s.store !== null) ctx.send(s.store, message);
 }
 
-export function requestLease(s: EtcdClientState, ctx: ClientHandlerContext): void {
+export function requestEtcdLease(s: EtcdClientState, ctx: EtcdClientContext): void {
   const number = beginRequest(s, 'grant', ctx);
-  sendToServer(s, { type: 'LeaseGrant', number, ttl: ctx.params.ttlUs }, ctx);
+  sendToEtcdServer(s, { type: 'LeaseGrant', number, ttl: ctx.params.ttlUs }, ctx);
 }
 
 /** True if a reply with this kind and number answers the pending request. */
 export function isPendingRequest(
   s: EtcdClientState,
-  what: PendingRequest['what'],
+  what: PendingEtcdRequest['what'],
   number: number,
 ): boolean {
   return s.awaited !== null && s.awaited.what === what && s.awaited.number === number;
 }
 
-export function clearPendingRequest(s: EtcdClientState, ctx: ClientHandlerContext): void {
+export function clearPendingRequest(s: EtcdClientState, ctx: EtcdClientContext): void {
   s.awaited = null;
   ctx.cancelTimer('answer');
 }
 
-export function clearElectionState(s: EtcdClientState, ctx: ClientHandlerContext): void {
+export function clearEtcdElectionState(s: EtcdClientState, ctx: EtcdClientContext): void {
   clearPendingRequest(s, ctx);
   s.rev = null;
   s.before = null;
@@ -68,7 +68,7 @@ export function clearElectionState(s: EtcdClientState, ctx: ClientHandlerContext
   ctx.believes(null, null);
 }
 
-function stopRenewing(s: EtcdClientState, ctx: ClientHandlerContext): void {
+function stopRenewing(s: EtcdClientState, ctx: EtcdClientContext): void {
   s.leaseEnd = null;
   s.isRenewing = false;
   ctx.cancelTimer('renew');
@@ -79,9 +79,9 @@ function stopRenewing(s: EtcdClientState, ctx: ClientHandlerContext): void {
  * Ends the session as the Go library does: it stops renewing the lease and closes the `Done()`
  * channel. The application notices only if the `careful` parameter is on.
  */
-export function markSessionDone(s: EtcdClientState, why: string, ctx: ClientHandlerContext): void {
+export function markSessionDone(s: EtcdClientState, why: string, ctx: EtcdClientContext): void {
   if (ctx.when('DO1', ctx.params.careful)) {
-    endSession(s, why, ctx);
+    replaceEtcdSession(s, why, ctx);
     return;
   }
   ctx.rule('DO2');
@@ -90,12 +90,12 @@ export function markSessionDone(s: EtcdClientState, why: string, ctx: ClientHand
 }
 
 /** Discards the lease and the election state, and immediately starts a new session. */
-export function endSession(s: EtcdClientState, why: string, ctx: ClientHandlerContext): void {
+export function replaceEtcdSession(s: EtcdClientState, why: string, ctx: EtcdClientContext): void {
   stopRenewing(s, ctx);
   s.lease = null;
   s.isDone = false;
-  clearElectionState(s, ctx);
+  clearEtcdElectionState(s, ctx);
   s.role = 'outside';
   ctx.becomes('outside', why);
-  requestLease(s, ctx);
+  requestEtcdLease(s, ctx);
 }

@@ -8,13 +8,13 @@ import { getElectionQueueHead } from './replicatedStateMachine';
 import type { EtcdDatabase, EtcdServerState } from './types';
 
 /** Tells the shared Raft code which nodes run Raft: the etcd servers. */
-export const RAFT_EMBEDDING = createRaftEmbedding('replica');
+export const ETCD_RAFT_EMBEDDING = createRaftEmbedding('replica');
 
 /**
  * Returns the database of the live server that has applied the most entries, or null if all are
  * down.
  */
-export function findLatestDatabase(world: WorldView): EtcdDatabase | null {
+export function findLatestEtcdDatabase(world: WorldView): EtcdDatabase | null {
   let best: EtcdServerState | null = null;
   for (const id of world.ids) {
     const { kind, up, state } = world.node(id);
@@ -25,14 +25,14 @@ export function findLatestDatabase(world: WorldView): EtcdDatabase | null {
   return best?.database ?? null;
 }
 
-export function findElectionLeader(
+export function findEtcdElectionLeader(
   world: WorldView,
 ): { readonly leader: NodeId; readonly token: number } | null {
-  const database = findLatestDatabase(world);
+  const database = findLatestEtcdDatabase(world);
   const first = database === null ? null : getElectionQueueHead(database);
   return first === null ? null : { leader: first.owner, token: first.rev };
 }
 
-export function findRaftLeader(world: WorldView): NodeId | null {
-  return findEmbeddedRaftLeader(world, RAFT_EMBEDDING);
+export function findEtcdRaftLeader(world: WorldView): NodeId | null {
+  return findEmbeddedRaftLeader(world, ETCD_RAFT_EMBEDDING);
 }

@@ -7,14 +7,14 @@ import type { Json } from '../../../engine/protocol';
 import {
   clearPendingRequest,
   beginRequest,
-  endSession,
+  replaceEtcdSession,
   isPendingRequest,
-  sendToServer,
+  sendToEtcdServer,
 } from './clientSessionHelpers';
 import type {
   CampaignReply,
-  ClientHandlerContext,
-  ClientMessageContext,
+  EtcdClientContext,
+  EtcdClientMessageContext,
   EtcdClientState,
   KeyDeletedNotification,
   GuardedWriteReply,
@@ -24,18 +24,18 @@ import type {
 } from './types';
 
 /** Starts campaigning once the session's lease is granted. */
-export function joinElection(s: EtcdClientState, ctx: ClientHandlerContext): void {
+export function joinEtcdElection(s: EtcdClientState, ctx: EtcdClientContext): void {
   s.role = 'campaigning';
   ctx.becomes('campaigning', 'session');
   campaign(s, ctx);
 }
 
-function campaign(s: EtcdClientState, ctx: ClientHandlerContext): void {
+function campaign(s: EtcdClientState, ctx: EtcdClientContext): void {
   if (s.lease === null) return;
   ctx.rule('EL1');
   s.wanted ??= s.value === '' ? ctx.self : s.value;
   const number = beginRequest(s, 'create', ctx);
-  sendToServer(s, { type: 'Campaign', number, lease: s.lease, value: s.wanted }, ctx);
+  sendToEtcdServer(s, { type: 'Campaign', number, lease: s.lease, value: s.wanted }, ctx);
 }
 
 /**
@@ -45,13 +45,13 @@ function campaign(s: EtcdClientState, ctx: ClientHandlerContext): void {
 export function onCampaignReply(
   s: EtcdClientState,
   m: CampaignReply,
-  ctx: ClientMessageContext,
+  ctx: EtcdClientMessageContext,
 ): void {
   if (!isPendingRequest(s, 'create', m.number) || s.lease === null) return;
   clearPendingRequest(s, ctx);
   if (!ctx.when('EL2', m.rev > 0, { rev: m.rev })) {
     ctx.rule('DO3');
-    endSession(s, 'revoked', ctx);
+    replaceEtcdSession(s, 'revoked', ctx);
     return;
   }
   s.rev = m.rev;
@@ -63,15 +63,19 @@ export function onCampaignReply(
 }
 
 /** Asks the server for the key directly ahead of this client's key. */
-function queryPredecessor(s: EtcdClientState, ctx: ClientHandlerContext): void {
+function queryPredecessor(s: EtcdClientState, ctx: EtcdClientContext): void {
   if (s.lease === null || s.rev === null) return;
   ctx.rule('EL3');
   s.before = null;
   const number = beginRequest(s, 'range', ctx);
-  sendToServer(s, { type: 'Range', number, lease: s.lease, rev: s.rev }, ctx);
+  sendToEtcdServer(s, { type: 'Range', number, lease: s.lease, rev: s.rev }, ctx);
 }
 
-export function onRangeReply(s: EtcdClientState, m: RangeReply, ctx: ClientMessageContext): void {
+export function onRangeReply(
+  s: EtcdClientState,
+  m: RangeReply,
+  ctx: EtcdClientMessageContext,
+): void {
   if (!isPendingRequest(s, 'range', m.number) || s.rev === null) return;
   clearPendingRequest(s, ctx);
   const { mine, before } = m;
@@ -79,13 +83,13 @@ export function onRangeReply(s: EtcdClientState, m: RangeReply, ctx: ClientMessa
     s.before = { rev: before, owner: m.owner ?? '' };
     s.role = 'waiting';
     ctx.becomes('waiting', 'behind');
-    sendToServer(s, { type: 'Watch', rev: before }, ctx);
+    sendToEtcdServer(s, { type: 'Watch', rev: before }, ctx);
     return;
   }
   // etcd's `Mutex` API checks that the client's own key still exists, but its `Election` API does
   // not. The `checkKey` parameter turns that check on.
   if (ctx.given('EL5', ctx.params.checkKey) && ctx.when('EL5', !mine)) {
-    endSession(s, 'keyGone', ctx);
+    replaceEtcdSession(s, 'keyGone', ctx);
     return;
   }
   ctx.rule('EL6', { rev: s.rev });
@@ -101,7 +105,7 @@ export function onRangeReply(s: EtcdClientState, m: RangeReply, ctx: ClientMessa
 export function onWatchedKeyDeleted(
   s: EtcdClientState,
   m: KeyDeletedNotification,
-  ctx: ClientMessageContext,
+  ctx: EtcdClientMessageContext,
 ): void {
   if (s.before === null || s.before.rev !== m.rev || s.awaited !== null) return;
   queryPredecessor(s, ctx);
@@ -114,7 +118,7 @@ export function onWatchedKeyDeleted(
 export function onLeaderNotification(
   s: EtcdClientState,
   m: LeaderNotification,
-  ctx: ClientMessageContext,
+  ctx: EtcdClientMessageContext,
 ): void {
   if (ctx.from !== s.store) return;
   ctx.rule('OB2');
@@ -127,28 +131,28 @@ export function onLeaderNotification(
 }
 
 /** Publishes a new value to all observers, provided the key's create revision is unchanged. */
-function proclaim(s: EtcdClientState, ctx: ClientHandlerContext): void {
+function proclaim(s: EtcdClientState, ctx: EtcdClientContext): void {
   if (s.lease === null || s.rev === null || s.wanted === null) return;
   ctx.rule('PR1', { value: s.wanted });
   const number = beginRequest(s, 'proclaim', ctx);
   const { lease, rev, wanted: value } = s;
-  sendToServer(s, { type: 'Proclaim', number, lease, rev, value }, ctx);
+  sendToEtcdServer(s, { type: 'Proclaim', number, lease, rev, value }, ctx);
 }
 
-function resign(s: EtcdClientState, ctx: ClientHandlerContext): void {
+function resign(s: EtcdClientState, ctx: EtcdClientContext): void {
   if (s.lease === null || s.rev === null) return;
   const number = beginRequest(s, 'resign', ctx);
   const { lease, rev, value } = s;
-  sendToServer(s, { type: 'Resign', number, lease, rev, value }, ctx);
+  sendToEtcdServer(s, { type: 'Resign', number, lease, rev, value }, ctx);
 }
 
-function closeSession(s: EtcdClientState, ctx: ClientHandlerContext): void {
+function closeSession(s: EtcdClientState, ctx: EtcdClientContext): void {
   if (s.lease === null) return;
   const number = beginRequest(s, 'close', ctx);
-  sendToServer(s, { type: 'LeaseRevoke', number, lease: s.lease }, ctx);
+  sendToEtcdServer(s, { type: 'LeaseRevoke', number, lease: s.lease }, ctx);
 }
 
-export function resendPendingRequest(s: EtcdClientState, ctx: ClientHandlerContext): void {
+export function resendPendingRequest(s: EtcdClientState, ctx: EtcdClientContext): void {
   switch (s.awaited?.what) {
     case 'create':
       return campaign(s, ctx);
@@ -167,13 +171,13 @@ export function resendPendingRequest(s: EtcdClientState, ctx: ClientHandlerConte
 export function onProclaimReply(
   s: EtcdClientState,
   m: GuardedWriteReply,
-  ctx: ClientMessageContext,
+  ctx: EtcdClientMessageContext,
 ): void {
   if (!isPendingRequest(s, 'proclaim', m.number)) return;
   clearPendingRequest(s, ctx);
   if (!ctx.when('PR2', m.done)) {
     ctx.rule('PR3', { rev: s.rev });
-    endSession(s, 'deposed', ctx);
+    replaceEtcdSession(s, 'deposed', ctx);
     return;
   }
   s.value = s.wanted ?? s.value;
@@ -187,7 +191,7 @@ export function onProclaimReply(
 export function onResignReply(
   s: EtcdClientState,
   m: GuardedWriteReply,
-  ctx: ClientMessageContext,
+  ctx: EtcdClientMessageContext,
 ): void {
   if (!isPendingRequest(s, 'resign', m.number)) return;
   ctx.rule('RE2');
@@ -200,15 +204,15 @@ export function onResignReply(
 export function onLeaseRevokeReply(
   s: EtcdClientState,
   m: NumberedReply,
-  ctx: ClientMessageContext,
+  ctx: EtcdClientMessageContext,
 ): void {
   if (!isPendingRequest(s, 'close', m.number)) return;
   ctx.rule('DO3');
-  endSession(s, 'closed', ctx);
+  replaceEtcdSession(s, 'closed', ctx);
 }
 
 /** Stops leading or waiting. This must happen before the server is notified. */
-function withdraw(s: EtcdClientState, why: string, ctx: ClientHandlerContext): void {
+function withdraw(s: EtcdClientState, why: string, ctx: EtcdClientContext): void {
   const wasLeader = s.role === 'leader';
   s.role = 'campaigning';
   s.before = null;
@@ -217,7 +221,7 @@ function withdraw(s: EtcdClientState, why: string, ctx: ClientHandlerContext): v
 }
 
 /** Handles the resign action. The client steps down before it sends Resign. */
-export function onResignAction(s: EtcdClientState, _args: Json, ctx: ClientHandlerContext): void {
+export function onResignAction(s: EtcdClientState, _args: Json, ctx: EtcdClientContext): void {
   if (s.rev === null) return ctx.refuse('nothingHeld');
   if (s.awaited !== null) return ctx.refuse('awaitingReply');
   ctx.rule('RE1');
@@ -226,7 +230,7 @@ export function onResignAction(s: EtcdClientState, _args: Json, ctx: ClientHandl
 }
 
 /** Handles the action that closes the session by revoking its lease. */
-export function onCloseSession(s: EtcdClientState, _args: Json, ctx: ClientHandlerContext): void {
+export function onCloseSession(s: EtcdClientState, _args: Json, ctx: EtcdClientContext): void {
   if (s.lease === null) return ctx.refuse('noSession');
   if (s.awaited !== null) return ctx.refuse('awaitingReply');
   ctx.rule('RE1');
@@ -237,7 +241,7 @@ export function onCloseSession(s: EtcdClientState, _args: Json, ctx: ClientHandl
 /**
  * Handles the campaign action. Campaigning again with the same lease only changes the key's value.
  */
-export function onCampaignAction(s: EtcdClientState, args: Json, ctx: ClientHandlerContext): void {
+export function onCampaignAction(s: EtcdClientState, args: Json, ctx: EtcdClientContext): void {
   if (s.lease === null) return ctx.refuse('noSession');
   if (s.rev === null) return ctx.refuse('nothingHeld');
   if (s.awaited !== null) return ctx.refuse('awaitingReply');

@@ -4,18 +4,18 @@
  */
 import type { Json, ProtocolLayer } from '../../../engine/protocol';
 import * as client from './clientConnectionAndLease';
-import { EMPTY_DATABASE } from './replicatedStateMachine';
+import { EMPTY_ETCD_DATABASE } from './replicatedStateMachine';
 import * as election from './election';
-import { CLIENT_MESSAGE_SCHEMAS, SERVER_MESSAGE_SCHEMAS } from './messages';
+import { ETCD_REPLY_SCHEMAS, ETCD_REQUEST_SCHEMAS } from './messages';
 import * as store from './serverHandlers';
 import type {
-  ClientMessages,
+  EtcdClientMessages,
   EtcdClientState,
-  ClientTimerName,
+  EtcdClientTimerName,
   EtcdParams,
   EtcdServerMessages,
   EtcdServerState,
-  ServerTimerName,
+  EtcdServerTimerName,
 } from './types';
 
 /**
@@ -25,11 +25,11 @@ import type {
 export const etcdServerLayer: ProtocolLayer<
   EtcdServerState,
   EtcdServerMessages,
-  ServerTimerName,
+  EtcdServerTimerName,
   EtcdParams
 > = {
-  messages: SERVER_MESSAGE_SCHEMAS,
-  sends: CLIENT_MESSAGE_SCHEMAS,
+  messages: ETCD_REQUEST_SCHEMAS,
+  sends: ETCD_REPLY_SCHEMAS,
   timers: ['expiry'],
   suspect: '',
   ordered: true,
@@ -40,7 +40,7 @@ export const etcdServerLayer: ProtocolLayer<
     leader: null,
     term: 0,
     applied: 0,
-    database: EMPTY_DATABASE,
+    database: EMPTY_ETCD_DATABASE,
     waiting: [],
     expiries: [],
     parked: [],
@@ -61,17 +61,17 @@ export const etcdServerLayer: ProtocolLayer<
     Watch: store.onWatchRequest,
   },
   timeouts: { expiry: store.onLeaseExpiryCheck },
-  ups: { role: store.onRaftRoleChange, apply: store.onApplyLogEntry },
+  ups: { role: store.onEtcdRaftRoleChange, apply: store.onEtcdApplyLogEntry },
 };
 
 export const etcdClientLayer: ProtocolLayer<
   EtcdClientState,
-  ClientMessages,
-  ClientTimerName,
+  EtcdClientMessages,
+  EtcdClientTimerName,
   EtcdParams
 > = {
-  messages: CLIENT_MESSAGE_SCHEMAS,
-  sends: SERVER_MESSAGE_SCHEMAS,
+  messages: ETCD_REPLY_SCHEMAS,
+  sends: ETCD_REQUEST_SCHEMAS,
   timers: ['answer', 'renew', 'leaseEnd'],
   suspect: 'leaseEnd',
   ordered: true,
@@ -95,8 +95,8 @@ export const etcdClientLayer: ProtocolLayer<
     observed: null,
   }),
   copyState: (s) => ({ ...s, stable: { ...s.stable } }),
-  onStart: client.onClientStart,
-  onRestart: client.onClientStart,
+  onStart: client.onEtcdClientStart,
+  onRestart: client.onEtcdClientStart,
   on: {
     LeaseGrantReply: client.onLeaseGrantReply,
     LeaseKeepAliveReply: client.onLeaseKeepAliveReply,
@@ -107,11 +107,11 @@ export const etcdClientLayer: ProtocolLayer<
     ResignReply: election.onResignReply,
     Deleted: election.onWatchedKeyDeleted,
     Leader: election.onLeaderNotification,
-    NotLeader: client.onNotLeaderReply,
-    Closed: client.onConnectionClosed,
+    NotLeader: client.onEtcdNotLeaderReply,
+    Closed: client.onEtcdConnectionClosed,
   },
   timeouts: {
-    answer: client.onRequestTimeout,
+    answer: client.onEtcdRequestTimeout,
     renew: client.onKeepAliveTimer,
     leaseEnd: client.onLeaseDeadlineCheck,
   },

@@ -126,7 +126,7 @@ export const etcdParamSpecs: readonly ParamSpec[] = [
 ];
 
 /** Lists the servers s1, s2 and so on. The parameters may not have been validated yet. */
-export function createServerNodes(rawParams: {
+export function createEtcdServerNodes(rawParams: {
   readonly [name: string]: Json;
 }): readonly NonCandidateNode[] {
   const count = Number(rawParams['replicas']);
@@ -148,7 +148,7 @@ function getMinTtlUs(electionTimeoutUsMin: Micros): Micros {
 }
 
 /** Converts the scenario's parameters from milliseconds to microseconds at the start of a run. */
-export function resolveParams(rawParams: { readonly [name: string]: Json }): EtcdParams {
+export function resolveEtcdParams(rawParams: { readonly [name: string]: Json }): EtcdParams {
   const us = (name: string): Micros => Math.round(Number(rawParams[name]) * 1000);
   const raft = resolveRaftParams({
     ...rawParams,

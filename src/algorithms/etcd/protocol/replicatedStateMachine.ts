@@ -7,7 +7,12 @@ import type { EtcdLogCommand, EtcdDatabase, KeyValueEntry, ObservedLeader } from
 /** The trailing slash keeps keys such as "electionist" out of the election. */
 export const ELECTION_KEY_PREFIX = 'election/';
 
-export const EMPTY_DATABASE: EtcdDatabase = { revision: 0, lastLease: 0, leases: [], keys: [] };
+export const EMPTY_ETCD_DATABASE: EtcdDatabase = {
+  revision: 0,
+  lastLease: 0,
+  leases: [],
+  keys: [],
+};
 
 export function getElectionKeyName(lease: number): string {
   return `${ELECTION_KEY_PREFIX}${lease.toString(16)}`;
@@ -34,7 +39,7 @@ export function findKeyByLease({ keys }: EtcdDatabase, lease: number): KeyValueE
   return keys.find(({ key }) => key === name);
 }
 
-export type DatabaseCommandResult =
+export type EtcdCommandResult =
   | { readonly op: 'grant'; readonly lease: number; readonly ttlUs: number }
   | { readonly op: 'create'; readonly rev: number; readonly value: string }
   | { readonly op: 'range'; readonly before: KeyValueEntry | null; readonly mine: boolean }
@@ -43,10 +48,10 @@ export type DatabaseCommandResult =
 
 interface Outcome {
   readonly database: EtcdDatabase;
-  readonly result: DatabaseCommandResult;
+  readonly result: EtcdCommandResult;
 }
 
-export function applyDatabaseCommand(database: EtcdDatabase, command: EtcdLogCommand): Outcome {
+export function applyEtcdDatabaseCommand(database: EtcdDatabase, command: EtcdLogCommand): Outcome {
   switch (command.op) {
     case 'grant': {
       const lease = database.lastLease + 1;

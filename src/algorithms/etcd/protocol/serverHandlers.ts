@@ -11,26 +11,26 @@ import {
   applyRaftRoleChange,
 } from '../../shared/replicatedStore';
 import {
-  applyDatabaseCommand,
+  applyEtcdDatabaseCommand,
   getElectionQueueHead,
   getElectionQueue,
 } from './replicatedStateMachine';
-import type { DatabaseCommandResult } from './replicatedStateMachine';
+import type { EtcdCommandResult } from './replicatedStateMachine';
 import type {
   EtcdLogCommand,
   EtcdDatabase,
   LeaseExpiry,
   LeaseKeepAliveRequest,
   ObservedLeader,
-  ServerHandlerContext,
-  ServerMessageContext,
+  EtcdServerContext,
+  EtcdServerMessageContext,
   EtcdServerState,
   WatchRequest,
 } from './types';
 
 /** Only the Raft log survives a crash. All other state is rebuilt from it. */
 export function createServerStartHandler(call: 'start' | 'restart') {
-  return (_s: EtcdServerState, ctx: ServerHandlerContext): void => {
+  return (_s: EtcdServerState, ctx: EtcdServerContext): void => {
     ctx.rule('SV1');
     ctx.becomes(STORE_REPLICA_ROLE_NAMES.follower, call);
     ctx.down({ call });
@@ -38,10 +38,10 @@ export function createServerStartHandler(call: 'start' | 'restart') {
 }
 
 /** Starts or stops tracking lease expiry, which only the Raft leader does. */
-export function onRaftRoleChange(
+export function onEtcdRaftRoleChange(
   s: EtcdServerState,
   update: object,
-  ctx: ServerHandlerContext,
+  ctx: EtcdServerContext,
 ): void {
   const change = applyRaftRoleChange(s, update, ctx);
   if (change === 'won') {
@@ -67,7 +67,7 @@ function createExpiry(lease: number, ttlUs: Micros, now: Micros): LeaseExpiry {
  * Returns true if this server is the Raft leader. Otherwise it replies `NotLeader` and, if it can
  * name the leader, drops the client's watches.
  */
-function ensureRaftLeader(s: EtcdServerState, ctx: ServerMessageContext): boolean {
+function ensureRaftLeader(s: EtcdServerState, ctx: EtcdServerMessageContext): boolean {
   if (!ctx.when('SV4', s.role !== 'leader')) return true;
   if (s.leader !== null) {
     s.observers = s.observers.filter((client) => client !== ctx.from);
@@ -81,7 +81,7 @@ function ensureRaftLeader(s: EtcdServerState, ctx: ServerMessageContext): boolea
 export function createReplicatedRequestHandler<M extends { readonly number: number }>(
   op: Exclude<EtcdLogCommand['op'], 'expire'>,
 ) {
-  return (s: EtcdServerState, m: M, ctx: ServerMessageContext): void => {
+  return (s: EtcdServerState, m: M, ctx: EtcdServerMessageContext): void => {
     if (!ensureRaftLeader(s, ctx)) return;
     ctx.rule('SV5');
     // A client that requests a new lease knows of no leader yet, which revision 0 indicates.
@@ -110,7 +110,7 @@ export function createReplicatedRequestHandler<M extends { readonly number: numb
 function registerObserver(
   s: EtcdServerState,
   seen: number | null,
-  ctx: ServerMessageContext,
+  ctx: EtcdServerMessageContext,
 ): void {
   const isKnown = s.observers.includes(ctx.from);
   if (!isKnown) s.observers = [...s.observers, ctx.from];
@@ -121,7 +121,7 @@ function registerObserver(
 function sendLeaderUpdate(
   s: EtcdServerState,
   clients: readonly string[],
-  ctx: ServerHandlerContext,
+  ctx: EtcdServerContext,
 ): void {
   const first = getElectionQueueHead(s.database);
   const update = { rev: first?.rev ?? 0, owner: first?.owner ?? null, value: first?.value ?? '' };
@@ -129,10 +129,10 @@ function sendLeaderUpdate(
 }
 
 /** Applies one committed Raft log entry. */
-export function onApplyLogEntry(
+export function onEtcdApplyLogEntry(
   s: EtcdServerState,
   entry: object,
-  ctx: ServerHandlerContext,
+  ctx: EtcdServerContext,
 ): void {
   const { command: text } = entry as { readonly command: string | null };
   s.applied += 1;
@@ -140,7 +140,7 @@ export function onApplyLogEntry(
   if (text === null) return;
   const command = JSON.parse(text) as EtcdLogCommand;
   const previous = s.database;
-  const { database, result } = applyDatabaseCommand(previous, command);
+  const { database, result } = applyEtcdDatabaseCommand(previous, command);
   s.database = database;
   if (s.role === 'leader') {
     if (result.op === 'grant') {
@@ -154,8 +154,8 @@ export function onApplyLogEntry(
 
 function replyToCommand(
   command: EtcdLogCommand,
-  result: DatabaseCommandResult,
-  ctx: ServerHandlerContext,
+  result: EtcdCommandResult,
+  ctx: EtcdServerContext,
 ): void {
   if (command.op === 'expire') return;
   const { from: to, number } = command;
@@ -189,7 +189,7 @@ function replyToCommand(
 /**
  * Stops tracking revoked leases and rejects the keep-alives that were waiting for the revocation.
  */
-function handleRevokedLeases(s: EtcdServerState, ctx: ServerHandlerContext): void {
+function handleRevokedLeases(s: EtcdServerState, ctx: EtcdServerContext): void {
   const isGone = (lease: number): boolean => !s.database.leases.some((one) => one.lease === lease);
   s.expiries = s.expiries.filter(({ lease }) => !isGone(lease));
   for (const { from, lease } of s.parked.filter((one) => isGone(one.lease))) {
@@ -202,11 +202,7 @@ function handleRevokedLeases(s: EtcdServerState, ctx: ServerHandlerContext): voi
  * Notifies the clients that watch a deleted key. If the first key in the election queue changed,
  * also notifies all clients that observe the leader.
  */
-function notifyWatchers(
-  s: EtcdServerState,
-  previous: EtcdDatabase,
-  ctx: ServerHandlerContext,
-): void {
+function notifyWatchers(s: EtcdServerState, previous: EtcdDatabase, ctx: EtcdServerContext): void {
   const woken = s.watchers.filter(({ rev }) => isGone(s.database, rev));
   if (ctx.when('WA2', woken.length > 0)) {
     s.watchers = s.watchers.filter(({ rev }) => !isGone(s.database, rev));
@@ -233,7 +229,7 @@ function hasLeaderChanged(
 export function onLeaseKeepAlive(
   s: EtcdServerState,
   m: LeaseKeepAliveRequest,
-  ctx: ServerMessageContext,
+  ctx: EtcdServerMessageContext,
 ): void {
   if (!ensureRaftLeader(s, ctx)) return;
   const { lease } = m;
@@ -258,7 +254,7 @@ export function onLeaseKeepAlive(
 }
 
 /** Runs every 500 ms and proposes revoking all expired leases in a single revision. */
-export function onLeaseExpiryCheck(s: EtcdServerState, ctx: ServerHandlerContext): void {
+export function onLeaseExpiryCheck(s: EtcdServerState, ctx: EtcdServerContext): void {
   if (s.role !== 'leader') return;
   ctx.setTimer('expiry', ctx.params.checkUs);
   const expired = s.expiries.filter((one) => !one.revoking && ctx.now >= one.endUs);
@@ -275,14 +271,14 @@ export function onLeaseExpiryCheck(s: EtcdServerState, ctx: ServerHandlerContext
 export function onWatchRequest(
   s: EtcdServerState,
   m: WatchRequest,
-  ctx: ServerMessageContext,
+  ctx: EtcdServerMessageContext,
 ): void {
   registerObserver(s, null, ctx);
   registerWatch(s, m.rev, ctx);
 }
 
 /** Watches a key for deletion. Replies immediately if the key is already gone. */
-function registerWatch(s: EtcdServerState, rev: number, ctx: ServerMessageContext): void {
+function registerWatch(s: EtcdServerState, rev: number, ctx: EtcdServerMessageContext): void {
   s.watchers = s.watchers.filter(({ client }) => client !== ctx.from);
   if (ctx.when('WA1', isGone(s.database, rev), { rev })) ctx.reply({ type: 'Deleted', rev });
   else s.watchers = [...s.watchers, { client: ctx.from, rev }];

@@ -10,7 +10,7 @@ import type {
   NodeId,
   LayerState,
 } from '../../../engine/protocol';
-import type { CLIENT_MESSAGE_SCHEMAS, SERVER_MESSAGE_SCHEMAS } from './messages';
+import type { ETCD_REPLY_SCHEMAS, ETCD_REQUEST_SCHEMAS } from './messages';
 import type { RaftParams } from '../../raft/protocol/types';
 import type { EtcdRuleId } from '../presentation/rules';
 
@@ -134,7 +134,7 @@ export interface EtcdServerState extends LayerState {
 export type EtcdClientRole = 'outside' | 'campaigning' | 'waiting' | 'leader';
 
 /** A request that the client has sent and that has no reply yet. */
-export interface PendingRequest {
+export interface PendingEtcdRequest {
   readonly number: number;
   readonly sentUs: Micros;
   readonly what: 'grant' | 'create' | 'range' | 'proclaim' | 'resign' | 'close';
@@ -154,7 +154,7 @@ export interface EtcdClientState extends LayerState {
   /** The server that the client is connected to. */
   store: NodeId | null;
   number: number;
-  awaited: PendingRequest | null;
+  awaited: PendingEtcdRequest | null;
   lease: number | null;
   /**
    * True if the session has ended without the application noticing. The client then stops renewing
@@ -182,32 +182,32 @@ export interface EtcdClientState extends LayerState {
   observed: ObservedLeader | null;
 }
 
-export type EtcdServerMessages = MessagesOf<typeof SERVER_MESSAGE_SCHEMAS>;
+export type EtcdServerMessages = MessagesOf<typeof ETCD_REQUEST_SCHEMAS>;
 export type LeaseKeepAliveRequest = EtcdServerMessages['LeaseKeepAlive'];
 export type WatchRequest = EtcdServerMessages['Watch'];
 
-export type ClientMessages = MessagesOf<typeof CLIENT_MESSAGE_SCHEMAS>;
-export type LeaseGrantReply = ClientMessages['LeaseGrantReply'];
-export type LeaseKeepAliveReply = ClientMessages['LeaseKeepAliveReply'];
-export type NumberedReply = ClientMessages['LeaseRevokeReply'];
-export type CampaignReply = ClientMessages['CampaignReply'];
-export type RangeReply = ClientMessages['RangeReply'];
-export type GuardedWriteReply = ClientMessages['ProclaimReply'];
-export type KeyDeletedNotification = ClientMessages['Deleted'];
-export type LeaderNotification = ClientMessages['Leader'];
-export type ConnectionClosedMessage = ClientMessages['Closed'];
-export type NotLeaderReply = ClientMessages['NotLeader'];
+export type EtcdClientMessages = MessagesOf<typeof ETCD_REPLY_SCHEMAS>;
+export type LeaseGrantReply = EtcdClientMessages['LeaseGrantReply'];
+export type LeaseKeepAliveReply = EtcdClientMessages['LeaseKeepAliveReply'];
+export type NumberedReply = EtcdClientMessages['LeaseRevokeReply'];
+export type CampaignReply = EtcdClientMessages['CampaignReply'];
+export type RangeReply = EtcdClientMessages['RangeReply'];
+export type GuardedWriteReply = EtcdClientMessages['ProclaimReply'];
+export type KeyDeletedNotification = EtcdClientMessages['Deleted'];
+export type LeaderNotification = EtcdClientMessages['Leader'];
+export type ConnectionClosedMessage = EtcdClientMessages['Closed'];
+export type NotLeaderReply = EtcdClientMessages['NotLeader'];
 
-export type EtcdMessages = EtcdServerMessages & ClientMessages;
+export type EtcdMessages = EtcdServerMessages & EtcdClientMessages;
 
 /** The server's only timer. When it fires, the Raft leader checks for expired leases. */
-export type ServerTimerName = 'expiry';
+export type EtcdServerTimerName = 'expiry';
 
 /**
  * `answer` is the request timeout, `renew` sends the next keep-alive, and `leaseEnd` checks whether
  * the lease has expired.
  */
-export type ClientTimerName = 'answer' | 'renew' | 'leaseEnd';
+export type EtcdClientTimerName = 'answer' | 'renew' | 'leaseEnd';
 
 /** Resolved etcd parameters, including the servers' Raft parameters. Times are in microseconds. */
 export interface EtcdParams extends RaftParams {
@@ -228,17 +228,17 @@ export interface EtcdParams extends RaftParams {
   readonly answerUs: Micros;
 }
 
-export type ServerHandlerContext = Context<EtcdMessages, ServerTimerName, EtcdParams, EtcdRuleId>;
-export type ServerMessageContext = MessageContext<
+export type EtcdServerContext = Context<EtcdMessages, EtcdServerTimerName, EtcdParams, EtcdRuleId>;
+export type EtcdServerMessageContext = MessageContext<
   EtcdMessages,
-  ServerTimerName,
+  EtcdServerTimerName,
   EtcdParams,
   EtcdRuleId
 >;
-export type ClientHandlerContext = Context<EtcdMessages, ClientTimerName, EtcdParams, EtcdRuleId>;
-export type ClientMessageContext = MessageContext<
+export type EtcdClientContext = Context<EtcdMessages, EtcdClientTimerName, EtcdParams, EtcdRuleId>;
+export type EtcdClientMessageContext = MessageContext<
   EtcdMessages,
-  ClientTimerName,
+  EtcdClientTimerName,
   EtcdParams,
   EtcdRuleId
 >;

@@ -5,8 +5,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Command, Scenario } from '../../../scenario/types';
 import { countMaxConcurrentLeaders } from '../../shared/testing/serviceTestRun';
-import { etcdParamSpecs, resolveParams } from '../protocol/params';
-import { runScenario } from './runScenario';
+import { etcdParamSpecs, resolveEtcdParams } from '../protocol/params';
+import { runEtcdScenario } from './runScenario';
 import type { EtcdTestRun } from './runScenario';
 
 type Params = NonNullable<Scenario['params']>;
@@ -16,7 +16,7 @@ function createRun(
   paramOverrides: Params = {},
   overrides: Partial<Scenario> = {},
 ): EtcdTestRun {
-  return runScenario({
+  return runEtcdScenario({
     v: 2,
     algorithm: 'etcd',
     nodes: 3,
@@ -159,7 +159,7 @@ it('enables PreVote by default, as etcd does since 3.5.0', () => {
   const defaults = Object.fromEntries(
     etcdParamSpecs.map(({ name, default: value }) => [name, value]),
   );
-  expect(resolveParams(defaults)).toMatchObject({
+  expect(resolveEtcdParams(defaults)).toMatchObject({
     preVote: true,
     checkQuorum: true,
     careful: false,

@@ -5,13 +5,13 @@
 import { describe, expect, it } from 'vitest';
 import type { Command, Scenario } from '../../../scenario/types';
 import {
-  EMPTY_DATABASE,
-  applyDatabaseCommand,
+  EMPTY_ETCD_DATABASE,
+  applyEtcdDatabaseCommand,
   getElectionQueueHead,
   getElectionQueue,
 } from '../protocol/replicatedStateMachine';
-import { etcdParamSpecs, resolveParams } from '../protocol/params';
-import { runScenario } from './runScenario';
+import { etcdParamSpecs, resolveEtcdParams } from '../protocol/params';
+import { runEtcdScenario } from './runScenario';
 import type { EtcdLogCommand as LogCommand, EtcdDatabase, KeyValueEntry } from '../protocol/types';
 
 const defaults = Object.fromEntries(
@@ -34,11 +34,11 @@ function createScenario(commands: readonly Command[], overrides: Partial<Scenari
 /** Applies the commands in order as requests from n1 and returns the database. */
 function applyCommands(
   commands: readonly Partial<LogCommand>[],
-  from: EtcdDatabase = EMPTY_DATABASE,
+  from: EtcdDatabase = EMPTY_ETCD_DATABASE,
 ): EtcdDatabase {
   return commands.reduce<EtcdDatabase>(
     (database, command, number) =>
-      applyDatabaseCommand(database, { from: 'n1', number, ...command } as LogCommand).database,
+      applyEtcdDatabaseCommand(database, { from: 'n1', number, ...command } as LogCommand).database,
     from,
   );
 }
@@ -52,17 +52,17 @@ const create = (lease: number, value: string): Partial<LogCommand> => ({
 
 describe('published values', () => {
   it('O-L16: grants no lease shorter than 1.5 election timeouts, rounded up to whole seconds', () => {
-    expect(resolveParams(defaults).ttlLeastUs).toBe(2_000_000);
+    expect(resolveEtcdParams(defaults).ttlLeastUs).toBe(2_000_000);
     const quick = { ...defaults, electionTimeoutMs: [150, 300] };
-    expect(resolveParams(quick).ttlLeastUs).toBe(1_000_000);
-    const run = runScenario(createScenario([], { params: { ttlMs: 500 } })).to(4000);
+    expect(resolveEtcdParams(quick).ttlLeastUs).toBe(1_000_000);
+    const run = runEtcdScenario(createScenario([], { params: { ttlMs: 500 } })).to(4000);
     expect(run.client('n1').leaseLengthUs).toBe(2_000_000);
   });
 
   it('O-L17: revokes a lease within 500 ms after it expires, and never earlier', () => {
     for (let seed = 1; seed <= 20; seed++) {
       const crash: Command = { atMs: [4000, 5000], do: 'crash', node: 'leader' };
-      const run = runScenario(createScenario([crash], { seed: `${seed}` })).to(10_000);
+      const run = runEtcdScenario(createScenario([crash], { seed: `${seed}` })).to(10_000);
       const step = run.steps.find(({ effects }) =>
         effects.some((effect) => effect.do === 'rule' && effect.id === 'LE1'),
       );
@@ -77,7 +77,7 @@ describe('published values', () => {
   it('O-L19: notifies only one candidate when the leader crashes, and the next create revision leads', () => {
     for (const nodes of [3, 5, 10]) {
       const crash: Command = { atMs: 5000, do: 'crash', node: 'leader' };
-      const run = runScenario(createScenario([crash], { nodes })).to(10_000);
+      const run = runEtcdScenario(createScenario([crash], { nodes })).to(10_000);
       expect(run.delivered('Deleted'), `${nodes} nodes`).toHaveLength(1);
       expect(
         run.establishedLeaders().map(([, rev]) => rev),
@@ -87,8 +87,8 @@ describe('published values', () => {
   });
 
   it('O-L20: a session lasts 60 s by default', () => {
-    expect(resolveParams(defaults).ttlUs).toBe(60_000_000);
-    const run = runScenario(createScenario([], { params: {} })).to(4000);
+    expect(resolveEtcdParams(defaults).ttlUs).toBe(60_000_000);
+    const run = runEtcdScenario(createScenario([], { params: {} })).to(4000);
     expect(run.client('n1').leaseLengthUs).toBe(60_000_000);
   });
 });
@@ -96,7 +96,7 @@ describe('published values', () => {
 describe('published test cases', () => {
   it('C-K1: reports the next leader to observers when the leader closes its session', () => {
     const close: Command = { atMs: 5000, do: 'act', node: 'leader', action: 'close' };
-    const run = runScenario(createScenario([close])).to(6000);
+    const run = runEtcdScenario(createScenario([close])).to(6000);
     const [first, second] = run.establishedLeaders();
     expect(second?.[2]).toBeLessThan(5200);
     const third = ['n1', 'n2', 'n3'].find((id) => id !== first?.[0] && id !== second?.[0]) ?? '';
@@ -115,7 +115,7 @@ describe('published test cases', () => {
       action: 'campaign',
       args: 'def',
     };
-    const run = runScenario(createScenario([again])).to(6000);
+    const run = runEtcdScenario(createScenario([again])).to(6000);
     expect(run.store('s1').database.keys[0]).toMatchObject({ createRev: 1, value: 'def' });
     expect(run.establishedLeaders()).toHaveLength(1);
   });
@@ -131,7 +131,7 @@ describe('published test cases', () => {
       owner: 'n9',
     };
     const database = applyCommands([GRANT, create(1, 'abc')], {
-      ...EMPTY_DATABASE,
+      ...EMPTY_ETCD_DATABASE,
       revision: 1,
       keys: [unrelatedKey],
     });

@@ -21,10 +21,13 @@ export class EtcdTestRun extends ServiceTestRun {
 }
 
 /** Validates a scenario with the strict rules used for shared URLs, then creates a run from it. */
-export function runScenarioDocument(document: unknown, algorithm: Algorithm = etcd): EtcdTestRun {
+export function runEtcdScenarioDocument(
+  document: unknown,
+  algorithm: Algorithm = etcd,
+): EtcdTestRun {
   return new EtcdTestRun(parseScenarioOrThrow(document, algorithm), algorithm);
 }
 
-export function runScenario(scenario: Scenario, algorithm: Algorithm = etcd): EtcdTestRun {
+export function runEtcdScenario(scenario: Scenario, algorithm: Algorithm = etcd): EtcdTestRun {
   return new EtcdTestRun(scenario, algorithm);
 }

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { countMaxConcurrentLeaders } from '../../shared/testing/serviceTestRun';
 import type { Scenario } from '../../../scenario/types';
 import { algorithm } from '../index';
-import { runScenarioDocument } from './runScenario';
+import { runEtcdScenarioDocument } from './runScenario';
 import type { EtcdTestRun } from './runScenario';
 import { getAlgorithmPresets } from '../../../scenario/algorithmPresets';
 
@@ -11,7 +11,7 @@ import { getAlgorithmPresets } from '../../../scenario/algorithmPresets';
 function runPreset(id: string, params: Scenario['params'] = {}): EtcdTestRun {
   const example = getAlgorithmPresets(algorithm).find((one) => one.id === id)
     ?.scenario as unknown as Scenario;
-  return runScenarioDocument({ ...example, params: { ...example.params, ...params } });
+  return runEtcdScenarioDocument({ ...example, params: { ...example.params, ...params } });
 }
 
 const getSelfBelievedLeaders = (run: EtcdTestRun): readonly string[] =>

@@ -3,7 +3,10 @@
  * outage.
  */
 import type { Command, Scenario } from '../../../scenario/types';
-import { violatesProperty, isLeaderless } from '../../../fuzz/coverage/finishedRunQueries';
+import {
+  violatesProperty,
+  isLeaderlessAtEndOfRun,
+} from '../../../fuzz/coverage/finishedRunQueries';
 import type { FaultExperiment } from '../../../fuzz/coverage/types';
 
 /** IDs of the properties that must hold under every fault. */
@@ -65,7 +68,7 @@ const apiServerDown = createExperiment({
       { atMs: 1500, do: 'crash', node: 's1' },
       ...(isFaulty ? [] : [{ atMs: 1800, do: 'restart' as const, node: 's1' }]),
     ]),
-  showsEffect: (run) => isLeaderless(run),
+  showsEffect: (run) => isLeaderlessAtEndOfRun(run),
 });
 
 /** Builds a scenario in which the API server crashes, so that later requests are refused. */

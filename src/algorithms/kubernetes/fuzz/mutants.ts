@@ -3,7 +3,10 @@
  * versions.
  */
 import type { Algorithm, Context, MessageContext } from '../../../engine/protocol';
-import type { getCandidateTransition, getServerTransition } from '../properties/stateAccessors';
+import type {
+  getKubernetesCandidateTransition,
+  getApiServerTransition,
+} from '../properties/stateAccessors';
 import type { Mutant } from '../../../fuzz/mutation/types';
 import {
   castLayerState,
@@ -17,8 +20,8 @@ import { createMutantFactory } from '../../../fuzz/mutation/mutantFactories';
 type StateAfterStep<Of extends (...step: never) => { readonly after: object } | null> = NonNullable<
   ReturnType<Of>
 >['after'];
-type ServerState = StateAfterStep<typeof getServerTransition>;
-type CandidateState = StateAfterStep<typeof getCandidateTransition>;
+type ServerState = StateAfterStep<typeof getApiServerTransition>;
+type CandidateState = StateAfterStep<typeof getKubernetesCandidateTransition>;
 
 const createMutant = createMutantFactory('kubernetes');
 

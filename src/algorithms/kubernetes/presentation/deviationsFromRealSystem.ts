@@ -1,7 +1,7 @@
 /** Detects the differences from client-go that can change the outcome of a run. */
 import type { DeviationFromSource, Fact, Step } from '../../../engine/protocol';
 import { didStepApplyRule, getFactsEmittedByStep } from '../../shared/stepPredicates';
-import type { CandidateState, KubernetesParams } from '../protocol/types';
+import type { KubernetesCandidateState, KubernetesParams } from '../protocol/types';
 
 /**
  * True if a process becomes the leader again after losing leadership, without having restarted in
@@ -26,7 +26,7 @@ function regainsLeadership(step: Step, facts: readonly Fact[]): boolean {
  */
 function stopsBetweenRounds(step: Step): boolean {
   if (!didStepApplyRule(step, 'RD1')) return false;
-  const { deadline, triedUs } = step.before as CandidateState;
+  const { deadline, triedUs } = step.before as KubernetesCandidateState;
   return deadline !== null && triedUs <= deadline - (step.params as KubernetesParams).actUs;
 }
 

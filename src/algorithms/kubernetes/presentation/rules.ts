@@ -6,7 +6,11 @@ import type { Json, RuleConditionValues } from '../../../engine/protocol';
 import { buildPseudocode } from '../../../sdk/ruleTable';
 import type { TypedRuleTable, RuleCaptionContext } from '../../../sdk/ruleTable';
 import { getNodeIdFromHolderIdentity } from '../protocol/candidateHandlers';
-import type { CandidateState, KubernetesParams, ApiServerState } from '../protocol/types';
+import type {
+  KubernetesCandidateState,
+  KubernetesParams,
+  KubernetesApiServerState,
+} from '../protocol/types';
 
 const TRY_ACQUIRE_SOURCE = 'client-go, leaderelection.go: tryAcquireOrRenew';
 const RENEW_LOOP_SOURCE = 'client-go, leaderelection.go: acquire, renew';
@@ -181,7 +185,7 @@ const candidateRules = {
     do: 'step down',
     caption: '{{node}} receives the reply to its release request and only now steps down.',
   },
-} satisfies TypedRuleTable<CandidateState, KubernetesParams>;
+} satisfies TypedRuleTable<KubernetesCandidateState, KubernetesParams>;
 
 const onUpdate = { group: 'On Update', source: API_SERVER_SOURCE };
 const onCreate = { group: 'On Create', source: API_SERVER_SOURCE };
@@ -241,8 +245,8 @@ const serverRules = {
     do: 'else: reject with a conflict',
     caption: '{{node}} rejects {{from}}’s Update, because its resourceVersion is out of date.',
   },
-} satisfies TypedRuleTable<ApiServerState, KubernetesParams>;
+} satisfies TypedRuleTable<KubernetesApiServerState, KubernetesParams>;
 
 export const kubernetesRuleTable = { ...candidateRules, ...serverRules };
-export const pseudocodeRules = buildPseudocode(kubernetesRuleTable);
+export const kubernetesPseudocodeRules = buildPseudocode(kubernetesRuleTable);
 export type KubernetesRuleId = keyof typeof kubernetesRuleTable;

@@ -1,5 +1,5 @@
 /** English UI text for Kubernetes leader election. Step captions are defined with the rules. */
-export const englishTexts: { readonly [key: string]: string } = {
+export const kubernetesEnglishTexts: { readonly [key: string]: string } = {
   'kind.replica': 'API server',
   'kind.candidate': 'candidate',
 

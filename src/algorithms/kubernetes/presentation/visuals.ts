@@ -20,11 +20,11 @@ import { deviationsFromClientGo } from './deviationsFromRealSystem';
 import { isLeaseHolder, getNodeIdFromHolderIdentity } from '../protocol/candidateHandlers';
 import { API_SERVER_ID, getMaxRetryInterval } from '../protocol/params';
 import { kubernetesRuleTable } from './rules';
-import { englishTexts } from './texts';
+import { kubernetesEnglishTexts } from './texts';
 import type {
-  CandidateState,
+  KubernetesCandidateState,
   KubernetesParams,
-  ApiServerState,
+  KubernetesApiServerState,
   ApiServerStore,
 } from '../protocol/types';
 
@@ -88,7 +88,7 @@ function getEarliestTakeover(leader: NodeId, world: WorldView): Deadline {
   let minRemainingUs = Infinity;
   for (const id of world.candidates) {
     const { up, state, clock } = world.node(id);
-    const { identity, observedTime, version } = state as CandidateState;
+    const { identity, observedTime, version } = state as KubernetesCandidateState;
     if (!up || identity === record?.holder) continue;
     if (observedTime === null || version !== resourceVersion) continue;
     const remainingUs = observedTime + leaseUs - clock.localUs;
@@ -108,7 +108,7 @@ function findHeldLease(world: WorldView): BlockingLease | null {
   if (holder === null) return null;
   const of = getNodeIdFromHolderIdentity(holder);
   const { up, state } = world.node(of);
-  const { identity, observed, pending } = state as CandidateState;
+  const { identity, observed, pending } = state as KubernetesCandidateState;
   const isHolderProcess = up && identity === holder;
   // The holder has only just acquired the lease, or is releasing it.
   if (isHolderProcess && (observed === null || (pending?.record ?? null) !== null)) return null;
@@ -124,7 +124,7 @@ function findHeldLease(world: WorldView): BlockingLease | null {
 }
 
 function getCandidateDecorations(
-  s: CandidateState,
+  s: KubernetesCandidateState,
   world: WorldView,
   node: NodeId,
 ): readonly NodeDecoration[] {
@@ -149,7 +149,9 @@ function getCandidateDecorations(
   return found;
 }
 
-function getServerDecorations({ stable: { record } }: ApiServerState): readonly NodeDecoration[] {
+function getServerDecorations({
+  stable: { record },
+}: KubernetesApiServerState): readonly NodeDecoration[] {
   if (record === null) return [];
   return [{ kind: 'token', value: record.leaderTransitions, label: 'mark.transitions' }];
 }
@@ -164,7 +166,7 @@ const formatMs = (us: number | null | undefined): Json =>
   us === null || us === undefined ? null : `${us / 1000} ms`;
 
 function getCandidateVariables(state: LayerState): ReturnType<Presentation['variables']> {
-  const s = state as CandidateState;
+  const s = state as KubernetesCandidateState;
   return [
     createVariable('identity', s.identity),
     createVariable('leading', s.leading),
@@ -178,7 +180,7 @@ function getCandidateVariables(state: LayerState): ReturnType<Presentation['vari
 }
 
 function getServerVariables(state: LayerState): ReturnType<Presentation['variables']> {
-  const { record, resourceVersion } = (state as ApiServerState).stable;
+  const { record, resourceVersion } = (state as KubernetesApiServerState).stable;
   return [
     createVariable('holder', record?.holder ?? null, true),
     createVariable('leaderTransitions', record?.leaderTransitions ?? null, true),
@@ -232,13 +234,13 @@ export const presentation: Presentation = {
   keyVariables: ['observedVersion', 'holder', 'resourceVersion'],
   decorations: (state, world, node) =>
     world.node(node).kind === 'replica'
-      ? getServerDecorations(state as ApiServerState)
-      : getCandidateDecorations(state as CandidateState, world, node),
+      ? getServerDecorations(state as KubernetesApiServerState)
+      : getCandidateDecorations(state as KubernetesCandidateState, world, node),
   about: {
     assumes: ['about.assumes.1', 'about.assumes.2', 'about.assumes.3'],
     differs: ['about.differs.1', 'about.differs.2', 'about.differs.3'],
   },
   deviations: deviationsFromClientGo,
   layout: 'tiers',
-  texts: { en: { ...englishTexts, ...buildCaptionTexts(kubernetesRuleTable) } },
+  texts: { en: { ...kubernetesEnglishTexts, ...buildCaptionTexts(kubernetesRuleTable) } },
 };

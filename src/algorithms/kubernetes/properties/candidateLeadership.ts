@@ -13,7 +13,7 @@ import {
 import { createFailoverProperty } from '../../../properties/election/failover';
 import type { FaultStats, Property } from '../../../properties/types';
 import {
-  getCandidateTransition,
+  getKubernetesCandidateTransition,
   explainDiskWipeViolation,
   getLocalTime,
   getKubernetesParams,
@@ -29,7 +29,7 @@ const isStartOrRestart = ({ event }: Step): boolean =>
 function getAwaitedReply<M>(step: Step, ...types: readonly string[]): M | null {
   const { event, message } = step;
   if (event.kind !== 'deliver' || message === null || !types.includes(message.type)) return null;
-  const { pending } = getCandidateTransition(step)?.before ?? { pending: null };
+  const { pending } = getKubernetesCandidateTransition(step)?.before ?? { pending: null };
   return pending?.number === message['number'] ? (message as unknown as M) : null;
 }
 
@@ -54,7 +54,7 @@ export const waitsForLeaseExpiryProperty: Property = {
     const observedByNode = createRewindableMap<NodeId, ObservedRecord>();
     return createStatefulChecker([observedByNode], {
       see: (step) => {
-        const transition = getCandidateTransition(step);
+        const transition = getKubernetesCandidateTransition(step);
         if (transition === null) return null;
         const { node, after } = transition;
         if (isStartOrRestart(step)) observedByNode.delete(node);
@@ -91,7 +91,7 @@ export const stepsDownByDeadlineProperty: Property = {
     const accepted = createRewindableMap<NodeId, Micros>();
     return createStatefulChecker([sent, accepted], {
       see: (step) => {
-        const transition = getCandidateTransition(step);
+        const transition = getKubernetesCandidateTransition(step);
         if (transition === null) return null;
         const { node, after } = transition;
         const now = getLocalTime(step, node);
@@ -144,7 +144,7 @@ function explainPossibleSplitBrain(
   return explainDiskWipeViolation(faultStats);
 }
 
-export const singleLeaderProperty: Property = {
+export const kubernetesSingleLeaderProperty: Property = {
   id: 'K7',
   kind: 'IF',
   claim: 'At most one candidate believes it is the leader at any time.',
@@ -160,7 +160,7 @@ export const singleLeaderProperty: Property = {
           if (fact.fact !== 'crashed') continue;
           leaders.now = leaders.now.filter((id) => id !== fact.node);
         }
-        const transition = getCandidateTransition(step);
+        const transition = getKubernetesCandidateTransition(step);
         if (transition === null) return null;
         if (transition.after.pending?.what === 'release') releasedEarly.now = true;
         const others = leaders.now.filter((id) => id !== transition.node);
@@ -214,7 +214,7 @@ function computeElectionTimeLimit(params: KubernetesParams, faultStats: FaultSta
   return (2 * (leaseUs + 3 * pollUs) * 1_000_000) / faultStats.slowestPpm;
 }
 
-export const eventualLeaderProperty: Property = createFailoverProperty<KubernetesParams>({
+export const kubernetesEventualLeaderProperty: Property = createFailoverProperty<KubernetesParams>({
   id: 'K6',
   claim: 'A leader is elected soon after the last fault.',
   assumes:

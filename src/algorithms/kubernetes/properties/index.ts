@@ -3,8 +3,8 @@
  * only states and messages and do not depend on the handlers.
  */
 import {
-  eventualLeaderProperty,
-  singleLeaderProperty,
+  kubernetesEventualLeaderProperty,
+  kubernetesSingleLeaderProperty,
   stepsDownByDeadlineProperty,
   waitsForLeaseExpiryProperty,
 } from './candidateLeadership';
@@ -16,6 +16,6 @@ export const properties: readonly Property[] = [
   waitsForLeaseExpiryProperty,
   leaderTransitionCountProperty,
   stepsDownByDeadlineProperty,
-  eventualLeaderProperty,
-  singleLeaderProperty,
+  kubernetesEventualLeaderProperty,
+  kubernetesSingleLeaderProperty,
 ];

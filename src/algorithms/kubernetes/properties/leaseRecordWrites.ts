@@ -13,9 +13,9 @@ import {
 } from '../../../properties/rewindableState';
 import type { Violation, Property } from '../../../properties/types';
 import {
-  DURABLE_DISK_ASSUMPTION,
+  DURABLE_DISK_ASSUMPTION_TEXT,
   explainDiskWipeViolation,
-  getServerTransition,
+  getApiServerTransition,
 } from './stateAccessors';
 
 /**
@@ -23,7 +23,7 @@ import {
  * valid.
  */
 function explainInvalidWrite(step: Step): string {
-  const transition = getServerTransition(step);
+  const transition = getApiServerTransition(step);
   if (transition === null) return '';
   const previous = transition.before.stable;
   const current = transition.after.stable;
@@ -61,7 +61,7 @@ export const leaderTransitionCountProperty: Property = {
   id: 'K4',
   kind: 'MUST',
   claim: 'Each new leader has a higher leaderTransitions count.',
-  assumes: DURABLE_DISK_ASSUMPTION,
+  assumes: DURABLE_DISK_ASSUMPTION_TEXT,
   unless: explainDiskWipeViolation,
   source: 'client-go, leaderelection.go: tryAcquireOrRenew, step 4',
   start: () => {
@@ -73,7 +73,7 @@ export const leaderTransitionCountProperty: Property = {
      */
     const firstUnusedCount = createRewindableValue<number>(Number.MAX_SAFE_INTEGER);
     const checkStep = (step: Step): Violation | null => {
-      const transition = getServerTransition(step);
+      const transition = getApiServerTransition(step);
       if (transition !== null && step.event.kind === 'restart') {
         minCount.now = transition.after.stable.record?.leaderTransitions ?? -1;
         firstUnusedCount.now = minCount.now + 1;

@@ -2,7 +2,11 @@
  * Typed accessors that let property checkers read Kubernetes states and parameters from a step
  * without depending on the handlers.
  */
-import type { CandidateState, KubernetesParams, ApiServerState } from '../protocol/types';
+import type {
+  KubernetesCandidateState,
+  KubernetesParams,
+  KubernetesApiServerState,
+} from '../protocol/types';
 import type { NodeId, Step, Micros } from '../../../engine/protocol';
 import type { FaultStats } from '../../../properties/types';
 import { readNodeTransition, readNodeTransitionOfKind } from '../../../properties/stepAccessors';
@@ -12,17 +16,21 @@ import type { NodeTransition } from '../../../properties/stepAccessors';
  * Returns the API server's state before and after the step, or null if the step ran on another
  * node.
  */
-export function getServerTransition(step: Step): NodeTransition<ApiServerState> | null {
-  return readNodeTransitionOfKind<ApiServerState>(step, 'replica');
+export function getApiServerTransition(
+  step: Step,
+): NodeTransition<KubernetesApiServerState> | null {
+  return readNodeTransitionOfKind<KubernetesApiServerState>(step, 'replica');
 }
 
 /**
  * Returns the candidate's state before and after the step, or null if the step did not run on a
  * candidate.
  */
-export function getCandidateTransition(step: Step): NodeTransition<CandidateState> | null {
+export function getKubernetesCandidateTransition(
+  step: Step,
+): NodeTransition<KubernetesCandidateState> | null {
   const isCandidate = step.node !== null && step.world.node(step.node).candidate;
-  return isCandidate ? readNodeTransition<CandidateState>(step) : null;
+  return isCandidate ? readNodeTransition<KubernetesCandidateState>(step) : null;
 }
 
 export function getKubernetesParams(step: Step): KubernetesParams {
@@ -33,7 +41,7 @@ export function getLocalTime({ world }: Step, node: NodeId): Micros {
   return world.node(node).clock.localUs;
 }
 
-export const DURABLE_DISK_ASSUMPTION =
+export const DURABLE_DISK_ASSUMPTION_TEXT =
   'No disk is wiped, so the Lease object survives every crash.';
 
 /**

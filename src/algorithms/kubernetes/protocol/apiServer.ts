@@ -6,10 +6,10 @@ import type {
   CreateLeaseRequest,
   LeaseRecord,
   GetLeaseRequest,
-  ApiServerState,
+  KubernetesApiServerState,
   UpdateLeaseRequest,
 } from './types';
-import type { ServerHandlerContext, ServerMessageContext } from './types';
+import type { KubernetesServerContext, KubernetesServerMessageContext } from './types';
 
 /** The field values sent in a reply when no record exists. */
 const EMPTY_RECORD: LeaseRecord = {
@@ -26,24 +26,29 @@ export function pickLeaseRecordFields(source: LeaseRecord): LeaseRecord {
   return { holder, leaseDuration, acquireTime, renewTime, leaderTransitions };
 }
 
-export function createServerState(): ApiServerState {
+export function createKubernetesApiServerState(): KubernetesApiServerState {
   return { stable: { record: null, resourceVersion: 0 } };
 }
 
-export function copyServerState(s: ApiServerState): ApiServerState {
+export function copyKubernetesApiServerState(
+  s: KubernetesApiServerState,
+): KubernetesApiServerState {
   return { stable: { ...s.stable } };
 }
 
 /** Handles both start and restart. The stored record survives a restart. */
-export function onServerStart(_s: ApiServerState, ctx: ServerHandlerContext): void {
+export function onKubernetesApiServerStart(
+  _s: KubernetesApiServerState,
+  ctx: KubernetesServerContext,
+): void {
   ctx.rule('AS0');
   ctx.becomes('server', 'started');
 }
 
 export function onGetLease(
-  s: ApiServerState,
+  s: KubernetesApiServerState,
   { number }: GetLeaseRequest,
-  ctx: ServerMessageContext,
+  ctx: KubernetesServerMessageContext,
 ): void {
   ctx.rule('AS1');
   const { record, resourceVersion } = s.stable;
@@ -57,9 +62,9 @@ export function onGetLease(
 }
 
 export function onCreateLease(
-  s: ApiServerState,
+  s: KubernetesApiServerState,
   m: CreateLeaseRequest,
-  ctx: ServerMessageContext,
+  ctx: KubernetesServerMessageContext,
 ): void {
   const { number } = m;
   const isFree = s.stable.record === null;
@@ -71,9 +76,9 @@ export function onCreateLease(
 }
 
 export function onUpdateLease(
-  s: ApiServerState,
+  s: KubernetesApiServerState,
   m: UpdateLeaseRequest,
-  ctx: ServerMessageContext,
+  ctx: KubernetesServerMessageContext,
 ): void {
   const { number, resourceVersion: read, holder, leaderTransitions: transitions } = m;
   const { record, resourceVersion: version } = s.stable;
@@ -85,7 +90,11 @@ export function onUpdateLease(
   ctx.reply({ type: 'UpdateReply', number, done: isVersionCurrent, resourceVersion });
 }
 
-function storeRecord(s: ApiServerState, m: LeaseRecord, ctx: ServerMessageContext): void {
+function storeRecord(
+  s: KubernetesApiServerState,
+  m: LeaseRecord,
+  ctx: KubernetesServerMessageContext,
+): void {
   s.stable.record = pickLeaseRecordFields(m);
   s.stable.resourceVersion += 1;
   ctx.persist();

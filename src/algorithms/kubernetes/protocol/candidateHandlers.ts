@@ -7,13 +7,13 @@ import type { NodeEnv, Micros } from '../../../engine/protocol';
 import { MAX_RETRY_JITTER_TENTHS, API_SERVER_ID, getMaxRetryInterval } from './params';
 import { pickLeaseRecordFields } from './apiServer';
 import type {
-  CandidateHandlerContext,
-  CandidateMessageContext,
-  CandidateState,
+  KubernetesCandidateContext,
+  KubernetesCandidateMessageContext,
+  KubernetesCandidateState,
   GetLeaseReply,
   KubernetesParams,
   LeaseRecord,
-  PendingRequest,
+  PendingLeaseRequest,
   ConnectionResetMessage,
   LeaseWriteReply,
 } from './types';
@@ -23,7 +23,9 @@ export function getNodeIdFromHolderIdentity(identity: string): string {
   return identity.split('_', 1)[0] ?? '';
 }
 
-export function createCandidateState(env: NodeEnv<KubernetesParams>): CandidateState {
+export function createKubernetesCandidateState(
+  env: NodeEnv<KubernetesParams>,
+): KubernetesCandidateState {
   return {
     stable: { id: env.self },
     identity: env.self,
@@ -38,7 +40,9 @@ export function createCandidateState(env: NodeEnv<KubernetesParams>): CandidateS
   };
 }
 
-export function copyCandidateState(s: CandidateState): CandidateState {
+export function copyKubernetesCandidateState(
+  s: KubernetesCandidateState,
+): KubernetesCandidateState {
   return { ...s, stable: { ...s.stable } };
 }
 
@@ -46,7 +50,10 @@ export function copyCandidateState(s: CandidateState): CandidateState {
  * Each start creates a new process with a fresh identity, which immediately tries to acquire the
  * lease.
  */
-export function onCandidateStart(s: CandidateState, ctx: CandidateHandlerContext): void {
+export function onKubernetesCandidateStart(
+  s: KubernetesCandidateState,
+  ctx: KubernetesCandidateContext,
+): void {
   ctx.rule('CA0');
   const randomSuffix = ctx.random.between(10_000, 99_999);
   s.identity = `${ctx.self}_${randomSuffix}`;
@@ -58,14 +65,17 @@ export function onCandidateStart(s: CandidateState, ctx: CandidateHandlerContext
 }
 
 /** True if the last observed record names this process as the holder. */
-export function isLeaseHolder({ observed, identity }: CandidateState): boolean {
+export function isLeaseHolder({ observed, identity }: KubernetesCandidateState): boolean {
   return observed !== null && observed.holder === identity;
 }
 
 /**
  * Returns the local time at which the observed lease expires, or 0 if no record has been observed.
  */
-function getLeaseExpiry({ observedTime }: CandidateState, { leaseUs }: KubernetesParams): Micros {
+function getLeaseExpiry(
+  { observedTime }: KubernetesCandidateState,
+  { leaseUs }: KubernetesParams,
+): Micros {
   return observedTime === null ? 0 : observedTime + leaseUs;
 }
 
@@ -73,7 +83,10 @@ function getLeaseExpiry({ observedTime }: CandidateState, { leaseUs }: Kubernete
  * Runs before every handler, so a leader that missed its renew deadline steps down before doing
  * anything else.
  */
-export function stepDownIfRenewalOverdue(s: CandidateState, ctx: CandidateHandlerContext): void {
+export function stepDownIfRenewalOverdue(
+  s: KubernetesCandidateState,
+  ctx: KubernetesCandidateContext,
+): void {
   const { leading, deadline } = s;
   if (!ctx.given('RD1', leading && deadline !== null) || deadline === null) return;
   const { now } = ctx;
@@ -82,7 +95,7 @@ export function stepDownIfRenewalOverdue(s: CandidateState, ctx: CandidateHandle
   ctx.setTimer('retry', 0);
 }
 
-function stepDown(s: CandidateState, why: string, ctx: CandidateHandlerContext): void {
+function stepDown(s: KubernetesCandidateState, why: string, ctx: KubernetesCandidateContext): void {
   s.leading = false;
   s.deadline = null;
   s.pending = null;
@@ -94,11 +107,14 @@ function stepDown(s: CandidateState, why: string, ctx: CandidateHandlerContext):
 
 // Starts the next attempt to acquire or renew the lease, unless a request is still pending.
 
-export function onRetryTimer(s: CandidateState, ctx: CandidateHandlerContext): void {
+export function onLeaseRetryTimer(
+  s: KubernetesCandidateState,
+  ctx: KubernetesCandidateContext,
+): void {
   if (s.pending === null) tryAcquireOrRenew(s, ctx);
 }
 
-function tryAcquireOrRenew(s: CandidateState, ctx: CandidateHandlerContext): void {
+function tryAcquireOrRenew(s: KubernetesCandidateState, ctx: KubernetesCandidateContext): void {
   s.triedUs = ctx.now;
   ctx.cancelTimer('retry');
   const { now } = ctx;
@@ -110,7 +126,7 @@ function tryAcquireOrRenew(s: CandidateState, ctx: CandidateHandlerContext): voi
   sendGet(s, ctx);
 }
 
-function sendGet(s: CandidateState, ctx: CandidateHandlerContext): void {
+function sendGet(s: KubernetesCandidateState, ctx: KubernetesCandidateContext): void {
   ctx.rule('TR2');
   const number = startRequest(s, 'read', null, ctx);
   ctx.send(API_SERVER_ID, { type: 'Get', number });
@@ -118,10 +134,10 @@ function sendGet(s: CandidateState, ctx: CandidateHandlerContext): void {
 
 /** Records a pending request, starts its timeout and returns the request number. */
 function startRequest(
-  s: CandidateState,
-  what: PendingRequest['what'],
+  s: KubernetesCandidateState,
+  what: PendingLeaseRequest['what'],
   record: LeaseRecord | null,
-  ctx: CandidateHandlerContext,
+  ctx: KubernetesCandidateContext,
 ): number {
   s.number += 1;
   s.pending = { number: s.number, what, sentUs: ctx.now, record };
@@ -130,17 +146,20 @@ function startRequest(
 }
 
 function sendUpdate(
-  s: CandidateState,
+  s: KubernetesCandidateState,
   what: 'fast' | 'write',
   record: LeaseRecord,
-  ctx: CandidateHandlerContext,
+  ctx: KubernetesCandidateContext,
 ): void {
   const number = startRequest(s, what, record, ctx);
   ctx.send(API_SERVER_ID, { type: 'Update', number, resourceVersion: s.version, ...record });
 }
 
 /** A renewal updates `renewTime` but keeps `acquireTime` and `leaderTransitions`. */
-function buildRenewedRecord(s: CandidateState, ctx: CandidateHandlerContext): LeaseRecord {
+function buildRenewedRecord(
+  s: KubernetesCandidateState,
+  ctx: KubernetesCandidateContext,
+): LeaseRecord {
   const fresh = { holder: s.identity, leaseDuration: ctx.params.leaseUs, renewTime: ctx.wallTime };
   const { acquireTime = ctx.wallTime, leaderTransitions = 0 } = s.observed ?? {};
   return { ...fresh, acquireTime, leaderTransitions };
@@ -158,10 +177,10 @@ function isSameRecord(a: LeaseRecord | null, b: LeaseRecord): boolean {
 }
 
 function observe(
-  s: CandidateState,
+  s: KubernetesCandidateState,
   record: LeaseRecord,
   version: number,
-  ctx: CandidateHandlerContext,
+  ctx: KubernetesCandidateContext,
 ): void {
   s.version = version;
   if (isSameRecord(s.observed, record)) return;
@@ -170,14 +189,14 @@ function observe(
 }
 
 /** True if `number` identifies the pending request. */
-function isAwaited({ pending }: CandidateState, number: number): boolean {
+function isAwaited({ pending }: KubernetesCandidateState, number: number): boolean {
   return pending !== null && pending.number === number;
 }
 
 export function onGetLeaseReply(
-  s: CandidateState,
+  s: KubernetesCandidateState,
   m: GetLeaseReply,
-  ctx: CandidateMessageContext,
+  ctx: KubernetesCandidateMessageContext,
 ): void {
   if (!isAwaited(s, m.number)) return;
   if (ctx.when('TR3', !m.found)) {
@@ -220,9 +239,9 @@ export function onGetLeaseReply(
 }
 
 export function onLeaseWriteReply(
-  s: CandidateState,
+  s: KubernetesCandidateState,
   m: LeaseWriteReply,
-  ctx: CandidateMessageContext,
+  ctx: KubernetesCandidateMessageContext,
 ): void {
   const { pending } = s;
   if (pending === null || !isAwaited(s, m.number) || pending.record === null) return;
@@ -239,16 +258,19 @@ export function onLeaseWriteReply(
   handleAttemptSuccess(s, pending, ctx);
 }
 
-export function onRequestTimeout(s: CandidateState, ctx: CandidateHandlerContext): void {
+export function onLeaseRequestTimeout(
+  s: KubernetesCandidateState,
+  ctx: KubernetesCandidateContext,
+): void {
   if (s.pending === null) return;
   ctx.rule('TR8');
   abandonRequest(s, s.pending, ctx);
 }
 
 export function onConnectionReset(
-  s: CandidateState,
+  s: KubernetesCandidateState,
   m: ConnectionResetMessage,
-  ctx: CandidateMessageContext,
+  ctx: KubernetesCandidateMessageContext,
 ): void {
   const { pending } = s;
   const isPending = pending !== null && (m.number === undefined || m.number === pending.number);
@@ -256,9 +278,9 @@ export function onConnectionReset(
 }
 
 function abandonRequest(
-  s: CandidateState,
-  { what }: PendingRequest,
-  ctx: CandidateHandlerContext,
+  s: KubernetesCandidateState,
+  { what }: PendingLeaseRequest,
+  ctx: KubernetesCandidateContext,
 ): void {
   if (what === 'release') finishRelease(s, ctx);
   else if (what === 'fast') sendGet(s, ctx);
@@ -269,7 +291,7 @@ function abandonRequest(
  * Schedules the next attempt. A leader retries at a fixed rate, measured from the start of the
  * failed attempt. A standby waits one retry period plus jitter.
  */
-function handleAttemptFailure(s: CandidateState, ctx: CandidateHandlerContext): void {
+function handleAttemptFailure(s: KubernetesCandidateState, ctx: KubernetesCandidateContext): void {
   s.pending = null;
   ctx.cancelTimer('call');
   const { retryUs } = ctx.params;
@@ -280,9 +302,9 @@ function handleAttemptFailure(s: CandidateState, ctx: CandidateHandlerContext): 
 }
 
 function handleAttemptSuccess(
-  s: CandidateState,
-  { sentUs, record }: PendingRequest,
-  ctx: CandidateHandlerContext,
+  s: KubernetesCandidateState,
+  { sentUs, record }: PendingLeaseRequest,
+  ctx: KubernetesCandidateContext,
 ): void {
   s.pending = null;
   ctx.cancelTimer('call');
@@ -307,7 +329,10 @@ function handleAttemptSuccess(
  * Sets the deadline timer again in case it fired early. `stepDownIfRenewalOverdue` has already
  * handled an expired deadline.
  */
-export function onRenewDeadline(s: CandidateState, ctx: CandidateHandlerContext): void {
+export function onRenewDeadline(
+  s: KubernetesCandidateState,
+  ctx: KubernetesCandidateContext,
+): void {
   if (s.deadline !== null) ctx.setTimer('renewDeadline', s.deadline - ctx.now);
 }
 
@@ -317,9 +342,9 @@ export function onRenewDeadline(s: CandidateState, ctx: CandidateHandlerContext)
  * the leader stops its work first.
  */
 export function releaseLease(
-  s: CandidateState,
+  s: KubernetesCandidateState,
   _args: unknown,
-  ctx: CandidateHandlerContext,
+  ctx: KubernetesCandidateContext,
 ): void {
   const { observed } = s;
   if (!ctx.given('RC1', s.leading) || !ctx.given('RC1', isLeaseHolder(s)) || observed === null)
@@ -344,7 +369,7 @@ export function releaseLease(
  * Ends the simulated program after it releases the lease. The program restarts after the longest
  * retry interval, so that the other candidates poll first.
  */
-function finishRelease(s: CandidateState, ctx: CandidateHandlerContext): void {
+function finishRelease(s: KubernetesCandidateState, ctx: KubernetesCandidateContext): void {
   stepDown(s, 'released', ctx);
   s.observed = null;
   s.observedTime = null;

@@ -6,7 +6,7 @@
 import type { NodeId, WorldView } from '../../../engine/protocol';
 import { getNodeIdFromHolderIdentity } from './candidateHandlers';
 import { API_SERVER_ID } from './params';
-import type { CandidateState, ApiServerStore } from './types';
+import type { KubernetesCandidateState, ApiServerStore } from './types';
 
 /**
  * Returns the holder's node and the transition count, or null if there is no holder or its process
@@ -20,6 +20,6 @@ export function findLeaseHolder(
   const leader = getNodeIdFromHolderIdentity(record.holder);
   if (!world.candidates.includes(leader)) return null;
   const { up, state } = world.node(leader);
-  if (!up || (state as CandidateState).identity !== record.holder) return null;
+  if (!up || (state as KubernetesCandidateState).identity !== record.holder) return null;
   return { leader, token: record.leaderTransitions };
 }

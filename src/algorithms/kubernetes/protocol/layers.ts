@@ -4,21 +4,25 @@
  */
 import type { Json, ProtocolLayer } from '../../../engine/protocol';
 import * as electing from './candidateHandlers';
-import { CANDIDATE_MESSAGES, SERVER_MESSAGES } from './messages';
+import { KUBERNETES_REPLY_SCHEMAS, KUBERNETES_REQUEST_SCHEMAS } from './messages';
 import { API_SERVER_ID } from './params';
 import * as server from './apiServer';
 import type {
-  CandidateHandlerContext,
-  CandidateMessageContext,
-  CandidateMessages,
-  CandidateState,
-  CandidateTimerName,
+  KubernetesCandidateContext,
+  KubernetesCandidateMessageContext,
+  KubernetesReplyMessages,
+  KubernetesCandidateState,
+  KubernetesCandidateTimerName,
   KubernetesParams,
-  ServerMessages,
-  ApiServerState,
+  KubernetesRequestMessages,
+  KubernetesApiServerState,
 } from './types';
 
-type MessageHandler<M> = (s: CandidateState, message: M, ctx: CandidateMessageContext) => void;
+type MessageHandler<M> = (
+  s: KubernetesCandidateState,
+  message: M,
+  ctx: KubernetesCandidateMessageContext,
+) => void;
 
 /** Wraps a handler so that a leader checks its renew deadline first. */
 function wrapMessageHandler<M>(handle: MessageHandler<M>): MessageHandler<M> {
@@ -28,7 +32,7 @@ function wrapMessageHandler<M>(handle: MessageHandler<M>): MessageHandler<M> {
   };
 }
 
-type TimerHandler = (s: CandidateState, ctx: CandidateHandlerContext) => void;
+type TimerHandler = (s: KubernetesCandidateState, ctx: KubernetesCandidateContext) => void;
 
 function wrapTimerHandler(handle: TimerHandler): TimerHandler {
   return (s, ctx) => {
@@ -37,24 +41,24 @@ function wrapTimerHandler(handle: TimerHandler): TimerHandler {
   };
 }
 
-export const candidateLayer: ProtocolLayer<
-  CandidateState,
-  CandidateMessages,
-  CandidateTimerName,
+export const kubernetesCandidateLayer: ProtocolLayer<
+  KubernetesCandidateState,
+  KubernetesReplyMessages,
+  KubernetesCandidateTimerName,
   KubernetesParams
 > = {
-  messages: CANDIDATE_MESSAGES,
-  sends: SERVER_MESSAGES,
+  messages: KUBERNETES_REPLY_SCHEMAS,
+  sends: KUBERNETES_REQUEST_SCHEMAS,
   timers: ['retry', 'call', 'renewDeadline'],
   suspect: 'retry',
   connection: {
     closed: 'Reset',
     isOpen: (s, other) => other === API_SERVER_ID && s.pending !== null,
   },
-  init: electing.createCandidateState,
-  copyState: electing.copyCandidateState,
-  onStart: electing.onCandidateStart,
-  onRestart: electing.onCandidateStart,
+  init: electing.createKubernetesCandidateState,
+  copyState: electing.copyKubernetesCandidateState,
+  onStart: electing.onKubernetesCandidateStart,
+  onRestart: electing.onKubernetesCandidateStart,
   on: {
     GetReply: wrapMessageHandler(electing.onGetLeaseReply),
     CreateReply: wrapMessageHandler(electing.onLeaseWriteReply),
@@ -62,8 +66,8 @@ export const candidateLayer: ProtocolLayer<
     Reset: wrapMessageHandler(electing.onConnectionReset),
   },
   timeouts: {
-    retry: wrapTimerHandler(electing.onRetryTimer),
-    call: wrapTimerHandler(electing.onRequestTimeout),
+    retry: wrapTimerHandler(electing.onLeaseRetryTimer),
+    call: wrapTimerHandler(electing.onLeaseRequestTimeout),
     renewDeadline: wrapTimerHandler(electing.onRenewDeadline),
   },
   actions: {
@@ -74,21 +78,21 @@ export const candidateLayer: ProtocolLayer<
   },
 };
 
-export const apiServerLayer: ProtocolLayer<
-  ApiServerState,
-  ServerMessages,
+export const kubernetesApiServerLayer: ProtocolLayer<
+  KubernetesApiServerState,
+  KubernetesRequestMessages,
   never,
   KubernetesParams
 > = {
-  messages: SERVER_MESSAGES,
-  sends: CANDIDATE_MESSAGES,
+  messages: KUBERNETES_REQUEST_SCHEMAS,
+  sends: KUBERNETES_REPLY_SCHEMAS,
   timers: [],
   suspect: '',
   refuse: ({ number }) => ({ type: 'Reset', number }),
-  init: server.createServerState,
-  copyState: server.copyServerState,
-  onStart: server.onServerStart,
-  onRestart: server.onServerStart,
+  init: server.createKubernetesApiServerState,
+  copyState: server.copyKubernetesApiServerState,
+  onStart: server.onKubernetesApiServerStart,
+  onRestart: server.onKubernetesApiServerStart,
   on: { Get: server.onGetLease, Create: server.onCreateLease, Update: server.onUpdateLease },
   timeouts: {},
 };

@@ -23,7 +23,7 @@ export const LEASE_RECORD_FIELDS = {
 } as const;
 
 /** Messages that the API server receives. */
-export const SERVER_MESSAGES = {
+export const KUBERNETES_REQUEST_SCHEMAS = {
   Get: { number: 'int' },
   Create: { number: 'int', ...LEASE_RECORD_FIELDS },
   Update: { number: 'int', resourceVersion: 'int', ...LEASE_RECORD_FIELDS },
@@ -33,7 +33,7 @@ export const SERVER_MESSAGES = {
 const WRITE_REPLY_FIELDS = { number: 'int', done: 'bool', resourceVersion: 'int' } as const;
 
 /** Messages that candidates receive. */
-export const CANDIDATE_MESSAGES = {
+export const KUBERNETES_REPLY_SCHEMAS = {
   /** If `found` is false, no record exists and the record fields are empty. */
   GetReply: { number: 'int', found: 'bool', resourceVersion: 'int', ...LEASE_RECORD_FIELDS },
   CreateReply: WRITE_REPLY_FIELDS,
@@ -49,8 +49,8 @@ export const CANDIDATE_MESSAGES = {
  * Only writes that try to acquire the lease count as election messages. Polls and renewals act as
  * heartbeats.
  */
-export const ELECTION_MESSAGES: ElectionMessages<
-  keyof typeof SERVER_MESSAGES | keyof typeof CANDIDATE_MESSAGES
+export const KUBERNETES_ELECTION_MESSAGES: ElectionMessages<
+  keyof typeof KUBERNETES_REQUEST_SCHEMAS | keyof typeof KUBERNETES_REPLY_SCHEMAS
 > = {
   Create: 'always',
   CreateReply: 'always',

@@ -20,7 +20,7 @@ function createDurationParam(name: string, ms: number, source: string): ParamSpe
   };
 }
 
-export const paramSpecs: readonly ParamSpec[] = [
+export const kubernetesParamSpecs: readonly ParamSpec[] = [
   createDurationParam('leaseDurationMs', 15_000, 'client-go, leaderelection.go: 15 s by default'),
   createDurationParam('renewDeadlineMs', 10_000, 'client-go, leaderelection.go: 10 s by default'),
   createDurationParam('retryPeriodMs', 2000, 'client-go, leaderelection.go: 2 s by default'),
@@ -70,8 +70,8 @@ function floorToWholeSeconds(leaseUs: Micros): Micros {
  * Returns warning keys for settings that client-go rejects, or that it accepts although they allow
  * two leaders.
  */
-export function getParamWarnings(paramSpecs: object): readonly string[] {
-  const { leaseUs, askedUs, deadlineUs, retryUs, actUs } = paramSpecs as KubernetesParams;
+export function getKubernetesParamWarnings(kubernetesParamSpecs: object): readonly string[] {
+  const { leaseUs, askedUs, deadlineUs, retryUs, actUs } = kubernetesParamSpecs as KubernetesParams;
   if (askedUs <= deadlineUs) return ['doubt.lease'];
   if (leaseUs <= deadlineUs) return ['doubt.seconds'];
   if (deadlineUs * 10 <= retryUs * MAX_RETRY_JITTER_TENTHS) return ['doubt.retry'];
@@ -79,7 +79,9 @@ export function getParamWarnings(paramSpecs: object): readonly string[] {
 }
 
 /** Converts the parameters from milliseconds to microseconds, once at the start of a run. */
-export function resolveParams(given: { readonly [name: string]: Json }): KubernetesParams {
+export function resolveKubernetesParams(given: {
+  readonly [name: string]: Json;
+}): KubernetesParams {
   const us = (name: string): Micros => Math.round(Number(given[name]) * 1000);
   const deadlineUs = us('renewDeadlineMs');
   const askedUs = us('leaseDurationMs');

@@ -11,7 +11,11 @@ import type {
   NodeId,
   LayerState,
 } from '../../../engine/protocol';
-import type { LEASE_RECORD_FIELDS, CANDIDATE_MESSAGES, SERVER_MESSAGES } from './messages';
+import type {
+  LEASE_RECORD_FIELDS,
+  KUBERNETES_REPLY_SCHEMAS,
+  KUBERNETES_REQUEST_SCHEMAS,
+} from './messages';
 import type { KubernetesRuleId } from '../presentation/rules';
 
 export type LeaseRecord = MessageFieldsOf<typeof LEASE_RECORD_FIELDS>;
@@ -23,7 +27,7 @@ export interface ApiServerStore {
   readonly resourceVersion: number;
 }
 
-export interface ApiServerState extends LayerState {
+export interface KubernetesApiServerState extends LayerState {
   stable: { -readonly [K in keyof ApiServerStore]: ApiServerStore[K] };
 }
 
@@ -31,13 +35,13 @@ export interface ApiServerState extends LayerState {
  * The role that a candidate believes it has. It is `leader` from OnStartedLeading until
  * OnStoppedLeading.
  */
-export type CandidateRole = 'standby' | 'leader';
+export type KubernetesCandidateRole = 'standby' | 'leader';
 
 /**
  * A request that has no reply yet. The kind `fast` renews the lease without reading it first, and
  * the kind `release` gives the lease up.
  */
-export interface PendingRequest {
+export interface PendingLeaseRequest {
   readonly number: number;
   readonly what: 'fast' | 'read' | 'create' | 'write' | 'release';
   readonly sentUs: Micros;
@@ -46,7 +50,7 @@ export interface PendingRequest {
 }
 
 /** The state of a candidate. client-go keeps it in memory, so a crash loses all of it. */
-export interface CandidateState extends LayerState {
+export interface KubernetesCandidateState extends LayerState {
   stable: { readonly id: NodeId };
   /** The identity of this process, generated at startup. */
   identity: string;
@@ -61,7 +65,7 @@ export interface CandidateState extends LayerState {
   observedTime: Micros | null;
   /** Sequence number of the most recent request. */
   number: number;
-  pending: PendingRequest | null;
+  pending: PendingLeaseRequest | null;
   /** The local time at which the current attempt to acquire or renew the lease started. */
   triedUs: Micros;
   /**
@@ -71,23 +75,23 @@ export interface CandidateState extends LayerState {
   deadline: Micros | null;
 }
 
-export type ServerMessages = MessagesOf<typeof SERVER_MESSAGES>;
-export type GetLeaseRequest = ServerMessages['Get'];
-export type CreateLeaseRequest = ServerMessages['Create'];
-export type UpdateLeaseRequest = ServerMessages['Update'];
+export type KubernetesRequestMessages = MessagesOf<typeof KUBERNETES_REQUEST_SCHEMAS>;
+export type GetLeaseRequest = KubernetesRequestMessages['Get'];
+export type CreateLeaseRequest = KubernetesRequestMessages['Create'];
+export type UpdateLeaseRequest = KubernetesRequestMessages['Update'];
 
-export type CandidateMessages = MessagesOf<typeof CANDIDATE_MESSAGES>;
-export type GetLeaseReply = CandidateMessages['GetReply'];
-export type LeaseWriteReply = CandidateMessages['UpdateReply'];
-export type ConnectionResetMessage = CandidateMessages['Reset'];
+export type KubernetesReplyMessages = MessagesOf<typeof KUBERNETES_REPLY_SCHEMAS>;
+export type GetLeaseReply = KubernetesReplyMessages['GetReply'];
+export type LeaseWriteReply = KubernetesReplyMessages['UpdateReply'];
+export type ConnectionResetMessage = KubernetesReplyMessages['Reset'];
 
-export type KubernetesMessages = ServerMessages & CandidateMessages;
+export type KubernetesMessages = KubernetesRequestMessages & KubernetesReplyMessages;
 
 /**
  * `retry` starts the next attempt to acquire or renew, `call` is the request timeout, and
  * `renewDeadline` makes the leader step down.
  */
-export type CandidateTimerName = 'retry' | 'call' | 'renewDeadline';
+export type KubernetesCandidateTimerName = 'retry' | 'call' | 'renewDeadline';
 
 /** Resolved parameters. Durations are in microseconds on the local clock. */
 export interface KubernetesParams {
@@ -110,27 +114,27 @@ export interface KubernetesParams {
   readonly actUs: Micros;
 }
 
-export type ServerHandlerContext = Context<
+export type KubernetesServerContext = Context<
   KubernetesMessages,
   never,
   KubernetesParams,
   KubernetesRuleId
 >;
-export type ServerMessageContext = MessageContext<
+export type KubernetesServerMessageContext = MessageContext<
   KubernetesMessages,
   never,
   KubernetesParams,
   KubernetesRuleId
 >;
-export type CandidateHandlerContext = Context<
+export type KubernetesCandidateContext = Context<
   KubernetesMessages,
-  CandidateTimerName,
+  KubernetesCandidateTimerName,
   KubernetesParams,
   KubernetesRuleId
 >;
-export type CandidateMessageContext = MessageContext<
+export type KubernetesCandidateMessageContext = MessageContext<
   KubernetesMessages,
-  CandidateTimerName,
+  KubernetesCandidateTimerName,
   KubernetesParams,
   KubernetesRuleId
 >;

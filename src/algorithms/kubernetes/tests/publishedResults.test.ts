@@ -3,16 +3,22 @@
  * after the ID of the result it checks.
  */
 import { describe, expect, it } from 'vitest';
-import { getParamWarnings, paramSpecs, resolveParams } from '../protocol/params';
+import {
+  getKubernetesParamWarnings,
+  kubernetesParamSpecs,
+  resolveKubernetesParams,
+} from '../protocol/params';
 import { countMaxConcurrentLeaders } from '../../shared/testing/serviceTestRun';
-import { runScenarioDocument } from './runScenario';
+import { runKubernetesScenarioDocument } from './runScenario';
 import type { KubernetesTestRun } from './runScenario';
 import type { LeaseRecord } from '../protocol/types';
 
-const defaultParams = Object.fromEntries(paramSpecs.map((spec) => [spec.name, spec.default]));
+const defaultParams = Object.fromEntries(
+  kubernetesParamSpecs.map((spec) => [spec.name, spec.default]),
+);
 
 function play(overrides: object): KubernetesTestRun {
-  return runScenarioDocument({
+  return runKubernetesScenarioDocument({
     v: 2,
     algorithm: 'kubernetes',
     nodes: 3,
@@ -43,7 +49,7 @@ describe('O-L25', () => {
       retryPeriodMs: 2000,
       careful: false,
     });
-    const { leaseUs, deadlineUs, retryUs } = resolveParams(defaultParams);
+    const { leaseUs, deadlineUs, retryUs } = resolveKubernetesParams(defaultParams);
     expect(leaseUs).toBeGreaterThan(deadlineUs);
     expect(deadlineUs).toBeGreaterThan(1.2 * retryUs);
   });
@@ -59,7 +65,9 @@ describe('O-L25', () => {
   ])(
     'O-L25: warns about settings that NewLeaderElector rejects or that allow two leaders: %o',
     (given, warnings) => {
-      expect(getParamWarnings(resolveParams({ ...defaultParams, ...given }))).toEqual(warnings);
+      expect(
+        getKubernetesParamWarnings(resolveKubernetesParams({ ...defaultParams, ...given })),
+      ).toEqual(warnings);
     },
   );
 
@@ -145,7 +153,7 @@ describe('API server outage', () => {
    * two retry periods.
    */
   function countStepDowns(given: object, outageMs: number, fault: object, repair: object): number {
-    const retryMs = resolveParams({ ...defaultParams, ...given }).retryUs / 1000;
+    const retryMs = resolveKubernetesParams({ ...defaultParams, ...given }).retryUs / 1000;
     return Array.from({ length: 40 }, (_, index) => {
       const atMs = retryMs + (index * retryMs) / 20;
       return play({

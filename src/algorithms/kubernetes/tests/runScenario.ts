@@ -2,11 +2,11 @@
 import type { Algorithm, NodeId } from '../../../engine/protocol';
 import { ServiceTestRun, parseScenarioOrThrow } from '../../shared/testing/serviceTestRun';
 import { algorithm as kubernetes } from '../index';
-import type { CandidateState, ApiServerStore } from '../protocol/types';
+import type { KubernetesCandidateState, ApiServerStore } from '../protocol/types';
 
 export class KubernetesTestRun extends ServiceTestRun {
-  candidate(node: NodeId): CandidateState {
-    return this.view.node(node).state as CandidateState;
+  candidate(node: NodeId): KubernetesCandidateState {
+    return this.view.node(node).state as KubernetesCandidateState;
   }
 
   stored(): ApiServerStore {
@@ -15,7 +15,7 @@ export class KubernetesTestRun extends ServiceTestRun {
 }
 
 /** Validates a scenario with the strict rules used for shared URLs, then runs it. */
-export function runScenarioDocument(
+export function runKubernetesScenarioDocument(
   document: unknown,
   algorithm: Algorithm = kubernetes,
 ): KubernetesTestRun {

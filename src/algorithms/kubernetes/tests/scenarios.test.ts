@@ -2,12 +2,14 @@
 import { describe, expect, it } from 'vitest';
 import { countMaxConcurrentLeaders } from '../../shared/testing/serviceTestRun';
 import { algorithm } from '../index';
-import { runScenarioDocument } from './runScenario';
+import { runKubernetesScenarioDocument } from './runScenario';
 import type { KubernetesTestRun } from './runScenario';
 import { getAlgorithmPresets } from '../../../scenario/algorithmPresets';
 
 function runPreset(id: string): KubernetesTestRun {
-  return runScenarioDocument(getAlgorithmPresets(algorithm).find((one) => one.id === id)?.scenario);
+  return runKubernetesScenarioDocument(
+    getAlgorithmPresets(algorithm).find((one) => one.id === id)?.scenario,
+  );
 }
 
 /** Returns the time in ms at which the first leader stepped down. */
@@ -63,7 +65,7 @@ describe('Kubernetes presets', () => {
       readonly params: object;
     };
     const careful = { ...preset, params: { ...preset.params, careful: true } };
-    expect(countMaxConcurrentLeaders(runScenarioDocument(careful).to(6000))).toBe(1);
+    expect(countMaxConcurrentLeaders(runKubernetesScenarioDocument(careful).to(6000))).toBe(1);
   });
 
   it('only let-go, pause and drift have two leaders at once', () => {

@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { formatGoldenTrace } from '../../../engine/testing/goldenTrace';
 import type { Command } from '../../../scenario/types';
-import { runScenarioDocument } from './runScenario';
+import { runKubernetesScenarioDocument } from './runScenario';
 
 const TRACES: readonly (readonly [string, readonly Command[], number])[] = [
   ['first-lease', [], 1200],
@@ -15,7 +15,7 @@ const TRACES: readonly (readonly [string, readonly Command[], number])[] = [
 
 describe('golden traces', () => {
   it.each(TRACES)('%s', async (name, commands, untilMs) => {
-    const { steps, facts } = runScenarioDocument({
+    const { steps, facts } = runKubernetesScenarioDocument({
       v: 2,
       algorithm: 'kubernetes',
       nodes: 2,

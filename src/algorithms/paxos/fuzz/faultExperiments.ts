@@ -7,7 +7,7 @@ import {
   countElectionAttempts,
   violatesProperty,
   countStepDowns,
-  isLeaderless,
+  isLeaderlessAtEndOfRun,
   hadSplitBrain,
 } from '../../../fuzz/coverage/finishedRunQueries';
 import type { FaultExperiment } from '../../../fuzz/coverage/types';
@@ -52,7 +52,7 @@ const duel = defineExperiment({
       proposeAtMs: [0, 15],
       retryMs: isFaulty ? 30 : 42,
     }),
-  showsEffect: (run) => isLeaderless(run) && countElectionAttempts(run) > 200,
+  showsEffect: (run) => isLeaderlessAtEndOfRun(run) && countElectionAttempts(run) > 200,
 });
 
 const chosenLeaderDown = defineExperiment({
@@ -88,7 +88,7 @@ const noMajority = defineExperiment({
     ...createScenario(seed, 5, 4000, { proposers: ['n1', 'n2'], proposeAtMs: [50] }),
     commands: [{ atMs: [10, 40], do: 'crash', node: isFaulty ? ['n3', 'n4', 'n5'] : ['n4', 'n5'] }],
   }),
-  showsEffect: isLeaderless,
+  showsEffect: isLeaderlessAtEndOfRun,
 });
 
 /** Commands that let n1 and n2 choose n1 as the leader while n3 is partitioned from them. */

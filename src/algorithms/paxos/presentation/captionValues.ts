@@ -8,7 +8,7 @@ import { getMajoritySize } from '../../shared/quorum';
  * Returns the values that any Paxos caption may use: the message's fields and sender, the majority
  * size, and whether the node is waiting for a disk write.
  */
-export function getCommonCaptionValues({
+export function getPaxosCaptionValues({
   step,
   message,
 }: RuleCaptionContext<unknown, unknown>): RuleConditionValues {

@@ -16,8 +16,8 @@ import {
   getAcceptedProposals,
   getPersistedAcceptedBallot,
   describeDiskLoss,
-  getConsensusVariant,
-  getPersistedPromise,
+  getPaxosConsensusVariant,
+  getPersistedPromisedBallot,
   getSentMessages,
 } from './stateAccessors';
 
@@ -34,7 +34,7 @@ function checkPromises(step: Step, node: NodeId, announced: AnnouncedBallots): V
         node,
       ]);
     }
-    if (getPersistedPromise(step, node) < ballot) {
+    if (getPersistedPromisedBallot(step, node) < ballot) {
       return createViolation(step, `${node} promises ballot ${ballot} before writing it to disk`, [
         node,
       ]);
@@ -56,7 +56,7 @@ function checkAcceptances(step: Step, node: NodeId, announced: AnnouncedBallots)
     }
     if (
       getPersistedAcceptedBallot(step, node, slot) < ballot ||
-      getPersistedPromise(step, node) < ballot
+      getPersistedPromisedBallot(step, node) < ballot
     ) {
       return createViolation(step, `${node} accepts ballot ${ballot} before writing it to disk`, [
         node,
@@ -79,7 +79,7 @@ export const promisesKeptProperty: Property = {
     return createStatefulChecker([announced], {
       see: (step): Violation | null => {
         const { node, after } = step;
-        if (node === null || after === null || getConsensusVariant(step.params) === null)
+        if (node === null || after === null || getPaxosConsensusVariant(step.params) === null)
           return null;
         const { maxBal } = (after as SingleDecreeNodeState | MultiPaxosNodeState).stable;
         const minBallot = announced.get(node) ?? 0;

@@ -13,9 +13,9 @@ import {
   DURABLE_DISK_ASSUMPTION,
   getAcceptedProposals,
   describeDiskLoss,
-  getConsensusVariant,
+  getPaxosConsensusVariant,
   formatProposalValue,
-  getPersistedPromise,
+  getPersistedPromisedBallot,
   getSentProposals,
   getSentMessages,
 } from './stateAccessors';
@@ -53,7 +53,7 @@ export const oneValuePerBallotProperty: Property = {
     return createStatefulChecker([ballotOwners, proposedValues], {
       see: (step): Violation | null => {
         const { node } = step;
-        if (node === null || getConsensusVariant(step.params) === null) return null;
+        if (node === null || getPaxosConsensusVariant(step.params) === null) return null;
         for (const { slot, ballot, value } of getSentProposals(step)) {
           const key = `${slot} ${ballot}`;
           const first = proposedValues.get(key);
@@ -83,8 +83,9 @@ function countPossibleAcceptors(
   run: CheckerRunInfo,
   { ballot, from }: OpenProposal,
 ): number {
-  return run.candidates.filter((id) => from.includes(id) || getPersistedPromise(step, id) <= ballot)
-    .length;
+  return run.candidates.filter(
+    (id) => from.includes(id) || getPersistedPromisedBallot(step, id) <= ballot,
+  ).length;
 }
 
 export const noConflictingAcceptProperty: Property = {
@@ -101,7 +102,7 @@ export const noConflictingAcceptProperty: Property = {
     return createStatefulChecker([open], {
       see: (step): Violation | null => {
         const { node } = step;
-        if (node === null || getConsensusVariant(step.params) === null) return null;
+        if (node === null || getPaxosConsensusVariant(step.params) === null) return null;
         for (const one of getSentProposals(step)) {
           const known = open.get(one.slot) ?? [];
           if (known.some(({ ballot }) => ballot === one.ballot)) continue;

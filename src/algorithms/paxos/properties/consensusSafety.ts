@@ -13,7 +13,7 @@ import { createChosenValueTracker } from './chosenValueTracker';
 import {
   DURABLE_DISK_ASSUMPTION,
   describeDiskLoss,
-  getConsensusVariant,
+  getPaxosConsensusVariant,
   getInitiallyChosenValue,
   getLearnedValues,
   formatProposalValue,
@@ -29,7 +29,7 @@ const CONSISTENCY = 'Lamport, Paxos Made Simple, section 2.1: the safety require
  */
 const formatSlotSuffix = (slot: number): string => (slot === 0 ? '' : ` for slot ${slot}`);
 
-export const agreementProperty: Property = {
+export const paxosAgreementProperty: Property = {
   id: 'P1',
   kind: 'MUST',
   claim: 'Agreement: at most one value is ever chosen (one per slot in Multi-Paxos).',
@@ -46,7 +46,7 @@ export const agreementProperty: Property = {
     return createStatefulChecker([...tracker.memory, known], {
       see: (step): Violation | null => {
         const { node } = step;
-        if (node === null || getConsensusVariant(step.params) === null) return null;
+        if (node === null || getPaxosConsensusVariant(step.params) === null) return null;
         for (const { slot, value } of getLearnedValues(step)) {
           const first = known.get(slot);
           if (first === undefined) known.set(slot, { node, value });
@@ -71,7 +71,7 @@ export const agreementProperty: Property = {
  * starts a ballot, the initial leader's ID, or a client request.
  */
 function getRequestedValues(step: Step): readonly string[] {
-  if (getConsensusVariant(step.params) === 'single') {
+  if (getPaxosConsensusVariant(step.params) === 'single') {
     const given = getInitiallyChosenValue(step);
     const begins = step.node !== null && getSentMessages(step, 'Prepare').length > 0;
     return [
@@ -83,7 +83,7 @@ function getRequestedValues(step: Step): readonly string[] {
   return getSentProposals(step).flatMap(({ value }) => (value === null ? [] : [value]));
 }
 
-export const validityProperty: Property = {
+export const paxosValidityProperty: Property = {
   id: 'P2',
   kind: 'MUST',
   claim: 'Validity: only a value that has been proposed can be chosen.',
@@ -94,7 +94,7 @@ export const validityProperty: Property = {
     const requested = createRewindableMap<string, boolean>();
     return createStatefulChecker([...tracker.memory, requested], {
       see: (step): Violation | null => {
-        if (getConsensusVariant(step.params) === null) return null;
+        if (getPaxosConsensusVariant(step.params) === null) return null;
         for (const value of getRequestedValues(step)) requested.set(value, true);
         for (const { slot, value } of tracker.see(step)) {
           const isNoop = value === null && slot > 0;
@@ -122,7 +122,7 @@ export const learnsOnlyChosenValuesProperty: Property = {
     const tracker = createChosenValueTracker(run.candidates);
     return createStatefulChecker(tracker.memory, {
       see: (step): Violation | null => {
-        if (getConsensusVariant(step.params) === null) return null;
+        if (getPaxosConsensusVariant(step.params) === null) return null;
         tracker.see(step);
         for (const { slot, value } of getLearnedValues(step)) {
           const chosen = tracker.chosen(slot);

@@ -3,9 +3,9 @@
  * messages, so they are independent of the handlers.
  */
 import {
-  agreementProperty,
+  paxosAgreementProperty,
   learnsOnlyChosenValuesProperty,
-  validityProperty,
+  paxosValidityProperty,
 } from './consensusSafety';
 import { noConflictingAcceptProperty, oneValuePerBallotProperty } from './ballotInvariants';
 import { leaseProperties } from './lease/properties';
@@ -14,8 +14,8 @@ import { promisesKeptProperty } from './acceptorKeepsPromises';
 import type { Property } from '../../../properties/types';
 
 export const properties: readonly Property[] = [
-  agreementProperty,
-  validityProperty,
+  paxosAgreementProperty,
+  paxosValidityProperty,
   learnsOnlyChosenValuesProperty,
   promisesKeptProperty,
   oneValuePerBallotProperty,

@@ -27,10 +27,10 @@ import type {
 import {
   isFaultOrManualStep,
   getMaxRoundTripUs,
-  findTimingInterference,
-  findQuorumProblem,
+  describeTimingInterference,
+  describeQuorumProblem,
 } from './livenessAssumptions';
-import { getConsensusVariant } from './stateAccessors';
+import { getPaxosConsensusVariant } from './stateAccessors';
 
 /** The time limit for electing a leader, as a multiple of the longest retry timeout. */
 const MAX_TIMEOUTS_WITHOUT_LEADER = 50;
@@ -174,7 +174,7 @@ function getMaxRetryUs({ versions }: ProgressState): Micros {
 function findBrokenTimingAssumption(params: object, ledger: FaultStats): string {
   const { retryUsMin, retryUsMax, nack } = params as SingleDecreeParams | MultiPaxosParams;
   const round = getMaxRoundTripUs(ledger);
-  if (getConsensusVariant(params) === 'single') {
+  if (getPaxosConsensusVariant(params) === 'single') {
     if (!nack) return 'without Nacks, a proposer cannot learn how high its next ballot must be';
     return retryUsMin > 2 * round ? '' : 'the retry timeout does not allow for two round trips';
   }
@@ -197,7 +197,7 @@ function recordStep(
   const { versions, quietSince } = memory;
   if (versions.now.at(-1) !== step.params) versions.now = [...versions.now, step.params];
   if (isFaultOrManualStep(step, facts)) quietSince.now = step.event.us;
-  if (getConsensusVariant(step.params) === 'single') watchProposers(memory, step, facts);
+  if (getPaxosConsensusVariant(step.params) === 'single') watchProposers(memory, step, facts);
   else watchRequests(memory, step);
 }
 
@@ -210,14 +210,14 @@ function createProgressChecker(run: CheckerRunInfo): Checker {
     versions: createRewindableValue<readonly object[]>([run.params]),
   };
   const { quietSince, active, aloneSince, open, versions } = memory;
-  const isSingle = getConsensusVariant(run.params) === 'single';
+  const isSingle = getPaxosConsensusVariant(run.params) === 'single';
   return createStatefulChecker([quietSince, active, aloneSince, open, versions], {
     see: (step, facts) => {
       recordStep(memory, run, step, facts);
       return null;
     },
     judge: (world, ledger) => {
-      if (findQuorumProblem(world) !== '') return null;
+      if (describeQuorumProblem(world) !== '') return null;
       if (isSingle) return checkLoneProposerDecides(memory, run, world, ledger);
       return checkLeaderElected(memory, world) ?? checkRequestChosen(memory, world, ledger);
     },
@@ -225,10 +225,11 @@ function createProgressChecker(run: CheckerRunInfo): Checker {
       const slow = versions.now
         .map((one) => findBrokenTimingAssumption(one, ledger))
         .find((why) => why !== '');
-      const why = findQuorumProblem(world) || findTimingInterference(world, ledger) || (slow ?? '');
+      const why =
+        describeQuorumProblem(world) || describeTimingInterference(world, ledger) || (slow ?? '');
       return { held: why === '', why };
     },
-    remark: findQuorumProblem,
+    remark: describeQuorumProblem,
   });
 }
 
@@ -246,5 +247,5 @@ export const paxosLivenessProperty: Property = {
     'A majority is running and fully connected, no messages are lost or held, and message delays are short.',
   source: 'Lamport, Paxos Made Simple, section 2.4: Progress',
   start: (run) =>
-    getConsensusVariant(run.params) === null ? noOpChecker : createProgressChecker(run),
+    getPaxosConsensusVariant(run.params) === null ? noOpChecker : createProgressChecker(run),
 };

@@ -4,7 +4,7 @@
  */
 import type { Fact, Step, Micros, WorldView } from '../../../engine/protocol';
 import type { FaultStats } from '../../../properties/types';
-import { findLargestLiveGroup, losesMessage } from '../../../properties/livenessAssumptions';
+import { findLargestLiveGroup, isMessageLossStep } from '../../../properties/livenessAssumptions';
 import { getMajoritySize } from '../../../properties/stepAccessors';
 
 /**
@@ -12,7 +12,7 @@ import { getMajoritySize } from '../../../properties/stepAccessors';
  * back.
  */
 export function isFaultOrManualStep(step: Step, facts: readonly Fact[]): boolean {
-  if (step.byHand || losesMessage(step)) return true;
+  if (step.byHand || isMessageLossStep(step)) return true;
   // A pause can end without a command, and the node's resumption still counts as a disturbance.
   return facts.some(
     ({ fact }) => fact === 'resumed' || fact === 'command' || fact === 'crashed' || fact === 'up',
@@ -23,7 +23,7 @@ export function isFaultOrManualStep(step: Step, facts: readonly Fact[]): boolean
  * Explains why no connected majority of live nodes can be expected to reach a decision. Returns an
  * empty string if one can.
  */
-export function findQuorumProblem(world: WorldView): string {
+export function describeQuorumProblem(world: WorldView): string {
   const all = world.candidates;
   const core = findLargestLiveGroup(world);
   if (core.length < getMajoritySize(all))
@@ -47,7 +47,7 @@ export function findQuorumProblem(world: WorldView): string {
  * Describes how user intervention or clock drift distorted the run's timing. Returns an empty
  * string if neither did.
  */
-export function findTimingInterference(world: WorldView, ledger: FaultStats): string {
+export function describeTimingInterference(world: WorldView, ledger: FaultStats): string {
   if (world.holding.length > 0) return 'messages or timers are being held manually';
   if (ledger.byHand > 0) return 'messages or timers were scheduled manually';
   if (ledger.fastestPpm * 10 > ledger.slowestPpm * 11) return 'clocks ran at different rates';

@@ -21,7 +21,7 @@ export function describeDiskLoss({ wiped }: FaultStats): string {
 }
 
 /** Returns null for PaxosLease, which these checkers do not cover. */
-export function getConsensusVariant(params: object): 'single' | 'multi' | null {
+export function getPaxosConsensusVariant(params: object): 'single' | 'multi' | null {
   const { variant } = params as { readonly variant?: string };
   return variant === 'single' || variant === 'multi' ? variant : null;
 }
@@ -78,7 +78,7 @@ export function getSentProposals(step: Step): readonly SlotProposal[] {
 export function getAcceptedProposals(step: Step): readonly SlotProposal[] {
   const messages = getSentMessages(step, 'Accepted');
   if (messages.length === 0 || step.node === null) return [];
-  if (getConsensusVariant(step.params) === 'single') return messages.map(toSlotProposal);
+  if (getPaxosConsensusVariant(step.params) === 'single') return messages.map(toSlotProposal);
   const { stable } = step.world.node(step.node).state as MultiPaxosNodeState;
   return messages.map((message) => {
     const one = toSlotProposal(message);
@@ -87,7 +87,7 @@ export function getAcceptedProposals(step: Step): readonly SlotProposal[] {
 }
 
 /** Returns the promised ballot that is currently on the node's disk. */
-export function getPersistedPromise(step: Step, node: NodeId): number {
+export function getPersistedPromisedBallot(step: Step, node: NodeId): number {
   return (step.world.node(node).durable as SingleDecreePersistentState | MultiPaxosPersistentState)
     .maxBal;
 }
@@ -95,7 +95,7 @@ export function getPersistedPromise(step: Step, node: NodeId): number {
 /** Returns the ballot of the slot's accepted value on the node's disk, or 0 if there is none. */
 export function getPersistedAcceptedBallot(step: Step, node: NodeId, slot: number): number {
   const { durable } = step.world.node(node);
-  if (getConsensusVariant(step.params) === 'single')
+  if (getPaxosConsensusVariant(step.params) === 'single')
     return (durable as SingleDecreePersistentState).maxVBal;
   return getListItem((durable as MultiPaxosPersistentState).accepted, slot - 1)?.bal ?? 0;
 }
@@ -104,7 +104,7 @@ export function getPersistedAcceptedBallot(step: Step, node: NodeId, slot: numbe
 export function getLearnedValues(step: Step): readonly Omit<SlotProposal, 'ballot'>[] {
   const { before, after } = step;
   if (before === null || after === null) return [];
-  if (getConsensusVariant(step.params) === 'single') {
+  if (getPaxosConsensusVariant(step.params) === 'single') {
     const value = (after as SingleDecreeNodeState).chosen;
     return value === null || (before as SingleDecreeNodeState).chosen === value
       ? []
@@ -124,6 +124,7 @@ export function getLearnedValues(step: Step): readonly Omit<SlotProposal, 'ballo
  * unless this step starts a node.
  */
 export function getInitiallyChosenValue(step: Step): NodeId | null {
-  if (step.event.kind !== 'start' || getConsensusVariant(step.params) !== 'single') return null;
+  if (step.event.kind !== 'start' || getPaxosConsensusVariant(step.params) !== 'single')
+    return null;
   return (step.after as SingleDecreeNodeState | null)?.chosen ?? null;
 }

@@ -126,7 +126,7 @@ function toUs(ms: Json | undefined, defaultMs: number): number {
  * Converts the parameters that all Paxos variants share to the form that handlers use. `retryMs` is
  * the variant's default retry timeout.
  */
-export function resolveCommonParams(
+export function resolveCommonPaxosParams(
   given: RawScenarioParams,
   retryMs: readonly [number, number],
 ): CommonPaxosParams {
@@ -152,7 +152,7 @@ export function resolveFirstProposalTimesUs({ proposeAtMs }: RawScenarioParams):
 export function resolveSingleDecreeParams(given: RawScenarioParams): SingleDecreeParams {
   return {
     variant: 'single',
-    ...resolveCommonParams(given, RETRY_MS),
+    ...resolveCommonPaxosParams(given, RETRY_MS),
     proposeAtUs: resolveFirstProposalTimesUs(given),
     learners: given['learners'] === 'all' ? 'all' : 'distinguished',
   };
@@ -161,7 +161,7 @@ export function resolveSingleDecreeParams(given: RawScenarioParams): SingleDecre
 export function resolveMultiPaxosParams(given: RawScenarioParams): MultiPaxosParams {
   return {
     variant: 'multi',
-    ...resolveCommonParams(given, RETRY_MS),
+    ...resolveCommonPaxosParams(given, RETRY_MS),
     heartbeatUs: toUs(given['heartbeatMs'], HEARTBEAT_MS),
   };
 }

@@ -1,7 +1,7 @@
 /** The Multi-Paxos variant: a distinguished leader replicates a log of commands. */
 import type { VariantOverrides } from '../../../engine/protocol';
 import { multiPaxosParamSpecs, resolveMultiPaxosParams } from '../protocol/params';
-import { findEffectiveLeader } from '../protocol/multi/effectiveLeader';
+import { findMultiPaxosLeaderWithQuorum } from '../protocol/multi/effectiveLeader';
 import { multiPaxosPresentation } from '../presentation/multi/visuals';
 import { MULTI_PAXOS_ELECTION_MESSAGES } from '../protocol/messages';
 import { multiPaxosLayer } from '../protocol/multi/layer';
@@ -12,7 +12,7 @@ export const multiPaxosVariant = {
   kinds: { replica: { parts: { paxos: multiPaxosLayer }, order: ['paxos'] } },
   params: multiPaxosParamSpecs,
   resolveParams: resolveMultiPaxosParams,
-  authority: findEffectiveLeader,
+  authority: findMultiPaxosLeaderWithQuorum,
   electionMessages: MULTI_PAXOS_ELECTION_MESSAGES,
   rules: multiPaxosRules,
   presentation: multiPaxosPresentation,

@@ -5,7 +5,7 @@
 import type { VariantOverrides } from '../../../engine/protocol';
 import { findLeaseholder } from '../protocol/lease/effectiveLeader';
 import { leasePresentation } from '../presentation/lease/visuals';
-import { ELECTION_MESSAGES } from '../protocol/lease/messages';
+import { PAXOS_LEASE_ELECTION_MESSAGES } from '../protocol/lease/messages';
 import { leaseParamSpecs, resolveLeaseParams } from '../protocol/lease/params';
 import { leaseLayer } from '../protocol/lease/layer';
 import { leasePseudocodeRules } from '../presentation/lease/rules';
@@ -18,7 +18,7 @@ export const paxosLeaseVariant: VariantOverrides = {
   params: leaseParamSpecs,
   resolveParams: resolveLeaseParams,
   authority: findLeaseholder,
-  electionMessages: ELECTION_MESSAGES,
+  electionMessages: PAXOS_LEASE_ELECTION_MESSAGES,
   rules: leasePseudocodeRules,
   presentation: leasePresentation,
 };

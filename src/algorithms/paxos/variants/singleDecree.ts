@@ -1,6 +1,6 @@
 /** The single-decree Paxos variant: one final decision on which node is the leader. */
 import type { VariantOverrides } from '../../../engine/protocol';
-import { findEffectiveLeader } from '../../../sdk/effectiveLeader';
+import { findLeaderWithMostFollowers } from '../../../sdk/effectiveLeader';
 import { resolveSingleDecreeParams, singleDecreeParamSpecs } from '../protocol/params';
 import { singleDecreePresentation } from '../presentation/single/visuals';
 import { SINGLE_DECREE_ELECTION_MESSAGES } from '../protocol/messages';
@@ -15,7 +15,7 @@ export const singleDecreeVariant = {
   kinds: { replica: { parts: { paxos: singleDecreeLayer }, order: ['paxos'] } },
   params: singleDecreeParamSpecs,
   resolveParams: resolveSingleDecreeParams,
-  authority: findEffectiveLeader,
+  authority: findLeaderWithMostFollowers,
   electionMessages: SINGLE_DECREE_ELECTION_MESSAGES,
   rules: singleDecreeRules,
   presentation: singleDecreePresentation,

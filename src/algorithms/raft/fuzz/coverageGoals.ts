@@ -8,7 +8,7 @@ import {
   NodeRoleTracker,
   hasAppliedRule,
   createCoverageGoal,
-  observeTwoLeaders,
+  twoLeadersCoverageObserver,
 } from '../../../fuzz/coverage/coverageObservers';
 import type { CoverageObserver, AlgorithmCoverageGoals } from '../../../fuzz/coverage/types';
 import { createMinorityPartitionScenario } from './faultExperiments';
@@ -93,7 +93,7 @@ function createInterruptedChangeScenario(seed: string): Scenario {
 }
 
 export const coverageGoals: AlgorithmCoverageGoals = {
-  observers: [observeTwoLeaders, raftObserver],
+  observers: [twoLeadersCoverageObserver, raftObserver],
   goals: [
     createCoverageGoal(
       'two-leaders',

@@ -8,8 +8,8 @@ import type { RaftNodeTransition } from '../properties/stateAccessors';
 import {
   violatesProperty,
   countStepDowns,
-  isLeaderless,
-  getSelfDeclaredLeaders,
+  isLeaderlessAtEndOfRun,
+  getSelfDeclaredLeadersAtEnd,
   hadSplitBrain,
 } from '../../../fuzz/coverage/finishedRunQueries';
 import { optionalFeatureFaultExperiments } from './optionalFeatureFaultExperiments';
@@ -72,7 +72,7 @@ const majorityDown = createExperiment({
     createFiveNodeScenario(seed, 3000, [
       { atMs: [200, 400], do: 'crash', node: isFaulty ? ['n1', 'n2', 'n3'] : ['n1', 'n2'] },
     ]),
-  showsEffect: isLeaderless,
+  showsEffect: isLeaderlessAtEndOfRun,
 });
 
 const slowMessages = createExperiment({
@@ -87,7 +87,7 @@ const slowMessages = createExperiment({
     untilMs: 3000,
     network: { delayMs: isFaulty ? [250, 450] : [5, 15] },
   }),
-  showsEffect: (run) => isLeaderless(run) || countStepDowns(run) > 1,
+  showsEffect: (run) => isLeaderlessAtEndOfRun(run) || countStepDowns(run) > 1,
 });
 
 const twoLeaders = createExperiment({
@@ -197,7 +197,7 @@ const pausedLeader = createExperiment({
       1600,
       isFaulty ? [{ atMs: [200, 300], do: 'pause', node: 'n1', forMs: 1000 }] : [],
     ),
-  showsEffect: (run) => hadSplitBrain(run) && getSelfDeclaredLeaders(run).length === 1,
+  showsEffect: (run) => hadSplitBrain(run) && getSelfDeclaredLeadersAtEnd(run).length === 1,
 });
 
 export const faultExperiments: readonly FaultExperiment[] = [

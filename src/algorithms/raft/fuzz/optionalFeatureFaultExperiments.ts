@@ -7,7 +7,7 @@ import type { Command, Scenario } from '../../../scenario/types';
 import {
   violatesProperty,
   countStepDowns,
-  getSelfDeclaredLeaders,
+  getSelfDeclaredLeadersAtEnd,
 } from '../../../fuzz/coverage/finishedRunQueries';
 import type { FaultExperiment } from '../../../fuzz/coverage/types';
 
@@ -117,7 +117,7 @@ const leaderCannotReceive = createExperiment({
       { atMs: [200, 300], do: 'cut', from: ['n2', 'n3', 'n4', 'n5'], to: 'n1', oneWay: true },
       put(500, 'n1', 'lost'),
     ]),
-  showsEffect: (run) => getSelfDeclaredLeaders(run).join() === 'n1',
+  showsEffect: (run) => getSelfDeclaredLeadersAtEnd(run).join() === 'n1',
 });
 
 export const optionalFeatureFaultExperiments: readonly FaultExperiment[] = [

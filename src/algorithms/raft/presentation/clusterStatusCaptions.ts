@@ -35,7 +35,10 @@ export const clusterStatusTexts = {
     '{{leader}} is the leader. {{node}} is not a member of the cluster, so it does not vote.',
 };
 
-export function describeClusterStatus(world: WorldView, leader: NodeId): TranslatablePhrase | null {
+export function describeUnusualClusterStatus(
+  world: WorldView,
+  leader: NodeId,
+): TranslatablePhrase | null {
   const getState = (id: NodeId): RaftState => world.node(id).state as RaftState;
   const state = getState(leader);
   const { members, stable, matchIndex } = state;

@@ -12,7 +12,7 @@ type RaftRuleStep = RuleCaptionContext<RaftState, RaftParams>;
 /**
  * Returns the role that a server leaves in this step, or `follower` if its role does not change.
  */
-export function getRoleLeftInStep({ before, after }: RaftRuleStep): RaftState['role'] {
+export function getAbandonedRole({ before, after }: RaftRuleStep): RaftState['role'] {
   return before.role === after.role ? 'follower' : before.role;
 }
 
@@ -29,7 +29,7 @@ const onStart = { group: 'On start' };
  * another rule's caption describes the step.
  */
 function describeTermChange(ruleStep: RaftRuleStep): RuleConditionValues {
-  const role = getRoleLeftInStep(ruleStep);
+  const role = getAbandonedRole(ruleStep);
   const type = ruleStep.step.message?.type;
   if (type === 'RequestVote' || type === 'TimeoutNow') return { news: 'none' };
   if (type !== 'AppendEntries') return { news: role };
@@ -196,7 +196,7 @@ function describeGrantedVote(ruleStep: RaftRuleStep): RuleConditionValues {
   const { currentTerm, votedFor } = ruleStep.before.stable;
   const { term, candidate } = ruleStep.message;
   if (currentTerm === term && votedFor === candidate) return { how: 'again' };
-  const role = getRoleLeftInStep(ruleStep);
+  const role = getAbandonedRole(ruleStep);
   if (role === 'leader' || role === 'candidate') return { how: role };
   return { how: isWriting(ruleStep) ? 'written' : 'first' };
 }
@@ -224,7 +224,7 @@ const votingRules = {
       other:
         "{{node}} rejects {{from}}'s vote request because its own log is more up-to-date (term {{ownTerm}}, index {{ownIndex}} vs. term {{askedTerm}}, index {{askedIndex}}).",
     },
-    getValues: (ruleStep) => ({ role: getRoleLeftInStep(ruleStep) }),
+    getValues: (ruleStep) => ({ role: getAbandonedRole(ruleStep) }),
   },
   RV3: {
     ...onVote,
@@ -266,7 +266,7 @@ const votingRules = {
  * Returns the vote counts to show in a caption. During joint consensus, old and new voters are
  * counted separately.
  */
-export function describeVoteCount({
+export function getVoteCountCaptionValues({
   after,
   before,
   step,
@@ -317,7 +317,7 @@ const voteCountingRules = {
       joint:
         "After {{from}}'s reply, {{node}} has votes from {{oldYes}} of {{oldVoters}} old voters and {{newYes}} of {{newVoters}} new voters. It needs a majority of each group.",
     },
-    getValues: describeVoteCount,
+    getValues: getVoteCountCaptionValues,
   },
   RVR3: {
     ...onReply,
@@ -345,7 +345,7 @@ const voteCountingRules = {
   },
 } satisfies TypedRuleTable<RaftState, RaftParams>;
 
-export const electionRules = {
+export const raftElectionRules = {
   ...startupRules,
   ...candidacyRules,
   ...votingRules,
@@ -360,7 +360,7 @@ export const electionMessageStyles: Presentation['messages'] = {
       : { word: 'word.no', initial: 'RVR', shape: 'refusal', color: 'no' },
 };
 
-export const electionTexts = {
+export const raftElectionTexts = {
   'word.requestVote': 'Vote for me?',
   'word.yes': 'Yes',
   'word.no': 'No',

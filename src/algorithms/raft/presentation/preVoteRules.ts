@@ -1,7 +1,7 @@
 /** Rules, captions, message styles and UI text for PreVote (Raft thesis §9.6). */
 import type { Presentation } from '../../../engine/protocol';
 import type { TypedRuleTable } from '../../../sdk/ruleTable';
-import { describeVoteCount } from './electionRules';
+import { getVoteCountCaptionValues } from './electionRules';
 import type { PreVoteReply, RaftParams, RaftState } from '../protocol/types';
 
 const THESIS = 'Raft thesis §9.6';
@@ -98,7 +98,7 @@ export const preVoteRules = {
       joint:
         "After {{from}}'s reply, {{node}} has pre-votes from {{oldYes}} of {{oldVoters}} old voters and {{newYes}} of {{newVoters}} new voters. It needs a majority of each group.",
     },
-    getValues: describeVoteCount,
+    getValues: getVoteCountCaptionValues,
   },
   PVR3: {
     ...onReply,

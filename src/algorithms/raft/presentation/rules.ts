@@ -5,7 +5,7 @@
 import { buildPseudocode } from '../../../sdk/ruleTable';
 import { membershipRules } from './membershipRules';
 import { checkQuorumAndLeaseRules } from './checkQuorumRules';
-import { electionRules } from './electionRules';
+import { raftElectionRules } from './electionRules';
 import { preVoteRules } from './preVoteRules';
 import { clientReadRules } from './readRules';
 import { replicationRules } from './replicationRules';
@@ -13,7 +13,7 @@ import { snapshotRules } from './snapshotRules';
 import { leadershipTransferRules } from './leadershipTransferRules';
 
 export const raftRuleTable = {
-  ...electionRules,
+  ...raftElectionRules,
   ...replicationRules,
   ...preVoteRules,
   ...checkQuorumAndLeaseRules,
@@ -24,4 +24,4 @@ export const raftRuleTable = {
 };
 export type RaftRuleId = keyof typeof raftRuleTable;
 
-export const pseudocodeRules = buildPseudocode(raftRuleTable);
+export const raftPseudocodeRules = buildPseudocode(raftRuleTable);

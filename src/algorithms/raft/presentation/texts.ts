@@ -5,7 +5,7 @@
 import { buildCaptionTexts } from '../../../sdk/ruleTable';
 import { membershipTexts } from './membershipRules';
 import { checkQuorumAndLeaseTexts } from './checkQuorumRules';
-import { electionTexts } from './electionRules';
+import { raftElectionTexts } from './electionRules';
 import { preVoteTexts } from './preVoteRules';
 import { clientReadTexts } from './readRules';
 import { replicationTexts } from './replicationRules';
@@ -88,12 +88,12 @@ const aboutTexts = {
     'A node that is not the leader rejects client requests and names the leader, if it knows one. Client sessions are not modeled.',
 };
 
-export const englishTexts: { readonly [key: string]: string } = {
+export const raftEnglishTexts: { readonly [key: string]: string } = {
   ...clusterViewTexts,
   ...roleChangeReasons,
   ...helpTexts,
   ...aboutTexts,
-  ...electionTexts,
+  ...raftElectionTexts,
   ...replicationTexts,
   ...preVoteTexts,
   ...checkQuorumAndLeaseTexts,

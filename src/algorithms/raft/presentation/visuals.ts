@@ -28,8 +28,8 @@ import { isHeartbeat, replicationMessageStyles } from './replicationRules';
 import { raftRuleTable } from './rules';
 import { snapshotMessageStyles } from './snapshotRules';
 import { leadershipTransferMessageStyles } from './leadershipTransferRules';
-import { englishTexts } from './texts';
-import { describeClusterStatus, clusterStatusTexts } from './clusterStatusCaptions';
+import { raftEnglishTexts } from './texts';
+import { describeUnusualClusterStatus, clusterStatusTexts } from './clusterStatusCaptions';
 import type {
   ServedRead,
   AppendEntriesReply,
@@ -272,7 +272,7 @@ function getCommonCaptionValues({
   };
 }
 
-export const presentation: Presentation = {
+export const raftPresentation: Presentation = {
   roles: {
     follower: { glyph: 'plain', word: 'role.follower' },
     precandidate: { glyph: 'electing', word: 'role.precandidate', does: 'mark.precandidate' },
@@ -301,7 +301,7 @@ export const presentation: Presentation = {
     return { routineUs: heartbeatUs, detectionUs: electionTimeoutUsMax };
   },
   electedBy: ({ began }) => (began ? null : 'why.elected'),
-  underLeader: describeClusterStatus,
+  underLeader: describeUnusualClusterStatus,
   aboutNodes: {
     add: hasMemberStatus('outside'),
     addLearner: hasMemberStatus('outside'),
@@ -329,5 +329,5 @@ export const presentation: Presentation = {
   },
   deviations: [{ key: 'about.differs.wipe', appliesTo: didStepWipeLog }],
   layout: 'circle',
-  texts: { en: { ...englishTexts, ...clusterStatusTexts } },
+  texts: { en: { ...raftEnglishTexts, ...clusterStatusTexts } },
 };

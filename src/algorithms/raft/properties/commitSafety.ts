@@ -15,11 +15,11 @@ import {
 import { isLeaderElectedAfterCommit } from '../../../properties/leaderCompleteness';
 import type { CommitRecord, LeaderTermRecord } from '../../../properties/leaderCompleteness';
 import type { Violation, Property } from '../../../properties/types';
-import { SAFETY_ASSUMPTIONS_TEXT, explainBrokenSafetyAssumption } from './safetyAssumptions';
+import { RAFT_SAFETY_ASSUMPTIONS_TEXT, explainBrokenSafetyAssumption } from './safetyAssumptions';
 import { isMoreThanIdleHeartbeat } from './skipIdleHeartbeats';
 import {
   getLogEntry,
-  hasLogEntry,
+  hasLogEntryOrCompactedIt,
   isLogEntryCompacted,
   isMajority,
   getNewLeaderTransition,
@@ -71,7 +71,7 @@ export const leaderCompletenessProperty: Property = {
   id: 'R4',
   kind: 'MUST',
   claim: 'Leader Completeness: a committed entry is present in the log of every later leader.',
-  assumes: SAFETY_ASSUMPTIONS_TEXT,
+  assumes: RAFT_SAFETY_ASSUMPTIONS_TEXT,
   unless: explainBrokenSafetyAssumption,
   source: 'Raft, Figure 3: Leader Completeness',
   subscribesTo: isMoreThanIdleHeartbeat,
@@ -92,7 +92,7 @@ export const leaderCompletenessProperty: Property = {
       leadership: LeadershipWithLog,
       committed: CommittedEntry,
     ): Violation | null => {
-      if (hasLogEntry(leadership.log, committed.index, committed.entry)) return null;
+      if (hasLogEntryOrCompactedIt(leadership.log, committed.index, committed.entry)) return null;
       const what = `entry ${committed.index} from term ${committed.entry.term}`;
       const why = `${leadership.node} became the leader of term ${leadership.term} without ${what}, which was committed in term ${committed.by.term}`;
       return createViolation(step, why, [leadership.node]);
@@ -181,7 +181,7 @@ export const stateMachineSafetyProperty: Property = {
   id: 'R5',
   kind: 'MUST',
   claim: 'State Machine Safety: all servers apply the same commands in the same order.',
-  assumes: SAFETY_ASSUMPTIONS_TEXT,
+  assumes: RAFT_SAFETY_ASSUMPTIONS_TEXT,
   unless: explainBrokenSafetyAssumption,
   source: 'Raft, Figure 3: State Machine Safety',
   subscribesTo: isMoreThanIdleHeartbeat,
@@ -223,7 +223,7 @@ export const appliesOnlyCommittedProperty: Property = {
   id: 'R7',
   kind: 'MUST',
   claim: 'A server applies only committed entries.',
-  assumes: SAFETY_ASSUMPTIONS_TEXT,
+  assumes: RAFT_SAFETY_ASSUMPTIONS_TEXT,
   unless: explainBrokenSafetyAssumption,
   source: 'Raft, Figure 2: volatile state',
   subscribesTo: isMoreThanIdleHeartbeat,
@@ -266,7 +266,7 @@ export const durableCommitProperty: Property = {
   id: 'R9',
   kind: 'MUST',
   claim: 'A leader commits an entry only when a majority has it on disk.',
-  assumes: SAFETY_ASSUMPTIONS_TEXT,
+  assumes: RAFT_SAFETY_ASSUMPTIONS_TEXT,
   unless: explainBrokenSafetyAssumption,
   source: 'Raft §5.3; thesis §10.2.1',
   subscribesTo: isMoreThanIdleHeartbeat,
@@ -277,7 +277,7 @@ export const durableCommitProperty: Property = {
       const index = transition.after.commitIndex;
       const entry = getLogEntry(transition.after.stable.log, index);
       const holders = run.candidates.filter((node) =>
-        hasLogEntry(getDurableState(step, node).log, index, entry),
+        hasLogEntryOrCompactedIt(getDurableState(step, node).log, index, entry),
       );
       if (!holders.includes(transition.node)) {
         const why = `${transition.node} committed entry ${index} before writing it to its own disk`;

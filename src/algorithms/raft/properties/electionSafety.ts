@@ -9,7 +9,7 @@ import {
   createStatefulChecker,
 } from '../../../properties/rewindableState';
 import type { Violation, Property } from '../../../properties/types';
-import { SAFETY_ASSUMPTIONS_TEXT, explainBrokenSafetyAssumption } from './safetyAssumptions';
+import { RAFT_SAFETY_ASSUMPTIONS_TEXT, explainBrokenSafetyAssumption } from './safetyAssumptions';
 import { isMoreThanIdleHeartbeat } from './skipIdleHeartbeats';
 import {
   getHandledMessage,
@@ -26,7 +26,7 @@ export const electionSafetyProperty: Property = {
   id: 'R1',
   kind: 'MUST',
   claim: 'Election Safety: at most one leader is elected in each term.',
-  assumes: SAFETY_ASSUMPTIONS_TEXT,
+  assumes: RAFT_SAFETY_ASSUMPTIONS_TEXT,
   unless: explainBrokenSafetyAssumption,
   source: 'Raft, Figure 3: Election Safety',
   subscribesTo: isMoreThanIdleHeartbeat,
@@ -51,7 +51,7 @@ export const oneVotePerTermProperty: Property = {
   id: 'R6',
   kind: 'MUST',
   claim: 'A node votes for at most one candidate per term, even if it crashes.',
-  assumes: SAFETY_ASSUMPTIONS_TEXT,
+  assumes: RAFT_SAFETY_ASSUMPTIONS_TEXT,
   unless: explainBrokenSafetyAssumption,
   source: 'Raft §5.1, §5.2, Figure 2: persistent state',
   subscribesTo: isMoreThanIdleHeartbeat,

@@ -9,7 +9,7 @@ import {
   appliesOnlyCommittedProperty,
   stateMachineSafetyProperty,
 } from './commitSafety';
-import { messageCountProperty } from './messageCounts';
+import { raftMessageCountProperty } from './messageCounts';
 import {
   electionRestrictionProperty,
   electionSafetyProperty,
@@ -17,7 +17,7 @@ import {
 } from './electionSafety';
 import { raftLivenessProperty } from './liveness';
 import { leaderAppendOnlyProperty, logMatchingProperty } from './logSafety';
-import { safeMembershipChangeProperty, latestConfigurationProperty } from './membershipSafety';
+import { safeMembershipChangeProperty, usesLatestConfigurationProperty } from './membershipSafety';
 import { checkQuorumProperty, preVoteProperty } from './preVoteAndCheckQuorum';
 import { noStaleReadsProperty } from './noStaleReads';
 import { snapshotConsistencyProperty } from './snapshotConsistency';
@@ -35,11 +35,11 @@ export const properties: readonly Property[] = [
   durableCommitProperty,
   electionRestrictionProperty,
   raftLivenessProperty,
-  messageCountProperty,
+  raftMessageCountProperty,
   noStaleReadsProperty,
   preVoteProperty,
   checkQuorumProperty,
-  latestConfigurationProperty,
+  usesLatestConfigurationProperty,
   safeMembershipChangeProperty,
   snapshotConsistencyProperty,
 ];

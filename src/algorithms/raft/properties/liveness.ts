@@ -11,7 +11,7 @@ import {
   createRewindableMap,
   createStatefulChecker,
 } from '../../../properties/rewindableState';
-import { findLargestLiveGroup, losesMessage } from '../../../properties/livenessAssumptions';
+import { findLargestLiveGroup, isMessageLossStep } from '../../../properties/livenessAssumptions';
 import type { RewindableMap } from '../../../properties/rewindableState';
 import type {
   PropertyAssumptionStatus,
@@ -273,7 +273,7 @@ function trackLeaderships(
 }
 
 function isDisturbed(step: Step, facts: readonly Fact[]): boolean {
-  if (step.byHand || losesMessage(step)) return true;
+  if (step.byHand || isMessageLossStep(step)) return true;
   if (facts.length === 0) return false;
   // A pause can end without a command, and the node's resumption still counts as a disturbance.
   return facts.some(

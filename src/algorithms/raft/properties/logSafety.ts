@@ -10,7 +10,7 @@ import {
   createStatelessChecker,
 } from '../../../properties/rewindableState';
 import type { Property } from '../../../properties/types';
-import { SAFETY_ASSUMPTIONS_TEXT, explainBrokenSafetyAssumption } from './safetyAssumptions';
+import { RAFT_SAFETY_ASSUMPTIONS_TEXT, explainBrokenSafetyAssumption } from './safetyAssumptions';
 import { isMoreThanIdleHeartbeat } from './skipIdleHeartbeats';
 import {
   getLogEntry,
@@ -63,7 +63,7 @@ export const logMatchingProperty: Property = {
   kind: 'MUST',
   claim:
     'Log Matching: if two logs contain an entry with the same index and term, they are identical up to that entry.',
-  assumes: SAFETY_ASSUMPTIONS_TEXT,
+  assumes: RAFT_SAFETY_ASSUMPTIONS_TEXT,
   unless: explainBrokenSafetyAssumption,
   source: 'Raft, Figure 3: Log Matching',
   subscribesTo: isMoreThanIdleHeartbeat,

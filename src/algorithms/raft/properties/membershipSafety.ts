@@ -16,7 +16,7 @@ import {
   createStatelessChecker,
 } from '../../../properties/rewindableState';
 import type { Violation, Property } from '../../../properties/types';
-import { SAFETY_ASSUMPTIONS_TEXT, explainBrokenSafetyAssumption } from './safetyAssumptions';
+import { RAFT_SAFETY_ASSUMPTIONS_TEXT, explainBrokenSafetyAssumption } from './safetyAssumptions';
 import { isMoreThanIdleHeartbeat } from './skipIdleHeartbeats';
 import {
   getLogEntry,
@@ -63,7 +63,7 @@ function getExpectedMembers(
   });
 }
 
-export const latestConfigurationProperty: Property = {
+export const usesLatestConfigurationProperty: Property = {
   id: 'R17',
   kind: 'MUST',
   claim: 'Each node uses the latest configuration in its own log.',
@@ -149,7 +149,7 @@ export const safeMembershipChangeProperty: Property = {
   kind: 'MUST',
   claim:
     'When the membership changes, any majority of the new configuration overlaps any majority of the previous one.',
-  assumes: SAFETY_ASSUMPTIONS_TEXT,
+  assumes: RAFT_SAFETY_ASSUMPTIONS_TEXT,
   unless: explainBrokenSafetyAssumption,
   source: 'Raft thesis §4.1 and §4.3; hashicorp/raft',
   subscribesTo: isMoreThanIdleHeartbeat,

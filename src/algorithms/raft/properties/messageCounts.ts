@@ -129,7 +129,7 @@ function isFault(step: Step, facts: readonly Fact[]): boolean {
   return facts.some((fact) => fact.fact === 'command' && fact.effect === 'done');
 }
 
-export const messageCountProperty: Property = {
+export const raftMessageCountProperty: Property = {
   id: 'R13',
   kind: 'COUNT',
   claim:

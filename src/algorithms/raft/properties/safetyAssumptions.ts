@@ -5,7 +5,7 @@
  */
 import type { FaultStats } from '../../../properties/types';
 
-export const SAFETY_ASSUMPTIONS_TEXT =
+export const RAFT_SAFETY_ASSUMPTIONS_TEXT =
   'No disk is wiped, so currentTerm, votedFor and the log survive every crash. Membership changes follow the safety rules.';
 
 /**

@@ -9,7 +9,7 @@ import {
   createStatefulChecker,
 } from '../../../properties/rewindableState';
 import type { Property } from '../../../properties/types';
-import { SAFETY_ASSUMPTIONS_TEXT, explainBrokenSafetyAssumption } from './safetyAssumptions';
+import { RAFT_SAFETY_ASSUMPTIONS_TEXT, explainBrokenSafetyAssumption } from './safetyAssumptions';
 import { isMoreThanIdleHeartbeat } from './skipIdleHeartbeats';
 import { getLogEntry, getRaftNodeTransition } from './stateAccessors';
 
@@ -23,7 +23,7 @@ export const snapshotConsistencyProperty: Property = {
   id: 'R19',
   kind: 'MUST',
   claim: 'A snapshot matches the state produced by applying the entries it covers.',
-  assumes: SAFETY_ASSUMPTIONS_TEXT,
+  assumes: RAFT_SAFETY_ASSUMPTIONS_TEXT,
   unless: explainBrokenSafetyAssumption,
   source: 'Raft thesis §5.1',
   subscribesTo: isMoreThanIdleHeartbeat,

@@ -79,7 +79,11 @@ export function isLogEntryCompacted(log: RaftLog, index: number): boolean {
 }
 
 /** True if the log has this entry at `index` or has compacted that index. */
-export function hasLogEntry(log: RaftLog, index: number, entry: LogEntry | undefined): boolean {
+export function hasLogEntryOrCompactedIt(
+  log: RaftLog,
+  index: number,
+  entry: LogEntry | undefined,
+): boolean {
   return isLogEntryCompacted(log, index) || isSameLogEntry(getLogEntry(log, index), entry);
 }
 

@@ -5,10 +5,15 @@
  */
 import type { Micros, NodeId } from '../../../engine/protocol';
 import { getOwnProperty } from '../../../lib/getOwnProperty';
-import { countVoters, getHighestValueReachedByMajority } from './membership';
+import { countMatchingVoters, getHighestValueReachedByMajority } from './membership';
 import { EMPTY_PEER_FLAG_MAP } from './state';
 import { becomeFollower, setKnownLeader } from './termHandling';
-import { hasActiveLeader, usesLeaderLease, getLeaseDurationUs, setRaftTimer } from './timers';
+import {
+  hasRecentLeaderContact,
+  usesLeaderLease,
+  getLeaseDurationUs,
+  setRaftTimer,
+} from './timers';
 import type { RaftHandlerContext, RaftMessageContext, RaftParams, RaftState } from './types';
 
 /**
@@ -45,7 +50,7 @@ function getQuorumIntervalUs({ quorumUs: us, electionTimeoutUsMin }: RaftParams)
 /** Periodically checks that a majority has replied since the last check. */
 export function onCheckQuorumTimer(s: RaftState, ctx: RaftHandlerContext): void {
   if (s.role !== 'leader') return; // Only a leader checks its quorum, but the user can fire this timer on any server.
-  const { have: active, needed } = countVoters(
+  const { have: active, needed } = countMatchingVoters(
     s.members,
     (voter) => voter === ctx.self || getOwnProperty(s.active, voter) === true,
   );
@@ -71,7 +76,7 @@ export function shouldIgnoreVoteRequest(
   const { checkQuorum, leaderLease } = ctx.params;
   if (!(checkQuorum || leaderLease) || transfer || term <= s.stable.currentTerm) return false;
   const { role, leaderHint: leader } = s;
-  return ctx.when('CQ3', hasActiveLeader(s, ctx.now, ctx.params), { role, leader });
+  return ctx.when('CQ3', hasRecentLeaderContact(s, ctx.now, ctx.params), { role, leader });
 }
 
 /** A reply shows that the follower still accepts this server as the leader of its term. */

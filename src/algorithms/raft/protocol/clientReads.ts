@@ -24,7 +24,7 @@ export function onClientRead(s: RaftState, key: string, ctx: RaftHandlerContext)
     return;
   }
   const isLease = ctx.given('RD2', reads === 'lease', { reads });
-  if (isLease && ctx.when('RD2', hasValidLease(s, ctx.now))) {
+  if (isLease && ctx.when('RD2', canServeReadFromLease(s, ctx.now))) {
     enqueueRead(s, key, { round: null, index: null });
     serveReads(s, s.reading.slice(-1), ctx);
     return;
@@ -39,7 +39,7 @@ export function onClientRead(s: RaftState, key: string, ctx: RaftHandlerContext)
  * True if the leader may serve a read from its lease. The lease must be unexpired, leadership must
  * not be moving to another server, and the leader must know the commit index.
  */
-export function hasValidLease(s: RaftState, now: number): boolean {
+export function canServeReadFromLease(s: RaftState, now: number): boolean {
   const isTransferring = s.transferee !== null || s.handedOver;
   return now < s.leaseUntilUs && !isTransferring && knowsCommitIndex(s);
 }

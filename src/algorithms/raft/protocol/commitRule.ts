@@ -6,7 +6,7 @@ import { getOwnProperty } from '../../../lib/getOwnProperty';
 import { getLastLogIndex, getLogTermAt } from './log';
 import { commitAndApplyUpTo } from './stateMachine';
 import { getHighestValueReachedByMajority } from './membership';
-import { compactLog } from './snapshots';
+import { compactLogIfNeeded } from './snapshots';
 import type { RaftHandlerContext, RaftState } from './types';
 
 /**
@@ -26,7 +26,7 @@ export function advanceCommitIndex(s: RaftState, ctx: RaftHandlerContext): boole
     return false;
   }
   commitAndApplyUpTo(s, index);
-  compactLog(s, ctx);
+  compactLogIfNeeded(s, ctx);
   return true;
 }
 

@@ -53,7 +53,7 @@ export function getVoterGroups(world: WorldView, node: NodeId | null): VoterGrou
   return now.length === world.candidates.length ? null : [now];
 }
 
-export const findEffectiveLeader = createQuorumLeaderFinder({
+export const findRaftLeaderWithQuorum = createQuorumLeaderFinder({
   leads: (state) => {
     const { role, stable } = state as RaftState;
     return role === 'leader' ? stable.currentTerm : null;

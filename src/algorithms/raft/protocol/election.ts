@@ -22,7 +22,7 @@ import type {
  * Starts a new term as a candidate, after an election timeout, a successful pre-vote or a
  * TimeoutNow.
  */
-export function startElection(
+export function startRaftElection(
   s: RaftState,
   why: 'timeout' | 'preVoted' | 'told',
   transfer: boolean,

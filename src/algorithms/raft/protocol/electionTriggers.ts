@@ -2,7 +2,7 @@
  * The two events that make a server start an election: an election timeout and the leader's
  * TimeoutNow (Raft §5.2; thesis 3.10 and 9.6).
  */
-import { startElection } from './election';
+import { startRaftElection } from './election';
 import { isVoter, canStartElection } from './membership';
 import { startPreVote } from './preVote';
 import { adoptHigherTerm } from './termHandling';
@@ -15,7 +15,7 @@ export function onElectionTimeout(s: RaftState, ctx: RaftHandlerContext): void {
     return;
   }
   if (ctx.when('PV1', ctx.params.preVote)) startPreVote(s, ctx);
-  else startElection(s, 'timeout', false, ctx);
+  else startRaftElection(s, 'timeout', false, ctx);
 }
 
 /**
@@ -32,5 +32,5 @@ export function onTimeoutNow(s: RaftState, m: TimeoutNow, ctx: RaftMessageContex
     return;
   }
   ctx.rule('TN2');
-  startElection(s, 'told', true, ctx);
+  startRaftElection(s, 'told', true, ctx);
 }

@@ -1,8 +1,13 @@
 /** The follower's side of log replication: the AppendEntries handler (Raft §5.3, Figure 2). */
-import { compareEntriesWithLog, getLastLogIndex, repairLog, getLogTermAt } from './log';
+import {
+  compareEntriesWithLog,
+  getLastLogIndex,
+  mergeLeaderEntriesIntoLog,
+  getLogTermAt,
+} from './log';
 import { commitAndApplyUpTo } from './stateMachine';
 import { updateMembersFromLog } from './membership';
-import { compactLog, trimAppendEntriesToSnapshot } from './snapshots';
+import { compactLogIfNeeded, trimAppendEntriesToSnapshot } from './snapshots';
 import {
   becomeFollower,
   setKnownLeader,
@@ -51,7 +56,7 @@ export function onAppendEntries(
   const { commitIndex } = s;
   if (ctx.when('AE7', committed > commitIndex, { index: committed, commitIndex })) {
     commitAndApplyUpTo(s, committed);
-    compactLog(s, ctx);
+    compactLogIfNeeded(s, ctx);
   }
   sendReply(m, { term: currentTerm, success: true, matchIndex: lastNew, hint: null }, ctx);
 }
@@ -64,7 +69,7 @@ function storeEntries(s: RaftState, m: AppendEntries, ctx: RaftMessageContext): 
   const last = m.prevIndex + m.entries.length;
   ctx.when('AE5', first !== 0, { first, last });
   ctx.rule('AE6', { last });
-  s.stable.log = repairLog(s.stable.log, m.entries, found);
+  s.stable.log = mergeLeaderEntriesIntoLog(s.stable.log, m.entries, found);
   updateMembersFromLog(s, first, m.entries, ctx);
   return true;
 }

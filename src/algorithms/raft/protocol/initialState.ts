@@ -6,14 +6,14 @@
 import type { InitialState } from '../../../engine/protocol';
 import { getOwnProperty } from '../../../lib/getOwnProperty';
 import { appendToList, emptyList } from '../../../lib/persistentList';
-import { isClusterMember, getFollowerRole } from './membership';
+import { isClusterMember, getFollowerDisplayRole } from './membership';
 import { initLeaderState } from './leaderReplication';
 import { broadcastAppendEntries } from './sendAppendEntries';
 import { setKnownLeader, resetElectionTimer } from './termHandling';
 import { randomizeTickPhase, setRaftTimer } from './timers';
 import type { RaftHandlerContext, RaftState } from './types';
 
-export function onInitialState(
+export function applyRaftInitialState(
   s: RaftState,
   initialState: InitialState,
   ctx: RaftHandlerContext,
@@ -35,7 +35,7 @@ export function onInitialState(
     setRaftTimer(s, 'heartbeat', ctx.params.heartbeatUs, ctx);
     broadcastAppendEntries(s, 0, ctx);
   } else {
-    ctx.becomes(getFollowerRole(s.members, ctx.self), 'seated');
+    ctx.becomes(getFollowerDisplayRole(s.members, ctx.self), 'seated');
     if (leader !== null) s.heardLeaderUs = ctx.now;
     resetElectionTimer(s, ctx);
   }

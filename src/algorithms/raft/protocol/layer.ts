@@ -7,11 +7,11 @@ import { membershipActions } from './membershipChanges';
 import { onLeaderLeaseExpired, onCheckQuorumTimer } from './checkQuorumAndLease';
 import { onRequestVote, onRequestVoteReply } from './election';
 import { onAppendEntries } from './followerReplication';
-import { getFollowerRole, findLatestConfiguration } from './membership';
+import { getFollowerDisplayRole, findLatestConfiguration } from './membership';
 import { RAFT_MESSAGE_SCHEMAS } from './messages';
 import { onPreVote, onPreVoteReply } from './preVote';
 import { onAppendEntriesReply, onHeartbeatTimer, onClientRequest } from './leaderReplication';
-import { onInitialState } from './initialState';
+import { applyRaftInitialState } from './initialState';
 import { onInstallSnapshot, restoreFromSnapshot } from './snapshots';
 import { copyRaftState, createRaftState } from './state';
 import { onElectionTimeout, onTimeoutNow } from './electionTriggers';
@@ -28,7 +28,7 @@ import type {
 
 function onStart(s: RaftState, ctx: RaftHandlerContext): void {
   ctx.rule('ST1');
-  ctx.becomes(getFollowerRole(s.members, ctx.self), 'start');
+  ctx.becomes(getFollowerDisplayRole(s.members, ctx.self), 'start');
   randomizeTickPhase(s, ctx);
   resetElectionTimer(s, ctx);
 }
@@ -41,7 +41,7 @@ function onRestart(s: RaftState, ctx: RaftHandlerContext): void {
   ctx.rule('RS1');
   s.members = findLatestConfiguration(s.stable, s.stable.log.length, ctx);
   restoreFromSnapshot(s);
-  ctx.becomes(getFollowerRole(s.members, ctx.self), 'restart');
+  ctx.becomes(getFollowerDisplayRole(s.members, ctx.self), 'restart');
   randomizeTickPhase(s, ctx);
   resetElectionTimer(s, ctx);
 }
@@ -55,7 +55,7 @@ export const raftLayer: ProtocolLayer<RaftState, RaftMessages, RaftTimerName, Ra
   copyState: copyRaftState,
   onStart,
   onRestart,
-  onInitialState,
+  onInitialState: applyRaftInitialState,
   on: {
     RequestVote: onRequestVote,
     RequestVoteReply: onRequestVoteReply,

@@ -18,7 +18,7 @@ import {
   sendMissingEntries,
   broadcastAppendEntries,
 } from './sendAppendEntries';
-import { needsSnapshot, sendSnapshot } from './snapshots';
+import { doesFollowerNeedSnapshot, sendSnapshot } from './snapshots';
 import {
   EMPTY_PEER_FLAG_MAP,
   EMPTY_PEER_NUMBER_MAP,
@@ -150,7 +150,7 @@ function onAppendSuccess(s: RaftState, stored: number, ctx: RaftMessageContext):
 /** The follower failed the consistency check, so retry from an earlier index. */
 function onAppendRejected(s: RaftState, hint: number, ctx: RaftMessageContext): void {
   ctx.rule('AER3');
-  if (needsSnapshot(s, ctx.from, hint)) {
+  if (doesFollowerNeedSnapshot(s, ctx.from, hint)) {
     sendSnapshot(s, ctx.from, ctx);
     return;
   }

@@ -52,7 +52,7 @@ export function compareEntriesWithLog(
 }
 
 /** Returns the log with conflicting entries removed and missing entries appended. */
-export function repairLog(
+export function mergeLeaderEntriesIntoLog(
   log: RaftLog,
   entries: readonly LogEntry[],
   difference: LogDifference,

@@ -72,8 +72,8 @@ export function updateMembersFromLog(
   const members = findLatestConfiguration(s.stable, s.stable.log.length, ctx);
   if (!isCut && members.index === s.members.index) return;
   ctx.rule('MC8', { isCut });
-  const role = getFollowerRole(members, ctx.self);
-  if (role !== getFollowerRole(s.members, ctx.self)) ctx.becomes(role, 'members');
+  const role = getFollowerDisplayRole(members, ctx.self);
+  if (role !== getFollowerDisplayRole(s.members, ctx.self)) ctx.becomes(role, 'members');
   s.members = members;
 }
 
@@ -86,7 +86,7 @@ export function isClusterMember(members: ClusterConfiguration, id: NodeId): bool
 }
 
 /** Returns the displayed role of a server that is neither a leader nor a candidate. */
-export function getFollowerRole(
+export function getFollowerDisplayRole(
   members: ClusterConfiguration,
   id: NodeId,
 ): 'follower' | 'learner' | 'outside' {
@@ -145,7 +145,7 @@ export interface VoterCount {
  * Counts the voters that satisfy the given predicate. During joint consensus, returns the count for
  * whichever set of voters (old or new) is further from a majority.
  */
-export function countVoters(
+export function countMatchingVoters(
   { voters, old }: ClusterConfiguration,
   isCounted: (voter: NodeId) => boolean,
 ): VoterCount {

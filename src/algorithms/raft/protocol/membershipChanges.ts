@@ -8,7 +8,11 @@ import { advanceCommitIndex, hasCommittedInCurrentTerm } from './commitRule';
 import { stepDown } from './checkQuorumAndLease';
 import { getLastLogIndex, getLastLogTerm } from './log';
 import { createConfigurationEntry, isVoter } from './membership';
-import { hasLearnerCaughtUp, recordLogAppendTime, updatePeerProgress } from './peerProgress';
+import {
+  hasLearnerCaughtUp,
+  recordLogAppendTime,
+  updatePeerProgressForMembershipChange,
+} from './peerProgress';
 import { MAX_ENTRIES_PER_MESSAGE, broadcastAppendEntries } from './sendAppendEntries';
 import type { ClusterConfiguration, RaftHandlerContext, RaftState } from './types';
 
@@ -184,7 +188,7 @@ function appendConfiguration(
   s.stable.log = appendToList(s.stable.log, createConfigurationEntry(next, s.stable.currentTerm));
   const members = { index: getLastLogIndex(s.stable.log), ...next };
   recordLogAppendTime(s, ctx);
-  updatePeerProgress(s, members, ctx);
+  updatePeerProgressForMembershipChange(s, members, ctx);
   s.members = members;
   broadcastAppendEntries(s, MAX_ENTRIES_PER_MESSAGE, ctx);
   ctx.persist();

@@ -74,7 +74,7 @@ export const RAFT_MESSAGE_SCHEMAS = {
  * The messages that count as election traffic. Raft has no message that announces a leader, because
  * followers learn of it from heartbeats.
  */
-export const ELECTION_MESSAGES: ElectionMessages<keyof typeof RAFT_MESSAGE_SCHEMAS> = {
+export const RAFT_ELECTION_MESSAGES: ElectionMessages<keyof typeof RAFT_MESSAGE_SCHEMAS> = {
   PreVote: 'always',
   PreVoteReply: 'always',
   RequestVote: 'always',

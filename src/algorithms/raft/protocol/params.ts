@@ -10,7 +10,7 @@ const MAX_DURATION_MS = 14_400_000;
 
 const READ_MODES: readonly ReadMode[] = ['log', 'local', 'leader', 'lease', 'readIndex'];
 
-export const paramSpecs: readonly ParamSpec[] = [
+export const raftParamSpecs: readonly ParamSpec[] = [
   {
     name: 'electionTimeoutMs',
     unit: 'ms',
@@ -130,7 +130,7 @@ export const paramSpecs: readonly ParamSpec[] = [
 ];
 
 /** Converts validated parameters from milliseconds to microseconds and fills in defaults. */
-export function resolveParams(given: { readonly [name: string]: Json }): RaftParams {
+export function resolveRaftScenarioParams(given: { readonly [name: string]: Json }): RaftParams {
   const [shortest, longest] = toRange(given['electionTimeoutMs'] ?? [150, 300]);
   return {
     electionTimeoutUsMin: toMicroseconds(shortest),

@@ -6,7 +6,7 @@ import type { NodeId } from '../../../engine/protocol';
 import { getOwnProperty } from '../../../lib/getOwnProperty';
 import { getLastLogIndex } from './log';
 import { isClusterMember } from './membership';
-import { isWithinElectionTimeout } from './timers';
+import { isWithinMinElectionTimeout } from './timers';
 import type {
   LogAppendTimestamp,
   ActiveClusterConfiguration,
@@ -15,7 +15,7 @@ import type {
 } from './types';
 
 /** Updates the leader's per-peer state for the servers that join or leave with the configuration `next`. */
-export function updatePeerProgress(
+export function updatePeerProgressForMembershipChange(
   s: RaftState,
   next: ActiveClusterConfiguration,
   ctx: RaftHandlerContext,
@@ -48,7 +48,7 @@ export function mayAckPredatePeerRemoval(s: RaftState, peer: NodeId, stored: num
 }
 
 function findRecentAppends(s: RaftState, ctx: RaftHandlerContext): readonly LogAppendTimestamp[] {
-  return s.recentAppends.filter(({ us }) => isWithinElectionTimeout(s, us, ctx.now, ctx.params));
+  return s.recentAppends.filter(({ us }) => isWithinMinElectionTimeout(s, us, ctx.now, ctx.params));
 }
 
 /**

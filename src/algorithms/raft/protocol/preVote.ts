@@ -4,7 +4,7 @@
  * not reset their timers. etcd-io/raft splits the voter's two checks: PreVote checks the log, and
  * CheckQuorum checks for a current leader.
  */
-import { shouldRejectCandidateWithStaleLog, startElection } from './election';
+import { shouldRejectCandidateWithStaleLog, startRaftElection } from './election';
 import { getLastLogIndex, getLastLogTerm } from './log';
 import { shouldIgnoreVoteRequest } from './checkQuorumAndLease';
 import { getOtherVoters } from './membership';
@@ -14,7 +14,7 @@ import {
   resetElectionTimer,
   adoptHigherTerm,
 } from './termHandling';
-import { hasActiveLeader } from './timers';
+import { hasRecentLeaderContact } from './timers';
 import { recordVoteReply, getVoteTallyCaptionValues } from './voteCounting';
 import type {
   PreVote,
@@ -58,7 +58,7 @@ export function onPreVote(s: RaftState, m: PreVote, ctx: RaftMessageContext): vo
       ctx.when('PV6', backsOther, { votedFor, leader })) ||
     shouldRejectCandidateWithStaleLog('PV3', s, m, ctx) ||
     (ctx.given('PV4', ctx.params.preVoteReading === 'thesis') &&
-      ctx.when('PV4', hasActiveLeader(s, ctx.now, ctx.params), {
+      ctx.when('PV4', hasRecentLeaderContact(s, ctx.now, ctx.params), {
         role: s.role,
         leader: s.leaderHint,
       }));
@@ -83,7 +83,7 @@ export function onPreVoteReply(s: RaftState, m: PreVoteReply, ctx: RaftMessageCo
   const { have: yes, needed } = tally.granted;
   const { have: left, needed: least } = tally.possible;
   if (ctx.when('PVR3', yes >= needed, { yes, needed })) {
-    startElection(s, 'preVoted', false, ctx);
+    startRaftElection(s, 'preVoted', false, ctx);
   } else if (ctx.when('PVR4', left < least, { left, least })) {
     becomeFollower(s, s.stable.currentTerm, 'refused', ctx);
   }

@@ -11,7 +11,7 @@ import {
   discardListPrefix,
 } from '../../../lib/persistentList';
 import { getLogTermAt } from './log';
-import { getFollowerRole, findLatestConfiguration } from './membership';
+import { getFollowerDisplayRole, findLatestConfiguration } from './membership';
 import {
   becomeFollower,
   setKnownLeader,
@@ -35,7 +35,7 @@ import type {
  * Takes a snapshot and discards the applied entries once there are enough of them. The snapshot is
  * persisted with the next log write; a crash before then restores the entries.
  */
-export function compactLog(s: RaftState, ctx: RaftHandlerContext): void {
+export function compactLogIfNeeded(s: RaftState, ctx: RaftHandlerContext): void {
   const { snapshotAfter } = ctx.params;
   if (snapshotAfter === null) return;
   const { lastApplied: index, machine, members, stable } = s;
@@ -63,7 +63,7 @@ export function restoreFromSnapshot(s: RaftState): void {
  * True if the follower needs entries that this leader has compacted. `hint` is the highest index at
  * which their logs may match.
  */
-export function needsSnapshot(
+export function doesFollowerNeedSnapshot(
   { stable, matchIndex }: RaftState,
   from: NodeId,
   hint: number,
@@ -159,9 +159,9 @@ function installSnapshot(
   s.stable.log = getLogAfterSnapshot(s.stable.log, snapshot.index, last);
   s.stable.snapshot = snapshot;
   restoreFromSnapshot(s);
-  const role = getFollowerRole(s.members, ctx.self);
+  const role = getFollowerDisplayRole(s.members, ctx.self);
   s.members = findLatestConfiguration(s.stable, s.stable.log.length, ctx);
-  if (role !== getFollowerRole(s.members, ctx.self)) {
-    ctx.becomes(getFollowerRole(s.members, ctx.self), 'members');
+  if (role !== getFollowerDisplayRole(s.members, ctx.self)) {
+    ctx.becomes(getFollowerDisplayRole(s.members, ctx.self), 'members');
   }
 }

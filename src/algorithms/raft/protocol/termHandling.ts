@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '../../../engine/protocol';
 import { countPendingRequests } from './log';
-import { getFollowerRole } from './membership';
+import { getFollowerDisplayRole } from './membership';
 import {
   EMPTY_APPEND_RECORDS,
   EMPTY_PEER_FLAG_MAP,
@@ -40,7 +40,7 @@ export function becomeFollower(
   const wasLeader = s.role === 'leader';
   s.role = 'follower';
   s.votes = EMPTY_VOTE_MAP;
-  ctx.becomes(getFollowerRole(s.members, ctx.self), why);
+  ctx.becomes(getFollowerDisplayRole(s.members, ctx.self), why);
   if (!wasLeader) return; // A candidate's election timer is already running and is not reset.
   const pendingCount = countPendingRequests(s, term);
   if (ctx.when('CR4', pendingCount > 0, { unanswered: pendingCount, none: 0 })) {

@@ -15,7 +15,7 @@ import type {
 /**
  * The highest ratio between two clock rates at which leases are safe (thesis 6.4.1, driftBound).
  */
-export const CLOCK_DRIFT_BOUND = { of: 11, to: 10 } as const;
+export const MAX_CLOCK_RATE_RATIO = { of: 11, to: 10 } as const;
 
 type Timing = Pick<RaftParams, 'electionTimeoutUsMin' | 'electionTimeoutUsMax' | 'tickUs'>;
 
@@ -77,7 +77,7 @@ export function setRaftTimer(
 }
 
 /** True if less than the minimum election timeout has passed since the local time `sinceUs`. */
-export function isWithinElectionTimeout(
+export function isWithinMinElectionTimeout(
   s: RaftState,
   sinceUs: Micros,
   now: Micros,
@@ -93,13 +93,13 @@ export function isWithinElectionTimeout(
  * True if this server is the leader or has heard from the leader within the minimum election
  * timeout.
  */
-export function hasActiveLeader(s: RaftState, now: Micros, params: RaftParams): boolean {
+export function hasRecentLeaderContact(s: RaftState, now: Micros, params: RaftParams): boolean {
   if (s.role === 'leader') return true;
   const { leaderHint, heardLeaderUs } = s;
   return (
     leaderHint !== null &&
     heardLeaderUs !== null &&
-    isWithinElectionTimeout(s, heardLeaderUs, now, params)
+    isWithinMinElectionTimeout(s, heardLeaderUs, now, params)
   );
 }
 
@@ -113,7 +113,7 @@ export function getLeaseDurationUs({ electionTimeoutUsMin, tickUs }: RaftParams)
     tickUs === null
       ? electionTimeoutUsMin
       : (toTickCount(electionTimeoutUsMin, tickUs) - 1) * tickUs;
-  return Math.floor((guaranteedUs * CLOCK_DRIFT_BOUND.to) / CLOCK_DRIFT_BOUND.of);
+  return Math.floor((guaranteedUs * MAX_CLOCK_RATE_RATIO.to) / MAX_CLOCK_RATE_RATIO.of);
 }
 
 /**

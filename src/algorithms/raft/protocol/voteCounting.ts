@@ -3,7 +3,7 @@
  * §5.2).
  */
 import { getOwnProperty } from '../../../lib/getOwnProperty';
-import { countVoters } from './membership';
+import { countMatchingVoters } from './membership';
 import type { VoterCount } from './membership';
 import type { RaftMessageContext, RaftState } from './types';
 
@@ -27,8 +27,8 @@ export function recordVoteReply(
     s.votes = { ...s.votes, [ctx.from]: granted };
   const { members, votes } = s;
   return {
-    granted: countVoters(members, (voter) => getOwnProperty(votes, voter) === true),
-    possible: countVoters(members, (voter) => getOwnProperty(votes, voter) !== false),
+    granted: countMatchingVoters(members, (voter) => getOwnProperty(votes, voter) === true),
+    possible: countMatchingVoters(members, (voter) => getOwnProperty(votes, voter) !== false),
   };
 }
 

@@ -3,7 +3,7 @@
  * hashicorp/raft. Messages are delivered one at a time.
  */
 import { describe, expect, it } from 'vitest';
-import { createTestCluster } from './testCluster';
+import { createRaftTestCluster } from './testCluster';
 import type { RaftTestCluster } from './testCluster';
 import type { RaftState } from '../protocol/types';
 
@@ -23,7 +23,7 @@ describe('C-E2 election with unreachable servers, with PreVote', () => {
     [4, 2, 'precandidate', 0],
     [5, 2, 'leader', 1],
   ])('with %i nodes and %i crashed, n1 is %s in term %i', (nodes, dead, role, term) => {
-    const c = createTestCluster({ nodes, params: { preVote: true } });
+    const c = createRaftTestCluster({ nodes, params: { preVote: true } });
     for (let i = 0; i < dead; i++) c.crash(`n${i + 2}`);
     c.hup('n1').settle();
     expect([c.role('n1'), c.term('n1')]).toEqual([role, term]);
@@ -32,7 +32,7 @@ describe('C-E2 election with unreachable servers, with PreVote', () => {
 
 describe('C-E9 dueling candidates, with PreVote', () => {
   it('n3, whose log is short, does not disrupt n1, which remains the leader of term 1', () => {
-    const c = createTestCluster({ nodes: 3, params: { ...ETCD_PRE_VOTE, noop: true } });
+    const c = createRaftTestCluster({ nodes: 3, params: { ...ETCD_PRE_VOTE, noop: true } });
     c.cut('n1', 'n3');
     c.hup('n1').settle().hup('n3').settle();
     expect([c.role('n1'), c.role('n3')]).toEqual(['leader', 'follower']);
@@ -49,7 +49,9 @@ describe("a pre-vote for the voter's current term", () => {
    * pre-vote to `voter`.
    */
   const runPreVoteWith = (voter: string): RaftTestCluster => {
-    const c = createTestCluster({ nodes: 5, params: ETCD_PRE_VOTE }).isolate('n5').cut('n1', 'n4');
+    const c = createRaftTestCluster({ nodes: 5, params: ETCD_PRE_VOTE })
+      .isolate('n5')
+      .cut('n1', 'n4');
     c.do({ do: 'block', types: ['RequestVote', 'AppendEntries'], to: 'n4' });
     c.hup('n1').settle();
     c.do({ do: 'unblock', types: ['AppendEntries'], to: 'n4' });
@@ -68,7 +70,7 @@ describe("a pre-vote for the voter's current term", () => {
   });
 
   it('is granted by a voter that has not voted in that term and knows no leader', () => {
-    const c = createTestCluster({ nodes: 3, params: ETCD_PRE_VOTE });
+    const c = createRaftTestCluster({ nodes: 3, params: ETCD_PRE_VOTE });
     c.raft('n2').stable.currentTerm = 1;
     c.hup('n3').settle();
     const answer = c.sent().find(({ from, message }) => from === 'n2' && 'granted' in message);
@@ -87,7 +89,7 @@ describe('C-E12 PreVote and CheckQuorum together', () => {
   };
 
   it('replaces a healthy leader once a majority are pre-candidates with no known leader', () => {
-    const c = createTestCluster({ nodes: 3, params });
+    const c = createRaftTestCluster({ nodes: 3, params });
     c.hup('n1').settle();
     expect([c.role('n1'), c.term('n1')]).toEqual(['leader', 1]);
 
@@ -112,7 +114,7 @@ describe('C-E15 a candidate stuck in a higher term rejoins', () => {
   it.each([[{ checkQuorum: true, preVote: false }], [{ ...ETCD_PRE_VOTE }]])(
     'with %j',
     (params) => {
-      const c = createTestCluster({ nodes: 3, params });
+      const c = createRaftTestCluster({ nodes: 3, params });
       c.hup('n1').settle();
       c.isolate('n1');
       if (params.preVote) {
@@ -139,7 +141,7 @@ describe('C-E15 a candidate stuck in a higher term rejoins', () => {
 
 describe('C-E17 leadership transfer', () => {
   const createClusterWithLeader = (params = {}): RaftTestCluster => {
-    const c = createTestCluster({ nodes: 3, params: { noop: true, ...params } });
+    const c = createRaftTestCluster({ nodes: 3, params: { noop: true, ...params } });
     return c.hup('n1').settle();
   };
 
@@ -174,7 +176,12 @@ describe('C-E17 leadership transfer', () => {
   });
 
   it('rejects requests while the target is unreachable, and aborts after one election timeout', () => {
-    const c = createTestCluster({ nodes: 3, leader: 'n1', timers: true, params: { noop: true } });
+    const c = createRaftTestCluster({
+      nodes: 3,
+      leader: 'n1',
+      timers: true,
+      params: { noop: true },
+    });
     c.advance(100 * MS)
       .isolate('n3')
       .transfer('n1', 'n3')
@@ -194,7 +201,7 @@ describe('C-E17 leadership transfer', () => {
   });
 
   it('sends TimeoutNow only once, so the transfer fails if that message is lost', () => {
-    const c = createTestCluster({ nodes: 3, leader: 'n1', timers: true }).advance(100 * MS);
+    const c = createRaftTestCluster({ nodes: 3, leader: 'n1', timers: true }).advance(100 * MS);
     c.do({ do: 'block', types: ['TimeoutNow'] }).transfer('n1', 'n2');
     c.advance(10 * MS)
       .do({ do: 'unblock', types: ['TimeoutNow'] })
@@ -220,7 +227,13 @@ describe('C-E17 leadership transfer', () => {
 describe('C-E18 leader lease expiry', () => {
   it('a partitioned leader of two servers steps down within two lease durations, leaving no leader', () => {
     const params = { leaderLease: true };
-    const c = createTestCluster({ nodes: 2, leader: 'n1', timers: true, params, seed: 'lease' });
+    const c = createRaftTestCluster({
+      nodes: 2,
+      leader: 'n1',
+      timers: true,
+      params,
+      seed: 'lease',
+    });
     c.advance(500 * MS);
     expect(c.role('n1')).toBe('leader');
     const leaseUs = c.raft('n1').leaseLengthUs;
@@ -243,7 +256,7 @@ describe('C-E20, O-E19 PreVote with a partitioned follower', () => {
     (preVoteReading) => {
       const params = { preVote: true, preVoteReading };
       const options = { nodes: 5, leader: 'n1', timers: true, params, delayUs: 10 * MS };
-      const c = createTestCluster({ ...options, seed: 'away' }).advance(300 * MS);
+      const c = createRaftTestCluster({ ...options, seed: 'away' }).advance(300 * MS);
       c.isolate('n5').advance(60_000 * MS);
       expect([c.role('n5'), c.term('n5')]).toEqual(['precandidate', 1]);
       expect([c.role('n1'), c.term('n1')]).toEqual(['leader', 1]);
@@ -266,7 +279,7 @@ describe('O-E18 leaders under loss of quorum, with CheckQuorum', () => {
     'an isolated leader steps down between E and 2E after the last reply (seed %s)',
     (seed) => {
       const params = { checkQuorum: true };
-      const c = createTestCluster({
+      const c = createRaftTestCluster({
         nodes: 5,
         leader: 'n1',
         timers: true,

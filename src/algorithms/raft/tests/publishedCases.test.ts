@@ -5,14 +5,14 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../../engine/protocol';
-import { createTestCluster } from './testCluster';
+import { createRaftTestCluster } from './testCluster';
 import type { RaftTestCluster } from './testCluster';
 import type { RaftPersistentState } from '../protocol/types';
 
 describe('C-E1 basic election', () => {
   it('elects n1, whose no-op entry is then stored and committed on all servers', () => {
     const logs = { n1: [1, 1], n2: [1, 1], n3: [1, 1] };
-    const c = createTestCluster({ nodes: 3, logs, params: { noop: true } });
+    const c = createRaftTestCluster({ nodes: 3, logs, params: { noop: true } });
 
     c.hup('n1');
     const voteRequests = c.sent().filter(({ message }) => message.type === 'RequestVote');
@@ -28,7 +28,7 @@ describe('C-E1 basic election', () => {
   });
 
   it('n2 and n3 persist their term and vote before replying', () => {
-    const c = createTestCluster({ nodes: 3, writeUs: 5000 });
+    const c = createRaftTestCluster({ nodes: 3, writeUs: 5000 });
 
     c.hup('n1').settle();
 
@@ -46,7 +46,7 @@ describe('C-E1 basic election', () => {
   });
 
   it('n1 becomes the leader after the first granted vote', () => {
-    const c = createTestCluster({ nodes: 3 });
+    const c = createRaftTestCluster({ nodes: 3 });
 
     c.hup('n1').settle();
 
@@ -66,7 +66,7 @@ describe('C-E2 election with unreachable servers', () => {
     ['(d)', 4, ['n3', 'n4'], 'candidate'],
     ['(e)', 5, ['n4', 'n5'], 'leader'],
   ])('%s %i servers without %j: n1 is %s in term 1', (_, nodes, dead, role) => {
-    const c = createTestCluster({ nodes });
+    const c = createRaftTestCluster({ nodes });
     if (dead.length > 0) c.crash(...dead);
 
     c.hup('n1').settle();
@@ -76,7 +76,7 @@ describe('C-E2 election with unreachable servers', () => {
   });
 
   it('(f) n1 reverts to follower in the same term when a majority rejects it', () => {
-    const c = createTestCluster({ nodes: 5, logs: { n2: [1], n3: [1], n4: [1, 1] } });
+    const c = createRaftTestCluster({ nodes: 5, logs: { n2: [1], n3: [1], n4: [1, 1] } });
 
     c.hup('n1').settle();
 
@@ -92,7 +92,7 @@ describe('C-E7 overwriting an entry from a newer term', () => {
    * voted for n3 in term 2.
    */
   function setUpCluster(): RaftTestCluster {
-    const c = createTestCluster({ nodes: 5, logs: { n1: [1], n2: [1] } });
+    const c = createRaftTestCluster({ nodes: 5, logs: { n1: [1], n2: [1] } });
     c.do({ do: 'partition', groups: [['n1', 'n2'], ['rest']] });
     c.hup('n3').settle();
     c.do({ do: 'block', types: ['AppendEntries'] });
@@ -123,7 +123,7 @@ describe('C-E8 a leader commits only entries from its own term (Raft Figure 8)',
    */
   function setUpCluster(noop: boolean): RaftTestCluster {
     const logs = { n1: [1], n2: [1], n3: [1], n4: [1], n5: [1] };
-    const c = createTestCluster({ nodes: 5, leader: 'n1', logs, params: { noop } });
+    const c = createRaftTestCluster({ nodes: 5, leader: 'n1', logs, params: { noop } });
     c.settle();
     for (const node of ['n3', 'n4', 'n5']) c.cut('n1', node);
     c.put('n1').put('n1').settle();
@@ -160,7 +160,7 @@ describe('C-E8 a leader commits only entries from its own term (Raft Figure 8)',
 
 describe('C-E9 dueling candidates', () => {
   it("leaves all servers in term 2 without a leader, because n3's log is too short", () => {
-    const c = createTestCluster({ nodes: 3, params: { noop: true } });
+    const c = createRaftTestCluster({ nodes: 3, params: { noop: true } });
     c.cut('n1', 'n3');
 
     c.hup('n1').hup('n3').settle();
@@ -176,7 +176,7 @@ describe('C-E9 dueling candidates', () => {
 
 describe('C-E10 candidate concedes', () => {
   it('n1 follows n3 in the same term and receives its log', () => {
-    const c = createTestCluster({ nodes: 3 });
+    const c = createRaftTestCluster({ nodes: 3 });
     c.isolate('n1');
     c.hup('n1').hup('n3').settle();
     expect([c.role('n1'), c.role('n3'), c.term('n1')]).toEqual(['candidate', 'leader', 1]);
@@ -198,7 +198,7 @@ describe('C-E24 Figure 8 with five servers', () => {
    */
   function runToFigure8c(): RaftTestCluster {
     const logs = { n1: [1], n2: [1], n3: [1], n4: [1], n5: [1] };
-    const c = createTestCluster({ nodes: 5, logs });
+    const c = createRaftTestCluster({ nodes: 5, logs });
     c.hup('n1').settle();
     for (const node of ['n3', 'n4', 'n5']) c.cut('n1', node);
     c.put('n1', 'a').settle(); // Figure 8 (a): n1 leads term 2, and its entry is on n1 and n2.
@@ -258,7 +258,7 @@ describe('O-E16 message count of an uncontested election', () => {
   it.each([3, 5, 7])(
     '%i servers exchange one round each for votes, the no-op entry and the commit index',
     (nodes) => {
-      const c = createTestCluster({ nodes, params: { noop: true } });
+      const c = createRaftTestCluster({ nodes, params: { noop: true } });
 
       c.hup('n1').settle();
 
@@ -274,7 +274,7 @@ describe('O-E16 message count of an uncontested election', () => {
 
 describe('O-E18 leaders under loss of quorum (without CheckQuorum)', () => {
   it('elects no leader without a majority, and an isolated leader does not step down', () => {
-    const c = createTestCluster({
+    const c = createRaftTestCluster({
       nodes: 5,
       leader: 'n1',
       timers: true,
@@ -297,7 +297,7 @@ describe('O-E18 leaders under loss of quorum (without CheckQuorum)', () => {
 
 describe('O-E20 an isolated follower (without PreVote)', () => {
   it('increments its term every 1.5 E on average and deposes the leader once on rejoining', () => {
-    const c = createTestCluster({
+    const c = createRaftTestCluster({
       nodes: 5,
       leader: 'n1',
       timers: true,

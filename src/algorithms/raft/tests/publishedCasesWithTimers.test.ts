@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { RandomStream } from '../../../lib/random';
 import type { Command, Scenario } from '../../../scenario/types';
-import { createTestCluster } from './testCluster';
+import { createRaftTestCluster } from './testCluster';
 import type { RaftTestCluster } from './testCluster';
 import { runRaftScenario } from './runScenario';
 
@@ -13,7 +13,9 @@ const MS = 1000;
 const SECOND = 1_000_000;
 
 function startCluster(nodes: number, seed: string, params = {}): RaftTestCluster {
-  return createTestCluster({ nodes, seed, params, timers: true, delayUs: 5 * MS }).advance(SECOND);
+  return createRaftTestCluster({ nodes, seed, params, timers: true, delayUs: 5 * MS }).advance(
+    SECOND,
+  );
 }
 
 /** Puts each of the given nodes in a partition of its own. */
@@ -149,7 +151,7 @@ describe('C-E24 randomized Figure 8', () => {
 
 describe('C-E25 a non-invariant: a vote does not constrain what the voter commits later', () => {
   it('n3 can commit an entry that is missing from the log of the candidate it voted for', () => {
-    const c = createTestCluster({ nodes: 5 });
+    const c = createRaftTestCluster({ nodes: 5 });
     c.cut('n1', 'n4').cut('n1', 'n5').cut('n1', 'n2').cut('n2', 'n3');
     c.hup('n1').hup('n2').settle();
     expect(c.role('n2')).toBe('leader');
@@ -170,7 +172,7 @@ describe('O-E17 MIT Count3B: RPC counts', () => {
   };
 
   it('stays within the RPC budget for the first election, ten requests and an idle second', () => {
-    const c = createTestCluster({ nodes: 3, timers: true, seed: 'count', delayUs: 5 * MS });
+    const c = createRaftTestCluster({ nodes: 3, timers: true, seed: 'count', delayUs: 5 * MS });
     while (c.leaders.length === 0) c.advance(MS);
     expect(countRpcs(c)).toBeGreaterThanOrEqual(1);
     expect(countRpcs(c)).toBeLessThanOrEqual(30);

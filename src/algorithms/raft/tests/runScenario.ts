@@ -40,7 +40,7 @@ export interface RaftTestRun {
   in(role: string): readonly NodeId[];
 }
 
-export function createRunInfo(spec: RunSpec): CheckerRunInfo {
+export function createCheckerRunInfo(spec: RunSpec): CheckerRunInfo {
   return {
     algorithm: spec.algorithm.id,
     candidates: spec.actors.map((actor) => actor.id),
@@ -53,7 +53,7 @@ export function createRunInfo(spec: RunSpec): CheckerRunInfo {
 
 /** Starts one checker for each Raft property. */
 export function startPropertyCheckers(spec: RunSpec): PropertyCheckers {
-  return properties.map((one) => ({ id: one.id, checker: one.start(createRunInfo(spec)) }));
+  return properties.map((one) => ({ id: one.id, checker: one.start(createCheckerRunInfo(spec)) }));
 }
 
 /** Starts a run from its specification, with the checkers watching every step. */

@@ -4,7 +4,7 @@
  */
 import type { AnyMessage, NodeId } from '../../../engine/protocol';
 import { appendToList, emptyList } from '../../../lib/persistentList';
-import { paramSpecs as specs, resolveParams } from '../protocol/params';
+import { raftParamSpecs as specs, resolveRaftScenarioParams } from '../protocol/params';
 import { raftLayer } from '../protocol/layer';
 import type {
   RaftLog,
@@ -16,7 +16,7 @@ import type {
 } from '../protocol/types';
 
 /** Overrides for the test server's default state and parameters. */
-export interface TestServerOptions {
+export interface RaftTestServerOptions {
   readonly nodes?: number;
   readonly term?: number;
   readonly votedFor?: NodeId | null;
@@ -35,7 +35,7 @@ export function createLogFromTerms(...terms: readonly number[]): RaftLog {
  * A server under test. `did` lists the handlers' effects in order as short strings, such as `send
  * n2 RequestVote` or `persist`.
  */
-export interface TestServer {
+export interface RaftTestServer {
   readonly s: RaftState;
   readonly did: readonly string[];
   readonly sent: readonly { readonly to: NodeId; readonly message: AnyMessage }[];
@@ -43,15 +43,15 @@ export interface TestServer {
     from: NodeId,
     type: T,
     message: RaftMessages[T],
-  ): TestServer;
-  fireTimer(timer: RaftTimerName): TestServer;
-  request(key: string, value: string): TestServer;
+  ): RaftTestServer;
+  fireTimer(timer: RaftTimerName): RaftTestServer;
+  request(key: string, value: string): RaftTestServer;
   /** The last message sent. */
   readonly last: AnyMessage | undefined;
 }
 
 /** Creates server n1 in a cluster of n1 to nN. */
-export function createTestServer(options: TestServerOptions = {}): TestServer {
+export function createRaftTestServer(options: RaftTestServerOptions = {}): RaftTestServer {
   const all = Array.from({ length: options.nodes ?? 3 }, (_, i) => `n${i + 1}`);
   const defaults = Object.fromEntries(specs.map((spec) => [spec.name, spec.default]));
   const env = {
@@ -60,7 +60,7 @@ export function createTestServer(options: TestServerOptions = {}): TestServer {
     peers: all.slice(1),
     of: () => all,
     rank: () => 0,
-    params: { ...resolveParams(defaults), ...options.params },
+    params: { ...resolveRaftScenarioParams(defaults), ...options.params },
   };
   const s: RaftState = {
     ...raftLayer.init(env),
@@ -108,7 +108,7 @@ export function createTestServer(options: TestServerOptions = {}): TestServer {
     refuse: () => undefined,
   });
 
-  const testServer: TestServer = {
+  const testServer: RaftTestServer = {
     s,
     did,
     sent,

@@ -56,5 +56,5 @@ export class RaftTestCluster extends TestClusterDriver {
   }
 }
 
-export const createTestCluster = (options: TestClusterOptions): RaftTestCluster =>
+export const createRaftTestCluster = (options: TestClusterOptions): RaftTestCluster =>
   new RaftTestCluster(options);

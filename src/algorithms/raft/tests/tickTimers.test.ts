@@ -6,13 +6,13 @@ import { describe, expect, it } from 'vitest';
 import type { Context } from '../../../engine/protocol';
 import { RandomStream } from '../../../lib/random';
 import { runRaftScenario } from './runScenario';
-import { resolveParams } from '../protocol/params';
+import { resolveRaftScenarioParams } from '../protocol/params';
 import { raftLayer } from '../protocol/layer';
 import { pickRandomElectionTimeout, getElectionTickRange } from '../protocol/timers';
 import type { RaftHandlerContext, RaftParams } from '../protocol/types';
 
 /** etcd's defaults: 100 ms ticks, ten ticks for the election timeout and one for the heartbeat. */
-const ETCD_PARAMS = resolveParams({
+const ETCD_PARAMS = resolveRaftScenarioParams({
   electionTimeoutMs: [1000, 2000],
   heartbeatMs: 100,
   tickMs: 100,

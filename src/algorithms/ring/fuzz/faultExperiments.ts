@@ -5,8 +5,8 @@
  */
 import type { Command, Scenario } from '../../../scenario/types';
 import {
-  isLeaderless,
-  getSelfDeclaredLeaders,
+  isLeaderlessAtEndOfRun,
+  getSelfDeclaredLeadersAtEnd,
   hadSplitBrain,
 } from '../../../fuzz/coverage/finishedRunQueries';
 import type { FaultExperiment } from '../../../fuzz/coverage/types';
@@ -55,7 +55,7 @@ const brokenRing = createExperiment({
   fault: 'the crashed coordinator cannot be skipped (control: acknowledgments are enabled)',
   scenario: (seed, isFaulty) =>
     createFiveNodeScenario(seed, 4000, isFaulty ? {} : RECOVERY_PARAMS, LEADER_FAILURE),
-  showsEffect: (run) => isLeaderless(run) && !hadSplitBrain(run),
+  showsEffect: (run) => isLeaderlessAtEndOfRun(run) && !hadSplitBrain(run),
 });
 
 const messageLoss = createExperiment({
@@ -70,7 +70,7 @@ const messageLoss = createExperiment({
     network: { loss: isFaulty ? 0.5 : 0 },
     untilMs: 900,
   }),
-  showsEffect: (run) => isLeaderless(run),
+  showsEffect: (run) => isLeaderlessAtEndOfRun(run),
 });
 
 const partition = createExperiment({
@@ -84,7 +84,7 @@ const partition = createExperiment({
       { variant: 'list', pingEveryMs: 300 },
       isFaulty ? [{ atMs: [300, 500], do: 'partition', groups: [['n4', 'n5'], ['rest']] }] : [],
     ),
-  showsEffect: (run) => getSelfDeclaredLeaders(run).length > 1,
+  showsEffect: (run) => getSelfDeclaredLeadersAtEnd(run).length > 1,
 });
 
 const winnerCrash = createExperiment({
@@ -102,7 +102,7 @@ const winnerCrash = createExperiment({
     commands: isFaulty ? [{ atMs: [41, 49], do: 'crash', node: 'n5' }] : [],
     untilMs: 3000,
   }),
-  showsEffect: (run) => isLeaderless(run),
+  showsEffect: (run) => isLeaderlessAtEndOfRun(run),
 });
 
 const slowAcknowledgment = createExperiment({

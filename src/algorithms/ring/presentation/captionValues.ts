@@ -18,7 +18,7 @@ export function findFirstSentRingMessage({ step }: RingStep) {
 }
 
 /** Returns the values for the `{{placeholders}}` that any ring election caption may use. */
-export function getCommonCaptionValues(ruleStep: RingStep): RuleConditionValues {
+export function getRingCaptionValues(ruleStep: RingStep): RuleConditionValues {
   const { step, before, params } = ruleStep;
   const { world, node, message } = step;
   const id = (message?.['id'] ?? null) as number | null;
@@ -33,7 +33,7 @@ export function getCommonCaptionValues(ruleStep: RingStep): RuleConditionValues 
   };
 }
 
-export function describeSuspicion({ step, before }: RingStep): RuleConditionValues {
+export function describeLeaderSuspicionCause({ step, before }: RingStep): RuleConditionValues {
   if (before.leader === null || before.leader === step.node) return { cause: 'forced' };
   return { cause: before.awaitingPong ? 'silent' : 'suspects' };
 }
@@ -50,7 +50,7 @@ export function describeAcknowledgedMessage({ message, before }: RingStep): Rule
   };
 }
 
-export function formatNodeList({ message }: RingStep): string {
+export function formatCirculatingNodeList({ message }: RingStep): string {
   const list = message['list'] as readonly NodeId[];
   return list.length <= 6 ? list.join(', ') : `${list.slice(0, 3).join(', ')} … ${list.at(-1)}`;
 }

@@ -16,9 +16,9 @@ import { createPingRules } from '../../shared/pingRules';
 import type { RingParams, RingNodeState } from '../protocol/types';
 import {
   describeAcknowledgedMessage,
-  describeSuspicion,
+  describeLeaderSuspicionCause,
   findFirstSentRingMessage,
-  formatNodeList,
+  formatCirculatingNodeList,
 } from './captionValues';
 
 type RingRules = TypedRuleTable<RingNodeState, RingParams>;
@@ -140,7 +140,7 @@ function createStartRules(action: string): RingRules {
         suspects: `{{node}} suspects that {{leader}} has crashed and initiates an election. It ${action}`,
         forced: `{{node}} initiates an election. It ${action}`,
       },
-      getValues: describeSuspicion,
+      getValues: describeLeaderSuspicionCause,
     },
     SU2: {
       group: START,
@@ -355,7 +355,10 @@ export const circulatingListRules = addRecoveryRules(
       ],
       caption:
         'The list ({{list}}) returns to {{node}}, and {{leader}} has the {{best}} ID on it. Now {{node}} sends COORDINATOR to {{next}}.',
-      getValues: (ruleStep) => ({ list: formatNodeList(ruleStep), leader: ruleStep.after.leader }),
+      getValues: (ruleStep) => ({
+        list: formatCirculatingNodeList(ruleStep),
+        leader: ruleStep.after.leader,
+      }),
     },
     LI4: {
       group: ELECTION,

@@ -172,7 +172,7 @@ const aboutTexts = {
 };
 
 /** All English texts of the ring elections, by translation key. */
-export const englishTexts: { readonly [key: string]: string } = {
+export const ringEnglishTexts: { readonly [key: string]: string } = {
   toWin: 'The winner is known once a message has gone all the way around the ring.',
   ...labels,
   ...roleChangeReasons,

@@ -24,9 +24,9 @@ import {
   passiveChangRobertsRules,
   petersonRules,
 } from './rules';
-import { getCommonCaptionValues as commonValues } from './captionValues';
+import { getRingCaptionValues as commonValues } from './captionValues';
 import { createStrandedNodeDetector } from './strandedNodeDetector';
-import { englishTexts } from './texts';
+import { ringEnglishTexts } from './texts';
 import type { RingParams, RingNodeState } from '../protocol/types';
 
 const ELECTION: MessageStyle = {
@@ -212,7 +212,7 @@ function createPresentation(
     layout: 'ring',
     ring: { bothWays: () => bothWays, next: getCurrentSuccessor },
     stranded: createStrandedNodeDetector(bothWays, true),
-    texts: { en: { ...englishTexts, ...buildCaptionTexts(table) } },
+    texts: { en: { ...ringEnglishTexts, ...buildCaptionTexts(table) } },
   };
 }
 

@@ -25,7 +25,7 @@ export const RING_ASSUMPTIONS_TEXT =
   'No node crashes or pauses, and no message is lost, duplicated or late. Overlapping elections require FIFO channels.';
 
 /** Tracks the messages and initiators of the current ring election. */
-export interface ElectionTracker {
+export interface RingElectionTracker {
   readonly memory: readonly Rewindable[];
   see(step: Step): void;
   /** True if no election message is in flight and no live node may still resend one. */
@@ -68,7 +68,7 @@ function isAwaitingAck({ up, state }: NodeView): boolean {
   return up && (state as RingNodeState).unacked.length > 0;
 }
 
-export function createElectionTracker(candidates: readonly NodeId[]): ElectionTracker {
+export function createRingElectionTracker(candidates: readonly NodeId[]): RingElectionTracker {
   const inFlight = createRewindableMap<'n', number>();
   const initiators = createRewindableValue<readonly NodeId[]>([]);
   const lastStart = createRewindableMap<'us', Micros>();
@@ -162,7 +162,7 @@ export function checkRingAssumptions(
   run: CheckerRunInfo,
   faultStats: FaultStats,
   world: WorldView,
-  { unfinishedElection, lateStart }: ElectionTracker,
+  { unfinishedElection, lateStart }: RingElectionTracker,
 ): PropertyAssumptionStatus {
   // The ring consists of all nodes, even if only some of them are being checked.
   const ring = world.candidates;

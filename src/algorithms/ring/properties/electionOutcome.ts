@@ -10,7 +10,7 @@ import type { Violation, Property, CheckerRunInfo } from '../../../properties/ty
 import {
   RING_ASSUMPTIONS_TEXT,
   checkRingAssumptions,
-  createElectionTracker,
+  createRingElectionTracker,
 } from './assumptionChecks';
 import { isElectionParticipant } from './stateAccessors';
 
@@ -58,7 +58,7 @@ export const singleWinnerProperty: Property = {
   assumes: RING_ASSUMPTIONS_TEXT,
   source: 'Chang, Roberts 1979; S. Merz, TLA+ specification: Correctness',
   start: (run) => {
-    const tracker = createElectionTracker(run.candidates);
+    const tracker = createRingElectionTracker(run.candidates);
     const previousLeaders = createRewindableValue<readonly NodeId[] | null>(null);
     return createStatefulChecker([...tracker.memory, previousLeaders], {
       see: (step): Violation | null => {
@@ -99,7 +99,7 @@ function getMaxHops({ variant }: RingParams, n: number): number {
   return 3 * n;
 }
 
-export const terminationProperty: Property = {
+export const ringElectionTerminatesProperty: Property = {
   id: 'G3',
   kind: 'IF',
   liveness: true,
@@ -107,7 +107,7 @@ export const terminationProperty: Property = {
   assumes: RING_ASSUMPTIONS_TEXT,
   source: 'Chang, Roberts 1979; S. Merz, TLA+ specification: Liveness',
   start: (run) => {
-    const tracker = createElectionTracker(run.candidates);
+    const tracker = createRingElectionTracker(run.candidates);
     const hops = getMaxHops(run.params as RingParams, run.candidates.length);
     return createStatefulChecker(tracker.memory, {
       see: (step: Step, _facts: readonly Fact[]): Violation | null => {

@@ -3,14 +3,14 @@
  * messages, so they are independent of the handlers.
  */
 import { forwardingRulesProperty, winRequiresFullLapProperty } from './nodeRules';
-import { messageCountProperty } from './messageCounts';
-import { singleWinnerProperty, terminationProperty } from './electionOutcome';
+import { ringMessageCountProperty } from './messageCounts';
+import { singleWinnerProperty, ringElectionTerminatesProperty } from './electionOutcome';
 import type { Property } from '../../../properties/types';
 
 export const properties: readonly Property[] = [
   winRequiresFullLapProperty,
   singleWinnerProperty,
-  terminationProperty,
-  messageCountProperty,
+  ringElectionTerminatesProperty,
+  ringMessageCountProperty,
   forwardingRulesProperty,
 ];

@@ -10,9 +10,9 @@ import type { Violation, Property } from '../../../properties/types';
 import {
   RING_ASSUMPTIONS_TEXT,
   checkRingAssumptions,
-  createElectionTracker,
+  createRingElectionTracker,
 } from './assumptionChecks';
-import type { ElectionTracker } from './assumptionChecks';
+import type { RingElectionTracker } from './assumptionChecks';
 
 /** Inclusive bounds on a message count. */
 type Bounds = readonly [least: number, most: number];
@@ -32,7 +32,7 @@ function checkCounts(
   step: Step,
   n: number,
   initiators: readonly NodeId[],
-  tracker: ElectionTracker,
+  tracker: RingElectionTracker,
 ): Violation | null {
   const { election, announced } = tracker.counts();
   if (initiators.length === n) {
@@ -45,7 +45,7 @@ function checkCounts(
   return checkBounds(step, 'messages in total', election + announced, [2 * n, 3 * n - 1]);
 }
 
-export const messageCountProperty: Property = {
+export const ringMessageCountProperty: Property = {
   id: 'G4',
   kind: 'COUNT',
   claim:
@@ -56,7 +56,7 @@ export const messageCountProperty: Property = {
   start: (run) => {
     const { variant } = run.params as RingParams;
     const n = run.candidates.length;
-    const tracker = createElectionTracker(run.candidates);
+    const tracker = createRingElectionTracker(run.candidates);
     const done = createRewindableMap<'counted', boolean>();
     const isCounted = variant === 'chang-roberts' && n > 1;
     return createStatefulChecker([...tracker.memory, done], {

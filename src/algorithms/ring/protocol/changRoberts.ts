@@ -8,10 +8,10 @@
 import {
   becomeRelay,
   becomeCandidate,
-  adoptLeaderById,
+  adoptLeaderByNumericId,
   isElectionParticipant,
 } from './roleTransitions';
-import { outranksId, getOwnId } from './topology';
+import { outranksId, getOwnNumericId } from './topology';
 import { forwardMessage, acknowledgeAndDeduplicate, sendNewRingMessage } from './messageForwarding';
 import type {
   ElectedMessage,
@@ -25,7 +25,7 @@ import type {
 export function startElection(s: RingNodeState, why: string, ctx: RingHandlerContext): void {
   ctx.rule('CR1');
   becomeCandidate(s, why, ctx);
-  sendNewRingMessage(s, { type: 'ELECTION', id: getOwnId(ctx) }, 'right', ctx);
+  sendNewRingMessage(s, { type: 'ELECTION', id: getOwnNumericId(ctx) }, 'right', ctx);
 }
 
 export function onElectionMessage(
@@ -35,7 +35,7 @@ export function onElectionMessage(
 ): void {
   if (!acknowledgeAndDeduplicate(s, m, ctx)) return;
   const { id } = m;
-  const own = getOwnId(ctx);
+  const own = getOwnNumericId(ctx);
   if (ctx.when('CR5', id === own, { id, own })) {
     becomeLeader(s, ctx);
     return;
@@ -61,7 +61,7 @@ function isCandidateOrLeader(s: RingNodeState, ctx: RingHandlerContext): boolean
  * passive variant, only the leader does this.
  */
 function respondToWorseId(s: RingNodeState, ctx: RingHandlerContext): void {
-  const id = getOwnId(ctx);
+  const id = getOwnNumericId(ctx);
   if (ctx.params.variant === 'passive') {
     ctx.rule('CR9');
     sendNewRingMessage(s, { type: 'ELECTED', id }, 'right', ctx);
@@ -74,8 +74,8 @@ function respondToWorseId(s: RingNodeState, ctx: RingHandlerContext): void {
 
 /** Called when the node's own ID has traveled all the way around the ring. */
 function becomeLeader(s: RingNodeState, ctx: RingMessageContext): void {
-  const id = getOwnId(ctx);
-  adoptLeaderById(s, id, 'ownId', ctx);
+  const id = getOwnNumericId(ctx);
+  adoptLeaderByNumericId(s, id, 'ownId', ctx);
   sendNewRingMessage(s, { type: 'ELECTED', id }, 'right', ctx);
 }
 
@@ -86,9 +86,9 @@ export function onElectedMessage(
 ): void {
   if (!acknowledgeAndDeduplicate(s, m, ctx)) return;
   const { id } = m;
-  const own = getOwnId(ctx);
+  const own = getOwnNumericId(ctx);
   if (ctx.when('CR8', id === own, { id, own })) return;
   ctx.rule('CR7');
-  adoptLeaderById(s, id, 'announced', ctx);
+  adoptLeaderByNumericId(s, id, 'announced', ctx);
   forwardMessage(s, { type: 'ELECTED', id }, m, 'right', ctx);
 }

@@ -7,10 +7,10 @@
 import {
   becomeRelay,
   becomeCandidate,
-  adoptLeaderById,
+  adoptLeaderByNumericId,
   isElectionParticipant,
 } from './roleTransitions';
-import { outranksId, findNodeById, getOppositeDirection, getOwnId } from './topology';
+import { outranksId, findNodeByNumericId, getOppositeDirection, getOwnNumericId } from './topology';
 import { sendToNeighbor } from './messageForwarding';
 import type {
   HirschbergSinclairElectedMessage,
@@ -42,7 +42,7 @@ function sendProbes(s: RingNodeState, ctx: RingHandlerContext): void {
   for (const direction of ['right', 'left'] as const) {
     const right = direction === 'right';
     sendToNeighbor(
-      { type: 'PROBE', id: getOwnId(ctx), phase: s.phase, hopsLeft, right },
+      { type: 'PROBE', id: getOwnNumericId(ctx), phase: s.phase, hopsLeft, right },
       direction,
       ctx,
     );
@@ -51,7 +51,7 @@ function sendProbes(s: RingNodeState, ctx: RingHandlerContext): void {
 
 export function onProbe(s: RingNodeState, m: ProbeMessage, ctx: RingMessageContext): void {
   const { id, phase, hopsLeft, right } = m;
-  const own = getOwnId(ctx);
+  const own = getOwnNumericId(ctx);
   if (ctx.given('HS7', id === own, { id, own })) onOwnProbe(s, ctx);
   if (!ctx.given('HS4', id !== own, { id, own })) return;
   if (ctx.when('HS4', !outranksId(id, own, ctx), { id, own })) {
@@ -62,7 +62,7 @@ export function onProbe(s: RingNodeState, m: ProbeMessage, ctx: RingMessageConte
   const shouldForward = ctx.when('HS2', hopsLeft > 1, { hopsLeft, lastHop: 1 });
   if (!shouldForward) ctx.rule('HS3');
   // One of the winner's two probes can arrive after the winner has been announced.
-  if (s.leader !== findNodeById(id, ctx)) becomeRelay(s, 'better', ctx);
+  if (s.leader !== findNodeByNumericId(id, ctx)) becomeRelay(s, 'better', ctx);
   const direction = getDirection(m);
   if (shouldForward)
     sendToNeighbor({ type: 'PROBE', id, phase, hopsLeft: hopsLeft - 1, right }, direction, ctx);
@@ -81,8 +81,8 @@ function onOwnProbe(s: RingNodeState, ctx: RingMessageContext): void {
     ctx.rule('HS8');
     return;
   }
-  adoptLeaderById(s, getOwnId(ctx), 'ownId', ctx);
-  sendToNeighbor({ type: 'ELECTED', id: getOwnId(ctx) }, 'right', ctx);
+  adoptLeaderByNumericId(s, getOwnNumericId(ctx), 'ownId', ctx);
+  sendToNeighbor({ type: 'ELECTED', id: getOwnNumericId(ctx) }, 'right', ctx);
 }
 
 export function onProbeReply(
@@ -91,7 +91,7 @@ export function onProbeReply(
   ctx: RingMessageContext,
 ): void {
   const { id, phase, right } = m;
-  const own = getOwnId(ctx);
+  const own = getOwnNumericId(ctx);
   if (ctx.when('HS5', id !== own, { id, own })) {
     sendToNeighbor({ type: 'REPLY', id, phase, right }, getDirection(m), ctx);
     return;
@@ -113,9 +113,9 @@ export function onElectedMessage(
   { id }: HirschbergSinclairElectedMessage,
   ctx: RingMessageContext,
 ): void {
-  const own = getOwnId(ctx);
+  const own = getOwnNumericId(ctx);
   if (ctx.when('HS10', id === own, { id, own })) return;
   ctx.rule('HS9');
-  adoptLeaderById(s, id, 'announced', ctx);
+  adoptLeaderByNumericId(s, id, 'announced', ctx);
   sendToNeighbor({ type: 'ELECTED', id }, 'right', ctx);
 }

@@ -10,7 +10,7 @@ import { getRingNeighbor } from './topology';
 import type {
   AckMessage,
   MessageDeduplicationTag,
-  PlainRingMessage,
+  IntactRingProtocolMessage,
   RingHandlerContext,
   RingMessageContext,
   RingNodeState,
@@ -45,7 +45,7 @@ function formatTag({ origin, number }: MessageDeduplicationTag): string {
 
 /** Sends a message without expecting an ACK, for protocols that assume an intact ring. */
 export function sendToNeighbor(
-  token: PlainRingMessage,
+  token: IntactRingProtocolMessage,
   direction: RingDirection,
   ctx: RingHandlerContext,
 ): void {

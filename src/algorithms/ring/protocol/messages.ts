@@ -10,19 +10,19 @@ import { idOrNull, intOrNull } from '../../../lib/nullableMessageFields';
  * detection. The tag is kept when the message is forwarded. Both fields are null if acknowledgments
  * are off.
  */
-export const MESSAGE_TAG_FIELDS = { origin: idOrNull, number: intOrNull } as const;
+export const DEDUPLICATION_TAG_FIELDS = { origin: idOrNull, number: intOrNull } as const;
 const PING_SCHEMAS = { PING: {}, PONG: {} } as const;
 const SHARED_SCHEMAS = { ACK: { origin: 'id', number: 'int' }, ...PING_SCHEMAS } as const;
 
 export const CHANG_ROBERTS_MESSAGE_SCHEMAS = {
-  ELECTION: { id: 'int', ...MESSAGE_TAG_FIELDS },
-  ELECTED: { id: 'int', ...MESSAGE_TAG_FIELDS },
+  ELECTION: { id: 'int', ...DEDUPLICATION_TAG_FIELDS },
+  ELECTED: { id: 'int', ...DEDUPLICATION_TAG_FIELDS },
   ...SHARED_SCHEMAS,
 } as const;
 
 export const CIRCULATING_LIST_MESSAGE_SCHEMAS = {
-  ELECTION: { initiator: 'id', list: { list: 'id' }, ...MESSAGE_TAG_FIELDS },
-  COORDINATOR: { initiator: 'id', leader: 'id', list: { list: 'id' }, ...MESSAGE_TAG_FIELDS },
+  ELECTION: { initiator: 'id', list: { list: 'id' }, ...DEDUPLICATION_TAG_FIELDS },
+  COORDINATOR: { initiator: 'id', leader: 'id', list: { list: 'id' }, ...DEDUPLICATION_TAG_FIELDS },
   ...SHARED_SCHEMAS,
 } as const;
 
@@ -49,7 +49,7 @@ export const PETERSON_MESSAGE_SCHEMAS = {
 } as const;
 
 /** The message types that count as election messages, across all variants. */
-export const ELECTION_MESSAGES: ElectionMessages<
+export const RING_ELECTION_MESSAGES: ElectionMessages<
   | keyof typeof CHANG_ROBERTS_MESSAGE_SCHEMAS
   | keyof typeof CIRCULATING_LIST_MESSAGE_SCHEMAS
   | keyof typeof HIRSCHBERG_SINCLAIR_MESSAGE_SCHEMAS

@@ -67,7 +67,7 @@ function createRecoveryParams(isOnByDefault: boolean): readonly ParamSpec[] {
  * a slow node would deliver a message to two nodes, and each would keep generating new messages
  * forever.
  */
-export function createParamSpecs(
+export function createRingParamSpecs(
   skipsCrashedNodes: 'always' | 'can' | 'never',
 ): readonly ParamSpec[] {
   return [
@@ -106,7 +106,7 @@ export function createParamSpecs(
 }
 
 /** Converts validated parameters from milliseconds to microseconds and fills in defaults. */
-export function resolveParams(values: { readonly [name: string]: Json }): RingParams {
+export function resolveRingParams(values: { readonly [name: string]: Json }): RingParams {
   const toMicros = (name: string, defaultMs: number): number =>
     Math.round(Number(values[name] ?? defaultMs) * 1000);
   const toMicrosOrNull = (name: string): number | null => {

@@ -8,10 +8,10 @@
 import {
   becomeRelay,
   becomeCandidate,
-  adoptLeaderById,
+  adoptLeaderByNumericId,
   isElectionParticipant,
 } from './roleTransitions';
-import { outranksId, getOwnId } from './topology';
+import { outranksId, getOwnNumericId } from './topology';
 import { sendToNeighbor } from './messageForwarding';
 import type {
   PetersonElectedMessage,
@@ -25,7 +25,7 @@ import type {
 export function startElection(s: RingNodeState, why: string, ctx: RingHandlerContext): void {
   ctx.rule('PD1');
   becomeCandidate(s, why, ctx);
-  startPhase(s, getOwnId(ctx), ctx);
+  startPhase(s, getOwnNumericId(ctx), ctx);
 }
 
 /** Starts a phase by sending the temporary ID `tid` to the successor. */
@@ -52,7 +52,7 @@ export function onElectionMessage(
     return;
   }
   if (ctx.when('PD6', id === s.tid, { id, tid: s.tid })) {
-    adoptLeaderById(s, id, id === getOwnId(ctx) ? 'ownId' : 'idReturned', ctx);
+    adoptLeaderByNumericId(s, id, id === getOwnNumericId(ctx) ? 'ownId' : 'idReturned', ctx);
     sendToNeighbor({ type: 'ELECTED', id, by: ctx.self }, 'right', ctx);
     return;
   }
@@ -90,6 +90,6 @@ export function onElectedMessage(
   const { id, by } = m;
   if (ctx.when('PD9', by === ctx.self, { by })) return;
   ctx.rule('PD7');
-  adoptLeaderById(s, id, id === getOwnId(ctx) ? 'ownId' : 'announced', ctx);
+  adoptLeaderByNumericId(s, id, id === getOwnNumericId(ctx) ? 'ownId' : 'announced', ctx);
   sendToNeighbor({ type: 'ELECTED', id, by }, 'right', ctx);
 }

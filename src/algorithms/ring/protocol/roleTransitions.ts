@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '../../../engine/protocol';
 import { stopPinging, startPinging } from '../../shared/pingFailureDetector';
-import { findNodeById } from './topology';
+import { findNodeByNumericId } from './topology';
 import type { RingHandlerContext, RingNodeState } from './types';
 
 /**
@@ -52,13 +52,13 @@ export function adoptLeader(
 }
 
 /** Adopts the node with the given numeric ID as the leader. */
-export function adoptLeaderById(
+export function adoptLeaderByNumericId(
   s: RingNodeState,
   id: number,
   why: string,
   ctx: RingHandlerContext,
 ): void {
-  adoptLeader(s, findNodeById(id, ctx), why, ctx);
+  adoptLeader(s, findNodeByNumericId(id, ctx), why, ctx);
 }
 
 /**

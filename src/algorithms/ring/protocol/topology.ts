@@ -22,7 +22,7 @@ export function getOppositeDirection(direction: RingDirection): RingDirection {
 }
 
 /** The numeric ID with which this node competes. */
-export function getOwnId(env: RingEnv): number {
+export function getOwnNumericId(env: RingEnv): number {
   return env.rank(env.self);
 }
 
@@ -32,7 +32,7 @@ export function outranksId(a: number, b: number, env: RingEnv): boolean {
 }
 
 /** Returns null if no node has this ID. */
-export function findNodeById(id: number, env: RingEnv): NodeId | null {
+export function findNodeByNumericId(id: number, env: RingEnv): NodeId | null {
   return env.all.find((node) => env.rank(node) === id) ?? null;
 }
 

@@ -15,7 +15,7 @@ import type {
   CHANG_ROBERTS_MESSAGE_SCHEMAS,
   HIRSCHBERG_SINCLAIR_MESSAGE_SCHEMAS,
   CIRCULATING_LIST_MESSAGE_SCHEMAS,
-  MESSAGE_TAG_FIELDS,
+  DEDUPLICATION_TAG_FIELDS,
   PETERSON_MESSAGE_SCHEMAS,
 } from './messages';
 import type { PingParams, PingState } from '../../shared/pingFailureDetector';
@@ -69,7 +69,7 @@ export interface RingNodeState extends PingState {
   ntid: number | null;
 }
 
-export type MessageDeduplicationTag = MessageFieldsOf<typeof MESSAGE_TAG_FIELDS>;
+export type MessageDeduplicationTag = MessageFieldsOf<typeof DEDUPLICATION_TAG_FIELDS>;
 
 export type ChangRobertsMessages = MessagesOf<typeof CHANG_ROBERTS_MESSAGE_SCHEMAS>;
 export type ElectionMessage = ChangRobertsMessages['ELECTION'];
@@ -96,7 +96,7 @@ export type TaggedRingMessage =
   | ({ readonly type: 'COORDINATOR' } & ListCoordinatorMessage);
 
 /** A message of a protocol that requires an intact ring (Hirschberg-Sinclair or Peterson). */
-export type PlainRingMessage =
+export type IntactRingProtocolMessage =
   | ({ readonly type: 'PROBE' } & ProbeMessage)
   | ({ readonly type: 'REPLY' } & ProbeReplyMessage)
   | ({ readonly type: 'ELECTION' } & PetersonElectionMessage)

@@ -5,11 +5,11 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../../engine/protocol';
 import type { Command } from '../../../scenario/types';
-import type { TestRun } from './runScenario';
+import type { RingTestRun } from './runScenario';
 import { validateAndStartScenario, startRingTestRun, getAscendingIds } from './runScenario';
 
 /** The IDs of the rules that a node applied, in order. */
-function getAppliedRules({ steps }: TestRun, node: NodeId): readonly string[] {
+function getAppliedRules({ steps }: RingTestRun, node: NodeId): readonly string[] {
   return steps
     .filter((step) => step.node === node)
     .flatMap(({ effects }) =>

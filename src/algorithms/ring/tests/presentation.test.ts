@@ -3,14 +3,14 @@
  * ID that a message carries.
  */
 import { describe, expect, it } from 'vitest';
-import type { TestRun } from './runScenario';
+import type { RingTestRun } from './runScenario';
 import { startRingTestRun, getAscendingIds } from './runScenario';
 import { algorithm } from '../index';
 import { listAlgorithmVariants } from '../../../engine/algorithmVariants';
 import type { NodeId, LayerState } from '../../../engine/protocol';
 
 /** Each live node and its current successor, formatted as `n1>n2`. */
-function listSuccessors({ kernel }: TestRun): readonly string[] {
+function listSuccessors({ kernel }: RingTestRun): readonly string[] {
   const { view } = kernel;
   const next = algorithm.presentation.ring?.next;
   return view.candidates
@@ -19,7 +19,7 @@ function listSuccessors({ kernel }: TestRun): readonly string[] {
 }
 
 /** The ID shown on a node, or null if none is shown. */
-function getDisplayedId(variant: string, { kernel }: TestRun, node: NodeId): unknown {
+function getDisplayedId(variant: string, { kernel }: RingTestRun, node: NodeId): unknown {
   const definition = algorithm.variants?.[variant];
   const { state } = kernel.view.node(node);
   const [token] =

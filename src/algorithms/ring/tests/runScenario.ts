@@ -22,11 +22,11 @@ export interface RingRunOptions {
   readonly commands?: readonly Command[];
 }
 
-export interface TestRun {
+export interface RingTestRun {
   readonly kernel: Kernel;
   readonly steps: readonly Step[];
   readonly facts: readonly Fact[];
-  to(ms: number): TestRun;
+  to(ms: number): RingTestRun;
   state(node: NodeId): RingNodeState;
   /** The number of messages sent so far by type, excluding PING, PONG and ACK. */
   counts(): { readonly [type: string]: number };
@@ -42,13 +42,13 @@ const UNCOUNTED_TYPES = ['PING', 'PONG', 'ACK'];
  * Creates a run from a scenario document, after applying the strict validation used for share
  * links.
  */
-export function validateAndStartScenario(document: unknown): TestRun {
+export function validateAndStartScenario(document: unknown): RingTestRun {
   const checked = validateScenario(document, algorithm, 'link');
   if (!checked.ok) throw new Error(JSON.stringify(checked.problems));
   return startScenarioRun(checked.value);
 }
 
-export function startScenarioRun(scenario: Scenario): TestRun {
+export function startScenarioRun(scenario: Scenario): RingTestRun {
   const spec = buildRunSpec(scenario, algorithm);
   const kernel = new Kernel(spec);
   const steps: Step[] = [];
@@ -56,7 +56,7 @@ export function startScenarioRun(scenario: Scenario): TestRun {
   const trace = new Trace(spec.actors.map(({ id }) => id));
   kernel.observe({ trace, facts, onStep: (step) => void steps.push(step) });
   const { view } = kernel;
-  const run: TestRun = {
+  const run: RingTestRun = {
     kernel,
     steps,
     facts,
@@ -93,7 +93,7 @@ export function startScenarioRun(scenario: Scenario): TestRun {
 }
 
 /** Creates a run on a ring with the given IDs. */
-export function startRingTestRun(options: RingRunOptions): TestRun {
+export function startRingTestRun(options: RingRunOptions): RingTestRun {
   const { ids, variant = 'chang-roberts', params, delayMs = 10, seed = '7' } = options;
   return validateAndStartScenario({
     v: 2,

@@ -1,22 +1,22 @@
 /** Checks that each built-in ring scenario behaves as its description says. */
 import { describe, expect, it } from 'vitest';
 import { algorithm } from '../index';
-import type { TestRun } from './runScenario';
+import type { RingTestRun } from './runScenario';
 import { validateAndStartScenario } from './runScenario';
 import { getAlgorithmPresets } from '../../../scenario/algorithmPresets';
 
-function startPreset(id: string): TestRun {
+function startPreset(id: string): RingTestRun {
   return validateAndStartScenario(
     getAlgorithmPresets(algorithm).find((example) => example.id === id)?.scenario,
   );
 }
 
-function getLeaders(run: TestRun): readonly string[] {
+function getLeaders(run: RingTestRun): readonly string[] {
   const { view } = run.kernel;
   return view.candidates.filter((id) => view.node(id).up && view.node(id).belief.leader === id);
 }
 
-function countFirstElection(run: TestRun): Readonly<Record<string, number>> {
+function countFirstElection(run: RingTestRun): Readonly<Record<string, number>> {
   return run.to(190).counts();
 }
 

@@ -2,12 +2,15 @@
  * Rare situations that randomized tests of ZooKeeper FLE must reach: two simultaneous leaders, and
  * a follower whose log is ahead of the elected server's.
  */
-import { createCoverageGoal, observeTwoLeaders } from '../../../fuzz/coverage/coverageObservers';
+import {
+  createCoverageGoal,
+  twoLeadersCoverageObserver,
+} from '../../../fuzz/coverage/coverageObservers';
 import type { AlgorithmCoverageGoals } from '../../../fuzz/coverage/types';
 import { createPrematureElectionScenario, createSlowLeaderClockScenario } from './faultExperiments';
 
 export const coverageGoals: AlgorithmCoverageGoals = {
-  observers: [observeTwoLeaders],
+  observers: [twoLeadersCoverageObserver],
   goals: [
     createCoverageGoal(
       'two-leaders',

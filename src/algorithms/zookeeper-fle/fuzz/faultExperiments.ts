@@ -10,14 +10,14 @@ import type { Command, Scenario } from '../../../scenario/types';
 import {
   violatesProperty,
   countStepDowns,
-  isLeaderless,
-  getSelfDeclaredLeaders,
+  isLeaderlessAtEndOfRun,
+  getSelfDeclaredLeadersAtEnd,
   hadSplitBrain,
 } from '../../../fuzz/coverage/finishedRunQueries';
 import type { FaultExperiment } from '../../../fuzz/coverage/types';
-import type { ServerStateTransition } from '../properties/stateAccessors';
+import type { FleServerTransition } from '../properties/stateAccessors';
 
-type FleState = ServerStateTransition['after'];
+type FleState = FleServerTransition['after'];
 
 const SAFETY_PROPERTIES = ['F1', 'F2', 'F3', 'F4', 'F5', 'F6', 'F8', 'F9', 'F10', 'F11'];
 
@@ -177,7 +177,7 @@ const majorityDown = createExperiment({
     createScenarioWithLeader(seed, 4500, [
       { atMs: [200, 400], do: 'crash', node: isFaulty ? ['n5', 'n4', 'n3'] : ['n5', 'n4'] },
     ]),
-  showsEffect: isLeaderless,
+  showsEffect: isLeaderlessAtEndOfRun,
 });
 
 const minorityLeader = createExperiment({
@@ -223,7 +223,7 @@ const pausedLeader = createExperiment({
       3000,
       isFaulty ? [{ atMs: [200, 300], do: 'pause', node: 'n5', forMs: 2000 }] : [],
     ),
-  showsEffect: (run) => hadSplitBrain(run) && getSelfDeclaredLeaders(run).length === 1,
+  showsEffect: (run) => hadSplitBrain(run) && getSelfDeclaredLeadersAtEnd(run).length === 1,
 });
 
 const slowMessages = createExperiment({
@@ -234,7 +234,7 @@ const slowMessages = createExperiment({
     createScenarioWithLeader(seed, 4000, [
       ...(isFaulty ? [{ atMs: 500, do: 'set', network: { delayMs: [1000, 2000] } } as const] : []),
     ]),
-  showsEffect: (run) => countStepDowns(run) > 0 || isLeaderless(run),
+  showsEffect: (run) => countStepDowns(run) > 0 || isLeaderlessAtEndOfRun(run),
 });
 
 export const faultExperiments: readonly FaultExperiment[] = [

@@ -3,7 +3,7 @@
  * broadcast.
  */
 import type { Context, MessageContext } from '../../../engine/protocol';
-import type { ServerStateTransition } from '../properties/stateAccessors';
+import type { FleServerTransition } from '../properties/stateAccessors';
 import type { Mutant } from '../../../fuzz/mutation/types';
 import {
   castLayerState,
@@ -13,7 +13,7 @@ import {
 } from '../../../fuzz/mutation/mutationHelpers';
 import { createMutantFactory } from '../../../fuzz/mutation/mutantFactories';
 
-type FleState = ServerStateTransition['after'];
+type FleState = FleServerTransition['after'];
 type Votes = FleState['recvset'];
 type ReceivedVote = Votes[string];
 

@@ -157,4 +157,4 @@ const contact = {
   },
 } satisfies TypedRuleTable<FleServerState, FleParams>;
 
-export const broadcastAndPingRules = { ...broadcasting, ...contact };
+export const fleBroadcastAndPingRuleTable = { ...broadcasting, ...contact };

@@ -277,4 +277,4 @@ const deciding = {
   },
 } satisfies TypedRuleTable<FleServerState, FleParams>;
 
-export const electionRules = { ...starting, ...waiting, ...reading, ...deciding };
+export const fleElectionRuleTable = { ...starting, ...waiting, ...reading, ...deciding };

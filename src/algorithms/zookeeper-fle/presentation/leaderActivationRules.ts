@@ -173,4 +173,4 @@ const synchronizing = {
   },
 } satisfies TypedRuleTable<FleServerState, FleParams>;
 
-export const leaderActivationRules = { ...connecting, ...agreeing, ...synchronizing };
+export const fleLeaderActivationRuleTable = { ...connecting, ...agreeing, ...synchronizing };

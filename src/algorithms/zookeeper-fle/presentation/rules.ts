@@ -6,16 +6,16 @@ import type { RuleConditionValues } from '../../../engine/protocol';
 import { getMajoritySize } from '../../shared/quorum';
 import { buildPseudocode } from '../../../sdk/ruleTable';
 import type { RuleCaptionContext } from '../../../sdk/ruleTable';
-import { leaderActivationRules } from './leaderActivationRules';
-import { electionRules } from './electionRules';
-import { broadcastAndPingRules } from './broadcastAndPingRules';
+import { fleLeaderActivationRuleTable } from './leaderActivationRules';
+import { fleElectionRuleTable } from './electionRules';
+import { fleBroadcastAndPingRuleTable } from './broadcastAndPingRules';
 import type { FleParams, FleServerState } from '../protocol/types';
 import { getLastZxid, formatZxid } from '../protocol/zxid';
 
 export const fleRuleTable = {
-  ...electionRules,
-  ...leaderActivationRules,
-  ...broadcastAndPingRules,
+  ...fleElectionRuleTable,
+  ...fleLeaderActivationRuleTable,
+  ...fleBroadcastAndPingRuleTable,
 };
 export type FleRuleId = keyof typeof fleRuleTable;
 
@@ -27,7 +27,7 @@ const toMs = (us: number): number => Math.round(us / 1000);
  * Returns the placeholder values available to every caption in addition to those a rule records.
  * Most describe the server after the step.
  */
-export function getCommonCaptionValues({
+export function getCommonFleCaptionValues({
   step,
   before,
   after,

@@ -138,7 +138,7 @@ const about = {
     'Observers, weighted and hierarchical quorums, sessions, snapshots and reconfiguration are not modeled. Followers do not forward requests, and reads go through the log.',
 };
 
-export const englishTexts: { readonly [key: string]: string } = {
+export const fleEnglishTexts: { readonly [key: string]: string } = {
   toWin:
     'A quorum must vote for the same server. The most recent log wins, and the highest ID breaks ties.',
   ...roles,

@@ -18,8 +18,8 @@ import { getListItem } from '../../../lib/persistentList';
 import { getMajoritySize } from '../../shared/quorum';
 import { buildCaptionFunctions, buildCaptionTexts } from '../../../sdk/ruleTable';
 import { didStepBlockOnDisk } from '../../shared/stepPredicates';
-import { getCommonCaptionValues, fleRuleTable } from './rules';
-import { englishTexts } from './texts';
+import { getCommonFleCaptionValues, fleRuleTable } from './rules';
+import { fleEnglishTexts } from './texts';
 import type {
   AckEpochMessage,
   FleParams,
@@ -246,7 +246,7 @@ export const presentation: Presentation = {
     word: 'badge.epoch',
     value: (state as FleServerState).stable.acceptedEpoch,
   }),
-  sentences: buildCaptionFunctions(fleRuleTable, getCommonCaptionValues),
+  sentences: buildCaptionFunctions(fleRuleTable, getCommonFleCaptionValues),
   variables: getVariables,
   keyVariables: ['vote'],
   decorations: getDecorations,
@@ -269,5 +269,5 @@ export const presentation: Presentation = {
     },
   ],
   layout: 'circle',
-  texts: { en: { ...englishTexts, ...buildCaptionTexts(fleRuleTable) } },
+  texts: { en: { ...fleEnglishTexts, ...buildCaptionTexts(fleRuleTable) } },
 };

@@ -8,11 +8,11 @@ import {
 } from '../../../properties/rewindableState';
 import type { Property } from '../../../properties/types';
 import {
-  DURABLE_DISK_ASSUMPTION,
+  DURABLE_DISK_ASSUMPTION_TEXT,
   getLeaderActivationTransition,
   describeDiskWipe,
-  getDurableState,
-  getServerTransition,
+  getFleDurableState,
+  getFleServerTransition,
 } from './stateAccessors';
 import { getMajoritySize } from '../../../properties/stepAccessors';
 
@@ -20,7 +20,7 @@ export const oneLeaderPerEpochProperty: Property = {
   id: 'F1',
   kind: 'MUST',
   claim: 'Each epoch has at most one leader.',
-  assumes: DURABLE_DISK_ASSUMPTION,
+  assumes: DURABLE_DISK_ASSUMPTION_TEXT,
   unless: describeDiskWipe,
   source: 'ZooKeeper Internals, Leader Activation',
   start: () => {
@@ -44,7 +44,7 @@ export const epochsNeverDecreaseProperty: Property = {
   id: 'F2',
   kind: 'MUST',
   claim: 'A server’s epoch never decreases.',
-  assumes: DURABLE_DISK_ASSUMPTION,
+  assumes: DURABLE_DISK_ASSUMPTION_TEXT,
   unless: describeDiskWipe,
   source: 'QuorumPeer.java, acceptedEpoch and currentEpoch',
   start: () => {
@@ -55,7 +55,7 @@ export const epochsNeverDecreaseProperty: Property = {
     return createStatefulChecker([kept], {
       see: (step) => {
         if (step.node === null || step.after === null) return null;
-        const { acceptedEpoch: accepted, currentEpoch: current } = getDurableState(
+        const { acceptedEpoch: accepted, currentEpoch: current } = getFleDurableState(
           step.world,
           step.node,
         );
@@ -78,14 +78,14 @@ export const oneAckPerEpochProperty: Property = {
   id: 'F3',
   kind: 'MUST',
   claim: 'A server accepts each epoch from at most one leader.',
-  assumes: DURABLE_DISK_ASSUMPTION,
+  assumes: DURABLE_DISK_ASSUMPTION_TEXT,
   unless: describeDiskWipe,
   source: 'ZooKeeper Internals, Leader Activation: a follower acknowledges one server per epoch',
   start: () => {
     const acked = createRewindableMap<string, NodeId>();
     return createStatefulChecker([acked], {
       see: (step) => {
-        const transition = getServerTransition(step);
+        const transition = getFleServerTransition(step);
         if (transition === null) return null;
         const { node, after } = transition;
         for (const effect of step.effects) {
@@ -99,7 +99,7 @@ export const oneAckPerEpochProperty: Property = {
             const why = `${node} acknowledged epoch ${epoch} to ${effect.to} after already acknowledging it to ${first}`;
             return createViolation(step, why, [node]);
           }
-          if (getDurableState(step.world, node).acceptedEpoch < epoch) {
+          if (getFleDurableState(step.world, node).acceptedEpoch < epoch) {
             const why = `${node} acknowledged epoch ${epoch} before writing it to disk`;
             return createViolation(step, why, [node]);
           }
@@ -114,7 +114,7 @@ export const leaderActivatedByQuorumProperty: Property = {
   id: 'F4',
   kind: 'MUST',
   claim: 'A leader serves only after a quorum has accepted its epoch.',
-  assumes: DURABLE_DISK_ASSUMPTION,
+  assumes: DURABLE_DISK_ASSUMPTION_TEXT,
   unless: describeDiskWipe,
   source: 'ZooKeeper Internals, Leader Activation: a quorum has acknowledged NEWLEADER',
   start: ({ candidates }) =>
@@ -124,7 +124,7 @@ export const leaderActivatedByQuorumProperty: Property = {
       if (transition === null || step.event.kind === 'start') return null;
       const { node, after } = transition;
       const have = candidates.filter(
-        (id) => getDurableState(step.world, id).currentEpoch >= after.epoch,
+        (id) => getFleDurableState(step.world, id).currentEpoch >= after.epoch,
       ).length;
       if (have >= getMajoritySize(candidates)) return null;
       const why = `${node} started serving in epoch ${after.epoch}, which is on disk on only ${have} of ${candidates.length} servers`;

@@ -1,6 +1,6 @@
 /** Properties F5 to F7: the conditions under which a LOOKING server may decide on a leader. */
 import type { NodeId, Step } from '../../../engine/protocol';
-import type { VoteNotification, Vote } from '../protocol/types';
+import type { VoteNotification, FleVote } from '../protocol/types';
 import {
   createViolation,
   createRewindableMap,
@@ -9,14 +9,14 @@ import {
 } from '../../../properties/rewindableState';
 import type { Violation, Property, CheckerRunInfo } from '../../../properties/types';
 import { getOwnProperty } from '../../../lib/getOwnProperty';
-import type { ServerStateTransition } from './stateAccessors';
+import type { FleServerTransition } from './stateAccessors';
 import {
   isBetterVote,
-  getElectionDecision,
+  getElectionDecisionTransition,
   getLastLogEntry,
   getVotesOfLookingServers,
   getFleParams,
-  getServerTransition,
+  getFleServerTransition,
 } from './stateAccessors';
 import { getMajoritySize } from '../../../properties/stepAccessors';
 
@@ -31,12 +31,12 @@ function getNotification(step: Step): VoteNotification | null {
 /**
  * True if the server decided by counting votes itself, rather than by adopting an existing leader.
  */
-function isDecidedByOwnCount(step: Step, { before }: ServerStateTransition): boolean {
+function isDecidedByOwnCount(step: Step, { before }: FleServerTransition): boolean {
   const received = getNotification(step);
   return received === null || (received.state === 'LOOKING' && !before.finalizing);
 }
 
-function getInitialVote({ node, before }: ServerStateTransition): Vote {
+function getInitialVote({ node, before }: FleServerTransition): FleVote {
   const { currentEpoch, log } = before.stable;
   return { leader: node, zxid: getLastLogEntry(log)?.zxid ?? 0, peerEpoch: currentEpoch };
 }
@@ -46,7 +46,7 @@ function getInitialVote({ node, before }: ServerStateTransition): Vote {
  */
 function checkDecision(
   step: Step,
-  transition: ServerStateTransition,
+  transition: FleServerTransition,
   all: readonly NodeId[],
   rank: Rank,
 ): Violation | null {
@@ -87,7 +87,7 @@ export const bestVoteWithQuorumProperty: Property = {
   source: 'FastLeaderElection.java, lookForLeader and totalOrderPredicate',
   start: ({ candidates, rank }) =>
     createStatelessChecker((step) => {
-      const transition = getServerTransition(step);
+      const transition = getFleServerTransition(step);
       if (transition === null) return null;
       const { node, after } = transition;
       if (after.state === 'LOOKING') {
@@ -98,7 +98,7 @@ export const bestVoteWithQuorumProperty: Property = {
         const why = `${node} counted a vote from round ${old.round} in round ${after.round}`;
         return createViolation(step, why, [node]);
       }
-      const decided = getElectionDecision(step);
+      const decided = getElectionDecisionTransition(step);
       if (decided === null || !isDecidedByOwnCount(step, decided)) return null;
       return checkDecision(step, decided, candidates, rank);
     }),
@@ -123,7 +123,7 @@ export const joinsOnlyConfirmedLeaderProperty: Property = {
       `${node} ${electionCounts.get(node) ?? 0} ${what}`;
     const checkJoin = (
       step: Step,
-      { node, before, after }: ServerStateTransition,
+      { node, before, after }: FleServerTransition,
     ): Violation | null => {
       const { leader } = after.vote;
       if (leader === node) {
@@ -148,7 +148,7 @@ export const joinsOnlyConfirmedLeaderProperty: Property = {
     };
     return createStatefulChecker([electionCounts, received], {
       see: (step) => {
-        const transition = getServerTransition(step);
+        const transition = getFleServerTransition(step);
         if (transition === null) return null;
         const { node, before, after } = transition;
         const begins =
@@ -159,7 +159,7 @@ export const joinsOnlyConfirmedLeaderProperty: Property = {
           received.set(key(node, `${step.from} for ${vote.leader}`), true);
           if (vote.state === 'LEADING') received.set(key(node, `${step.from} leads`), true);
         }
-        const decided = getElectionDecision(step);
+        const decided = getElectionDecisionTransition(step);
         return decided !== null && !isDecidedByOwnCount(step, decided)
           ? checkJoin(step, decided)
           : null;
@@ -176,7 +176,7 @@ export const waitsForBetterVotesProperty: Property = {
   source: 'FastLeaderElection.java, finalizeWait',
   start: () =>
     createStatelessChecker((step) => {
-      const transition = getServerTransition(step);
+      const transition = getFleServerTransition(step);
       if (transition === null) return null;
       const { node, before, after } = transition;
       const waits = getFleParams(step).finalizeWaitUs;
@@ -190,7 +190,8 @@ export const waitsForBetterVotesProperty: Property = {
           node,
         ]);
       }
-      if (getElectionDecision(step) === null || !isDecidedByOwnCount(step, transition)) return null;
+      if (getElectionDecisionTransition(step) === null || !isDecidedByOwnCount(step, transition))
+        return null;
       const hasTimerFired = step.event.kind === 'timer' && step.event.timer?.name === 'finalize';
       if (before.finalizing && (hasTimerFired || step.byHand || step.event.kind === 'command'))
         return null;

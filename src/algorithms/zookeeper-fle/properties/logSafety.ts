@@ -1,5 +1,5 @@
 /** Properties F8 to F11: committed transactions are durable, and all logs agree. */
-import type { LogEntry, FleServerState, TransactionLog, Zxid } from '../protocol/types';
+import type { ZabLogEntry, FleServerState, TransactionLog, Zxid } from '../protocol/types';
 import type { NodeId, Step } from '../../../engine/protocol';
 import { getListItem } from '../../../lib/persistentList';
 import {
@@ -13,17 +13,17 @@ import { isLeaderElectedAfterCommit } from '../../../properties/leaderCompletene
 import type { CommitRecord, LeaderTermRecord } from '../../../properties/leaderCompleteness';
 import type { Violation, Property } from '../../../properties/types';
 import {
-  DURABLE_DISK_ASSUMPTION,
+  DURABLE_DISK_ASSUMPTION_TEXT,
   getLeaderActivationTransition,
-  getElectionDecision,
+  getElectionDecisionTransition,
   describeDiskWipe,
-  isActiveLeader,
+  isActiveFleLeader,
   countEntriesUpToZxid,
   formatZxid,
-  getDurableState,
-  getServerTransition,
+  getFleDurableState,
+  getFleServerTransition,
 } from './stateAccessors';
-import type { ServerStateTransition } from './stateAccessors';
+import type { FleServerTransition } from './stateAccessors';
 import { getMajoritySize } from '../../../properties/stepAccessors';
 
 /** A committed transaction, with the leadership period in which it was committed. */
@@ -56,7 +56,7 @@ export const leaderCompletenessProperty: Property = {
   id: 'F8',
   kind: 'MUST',
   claim: 'Leader Completeness: every committed transaction is in the log of every later leader.',
-  assumes: DURABLE_DISK_ASSUMPTION,
+  assumes: DURABLE_DISK_ASSUMPTION_TEXT,
   unless: describeDiskWipe,
   source: 'ZooKeeper Internals, Guarantees, Properties, and Definitions',
   start: () => {
@@ -67,7 +67,7 @@ export const leaderCompletenessProperty: Property = {
     const latest = createRewindableMap<NodeId, LeadershipWithLog>();
     const checkActivation = (
       step: Step,
-      { node, after }: ServerStateTransition,
+      { node, after }: FleServerTransition,
     ): Violation | null => {
       const electedEvent = step.event.number;
       const campaignEvent = campaigns.get(node) ?? electedEvent;
@@ -91,7 +91,7 @@ export const leaderCompletenessProperty: Property = {
       }
       return null;
     };
-    const checkCommit = (step: Step, { node, after }: ServerStateTransition): Violation | null => {
+    const checkCommit = (step: Step, { node, after }: FleServerTransition): Violation | null => {
       const by = latest.get(node);
       if (by === undefined) return null;
       const committed: CommittedTransaction = {
@@ -105,7 +105,7 @@ export const leaderCompletenessProperty: Property = {
         const isStillLeading =
           latest.get(leadership.node) === leadership &&
           up &&
-          isActiveLeader(state as FleServerState);
+          isActiveFleLeader(state as FleServerState);
         const violation = checkLeaderHasCommit(step, leadership, committed, isStillLeading);
         if (violation !== null) return violation;
       }
@@ -113,12 +113,12 @@ export const leaderCompletenessProperty: Property = {
     };
     return createStatefulChecker([commits, leaders, campaigns, latest], {
       see: (step) => {
-        const decided = getElectionDecision(step);
+        const decided = getElectionDecisionTransition(step);
         if (decided !== null) campaigns.set(decided.node, step.event.number);
         const leader = getLeaderActivationTransition(step);
         const violation = leader === null ? null : checkActivation(step, leader);
-        const transition = getServerTransition(step);
-        if (violation !== null || transition === null || !isActiveLeader(transition.after))
+        const transition = getFleServerTransition(step);
+        if (violation !== null || transition === null || !isActiveFleLeader(transition.after))
           return violation;
         return transition.after.committed > transition.before.committed
           ? checkCommit(step, transition)
@@ -139,7 +139,7 @@ export const transactionTotalOrderProperty: Property = {
   id: 'F9',
   kind: 'MUST',
   claim: 'Total order: all logs contain the same transactions in the same order.',
-  assumes: DURABLE_DISK_ASSUMPTION,
+  assumes: DURABLE_DISK_ASSUMPTION_TEXT,
   unless: describeDiskWipe,
   source: 'ZooKeeper Internals, Guarantees, Properties, and Definitions: total order',
   start: () => {
@@ -151,7 +151,7 @@ export const transactionTotalOrderProperty: Property = {
       from: number,
     ): Violation | null => {
       for (let i = from; i < log.length; i++) {
-        const { zxid, command } = getListItem(log, i) as LogEntry;
+        const { zxid, command } = getListItem(log, i) as ZabLogEntry;
         const after = getListItem(log, i - 1)?.zxid ?? 0;
         const first = records.get(zxid);
         if (first === undefined) records.set(zxid, { command, after, node });
@@ -164,7 +164,7 @@ export const transactionTotalOrderProperty: Property = {
     };
     return createStatefulChecker([records], {
       see: (step) => {
-        const transition = getServerTransition(step);
+        const transition = getFleServerTransition(step);
         if (transition === null) return null;
         const { node, before, after } = transition;
         const old = before.stable.log;
@@ -185,14 +185,14 @@ export const commitsNeverRolledBackProperty: Property = {
   id: 'F10',
   kind: 'MUST',
   claim: 'A committed transaction is never rolled back.',
-  assumes: DURABLE_DISK_ASSUMPTION,
+  assumes: DURABLE_DISK_ASSUMPTION_TEXT,
   unless: describeDiskWipe,
   source: 'ZooKeeper Internals, Guarantees, Properties, and Definitions: reliable delivery',
   start: () => {
     const committed = createRewindableMap<number, { readonly zxid: Zxid; readonly node: NodeId }>();
     return createStatefulChecker([committed], {
       see: (step) => {
-        const transition = getServerTransition(step);
+        const transition = getFleServerTransition(step);
         if (transition === null) return null;
         const { node, before, after } = transition;
         const { log } = after.stable;
@@ -205,7 +205,7 @@ export const commitsNeverRolledBackProperty: Property = {
         }
         const known = Math.max(0, countEntriesUpToZxid(log, before.committed));
         for (let index = known + 1; index <= length; index++) {
-          const { zxid } = getListItem(log, index - 1) as LogEntry;
+          const { zxid } = getListItem(log, index - 1) as ZabLogEntry;
           const first = committed.get(index);
           if (first === undefined) committed.set(index, { zxid, node });
           else if (first.zxid !== zxid) {
@@ -223,19 +223,23 @@ export const commitRequiresQuorumProperty: Property = {
   id: 'F11',
   kind: 'MUST',
   claim: 'A leader commits a transaction only after a quorum has written it to disk.',
-  assumes: DURABLE_DISK_ASSUMPTION,
+  assumes: DURABLE_DISK_ASSUMPTION_TEXT,
   unless: describeDiskWipe,
   source: 'ZooKeeper Internals, Active Messaging: a leader commits once a quorum has acknowledged',
   start: ({ candidates }) =>
     createStatelessChecker((step) => {
-      const transition = getServerTransition(step);
+      const transition = getFleServerTransition(step);
       // Entries from the scenario's initial state are assumed to be validly committed.
-      if (transition === null || step.event.kind === 'start' || !isActiveLeader(transition.after))
+      if (
+        transition === null ||
+        step.event.kind === 'start' ||
+        !isActiveFleLeader(transition.after)
+      )
         return null;
       const { node, before, after } = transition;
       if (after.committed <= before.committed) return null;
       const have = candidates.filter(
-        (id) => countEntriesUpToZxid(getDurableState(step.world, id).log, after.committed) >= 0,
+        (id) => countEntriesUpToZxid(getFleDurableState(step.world, id).log, after.committed) >= 0,
       ).length;
       if (have >= getMajoritySize(candidates)) return null;
       const why = `${node} committed transaction ${formatZxid(after.committed)}, which is on disk on only ${have} of ${candidates.length} servers`;

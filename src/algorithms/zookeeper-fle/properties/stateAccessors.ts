@@ -3,13 +3,13 @@
  * are reimplemented here so that the checkers are independent of the algorithm's code.
  */
 import type {
-  LogEntry,
+  ZabLogEntry,
   FleParams,
   FlePersistentState,
   FleServerState,
   ReceivedVote,
   TransactionLog,
-  Vote,
+  FleVote,
   VotesByServer,
   Zxid,
 } from '../protocol/types';
@@ -20,7 +20,7 @@ import type { FaultStats } from '../../../properties/types';
 import { readNodeTransition } from '../../../properties/stepAccessors';
 import type { NodeTransition as SteppedNode } from '../../../properties/stepAccessors';
 
-export const DURABLE_DISK_ASSUMPTION = 'Data written to disk is never lost.';
+export const DURABLE_DISK_ASSUMPTION_TEXT = 'Data written to disk is never lost.';
 
 /**
  * Reports a disk wipe, which no server can recover from. Returns an empty string if no disk was
@@ -31,9 +31,9 @@ export function describeDiskWipe({ wiped }: FaultStats): string {
 }
 
 /** A server's state before and after one step. */
-export type ServerStateTransition = SteppedNode<FleServerState>;
+export type FleServerTransition = SteppedNode<FleServerState>;
 
-export const getServerTransition = readNodeTransition<FleServerState>;
+export const getFleServerTransition = readNodeTransition<FleServerState>;
 
 export function getFleParams(step: Step): FleParams {
   return step.params as FleParams;
@@ -46,15 +46,15 @@ const isServingAsLeader = ({ state, zab }: FleServerState): boolean =>
  * Returns the server's state before and after the step if it starts serving as leader in this step,
  * otherwise null.
  */
-export function getLeaderActivationTransition(step: Step): ServerStateTransition | null {
-  const transition = getServerTransition(step);
+export function getLeaderActivationTransition(step: Step): FleServerTransition | null {
+  const transition = getFleServerTransition(step);
   if (transition === null || !isServingAsLeader(transition.after)) return null;
   return isServingAsLeader(transition.before) && transition.before.epoch === transition.after.epoch
     ? null
     : transition;
 }
 
-export function isActiveLeader(state: FleServerState): boolean {
+export function isActiveFleLeader(state: FleServerState): boolean {
   return isServingAsLeader(state);
 }
 
@@ -62,20 +62,20 @@ export function isActiveLeader(state: FleServerState): boolean {
  * Returns the server's state before and after the step if it decides on a leader in this step,
  * otherwise null.
  */
-export function getElectionDecision(step: Step): ServerStateTransition | null {
-  const transition = getServerTransition(step);
+export function getElectionDecisionTransition(step: Step): FleServerTransition | null {
+  const transition = getFleServerTransition(step);
   if (transition === null || step.event.kind === 'start') return null;
   return transition.before.state === 'LOOKING' && transition.after.state !== 'LOOKING'
     ? transition
     : null;
 }
 
-export function getDurableState(world: WorldView, id: NodeId): FlePersistentState {
+export function getFleDurableState(world: WorldView, id: NodeId): FlePersistentState {
   return world.node(id).durable as FlePersistentState;
 }
 
 /** Votes are ranked by epoch, then zxid, then server rank. */
-export function isBetterVote(a: Vote, b: Vote, rank: (id: NodeId) => number): boolean {
+export function isBetterVote(a: FleVote, b: FleVote, rank: (id: NodeId) => number): boolean {
   if (a.peerEpoch > b.peerEpoch) return true;
   if (a.peerEpoch < b.peerEpoch) return false;
   if (a.zxid !== b.zxid) return a.zxid > b.zxid;
@@ -92,7 +92,7 @@ export function getVotesOfLookingServers(
   });
 }
 
-export function getLastLogEntry(log: TransactionLog): LogEntry | undefined {
+export function getLastLogEntry(log: TransactionLog): ZabLogEntry | undefined {
   return getListItem(log, log.length - 1);
 }
 

@@ -2,7 +2,7 @@
 import { createQuorumLeaderFinder } from '../../shared/quorum';
 import type { FleServerState } from './types';
 
-export const findEffectiveLeader = createQuorumLeaderFinder({
+export const findEffectiveFleLeader = createQuorumLeaderFinder({
   leads: (state) => {
     const { state: serverState, zab, epoch } = state as FleServerState;
     return serverState === 'LEADING' && zab === 'BROADCAST' ? epoch : null;

@@ -1,20 +1,20 @@
 /**
  * Fast Leader Election: handles NOTIFICATION, waits for better votes and decides on a leader.
  * Source: FastLeaderElection.java, lookForLeader and Messenger. Activation continues in
- * `startLeading` and `startFollowing`.
+ * `startLeaderActivation` and `startFollowingElectedServer`.
  */
 import type { RuleConditionValues } from '../../../engine/protocol';
 import { getMajoritySize } from '../../shared/quorum';
 import { getOwnProperty } from '../../../lib/getOwnProperty';
-import { startFollowing } from './follower';
-import { startLeading } from './leaderActivation';
+import { startFollowingElectedServer } from './follower';
+import { startLeaderActivation } from './leaderActivation';
 import { broadcastVote } from './startElection';
 import { MAX_VOTE_RESEND_INTERVAL_US } from './params';
 import { EMPTY_VOTE_MAP } from './state';
 import {
   toReceivedVote,
   isBetterVote,
-  isLeaderConfirmed,
+  isVotedLeaderConfirmed,
   createSelfVote,
   getVoteComparisonValues,
   countMatchingVotes,
@@ -128,7 +128,7 @@ function isLeaderConfirmedByQuorum(
   const quorum = getMajoritySize(ctx.all.length);
   if (!ctx.given(rule, count >= quorum, { count, quorum })) return false;
   const state = getOwnProperty(votes, received.leader)?.state ?? null;
-  return ctx.when(rule, isLeaderConfirmed(votes, received, ctx.self, round), { state });
+  return ctx.when(rule, isVotedLeaderConfirmed(votes, received, ctx.self, round), { state });
 }
 
 /** Resends the vote when no notification arrived in time, and doubles the timeout. */
@@ -156,6 +156,6 @@ function decide(s: FleServerState, ctx: FleHandlerContext): void {
   s.finalizing = false;
   ctx.cancelTimer('resend');
   const { leader } = s.vote;
-  if (ctx.when('DE1', leader === ctx.self, { leader })) startLeading(s, ctx);
-  else startFollowing(s, ctx);
+  if (ctx.when('DE1', leader === ctx.self, { leader })) startLeaderActivation(s, ctx);
+  else startFollowingElectedServer(s, ctx);
 }

@@ -5,7 +5,7 @@
  */
 import type { NodeId } from '../../../engine/protocol';
 import { appendToList } from '../../../lib/persistentList';
-import { startElection } from './startElection';
+import { startFleElection } from './startElection';
 import {
   getZxidEpoch,
   getLastZxid,
@@ -14,14 +14,14 @@ import {
   replaceLogSuffix,
 } from './zxid';
 import type {
-  CommitMessage,
+  ZabCommitMessage,
   FleHandlerContext,
   FleMessageContext,
   FleServerState,
   LeaderInfoMessage,
   TransactionLog,
   NewLeaderMessage,
-  ProposalMessage,
+  ZabProposalMessage,
   UpToDateMessage,
 } from './types';
 
@@ -32,7 +32,7 @@ import type {
 export const MAX_CONNECT_ATTEMPTS = 5;
 
 /** Connects to the elected server, after another server won the election (rule DE2). */
-export function startFollowing(s: FleServerState, ctx: FleHandlerContext): void {
+export function startFollowingElectedServer(s: FleServerState, ctx: FleHandlerContext): void {
   ctx.rule('DE2');
   s.state = 'FOLLOWING';
   s.zab = 'DISCOVERY';
@@ -52,7 +52,7 @@ function sendFollowerInfo(s: FleServerState, ctx: FleHandlerContext): void {
 }
 
 /** Retries a refused connection after the retry delay. */
-export function onConnectRetry(s: FleServerState, ctx: FleHandlerContext): void {
+export function onLeaderConnectRetry(s: FleServerState, ctx: FleHandlerContext): void {
   if (s.state !== 'FOLLOWING' || s.zab !== 'DISCOVERY') return; // The early return above is needed because the user can fire this timer in any state.
   ctx.rule('CN1');
   s.tries += 1;
@@ -72,7 +72,7 @@ export function onLeaderInfo(
   if (!isFromLeaderInPhase(s, ctx.from, 'DISCOVERY')) return;
   const { acceptedEpoch, currentEpoch, log } = s.stable;
   if (ctx.when('BR1', m.epoch < acceptedEpoch, { epoch: m.epoch, acceptedEpoch })) {
-    startElection(s, 'oldEpoch', ctx);
+    startFleElection(s, 'oldEpoch', ctx);
     return;
   }
   s.zab = 'SYNCHRONIZATION';
@@ -113,7 +113,7 @@ export function onNewLeaderMessage(
   if (isOutdated(s.stable.log, m)) return;
   const log = computeSyncedLog(s.stable.log, m);
   if (ctx.when('BR1', log === null, { after: m.after }) || log === null) {
-    startElection(s, 'gap', ctx);
+    startFleElection(s, 'gap', ctx);
     return;
   }
   ctx.rule('NL1');
@@ -150,14 +150,18 @@ export function isSyncedWithLeader(s: FleServerState, from: NodeId, epoch: numbe
   return isJoined && epoch === s.stable.currentEpoch;
 }
 
-export function onProposal(s: FleServerState, m: ProposalMessage, ctx: FleMessageContext): void {
+export function onZabProposal(
+  s: FleServerState,
+  m: ZabProposalMessage,
+  ctx: FleMessageContext,
+): void {
   if (!isSyncedWithLeader(s, ctx.from, m.epoch)) return;
   resetSyncLimitTimer(s, ctx);
   const { log } = s.stable;
   if (m.zxid <= getLastZxid(log)) return; // The early return above skips a proposal that the follower already received in the NEWLEADER message.
   const next = getNextZxid(log, m.epoch);
   if (ctx.when('BR1', m.zxid !== next, { its: m.zxid, next })) {
-    startElection(s, 'gap', ctx);
+    startFleElection(s, 'gap', ctx);
     return;
   }
   ctx.rule('PR1');
@@ -166,12 +170,12 @@ export function onProposal(s: FleServerState, m: ProposalMessage, ctx: FleMessag
   ctx.reply({ type: 'ACK', epoch: m.epoch, zxid: m.zxid });
 }
 
-export function onCommit(s: FleServerState, m: CommitMessage, ctx: FleMessageContext): void {
+export function onZabCommit(s: FleServerState, m: ZabCommitMessage, ctx: FleMessageContext): void {
   if (!isSyncedWithLeader(s, ctx.from, m.epoch)) return;
   resetSyncLimitTimer(s, ctx);
   const last = getLastZxid(s.stable.log);
   if (ctx.when('BR1', m.zxid > last, { its: m.zxid, last })) {
-    startElection(s, 'gap', ctx);
+    startFleElection(s, 'gap', ctx);
     return;
   }
   ctx.rule('CM1');
@@ -197,5 +201,5 @@ export function resetSyncLimitTimer(s: FleServerState, ctx: FleHandlerContext): 
 export function onSyncLimitTimeout(s: FleServerState, ctx: FleHandlerContext): void {
   if (s.state !== 'FOLLOWING') return; // The early return above is needed because the user can fire this timer in any state.
   ctx.rule('SL1');
-  startElection(s, 'silence', ctx);
+  startFleElection(s, 'silence', ctx);
 }

@@ -6,7 +6,7 @@ import type { NodeId, InitialState } from '../../../engine/protocol';
 import { getOwnProperty } from '../../../lib/getOwnProperty';
 import { appendToList, emptyList } from '../../../lib/persistentList';
 import { getMajoritySize } from '../../shared/quorum';
-import { startElection } from './startElection';
+import { startFleElection } from './startElection';
 import type { FleHandlerContext, FleServerState, LearnerRecord } from './types';
 import { getZxidEpoch, createLogEntriesFromEpochs, getLastZxid } from './zxid';
 
@@ -51,7 +51,7 @@ function isSynced(logs: Logs, leader: NodeId, node: NodeId, epoch: number): bool
   return isPrefix && leaderLog.slice(own.length).every((entry) => entry === epoch);
 }
 
-export function onInitialState(
+export function applyFleInitialState(
   s: FleServerState,
   { leader, logs }: InitialState,
   ctx: FleHandlerContext,
@@ -64,7 +64,7 @@ export function onInitialState(
   s.stable.currentEpoch = getZxidEpoch(getLastZxid(s.stable.log));
   s.stable.acceptedEpoch = findHighestEpoch(logs, ctx.all);
   if (leader === null) {
-    startElection(s, 'start', ctx);
+    startFleElection(s, 'start', ctx);
     ctx.persist();
     return;
   }

@@ -8,24 +8,28 @@
 import type { ProtocolLayer } from '../../../engine/protocol';
 import { onFinalizeElectionTimer, onVoteNotification, onResendVoteTimer } from './election';
 import {
-  onCommit,
-  onConnectRetry,
+  onZabCommit,
+  onLeaderConnectRetry,
   onLeaderInfo,
   onNewLeaderMessage,
-  onProposal,
+  onZabProposal,
   onSyncLimitTimeout,
   onUpToDateMessage,
 } from './follower';
-import { onAck, onAckEpoch, onFollowerInfo } from './leaderActivation';
-import { hasLeaderFollowerConnection, startElection, onNewConnection } from './startElection';
-import { MESSAGE_SCHEMAS } from './messages';
-import { onInitialState } from './initialState';
+import { onZabAck, onAckEpoch, onFollowerInfo } from './leaderActivation';
 import {
-  onConnectionClosed,
+  hasLeaderFollowerConnection,
+  startFleElection,
+  resendVoteOnNewConnection,
+} from './startElection';
+import { FLE_MESSAGE_SCHEMAS } from './messages';
+import { applyFleInitialState } from './initialState';
+import {
+  onFleConnectionClosed,
   onInitLimitTimeout,
-  onPing,
-  onPingDue,
-  onClientRequest,
+  onFlePing,
+  onLeaderPingTimer,
+  onFleClientRequest,
 } from './requestAndPingHandlers';
 import { copyFleState, createFleState } from './state';
 import type {
@@ -38,18 +42,18 @@ import type {
 
 function onStart(s: FleServerState, ctx: FleHandlerContext): void {
   ctx.rule('ST1');
-  startElection(s, 'start', ctx);
+  startFleElection(s, 'start', ctx);
 }
 
 /** `s.stable` has been restored from disk. All other fields have their initial values. */
 function onRestart(s: FleServerState, ctx: FleHandlerContext): void {
   ctx.rule('RS1');
-  startElection(s, 'restart', ctx);
+  startFleElection(s, 'restart', ctx);
 }
 
 /** Fast Leader Election, leader activation and a simple broadcast, as one protocol layer. */
 export const fleLayer: ProtocolLayer<FleServerState, FleMessages, FleTimerName, FleParams> = {
-  messages: MESSAGE_SCHEMAS,
+  messages: FLE_MESSAGE_SCHEMAS,
   timers: ['resend', 'finalize', 'connect', 'initLimit', 'syncLimit', 'ping'],
   suspect: 'syncLimit',
   ordered: true,
@@ -57,30 +61,30 @@ export const fleLayer: ProtocolLayer<FleServerState, FleMessages, FleTimerName, 
   copyState: copyFleState,
   onStart,
   onRestart,
-  onInitialState,
+  onInitialState: applyFleInitialState,
   connection: { closed: 'CLOSE', isOpen: hasLeaderFollowerConnection },
   refuse: ({ type }) => (type === 'FOLLOWERINFO' ? { type: 'CLOSE' } : null),
-  onConnect: onNewConnection,
+  onConnect: resendVoteOnNewConnection,
   on: {
     NOTIFICATION: onVoteNotification,
     FOLLOWERINFO: onFollowerInfo,
     LEADERINFO: onLeaderInfo,
     ACKEPOCH: onAckEpoch,
     NEWLEADER: onNewLeaderMessage,
-    ACK: onAck,
+    ACK: onZabAck,
     UPTODATE: onUpToDateMessage,
-    PROPOSAL: onProposal,
-    COMMIT: onCommit,
-    PING: onPing,
-    CLOSE: onConnectionClosed,
+    PROPOSAL: onZabProposal,
+    COMMIT: onZabCommit,
+    PING: onFlePing,
+    CLOSE: onFleConnectionClosed,
   },
   timeouts: {
     resend: onResendVoteTimer,
     finalize: onFinalizeElectionTimer,
-    connect: onConnectRetry,
+    connect: onLeaderConnectRetry,
     initLimit: onInitLimitTimeout,
     syncLimit: onSyncLimitTimeout,
-    ping: onPingDue,
+    ping: onLeaderPingTimer,
   },
-  onRequest: onClientRequest,
+  onRequest: onFleClientRequest,
 };

@@ -19,7 +19,7 @@ import { EMPTY_LEARNER_TABLE } from './state';
 import { getLastZxid } from './zxid';
 import type { FleRuleId } from '../presentation/rules';
 import type {
-  AckMessage,
+  ZabAckMessage,
   AckEpochMessage,
   FleHandlerContext,
   FleMessageContext,
@@ -32,7 +32,7 @@ import type {
  * Called when this server wins the election (rule DE1). It becomes the active leader only after a
  * quorum joins it.
  */
-export function startLeading(s: FleServerState, ctx: FleHandlerContext): void {
+export function startLeaderActivation(s: FleServerState, ctx: FleHandlerContext): void {
   s.state = 'LEADING';
   s.zab = 'DISCOVERY';
   s.epoch = 0;
@@ -176,7 +176,7 @@ export function sendBacklogsToLaggingFollowers(s: FleServerState, ctx: FleHandle
  * True if the ACK is for this leader's epoch and comes from the leader itself or a follower that
  * was sent NEWLEADER.
  */
-function isAwaitedAck(s: FleServerState, m: AckMessage, from: NodeId, self: NodeId): boolean {
+function isAwaitedAck(s: FleServerState, m: ZabAckMessage, from: NodeId, self: NodeId): boolean {
   const learner = getOwnProperty(s.learners, from);
   const isOpen = s.zab === 'SYNCHRONIZATION' || s.zab === 'BROADCAST';
   if (s.state !== 'LEADING' || !isOpen || m.epoch !== s.epoch || learner === undefined)
@@ -184,7 +184,7 @@ function isAwaitedAck(s: FleServerState, m: AckMessage, from: NodeId, self: Node
   return learner.told || from === self;
 }
 
-export function onAck(s: FleServerState, m: AckMessage, ctx: FleMessageContext): void {
+export function onZabAck(s: FleServerState, m: ZabAckMessage, ctx: FleMessageContext): void {
   const learner = getOwnProperty(s.learners, ctx.from);
   if (learner === undefined || !isAwaitedAck(s, m, ctx.from, ctx.self)) return;
   ctx.rule('AK1');

@@ -5,7 +5,7 @@
 import type { NodeId } from '../../../engine/protocol';
 import { getHighestReachedByMajority } from '../../shared/quorum';
 import type {
-  LogEntry,
+  ZabLogEntry,
   FleParams,
   LearnerRecord,
   LearnerTable,
@@ -61,7 +61,7 @@ export function getMissingEntries(
   zxid: Zxid,
 ): Pick<NewLeaderMessage, 'after' | 'entries'> {
   const shared = countEntriesUpToZxid(log, zxid);
-  const entries: readonly LogEntry[] = sliceList(log, Math.max(0, shared), log.length);
+  const entries: readonly ZabLogEntry[] = sliceList(log, Math.max(0, shared), log.length);
   return { after: shared < 0 ? 0 : zxid, entries };
 }
 

@@ -28,7 +28,7 @@ function createDurationParam(name: string, ms: number, source: string): ParamSpe
   };
 }
 
-export const paramSpecs: readonly ParamSpec[] = [
+export const fleParamSpecs: readonly ParamSpec[] = [
   createDurationParam('finalizeWaitMs', 200, 'FastLeaderElection.java, finalizeWait'),
   {
     ...createDurationParam(
@@ -59,9 +59,9 @@ export const paramSpecs: readonly ParamSpec[] = [
 ];
 
 /** Converts validated parameters from milliseconds to the microseconds that handlers use. */
-export function resolveParams(given: { readonly [name: string]: Json }): FleParams {
+export function resolveFleParams(given: { readonly [name: string]: Json }): FleParams {
   const number = (name: string): number =>
-    Number(given[name] ?? paramSpecs.find((one) => one.name === name)?.default);
+    Number(given[name] ?? fleParamSpecs.find((one) => one.name === name)?.default);
   const us = (name: string): number => Math.round(number(name) * 1000);
   return {
     finalizeWaitUs: us('finalizeWaitMs'),

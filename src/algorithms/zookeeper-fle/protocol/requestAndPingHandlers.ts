@@ -14,12 +14,12 @@ import {
 } from './follower';
 import { countLearners, isLearnerResponsive, setLearner, removeLearner } from './learnerTable';
 import { advanceCommitPoint, sendBacklogsToLaggingFollowers } from './leaderActivation';
-import { startElection } from './startElection';
+import { startFleElection } from './startElection';
 import { getLastZxid, getNextZxid } from './zxid';
-import type { FleHandlerContext, FleMessageContext, FleServerState, PingMessage } from './types';
+import type { FleHandlerContext, FleMessageContext, FleServerState, ZabPingMessage } from './types';
 
 /** Handles a client request. Only an active leader may turn it into a transaction. */
-export function onClientRequest(
+export function onFleClientRequest(
   s: FleServerState,
   op: ClientOperation,
   ctx: FleHandlerContext,
@@ -61,7 +61,7 @@ export function proposeTransactions(
 }
 
 /** Pings the followers, or steps down if fewer than a quorum are responsive. */
-export function onPingDue(s: FleServerState, ctx: FleHandlerContext): void {
+export function onLeaderPingTimer(s: FleServerState, ctx: FleHandlerContext): void {
   if (s.state !== 'LEADING' || s.zab !== 'BROADCAST') return; // The early return above is needed because the user can fire this timer in any state.
   s.pings += 1;
   const self = getOwnProperty(s.learners, ctx.self);
@@ -72,7 +72,7 @@ export function onPingDue(s: FleServerState, ctx: FleHandlerContext): void {
   );
   const quorum = getMajoritySize(ctx.all.length);
   if (ctx.when('PI2', count < quorum, { count, quorum })) {
-    startElection(s, 'noQuorum', ctx);
+    startFleElection(s, 'noQuorum', ctx);
     return;
   }
   ctx.rule('PI1');
@@ -93,17 +93,17 @@ export function onPingDue(s: FleServerState, ctx: FleHandlerContext): void {
   }
 }
 
-export function onPing(s: FleServerState, m: PingMessage, ctx: FleMessageContext): void {
+export function onFlePing(s: FleServerState, m: ZabPingMessage, ctx: FleMessageContext): void {
   if (s.state === 'LEADING') onPingFromFollower(s, m, ctx);
   else if (isSyncedWithLeader(s, ctx.from, m.epoch) && s.zab === 'BROADCAST')
     onPingFromLeader(s, m, ctx);
 }
 
 /** A follower replies to a ping, unless the ping reveals that a proposal was lost. */
-function onPingFromLeader(s: FleServerState, m: PingMessage, ctx: FleMessageContext): void {
+function onPingFromLeader(s: FleServerState, m: ZabPingMessage, ctx: FleMessageContext): void {
   const last = getLastZxid(s.stable.log);
   if (ctx.when('BR1', m.zxid > last, { its: m.zxid, last })) {
-    startElection(s, 'gap', ctx);
+    startFleElection(s, 'gap', ctx);
     return;
   }
   ctx.rule('PG1');
@@ -113,7 +113,7 @@ function onPingFromLeader(s: FleServerState, m: PingMessage, ctx: FleMessageCont
 }
 
 /** Handles a follower's ping reply, which reports the last zxid it has stored. */
-function onPingFromFollower(s: FleServerState, m: PingMessage, ctx: FleMessageContext): void {
+function onPingFromFollower(s: FleServerState, m: ZabPingMessage, ctx: FleMessageContext): void {
   const learner = getOwnProperty(s.learners, ctx.from);
   if (learner === undefined || learner.acked === null || m.epoch !== s.epoch) return;
   ctx.rule('PO1');
@@ -123,7 +123,7 @@ function onPingFromFollower(s: FleServerState, m: PingMessage, ctx: FleMessageCo
 }
 
 /** Handles a connection that the peer closed or refused. */
-export function onConnectionClosed(s: FleServerState, _m: object, ctx: FleMessageContext): void {
+export function onFleConnectionClosed(s: FleServerState, _m: object, ctx: FleMessageContext): void {
   if (s.state === 'LEADING') {
     if (!ctx.when('CL1', getOwnProperty(s.learners, ctx.from) !== undefined)) return;
     s.learners = removeLearner(s.learners, ctx.all, ctx.from);
@@ -139,12 +139,12 @@ export function onConnectionClosed(s: FleServerState, _m: object, ctx: FleMessag
     return;
   }
   ctx.rule('CL3');
-  startElection(s, 'closed', ctx, ctx.from);
+  startFleElection(s, 'closed', ctx, ctx.from);
 }
 
 /** Starts a new election because a phase of leader activation timed out. */
 export function onInitLimitTimeout(s: FleServerState, ctx: FleHandlerContext): void {
   if (s.state === 'LOOKING' || s.zab === 'BROADCAST') return; // The early return above is needed because the user can fire this timer in any state.
   ctx.rule('IL1');
-  startElection(s, 'tooLate', ctx);
+  startFleElection(s, 'tooLate', ctx);
 }

@@ -28,7 +28,7 @@ export function hasLeaderFollowerConnection(s: FleServerState, peer: NodeId): bo
  * Resends the latest vote on a new election connection, because the vote may have been lost with
  * the previous connection.
  */
-export function onNewConnection(s: FleServerState, ctx: FleMessageContext): void {
+export function resendVoteOnNewConnection(s: FleServerState, ctx: FleMessageContext): void {
   if (!ctx.when('LK3', s.state === 'LOOKING', { state: s.state })) return;
   ctx.reply({ type: 'NOTIFICATION', ...getOutgoingVote(s) });
 }
@@ -38,7 +38,7 @@ export function onNewConnection(s: FleServerState, ctx: FleMessageContext): void
  * this server (rule LK1). `closedBy` is a peer that has already closed its connection and needs no
  * CLOSE.
  */
-export function startElection(
+export function startFleElection(
   s: FleServerState,
   reason: string,
   ctx: FleHandlerContext,

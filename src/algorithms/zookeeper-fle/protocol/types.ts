@@ -4,7 +4,7 @@
  * (FastLeaderElection, Vote, Leader, Learner, and the "Internals" page).
  */
 import type { Context, MessageContext, MessagesOf, Micros, NodeId } from '../../../engine/protocol';
-import type { MESSAGE_SCHEMAS } from './messages';
+import type { FLE_MESSAGE_SCHEMAS } from './messages';
 import type { FleRuleId } from '../presentation/rules';
 import type { PersistentList } from '../../../lib/persistentList';
 
@@ -30,16 +30,16 @@ export type FleRole = 'looking' | 'joining' | 'following' | 'elected' | 'leading
 export type Zxid = number;
 
 /** A transaction in the log. */
-export interface LogEntry {
+export interface ZabLogEntry {
   readonly zxid: Zxid;
   /** The client request as JSON, or null for entries from the scenario's initial state. */
   readonly command: string | null;
 }
 
-export type TransactionLog = PersistentList<LogEntry>;
+export type TransactionLog = PersistentList<ZabLogEntry>;
 
 /** A vote for a candidate, with the position of that candidate's log. */
-export interface Vote {
+export interface FleVote {
   readonly leader: NodeId;
   /** The candidate's last zxid. */
   readonly zxid: Zxid;
@@ -48,7 +48,7 @@ export interface Vote {
 }
 
 /** A vote together with its sender's election round and state. */
-export interface ReceivedVote extends Vote {
+export interface ReceivedVote extends FleVote {
   readonly round: number;
   readonly state: ServerElectionState;
 }
@@ -112,7 +112,7 @@ export interface FleServerState {
   /** The election's logical clock, which increases with each election this server takes part in. */
   round: number;
   /** This server's current vote. While FOLLOWING or LEADING, the vote that won the election. */
-  vote: Vote;
+  vote: FleVote;
   /** While LOOKING, the votes received in this round. */
   recvset: VotesByServer;
   /**
@@ -141,7 +141,7 @@ export interface FleServerState {
   committed: Zxid;
 }
 
-export type FleMessages = MessagesOf<typeof MESSAGE_SCHEMAS>;
+export type FleMessages = MessagesOf<typeof FLE_MESSAGE_SCHEMAS>;
 export type VoteNotification = FleMessages['NOTIFICATION'] & {
   readonly state: ServerElectionState;
 };
@@ -149,11 +149,11 @@ export type FollowerInfoMessage = FleMessages['FOLLOWERINFO'];
 export type LeaderInfoMessage = FleMessages['LEADERINFO'];
 export type AckEpochMessage = FleMessages['ACKEPOCH'];
 export type NewLeaderMessage = FleMessages['NEWLEADER'];
-export type AckMessage = FleMessages['ACK'];
+export type ZabAckMessage = FleMessages['ACK'];
 export type UpToDateMessage = FleMessages['UPTODATE'];
-export type ProposalMessage = FleMessages['PROPOSAL'];
-export type CommitMessage = FleMessages['COMMIT'];
-export type PingMessage = FleMessages['PING'];
+export type ZabProposalMessage = FleMessages['PROPOSAL'];
+export type ZabCommitMessage = FleMessages['COMMIT'];
+export type ZabPingMessage = FleMessages['PING'];
 
 export type FleTimerName = 'resend' | 'finalize' | 'connect' | 'initLimit' | 'syncLimit' | 'ping';
 

@@ -5,7 +5,13 @@
 import type { NodeId, RuleConditionValues } from '../../../engine/protocol';
 import { getOwnProperty } from '../../../lib/getOwnProperty';
 import { getLastZxid } from './zxid';
-import type { FleServerState, ReceivedVote, VoteNotification, Vote, VotesByServer } from './types';
+import type {
+  FleServerState,
+  ReceivedVote,
+  VoteNotification,
+  FleVote,
+  VotesByServer,
+} from './types';
 
 export type NodeRankFn = (id: NodeId) => number;
 
@@ -13,14 +19,18 @@ export type NodeRankFn = (id: NodeId) => number;
  * ZooKeeper's `totalOrderPredicate`: the higher epoch wins, then the higher zxid, then the higher
  * server ID.
  */
-export function isBetterVote(a: Vote, b: Vote, rank: NodeRankFn): boolean {
+export function isBetterVote(a: FleVote, b: FleVote, rank: NodeRankFn): boolean {
   if (a.peerEpoch !== b.peerEpoch) return a.peerEpoch > b.peerEpoch;
   if (a.zxid !== b.zxid) return a.zxid > b.zxid;
   return rank(a.leader) > rank(b.leader);
 }
 
 /** Returns the compared fields of two votes, for display beside a rule condition. */
-export function getVoteComparisonValues(a: Vote, b: Vote, rank: NodeRankFn): RuleConditionValues {
+export function getVoteComparisonValues(
+  a: FleVote,
+  b: FleVote,
+  rank: NodeRankFn,
+): RuleConditionValues {
   return {
     its: a.peerEpoch,
     itsLast: a.zxid,
@@ -42,7 +52,7 @@ export function isSameVote(a: ReceivedVote, b: ReceivedVote): boolean {
 }
 
 /** Returns a server's first vote in an election, which is for itself. */
-export function createSelfVote({ stable }: Pick<FleServerState, 'stable'>, self: NodeId): Vote {
+export function createSelfVote({ stable }: Pick<FleServerState, 'stable'>, self: NodeId): FleVote {
   return { leader: self, zxid: getLastZxid(stable.log), peerEpoch: stable.currentEpoch };
 }
 
@@ -70,7 +80,7 @@ export function countMatchingVotes(
  * must have reported LEADING itself. A vote for this server must be from its current round. Without
  * this check, followers would keep reelecting a crashed leader.
  */
-export function isLeaderConfirmed(
+export function isVotedLeaderConfirmed(
   votes: VotesByServer,
   n: ReceivedVote,
   self: NodeId,

@@ -5,7 +5,7 @@
 import type { Json } from '../../../engine/protocol';
 import { appendToList, getListItem, truncateList } from '../../../lib/persistentList';
 import { formatPseudocodeValue } from '../../../sdk/ruleConditionHelpers';
-import type { LogEntry, TransactionLog, Zxid } from './types';
+import type { ZabLogEntry, TransactionLog, Zxid } from './types';
 
 /** ZooKeeper keeps the epoch in the upper and the counter in the lower 32 bits. */
 const ZXIDS_PER_EPOCH = 4_294_967_296;
@@ -31,7 +31,7 @@ export function formatZxid(zxid: Zxid): string {
  * Formats a value recorded by a rule condition. Numbers large enough to be a zxid are shown as
  * `epoch.counter`.
  */
-export function formatRuleValue(value: Json | undefined): string {
+export function formatFleRuleValue(value: Json | undefined): string {
   return typeof value === 'number' && value >= ZXIDS_PER_EPOCH
     ? formatZxid(value)
     : formatPseudocodeValue(value);
@@ -61,7 +61,7 @@ export function getNextZxid(log: TransactionLog, epoch: number): Zxid {
 }
 
 /** Creates one log entry per item of `epochs`, numbering the entries from 1 within each epoch. */
-export function createLogEntriesFromEpochs(epochs: readonly number[]): LogEntry[] {
+export function createLogEntriesFromEpochs(epochs: readonly number[]): ZabLogEntry[] {
   const counters = new Map<number, number>();
   return epochs.map((epoch) => {
     const counter = (counters.get(epoch) ?? 0) + 1;
@@ -77,7 +77,7 @@ export function createLogEntriesFromEpochs(epochs: readonly number[]): LogEntry[
 export function replaceLogSuffix(
   log: TransactionLog,
   after: Zxid,
-  entries: readonly LogEntry[],
+  entries: readonly ZabLogEntry[],
 ): TransactionLog | null {
   const kept = countEntriesUpToZxid(log, after);
   return kept < 0 ? null : appendToList(truncateList(log, kept), ...entries);

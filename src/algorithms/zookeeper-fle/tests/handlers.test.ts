@@ -8,8 +8,8 @@ import { TestClusterDriver } from '../../../engine/testing/clusterDriver';
 import { listToArray } from '../../../lib/persistentList';
 import { algorithm } from '../index';
 import { fleLayer } from '../protocol/layer';
-import { startFleRun, startRunFromDocument } from './runScenario';
-import type { TestRun } from './runScenario';
+import { startFleRun, startFleRunFromDocument } from './runScenario';
+import type { FleTestRun } from './runScenario';
 import {
   createLogEntriesFromEpochs,
   countEntriesUpToZxid,
@@ -127,7 +127,7 @@ describe('a broken connection', () => {
 
 describe('a server crash', () => {
   const crash = (how?: 'power') =>
-    startRunFromDocument({
+    startFleRunFromDocument({
       v: 2,
       algorithm: 'zookeeper-fle',
       nodes: 5,
@@ -137,7 +137,7 @@ describe('a server crash', () => {
       untilMs: 4000,
     }).to(4000);
   /** The time in milliseconds from n5's crash until another leader is serving. */
-  const getLeaderlessMs = ({ facts }: TestRun): number =>
+  const getLeaderlessMs = ({ facts }: FleTestRun): number =>
     (facts.findLast(({ fact }) => fact === 'seated')?.us ?? 0) / 1000 - 300;
 
   it('CL3: followers notice after one message delay and start an election immediately', () => {
@@ -175,7 +175,7 @@ describe('an initial leader with lagging followers', () => {
     leader: 'n3',
     logs: { n1: FULL, n2: FULL, n3: FULL, n4: log, n5: log },
   });
-  const findLeaders = ({ facts }: TestRun) =>
+  const findLeaders = ({ facts }: FleTestRun) =>
     facts.flatMap((fact) => (fact.fact === 'seated' ? [[fact.node, fact.us / 1000] as const] : []));
 
   it.each(LAGGING)('is replaced within 0.3 s of a crash: %s', (_, log) => {
@@ -220,7 +220,7 @@ describe('a new connection', () => {
   const countWinsByOthers = (algorithm?: Algorithm): number => {
     let count = 0;
     for (let seed = 1; seed <= 300; seed++) {
-      const { facts } = startRunFromDocument(
+      const { facts } = startFleRunFromDocument(
         {
           v: 2,
           algorithm: 'zookeeper-fle',

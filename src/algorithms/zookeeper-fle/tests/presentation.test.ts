@@ -5,13 +5,13 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeId, NodeDecoration } from '../../../engine/protocol';
 import { algorithm } from '../index';
-import type { TestRun } from './runScenario';
+import type { FleTestRun } from './runScenario';
 import { startFleRun } from './runScenario';
 import { createZxid } from '../protocol/zxid';
 
 const { presentation } = algorithm;
 
-function getDecorations({ kernel }: TestRun, node: NodeId): readonly NodeDecoration[] {
+function getDecorations({ kernel }: FleTestRun, node: NodeId): readonly NodeDecoration[] {
   return presentation.decorations(kernel.view.node(node).state, kernel.view, node);
 }
 
@@ -19,7 +19,7 @@ function getDecorations({ kernel }: TestRun, node: NodeId): readonly NodeDecorat
  * Formats the votes drawn around a node as text, such as `n1 yes, n2 no`. Returns an empty string
  * if none are drawn.
  */
-function formatVoterRing(run: TestRun, node: NodeId): string {
+function formatVoterRing(run: FleTestRun, node: NodeId): string {
   const found = getDecorations(run, node).find(({ kind }) => kind === 'voters');
   if (found?.kind !== 'voters') return '';
   return found.voters.map((one) => `${one.node} ${one.vote}`).join(', ');

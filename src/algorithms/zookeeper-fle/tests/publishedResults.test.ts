@@ -9,7 +9,7 @@ import type { NodeEnv, Json, MessageContext, NodeId } from '../../../engine/prot
 import { resolveTestParams } from '../../../engine/testing/clusterDriver';
 import { algorithm } from '../index';
 import { fleLayer } from '../protocol/layer';
-import { startFleRun, startRunFromDocument } from './runScenario';
+import { startFleRun, startFleRunFromDocument } from './runScenario';
 import type {
   FleMessages,
   FleParams,
@@ -18,7 +18,11 @@ import type {
   VoteNotification,
   VotesByServer,
 } from '../protocol/types';
-import { isBetterVote, isLeaderConfirmed, countMatchingVotes } from '../protocol/voteComparison';
+import {
+  isBetterVote,
+  isVotedLeaderConfirmed,
+  countMatchingVotes,
+} from '../protocol/voteComparison';
 
 const createNodeIds = (count: number): readonly NodeId[] =>
   Array.from({ length: count }, (_, i) => `n${i + 1}`);
@@ -114,7 +118,7 @@ describe('C-Z2: votes from servers that have left the election (FLEOutOfElection
     );
     const asked = createVote('n5', { zxid: 2, round: 2 });
     expect(countMatchingVotes(known, asked, all)).toBe(4);
-    expect(isLeaderConfirmed(known, asked, 'n3', 1)).toBe(true);
+    expect(isVotedLeaderConfirmed(known, asked, 'n3', 1)).toBe(true);
   });
 
   it('requires all fields to match in votes from LOOKING servers', () => {
@@ -232,7 +236,7 @@ describe('O-L12: election timing', () => {
   });
 
   it('LK2: an isolated server resends its vote with exponential backoff from 200 ms to 60 s', () => {
-    const run = startRunFromDocument({
+    const run = startFleRunFromDocument({
       v: 2,
       algorithm: 'zookeeper-fle',
       nodes: 3,

@@ -6,10 +6,10 @@ import { expect, it } from 'vitest';
 import type { Step } from '../../../engine/protocol';
 import { buildRuleConditionEvaluators } from '../../../sdk/ruleTable';
 import { fleRuleTable } from '../presentation/rules';
-import { startFleRun, startPresetRun } from './runScenario';
-import { formatRuleValue } from '../protocol/zxid';
+import { startFleRun, startFlePresetRun } from './runScenario';
+import { formatFleRuleValue } from '../protocol/zxid';
 
-const guards = buildRuleConditionEvaluators(fleRuleTable, formatRuleValue);
+const guards = buildRuleConditionEvaluators(fleRuleTable, formatFleRuleValue);
 
 /** Formats each condition as `+ condition | values` if it holds, or with `-` if it does not. */
 function formatConditions(step: Step | undefined, rule: string): readonly string[] | null {
@@ -45,7 +45,7 @@ it('shows which server a decision elects', () => {
 });
 
 it('shows both log positions when a follower is ahead of the elected server', () => {
-  const { steps } = startPresetRun('hasty').to(1000);
+  const { steps } = startFlePresetRun('hasty').to(1000);
   const step = steps.find((one) => one.node === 'n3' && didApplyRule(one, 'AE2'));
   expect(formatConditions(step, 'AE2')).toEqual([
     '+ NEWLEADER has not been sent | ',
@@ -56,7 +56,7 @@ it('shows both log positions when a follower is ahead of the elected server', ()
 });
 
 it('shows the responsive server count when a leader steps down', () => {
-  const { steps } = startPresetRun('cut-off').to(1500);
+  const { steps } = startFlePresetRun('cut-off').to(1500);
   const step = steps.find((one) => one.node === 'n5' && didApplyRule(one, 'PI2'));
   expect(formatConditions(step, 'PI2')).toEqual(['+ responsive servers < quorum | 2 < 3']);
   expect(formatConditions(step, 'PI1')).toBeNull();

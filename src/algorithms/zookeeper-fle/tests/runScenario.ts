@@ -11,11 +11,11 @@ import { algorithm as whole } from '../index';
 import type { FleServerState } from '../protocol/types';
 import { getAlgorithmPresets } from '../../../scenario/algorithmPresets';
 
-export interface TestRun {
+export interface FleTestRun {
   readonly kernel: Kernel;
   readonly steps: readonly Step[];
   readonly facts: readonly Fact[];
-  to(ms: number): TestRun;
+  to(ms: number): FleTestRun;
   state(node: NodeId): FleServerState;
   /** Counts the messages sent so far by type, excluding those a server sends to itself. */
   counts(): { readonly [type: string]: number };
@@ -28,7 +28,10 @@ export interface TestRun {
 }
 
 /** Validates a scenario with the strict rules used for shared URLs, then starts a run from it. */
-export function startRunFromDocument(document: unknown, algorithm: Algorithm = whole): TestRun {
+export function startFleRunFromDocument(
+  document: unknown,
+  algorithm: Algorithm = whole,
+): FleTestRun {
   const checked = validateScenario(document, algorithm, 'link');
   if (!checked.ok) throw new Error(JSON.stringify(checked.problems));
   const spec = buildRunSpec(checked.value, algorithm);
@@ -38,7 +41,7 @@ export function startRunFromDocument(document: unknown, algorithm: Algorithm = w
   const trace = new Trace(spec.actors.map(({ id }) => id));
   kernel.observe({ trace, facts, reasons: true, onStep: (step) => void steps.push(step) });
   const { view } = kernel;
-  const run: TestRun = {
+  const run: FleTestRun = {
     kernel,
     steps,
     facts,
@@ -75,8 +78,8 @@ export function startRunFromDocument(document: unknown, algorithm: Algorithm = w
 }
 
 /** Starts a run that defaults to five servers and a constant 10 ms message delay. */
-export function startFleRun(scenario: { readonly [key: string]: unknown }): TestRun {
-  return startRunFromDocument({
+export function startFleRun(scenario: { readonly [key: string]: unknown }): FleTestRun {
+  return startFleRunFromDocument({
     v: 2,
     algorithm: 'zookeeper-fle',
     nodes: 5,
@@ -86,6 +89,6 @@ export function startFleRun(scenario: { readonly [key: string]: unknown }): Test
   });
 }
 
-export function startPresetRun(id: string): TestRun {
-  return startRunFromDocument(getAlgorithmPresets(whole).find((one) => one.id === id)?.scenario);
+export function startFlePresetRun(id: string): FleTestRun {
+  return startFleRunFromDocument(getAlgorithmPresets(whole).find((one) => one.id === id)?.scenario);
 }

@@ -3,7 +3,7 @@
  * the server majority, and a partitioned server that keeps answering its clients.
  */
 import type { Command, Scenario } from '../../../scenario/types';
-import { isLeaderless, hadSplitBrain } from '../../../fuzz/coverage/finishedRunQueries';
+import { isLeaderlessAtEndOfRun, hadSplitBrain } from '../../../fuzz/coverage/finishedRunQueries';
 import type { FaultExperiment } from '../../../fuzz/coverage/types';
 
 /** Properties that hold under every fault except a disk wipe. */
@@ -82,7 +82,7 @@ const noMajority = createExperiment({
       [{ atMs: [1000, 1500], do: 'crash', node: isFaulty ? ['s1', 's2'] : ['s1'] }],
       { replicas: 3 },
     ),
-  showsEffect: (run) => isLeaderless(run),
+  showsEffect: (run) => isLeaderlessAtEndOfRun(run),
 });
 
 /**

@@ -1,6 +1,9 @@
 /** Mutants of the ZooKeeper recipe. Each injects one bug into the candidates or the servers. */
 import type { Algorithm, MessageContext } from '../../../engine/protocol';
-import type { getClientTransition, getServerTransition } from '../properties/stateAccessors';
+import type {
+  getZooKeeperClientTransition,
+  getZooKeeperServerTransition,
+} from '../properties/stateAccessors';
 import type { Mutant } from '../../../fuzz/mutation/types';
 import {
   castLayerState,
@@ -14,8 +17,8 @@ import { createMutantFactory } from '../../../fuzz/mutation/mutantFactories';
 type StateAfter<Of extends (...step: never) => { readonly after: object } | null> = NonNullable<
   ReturnType<Of>
 >['after'];
-type ServerState = StateAfter<typeof getServerTransition>;
-type ClientState = StateAfter<typeof getClientTransition>;
+type ServerState = StateAfter<typeof getZooKeeperServerTransition>;
+type ClientState = StateAfter<typeof getZooKeeperClientTransition>;
 
 const createClientMutant = createMutantFactory('zookeeper');
 

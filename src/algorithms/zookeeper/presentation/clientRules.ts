@@ -1,7 +1,7 @@
 /** Pseudocode and captions for a candidate: its session handling and the election recipe. */
 import type { NodeId, Step, RuleConditionValues } from '../../../engine/protocol';
 import type { TypedRuleTable, RuleCaptionContext } from '../../../sdk/ruleTable';
-import { isServerNode } from '../protocol/effectiveLeader';
+import { isZooKeeperServerNode } from '../protocol/effectiveLeader';
 import type { ZooKeeperClientState, GetChildrenReply, ZooKeeperParams } from '../protocol/types';
 
 const RECIPE = 'ZooKeeper recipes, Leader Election';
@@ -64,7 +64,7 @@ const connecting = {
       'silent, no other': '{{node}}’s connection attempt times out, so it will try again.',
     },
     getValues: ({ step: { message, world } }) => {
-      const isOnly = world.ids.filter((id) => isServerNode(world.node(id))).length === 1;
+      const isOnly = world.ids.filter((id) => isZooKeeperServerNode(world.node(id))).length === 1;
       const how = message === null ? 'silent' : 'refused';
       return { how: isOnly ? `${how}, no other` : how };
     },

@@ -9,8 +9,8 @@ import { zooKeeperClientRuleTable } from './clientRules';
 import { zooKeeperServerRuleTable } from './serverRules';
 
 export const zooKeeperRuleTable = { ...zooKeeperClientRuleTable, ...zooKeeperServerRuleTable };
-export type ClientRuleId = keyof typeof zooKeeperClientRuleTable;
-export type ServerRuleId = keyof typeof zooKeeperServerRuleTable;
+export type ZooKeeperClientRuleId = keyof typeof zooKeeperClientRuleTable;
+export type ZooKeeperServerRuleId = keyof typeof zooKeeperServerRuleTable;
 
 /**
  * Rules of the servers' own election that never apply here. Scenarios cannot set the servers'

@@ -1,5 +1,5 @@
 /** English UI text for the ZooKeeper recipe. Captions are defined with the rules. */
-export const englishTexts: { readonly [key: string]: string } = {
+export const zooKeeperEnglishTexts: { readonly [key: string]: string } = {
   'kind.client': 'candidate',
   'kind.server': 'server',
 

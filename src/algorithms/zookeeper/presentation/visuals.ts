@@ -19,10 +19,10 @@ import type {
 } from '../../../engine/protocol';
 import { createEmbeddedFlePresentation, createFleEmbedding } from '../../zookeeper-fle/embedded';
 import { didStepBlockOnDisk } from '../../shared/stepPredicates';
-import { isServerNode, findNewestDataTree } from '../protocol/effectiveLeader';
+import { isZooKeeperServerNode, findNewestDataTree } from '../protocol/effectiveLeader';
 import { UNREACHABLE_FLE_RULES, zooKeeperRuleTable } from './rules';
 import { buildCaptionFunctions, buildCaptionTexts } from '../../../sdk/ruleTable';
-import { englishTexts } from './texts';
+import { zooKeeperEnglishTexts } from './texts';
 import { getLatestDataTree } from '../protocol/dataTree';
 import type {
   ZooKeeperClientState,
@@ -97,7 +97,7 @@ const ROUTINE_MESSAGES: readonly string[] = [
 
 /** Returns the server IDs in the order in which candidates index them. */
 function getServerIds(world: WorldView): readonly NodeId[] {
-  return world.ids.filter((id) => isServerNode(world.node(id)));
+  return world.ids.filter((id) => isZooKeeperServerNode(world.node(id)));
 }
 
 /**
@@ -323,6 +323,10 @@ export const presentation: Presentation = {
   layout: 'tiers',
   hasQueue: true,
   texts: {
-    en: { ...flePresentation.texts, ...englishTexts, ...buildCaptionTexts(zooKeeperRuleTable) },
+    en: {
+      ...flePresentation.texts,
+      ...zooKeeperEnglishTexts,
+      ...buildCaptionTexts(zooKeeperRuleTable),
+    },
   },
 };

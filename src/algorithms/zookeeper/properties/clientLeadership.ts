@@ -11,7 +11,11 @@ import {
   createStatelessChecker,
 } from '../../../properties/rewindableState';
 import type { FaultStats, Property } from '../../../properties/types';
-import { getClientTransition, getDeliveredMessage, getZooKeeperParams } from './stateAccessors';
+import {
+  getZooKeeperClientTransition,
+  getDeliveredMessage,
+  getZooKeeperParams,
+} from './stateAccessors';
 
 const becomesLeader = ({ effects }: Step): boolean =>
   effects.some((effect) => effect.do === 'becomes' && effect.role === 'leader');
@@ -32,7 +36,7 @@ export const readsQueueBeforeLeadingProperty: Property = {
   source: 'ZooKeeper recipes, Leader Election',
   start: () =>
     createStatelessChecker((step) => {
-      const transition = getClientTransition(step);
+      const transition = getZooKeeperClientTransition(step);
       if (transition === null) return null;
       const { node, before, after } = transition;
       const begins = becomesLeader(step) || (after.leads && !before.leads);
@@ -57,7 +61,7 @@ export const stepsDownOnSessionLossProperty: Property = {
   source: 'ZooKeeper recipes, error handling: Disconnected and Expired',
   start: () =>
     createStatelessChecker((step) => {
-      const transition = getClientTransition(step);
+      const transition = getZooKeeperClientTransition(step);
       if (transition === null) return null;
       const { node, after } = transition;
       if (!after.leads && !claimsLeadership(step, node)) return null;

@@ -12,7 +12,7 @@ import {
   readsQueueBeforeLeadingProperty,
   stepsDownOnSessionLossProperty,
 } from './clientLeadership';
-import { eventualLeaderProperty } from './liveness';
+import { zooKeeperEventualLeaderProperty } from './liveness';
 import {
   oneZnodePerSessionProperty,
   serversAgreeOnQueueProperty,
@@ -49,7 +49,7 @@ export const properties: readonly Property[] = [
   notifiesOnlySuccessorProperty,
   oneZnodePerSessionProperty,
   fencingTokensIncreaseProperty,
-  eventualLeaderProperty,
+  zooKeeperEventualLeaderProperty,
   noSplitBrainProperty,
   ...adaptPropertiesToEmbeddedLayer(ofFle, FLE_EMBEDDING),
 ];

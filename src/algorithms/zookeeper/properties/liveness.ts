@@ -56,7 +56,7 @@ function findTimingProblem(
   return '';
 }
 
-export const eventualLeaderProperty: Property = createFailoverProperty<ZooKeeperParams>({
+export const zooKeeperEventualLeaderProperty: Property = createFailoverProperty<ZooKeeperParams>({
   id: 'Z7',
   claim: 'After a fault, a new leader is elected once the old sessions have expired.',
   assumes:

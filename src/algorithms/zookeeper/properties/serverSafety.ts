@@ -12,14 +12,14 @@ import {
 } from '../../../properties/rewindableState';
 import type { Violation, FaultStats, Property } from '../../../properties/types';
 import {
-  DURABLE_DISK_ASSUMPTION,
+  DURABLE_DISK_ASSUMPTION_TEXT,
   findLowestZnode,
   describeDiskWipe,
   getDeletedZnodes,
   getZooKeeperParams,
-  getServerTransition,
+  getZooKeeperServerTransition,
   getServerIds,
-  getClientState,
+  getZooKeeperClientState,
 } from './stateAccessors';
 
 /** Returns the first inconsistency within a queue, or an empty string if it is valid. */
@@ -46,14 +46,14 @@ export const serversAgreeOnQueueProperty: Property = {
   id: 'Z1',
   kind: 'MUST',
   claim: 'Servers that have applied the same number of transactions have the same queue.',
-  assumes: DURABLE_DISK_ASSUMPTION,
+  assumes: DURABLE_DISK_ASSUMPTION_TEXT,
   unless: describeDiskWipe,
   source: 'ZooKeeper, Programmer’s Guide: ephemeral and sequence nodes',
   start: () => {
     const queues = createRewindableMap<number, string>();
     return createStatefulChecker([queues], {
       see: (step): Violation | null => {
-        const transition = getServerTransition(step);
+        const transition = getZooKeeperServerTransition(step);
         if (transition === null || transition.before.tree === transition.after.tree) return null;
         const { node, after } = transition;
         const problem = findQueueProblem(after.tree);
@@ -79,7 +79,7 @@ export const oneZnodePerSessionProperty: Property = {
   start: () =>
     createStatefulChecker([], {
       see: (step) => {
-        const transition = getServerTransition(step);
+        const transition = getZooKeeperServerTransition(step);
         if (transition === null || transition.before.tree === transition.after.tree) return null;
         const { nodes } = transition.after.tree;
         for (const [place, { session, node, owner }] of nodes.entries()) {
@@ -98,14 +98,14 @@ export const fencingTokensIncreaseProperty: Property = {
   kind: 'MUST',
   claim:
     'Each new leader has a higher fencing token (czxid), so a resource can reject a stale leader.',
-  assumes: DURABLE_DISK_ASSUMPTION,
+  assumes: DURABLE_DISK_ASSUMPTION_TEXT,
   unless: describeDiskWipe,
   source: 'ZooKeeper, Programmer’s Guide: czxid; fencing',
   start: () => {
     const newest = createRewindableValue<readonly [zxid: number, token: number]>([0, 0]);
     return createStatefulChecker([newest], {
       see: (step) => {
-        const transition = getServerTransition(step);
+        const transition = getZooKeeperServerTransition(step);
         if (transition === null || transition.before.tree === transition.after.tree) return null;
         const { tree } = transition.after;
         const first = findLowestZnode(tree);
@@ -126,7 +126,7 @@ function findNotifiedWatchers(step: Step, node: number): readonly string[] {
   for (const effect of step.effects) {
     if (effect.do !== 'send' || effect.message.type !== 'NodeDeleted') continue;
     if (effect.message['node'] !== node) continue;
-    if (getClientState(step.world, effect.to).watching !== node) continue;
+    if (getZooKeeperClientState(step.world, effect.to).watching !== node) continue;
     if (!found.includes(effect.to)) found.push(effect.to);
   }
   return found;
@@ -152,7 +152,7 @@ export const notifiesOnlySuccessorProperty: Property = {
   start: () =>
     createStatefulChecker([], {
       see: (step) => {
-        const transition = getServerTransition(step);
+        const transition = getZooKeeperServerTransition(step);
         if (transition === null || getServerIds(step.world).length > 1) return null;
         const isHerd = getZooKeeperParams(step).variant === 'herd';
         for (const { node, owner } of getDeletedZnodes(

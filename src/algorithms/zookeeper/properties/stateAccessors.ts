@@ -21,7 +21,9 @@ const SERVER_KINDS: readonly string[] = ['server', 'replica'];
  * Returns the server's state before and after the step, or null if the step did not run on a
  * server.
  */
-export function getServerTransition(step: Step): NodeTransition<ZooKeeperServerState> | null {
+export function getZooKeeperServerTransition(
+  step: Step,
+): NodeTransition<ZooKeeperServerState> | null {
   const isServer = step.node !== null && SERVER_KINDS.includes(step.world.node(step.node).kind);
   return isServer ? readNodeTransition<ZooKeeperServerState>(step) : null;
 }
@@ -30,7 +32,9 @@ export function getServerTransition(step: Step): NodeTransition<ZooKeeperServerS
  * Returns the candidate's state before and after the step, or null if the step did not run on a
  * candidate.
  */
-export function getClientTransition(step: Step): NodeTransition<ZooKeeperClientState> | null {
+export function getZooKeeperClientTransition(
+  step: Step,
+): NodeTransition<ZooKeeperClientState> | null {
   return readNodeTransitionOfKind<ZooKeeperClientState>(step, 'client');
 }
 
@@ -43,7 +47,7 @@ export function getServerIds(world: WorldView): readonly NodeId[] {
   return world.ids.filter((id) => SERVER_KINDS.includes(world.node(id).kind));
 }
 
-export function getClientState(world: WorldView, client: NodeId): ZooKeeperClientState {
+export function getZooKeeperClientState(world: WorldView, client: NodeId): ZooKeeperClientState {
   return world.node(client).state as ZooKeeperClientState;
 }
 
@@ -68,7 +72,7 @@ export function getDeletedZnodes(before: DataTree, after: DataTree): readonly Zn
   return before.nodes.filter(({ node }) => !after.nodes.some((one) => one.node === node));
 }
 
-export const DURABLE_DISK_ASSUMPTION =
+export const DURABLE_DISK_ASSUMPTION_TEXT =
   'No disk is wiped, so everything ZooKeeper has written survives a crash.';
 
 /**

@@ -5,19 +5,22 @@
 import type { NodeId } from '../../../engine/protocol';
 import type {
   PendingRequestKind,
-  ClientHandlerContext,
-  ClientMessageContext,
+  ZooKeeperClientContext,
+  ZooKeeperClientMessageContext,
   ZooKeeperClientState,
   SequencedPacket,
 } from './types';
 
 /** Returns the ZooKeeper servers in node order. */
-export function getServerIds({ of }: ClientHandlerContext): readonly NodeId[] {
+export function getServerIds({ of }: ZooKeeperClientContext): readonly NodeId[] {
   return [...of('server'), ...of('replica')];
 }
 
 /** Sends Connect to open a new session or resume the current one. */
-export function connectToServer(s: ZooKeeperClientState, ctx: ClientHandlerContext): void {
+export function connectToZooKeeperServer(
+  s: ZooKeeperClientState,
+  ctx: ZooKeeperClientContext,
+): void {
   ctx.rule('CC1');
   const servers = getServerIds(ctx);
   s.server = servers[s.at % Math.max(1, servers.length)] ?? '';
@@ -31,13 +34,13 @@ export function connectToServer(s: ZooKeeperClientState, ctx: ClientHandlerConte
 }
 
 /** Waits for a random delay before trying the next server. */
-export function scheduleReconnect(s: ZooKeeperClientState, ctx: ClientHandlerContext): void {
+export function scheduleReconnect(s: ZooKeeperClientState, ctx: ZooKeeperClientContext): void {
   s.link = 'apart';
   ctx.setTimer('reconnect', ctx.random.between(0, ctx.params.reconnectUs));
 }
 
 /** Clears the pending requests, watch and timers of the current connection. */
-export function clearConnectionState(s: ZooKeeperClientState, ctx: ClientHandlerContext): void {
+export function clearConnectionState(s: ZooKeeperClientState, ctx: ZooKeeperClientContext): void {
   s.asked = [];
   s.target = null;
   s.watching = null;
@@ -48,10 +51,10 @@ export function clearConnectionState(s: ZooKeeperClientState, ctx: ClientHandler
  * Drops the connection, although the session may still be alive. If the `careful` parameter is on,
  * a leader also steps down.
  */
-export function disconnectFromServer(
+export function disconnectFromZooKeeperServer(
   s: ZooKeeperClientState,
   reason: string,
-  ctx: ClientHandlerContext,
+  ctx: ZooKeeperClientContext,
 ): void {
   ctx.rule('CC5');
   clearConnectionState(s, ctx);
@@ -71,7 +74,7 @@ export function disconnectFromServer(
  * Records that a message arrived from the server, which restarts both the read timeout and the
  * session timeout.
  */
-export function resetReadTimeout(s: ZooKeeperClientState, ctx: ClientHandlerContext): void {
+export function resetReadTimeout(s: ZooKeeperClientState, ctx: ZooKeeperClientContext): void {
   s.heardUs = ctx.now;
   ctx.setTimer('silence', ctx.params.silenceUs);
 }
@@ -87,11 +90,11 @@ function isFromCurrentConnection(s: ZooKeeperClientState, m: SequencedPacket): b
 export function acceptPacketInSequence(
   s: ZooKeeperClientState,
   m: SequencedPacket,
-  ctx: ClientMessageContext,
+  ctx: ZooKeeperClientMessageContext,
 ): boolean {
   if (!isFromCurrentConnection(s, m)) return false;
   if (m.at !== s.inAt + 1) {
-    disconnectFromServer(s, 'gap', ctx);
+    disconnectFromZooKeeperServer(s, 'gap', ctx);
     return false;
   }
   s.inAt = m.at;
@@ -103,7 +106,7 @@ export function acceptPacketInSequence(
 export function removePendingRequest(
   s: ZooKeeperClientState,
   request: PendingRequestKind,
-  ctx: ClientHandlerContext,
+  ctx: ZooKeeperClientContext,
 ): void {
   const index = s.asked.indexOf(request);
   if (index < 0) return;
@@ -114,10 +117,10 @@ export function removePendingRequest(
 type PacketBody = { readonly type: string; readonly [field: string]: unknown };
 
 /** Sends a message to the server with the next sequence number, and restarts the ping timer. */
-export function sendPacket(
+export function sendPacketToServer(
   s: ZooKeeperClientState,
   message: PacketBody,
-  ctx: ClientHandlerContext,
+  ctx: ZooKeeperClientContext,
 ): void {
   s.outAt += 1;
   ctx.setTimer('idle', ctx.params.idleUs);
@@ -126,15 +129,15 @@ export function sendPacket(
 }
 
 /** Sends a packet that expects a reply, and starts the request timer. */
-export function sendRequest(
+export function sendZooKeeperRequest(
   s: ZooKeeperClientState,
   request: PendingRequestKind,
   message: PacketBody,
-  ctx: ClientHandlerContext,
+  ctx: ZooKeeperClientContext,
 ): void {
   s.asked = [...s.asked, request];
   ctx.setTimer('reply', ctx.params.silenceUs);
-  sendPacket(s, message, ctx);
+  sendPacketToServer(s, message, ctx);
 }
 
 /**

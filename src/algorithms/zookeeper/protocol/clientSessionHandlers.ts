@@ -3,20 +3,20 @@
  * Source: ClientCnxn.java.
  */
 import {
-  connectToServer,
-  disconnectFromServer,
+  connectToZooKeeperServer,
+  disconnectFromZooKeeperServer,
   resetReadTimeout,
   acceptPacketInSequence,
   clearConnectionState,
   shouldPollElectionQueue,
   scheduleReconnect,
-  sendPacket,
+  sendPacketToServer,
   getServerIds,
 } from './clientConnection';
-import { readElectionQueue, pollElectionQueue, joinElection } from './electionRecipe';
+import { readElectionQueue, pollElectionQueue, joinZooKeeperElection } from './electionRecipe';
 import type {
-  ClientHandlerContext,
-  ClientMessageContext,
+  ZooKeeperClientContext,
+  ZooKeeperClientMessageContext,
   ZooKeeperClientState,
   ConnectionClosedMessage,
   ConnectReply,
@@ -27,26 +27,26 @@ import type {
 const CONNECTION_ID_RANGE = 1_000_000;
 
 /** Starts or restarts a candidate. It remembers nothing of any session it had before a crash. */
-export function onClientStart(s: ZooKeeperClientState, ctx: ClientHandlerContext): void {
+export function onZooKeeperClientStart(s: ZooKeeperClientState, ctx: ZooKeeperClientContext): void {
   ctx.rule('CC0');
   s.conn = ctx.random.between(1, CONNECTION_ID_RANGE) * 1000;
   s.at = ctx.random.between(0, getServerIds(ctx).length - 1);
   ctx.becomes('outside', 'start');
-  connectToServer(s, ctx);
+  connectToZooKeeperServer(s, ctx);
 }
 
 /** Tries the next server after the reconnect delay. */
-export function onReconnectTimer(s: ZooKeeperClientState, ctx: ClientHandlerContext): void {
+export function onReconnectTimer(s: ZooKeeperClientState, ctx: ZooKeeperClientContext): void {
   if (s.link !== 'apart') return; // The early return above is needed because the user can fire this timer in any state.
   s.at = (s.at + 1) % getServerIds(ctx).length;
-  connectToServer(s, ctx);
+  connectToZooKeeperServer(s, ctx);
 }
 
 /**
  * Handles a server that did not answer Connect. A running server that cannot serve replies with
  * Closed instead.
  */
-export function onConnectTimeout(s: ZooKeeperClientState, ctx: ClientHandlerContext): void {
+export function onConnectTimeout(s: ZooKeeperClientState, ctx: ZooKeeperClientContext): void {
   if (s.link !== 'connecting') return; // The early return above is needed because the user can fire this timer in any state.
   ctx.rule('CC6');
   scheduleReconnect(s, ctx);
@@ -59,7 +59,7 @@ function isPendingConnection(s: ZooKeeperClientState, conn: number): boolean {
 export function onConnectReply(
   s: ZooKeeperClientState,
   m: ConnectReply,
-  ctx: ClientMessageContext,
+  ctx: ZooKeeperClientMessageContext,
 ): void {
   if (!isPendingConnection(s, m.conn)) return;
   ctx.cancelTimer('connectWait');
@@ -72,7 +72,7 @@ export function onConnectReply(
   resetReadTimeout(s, ctx);
   if (ctx.when('CC2', s.session === null, { session: s.session })) {
     s.session = m.session;
-    joinElection(s, ctx);
+    joinZooKeeperElection(s, ctx);
   } else {
     ctx.rule('CC3');
     readElectionQueue(s, ctx);
@@ -80,7 +80,7 @@ export function onConnectReply(
 }
 
 /** Discards the expired session and its znode, and reconnects to join at the back of the queue. */
-function handleSessionExpired(s: ZooKeeperClientState, ctx: ClientHandlerContext): void {
+function handleSessionExpired(s: ZooKeeperClientState, ctx: ZooKeeperClientContext): void {
   ctx.cancelTimer('expiry');
   s.session = null;
   s.guid = null;
@@ -91,19 +91,19 @@ function handleSessionExpired(s: ZooKeeperClientState, ctx: ClientHandlerContext
   s.target = null;
   ctx.becomes('outside', 'expired');
   ctx.believes(null, null);
-  connectToServer(s, ctx);
+  connectToZooKeeperServer(s, ctx);
 }
 
 /** Disconnects after two thirds of the session timeout without a message from the server. */
-export function onReadTimeout(s: ZooKeeperClientState, ctx: ClientHandlerContext): void {
-  if (s.link === 'connected') disconnectFromServer(s, 'silence', ctx);
+export function onReadTimeout(s: ZooKeeperClientState, ctx: ZooKeeperClientContext): void {
+  if (s.link === 'connected') disconnectFromZooKeeperServer(s, 'silence', ctx);
 }
 
 /**
  * The client treats its session as expired, without confirmation, after hearing from no server for
  * 4/3 of the session timeout.
  */
-export function onSessionTimeout(s: ZooKeeperClientState, ctx: ClientHandlerContext): void {
+export function onClientSessionTimeout(s: ZooKeeperClientState, ctx: ZooKeeperClientContext): void {
   if (s.session === null) return; // The early return above is needed because the user can fire this timer when there is no session.
   ctx.rule('CC9');
   clearConnectionState(s, ctx);
@@ -115,14 +115,17 @@ export function onSessionTimeout(s: ZooKeeperClientState, ctx: ClientHandlerCont
  * Disconnects when a request is unanswered for two thirds of the session timeout, even if other
  * messages arrived.
  */
-export function onRequestTimeout(s: ZooKeeperClientState, ctx: ClientHandlerContext): void {
-  if (s.link === 'connected') disconnectFromServer(s, 'noAnswer', ctx);
+export function onZooKeeperRequestTimeout(
+  s: ZooKeeperClientState,
+  ctx: ZooKeeperClientContext,
+): void {
+  if (s.link === 'connected') disconnectFromZooKeeperServer(s, 'noAnswer', ctx);
 }
 
-export function onConnectionClosed(
+export function onZooKeeperConnectionClosed(
   s: ZooKeeperClientState,
   m: ConnectionClosedMessage,
-  ctx: ClientMessageContext,
+  ctx: ZooKeeperClientMessageContext,
 ): void {
   if (s.conn === m.conn) handleConnectionLost(s, ctx);
 }
@@ -131,39 +134,39 @@ export function onConnectionClosed(
 export function onServerCrashed(
   s: ZooKeeperClientState,
   _m: object,
-  ctx: ClientMessageContext,
+  ctx: ZooKeeperClientMessageContext,
 ): void {
   if (s.server === ctx.from) handleConnectionLost(s, ctx);
 }
 
 /** Handles a connection that the server closed or refused. */
-function handleConnectionLost(s: ZooKeeperClientState, ctx: ClientMessageContext): void {
+function handleConnectionLost(s: ZooKeeperClientState, ctx: ZooKeeperClientMessageContext): void {
   if (s.link === 'connecting') {
     ctx.cancelTimer('connectWait');
     ctx.rule('CC6');
     scheduleReconnect(s, ctx);
   } else if (s.link === 'connected') {
-    disconnectFromServer(s, 'closed', ctx);
+    disconnectFromZooKeeperServer(s, 'closed', ctx);
   }
 }
 
 /**
  * Keeps the session alive after the client has sent nothing for one third of the session timeout.
  */
-export function onIdlePingTimer(s: ZooKeeperClientState, ctx: ClientHandlerContext): void {
+export function onIdlePingTimer(s: ZooKeeperClientState, ctx: ZooKeeperClientContext): void {
   if (s.link !== 'connected') return; // The early return above is needed because the user can fire this timer while the client is disconnected.
   if (ctx.when('LI2', shouldPollElectionQueue(s), { own: s.node, asked: s.asked })) {
     pollElectionQueue(s, ctx);
     return;
   }
   ctx.rule('CC7');
-  sendPacket(s, { type: 'Ping' }, ctx);
+  sendPacketToServer(s, { type: 'Ping' }, ctx);
 }
 
 export function onPingReply(
   s: ZooKeeperClientState,
   m: SequencedPacket,
-  ctx: ClientMessageContext,
+  ctx: ZooKeeperClientMessageContext,
 ): void {
   if (acceptPacketInSequence(s, m, ctx)) ctx.rule('CC8');
 }

@@ -6,7 +6,7 @@ import type { NodeId, NodeView, WorldView } from '../../../engine/protocol';
 import { getLatestDataTree } from './dataTree';
 import type { ZooKeeperServerState, DataTree } from './types';
 
-export const isServerNode = ({ kind }: NodeView): boolean =>
+export const isZooKeeperServerNode = ({ kind }: NodeView): boolean =>
   kind === 'server' || kind === 'replica';
 
 /**
@@ -17,7 +17,7 @@ export function findNewestDataTree(world: WorldView): DataTree | null {
   let newest: DataTree | null = null;
   for (const id of world.ids) {
     const node = world.node(id);
-    if (!isServerNode(node)) continue;
+    if (!isZooKeeperServerNode(node)) continue;
     const tree = getLatestDataTree(node.state as ZooKeeperServerState);
     if (newest === null || tree.zxid > newest.zxid) newest = tree;
   }
@@ -28,7 +28,7 @@ export function findNewestDataTree(world: WorldView): DataTree | null {
  * Returns the owner of the znode with the lowest sequence number, and the ID of the transaction
  * that created that znode. Null if there are no znodes.
  */
-export function findEffectiveLeader(
+export function findLowestZnodeOwner(
   world: WorldView,
 ): { readonly leader: NodeId; readonly token: number } | null {
   const first = findNewestDataTree(world)?.nodes[0];
@@ -43,7 +43,7 @@ export function findEnsembleLeader(world: WorldView): NodeId | null {
   let best: { readonly id: NodeId; readonly epoch: number } | null = null;
   for (const id of world.ids) {
     const node = world.node(id);
-    if (!isServerNode(node) || !node.up) continue;
+    if (!isZooKeeperServerNode(node) || !node.up) continue;
     const { role, epoch } = node.state as ZooKeeperServerState;
     const isLeading = role === 'leading' || role === 'serving';
     if (isLeading && (best === null || epoch > best.epoch)) best = { id, epoch };

@@ -3,10 +3,14 @@
  * lowest one leads. The others watch their predecessor, or the lowest znode in the herd variant.
  * Source: ZooKeeper recipes, Leader Election.
  */
-import { removePendingRequest, sendRequest, acceptPacketInSequence } from './clientConnection';
+import {
+  removePendingRequest,
+  sendZooKeeperRequest,
+  acceptPacketInSequence,
+} from './clientConnection';
 import type {
-  ClientHandlerContext,
-  ClientMessageContext,
+  ZooKeeperClientContext,
+  ZooKeeperClientMessageContext,
   ZooKeeperClientState,
   CreateZnodeReply,
   ZnodeExistsReply,
@@ -22,16 +26,16 @@ const MAX_GUID = 1_000_000_000;
  * Joins the election by creating a znode, with a GUID by which the candidate can recognize it
  * later.
  */
-export function joinElection(s: ZooKeeperClientState, ctx: ClientHandlerContext): void {
+export function joinZooKeeperElection(s: ZooKeeperClientState, ctx: ZooKeeperClientContext): void {
   ctx.rule('VO1');
   s.guid ??= ctx.random.between(1, MAX_GUID);
-  sendRequest(s, 'create', { type: 'Create', guid: s.guid }, ctx);
+  sendZooKeeperRequest(s, 'create', { type: 'Create', guid: s.guid }, ctx);
 }
 
 export function onCreateZnodeReply(
   s: ZooKeeperClientState,
   m: CreateZnodeReply,
-  ctx: ClientMessageContext,
+  ctx: ZooKeeperClientMessageContext,
 ): void {
   if (!acceptPacketInSequence(s, m, ctx)) return;
   removePendingRequest(s, 'create', ctx);
@@ -42,14 +46,14 @@ export function onCreateZnodeReply(
 }
 
 /** Reads the queue to find this candidate's position. */
-export function readElectionQueue(s: ZooKeeperClientState, ctx: ClientHandlerContext): void {
+export function readElectionQueue(s: ZooKeeperClientState, ctx: ZooKeeperClientContext): void {
   ctx.rule('LI1');
-  sendRequest(s, 'list', { type: 'GetChildren' }, ctx);
+  sendZooKeeperRequest(s, 'list', { type: 'GetChildren' }, ctx);
 }
 
 /** Reads the queue only to learn who is first. Sent instead of a ping. */
-export function pollElectionQueue(s: ZooKeeperClientState, ctx: ClientHandlerContext): void {
-  sendRequest(s, 'look', { type: 'GetChildren' }, ctx);
+export function pollElectionQueue(s: ZooKeeperClientState, ctx: ZooKeeperClientContext): void {
+  sendZooKeeperRequest(s, 'look', { type: 'GetChildren' }, ctx);
 }
 
 function findOwnZnode(
@@ -76,7 +80,7 @@ function findZnodeToWatch(
 export function onGetChildrenReply(
   s: ZooKeeperClientState,
   m: GetChildrenReply,
-  ctx: ClientMessageContext,
+  ctx: ZooKeeperClientMessageContext,
 ): void {
   if (!acceptPacketInSequence(s, m, ctx)) return;
   const request = s.asked.find((one) => one === 'list' || one === 'look');
@@ -96,7 +100,7 @@ export function onGetChildrenReply(
  * Treats the owner of the first znode as the leader. A znode that this candidate left behind before
  * a crash does not make it the leader.
  */
-function followFirstInQueue(first: ListedZnode, ctx: ClientHandlerContext): void {
+function followFirstInQueue(first: ListedZnode, ctx: ZooKeeperClientContext): void {
   if (first.owner === ctx.self) ctx.believes(null, null);
   else ctx.believes(first.owner, first.czxid);
 }
@@ -108,14 +112,14 @@ function followFirstInQueue(first: ListedZnode, ctx: ClientHandlerContext): void
 function leadOrWatch(
   s: ZooKeeperClientState,
   children: readonly ListedZnode[],
-  ctx: ClientHandlerContext,
+  ctx: ZooKeeperClientContext,
 ): void {
   const own = findOwnZnode(s, children, ctx.self);
   if (ctx.when('VO4', own === undefined, { guid: s.guid }) || own === undefined) {
     s.node = null;
     s.czxid = null;
     ctx.becomes('outside', 'noNode');
-    joinElection(s, ctx);
+    joinZooKeeperElection(s, ctx);
     return;
   }
   ctx.when('VO3', s.node === null, { known: s.node });
@@ -136,13 +140,13 @@ function leadOrWatch(
   const [first] = children;
   ctx.becomes('queued', 'notSmallest');
   if (first !== undefined) followFirstInQueue(first, ctx);
-  sendRequest(s, 'exists', { type: 'Exists', node: target.node }, ctx);
+  sendZooKeeperRequest(s, 'exists', { type: 'Exists', node: target.node }, ctx);
 }
 
 export function onZnodeExistsReply(
   s: ZooKeeperClientState,
   m: ZnodeExistsReply,
-  ctx: ClientMessageContext,
+  ctx: ZooKeeperClientMessageContext,
 ): void {
   if (!acceptPacketInSequence(s, m, ctx)) return;
   removePendingRequest(s, 'exists', ctx);
@@ -163,7 +167,7 @@ export function onZnodeExistsReply(
 export function onWatchedZnodeDeleted(
   s: ZooKeeperClientState,
   m: ZnodePacket,
-  ctx: ClientMessageContext,
+  ctx: ZooKeeperClientMessageContext,
 ): void {
   if (!acceptPacketInSequence(s, m, ctx) || s.watching !== m.node) return;
   s.watching = null;
@@ -184,7 +188,7 @@ function canResign({ link, node, asked }: ZooKeeperClientState): boolean {
 export function resignFromElection(
   s: ZooKeeperClientState,
   _args: unknown,
-  ctx: ClientHandlerContext,
+  ctx: ZooKeeperClientContext,
 ): void {
   if (s.node === null) return ctx.refuse('nothingHeld');
   if (!canResign(s)) return ctx.refuse(s.link === 'connected' ? 'awaitingReply' : 'noSession');
@@ -192,13 +196,13 @@ export function resignFromElection(
   s.leads = false;
   ctx.becomes('outside', 'resigns');
   ctx.believes(null, null);
-  sendRequest(s, 'delete', { type: 'Delete', node: s.node }, ctx);
+  sendZooKeeperRequest(s, 'delete', { type: 'Delete', node: s.node }, ctx);
 }
 
 export function onDeleteZnodeReply(
   s: ZooKeeperClientState,
   m: ZnodePacket,
-  ctx: ClientMessageContext,
+  ctx: ZooKeeperClientMessageContext,
 ): void {
   if (!acceptPacketInSequence(s, m, ctx)) return;
   removePendingRequest(s, 'delete', ctx);
@@ -207,5 +211,5 @@ export function onDeleteZnodeReply(
   s.node = null;
   s.czxid = null;
   s.watching = null;
-  joinElection(s, ctx);
+  joinZooKeeperElection(s, ctx);
 }

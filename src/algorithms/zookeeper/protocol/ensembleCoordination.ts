@@ -4,18 +4,18 @@
  * decides it. Source: Learner.java, LeaderZooKeeperServer, SessionTrackerImpl.
  */
 import type { InterLayerCall } from '../../../engine/protocol';
-import { closeConnection } from './serverConnections';
+import { closeClientConnection } from './serverConnections';
 import {
-  isEnsembleLeader,
+  isEnsembleLeaderOrStandalone,
   findExpiredSessions,
   moveSessionToConnection,
   isServingClients,
   extendSessionExpiry,
   resetSessionTimeouts,
-  getTimeUntilNextTick,
+  getTimeUntilSessionExpiryCheck,
 } from './sessionTracker';
 import {
-  acceptWrite,
+  submitWriteIfSessionOwner,
   applyCommittedTransactions,
   isStandaloneServer,
   countProposedTransactions,
@@ -25,15 +25,15 @@ import {
 import type {
   ForwardedRequest,
   RevalidateSessionRequest,
-  ServerHandlerContext,
-  ServerMessageContext,
-  ServerRole,
+  ZooKeeperServerContext,
+  ZooKeeperServerMessageContext,
+  ZooKeeperServerRole,
   ZooKeeperServerState,
   ActiveSessionsReport,
   DataTreeTransaction,
 } from './types';
 
-export function onServerStart(s: ZooKeeperServerState, ctx: ServerHandlerContext): void {
+export function onZooKeeperServerStart(s: ZooKeeperServerState, ctx: ZooKeeperServerContext): void {
   ctx.rule('ST1');
   startServer(s, 'start', ctx);
 }
@@ -42,7 +42,10 @@ export function onServerStart(s: ZooKeeperServerState, ctx: ServerHandlerContext
  * Restarts a server. A standalone server has its data tree restored from disk, and an ensemble
  * member rebuilds the tree from its log.
  */
-export function onServerRestart(s: ZooKeeperServerState, ctx: ServerHandlerContext): void {
+export function onZooKeeperServerRestart(
+  s: ZooKeeperServerState,
+  ctx: ZooKeeperServerContext,
+): void {
   ctx.rule('ST2');
   if (s.stable.tree !== null) s.tree = s.stable.tree;
   startServer(s, 'restart', ctx);
@@ -51,7 +54,7 @@ export function onServerRestart(s: ZooKeeperServerState, ctx: ServerHandlerConte
 function startServer(
   s: ZooKeeperServerState,
   why: 'start' | 'restart',
-  ctx: ServerHandlerContext,
+  ctx: ZooKeeperServerContext,
 ): void {
   if (!isStandaloneServer(ctx)) {
     ctx.becomes('looking', why);
@@ -68,9 +71,9 @@ function startServer(
 export function onEnsembleRoleChange(
   s: ZooKeeperServerState,
   event: InterLayerCall,
-  ctx: ServerHandlerContext,
+  ctx: ZooKeeperServerContext,
 ): void {
-  const role = event['role'] as ServerRole;
+  const role = event['role'] as ZooKeeperServerRole;
   const wasServing = isServingClients(s);
   s.role = role;
   s.leader = event['leader'] as ZooKeeperServerState['leader'];
@@ -90,21 +93,21 @@ export function onEnsembleRoleChange(
  * Closes all client connections after losing the ensemble leader, so that the clients try another
  * server.
  */
-function stopServing(s: ZooKeeperServerState, ctx: ServerHandlerContext): void {
+function stopServing(s: ZooKeeperServerState, ctx: ZooKeeperServerContext): void {
   ctx.cancelTimer('tick');
   ctx.cancelTimer('touch');
   s.tracked = [];
   s.closing = [];
   s.taken = [];
   s.touched = [];
-  for (const conn of s.conns) closeConnection(s, conn, ctx);
+  for (const conn of s.conns) closeClientConnection(s, conn, ctx);
 }
 
 /** Applies the transactions that the FLE layer has newly committed. */
 export function onTransactionsCommitted(
   s: ZooKeeperServerState,
   _event: InterLayerCall,
-  ctx: ServerHandlerContext,
+  ctx: ZooKeeperServerContext,
 ): void {
   const commands = ctx.down({ call: 'read', from: s.tree.zxid }) as readonly (string | null)[];
   const txns = commands.flatMap((text) =>
@@ -120,13 +123,13 @@ function isLeaderOfEpoch(s: ZooKeeperServerState, epoch: number): boolean {
 export function onForwardedRequest(
   s: ZooKeeperServerState,
   m: ForwardedRequest,
-  ctx: ServerMessageContext,
+  ctx: ZooKeeperServerMessageContext,
 ): void {
   const txn = parseForwardedWrite(m, ctx.from);
   if (!isLeaderOfEpoch(s, m.epoch) || txn === null || isDuplicateRequest(s, m)) return;
   const { client, conn, at } = m;
   s.taken = [...s.taken.filter((one) => one.client !== client), { client, conn, at }];
-  acceptWrite(s, txn, ctx);
+  submitWriteIfSessionOwner(s, txn, ctx);
 }
 
 /**
@@ -143,7 +146,7 @@ function isDuplicateRequest(
 export function onRevalidateSession(
   s: ZooKeeperServerState,
   m: RevalidateSessionRequest,
-  ctx: ServerMessageContext,
+  ctx: ZooKeeperServerMessageContext,
 ): void {
   if (!isLeaderOfEpoch(s, m.epoch)) return;
   ctx.rule('RV1');
@@ -155,7 +158,7 @@ export function onRevalidateSession(
 /** A follower reports its recently active sessions to the ensemble leader. */
 export function onReportActiveSessionsTimer(
   s: ZooKeeperServerState,
-  ctx: ServerHandlerContext,
+  ctx: ZooKeeperServerContext,
 ): void {
   if (s.role !== 'following' || s.leader === null) return; // The early return above is needed because the user can fire this timer in any state.
   ctx.setTimer('touch', Math.max(1, Math.floor(ctx.params.tickUs / 2)));
@@ -167,7 +170,7 @@ export function onReportActiveSessionsTimer(
 export function onActiveSessionsReport(
   s: ZooKeeperServerState,
   m: ActiveSessionsReport,
-  ctx: ServerMessageContext,
+  ctx: ZooKeeperServerMessageContext,
 ): void {
   if (!isLeaderOfEpoch(s, m.epoch)) return;
   ctx.rule('TO2');
@@ -177,9 +180,9 @@ export function onActiveSessionsReport(
 /**
  * Closes expired sessions on each tick. One transaction closes a session and deletes its znodes.
  */
-export function onSessionExpiryTick(s: ZooKeeperServerState, ctx: ServerHandlerContext): void {
-  if (!isEnsembleLeader(s)) return; // The early return above is needed because the user can fire this timer in any state.
-  ctx.setTimer('tick', getTimeUntilNextTick(s, ctx.now, ctx.params));
+export function onSessionExpiryTick(s: ZooKeeperServerState, ctx: ZooKeeperServerContext): void {
+  if (!isEnsembleLeaderOrStandalone(s)) return; // The early return above is needed because the user can fire this timer in any state.
+  ctx.setTimer('tick', getTimeUntilSessionExpiryCheck(s, ctx.now, ctx.params));
   const sessions = findExpiredSessions(s, ctx.now);
   if (!ctx.when('EX1', sessions.length > 0, { over: sessions })) return;
   s.closing = [...s.closing, ...sessions];

@@ -4,46 +4,54 @@
  */
 import type { ProtocolLayer } from '../../../engine/protocol';
 import * as client from './clientSessionHandlers';
-import { findConnection } from './serverConnections';
+import { findClientConnection } from './serverConnections';
 import * as ensemble from './ensembleCoordination';
 import {
-  SERVER_TO_SERVER_MESSAGES,
-  SERVER_TO_CLIENT_MESSAGES,
-  CLIENT_TO_SERVER_MESSAGES,
+  ZOOKEEPER_INTER_SERVER_SCHEMAS,
+  ZOOKEEPER_REPLY_SCHEMAS,
+  ZOOKEEPER_REQUEST_SCHEMAS,
 } from './messages';
 import * as recipe from './electionRecipe';
 import * as server from './serverRequestHandlers';
-import { copyClientState, copyServerState, createClientState, createServerState } from './state';
+import {
+  copyZooKeeperClientState,
+  copyZooKeeperServerState,
+  createZooKeeperClientState,
+  createZooKeeperServerState,
+} from './state';
 import type {
   ZooKeeperClientState,
-  ClientTimerName,
-  ServerMessages,
+  ZooKeeperClientTimerName,
+  ZooKeeperServerMessages,
   ZooKeeperServerState,
-  ServerTimerName,
+  ZooKeeperServerTimerName,
   ServerToClientMessages,
   ZooKeeperParams,
 } from './types';
 
 export const zooKeeperServerLayer: ProtocolLayer<
   ZooKeeperServerState,
-  ServerMessages,
-  ServerTimerName,
+  ZooKeeperServerMessages,
+  ZooKeeperServerTimerName,
   ZooKeeperParams
 > = {
-  messages: { ...CLIENT_TO_SERVER_MESSAGES, ...SERVER_TO_SERVER_MESSAGES },
-  sends: SERVER_TO_CLIENT_MESSAGES,
+  messages: { ...ZOOKEEPER_REQUEST_SCHEMAS, ...ZOOKEEPER_INTER_SERVER_SCHEMAS },
+  sends: ZOOKEEPER_REPLY_SCHEMAS,
   timers: ['tick', 'touch'],
   suspect: 'tick',
   // Models TCP: messages arrive in order and without duplicates. A lost message shows up as a gap
   // in the sequence numbers.
   ordered: true,
-  connection: { closed: 'Gone', isOpen: (s, client) => findConnection(s, client) !== undefined },
+  connection: {
+    closed: 'Gone',
+    isOpen: (s, client) => findClientConnection(s, client) !== undefined,
+  },
   refuse: ({ type, conn }) => (type === 'Connect' ? { type: 'Closed', conn } : null),
   wallClock: ({ wallClock }) => wallClock,
-  init: createServerState,
-  copyState: copyServerState,
-  onStart: ensemble.onServerStart,
-  onRestart: ensemble.onServerRestart,
+  init: createZooKeeperServerState,
+  copyState: copyZooKeeperServerState,
+  onStart: ensemble.onZooKeeperServerStart,
+  onRestart: ensemble.onZooKeeperServerRestart,
   on: {
     Gone: server.onClientCrashed,
     Connect: server.onClientConnect,
@@ -51,7 +59,7 @@ export const zooKeeperServerLayer: ProtocolLayer<
     GetChildren: server.onGetChildren,
     Exists: server.onZnodeExistsRequest,
     Delete: server.onDeleteZnode,
-    Ping: server.onPing,
+    Ping: server.onClientPing,
     Request: ensemble.onForwardedRequest,
     Revalidate: ensemble.onRevalidateSession,
     RevalidateReply: server.onRevalidateSessionReply,
@@ -64,23 +72,23 @@ export const zooKeeperServerLayer: ProtocolLayer<
 export const zooKeeperClientLayer: ProtocolLayer<
   ZooKeeperClientState,
   ServerToClientMessages,
-  ClientTimerName,
+  ZooKeeperClientTimerName,
   ZooKeeperParams
 > = {
-  messages: SERVER_TO_CLIENT_MESSAGES,
-  sends: CLIENT_TO_SERVER_MESSAGES,
+  messages: ZOOKEEPER_REPLY_SCHEMAS,
+  sends: ZOOKEEPER_REQUEST_SCHEMAS,
   timers: ['connectWait', 'reconnect', 'silence', 'expiry', 'reply', 'idle'],
   suspect: 'silence',
   ordered: true,
   connection: { closed: 'Gone', isOpen: (s, server) => s.link !== 'apart' && s.server === server },
-  init: createClientState,
-  copyState: copyClientState,
-  onStart: client.onClientStart,
-  onRestart: client.onClientStart,
+  init: createZooKeeperClientState,
+  copyState: copyZooKeeperClientState,
+  onStart: client.onZooKeeperClientStart,
+  onRestart: client.onZooKeeperClientStart,
   on: {
     Gone: client.onServerCrashed,
     ConnectReply: client.onConnectReply,
-    Closed: client.onConnectionClosed,
+    Closed: client.onZooKeeperConnectionClosed,
     CreateReply: recipe.onCreateZnodeReply,
     GetChildrenReply: recipe.onGetChildrenReply,
     ExistsReply: recipe.onZnodeExistsReply,
@@ -92,8 +100,8 @@ export const zooKeeperClientLayer: ProtocolLayer<
     connectWait: client.onConnectTimeout,
     reconnect: client.onReconnectTimer,
     silence: client.onReadTimeout,
-    expiry: client.onSessionTimeout,
-    reply: client.onRequestTimeout,
+    expiry: client.onClientSessionTimeout,
+    reply: client.onZooKeeperRequestTimeout,
     idle: client.onIdlePingTimer,
   },
   actions: {

@@ -10,7 +10,7 @@ const PACKET_FIELDS = { conn: 'int', at: 'int' } as const;
 /** A packet that identifies a znode by its sequence number. */
 const ZNODE_PACKET_FIELDS = { ...PACKET_FIELDS, node: 'int' } as const;
 
-export const CLIENT_TO_SERVER_MESSAGES = {
+export const ZOOKEEPER_REQUEST_SCHEMAS = {
   /** Sent by the host of a crashed process to close that process's connections. */
   Gone: {},
   Connect: { conn: 'int', session: intOrNull },
@@ -21,7 +21,7 @@ export const CLIENT_TO_SERVER_MESSAGES = {
   Ping: PACKET_FIELDS,
 } as const;
 
-export const SERVER_TO_CLIENT_MESSAGES = {
+export const ZOOKEEPER_REPLY_SCHEMAS = {
   Gone: {},
   /**
    * `session` is null if the requested session has expired. `timeout` is the session timeout in
@@ -40,7 +40,7 @@ export const SERVER_TO_CLIENT_MESSAGES = {
   NodeDeleted: ZNODE_PACKET_FIELDS,
 } as const;
 
-export const SERVER_TO_SERVER_MESSAGES = {
+export const ZOOKEEPER_INTER_SERVER_SCHEMAS = {
   /**
    * A client write forwarded to the ensemble leader. `at` is the client's packet number, or 0 when
    * opening a session. `number` is the GUID for a create or the znode for a delete.
@@ -63,8 +63,8 @@ export const SERVER_TO_SERVER_MESSAGES = {
  * The messages that count toward the cost of an election. A `GetChildren` that a waiting candidate
  * sends in place of a ping does not count.
  */
-export const ELECTION_MESSAGES: ElectionMessages<
-  keyof typeof CLIENT_TO_SERVER_MESSAGES | keyof typeof SERVER_TO_CLIENT_MESSAGES
+export const ZOOKEEPER_ELECTION_MESSAGES: ElectionMessages<
+  keyof typeof ZOOKEEPER_REQUEST_SCHEMAS | keyof typeof ZOOKEEPER_REPLY_SCHEMAS
 > = {
   Create: 'always',
   CreateReply: 'always',

@@ -7,7 +7,7 @@ const MAX_DURATION_MS = 14_400_000;
 /** Larger ensembles are not used in practice, because each additional server slows down writes. */
 const REPLICAS_MAX = 7;
 
-export const paramSpecs: readonly ParamSpec[] = [
+export const zooKeeperParamSpecs: readonly ParamSpec[] = [
   {
     name: 'sessionTimeoutMs',
     unit: 'ms',
@@ -71,7 +71,7 @@ function getReplicaCount(given: { readonly [name: string]: Json }): number {
 /**
  * Creates the servers s1, s2 and so on. They run their own election only if there is more than one.
  */
-export function createServerNodes(given: {
+export function createZooKeeperServerNodes(given: {
   readonly [name: string]: Json;
 }): readonly NonCandidateNode[] {
   const count = getReplicaCount(given);
@@ -105,7 +105,7 @@ const MAX_PING_INTERVAL_US = 10_000_000;
  * Converts the parameters to microseconds and derives the other timeouts, once at the start of a
  * run.
  */
-export function resolveParams(given: { readonly [name: string]: Json }): ZooKeeperParams {
+export function resolveZooKeeperParams(given: { readonly [name: string]: Json }): ZooKeeperParams {
   const tickUs = Math.round(Number(given['tickMs']) * 1000);
   const requestedUs = Math.round(Number(given['sessionTimeoutMs']) * 1000);
   const sessionTimeoutUs = negotiateSessionTimeout(requestedUs, tickUs);

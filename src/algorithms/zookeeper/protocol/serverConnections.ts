@@ -1,11 +1,11 @@
 /** A server's table of client connections, and helpers that send on them. */
 import type { NodeId } from '../../../engine/protocol';
 import { hasSession } from './dataTree';
-import type { ClientConnection, ServerHandlerContext, ZooKeeperServerState } from './types';
+import type { ClientConnection, ZooKeeperServerContext, ZooKeeperServerState } from './types';
 
 type PacketBody = { readonly type: string; readonly [field: string]: unknown };
 
-export function findConnection(
+export function findClientConnection(
   { conns }: ZooKeeperServerState,
   client: NodeId,
 ): ClientConnection | undefined {
@@ -13,16 +13,20 @@ export function findConnection(
 }
 
 /** True if the client's current connection has this ID. */
-export function hasConnection(s: ZooKeeperServerState, client: NodeId, conn: number): boolean {
-  return findConnection(s, client)?.conn === conn;
+export function hasClientConnection(
+  s: ZooKeeperServerState,
+  client: NodeId,
+  conn: number,
+): boolean {
+  return findClientConnection(s, client)?.conn === conn;
 }
 
-export function updateConnection(s: ZooKeeperServerState, conn: ClientConnection): void {
+export function updateClientConnection(s: ZooKeeperServerState, conn: ClientConnection): void {
   s.conns = s.conns.map((other) => (other.client === conn.client ? conn : other));
 }
 
 /** Removes a client's connection and its watches. */
-export function removeConnection(s: ZooKeeperServerState, client: NodeId): void {
+export function removeClientConnection(s: ZooKeeperServerState, client: NodeId): void {
   s.conns = s.conns.filter((one) => one.client !== client);
   s.watches = s.watches.filter((one) => one.client !== client);
 }
@@ -32,11 +36,11 @@ export function sendToClient(
   s: ZooKeeperServerState,
   to: ClientConnection,
   message: PacketBody,
-  ctx: ServerHandlerContext,
+  ctx: ZooKeeperServerContext,
 ): void {
-  const known = findConnection(s, to.client) ?? to;
+  const known = findClientConnection(s, to.client) ?? to;
   const outAt = known.outAt + 1;
-  updateConnection(s, { ...known, outAt });
+  updateClientConnection(s, { ...known, outAt });
   ctx.send(to.client, { ...message, conn: to.conn, at: outAt } as Parameters<typeof ctx.send>[1]);
 }
 
@@ -52,13 +56,16 @@ function isReadyToAdmit({ ready, session, upTo }: ClientConnection, zxid: number
  * Admits reconnecting clients once the server has caught up, or notifies them that their session
  * has expired.
  */
-export function admitReconnectedClients(s: ZooKeeperServerState, ctx: ServerHandlerContext): void {
+export function admitReconnectedClients(
+  s: ZooKeeperServerState,
+  ctx: ZooKeeperServerContext,
+): void {
   for (const conn of s.conns.filter((one) => isReadyToAdmit(one, s.tree.zxid))) {
     const { client, session } = conn;
     const isKnown = session !== null && hasSession(s.tree, session);
     if (!ctx.when('CN4', isKnown, { session })) ctx.rule('CN5');
-    if (isKnown) updateConnection(s, { ...conn, ready: true });
-    else removeConnection(s, client);
+    if (isKnown) updateClientConnection(s, { ...conn, ready: true });
+    else removeClientConnection(s, client);
     sendConnectReply(client, conn.conn, isKnown ? session : null, ctx);
   }
 }
@@ -68,7 +75,7 @@ function sendConnectReply(
   client: NodeId,
   conn: number,
   session: number | null,
-  ctx: ServerHandlerContext,
+  ctx: ZooKeeperServerContext,
 ): void {
   const timeout = Math.round(ctx.params.sessionTimeoutUs / 1000);
   ctx.send(client, { type: 'ConnectReply', conn, session, timeout });
@@ -80,21 +87,21 @@ export function confirmNewSession(
   session: number,
   client: NodeId,
   conn: number,
-  ctx: ServerHandlerContext,
+  ctx: ZooKeeperServerContext,
 ): void {
-  const known = findConnection(s, client);
+  const known = findClientConnection(s, client);
   if (known === undefined || known.conn !== conn || known.session !== null) return;
-  updateConnection(s, { ...known, session, ready: true });
+  updateClientConnection(s, { ...known, session, ready: true });
   ctx.rule('CN4');
   sendConnectReply(client, conn, session, ctx);
 }
 
 /** Removes a connection and notifies the client. */
-export function closeConnection(
+export function closeClientConnection(
   s: ZooKeeperServerState,
   { client, conn }: ClientConnection,
-  ctx: ServerHandlerContext,
+  ctx: ZooKeeperServerContext,
 ): void {
-  removeConnection(s, client);
+  removeClientConnection(s, client);
   ctx.send(client, { type: 'Closed', conn });
 }

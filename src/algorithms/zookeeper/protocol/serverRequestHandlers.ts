@@ -4,14 +4,14 @@
  */
 import {
   sendToClient,
-  findConnection,
-  removeConnection,
-  hasConnection,
+  findClientConnection,
+  removeClientConnection,
+  hasClientConnection,
   admitReconnectedClients,
-  updateConnection,
+  updateClientConnection,
 } from './serverConnections';
 import {
-  isEnsembleLeader,
+  isEnsembleLeaderOrStandalone,
   moveSessionToConnection,
   isServingClients,
   extendSessionExpiry,
@@ -24,7 +24,7 @@ import type {
   ZnodePacket,
   SequencedPacket,
   RevalidateSessionReply,
-  ServerMessageContext,
+  ZooKeeperServerMessageContext,
   ZooKeeperServerState,
 } from './types';
 import { routeWriteToLeader, countProposedTransactions } from './writePipeline';
@@ -32,13 +32,13 @@ import { routeWriteToLeader, countProposedTransactions } from './writePipeline';
 export function onClientConnect(
   s: ZooKeeperServerState,
   m: ConnectRequest,
-  ctx: ServerMessageContext,
+  ctx: ZooKeeperServerMessageContext,
 ): void {
   const { from: client } = ctx;
   // Ignore a duplicate Connect, which TCP would not deliver but the user can create. It would open
   // a second session that owns this client's znodes and that no client keeps alive.
-  if (hasConnection(s, client, m.conn)) return;
-  removeConnection(s, client);
+  if (hasClientConnection(s, client, m.conn)) return;
+  removeClientConnection(s, client);
   if (ctx.when('CN3', !isServingClients(s), { role: s.role })) {
     ctx.reply({ type: 'Closed', conn: m.conn });
     return;
@@ -51,9 +51,9 @@ export function onClientConnect(
     return;
   }
   ctx.rule('CN2');
-  if (isEnsembleLeader(s)) {
+  if (isEnsembleLeaderOrStandalone(s)) {
     moveSessionToConnection(s, session, ctx.self, conn, ctx);
-    updateConnection(s, { ...fresh, upTo: countProposedTransactions(s, ctx) });
+    updateClientConnection(s, { ...fresh, upTo: countProposedTransactions(s, ctx) });
     admitReconnectedClients(s, ctx);
   } else if (s.leader !== null) {
     ctx.send(s.leader, { type: 'Revalidate', epoch: s.epoch, client, conn, session });
@@ -63,11 +63,11 @@ export function onClientConnect(
 export function onRevalidateSessionReply(
   s: ZooKeeperServerState,
   m: RevalidateSessionReply,
-  ctx: ServerMessageContext,
+  ctx: ZooKeeperServerMessageContext,
 ): void {
-  const conn = findConnection(s, m.client);
+  const conn = findClientConnection(s, m.client);
   if (conn === undefined || conn.conn !== m.conn || conn.ready || s.role !== 'following') return;
-  updateConnection(s, { ...conn, upTo: m.upTo });
+  updateClientConnection(s, { ...conn, upTo: m.upTo });
   admitReconnectedClients(s, ctx);
 }
 
@@ -78,10 +78,10 @@ export function onRevalidateSessionReply(
 export function onClientCrashed(
   s: ZooKeeperServerState,
   _m: object,
-  ctx: ServerMessageContext,
+  ctx: ZooKeeperServerMessageContext,
 ): void {
   ctx.rule('CX2');
-  removeConnection(s, ctx.from);
+  removeClientConnection(s, ctx.from);
 }
 
 /**
@@ -91,29 +91,29 @@ export function onClientCrashed(
 function acceptPacket(
   s: ZooKeeperServerState,
   m: SequencedPacket,
-  ctx: ServerMessageContext,
+  ctx: ZooKeeperServerMessageContext,
 ): ClientConnection | null {
-  const conn = findConnection(s, ctx.from);
+  const conn = findClientConnection(s, ctx.from);
   // A packet from an older connection must not close the current one.
   if (conn !== undefined && (conn.conn !== m.conn || !conn.ready)) return null;
   const isOpen = conn !== undefined && conn.session !== null;
   const isInvalid = !isOpen || m.at !== conn.inAt + 1;
   if (ctx.when('CX1', isInvalid, { packet: m.at, last: conn?.inAt ?? null }) || !isOpen) {
-    removeConnection(s, ctx.from);
+    removeClientConnection(s, ctx.from);
     ctx.reply({ type: 'Closed', conn: m.conn });
     return null;
   }
   const updated = { ...conn, inAt: m.at };
-  updateConnection(s, updated);
-  if (isEnsembleLeader(s)) extendSessionExpiry(s, conn.session, ctx);
+  updateClientConnection(s, updated);
+  if (isEnsembleLeaderOrStandalone(s)) extendSessionExpiry(s, conn.session, ctx);
   else if (!s.touched.includes(conn.session)) s.touched = [...s.touched, conn.session];
   return updated;
 }
 
-export function onPing(
+export function onClientPing(
   s: ZooKeeperServerState,
   m: SequencedPacket,
-  ctx: ServerMessageContext,
+  ctx: ZooKeeperServerMessageContext,
 ): void {
   const conn = acceptPacket(s, m, ctx);
   if (conn === null) return;
@@ -124,7 +124,7 @@ export function onPing(
 export function onGetChildren(
   s: ZooKeeperServerState,
   m: SequencedPacket,
-  ctx: ServerMessageContext,
+  ctx: ZooKeeperServerMessageContext,
 ): void {
   const conn = acceptPacket(s, m, ctx);
   if (conn === null) return;
@@ -141,7 +141,7 @@ export function onGetChildren(
 export function onZnodeExistsRequest(
   s: ZooKeeperServerState,
   m: ZnodePacket,
-  ctx: ServerMessageContext,
+  ctx: ZooKeeperServerMessageContext,
 ): void {
   const conn = acceptPacket(s, m, ctx);
   if (conn === null) return;
@@ -156,7 +156,7 @@ export function onZnodeExistsRequest(
 export function onCreateZnode(
   s: ZooKeeperServerState,
   m: CreateZnodeRequest,
-  ctx: ServerMessageContext,
+  ctx: ZooKeeperServerMessageContext,
 ): void {
   const conn = acceptPacket(s, m, ctx);
   if (conn === null || conn.session === null) return;
@@ -168,7 +168,7 @@ export function onCreateZnode(
 export function onDeleteZnode(
   s: ZooKeeperServerState,
   m: ZnodePacket,
-  ctx: ServerMessageContext,
+  ctx: ZooKeeperServerMessageContext,
 ): void {
   const conn = acceptPacket(s, m, ctx);
   if (conn === null || conn.session === null) return;

@@ -5,7 +5,7 @@
  */
 import type { NodeId, Micros } from '../../../engine/protocol';
 import type {
-  ServerHandlerContext,
+  ZooKeeperServerContext,
   ZooKeeperServerState,
   TrackedSession,
   DataTreeTransaction,
@@ -13,13 +13,13 @@ import type {
 } from './types';
 
 /** True for the ensemble leader or a standalone server. */
-export function isEnsembleLeader({ role }: ZooKeeperServerState): boolean {
+export function isEnsembleLeaderOrStandalone({ role }: ZooKeeperServerState): boolean {
   return role === 'serving' || role === 'leading';
 }
 
 /** True if the server accepts client connections. */
 export function isServingClients(s: ZooKeeperServerState): boolean {
-  return isEnsembleLeader(s) || s.role === 'following';
+  return isEnsembleLeaderOrStandalone(s) || s.role === 'following';
 }
 
 /**
@@ -47,7 +47,7 @@ function findTrackedSession(
 export function extendSessionExpiry(
   s: ZooKeeperServerState,
   session: number,
-  ctx: ServerHandlerContext,
+  ctx: ZooKeeperServerContext,
 ): void {
   const known = findTrackedSession(s, session);
   if (known === undefined || s.closing.includes(session)) return;
@@ -66,7 +66,7 @@ export function trackSession(
   session: number,
   via: NodeId,
   conn: number,
-  ctx: ServerHandlerContext,
+  ctx: ZooKeeperServerContext,
 ): void {
   const expireUs = computeSessionExpiry(ctx.now, s.bornUs, ctx.params);
   s.tracked = [...s.tracked, { session, via, conn, expireUs }];
@@ -78,7 +78,7 @@ export function moveSessionToConnection(
   session: number,
   via: NodeId,
   conn: number,
-  ctx: ServerHandlerContext,
+  ctx: ZooKeeperServerContext,
 ): void {
   const known = findTrackedSession(s, session);
   if (known === undefined) return;
@@ -101,7 +101,7 @@ export function isFromSessionOwner(s: ZooKeeperServerState, txn: DataTreeTransac
  * Gives every session a full timeout from now, because this server was not tracking their activity
  * before.
  */
-export function resetSessionTimeouts(s: ZooKeeperServerState, ctx: ServerHandlerContext): void {
+export function resetSessionTimeouts(s: ZooKeeperServerState, ctx: ZooKeeperServerContext): void {
   s.bornUs = ctx.now;
   s.closing = [];
   s.touched = [];
@@ -121,7 +121,7 @@ export function findExpiredSessions(
 }
 
 /** Returns the time until the next session expiry check, measured on the server's local clock. */
-export function getTimeUntilNextTick(
+export function getTimeUntilSessionExpiryCheck(
   { bornUs }: ZooKeeperServerState,
   nowUs: Micros,
   { tickUs }: ZooKeeperParams,

@@ -3,7 +3,7 @@ import { EMPTY_DATA_TREE } from './dataTree';
 import type { ZooKeeperClientState, ZooKeeperServerState } from './types';
 
 /** Returns the state of a server that has applied no transactions. */
-export function createServerState(): ZooKeeperServerState {
+export function createZooKeeperServerState(): ZooKeeperServerState {
   return {
     stable: { tree: null },
     role: 'looking',
@@ -20,12 +20,12 @@ export function createServerState(): ZooKeeperServerState {
   };
 }
 
-export function copyServerState(s: ZooKeeperServerState): ZooKeeperServerState {
+export function copyZooKeeperServerState(s: ZooKeeperServerState): ZooKeeperServerState {
   return { ...s, stable: { ...s.stable } };
 }
 
 /** Returns the state of a candidate without a session. */
-export function createClientState(): ZooKeeperClientState {
+export function createZooKeeperClientState(): ZooKeeperClientState {
   return {
     stable: {},
     link: 'apart',
@@ -47,6 +47,6 @@ export function createClientState(): ZooKeeperClientState {
   };
 }
 
-export function copyClientState(s: ZooKeeperClientState): ZooKeeperClientState {
+export function copyZooKeeperClientState(s: ZooKeeperClientState): ZooKeeperClientState {
   return { ...s, stable: { ...s.stable } };
 }

@@ -11,11 +11,11 @@ import type {
   LayerState,
 } from '../../../engine/protocol';
 import type {
-  SERVER_TO_SERVER_MESSAGES,
-  SERVER_TO_CLIENT_MESSAGES,
-  CLIENT_TO_SERVER_MESSAGES,
+  ZOOKEEPER_INTER_SERVER_SCHEMAS,
+  ZOOKEEPER_REPLY_SCHEMAS,
+  ZOOKEEPER_REQUEST_SCHEMAS,
 } from './messages';
-import type { ClientRuleId, ServerRuleId } from '../presentation/rules';
+import type { ZooKeeperClientRuleId, ZooKeeperServerRuleId } from '../presentation/rules';
 import type { FleParams } from '../../zookeeper-fle/embedded';
 
 /** An open client session. */
@@ -58,22 +58,28 @@ export interface DataTree {
 }
 
 /** The server and connection through which a client receives its reply. */
-export interface ReplyRoute {
+export interface ClientReplyRoute {
   readonly via: NodeId;
   readonly conn: number;
 }
 
 /** A write, as it is replicated to all servers. */
 export type DataTreeTransaction =
-  | ({ readonly op: 'open'; readonly client: NodeId } & ReplyRoute)
-  | ({ readonly op: 'create'; readonly session: number; readonly guid: number } & ReplyRoute)
-  | ({ readonly op: 'delete'; readonly session: number; readonly node: number } & ReplyRoute)
+  | ({ readonly op: 'open'; readonly client: NodeId } & ClientReplyRoute)
+  | ({ readonly op: 'create'; readonly session: number; readonly guid: number } & ClientReplyRoute)
+  | ({ readonly op: 'delete'; readonly session: number; readonly node: number } & ClientReplyRoute)
   | { readonly op: 'close'; readonly session: number };
 
 /**
  * `serving` is the role of a standalone server. The others are the FLE roles of ensemble members.
  */
-export type ServerRole = 'serving' | 'looking' | 'joining' | 'following' | 'elected' | 'leading';
+export type ZooKeeperServerRole =
+  | 'serving'
+  | 'looking'
+  | 'joining'
+  | 'following'
+  | 'elected'
+  | 'leading';
 
 /** The server's record of a client connection. */
 export interface ClientConnection {
@@ -114,7 +120,7 @@ export interface TrackedSession {
 }
 
 /** Identifies a forwarded write by its client, connection and packet number. */
-export interface ForwardedWrite {
+export interface ForwardedWriteId {
   readonly client: NodeId;
   readonly conn: number;
   readonly at: number;
@@ -124,14 +130,14 @@ export interface ForwardedWrite {
  * A standalone server's on-disk tree. In an ensemble the FLE log holds all data, and `tree` is
  * null.
  */
-export interface ServerPersistentState {
+export interface ZooKeeperPersistentState {
   tree: DataTree | null;
 }
 
 /** A server's state, excluding its `fle` layer. Everything outside `stable` is lost in a crash. */
 export interface ZooKeeperServerState extends LayerState {
-  stable: ServerPersistentState;
-  role: ServerRole;
+  stable: ZooKeeperPersistentState;
+  role: ZooKeeperServerRole;
   /** The ensemble leader. This is the server's own ID if it leads or is standalone. */
   leader: NodeId | null;
   epoch: number;
@@ -148,7 +154,7 @@ export interface ZooKeeperServerState extends LayerState {
   /** Sessions that are being closed (ensemble leader only). */
   closing: readonly number[];
   /** The last forwarded write of each client, used to detect duplicates (ensemble leader only). */
-  taken: readonly ForwardedWrite[];
+  taken: readonly ForwardedWriteId[];
   /** Active sessions not yet reported to the ensemble leader (followers only). */
   touched: readonly number[];
 }
@@ -157,7 +163,7 @@ export interface ZooKeeperServerState extends LayerState {
  * A candidate's role. `outside`: no session or no znode. `queued`: watching another znode.
  * `suspended`: a disconnected former leader. `apart`: disconnected while waiting in the queue.
  */
-export type ClientRole = 'outside' | 'queued' | 'leader' | 'suspended' | 'apart';
+export type ZooKeeperClientRole = 'outside' | 'queued' | 'leader' | 'suspended' | 'apart';
 
 export type ConnectionStatus = 'apart' | 'connecting' | 'connected';
 
@@ -199,9 +205,10 @@ export interface ZooKeeperClientState extends LayerState {
   watching: number | null;
 }
 
-export type ClientToServerMessages = MessagesOf<typeof CLIENT_TO_SERVER_MESSAGES>;
-export type ServerToClientMessages = MessagesOf<typeof SERVER_TO_CLIENT_MESSAGES>;
-export type ServerMessages = ClientToServerMessages & MessagesOf<typeof SERVER_TO_SERVER_MESSAGES>;
+export type ClientToServerMessages = MessagesOf<typeof ZOOKEEPER_REQUEST_SCHEMAS>;
+export type ServerToClientMessages = MessagesOf<typeof ZOOKEEPER_REPLY_SCHEMAS>;
+export type ZooKeeperServerMessages = ClientToServerMessages &
+  MessagesOf<typeof ZOOKEEPER_INTER_SERVER_SCHEMAS>;
 
 /** A packet with only a connection ID and a sequence number. */
 export type SequencedPacket = ClientToServerMessages['Ping'];
@@ -216,16 +223,22 @@ export type GetChildrenReply = ServerToClientMessages['GetChildrenReply'];
 export type ZnodeExistsReply = ServerToClientMessages['ExistsReply'];
 /** A znode as listed in GetChildrenReply. */
 export type ListedZnode = GetChildrenReply['children'][number];
-export type ForwardedRequest = ServerMessages['Request'];
-export type RevalidateSessionRequest = ServerMessages['Revalidate'];
-export type RevalidateSessionReply = ServerMessages['RevalidateReply'];
-export type ActiveSessionsReport = ServerMessages['Touch'];
+export type ForwardedRequest = ZooKeeperServerMessages['Request'];
+export type RevalidateSessionRequest = ZooKeeperServerMessages['Revalidate'];
+export type RevalidateSessionReply = ZooKeeperServerMessages['RevalidateReply'];
+export type ActiveSessionsReport = ZooKeeperServerMessages['Touch'];
 
 /** All message types, for use by the property checkers. */
-export type ZooKeeperMessages = ServerMessages & ServerToClientMessages;
+export type ZooKeeperMessages = ZooKeeperServerMessages & ServerToClientMessages;
 
-export type ServerTimerName = 'tick' | 'touch';
-export type ClientTimerName = 'connectWait' | 'reconnect' | 'silence' | 'expiry' | 'reply' | 'idle';
+export type ZooKeeperServerTimerName = 'tick' | 'touch';
+export type ZooKeeperClientTimerName =
+  | 'connectWait'
+  | 'reconnect'
+  | 'silence'
+  | 'expiry'
+  | 'reply'
+  | 'idle';
 
 /**
  * Resolved parameters, including those of the embedded FLE layer. Durations are in microseconds on
@@ -258,29 +271,29 @@ export interface ZooKeeperParams extends FleParams {
   readonly reconnectUs: Micros;
 }
 
-type SentByServers = ServerMessages & ServerToClientMessages;
-export type ServerHandlerContext = Context<
+type SentByServers = ZooKeeperServerMessages & ServerToClientMessages;
+export type ZooKeeperServerContext = Context<
   SentByServers,
-  ServerTimerName,
+  ZooKeeperServerTimerName,
   ZooKeeperParams,
-  ServerRuleId
+  ZooKeeperServerRuleId
 >;
-export type ServerMessageContext = MessageContext<
+export type ZooKeeperServerMessageContext = MessageContext<
   SentByServers,
-  ServerTimerName,
+  ZooKeeperServerTimerName,
   ZooKeeperParams,
-  ServerRuleId
+  ZooKeeperServerRuleId
 >;
 type SentByClients = ClientToServerMessages & ServerToClientMessages;
-export type ClientHandlerContext = Context<
+export type ZooKeeperClientContext = Context<
   SentByClients,
-  ClientTimerName,
+  ZooKeeperClientTimerName,
   ZooKeeperParams,
-  ClientRuleId
+  ZooKeeperClientRuleId
 >;
-export type ClientMessageContext = MessageContext<
+export type ZooKeeperClientMessageContext = MessageContext<
   SentByClients,
-  ClientTimerName,
+  ZooKeeperClientTimerName,
   ZooKeeperParams,
-  ClientRuleId
+  ZooKeeperClientRuleId
 >;

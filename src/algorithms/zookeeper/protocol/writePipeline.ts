@@ -5,31 +5,31 @@
 import type { NodeId } from '../../../engine/protocol';
 import {
   sendToClient,
-  closeConnection,
-  findConnection,
+  closeClientConnection,
+  findClientConnection,
   admitReconnectedClients,
   confirmNewSession,
 } from './serverConnections';
-import { isEnsembleLeader, isFromSessionOwner, trackSession } from './sessionTracker';
+import { isEnsembleLeaderOrStandalone, isFromSessionOwner, trackSession } from './sessionTracker';
 import { applyTransaction, getDeletedZnodes } from './dataTree';
 import type {
   Znode,
   ForwardedRequest,
-  ServerHandlerContext,
+  ZooKeeperServerContext,
   ZooKeeperServerState,
   DataTree,
   DataTreeTransaction,
 } from './types';
 
 /** True if this is the only server, which commits by writing to its own disk. */
-export function isStandaloneServer({ all }: ServerHandlerContext): boolean {
+export function isStandaloneServer({ all }: ZooKeeperServerContext): boolean {
   return all.length === 1;
 }
 
 /** Counts all transactions proposed so far, including those that are not committed yet. */
 export function countProposedTransactions(
   s: ZooKeeperServerState,
-  ctx: ServerHandlerContext,
+  ctx: ZooKeeperServerContext,
 ): number {
   return isStandaloneServer(ctx) ? s.tree.zxid : Number(ctx.down({ call: 'size' }));
 }
@@ -43,10 +43,10 @@ export function routeWriteToLeader(
   client: NodeId,
   txn: Exclude<DataTreeTransaction, { op: 'close' }>,
   at: number,
-  ctx: ServerHandlerContext,
+  ctx: ZooKeeperServerContext,
 ): void {
-  if (isEnsembleLeader(s)) {
-    acceptWrite(s, txn, ctx);
+  if (isEnsembleLeaderOrStandalone(s)) {
+    submitWriteIfSessionOwner(s, txn, ctx);
     return;
   }
   if (s.leader === null) return;
@@ -78,10 +78,10 @@ export function parseForwardedWrite(m: ForwardedRequest, via: NodeId): DataTreeT
 }
 
 /** On the ensemble leader, submits the write unless its connection no longer owns the session. */
-export function acceptWrite(
+export function submitWriteIfSessionOwner(
   s: ZooKeeperServerState,
   txn: DataTreeTransaction,
-  ctx: ServerHandlerContext,
+  ctx: ZooKeeperServerContext,
 ): void {
   if (ctx.when('WR3', !isFromSessionOwner(s, txn))) return;
   submitTransactions(s, [txn], ctx);
@@ -94,7 +94,7 @@ export function acceptWrite(
 export function submitTransactions(
   s: ZooKeeperServerState,
   txns: readonly DataTreeTransaction[],
-  ctx: ServerHandlerContext,
+  ctx: ZooKeeperServerContext,
 ): void {
   ctx.rule('WR2');
   if (!isStandaloneServer(ctx)) {
@@ -113,7 +113,7 @@ export function submitTransactions(
 export function applyCommittedTransactions(
   s: ZooKeeperServerState,
   txns: readonly DataTreeTransaction[],
-  ctx: ServerHandlerContext,
+  ctx: ZooKeeperServerContext,
 ): void {
   ctx.rule('TX1');
   for (const txn of txns) {
@@ -133,17 +133,17 @@ function completeTransaction(
   s: ZooKeeperServerState,
   txn: DataTreeTransaction,
   before: DataTree,
-  ctx: ServerHandlerContext,
+  ctx: ZooKeeperServerContext,
 ): void {
   if (txn.op === 'close') {
     s.tracked = s.tracked.filter(({ session }) => session !== txn.session);
     s.closing = s.closing.filter((session) => session !== txn.session);
     const conn = s.conns.find(({ session }) => session === txn.session);
-    if (conn !== undefined && conn.ready) closeConnection(s, conn, ctx);
+    if (conn !== undefined && conn.ready) closeClientConnection(s, conn, ctx);
     return;
   }
   if (txn.op === 'open') {
-    if (isEnsembleLeader(s)) trackSession(s, s.tree.zxid, txn.via, txn.conn, ctx);
+    if (isEnsembleLeaderOrStandalone(s)) trackSession(s, s.tree.zxid, txn.via, txn.conn, ctx);
     if (txn.via === ctx.self) confirmNewSession(s, s.tree.zxid, txn.client, txn.conn, ctx);
     return;
   }
@@ -161,12 +161,12 @@ function completeTransaction(
 }
 
 /** Notifies every watcher of a deleted znode and removes the watches. */
-function fireWatches(s: ZooKeeperServerState, { node }: Znode, ctx: ServerHandlerContext): void {
+function fireWatches(s: ZooKeeperServerState, { node }: Znode, ctx: ZooKeeperServerContext): void {
   const fired = s.watches.filter((watch) => watch.node === node);
   if (!ctx.when('NT1', fired.length > 0, { gone: node })) return;
   s.watches = s.watches.filter((watch) => watch.node !== node);
   for (const { client } of fired) {
-    const conn = findConnection(s, client);
+    const conn = findClientConnection(s, client);
     if (conn !== undefined) sendToClient(s, conn, { type: 'NodeDeleted', node }, ctx);
   }
 }

@@ -2,12 +2,12 @@
 import { describe, expect, it } from 'vitest';
 import type { Step } from '../../../engine/protocol';
 import type { Command } from '../../../scenario/types';
-import { startRunFromDocument } from './runScenario';
+import { startZooKeeperRunFromDocument } from './runScenario';
 import type { ZooKeeperTestRun } from './runScenario';
 
 describe('a forwarded create that is manually duplicated in flight', () => {
   const runWithCommands = (commands: readonly Command[]) =>
-    startRunFromDocument({
+    startZooKeeperRunFromDocument({
       v: 2,
       algorithm: 'zookeeper',
       nodes: 3,
@@ -40,7 +40,7 @@ describe('a forwarded create that is manually duplicated in flight', () => {
 });
 
 describe('a Connect that is manually duplicated in flight', () => {
-  const run = startRunFromDocument({
+  const run = startZooKeeperRunFromDocument({
     v: 2,
     algorithm: 'zookeeper',
     nodes: 1,

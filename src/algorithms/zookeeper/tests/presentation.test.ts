@@ -5,11 +5,11 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeDecoration } from '../../../engine/protocol';
 import { presentation } from '../presentation/visuals';
-import { startScenarioRun } from './runScenario';
+import { startZooKeeperScenarioRun } from './runScenario';
 import type { ZooKeeperTestRun } from './runScenario';
 
 function startRun(replicas: number, variant = 'successor'): ZooKeeperTestRun {
-  return startScenarioRun({
+  return startZooKeeperScenarioRun({
     v: 2,
     algorithm: 'zookeeper',
     nodes: 4,
@@ -99,7 +99,7 @@ describe('presentation', () => {
   it('shows a disconnected leader’s session timer only when careful is off', () => {
     for (const careful of [true, false]) {
       const cut = { atMs: 1000, do: 'partition', groups: [['leader'], ['rest']] } as const;
-      const run = startScenarioRun({
+      const run = startZooKeeperScenarioRun({
         v: 2,
         algorithm: 'zookeeper',
         nodes: 2,

@@ -9,7 +9,7 @@ import type { Command, Scenario } from '../../../scenario/types';
 import { algorithm } from '../index';
 import { negotiateSessionTimeout } from '../protocol/params';
 import { computeSessionExpiry } from '../protocol/sessionTracker';
-import { startScenarioRun } from './runScenario';
+import { startZooKeeperScenarioRun } from './runScenario';
 import type { ZooKeeperTestRun } from './runScenario';
 import type { ZooKeeperParams } from '../protocol/types';
 
@@ -24,7 +24,7 @@ function startRun(
   params: ScenarioParams = {},
 ): ZooKeeperTestRun {
   const network = { delayMs: 10 } as const;
-  return startScenarioRun({
+  return startZooKeeperScenarioRun({
     v: 2,
     algorithm: 'zookeeper',
     nodes,
@@ -88,7 +88,7 @@ describe('sessions', () => {
 
   it('O-L6: a crashed candidate’s session expires after its timeout and at most one tick later', () => {
     for (const seed of ['1', '2', '3', '4', '5']) {
-      const played = startScenarioRun({
+      const played = startZooKeeperScenarioRun({
         v: 2,
         algorithm: 'zookeeper',
         nodes: 1,

@@ -16,14 +16,14 @@ export class ZooKeeperTestRun extends ServiceTestRun {
 }
 
 /** Validates a scenario with the strict rules used for shared URLs, then starts a run from it. */
-export function startRunFromDocument(
+export function startZooKeeperRunFromDocument(
   document: unknown,
   algorithm: Algorithm = zookeeper,
 ): ZooKeeperTestRun {
   return new ZooKeeperTestRun(parseScenarioOrThrow(document, algorithm), algorithm);
 }
 
-export function startScenarioRun(
+export function startZooKeeperScenarioRun(
   scenario: Scenario,
   algorithm: Algorithm = zookeeper,
 ): ZooKeeperTestRun {

@@ -2,13 +2,13 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../../engine/protocol';
 import { algorithm } from '../index';
-import { startRunFromDocument } from './runScenario';
+import { startZooKeeperRunFromDocument } from './runScenario';
 import type { ZooKeeperTestRun } from './runScenario';
 import { getAlgorithmPresets } from '../../../scenario/algorithmPresets';
 
 function runPreset(id: string, untilMs: number): ZooKeeperTestRun {
   const preset = getAlgorithmPresets(algorithm).find((one) => one.id === id);
-  return startRunFromDocument(preset?.scenario).to(untilMs);
+  return startZooKeeperRunFromDocument(preset?.scenario).to(untilMs);
 }
 
 /** Lists the established leaders in order, each with its start time in milliseconds. */
@@ -74,7 +74,7 @@ describe('presets', () => {
     expect(next?.[1]).toBeLessThan(usual.applied('CC9')[0] ?? 0);
     expect(countMaxSimultaneousLeaders(usual)).toBe(2);
     const params = { ...scenario.params, careful: true };
-    const careful = startRunFromDocument({ ...scenario, params }).to(5000);
+    const careful = startZooKeeperRunFromDocument({ ...scenario, params }).to(5000);
     expect(careful.applied('EL5')[0]).toBeLessThan(listLeaderships(careful)[1]?.[1] ?? 0);
     expect(countMaxSimultaneousLeaders(careful)).toBe(1);
   });

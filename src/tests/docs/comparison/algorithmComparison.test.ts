@@ -11,11 +11,11 @@ import type { ClusterComparisonJob, ClusterComparisonReport } from '../../../lab
 import {
   runComparisonBatch,
   runClusterComparison,
-  applySharedFaults,
+  copyFaultsFromFirstScenario,
 } from '../../../lab/clusterComparison';
 import { COMPARED_CLUSTERS, COMPARED_FAULTS, createComparedScenarios } from './comparedScenarios';
 import type { ComparedFault } from './comparedScenarios';
-import { renderComparisonChart, formatComparisonTable } from './renderComparison';
+import { renderComparisonChart, formatComparisonMarkdownTable } from './renderComparison';
 import { sampleTestCases } from '../../../lib/testing/testDepth';
 
 const PAGE = new URL('../../../../docs/experiments.md', import.meta.url);
@@ -38,7 +38,11 @@ function runFaultComparison(
   atMs: number,
   runs: number,
 ): Promise<ClusterComparisonReport> {
-  const scenarios = applySharedFaults(createComparedScenarios(fault, atMs), algorithms, true);
+  const scenarios = copyFaultsFromFirstScenario(
+    createComparedScenarios(fault, atMs),
+    algorithms,
+    true,
+  );
   return runClusterComparison(
     { scenarios, firstSeed: 1, runs },
     <T>(_: string, jobs: readonly object[]) =>
@@ -55,7 +59,7 @@ beforeAll(async () => {
   const page = readFileSync(PAGE, 'utf8');
   writeFileSync(
     PAGE,
-    page.replace(/^\| Fault \|.*\n(\|.*\n)*/m, () => formatComparisonTable(all)),
+    page.replace(/^\| Fault \|.*\n(\|.*\n)*/m, () => formatComparisonMarkdownTable(all)),
   );
   writeFileSync(CHART, renderComparisonChart(all));
 }, 600_000);
@@ -80,7 +84,7 @@ it.each(sampleTestCases([1300, 1000, 1700]))(
   'keeps the documented ranking with a crash at %i ms',
   async (atMs) => {
     const [crash] = COMPARED_FAULTS as readonly [ComparedFault];
-    const few = formatComparisonTable([await runFaultComparison(crash, atMs, FEWER_RUNS)]);
+    const few = formatComparisonMarkdownTable([await runFaultComparison(crash, atMs, FEWER_RUNS)]);
     const page = readFileSync(PAGE, 'utf8');
     for (const metric of ['Election messages', 'Time without a leader']) {
       const order = readRanking(page, crash.name, metric);

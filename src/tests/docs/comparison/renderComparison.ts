@@ -1,5 +1,8 @@
 /** Renders comparison results as the table and the chart in docs/experiments.md. */
-import type { ClusterReport, ClusterComparisonReport } from '../../../lab/clusterComparison';
+import type {
+  ComparedClusterReport,
+  ClusterComparisonReport,
+} from '../../../lab/clusterComparison';
 import type { MetricDistribution } from '../../../lab/statistics';
 import { computeDistribution } from '../../../lab/statistics';
 import { COMPARED_CLUSTERS, COMPARED_FAULTS } from './comparedScenarios';
@@ -8,7 +11,7 @@ import { COMPARED_CLUSTERS, COMPARED_FAULTS } from './comparedScenarios';
 export interface ComparisonMetric {
   readonly title: string;
   readonly unit: string;
-  readonly of: (cluster: ClusterReport) => MetricDistribution;
+  readonly of: (cluster: ComparedClusterReport) => MetricDistribution;
 }
 
 const NONE = computeDistribution([]);
@@ -37,7 +40,7 @@ const formatRounded = (value: number | null): string =>
   value === null ? NEVER : String(Math.round(value));
 
 /** Formats `192 (165–240) ms`, or a single number if the 5th and 95th percentiles are equal. */
-function formatCell({ of, unit }: ComparisonMetric, cluster: ClusterReport): string {
+function formatCell({ of, unit }: ComparisonMetric, cluster: ComparedClusterReport): string {
   const { p5, p50, p95, neverRecovered } = of(cluster);
   if (p50 === null) return neverRecovered > 0 ? NEVER : '–';
   const span =
@@ -46,7 +49,9 @@ function formatCell({ of, unit }: ComparisonMetric, cluster: ClusterReport): str
 }
 
 /** One row per fault and metric, and one column per cluster. */
-export function formatComparisonTable(comparisons: readonly ClusterComparisonReport[]): string {
+export function formatComparisonMarkdownTable(
+  comparisons: readonly ClusterComparisonReport[],
+): string {
   const head = [
     'Fault',
     'Median (5th–95th percentile)',
@@ -92,7 +97,7 @@ function drawPanel(
   left: number,
   comparisons: readonly ClusterComparisonReport[],
 ): string[] {
-  const isEndless = (cluster: ClusterReport): boolean => metric.of(cluster).p50 === null;
+  const isEndless = (cluster: ComparedClusterReport): boolean => metric.of(cluster).p50 === null;
   const shown = comparisons.flatMap(({ clusters }) => clusters.filter((one) => !isEndless(one)));
   const longest = roundUp(Math.max(...shown.map((one) => metric.of(one).p95 ?? 0)));
   const x = (ms: number | null): number => Math.round(left + (PANEL * (ms ?? longest)) / longest);

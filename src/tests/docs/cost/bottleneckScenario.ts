@@ -5,15 +5,15 @@
 import type { Scenario } from '../../../scenario/types';
 
 /** The ways in which servers can handle reads. `name` is the label in the chart. */
-export const READ_MODES = [
+export const REGISTER_READ_MODES = [
   { reads: 'leader', name: 'Leader serves all reads' },
   { reads: 'local', name: 'Any server serves reads' },
 ] as const;
 
-export type ReadMode = (typeof READ_MODES)[number];
+export type ReadMode = (typeof REGISTER_READ_MODES)[number];
 
 /** Five servers that take 8 ms per request. 90% of the requests are reads. */
-export function createBottleneckScenario({ reads }: ReadMode): Scenario {
+export function createLeaderBottleneckScenario({ reads }: ReadMode): Scenario {
   return {
     v: 2,
     algorithm: 'raft',

@@ -9,7 +9,7 @@ import type { BatchRunJob } from '../../../lab/batchRunner';
 import { BATCH_JOB_HANDLERS } from '../../../lab/batchJobHandlers';
 import { runBatchExperiment } from '../../../lab/runBatchExperiment';
 import { applySweepValueToScenario } from '../../../lab/parameterSweep';
-import { READ_MODES, createBottleneckScenario } from './bottleneckScenario';
+import { REGISTER_READ_MODES, createLeaderBottleneckScenario } from './bottleneckScenario';
 import type { ReadMode } from './bottleneckScenario';
 import { renderResponseTimeChart } from './responseTimeChart';
 import type { ResponseTimePoint } from './responseTimeChart';
@@ -27,7 +27,7 @@ async function measureMeanWait(
   runs: number,
 ): Promise<ResponseTimePoint> {
   const loaded = await loadScenarioDocument(
-    applySweepValueToScenario(createBottleneckScenario(readMode), 'workload.clients', users),
+    applySweepValueToScenario(createLeaderBottleneckScenario(readMode), 'workload.clients', users),
     'link',
   );
   if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
@@ -43,12 +43,12 @@ async function measureMeanWait(
 beforeAll(async () => {
   if (process.env['UPDATE_COST'] !== '1') return;
   const lines: ResponseTimePoint[][] = [];
-  for (const readMode of READ_MODES) {
+  for (const readMode of REGISTER_READ_MODES) {
     const line = [];
     for (const users of USERS) line.push(await measureMeanWait(readMode, users, SEEDS));
     lines.push(line);
   }
-  const head = ['Clients', ...READ_MODES.map(({ name }) => name)];
+  const head = ['Clients', ...REGISTER_READ_MODES.map(({ name }) => name)];
   const rows = USERS.map((users, at) => [`${users}`, ...lines.map((line) => `${line[at]?.ms} ms`)]);
   const table = [head, head.map(() => '---'), ...rows].map((row) => `| ${row.join(' | ')} |\n`);
   const page = readFileSync(PAGE, 'utf8');
@@ -60,7 +60,7 @@ it('reproduces the documented response times for few and for many clients', asyn
   const lines = readFileSync(PAGE, 'utf8').split('\n');
   for (const users of [4, 20]) {
     const cells = lines.find((line) => line.startsWith(`| ${users} |`))?.split('|') ?? [];
-    for (const [at, readMode] of READ_MODES.entries()) {
+    for (const [at, readMode] of REGISTER_READ_MODES.entries()) {
       const { ms } = await measureMeanWait(readMode, users, 2);
       const documented = parseInt(cells[at + 2] ?? '', 10);
       expect(Math.abs(ms - documented), `${users} users, ${readMode.name}`).toBeLessThan(

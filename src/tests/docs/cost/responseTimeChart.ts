@@ -1,5 +1,5 @@
 /** The chart in docs/cost.md: response time by number of clients, with one line per read mode. */
-import { READ_MODES } from './bottleneckScenario';
+import { REGISTER_READ_MODES } from './bottleneckScenario';
 
 /** The mean response time over all runs with this number of clients. */
 export interface ResponseTimePoint {
@@ -35,7 +35,7 @@ export function renderResponseTimeChart(lines: readonly (readonly ResponseTimePo
     const [last] = line.slice(-1);
     return [
       `<path d="M${path}" fill="none" stroke="${color}" stroke-width="3"${dash}/>`,
-      text(LEFT + WIDTH, y(last?.ms ?? 0) - 10, 'end', READ_MODES[at]?.name ?? ''),
+      text(LEFT + WIDTH, y(last?.ms ?? 0) - 10, 'end', REGISTER_READ_MODES[at]?.name ?? ''),
     ];
   });
   const [width, height] = [LEFT + WIDTH + 20, TOP + HEIGHT + 46];

@@ -6,8 +6,12 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { loadAlgorithm } from '../../../algorithms/registry';
-import type { CoordinationService } from './serviceOutages';
-import { SERVICE_FAULTS, COORDINATION_SERVICES, formatOutageCell } from './serviceOutages';
+import type { CoordinationServiceDefaults } from './serviceOutages';
+import {
+  SERVICE_FAULTS,
+  COORDINATION_SERVICE_DEFAULTS,
+  formatOutageTableCell,
+} from './serviceOutages';
 import { isDeepTestRun } from '../../../lib/testing/testDepth';
 
 const PAGE = new URL('../../../../docs/figures.md', import.meta.url);
@@ -22,17 +26,19 @@ function parseTable(text: string): readonly (readonly string[])[] {
   return rows.map((line) => line.split('|').map((cell) => cell.trim()));
 }
 
-async function measureColumn(service: CoordinationService): Promise<readonly string[]> {
+async function measureColumn(service: CoordinationServiceDefaults): Promise<readonly string[]> {
   const algorithm = await loadAlgorithm(service.algorithm);
   if (algorithm === null) throw new Error(`Unknown algorithm ${service.algorithm}`);
-  const cells = SERVICE_FAULTS.map((outage) => formatOutageCell(service, outage, algorithm));
+  const cells = SERVICE_FAULTS.map((outage) => formatOutageTableCell(service, outage, algorithm));
   return [service.algorithm, '---', service.documentedBehavior, ...cells];
 }
 
 it('reproduces the service outage table in docs/figures.md', async () => {
   const text = readFileSync(PAGE, 'utf8');
   const documented = parseTable(text);
-  const services = isFullRun ? COORDINATION_SERVICES : COORDINATION_SERVICES.slice(-1);
+  const services = isFullRun
+    ? COORDINATION_SERVICE_DEFAULTS
+    : COORDINATION_SERVICE_DEFAULTS.slice(-1);
   const columns = await Promise.all(services.map(measureColumn));
   if (isUpdate) {
     const names = [
@@ -51,7 +57,7 @@ it('reproduces the service outage table in docs/figures.md', async () => {
     return;
   }
   for (const [at, cells] of columns.entries()) {
-    const columnIndex = 2 + COORDINATION_SERVICES.length - services.length + at;
+    const columnIndex = 2 + COORDINATION_SERVICE_DEFAULTS.length - services.length + at;
     expect(documented.map((row) => row[columnIndex])).toEqual(cells);
   }
 }, 120_000);

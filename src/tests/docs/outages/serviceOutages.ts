@@ -7,7 +7,7 @@ import type { Command, CommandAction, Scenario } from '../../../scenario/types';
 import { runScenarioBatch } from '../../../lab/batchRunner';
 
 /** A service with its default settings. */
-export interface CoordinationService {
+export interface CoordinationServiceDefaults {
   readonly algorithm: string;
   readonly params: NonNullable<Scenario['params']>;
   /** The session or lease duration: how long the leader may be silent. */
@@ -16,7 +16,7 @@ export interface CoordinationService {
   readonly documentedBehavior: string;
 }
 
-export const COORDINATION_SERVICES: readonly CoordinationService[] = [
+export const COORDINATION_SERVICE_DEFAULTS: readonly CoordinationServiceDefaults[] = [
   {
     algorithm: 'etcd',
     params: { replicas: 3 },
@@ -58,7 +58,7 @@ const UNTIL_MS = 480_000;
 export interface ServiceFault {
   readonly id: string;
   readonly what: string;
-  readonly createCommand: (service: CoordinationService) => CommandAction;
+  readonly createCommand: (service: CoordinationServiceDefaults) => CommandAction;
 }
 
 export const SERVICE_FAULTS: readonly ServiceFault[] = [
@@ -97,7 +97,7 @@ export const SERVICE_FAULTS: readonly ServiceFault[] = [
  * clients follow the recommendations in the service's documentation.
  */
 export function createOutageScenario(
-  service: CoordinationService,
+  service: CoordinationServiceDefaults,
   outage: ServiceFault,
   careful: boolean,
 ): Scenario {
@@ -161,8 +161,8 @@ function formatImpact({ leaderlessMs, splitBrainMs }: OutageImpact): string {
  * Formats one cell of the outage table. Shows a second result if clients that follow the service's
  * recommendations fare differently.
  */
-export function formatOutageCell(
-  service: CoordinationService,
+export function formatOutageTableCell(
+  service: CoordinationServiceDefaults,
   outage: ServiceFault,
   algorithm: Algorithm,
 ): string {

@@ -7,10 +7,10 @@ import type { ButtonProps } from '../../components/Button';
 import { Button } from '../../components/Button';
 import { getActionShortcut, getPageAction } from '../../state/actions/pageActions';
 import { useApp, useSessionTick } from '../../state/context/appContext';
-import { canHealNetwork, getQuickAction } from '../../state/player/quickNodeActions';
+import { hasCutLinksOrBlockedMessages, getQuickAction } from '../../state/player/quickNodeActions';
 import { showNotice } from '../../state/stores/noticeStore';
 import { selectPointerTool } from '../../state/stores/pointerToolStore';
-import { chooseMinority } from './leaderPartition';
+import { chooseNodesToPartitionOff } from './leaderPartition';
 
 /**
  * The buttons that inject and repair faults. `offersRestart` is false while the adjacent suggestion
@@ -39,7 +39,7 @@ export function FaultButtons({ offersRestart }: { readonly offersRestart: boolea
         tip={t('faults.healTip')}
         {...(healIcon !== undefined && { icon: healIcon })}
         shortcut={getActionShortcut('heal')}
-        reasonKey={canHealNetwork(session) ? null : 'faults.connected'}
+        reasonKey={hasCutLinksOrBlockedMessages(session) ? null : 'faults.connected'}
         onPress={() => controls.act({ do: 'heal' })}
       />
       {crashed.length > 0 && (
@@ -67,7 +67,10 @@ function PartitionButton(): ReactNode {
   const partition = (): void => {
     const { world, algorithm } = session;
     const usesService = algorithm.presentation.kinds?.[algorithm.candidates]?.place === 'main';
-    controls.act({ do: 'partition', groups: [chooseMinority(world, usesService), ['rest']] });
+    controls.act({
+      do: 'partition',
+      groups: [chooseNodesToPartitionOff(world, usesService), ['rest']],
+    });
   };
   return (
     <FaultButton

@@ -7,7 +7,7 @@ import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { NodeId } from '../../../engine/protocol';
-import { getEffectiveLinkRules } from '../../../scene/currentNetworkRules';
+import { getEffectiveLinkSettings } from '../../../scene/currentNetworkRules';
 import { pageStore } from '../../state/stores/pageStore';
 import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
@@ -77,7 +77,7 @@ function LinkRulesForm({ scope, from, to }: FormProps): ReactNode {
   const { t } = useTranslation();
   const { session, controls } = useApp();
   const [before] = useState(() =>
-    linkSettingsToFormFields(getEffectiveLinkRules(session, from, to)),
+    linkSettingsToFormFields(getEffectiveLinkSettings(session, from, to)),
   );
   const [fields, setFields] = useState<LinkSettingsFormFields>(before);
   const set = getChangedLinkSettings(before, fields);

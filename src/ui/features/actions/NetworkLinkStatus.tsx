@@ -7,8 +7,8 @@ import { useTranslation } from 'react-i18next';
 import type { NodeId } from '../../../engine/protocol';
 import {
   getBlockedMessageTypes,
-  getEffectiveLinkRules,
-  getCurrentNetworkRules,
+  getEffectiveLinkSettings,
+  getCurrentNetworkSettings,
 } from '../../../scene/currentNetworkRules';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { describeNetworkLinkSettings } from './describeLinkSettings';
@@ -23,9 +23,9 @@ export function NetworkLinkStatus({ link }: NetworkLinkStatusProps): ReactNode {
   useSessionTick();
   const describe = (from: NodeId, to: NodeId): string => {
     if (!session.world.linked(from, to)) return t('rules.cut');
-    const blocked = getBlockedMessageTypes(getCurrentNetworkRules(session), from, to);
+    const blocked = getBlockedMessageTypes(getCurrentNetworkSettings(session), from, to);
     return [
-      ...describeNetworkLinkSettings(getEffectiveLinkRules(session, from, to)).map(
+      ...describeNetworkLinkSettings(getEffectiveLinkSettings(session, from, to)).map(
         ({ key, values }) => t(key, { ...values }),
       ),
       ...(blocked.length === 0 ? [] : [t('rules.blocked', { types: blocked.join(', ') })]),

@@ -1,7 +1,7 @@
 /** Tests which nodes the Partition button separates from the rest. */
 import { expect, it } from 'vitest';
 import { createFakeWorld } from '../../lib/testing/fakes';
-import { chooseMinority } from './leaderPartition';
+import { chooseNodesToPartitionOff } from './leaderPartition';
 
 const ledBy = (node: string) => [{ node, attempt: 1, sinceUs: 0 }];
 const createNodes = (count: number) => Array.from({ length: count }, () => ({}));
@@ -13,18 +13,24 @@ it.each([
   [5, ['n2', 'n3']],
   [7, ['n2', 'n3', 'n4']],
 ])('separates the leader and its neighbors in a cluster of %i', (count, minority) => {
-  expect(chooseMinority(createFakeWorld(createNodes(count), ledBy('n2')), false)).toEqual(minority);
+  expect(
+    chooseNodesToPartitionOff(createFakeWorld(createNodes(count), ledBy('n2')), false),
+  ).toEqual(minority);
 });
 
 it('keeps the running nodes in the majority', () => {
   const world = createFakeWorld([{}, {}, {}, {}, { up: false }], ledBy('n2'));
-  expect(chooseMinority(world, false)).toEqual(['n2', 'n5']);
+  expect(chooseNodesToPartitionOff(world, false)).toEqual(['n2', 'n5']);
 });
 
 it('separates a running node if there is no leader', () => {
-  expect(chooseMinority(createFakeWorld([{ up: false }, {}, {}]), false)).toEqual(['n2']);
+  expect(chooseNodesToPartitionOff(createFakeWorld([{ up: false }, {}, {}]), false)).toEqual([
+    'n2',
+  ]);
 });
 
 it('separates only the leader from a coordination service', () => {
-  expect(chooseMinority(createFakeWorld(createNodes(5), ledBy('n4')), true)).toEqual(['n4']);
+  expect(chooseNodesToPartitionOff(createFakeWorld(createNodes(5), ledBy('n4')), true)).toEqual([
+    'n4',
+  ]);
 });

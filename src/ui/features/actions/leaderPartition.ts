@@ -9,7 +9,10 @@ import { findCurrentLeader } from '../../state/player/quickNodeActions';
  *
  * If a coordination service holds the quorum, only the leader is separated.
  */
-export function chooseMinority(world: WorldView, usesService: boolean): readonly NodeId[] {
+export function chooseNodesToPartitionOff(
+  world: WorldView,
+  usesService: boolean,
+): readonly NodeId[] {
   const { candidates } = world;
   const isRunning = (id: NodeId): boolean => world.node(id).up && !world.node(id).paused;
   const first = findCurrentLeader(world) ?? candidates.find(isRunning) ?? candidates[0];

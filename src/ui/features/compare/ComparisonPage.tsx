@@ -32,7 +32,7 @@ import {
 import { compareTexts } from '../../../i18n/en/compare';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import type { QuickAction } from '../../state/player/quickNodeActions';
-import { canHealNetwork, getQuickAction } from '../../state/player/quickNodeActions';
+import { hasCutLinksOrBlockedMessages, getQuickAction } from '../../state/player/quickNodeActions';
 import { isLessonPanelOpen } from '../../state/stores/lessonStore';
 import type { RunControls } from '../../state/player/runControls';
 import { ClusterStage } from '../stage/Stage';
@@ -264,14 +264,14 @@ function getFaultyNodes({
 
 function isHealthy(run: RunView): boolean {
   const { down, paused } = getFaultyNodes(run);
-  return down.length === 0 && paused.length === 0 && !canHealNetwork(run);
+  return down.length === 0 && paused.length === 0 && !hasCutLinksOrBlockedMessages(run);
 }
 
 function repair(run: RunView, controls: RunControls): void {
   const { down, paused } = getFaultyNodes(run);
   if (down.length > 0) controls.act({ do: 'restart', node: down });
   if (paused.length > 0) controls.act({ do: 'resume', node: paused });
-  if (canHealNetwork(run)) controls.act({ do: 'heal' });
+  if (hasCutLinksOrBlockedMessages(run)) controls.act({ do: 'heal' });
 }
 
 /** Buttons that apply a fault to every cluster's leader at once. */

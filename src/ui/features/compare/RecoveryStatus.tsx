@@ -13,7 +13,7 @@ import type { ComparedCluster } from '../../state/context/comparisonStore';
 import { comparisonStore } from '../../state/context/comparisonStore';
 import { chooseDurationUnit, formatDuration } from '../../../i18n/duration';
 import type { LeaderRecoveryStatus } from './leaderRecovery';
-import { markFastestRecovery, computeLeaderRecoveries } from './leaderRecovery';
+import { getFastestRecoveryFlags, computeLeaderRecoveries } from './leaderRecovery';
 
 const ICONS = {
   first: Award,
@@ -87,7 +87,7 @@ function useVerdicts(): readonly {
     sides.map(({ app }) => app.session),
     ledUs,
   );
-  const first = markFastestRecovery(all);
+  const first = getFastestRecoveryFlags(all);
   return sides.map((side, index) => ({
     side,
     said: formatVerdict(

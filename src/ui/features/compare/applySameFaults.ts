@@ -5,7 +5,7 @@
 import type { Algorithm, Micros } from '../../../engine/protocol';
 import {
   findTimeWhenAllClustersHaveLeader,
-  applySharedFaults,
+  copyFaultsFromFirstScenario,
 } from '../../../lab/clusterComparison';
 import type { AdaptedScenario } from '../../../scenario/adaptToAlgorithm';
 import { adaptScenarioToAlgorithm } from '../../../scenario/adaptToAlgorithm';
@@ -88,7 +88,7 @@ function replayManualCommands(
  * delayed until every cluster has a leader, the original run is restarted and its commands are
  * replayed.
  */
-export function applySameFaults(
+export function applySameFaultsToComparedRuns(
   run: Session,
   algorithm: Algorithm,
   others: readonly ComparedCluster[],
@@ -97,7 +97,7 @@ export function applySameFaults(
   const script = run.commands.filter(({ origin }) => origin === 'script');
   const manualCommands = run.commands.filter(({ origin }) => origin === 'hand');
   const algorithms = [algorithm, ...others.map((other) => other.algorithm)];
-  const given = applySharedFaults(
+  const given = copyFaultsFromFirstScenario(
     [
       { ...scenario, commands: script.map(({ command }) => command) },
       ...others.map((other) => other.scenario),

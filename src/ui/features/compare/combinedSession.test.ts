@@ -12,11 +12,11 @@ import type { Session } from '../../../session/types';
 import type { ComparisonSetup } from './applySameFaults';
 import { computeComparisonMetricColumns } from './comparisonMetrics';
 import {
-  markFastestRecovery,
+  getFastestRecoveryFlags,
   haveAllClustersSettled,
   computeLeaderRecoveries,
 } from './leaderRecovery';
-import { applySameFaults } from './applySameFaults';
+import { applySameFaultsToComparedRuns } from './applySameFaults';
 
 const RAFT: Scenario = { v: 2, algorithm: 'raft', nodes: 5, seed: '7' };
 const CRASH: Command = { atMs: 1000, do: 'crash', node: 'leader' };
@@ -38,7 +38,7 @@ function compare(run: Session, ...ids: readonly string[]): ComparisonSetup {
     scenario: { ...RAFT, algorithm: id },
     algorithm: getAlgorithm(id),
   }));
-  const result = applySameFaults(run, getAlgorithm('raft'), others);
+  const result = applySameFaultsToComparedRuns(run, getAlgorithm('raft'), others);
   if (!result.ok) throw new Error(JSON.stringify(result.problems));
   return result.value;
 }
@@ -177,7 +177,7 @@ describe('recovery from a fault', () => {
     const all = computeLeaderRecoveries(together.runs, ledUs);
     return {
       states: all.map(({ state }) => state),
-      first: markFastestRecovery(all),
+      first: getFastestRecoveryFlags(all),
       over: haveAllClustersSettled(together.runs),
     };
   };

@@ -44,7 +44,6 @@ export class CombinedSession implements Session {
     return Math.min(us, getRunEndUs(this.first.scenario) ?? Infinity);
   }
 
-
   advanceTo(goalUs: Micros, eventsMax: number): boolean {
     const us = this.clampToEnd(goalUs);
     const late = this.runs.filter((run) => !run.advanceTo(us, eventsMax));
@@ -101,7 +100,6 @@ export class CombinedSession implements Session {
     this.first.forgetFrom(place);
   }
 
-
   /**
    * Applies the equivalent command to every run. If any run has no equivalent, applies nothing and
    * returns null.
@@ -143,7 +141,6 @@ export class CombinedSession implements Session {
   open(): void {
     throw new Error('Exit the comparison before opening another run');
   }
-
 
   /**
    * The combined run has ended only when all runs have, or when the first reaches its scenario's

@@ -9,8 +9,8 @@ import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
 import type { Session } from '../../../session/types';
 import { computeComparisonMetricColumns } from './comparisonMetrics';
-import { markFastestRecovery, computeLeaderRecoveries } from './leaderRecovery';
-import { applySameFaults } from './applySameFaults';
+import { getFastestRecoveryFlags, computeLeaderRecoveries } from './leaderRecovery';
+import { applySameFaultsToComparedRuns } from './applySameFaults';
 
 const RAFT: Scenario = { v: 2, algorithm: 'raft', nodes: 5, seed: '1', initial: { leader: 'n1' } };
 const PARTITIONED: Scenario = {
@@ -38,7 +38,9 @@ async function load(scenario: Scenario) {
 async function compare(scenario: Scenario, changes: Partial<Scenario>) {
   const { algorithm } = await load(scenario);
   const other = await load({ ...scenario, ...changes });
-  const result = applySameFaults(createSession(scenario, algorithm), algorithm, [other]);
+  const result = applySameFaultsToComparedRuns(createSession(scenario, algorithm), algorithm, [
+    other,
+  ]);
   if (!result.ok) throw new Error(JSON.stringify(result.problems));
   return { ...result.value, other: result.value.together.runs[1] as Session };
 }
@@ -122,7 +124,7 @@ describe('medals and verdicts', () => {
     const { together, ledUs } = await compare({ ...RAFT, commands }, { algorithm: 'bully' });
     together.seekUs(3_000_000);
     together.seekUs(together.reigns.at(-1)?.fromUs ?? NaN);
-    expect(markFastestRecovery(computeLeaderRecoveries(together.runs, ledUs))).toEqual([
+    expect(getFastestRecoveryFlags(computeLeaderRecoveries(together.runs, ledUs))).toEqual([
       true,
       false,
     ]);
@@ -137,7 +139,7 @@ describe('medals and verdicts', () => {
     const [downtime] = computeComparisonMetricColumns(together.runs, ledUs);
     expect(all.map(({ outages }) => outages)).toEqual([2, 2]);
     expect(all.map(({ totalUs }) => totalUs / 1000)).toEqual(downtime?.values);
-    expect(markFastestRecovery(all)).toEqual(downtime?.best);
-    expect(markFastestRecovery(all)).toContain(true);
+    expect(getFastestRecoveryFlags(all)).toEqual(downtime?.best);
+    expect(getFastestRecoveryFlags(all)).toContain(true);
   });
 });

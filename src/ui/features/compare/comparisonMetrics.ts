@@ -44,7 +44,7 @@ export function getWorstCaseDetectionMs({ algorithm, params }: RunView): number 
 }
 
 /** False until the playhead has passed the events that give every cluster its first leader. */
-export function hasComparisonStarted({ playhead, trace }: RunView, ledUs: Micros): boolean {
+export function haveAllClustersHadLeader({ playhead, trace }: RunView, ledUs: Micros): boolean {
   return playhead.us >= ledUs && playhead.event > 0 && playhead.event >= trace.countAt(ledUs);
 }
 
@@ -75,7 +75,7 @@ export function computeComparisonMetricColumns(
     const ongoing = runs.map((run) => isOngoing(run, metric));
     const values = runs.map((run) => {
       const { playhead, trace } = run;
-      if (!hasComparisonStarted(run, ledUs)) return null;
+      if (!haveAllClustersHadLeader(run, ledUs)) return null;
       return getMetricOverRange(run, metric, { event: trace.countAt(ledUs), us: ledUs }, playhead);
     });
     // Rank the values as they are displayed. Equal values tie, unless one of them is a duration

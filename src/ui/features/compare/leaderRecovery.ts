@@ -3,12 +3,12 @@
  * whether it has a leader again, how long that took, and whether it can recover at all.
  */
 import type { Micros } from '../../../engine/protocol';
-import { RECOVERY_TIMEOUT_FACTOR } from '../../../lab/clusterComparison';
+import { MAX_RECOVERY_WAIT_IN_DETECTION_TIMES } from '../../../lab/clusterComparison';
 import { findWhyRunIsStuck } from '../../../narration/stuckClusterDetection';
 import { getCoordinationServers } from '../../../narration/coordinationServiceCaptions';
 import { findLeaderlessSpans, sumSpansInRange } from '../../../session/leaderlessTime';
 import type { RunView } from '../../../session/types';
-import { hasComparisonStarted } from './comparisonMetrics';
+import { haveAllClustersHadLeader } from './comparisonMetrics';
 import {
   findViolatedProperty,
   hasTwoEffectiveLeaders,
@@ -94,7 +94,7 @@ const getMaxDetectionUs = (runs: readonly RunView[]): Micros =>
 
 /** The time after which a leaderless cluster is considered unable to recover. */
 const getGiveUpUs = (runs: readonly RunView[], commandUs: Micros): Micros =>
-  commandUs + RECOVERY_TIMEOUT_FACTOR * getMaxDetectionUs(runs);
+  commandUs + MAX_RECOVERY_WAIT_IN_DETECTION_TIMES * getMaxDetectionUs(runs);
 
 /** True if there is no leader, and there will be none unless the user intervenes. */
 function isStuck(run: RunView): boolean {
@@ -131,7 +131,7 @@ export function computeLeaderRecoveries(
       isUnsafe: hasViolatedSafety(run),
       violated: findViolatedProperty(run),
     };
-    if (!hasComparisonStarted(run, ledUs)) return { ...base, state: 'steady' };
+    if (!haveAllClustersHadLeader(run, ledUs)) return { ...base, state: 'steady' };
     if (hasTwoEffectiveLeaders(run)) return { ...base, state: 'split' };
     if (last === undefined) return { ...base, state: hasLeader ? 'steady' : 'without' };
     const us = last.toUs - Math.max(last.fromUs, ledUs);
@@ -174,7 +174,7 @@ export function haveAllClustersSettled(runs: readonly RunView[]): boolean {
 }
 
 /** For each cluster, whether it recovered safely with less downtime than any other, as the table shows it. */
-export function markFastestRecovery(all: readonly LeaderRecoveryStatus[]): readonly boolean[] {
+export function getFastestRecoveryFlags(all: readonly LeaderRecoveryStatus[]): readonly boolean[] {
   const didAllLoseLeader = all.every(({ state }) => state !== 'steady');
   // On equal downtime, a cluster that is still without a leader ranks behind one that has
   // recovered.

@@ -7,7 +7,7 @@ import type { Micros } from '../../../engine/protocol';
 import type { AutoPlaybackSpeed } from '../../../narration/playbackSpeed';
 import { computeAutoPlaybackSpeed } from '../../../narration/playbackSpeed';
 import { findTimeWhenAllClustersHaveLeader } from '../../../lab/clusterComparison';
-import { seekToPosition } from '../../../lessons';
+import { seekSessionToPosition } from '../../../lessons';
 import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
 import type { Session } from '../../../session/types';
@@ -31,7 +31,7 @@ import { createComparisonControls } from './comparisonControls';
 import { getComparedClusterNames } from './clusterNames';
 import { haveAllClustersSettled } from './leaderRecovery';
 import type { ComparisonSetup } from './applySameFaults';
-import { applySameFaults } from './applySameFaults';
+import { applySameFaultsToComparedRuns } from './applySameFaults';
 import { CombinedSession } from './combinedSession';
 
 /**
@@ -140,7 +140,7 @@ function showComparison(
       for (const [index, run] of together.runs.entries()) {
         run.open(given[index - 1]?.scenario ?? scenario, run.algorithm);
       }
-      seekToPosition(together, place);
+      seekSessionToPosition(together, place);
       front.controls.changed('moved');
       return true;
     },
@@ -225,7 +225,7 @@ export async function startComparison(own: App, scenarios: readonly Scenario[]):
   const [algorithm, ...others] = loaded.filter((one) => one !== null);
   if (algorithm === undefined || others.length < scenarios.length) return;
   own.controls.pause();
-  const compared = applySameFaults(
+  const compared = applySameFaultsToComparedRuns(
     session,
     algorithm,
     others.map((other, index) => ({

@@ -22,7 +22,7 @@ import { useApp } from '../../state/context/appContext';
 import { comparisonStore } from '../../state/context/comparisonStore';
 import { Button } from '../../components/Button';
 import { downloadText } from '../../lib/download';
-import { tryExport } from '../../state/actions/tryExport';
+import { runExportAndReportErrors } from '../../state/actions/tryExport';
 import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { actionHistoryTexts } from '../../../i18n/en/actionHistory';
 import { batchRunTexts } from '../../../i18n/en/batchRuns';
@@ -283,7 +283,7 @@ function ExperimentResults(): ReactNode {
           icon={Download}
           iconSize={18}
           onPress={() =>
-            void tryExport(() =>
+            void runExportAndReportErrors(() =>
               downloadText('runs.csv', BYTE_ORDER_MARK + buildCsv(state), 'text/csv'),
             )
           }

@@ -7,7 +7,7 @@ import { useStore } from 'zustand';
 import { pageStore } from '../../state/stores/pageStore';
 import { Button } from '../../components/Button';
 import { resolveTheme, usePrefersDarkMode } from '../../state/persistence/theme';
-import { tryExport } from '../../state/actions/tryExport';
+import { runExportAndReportErrors } from '../../state/actions/tryExport';
 import { Checkbox } from '../../components/Checkbox';
 
 interface Props {
@@ -34,9 +34,9 @@ export function ChartExportButtons({ within, title, faults, how, notes }: Props)
   });
   const style = { ...options, look: options.night ? 'night' : 'paper' } as const;
   const save = async (as: (typeof FORMATS)[number]): Promise<void> => {
-    const { saveCharts } = await import('../export/exportCharts');
+    const { saveChartsAsImage } = await import('../export/exportCharts');
     if (within.current === null) return;
-    await saveCharts({
+    await saveChartsAsImage({
       within: within.current,
       name: 'runs',
       title,
@@ -54,7 +54,7 @@ export function ChartExportButtons({ within, title, faults, how, notes }: Props)
       label={t(`many.chart.${kind}`)}
       icon={ImageDown}
       iconSize={18}
-      onPress={() => void tryExport(() => save(kind))}
+      onPress={() => void runExportAndReportErrors(() => save(kind))}
     >
       {t(`many.chart.${kind}`)}
     </Button>

@@ -7,14 +7,14 @@ import type { KeyboardEvent, PointerEvent, ReactNode } from 'react';
 import { useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
-import type { ClusterReport, ClusterComparisonRow } from '../../../lab/clusterComparison';
+import type { ComparedClusterReport, ClusterComparisonRow } from '../../../lab/clusterComparison';
 import { Button } from '../../components/Button';
 import { useElementWidth } from '../leader-bar/leaderBarHooks';
 import { findNearestDot, layoutDotPlot } from './dotPlotLayout';
 import type { ExperimentMetric } from './experimentMetrics';
-import { readStatistic } from './experimentMetrics';
+import { getDistributionStatistic } from './experimentMetrics';
 import { useMetricAxis, useMetricValueFormatter, useMetricNameFormatter } from './metricFormatters';
-import { Y_AXIS_PX, YAxis } from './YAxis';
+import { Y_AXIS_WIDTH_PX, YAxis } from './YAxis';
 
 const DOTS_PX = 170;
 /** Each marker's label has its own line, because the markers can be close together. */
@@ -33,7 +33,7 @@ const NEVER_PX = 104;
 const NEVER_GAP_PX = 28;
 
 interface Props {
-  readonly report: ClusterReport;
+  readonly report: ComparedClusterReport;
   readonly metric: ExperimentMetric;
   /** The largest value on the axis. */
   readonly max: number;
@@ -48,7 +48,7 @@ export function DotPlot({ report, metric, max, hasCensored, onOpen }: Props): Re
   const formatValue = useMetricValueFormatter(metric);
   const getMetricName = useMetricNameFormatter();
   const container = useRef<HTMLDivElement>(null);
-  const widthPx = Math.max(0, useElementWidth(container) - Y_AXIS_PX);
+  const widthPx = Math.max(0, useElementWidth(container) - Y_AXIS_WIDTH_PX);
   const axisPx = hasCensored ? Math.max(0, widthPx - NEVER_PX - NEVER_GAP_PX) : widthPx;
   const neverX = widthPx - NEVER_PX / 2;
   const ticks = Math.max(2, Math.min(TICKS_MAX, Math.floor(axisPx / TICK_PX)));
@@ -78,7 +78,7 @@ export function DotPlot({ report, metric, max, hasCensored, onOpen }: Props): Re
   };
   const nearest = ({ clientX, clientY, currentTarget }: PointerEvent<SVGSVGElement>): number => {
     const box = currentTarget.getBoundingClientRect();
-    return findNearestDot(dots, clientX - box.left - Y_AXIS_PX, clientY - box.top - TOP_PX);
+    return findNearestDot(dots, clientX - box.left - Y_AXIS_WIDTH_PX, clientY - box.top - TOP_PX);
   };
   const handlePointerUp = (event: PointerEvent<SVGSVGElement>): void => {
     const found = nearest(event);
@@ -123,10 +123,13 @@ export function DotPlot({ report, metric, max, hasCensored, onOpen }: Props): Re
     label: formatNumber(count, 0, i18n.language),
   }));
   const spread = metric.measure(report);
-  const [p50, p95] = [readStatistic(spread, 'p50'), readStatistic(spread, 'p95')];
+  const [p50, p95] = [
+    getDistributionStatistic(spread, 'p50'),
+    getDistributionStatistic(spread, 'p95'),
+  ];
   // The median and 95th percentile labels go on the same side of their lines, so that neither label
   // crosses the other line.
-  const isLeft = x(p95 ?? 0) > Math.max(widthPx - LABEL_WIDTH_PX, LABEL_WIDTH_PX - Y_AXIS_PX);
+  const isLeft = x(p95 ?? 0) > Math.max(widthPx - LABEL_WIDTH_PX, LABEL_WIDTH_PX - Y_AXIS_WIDTH_PX);
   return (
     <div className="many__chart" ref={container}>
       <svg
@@ -144,7 +147,7 @@ export function DotPlot({ report, metric, max, hasCensored, onOpen }: Props): Re
         onPointerMove={(event) => event.pointerType === 'mouse' && setChosen(nearest(event))}
         onPointerUp={handlePointerUp}
       >
-        <g transform={`translate(${Y_AXIS_PX} ${TOP_PX})`}>
+        <g transform={`translate(${Y_AXIS_WIDTH_PX} ${TOP_PX})`}>
           <YAxis
             title={t('many.axis.runs')}
             ticks={countTicks}
@@ -168,7 +171,7 @@ export function DotPlot({ report, metric, max, hasCensored, onOpen }: Props): Re
               x={x(p50)}
               line={isLeft ? 1 : 2}
               label={t('many.half', { value: formatValue(p50) })}
-              isLeft={isLeft && x(p50) + Y_AXIS_PX > MEDIAN_LABEL_PX}
+              isLeft={isLeft && x(p50) + Y_AXIS_WIDTH_PX > MEDIAN_LABEL_PX}
             />
           )}
           {p95 !== null && (

@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import type { BatchStatisticsReport } from '../../../lab/statistics';
 import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import type { ExperimentMetric } from './experimentMetrics';
-import { readStatistic } from './experimentMetrics';
+import { getDistributionStatistic } from './experimentMetrics';
 import { useMetricValueFormatter } from './metricFormatters';
 
 const STATISTICS = ['p50', 'p95', 'max'] as const;
@@ -38,7 +38,7 @@ export function PercentileCells({ metric, report, hasCensored }: Props): ReactNo
   return (
     <>
       {STATISTICS.map((name) => {
-        const value = readStatistic(spread, name);
+        const value = getDistributionStatistic(spread, name);
         return (
           <td key={name} className={value === Infinity ? 'many__never-cell' : undefined}>
             {value === null ? '–' : formatValue(value)}

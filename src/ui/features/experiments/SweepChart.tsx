@@ -10,11 +10,11 @@ import { findPublishedReferenceCurves } from '../../../lab/publishedReferenceCur
 import { useElementWidth } from '../leader-bar/leaderBarHooks';
 import { formatSweepValue } from './experimentLabels';
 import type { ExperimentMetric } from './experimentMetrics';
-import { readStatistic } from './experimentMetrics';
+import { getDistributionStatistic } from './experimentMetrics';
 import type { ExperimentResultGroup } from './experimentStore';
 import { PercentileCells, PercentileHeaders } from './PercentileColumns';
 import { useMetricAxis, useMetricValueFormatter, useMetricNameFormatter } from './metricFormatters';
-import { Y_AXIS_PX, YAxis } from './YAxis';
+import { Y_AXIS_WIDTH_PX, YAxis } from './YAxis';
 
 const HEIGHT_PX = 230;
 const AXIS_PX = 44;
@@ -40,7 +40,7 @@ export function SweepChart({ points, over, sweepLabel, metric }: Props): ReactNo
   const getMetricName = useMetricNameFormatter();
   const axis = useMetricAxis(metric);
   const container = useRef<HTMLDivElement>(null);
-  const widthPx = Math.max(0, useElementWidth(container) - Y_AXIS_PX);
+  const widthPx = Math.max(0, useElementWidth(container) - Y_AXIS_WIDTH_PX);
   const spreads = points.map(({ report }) => metric.measure(report));
   const [first] = points;
   const curve =
@@ -63,16 +63,16 @@ export function SweepChart({ points, over, sweepLabel, metric }: Props): ReactNo
   const toCoordinates = (values: readonly (number | null)[]): readonly Coordinates[] =>
     values.flatMap((value, at) => (value === null ? [] : [[x(at), y(value)] as const]));
   const band = (low: 'p5' | 'p25', high: 'p75' | 'p95'): string => {
-    const below = toCoordinates(spreads.map((one) => readStatistic(one, low)));
-    const above = toCoordinates(spreads.map((one) => readStatistic(one, high)));
+    const below = toCoordinates(spreads.map((one) => getDistributionStatistic(one, low)));
+    const above = toCoordinates(spreads.map((one) => getDistributionStatistic(one, high)));
     return below.length === 0 ? '' : `${toSvgPath([...below, ...[...above].reverse()])}Z`;
   };
-  const medians = toCoordinates(spreads.map((one) => readStatistic(one, 'p50')));
+  const medians = toCoordinates(spreads.map((one) => getDistributionStatistic(one, 'p50')));
   const label = t('many.bands', { figure: getMetricName(metric), over: sweepLabel });
   return (
     <div className="many__chart" ref={container}>
       <svg className="many__plot" height={HEIGHT_PX + AXIS_PX} role="img" aria-label={label}>
-        <g transform={`translate(${Y_AXIS_PX} 0)`}>
+        <g transform={`translate(${Y_AXIS_WIDTH_PX} 0)`}>
           {hasCensored && (
             <g className="many__never">
               <rect width={widthPx} height={NEVER_PX} />

@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 
 /** The width that the Y axis title and tick labels need. */
-export const Y_AXIS_PX = 64;
+export const Y_AXIS_WIDTH_PX = 64;
 
 interface Props {
   readonly title: string;
@@ -17,7 +17,7 @@ export function YAxis({ title, ticks, widthPx, heightPx }: Props): ReactNode {
     <g>
       <text
         className="many__axis-title"
-        transform={`translate(${12 - Y_AXIS_PX} ${heightPx / 2}) rotate(-90)`}
+        transform={`translate(${12 - Y_AXIS_WIDTH_PX} ${heightPx / 2}) rotate(-90)`}
       >
         {title}
       </text>

@@ -68,7 +68,7 @@ export function getExperimentMetrics(
 }
 
 /** One statistic of a metric: `Infinity` if it falls among the runs that never recovered, null if there is no data. */
-export function readStatistic(
+export function getDistributionStatistic(
   spread: MetricDistribution,
   name: Exclude<keyof MetricDistribution, 'neverRecovered'>,
 ): number | null {

@@ -5,8 +5,8 @@
 import { createStore } from 'zustand/vanilla';
 import type { Algorithm, Json } from '../../../engine/protocol';
 import type { RunStoppedAtLimit } from '../../../lab/batchRunner';
-import type { ClusterReport } from '../../../lab/clusterComparison';
-import { runClusterComparison, applySharedFaults } from '../../../lab/clusterComparison';
+import type { ComparedClusterReport } from '../../../lab/clusterComparison';
+import { runClusterComparison, copyFaultsFromFirstScenario } from '../../../lab/clusterComparison';
 import { splitSeedRange } from '../../../lab/runBatchExperiment';
 import { applySweepValueToScenario } from '../../../lab/parameterSweep';
 import { loadProperties } from '../../../properties/registry';
@@ -44,7 +44,7 @@ export interface ExperimentResultGroup {
   readonly value: Json;
   readonly name: string;
   readonly algorithm: Algorithm;
-  readonly report: ClusterReport;
+  readonly report: ComparedClusterReport;
 }
 
 export interface ExperimentState {
@@ -114,7 +114,7 @@ export function planExperiment({ clusters, randomizeFaultTimes, over }: Experime
     if (!result.ok) return { planned: [], problems: result.problems };
     planned.push({ ...cluster, value, scenario: result.value });
   }
-  const scripts = applySharedFaults(
+  const scripts = copyFaultsFromFirstScenario(
     planned.map(({ scenario }) => scenario),
     planned.map(({ algorithm }) => algorithm),
     randomizeFaultTimes,

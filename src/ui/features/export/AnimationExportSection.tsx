@@ -6,7 +6,7 @@ import { useStore } from 'zustand';
 import type { ExportTheme } from '../../../export/inlineSvgStyles';
 import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
-import { tryExport } from '../../state/actions/tryExport';
+import { runExportAndReportErrors } from '../../state/actions/tryExport';
 import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { getRunFileName } from '../../state/persistence/openAndSaveRuns';
 import type { AnimationFormat } from './exportAnimation';
@@ -109,7 +109,7 @@ export function AnimationExportSection({ look, range }: Props): ReactNode {
         className="button--outlined"
         label={t('export.make')}
         disabledReason={isTooLong ? t('export.tooLong', values) : null}
-        onPress={() => void tryExport(startExport)}
+        onPress={() => void runExportAndReportErrors(startExport)}
       >
         {t('export.make')}
       </Button>

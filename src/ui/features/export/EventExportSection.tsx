@@ -10,7 +10,7 @@ import { showNotice } from '../../state/stores/noticeStore';
 import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
 import { downloadText } from '../../lib/download';
-import { tryExport } from '../../state/actions/tryExport';
+import { runExportAndReportErrors } from '../../state/actions/tryExport';
 import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { getRunFileName } from '../../state/persistence/openAndSaveRuns';
 import { withRunComputedTo } from './withRunComputedTo';
@@ -46,7 +46,7 @@ export function EventExportSection({ range }: { readonly range: ExportTimeRange 
             tip={t(`export.${format}Tip`)}
             icon={Download}
             iconSize={18}
-            onPress={() => void tryExport(() => save(format))}
+            onPress={() => void runExportAndReportErrors(() => save(format))}
           >
             {t(`export.${format}`)}
           </Button>

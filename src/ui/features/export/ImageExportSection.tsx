@@ -12,7 +12,7 @@ import { useApp } from '../../state/context/appContext';
 import { comparisonStore } from '../../state/context/comparisonStore';
 import { Button } from '../../components/Button';
 import { downloadBlob, downloadText } from '../../lib/download';
-import { tryExport } from '../../state/actions/tryExport';
+import { runExportAndReportErrors } from '../../state/actions/tryExport';
 import { getRunFileName } from '../../state/persistence/openAndSaveRuns';
 import { Checkbox } from '../../components/Checkbox';
 import { svgToPng } from './rasterizeSvg';
@@ -109,7 +109,7 @@ export function ImageExportSection({ look, onThemeChange }: Props): ReactNode {
           tip={t('export.svgTip')}
           icon={Download}
           iconSize={18}
-          onPress={() => void tryExport(saveSvg)}
+          onPress={() => void runExportAndReportErrors(saveSvg)}
         >
           {t('export.svg')}
         </Button>
@@ -119,7 +119,7 @@ export function ImageExportSection({ look, onThemeChange }: Props): ReactNode {
           tip={t('export.pngTip')}
           icon={Download}
           iconSize={18}
-          onPress={() => void tryExport(savePng)}
+          onPress={() => void runExportAndReportErrors(savePng)}
         >
           {t('export.png')}
         </Button>

@@ -4,7 +4,7 @@ import { loadProperties } from '../../../properties/registry';
 import { CRASH_AND_PARTITION_SCENARIO, createTestSession } from '../../../scene/testing/fixtures';
 import type { AnimationSource } from './animationFrames';
 import {
-  FINAL_FRAME_SECONDS,
+  FINAL_FRAME_HOLD_SECONDS,
   MAX_ANIMATION_SECONDS,
   renderAnimationFrames,
   estimateAnimationSeconds,
@@ -39,7 +39,7 @@ describe('animation frames', () => {
     const all = await collectFrames(source, 10);
     const run = await createTestSession(CRASH_AND_PARTITION_SCENARIO);
     run.seekUs(source.toUs);
-    const seconds = estimateAnimationSeconds(run, source) - FINAL_FRAME_SECONDS;
+    const seconds = estimateAnimationSeconds(run, source) - FINAL_FRAME_HOLD_SECONDS;
     expect(Math.abs(all.length / 10 - seconds)).toBeLessThan(1);
     expect(getCaption(all[0] ?? '')).toMatch(/is the leader/);
     const captions = new Set(all.map(getCaption));

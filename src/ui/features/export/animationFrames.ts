@@ -11,14 +11,14 @@ import { createExportTextFormatter } from '../../../export/exportTextFormatter';
 import type { StageExportOptions } from '../../../export/stageImage';
 import {
   getExportedStageHeight,
-  drawStageWithCaption,
+  drawStageWithLegendAndCaption,
   createStaticSceneOptions,
 } from '../../../export/stageImage';
-import { SvgNode, asSvgElement, createSvgElement } from '../../../export/svgTree';
+import { SvgNode, castToDomSvgElement, createHeadlessSvgElement } from '../../../export/svgTree';
 import { advanceAutoPlayback } from '../../../narration/autoSpeedPlayback';
 import { computeAutoPlaybackSpeed } from '../../../narration/playbackSpeed';
 import { computeAutoPlaybackSeconds } from '../../../narration/playbackDuration';
-import { buildLegend } from '../../../scene/buildLegend';
+import { buildStageLegend } from '../../../scene/buildLegend';
 import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
 import type { RunView, Session } from '../../../session/types';
@@ -41,7 +41,7 @@ export interface AnimationSource extends AnimationRange {
 }
 
 /** How long the last frame is held, so that viewers can see the outcome. */
-export const FINAL_FRAME_SECONDS = 1.5;
+export const FINAL_FRAME_HOLD_SECONDS = 1.5;
 
 /** Longer animations are impractical for slides. */
 export const MAX_ANIMATION_SECONDS = 60;
@@ -54,7 +54,7 @@ export function estimateAnimationSeconds(
   run: RunView,
   { fromUs, toUs, pace }: AnimationRange,
 ): number {
-  if (pace !== 'auto') return (toUs - fromUs) / 1000 / pace + FINAL_FRAME_SECONDS;
+  if (pace !== 'auto') return (toUs - fromUs) / 1000 / pace + FINAL_FRAME_HOLD_SECONDS;
   const { routineUs } = run.algorithm.presentation.periods(run.params);
   // First check a cheap lower bound, based on the playback speed of an idle cluster, because
   // stepping through hours of a run is slow.
@@ -62,7 +62,7 @@ export function estimateAnimationSeconds(
   return (
     (lowerBound > MAX_ANIMATION_SECONDS
       ? lowerBound
-      : computeAutoPlaybackSeconds(run, fromUs, toUs)) + FINAL_FRAME_SECONDS
+      : computeAutoPlaybackSeconds(run, fromUs, toUs)) + FINAL_FRAME_HOLD_SECONDS
   );
 }
 
@@ -101,10 +101,10 @@ export async function* renderAnimationFrames(
   );
   const shape = new SvgNode('g');
   const renderer = new StageRenderer(
-    asSvgElement(shape),
+    castToDomSvgElement(shape),
     ({ id }) => id,
     () => false,
-    createSvgElement,
+    createHeadlessSvgElement,
   );
   let legend: ReturnType<typeof mergeLegendEntries> = [];
   let playback = {
@@ -118,10 +118,10 @@ export async function* renderAnimationFrames(
     renderer.paint(session, view, wallMs);
     const { scene } = renderer;
     if (scene === null) return;
-    legend = mergeLegendEntries(legend, buildLegend(scene), wallMs);
+    legend = mergeLegendEntries(legend, buildStageLegend(scene), wallMs);
     const caption = buildImageCaption(session, speech, pace);
     const painted = { scene, shape: shape.cloneNode(true) };
-    const layout = drawStageWithCaption(session, speech, caption, painted, height, legend);
+    const layout = drawStageWithLegendAndCaption(session, speech, caption, painted, height, legend);
     yield renderSvgDocument(layout, { look, transparent: false }, SLIDE_SIZE_PX.width / width);
     if (session.playhead.us >= toUs || playback.exactUs >= toUs) return;
     if (pace === 'auto')

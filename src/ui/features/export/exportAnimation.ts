@@ -7,7 +7,7 @@ import { SLIDE_SIZE_PX } from '../../../export/renderRunSvg';
 import { showNotice } from '../../state/stores/noticeStore';
 import { downloadBlob } from '../../lib/download';
 import type { AnimationSource } from './animationFrames';
-import { FINAL_FRAME_SECONDS, renderAnimationFrames } from './animationFrames';
+import { FINAL_FRAME_HOLD_SECONDS, renderAnimationFrames } from './animationFrames';
 import { drawSvgToCanvas } from './rasterizeSvg';
 import type { VideoFormat } from './videoEncoder';
 
@@ -79,7 +79,7 @@ async function encodeAnimation(request: AnimationExportRequest): Promise<Blob | 
   canvas.height = SLIDE_SIZE_PX.height * scale;
   const encoder = await createEncoder(kind, canvas);
   const isWanted = (): boolean => activeRequest === request;
-  const count = (seconds - FINAL_FRAME_SECONDS) * perSecond;
+  const count = (seconds - FINAL_FRAME_HOLD_SECONDS) * perSecond;
   let isDone = false;
   try {
     let frameCount = 0;
@@ -95,7 +95,7 @@ async function encodeAnimation(request: AnimationExportRequest): Promise<Blob | 
       await new Promise((next) => setTimeout(next, 0));
     }
     if (!isWanted()) return null;
-    await encoder.add(FINAL_FRAME_SECONDS);
+    await encoder.add(FINAL_FRAME_HOLD_SECONDS);
     const blob = await encoder.finish();
     isDone = true;
     return blob;

@@ -39,7 +39,7 @@ export interface ChartExportRequest {
 /** Charts are sized for a dialog, so enlarge them to be readable on a slide. */
 const SCALE = 1.5;
 
-export async function saveCharts({
+export async function saveChartsAsImage({
   within,
   name,
   title,

@@ -1,6 +1,6 @@
 /** Tracks which glossary card is open, where, and how it was opened. */
 import { createStore } from 'zustand/vanilla';
-import { getViewportRect } from '../../lib/cssZoom';
+import { getZoomCorrectedBoundingRect } from '../../lib/cssZoom';
 
 export interface OpenGlossaryTerm {
   readonly id: string;
@@ -31,7 +31,7 @@ export function openGlossaryCard(
   const before = glossaryStore.getState().open;
   before?.trigger.setAttribute('aria-expanded', 'false');
   trigger.setAttribute('aria-expanded', 'true');
-  const open = { id, trigger, at: getViewportRect(trigger), by, byKey };
+  const open = { id, trigger, at: getZoomCorrectedBoundingRect(trigger), by, byKey };
   glossaryStore.setState({ open });
 }
 

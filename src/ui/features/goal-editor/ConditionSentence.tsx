@@ -4,7 +4,7 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { MAX_GOAL_METRIC_BOUND } from '../../../lessons/limits';
-import { getSupportedConditionKeys } from '../../../scenario/eventConditionSchema';
+import { getSupportedEventConditionKeys } from '../../../scenario/eventConditionSchema';
 import type { EventCondition, MetricGoal } from '../../../scenario/types';
 import { isDurationGoal } from '../../../session/goalEvaluation';
 import { useApp } from '../../state/context/appContext';
@@ -143,7 +143,7 @@ function EventQualifiers({ goal, onChange }: Props<EventCondition>): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();
   const { presentation, rules } = session.algorithm;
-  const needs = getSupportedConditionKeys(goal.when);
+  const needs = getSupportedEventConditionKeys(goal.when);
   const { type, rule, nth, afterMs } = goal;
   const change = (key: 'type' | 'rule', value: string): void =>
     onChange(setConditionField(goal, key, value === '' ? undefined : value));

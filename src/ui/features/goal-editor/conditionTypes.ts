@@ -2,14 +2,14 @@
  * The kinds of condition that the goal editor offers: events, lasting states and metrics. The list
  * is derived from the goal evaluator, so new kinds appear automatically.
  */
-import { getSupportedConditionKeys } from '../../../scenario/eventConditionSchema';
+import { getSupportedEventConditionKeys } from '../../../scenario/eventConditionSchema';
 import type {
   EventCondition,
   MetricGoal,
   EventConditionName,
   StateCondition,
 } from '../../../scenario/types';
-import { isConditionApplicable } from '../../../session/findMatchingEvents';
+import { canEventConditionMatch } from '../../../session/findMatchingEvents';
 import { listMetricNames } from '../../../session/runMetrics';
 import { isDurationGoal } from '../../../session/goalEvaluation';
 import { EVENT_CONDITIONS, EVENT_CONDITION_NAMES } from '../../../session/eventConditionKinds';
@@ -34,7 +34,7 @@ export const GOAL_CONDITION_CATEGORIES = [
 
 export function getGoalConditionTypes(run: RunView): readonly GoalConditionType[] {
   return [
-    ...EVENT_CONDITION_NAMES.filter((when) => isConditionApplicable(run, { when })).map(
+    ...EVENT_CONDITION_NAMES.filter((when) => canEventConditionMatch(run, { when })).map(
       (name): GoalConditionType => ({
         of: 'event',
         name,
@@ -60,7 +60,7 @@ export function getNodePositionInSentence(choice: GoalConditionType): 'first' | 
   const { does } =
     choice.of === 'event' ? EVENT_CONDITIONS[choice.name] : CLUSTER_STATE_CONDITIONS[choice.name];
   if (does !== undefined) return 'first';
-  return choice.of === 'event' && getSupportedConditionKeys(choice.name).rule ? 'last' : null;
+  return choice.of === 'event' && getSupportedEventConditionKeys(choice.name).rule ? 'last' : null;
 }
 
 const DEFAULT_MS = 1000;
@@ -92,7 +92,7 @@ export function createGoalCondition(
     return { when: choice.name, ...node, forMs };
   }
   const { algorithm } = run;
-  const needs = getSupportedConditionKeys(choice.name);
+  const needs = getSupportedEventConditionKeys(choice.name);
   const event = known === null || isDurationGoal(known) ? null : known;
   const type = event?.type ?? Object.keys(algorithm.presentation.messages)[0];
   const rule = event?.rule ?? algorithm.rules[0]?.id;

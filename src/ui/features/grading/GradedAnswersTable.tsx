@@ -18,7 +18,7 @@ import { getUrlWithFragment, copyFieldToClipboard } from '../../lib/clipboard';
 import { Button } from '../../components/Button';
 import { formatTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { downloadText } from '../../lib/download';
-import { tryExport } from '../../state/actions/tryExport';
+import { runExportAndReportErrors } from '../../state/actions/tryExport';
 import type { GradingResult } from './gradingStore';
 
 /** Opens an answer's run, with a notice that leads back to the table. */
@@ -153,7 +153,7 @@ function ExportButtons({ answers }: { readonly answers: readonly GradedAnswer[] 
         icon={Download}
         iconSize={18}
         onPress={() =>
-          void tryExport(() =>
+          void runExportAndReportErrors(() =>
             downloadText('answers.csv', formatGradedAnswersCsvFile(rows), 'text/csv'),
           )
         }

@@ -5,7 +5,7 @@
 import { createStore } from 'zustand/vanilla';
 import type { LoadedLesson } from '../../../lessons';
 import type { GradedAnswer } from '../../../lessons/grading';
-import { startGrading } from '../../../lessons/grading';
+import { startGradingAnswers } from '../../../lessons/grading';
 import { runInTimeSlices } from '../../lib/timeSlicing';
 
 export interface GradingResult {
@@ -74,7 +74,7 @@ export function setLessonToGrade(lesson: GradableLesson | null, isPicked: boolea
 /** Grades the text in time slices, so that the page stays responsive. */
 export async function gradePastedAnswers(lesson: LoadedLesson): Promise<void> {
   const ownGeneration = ++generation;
-  const grading = startGrading(lesson, gradingStore.getState().text);
+  const grading = startGradingAnswers(lesson, gradingStore.getState().text);
   gradingStore.setState({ progress: { done: 0, all: null }, checked: null });
   const isDone = await runInTimeSlices(
     () => grading.advance(),

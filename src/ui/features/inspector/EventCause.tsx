@@ -7,7 +7,7 @@ import { useApp } from '../../state/context/appContext';
 import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import type { EventCauseInfo } from './findEventCause';
 import { findEventCause } from './findEventCause';
-import { useDisplayNames } from './useDisplayNames';
+import { useMessageAndTimerNames } from './useDisplayNames';
 
 const CAUSE_TEXT_KEYS: { readonly [by in EventCauseInfo['by']]: string } = {
   message: 'why.by.message',
@@ -21,7 +21,7 @@ const CAUSE_TEXT_KEYS: { readonly [by in EventCauseInfo['by']]: string } = {
 export function EventCause({ step }: { readonly step: Step }): ReactNode {
   const { t, i18n } = useTranslation();
   const { session, controls, stores } = useApp();
-  const names = useDisplayNames();
+  const names = useMessageAndTimerNames();
   const playing = useStore(stores.player, (state) => state.playing);
   // Skip the search for the event that set a timer during playback, because the search has to
   // replay events.

@@ -6,17 +6,17 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { NodeView, Algorithm } from '../../../engine/protocol';
-import { describeNode } from '../../../narration/clusterStateCaptions';
+import { describeNodeForScreenReader } from '../../../narration/clusterStateCaptions';
 import { selectNode } from '../../state/stores/selectionStore';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { GlossaryText } from '../glossary/GlossaryText';
 import { findCurrentLeader } from '../../state/player/quickNodeActions';
 import { usePhraseFormatter } from '../../lib/translateCaptions';
-import { NodeLease } from './NodeLease';
+import { NodeLeaseSection } from './NodeLease';
 import { NodeNextEvent } from './NodeNextEvent';
 import { NodeVariables } from './NodeVariables';
-import { NodeClock, NodeInbox, NodeTimers } from './NodeTimersAndInbox';
+import { NodeClockSection, NodeInboxSection, NodeTimersSection } from './NodeTimersAndInbox';
 import type { VariableDiff } from './variableDiff';
 import {
   getStateBeforeStep,
@@ -60,15 +60,15 @@ export function NodeDetailsPanel(): ReactNode {
           ))}
         </select>
         <p>
-          <GlossaryText text={describeNode(session, id).map(say).join(', ')} />
+          <GlossaryText text={describeNodeForScreenReader(session, id).map(say).join(', ')} />
         </p>
       </div>
-      <NodeLease node={node} />
+      <NodeLeaseSection node={node} />
       <VariablesSection key={id} node={node} />
       <NodeNextEvent node={node} />
-      <NodeTimers node={node} />
-      <NodeInbox node={node} />
-      <NodeClock node={node} />
+      <NodeTimersSection node={node} />
+      <NodeInboxSection node={node} />
+      <NodeClockSection node={node} />
     </div>
   );
 }

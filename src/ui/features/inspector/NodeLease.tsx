@@ -80,7 +80,7 @@ export function getLeaseRows(
     });
 }
 
-export function NodeLease({ node }: { readonly node: NodeView }): ReactNode {
+export function NodeLeaseSection({ node }: { readonly node: NodeView }): ReactNode {
   const { t, i18n } = useTranslation();
   const { session } = useApp();
   const rows = getLeaseRows(session, node);

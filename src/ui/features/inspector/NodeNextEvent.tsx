@@ -8,7 +8,7 @@ import type { NodeView } from '../../../engine/protocol';
 import { predictTimerRules } from '../../../session/predictTimerRules';
 import { useApp } from '../../state/context/appContext';
 import { formatTime } from '../../../i18n/formatNumbersAndTimes';
-import { useDisplayNames } from './useDisplayNames';
+import { useMessageAndTimerNames } from './useDisplayNames';
 import type { PredictedNodeEvent } from './predictNextEvent';
 import { predictNextEvent } from './predictNextEvent';
 import { PseudocodeLines } from './PseudocodeLines';
@@ -39,7 +39,7 @@ export function NodeNextEvent({ node }: { readonly node: NodeView }): ReactNode 
 
 function useNextEventText(next: PredictedNodeEvent): string {
   const { t, i18n } = useTranslation();
-  const names = useDisplayNames();
+  const names = useMessageAndTimerNames();
   if (!('inUs' in next)) return t(`node.next.${next.what}`);
   const isDue = next.inUs <= 0;
   const time = formatTime(Math.abs(next.inUs), i18n.language);

@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import type { NodeView, Micros } from '../../../engine/protocol';
 import { useApp } from '../../state/context/appContext';
 import { formatTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
-import { useDisplayNames } from './useDisplayNames';
+import { useMessageAndTimerNames } from './useDisplayNames';
 
 /** The maximum number of inbox messages listed. Any more are shown only as a count. */
 const MAX_LISTED_MESSAGES = 6;
@@ -21,10 +21,10 @@ function toLocalDuration(us: Micros, ppm: number): Micros {
   return us + (us * ppm) / 1_000_000;
 }
 
-export function NodeTimers({ node }: NodeProps): ReactNode {
+export function NodeTimersSection({ node }: NodeProps): ReactNode {
   const { t, i18n } = useTranslation();
   const { session } = useApp();
-  const names = useDisplayNames();
+  const names = useMessageAndTimerNames();
   const { us } = session.playhead;
   const { ppm } = node.clock;
   const time = (span: Micros): string => formatTime(toLocalDuration(span, ppm), i18n.language);
@@ -47,10 +47,10 @@ export function NodeTimers({ node }: NodeProps): ReactNode {
   );
 }
 
-export function NodeInbox({ node }: NodeProps): ReactNode {
+export function NodeInboxSection({ node }: NodeProps): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();
-  const names = useDisplayNames();
+  const names = useMessageAndTimerNames();
   const waiting = session.flights().filter((one) => one.waiting && one.to === node.id);
   // The inbox also holds timers that fired and disk writes that completed while the node was paused
   // or busy.
@@ -76,7 +76,7 @@ export function NodeInbox({ node }: NodeProps): ReactNode {
 }
 
 /** Shows the node's local clock if it differs from the simulation's global clock. */
-export function NodeClock({ node }: NodeProps): ReactNode {
+export function NodeClockSection({ node }: NodeProps): ReactNode {
   const { t, i18n } = useTranslation();
   const { session } = useApp();
   const { wallUs, ppm } = node.clock;

@@ -6,7 +6,7 @@ import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
 import { getCaptionTermLabelKey } from '../../../narration/termLabels';
 import { formatNameList } from '../../../narration/phraseFormat';
 import { useApp, useSessionTick } from '../../state/context/appContext';
-import type { Claim } from './leaderStatus';
+import type { NodeClaimingLeadership } from './leaderStatus';
 import { getLeaderStatus } from './leaderStatus';
 
 const ICONS = { none: CircleDashed, one: Crown, split: TriangleAlert } as const;
@@ -17,12 +17,12 @@ export function OverviewLeader(): ReactNode {
   useSessionTick();
   const { leaders, stale, unconfirmed } = getLeaderStatus(session);
   const attemptKey = getCaptionTermLabelKey(session);
-  const formatClaim = ({ node, attempt }: Claim): string => {
+  const formatClaim = ({ node, attempt }: NodeClaimingLeadership): string => {
     if (attemptKey === null || attempt === null) return node;
     const word = t(attemptKey, { ns: getAlgorithmI18nNamespace(session.algorithm) });
     return t('overview.claim', { node, word, attempt });
   };
-  const describe = (claims: readonly Claim[]) => ({
+  const describe = (claims: readonly NodeClaimingLeadership[]) => ({
     nodes: formatNameList(claims.map(formatClaim)),
     count: claims.length,
   });

@@ -18,7 +18,7 @@ import { EventCause } from './EventCause';
 import { PseudocodeRule } from './PseudocodeRule';
 import type { RuleSelection } from './appliedRules';
 import { getSelectedRuleIndex, getAppliedRuleIds, findCaptionRuleIndex } from './appliedRules';
-import { useCaptionStep } from './useCurrentStep';
+import { useCaptionEventDetails } from './useCurrentStep';
 import './ruleExplanationPanel.css';
 
 /** The maximum number of events to step through when looking for the next applied rule. */
@@ -28,7 +28,7 @@ export function RuleExplanationPanel(): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();
   const { presentation, guards, rules } = session.algorithm;
-  const step = useCaptionStep();
+  const step = useCaptionEventDetails();
   const [chosen, setChosen] = useState<RuleSelection | null>(null);
   const applied = getAppliedRuleIds(step);
   const event = step?.event.number ?? -1;

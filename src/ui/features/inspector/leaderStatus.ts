@@ -5,21 +5,21 @@ import { isSplitBrain } from '../../../narration/leaderConflictCaptions';
 import { getRunHistory } from '../../../narration/runHistory';
 import type { RunView } from '../../../session/types';
 
-export interface Claim {
+export interface NodeClaimingLeadership {
   readonly node: NodeId;
   readonly attempt: Attempt | null;
 }
 
 export interface LeaderStatus {
   /** The established leaders. There is more than one during a split brain. */
-  readonly leaders: readonly Claim[];
+  readonly leaders: readonly NodeClaimingLeadership[];
   /**
    * Nodes that still believe they are the leader, although another leader is established in a later
    * term or ballot.
    */
-  readonly stale: readonly Claim[];
+  readonly stale: readonly NodeClaimingLeadership[];
   /** Nodes that believe they are the leader but are neither established nor stale. */
-  readonly unconfirmed: readonly Claim[];
+  readonly unconfirmed: readonly NodeClaimingLeadership[];
 }
 
 export function getLeaderStatus(run: RunView): LeaderStatus {
@@ -31,7 +31,7 @@ export function getLeaderStatus(run: RunView): LeaderStatus {
     .believers.after(run.playhead.event)
     .filter(({ node }) => leaders.every((leader) => leader.node !== node));
   const isNumbered = getTermLabelKey(run) !== null;
-  const isStale = ({ attempt }: Claim): boolean =>
+  const isStale = ({ attempt }: NodeClaimingLeadership): boolean =>
     isNumbered && attempt !== null && leaders.some((leader) => leader.attempt > attempt);
   return {
     leaders,

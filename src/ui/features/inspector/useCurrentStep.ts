@@ -8,7 +8,7 @@ import type { Step } from '../../../engine/protocol';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { getCurrentCaption } from '../../../narration/currentCaption';
 
-export function useCaptionStep(): Step | null {
+export function useCaptionEventDetails(): Step | null {
   const { session, stores } = useApp();
   const playing = useStore(stores.player, (state) => state.playing);
   const pace = useStore(stores.player, (state) => state.pace);
@@ -16,7 +16,7 @@ export function useCaptionStep(): Step | null {
   return useStepBefore(keyEvent?.until ?? session.playhead.event);
 }
 
-export function usePlayheadStep(): Step | null {
+export function usePlayheadEventDetails(): Step | null {
   const { session } = useApp();
   return useStepBefore(session.playhead.event);
 }

@@ -6,12 +6,12 @@ import { formatMessageLabel } from '../../../narration/messageName';
 import { useApp } from '../../state/context/appContext';
 import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
 
-export interface DisplayNames {
+export interface MessageAndTimerNames {
   message(message: AnyMessage | null): string;
   timer(name: string): string;
 }
 
-export function useDisplayNames(): DisplayNames {
+export function useMessageAndTimerNames(): MessageAndTimerNames {
   const { t } = useTranslation();
   const { session } = useApp();
   const { presentation } = session.algorithm;

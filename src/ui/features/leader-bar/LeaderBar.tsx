@@ -20,7 +20,11 @@ import {
 } from '../../../render/leader-bar/LeaderBarBody';
 import { getRunMetricsEndUs } from '../../../session/runEnd';
 import { useApp, useSessionTick } from '../../state/context/appContext';
-import { formatAxisTick, formatTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
+import {
+  formatLeaderBarAxisTick,
+  formatTime,
+  formatNumber,
+} from '../../../i18n/formatNumbersAndTimes';
 import { usePhraseFormatter } from '../../lib/translateCaptions';
 import { LoopMarkers } from './LoopMarkers';
 import type { ScrubState } from './useScrubbing';
@@ -44,7 +48,7 @@ function useLeaderBarFormatters(): LeaderBarFormatters {
     t: (key, values = {}) => t(key, values),
     say,
     instant: (us) => formatTime(us, language),
-    axis: (us, lastUs) => formatAxisTick(us, lastUs, language),
+    axis: (us, lastUs) => formatLeaderBarAxisTick(us, lastUs, language),
   };
 }
 

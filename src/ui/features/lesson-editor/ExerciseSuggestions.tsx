@@ -6,7 +6,7 @@ import type { ReactNode } from 'react';
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../components/Button';
-import type { SceneChange } from './draftEdits';
+import type { DraftSceneChange } from './draftEdits';
 import { addSceneExercise } from './draftEdits';
 import { draftStore } from './draftStoreInstance';
 import type { TranslateFn } from './suggestExercises';
@@ -39,7 +39,8 @@ export function ExerciseSuggestions({ scene, preview }: Props): ReactNode {
     ? suggestions.questions
     : suggestions.questions.slice(0, INITIAL_QUESTION_COUNT);
   const tasks = showAll ? suggestions.tasks : suggestions.tasks.slice(0, 1);
-  const add = (change: SceneChange): void => draftStore.change(addSceneExercise(scene, change));
+  const add = (change: DraftSceneChange): void =>
+    draftStore.change(addSceneExercise(scene, change));
   const option = { text: '', right: suggestions.goal, because: '' };
   const other = { text: '', right: { not: suggestions.goal }, because: '' };
   return (

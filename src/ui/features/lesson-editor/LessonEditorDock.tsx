@@ -15,9 +15,9 @@ import { lessonEditorTexts } from '../../../i18n/en/lessonEditor';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { addCurrentRunToLesson } from './addScenes';
 import { draftStore } from './draftStoreInstance';
-import { sanitizeLine } from './lessonDraft';
+import { sanitizeSingleLineText } from './lessonDraft';
 import { LessonExportPanel } from './LessonExportPanel';
-import { SceneList } from './SceneList';
+import { DraftSceneList } from './SceneList';
 import { playDraftLesson, useHideEditorWhilePresenting } from './playDraft';
 import './lessonEditor.css';
 
@@ -46,7 +46,7 @@ export function LessonEditorDock(): ReactNode {
         <LessonExportPanel key={id} onBack={() => setExporting(false)} />
       ) : (
         <>
-          <SceneList />
+          <DraftSceneList />
           <EditorFooter onExport={() => setExporting(true)} />
         </>
       )}
@@ -89,7 +89,10 @@ function EditorHeader(): ReactNode {
         value={draft.title}
         onChange={({ target }) =>
           draftStore.change(
-            (now) => ({ ...now, title: sanitizeLine(target.value, MAX_LABEL_CODE_POINTS) }),
+            (now) => ({
+              ...now,
+              title: sanitizeSingleLineText(target.value, MAX_LABEL_CODE_POINTS),
+            }),
             'title of the lesson',
           )
         }

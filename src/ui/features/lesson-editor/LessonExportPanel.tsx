@@ -9,7 +9,7 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { Lesson } from '../../../lessons';
 import { downloadText } from '../../lib/download';
-import { tryExport } from '../../state/actions/tryExport';
+import { runExportAndReportErrors } from '../../state/actions/tryExport';
 import { Button } from '../../components/Button';
 import { draftStore } from './draftStoreInstance';
 import { buildLessonDocument, omitTeacherNotes } from './buildLesson';
@@ -69,7 +69,7 @@ export function LessonExportPanel({ onBack }: { readonly onBack: () => void }): 
         disabledReason={reason}
         onPress={() => {
           if (lesson === null) return;
-          void tryExport(() => saveLesson(lesson));
+          void runExportAndReportErrors(() => saveLesson(lesson));
         }}
       >
         {t('writing.file')}

@@ -1,7 +1,7 @@
 /** A labeled text field that filters out characters that a lesson document cannot contain. */
 import type { ReactNode } from 'react';
 import { useId } from 'react';
-import { sanitizeText } from './lessonDraft';
+import { sanitizeLessonText } from './lessonDraft';
 
 interface Props {
   readonly label: string;
@@ -41,13 +41,13 @@ export function LessonTextField({
         <input
           {...inputProps}
           autoComplete="off"
-          onChange={(event) => onType(sanitizeText(event.target.value, maxLength))}
+          onChange={(event) => onType(sanitizeLessonText(event.target.value, maxLength))}
         />
       ) : (
         <textarea
           {...inputProps}
           rows={2}
-          onChange={(event) => onType(sanitizeText(event.target.value, maxLength))}
+          onChange={(event) => onType(sanitizeLessonText(event.target.value, maxLength))}
         />
       )}
     </div>

@@ -12,7 +12,7 @@ import { SceneListItem } from './SceneListItem';
 import { getDropIndicatorSide, useSceneReorder } from './useSceneReorder';
 import { draftStore } from './draftStoreInstance';
 
-export function SceneList(): ReactNode {
+export function DraftSceneList(): ReactNode {
   const { t } = useTranslation();
   const { draft, open, hasFile, isSaved } = useStore(draftStore.store);
   const list = useRef<HTMLOListElement>(null);

@@ -6,8 +6,8 @@ import { MAX_LABEL_CODE_POINTS } from '../../../scenario/limits';
 import { Button } from '../../components/Button';
 import { draftStore } from './draftStoreInstance';
 import type { DraftScene } from './lessonDraft';
-import { sanitizeLine } from './lessonDraft';
-import { renameScene } from './draftEdits';
+import { sanitizeSingleLineText } from './lessonDraft';
+import { renameDraftScene } from './draftEdits';
 import { LessonSceneForm } from './LessonSceneForm';
 import type { SceneReorder } from './useSceneReorder';
 
@@ -62,7 +62,10 @@ export function SceneListItem({ scene, number, isOpen, reorder, drop }: Props): 
               value={title}
               onChange={({ target }) =>
                 draftStore.change(
-                  renameScene(key, sanitizeLine(target.value, MAX_LABEL_CODE_POINTS)),
+                  renameDraftScene(
+                    key,
+                    sanitizeSingleLineText(target.value, MAX_LABEL_CODE_POINTS),
+                  ),
                   `${key} title`,
                 )
               }

@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
 import { formatTime } from '../../../i18n/formatNumbersAndTimes';
-import { isDraftSceneOnStage, moveSceneBoundary } from './openSceneOnStage';
+import { isDraftSceneOnStage, moveSceneBoundaryToPlayhead } from './openSceneOnStage';
 import type { DraftScene } from './lessonDraft';
 import type { ScenePreviewResult } from './useScenePreview';
 import { isPreviewReady } from './useScenePreview';
@@ -41,7 +41,7 @@ export function SceneRangeSection({ scene, preview }: Props): ReactNode {
         className="button--outlined"
         label={t('writing.opensHere')}
         disabledReason={notOnStageReason ?? tooLateReason}
-        onPress={() => void moveSceneBoundary(app, scene.key, 'from')}
+        onPress={() => void moveSceneBoundaryToPlayhead(app, scene.key, 'from')}
       >
         {t('writing.opensHere')}
       </Button>
@@ -65,7 +65,7 @@ export function SceneRangeSection({ scene, preview }: Props): ReactNode {
         className="button--outlined"
         label={t('writing.endsHere')}
         disabledReason={notOnStageReason ?? tooEarlyReason}
-        onPress={() => void moveSceneBoundary(app, scene.key, 'until')}
+        onPress={() => void moveSceneBoundaryToPlayhead(app, scene.key, 'until')}
       >
         {t('writing.endsHere')}
       </Button>

@@ -4,7 +4,7 @@ import { showNotice } from '../../state/stores/noticeStore';
 import type { App } from '../../state/context/appContext';
 import { comparisonStore } from '../../state/context/comparisonStore';
 import { leaveLesson } from '../lesson/lessonController';
-import { loadSceneSession } from './scenePreview';
+import { createLessonSceneSession } from './scenePreview';
 import {
   captureComparedScenarios,
   shouldCaptureEntireRun,
@@ -15,7 +15,7 @@ import {
 } from './captureScene';
 import type { DraftScene } from './lessonDraft';
 import { generateRandomId } from '../../lib/randomId';
-import { linkScenarioToScene } from './openSceneOnStage';
+import { associateScenarioWithDraftScene } from './openSceneOnStage';
 import { draftStore, getLessonDisplayTitle } from './draftStoreInstance';
 import { chooseSceneTimeRange, chooseSceneTimeRangeFromStart } from './chooseSceneTimeRange';
 import { suggestSceneTitle } from './suggestSceneTitle';
@@ -76,7 +76,7 @@ export function addLibraryScenarioToLesson({
   watch,
 }: LibraryScenarioRef): Promise<void> {
   return enqueue(async () => {
-    const run = await loadSceneSession(id);
+    const run = await createLessonSceneSession(id);
     if (!run.ok) throw new Error(run.problems[0]?.problem);
     const range = await chooseSceneTimeRange(id, run.value);
     appendScene({ title, scenario: id, notes: watch, ...range, key: generateRandomId() });
@@ -108,7 +108,7 @@ async function captureAndAppend(app: App): Promise<void> {
   // was playing.
   controls.pause();
   const scene: DraftScene = { ...(await taken), key: generateRandomId() };
-  linkScenarioToScene(scenario, scene.key);
+  associateScenarioWithDraftScene(scenario, scene.key);
   appendScene(scene);
   draftStore.openScene(scene.key);
   stores.lesson.setState({ writing: true });

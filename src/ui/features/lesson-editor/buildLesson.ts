@@ -1,17 +1,17 @@
 /** Turns a draft into a lesson that can be played, saved and shared. */
 import i18next from 'i18next';
 import type { Lesson, LoadedLesson } from '../../../lessons';
-import { readLesson, getAvailablePlaceholders } from '../../../lessons';
+import { readLesson, getAvailablePlaceholderNames } from '../../../lessons';
 import type { Result } from '../../../scenario/types';
-import { loadSceneSession } from './scenePreview';
+import { createLessonSceneSession } from './scenePreview';
 import type { LessonDraft } from './lessonDraft';
 import { draftToLesson } from './lessonDraft';
 
 export async function buildLessonDocument(draft: LessonDraft): Promise<Lesson> {
   const slots = new Map<string, readonly string[]>();
   for (const { key, scenario } of draft.scenes) {
-    const run = await loadSceneSession(scenario);
-    if (run.ok) slots.set(key, getAvailablePlaceholders(run.value));
+    const run = await createLessonSceneSession(scenario);
+    if (run.ok) slots.set(key, getAvailablePlaceholderNames(run.value));
   }
   return draftToLesson(draft, slots, {
     lesson: i18next.t('writing.noTitle'),

@@ -6,8 +6,8 @@ import type { SceneBoundary, LessonScene } from '../../../lessons';
 import type { Fact } from '../../../engine/protocol';
 import { findFirstMatchingEvent } from '../../../session/findMatchingEvents';
 import type { RunView } from '../../../session/types';
-import type { ScenePreview, SceneScenarioAndRange } from './scenePreview';
-import { computeScenePreview } from './scenePreview';
+import type { LessonScenePreview, SceneScenarioAndRange } from './scenePreview';
+import { simulateLessonScenePreview } from './scenePreview';
 
 /** An event within this time of the previous event is treated as related to it. */
 const RELATED_EVENT_GAP_US = 2_000_000;
@@ -47,7 +47,7 @@ export async function chooseSceneTimeRange(
   if (condition.nth === undefined) return { from, until: condition };
   // Convert the end condition to an absolute time, because "the nth occurrence" would match a
   // different event if the lesson scene starts later.
-  const preview = await computeScenePreview({ scenario, until: condition });
+  const preview = await simulateLessonScenePreview({ scenario, until: condition });
   return 'run' in preview && preview.until
     ? { from, until: { atMs: preview.until.us / 1000 } }
     : { from };
@@ -58,7 +58,7 @@ export async function chooseSceneTimeRangeFromStart({
   scenario,
   from,
 }: SceneScenarioAndRange): Promise<Pick<LessonScene, 'from' | 'until'>> {
-  const preview = await computeScenePreview({ scenario, ...(from && { from }) });
+  const preview = await simulateLessonScenePreview({ scenario, ...(from && { from }) });
   const until = 'run' in preview ? chooseEnd(preview) : null;
   return { ...(from && { from }), ...(until && { until }) };
 }
@@ -67,7 +67,7 @@ export async function chooseSceneTimeRangeFromStart({
  * Returns a suitable end for a lesson scene. Null means that the scene lasts until the run ends or
  * the default time limit is reached.
  */
-function chooseEnd({ scenario, run, from }: ScenePreview): SceneBoundary | null {
+function chooseEnd({ scenario, run, from }: LessonScenePreview): SceneBoundary | null {
   const { point, untilMs } = scenario;
   if (point !== undefined) {
     const { say: _say, ...condition } = point;

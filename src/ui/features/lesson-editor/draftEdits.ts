@@ -5,18 +5,18 @@
 import type { LessonDraft, DraftScene } from './lessonDraft';
 
 /** A partial update to a scene. An undefined value removes the field. */
-export type SceneChange = {
+export type DraftSceneChange = {
   readonly [K in Exclude<keyof DraftScene, 'key'>]?: DraftScene[K] | undefined;
 };
 
-function applySceneChange(scene: DraftScene, change: SceneChange): DraftScene {
+function applySceneChange(scene: DraftScene, change: DraftSceneChange): DraftScene {
   const entries = Object.entries({ ...scene, ...change });
   return Object.fromEntries(
     entries.filter(([, value]) => value !== undefined),
   ) as unknown as DraftScene;
 }
 
-function updateScene(key: string, getChange: (scene: DraftScene) => SceneChange) {
+function updateScene(key: string, getChange: (scene: DraftScene) => DraftSceneChange) {
   return (draft: LessonDraft): LessonDraft => ({
     ...draft,
     scenes: draft.scenes.map((scene) =>
@@ -25,13 +25,14 @@ function updateScene(key: string, getChange: (scene: DraftScene) => SceneChange)
   });
 }
 
-export const editScene = (key: string, change: SceneChange) => updateScene(key, () => change);
+export const editDraftScene = (key: string, change: DraftSceneChange) =>
+  updateScene(key, () => change);
 
 /**
  * Adds a question or task to a lesson scene. If that changes the scene's end time, the old end time
  * is remembered.
  */
-export const addSceneExercise = (key: string, change: SceneChange) =>
+export const addSceneExercise = (key: string, change: DraftSceneChange) =>
   updateScene(key, ({ until }) => {
     const movesEnd = 'until' in change && JSON.stringify(change.until) !== JSON.stringify(until);
     return movesEnd ? { ...change, previousEnd: until ?? null } : change;
@@ -44,7 +45,7 @@ export const removeSceneExercise = (key: string, kind: 'ask' | 'task') =>
   }));
 
 /** Renames a lesson scene, and updates the answer options that link to it. */
-export function renameScene(key: string, title: string) {
+export function renameDraftScene(key: string, title: string) {
   return (draft: LessonDraft): LessonDraft => {
     const old = draft.scenes.find((scene) => scene.key === key)?.title;
     const scenes = draft.scenes.map((scene): DraftScene => {
@@ -59,7 +60,7 @@ export function renameScene(key: string, title: string) {
 }
 
 /** Moves a lesson scene up or down the list by `by` positions. */
-export function moveScene(key: string, by: number) {
+export function moveDraftScene(key: string, by: number) {
   return (draft: LessonDraft): LessonDraft => {
     const at = draft.scenes.findIndex((scene) => scene.key === key);
     const scene = draft.scenes[at];

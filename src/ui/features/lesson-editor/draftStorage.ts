@@ -54,7 +54,7 @@ export function storageKeyToDraftId(name: string): string | null {
 }
 
 /** True if `seen` includes every change in `other`. */
-export function includesVersionVector(seen: VersionVector, other: VersionVector): boolean {
+export function dominatesVersionVector(seen: VersionVector, other: VersionVector): boolean {
   return Object.entries(other).every(([tab, count]) => (seen[tab] ?? 0) >= count);
 }
 
@@ -153,8 +153,8 @@ export function compareWithStoredVersion(
   // Treat an unreadable entry as a conflict, so that it is never overwritten.
   if (stored === null) return 'apart';
   const [has, lacks] = [
-    includesVersionVector(seen, stored.seen),
-    !includesVersionVector(stored.seen, seen),
+    dominatesVersionVector(seen, stored.seen),
+    !dominatesVersionVector(stored.seen, seen),
   ];
   if (has) return lacks ? 'older' : 'same';
   return lacks ? 'apart' : 'newer';

@@ -7,8 +7,8 @@ import { browserDraftStorage, saveOpenDraftId, loadOpenDraftId } from './browser
 import type { LessonDraft } from './lessonDraft';
 import { generateRandomId } from '../../lib/randomId';
 import { storageKeyToDraftId } from './draftStorage';
-import type { SceneChange } from './draftEdits';
-import { editScene } from './draftEdits';
+import type { DraftSceneChange } from './draftEdits';
+import { editDraftScene } from './draftEdits';
 
 export const draftStore = createDraftStore({
   storage: browserDraftStorage,
@@ -65,10 +65,10 @@ window.addEventListener('beforeunload', (event) => {
  */
 export function updateDraftScene(
   key: string,
-  change: SceneChange,
+  change: DraftSceneChange,
   field?: keyof LessonScene,
 ): void {
-  draftStore.change(editScene(key, change), field === undefined ? '' : `${key} ${field}`);
+  draftStore.change(editDraftScene(key, change), field === undefined ? '' : `${key} ${field}`);
 }
 
 /** The ID under which lesson progress is stored while the draft is previewed. */

@@ -4,13 +4,13 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { LessonScene } from '../../../lessons';
-import { evaluateAnswerOptions, readLesson, getAvailablePlaceholders } from '../../../lessons';
+import { evaluateAnswerOptions, readLesson, getAvailablePlaceholderNames } from '../../../lessons';
 import { RandomStream } from '../../../lib/random';
 import { createTestTranslator } from '../../../narration/testing/testTranslator';
-import { findLibraryEntry } from '../../../scenario/scenarioLibrary';
+import { findScenarioLibraryEntry } from '../../../scenario/scenarioLibrary';
 import { lessonEditorTexts } from '../../../i18n/en/lessonEditor';
-import { computeScenePreview, loadSceneSession } from './scenePreview';
-import type { ScenePreview } from './scenePreview';
+import { simulateLessonScenePreview, createLessonSceneSession } from './scenePreview';
+import type { LessonScenePreview } from './scenePreview';
 import type { LessonDraft, DraftScene } from './lessonDraft';
 import {
   lessonToDraft,
@@ -18,15 +18,15 @@ import {
   EMPTY_LESSON_DRAFT,
   draftToLesson,
   parseLessonDraft,
-  sanitizeText,
-  sanitizeLine,
+  sanitizeLessonText,
+  sanitizeSingleLineText,
 } from './lessonDraft';
 import {
   addSceneExercise,
-  moveScene,
+  moveDraftScene,
   removeSceneExercise,
-  renameScene,
-  editScene,
+  renameDraftScene,
+  editDraftScene,
 } from './draftEdits';
 import { chooseSceneTimeRange } from './chooseSceneTimeRange';
 import type { TranslateFn } from './suggestExercises';
@@ -55,10 +55,10 @@ describe('a draft lesson', () => {
   it('exports as a valid lesson for any input', async () => {
     const random = new RandomStream('written');
     const one = <T>(all: readonly T[]): T => all[random.between(0, all.length - 1)] as T;
-    const text = (max: number): string => sanitizeText(one(TEXTS), max);
-    const line = (): string => sanitizeLine(one(TEXTS), 80);
-    const run = await loadSceneSession('raft/old-leader');
-    const slots = run.ok ? getAvailablePlaceholders(run.value) : [];
+    const text = (max: number): string => sanitizeLessonText(one(TEXTS), max);
+    const line = (): string => sanitizeSingleLineText(one(TEXTS), 80);
+    const run = await createLessonSceneSession('raft/old-leader');
+    const slots = run.ok ? getAvailablePlaceholderNames(run.value) : [];
     const option = () => ({
       text: text(2000),
       because: text(2000),
@@ -83,8 +83,11 @@ describe('a draft lesson', () => {
       const keys = Array.from({ length: random.between(1, 5) }, (_, at) => `k${at}`);
       let draft: LessonDraft = { title: line(), about: text(2000), end: text(2000), scenes: [] };
       draft = { ...draft, scenes: keys.map(scene) };
-      draft = renameScene(one(keys), line())(moveScene(one(keys), random.between(-2, 2))(draft));
-      draft = editScene(one(keys), { say: text(2000), ask: undefined })(draft);
+      draft = renameDraftScene(
+        one(keys),
+        line(),
+      )(moveDraftScene(one(keys), random.between(-2, 2))(draft));
+      draft = editDraftScene(one(keys), { say: text(2000), ask: undefined })(draft);
       expect(parseLessonDraft(serializeLessonDraft(draft)), 'it is kept as it is').toEqual(draft);
       const lesson = draftToLesson(draft, new Map(keys.map((key) => [key, slots])), NAMES);
       const read = await readLesson(lesson, 'link');
@@ -100,8 +103,8 @@ describe('a draft lesson', () => {
     const draft = lessonToDraft(read.value.lesson);
     const slots = new Map<string, readonly string[]>();
     for (const [at, { key }] of draft.scenes.entries()) {
-      const run = await loadSceneSession(read.value.lesson.scenes[at]!.scenario);
-      slots.set(key, run.ok ? getAvailablePlaceholders(run.value) : []);
+      const run = await createLessonSceneSession(read.value.lesson.scenes[at]!.scenario);
+      slots.set(key, run.ok ? getAvailablePlaceholderNames(run.value) : []);
     }
     expect(draftToLesson(draft, slots, NAMES)).toEqual(read.value.lesson);
   });
@@ -117,8 +120,8 @@ const translate: TranslateFn = (key, values = {}) =>
 
 async function computePreview(
   scene: Pick<LessonScene, 'scenario' | 'from' | 'until'>,
-): Promise<ScenePreview> {
-  const preview = await computeScenePreview(scene);
+): Promise<LessonScenePreview> {
+  const preview = await simulateLessonScenePreview(scene);
   if (!('run' in preview)) throw new Error(preview[0]?.problem);
   return preview;
 }
@@ -137,9 +140,9 @@ describe('a library scenario', () => {
   ])(
     '%s makes a complete scene, and each suggested question has one correct answer',
     async (id, asked, right) => {
-      const entry = (await findLibraryEntry(id))!.load();
+      const entry = (await findScenarioLibraryEntry(id))!.load();
       if (!entry.ok) throw new Error(id);
-      const run = await loadSceneSession(id);
+      const run = await createLessonSceneSession(id);
       if (!run.ok) throw new Error(id);
       const range = { scenario: id, ...(await chooseSceneTimeRange(id, run.value)) };
       const preview = await computePreview(range);

@@ -56,16 +56,16 @@ export interface DefaultLessonTitles {
 const INVALID_CHARACTERS = /[^\P{Cc}\n\t]|\p{Cs}/gu;
 
 /** Removes invalid characters from user input and truncates it to `max` code points. */
-export function sanitizeText(text: string, max: number): string {
+export function sanitizeLessonText(text: string, max: number): string {
   const sanitized = text.replaceAll('\r\n', '\n').replace(INVALID_CHARACTERS, '');
   return sanitized.length <= max ? sanitized : [...sanitized].slice(0, max).join('');
 }
 
-/** Like `sanitizeText`, but also replaces line breaks and tabs with spaces. */
-export const sanitizeLine = (text: string, max: number): string =>
-  sanitizeText(text.replaceAll(/[\r\n\t]+/g, ' '), max);
+/** Like `sanitizeLessonText`, but also replaces line breaks and tabs with spaces. */
+export const sanitizeSingleLineText = (text: string, max: number): string =>
+  sanitizeLessonText(text.replaceAll(/[\r\n\t]+/g, ' '), max);
 
-const trimAndSanitize = (text: string, max: number): string => sanitizeText(text.trim(), max);
+const trimAndSanitize = (text: string, max: number): string => sanitizeLessonText(text.trim(), max);
 
 const sanitizeLabel = (text: string): string =>
   trimAndSanitize(text.replaceAll(/\s+/g, ' '), MAX_LABEL_CODE_POINTS);

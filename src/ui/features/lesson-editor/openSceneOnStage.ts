@@ -6,7 +6,7 @@ import type { SceneBoundary } from '../../../lessons';
 import { loadSceneComparisonClusters } from '../../../lessons';
 import type { Scenario } from '../../../scenario/types';
 import type { App } from '../../state/context/appContext';
-import { computeScenePreview } from './scenePreview';
+import { simulateLessonScenePreview } from './scenePreview';
 import {
   captureComparedScenarios,
   playheadToSceneBoundary,
@@ -18,7 +18,7 @@ import { updateDraftScene } from './draftStoreInstance';
 /** Maps each scenario to the key of the draft lesson scene that it belongs to. */
 const sceneKeyByScenario = new WeakMap<Scenario, string>();
 
-export function linkScenarioToScene(scenario: Scenario, key: string): void {
+export function associateScenarioWithDraftScene(scenario: Scenario, key: string): void {
   sceneKeyByScenario.set(scenario, key);
 }
 
@@ -32,11 +32,11 @@ export function isDraftSceneOnStage({ session }: App, key: string): boolean {
 
 /** Opens a draft lesson scene's run in the cluster view, at the scene's start time. */
 export async function openSceneOnStage(app: App, { key, ...scene }: DraftScene): Promise<void> {
-  const preview = await computeScenePreview(scene);
+  const preview = await simulateLessonScenePreview(scene);
   if (!('run' in preview)) return;
   const { scenario, from } = preview;
   const shown = { ...scenario, ...(scene.show && { view: scene.show }) };
-  linkScenarioToScene(shown, key);
+  associateScenarioWithDraftScene(shown, key);
   const first = { scenario, algorithm: preview.run.algorithm };
   const others = await loadSceneComparisonClusters(scene.beside ?? [], first, 'beside', 'file');
   await app.runAccess.openAtPosition(shown, from, 'push', others.ok ? others.value : []);
@@ -46,7 +46,7 @@ export async function openSceneOnStage(app: App, { key, ...scene }: DraftScene):
  * Sets a lesson scene's start or end time to the playhead, and saves the commands that the user has
  * added to its run.
  */
-export async function moveSceneBoundary(
+export async function moveSceneBoundaryToPlayhead(
   app: App,
   key: string,
   edge: 'from' | 'until',

@@ -3,7 +3,7 @@
  * between. The lesson editor bases its suggestions on the result.
  */
 import type { LessonScene } from '../../../lessons';
-import { loadSceneScenario, startSceneDryRun } from '../../../lessons';
+import { loadLessonSceneScenario, startSceneDryRun } from '../../../lessons';
 import type { UnreachedSceneBoundary } from '../../../lessons';
 import type { Problem, Result, Scenario } from '../../../scenario/types';
 import { loadProperties } from '../../../properties/registry';
@@ -20,7 +20,7 @@ const LOOKAHEAD_US = 10_000_000;
 /** Events within this time after a new leader is established count as its consequences. */
 const SETTLE_US = 1_000_000;
 
-export interface ScenePreview {
+export interface LessonScenePreview {
   readonly scenario: Scenario;
   /** The lesson scene's run, simulated to some time after the scene starts. */
   readonly run: Session;
@@ -55,8 +55,10 @@ export async function computeRunUntil(
 }
 
 /** Creates an unstarted simulation session for a lesson scene's scenario. */
-export async function loadSceneSession(given: LessonScene['scenario']): Promise<Result<Session>> {
-  const read = await loadSceneScenario(given, 'file');
+export async function createLessonSceneSession(
+  given: LessonScene['scenario'],
+): Promise<Result<Session>> {
+  const read = await loadLessonSceneScenario(given, 'file');
   if (!read.ok) return read;
   const { scenario, algorithm } = read.value;
   await loadProperties(algorithm.id, algorithm.workload?.id);
@@ -64,11 +66,11 @@ export async function loadSceneSession(given: LessonScene['scenario']): Promise<
 }
 
 /** Simulates a lesson scene. Returns validation errors if its scenario cannot be run. */
-export async function computeScenePreview(
+export async function simulateLessonScenePreview(
   range: SceneScenarioAndRange,
-): Promise<ScenePreview | readonly Problem[]> {
+): Promise<LessonScenePreview | readonly Problem[]> {
   const { scenario: given, from, until } = range;
-  const loaded = await loadSceneSession(given);
+  const loaded = await createLessonSceneSession(given);
   if (!loaded.ok) return loaded.problems;
   const run = loaded.value;
   const { scenario, algorithm } = run;

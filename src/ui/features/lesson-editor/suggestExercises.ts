@@ -8,7 +8,7 @@ import type { EventCondition, Goal } from '../../../scenario/types';
 import { findFirstMatchingEvent as firstMet } from '../../../session/findMatchingEvents';
 import { listMetricNames } from '../../../session/runMetrics';
 import { evaluateGoal } from '../../../session/goalEvaluation';
-import type { ScenePreview } from './scenePreview';
+import type { LessonScenePreview } from './scenePreview';
 
 /** Looks up a UI string by its i18n key. */
 export type TranslateFn = (
@@ -49,7 +49,7 @@ const not = (goal: Goal): Goal => ({ not: goal });
  * Returns a condition that matches when a new leader is elected. A leader that the scenario starts
  * with does not match.
  */
-export function getNewLeaderCondition({ scenario, run, from }: ScenePreview): EventCondition {
+export function getNewLeaderCondition({ scenario, run, from }: LessonScenePreview): EventCondition {
   const startsWithLeader = run.facts.some(
     (fact) =>
       fact.fact === 'seated' &&
@@ -64,7 +64,10 @@ export function getNewLeaderCondition({ scenario, run, from }: ScenePreview): Ev
  * Returns the first electable node that meets `condition` after the lesson scene starts, or null if
  * none does in the simulated events.
  */
-function findFirstMatch({ run, from }: ScenePreview, condition: EventCondition): FirstMatch | null {
+function findFirstMatch(
+  { run, from }: LessonScenePreview,
+  condition: EventCondition,
+): FirstMatch | null {
   const { candidates } = run.world;
   const all = candidates.flatMap((node) => {
     const met = firstMet(run, [{ ...condition, node }], from.event, run.trace.length);
@@ -98,7 +101,7 @@ function createYesNoOptions(
  * single option.
  */
 function createNodeOptions(
-  { run }: ScenePreview,
+  { run }: LessonScenePreview,
   condition: EventCondition,
   { node: winner }: FirstMatch,
   translate: TranslateFn,
@@ -139,7 +142,7 @@ function createDurationOptions(translate: TranslateFn): readonly AnswerOption[] 
  * whether any double charge occurs.
  */
 function createPaymentOptions(
-  { run, from, until }: ScenePreview,
+  { run, from, until }: LessonScenePreview,
   translate: TranslateFn,
 ): readonly AnswerOption[] {
   const invoices = evaluateGoal(
@@ -173,7 +176,7 @@ function createPaymentOptions(
 
 /** Returns the questions that fit this run, most instructive first. */
 export function suggestQuestions(
-  preview: ScenePreview,
+  preview: LessonScenePreview,
   translate: TranslateFn,
 ): readonly SuggestedQuestion[] {
   const { run, from, until } = preview;
@@ -253,7 +256,7 @@ const TASKS: readonly { readonly id: string; readonly goal: Goal; readonly atMos
  * by the learner.
  */
 export function suggestTasks(
-  { run, from }: ScenePreview,
+  { run, from }: LessonScenePreview,
   translate: TranslateFn,
 ): readonly SuggestedTask[] {
   return TASKS.filter(({ goal }) => !evaluateGoal(run, goal, from, run.frontier).met).map(

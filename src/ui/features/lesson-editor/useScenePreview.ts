@@ -6,10 +6,10 @@ import { useEffect, useMemo, useState } from 'react';
 import type { LessonQuestion, LessonScene } from '../../../lessons';
 import { evaluateAnswerOptions } from '../../../lessons';
 import type { Problem } from '../../../scenario/types';
-import type { ScenePreview } from './scenePreview';
-import { computeScenePreview } from './scenePreview';
+import type { LessonScenePreview } from './scenePreview';
+import { simulateLessonScenePreview } from './scenePreview';
 
-export type ScenePreviewResult = ScenePreview | readonly Problem[];
+export type ScenePreviewResult = LessonScenePreview | readonly Problem[];
 
 /** Returns null until the first preview has been computed. */
 export function useScenePreview({ scenario, from, until }: LessonScene): ScenePreviewResult | null {
@@ -17,7 +17,7 @@ export function useScenePreview({ scenario, from, until }: LessonScene): ScenePr
   useEffect(() => {
     let isWanted = true;
     const range = { scenario, ...(from && { from }), ...(until && { until }) };
-    void computeScenePreview(range).then((result) => isWanted && setPreview(result));
+    void simulateLessonScenePreview(range).then((result) => isWanted && setPreview(result));
     return () => {
       isWanted = false;
     };
@@ -25,7 +25,7 @@ export function useScenePreview({ scenario, from, until }: LessonScene): ScenePr
   return preview;
 }
 
-export const isPreviewReady = (preview: ScenePreviewResult | null): preview is ScenePreview =>
+export const isPreviewReady = (preview: ScenePreviewResult | null): preview is LessonScenePreview =>
   preview !== null && 'run' in preview;
 
 /** Returns whether each option is correct in the simulated run, or null if that is not known. */

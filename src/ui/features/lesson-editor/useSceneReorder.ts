@@ -2,7 +2,7 @@
 import type { KeyboardEvent, PointerEvent, RefObject } from 'react';
 import { useState } from 'react';
 import { draftStore } from './draftStoreInstance';
-import { moveScene } from './draftEdits';
+import { moveDraftScene } from './draftEdits';
 
 const STEPS: { readonly [key: string]: number } = { ArrowUp: -1, ArrowDown: 1 };
 
@@ -53,7 +53,7 @@ export function useSceneReorder(list: RefObject<HTMLElement | null>): SceneReord
         if (steps !== dragged.steps) setDragged({ key, steps });
       },
       onPointerUp: () => {
-        if (dragged !== null) draftStore.change(moveScene(key, dragged.steps));
+        if (dragged !== null) draftStore.change(moveDraftScene(key, dragged.steps));
         setDragged(null);
       },
       onPointerCancel: () => setDragged(null),
@@ -62,7 +62,7 @@ export function useSceneReorder(list: RefObject<HTMLElement | null>): SceneReord
         if (step === undefined) return;
         event.preventDefault();
         const { target } = event;
-        draftStore.change(moveScene(key, step), `${key} place`);
+        draftStore.change(moveDraftScene(key, step), `${key} place`);
         setMoved(key);
         // Moving the element in the DOM may have removed its focus.
         requestAnimationFrame(() => (target as HTMLElement).focus());

@@ -9,7 +9,7 @@ import { useTranslation } from 'react-i18next';
 import { pageStore } from '../../state/stores/pageStore';
 import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
-import { leaveLesson, restartLesson, goToScene } from './lessonController';
+import { leaveLesson, restartLesson, goToLessonScene } from './lessonController';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { LessonText } from './LessonText';
 import { markLessonStarted, openCatalogLesson, useLessonCatalog } from './openLessons';
@@ -81,7 +81,7 @@ export function LessonEndScreen({ standing }: { readonly standing: ActiveLesson 
           label={t('lesson.back')}
           icon={ArrowLeft}
           iconSize={18}
-          onPress={() => goToScene(app, at - 1)}
+          onPress={() => goToLessonScene(app, at - 1)}
         >
           {t('lesson.back')}
         </Button>
@@ -121,7 +121,7 @@ function Recap({ standing: { loaded, tried } }: { readonly standing: ActiveLesso
                 <Button
                   className="lesson__see"
                   label={name}
-                  onPress={() => goToScene(app, at, scenes.length)}
+                  onPress={() => goToLessonScene(app, at, scenes.length)}
                 >
                   {name}
                 </Button>

@@ -21,7 +21,7 @@ import {
   leaveLesson,
   updateLessonProgress,
   closeLessonIfRunReplaced,
-  goToScene,
+  goToLessonScene,
 } from './lessonController';
 import { LessonEndScreen } from './LessonEndScreen';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
@@ -29,13 +29,13 @@ import { getSectionTitleAt, getLessonSections } from './lessonSections';
 import { LessonText } from './LessonText';
 import { getOptionIndexForKey } from './optionLetter';
 import { PlaySceneButton } from './PlaySceneButton';
-import { SceneQuestion } from './SceneQuestion';
-import { SceneTask } from './SceneTask';
+import { LessonSceneQuestion } from './SceneQuestion';
+import { LessonSceneTask } from './SceneTask';
 import './lesson.css';
 import './focusedLayout.css';
 
 export { openLessonFromUrl } from './openLessonFromUrl';
-export { resumeLatestLesson, openCatalogLesson, openLessonText } from './openLessons';
+export { resumeLatestLesson, openCatalogLesson, openLessonFromJsonText } from './openLessons';
 
 registerUiTranslations(lessonPlayerTexts);
 
@@ -223,8 +223,8 @@ function SceneBody({ standing }: { readonly standing: ActiveLesson }): ReactNode
           <LessonText text={run.fill(say)} />
         </p>
       )}
-      {ask !== undefined && <SceneQuestion standing={standing} run={run} ask={ask} />}
-      {task !== undefined && <SceneTask standing={standing} run={run} task={task} />}
+      {ask !== undefined && <LessonSceneQuestion standing={standing} run={run} ask={ask} />}
+      {task !== undefined && <LessonSceneTask standing={standing} run={run} task={task} />}
       {ask === undefined && task === undefined && <WatchPrompt standing={standing} />}
     </>
   );
@@ -259,7 +259,7 @@ function LessonNavigation({ standing }: { readonly standing: ActiveLesson }): Re
           label={t('lesson.back')}
           icon={ArrowLeft}
           iconSize={18}
-          onPress={() => goToScene(app, at - 1)}
+          onPress={() => goToLessonScene(app, at - 1)}
         >
           {t('lesson.back')}
         </Button>
@@ -269,7 +269,7 @@ function LessonNavigation({ standing }: { readonly standing: ActiveLesson }): Re
           label={t('lesson.again')}
           icon={RotateCcw}
           iconSize={18}
-          onPress={() => goToScene(app, at, questionIndex)}
+          onPress={() => goToLessonScene(app, at, questionIndex)}
         >
           {t('lesson.againShort')}
         </Button>
@@ -279,7 +279,7 @@ function LessonNavigation({ standing }: { readonly standing: ActiveLesson }): Re
           <Button
             className={phase === 'seen' ? 'button--strong' : 'button--outlined'}
             label={t(nextLabelKey)}
-            onPress={() => goToScene(app, at + 1)}
+            onPress={() => goToLessonScene(app, at + 1)}
           >
             {t(nextLabelKey)}
           </Button>
@@ -287,7 +287,7 @@ function LessonNavigation({ standing }: { readonly standing: ActiveLesson }): Re
           <Button
             className="button--strong"
             label={t(backLabelKey)}
-            onPress={() => goToScene(app, questionIndex)}
+            onPress={() => goToLessonScene(app, questionIndex)}
           >
             {t(backLabelKey)}
           </Button>

@@ -8,12 +8,12 @@ import { useTranslation } from 'react-i18next';
 import type { AnswerOption, LessonQuestion, SceneDryRun } from '../../../lessons';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
-import { answerQuestion, setAnswerRevealed, goToScene } from './lessonController';
+import { answerQuestion, setAnswerRevealed, goToLessonScene } from './lessonController';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { PlaySceneButton } from './PlaySceneButton';
 import { LessonText } from './LessonText';
 import { getOptionLetter } from './optionLetter';
-import { Verdict } from './Verdict';
+import { AnswerVerdict } from './Verdict';
 
 interface Props {
   readonly standing: ActiveLesson;
@@ -21,7 +21,7 @@ interface Props {
   readonly ask: LessonQuestion;
 }
 
-export function SceneQuestion({ standing, run, ask }: Props): ReactNode {
+export function LessonSceneQuestion({ standing, run, ask }: Props): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
   const { phase, chosen, revealed } = standing;
@@ -106,7 +106,9 @@ function Feedback({ standing: { at, chosen }, run, ask }: Props): ReactNode {
   return (
     <>
       {chosen !== null && (
-        <Verdict isCorrect={isRight}>{t(isRight ? 'lesson.right' : 'lesson.wrong')}</Verdict>
+        <AnswerVerdict isCorrect={isRight}>
+          {t(isRight ? 'lesson.right' : 'lesson.wrong')}
+        </AnswerVerdict>
       )}
       {!isRight && answered !== undefined && <Explanation run={run} option={answered} at={at} />}
       {correctOption !== undefined && (
@@ -148,7 +150,7 @@ function Explanation({ run, option, at, isCorrect = false }: ExplanationProps): 
         <Button
           className="lesson__see"
           label={t('lesson.see', { title: see })}
-          onPress={() => goToScene(app, explainingScene, at)}
+          onPress={() => goToLessonScene(app, explainingScene, at)}
         >
           {t('lesson.see', { title: see })}
         </Button>

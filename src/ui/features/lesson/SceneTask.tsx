@@ -15,7 +15,7 @@ import { TaskSubmission } from './TaskSubmission';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { isBuiltInLesson } from '../../state/stores/lessonProgress';
 import { LessonText } from './LessonText';
-import { Verdict } from './Verdict';
+import { AnswerVerdict } from './Verdict';
 
 interface Props {
   readonly standing: ActiveLesson;
@@ -23,7 +23,7 @@ interface Props {
   readonly task: LessonTask;
 }
 
-export function SceneTask({ standing, run, task }: Props): ReactNode {
+export function LessonSceneTask({ standing, run, task }: Props): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
   const [isHinted, setHinted] = useState(false);
@@ -51,7 +51,7 @@ export function SceneTask({ standing, run, task }: Props): ReactNode {
         </p>
       )}
       <div role="status">
-        {isDone && <Verdict isCorrect>{t('lesson.done')}</Verdict>}
+        {isDone && <AnswerVerdict isCorrect>{t('lesson.done')}</AnswerVerdict>}
         {isDone && solved !== null && (
           <p dir="auto">
             <LessonText text={solved} />

@@ -7,7 +7,7 @@ interface Props {
   readonly children: ReactNode;
 }
 
-export function Verdict({ isCorrect, children }: Props): ReactNode {
+export function AnswerVerdict({ isCorrect, children }: Props): ReactNode {
   const Icon = isCorrect ? CircleCheck : CircleX;
   return (
     <p className="lesson__verdict" data-correct={isCorrect}>

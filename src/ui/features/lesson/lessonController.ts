@@ -7,7 +7,7 @@ import {
   fillPlaceholders,
   findSceneEnd,
   startSceneDryRun,
-  seekToPosition,
+  seekSessionToPosition,
   evaluateLessonTask,
 } from '../../../lessons';
 import type { Scenario } from '../../../scenario/types';
@@ -22,7 +22,7 @@ import { runInTimeSlices } from '../../lib/timeSlicing';
 import { isAtRunEnd } from '../../state/player/isAtRunEnd';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { isAwaitingAnswer } from '../../state/stores/lessonStore';
-import type { FirstTryResults } from '../../state/stores/lessonProgress';
+import type { FirstAnswerCorrectness } from '../../state/stores/lessonProgress';
 import { saveLessonProgress } from '../../state/stores/lessonProgress';
 
 /**
@@ -34,7 +34,7 @@ export function openLesson(
   loaded: LoadedLesson,
   id: string,
   at: number,
-  tried: FirstTryResults = {},
+  tried: FirstAnswerCorrectness = {},
 ): void {
   const { session, stores, runAccess } = app;
   const isFirst = stores.lesson.getState().active === null;
@@ -61,7 +61,7 @@ export function openLesson(
  * Opens or restarts scene `at` of the current lesson. If the learner came from a question,
  * `questionIndex` is the scene to return to.
  */
-export function goToScene(app: App, at: number, questionIndex: number | null = null): void {
+export function goToLessonScene(app: App, at: number, questionIndex: number | null = null): void {
   const { active } = app.stores.lesson.getState();
   if (active !== null) void openScene(app, active, at, { questionIndex });
 }
@@ -70,7 +70,7 @@ export function goToScene(app: App, at: number, questionIndex: number | null = n
  * Opens a lesson scene at its end, with the answer revealed. A scene with a task opens at its start
  * instead, because the task is still unsolved.
  */
-export function goToSceneEnd(app: App, at: number): void {
+export function goToLessonSceneEnd(app: App, at: number): void {
   const { active } = app.stores.lesson.getState();
   if (active !== null) void openScene(app, active, at, { seen: true });
 }
@@ -307,7 +307,7 @@ function updateTaskProgress(
 }
 
 export function seekAndPause({ session, controls }: App, place: Playhead): void {
-  seekToPosition(session, place);
+  seekSessionToPosition(session, place);
   controls.pause();
 }
 

@@ -3,7 +3,7 @@
  * detection.
  */
 import { describe, expect, it } from 'vitest';
-import { isLessonText } from '../../state/persistence/readUploadedFile';
+import { looksLikeLessonDocument } from '../../state/persistence/readUploadedFile';
 import { getTaskEndMessageKey, buildLessonSceneScenario } from './lessonController';
 import { createLessonStore, shouldPlayAfterCommand } from '../../state/stores/lessonStore';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
@@ -146,9 +146,9 @@ describe('after a command', () => {
 
 describe('lesson file detection', () => {
   it('treats any JSON object with scenes as a lesson, even if it is invalid', () => {
-    expect(isLessonText('{ "v": 1, "scenes": 3 }')).toBe(true);
-    expect(isLessonText('\ufeff{ "scenes": [] }')).toBe(true);
-    expect(isLessonText('{ "v": 2, "algorithm": "raft" }')).toBe(false);
-    expect(isLessonText('{ "scenes": [')).toBe(false);
+    expect(looksLikeLessonDocument('{ "v": 1, "scenes": 3 }')).toBe(true);
+    expect(looksLikeLessonDocument('\ufeff{ "scenes": [] }')).toBe(true);
+    expect(looksLikeLessonDocument('{ "v": 2, "algorithm": "raft" }')).toBe(false);
+    expect(looksLikeLessonDocument('{ "scenes": [')).toBe(false);
   });
 });

@@ -85,7 +85,7 @@ export async function resumeLatestLesson(app: App): Promise<void> {
 }
 
 /** Parses and opens the contents of a lesson file. */
-export async function openLessonText(app: App, text: string): Promise<void> {
+export async function openLessonFromJsonText(app: App, text: string): Promise<void> {
   openParsedLesson(app, await readLessonText(text), 'file');
 }
 

@@ -6,10 +6,10 @@ import { useTranslation } from 'react-i18next';
 import { showNotice } from '../../state/stores/noticeStore';
 import { Button } from '../../components/Button';
 import { loadLessonEditor } from '../lesson-editor/openEditor';
-import type { ScenarioItem, SceneItem } from './libraryItems';
+import type { LibraryScenarioItem, LibraryLessonSceneItem } from './libraryItems';
 
 interface Props {
-  readonly item: ScenarioItem | SceneItem;
+  readonly item: LibraryScenarioItem | LibraryLessonSceneItem;
   readonly onAdded: () => void;
 }
 

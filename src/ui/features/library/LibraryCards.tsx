@@ -10,7 +10,7 @@ import { lessonProgressStore } from '../../state/stores/lessonProgress';
 import { launchLesson } from '../lesson/lessonLauncher';
 import { AddToLessonButton } from './AddToLessonButton';
 import { openExampleScenario } from './exampleScenarios';
-import type { LessonItem, LibraryItem, RunnableItem } from './libraryItems';
+import type { LibraryLessonItem, LibraryItem, RunnableLibraryItem } from './libraryItems';
 import { Thumbnail } from './Thumbnail';
 
 interface Props {
@@ -31,7 +31,7 @@ export function LibraryCards({ items, layout, onAdded }: Props): ReactNode {
   );
 }
 
-function openItem(app: App, item: RunnableItem): void {
+function openItem(app: App, item: RunnableLibraryItem): void {
   if (item.kind === 'scenario') return openExampleScenario(app, item.example);
   closeDialogAndFocusCaption();
   const at = item.kind === 'scene' ? item.lesson.scenes.indexOf(item.scene) : undefined;
@@ -74,7 +74,7 @@ const Card = memo(function Card({
 });
 
 /** Shows the learner's progress, or the lesson's length if it has not been started. */
-function LessonProgress({ item }: { readonly item: LessonItem }): ReactNode {
+function LessonProgress({ item }: { readonly item: LibraryLessonItem }): ReactNode {
   const { t } = useTranslation();
   const progress = useStore(lessonProgressStore, ({ places }) =>
     places.find(({ id }) => id === item.lesson.id),

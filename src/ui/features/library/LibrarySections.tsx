@@ -7,7 +7,7 @@ import { createLazyComponent } from '../../components/createLazyComponent';
 import { loadLessonEditor } from '../lesson-editor/openEditor';
 import { LibraryCards } from './LibraryCards';
 import type { LibraryItem } from './libraryItems';
-import { OWNER_NAMES } from './libraryItems';
+import { ALGORITHM_AND_WORKLOAD_NAMES } from './libraryItems';
 
 const YourLessons = createLazyComponent(async () => (await loadLessonEditor()).DraftLessonsSection);
 
@@ -46,10 +46,10 @@ export function LibrarySections({ items, openOwner, onAdded }: Props): ReactNode
           layout="tiles"
           onAdded={onAdded}
         />
-        {[...new Set([openOwner, ...OWNER_NAMES.keys()])].map((owner) => (
+        {[...new Set([openOwner, ...ALGORITHM_AND_WORKLOAD_NAMES.keys()])].map((owner) => (
           <Section
             key={owner}
-            title={t('library.ownerSection', { owner: OWNER_NAMES.get(owner) })}
+            title={t('library.ownerSection', { owner: ALGORITHM_AND_WORKLOAD_NAMES.get(owner) })}
             items={others.filter(({ owners }) => owners.includes(owner))}
             layout="rows"
             onAdded={onAdded}

@@ -15,7 +15,11 @@ import type { ExampleScenario } from './exampleScenarios';
 import { useExampleScenarios } from './exampleScenarios';
 import { LibraryCards } from './LibraryCards';
 import type { LibraryItem } from './libraryItems';
-import { OWNER_NAMES, buildLibraryItems, buildSceneItems } from './libraryItems';
+import {
+  ALGORITHM_AND_WORKLOAD_NAMES,
+  buildLibraryItems,
+  buildLibraryItemsForLessonScenes,
+} from './libraryItems';
 import { LibrarySections } from './LibrarySections';
 import { createLibrarySearch } from './search';
 import './library.css';
@@ -68,7 +72,7 @@ function useLibraryItems({ examples, lessons }: BrowserProps, isEditing: boolean
   return useMemo(() => {
     const items = buildLibraryItems(examples, lessons, t);
     if (!isEditing) return items;
-    const scenes = lessons.flatMap((lesson) => buildSceneItems(lesson, t));
+    const scenes = lessons.flatMap((lesson) => buildLibraryItemsForLessonScenes(lesson, t));
     return [...scenes, ...items.filter(({ kind }) => kind === 'scenario')];
   }, [examples, lessons, isEditing, t]);
 }
@@ -183,7 +187,7 @@ function FilterSelects({ filter, onChange }: FilterProps): ReactNode {
         onChange={(event) => onChange({ owner: event.target.value })}
       >
         <option value="">{t('library.anyOwner')}</option>
-        {[...OWNER_NAMES].map(([id, name]) => (
+        {[...ALGORITHM_AND_WORKLOAD_NAMES].map(([id, name]) => (
           <option key={id} value={id}>
             {name}
           </option>

@@ -2,22 +2,22 @@
 import { ImageOff } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
-import { SceneSvgPainter, createSvgElementFactory } from '../../../render/sceneSvgPainter';
-import type { RunnableItem } from './libraryItems';
-import { runToThumbnail } from './thumbnailRuns';
-import type { ThumbnailScene } from './thumbnailScene';
-import { buildThumbnailScene } from './thumbnailScene';
+import { StageSvgPainter, createDomSvgElementFactory } from '../../../render/sceneSvgPainter';
+import type { RunnableLibraryItem } from './libraryItems';
+import { simulateToThumbnailMoment } from './thumbnailRuns';
+import type { ThumbnailDrawing } from './thumbnailScene';
+import { buildThumbnailDrawing } from './thumbnailScene';
 
-const cache = new Map<string, ThumbnailScene>();
+const cache = new Map<string, ThumbnailDrawing>();
 let queue: Promise<unknown> = Promise.resolve();
 
 /** Computes one thumbnail at a time, each in its own task. Resolves to null if it is no longer needed. */
-function requestThumbnail(item: RunnableItem, isNeeded: () => boolean) {
-  const compute = async (): Promise<ThumbnailScene | null> => {
+function requestThumbnail(item: RunnableLibraryItem, isNeeded: () => boolean) {
+  const compute = async (): Promise<ThumbnailDrawing | null> => {
     if (isNeeded() && !cache.has(item.id)) {
       await new Promise((resolve) => setTimeout(resolve, 0));
-      const run = await runToThumbnail(item, isNeeded);
-      if (run !== null) cache.set(item.id, buildThumbnailScene(run));
+      const run = await simulateToThumbnailMoment(item, isNeeded);
+      if (run !== null) cache.set(item.id, buildThumbnailDrawing(run));
     }
     return cache.get(item.id) ?? null;
   };
@@ -26,9 +26,9 @@ function requestThumbnail(item: RunnableItem, isNeeded: () => boolean) {
   return result;
 }
 
-function paintThumbnail(svg: SVGSVGElement, { scene, crop }: ThumbnailScene): void {
+function paintThumbnail(svg: SVGSVGElement, { scene, crop }: ThumbnailDrawing): void {
   svg.replaceChildren();
-  new SceneSvgPainter(svg, createSvgElementFactory(document), () => '').paint(scene);
+  new StageSvgPainter(svg, createDomSvgElementFactory(document), () => '').paint(scene);
   svg.setAttribute('viewBox', `${crop.x} ${crop.y} ${crop.w} ${crop.h}`);
   for (const unused of svg.querySelectorAll('text, [display="none"]')) unused.remove();
   // The cluster renderer makes each node a button. Undo that here, because the whole card is one
@@ -39,9 +39,9 @@ function paintThumbnail(svg: SVGSVGElement, { scene, crop }: ThumbnailScene): vo
   }
 }
 
-export function Thumbnail({ item }: { readonly item: RunnableItem }): ReactNode {
+export function Thumbnail({ item }: { readonly item: RunnableLibraryItem }): ReactNode {
   const svg = useRef<SVGSVGElement>(null);
-  const [picture, setPicture] = useState<ThumbnailScene | 'failed' | null>(null);
+  const [picture, setPicture] = useState<ThumbnailDrawing | 'failed' | null>(null);
   useEffect(() => {
     if (picture !== null || svg.current === null) return undefined;
     let isVisible = false;

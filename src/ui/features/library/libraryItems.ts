@@ -16,33 +16,33 @@ interface ItemBase extends SearchableItem {
   readonly subtitle: string;
 }
 
-export interface LessonItem extends ItemBase {
+export interface LibraryLessonItem extends ItemBase {
   readonly kind: 'lesson';
   readonly lesson: LessonCatalogEntry;
 }
 
-export interface ScenarioItem extends ItemBase {
+export interface LibraryScenarioItem extends ItemBase {
   readonly kind: 'scenario';
   readonly example: ExampleScenario;
   readonly isEssential: boolean;
 }
 
 /** A scene of a built-in lesson, which an author can copy into a draft. */
-export interface SceneItem extends ItemBase {
+export interface LibraryLessonSceneItem extends ItemBase {
   readonly kind: 'scene';
   readonly lesson: LessonCatalogEntry;
   readonly scene: LessonScene;
 }
 
-export interface TermItem extends ItemBase {
+export interface LibraryGlossaryItem extends ItemBase {
   readonly kind: 'term';
 }
 
-export type RunnableItem = LessonItem | ScenarioItem | SceneItem;
-export type LibraryItem = RunnableItem | TermItem;
+export type RunnableLibraryItem = LibraryLessonItem | LibraryScenarioItem | LibraryLessonSceneItem;
+export type LibraryItem = RunnableLibraryItem | LibraryGlossaryItem;
 
 /** The display names of all algorithms and workloads by ID, in display order. */
-export const OWNER_NAMES: ReadonlyMap<string, string> = new Map([
+export const ALGORITHM_AND_WORKLOAD_NAMES: ReadonlyMap<string, string> = new Map([
   ...algorithmRegistry.map(({ id, name }) => [id, name] as const),
   ...workloadRegistry.map(({ kind, name }) => [kind, name] as const),
 ]);
@@ -57,7 +57,7 @@ function getVariantSearchNames({ algorithm, variant }: ExampleScenario): readonl
   return getOwnProperty(getLibraryListing(algorithm).variantNames ?? {}, variant) ?? [];
 }
 
-function createScenarioItem(example: ExampleScenario, t: TFunction): ScenarioItem {
+function createScenarioItem(example: ExampleScenario, t: TFunction): LibraryScenarioItem {
   const { id, title, owner, algorithm, variant, level, question, watch, point } = example;
   const { essentials = [] } = getLibraryListing(owner.id);
   const isWorkload = owner.id !== algorithm;
@@ -91,7 +91,7 @@ const getSceneTexts = ({ say = '', ask, task }: LessonScene): readonly string[] 
   task?.text ?? '',
 ];
 
-function createLessonItem(lesson: LessonCatalogEntry, t: TFunction): LessonItem {
+function createLessonItem(lesson: LessonCatalogEntry, t: TFunction): LibraryLessonItem {
   const { id, algorithm, title, about, scenes } = lesson;
   const owners = algorithm === null ? [] : [algorithm];
   return {
@@ -110,7 +110,7 @@ function createLessonItem(lesson: LessonCatalogEntry, t: TFunction): LessonItem 
   };
 }
 
-function createTermItem(id: string, t: TFunction): TermItem {
+function createTermItem(id: string, t: TFunction): LibraryGlossaryItem {
   const [title, definition] = [t(`term.${id}.name`), t(`term.${id}.text`)];
   return {
     kind: 'term',
@@ -146,9 +146,12 @@ export function buildLibraryItems(
  * Builds a library item for each lesson scene that has a question or task. Other scenes are
  * skipped, because they make no sense without the scenes around them.
  */
-export function buildSceneItems(lesson: LessonCatalogEntry, t: TFunction): readonly SceneItem[] {
+export function buildLibraryItemsForLessonScenes(
+  lesson: LessonCatalogEntry,
+  t: TFunction,
+): readonly LibraryLessonSceneItem[] {
   let part = '';
-  return lesson.scenes.flatMap((scene, at): readonly SceneItem[] => {
+  return lesson.scenes.flatMap((scene, at): readonly LibraryLessonSceneItem[] => {
     const { title, scenario, ask, task } = scene;
     part = scene.part ?? part;
     const text = ask?.text ?? task?.text;
@@ -157,8 +160,8 @@ export function buildSceneItems(lesson: LessonCatalogEntry, t: TFunction): reado
       typeof scenario === 'string'
         ? scenario.split('/', 1)
         : [scenario.algorithm, ...(scenario.workload ? [scenario.workload.kind] : [])];
-    const values = { owner: OWNER_NAMES.get(owners.at(-1)!), text };
-    const item: SceneItem = {
+    const values = { owner: ALGORITHM_AND_WORKLOAD_NAMES.get(owners.at(-1)!), text };
+    const item: LibraryLessonSceneItem = {
       kind: 'scene',
       id: `scene:${lesson.id}/${at}`,
       title,

@@ -1,6 +1,6 @@
 /** Simulates a library item up to the moment that its thumbnail shows, in slices that keep the page responsive. */
 import type { LessonCatalogEntry, LessonScene } from '../../../lessons';
-import { loadSceneScenario, seekToPosition, startSceneDryRun } from '../../../lessons';
+import { loadLessonSceneScenario, seekSessionToPosition, startSceneDryRun } from '../../../lessons';
 import { getOwnProperty } from '../../../lib/getOwnProperty';
 import { loadProperties } from '../../../properties/registry';
 import type { Result } from '../../../scenario/types';
@@ -9,7 +9,7 @@ import { findHighlightEvent } from '../../../session/findHighlightEvent';
 import type { Session } from '../../../session/types';
 import { runInTimeSlices } from '../../lib/timeSlicing';
 import type { ExampleScenario } from './exampleScenarios';
-import type { RunnableItem } from './libraryItems';
+import type { RunnableLibraryItem } from './libraryItems';
 
 const EVENTS_PER_STEP = 50;
 /**
@@ -22,7 +22,7 @@ const MAX_EVENTS = 50_000;
  * Maps a lesson ID to the title of the scene to show in the lesson's thumbnail. Unlisted lessons
  * show their first scene.
  */
-export const COVER_SCENES: { readonly [lesson: string]: string } = {
+export const LESSON_THUMBNAIL_SCENE_TITLES: { readonly [lesson: string]: string } = {
   'course/1-start-here': 'A partition: two against three',
   'course/2-leases-and-clocks': 'A clock that runs at half speed',
   'course/6-consensus-consistency-availability': 'A partition: choosing availability',
@@ -75,27 +75,30 @@ async function runToHighlight(example: ExampleScenario, isNeeded: () => boolean)
  * act.
  */
 async function runScene(scene: LessonScene, isNeeded: () => boolean) {
-  const { scenario, algorithm } = unwrap(await loadSceneScenario(scene.scenario, 'link'));
+  const { scenario, algorithm } = unwrap(await loadLessonSceneScenario(scene.scenario, 'link'));
   await loadProperties(algorithm.id, algorithm.workload?.id);
   const session = createSession(scenario, algorithm);
   const dryRun = startSceneDryRun({ scene, scenario, algorithm }, session);
   const step = (): boolean =>
     (scene.task !== undefined && dryRun.from !== null) || dryRun.advance(EVENTS_PER_STEP);
   if (!(await runInTimeSlices(step, isNeeded))) return null;
-  seekToPosition(session, dryRun.until ?? dryRun.from ?? session.playhead);
+  seekSessionToPosition(session, dryRun.until ?? dryRun.from ?? session.playhead);
   return session;
 }
 
 function getCoverScene({ id, scenes }: LessonCatalogEntry): LessonScene {
-  return scenes.find(({ title }) => title === getOwnProperty(COVER_SCENES, id)) ?? scenes[0]!;
+  return (
+    scenes.find(({ title }) => title === getOwnProperty(LESSON_THUMBNAIL_SCENE_TITLES, id)) ??
+    scenes[0]!
+  );
 }
 
 /**
  * Simulates a library item up to the moment that its thumbnail shows. Resolves to null if
  * `isNeeded` returns false first.
  */
-export async function runToThumbnail(
-  item: RunnableItem,
+export async function simulateToThumbnailMoment(
+  item: RunnableLibraryItem,
   isNeeded: () => boolean,
 ): Promise<Session | null> {
   const session = await (item.kind === 'scenario'

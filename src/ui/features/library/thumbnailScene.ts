@@ -1,14 +1,14 @@
 /** Reduces the cluster view to what is legible in a thumbnail: no text, dots for messages, and a tight crop. */
 import { buildStageScene } from '../../../scene/buildScene';
-import type { Box, NodeDrawingData, StageScene, SceneViewOptions } from '../../../scene/types';
+import type { Box, NodeDrawingData, StageScene, StageViewOptions } from '../../../scene/types';
 import type { RunView } from '../../../session/types';
 
-export interface ThumbnailScene {
+export interface ThumbnailDrawing {
   readonly scene: StageScene;
   readonly crop: Box;
 }
 
-const VIEW: SceneViewOptions = {
+const VIEW: StageViewOptions = {
   width: 440,
   height: 290,
   messages: 'focus',
@@ -49,7 +49,7 @@ function getCrop(nodes: readonly NodeDrawingData[], circle: StageScene['table'])
   return { x, y, w: Math.max(...xs) + margin - x, h: Math.max(...ys) + margin - y };
 }
 
-export function buildThumbnailScene(run: RunView): ThumbnailScene {
+export function buildThumbnailDrawing(run: RunView): ThumbnailDrawing {
   const scene = buildStageScene(run, VIEW);
   // Larger nodes would cover the arrowheads of a ring.
   const minRadius = scene.ring.length > 0 ? 0 : getEnlargedRadius(scene.nodes);

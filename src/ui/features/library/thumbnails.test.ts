@@ -6,9 +6,9 @@ import { loadLessonCatalog } from '../../../lessons';
 import { getLibraryListing } from '../../../scenario/libraryListings';
 import { findHighlightEvent } from '../../../session/findHighlightEvent';
 import { loadExampleScenarios } from './exampleScenarios';
-import { OWNER_NAMES, buildLibraryItems } from './libraryItems';
-import { COVER_SCENES, runToThumbnail } from './thumbnailRuns';
-import { buildThumbnailScene } from './thumbnailScene';
+import { ALGORITHM_AND_WORKLOAD_NAMES, buildLibraryItems } from './libraryItems';
+import { LESSON_THUMBNAIL_SCENE_TITLES, simulateToThumbnailMoment } from './thumbnailRuns';
+import { buildThumbnailDrawing } from './thumbnailScene';
 
 const [examples, lessons] = [await loadExampleScenarios(), await loadLessonCatalog()];
 const i18n = i18next.createInstance();
@@ -19,7 +19,7 @@ const essentials = items
   .filter((item) => item.isEssential);
 
 describe('library listings', () => {
-  it.each([...OWNER_NAMES.keys()])(
+  it.each([...ALGORITHM_AND_WORKLOAD_NAMES.keys()])(
     'of %s name only scenarios and variants that exist',
     async (owner) => {
       const { essentials: presets = [], variantNames = {} } = getLibraryListing(owner);
@@ -47,7 +47,7 @@ describe('thumbnails', () => {
     expect(essentials.length).toBeGreaterThanOrEqual(18);
     expect(essentials.length).toBeLessThanOrEqual(24);
     for (const item of essentials) {
-      const run = (await runToThumbnail(item, () => true))!;
+      const run = (await simulateToThumbnailMoment(item, () => true))!;
       expect(findHighlightEvent(run), item.id).toBeGreaterThanOrEqual(0);
       expect(run.playhead.event, item.id).toBe(findHighlightEvent(run) + 1);
     }
@@ -55,19 +55,19 @@ describe('thumbnails', () => {
 
   it('have no node labels', async () => {
     const item = essentials.find(({ id }) => id === 'payments/twice')!;
-    const { scene } = buildThumbnailScene((await runToThumbnail(item, () => true))!);
+    const { scene } = buildThumbnailDrawing((await simulateToThumbnailMoment(item, () => true))!);
     expect(scene.nodes.length).toBeGreaterThan(3);
     expect(scene.nodes.filter(({ label }) => label !== null)).toEqual([]);
   });
 
   it('use cover scenes that exist', () => {
-    for (const [id, title] of Object.entries(COVER_SCENES))
+    for (const [id, title] of Object.entries(LESSON_THUMBNAIL_SCENE_TITLES))
       expect(
         lessons.find((lesson) => lesson.id === id)?.scenes.map((scene) => scene.title),
       ).toContain(title);
   });
 
   it('stop computing when they are no longer needed', async () => {
-    expect(await runToThumbnail(essentials[0]!, () => false)).toBeNull();
+    expect(await simulateToThumbnailMoment(essentials[0]!, () => false)).toBeNull();
   });
 });

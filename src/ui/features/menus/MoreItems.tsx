@@ -17,56 +17,56 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { MenuSection, Submenu } from '../../components/Menu';
-import { getPageWidth } from '../../lib/pageWidth';
+import { getPageWidthAdjustedForTextSize } from '../../lib/pageWidth';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { comparisonStore } from '../../state/context/comparisonStore';
 import { pageStore } from '../../state/stores/pageStore';
-import { ActionItem, Choices, Item } from './pageMenuItems';
-import { SpeedItems } from './SpeedItems';
-import { ToolsItems } from './ToolsItems';
+import { PageActionMenuItem, PageMenuChoices, PageMenuItem } from './pageMenuItems';
+import { SpeedMenuItems } from './SpeedItems';
+import { ToolsMenuItems } from './ToolsItems';
 
 /** Below this width the header hides most buttons. Must match the breakpoint in the stylesheets. */
 const COLLAPSED_HEADER_PX = 980;
 
-export function MoreItems(): ReactNode {
+export function MoreMenuItems(): ReactNode {
   const { t } = useTranslation();
   const { stores } = useApp();
   const isCompared = useStore(comparisonStore, ({ now }) => now !== null);
-  const isCollapsed = isCompared || getPageWidth() < COLLAPSED_HEADER_PX;
+  const isCollapsed = isCompared || getPageWidthAdjustedForTextSize() < COLLAPSED_HEADER_PX;
   return (
     <>
       {isCollapsed && (
         <MenuSection label={t('menus.explore')}>
-          <ActionItem action="scenarios" />
+          <PageActionMenuItem action="scenarios" />
           {!isCompared && (
-            <Item
+            <PageMenuItem
               label={t('timeline.tab')}
               icon={ChartGantt}
               onAction={() => stores.view.setState({ timeline: true, timelineByKey: false })}
             />
           )}
           <Submenu label={t('tools.group')} icon={Wrench}>
-            <ToolsItems />
+            <ToolsMenuItems />
           </Submenu>
         </MenuSection>
       )}
       <MenuSection label={t('menus.run')}>
-        {isCollapsed && <ActionItem action="share" />}
-        <ActionItem action="undo" />
-        <ActionItem action="redo" />
-        {isCollapsed && <ActionItem action="setup" />}
-        <Item
+        {isCollapsed && <PageActionMenuItem action="share" />}
+        <PageActionMenuItem action="undo" />
+        <PageActionMenuItem action="redo" />
+        {isCollapsed && <PageActionMenuItem action="setup" />}
+        <PageMenuItem
           label={t('menus.cluster')}
           icon={Hash}
           onAction={() => pageStore.setState({ dialog: 'cluster' })}
         />
-        {!isCollapsed && <ActionItem action="newSeed" />}
+        {!isCollapsed && <PageActionMenuItem action="newSeed" />}
         <Submenu label={t('time.controls')} icon={FastForward}>
           <PlaybackItems />
         </Submenu>
         {isCollapsed && (
           <Submenu label={t('pace.group')} icon={Gauge}>
-            <SpeedItems />
+            <SpeedMenuItems />
           </Submenu>
         )}
       </MenuSection>
@@ -75,9 +75,9 @@ export function MoreItems(): ReactNode {
           <ViewItems />
         </Submenu>
         <Submenu label={t('menus.selection')} icon={MousePointer2}>
-          <ActionItem action="zoom" icon={ZoomIn} />
-          <ActionItem action="move" />
-          <ActionItem action="message" />
+          <PageActionMenuItem action="zoom" icon={ZoomIn} />
+          <PageActionMenuItem action="move" />
+          <PageActionMenuItem action="message" />
         </Submenu>
         {isCollapsed && (
           <Submenu label={t('menus.help')} icon={CircleQuestionMark}>
@@ -99,17 +99,17 @@ function PlaybackItems(): ReactNode {
   return (
     <>
       <MenuSection label={t('menus.goTo')}>
-        <ActionItem action="nextReign" />
-        <ActionItem action="replay" icon={RotateCcw} />
-        <ActionItem action="storyBack" />
-        <ActionItem action="storyForward" />
-        <ActionItem action="toStart" />
-        <ActionItem action="toEnd" />
-        <ActionItem action="goTo" />
+        <PageActionMenuItem action="nextReign" />
+        <PageActionMenuItem action="replay" icon={RotateCcw} />
+        <PageActionMenuItem action="storyBack" />
+        <PageActionMenuItem action="storyForward" />
+        <PageActionMenuItem action="toStart" />
+        <PageActionMenuItem action="toEnd" />
+        <PageActionMenuItem action="goTo" />
       </MenuSection>
       <MenuSection label={t('menus.loop')}>
-        <ActionItem action="loopFrom" />
-        <ActionItem action="loopTo" />
+        <PageActionMenuItem action="loopFrom" />
+        <PageActionMenuItem action="loopTo" />
       </MenuSection>
     </>
   );
@@ -124,7 +124,7 @@ function ViewItems(): ReactNode {
   useSessionTick();
   return (
     <>
-      <Choices
+      <PageMenuChoices
         label={t('menus.theme')}
         choices={[
           { id: 'paper', label: t('menus.theme.light') },
@@ -134,7 +134,7 @@ function ViewItems(): ReactNode {
         selected={theme}
         onSelect={(id) => pageStore.setState({ theme: id })}
       />
-      <Choices
+      <PageMenuChoices
         label={t('menus.messages', { count: session.flights().length })}
         choices={[
           { id: 'focus', label: t('menus.messages.focus') },
@@ -146,7 +146,7 @@ function ViewItems(): ReactNode {
           frames.invalidate();
         }}
       />
-      <Choices
+      <PageMenuChoices
         label={t('menus.labels')}
         choices={[
           { id: 'real', label: t('menus.labels.real') },
@@ -163,16 +163,16 @@ function HelpItems(): ReactNode {
   const { t } = useTranslation();
   return (
     <>
-      <ActionItem action="learn" />
-      <ActionItem action="glossary" icon={BookA} />
-      <Item
+      <PageActionMenuItem action="learn" />
+      <PageActionMenuItem action="glossary" icon={BookA} />
+      <PageMenuItem
         label={t('menus.legend')}
         icon={CircleQuestionMark}
         onAction={() => pageStore.setState({ dialog: 'legend' })}
       />
-      <ActionItem action="keys" />
-      <ActionItem action="palette" />
-      <Item
+      <PageActionMenuItem action="keys" />
+      <PageActionMenuItem action="palette" />
+      <PageMenuItem
         label={t('menus.about')}
         icon={Info}
         onAction={() => pageStore.setState({ dialog: 'conclave' })}

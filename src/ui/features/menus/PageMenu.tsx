@@ -4,18 +4,18 @@ import { useTranslation } from 'react-i18next';
 import { menuTexts } from '../../../i18n/en/menus';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { MenuPopover } from '../../components/Menu';
-import { MoreItems } from './MoreItems';
-import type { RunAction } from './pageMenuItems';
-import { RunActionContext } from './pageMenuItems';
-import { SpeedItems } from './SpeedItems';
-import { ToolsItems } from './ToolsItems';
+import { MoreMenuItems } from './MoreItems';
+import type { CloseMenuAndRun } from './pageMenuItems';
+import { CloseMenuAndRunContext } from './pageMenuItems';
+import { SpeedMenuItems } from './SpeedItems';
+import { ToolsMenuItems } from './ToolsItems';
 
 registerUiTranslations(menuTexts);
 
 const MENUS = {
-  tools: { labelKey: 'tools.group', Items: ToolsItems },
-  more: { labelKey: 'title.more', Items: MoreItems },
-  speed: { labelKey: 'pace.group', Items: SpeedItems },
+  tools: { labelKey: 'tools.group', Items: ToolsMenuItems },
+  more: { labelKey: 'title.more', Items: MoreMenuItems },
+  speed: { labelKey: 'pace.group', Items: SpeedMenuItems },
 };
 
 export type PageMenuId = keyof typeof MENUS;
@@ -24,17 +24,17 @@ interface PageMenuProps {
   readonly menu: PageMenuId;
   readonly triggerRef: RefObject<Element | null>;
   readonly onClose: () => void;
-  readonly onRun: RunAction;
+  readonly onRun: CloseMenuAndRun;
 }
 
 export function PageMenu({ menu, triggerRef, onClose, onRun }: PageMenuProps): ReactNode {
   const { t } = useTranslation();
   const { labelKey, Items } = MENUS[menu];
   return (
-    <RunActionContext value={onRun}>
+    <CloseMenuAndRunContext value={onRun}>
       <MenuPopover label={t(labelKey)} triggerRef={triggerRef} onClose={onClose}>
         <Items />
       </MenuPopover>
-    </RunActionContext>
+    </CloseMenuAndRunContext>
   );
 }

@@ -2,24 +2,24 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { PLAYBACK_SPEEDS } from '../../../narration/playbackSpeed';
+import { SELECTABLE_PLAYBACK_SPEEDS } from '../../../narration/playbackSpeed';
 import { useApp } from '../../state/context/appContext';
 import { formatSpeed } from './formatSpeed';
-import { ActionItem, Choices } from './pageMenuItems';
+import { PageActionMenuItem, PageMenuChoices } from './pageMenuItems';
 
-export function SpeedItems(): ReactNode {
+export function SpeedMenuItems(): ReactNode {
   const { t, i18n } = useTranslation();
   const { controls, stores } = useApp();
   const speed = useStore(stores.player, ({ pace }) => pace);
-  const presets = PLAYBACK_SPEEDS.map((preset) => ({
+  const presets = SELECTABLE_PLAYBACK_SPEEDS.map((preset) => ({
     id: String(preset),
     label: formatSpeed(t, preset, i18n.language),
   }));
   return (
     <>
-      <ActionItem action="slower" />
-      <ActionItem action="faster" />
-      <Choices
+      <PageActionMenuItem action="slower" />
+      <PageActionMenuItem action="faster" />
+      <PageMenuChoices
         label={t('menus.speeds')}
         choices={[{ id: 'auto', label: t('button.autoPace') }, ...presets]}
         selected={String(speed)}

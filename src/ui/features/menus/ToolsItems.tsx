@@ -6,9 +6,9 @@ import { useStore } from 'zustand';
 import { MenuSection } from '../../components/Menu';
 import { useApp } from '../../state/context/appContext';
 import { openActionMenu } from '../../state/stores/actionMenuStore';
-import { ActionItem, Item } from './pageMenuItems';
+import { PageActionMenuItem, PageMenuItem } from './pageMenuItems';
 
-export function ToolsItems(): ReactNode {
+export function ToolsMenuItems(): ReactNode {
   const { t } = useTranslation();
   const { session, stores } = useApp();
   const isChoosing = useStore(stores.view, ({ panel }) => panel === 'choosing');
@@ -16,31 +16,31 @@ export function ToolsItems(): ReactNode {
   return (
     <>
       <MenuSection label={t('menus.analyze')}>
-        <ActionItem action="compare" />
-        <ActionItem action="many" />
-        <ActionItem action="stops" />
-        <ActionItem action="export" />
+        <PageActionMenuItem action="compare" />
+        <PageActionMenuItem action="many" />
+        <PageActionMenuItem action="stops" />
+        <PageActionMenuItem action="export" />
       </MenuSection>
       <MenuSection label={t('menus.faults')}>
-        <ActionItem action="knife" />
-        <ActionItem action="network" />
-        <Item
+        <PageActionMenuItem action="knife" />
+        <PageActionMenuItem action="network" />
+        <PageMenuItem
           label={t('menus.allLinks')}
           icon={Unplug}
           onAction={() => openActionMenu(stores.acts, { of: 'network' }, true)}
         />
-        <ActionItem
+        <PageActionMenuItem
           action="hold"
           {...(isHeld && { label: t(isChoosing ? 'choosing.leave' : 'choosing.show') })}
         />
-        <ActionItem action="done" />
+        <PageActionMenuItem action="done" />
       </MenuSection>
       <MenuSection label={t('menus.teach')}>
-        <ActionItem action="present" />
-        <ActionItem action="notes" icon={NotebookText} />
-        <ActionItem action="write" />
-        <ActionItem action="addToLesson" icon={BookPlus} />
-        <ActionItem action="answers" icon={ClipboardCheck} />
+        <PageActionMenuItem action="present" />
+        <PageActionMenuItem action="notes" icon={NotebookText} />
+        <PageActionMenuItem action="write" />
+        <PageActionMenuItem action="addToLesson" icon={BookPlus} />
+        <PageActionMenuItem action="answers" icon={ClipboardCheck} />
       </MenuSection>
     </>
   );

@@ -9,17 +9,17 @@ import { getActionShortcut, getPageAction } from '../../state/actions/pageAction
 import { useApp, useSessionTick } from '../../state/context/appContext';
 
 /** Closes the open menu and then runs an action. */
-export type RunAction = (action: () => void) => void;
+export type CloseMenuAndRun = (action: () => void) => void;
 
-export const RunActionContext = createContext<RunAction>((action) => action());
+export const CloseMenuAndRunContext = createContext<CloseMenuAndRun>((action) => action());
 
-export function Item({ onAction, ...item }: MenuItemProps): ReactNode {
-  const run = use(RunActionContext);
+export function PageMenuItem({ onAction, ...item }: MenuItemProps): ReactNode {
+  const run = use(CloseMenuAndRunContext);
   return <MenuItem {...item} onAction={() => run(onAction)} />;
 }
 
-export function Choices<Id extends string>(props: MenuChoicesProps<Id>): ReactNode {
-  const run = use(RunActionContext);
+export function PageMenuChoices<Id extends string>(props: MenuChoicesProps<Id>): ReactNode {
+  const run = use(CloseMenuAndRunContext);
   return <MenuChoices {...props} onSelect={(id) => run(() => props.onSelect(id))} />;
 }
 
@@ -28,14 +28,14 @@ interface ActionItemProps extends Partial<MenuItemProps> {
 }
 
 /** A menu item for a page action. Props passed explicitly override the action's defaults. */
-export function ActionItem({ action, ...overrides }: ActionItemProps): ReactNode {
+export function PageActionMenuItem({ action, ...overrides }: ActionItemProps): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
   useSessionTick();
   const { icon, blocked, go } = getPageAction(action);
   const reason = blocked?.(app) ?? null;
   return (
-    <Item
+    <PageMenuItem
       label={t(`button.${action}`)}
       {...(icon !== undefined && { icon })}
       shortcut={getActionShortcut(action).shown}

@@ -6,7 +6,7 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { Notice } from '../../state/stores/noticeStore';
 import { closeNotice, noticeStore } from '../../state/stores/noticeStore';
-import { getPageWidth } from '../../lib/pageWidth';
+import { getPageWidthAdjustedForTextSize } from '../../lib/pageWidth';
 import { useApp } from '../../state/context/appContext';
 import { isLessonPanelOpen } from '../../state/stores/lessonStore';
 import { Button } from '../../components/Button';
@@ -36,7 +36,8 @@ function NoticeCard({ notice }: { readonly notice: Notice }): ReactNode {
   const { t } = useTranslation();
   const { id, key, values, tone, way } = notice;
   useEffect(() => {
-    const isPersistent = tone === 'alert' || (tone === 'watch' && getPageWidth() >= NARROW_PAGE_PX);
+    const isPersistent =
+      tone === 'alert' || (tone === 'watch' && getPageWidthAdjustedForTextSize() >= NARROW_PAGE_PX);
     if (isPersistent) return;
     const timer = window.setTimeout(closeNotice, tone === 'done' ? DONE_MS : INFO_MS, id);
     return () => window.clearTimeout(timer);

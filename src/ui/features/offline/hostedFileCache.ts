@@ -9,7 +9,7 @@ export const isNotFoundResponse = ({ status }: Response): boolean =>
   status === 404 || status === 410;
 
 /** Fetches a file and caches it. Falls back to the cached copy while the host is unreachable or failing. */
-export async function fetchWithCache(request: Request, folder: string): Promise<Response> {
+export async function fetchWithCacheFallback(request: Request, folder: string): Promise<Response> {
   // Storage can be blocked or full. The file is then only unavailable offline.
   const cache = await caches.open(getHostedFilesCacheName(folder)).catch(() => null);
   const cached = await cache?.match(request, { ignoreVary: true });

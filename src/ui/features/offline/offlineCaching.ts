@@ -9,7 +9,7 @@ import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { getTrustedScriptUrl } from '../../lib/workers/trustedScripts';
 import { isNotFoundResponse } from './hostedFileCache';
 import { getCacheName } from './cacheNames';
-import { getAppFolderUrl, getServiceWorkerContainer } from './serviceWorkerSupport';
+import { getAppFolderUrl, getServiceWorkerContainerIfEnabled } from './serviceWorkerSupport';
 import type { ServiceWorkerReply, ServiceWorkerRequest } from './worker';
 
 registerUiTranslations(offlineTexts);
@@ -52,7 +52,7 @@ async function deleteOfflineCopy(serviceWorker: ServiceWorkerContainer): Promise
 }
 
 export async function enableOfflineCaching(): Promise<void> {
-  const serviceWorker = getServiceWorkerContainer();
+  const serviceWorker = getServiceWorkerContainerIfEnabled();
   if (serviceWorker === null) return;
   if (await isAppGoneFromHost()) return deleteOfflineCopy(serviceWorker);
   let registration: ServiceWorkerRegistration | undefined;

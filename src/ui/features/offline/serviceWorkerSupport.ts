@@ -8,7 +8,7 @@ export const getAppFolderUrl = (): string => new URL('./', window.location.href)
  * Returns the browser's service worker container, or null if this page should not or cannot be
  * cached for offline use.
  */
-export function getServiceWorkerContainer(): ServiceWorkerContainer | null {
+export function getServiceWorkerContainerIfEnabled(): ServiceWorkerContainer | null {
   // Only the hosted build has `sw.js`. On localhost a cached copy would hide whatever is served on that port next.
   if (!import.meta.env.PROD || isSingleFileBuild || isLocalhost()) return null;
   try {

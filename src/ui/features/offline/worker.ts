@@ -4,7 +4,7 @@
  * is downloaded but not served until the user accepts it.
  */
 
-import { fetchWithCache, getHostedFilesCacheName } from './hostedFileCache';
+import { fetchWithCacheFallback, getHostedFilesCacheName } from './hostedFileCache';
 import { getCacheName } from './cacheNames';
 
 /** Describes this version of the app. The build injects the values. */
@@ -156,7 +156,7 @@ worker.addEventListener('fetch', (event) => {
   // Handle the page's requests for hosted lesson files, which can be anywhere on the host, as in
   // `?lesson=../course/week1.json`.
   if (request.mode === 'same-origin' && request.destination === '')
-    return event.respondWith(fetchWithCache(request, scope));
+    return event.respondWith(fetchWithCacheFallback(request, scope));
   if (!request.url.startsWith(scope)) return;
   const path = request.url.slice(scope.length).replace(/[?#].*$/s, '');
   if (path === '' || path === 'index.html') event.respondWith(servePage(request));

@@ -8,7 +8,7 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { getKeyEvents } from '../../../narration/keyEventList';
 import type { StuckClusterDiagnosis } from '../../../narration/stuckClusterDetection';
-import { getCurrentNetworkRules } from '../../../scene/currentNetworkRules';
+import { getCurrentNetworkSettings } from '../../../scene/currentNetworkRules';
 import type { RunView } from '../../../session/types';
 import { markSuggestionDone, suggestionStore } from '../../state/stores/suggestionStore';
 import { pageStore } from '../../state/stores/pageStore';
@@ -113,7 +113,7 @@ function applyRemedy({ controls, session }: App, { remedy, node }: StuckClusterD
 }
 
 function blockedTypes(run: RunView): readonly string[] {
-  return [...new Set(getCurrentNetworkRules(run).blocked.flatMap(({ types }) => types))];
+  return [...new Set(getCurrentNetworkSettings(run).blocked.flatMap(({ types }) => types))];
 }
 
 /** Performs the action that an onboarding prompt suggests. */

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { createFuzzySearch } from '../../lib/fuzzySearch';
-import { parsePaletteQueryAmounts } from '../../state/actions/nodeActions';
+import { parsePaletteQueryNumbers } from '../../state/actions/nodeActions';
 
 const LINES = [
   'Crash n3',
@@ -39,10 +39,10 @@ describe('search', () => {
 
 describe('numbers in a query', () => {
   it('are parsed as percentages or durations, depending on the unit', () => {
-    expect(parsePaletteQueryAmounts('loss 35%')).toEqual({ percent: 35, ms: 35 });
-    expect(parsePaletteQueryAmounts('loss 35 %')).toEqual({ percent: 35, ms: 35 });
-    expect(parsePaletteQueryAmounts('delay 12.5 ms')).toEqual({ percent: null, ms: 12.5 });
-    expect(parsePaletteQueryAmounts('jump 2 s')).toEqual({ percent: null, ms: 2000 });
-    expect(parsePaletteQueryAmounts('pause n3')).toEqual({ percent: null, ms: null });
+    expect(parsePaletteQueryNumbers('loss 35%')).toEqual({ percent: 35, ms: 35 });
+    expect(parsePaletteQueryNumbers('loss 35 %')).toEqual({ percent: 35, ms: 35 });
+    expect(parsePaletteQueryNumbers('delay 12.5 ms')).toEqual({ percent: null, ms: 12.5 });
+    expect(parsePaletteQueryNumbers('jump 2 s')).toEqual({ percent: null, ms: 2000 });
+    expect(parsePaletteQueryNumbers('pause n3')).toEqual({ percent: null, ms: null });
   });
 });

@@ -4,7 +4,7 @@ import type { FormEvent, ReactNode } from 'react';
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { isConditionApplicable } from '../../../session/findMatchingEvents';
+import { canEventConditionMatch } from '../../../session/findMatchingEvents';
 import type { EventCondition } from '../../../session/findMatchingEvents';
 import { EVENT_CONDITIONS, EVENT_CONDITION_NAMES } from '../../../session/eventConditionKinds';
 import type { RunView } from '../../../session/types';
@@ -29,7 +29,7 @@ function getNodeConditions(run: RunView): readonly EventCondition[] {
     .flatMap((when): readonly EventCondition[] =>
       EVENT_CONDITIONS[when].typed ? types.map((type) => ({ when, type })) : [{ when }],
     )
-    .filter((condition) => isConditionApplicable(run, condition));
+    .filter((condition) => canEventConditionMatch(run, condition));
 }
 
 export function BreakpointsSection(): ReactNode {
@@ -43,7 +43,7 @@ export function BreakpointsSection(): ReactNode {
         <legend>{t('stops.when')}</legend>
         <ul>
           {list
-            .filter(({ stop }) => isConditionApplicable(session, stop))
+            .filter(({ stop }) => canEventConditionMatch(session, stop))
             .map((one) => (
               <BreakpointRow key={getBreakpointKey(one.stop)} breakpoint={one} />
             ))}

@@ -10,7 +10,7 @@ import { useStore } from 'zustand';
 import { NARRATION_NAMESPACE } from '../../../narration/phraseFormat';
 import { showNotice } from '../../state/stores/noticeStore';
 import { useApp, useSessionTick } from '../../state/context/appContext';
-import { formatClockTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
+import { formatPlaybackClockTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { ActionButton } from '../actions/ActionButton';
 import { ErrorBoundary, useThrowToBoundary } from '../../components/ErrorBoundary';
 import { createLazyComponent } from '../../components/createLazyComponent';
@@ -78,7 +78,7 @@ export function PlaybackClock(): ReactNode {
       () => {
         const { us, event } = session.playhead;
         if (us !== lastUs && time.current !== null) {
-          time.current.textContent = formatClockTime(us, language);
+          time.current.textContent = formatPlaybackClockTime(us, language);
           lastUs = us;
         }
         if (event !== lastEvent && count.current !== null) {

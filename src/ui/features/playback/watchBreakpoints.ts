@@ -1,6 +1,9 @@
 /** Pauses playback at enabled breakpoints and reports which one was hit. */
 import type { EventCondition, EventConditionMatch } from '../../../session/findMatchingEvents';
-import { isConditionApplicable, getConditionNodes } from '../../../session/findMatchingEvents';
+import {
+  canEventConditionMatch,
+  getEventConditionNodes,
+} from '../../../session/findMatchingEvents';
 import { EVENT_CONDITIONS, EVENT_CONDITION_NAMES } from '../../../session/eventConditionKinds';
 import type { Session } from '../../../session/types';
 import type { Breakpoint } from '../../state/stores/breakpointStore';
@@ -17,7 +20,7 @@ function getActiveConditions(
   list: readonly Breakpoint[],
 ): readonly EventCondition[] {
   return list
-    .filter(({ on, stop }) => on && isConditionApplicable(session, stop))
+    .filter(({ on, stop }) => on && canEventConditionMatch(session, stop))
     .map(({ stop }) => stop);
 }
 
@@ -26,7 +29,7 @@ export function getBreakpointLabel(stop: EventCondition): {
   readonly key: string;
   readonly values: { readonly [name: string]: string };
 } {
-  const nodes = getConditionNodes(stop);
+  const nodes = getEventConditionNodes(stop);
   return {
     key: `stop.${stop.when}${nodes === null ? '' : '.at'}`,
     values: {

@@ -29,7 +29,7 @@ import {
   getOpenPresentationPanel,
   togglePresentationPanel,
 } from './presentationDetailPanels';
-import { rewindPresentation, advancePresentation } from './presentationNavigation';
+import { stepPresentationBack, advancePresentation } from './presentationNavigation';
 import {
   PRESENTER_FAULT_ACTIONS,
   getPresenterActionBlockReason,
@@ -192,7 +192,7 @@ function StepButtons(): ReactNode {
         label={t('present.back')}
         icon={ChevronLeft}
         shortcut={formatShortcut({ keys: ['PageUp'] })}
-        onPress={() => rewindPresentation(app)}
+        onPress={() => stepPresentationBack(app)}
       />
       <ActionButton
         action="toggle"

@@ -1,7 +1,7 @@
 /** Builds the data for the presenter's window from the current lesson or run. */
 import type { App } from '../../state/context/appContext';
 import { getOpenPresentationPanel } from './presentationDetailPanels';
-import { getCurrentPresentationStep } from './presentationNavigation';
+import { getPendingPresentationStep } from './presentationNavigation';
 import { PRESENTER_FAULT_ACTIONS, getPresenterActionBlockReason } from './presenterFaultActions';
 import { presentationStore } from './presentationStore';
 import type { PresenterNotes } from './presenterChannel';
@@ -17,7 +17,7 @@ export function buildPresenterNotes(app: App, startedMs: number | null): Present
   );
   const common = {
     startedMs,
-    next: getCurrentPresentationStep(app) ?? 'beat',
+    next: getPendingPresentationStep(app) ?? 'beat',
     playing: stores.player.getState().playing,
     dark: presentationStore.getState().dark,
     look: getOpenPresentationPanel(stores),

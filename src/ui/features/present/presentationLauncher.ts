@@ -16,7 +16,7 @@ function withPresentationModule(
   return loadPresentationMode().then(callback).catch(notifyLoadFailed);
 }
 
-export function togglePresentation(stores: RunStores): void {
+export function loadAndTogglePresentationMode(stores: RunStores): void {
   void withPresentationModule(({ togglePresentationMode }) => togglePresentationMode(stores));
 }
 

@@ -15,9 +15,9 @@ import { createRunControls } from '../../state/player/runControls';
 import { createPlaybackDriver } from '../../state/player/player';
 import { createRunStores } from '../../state/stores/createRunStores';
 import {
-  rewindPresentation,
+  stepPresentationBack,
   advancePresentation,
-  getCurrentPresentationStep,
+  getPendingPresentationStep,
 } from './presentationNavigation';
 
 const noop = (): void => undefined;
@@ -65,11 +65,11 @@ async function createTestApp(): Promise<App> {
 /** Returns the scene, the event, whether the answer is revealed, and what Next will do. */
 function describeState(app: App): string {
   const { at = -1, revealed = false } = app.stores.lesson.getState().active ?? {};
-  return `${at} ${app.session.playhead.event}${revealed ? ' answered' : ''}: ${getCurrentPresentationStep(app)}`;
+  return `${at} ${app.session.playhead.event}${revealed ? ' answered' : ''}: ${getPendingPresentationStep(app)}`;
 }
 
 const waitUntilReady = async (app: App): Promise<string> => {
-  await vi.waitUntil(() => getCurrentPresentationStep(app) !== 'wait', {
+  await vi.waitUntil(() => getPendingPresentationStep(app) !== 'wait', {
     interval: 1,
     timeout: 10_000,
   });
@@ -117,11 +117,11 @@ describe('a presented lesson', () => {
 
       const back = [seen.at(-1)!];
       while (back.length < seen.length) {
-        rewindPresentation(app);
+        stepPresentationBack(app);
         back.push(await waitUntilReady(app));
       }
       expect(back.toReversed()).toEqual(seen);
-      rewindPresentation(app);
+      stepPresentationBack(app);
       expect(await waitUntilReady(app), 'nothing comes before the start').toBe(seen[0]);
     },
   );

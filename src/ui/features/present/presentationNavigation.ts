@@ -14,8 +14,8 @@ import {
   playSceneWithoutAnswering,
   seekAndPause,
   getLessonTaskState,
-  goToScene,
-  goToSceneEnd,
+  goToLessonScene,
+  goToLessonSceneEnd,
 } from '../lesson/lessonController';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { isAwaitingAnswer } from '../../state/stores/lessonStore';
@@ -34,7 +34,7 @@ const MAX_TASK_SEARCH_US = 10_000_000;
  * Returns what the Next button will do in the current lesson. Returns null if no lesson is open, in
  * which case Next steps to the next key event.
  */
-export function getCurrentPresentationStep({ session, stores }: App): PresentationStep | null {
+export function getPendingPresentationStep({ session, stores }: App): PresentationStep | null {
   const { active, isLoading } = stores.lesson.getState();
   if (active === null) return isLoading ? 'wait' : null;
   const isComing = active.onStage !== null && session.scenario !== active.onStage;
@@ -45,22 +45,22 @@ export function getCurrentPresentationStep({ session, stores }: App): Presentati
 
 export async function advancePresentation(app: App): Promise<void> {
   if (clearBlackScreen()) return;
-  const step = getCurrentPresentationStep(app);
+  const step = getPendingPresentationStep(app);
   const { active } = app.stores.lesson.getState();
   if (step === 'wait') return;
   if (active === null) app.controls.beatForward();
   else if (step === 'play') await playToNextKeyEvent(app, active);
   else if (step === 'hurry') skipAhead(app, active);
   else if (step === 'reveal') setAnswerRevealed(app, true);
-  else if (step === 'scene' || step === 'end') goToScene(app, active.at + 1);
+  else if (step === 'scene' || step === 'end') goToLessonScene(app, active.at + 1);
 }
 
 /** Goes back one step in the presentation, undoing the last press of Next. */
-export function rewindPresentation(app: App): void {
+export function stepPresentationBack(app: App): void {
   if (clearBlackScreen()) return;
   const { session, stores } = app;
   const { active } = stores.lesson.getState();
-  if (getCurrentPresentationStep(app) === 'wait') return;
+  if (getPendingPresentationStep(app) === 'wait') return;
   if (active === null) {
     app.controls.beatBack();
     return;
@@ -71,21 +71,21 @@ export function rewindPresentation(app: App): void {
   const { playhead } = session;
   const isMoved = from !== null && (playhead.event > from.event || playhead.us > from.us);
   if (scene === undefined || !isMoved) {
-    if (at > 0) goToSceneEnd(app, at - 1);
+    if (at > 0) goToLessonSceneEnd(app, at - 1);
   } else if (scene.ask !== undefined && revealed) setAnswerRevealed(app, false);
   else {
     const keyEvent = getKeyEvents(session).previous(playhead.event);
     if (scene.task === undefined && keyEvent !== null && keyEvent.until > from.event)
       seekAndPause(app, { event: keyEvent.until, us: keyEvent.us });
-    else goToScene(app, at);
+    else goToLessonScene(app, at);
     updateLessonProgress(app);
   }
 }
 
 /** Presents lesson scene `at` from its start. */
-export function presentScene(app: App, at: number): void {
+export function presentLessonScene(app: App, at: number): void {
   clearBlackScreen();
-  goToScene(app, at);
+  goToLessonScene(app, at);
 }
 
 /** Pauses playback, and blanks or restores the audience's screen. */

@@ -9,7 +9,7 @@ import type { RunView } from '../../../session/types';
 import { getPageAction } from '../../state/actions/pageActions';
 import type { App } from '../../state/context/appContext';
 import {
-  canHealNetwork,
+  hasCutLinksOrBlockedMessages,
   getQuickAction,
   findCurrentLeader,
 } from '../../state/player/quickNodeActions';
@@ -49,7 +49,7 @@ export const PRESENTER_FAULT_ACTIONS: readonly PresenterFaultAction[] = [
     id: 'heal',
     icon: Bandage,
     key: 'h',
-    getCommand: (run) => (canHealNetwork(run) ? { do: 'heal' } : null),
+    getCommand: (run) => (hasCutLinksOrBlockedMessages(run) ? { do: 'heal' } : null),
     unavailableKey: 'notice.nothingCut',
   },
 ];

@@ -8,7 +8,7 @@ import { pageStore } from '../../state/stores/pageStore';
 import type { App } from '../../state/context/appContext';
 import { generateRandomId } from '../../lib/randomId';
 import { togglePresentationPanel } from './presentationDetailPanels';
-import { presentScene } from './presentationNavigation';
+import { presentLessonScene } from './presentationNavigation';
 import { runClickerAction } from './runClickerAction';
 import { runPresenterFaultAction } from './presenterFaultActions';
 import { presentationStore } from './presentationStore';
@@ -83,7 +83,7 @@ export function startBroadcastingNotes(
 
 function handleRequest(app: App, request: Exclude<PresenterRequest, { do: 'hello' }>): void {
   if (request.do === 'click') runClickerAction(app, request.click);
-  else if (request.do === 'scene') presentScene(app, request.at);
+  else if (request.do === 'scene') presentLessonScene(app, request.at);
   else if (request.do === 'act') runPresenterFaultAction(app, request.act);
   else togglePresentationPanel(app.stores, request.look);
 }

@@ -3,7 +3,7 @@ import { readLessonText } from '../../../lessons';
 import { pageStore } from '../../state/stores/pageStore';
 import type { App } from '../../state/context/appContext';
 import { openLesson } from '../lesson/lessonController';
-import type { FirstTryResults } from '../../state/stores/lessonProgress';
+import type { FirstAnswerCorrectness } from '../../state/stores/lessonProgress';
 import { savePresentationState, readPresentationState } from '../../lib/browserStorage';
 import type { PresenterConnection } from './presenterWindow';
 import { startBroadcastingNotes, getPresenterConnection } from './presenterWindow';
@@ -19,7 +19,7 @@ interface SavedPresentation {
     readonly text: string;
     readonly id: string;
     readonly at: number;
-    readonly tried: FirstTryResults;
+    readonly tried: FirstAnswerCorrectness;
   } | null;
 }
 

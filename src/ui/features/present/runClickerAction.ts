@@ -3,7 +3,7 @@ import type { App } from '../../state/context/appContext';
 import type { ClickerAction } from './clickerKeys';
 import {
   toggleBlackScreen,
-  rewindPresentation,
+  stepPresentationBack,
   advancePresentation,
 } from './presentationNavigation';
 import { presentationStore } from './presentationStore';
@@ -13,7 +13,7 @@ export function runClickerAction(app: App, click: ClickerAction): void {
   const { playing } = stores.player.getState();
   const isPlainRun = stores.lesson.getState().active === null;
   if (click === 'dark') toggleBlackScreen(app);
-  else if (click === 'back') rewindPresentation(app);
+  else if (click === 'back') stepPresentationBack(app);
   else if (click === 'pause' && (playing || isPlainRun) && !presentationStore.getState().dark)
     controls.toggle();
   else if (click !== 'start') void advancePresentation(app);

@@ -81,7 +81,7 @@ function prepareForPrint(app: App): () => void {
   };
 }
 
-export function bindPrinting(app: App): void {
+export function addPrintEventListeners(app: App): void {
   let restore = (): void => undefined;
   window.addEventListener('beforeprint', () => {
     restore();

@@ -8,7 +8,7 @@ import type { Scenario } from '../../../scenario/types';
 import { getVariantFormSpec } from '../../../scenario/variantFormSpecs';
 import {
   paramValueToDraft,
-  migrateDraftsToVariant,
+  migrateParamDraftsToVariant,
   paramValuesToDrafts,
   toScenarioParams,
   isSameParamValue,
@@ -82,10 +82,10 @@ it('switching variants keeps changed values and uses the new defaults for the re
   const next = [{ ...HEARTBEAT, default: 70 }, { ...LIMIT, name: 'limit', default: 9 }, WHO];
   const untouched = paramDraftsToValues(
     next,
-    migrateDraftsToVariant(next, before, paramValuesToDrafts(before, {})),
+    migrateParamDraftsToVariant(next, before, paramValuesToDrafts(before, {})),
   );
   expect(untouched).toMatchObject({ limit: 9 });
-  const set = migrateDraftsToVariant(
+  const set = migrateParamDraftsToVariant(
     next,
     before,
     paramValuesToDrafts(before, { x: 60, limit: 5 }),

@@ -112,7 +112,7 @@ export function paramDraftsToValues(specs: readonly ParamSpec[], drafts: ParamDr
  * Converts the parameter form's contents for another variant of the algorithm. Values that the user
  * changed are kept if the new variant has those parameters, and the rest get its defaults.
  */
-export function migrateDraftsToVariant(
+export function migrateParamDraftsToVariant(
   next: readonly ParamSpec[],
   before: readonly ParamSpec[],
   drafts: ParamDrafts,

@@ -10,7 +10,7 @@ import { loadWorkload } from '../../../workloads/registry';
 import type { Json } from '../../../engine/protocol';
 import type { Scenario } from '../../../scenario/types';
 import { getVariantFormSpec } from '../../../scenario/variantFormSpecs';
-import { getCurrentParams } from '../../../session/currentParams';
+import { getParamsAtPlayhead } from '../../../session/currentParams';
 import { createSession } from '../../../session/createSession';
 import type { SettingsChangePlan } from './planSettingsChange';
 import { planSettingsChange } from './planSettingsChange';
@@ -31,7 +31,7 @@ async function plan(
 ): Promise<SettingsChangePlan> {
   const algorithm = (await loadAlgorithm(scenario.algorithm))!;
   const session = createSession(scenario, algorithm, undefined, () => []);
-  const before = getCurrentParams(session);
+  const before = getParamsAtPlayhead(session);
   const wanted = variant ?? (before['variant'] as string | undefined) ?? null;
   const { params: specs } = getVariantFormSpec(algorithm, wanted);
   const defaults = Object.fromEntries(specs.map((spec) => [spec.name, spec.default]));
@@ -110,7 +110,7 @@ async function planWith(
   const scenario: Scenario = { ...RAFT, ...more };
   const algorithm = (await loadAlgorithm('raft'))!;
   const on = (await loadAlgorithmWithWorkload('raft', scenario.workload?.kind))!;
-  const before = getCurrentParams(createSession(scenario, on, undefined, () => []));
+  const before = getParamsAtPlayhead(createSession(scenario, on, undefined, () => []));
   const of = kind === null ? null : await loadWorkload(kind);
   return planSettingsChange(scenario, algorithm, {
     before,
@@ -177,19 +177,19 @@ describe('the parameters at the playhead', () => {
   it('follow set commands when seeking forward and backward', async () => {
     const algorithm = (await loadAlgorithm('raft'))!;
     const session = createSession(RAFT, algorithm, undefined, () => []);
-    expect(getCurrentParams(session)).toMatchObject({
+    expect(getParamsAtPlayhead(session)).toMatchObject({
       heartbeatMs: 40,
       electionTimeoutMs: [150, 300],
     });
     session.seekUs(150_000);
-    expect(getCurrentParams(session)).toMatchObject({ heartbeatMs: 45 });
+    expect(getParamsAtPlayhead(session)).toMatchObject({ heartbeatMs: 45 });
     session.act({ do: 'set', params: { electionTimeoutMs: 200 } });
-    expect(getCurrentParams(session)).toMatchObject({
+    expect(getParamsAtPlayhead(session)).toMatchObject({
       electionTimeoutMs: [200, 200],
       heartbeatMs: 45,
     });
     session.seekUs(50_000);
-    expect(getCurrentParams(session)).toMatchObject({
+    expect(getParamsAtPlayhead(session)).toMatchObject({
       heartbeatMs: 40,
       electionTimeoutMs: [150, 300],
     });

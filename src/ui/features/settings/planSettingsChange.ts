@@ -9,7 +9,7 @@ import { validateScenario } from '../../../scenario/validateScenario';
 import type { Problem, Scenario, WorkloadConfig } from '../../../scenario/types';
 import { fillWorkloadDefaults, addWorkloadToAlgorithm } from '../../../workloads/withWorkload';
 import type { Workload } from '../../../workloads/types';
-import type { RunSetup } from '../../state/player/editScenario';
+import type { RunInitialConditions } from '../../state/player/editScenario';
 import { editScenario } from '../../state/player/editScenario';
 import type { ParamValues } from './paramFormValues';
 import { getChangedParams, toScenarioParams } from './paramFormValues';
@@ -29,7 +29,7 @@ export interface RequestedSettings {
   /** Null to run the election without a workload. */
   readonly workload: RequestedWorkload | null;
   /** The disk, clock, timer and inbox settings, or null if they are unchanged. */
-  readonly setup: RunSetup | null;
+  readonly setup: RunInitialConditions | null;
 }
 
 type Problems = ReadonlyMap<string, Problem>;

@@ -1,7 +1,7 @@
 /** Converts a scenario's disk, clock, timer and inbox settings to form fields and back. */
 import type { NodeId } from '../../../engine/protocol';
 import type { NumberOrRange, Scenario } from '../../../scenario/types';
-import type { RunSetup } from '../../state/player/editScenario';
+import type { RunInitialConditions } from '../../state/player/editScenario';
 import { getOwnProperty } from '../../../lib/getOwnProperty';
 import { parseTypedNumber } from '../../../scenario/parseTypedNumber';
 
@@ -53,7 +53,7 @@ function parseNumberInRange(
 export function parseRunSetupFields(
   fields: RunSetupFormFields,
   before: Scenario['clocks'],
-): RunSetup | { readonly refused: string } {
+): RunInitialConditions | { readonly refused: string } {
   const from = parseNumberInRange(fields.writeFrom, 0, MAX_WRITE_MS, 3);
   const to = parseNumberInRange(fields.writeTo, 0, MAX_WRITE_MS, 3);
   if (from === null || to === null || from > to) return { refused: 'setup.refused.write' };

@@ -7,7 +7,7 @@ import { loadAlgorithm } from '../../../algorithms/registry';
 import type { Algorithm } from '../../../engine/protocol';
 import type { VariantFormSpec } from '../../../scenario/variantFormSpecs';
 import { getVariantFormSpec } from '../../../scenario/variantFormSpecs';
-import { getCurrentParams } from '../../../session/currentParams';
+import { getParamsAtPlayhead } from '../../../session/currentParams';
 import { fillWorkloadDefaults } from '../../../workloads/withWorkload';
 import type { WorkloadRegistryEntry } from '../../../workloads/registry';
 import { workloadRegistry } from '../../../workloads/registry';
@@ -15,7 +15,7 @@ import type { Workload } from '../../../workloads/types';
 import { useApp } from '../../state/context/appContext';
 import type { ParamDrafts } from './paramFormValues';
 import {
-  migrateDraftsToVariant,
+  migrateParamDraftsToVariant,
   paramValuesToDrafts,
   isSameParamValue,
   paramDraftsToValues,
@@ -78,7 +78,7 @@ function useInitialFormState({ baseAlgorithm, workloads: all }: SettingsOptions)
   const { session } = useApp();
   return useState(() => {
     const { scenario } = session;
-    const values = getCurrentParams(session);
+    const values = getParamsAtPlayhead(session);
     const variant = typeof values['variant'] === 'string' ? values['variant'] : null;
     const state: SettingsFormState = {
       variant,
@@ -134,7 +134,7 @@ export function useSettingsForm(options: SettingsOptions): SettingsFormModel {
   const choose = (next: string): void =>
     change({
       variant: next,
-      drafts: migrateDraftsToVariant(
+      drafts: migrateParamDraftsToVariant(
         getVariantFormSpec(baseAlgorithm, next).params,
         face.params,
         drafts,

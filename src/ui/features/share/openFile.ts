@@ -9,11 +9,11 @@ import { loadLinkCodec } from '../../state/persistence/openAndSaveRuns';
 export async function openScenarioOrLessonFile(app: App, file: File): Promise<void> {
   let problems: LoadError['problems'];
   try {
-    const { isLessonText, readUploadedFile } = await loadLinkCodec();
+    const { looksLikeLessonDocument, readUploadedFile } = await loadLinkCodec();
     const text = await readUploadedFile(file);
     if (text.ok) {
-      if (!isLessonText(text.value)) await app.runAccess.openFile(text.value);
-      else await (await loadLessonPlayer()).openLessonText(app, text.value);
+      if (!looksLikeLessonDocument(text.value)) await app.runAccess.openFile(text.value);
+      else await (await loadLessonPlayer()).openLessonFromJsonText(app, text.value);
       return;
     }
     ({ problems } = text);

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { LegendIcon } from '../../../render/LegendIcon';
-import { LEGEND_ORDER } from '../../../scene/buildLegend';
+import { LEGEND_ENTRY_ORDER } from '../../../scene/buildLegend';
 import { useApp } from '../../state/context/appContext';
 import type { LegendRow } from './fullLegendStore';
 import { fullLegendStore } from './fullLegendStore';
@@ -14,7 +14,7 @@ export function FullLegendDialog({ children }: { readonly children: ReactNode })
   const { t } = useTranslation();
   const { leadershipRule } = useApp().session.algorithm;
   const { rows } = useStore(fullLegendStore);
-  const others = LEGEND_ORDER.filter((key) => !rows.some(({ icon }) => icon.of === key)).map(
+  const others = LEGEND_ENTRY_ORDER.filter((key) => !rows.some(({ icon }) => icon.of === key)).map(
     (key): LegendRow => ({
       icon: { of: key, initial: undefined, dots: true },
       text: t(`legend.${key}`, { context: leadershipRule }),

@@ -11,11 +11,11 @@ import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { LegendIcon, getLegendIconWidth } from '../../../render/LegendIcon';
 import { estimateTextWidth } from '../../../scene/fontMetrics';
 import type { LegendEntry } from '../../../scene/buildLegend';
-import { buildLegend, getLegendEntries } from '../../../scene/buildLegend';
-import type { LegendSpace } from '../../../scene/legendLayout';
+import { buildStageLegend, getLegendEntries } from '../../../scene/buildLegend';
+import type { AvailableLegendSpace } from '../../../scene/legendLayout';
 import { layoutLegendEntries } from '../../../scene/legendLayout';
 import { formatLegendEntry, omitRepeatedMessage } from '../../../scene/legendText';
-import type { StageScene, SceneViewOptions } from '../../../scene/types';
+import type { StageScene, StageViewOptions } from '../../../scene/types';
 import { Button } from '../../components/Button';
 import { getTextScale } from '../../lib/pageWidth';
 import { useApp } from '../../state/context/appContext';
@@ -30,13 +30,13 @@ registerUiTranslations(legendTexts);
 interface LegendProps {
   readonly scene: StageScene;
   /** Translates the algorithm's own texts. */
-  readonly words: SceneViewOptions['words'];
+  readonly words: StageViewOptions['words'];
 }
 
 /** The gap between an icon and its text, plus a margin for rounding, in px. */
 const ICON_GAP_PX = 6;
 
-interface MeasuredSpace extends LegendSpace {
+interface MeasuredSpace extends AvailableLegendSpace {
   readonly fontPx: number;
 }
 
@@ -69,7 +69,7 @@ function useLegendSpace(list: RefObject<HTMLUListElement | null>): MeasuredSpace
 export function Legend({ scene, words }: LegendProps): ReactNode {
   const { t } = useTranslation();
   const { algorithm } = useApp().session;
-  const content = useMemo(() => buildLegend(scene), [scene]);
+  const content = useMemo(() => buildStageLegend(scene), [scene]);
   const dots = scene.messages.some(({ form }) => form === 'dot');
   const toRow = ({ key, of }: LegendEntry, length: 'full' | 'short'): LegendRow => ({
     icon: { of: key, initial: of.legendInitials[key], dots },

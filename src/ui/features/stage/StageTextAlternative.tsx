@@ -10,7 +10,7 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { WorldView } from '../../../engine/protocol';
 import { getPartitionSides } from '../../../lib/partitionSides';
-import { getCurrentNetworkRules } from '../../../scene/currentNetworkRules';
+import { getCurrentNetworkSettings } from '../../../scene/currentNetworkRules';
 import { isNotableMessage } from '../../../narration/notableEvents';
 import { getMessageAppearance } from '../../../scene/messageAppearance';
 import { formatMessageLabel } from '../../../narration/messageName';
@@ -119,7 +119,7 @@ function collapseDuplicates(lines: readonly string[], t: TFunction): readonly st
  */
 function describeLinks(run: RunView, t: TFunction): readonly string[] {
   const { world } = run;
-  const { links, everywhere, blocked } = getCurrentNetworkRules(run);
+  const { links, everywhere, blocked } = getCurrentNetworkSettings(run);
   const types = new Set(blocked.flatMap((block) => block.types));
   const altered = [...links.keys()];
   const lines = [

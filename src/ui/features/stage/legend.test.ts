@@ -1,6 +1,6 @@
 /** Tests that the full legend explains every unlabeled symbol drawn in common cluster states. */
 import { describe, expect, it } from 'vitest';
-import { buildLegend } from '../../../scene/buildLegend';
+import { buildStageLegend } from '../../../scene/buildLegend';
 import { buildStageScene } from '../../../scene/buildScene';
 import { getNodeLabelBoxes } from '../../../scene/boundingBoxes';
 import { createTestSession, createTestViewOptions } from '../../../scene/testing/fixtures';
@@ -8,7 +8,7 @@ import type { Algorithm } from '../../../engine/protocol';
 import type { LegendKey } from '../../../scene/legendKey';
 import { formatLegendEntry, omitRepeatedMessage } from '../../../scene/legendText';
 import { fillTemplate } from '../../../narration/testing/testTranslator';
-import type { StageScene, SceneViewOptions } from '../../../scene/types';
+import type { StageScene, StageViewOptions } from '../../../scene/types';
 import type { Command } from '../../../scenario/types';
 import { legendTexts } from '../../../i18n/en/legend';
 import { isFullTestRun } from '../../../lib/testing/testDepth';
@@ -21,11 +21,11 @@ const PAUSE: Command = { atMs: 2000, do: 'pause', node: 'any' };
 const texts: { readonly [key: string]: string } = legendTexts;
 
 function getEntryLabel(key: LegendKey, scene: StageScene, algorithm: Algorithm): string {
-  const page: SceneViewOptions['words'] = (id, values = {}) =>
+  const page: StageViewOptions['words'] = (id, values = {}) =>
     fillTemplate(texts[`${id}_${algorithm.leadershipRule}`] ?? texts[id] ?? '', values);
   return formatLegendEntry(
     key,
-    buildLegend(scene),
+    buildStageLegend(scene),
     algorithm,
     page,
     (id) => algorithm.presentation.texts.en[id] ?? id,
@@ -84,8 +84,8 @@ describe.each(['raft', 'bully', 'ring'])('the legend of %s', (algorithm) => {
       session.seekUs(us);
       const scene = buildStageScene(session, createTestViewOptions());
       const marks = getDrawnMarks(scene);
-      for (const mark of marks) expect(buildLegend(scene).legend).toContain(mark);
-      for (const key of buildLegend(scene).legend)
+      for (const mark of marks) expect(buildStageLegend(scene).legend).toContain(mark);
+      for (const key of buildStageLegend(scene).legend)
         expect(getEntryLabel(key, scene, session.algorithm), key).not.toBe('');
     }
   });

@@ -1,9 +1,12 @@
 /** Tests which legend entries are shown during playback, and in which order. */
 import { expect, it } from 'vitest';
-import type { LegendContent } from '../../../scene/buildLegend';
+import type { StageLegendContent } from '../../../scene/buildLegend';
 import { mergeLegendEntries } from './legendEntries';
 
-const createLegend = (legend: LegendContent['legend'], legendWords = {}): LegendContent => ({
+const createLegend = (
+  legend: StageLegendContent['legend'],
+  legendWords = {},
+): StageLegendContent => ({
   legend,
   legendWords,
   legendInitials: {},

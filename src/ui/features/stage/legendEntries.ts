@@ -4,8 +4,12 @@
  */
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import type { LegendContent, LegendEntry } from '../../../scene/buildLegend';
-import { LEGEND_ORDER, MAX_LEGEND_ENTRIES, getMainLegendEntries } from '../../../scene/buildLegend';
+import type { StageLegendContent, LegendEntry } from '../../../scene/buildLegend';
+import {
+  LEGEND_ENTRY_ORDER,
+  MAX_LEGEND_ENTRIES,
+  getMainLegendEntries,
+} from '../../../scene/buildLegend';
 import { useApp } from '../../state/context/appContext';
 
 /**
@@ -24,7 +28,7 @@ interface TrackedLegendEntry extends LegendEntry {
   readonly matchedMs: number;
 }
 
-const getRank = ({ key }: LegendEntry): number => LEGEND_ORDER.indexOf(key);
+const getRank = ({ key }: LegendEntry): number => LEGEND_ENTRY_ORDER.indexOf(key);
 
 /**
  * Updates a legend entry. One symbol can represent different message types over time, so the
@@ -32,7 +36,7 @@ const getRank = ({ key }: LegendEntry): number => LEGEND_ORDER.indexOf(key);
  */
 function refreshEntry(
   entry: TrackedLegendEntry,
-  of: LegendContent,
+  of: StageLegendContent,
   nowMs: number,
 ): TrackedLegendEntry {
   const { key } = entry;
@@ -44,12 +48,12 @@ function refreshEntry(
 }
 
 /**
- * Updates the legend entries during playback, sorted by `LEGEND_ORDER`. An entry is removed only to
+ * Updates the legend entries during playback, sorted by `LEGEND_ENTRY_ORDER`. An entry is removed only to
  * make room, and only if it is outdated or less important than the new entry.
  */
 export function mergeLegendEntries(
   previous: readonly TrackedLegendEntry[],
-  of: LegendContent,
+  of: StageLegendContent,
   nowMs: number,
 ): readonly TrackedLegendEntry[] {
   const added = of.legend
@@ -62,7 +66,7 @@ export function mergeLegendEntries(
     .sort((a, b) => getRank(a) - getRank(b));
 }
 
-export function useLegendEntries(of: LegendContent): readonly LegendEntry[] {
+export function useLegendEntries(of: StageLegendContent): readonly LegendEntry[] {
   const { stores } = useApp();
   const playing = useStore(stores.player, (state) => state.playing);
   const opened = useStore(stores.player, (state) => state.opened);

@@ -8,7 +8,7 @@ import {
   previewPartitionStroke,
 } from '../../../scene/partitionToolGeometry';
 import { toRelativeStagePosition } from '../../../scene/nodeLayout';
-import type { Point, StageScene, SceneViewOptions } from '../../../scene/types';
+import type { Point, StageScene, StageViewOptions } from '../../../scene/types';
 import { toUnzoomedPoint } from '../../../scene/stageZoom';
 import { closeActionMenu, openActionMenu } from '../../state/stores/actionMenuStore';
 import { selectMessage, selectNode } from '../../state/stores/selectionStore';
@@ -35,7 +35,7 @@ export interface OpenNodeToolbarState {
 }
 
 export interface StageGestureContext {
-  readonly size: () => Pick<SceneViewOptions, 'width' | 'height'>;
+  readonly size: () => Pick<StageViewOptions, 'width' | 'height'>;
   readonly scene: () => StageScene | null;
   readonly openToolbar: (open: OpenNodeToolbarState | null) => void;
   readonly stroke: (points: readonly Point[] | null) => void;
@@ -97,7 +97,7 @@ function createViewHandlers(
   context: StageGestureContext,
 ): Pick<StageGestureHandlers, 'moveNode' | 'dropNode' | 'pans' | 'pan' | 'pinch'> {
   /** Node positions before the current drag, or null if no drag is in progress. */
-  let before: SceneViewOptions['positions'] | null = null;
+  let before: StageViewOptions['positions'] | null = null;
   const closeOverlays = (): void => {
     context.openToolbar(null);
     closeActionMenu(app.stores.acts);

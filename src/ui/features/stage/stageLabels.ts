@@ -4,7 +4,7 @@
  */
 import type { TFunction } from 'i18next';
 import type { Algorithm } from '../../../engine/protocol';
-import type { NodeDrawingData, SceneViewOptions } from '../../../scene/types';
+import type { NodeDrawingData, StageViewOptions } from '../../../scene/types';
 import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
 
 type Values = { readonly [name: string]: string | number };
@@ -13,7 +13,7 @@ type Values = { readonly [name: string]: string | number };
 export function createAlgorithmTranslator(
   t: TFunction,
   algorithm: () => Algorithm,
-): SceneViewOptions['words'] {
+): StageViewOptions['words'] {
   const cache = new Map<string, string>();
   return (key: string, values?: Values) => {
     const ns = getAlgorithmI18nNamespace(algorithm());
@@ -70,7 +70,7 @@ export function nodeMarkToSummary(node: NodeDrawingData): NodeSummary {
  */
 export function describeNode(
   t: TFunction,
-  words: SceneViewOptions['words'],
+  words: StageViewOptions['words'],
   node: NodeSummary,
 ): string {
   if (!node.up) return t(node.wiped ? 'stage.node.wiped' : 'stage.node.down', { node: node.id });
@@ -104,7 +104,7 @@ export function describeNode(
 
 function describeVotes(
   t: TFunction,
-  words: SceneViewOptions['words'],
+  words: StageViewOptions['words'],
   { have, need, word }: NonNullable<NodeSummary['votes']>,
 ): string {
   const what = word === '' ? t('stage.node.ballots') : words(word);

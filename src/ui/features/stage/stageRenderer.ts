@@ -4,11 +4,15 @@
  */
 import type { NodeId } from '../../../engine/protocol';
 import type { SvgElementFactory } from '../../../render/cachedSvgElements';
-import { SceneSvgPainter, createSvgElementFactory } from '../../../render/sceneSvgPainter';
-import { buildStageScene, createSceneCache, getTargetNodeLayout } from '../../../scene/buildScene';
+import { StageSvgPainter, createDomSvgElementFactory } from '../../../render/sceneSvgPainter';
+import {
+  buildStageScene,
+  createStageSceneCache,
+  getTargetNodeLayout,
+} from '../../../scene/buildScene';
 import { interpolateNodePositions } from '../../../scene/nodeLayout';
 import type { NodeLayout } from '../../../scene/nodeLayout';
-import type { NodeDrawingData, Point, StageScene, SceneViewOptions } from '../../../scene/types';
+import type { NodeDrawingData, Point, StageScene, StageViewOptions } from '../../../scene/types';
 import type { RunView } from '../../../session/types';
 
 /** Wall-clock duration of the animation that moves nodes to new positions. */
@@ -18,7 +22,7 @@ export const NODE_MOVE_ANIMATION_MS = 400;
  * The cluster view's drawing options, except `glide` (the node movement animation), which the
  * renderer manages itself.
  */
-export type StageRendererOptions = Omit<SceneViewOptions, 'glide'>;
+export type StageRendererOptions = Omit<StageViewOptions, 'glide'>;
 
 function easeInOutCubic(fraction: number): number {
   return fraction < 0.5
@@ -35,8 +39,8 @@ function groupsKey(run: RunView): string {
 }
 
 export class StageRenderer {
-  private readonly painter: SceneSvgPainter;
-  private readonly memory = createSceneCache();
+  private readonly painter: StageSvgPainter;
+  private readonly memory = createStageSceneCache();
   /** The most recently painted drawing of the cluster, or null before the first frame. */
   scene: StageScene | null = null;
   private plan: NodeLayout | null = null;
@@ -48,9 +52,9 @@ export class StageRenderer {
     svg: SVGElement,
     describe: (node: NodeDrawingData) => string,
     private readonly prefersReducedMotion: () => boolean,
-    make: SvgElementFactory = createSvgElementFactory(svg.ownerDocument),
+    make: SvgElementFactory = createDomSvgElementFactory(svg.ownerDocument),
   ) {
-    this.painter = new SceneSvgPainter(svg, make, describe);
+    this.painter = new StageSvgPainter(svg, make, describe);
   }
 
   /** Paints one frame. Returns true while nodes are still animating to new positions. */
@@ -70,7 +74,7 @@ export class StageRenderer {
    * Starts animating the nodes to new positions if the network partition has changed, and returns
    * the animation's progress.
    */
-  private glideAt(run: RunView, view: SceneViewOptions, wallMs: number): SceneViewOptions['glide'] {
+  private glideAt(run: RunView, view: StageViewOptions, wallMs: number): StageViewOptions['glide'] {
     const plan = getTargetNodeLayout(run, view, this.memory);
     const groups = groupsKey(run);
     const nodes = run.world.ids.join(' ');

@@ -6,7 +6,7 @@ import { pageStore } from '../../state/stores/pageStore';
 import { getTextScale } from '../../lib/pageWidth';
 
 /** In presentation mode, message labels grow from 14 to 22 px, and node names from 18 to 28 px. */
-export const PRESENTATION_SCALE = 22 / 14;
+export const PRESENTATION_MODE_SCALE = 22 / 14;
 
 /**
  * On screens larger than this, presentation mode scales up its content, so that it stays readable
@@ -35,7 +35,7 @@ const MIN_NARROW_SCALE = 0.75;
 function getPresentationScale(widthPx: number): number {
   const scale = getPresentationScreenScale();
   const fraction = widthPx / scale / NARROW_PX;
-  return PRESENTATION_SCALE * scale * Math.min(1, Math.max(MIN_NARROW_SCALE, fraction));
+  return PRESENTATION_MODE_SCALE * scale * Math.min(1, Math.max(MIN_NARROW_SCALE, fraction));
 }
 
 /**

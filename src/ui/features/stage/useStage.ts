@@ -8,7 +8,7 @@ import { useTranslation } from 'react-i18next';
 import type { StoreApi } from 'zustand/vanilla';
 import { createStore } from 'zustand/vanilla';
 import type { Algorithm, NodeId } from '../../../engine/protocol';
-import type { NodeDrawingData, Point, StageScene, SceneViewOptions } from '../../../scene/types';
+import type { NodeDrawingData, Point, StageScene, StageViewOptions } from '../../../scene/types';
 import { closeActionMenu } from '../../state/stores/actionMenuStore';
 import { pageStore } from '../../state/stores/pageStore';
 import type { App } from '../../state/context/appContext';
@@ -61,7 +61,7 @@ export interface StageHandles {
   readonly hover: (node: NodeId | null) => void;
   readonly renderer: RefObject<StageRenderer | null>;
   readonly gestures: StageGestureContext;
-  readonly words: SceneViewOptions['words'];
+  readonly words: StageViewOptions['words'];
 }
 
 /** State that changes between frames without going through React or a store. */
@@ -78,7 +78,7 @@ interface MutableStageState {
 function getCurrentView(
   stores: RunStores,
   mutable: MutableStageState,
-  words: SceneViewOptions['words'],
+  words: StageViewOptions['words'],
 ): StageRendererOptions {
   const { messages, positions, zoom, named } = stores.view.getState();
   const { present, plainLabels } = pageStore.getState();
@@ -109,7 +109,7 @@ function startPainting(
   svg: SVGSVGElement,
   renderer: StageRenderer,
   mutable: MutableStageState,
-  words: SceneViewOptions['words'],
+  words: StageViewOptions['words'],
   publish: (state: StageSnapshotState) => void,
   fail: (error: unknown) => void,
 ): () => void {

@@ -6,7 +6,7 @@ import { useRef } from 'react';
 import { useStore } from 'zustand';
 import type { WorkloadMetricLabel } from '../../../scene/workloadMetrics';
 import { getWorkloadMetricLabels } from '../../../scene/workloadMetrics';
-import type { SceneViewOptions } from '../../../scene/types';
+import type { StageViewOptions } from '../../../scene/types';
 import { useApp } from '../../state/context/appContext';
 
 /** The largest fraction of wall-clock time to spend on computing metrics. */
@@ -25,7 +25,7 @@ interface CachedMetrics {
  * often as `TIME_BUDGET_FRACTION` allows.
  */
 export function useWorkloadMetrics(
-  words: SceneViewOptions['words'],
+  words: StageViewOptions['words'],
 ): readonly WorkloadMetricLabel[] {
   const { session, stores } = useApp();
   const playing = useStore(stores.player, (state) => state.playing);

@@ -8,7 +8,7 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useApp } from '../../state/context/appContext';
 import { getCssZoom } from '../../lib/cssZoom';
-import { getPageWidth } from '../../lib/pageWidth';
+import { getPageWidthAdjustedForTextSize } from '../../lib/pageWidth';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { timelineTexts } from '../../../i18n/en/timeline';
 import {
@@ -99,7 +99,7 @@ function useHeight(region: RefObject<HTMLElement | null>): {
 function useExclusiveWithPanel(): void {
   const { stores } = useApp();
   useEffect(() => {
-    const isNarrow = (): boolean => getPageWidth() < MIN_WIDTH_FOR_BOTH_PX;
+    const isNarrow = (): boolean => getPageWidthAdjustedForTextSize() < MIN_WIDTH_FOR_BOTH_PX;
     if (isNarrow() && stores.view.getState().panel !== null) stores.view.setState({ panel: null });
     return stores.view.subscribe(({ panel, timeline }) => {
       if (isNarrow() && panel !== null && timeline) stores.view.setState({ timeline: false });

@@ -6,7 +6,7 @@
 import type { PointerEvent, ReactNode, RefCallback } from 'react';
 import { useRef } from 'react';
 import { useApp } from '../../state/context/appContext';
-import { getViewportRect } from '../../lib/cssZoom';
+import { getZoomCorrectedBoundingRect } from '../../lib/cssZoom';
 import type { TimelineController } from './timelineController';
 
 type GripKind = 'whole' | 'from' | 'to';
@@ -42,7 +42,7 @@ function Grip({
     if (lastX.current === null || leaderBar === null) return;
     const px = event.clientX - lastX.current;
     lastX.current = event.clientX;
-    const { width } = getViewportRect(leaderBar);
+    const { width } = getZoomCorrectedBoundingRect(leaderBar);
     driver.shift(part, (px / Math.max(1, width)) * stores.span.getState().us);
   };
   const endDrag = (): void => {

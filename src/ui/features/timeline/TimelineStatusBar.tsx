@@ -14,7 +14,7 @@ import {
   selectTimelineMessage,
   playUntilMessageArrives,
   getEventTimelineLane,
-  clearTimelineSelection,
+  clearOneTimelineSelection,
 } from './timelineActions';
 import type { TimelineController } from './timelineController';
 import type { TimelineTextContext } from './timelineLabels';
@@ -188,7 +188,7 @@ function ClearSelectionButton({ driver }: StatusBarProps): ReactNode {
       icon={X}
       iconSize={18}
       onPress={() => {
-        clearTimelineSelection(app);
+        clearOneTimelineSelection(app);
         driver.repaint();
       }}
     />

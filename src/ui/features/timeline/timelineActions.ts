@@ -28,7 +28,7 @@ export function selectTimelineMessage(app: App, sent: number): void {
  * Clears one selection per call: first the event, then the message, then the keyboard cursor.
  * Returns false if nothing was selected.
  */
-export function clearTimelineSelection(app: App): boolean {
+export function clearOneTimelineSelection(app: App): boolean {
   const { event, cursor, following } = app.stores.timeline.getState();
   const { message } = app.stores.selection.getState();
   if (event === null && cursor === null && message === null) return false;

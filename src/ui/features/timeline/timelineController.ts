@@ -8,21 +8,21 @@ import type { TimelineColors } from '../../../render/timeline/timelineStyles';
 import { TimelinePainter } from '../../../render/timeline/timelinePainter';
 import { MessageHistogram } from '../../../scene/timeline/messageHistogram';
 import { CausalCone } from '../../../scene/timeline/causalCone';
-import type { TimelineHit, HitTolerance } from '../../../scene/timeline/timelineHitTest';
+import type { TimelineHit, TimelineHitTolerance } from '../../../scene/timeline/timelineHitTest';
 import { hitTestTimeline } from '../../../scene/timeline/timelineHitTest';
 import { TimelineMessageIndex } from '../../../scene/timeline/messageIndex';
-import { MessageKindRegistry } from '../../../scene/timeline/messageKinds';
-import { buildTimelineScene, xToTime } from '../../../scene/timeline/buildTimelineScene';
+import { TimelineMessageClassifier } from '../../../scene/timeline/messageKinds';
+import { buildTimelineScene, timelineXToTime } from '../../../scene/timeline/buildTimelineScene';
 import { NodeStatusHistory } from '../../../scene/timeline/nodeStatusHistory';
-import type { TimelineScene, TimelineView } from '../../../scene/timeline/types';
+import type { TimelineScene, TimelineViewOptions } from '../../../scene/timeline/types';
 import type { TimeWindowPreset, TimeWindow } from '../../../scene/timeline/timeWindow';
 import {
   clampTimeWindowSpan,
-  easePlayheadAnchor,
+  easePlayheadPositionInWindow,
   panTimeWindow,
-  getFlightSpanUs,
+  getMessageLevelTimeSpanUs,
   getPresetTimeWindow,
-  PLAYHEAD_ANCHOR_FRACTION,
+  PLAYHEAD_POSITION_IN_WINDOW,
   alignWindowToPlayhead,
   getFractionOfTimeWindow,
   scrollTimeIntoView,
@@ -32,7 +32,7 @@ import type { App } from '../../state/context/appContext';
 import { getCssZoom } from '../../lib/cssZoom';
 import type { FrameTiming } from '../../lib/frameLoop';
 import type { RunStores } from '../../state/stores/createRunStores';
-import { clearTimelineSelection } from '../../state/stores/timelineStore';
+import { clearTimelineEventReferences } from '../../state/stores/timelineStore';
 
 /** Maximum number of events indexed per frame, which takes a few ms on a slow machine. */
 const EVENTS_PER_FRAME = 8000;
@@ -53,13 +53,13 @@ export interface TimelineDrawingOptions {
   readonly canvas: HTMLCanvasElement;
   readonly bracket: HTMLElement;
   readonly colors: () => TimelineColors;
-  readonly words: Pick<TimelineView, 'axis' | 'attempt'>;
+  readonly words: Pick<TimelineViewOptions, 'axis' | 'attempt'>;
 }
 
 export class TimelineController {
   picture: TimelineScene | null = null;
   index!: TimelineMessageIndex;
-  kinds!: MessageKindRegistry;
+  kinds!: TimelineMessageClassifier;
   private spans!: NodeStatusHistory;
   private bins!: MessageHistogram;
   private cone: CausalCone | null = null;
@@ -70,7 +70,7 @@ export class TimelineController {
   private height = 0;
   /** Device pixels per canvas CSS pixel. */
   private scale = 1;
-  private playheadFraction = PLAYHEAD_ANCHOR_FRACTION;
+  private playheadFraction = PLAYHEAD_POSITION_IN_WINDOW;
   /**
    * Whether the timeline scrolls with the playhead. Panning during playback turns this off until
    * the user picks a zoom preset or presses Play.
@@ -95,7 +95,7 @@ export class TimelineController {
   private resetIndexes(): void {
     const { session } = this.app;
     this.index = new TimelineMessageIndex(session, session.revision);
-    this.kinds = new MessageKindRegistry(session);
+    this.kinds = new TimelineMessageClassifier(session);
     this.spans = new NodeStatusHistory(session);
     this.bins = new MessageHistogram(this.index);
     this.cone = null;
@@ -166,7 +166,7 @@ export class TimelineController {
     const share = getFractionOfTimeWindow(this.window, us);
     const middle = this.window.fromUs + this.window.spanUs / 2;
     const around = share >= 0 && share <= 1 ? us : middle;
-    const at = x === null || this.picture === null ? around : xToTime(this.picture.plot, x);
+    const at = x === null || this.picture === null ? around : timelineXToTime(this.picture.plot, x);
     this.move(zoomTimeWindow(this.window, factor, at), this.followsPlayhead);
   }
 
@@ -209,7 +209,7 @@ export class TimelineController {
     this.app.frames.invalidate();
   }
 
-  hit(x: number, y: number, reach: HitTolerance): TimelineHit | null {
+  hit(x: number, y: number, reach: TimelineHitTolerance): TimelineHit | null {
     return this.picture === null ? null : hitTestTimeline(this.picture, this, x, y, reach);
   }
 
@@ -221,7 +221,7 @@ export class TimelineController {
     if (options === null || painter === null || this.width < 60 || this.height < 60) return false;
     if (session.revision !== this.index.revision) {
       this.resetIndexes();
-      clearTimelineSelection(this.stores.timeline);
+      clearTimelineEventReferences(this.stores.timeline);
     }
     const isIndexComplete = this.index.extend(EVENTS_PER_FRAME);
     this.spans.extend();
@@ -249,7 +249,7 @@ export class TimelineController {
     return { run: this.app.session, index, kinds, spans, bins };
   }
 
-  private view(parts: TimelineDrawingOptions): TimelineView {
+  private view(parts: TimelineDrawingOptions): TimelineViewOptions {
     const { cursor, hidden } = this.stores.timeline.getState();
     const { message, node } = this.stores.selection.getState();
     this.kinds.hide(hidden);
@@ -268,7 +268,7 @@ export class TimelineController {
   }
 
   /** Returns a key that changes only when the timeline needs to be redrawn. */
-  private getRenderKey(view: TimelineView): string {
+  private getRenderKey(view: TimelineViewOptions): string {
     const { session } = this.app;
     const { event, cursor } = this.stores.timeline.getState();
     const { playhead, frontier } = session;
@@ -310,7 +310,7 @@ export class TimelineController {
       this.opened = opened;
       this.wantsPreset = true;
       this.stores.timeline.setState(({ preset }) => ({ preset: preset ?? 'election' }));
-      clearTimelineSelection(this.stores.timeline);
+      clearTimelineEventReferences(this.stores.timeline);
     }
     const { preset } = this.stores.timeline.getState();
     const runSpanUs = this.stores.span.getState().us;
@@ -365,19 +365,19 @@ export class TimelineController {
   private scrollWithPlayhead(us: number, elapsedMs: number): void {
     const share = getFractionOfTimeWindow(this.window, us);
     if (share < 0) this.window = scrollTimeIntoView(this.window, us);
-    if (share <= PLAYHEAD_ANCHOR_FRACTION) return;
+    if (share <= PLAYHEAD_POSITION_IN_WINDOW) return;
     if (this.stores.timeline.getState().preset === 'election') {
       // Widen the visible time range before scrolling, because a range that fits a short election
       // would scroll too fast to read.
       const { fromUs, spanUs } = this.window;
       const widerUs = Math.min(
-        getFlightSpanUs(this.app.session),
-        (us - fromUs) / PLAYHEAD_ANCHOR_FRACTION,
+        getMessageLevelTimeSpanUs(this.app.session),
+        (us - fromUs) / PLAYHEAD_POSITION_IN_WINDOW,
       );
       this.window = { fromUs, spanUs: Math.max(spanUs, widerUs) };
     }
-    this.playheadFraction = easePlayheadAnchor(
-      Math.min(MAX_PLAYHEAD_FRACTION, Math.max(PLAYHEAD_ANCHOR_FRACTION, this.playheadFraction)),
+    this.playheadFraction = easePlayheadPositionInWindow(
+      Math.min(MAX_PLAYHEAD_FRACTION, Math.max(PLAYHEAD_POSITION_IN_WINDOW, this.playheadFraction)),
       elapsedMs,
     );
     this.window = alignWindowToPlayhead(this.window, us, this.playheadFraction);

@@ -11,7 +11,7 @@ import type { App } from '../../state/context/appContext';
 import {
   selectTimelineEvent,
   selectTimelineMessage,
-  clearTimelineSelection,
+  clearOneTimelineSelection,
 } from './timelineActions';
 import type { TimelineController } from './timelineController';
 import type { TimelineLaneEvent } from '../../state/stores/timelineStore';
@@ -136,7 +136,7 @@ function handleKey(
       driver.zoom(key === '-' ? ZOOM_FACTOR : 1 / ZOOM_FACTOR, null);
       return true;
     case 'Escape':
-      return clearTimelineSelection(app);
+      return clearOneTimelineSelection(app);
     default:
       return false;
   }

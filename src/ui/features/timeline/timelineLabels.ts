@@ -7,7 +7,7 @@ import { useTranslation } from 'react-i18next';
 import type { TranslatablePhrase, Micros } from '../../../engine/protocol';
 import { getKeyEvents } from '../../../narration/keyEventList';
 import type { RunView } from '../../../session/types';
-import type { MessageKindRegistry } from '../../../scene/timeline/messageKinds';
+import type { TimelineMessageClassifier } from '../../../scene/timeline/messageKinds';
 import { useApp } from '../../state/context/appContext';
 import { formatTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
@@ -17,7 +17,7 @@ export interface TimelineTextContext {
   readonly t: TFunction;
   readonly language: string;
   readonly run: RunView;
-  readonly kinds: MessageKindRegistry;
+  readonly kinds: TimelineMessageClassifier;
   /** Formats a narration phrase. */
   readonly say: (phrase: TranslatablePhrase) => string;
 }
@@ -96,7 +96,7 @@ export function formatTimeSpan(us: Micros, language: string): string {
   return `${formatNumber(us / 60_000_000, 1, language)} min`;
 }
 
-export function useTimelineTextContext(kinds: MessageKindRegistry): TimelineTextContext {
+export function useTimelineTextContext(kinds: TimelineMessageClassifier): TimelineTextContext {
   const { t, i18n } = useTranslation();
   const { session } = useApp();
   const say = usePhraseFormatter(session.algorithm);

@@ -10,7 +10,7 @@ import {
   selectTimelineEvent,
   selectTimelineMessage,
   getEventTimelineLane,
-  clearTimelineSelection,
+  clearOneTimelineSelection,
 } from './timelineActions';
 import type { TimelineController } from './timelineController';
 
@@ -107,7 +107,7 @@ export class TimelinePointerInput {
       event.pointerType === 'mouse' ? MOUSE_HIT_TOLERANCE : TOUCH_HIT_TOLERANCE,
     );
     if (hit === null) {
-      clearTimelineSelection(app);
+      clearOneTimelineSelection(app);
       return;
     }
     if (hit.on === 'message') return selectTimelineMessage(app, hit.sent);

@@ -11,11 +11,11 @@ import { QUICK_ACTIONS } from '../player/quickNodeActions';
 import type {
   MenuAction,
   AnyMenuAction,
-  PaletteQueryAmounts,
+  PaletteQueryNumbers,
   MenuActionChoice,
   ManualNodePositions,
 } from './menuActionTypes';
-import { NO_PALETTE_QUERY_AMOUNTS, createSingleMenuChoice } from './menuActionTypes';
+import { NO_PALETTE_QUERY_NUMBERS, createSingleMenuChoice } from './menuActionTypes';
 import { NETWORK_LINK_ACTIONS, NETWORK_ACTIONS } from './networkActions';
 import { MESSAGE_ACTIONS } from './messageActions';
 import { NODE_ACTIONS } from './nodeActions';
@@ -74,7 +74,7 @@ export function getAvailableActions(
   positions: ManualNodePositions,
   subject: ActionTarget,
   includeToolbar: boolean,
-  typed: PaletteQueryAmounts = NO_PALETTE_QUERY_AMOUNTS,
+  typed: PaletteQueryNumbers = NO_PALETTE_QUERY_NUMBERS,
 ): readonly AvailableAction[] {
   if (subject.of === 'node' && !run.world.ids.includes(subject.node)) return [];
   return CLUSTER_ACTIONS.filter(

@@ -40,12 +40,12 @@ export type ViewCommand =
  * The percentage or duration typed in the command palette, such as `20 %` or `35 ms`. Actions offer
  * it in addition to their default values.
  */
-export interface PaletteQueryAmounts {
+export interface PaletteQueryNumbers {
   readonly percent: number | null;
   readonly ms: number | null;
 }
 
-export const NO_PALETTE_QUERY_AMOUNTS: PaletteQueryAmounts = { percent: null, ms: null };
+export const NO_PALETTE_QUERY_NUMBERS: PaletteQueryNumbers = { percent: null, ms: null };
 
 /** The positions of nodes that the user has moved. */
 export type ManualNodePositions = ViewState['positions'];
@@ -65,7 +65,7 @@ export interface MenuAction<K extends ActionTarget['of']> {
   choices(
     run: RunView,
     target: TargetOfKind<K>,
-    typed: PaletteQueryAmounts,
+    typed: PaletteQueryNumbers,
     positions: ManualNodePositions,
   ): readonly MenuActionChoice[];
 }
@@ -82,7 +82,7 @@ export function createSingleMenuChoice(deed: CommandAction): readonly MenuAction
  * Puts the number typed in the command palette before the default values, without duplicates.
  * Ignores a number that is out of range.
  */
-export function mergeQueryAmountWithDefaults(
+export function prependTypedNumberToDefaults(
   defaults: readonly number[],
   typed: number | null,
   [min, max]: readonly [number, number],

@@ -3,7 +3,7 @@ import type { InFlightMessage } from '../../../engine/protocol';
 import type { RunView } from '../../../session/types';
 import type { MessageSelector } from '../../../scenario/types';
 import type { MenuAction, MenuActionChoice } from './menuActionTypes';
-import { mergeQueryAmountWithDefaults, createSingleMenuChoice } from './menuActionTypes';
+import { prependTypedNumberToDefaults, createSingleMenuChoice } from './menuActionTypes';
 
 const MAX_MS = 14_400_000;
 
@@ -67,7 +67,7 @@ export const MESSAGE_ACTIONS: readonly MenuAction<'message'>[] = [
     choices: (run, { sent }, { ms }) => {
       const flight = findFlightInTransit(run, sent);
       if (flight === null) return [];
-      return mergeQueryAmountWithDefaults([10, 50, 200], ms, [0.001, MAX_MS]).map(
+      return prependTypedNumberToDefaults([10, 50, 200], ms, [0.001, MAX_MS]).map(
         (byMs): MenuActionChoice => ({
           id: String(byMs),
           words: { key: 'act.delayOne.by', values: { ms: byMs } },

@@ -2,17 +2,17 @@
 import type { Json, NodeId } from '../../../engine/protocol';
 import {
   getBlockedMessageTypes,
-  getEffectiveLinkRules,
-  doesBlockApplyToLink,
-  getCurrentNetworkRules,
+  getEffectiveLinkSettings,
+  doesMessageBlockApplyToLink,
+  getCurrentNetworkSettings,
 } from '../../../scene/currentNetworkRules';
 import type { CommandAction, NetworkLinkSettings } from '../../../scenario/types';
-import { getCurrentParams } from '../../../session/currentParams';
+import { getParamsAtPlayhead } from '../../../session/currentParams';
 import type { RunView } from '../../../session/types';
 import type { ActionTarget } from '../stores/actionMenuStore';
-import { canHealNetwork } from '../player/quickNodeActions';
-import type { MenuAction, PaletteQueryAmounts, MenuActionChoice } from './menuActionTypes';
-import { mergeQueryAmountWithDefaults, createSingleMenuChoice } from './menuActionTypes';
+import { hasCutLinksOrBlockedMessages } from '../player/quickNodeActions';
+import type { MenuAction, PaletteQueryNumbers, MenuActionChoice } from './menuActionTypes';
+import { prependTypedNumberToDefaults, createSingleMenuChoice } from './menuActionTypes';
 
 type LinkTarget = Extract<ActionTarget, { of: 'link' }>;
 /** Settings apply to one link or to all links. */
@@ -82,7 +82,7 @@ function createBlockAction<K extends 'link' | 'network'>(of: K): MenuAction<K> {
     of,
     labelKey: 'act.block',
     choices: (run, subject: LinkSettingsTarget) => {
-      const now = getCurrentNetworkRules(run);
+      const now = getCurrentNetworkSettings(run);
       const pairs = getDirectedLinks(run, subject);
       const both = subject.of === 'link' ? [subject.from, subject.to] : null;
       return getMessageTypes(run)
@@ -110,8 +110,8 @@ function createUnblockAction<K extends 'link' | 'network'>(of: K): MenuAction<K>
     labelKey: 'act.unblock',
     choices: (run, subject: LinkSettingsTarget) => {
       const pairs = getDirectedLinks(run, subject);
-      return getCurrentNetworkRules(run)
-        .blocked.filter((one) => pairs.some(([a, b]) => doesBlockApplyToLink(one, a, b)))
+      return getCurrentNetworkSettings(run)
+        .blocked.filter((one) => pairs.some(([a, b]) => doesMessageBlockApplyToLink(one, a, b)))
         .flatMap(({ types, from, to }, index) =>
           types.map((type): MenuActionChoice => {
             const names = (ids: readonly NodeId[] | null): string => ids?.join(', ') ?? '*';
@@ -145,7 +145,7 @@ interface LinkSetting {
   readonly id: 'loss' | 'duplicate' | 'delay' | 'order';
   readonly getOptions: (
     now: NetworkLinkSettings,
-    typed: PaletteQueryAmounts,
+    typed: PaletteQueryNumbers,
   ) => readonly (Omit<MenuActionChoice, 'deed'> & {
     readonly rules: NetworkLinkSettings;
   })[];
@@ -154,7 +154,7 @@ interface LinkSetting {
 const createRateSetting = (id: 'loss' | 'duplicate', defaults: readonly number[]): LinkSetting => ({
   id,
   getOptions: (now, { percent }) =>
-    mergeQueryAmountWithDefaults(defaults, percent, [0, 100])
+    prependTypedNumberToDefaults(defaults, percent, [0, 100])
       .filter((value) => value / 100 !== now[id])
       .map((value) => ({
         id: String(value),
@@ -168,7 +168,7 @@ const LINK_SETTINGS: readonly LinkSetting[] = [
   {
     id: 'delay',
     getOptions: (_now, { ms }) => [
-      ...mergeQueryAmountWithDefaults([1, 50, 200], ms, [0.001, MAX_MS]).map((value) => ({
+      ...prependTypedNumberToDefaults([1, 50, 200], ms, [0.001, MAX_MS]).map((value) => ({
         id: String(value),
         words: { key: 'act.delay.fixed', values: { ms: value } },
         rules: { delayMs: value },
@@ -211,9 +211,9 @@ function createSettingAction<K extends 'link' | 'network'>(
       const [a = '', b = ''] = run.world.ids;
       const now =
         subject.of === 'link'
-          ? getEffectiveLinkRules(run, subject.from, subject.to)
-          : getCurrentNetworkRules(run).links.size === 0
-            ? getEffectiveLinkRules(run, a, b)
+          ? getEffectiveLinkSettings(run, subject.from, subject.to)
+          : getCurrentNetworkSettings(run).links.size === 0
+            ? getEffectiveLinkSettings(run, a, b)
             : {};
       return setting.getOptions(now, typed).map(({ rules, ...choice }): MenuActionChoice => ({
         ...choice,
@@ -246,7 +246,7 @@ const params: MenuAction<'network'> = {
   of: 'network',
   labelKey: 'act.params',
   choices: (run) => {
-    const now = getCurrentParams(run);
+    const now = getParamsAtPlayhead(run);
     return run.algorithm.params
       .filter(({ live, unit }) => live === true && unit === 'ms')
       .flatMap((spec) =>
@@ -273,7 +273,8 @@ const heal: MenuAction<'network'> = {
   of: 'network',
   labelKey: 'do.heal',
   byKeys: ['heal'],
-  choices: (run) => (canHealNetwork(run) ? createSingleMenuChoice({ do: 'heal' }) : []),
+  choices: (run) =>
+    hasCutLinksOrBlockedMessages(run) ? createSingleMenuChoice({ do: 'heal' }) : [],
 };
 
 export const NETWORK_LINK_ACTIONS: readonly MenuAction<'link'>[] = [

@@ -6,10 +6,10 @@ import type { RunView } from '../../../session/types';
 import type { ActionTarget } from '../stores/actionMenuStore';
 import { acceptsClientRequests } from '../player/quickNodeActions';
 import { getOwnProperty } from '../../../lib/getOwnProperty';
-import type { MenuAction, PaletteQueryAmounts, MenuActionChoice } from './menuActionTypes';
+import type { MenuAction, PaletteQueryNumbers, MenuActionChoice } from './menuActionTypes';
 import {
-  mergeQueryAmountWithDefaults,
-  NO_PALETTE_QUERY_AMOUNTS,
+  prependTypedNumberToDefaults,
+  NO_PALETTE_QUERY_NUMBERS,
   createSingleMenuChoice,
 } from './menuActionTypes';
 
@@ -37,7 +37,7 @@ const pauseThen: MenuAction<'node'> = {
       words: { key: `act.pauseThen.${first}` },
       deed: { do: 'pause', node, resumeFirst: first },
     }));
-    const spans = mergeQueryAmountWithDefaults([500], typed.ms, [0.001, MAX_MS]).map(
+    const spans = prependTypedNumberToDefaults([500], typed.ms, [0.001, MAX_MS]).map(
       (forMs): MenuActionChoice => ({
         id: `for${forMs}`,
         words: { key: 'act.pauseThen.for', values: { ms: forMs } },
@@ -78,7 +78,7 @@ const disk: MenuAction<'node'> = {
   choices: (run, subject, { ms }) => {
     const node = getCommandTarget(subject);
     const { diskStuck } = getNodeView(run, subject);
-    const slow = mergeQueryAmountWithDefaults([200], ms, [0.001, MAX_MS]).map(
+    const slow = prependTypedNumberToDefaults([200], ms, [0.001, MAX_MS]).map(
       (writeMs): MenuActionChoice => ({
         id: `slow ${writeMs}`,
         words: { key: 'act.disk.slow', values: { ms: writeMs } },
@@ -100,7 +100,7 @@ function getClockDriftChoices(
   percent: number | null,
 ): readonly MenuActionChoice[] {
   const now = getNodeView(run, subject).clock?.ppm ?? 0;
-  const both = mergeQueryAmountWithDefaults([50, 10, 1], percent, [0.0001, MAX_DRIFT_PERCENT]);
+  const both = prependTypedNumberToDefaults([50, 10, 1], percent, [0.0001, MAX_DRIFT_PERCENT]);
   const all = [...both, 0, ...[...both].reverse().map((value) => -value)];
   return all
     .filter((value) => Math.round(value * PPM_PER_PERCENT) !== now)
@@ -128,7 +128,7 @@ function getClockJumpChoices(
   ms: number | null,
 ): readonly MenuActionChoice[] {
   const idle = readsWallClock(run.algorithm, run.params) ? '' : '.idle';
-  const spans = mergeQueryAmountWithDefaults([50, 1000], ms, [0.001, MAX_MS]);
+  const spans = prependTypedNumberToDefaults([50, 1000], ms, [0.001, MAX_MS]);
   return [...spans, ...spans.map((value) => -value)].map((jumpMs): MenuActionChoice => ({
     id: `jump ${jumpMs}`,
     words: {
@@ -349,9 +349,9 @@ export const NODE_ACTIONS: readonly MenuAction<'node'>[] = [
  * Finds a number in a command palette query. A number followed by `ms` or `s` is a duration. Any
  * other number may be a percentage or a duration.
  */
-export function parsePaletteQueryAmounts(text: string): PaletteQueryAmounts {
+export function parsePaletteQueryNumbers(text: string): PaletteQueryNumbers {
   const found = /(?:^|\s)(\d+(?:\.\d{1,3})?)\s*(ms|s|%)?(?=\s|$)/i.exec(text);
-  if (found === null) return NO_PALETTE_QUERY_AMOUNTS;
+  if (found === null) return NO_PALETTE_QUERY_NUMBERS;
   const amount = Number(found[1]);
   const unit = found[2]?.toLowerCase();
   if (unit === 'ms' || unit === 's')

@@ -40,9 +40,9 @@ import { toggleInPartitionGroup } from '../stores/selectionStore';
 import type { App } from '../context/appContext';
 import type { KeyBindings, Shortcut } from '../../lib/keyboardShortcuts';
 import { formatShortcut } from '../../lib/keyboardShortcuts';
-import { isAwaitingAnswer, isAtSceneEnd } from '../stores/lessonStore';
+import { isAwaitingAnswer, isAtLessonSceneEnd } from '../stores/lessonStore';
 import { isAtRunEnd } from '../player/isAtRunEnd';
-import { PLAYBACK_SPEEDS } from '../../../narration/playbackSpeed';
+import { SELECTABLE_PLAYBACK_SPEEDS } from '../../../narration/playbackSpeed';
 import { toggleZoom } from './zoomGestures';
 import { setLoopMarker, togglePlaybackDialog } from '../stores/timeNavigationStore';
 import {
@@ -50,11 +50,11 @@ import {
   forceNodeTimeout,
   healNetwork,
   handleEscape,
-  startMovingTargetNode,
+  startMovingSelectedNodeOrLeader,
   selectNextMessage,
   openNodeMenu,
   toggleNodeSelection,
-  toggleActionHistory,
+  toggleActionHistoryPanel,
   showNetworkSettings,
   toggleEventHold,
   togglePartitionTool,
@@ -99,7 +99,7 @@ const getAtStartReason = ({ session }: App): string | null =>
 
 function getAtEndReason({ session, stores }: App): string | null {
   const lesson = stores.lesson.getState();
-  if (!isAtRunEnd(session) && !isAtSceneEnd(lesson, session.playhead)) return null;
+  if (!isAtRunEnd(session) && !isAtLessonSceneEnd(lesson, session.playhead)) return null;
   const { active } = lesson;
   if (active !== null) return isAwaitingAnswer(active) ? 'time.atQuestion' : 'time.atSceneEnd';
   return session.ended?.reason === 'held' ? 'time.held' : 'time.atEnd';
@@ -195,7 +195,7 @@ export const PAGE_ACTIONS = {
     aliases: ['Shift++', '=', 'NumpadAdd'],
     icon: Plus,
     blocked: ({ stores }) =>
-      stores.player.getState().pace === PLAYBACK_SPEEDS.at(-1) ? 'pace.fastest' : null,
+      stores.player.getState().pace === SELECTABLE_PLAYBACK_SPEEDS.at(-1) ? 'pace.fastest' : null,
     go: ({ controls }) => controls.faster(),
   },
   slower: {
@@ -205,7 +205,7 @@ export const PAGE_ACTIONS = {
     aliases: ['NumpadSubtract'],
     icon: Minus,
     blocked: ({ stores }) =>
-      stores.player.getState().pace === PLAYBACK_SPEEDS[0] ? 'pace.slowest' : null,
+      stores.player.getState().pace === SELECTABLE_PLAYBACK_SPEEDS[0] ? 'pace.slowest' : null,
     go: ({ controls }) => controls.slower(),
   },
   autoPace: {
@@ -310,7 +310,7 @@ export const PAGE_ACTIONS = {
     words: 'Move the selected node or the leader with the arrow keys',
     button: 'Move a node with the arrow keys',
     keys: ['Shift+m'],
-    go: startMovingTargetNode,
+    go: startMovingSelectedNodeOrLeader,
   },
   zoom: {
     group: 'nodes',
@@ -400,7 +400,7 @@ export const PAGE_ACTIONS = {
     button: 'Your actions',
     keys: ['d'],
     icon: History,
-    go: toggleActionHistory,
+    go: toggleActionHistoryPanel,
   },
   palette: {
     group: 'page',

@@ -8,7 +8,7 @@ import type { ActionTarget } from '../stores/actionMenuStore';
 import { findCurrentLeader } from '../player/quickNodeActions';
 import type { AnyMenuAction, MenuActionChoice, ManualNodePositions } from './menuActionTypes';
 import { getAvailableActions } from './clusterActions';
-import { parsePaletteQueryAmounts } from './nodeActions';
+import { parsePaletteQueryNumbers } from './nodeActions';
 
 export interface PaletteActionEntry {
   readonly act: AnyMenuAction;
@@ -56,7 +56,7 @@ export function parsePaletteQuery(query: string, ids: readonly NodeId[]) {
   const words = query.toLowerCase().split(/[\s>–-]+/);
   return {
     named: words.filter((word) => ids.includes(word)),
-    asked: parsePaletteQueryAmounts(query),
+    asked: parsePaletteQueryNumbers(query),
   };
 }
 

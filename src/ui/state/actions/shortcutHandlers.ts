@@ -15,7 +15,11 @@ import {
 import { selectPointerTool } from '../stores/pointerToolStore';
 import type { App } from '../context/appContext';
 import type { QuickAction } from '../player/quickNodeActions';
-import { canHealNetwork, getQuickAction, findCurrentLeader } from '../player/quickNodeActions';
+import {
+  hasCutLinksOrBlockedMessages,
+  getQuickAction,
+  findCurrentLeader,
+} from '../player/quickNodeActions';
 import { startKeyboardNodeMove } from './keyboardNodeMove';
 import type { RunStores } from '../stores/createRunStores';
 import { clearPlaybackLoop } from '../stores/timeNavigationStore';
@@ -78,7 +82,7 @@ export function openNodeMenu(app: App, act: string | null): void {
 }
 
 /** Lets the arrow keys move the selected node or the leader until the user presses Enter or Esc. */
-export function startMovingTargetNode(app: App): void {
+export function startMovingSelectedNodeOrLeader(app: App): void {
   const node = getTargetNode(app);
   if (node !== null) startKeyboardNodeMove(app, node);
 }
@@ -115,12 +119,12 @@ export function toggleEventHold({ session, controls, stores }: App): void {
 }
 
 export function healNetwork({ session, controls }: App): void {
-  if (canHealNetwork(session)) controls.act({ do: 'heal' });
+  if (hasCutLinksOrBlockedMessages(session)) controls.act({ do: 'heal' });
   else showNotice({ key: 'notice.nothingCut', values: {}, tone: 'info', way: null });
 }
 
 /** Opens or closes the "Your actions" panel. */
-export function toggleActionHistory({ stores }: App): void {
+export function toggleActionHistoryPanel({ stores }: App): void {
   const { panel, defaultPanel } = stores.view.getState();
   pageStore.setState({ dialog: null });
   stores.view.setState({ panel: panel === 'done' ? defaultPanel : 'done' });

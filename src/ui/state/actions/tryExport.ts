@@ -7,7 +7,7 @@ import { closeNotice, noticeStore, showNotice } from '../stores/noticeStore';
 export const EXPORT_FAILED_NOTICE_KEY = 'notice.exportFailed';
 
 /** Runs an export and shows an error if it throws or rejects. The error of an earlier attempt is cleared first. */
-export async function tryExport(save: () => void | Promise<void>): Promise<void> {
+export async function runExportAndReportErrors(save: () => void | Promise<void>): Promise<void> {
   const earlier = noticeStore
     .getState()
     .notices.find(({ key }) => key === EXPORT_FAILED_NOTICE_KEY);

@@ -17,8 +17,8 @@ import { selectPointerTool } from '../stores/pointerToolStore';
 import type { ComparedRun } from '../stores/comparedRun';
 import { comparisonStore } from '../context/comparisonStore';
 import { downloadText } from '../../lib/download';
-import { tryExport } from '../actions/tryExport';
-import { restoreOriginalEndTime } from '../stores/lessonStore';
+import { runExportAndReportErrors } from '../actions/tryExport';
+import { restoreScenarioEndTime } from '../stores/lessonStore';
 import { isSmallPage } from '../../lib/pageWidth';
 import type { BrowserHistoryMode, RunOpenSaveApi } from '../context/runIoTypes';
 import { DEFAULT_SCENARIO } from './defaultScenario';
@@ -90,7 +90,7 @@ export function createRunOpenSaveApi(ports: RunOpenSaveDependencies): RunOpenSav
     const algorithm = await load(ports, scenario);
     if (algorithm === null || requestId !== latestRequestId) return;
     showRun(scenario, algorithm);
-    if (from === 'firstReign') seekToFirstLeader(session);
+    if (from === 'firstReign') seekToEndOfFirstElection(session);
     stores.player.setState({ playing: ports.mayPlay() });
     ports.onOpened('push');
     if (from === 'start') showScenarioIntro(scenario);
@@ -175,7 +175,7 @@ export function createRunOpenSaveApi(ports: RunOpenSaveDependencies): RunOpenSav
     getUrlFragmentSync: () =>
       codec && codec.getUrlFragmentForRun(getLinkContent(stores, session), currentFragment),
     saveFile: () =>
-      void tryExport(() => {
+      void runExportAndReportErrors(() => {
         const { scenario, made } = getLinkContent(stores, session, false);
         downloadText(
           `${getRunFileName(session)}.json`,
@@ -215,7 +215,7 @@ function getLinkContent(
   const beside = comparisonStore.getState().now?.runs(withPosition);
   return {
     scenario: {
-      ...restoreOriginalEndTime(stores.lesson, scenario),
+      ...restoreScenarioEndTime(stores.lesson, scenario),
       ...(view !== null && { view }),
     },
     made,
@@ -278,7 +278,7 @@ function showScenarioIntro({ about }: Scenario): void {
  * Seeks to just after the first election. Seeks to the start instead if no leader is found or the
  * run ends soon afterward.
  */
-export function seekToFirstLeader(session: Session): void {
+export function seekToEndOfFirstElection(session: Session): void {
   const chunkUs = 10_000;
   while (session.reigns.length === 0 && session.frontier.us < FIRST_LEADER_SEARCH_US) {
     if (session.ended !== null || session.frontier.event > FIRST_LEADER_SEARCH_EVENTS) break;

@@ -19,7 +19,7 @@ export async function readUploadedFile(file: Blob): Promise<Result<string>> {
  * True if the text is meant to be a lesson, even an invalid one, so that its errors are reported as
  * lesson errors.
  */
-export function isLessonText(text: string): boolean {
+export function looksLikeLessonDocument(text: string): boolean {
   const document = parseJsonFile(text);
   return document.ok && isJsonObject(document.value) && Object.hasOwn(document.value, 'scenes');
 }

@@ -10,7 +10,7 @@ import { showNotice } from '../stores/noticeStore';
 import { pageStore } from '../stores/pageStore';
 import { isStoredRunFragment, storeOversizedRun, loadStoredRun } from './oversizedRunStorage';
 
-export { isLessonText, readUploadedFile } from './readUploadedFile';
+export { looksLikeLessonDocument, readUploadedFile } from './readUploadedFile';
 export { encodeShareLink };
 export { showRunOpenedNotices } from './runOpenedNotices';
 

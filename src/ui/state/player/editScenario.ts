@@ -7,7 +7,7 @@ import { getCandidateIds, getCandidatePriorities } from '../../../scenario/expan
 import type { NetworkConfig, NumberOrRange, Scenario } from '../../../scenario/types';
 
 /** The initial conditions of a run, other than its nodes and algorithm. */
-export interface RunSetup {
+export interface RunInitialConditions {
   readonly crashedInbox: 'lost' | 'kept';
   readonly writeMs: NumberOrRange;
   readonly timers: 'fresh' | 'random';
@@ -18,13 +18,13 @@ export interface ScenarioEdit {
   readonly seed?: string;
   readonly nodes?: number;
   readonly algorithm?: string;
-  readonly setup?: RunSetup;
+  readonly setup?: RunInitialConditions;
 }
 
 /** Settings that equal their default are omitted from the result. */
 function applySetup(
   scenario: Scenario,
-  { crashedInbox, writeMs, timers, clocks }: RunSetup,
+  { crashedInbox, writeMs, timers, clocks }: RunInitialConditions,
 ): Scenario {
   const { crashedInbox: _inbox, ...network } = scenario.network ?? {};
   const { timers: _timers, ...initial } = scenario.initial ?? {};
@@ -38,7 +38,7 @@ function applySetup(
   return { ...rest, ...parts };
 }
 
-export function isNodeList(value: unknown): boolean {
+export function isNodeIdListValue(value: unknown): boolean {
   return Array.isArray(value) && value.some((one) => typeof one === 'string');
 }
 
@@ -84,7 +84,9 @@ function createNetwork({ algorithm, network }: Scenario, nextAlgorithm = algorit
 
 /** Parameters that list nodes become invalid when the nodes change. */
 function omitNodeListParams(params: Scenario['params'] = {}): NonNullable<Scenario['params']> {
-  return Object.fromEntries(Object.entries(params).filter(([, value]) => !isNodeList(value)));
+  return Object.fromEntries(
+    Object.entries(params).filter(([, value]) => !isNodeIdListValue(value)),
+  );
 }
 
 export function editScenario(

@@ -1,6 +1,6 @@
 /** Tests the 1-2-5 speed presets, finding the nearest preset and rounding speeds for display. */
 import { expect, it } from 'vitest';
-import { PLAYBACK_SPEEDS } from '../../../narration/playbackSpeed';
+import { SELECTABLE_PLAYBACK_SPEEDS } from '../../../narration/playbackSpeed';
 import {
   getFasterSpeed,
   getNearestSpeed,
@@ -19,7 +19,7 @@ it('steps through the presets and stops at both ends', () => {
   ]).toEqual([50, 20, 1, 100_000]);
   expect(getFasterSpeed(100_000)).toBe(100_000);
   expect(getSlowerSpeed(1)).toBe(1);
-  for (const pace of PLAYBACK_SPEEDS.slice(0, -1))
+  for (const pace of SELECTABLE_PLAYBACK_SPEEDS.slice(0, -1))
     expect(getSlowerSpeed(getFasterSpeed(pace))).toBe(pace);
 });
 
@@ -27,7 +27,7 @@ it('finds the nearest preset by ratio', () => {
   expect(getNearestSpeed(37.5)).toBe(50);
   expect(getNearestSpeed(8.3)).toBe(10);
   expect(getNearestSpeed(0.01)).toBe(1);
-  for (const pace of PLAYBACK_SPEEDS) expect(getNearestSpeed(pace)).toBe(pace);
+  for (const pace of SELECTABLE_PLAYBACK_SPEEDS) expect(getNearestSpeed(pace)).toBe(pace);
 });
 
 it('rounds a speed to at most two significant digits', () => {

@@ -1,23 +1,28 @@
 /** Steps through the preset playback speeds and rounds speeds for display. */
-import { PLAYBACK_SPEEDS } from '../../../narration/playbackSpeed';
+import { SELECTABLE_PLAYBACK_SPEEDS } from '../../../narration/playbackSpeed';
 
 /** Returns the next faster preset, or the fastest one if there is none. */
 export function getFasterSpeed(speed: number): number {
   return (
-    PLAYBACK_SPEEDS.find((step) => step > speed * 1.001) ??
-    PLAYBACK_SPEEDS[PLAYBACK_SPEEDS.length - 1]!
+    SELECTABLE_PLAYBACK_SPEEDS.find((step) => step > speed * 1.001) ??
+    SELECTABLE_PLAYBACK_SPEEDS[SELECTABLE_PLAYBACK_SPEEDS.length - 1]!
   );
 }
 
 /** Returns the next slower preset, or the slowest one if there is none. */
 export function getSlowerSpeed(speed: number): number {
-  return PLAYBACK_SPEEDS.findLast((step) => step < speed * 0.999) ?? PLAYBACK_SPEEDS[0]!;
+  return (
+    SELECTABLE_PLAYBACK_SPEEDS.findLast((step) => step < speed * 0.999) ??
+    SELECTABLE_PLAYBACK_SPEEDS[0]!
+  );
 }
 
 /** Returns the closest preset by ratio. The `+` and `-` keys start from it when leaving Auto. */
 export function getNearestSpeed(speed: number): number {
   const distance = (step: number): number => Math.abs(Math.log(step / speed));
-  return PLAYBACK_SPEEDS.reduce((best, step) => (distance(step) < distance(best) ? step : best));
+  return SELECTABLE_PLAYBACK_SPEEDS.reduce((best, step) =>
+    distance(step) < distance(best) ? step : best,
+  );
 }
 
 /** Rounds to at most two significant digits: 37.4 becomes 37, and 1234 becomes 1200. */

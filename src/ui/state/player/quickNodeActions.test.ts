@@ -1,7 +1,7 @@
 /** Tests when each quick action is available and which command it issues. */
 import { describe, expect, it } from 'vitest';
 import {
-  canHealNetwork,
+  hasCutLinksOrBlockedMessages,
   QUICK_ACTIONS,
   getQuickAction,
   findCurrentLeader,
@@ -33,12 +33,18 @@ describe('available quick actions', () => {
   });
 
   it('include healing only while a link is cut in either direction or messages are blocked', () => {
-    expect(canHealNetwork(createFakeRun(createFakeWorld([{}, {}])))).toBe(false);
-    expect(canHealNetwork(createFakeRun(createFakeWorld([{}, {}, {}], [], ['n1>n3'])))).toBe(true);
-    expect(canHealNetwork(createFakeRun(createFakeWorld([{}, {}], [], ['n1>n2'])))).toBe(true);
+    expect(hasCutLinksOrBlockedMessages(createFakeRun(createFakeWorld([{}, {}])))).toBe(false);
+    expect(
+      hasCutLinksOrBlockedMessages(createFakeRun(createFakeWorld([{}, {}, {}], [], ['n1>n3']))),
+    ).toBe(true);
+    expect(
+      hasCutLinksOrBlockedMessages(createFakeRun(createFakeWorld([{}, {}], [], ['n1>n2']))),
+    ).toBe(true);
     const blocked = [{ types: ['Beat'], from: null, to: null }];
     const facts = [{ event: 0, us: 0, fact: 'blocks', blocked } as const];
-    expect(canHealNetwork(createFakeRun(createFakeWorld([{}, {}]), { facts }))).toBe(true);
+    expect(hasCutLinksOrBlockedMessages(createFakeRun(createFakeWorld([{}, {}]), { facts }))).toBe(
+      true,
+    );
   });
 });
 

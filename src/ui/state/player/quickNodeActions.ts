@@ -5,7 +5,7 @@
 import type { LucideIcon } from 'lucide-react';
 import { CirclePause, CirclePlay, Power, PowerOff, Scissors, Send, TimerReset } from 'lucide-react';
 import type { NodeId, WorldView } from '../../../engine/protocol';
-import { getCurrentNetworkRules } from '../../../scene/currentNetworkRules';
+import { getCurrentNetworkSettings } from '../../../scene/currentNetworkRules';
 import type { CommandAction } from '../../../scenario/types';
 import type { RunView } from '../../../session/types';
 
@@ -25,11 +25,11 @@ export interface QuickAction {
 }
 
 /** True if any link is cut in either direction, or any message type is blocked. */
-export function canHealNetwork(run: RunView): boolean {
+export function hasCutLinksOrBlockedMessages(run: RunView): boolean {
   const { groups, ids, linked } = run.world;
   return (
     groups.length > 1 ||
-    getCurrentNetworkRules(run).blocked.length > 0 ||
+    getCurrentNetworkSettings(run).blocked.length > 0 ||
     ids.some((from) => ids.some((to) => from !== to && !linked(from, to)))
   );
 }

@@ -3,7 +3,7 @@ import { assumesFifoChannels } from '../../../algorithms/registry';
 import type { Scenario } from '../../../scenario/types';
 import type { Notice } from '../stores/noticeStore';
 import { showNotice } from '../stores/noticeStore';
-import { hasSameNodeNamesAndOrder, isNodeList } from './editScenario';
+import { hasSameNodeNamesAndOrder, isNodeIdListValue } from './editScenario';
 
 function hasScript({ commands = [] }: Scenario): boolean {
   return commands.some(({ origin }) => origin !== 'hand');
@@ -13,7 +13,7 @@ function hasScript({ commands = [] }: Scenario): boolean {
 function hasLostSetup(before: Scenario, after: Scenario): boolean {
   const countSettings = (scenario: Scenario): number => {
     const { initial, clocks, network, params = {} } = scenario;
-    const nodeLists = Object.values(params).filter(isNodeList);
+    const nodeLists = Object.values(params).filter(isNodeIdListValue);
     return [initial, clocks, network?.links, hasScript(scenario), ...nodeLists].filter(Boolean)
       .length;
   };

@@ -6,7 +6,7 @@ import { createStore } from 'zustand/vanilla';
 import { readLocalStorage, writeLocalStorage } from '../../lib/browserStorage';
 
 /** Whether the first answer to each question was correct, keyed by scene index. */
-export type FirstTryResults = { readonly [scene: number]: boolean };
+export type FirstAnswerCorrectness = { readonly [scene: number]: boolean };
 
 export interface LessonProgress {
   /**
@@ -19,7 +19,7 @@ export interface LessonProgress {
    */
   readonly at: number;
   readonly of: number;
-  readonly tried?: FirstTryResults;
+  readonly tried?: FirstAnswerCorrectness;
 }
 
 const MAX_LESSONS = 60;

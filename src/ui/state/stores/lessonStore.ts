@@ -8,7 +8,7 @@ import type { LoadedLesson, SceneDryRun } from '../../../lessons';
 import type { CommandAction, Scenario } from '../../../scenario/types';
 import type { Playhead } from '../../../session/types';
 import type { ComparedRun } from './comparedRun';
-import type { FirstTryResults } from './lessonProgress';
+import type { FirstAnswerCorrectness } from './lessonProgress';
 import type { PlaybackSpeed } from './playerStore';
 
 /**
@@ -56,7 +56,7 @@ export interface ActiveLesson {
    */
   readonly solved: string | null;
   /** Which questions were answered correctly on the first try. */
-  readonly tried: FirstTryResults;
+  readonly tried: FirstAnswerCorrectness;
   /**
    * If the learner is reviewing the explanation of an answer, the index of the lesson scene with
    * that question. Otherwise null.
@@ -152,7 +152,7 @@ export function shouldPlayAfterCommand({ active }: LessonState, command: Command
  * True if the playhead has reached the end of the current lesson scene, even if later events have
  * the same timestamp.
  */
-export function isAtSceneEnd({ active }: LessonState, { event, us }: Playhead): boolean {
+export function isAtLessonSceneEnd({ active }: LessonState, { event, us }: Playhead): boolean {
   const end = active?.end ?? null;
   return end !== null && event >= end.event && us >= end.us;
 }
@@ -165,7 +165,7 @@ export function isAwaitingAnswer({ phase, loaded, at }: ActiveLesson): boolean {
 /**
  * A lesson scene ends its scenario early. Returns the scenario with its original end time restored.
  */
-export function restoreOriginalEndTime(store: LessonStore, scenario: Scenario): Scenario {
+export function restoreScenarioEndTime(store: LessonStore, scenario: Scenario): Scenario {
   const { run = null } = store.getState().active ?? {};
   if (run === null) return scenario;
   const { untilMs: _scene, ...rest } = scenario;

@@ -74,6 +74,6 @@ export function setMessageKindVisible(
 }
 
 /** Clears references to events that may no longer exist after the run changes. */
-export function clearTimelineSelection(timeline: TimelineStore): void {
+export function clearTimelineEventReferences(timeline: TimelineStore): void {
   timeline.setState({ event: null, cursor: null, pointed: null, following: null });
 }

@@ -1,6 +1,6 @@
 /** English text for the orchestrator workload, by translation key. */
 
-export const englishTexts: { readonly [key: string]: string } = {
+export const orchestratorEnglishTexts: { readonly [key: string]: string } = {
   'orchestrator.kind.api': 'API server',
   'orchestrator.role.inService': 'in service',
   'orchestrator.serves': 'it is serving users',

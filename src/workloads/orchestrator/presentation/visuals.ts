@@ -13,9 +13,9 @@ import type {
 } from '../../../engine/protocol';
 import type { WithWorkloadParams, WorkloadPresentation } from '../../types';
 import { ruleTexts, sentences } from './rules';
-import { englishTexts } from './texts';
+import { orchestratorEnglishTexts } from './texts';
 import type {
-  ApiServerState,
+  MonitoredApiServerState,
   OrchestratorParams,
   OrchestratorWorkerState,
 } from '../protocol/types';
@@ -90,7 +90,9 @@ function describeLeaderProblem(
   if (isFaulty(world, leader)) return { key: 'orchestrator.under.faulty', values: { leader } };
   const isOff = world.ids
     .map((id) => world.node(id))
-    .some(({ kind, up, state }) => kind === 'api' && up && !(state as ApiServerState).serves);
+    .some(
+      ({ kind, up, state }) => kind === 'api' && up && !(state as MonitoredApiServerState).serves,
+    );
   return isOff ? { key: 'orchestrator.under.stopped', values: { leader } } : null;
 }
 
@@ -106,7 +108,7 @@ export const presentation: WorkloadPresentation = {
       place: 'resource',
       badge: () => null,
       variables: (state) => {
-        const { checks, serves } = state as ApiServerState;
+        const { checks, serves } = state as MonitoredApiServerState;
         return [createVariable('checks', checks), createVariable('serves', serves)];
       },
     },
@@ -135,9 +137,9 @@ export const presentation: WorkloadPresentation = {
     return decorations;
   },
   decorations: (state) =>
-    (state as ApiServerState).serves
+    (state as MonitoredApiServerState).serves
       ? []
       : [{ kind: 'count', word: 'orchestrator.count.stopped', alarm: true }],
   underLeader: describeLeaderProblem,
-  texts: { en: { ...englishTexts, ...ruleTexts } },
+  texts: { en: { ...orchestratorEnglishTexts, ...ruleTexts } },
 };

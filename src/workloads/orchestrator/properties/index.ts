@@ -1,5 +1,5 @@
 /** The orchestrator's properties, which apply with any underlying algorithm. */
-import { workersFollowOrdersProperty } from './workersFollowOrders';
+import { workersRelayLeaderCommandsProperty } from './workersFollowOrders';
 import {
   apiServerRestartsInTimeProperty,
   noSpontaneousRestartProperty,
@@ -11,7 +11,7 @@ export const properties: readonly Property[] = [
   noSpontaneousRestartProperty,
   onlyLeaderRestartsWorkersProperty,
   apiServerRestartsInTimeProperty,
-  workersFollowOrdersProperty,
+  workersRelayLeaderCommandsProperty,
 ];
 
 /**

@@ -5,7 +5,7 @@
 import { createViolation, createStatelessChecker } from '../../../properties/rewindableState';
 import type { Property } from '../../../properties/types';
 
-export const workersFollowOrdersProperty: Property = {
+export const workersRelayLeaderCommandsProperty: Property = {
   id: 'ORC4',
   kind: 'MUST',
   claim: 'Workers carry out every order from a leader, even a harmful one.',

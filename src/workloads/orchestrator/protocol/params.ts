@@ -15,7 +15,7 @@ import type { OrchestratorParams } from './types';
 const OWN_CHOICE_PREFIX = 'our choice: ';
 const MAX_APIS = 20;
 
-export const paramSpecs: readonly ParamSpec[] = [
+export const orchestratorParamSpecs: readonly ParamSpec[] = [
   {
     name: 'workers',
     unit: 'count',
@@ -87,7 +87,7 @@ export function createApiServerNodes(given: ScenarioParams): readonly NonCandida
   return createNumberedNodes('a', 'api', given['apis'], MAX_APIS);
 }
 
-export function resolveParams(
+export function resolveOrchestratorParams(
   given: ScenarioParams,
   { candidates }: HostAlgorithmInfo,
 ): OrchestratorParams {

@@ -40,15 +40,15 @@ export interface HealthCheckReply {
  * An instruction to serve or to stop, from the leader to the workers or from a worker to its API
  * servers.
  */
-export interface ServeOrStopOrder {
+export interface ServeOrStopCommand {
   readonly serve: boolean;
 }
 
 export type OrchestratorMessages = {
   readonly Check: HealthCheckRequest;
   readonly CheckReply: HealthCheckReply;
-  readonly Order: ServeOrStopOrder;
-  readonly Switch: ServeOrStopOrder;
+  readonly Order: ServeOrStopCommand;
+  readonly Switch: ServeOrStopCommand;
 };
 
 /** A worker's state. None of it survives a crash. */
@@ -63,7 +63,7 @@ export interface OrchestratorWorkerState {
   mending: readonly NodeId[];
 }
 
-export interface ApiServerState {
+export interface MonitoredApiServerState {
   stable: object;
   /** The number of health checks received since the last start. */
   checks: number;
@@ -71,9 +71,17 @@ export interface ApiServerState {
   serves: boolean;
 }
 
-export type WorkerTimerName = 'checkRound' | 'checkWait';
+export type OrchestratorWorkerTimerName = 'checkRound' | 'checkWait';
 type P = WithWorkloadParams<OrchestratorParams>;
 
-export type WorkerHandlerContext = Context<OrchestratorMessages, WorkerTimerName, P>;
-export type WorkerMessageContext = MessageContext<OrchestratorMessages, WorkerTimerName, P>;
+export type OrchestratorWorkerContext = Context<
+  OrchestratorMessages,
+  OrchestratorWorkerTimerName,
+  P
+>;
+export type OrchestratorWorkerMessageContext = MessageContext<
+  OrchestratorMessages,
+  OrchestratorWorkerTimerName,
+  P
+>;
 export type ApiServerHandlerContext = MessageContext<OrchestratorMessages, string, P>;

@@ -7,16 +7,16 @@ import type { LeaderBeliefChange, NodeId, ProtocolLayer } from '../../../engine/
 import type { WithWorkloadParams } from '../../types';
 import type {
   ApiServerHandlerContext,
-  ApiServerState,
+  MonitoredApiServerState,
   HealthCheckRequest,
   OrchestratorMessages,
   HealthCheckReply,
-  ServeOrStopOrder,
+  ServeOrStopCommand,
   OrchestratorParams,
-  WorkerHandlerContext,
-  WorkerMessageContext,
+  OrchestratorWorkerContext,
+  OrchestratorWorkerMessageContext,
   OrchestratorWorkerState,
-  WorkerTimerName,
+  OrchestratorWorkerTimerName,
 } from './types';
 
 const MESSAGE_FIELDS = {
@@ -42,11 +42,11 @@ export function listAssignedApiServers(
  * True if this worker monitors the other workers: the leader or, with elections off, always the
  * first worker.
  */
-function isSupervisor(s: OrchestratorWorkerState, ctx: WorkerHandlerContext): boolean {
+function isSupervisor(s: OrchestratorWorkerState, ctx: OrchestratorWorkerContext): boolean {
   return ctx.params.workload.elect ? s.mine : ctx.all[0] === ctx.self;
 }
 
-function startHealthChecks(_s: OrchestratorWorkerState, ctx: WorkerHandlerContext): void {
+function startHealthChecks(_s: OrchestratorWorkerState, ctx: OrchestratorWorkerContext): void {
   ctx.setTimer('checkRound', ctx.params.workload.pingEveryUs);
 }
 
@@ -54,7 +54,7 @@ function onLeads(s: OrchestratorWorkerState, { mine }: LeaderBeliefChange): void
   s.mine = mine;
 }
 
-function onCheckRound(s: OrchestratorWorkerState, ctx: WorkerHandlerContext): void {
+function onCheckRound(s: OrchestratorWorkerState, ctx: OrchestratorWorkerContext): void {
   const { workers, pingEveryUs, pingWaitUs } = ctx.params.workload;
   const apis = listAssignedApiServers(ctx.self, ctx.all, ctx.of('api'), workers);
   const supervises = isSupervisor(s, ctx);
@@ -74,7 +74,7 @@ function onCheckRound(s: OrchestratorWorkerState, ctx: WorkerHandlerContext): vo
  * The leader tells all workers to keep serving. A faulty leader tells them to stop, and they obey
  * without checking.
  */
-function sendOrder(s: OrchestratorWorkerState, ctx: WorkerHandlerContext): void {
+function sendOrder(s: OrchestratorWorkerState, ctx: OrchestratorWorkerContext): void {
   const { wrong } = ctx.params.workload;
   if (!ctx.when('OR5', wrong !== null, { wrong })) return;
   const serve = ctx.all.indexOf(ctx.self) + 1 !== wrong;
@@ -84,8 +84,8 @@ function sendOrder(s: OrchestratorWorkerState, ctx: WorkerHandlerContext): void 
 
 function forwardOrder(
   _s: OrchestratorWorkerState,
-  { serve }: ServeOrStopOrder,
-  ctx: WorkerHandlerContext,
+  { serve }: ServeOrStopCommand,
+  ctx: OrchestratorWorkerContext,
 ): void {
   const { workers } = ctx.params.workload;
   const apis = listAssignedApiServers(ctx.self, ctx.all, ctx.of('api'), workers);
@@ -96,7 +96,7 @@ function forwardOrder(
 function onCheck(
   _s: OrchestratorWorkerState,
   { round }: HealthCheckRequest,
-  ctx: WorkerMessageContext,
+  ctx: OrchestratorWorkerMessageContext,
 ): void {
   ctx.rule('OR3');
   ctx.reply({ type: 'CheckReply', round });
@@ -105,7 +105,7 @@ function onCheck(
 function onCheckReply(
   s: OrchestratorWorkerState,
   { round }: HealthCheckReply,
-  ctx: WorkerMessageContext,
+  ctx: OrchestratorWorkerMessageContext,
 ): void {
   s.mending = s.mending.filter((node) => node !== ctx.from);
   if (round !== s.round) return;
@@ -115,7 +115,7 @@ function onCheckReply(
 /**
  * Restarts every node that has not replied. Restarting a node that is actually up has no effect.
  */
-function onCheckTimeout(s: OrchestratorWorkerState, ctx: WorkerHandlerContext): void {
+function onCheckTimeout(s: OrchestratorWorkerState, ctx: OrchestratorWorkerContext): void {
   const silent = s.asked.filter((node) => isSupervisor(s, ctx) || !ctx.peers.includes(node));
   if (!ctx.when('OR4', silent.length > 0, { silent })) return;
   s.mending = silent;
@@ -125,7 +125,7 @@ function onCheckTimeout(s: OrchestratorWorkerState, ctx: WorkerHandlerContext): 
 export const orchestratorWorkerLayer: ProtocolLayer<
   OrchestratorWorkerState,
   Omit<OrchestratorMessages, 'Switch'>,
-  WorkerTimerName,
+  OrchestratorWorkerTimerName,
   WithWorkloadParams<OrchestratorParams>
 > = {
   plain: true,
@@ -147,7 +147,7 @@ export const orchestratorWorkerLayer: ProtocolLayer<
 };
 
 function onApiCheck(
-  s: ApiServerState,
+  s: MonitoredApiServerState,
   { round }: HealthCheckRequest,
   ctx: ApiServerHandlerContext,
 ): void {
@@ -157,8 +157,8 @@ function onApiCheck(
 }
 
 function onSwitch(
-  s: ApiServerState,
-  { serve }: ServeOrStopOrder,
+  s: MonitoredApiServerState,
+  { serve }: ServeOrStopCommand,
   ctx: ApiServerHandlerContext,
 ): void {
   if (!ctx.when('OA2', s.serves !== serve, { serves: s.serves })) return;
@@ -170,8 +170,8 @@ function onSwitch(
 }
 
 /** An API server answers health checks and can be ordered to stop or resume serving. */
-export const apiServerLayer: ProtocolLayer<
-  ApiServerState,
+export const monitoredApiServerLayer: ProtocolLayer<
+  MonitoredApiServerState,
   Pick<OrchestratorMessages, 'Check' | 'Switch'>,
   never,
   WithWorkloadParams<OrchestratorParams>

@@ -1,7 +1,7 @@
 /** English text for the payments workload, by translation key. Includes the scenario texts. */
 import { scenarioTexts } from './scenarioTexts';
 
-export const englishTexts: { readonly [key: string]: string } = {
+export const paymentsEnglishTexts: { readonly [key: string]: string } = {
   'payments.kind.customer': 'customer',
   'payments.kind.bank': 'bank',
   'payments.kind.database': 'database',

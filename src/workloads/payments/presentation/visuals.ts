@@ -18,7 +18,7 @@ import type { WithWorkloadParams, WorkloadPresentation } from '../../types';
 import { getInvoiceNumber } from '../protocol/customer';
 import { countDuplicateCharges } from '../metrics';
 import { ruleTexts, sentences } from './rules';
-import { englishTexts } from './texts';
+import { paymentsEnglishTexts } from './texts';
 import type {
   BankNodeState,
   CustomerNodeState,
@@ -231,5 +231,5 @@ export const presentation: WorkloadPresentation = {
   },
   decorations: getDecorations,
   onWaking: describePendingCharge,
-  texts: { en: { ...englishTexts, ...ruleTexts } },
+  texts: { en: { ...paymentsEnglishTexts, ...ruleTexts } },
 };

@@ -12,9 +12,9 @@ import {
 } from '../../../properties/rewindableState';
 import type { PropertyAssumptionStatus, Property } from '../../../properties/types';
 import {
-  getTotalChargeCount,
+  getInvoiceChargeCountAcrossBanks,
   explainDiskWipeViolation,
-  findHandlingNode,
+  findNodeHandlingMessage,
   getPaymentsParams,
   getSentMessages,
   getInvoiceChargeCount,
@@ -33,7 +33,7 @@ export const oneChargePerIdempotencyKeyProperty: Property = {
     const isOn = getPaymentsParams(params).idempotency;
     return {
       ...createStatelessChecker((step) => {
-        const bank = isOn ? findHandlingNode(step, 'bank', 'Charge') : null;
+        const bank = isOn ? findNodeHandlingMessage(step, 'bank', 'Charge') : null;
         if (bank === null || step.after === null) return null;
         const invoice = Number(step.message?.['invoice']);
         const times = getInvoiceChargeCount(step.after as BankNodeState, invoice);
@@ -75,10 +75,10 @@ export const oneChargePerInvoiceProperty: Property = {
         for (const type of ['ChargeReply', 'MarkReply']) {
           if (getSentMessages(step, type).some(({ done }) => done === false)) refused.now = true;
         }
-        const bank = findHandlingNode(step, 'bank', 'Charge');
+        const bank = findNodeHandlingMessage(step, 'bank', 'Charge');
         if (bank === null) return null;
         const invoice = Number(step.message?.['invoice']);
-        const times = getTotalChargeCount(step.world, invoice);
+        const times = getInvoiceChargeCountAcrossBanks(step.world, invoice);
         if (times < 2 || getSentMessages(step, 'ChargeReply').every(({ done }) => done !== true))
           return null;
         return createViolation(
@@ -124,7 +124,7 @@ export const noFalsePaymentConfirmationProperty: Property = {
     createStatelessChecker((step) => {
       for (const message of getSentMessages(step, 'Paid')) {
         const invoice = Number(message['invoice']);
-        if (getTotalChargeCount(step.world, invoice) > 0) continue;
+        if (getInvoiceChargeCountAcrossBanks(step.world, invoice) > 0) continue;
         const why = `${step.node} reported invoice ${invoice} as paid, but the bank never charged it`;
         return createViolation(step, why, step.node === null ? [] : [step.node]);
       }

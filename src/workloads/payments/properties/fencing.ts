@@ -11,7 +11,7 @@ import {
 import type { Property } from '../../../properties/types';
 import {
   explainDiskWipeViolation,
-  findHandlingNode,
+  findNodeHandlingMessage,
   getPaymentsParams,
   getSentMessages,
   getInvoiceChargeCount,
@@ -30,7 +30,7 @@ const getToken = (step: Step): number | null => {
 
 /** A charge takes effect only if the bank's count for the invoice increases. */
 const getChargeToken: AcceptedTokenGetter = (step) => {
-  if (findHandlingNode(step, 'bank', 'Charge') === null) return null;
+  if (findNodeHandlingMessage(step, 'bank', 'Charge') === null) return null;
   const before = step.before as BankNodeState | null;
   const after = step.after as BankNodeState | null;
   if (before === null || after === null) return null;
@@ -41,7 +41,7 @@ const getChargeToken: AcceptedTokenGetter = (step) => {
 };
 
 const getMarkToken: AcceptedTokenGetter = (step) => {
-  if (findHandlingNode(step, 'database', 'Mark') === null) return null;
+  if (findNodeHandlingMessage(step, 'database', 'Mark') === null) return null;
   return getSentMessages(step, 'MarkReply').some(({ done }) => done === true)
     ? getToken(step)
     : null;

@@ -13,7 +13,7 @@ export const getPaymentsParams = readWorkloadParams<PaymentsParams>;
 /**
  * Returns the step's node if it is of this kind and handled a message of this type; otherwise null.
  */
-export function findHandlingNode(step: Step, kind: string, type: string): NodeId | null {
+export function findNodeHandlingMessage(step: Step, kind: string, type: string): NodeId | null {
   const { node, event, message } = step;
   if (node === null || event.kind !== 'deliver' || message?.type !== type) return null;
   return step.world.node(node).kind === kind ? node : null;
@@ -40,7 +40,7 @@ export function getInvoiceChargeCount({ stable }: BankNodeState, invoice: number
 }
 
 /** Returns how many times an invoice has been charged across all banks. */
-export function getTotalChargeCount(world: WorldView, invoice: number): number {
+export function getInvoiceChargeCountAcrossBanks(world: WorldView, invoice: number): number {
   let times = 0;
   for (const id of world.ids) {
     const { kind, state } = world.node(id);

@@ -6,7 +6,11 @@
 import type { ProtocolLayer } from '../../../engine/protocol';
 import { EMPTY_CHUNKED_COUNTS, getCountAt, incrementCountAt } from '../../../lib/chunkedCounts';
 import type { WithWorkloadParams } from '../../types';
-import { MESSAGES_TO_BANK, MESSAGES_TO_DATABASE, MESSAGES_TO_SERVERS } from './messages';
+import {
+  BANK_MESSAGE_SCHEMAS,
+  INVOICE_DATABASE_MESSAGE_SCHEMAS,
+  PAYMENT_SERVER_MESSAGE_SCHEMAS,
+} from './messages';
 import type {
   BankHandlerContext,
   BankNodeState,
@@ -16,7 +20,7 @@ import type {
   MarkInvoicePaidRequest,
   PaymentsParams,
   BankMessages,
-  DatabaseMessages,
+  InvoiceDatabaseMessages,
 } from './types';
 
 /** True if the token is lower than the highest one seen. An equal token is accepted. */
@@ -62,8 +66,8 @@ export const bankProtocolLayer: ProtocolLayer<
   WithWorkloadParams<PaymentsParams>
 > = {
   plain: true,
-  messages: MESSAGES_TO_BANK,
-  sends: { ChargeReply: MESSAGES_TO_SERVERS.ChargeReply },
+  messages: BANK_MESSAGE_SCHEMAS,
+  sends: { ChargeReply: PAYMENT_SERVER_MESSAGE_SCHEMAS.ChargeReply },
   timers: [],
   suspect: '',
   init: () => ({
@@ -111,13 +115,16 @@ function onMark(
 
 export const databaseProtocolLayer: ProtocolLayer<
   DatabaseNodeState,
-  DatabaseMessages,
+  InvoiceDatabaseMessages,
   never,
   WithWorkloadParams<PaymentsParams>
 > = {
   plain: true,
-  messages: MESSAGES_TO_DATABASE,
-  sends: { LookupReply: MESSAGES_TO_SERVERS.LookupReply, MarkReply: MESSAGES_TO_SERVERS.MarkReply },
+  messages: INVOICE_DATABASE_MESSAGE_SCHEMAS,
+  sends: {
+    LookupReply: PAYMENT_SERVER_MESSAGE_SCHEMAS.LookupReply,
+    MarkReply: PAYMENT_SERVER_MESSAGE_SCHEMAS.MarkReply,
+  },
   timers: [],
   suspect: '',
   init: () => ({ stable: { maxToken: null, paid: EMPTY_CHUNKED_COUNTS }, refused: null }),

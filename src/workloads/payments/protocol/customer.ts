@@ -4,7 +4,7 @@
  */
 import type { ProtocolLayer } from '../../../engine/protocol';
 import type { WithWorkloadParams } from '../../types';
-import { MESSAGES_TO_CUSTOMERS, MESSAGES_TO_SERVERS } from './messages';
+import { CUSTOMER_MESSAGE_SCHEMAS, PAYMENT_SERVER_MESSAGE_SCHEMAS } from './messages';
 import type {
   CustomerHandlerContext,
   CustomerNodeState,
@@ -61,8 +61,8 @@ export const customerProtocolLayer: ProtocolLayer<
   WithWorkloadParams<PaymentsParams>
 > = {
   plain: true,
-  messages: MESSAGES_TO_CUSTOMERS,
-  sends: { Order: MESSAGES_TO_SERVERS.Order },
+  messages: CUSTOMER_MESSAGE_SCHEMAS,
+  sends: { Order: PAYMENT_SERVER_MESSAGE_SCHEMAS.Order },
   timers: ['order'],
   suspect: '',
   init: () => ({ stable: { made: 0 }, open: null, paid: 0 }),

@@ -14,7 +14,7 @@ import type { FencingMode, PaymentsParams } from './types';
 const OWN_CHOICE_PREFIX = 'our choice: ';
 const MAX_CUSTOMERS = 20;
 
-export const paramSpecs: readonly ParamSpec[] = [
+export const paymentsParamSpecs: readonly ParamSpec[] = [
   createCountParam(
     'payments',
     'customers',
@@ -59,7 +59,7 @@ export function createPaymentNodes(given: ScenarioParams): readonly NonCandidate
   ];
 }
 
-export function resolveParams(
+export function resolvePaymentsParams(
   given: ScenarioParams,
   { candidates }: HostAlgorithmInfo,
 ): PaymentsParams {

@@ -8,10 +8,10 @@ import type { LeaderBeliefChange, ProtocolLayer } from '../../../engine/protocol
 import { recordConditionForRules } from '../../../sdk/ruleConditionHelpers';
 import type { WithWorkloadParams } from '../../types';
 import {
-  MESSAGES_TO_BANK,
-  MESSAGES_TO_CUSTOMERS,
-  MESSAGES_TO_DATABASE,
-  MESSAGES_TO_SERVERS,
+  BANK_MESSAGE_SCHEMAS,
+  CUSTOMER_MESSAGE_SCHEMAS,
+  INVOICE_DATABASE_MESSAGE_SCHEMAS,
+  PAYMENT_SERVER_MESSAGE_SCHEMAS,
 } from './messages';
 import type {
   ChargeReply,
@@ -20,12 +20,12 @@ import type {
   MarkInvoicePaidReply,
   CustomerOrderMessage,
   PaymentsParams,
-  ServerHandlerContext,
-  ServerMessageContext,
+  PaymentServerContext,
+  PaymentServerMessageContext,
   PaymentServerState,
-  ServerTimerName,
+  PaymentServerTimerName,
   PaymentJobStage,
-  ServerMessages,
+  PaymentServerMessages,
 } from './types';
 
 /**
@@ -37,7 +37,7 @@ function findJob(
   invoice: number,
   stage: PaymentJobStage,
   rules: readonly string[],
-  ctx: ServerHandlerContext,
+  ctx: PaymentServerContext,
 ): PaymentJob | undefined {
   const job = s.jobs.find((one) => one.invoice === invoice);
   return recordConditionForRules(ctx, rules, job?.stage === stage, { stage: job?.stage ?? null })
@@ -50,13 +50,13 @@ function advanceJob(
   s: PaymentServerState,
   job: PaymentJob,
   stage: PaymentJobStage,
-  ctx: ServerHandlerContext,
+  ctx: PaymentServerContext,
 ): void {
   s.jobs = s.jobs.map((one) => (one === job ? { ...job, stage } : one));
   ctx.setTimer('patience', ctx.params.workload.patienceUs, String(job.invoice));
 }
 
-function removeJob(s: PaymentServerState, invoice: number, ctx: ServerHandlerContext): void {
+function removeJob(s: PaymentServerState, invoice: number, ctx: PaymentServerContext): void {
   s.jobs = s.jobs.filter((job) => job.invoice !== invoice);
   ctx.cancelTimer('patience', String(invoice));
 }
@@ -69,7 +69,7 @@ function onLeads(s: PaymentServerState, { mine, token }: LeaderBeliefChange): vo
 function onOrder(
   s: PaymentServerState,
   { invoice }: CustomerOrderMessage,
-  ctx: ServerMessageContext,
+  ctx: PaymentServerMessageContext,
 ): void {
   const { elect } = ctx.params.workload;
   if (!ctx.given('PY1', !elect || s.mine, { elect, mine: s.mine, token: s.token })) return;
@@ -84,7 +84,7 @@ function onOrder(
 function onLookupReply(
   s: PaymentServerState,
   m: DatabaseLookupReply,
-  ctx: ServerMessageContext,
+  ctx: PaymentServerMessageContext,
 ): void {
   const job = findJob(s, m.invoice, 'lookup', ['PY2'], ctx);
   if (job === undefined) return;
@@ -100,7 +100,7 @@ function onLookupReply(
 }
 
 /** Processing is complete, so the server sends the charge without rechecking its leadership. */
-function onWorkDone(s: PaymentServerState, ctx: ServerHandlerContext, key: string): void {
+function onWorkDone(s: PaymentServerState, ctx: PaymentServerContext, key: string): void {
   const job = findJob(s, Number(key), 'work', ['PY4'], ctx);
   if (job === undefined) return;
   ctx.rule('PY4');
@@ -112,7 +112,11 @@ function onWorkDone(s: PaymentServerState, ctx: ServerHandlerContext, key: strin
   }
 }
 
-function onChargeReply(s: PaymentServerState, m: ChargeReply, ctx: ServerMessageContext): void {
+function onChargeReply(
+  s: PaymentServerState,
+  m: ChargeReply,
+  ctx: PaymentServerMessageContext,
+): void {
   const job = findJob(s, m.invoice, 'charge', ['PY5', 'PY6'], ctx);
   if (job === undefined) return;
   if (ctx.when('PY6', !m.done)) removeJob(s, m.invoice, ctx);
@@ -125,7 +129,7 @@ function onChargeReply(s: PaymentServerState, m: ChargeReply, ctx: ServerMessage
 function onMarkReply(
   s: PaymentServerState,
   m: MarkInvoicePaidReply,
-  ctx: ServerMessageContext,
+  ctx: PaymentServerMessageContext,
 ): void {
   const job = findJob(s, m.invoice, 'mark', ['PY6', 'PY7'], ctx);
   if (job === undefined) return;
@@ -139,7 +143,7 @@ function onMarkReply(
  * No reply arrived, so the outcome is unknown. The server drops the job, and the customer will
  * retry.
  */
-function onReplyTimeout(s: PaymentServerState, ctx: ServerHandlerContext, key: string): void {
+function onReplyTimeout(s: PaymentServerState, ctx: PaymentServerContext, key: string): void {
   ctx.rule('PY8');
   s.jobs = s.jobs.filter((job) => job.invoice !== Number(key));
 }
@@ -148,13 +152,17 @@ const noop = (): void => undefined;
 
 export const paymentServerLayer: ProtocolLayer<
   PaymentServerState,
-  ServerMessages,
-  ServerTimerName,
+  PaymentServerMessages,
+  PaymentServerTimerName,
   WithWorkloadParams<PaymentsParams>
 > = {
   plain: true,
-  messages: MESSAGES_TO_SERVERS,
-  sends: { ...MESSAGES_TO_BANK, ...MESSAGES_TO_DATABASE, ...MESSAGES_TO_CUSTOMERS },
+  messages: PAYMENT_SERVER_MESSAGE_SCHEMAS,
+  sends: {
+    ...BANK_MESSAGE_SCHEMAS,
+    ...INVOICE_DATABASE_MESSAGE_SCHEMAS,
+    ...CUSTOMER_MESSAGE_SCHEMAS,
+  },
   timers: ['work', 'patience'],
   suspect: '',
   init: () => ({ stable: {}, mine: false, token: null, jobs: [] }),

@@ -7,10 +7,10 @@ import type { Context, MessageContext, MessagesOf, Micros, NodeId } from '../../
 import type { ChunkedCounts } from '../../../lib/chunkedCounts';
 import type { WithWorkloadParams } from '../../types';
 import type {
-  MESSAGES_TO_BANK,
-  MESSAGES_TO_CUSTOMERS,
-  MESSAGES_TO_DATABASE,
-  MESSAGES_TO_SERVERS,
+  BANK_MESSAGE_SCHEMAS,
+  CUSTOMER_MESSAGE_SCHEMAS,
+  INVOICE_DATABASE_MESSAGE_SCHEMAS,
+  PAYMENT_SERVER_MESSAGE_SCHEMAS,
 } from './messages';
 
 /** Selects which service, if any, checks fencing tokens to reject requests from a stale leader. */
@@ -36,20 +36,23 @@ export interface PaymentsParams {
   readonly idempotency: boolean;
 }
 
-export type ServerMessages = MessagesOf<typeof MESSAGES_TO_SERVERS>;
-export type BankMessages = MessagesOf<typeof MESSAGES_TO_BANK>;
-export type DatabaseMessages = MessagesOf<typeof MESSAGES_TO_DATABASE>;
-export type CustomerMessages = MessagesOf<typeof MESSAGES_TO_CUSTOMERS>;
-export type CustomerOrderMessage = ServerMessages['Order'];
-export type DatabaseLookupReply = ServerMessages['LookupReply'];
-export type ChargeReply = ServerMessages['ChargeReply'];
-export type MarkInvoicePaidReply = ServerMessages['MarkReply'];
+export type PaymentServerMessages = MessagesOf<typeof PAYMENT_SERVER_MESSAGE_SCHEMAS>;
+export type BankMessages = MessagesOf<typeof BANK_MESSAGE_SCHEMAS>;
+export type InvoiceDatabaseMessages = MessagesOf<typeof INVOICE_DATABASE_MESSAGE_SCHEMAS>;
+export type CustomerMessages = MessagesOf<typeof CUSTOMER_MESSAGE_SCHEMAS>;
+export type CustomerOrderMessage = PaymentServerMessages['Order'];
+export type DatabaseLookupReply = PaymentServerMessages['LookupReply'];
+export type ChargeReply = PaymentServerMessages['ChargeReply'];
+export type MarkInvoicePaidReply = PaymentServerMessages['MarkReply'];
 export type ChargeRequest = BankMessages['Charge'];
-export type DatabaseLookupRequest = DatabaseMessages['Lookup'];
-export type MarkInvoicePaidRequest = DatabaseMessages['Mark'];
+export type DatabaseLookupRequest = InvoiceDatabaseMessages['Lookup'];
+export type MarkInvoicePaidRequest = InvoiceDatabaseMessages['Mark'];
 export type InvoicePaidNotice = CustomerMessages['Paid'];
 
-export type PaymentMessages = ServerMessages & BankMessages & DatabaseMessages & CustomerMessages;
+export type PaymentMessages = PaymentServerMessages &
+  BankMessages &
+  InvoiceDatabaseMessages &
+  CustomerMessages;
 
 /**
  * A server's progress on one invoice: looking it up, processing it, charging it or marking it paid.
@@ -99,11 +102,15 @@ export interface CustomerNodeState {
   paid: number;
 }
 
-export type ServerTimerName = 'work' | 'patience';
+export type PaymentServerTimerName = 'work' | 'patience';
 export type CustomerTimerName = 'order';
 type P = WithWorkloadParams<PaymentsParams>;
 
-export type ServerHandlerContext = Context<PaymentMessages, ServerTimerName, P>;
-export type ServerMessageContext = MessageContext<PaymentMessages, ServerTimerName, P>;
+export type PaymentServerContext = Context<PaymentMessages, PaymentServerTimerName, P>;
+export type PaymentServerMessageContext = MessageContext<
+  PaymentMessages,
+  PaymentServerTimerName,
+  P
+>;
 export type BankHandlerContext = MessageContext<PaymentMessages, string, P>;
 export type CustomerHandlerContext = Context<PaymentMessages, CustomerTimerName, P>;

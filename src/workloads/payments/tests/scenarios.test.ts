@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Summary } from '../../../session/runSummary';
 import { runPresetAndSummarize } from '../../testing/runSummary';
 import { scenarios } from '../scenarios';
-import { englishTexts } from '../presentation/texts';
+import { paymentsEnglishTexts } from '../presentation/texts';
 
 const outcome = (id: string): Promise<Summary> => runPresetAndSummarize(scenarios, id);
 
@@ -12,8 +12,8 @@ const getMetrics = async (id: string) => (await outcome(id)).workload ?? {};
 describe('payments scenarios', () => {
   it('have texts and cause no unexpected violations', async () => {
     for (const { id, title, watch } of scenarios) {
-      expect(englishTexts[title], id).toBeTruthy();
-      expect(englishTexts[watch], id).toBeTruthy();
+      expect(paymentsEnglishTexts[title], id).toBeTruthy();
+      expect(paymentsEnglishTexts[watch], id).toBeTruthy();
       const { properties, ended } = await outcome(id);
       expect(ended, id).toBe('until');
       expect(

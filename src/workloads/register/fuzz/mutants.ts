@@ -1,6 +1,6 @@
 /** Register mutants, each with one deliberate bug in how requests are answered. */
 import type { AnyMessage, MessageContext } from '../../../engine/protocol';
-import type { ReadRequest, RegisterServerState } from '../protocol/types';
+import type { RegisterReadRequest, RegisterServerState } from '../protocol/types';
 import type { WorkloadMutant } from '../../../fuzz/mutation/types';
 import { mutateWorkloadServers, wrapMessageHandler } from '../../../fuzz/mutation/mutationHelpers';
 import { createWorkloadMutantFactory } from '../../../fuzz/mutation/mutantFactories';
@@ -19,7 +19,11 @@ export const mutants: readonly WorkloadMutant[] = [
         const s = asServerState(state);
         if (!s.mine || !s.ready) handle(state, m, ctx);
         else
-          ctx.reply({ type: 'ReadReply', op: (m as ReadRequest).op, value: s.shown } as AnyMessage);
+          ctx.reply({
+            type: 'ReadReply',
+            op: (m as RegisterReadRequest).op,
+            value: s.shown,
+          } as AnyMessage);
       }),
     ),
   ),

@@ -1,6 +1,6 @@
 /** English text for the register workload, by translation key. */
 
-export const englishTexts: { readonly [key: string]: string } = {
+export const registerEnglishTexts: { readonly [key: string]: string } = {
   'register.kind.user': 'user',
   'register.role.opUser': 'user',
   'register.begins': 'it starts sending requests',

@@ -12,7 +12,7 @@ import type {
 import { getListItem } from '../../../lib/persistentList';
 import type { WithWorkloadParams, WorkloadPresentation } from '../../types';
 import { ruleTexts, sentences } from './rules';
-import { englishTexts } from './texts';
+import { registerEnglishTexts } from './texts';
 import type { RegisterParams, RegisterServerState, RegisterUserState } from '../protocol/types';
 
 function createStyle(
@@ -117,5 +117,5 @@ export const presentation: WorkloadPresentation = {
     const { queue } = app as RegisterServerState;
     return queue.length > 1 ? { key: 'register.under.line', values: { leader } } : null;
   },
-  texts: { en: { ...englishTexts, ...ruleTexts } },
+  texts: { en: { ...registerEnglishTexts, ...ruleTexts } },
 };

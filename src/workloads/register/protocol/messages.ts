@@ -3,7 +3,7 @@
  */
 import { idOrNull } from '../../../lib/nullableMessageFields';
 
-export const MESSAGES_TO_SERVERS = {
+export const REGISTER_SERVER_MESSAGE_SCHEMAS = {
   Write: { op: 'int', value: 'int' },
   Read: { op: 'int' },
   /**
@@ -24,7 +24,7 @@ export const MESSAGES_TO_SERVERS = {
   Copy: { token: 'int', seq: 'int', value: 'int' },
   CopyReply: { token: 'int', seq: 'int', done: 'bool' },
 } as const;
-export const MESSAGES_TO_USERS = {
+export const REGISTER_USER_MESSAGE_SCHEMAS = {
   WriteReply: { op: 'int' },
   ReadReply: { op: 'int', value: 'int' },
   Redirect: { op: 'int', leader: idOrNull },

@@ -8,13 +8,13 @@ import {
   readDurationParamUs,
 } from '../../shared/paramBuilders';
 import type { HostAlgorithmInfo, ScenarioParams } from '../../types';
-import type { ReadMode, RegisterParams } from './types';
+import type { RegisterReadMode, RegisterParams } from './types';
 
 const OWN_CHOICE_PREFIX = 'our choice: ';
 const MAX_CLIENTS = 20;
 const MAX_WORK_MS = 60_000;
 
-export const paramSpecs: readonly ParamSpec[] = [
+export const registerParamSpecs: readonly ParamSpec[] = [
   createCountParam(
     'register',
     'clients',
@@ -61,11 +61,11 @@ export const paramSpecs: readonly ParamSpec[] = [
 ];
 
 /** Creates the users u1, u2 and so on. */
-export function createUserNodes(given: ScenarioParams): readonly NonCandidateNode[] {
+export function createRegisterUserNodes(given: ScenarioParams): readonly NonCandidateNode[] {
   return createNumberedNodes('u', 'user', given['clients'], MAX_CLIENTS);
 }
 
-export function resolveParams(
+export function resolveRegisterParams(
   given: ScenarioParams,
   { leadershipRule, candidates }: HostAlgorithmInfo,
 ): RegisterParams {
@@ -79,7 +79,7 @@ export function resolveParams(
     waitUs: everyUs * 2,
     leaseUs: everyUs * 3,
     readsInThousand: Math.round(Number(given['readRatio']) * 1000),
-    reads: String(given['reads']) as ReadMode,
+    reads: String(given['reads']) as RegisterReadMode,
     workUs: readDurationParamUs(given, 'workMs'),
   };
 }

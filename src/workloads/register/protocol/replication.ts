@@ -8,8 +8,8 @@ import type {
   ReplicateValueRequest,
   FollowLeaderRequest,
   RegisterParams,
-  ServerHandlerContext,
-  ServerMessageContext,
+  RegisterServerContext,
+  RegisterServerMessageContext,
   RegisterServerState,
 } from './types';
 
@@ -37,7 +37,7 @@ function canFollow(
 export function tryFollowLeader(
   s: RegisterServerState,
   token: number,
-  ctx: ServerHandlerContext,
+  ctx: RegisterServerContext,
 ): boolean {
   if (!canFollow(s, token, ctx.now, ctx.params.workload)) return false;
   s.stable.promised = Math.max(s.stable.promised, token);
@@ -48,7 +48,7 @@ export function tryFollowLeader(
 export function onFollowLeaderRequest(
   s: RegisterServerState,
   m: FollowLeaderRequest,
-  ctx: ServerMessageContext,
+  ctx: RegisterServerMessageContext,
 ): void {
   const { promised } = s.stable;
   const done = tryFollowLeader(s, m.token, ctx);
@@ -88,7 +88,7 @@ export function storeValueIfNewer(
 export function onReplicateValue(
   s: RegisterServerState,
   m: ReplicateValueRequest,
-  ctx: ServerMessageContext,
+  ctx: RegisterServerMessageContext,
 ): void {
   const { quorum } = ctx.params.workload;
   const { promised } = s.stable;

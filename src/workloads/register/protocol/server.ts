@@ -12,31 +12,31 @@ import {
   onReplicateValue,
   onFollowLeaderRequest,
 } from './replication';
-import { MESSAGES_TO_SERVERS, MESSAGES_TO_USERS } from './messages';
+import { REGISTER_SERVER_MESSAGE_SCHEMAS, REGISTER_USER_MESSAGE_SCHEMAS } from './messages';
 import type {
   ReplicateValueReply,
   FollowLeaderReply,
   OperationAwaitingQuorum,
-  ReadRequest,
+  RegisterReadRequest,
   RegisterParams,
   UserReadOrWriteRequest,
-  ServerHandlerContext,
-  ServerMessageContext,
+  RegisterServerContext,
+  RegisterServerMessageContext,
   RegisterServerState,
-  ServerTimerName,
-  ServerMessages,
-  WriteRequest,
+  RegisterServerTimerName,
+  RegisterServerMessages,
+  RegisterWriteRequest,
 } from './types';
 
 /** Returns the number of acknowledgments required, including the leader's own. */
-function getQuorumSize(ctx: ServerHandlerContext): number {
+function getQuorumSize(ctx: RegisterServerContext): number {
   return ctx.params.workload.quorum ? Math.floor(ctx.all.length / 2) + 1 : 1;
 }
 
 function onLeads(
   s: RegisterServerState,
   { leader, mine, token }: LeaderBeliefChange,
-  ctx: ServerHandlerContext,
+  ctx: RegisterServerContext,
 ): void {
   s.leader = leader;
   s.mine = mine;
@@ -54,7 +54,7 @@ function onLeads(
  * Asks all servers to follow this leader. The request repeats until a quorum agrees, and keeps
  * repeating if reads rely on a lease.
  */
-function startFollowRound(s: RegisterServerState, ctx: ServerHandlerContext): void {
+function startFollowRound(s: RegisterServerState, ctx: RegisterServerContext): void {
   ctx.setTimer('follow', ctx.params.workload.waitUs);
   s.round += 1;
   s.askedUs = ctx.now;
@@ -64,7 +64,7 @@ function startFollowRound(s: RegisterServerState, ctx: ServerHandlerContext): vo
 }
 
 /** The leader counts toward its own quorum unless it has since promised a newer leader. */
-function getSelfAck(s: RegisterServerState, ctx: ServerHandlerContext): readonly NodeId[] {
+function getSelfAck(s: RegisterServerState, ctx: RegisterServerContext): readonly NodeId[] {
   return ctx.params.workload.quorum && s.stable.promised > s.token ? [] : [ctx.self];
 }
 
@@ -73,7 +73,7 @@ function getSelfAck(s: RegisterServerState, ctx: ServerHandlerContext): readonly
  * was sent. A new leader also replicates the value that it recovered. Returns true if it replicated
  * a value.
  */
-function completeFollowRound(s: RegisterServerState, ctx: ServerHandlerContext): boolean {
+function completeFollowRound(s: RegisterServerState, ctx: RegisterServerContext): boolean {
   const acks = s.acks.length;
   if (!ctx.given('RL2', acks >= getQuorumSize(ctx), { acks, needed: getQuorumSize(ctx) }))
     return false;
@@ -89,7 +89,7 @@ function completeFollowRound(s: RegisterServerState, ctx: ServerHandlerContext):
   return true;
 }
 
-function onFollowDue(s: RegisterServerState, ctx: ServerHandlerContext): void {
+function onFollowDue(s: RegisterServerState, ctx: RegisterServerContext): void {
   if (!ctx.given('RL1', s.mine)) return;
   if (!s.ready) s.pending = [];
   const { reads } = ctx.params.workload;
@@ -99,7 +99,7 @@ function onFollowDue(s: RegisterServerState, ctx: ServerHandlerContext): void {
 function onFollowReply(
   s: RegisterServerState,
   m: FollowLeaderReply,
-  ctx: ServerMessageContext,
+  ctx: RegisterServerMessageContext,
 ): void {
   const { quorum } = ctx.params.workload;
   const { mine } = s;
@@ -120,7 +120,7 @@ function recordAck(
   s: RegisterServerState,
   rule: 'RL4' | 'RL6',
   matches: (one: OperationAwaitingQuorum) => boolean,
-  ctx: ServerMessageContext,
+  ctx: RegisterServerMessageContext,
 ): void {
   const operation = s.pending.find(matches);
   const isAwaited = operation !== undefined;
@@ -135,7 +135,7 @@ function recordAck(
 function completeIfQuorum(
   s: RegisterServerState,
   one: OperationAwaitingQuorum,
-  ctx: ServerHandlerContext,
+  ctx: RegisterServerContext,
 ): void {
   const rule = one.what === 'read' ? 'RL6' : 'RL4';
   const acks = one.acks.length;
@@ -158,7 +158,7 @@ function replyToRead(
   s: RegisterServerState,
   user: NodeId,
   op: number,
-  ctx: ServerHandlerContext,
+  ctx: RegisterServerContext,
 ): void {
   ctx.send(user, { type: 'ReadReply', op, value: s.shown });
 }
@@ -169,7 +169,7 @@ function replicateWrite(
   user: NodeId | null,
   op: number,
   value: number,
-  ctx: ServerHandlerContext,
+  ctx: RegisterServerContext,
 ): void {
   s.seq += 1;
   const { token, seq } = s;
@@ -190,13 +190,17 @@ function replicateWrite(
 
 function onWrite(
   s: RegisterServerState,
-  { op, value }: WriteRequest,
-  ctx: ServerMessageContext,
+  { op, value }: RegisterWriteRequest,
+  ctx: RegisterServerMessageContext,
 ): void {
   acceptRequest(s, { user: ctx.from, op, value }, ctx);
 }
 
-function onRead(s: RegisterServerState, { op }: ReadRequest, ctx: ServerMessageContext): void {
+function onRead(
+  s: RegisterServerState,
+  { op }: RegisterReadRequest,
+  ctx: RegisterServerMessageContext,
+): void {
   acceptRequest(s, { user: ctx.from, op, value: null }, ctx);
 }
 
@@ -213,7 +217,7 @@ function canServe(
 function acceptRequest(
   s: RegisterServerState,
   request: UserReadOrWriteRequest,
-  ctx: ServerHandlerContext,
+  ctx: RegisterServerContext,
 ): void {
   const { workload } = ctx.params;
   const { workUs } = workload;
@@ -227,7 +231,7 @@ function acceptRequest(
 }
 
 /** Answers the request at the head of the queue and starts on the next. */
-function onWorkDone(s: RegisterServerState, ctx: ServerHandlerContext): void {
+function onWorkDone(s: RegisterServerState, ctx: RegisterServerContext): void {
   const [request, ...rest] = s.queue;
   s.queue = rest;
   if (rest.length > 0) ctx.setTimer('work', ctx.params.workload.workUs);
@@ -239,7 +243,7 @@ function checkReady(
   s: RegisterServerState,
   { user, op }: UserReadOrWriteRequest,
   rules: readonly string[],
-  ctx: ServerHandlerContext,
+  ctx: RegisterServerContext,
 ): boolean {
   const { mine, ready } = s;
   if (
@@ -254,7 +258,7 @@ function checkReady(
 function serve(
   s: RegisterServerState,
   request: UserReadOrWriteRequest,
-  ctx: ServerHandlerContext,
+  ctx: RegisterServerContext,
 ): void {
   const { user, op, value } = request;
   if (value === null) serveRead(s, request, ctx);
@@ -269,7 +273,7 @@ const LEADER_READS = ['RL5', 'RL6'];
 function serveRead(
   s: RegisterServerState,
   request: UserReadOrWriteRequest,
-  ctx: ServerHandlerContext,
+  ctx: RegisterServerContext,
 ): void {
   const { reads, quorum } = ctx.params.workload;
   const { user, op } = request;
@@ -304,7 +308,7 @@ function serveRead(
 function onCopyReply(
   s: RegisterServerState,
   m: ReplicateValueReply,
-  ctx: ServerMessageContext,
+  ctx: RegisterServerMessageContext,
 ): void {
   const { mine } = s;
   const accepted = m.done && m.token === s.token;
@@ -316,20 +320,20 @@ function onCopyReply(
  * The server may have granted a lease before it crashed, so it follows no other leader for a full
  * lease period.
  */
-function onRestart(s: RegisterServerState, ctx: ServerHandlerContext): void {
+function onRestart(s: RegisterServerState, ctx: RegisterServerContext): void {
   s.boundUntil = ctx.now + ctx.params.workload.leaseUs;
 }
 
 export const registerServerLayer: ProtocolLayer<
   RegisterServerState,
-  ServerMessages,
-  ServerTimerName,
+  RegisterServerMessages,
+  RegisterServerTimerName,
   WithWorkloadParams<RegisterParams>
 > = {
   plain: true,
   ordered: true,
-  messages: MESSAGES_TO_SERVERS,
-  sends: MESSAGES_TO_USERS,
+  messages: REGISTER_SERVER_MESSAGE_SCHEMAS,
+  sends: REGISTER_USER_MESSAGE_SCHEMAS,
   timers: ['follow', 'work'],
   suspect: '',
   init: () => ({

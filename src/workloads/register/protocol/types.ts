@@ -5,10 +5,10 @@
 import type { Context, MessageContext, MessagesOf, Micros, NodeId } from '../../../engine/protocol';
 import type { PersistentList } from '../../../lib/persistentList';
 import type { WithWorkloadParams } from '../../types';
-import type { MESSAGES_TO_SERVERS, MESSAGES_TO_USERS } from './messages';
+import type { REGISTER_SERVER_MESSAGE_SCHEMAS, REGISTER_USER_MESSAGE_SCHEMAS } from './messages';
 
 /** Determines which servers may answer a read, and what they must confirm first. */
-export type ReadMode = 'local' | 'leader' | 'lease' | 'readIndex';
+export type RegisterReadMode = 'local' | 'leader' | 'lease' | 'readIndex';
 
 /** Resolved parameters, as handlers read them. */
 export interface RegisterParams {
@@ -29,25 +29,25 @@ export interface RegisterParams {
   readonly leaseUs: Micros;
   /** The number of reads per thousand operations. */
   readonly readsInThousand: number;
-  readonly reads: ReadMode;
+  readonly reads: RegisterReadMode;
   /** The time a server takes to process each request; 0 means instantly. */
   readonly workUs: Micros;
 }
 
-export type ServerMessages = MessagesOf<typeof MESSAGES_TO_SERVERS>;
-export type WriteRequest = ServerMessages['Write'];
-export type ReadRequest = ServerMessages['Read'];
-export type FollowLeaderRequest = ServerMessages['Follow'];
-export type FollowLeaderReply = ServerMessages['FollowReply'];
-export type ReplicateValueRequest = ServerMessages['Copy'];
-export type ReplicateValueReply = ServerMessages['CopyReply'];
+export type RegisterServerMessages = MessagesOf<typeof REGISTER_SERVER_MESSAGE_SCHEMAS>;
+export type RegisterWriteRequest = RegisterServerMessages['Write'];
+export type RegisterReadRequest = RegisterServerMessages['Read'];
+export type FollowLeaderRequest = RegisterServerMessages['Follow'];
+export type FollowLeaderReply = RegisterServerMessages['FollowReply'];
+export type ReplicateValueRequest = RegisterServerMessages['Copy'];
+export type ReplicateValueReply = RegisterServerMessages['CopyReply'];
 
-export type UserMessages = MessagesOf<typeof MESSAGES_TO_USERS>;
-export type WriteReply = UserMessages['WriteReply'];
-export type ReadReply = UserMessages['ReadReply'];
-export type RedirectToLeaderReply = UserMessages['Redirect'];
+export type RegisterUserMessages = MessagesOf<typeof REGISTER_USER_MESSAGE_SCHEMAS>;
+export type RegisterWriteReply = RegisterUserMessages['WriteReply'];
+export type RegisterReadReply = RegisterUserMessages['ReadReply'];
+export type RedirectToLeaderReply = RegisterUserMessages['Redirect'];
 
-export type RegisterMessages = ServerMessages & UserMessages;
+export type RegisterMessages = RegisterServerMessages & RegisterUserMessages;
 
 /** A write or read for which the leader is collecting acknowledgments. */
 export type OperationAwaitingQuorum =
@@ -119,7 +119,7 @@ export interface RegisterServerState {
  * An operation as its user observed it, timed by the user's clock. `to` is null if no reply
  * arrived.
  */
-export interface ObservedOperation {
+export interface UserObservedReadOrWrite {
   readonly kind: 'read' | 'write';
   readonly value: number;
   readonly from: Micros;
@@ -146,7 +146,7 @@ export interface RegisterUserState {
   } | null;
   /** The index of the server that the user believes is the leader. */
   guess: number;
-  seen: PersistentList<ObservedOperation>;
+  seen: PersistentList<UserObservedReadOrWrite>;
   /** The total time that this user has spent waiting for operations that timed out. */
   vainUs: Micros;
   failed: number;
@@ -154,11 +154,15 @@ export interface RegisterUserState {
   hasLastFailed: boolean;
 }
 
-export type ServerTimerName = 'follow' | 'work';
-export type UserTimerName = 'opDue' | 'opWait';
+export type RegisterServerTimerName = 'follow' | 'work';
+export type RegisterUserTimerName = 'opDue' | 'opWait';
 type P = WithWorkloadParams<RegisterParams>;
 
-export type ServerHandlerContext = Context<RegisterMessages, ServerTimerName, P>;
-export type ServerMessageContext = MessageContext<RegisterMessages, ServerTimerName, P>;
-export type UserHandlerContext = Context<RegisterMessages, UserTimerName, P>;
-export type UserMessageContext = MessageContext<RegisterMessages, UserTimerName, P>;
+export type RegisterServerContext = Context<RegisterMessages, RegisterServerTimerName, P>;
+export type RegisterServerMessageContext = MessageContext<
+  RegisterMessages,
+  RegisterServerTimerName,
+  P
+>;
+export type RegisterUserContext = Context<RegisterMessages, RegisterUserTimerName, P>;
+export type RegisterUserMessageContext = MessageContext<RegisterMessages, RegisterUserTimerName, P>;

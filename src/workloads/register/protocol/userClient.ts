@@ -6,34 +6,34 @@
 import type { NodeId, ProtocolLayer } from '../../../engine/protocol';
 import { appendToList, emptyList } from '../../../lib/persistentList';
 import type { WithWorkloadParams } from '../../types';
-import { MESSAGES_TO_SERVERS, MESSAGES_TO_USERS } from './messages';
+import { REGISTER_SERVER_MESSAGE_SCHEMAS, REGISTER_USER_MESSAGE_SCHEMAS } from './messages';
 import type {
-  ReadReply,
+  RegisterReadReply,
   RedirectToLeaderReply,
   RegisterParams,
-  ObservedOperation,
-  UserMessages,
-  UserHandlerContext,
+  UserObservedReadOrWrite,
+  RegisterUserMessages,
+  RegisterUserContext,
   RegisterUserState,
-  UserTimerName,
-  WriteReply,
+  RegisterUserTimerName,
+  RegisterWriteReply,
 } from './types';
 
 /** After this many redirects, the user waits for the operation to time out. */
 export const MAX_REDIRECTS = 3;
 
-function startUser(s: RegisterUserState, ctx: UserHandlerContext): void {
+function startUser(s: RegisterUserState, ctx: RegisterUserContext): void {
   ctx.becomes('opUser', 'register.begins');
   const index = ctx.all.indexOf(ctx.self);
   s.guess = index;
   ctx.setTimer('opDue', Math.floor((ctx.params.workload.everyUs * (index + 1)) / ctx.all.length));
 }
 
-function listServers(ctx: UserHandlerContext): readonly NodeId[] {
+function listServers(ctx: RegisterUserContext): readonly NodeId[] {
   return ctx.of(ctx.params.workload.servers);
 }
 
-function sendRequest(s: RegisterUserState, ctx: UserHandlerContext): void {
+function sendRequest(s: RegisterUserState, ctx: RegisterUserContext): void {
   const { open } = s;
   const all = listServers(ctx);
   const to = all[s.guess % all.length];
@@ -42,7 +42,7 @@ function sendRequest(s: RegisterUserState, ctx: UserHandlerContext): void {
   ctx.send(to, kind === 'write' ? { type: 'Write', op, value } : { type: 'Read', op });
 }
 
-function onOperationDue(s: RegisterUserState, ctx: UserHandlerContext): void {
+function onOperationDue(s: RegisterUserState, ctx: RegisterUserContext): void {
   const { everyUs, waitUs, readsInThousand, reads } = ctx.params.workload;
   ctx.setTimer('opDue', everyUs);
   if (!ctx.given('RU1', s.open === null, { pending: s.open?.kind ?? null })) return;
@@ -69,7 +69,7 @@ function onOperationDue(s: RegisterUserState, ctx: UserHandlerContext): void {
 function finishOperation(
   s: RegisterUserState,
   value: number | null,
-  ctx: UserHandlerContext,
+  ctx: RegisterUserContext,
 ): void {
   const { open } = s;
   if (open === null) return;
@@ -77,7 +77,7 @@ function finishOperation(
   s.open = null;
   s.hasLastFailed = value === null;
   const { kind, from } = open;
-  const seen: ObservedOperation = {
+  const seen: UserObservedReadOrWrite = {
     kind,
     value: value ?? open.value,
     from,
@@ -86,21 +86,25 @@ function finishOperation(
   if (value !== null || kind === 'write') s.seen = appendToList(s.seen, seen);
 }
 
-function onWriteReply(s: RegisterUserState, m: WriteReply, ctx: UserHandlerContext): void {
+function onWriteReply(s: RegisterUserState, m: RegisterWriteReply, ctx: RegisterUserContext): void {
   const { open } = s;
   const isAwaited = open?.op === m.op && open.kind === 'write';
   ctx.when('RU3', isAwaited, { op: m.op, pending: open?.op ?? null });
   if (isAwaited) finishOperation(s, open.value, ctx);
 }
 
-function onReadReply(s: RegisterUserState, m: ReadReply, ctx: UserHandlerContext): void {
+function onReadReply(s: RegisterUserState, m: RegisterReadReply, ctx: RegisterUserContext): void {
   const { open } = s;
   const isAwaited = open?.op === m.op && open.kind === 'read';
   if (ctx.when('RU3', isAwaited, { op: m.op, pending: open?.op ?? null }))
     finishOperation(s, m.value, ctx);
 }
 
-function onRedirect(s: RegisterUserState, m: RedirectToLeaderReply, ctx: UserHandlerContext): void {
+function onRedirect(
+  s: RegisterUserState,
+  m: RedirectToLeaderReply,
+  ctx: RegisterUserContext,
+): void {
   const { open } = s;
   const isAwaited = open?.op === m.op;
   if (!ctx.given('RU4', isAwaited, { op: m.op, pending: open?.op ?? null }) || !isAwaited) return;
@@ -111,7 +115,7 @@ function onRedirect(s: RegisterUserState, m: RedirectToLeaderReply, ctx: UserHan
   sendRequest(s, ctx);
 }
 
-function onOperationTimeout(s: RegisterUserState, ctx: UserHandlerContext): void {
+function onOperationTimeout(s: RegisterUserState, ctx: RegisterUserContext): void {
   ctx.when('RU5', s.open !== null, { pending: s.open?.kind ?? null });
   if (s.open === null) return;
   s.failed += 1;
@@ -122,21 +126,24 @@ function onOperationTimeout(s: RegisterUserState, ctx: UserHandlerContext): void
 
 export const registerUserLayer: ProtocolLayer<
   RegisterUserState,
-  UserMessages,
-  UserTimerName,
+  RegisterUserMessages,
+  RegisterUserTimerName,
   WithWorkloadParams<RegisterParams>
 > = {
   plain: true,
   ordered: true,
-  messages: MESSAGES_TO_USERS,
-  sends: { Write: MESSAGES_TO_SERVERS.Write, Read: MESSAGES_TO_SERVERS.Read },
+  messages: REGISTER_USER_MESSAGE_SCHEMAS,
+  sends: {
+    Write: REGISTER_SERVER_MESSAGE_SCHEMAS.Write,
+    Read: REGISTER_SERVER_MESSAGE_SCHEMAS.Read,
+  },
   timers: ['opDue', 'opWait'],
   suspect: '',
   init: () => ({
     stable: { made: 0, op: 0 },
     open: null,
     guess: 0,
-    seen: emptyList<ObservedOperation>(),
+    seen: emptyList<UserObservedReadOrWrite>(),
     vainUs: 0,
     failed: 0,
     hasLastFailed: false,

@@ -31,7 +31,6 @@ const CALLED = inSection('Handling calls');
 const CHECK = inSection('Check: poll the other nodes');
 const TIMEOUT = inSection('Timeout: detect a failed coordinator');
 
-
 const expectStage = (stages: string): RuleCondition =>
   createRuleCondition(`the call stage is ${stages}`, ({ stage }) =>
     formatPseudocodeValue(stage ?? 'idle'),
@@ -64,7 +63,6 @@ const lastCallOr =
     calling === undefined
       ? { text: noNode, value: formatPseudocodeValue(nodes) }
       : { text: LAST_CALL, value: formatPseudocodeValue(calling) };
-
 
 /** Returns the values for the `{{placeholders}}` that any Garcia-Molina caption may use. */
 export function getGarciaMolinaCaptionValues({

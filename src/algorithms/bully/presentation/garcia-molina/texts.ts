@@ -2,7 +2,7 @@
  * The English labels and help texts of the Garcia-Molina variant. Step captions are in the rule
  * table.
  */
-import { electionReasonTexts } from '../electionReason';
+import { bullyWinReasonTexts } from '../electionReason';
 
 const labels = {
   'role.leader': 'coordinator',
@@ -96,11 +96,11 @@ const aboutTexts = {
 };
 
 /** All English texts of the Garcia-Molina variant, by translation key. */
-export const englishTexts: { readonly [key: string]: string } = {
+export const garciaMolinaEnglishTexts: { readonly [key: string]: string } = {
   toWin: 'A node wins once every lower node has halted or timed out.',
   ...labels,
   ...roleChangeReasons,
-  ...electionReasonTexts,
+  ...bullyWinReasonTexts,
   ...helpTexts,
   ...aboutTexts,
 };

@@ -11,12 +11,12 @@ import type {
   LayerState,
   WorldView,
 } from '../../../../engine/protocol';
-import { getElectionReason } from '../electionReason';
+import { explainBullyElectionWin } from '../electionReason';
 import type { GarciaMolinaParams, GarciaMolinaState } from '../../protocol/types';
 import { didStepApplyRule } from '../../../shared/stepPredicates';
 import { buildCaptionFunctions, buildCaptionTexts } from '../../../../sdk/ruleTable';
 import { getGarciaMolinaCaptionValues, garciaMolinaRules } from './rules';
-import { englishTexts } from './texts';
+import { garciaMolinaEnglishTexts } from './texts';
 
 function createMessageStyle(
   word: string,
@@ -132,7 +132,7 @@ export const garciaMolinaPresentation: Presentation = {
     const { pingEveryUs, okWaitUs, pingWaitUs } = params as GarciaMolinaParams;
     return { routineUs: pingEveryUs, detectionUs: pingEveryUs + okWaitUs + pingWaitUs };
   },
-  electedBy: getElectionReason,
+  electedBy: explainBullyElectionWin,
   badge: () => null,
   sentences: buildCaptionFunctions(garciaMolinaRules, getGarciaMolinaCaptionValues),
   variables: getVariables,
@@ -146,5 +146,5 @@ export const garciaMolinaPresentation: Presentation = {
     { key: 'about.differs.2', appliesTo: (step) => didStepApplyRule(step, 'TO4'), isRoutine: true },
   ],
   layout: 'circle',
-  texts: { en: { ...englishTexts, ...buildCaptionTexts(garciaMolinaRules) } },
+  texts: { en: { ...garciaMolinaEnglishTexts, ...buildCaptionTexts(garciaMolinaRules) } },
 };

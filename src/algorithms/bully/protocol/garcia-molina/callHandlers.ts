@@ -10,7 +10,7 @@ import type {
   ReadyCallMessage,
 } from '../types';
 import { stopCallsAndTimers } from './election';
-import { startIdleTimer } from './idleState';
+import { startTimerForCurrentState } from './idleState';
 
 export function onAreYouThere(
   _s: GarciaMolinaState,
@@ -28,7 +28,7 @@ export function onAreYouNormal(
 ): void {
   ctx.rule('AN2');
   ctx.reply({ type: 'AreYouNormalReply', call: m.call, normal: s.s === 'NORMAL' });
-  if (isCallFromCoordinator(s, ctx)) startIdleTimer(s, ctx);
+  if (isCallFromCoordinator(s, ctx)) startTimerForCurrentState(s, ctx);
 }
 
 /**
@@ -53,7 +53,7 @@ export function onHaltCall(
   ctx.becomes('halted', 'halted');
   ctx.believes(null, null);
   ctx.reply({ type: 'HaltReply', call: m.call });
-  startIdleTimer(s, ctx);
+  startTimerForCurrentState(s, ctx);
 }
 
 export function onNewCoordinator(
@@ -71,7 +71,7 @@ export function onNewCoordinator(
   s.s = 'REORGANIZATION';
   ctx.becomes('preparing', 'appointed');
   ctx.believes(ctx.from, ctx.rank(ctx.from));
-  startIdleTimer(s, ctx);
+  startTimerForCurrentState(s, ctx);
 }
 
 export function onReadyCall(
@@ -88,5 +88,5 @@ export function onReadyCall(
   s.d = m.d;
   s.s = 'NORMAL';
   ctx.becomes('follower', 'ready');
-  startIdleTimer(s, ctx);
+  startTimerForCurrentState(s, ctx);
 }

@@ -14,11 +14,11 @@ import type {
 } from '../types';
 import {
   startSequentialCalls,
-  finishCallAndCallNext,
+  callNextNodeOrFinishStage,
   acceptReplyToPendingCall,
   cancelPendingCalls,
 } from './remoteCalls';
-import { getIdleRole, startIdleTimer } from './idleState';
+import { getRoleWhenNoCallPending, startTimerForCurrentState } from './idleState';
 
 const TIMERS: readonly GarciaMolinaTimer[] = [
   'callWait',
@@ -41,7 +41,11 @@ export function stopCallsAndTimers(s: GarciaMolinaState, ctx: GarciaMolinaContex
  * Step 1 of Election(): check whether any higher node is alive. `why` is the reason that the UI
  * shows for the role change.
  */
-export function startElection(s: GarciaMolinaState, why: string, ctx: GarciaMolinaContext): void {
+export function startGarciaMolinaElection(
+  s: GarciaMolinaState,
+  why: string,
+  ctx: GarciaMolinaContext,
+): void {
   stopCallsAndTimers(s, ctx);
   // Number this election for display, because the algorithm has no terms. The number is never sent
   // in a message.
@@ -101,7 +105,7 @@ function enterNormalState(s: GarciaMolinaState, ctx: GarciaMolinaContext): void 
   s.s = 'NORMAL';
   cancelPendingCalls(s, ctx);
   ctx.becomes('leader', 'allReady');
-  startIdleTimer(s, ctx);
+  startTimerForCurrentState(s, ctx);
 }
 
 /**
@@ -110,8 +114,8 @@ function enterNormalState(s: GarciaMolinaState, ctx: GarciaMolinaContext): void 
  */
 export function onHigherNodeAlive(s: GarciaMolinaState, ctx: GarciaMolinaMessageContext): void {
   cancelPendingCalls(s, ctx);
-  ctx.becomes(getIdleRole(s, ctx), 'answered');
-  startIdleTimer(s, ctx);
+  ctx.becomes(getRoleWhenNoCallPending(s, ctx), 'answered');
+  startTimerForCurrentState(s, ctx);
 }
 
 export function onHaltReply(
@@ -122,7 +126,7 @@ export function onHaltReply(
   if (!acceptReplyToPendingCall('HA2', s, m, ctx)) return;
   ctx.rule('HA2');
   s.up = [...s.up, ctx.from];
-  if (finishCallAndCallNext('NC1', s, ctx)) becomeCoordinator(s, ctx);
+  if (callNextNodeOrFinishStage('NC1', s, ctx)) becomeCoordinator(s, ctx);
 }
 
 export function onNewCoordinatorReply(
@@ -132,7 +136,7 @@ export function onNewCoordinatorReply(
 ): void {
   if (!acceptReplyToPendingCall('NC2', s, m, ctx)) return;
   ctx.rule('NC2');
-  if (finishCallAndCallNext('RD1', s, ctx)) distributeTask(s, ctx);
+  if (callNextNodeOrFinishStage('RD1', s, ctx)) distributeTask(s, ctx);
 }
 
 export function onReadyReply(
@@ -142,17 +146,17 @@ export function onReadyReply(
 ): void {
   if (!acceptReplyToPendingCall('RD2', s, m, ctx)) return;
   ctx.rule('RD2');
-  if (finishCallAndCallNext('NO1', s, ctx)) enterNormalState(s, ctx);
+  if (callNextNodeOrFinishStage('NO1', s, ctx)) enterNormalState(s, ctx);
 }
 
 /** Handles an unanswered call during an election by assuming that the callee is down. */
 export function onElectionCallTimeout(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
   const { stage } = s;
   if (ctx.when('AS3', stage === 'higher', { stage })) {
-    if (finishCallAndCallNext('HA1', s, ctx)) haltLowerNodes(s, 'silence', ctx);
+    if (callNextNodeOrFinishStage('HA1', s, ctx)) haltLowerNodes(s, 'silence', ctx);
   } else if (ctx.when('HA3', stage === 'halting', { stage })) {
-    if (finishCallAndCallNext('NC1', s, ctx)) becomeCoordinator(s, ctx);
+    if (callNextNodeOrFinishStage('NC1', s, ctx)) becomeCoordinator(s, ctx);
   } else if (ctx.when('NC3', stage === 'informing' || stage === 'readying', { stage })) {
-    startElection(s, 'lostOne', ctx);
+    startGarciaMolinaElection(s, 'lostOne', ctx);
   }
 }

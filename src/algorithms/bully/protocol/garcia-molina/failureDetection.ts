@@ -17,8 +17,8 @@ import {
   acceptReplyToPendingCall,
   cancelPendingCalls,
 } from './remoteCalls';
-import { startElection, onElectionCallTimeout, onHigherNodeAlive } from './election';
-import { startIdleTimer } from './idleState';
+import { startGarciaMolinaElection, onElectionCallTimeout, onHigherNodeAlive } from './election';
+import { startTimerForCurrentState } from './idleState';
 
 /** The paper's Check procedure: the coordinator asks every other node whether it is NORMAL. */
 export function onCoordinatorCheckTimer(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
@@ -45,7 +45,7 @@ export function onAreYouNormalReply(
     return;
   }
   ctx.rule('CK3');
-  startElection(s, 'notNormal', ctx);
+  startGarciaMolinaElection(s, 'notNormal', ctx);
 }
 
 function checkNext(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
@@ -87,7 +87,7 @@ export function onAreYouThereReply(
   }
   ctx.rule('TO2');
   cancelPendingCalls(s, ctx);
-  startIdleTimer(s, ctx);
+  startTimerForCurrentState(s, ctx);
 }
 
 /**
@@ -97,7 +97,7 @@ export function onAreYouThereReply(
 export function onCoordinatorSuspected(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
   const { stage } = s;
   const isElecting = stage !== null && stage !== 'asking' && stage !== 'checking';
-  if (ctx.when('TO3', !isElecting, { stage })) startElection(s, 'suspects', ctx);
+  if (ctx.when('TO3', !isElecting, { stage })) startGarciaMolinaElection(s, 'suspects', ctx);
 }
 
 /**
@@ -107,5 +107,6 @@ export function onCoordinatorSuspected(s: GarciaMolinaState, ctx: GarciaMolinaCo
 export function onElectionTimeout(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
   const isStalled = s.s === 'ELECTION' || (s.s === 'REORGANIZATION' && s.c === ctx.self);
   if (!ctx.given('TO4', isStalled, { s: s.s, c: s.c })) return;
-  if (ctx.when('TO4', s.stage === null, { stage: s.stage })) startElection(s, 'standstill', ctx);
+  if (ctx.when('TO4', s.stage === null, { stage: s.stage }))
+    startGarciaMolinaElection(s, 'standstill', ctx);
 }

@@ -5,7 +5,10 @@ import { startReplyTimeout } from '../inclusiveTimeout';
 import type { GarciaMolinaContext, GarciaMolinaState } from '../types';
 
 /** The role of a node that has no call in progress. */
-export function getIdleRole({ s, c }: GarciaMolinaState, ctx: GarciaMolinaContext): string {
+export function getRoleWhenNoCallPending(
+  { s, c }: GarciaMolinaState,
+  ctx: GarciaMolinaContext,
+): string {
   if (s === 'ELECTION') return 'halted';
   if (s === 'REORGANIZATION') return c === ctx.self ? 'appointing' : 'preparing';
   return c === ctx.self ? 'leader' : 'follower';
@@ -17,7 +20,10 @@ export function getIdleRole({ s, c }: GarciaMolinaState, ctx: GarciaMolinaContex
  * that yielded to a higher node also uses the election timeout, because it has no coordinator to
  * call.
  */
-export function startIdleTimer(state: GarciaMolinaState, ctx: GarciaMolinaContext): void {
+export function startTimerForCurrentState(
+  state: GarciaMolinaState,
+  ctx: GarciaMolinaContext,
+): void {
   const { s, c } = state;
   const { pingEveryUs, okWaitUs, coordinatorWaitUs } = ctx.params;
   const isCoordinator = c === ctx.self;

@@ -19,7 +19,7 @@ import {
   onReadyCall,
 } from './callHandlers';
 import { onHaltReply, onNewCoordinatorReply, onReadyReply } from './election';
-import { onInitialState, onNodeStart } from './startup';
+import { applyGarciaMolinaInitialState, onGarciaMolinaNodeStart } from './startup';
 import { copyGarciaMolinaState, createGarciaMolinaState } from './state';
 import {
   onAreYouNormalReply,
@@ -44,9 +44,9 @@ export const garciaMolinaLayer: ProtocolLayer<
   ordered: true,
   init: createGarciaMolinaState,
   copyState: copyGarciaMolinaState,
-  onStart: onNodeStart,
-  onRestart: onNodeStart,
-  onInitialState,
+  onStart: onGarciaMolinaNodeStart,
+  onRestart: onGarciaMolinaNodeStart,
+  onInitialState: applyGarciaMolinaInitialState,
   on: {
     AreYouThere: onAreYouThere,
     AreYouThereReply: onAreYouThereReply,

@@ -21,7 +21,7 @@ const MAX_CALL_ID_BLOCK = 999_999;
 const CALL_ID_BLOCK_SIZE = 1000;
 
 /** Picks a random starting point for call IDs after a start or restart. */
-export function initCallIds(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
+export function randomizeFirstCallId(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
   s.call = ctx.random.between(0, MAX_CALL_ID_BLOCK) * CALL_ID_BLOCK_SIZE;
 }
 
@@ -51,7 +51,7 @@ export function callNextNode(s: GarciaMolinaState, ctx: GarciaMolinaContext): bo
  * Calls the next node in the queue and returns false. If no node is left, records that `nextRule`
  * applied and returns true.
  */
-export function finishCallAndCallNext(
+export function callNextNodeOrFinishStage(
   nextRule: string,
   s: GarciaMolinaState,
   ctx: GarciaMolinaContext,

@@ -4,25 +4,25 @@
  */
 import type { InitialState } from '../../../../engine/protocol';
 import type { GarciaMolinaContext, GarciaMolinaState } from '../types';
-import { initCallIds } from './remoteCalls';
-import { startElection } from './election';
-import { startIdleTimer } from './idleState';
+import { randomizeFirstCallId } from './remoteCalls';
+import { startGarciaMolinaElection } from './election';
+import { startTimerForCurrentState } from './idleState';
 
 /**
  * The paper's Recovery procedure. No state survives a crash, so a first start and a restart are the
  * same.
  */
-export function onNodeStart(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
+export function onGarciaMolinaNodeStart(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
   ctx.rule('RC1');
-  initCallIds(s, ctx);
-  startElection(s, 'recovered', ctx);
+  randomizeFirstCallId(s, ctx);
+  startGarciaMolinaElection(s, 'recovered', ctx);
 }
 
 /**
  * If the scenario sets an initial coordinator, every node starts in the NORMAL state without
  * sending any message.
  */
-export function onInitialState(
+export function applyGarciaMolinaInitialState(
   s: GarciaMolinaState,
   initialState: InitialState,
   ctx: GarciaMolinaContext,
@@ -30,15 +30,15 @@ export function onInitialState(
   const { leader } = initialState;
   ctx.when('RC2', leader !== null);
   if (leader === null) {
-    onNodeStart(s, ctx);
+    onGarciaMolinaNodeStart(s, ctx);
     return;
   }
-  initCallIds(s, ctx);
+  randomizeFirstCallId(s, ctx);
   s.s = 'NORMAL';
   s.c = leader;
   s.h = leader;
   s.d = ctx.all;
   ctx.becomes(leader === ctx.self ? 'leader' : 'follower', 'seated');
   ctx.believes(leader, ctx.rank(leader));
-  startIdleTimer(s, ctx);
+  startTimerForCurrentState(s, ctx);
 }

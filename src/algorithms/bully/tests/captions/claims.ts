@@ -4,13 +4,13 @@
  */
 import type { BullyState } from '../../protocol/types';
 import type {
-  CaptionClaim,
+  CaptionStatementCheck,
   CaptionCheckContext,
 } from '../../../../narration/testing/captionClaimHelpers';
 import {
   NODE_LIST_PATTERN,
   believesItIsLeader,
-  listMatchesNodes,
+  doesCaptionListMatchNodes,
   getNodeSnapshot,
   getMessageRecipients,
 } from '../../../../narration/testing/captionClaimHelpers';
@@ -39,7 +39,7 @@ function waitedExactly({ record }: CaptionCheckContext, ms: number): boolean {
   return Math.abs(record.waitedUs / 1000 - ms) <= 0.051;
 }
 
-const electionClaims: readonly CaptionClaim[] = [
+const electionClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(`^${N} reaches its deadline`),
     holds: ({ step }, node) =>
@@ -50,13 +50,13 @@ const electionClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`sends ELECTION to every (?:node with a higher ID|higher node) \\(${L}\\)`),
     holds: (context, list = '') =>
-      listMatchesNodes(list, getHigherNodes(context, self(context))) &&
-      listMatchesNodes(list, getMessageRecipients(context, 'ELECTION')),
+      doesCaptionListMatchNodes(list, getHigherNodes(context, self(context))) &&
+      doesCaptionListMatchNodes(list, getMessageRecipients(context, 'ELECTION')),
   },
   {
     words: globalRegex(`sends ELECTION to ${L}`),
     holds: (context, list = '') =>
-      listMatchesNodes(list, getMessageRecipients(context, 'ELECTION')),
+      doesCaptionListMatchNodes(list, getMessageRecipients(context, 'ELECTION')),
   },
   {
     words: globalRegex('waits (\\d+(?:\\.\\d+)?) ms for an OK'),
@@ -115,7 +115,7 @@ const electionClaims: readonly CaptionClaim[] = [
   },
 ];
 
-const coordinatorClaims: readonly CaptionClaim[] = [
+const coordinatorClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(
       'declares itself coordinator|(?:so it|skips the election and) sends COORDINATOR',
@@ -125,7 +125,7 @@ const coordinatorClaims: readonly CaptionClaim[] = [
   {
     words: globalRegex(`sends COORDINATOR to ${L}\\.`),
     holds: (context, list = '') =>
-      listMatchesNodes(list, getMessageRecipients(context, 'COORDINATOR')),
+      doesCaptionListMatchNodes(list, getMessageRecipients(context, 'COORDINATOR')),
   },
   {
     words: globalRegex('has the highest ID'),
@@ -152,7 +152,8 @@ const coordinatorClaims: readonly CaptionClaim[] = [
   },
   {
     words: globalRegex(`^${N} suspects ${N}, the only node with a higher ID`),
-    holds: (context, low = '', high = '') => listMatchesNodes(high, getHigherNodes(context, low)),
+    holds: (context, low = '', high = '') =>
+      doesCaptionListMatchNodes(high, getHigherNodes(context, low)),
   },
   {
     words: globalRegex(
@@ -177,7 +178,7 @@ const coordinatorClaims: readonly CaptionClaim[] = [
   },
 ];
 
-const followerClaims: readonly CaptionClaim[] = [
+const followerClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(
       `^${N} (?:accepts ${N} as coordinator|receives COORDINATOR from ${N}, which it already follows|switches from n\\d+ to ${N})`,
@@ -253,7 +254,7 @@ const followerClaims: readonly CaptionClaim[] = [
   },
 ];
 
-export const claims: readonly CaptionClaim[] = [
+export const claims: readonly CaptionStatementCheck[] = [
   ...electionClaims,
   ...coordinatorClaims,
   ...followerClaims,

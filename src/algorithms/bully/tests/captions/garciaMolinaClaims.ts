@@ -4,7 +4,7 @@
  */
 import type { AreYouNormalReply, GarciaMolinaState } from '../../protocol/types';
 import type {
-  CaptionClaim,
+  CaptionStatementCheck,
   CaptionCheckContext,
 } from '../../../../narration/testing/captionClaimHelpers';
 import {
@@ -48,7 +48,7 @@ function isCoordinator(context: CaptionCheckContext, node: string): boolean {
   return believesItIsLeader(context.now, node) && after(context).c === node;
 }
 
-const electionClaims: readonly CaptionClaim[] = [
+const electionClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(`^${N} .* It sends AreYouThere to each higher node, starting with ${N}`),
     holds: (context, node = '', to = '') =>
@@ -137,7 +137,7 @@ const electionClaims: readonly CaptionClaim[] = [
   },
 ];
 
-const triggerClaims: readonly CaptionClaim[] = [
+const triggerClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(`^${N} (?:starts up|restarts with no saved state)\\.`),
     holds: ({ step, now }, node = '') =>
@@ -172,7 +172,7 @@ const triggerClaims: readonly CaptionClaim[] = [
   },
 ];
 
-const receiverClaims: readonly CaptionClaim[] = [
+const receiverClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(`^${N} replies to AreYouThere from ${N}`),
     holds: (context, _node, whom = '') => sendsTo(context, 'AreYouThereReply', whom),
@@ -234,7 +234,7 @@ const receiverClaims: readonly CaptionClaim[] = [
   },
 ];
 
-const monitoringClaims: readonly CaptionClaim[] = [
+const monitoringClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(`sends AreYouNormal to (?:each node, starting with )?${N}`),
     holds: (context, to = '') => sendsTo(context, 'AreYouNormal', to),
@@ -268,7 +268,7 @@ const monitoringClaims: readonly CaptionClaim[] = [
   },
 ];
 
-export const garciaMolinaCaptionClaims: readonly CaptionClaim[] = [
+export const garciaMolinaCaptionClaims: readonly CaptionStatementCheck[] = [
   ...electionClaims,
   ...triggerClaims,
   ...receiverClaims,

@@ -4,18 +4,18 @@ import type { NodeId } from '../../../../engine/protocol';
 import { RandomStream } from '../../../../lib/random';
 import type { Command, Scenario } from '../../../../scenario/types';
 import { algorithm as bully } from '../../index';
-import type { TestRun } from '../runScenario';
+import type { BullyTestRun } from '../runScenario';
 import { startPresetRun, startScenarioRun } from '../runScenario';
 import type { GarciaMolinaState } from '../../protocol/types';
 import { garciaMolinaPresentation } from '../../presentation/garcia-molina/visuals';
 import { getAlgorithmPresets } from '../../../../scenario/algorithmPresets';
 
-function getState(run: TestRun, node: NodeId): GarciaMolinaState {
+function getState(run: BullyTestRun, node: NodeId): GarciaMolinaState {
   return run.kernel.view.node(node).state as GarciaMolinaState;
 }
 
 /** The largest number of live nodes that believed they were the leader at the same time. */
-function countMaxConcurrentLeaders(run: TestRun): number {
+function countMaxConcurrentLeaders(run: BullyTestRun): number {
   const leaders = new Set<NodeId>();
   let max = 0;
   for (const fact of run.facts) {
@@ -129,7 +129,7 @@ describe('Garcia-Molina captions', () => {
   it('cover every role change reason and rule, and include no unused text', () => {
     const texts = garciaMolinaPresentation.texts.en;
     const usedKeys = new Set<string>();
-    const collectKeys = ({ steps }: TestRun): void => {
+    const collectKeys = ({ steps }: BullyTestRun): void => {
       for (const step of steps) {
         for (const effect of step.effects) {
           if (effect.do === 'becomes') usedKeys.add(`why.${effect.why}`);
@@ -180,6 +180,6 @@ function createRandomFaultScenario(nodes: number, seed: number): Scenario {
   };
 }
 
-function hasRule(effects: TestRun['steps'][number]['effects'], rule: string): boolean {
+function hasRule(effects: BullyTestRun['steps'][number]['effects'], rule: string): boolean {
   return effects.some((effect) => effect.do === 'rule' && effect.id === rule);
 }

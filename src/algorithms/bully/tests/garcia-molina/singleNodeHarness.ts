@@ -13,7 +13,7 @@ import type {
 import { garciaMolinaLayer } from '../../protocol/garcia-molina/layer';
 
 /** The node under test is `self`, in a cluster of nodes n1 to nN. */
-export interface TestNodeOptions {
+export interface GarciaMolinaTestNodeOptions {
   readonly self: NodeId;
   readonly nodes?: number;
   readonly state?: Partial<GarciaMolinaState>;
@@ -25,19 +25,25 @@ type Fields = { readonly [field: string]: unknown };
  * A node under test. `effects` lists what its handlers did, in order, such as `send n2 Halt` or
  * `set callWait 50`.
  */
-export interface TestNode {
+export interface GarciaMolinaTestNode {
   readonly s: GarciaMolinaState;
   readonly effects: readonly string[];
   /** Returns the effects after the first `lines` entries. */
   effectsSince(lines: number): readonly string[];
-  start(): TestNode;
-  call(from: NodeId, type: keyof GarciaMolinaMessages, fields?: Fields): TestNode;
+  start(): GarciaMolinaTestNode;
+  call(from: NodeId, type: keyof GarciaMolinaMessages, fields?: Fields): GarciaMolinaTestNode;
   /** Delivers a reply to the pending call, unless `fields` overrides the call ID. */
-  receiveReply(from: NodeId, type: keyof GarciaMolinaMessages, fields?: Fields): TestNode;
-  fireTimer(timer: GarciaMolinaTimer): TestNode;
+  receiveReply(
+    from: NodeId,
+    type: keyof GarciaMolinaMessages,
+    fields?: Fields,
+  ): GarciaMolinaTestNode;
+  fireTimer(timer: GarciaMolinaTimer): GarciaMolinaTestNode;
 }
 
-export function createTestNode(options: TestNodeOptions): TestNode {
+export function createGarciaMolinaTestNode(
+  options: GarciaMolinaTestNodeOptions,
+): GarciaMolinaTestNode {
   const { self, nodes = 5 } = options;
   const all = Array.from({ length: nodes }, (_, i) => `n${i + 1}`);
   const env = {
@@ -83,7 +89,11 @@ export function createTestNode(options: TestNodeOptions): TestNode {
     spawn: () => undefined,
     refuse: () => undefined,
   });
-  const deliver = (from: NodeId, type: keyof GarciaMolinaMessages, message: object): TestNode => {
+  const deliver = (
+    from: NodeId,
+    type: keyof GarciaMolinaMessages,
+    message: object,
+  ): GarciaMolinaTestNode => {
     const handle = garciaMolinaLayer.on[type] as (
       state: GarciaMolinaState,
       message: object,
@@ -92,7 +102,7 @@ export function createTestNode(options: TestNodeOptions): TestNode {
     handle(s, message, createContext(from));
     return node;
   };
-  const node: TestNode = {
+  const node: GarciaMolinaTestNode = {
     s,
     effects,
     effectsSince: (lines) => effects.slice(lines),

@@ -1,7 +1,7 @@
 /** Test helpers that build buggy versions of Bully and list the property violations in a run. */
 import { algorithm as bully } from '../../index';
 import { bullyLayer as part } from '../../protocol/layer';
-import type { TestRun } from '../runScenario';
+import type { BullyTestRun } from '../runScenario';
 import type { BullyContext, BullyMessageContext, BullyState } from '../../protocol/types';
 import type { Algorithm, ProtocolLayer } from '../../../../engine/protocol';
 import type { Scenario } from '../../../../scenario/types';
@@ -61,7 +61,7 @@ export const LEADER_CRASH_SCENARIO: Scenario = {
 };
 
 /** Returns the ID and verdict of each violated property, such as `B1 bug`. */
-export function listViolations(run: TestRun): readonly string[] {
+export function listViolations(run: BullyTestRun): readonly string[] {
   return run
     .findings()
     .filter((finding) => finding.breach !== null)

@@ -6,7 +6,7 @@
 import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../../index';
 import { bullyLayer as part } from '../../protocol/layer';
-import { createTestRun, startScenarioRun } from '../runScenario';
+import { createBullyTestRun, startScenarioRun } from '../runScenario';
 import type { BullyMessageContext, BullyState } from '../../protocol/types';
 import type { Context, ProtocolLayer } from '../../../../engine/protocol';
 import { RandomStream } from '../../../../lib/random';
@@ -333,7 +333,7 @@ describe('mark and rewind', () => {
         { atMs: 1500, do: 'partition', groups: [['n1', 'n2'], ['rest']] },
       ],
     };
-    const run = createTestRun(buildRunSpec(scenario, bully)).to(6000);
+    const run = createBullyTestRun(buildRunSpec(scenario, bully)).to(6000);
     const results = run.findings();
     expect(results.some((finding) => finding.breach !== null)).toBe(true);
 

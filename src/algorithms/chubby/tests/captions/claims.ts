@@ -2,7 +2,7 @@
 import type { ChubbyParams, ChubbyClientState, ChubbyReplicaState } from '../../protocol/types';
 import type { AnyMessage } from '../../../../engine/protocol';
 import type {
-  CaptionClaim,
+  CaptionStatementCheck,
   CaptionCheckContext,
 } from '../../../../narration/testing/captionClaimHelpers';
 import {
@@ -56,7 +56,7 @@ function hasSent(
   ).includes(to);
 }
 
-const votingClaims: readonly CaptionClaim[] = [
+const votingClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(`^${N} starts and waits for a random backoff`),
     holds: (context, node = '') =>
@@ -130,7 +130,7 @@ const votingClaims: readonly CaptionClaim[] = [
   },
 ];
 
-const masterClaims: readonly CaptionClaim[] = [
+const masterClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(`^${N} receives (RENEW_ACK|WRITE_ACK) from ${N}, which`),
     holds: ({ step }, node, type, from) =>
@@ -216,7 +216,7 @@ const masterClaims: readonly CaptionClaim[] = [
   },
 ];
 
-const sessionClaims: readonly CaptionClaim[] = [
+const sessionClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(`^${N} receives WHO_IS_MASTER and replies that the master is (\\w+)\\.`),
     holds: (context, node = '', master = '') =>
@@ -318,7 +318,7 @@ const sessionClaims: readonly CaptionClaim[] = [
   },
 ];
 
-const clientClaims: readonly CaptionClaim[] = [
+const clientClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(`^${N} starts without a session`),
     holds: (context, node = '') => isStepOf(context, node) && clientAfter(context).session === null,
@@ -418,7 +418,7 @@ const clientClaims: readonly CaptionClaim[] = [
   },
 ];
 
-export const claims: readonly CaptionClaim[] = [
+export const claims: readonly CaptionStatementCheck[] = [
   ...votingClaims,
   ...masterClaims,
   ...sessionClaims,

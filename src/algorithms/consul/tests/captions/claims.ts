@@ -5,7 +5,7 @@
 import type { ConsulClientState, ConsulParams, ConsulServerState } from '../../protocol/types';
 import type { AnyMessage } from '../../../../engine/protocol';
 import type {
-  CaptionClaim,
+  CaptionStatementCheck,
   CaptionCheckContext,
 } from '../../../../narration/testing/captionClaimHelpers';
 import {
@@ -38,7 +38,7 @@ const field = (context: CaptionCheckContext, name: string): unknown =>
   receivedMessage(context)?.[name];
 const key = (context: CaptionCheckContext) => serverAfter(context).database.key;
 
-const serverClaims: readonly CaptionClaim[] = [
+const serverClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(`^${S} rejects ${N}’s request because it knows of no active Raft leader`),
     holds: (context, node = '', from = '') =>
@@ -182,7 +182,7 @@ const leadsWithoutRenewal = (context: CaptionCheckContext, node: string): boolea
 const sendsOne = (context: CaptionCheckContext, type: string): boolean =>
   getMessageRecipients(context, type).length === 1;
 
-const clientClaims: readonly CaptionClaim[] = [
+const clientClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(`^${N} starts and sends SessionCreate`),
     holds: (context, node = '') => isStepOf(context, node) && sendsOne(context, 'SessionCreate'),
@@ -362,4 +362,4 @@ const clientClaims: readonly CaptionClaim[] = [
   },
 ];
 
-export const claims: readonly CaptionClaim[] = [...serverClaims, ...clientClaims];
+export const claims: readonly CaptionStatementCheck[] = [...serverClaims, ...clientClaims];

@@ -11,7 +11,7 @@ import type {
 } from '../../protocol/types';
 import type { AnyMessage } from '../../../../engine/protocol';
 import type {
-  CaptionClaim,
+  CaptionStatementCheck,
   CaptionCheckContext,
 } from '../../../../narration/testing/captionClaimHelpers';
 import {
@@ -80,7 +80,7 @@ const hasSessionEnded = (context: CaptionCheckContext): boolean =>
     ? field(context, 'ttl') === 0
     : now(context) > (clientBefore(context).leaseEnd ?? Infinity);
 
-const replicaClaims: readonly CaptionClaim[] = [
+const replicaClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(`^${S} is now the Raft leader and resets every lease to its full TTL`),
     holds: (context, node = '') => {
@@ -207,7 +207,7 @@ const replicaClaims: readonly CaptionClaim[] = [
   },
 ];
 
-const sessionClaims: readonly CaptionClaim[] = [
+const sessionClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(`^${N} (starts|restarts without a session) and sends LeaseGrant`),
     holds: (context, node = '', how = '') =>
@@ -291,7 +291,7 @@ const sessionClaims: readonly CaptionClaim[] = [
   },
 ];
 
-const campaignClaims: readonly CaptionClaim[] = [
+const campaignClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(`^${N} now has a key in the queue`),
     holds: (context, node = '') =>
@@ -365,7 +365,7 @@ const campaignClaims: readonly CaptionClaim[] = [
   },
 ];
 
-export const claims: readonly CaptionClaim[] = [
+export const claims: readonly CaptionStatementCheck[] = [
   ...replicaClaims,
   ...sessionClaims,
   ...campaignClaims,

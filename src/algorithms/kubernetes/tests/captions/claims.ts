@@ -2,10 +2,14 @@
  * Test checks that verify the Kubernetes election's captions against the Lease object, resource
  * versions and messages.
  */
-import type { CandidateState, KubernetesParams, ApiServerState } from '../../protocol/types';
+import type {
+  KubernetesCandidateState,
+  KubernetesParams,
+  KubernetesApiServerState,
+} from '../../protocol/types';
 import type { AnyMessage } from '../../../../engine/protocol';
 import type {
-  CaptionClaim,
+  CaptionStatementCheck,
   CaptionCheckContext,
 } from '../../../../narration/testing/captionClaimHelpers';
 import {
@@ -20,9 +24,12 @@ const MS = String.raw`(\d+(?:\.\d+)?) ms`;
 const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 
 const receivedMessage = ({ step }: CaptionCheckContext): AnyMessage | null => step?.message ?? null;
-const after = ({ step }: CaptionCheckContext): CandidateState => step?.after as CandidateState;
-const before = ({ step }: CaptionCheckContext): CandidateState => step?.before as CandidateState;
-const stored = ({ step }: CaptionCheckContext) => (step!.after as unknown as ApiServerState).stable;
+const after = ({ step }: CaptionCheckContext): KubernetesCandidateState =>
+  step?.after as KubernetesCandidateState;
+const before = ({ step }: CaptionCheckContext): KubernetesCandidateState =>
+  step?.before as KubernetesCandidateState;
+const stored = ({ step }: CaptionCheckContext) =>
+  (step!.after as unknown as KubernetesApiServerState).stable;
 const params = ({ step }: CaptionCheckContext): KubernetesParams =>
   step?.params as KubernetesParams;
 const parseMsToUs = (ms: string): number => Math.round(Number(ms) * 1000);
@@ -55,7 +62,7 @@ function matchesRemainingTime(context: CaptionCheckContext, span: string, unit: 
   );
 }
 
-const candidateClaims: readonly CaptionClaim[] = [
+const candidateClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(`^${N} starts and sends Get`),
     holds: (context, node = '') =>
@@ -205,7 +212,7 @@ const candidateClaims: readonly CaptionClaim[] = [
   },
 ];
 
-const serverClaims: readonly CaptionClaim[] = [
+const serverClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(`^The API server ${S} starts with its stored data intact`),
     holds: (context, node = '') => isStepOf(context, node),
@@ -252,4 +259,4 @@ const serverClaims: readonly CaptionClaim[] = [
   },
 ];
 
-export const claims: readonly CaptionClaim[] = [...candidateClaims, ...serverClaims];
+export const claims: readonly CaptionStatementCheck[] = [...candidateClaims, ...serverClaims];

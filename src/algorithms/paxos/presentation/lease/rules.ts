@@ -11,7 +11,7 @@ import { didStepApplyRule } from '../../../shared/stepPredicates';
 import { formatLeaseBallot } from '../../protocol/lease/ballotEncoding';
 import type { LeaseParams, PaxosLeaseNodeState } from '../../protocol/lease/types';
 import { defineRuleCondition } from '../ruleTableConditions';
-import { findTimerDurationMs, getCommonCaptionValues } from '../captionValues';
+import { findTimerDurationMs, getPaxosCaptionValues } from '../captionValues';
 
 const BASIC = 'PaxosLease, section 3';
 const RELEASING = 'PaxosLease, section 7: releasing leases';
@@ -65,7 +65,7 @@ export function getLeaseCaptionValues(
 ): RuleConditionValues {
   const { from, node } = input.step;
   const [asker, whom] = from === node ? ['itself', 'itself'] : [from, node];
-  return { ...getCommonCaptionValues(input), from, asker, whom };
+  return { ...getPaxosCaptionValues(input), from, asker, whom };
 }
 
 const getStartsRoundValue = ({ step }: LeaseStep): RuleConditionValues => ({

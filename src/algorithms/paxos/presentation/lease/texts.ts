@@ -101,7 +101,7 @@ const aboutTexts = {
     'The rules for extending a lease, discarding late replies and sending hints come from Keyspace. Messages indicate whether they extend a lease, but only the visualization uses this flag.',
 };
 
-export const englishTexts: { readonly [key: string]: string } = {
+export const paxosLeaseEnglishTexts: { readonly [key: string]: string } = {
   toWin: 'A node becomes the leader once a majority has granted it the lease.',
   ...sharedPaxosTexts,
   ...labels,

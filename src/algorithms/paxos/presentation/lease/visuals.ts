@@ -23,7 +23,7 @@ import {
 } from '../../protocol/lease/ballotEncoding';
 import { buildCaptionFunctions } from '../../../../sdk/ruleTable';
 import { getLeaseCaptionValues, leaseRuleTable } from './rules';
-import { englishTexts } from './texts';
+import { paxosLeaseEnglishTexts } from './texts';
 import type { LeaseParams, PaxosLeaseNodeState } from '../../protocol/lease/types';
 
 const PREPARE: MessageStyle = {
@@ -253,5 +253,5 @@ export const leasePresentation: Presentation = {
     },
   ],
   layout: 'circle',
-  texts: { en: englishTexts },
+  texts: { en: paxosLeaseEnglishTexts },
 };

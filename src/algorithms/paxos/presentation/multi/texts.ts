@@ -56,7 +56,7 @@ const aboutTexts = {
     'With each heartbeat, the leader resends proposals that have not been chosen yet. It also resends chosen values to followers that missed them.',
 };
 
-export const englishTexts: { readonly [key: string]: string } = {
+export const multiPaxosEnglishTexts: { readonly [key: string]: string } = {
   toWin: 'A node becomes the leader once a majority has promised its ballot.',
   ...sharedPaxosTexts,
   ...labels,

@@ -14,9 +14,9 @@ import { getListItem } from '../../../../lib/persistentList';
 import { createReplyRingDecoration, createBallotMessageStyle } from '../single/visuals';
 import type { MultiPaxosParams, MultiPaxosNodeState, NumberedLogEntry } from '../../protocol/types';
 import { buildCaptionFunctions } from '../../../../sdk/ruleTable';
-import { getCommonCaptionValues } from '../captionValues';
+import { getPaxosCaptionValues } from '../captionValues';
 import { multiPaxosRuleTable } from './rules';
-import { englishTexts } from './texts';
+import { multiPaxosEnglishTexts } from './texts';
 
 const MAX_VISIBLE_SLOTS = 6;
 
@@ -150,7 +150,7 @@ export const multiPaxosPresentation: Presentation = {
     const { maxBal } = (state as MultiPaxosNodeState).stable;
     return maxBal === 0 ? null : { word: 'badge.ballot', value: maxBal };
   },
-  sentences: buildCaptionFunctions(multiPaxosRuleTable, getCommonCaptionValues),
+  sentences: buildCaptionFunctions(multiPaxosRuleTable, getPaxosCaptionValues),
   variables: getVariables,
   keyVariables: ['lastTried'],
   decorations: getDecorations,
@@ -159,5 +159,5 @@ export const multiPaxosPresentation: Presentation = {
     differs: ['about.differs.1', 'about.differs.2', 'about.differs.3'],
   },
   layout: 'circle',
-  texts: { en: englishTexts },
+  texts: { en: multiPaxosEnglishTexts },
 };

@@ -112,7 +112,7 @@ const aboutTexts = {
     'Every node is an acceptor and a learner. Parameters control which nodes propose and when they retry, which the paper leaves unspecified.',
 };
 
-export const englishTexts: { readonly [key: string]: string } = {
+export const singleDecreeEnglishTexts: { readonly [key: string]: string } = {
   'mark.leader': 'leader (accepted by a majority)',
   toWin: 'A node becomes the leader once a majority has accepted it.',
   ...sharedPaxosTexts,

@@ -17,9 +17,9 @@ import type {
 import { getMajoritySize } from '../../../shared/quorum';
 import type { SingleDecreeParams, SingleDecreeNodeState } from '../../protocol/types';
 import { buildCaptionFunctions } from '../../../../sdk/ruleTable';
-import { getCommonCaptionValues } from '../captionValues';
+import { getPaxosCaptionValues } from '../captionValues';
 import { singleDecreeRuleTable } from './rules';
-import { englishTexts } from './texts';
+import { singleDecreeEnglishTexts } from './texts';
 
 const MESSAGE_STYLES: { readonly [type: string]: MessageStyle } = {
   Prepare: { word: 'word.prepare', initial: 'PRE', shape: 'request', color: 'ask' },
@@ -188,7 +188,7 @@ export const singleDecreePresentation: Presentation = {
     const { maxBal } = (state as SingleDecreeNodeState).stable;
     return maxBal === 0 ? null : { word: 'badge.ballot', value: maxBal };
   },
-  sentences: buildCaptionFunctions(singleDecreeRuleTable, getCommonCaptionValues),
+  sentences: buildCaptionFunctions(singleDecreeRuleTable, getPaxosCaptionValues),
   variables: getVariables,
   keyVariables: ['maxVal'],
   decorations: getDecorations,
@@ -197,5 +197,5 @@ export const singleDecreePresentation: Presentation = {
     differs: ['about.differs.1', 'about.differs.2'],
   },
   layout: 'circle',
-  texts: { en: englishTexts },
+  texts: { en: singleDecreeEnglishTexts },
 };

@@ -12,7 +12,7 @@ import { usToMs, getLeaseParams } from './stateAccessors';
 export const LEASE_ASSUMPTIONS_TEXT =
   'Clocks run at the same rate, and a restarted acceptor waits long enough before replying.';
 
-export interface AssumptionTracker {
+export interface LeaseAssumptionTracker {
   readonly memory: readonly Rewindable[];
   see(step: Step, facts: readonly Fact[]): void;
   /** Describes the assumption that this run broke, or returns an empty string if all held. */
@@ -22,7 +22,7 @@ export interface AssumptionTracker {
 /** Acceptor timers that are unsafe to fire early. */
 const ACCEPTOR_TIMERS: readonly string[] = ['accepted', 'silence'];
 
-export function createAssumptionTracker(given: LeaseParams): AssumptionTracker {
+export function createLeaseAssumptionTracker(given: LeaseParams): LeaseAssumptionTracker {
   const earlyTimerReason = createRewindableValue('');
   const hasRestarted = createRewindableValue(false);
   /** The largest lease duration and retry timeout so far. Both can change during a run. */
@@ -58,8 +58,8 @@ export function createAssumptionTracker(given: LeaseParams): AssumptionTracker {
   };
 }
 
-export function evaluateAssumptions(
-  tracker: AssumptionTracker,
+export function evaluateLeaseAssumptions(
+  tracker: LeaseAssumptionTracker,
   ledger: FaultStats,
 ): PropertyAssumptionStatus {
   const why = tracker.describeBrokenAssumption(ledger);

@@ -13,8 +13,8 @@ import {
 import type { Violation, Property } from '../../../../properties/types';
 import {
   LEASE_ASSUMPTIONS_TEXT,
-  evaluateAssumptions,
-  createAssumptionTracker,
+  evaluateLeaseAssumptions,
+  createLeaseAssumptionTracker,
 } from './assumptionTracker';
 import {
   usToMs,
@@ -30,7 +30,7 @@ export const singleLeaseholderProperty: Property = restrictToLeaseVariant({
   assumes: LEASE_ASSUMPTIONS_TEXT,
   source: 'PaxosLease, section 4: the lease invariant',
   start: (run) => {
-    const assumptions = createAssumptionTracker(run.params as LeaseParams);
+    const assumptions = createLeaseAssumptionTracker(run.params as LeaseParams);
     return createStatefulChecker(assumptions.memory, {
       see: (step, facts): Violation | null => {
         assumptions.see(step, facts);
@@ -49,7 +49,7 @@ export const singleLeaseholderProperty: Property = restrictToLeaseVariant({
         }
         return null;
       },
-      assumed: (ledger) => evaluateAssumptions(assumptions, ledger),
+      assumed: (ledger) => evaluateLeaseAssumptions(assumptions, ledger),
     });
   },
 });
@@ -73,7 +73,7 @@ export const singleSelfBelievedHolderProperty: Property = restrictToLeaseVariant
   assumes: `${LEASE_ASSUMPTIONS_TEXT} No node pauses, and no messages or timers are held.`,
   source: 'PaxosLease, section 4; M. Kleppmann, How to do distributed locking: pauses',
   start: (run) => {
-    const assumptions = createAssumptionTracker(run.params as LeaseParams);
+    const assumptions = createLeaseAssumptionTracker(run.params as LeaseParams);
     const believers = createRewindableValue<readonly NodeId[]>([]);
     const holds = createRewindableValue(false);
     return createStatefulChecker([...assumptions.memory, believers, holds], {

@@ -69,7 +69,7 @@ function checkLeaseEndsWithTimer(
   ]);
 }
 
-export const leaseTimerProperty: Property = restrictToLeaseVariant({
+export const leaseEndsWithTimerProperty: Property = restrictToLeaseVariant({
   id: 'PL3',
   kind: 'MUST',
   claim:
@@ -88,7 +88,7 @@ export const leaseTimerProperty: Property = restrictToLeaseVariant({
 
 const REPLY_TYPES: readonly string[] = ['PrepareReply', 'ProposeReply', 'Nack'];
 
-export const restartWaitProperty: Property = restrictToLeaseVariant({
+export const acceptorWaitsAfterRestartProperty: Property = restrictToLeaseVariant({
   id: 'PL4',
   kind: 'MUST',
   claim: 'A restarted acceptor does not reply until the configured wait (M) has elapsed.',
@@ -209,7 +209,7 @@ export const uniqueBallotsProperty: Property = restrictToLeaseVariant({
   },
 });
 
-export const majorityRequiredProperty: Property = restrictToLeaseVariant({
+export const leaseRequiresMajorityProperty: Property = restrictToLeaseVariant({
   id: 'PL7',
   kind: 'MUST',
   claim: 'No node acquires the lease without a majority.',

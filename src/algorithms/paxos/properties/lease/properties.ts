@@ -5,10 +5,10 @@
 import type { Property } from '../../../../properties/types';
 import {
   acceptorKeepsPromisesProperty,
-  majorityRequiredProperty,
+  leaseRequiresMajorityProperty,
   uniqueBallotsProperty,
-  leaseTimerProperty,
-  restartWaitProperty,
+  leaseEndsWithTimerProperty,
+  acceptorWaitsAfterRestartProperty,
 } from './nodeInvariants';
 import { singleSelfBelievedHolderProperty, singleLeaseholderProperty } from './mutualExclusion';
 import { leaseLivenessProperty } from './liveness';
@@ -16,10 +16,10 @@ import { leaseLivenessProperty } from './liveness';
 export const leaseProperties: readonly Property[] = [
   singleLeaseholderProperty,
   singleSelfBelievedHolderProperty,
-  leaseTimerProperty,
-  restartWaitProperty,
+  leaseEndsWithTimerProperty,
+  acceptorWaitsAfterRestartProperty,
   acceptorKeepsPromisesProperty,
   uniqueBallotsProperty,
-  majorityRequiredProperty,
+  leaseRequiresMajorityProperty,
   leaseLivenessProperty,
 ];

@@ -21,7 +21,7 @@ import {
   onRetryTimer,
   releaseLease,
 } from './proposer';
-import { onNodeRestart, onInitialState, onNodeStart } from './startup';
+import { onLeaseNodeRestart, applyLeaseInitialState, onLeaseNodeStart } from './startup';
 import { LEASE_MESSAGE_SCHEMAS } from './messages';
 import { copyLeaseNodeState, createLeaseNodeState } from './state';
 import type { LeaseMessages, LeaseParams, PaxosLeaseNodeState, PaxosLeaseTimerName } from './types';
@@ -37,9 +37,9 @@ export const leaseLayer: ProtocolLayer<
   suspect: 'retry',
   init: createLeaseNodeState,
   copyState: copyLeaseNodeState,
-  onStart: onNodeStart,
-  onRestart: onNodeRestart,
-  onInitialState,
+  onStart: onLeaseNodeStart,
+  onRestart: onLeaseNodeRestart,
+  onInitialState: applyLeaseInitialState,
   on: {
     Prepare: onPrepare,
     PrepareReply: onPrepareReply,

@@ -28,7 +28,7 @@ export const LEASE_MESSAGE_SCHEMAS = {
 const isAcquiring = (message: AnyMessage): boolean => message['extends'] === false;
 
 /** The messages that count as election traffic. Messages that only extend a lease are excluded. */
-export const ELECTION_MESSAGES: ElectionMessages<keyof typeof LEASE_MESSAGE_SCHEMAS> = {
+export const PAXOS_LEASE_ELECTION_MESSAGES: ElectionMessages<keyof typeof LEASE_MESSAGE_SCHEMAS> = {
   Prepare: isAcquiring,
   PrepareReply: isAcquiring,
   Propose: isAcquiring,

@@ -1,7 +1,7 @@
 /** PaxosLease parameter definitions and their conversion to the values that handlers read. */
 import type { ParamSpec } from '../../../../engine/protocol';
 import {
-  resolveCommonParams,
+  resolveCommonPaxosParams,
   defineNackParam,
   defineFirstProposalTimeParam,
   resolveFirstProposalTimesUs,
@@ -46,7 +46,7 @@ export function resolveLeaseParams(given: RawScenarioParams): LeaseParams {
   const { leaseMs, restartWaitMs } = given;
   return {
     variant: 'lease',
-    ...resolveCommonParams(given, RETRY_MS),
+    ...resolveCommonPaxosParams(given, RETRY_MS),
     proposeAtUs: resolveFirstProposalTimesUs(given),
     leaseUs: toUs(typeof leaseMs === 'number' ? leaseMs : LEASE_MS),
     restartWaitUs:

@@ -57,7 +57,7 @@ export function startPrepareRound(
   ctx: LeaseHandlerContext,
 ): void {
   ctx.rule('LPR1');
-  dropProposal(s, ctx);
+  abortLeaseProposal(s, ctx);
   const isHolder = s.held !== null;
   s.run += 1;
   s.ballot = encodeBallot({ run: s.run, restarts: s.stable.restarts, proposer: ctx.self }, ctx.all);
@@ -74,7 +74,7 @@ export function startPrepareRound(
 }
 
 /** Ends the current round and cancels the lease timer of a pending proposal. */
-export function dropProposal(s: PaxosLeaseNodeState, ctx: LeaseHandlerContext): void {
+export function abortLeaseProposal(s: PaxosLeaseNodeState, ctx: LeaseHandlerContext): void {
   if (s.phase === 'propose') ctx.cancelTimer('lease', s.timer);
   s.phase = 'none';
 }
@@ -84,7 +84,7 @@ export function dropProposal(s: PaxosLeaseNodeState, ctx: LeaseHandlerContext): 
  * lease.
  */
 function abandonRound(s: PaxosLeaseNodeState, why: string, ctx: LeaseHandlerContext): void {
-  dropProposal(s, ctx);
+  abortLeaseProposal(s, ctx);
   if (s.held === null) ctx.becomes(s.hint === null ? 'waiting' : 'follower', why);
 }
 
@@ -242,7 +242,7 @@ export function releaseLease(s: PaxosLeaseNodeState, ctx: LeaseHandlerContext): 
   ctx.cancelTimer('lease', held.timer);
   // Acceptors may already have accepted a pending extension, so release that ballot too.
   const ballots = s.phase === 'propose' ? [held.ballot, s.ballot] : [held.ballot];
-  dropProposal(s, ctx);
+  abortLeaseProposal(s, ctx);
   giveUpLease(s, 'released', ctx);
   for (const b of ballots) for (const to of ctx.all) ctx.send(to, { type: 'Release', b });
 }

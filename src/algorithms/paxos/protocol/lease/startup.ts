@@ -24,7 +24,7 @@ function getFirstRoundDelayUs({ self, all, rank, params }: LeaseHandlerContext):
   return proposeAtUs[Math.min(position, proposeAtUs.length - 1)] ?? 0;
 }
 
-export function onNodeStart(s: PaxosLeaseNodeState, ctx: LeaseHandlerContext): void {
+export function onLeaseNodeStart(s: PaxosLeaseNodeState, ctx: LeaseHandlerContext): void {
   ctx.becomes('waiting', 'started');
   const proposers = listProposers(ctx);
   // A node that is not a proposer only replies to requests.
@@ -38,7 +38,7 @@ export function onNodeStart(s: PaxosLeaseNodeState, ctx: LeaseHandlerContext): v
  * A restarted acceptor has lost its state, so it does not reply until the restart wait has passed.
  * The new restart counter is persisted before any ballot uses it.
  */
-export function onNodeRestart(s: PaxosLeaseNodeState, ctx: LeaseHandlerContext): void {
+export function onLeaseNodeRestart(s: PaxosLeaseNodeState, ctx: LeaseHandlerContext): void {
   const { restartWaitUs } = ctx.params;
   ctx.becomes('waiting', 'returned');
   ctx.rule('LST4');
@@ -53,13 +53,13 @@ export function onNodeRestart(s: PaxosLeaseNodeState, ctx: LeaseHandlerContext):
 }
 
 /** Starts the node as if the scenario's initial leader had just acquired the lease (rule LST6). */
-export function onInitialState(
+export function applyLeaseInitialState(
   s: PaxosLeaseNodeState,
   { leader }: InitialState,
   ctx: LeaseHandlerContext,
 ): void {
   if (!ctx.when('LST6', leader !== null) || leader === null) {
-    onNodeStart(s, ctx);
+    onLeaseNodeStart(s, ctx);
     return;
   }
   const { leaseUs } = ctx.params;

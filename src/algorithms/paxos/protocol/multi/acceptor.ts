@@ -14,7 +14,7 @@ import type {
 import {
   setKnownLeader,
   followLeader,
-  isCurrentBallot,
+  isBallotUpToDate,
   stepDown,
   resetElectionTimer,
 } from './follower';
@@ -53,7 +53,7 @@ export function onAccept(
   }
   s.stable.maxBal = m.b;
   s.stable.accepted = copyLogWithSlot(s.stable.accepted, m.slot, { bal: m.b, command: m.command });
-  if (isCurrentBallot(s, m.b)) followLeader(s, m.b, ctx);
+  if (isBallotUpToDate(s, m.b)) followLeader(s, m.b, ctx);
   ctx.persist();
   ctx.reply({ type: 'Accepted', b: m.b, slot: m.slot });
 }

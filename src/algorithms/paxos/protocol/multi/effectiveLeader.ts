@@ -4,7 +4,7 @@
 import { createQuorumLeaderFinder } from '../../../shared/quorum';
 import type { MultiPaxosNodeState } from '../types';
 
-export const findEffectiveLeader = createQuorumLeaderFinder({
+export const findMultiPaxosLeaderWithQuorum = createQuorumLeaderFinder({
   leads: (state) => {
     const { role, ballot } = state as MultiPaxosNodeState;
     return role === 'leader' ? ballot : null;

@@ -46,7 +46,7 @@ export function stepDown(s: MultiPaxosNodeState, why: string, ctx: MultiPaxosHan
 }
 
 /** True if the ballot is at least as high as the promised ballot and the known leader's ballot. */
-export function isCurrentBallot(s: MultiPaxosNodeState, ballot: Ballot): boolean {
+export function isBallotUpToDate(s: MultiPaxosNodeState, ballot: Ballot): boolean {
   return ballot >= s.stable.maxBal && ballot >= s.leaderBallot;
 }
 

@@ -10,7 +10,7 @@ import type { MultiPaxosHandlerContext, MultiPaxosNodeState, PaxosLogEntry } fro
 import { setKnownLeader, resetElectionTimer } from './follower';
 import { proposeCommand, sendHeartbeat } from './leader';
 
-export function onInitialState(
+export function applyMultiPaxosInitialState(
   s: MultiPaxosNodeState,
   { leader, logs }: InitialState,
   ctx: MultiPaxosHandlerContext,

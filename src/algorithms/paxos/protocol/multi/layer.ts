@@ -11,7 +11,7 @@ import { onAccepted, onHeartbeatDue, onHeartbeatReply, onClientRequest } from '.
 import { onValueChosen, onHeartbeat } from './learner';
 import { onNack, onPromiseMessage, onElectionTimeout, createNodeStartHandler } from './proposer';
 import { MULTI_PAXOS_MESSAGE_SCHEMAS } from '../messages';
-import { onInitialState } from './initialState';
+import { applyMultiPaxosInitialState } from './initialState';
 import { copyMultiPaxosState, createMultiPaxosState } from './state';
 
 export const multiPaxosLayer: ProtocolLayer<
@@ -27,7 +27,7 @@ export const multiPaxosLayer: ProtocolLayer<
   copyState: copyMultiPaxosState,
   onStart: createNodeStartHandler('MST1', 'start'),
   onRestart: createNodeStartHandler('MST2', 'restart'),
-  onInitialState,
+  onInitialState: applyMultiPaxosInitialState,
   on: {
     Prepare: onPrepare,
     Promise: onPromiseMessage,

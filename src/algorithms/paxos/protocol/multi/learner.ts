@@ -11,7 +11,7 @@ import type {
   NumberedLogEntry,
 } from '../types';
 import { rejectBallot } from './acceptor';
-import { followLeader, isCurrentBallot } from './follower';
+import { followLeader, isBallotUpToDate } from './follower';
 
 export function isSlotLearned(s: MultiPaxosNodeState, slot: number): boolean {
   return slot <= s.stable.ledger.length || s.beyond.some((one) => one.slot === slot);
@@ -57,7 +57,7 @@ export function onHeartbeat(
 ): void {
   const { maxBal } = s.stable;
   if (
-    !ctx.when('MHB3', isCurrentBallot(s, m.b), { b: m.b, maxBal, leaderBallot: s.leaderBallot })
+    !ctx.when('MHB3', isBallotUpToDate(s, m.b), { b: m.b, maxBal, leaderBallot: s.leaderBallot })
   ) {
     rejectBallot(s, m.b, 'MHB4', 'MHB5', ctx);
     return;

@@ -9,7 +9,11 @@ import type {
 import { onAccept, onPrepare } from './acceptor';
 import { onAccepted, onValueChosen } from './learner';
 import { onNack, onPromiseMessage, createProposeTimerHandler } from './proposer';
-import { onNodeRestart, onInitialState, onNodeStart } from './startup';
+import {
+  onSingleDecreeNodeRestart,
+  applySingleDecreeInitialState,
+  onSingleDecreeNodeStart,
+} from './startup';
 import { SINGLE_DECREE_MESSAGE_SCHEMAS } from '../messages';
 import { copySingleDecreeState, createSingleDecreeState } from './state';
 
@@ -24,9 +28,9 @@ export const singleDecreeLayer: ProtocolLayer<
   suspect: 'retry',
   init: createSingleDecreeState,
   copyState: copySingleDecreeState,
-  onStart: onNodeStart,
-  onRestart: onNodeRestart,
-  onInitialState,
+  onStart: onSingleDecreeNodeStart,
+  onRestart: onSingleDecreeNodeRestart,
+  onInitialState: applySingleDecreeInitialState,
   on: {
     Prepare: onPrepare,
     Promise: onPromiseMessage,

@@ -24,7 +24,10 @@ function getFirstProposalDelayUs({ self, all, rank, params }: SingleDecreeHandle
   return proposeAtUs[Math.min(position, proposeAtUs.length - 1)] ?? 0;
 }
 
-export function onNodeStart(s: SingleDecreeNodeState, ctx: SingleDecreeHandlerContext): void {
+export function onSingleDecreeNodeStart(
+  s: SingleDecreeNodeState,
+  ctx: SingleDecreeHandlerContext,
+): void {
   ctx.becomes('acceptor', 'start');
   if (!whenProposer('ST1', ctx)) {
     ctx.rule('ST2');
@@ -39,7 +42,10 @@ export function onNodeStart(s: SingleDecreeNodeState, ctx: SingleDecreeHandlerCo
  * A restarted node does not know the chosen value. A proposer learns it by starting a ballot after
  * the retry timeout.
  */
-export function onNodeRestart(_s: SingleDecreeNodeState, ctx: SingleDecreeHandlerContext): void {
+export function onSingleDecreeNodeRestart(
+  _s: SingleDecreeNodeState,
+  ctx: SingleDecreeHandlerContext,
+): void {
   ctx.becomes('acceptor', 'restart');
   if (whenProposer('ST3', ctx)) startRetryTimer(ctx);
   else ctx.rule('ST4');
@@ -49,13 +55,13 @@ export function onNodeRestart(_s: SingleDecreeNodeState, ctx: SingleDecreeHandle
  * Initializes a node as if the scenario's initial leader had already been chosen, in that leader's
  * first ballot, and all nodes knew it.
  */
-export function onInitialState(
+export function applySingleDecreeInitialState(
   s: SingleDecreeNodeState,
   { leader }: InitialState,
   ctx: SingleDecreeHandlerContext,
 ): void {
   if (!ctx.when('ST5', leader !== null) || leader === null) {
-    onNodeStart(s, ctx);
+    onSingleDecreeNodeStart(s, ctx);
     return;
   }
   const ballot = getNextBallot(0, leader, ctx.all);

@@ -3,7 +3,7 @@
  */
 import type { RaftState } from '../../protocol/types';
 import type {
-  CaptionClaim,
+  CaptionStatementCheck,
   CaptionCheckContext,
 } from '../../../../narration/testing/captionClaimHelpers';
 import {
@@ -48,7 +48,7 @@ function waited(context: CaptionCheckContext, ms: number): boolean {
 /** Roles that are neither leader nor candidate. Nodes without a vote have their own role names. */
 const PASSIVE_ROLES: readonly string[] = ['follower', 'learner', 'outside'];
 
-const electionStartClaims: readonly CaptionClaim[] = [
+const electionStartClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(`^${N} has not (?:heard from a leader for|won a majority after) (\\d+) ms`),
     holds: (context, node, ms) => self(context) === node && waited(context, Number(ms)),
@@ -88,7 +88,7 @@ const electionStartClaims: readonly CaptionClaim[] = [
   },
 ];
 
-const votingClaims: readonly CaptionClaim[] = [
+const votingClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(`^${N} (?:.* )?votes for ${N}(?: in term (\\d+) and|\\.)`),
     holds: (context, node, whom = '', inTerm = '') => {
@@ -224,7 +224,7 @@ const learnsTerm = (context: CaptionCheckContext, newTerm = '', from = ''): bool
   term(context) === Number(newTerm) &&
   before(context).stable.currentTerm < Number(newTerm);
 
-const termClaims: readonly CaptionClaim[] = [
+const termClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex('learns of term (\\d+) from (n\\d+)'),
     holds: (context, newTerm, whom) => learnsTerm(context, newTerm, whom),
@@ -299,7 +299,7 @@ const termClaims: readonly CaptionClaim[] = [
   },
 ];
 
-const logClaims: readonly CaptionClaim[] = [
+const logClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex('has no entry at index (\\d+), so (n\\d+) must send'),
     holds: (context, index, whom) =>
@@ -386,7 +386,7 @@ const logClaims: readonly CaptionClaim[] = [
   },
 ];
 
-export const claims: readonly CaptionClaim[] = [
+export const claims: readonly CaptionStatementCheck[] = [
   ...electionStartClaims,
   ...votingClaims,
   ...termClaims,

@@ -4,12 +4,12 @@
  */
 import type { ClusterConfiguration, LogEntry, RaftState } from '../../protocol/types';
 import type {
-  CaptionClaim,
+  CaptionStatementCheck,
   CaptionCheckContext,
 } from '../../../../narration/testing/captionClaimHelpers';
 import {
   believesItIsLeader,
-  listMatchesNodes,
+  doesCaptionListMatchNodes,
   getMessageRecipients,
 } from '../../../../narration/testing/captionClaimHelpers';
 
@@ -65,7 +65,7 @@ function getMemberStatus(context: CaptionCheckContext, who = ''): string {
   return voters.includes(who) ? 'voter' : learners.includes(who) ? 'learner' : 'outside';
 }
 
-export const membershipCaptionClaims: readonly CaptionClaim[] = [
+export const membershipCaptionClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(`${N} is not the leader, so it cannot change the cluster membership`),
     holds: (context, node = '') => self(context) === node && !isLeader(context),
@@ -146,7 +146,7 @@ export const membershipCaptionClaims: readonly CaptionClaim[] = [
         (old ?? []).length === Number(oldAll) &&
         majoritySize(voters) === Number(needed) &&
         voters.length === Number(all) &&
-        listMatchesNodes(names, voters)
+        doesCaptionListMatchNodes(names, voters)
       );
     },
   },
@@ -154,14 +154,14 @@ export const membershipCaptionClaims: readonly CaptionClaim[] = [
     words: globalRegex('switches to the new configuration \\((.*)\\)'),
     holds: (context, names = '') => {
       const { voters, old } = getLatestConfiguration(after(context), context);
-      return old === null && listMatchesNodes(names, voters);
+      return old === null && doesCaptionListMatchNodes(names, voters);
     },
   },
   {
     words: globalRegex('The voters are now (.*), and a majority is (\\d+)'),
     holds: (context, names = '', needed) => {
       const { voters } = getLatestConfiguration(after(context), context);
-      return majoritySize(voters) === Number(needed) && listMatchesNodes(names, voters);
+      return majoritySize(voters) === Number(needed) && doesCaptionListMatchNodes(names, voters);
     },
   },
   {
@@ -175,7 +175,7 @@ export const membershipCaptionClaims: readonly CaptionClaim[] = [
     words: globalRegex(`^${N} .* Its list of voters is now (.*)\\.`),
     holds: (context, node, names = '') =>
       self(context) === node &&
-      listMatchesNodes(names, getLatestConfiguration(after(context), context).voters),
+      doesCaptionListMatchNodes(names, getLatestConfiguration(after(context), context).voters),
   },
   {
     words: globalRegex(`${N} stores a joint configuration`),
@@ -212,7 +212,7 @@ export const membershipCaptionClaims: readonly CaptionClaim[] = [
 ];
 
 /** Checks for the captions about log snapshots. */
-export const snapshotCaptionClaims: readonly CaptionClaim[] = [
+export const snapshotCaptionClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(
       `${N} needs entries that ${N} has already compacted, .* snapshot up to index (\\d+) instead`,

@@ -4,7 +4,7 @@
  */
 import type { RaftState } from '../../protocol/types';
 import type {
-  CaptionClaim,
+  CaptionStatementCheck,
   CaptionCheckContext,
 } from '../../../../narration/testing/captionClaimHelpers';
 import {
@@ -50,7 +50,7 @@ const isTally = (context: CaptionCheckContext, stated: readonly (string | undefi
   [self(context), context.step?.from, countPreVotes(context, true), majority(context)].join() ===
   stated.join();
 
-const preVoteClaims: readonly CaptionClaim[] = [
+const preVoteClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(`${N} times out\\. Before starting term (\\d+), it sends PreVote`),
     holds: (context, node, next) =>
@@ -154,7 +154,7 @@ const preVoteClaims: readonly CaptionClaim[] = [
   },
 ];
 
-const quorumCheckClaims: readonly CaptionClaim[] = [
+const quorumCheckClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex('has heard from (?:only )?(\\d+) of (\\d+) voters, including itself'),
     holds: (context, active, total) => {
@@ -194,7 +194,7 @@ const quorumCheckClaims: readonly CaptionClaim[] = [
   },
 ];
 
-const readClaims: readonly CaptionClaim[] = [
+const readClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(
       `^${N}[^,]*(?:, so it)? serves the read of (\\w+)[^.]*\\. The (?:key has no value|value is “(\\w+)”)\\.`,
@@ -233,7 +233,7 @@ const readClaims: readonly CaptionClaim[] = [
   },
 ];
 
-const transferClaims: readonly CaptionClaim[] = [
+const transferClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex('is not the leader, so it cannot transfer leadership'),
     holds: (context) => !believesItIsLeader(context.now, self(context)),
@@ -282,7 +282,7 @@ const transferClaims: readonly CaptionClaim[] = [
   },
 ];
 
-export const optionalFeatureCaptionClaims: readonly CaptionClaim[] = [
+export const optionalFeatureCaptionClaims: readonly CaptionStatementCheck[] = [
   ...preVoteClaims,
   ...quorumCheckClaims,
   ...readClaims,

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../../index';
 import { diskFaultScenarios } from '../../scenarios/diskFaults';
 import { createMembershipTestScenario } from '../membershipFixtures';
-import { createRunInfo } from '../runScenario';
+import { createCheckerRunInfo } from '../runScenario';
 import { Kernel } from '../../../../engine/kernel';
 import type { Algorithm, Fact } from '../../../../engine/protocol';
 import { Trace } from '../../../../engine/packedTrace';
@@ -33,7 +33,7 @@ function checkProperties(
   const kernel = new Kernel(spec);
   const trace = new Trace(spec.actors.map(({ id }) => id));
   const facts: Fact[] = [];
-  const monitor = new PropertyMonitor(createRunInfo(spec), [], properties, trace);
+  const monitor = new PropertyMonitor(createCheckerRunInfo(spec), [], properties, trace);
   kernel.observe({ trace, facts, onStep: (step) => monitor.see(step, facts) });
   while ((kernel.nextUs() ?? Infinity) <= ms * 1000) kernel.step();
   return monitor.findings(kernel.view, ms * 1000, kernel.oldestFlightUs());

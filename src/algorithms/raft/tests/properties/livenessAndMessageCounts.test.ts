@@ -5,7 +5,11 @@
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../../index';
 import { raftLayer as part } from '../../protocol/layer';
-import { runWithPropertyCheckers, createRunInfo, startPropertyCheckers } from '../runScenario';
+import {
+  runWithPropertyCheckers,
+  createCheckerRunInfo,
+  startPropertyCheckers,
+} from '../runScenario';
 import type { Algorithm } from '../../../../engine/protocol';
 import { buildRunSpec } from '../../../../scenario/buildRunSpec';
 import type { Scenario } from '../../../../scenario/types';
@@ -47,7 +51,7 @@ function evaluateProperty(id: string, scenario: Scenario, algorithm: Algorithm, 
   const spec = buildRunSpec(scenario, algorithm);
   const property = properties.find((one) => one.id === id);
   if (property === undefined) throw new Error(`No property ${id}`);
-  const checker = property.start(createRunInfo(spec));
+  const checker = property.start(createCheckerRunInfo(spec));
   const run = runWithPropertyCheckers(spec, [{ id, checker }]).to(untilMs);
   const { view } = run.kernel;
   return {
@@ -121,7 +125,7 @@ describe('R11', () => {
     });
     const property = properties.find(({ id }) => id === 'R11');
     const spec = buildRunSpec(quiet, raft);
-    const checker = property?.start(createRunInfo(spec));
+    const checker = property?.start(createCheckerRunInfo(spec));
     const { view } = runWithPropertyCheckers(spec, []).to(1000).kernel;
     const byHand = { ...NO_FAULTS, byHand: 1 };
     expect(checker?.assumed?.(byHand, view)).toEqual({

@@ -5,7 +5,7 @@
 import type { RingParams, RingNodeState } from '../../protocol/types';
 import type { AnyMessage } from '../../../../engine/protocol';
 import type {
-  CaptionClaim,
+  CaptionStatementCheck,
   CaptionCheckContext,
 } from '../../../../narration/testing/captionClaimHelpers';
 import {
@@ -60,7 +60,7 @@ function isParticipant({ status }: RingNodeState): boolean {
   return status === 'running' || status === 'outbid';
 }
 
-const startClaims: readonly CaptionClaim[] = [
+const startClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(`^${N} (starts|restarts)`),
     holds: (context, node, how) =>
@@ -125,7 +125,7 @@ const startClaims: readonly CaptionClaim[] = [
   },
 ];
 
-const deliveryClaims: readonly CaptionClaim[] = [
+const deliveryClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(`^${N} ignores an ACK from ${N} that it is no longer waiting for`),
     holds: (context, _node, whom) =>
@@ -198,7 +198,7 @@ const deliveryClaims: readonly CaptionClaim[] = [
 ];
 
 /** Checks for the captions about comparing IDs and forwarding messages. */
-const comparisonClaims: readonly CaptionClaim[] = [
+const comparisonClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(`^${N} forwards .* because ${ID} is ${BETTER} than its own ID, ${ID}`),
     holds: (context, node = '', other = '', word = '', id = '') =>
@@ -279,7 +279,7 @@ const comparisonClaims: readonly CaptionClaim[] = [
   },
 ];
 
-const listClaims: readonly CaptionClaim[] = [
+const listClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(`does not yet know that ${N} is down`),
     holds: (context, next = '') =>
@@ -314,7 +314,7 @@ const listClaims: readonly CaptionClaim[] = [
   },
 ];
 
-const phaseClaims: readonly CaptionClaim[] = [
+const phaseClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(`reaches its hop limit at ${N}\\. .* REPLY is sent back toward ${N}`),
     holds: (context, node, whom = '') =>
@@ -380,7 +380,7 @@ const phaseClaims: readonly CaptionClaim[] = [
   },
 ];
 
-export const claims: readonly CaptionClaim[] = [
+export const claims: readonly CaptionStatementCheck[] = [
   ...startClaims,
   ...deliveryClaims,
   ...comparisonClaims,

@@ -4,7 +4,7 @@
  */
 import type { FleServerState, ReceivedVote, VotesByServer } from '../../protocol/types';
 import type {
-  CaptionClaim,
+  CaptionStatementCheck,
   CaptionCheckContext,
 } from '../../../../narration/testing/captionClaimHelpers';
 import {
@@ -80,7 +80,7 @@ const isElected = (context: CaptionCheckContext, node: string): boolean =>
   getNodeSnapshot(context.now, node).role === 'elected' &&
   !believesItIsLeader(context.now, node);
 
-const lookingClaims: readonly CaptionClaim[] = [
+const lookingClaims: readonly CaptionStatementCheck[] = [
   {
     words: createGlobalRegex(`^${NODE_ID_PATTERN} (starts|restarts) in the LOOKING state`),
     holds: (context, node, how) =>
@@ -165,7 +165,7 @@ const lookingClaims: readonly CaptionClaim[] = [
   },
 ];
 
-const votes: readonly CaptionClaim[] = [
+const votes: readonly CaptionStatementCheck[] = [
   {
     words: createGlobalRegex(
       `is already in round ${NUMBER_PATTERN}, so ${NODE_ID_PATTERN} discards .* votes for ${NODE_ID_PATTERN}\\.$`,
@@ -281,7 +281,7 @@ const votes: readonly CaptionClaim[] = [
   },
 ];
 
-const decisionClaims: readonly CaptionClaim[] = [
+const decisionClaims: readonly CaptionStatementCheck[] = [
   {
     words: createGlobalRegex('^No better vote arrived in time'),
     holds: (context) =>
@@ -393,7 +393,7 @@ const decisionClaims: readonly CaptionClaim[] = [
   },
 ];
 
-export const claims: readonly CaptionClaim[] = [
+export const claims: readonly CaptionStatementCheck[] = [
   ...lookingClaims,
   ...votes,
   ...decisionClaims,

@@ -2,7 +2,7 @@
  * Test checks for ZooKeeper's captions about log synchronization, serving requests and lost
  * connections.
  */
-import type { CaptionClaim } from '../../../../narration/testing/captionClaimHelpers';
+import type { CaptionStatementCheck } from '../../../../narration/testing/captionClaimHelpers';
 import {
   believesItIsLeader,
   getMajoritySize,
@@ -25,7 +25,7 @@ import {
   formatLastZxid,
 } from './claimHelpers';
 
-export const syncAndBroadcastCaptionClaims: readonly CaptionClaim[] = [
+export const syncAndBroadcastCaptionClaims: readonly CaptionStatementCheck[] = [
   {
     words: createGlobalRegex(
       `sends NEWLEADER to ${NODE_ID_PATTERN} to synchronize its log for epoch ${NUMBER_PATTERN}`,

@@ -14,7 +14,7 @@ import {
 } from '../../../../engine/embeddedView';
 import type { AnyMessage } from '../../../../engine/protocol';
 import type {
-  CaptionClaim,
+  CaptionStatementCheck,
   CaptionCheckContext,
 } from '../../../../narration/testing/captionClaimHelpers';
 import {
@@ -69,7 +69,7 @@ function getZnodeOwners(context: CaptionCheckContext): ReadonlyMap<number, strin
  * Checks for the captions of routine messages, which keep sessions alive and read the election
  * queue.
  */
-const routineClaims: readonly CaptionClaim[] = [
+const routineClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(
       `^${N} sends (GetChildren|Ping) to ${S} to (?:see who is first|keep its session alive)`,
@@ -140,7 +140,7 @@ const routineClaims: readonly CaptionClaim[] = [
   },
 ];
 
-const connectionClaims: readonly CaptionClaim[] = [
+const connectionClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(`^${N} starts and sends Connect to ${S} to open a session`),
     holds: (context, node = '', to = '') =>
@@ -247,7 +247,7 @@ const connectionClaims: readonly CaptionClaim[] = [
   },
 ];
 
-const queueClaims: readonly CaptionClaim[] = [
+const queueClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(`^${N} now has a session and sends Create`),
     holds: (context, node = '') =>
@@ -333,7 +333,7 @@ const queueClaims: readonly CaptionClaim[] = [
   },
 ];
 
-const serverClaims: readonly CaptionClaim[] = [
+const serverClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(
       `^${S} (?:(?:re)?starts and accepts|starts\\. It cannot serve|restarts and looks)`,
@@ -525,7 +525,7 @@ function withEnsembleBeliefs(
  * Adapts a caption check written for standalone Fast Leader Election, so that it works on the
  * servers in this algorithm.
  */
-function adaptEnsembleClaim({ words, holds }: CaptionClaim): CaptionClaim {
+function adaptEnsembleClaim({ words, holds }: CaptionStatementCheck): CaptionStatementCheck {
   const named = words.source.replaceAll('n\\d+', '[ns]\\d+').replaceAll('[nc]\\d', '[ncs]\\d');
   const source = named.replaceAll('the leader', 'the ensemble leader');
   return {
@@ -551,7 +551,7 @@ function adaptEnsembleClaim({ words, holds }: CaptionClaim): CaptionClaim {
  */
 export const ofParts = true;
 
-export const claims: readonly CaptionClaim[] = [
+export const claims: readonly CaptionStatementCheck[] = [
   ...routineClaims,
   ...connectionClaims,
   ...queueClaims,

@@ -3,7 +3,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm } from '../../index';
-import { startRunFromDocument } from '../runScenario';
+import { startZooKeeperRunFromDocument } from '../runScenario';
 import type { ZooKeeperServerState, DataTree } from '../../protocol/types';
 import type { Fact, LayerState, Step } from '../../../../engine/protocol';
 import type { Scenario } from '../../../../scenario/types';
@@ -25,7 +25,7 @@ import {
 } from '../../properties/serverSafety';
 import { getAlgorithmPresets } from '../../../../scenario/algorithmPresets';
 
-const played = startRunFromDocument({
+const played = startZooKeeperRunFromDocument({
   v: 2,
   algorithm: 'zookeeper',
   nodes: 3,

@@ -5,7 +5,7 @@
 import type { LeaseParams, PaxosLeaseNodeState } from '../../../protocol/types';
 import type { AnyMessage } from '../../../../../engine/protocol';
 import type {
-  CaptionClaim,
+  CaptionStatementCheck,
   CaptionCheckContext,
 } from '../../../../../narration/testing/captionClaimHelpers';
 import {
@@ -36,7 +36,7 @@ function isHolder(context: CaptionCheckContext, node: string): boolean {
   return believesItIsLeader(context.now, node);
 }
 
-const startClaims: readonly CaptionClaim[] = [
+const startClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(`^${N} starts and sends Prepare`),
     holds: (context, node) => self(context) === node && kind(context) === 'start',
@@ -94,7 +94,7 @@ const startClaims: readonly CaptionClaim[] = [
   },
 ];
 
-const proposerClaims: readonly CaptionClaim[] = [
+const proposerClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(
       `^${N} reports to ${N} that the lease is free\\. The proposer has ${COUNT} of the ${COUNT}`,
@@ -246,7 +246,7 @@ const proposerClaims: readonly CaptionClaim[] = [
   },
 ];
 
-const leaseEndClaims: readonly CaptionClaim[] = [
+const leaseEndClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(`^${N}’s lease timer expires, so it no longer holds`),
     holds: (context, node = '') =>
@@ -269,7 +269,7 @@ const leaseEndClaims: readonly CaptionClaim[] = [
   },
 ];
 
-const acceptorClaims: readonly CaptionClaim[] = [
+const acceptorClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(`^${N} replies to ${N} that the lease is free\\.`),
     holds: (context, node, whom = '') =>
@@ -322,7 +322,7 @@ const acceptorClaims: readonly CaptionClaim[] = [
   },
 ];
 
-const learnerClaims: readonly CaptionClaim[] = [
+const learnerClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(`^${N} learns that ${N} holds the lease`),
     holds: (context, node = '', whom) =>
@@ -336,7 +336,7 @@ const learnerClaims: readonly CaptionClaim[] = [
   },
 ];
 
-export const claims: readonly CaptionClaim[] = [
+export const claims: readonly CaptionStatementCheck[] = [
   ...startClaims,
   ...proposerClaims,
   ...leaseEndClaims,

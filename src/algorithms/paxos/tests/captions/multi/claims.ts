@@ -4,7 +4,7 @@
  */
 import type { MultiPaxosNodeState } from '../../../protocol/types';
 import type {
-  CaptionClaim,
+  CaptionStatementCheck,
   CaptionCheckContext,
 } from '../../../../../narration/testing/captionClaimHelpers';
 import {
@@ -43,7 +43,7 @@ function sendsAcceptForSlots(context: CaptionCheckContext, text: string): boolea
   );
 }
 
-const multiPaxosClaims: readonly CaptionClaim[] = [
+const multiPaxosClaims: readonly CaptionStatementCheck[] = [
   {
     words: createGlobalRegex(`^${NODE_ID_PATTERN} starts and waits`),
     holds: (context) => context.step?.event.kind === 'start' && countSentMessages(context) === 0,
@@ -268,4 +268,7 @@ const multiPaxosClaims: readonly CaptionClaim[] = [
   },
 ];
 
-export const claims: readonly CaptionClaim[] = [...sharedBallotCaptionClaims, ...multiPaxosClaims];
+export const claims: readonly CaptionStatementCheck[] = [
+  ...sharedBallotCaptionClaims,
+  ...multiPaxosClaims,
+];

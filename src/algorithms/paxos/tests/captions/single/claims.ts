@@ -5,7 +5,7 @@
 import type { CommonPaxosParams, SingleDecreeNodeState } from '../../../protocol/types';
 import type { AnyMessage } from '../../../../../engine/protocol';
 import type {
-  CaptionClaim,
+  CaptionStatementCheck,
   CaptionCheckContext,
 } from '../../../../../narration/testing/captionClaimHelpers';
 import {
@@ -96,7 +96,7 @@ export function hasSentNack(context: CaptionCheckContext, b: string, maxBal: str
  * Caption checks about ballots, promises and rejections, shared by single-decree Paxos and
  * Multi-Paxos.
  */
-export const sharedBallotCaptionClaims: readonly CaptionClaim[] = [
+export const sharedBallotCaptionClaims: readonly CaptionStatementCheck[] = [
   {
     words: createGlobalRegex(`starts ballot ${NUMBER_PATTERN}`),
     holds: (context, b) =>
@@ -204,7 +204,7 @@ export const sharedBallotCaptionClaims: readonly CaptionClaim[] = [
   },
 ];
 
-const singleDecreeClaims: readonly CaptionClaim[] = [
+const singleDecreeClaims: readonly CaptionStatementCheck[] = [
   {
     words: createGlobalRegex(`^It is ${NODE_ID_PATTERN}’s turn to propose`),
     holds: (context, node = '') => self(context) === node && isProposer(context, node),
@@ -352,7 +352,7 @@ const singleDecreeClaims: readonly CaptionClaim[] = [
   },
 ];
 
-export const claims: readonly CaptionClaim[] = [
+export const claims: readonly CaptionStatementCheck[] = [
   ...sharedBallotCaptionClaims,
   ...singleDecreeClaims,
 ];
