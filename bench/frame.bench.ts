@@ -3,8 +3,8 @@
  * time. Rendering is measured in e2e/bench and needs most of a frame, so the simulation may use only 5%.
  */
 import { algorithm as raft } from '../src/algorithms/raft/index';
-import { advanceAutoPlayback } from '../src/narration/autoSpeedPlayback';
-import type { AutoPlaybackState } from '../src/narration/autoSpeedPlayback';
+import { advanceAutoPlayback } from '../src/narration/advanceAutoPlayback';
+import type { AutoPlaybackState } from '../src/narration/advanceAutoPlayback';
 import { loadProperties } from '../src/properties/registry';
 import type { Scenario } from '../src/scenario/types';
 import { createSession } from '../src/session/createSession';

@@ -3,7 +3,7 @@
  * percentile matters more than the mean.
  */
 import { algorithm as raft } from '../src/algorithms/raft/index';
-import { RandomStream } from '../src/lib/random';
+import { RandomStream } from '../src/lib/seededRandomStream';
 import { loadProperties } from '../src/properties/registry';
 import { createSession } from '../src/session/createSession';
 import { measureSeconds } from './measure';

@@ -5,7 +5,7 @@
 import type { Page } from 'playwright/test';
 import { ConclavePage } from './support/conclavePageObject';
 import { PHONE_MIN_SIZES, findPageLayoutProblems } from './support/layoutChecks';
-import { findMomentInClusterState } from './support/findClusterState';
+import { findMomentInClusterState } from './support/findMomentInClusterState';
 import { expect, SLOW, test } from './support/playwrightFixtures';
 
 /** Doubles the root font size before the first render, like the browser's text size setting. */

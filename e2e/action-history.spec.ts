@@ -1,7 +1,7 @@
 /** Tests the "Your actions" panel, where actions can be rescheduled, removed and added. */
 import { expect, test } from './support/playwrightFixtures';
 import { ConclavePage } from './support/conclavePageObject';
-import { findMomentInClusterState } from './support/findClusterState';
+import { findMomentInClusterState } from './support/findMomentInClusterState';
 
 test('reschedules, adds and removes actions, and undoes a removal', async ({ page }) => {
   const conclave = new ConclavePage(page);

@@ -4,7 +4,7 @@
  */
 import { expect, SLOW, test } from './support/playwrightFixtures';
 import { ConclavePage } from './support/conclavePageObject';
-import { findMomentInClusterState } from './support/findClusterState';
+import { findMomentInClusterState } from './support/findMomentInClusterState';
 
 function getCommandNames(conclave: ConclavePage): readonly unknown[] {
   return conclave.getCommands().map((command) => command['do']);

@@ -8,14 +8,14 @@ import {
   installErrorInjection,
   injectRenderErrorOnLoad,
 } from './support/renderErrorInjection';
-import { createBrokenLinks } from './support/brokenLinks';
+import { createBrokenLinks } from './support/createBrokenLinks';
 import { ConclavePage } from './support/conclavePageObject';
 import { openLesson, openSpeakerNotes } from './support/presentLessonHelpers';
 import {
   COORDINATION_SERVICE_ALGORITHMS,
   WORKLOAD_ALGORITHM_PAIRS,
 } from './support/serviceTestSettings';
-import { findMomentInClusterState } from './support/findClusterState';
+import { findMomentInClusterState } from './support/findMomentInClusterState';
 
 const TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
 

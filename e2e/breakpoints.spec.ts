@@ -6,7 +6,7 @@ import AxeBuilder from '@axe-core/playwright';
 import type { Locator } from 'playwright/test';
 import { expect, SLOW, test } from './support/playwrightFixtures';
 import { ConclavePage } from './support/conclavePageObject';
-import { createShareLink, findFirstMatchingMoment } from './support/findRunMoment';
+import { createShareLink, findFirstMatchingMoment } from './support/runMomentShareLinks';
 import type { Scenario } from '../src/scenario/types';
 
 const CRASH: Scenario = {

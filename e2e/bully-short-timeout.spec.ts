@@ -6,7 +6,7 @@ import { scenarios } from '../src/algorithms/bully/scenarios';
 import type { Scenario } from '../src/scenario/types';
 import { expect, SLOW, test } from './support/playwrightFixtures';
 import { ConclavePage } from './support/conclavePageObject';
-import { findFirstMatchingMoment } from './support/findRunMoment';
+import { findFirstMatchingMoment } from './support/runMomentShareLinks';
 
 const PRESET = scenarios.find(({ id }) => id === 'short-wait');
 const scenario = PRESET?.scenario as unknown as Scenario;

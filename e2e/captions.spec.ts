@@ -11,7 +11,7 @@ import {
   getSelfDeclaredLeaders,
   createShareLink,
   findFirstMatchingMoment,
-} from './support/findRunMoment';
+} from './support/runMomentShareLinks';
 
 /** The visible caption, as opposed to the live region that screen readers announce. */
 const getVisibleCaption = (page: Page): Locator => page.locator('[data-caption]');

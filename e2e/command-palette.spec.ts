@@ -3,7 +3,7 @@ import type { Locator } from 'playwright/test';
 import { expect, SLOW, test } from './support/playwrightFixtures';
 import { ConclavePage } from './support/conclavePageObject';
 import { expectUrlReplaysRun } from './support/expectUrlReplaysRun';
-import { findMomentInClusterState } from './support/findClusterState';
+import { findMomentInClusterState } from './support/findMomentInClusterState';
 
 function getSearchField({ dialog }: ConclavePage): Locator {
   return dialog.getByRole('combobox', { name: 'Command' });

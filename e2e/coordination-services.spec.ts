@@ -5,7 +5,7 @@
 import type { Locator } from 'playwright/test';
 import { expect, SLOW, test } from './support/playwrightFixtures';
 import { ConclavePage } from './support/conclavePageObject';
-import { findFirstMatchingMoment } from './support/findRunMoment';
+import { findFirstMatchingMoment } from './support/runMomentShareLinks';
 import { getCoordinationServiceTestSettings } from './support/serviceTestSettings';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });

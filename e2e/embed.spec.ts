@@ -7,7 +7,7 @@ import { algorithmRegistry } from '../src/algorithms/registry';
 import type { Scenario } from '../src/scenario/types';
 import { workloadKinds } from '../src/workloads/registry';
 import { ConclavePage } from './support/conclavePageObject';
-import { createShareLink, findFirstMatchingMoment } from './support/findRunMoment';
+import { createShareLink, findFirstMatchingMoment } from './support/runMomentShareLinks';
 import { serveHtmlPage, serveBuiltApp } from './support/testServers';
 import { expect, LONG, SLOW, test } from './support/playwrightFixtures';
 

@@ -14,7 +14,7 @@ import {
   clearRenderError,
 } from './support/renderErrorInjection';
 import { ConclavePage } from './support/conclavePageObject';
-import { findMomentInClusterState } from './support/findClusterState';
+import { findMomentInClusterState } from './support/findMomentInClusterState';
 import { expect, SLOW, test } from './support/playwrightFixtures';
 
 test.use({ tolerated: [INJECTED_ERROR_PATTERN] });

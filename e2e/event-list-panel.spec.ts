@@ -4,7 +4,7 @@
 import type { Locator, Page } from 'playwright/test';
 import { ConclavePage } from './support/conclavePageObject';
 import { createOneHourRunLink, seekToEndOfHour } from './support/oneHourRunHelpers';
-import { findMomentInClusterState } from './support/findClusterState';
+import { findMomentInClusterState } from './support/findMomentInClusterState';
 import { expect, SLOW, test } from './support/playwrightFixtures';
 
 async function openEvents(page: Page, fragment: string): Promise<ConclavePage> {

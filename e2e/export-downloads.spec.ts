@@ -7,8 +7,8 @@ import { runnerImport } from 'vite';
 import type { ScenarioLibraryEntry } from '../src/scenario/scenarioLibrary';
 import { MAX_PLAYBACK_SPEED } from '../src/scenario/limits';
 import { ConclavePage } from './support/conclavePageObject';
-import { createShareLink } from './support/findRunMoment';
-import { findMomentInClusterState } from './support/findClusterState';
+import { createShareLink } from './support/runMomentShareLinks';
+import { findMomentInClusterState } from './support/findMomentInClusterState';
 import { expect, LONG, SLOW, test } from './support/playwrightFixtures';
 
 async function openAt(page: Page, state: 'election' | 'crashed'): Promise<ConclavePage> {
@@ -258,7 +258,7 @@ test('a failed export shows an error in its dialog', SLOW, async ({ page }) => {
 
 /** Loads the scenario library through Vite, because the library uses `import.meta.glob`. */
 async function loadLibrary(): Promise<readonly ScenarioLibraryEntry[]> {
-  const path = fileURLToPath(new URL('./support/libraryEntries.ts', import.meta.url));
+  const path = fileURLToPath(new URL('./support/preloadedLibraryScenarios.ts', import.meta.url));
   const { module } = await runnerImport<{ entries: readonly ScenarioLibraryEntry[] }>(path);
   return module.entries;
 }

@@ -15,7 +15,7 @@ import {
   openNodeMenuByMouse,
 } from './support/menuHelpers';
 import { expectUrlReplaysRun } from './support/expectUrlReplaysRun';
-import { findMomentInClusterState } from './support/findClusterState';
+import { findMomentInClusterState } from './support/findMomentInClusterState';
 
 type ExpectedCommand = Readonly<Record<string, unknown>>;
 

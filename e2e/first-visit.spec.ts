@@ -89,7 +89,7 @@ test('the Crash leader button crashes the leader, and playback at Auto speed ele
 
 test('clicking a message opens its card', async ({ page }) => {
   const conclave = new ConclavePage(page);
-  const { findMomentInClusterState } = await import('./support/findClusterState');
+  const { findMomentInClusterState } = await import('./support/findMomentInClusterState');
   const { fragment } = await findMomentInClusterState('election', 'raft', 5);
   await conclave.open(fragment);
   const pill = conclave.stage.getByText('RequestVote', { exact: true }).first();

@@ -6,7 +6,7 @@ import AxeBuilder from '@axe-core/playwright';
 import type { Locator, Page } from 'playwright/test';
 import { expect, SLOW, test } from './support/playwrightFixtures';
 import { ConclavePage } from './support/conclavePageObject';
-import { getSelfDeclaredLeaders, findFirstMatchingMoment } from './support/findRunMoment';
+import { getSelfDeclaredLeaders, findFirstMatchingMoment } from './support/runMomentShareLinks';
 
 /** Opens a run with two leaders, whose caption contains glossary terms. */
 async function openPartitionedRun(

@@ -2,8 +2,8 @@
 import type { Page } from 'playwright/test';
 import { expect, SLOW, tagSlowUnless, test } from './support/playwrightFixtures';
 import { ConclavePage, parseNodeIdFromAriaLabel } from './support/conclavePageObject';
-import { createShareLink } from './support/findRunMoment';
-import { findMomentInClusterState } from './support/findClusterState';
+import { createShareLink } from './support/runMomentShareLinks';
+import { findMomentInClusterState } from './support/findMomentInClusterState';
 
 const FOCUSED = ':focus';
 

@@ -5,9 +5,9 @@
 import type { Page } from 'playwright/test';
 import { pageActionList } from '../src/ui/state/actions/pageActions';
 import { formatShortcut } from '../src/ui/lib/keyboardShortcuts';
-import { TIMELINE_KEYS } from '../src/ui/features/timeline/timelineKeys';
+import { TIMELINE_KEYS } from '../src/ui/features/timeline/timelineKeyboardInput';
 import { ConclavePage } from './support/conclavePageObject';
-import { findMomentInClusterState } from './support/findClusterState';
+import { findMomentInClusterState } from './support/findMomentInClusterState';
 import { expect, test } from './support/playwrightFixtures';
 
 type ShortcutCheck = (conclave: ConclavePage, page: Page) => Promise<void>;

@@ -12,7 +12,7 @@ import {
   COORDINATION_SERVICE_ALGORITHMS,
   WORKLOAD_ALGORITHM_PAIRS,
 } from './support/serviceTestSettings';
-import { findMomentInClusterState } from './support/findClusterState';
+import { findMomentInClusterState } from './support/findMomentInClusterState';
 
 const SIZES = [
   [1280, 800],

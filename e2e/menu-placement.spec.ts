@@ -5,8 +5,8 @@
 import type { Locator, Page } from 'playwright/test';
 import { expect, SLOW, tagSlowUnless, test } from './support/playwrightFixtures';
 import { ConclavePage } from './support/conclavePageObject';
-import { createShareLink } from './support/findRunMoment';
-import { findMomentInClusterState } from './support/findClusterState';
+import { createShareLink } from './support/runMomentShareLinks';
+import { findMomentInClusterState } from './support/findMomentInClusterState';
 
 interface Box {
   readonly x: number;

@@ -2,7 +2,7 @@
 import type { Locator, Page } from 'playwright/test';
 import type { Scenario } from '../src/scenario/types';
 import { ConclavePage } from './support/conclavePageObject';
-import { hasStepAppliedRule, findFirstMatchingStep } from './support/findStepLink';
+import { hasStepAppliedRule, findFirstMatchingStep } from './support/shareLinkToMatchingStep';
 import { expect, SLOW, test } from './support/playwrightFixtures';
 
 const CRASH: Scenario = {

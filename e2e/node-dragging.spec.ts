@@ -4,7 +4,7 @@
 import type { Page } from 'playwright/test';
 import { expect, SLOW, test } from './support/playwrightFixtures';
 import { ConclavePage } from './support/conclavePageObject';
-import { findMomentInClusterState } from './support/findClusterState';
+import { findMomentInClusterState } from './support/findMomentInClusterState';
 
 interface Point {
   readonly x: number;

@@ -2,7 +2,7 @@
 import type { Page } from 'playwright/test';
 import { algorithmRegistry } from '../src/algorithms/registry';
 import { ConclavePage } from './support/conclavePageObject';
-import { findMomentInClusterState } from './support/findClusterState';
+import { findMomentInClusterState } from './support/findMomentInClusterState';
 import { expect, SLOW, test } from './support/playwrightFixtures';
 
 async function openSettings(

@@ -2,7 +2,7 @@
 import type { Page } from 'playwright/test';
 import { expect, SLOW, test } from './support/playwrightFixtures';
 import { ConclavePage } from './support/conclavePageObject';
-import { findMomentInClusterState } from './support/findClusterState';
+import { findMomentInClusterState } from './support/findMomentInClusterState';
 
 /** Drags a line between the node and the cluster's center. Leaves the mouse button pressed. */
 async function dragToIsolate(page: Page, conclave: ConclavePage, id: string): Promise<void> {

@@ -6,7 +6,7 @@ import { expect, SLOW, test } from './support/playwrightFixtures';
 import { ConclavePage } from './support/conclavePageObject';
 import { DESKTOP_MIN_SIZES, findPageLayoutProblems } from './support/layoutChecks';
 import { expectUrlReplaysRun } from './support/expectUrlReplaysRun';
-import { findMomentInClusterState } from './support/findClusterState';
+import { findMomentInClusterState } from './support/findMomentInClusterState';
 
 function getPendingList(page: Page): Locator {
   return page.getByRole('list', { name: 'Pending events, earliest first' });

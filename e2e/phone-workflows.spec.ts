@@ -1,7 +1,7 @@
 /** Tests the main workflows on a phone, using only touch. */
 import { expect, SLOW, test } from './support/playwrightFixtures';
 import { ConclavePage } from './support/conclavePageObject';
-import { findMomentInClusterState } from './support/findClusterState';
+import { findMomentInClusterState } from './support/findMomentInClusterState';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 

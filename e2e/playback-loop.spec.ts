@@ -3,7 +3,7 @@
  */
 import { expect, SLOW, test } from './support/playwrightFixtures';
 import { ConclavePage } from './support/conclavePageObject';
-import { findMomentInClusterState } from './support/findClusterState';
+import { findMomentInClusterState } from './support/findMomentInClusterState';
 import { TimelinePage } from './support/timelinePageObject';
 
 /**

@@ -2,8 +2,8 @@
 import AxeBuilder from '@axe-core/playwright';
 import { expect, SLOW, test } from './support/playwrightFixtures';
 import { ConclavePage } from './support/conclavePageObject';
-import { findFirstMatchingMoment } from './support/findRunMoment';
-import { findMomentInClusterState } from './support/findClusterState';
+import { findFirstMatchingMoment } from './support/runMomentShareLinks';
+import { findMomentInClusterState } from './support/findMomentInClusterState';
 
 test('Space starts and stops the clock', async ({ page }) => {
   const conclave = new ConclavePage(page);

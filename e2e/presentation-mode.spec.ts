@@ -5,7 +5,7 @@ import type { Page } from 'playwright/test';
 import { expect, SLOW, tagSlowUnless, test } from './support/playwrightFixtures';
 import { ConclavePage } from './support/conclavePageObject';
 import { DESKTOP_MIN_SIZES, findPageLayoutProblems } from './support/layoutChecks';
-import { findMomentInClusterState } from './support/findClusterState';
+import { findMomentInClusterState } from './support/findMomentInClusterState';
 
 const PRESENTATION_SIZES = { ...DESKTOP_MIN_SIZES, names: 28, pills: 22, caption: 36 };
 

@@ -6,8 +6,8 @@ import type { Page } from 'playwright/test';
 import { scenarios } from '../src/algorithms/bully/scenarios';
 import type { Scenario } from '../src/scenario/types';
 import { ConclavePage } from './support/conclavePageObject';
-import { findMomentInClusterState } from './support/findClusterState';
-import { findFirstMatchingStep } from './support/findStepLink';
+import { findMomentInClusterState } from './support/findMomentInClusterState';
+import { findFirstMatchingStep } from './support/shareLinkToMatchingStep';
 import { expect, SLOW, test } from './support/playwrightFixtures';
 
 async function openChecks(page: Page, fragment: string): Promise<ConclavePage> {

@@ -1,6 +1,6 @@
 /** Tests that a run that would exhaust memory stops at a limit, and that the page reports this. */
 import { ConclavePage } from './support/conclavePageObject';
-import { createShareLink } from './support/findRunMoment';
+import { createShareLink } from './support/runMomentShareLinks';
 import { expect, LONG, test } from './support/playwrightFixtures';
 
 test('a message storm stops at the limit of messages in flight', LONG, async ({ page }) => {

@@ -1,7 +1,7 @@
 /** Tests choosing the algorithm, node count, seed and library scenarios. */
 import { expect, SLOW, test } from './support/playwrightFixtures';
 import { ConclavePage } from './support/conclavePageObject';
-import { findMomentInClusterState } from './support/findClusterState';
+import { findMomentInClusterState } from './support/findMomentInClusterState';
 
 test('selecting Bully elects the highest-ranked node', async ({ page }) => {
   const conclave = new ConclavePage(page);

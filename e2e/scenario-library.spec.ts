@@ -5,7 +5,7 @@
 import type { Scenario } from '../src/scenario/types';
 import { expect, test } from './support/playwrightFixtures';
 import { ConclavePage } from './support/conclavePageObject';
-import { createShareLink } from './support/findRunMoment';
+import { createShareLink } from './support/runMomentShareLinks';
 
 test('finds a scenario by browsing, search and command palette, and shows its name in the header and tab', async ({
   page,

@@ -10,7 +10,11 @@ import { TimelinePage } from './support/timelinePageObject';
 import { recordCanvasCalls } from './support/truth/canvasRecorder';
 import type { SerializedRenderedFrame } from './support/truth/captureRenderedFrame';
 import { captureRenderedFrame } from './support/truth/captureRenderedFrame';
-import { UI_SETTLE_MS, generateRandomRun, openRandomRun } from './support/truth/randomRuns';
+import {
+  UI_SETTLE_MS,
+  generateRandomRun,
+  openRandomRun,
+} from './support/truth/generateAndOpenRandomRuns';
 
 const RUNS = 6;
 /**

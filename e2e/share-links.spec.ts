@@ -12,8 +12,8 @@ import { loadAlgorithm } from '../src/algorithms/registry';
 import { getCurrentVersions } from '../src/scenario/simulatorVersions';
 import { expect, SLOW, test } from './support/playwrightFixtures';
 import { ConclavePage } from './support/conclavePageObject';
-import { createShareLink, findFirstMatchingMoment } from './support/findRunMoment';
-import { findMomentInClusterState } from './support/findClusterState';
+import { createShareLink, findFirstMatchingMoment } from './support/runMomentShareLinks';
+import { findMomentInClusterState } from './support/findMomentInClusterState';
 
 const execFileAsync = promisify(execFile);
 

@@ -4,7 +4,7 @@
 import type { Page } from 'playwright/test';
 import { expect, test } from './support/playwrightFixtures';
 import { ConclavePage } from './support/conclavePageObject';
-import { createShareLink } from './support/findRunMoment';
+import { createShareLink } from './support/runMomentShareLinks';
 
 /**
  * The selector for controls whose size is checked. It excludes glossary terms, which are inline

@@ -6,7 +6,7 @@ import AxeBuilder from '@axe-core/playwright';
 import { expect, SLOW, test } from './support/playwrightFixtures';
 import { ConclavePage } from './support/conclavePageObject';
 import { DESKTOP_MIN_SIZES, PHONE_MIN_SIZES, findPageLayoutProblems } from './support/layoutChecks';
-import { findMomentInClusterState } from './support/findClusterState';
+import { findMomentInClusterState } from './support/findMomentInClusterState';
 import { TimelinePage } from './support/timelinePageObject';
 
 /** Extracts the time from a text such as "n1. 1,086.1 ms: n1 receives AppendEntries from n3". */

@@ -4,8 +4,8 @@
 import type { CDPSession, Page } from 'playwright/test';
 import { expect, SLOW, test } from './support/playwrightFixtures';
 import { ConclavePage } from './support/conclavePageObject';
-import { createShareLink } from './support/findRunMoment';
-import { findMomentInClusterState } from './support/findClusterState';
+import { createShareLink } from './support/runMomentShareLinks';
+import { findMomentInClusterState } from './support/findMomentInClusterState';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 

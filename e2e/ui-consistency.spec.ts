@@ -6,8 +6,8 @@
 import type { Page } from 'playwright/test';
 import type { Scenario } from '../src/scenario/types';
 import { ConclavePage } from './support/conclavePageObject';
-import type { MomentPredicateInput } from './support/findRunMoment';
-import { getSelfDeclaredLeaders, findFirstMatchingMoment } from './support/findRunMoment';
+import type { MomentPredicateInput } from './support/runMomentShareLinks';
+import { getSelfDeclaredLeaders, findFirstMatchingMoment } from './support/runMomentShareLinks';
 import { expect, tagSlowUnless, test } from './support/playwrightFixtures';
 import { TimelinePage } from './support/timelinePageObject';
 import { recordCanvasCalls } from './support/truth/canvasRecorder';
@@ -16,28 +16,28 @@ import { injectGeneralSnapshotErrors } from './support/truth/injectSnapshotError
 import {
   createSnapshotsWithWrongLeaders,
   createSnapshotsWithWrongVotes,
-} from './support/truth/leadershipSnapshotErrors';
+} from './support/truth/injectLeadershipErrors';
 import {
   createSnapshotsWithWrongRingIds,
   createSnapshotsWithWrongNodeKinds,
-} from './support/truth/algorithmSnapshotErrors';
+} from './support/truth/injectAlgorithmErrors';
 import {
   findUiMismatchesInPlayback,
   capturePageDuringPlayback,
-} from './support/truth/checkDuringPlayback';
-import type { PageSnapshot } from './support/truth/pageSnapshot';
-import { capturePageSnapshot } from './support/truth/pageSnapshot';
-import { readAllUiClaims, findUiMismatches } from './support/truth/findUiMismatches';
+} from './support/truth/findUiMismatchesInPlayback';
+import type { PageSnapshot } from './support/truth/capturePageSnapshot';
+import { capturePageSnapshot } from './support/truth/capturePageSnapshot';
+import { readAllUiClaims, findUiMismatches } from './support/truth/collectAndCheckUiClaims';
 import { CaptionVerifier, findCaptionErrors } from './support/truth/captionVerifier';
 import { ReferenceSimulation } from './support/truth/referenceSimulation';
-import type { RandomRun } from './support/truth/randomRuns';
+import type { RandomRun } from './support/truth/generateAndOpenRandomRuns';
 import {
   TIMES_CHECKED_PER_RANDOM_RUN,
   UI_SETTLE_MS,
   generateRandomRun,
   openRandomRun,
   seekRandomly,
-} from './support/truth/randomRuns';
+} from './support/truth/generateAndOpenRandomRuns';
 
 /**
  * The number of samples to check, where a sample is one run at one point in time. With

@@ -2,8 +2,8 @@
 import type { Page } from 'playwright/test';
 import { expect, SLOW, test } from './support/playwrightFixtures';
 import { ConclavePage } from './support/conclavePageObject';
-import { createShareLink } from './support/findRunMoment';
-import { findMomentInClusterState } from './support/findClusterState';
+import { createShareLink } from './support/runMomentShareLinks';
+import { findMomentInClusterState } from './support/findMomentInClusterState';
 
 /** Returns the smallest rendered font size in the cluster view, in CSS px. */
 function getSmallestFontSize(conclave: ConclavePage): Promise<number> {

@@ -20,7 +20,7 @@ import { AppContext } from './ui/state/context/appContext';
 import { showStartupError } from './ui/app/startupErrorScreen';
 import { bindShortcuts } from './ui/features/shortcuts/bindShortcuts';
 import { loadSpeakerNotesPage, prefetchLazyModulesWhenIdle } from './ui/app/lazyComponents';
-import { initDefaultPanel } from './ui/app/defaultPanel';
+import { initDefaultPanel } from './ui/app/openOverviewByDefault';
 import { MainPage } from './ui/app/MainPage';
 import { restorePresentationIfSaved } from './ui/features/present/presentationLauncher';
 import { reloadOnStaleChunk } from './ui/lib/reloadOnStaleChunk';
@@ -30,7 +30,7 @@ import { loadAlgorithmWithProperties } from './ui/state/persistence/loadAlgorith
 import { initPageTranslations } from './ui/app/i18nSetup';
 import { initPreferences } from './ui/state/persistence/preferences';
 import { warnOnInputTruncation } from './ui/features/notices/inputTruncationWarning';
-import { bindFileDropAndPaste } from './ui/features/share/openFile';
+import { bindFileDropAndPaste } from './ui/features/share/openScenarioOrLessonFile';
 import { DEFAULT_SCENARIO } from './ui/state/persistence/defaultScenario';
 import './ui/app/enableScenarioHighlights';
 

@@ -1,6 +1,6 @@
 /** Measures the longest main-thread block while 1,000 runs are simulated and plotted. */
 import { ConclavePage } from '../support/conclavePageObject';
-import { createShareLink } from '../support/findRunMoment';
+import { createShareLink } from '../support/runMomentShareLinks';
 import { expect, test } from '../support/playwrightFixtures';
 import { reportBenchmarkResult } from './frameTiming';
 

@@ -3,7 +3,7 @@
  * single cluster, and checks that two fit in the frame budget.
  */
 import { ConclavePage } from '../support/conclavePageObject';
-import { createShareLink } from '../support/findRunMoment';
+import { createShareLink } from '../support/runMomentShareLinks';
 import { expect, test } from '../support/playwrightFixtures';
 import type { FrameTimingStats } from './frameTiming';
 import { measureFramesBestOfThree, reportBenchmarkResult, installFrameTimer } from './frameTiming';

@@ -4,7 +4,7 @@
  */
 import type { Scenario } from '../../src/scenario/types';
 import { ConclavePage } from '../support/conclavePageObject';
-import { createShareLink, findFirstMatchingMoment } from '../support/findRunMoment';
+import { createShareLink, findFirstMatchingMoment } from '../support/runMomentShareLinks';
 import {
   COORDINATION_SERVICE_ALGORITHMS,
   getCoordinationServiceTestSettings,

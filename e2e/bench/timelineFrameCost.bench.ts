@@ -5,7 +5,7 @@
 import type { Page } from 'playwright/test';
 import type { Scenario } from '../../src/scenario/types';
 import { ConclavePage } from '../support/conclavePageObject';
-import { findFirstMatchingMoment } from '../support/findRunMoment';
+import { findFirstMatchingMoment } from '../support/runMomentShareLinks';
 import { expect, test } from '../support/playwrightFixtures';
 import { TimelinePage } from '../support/timelinePageObject';
 import type { FrameTimingStats } from './frameTiming';

@@ -5,9 +5,12 @@
 import type { Page } from 'playwright/test';
 import { expect } from '../support/playwrightFixtures';
 import { ConclavePage } from '../support/conclavePageObject';
-import type { TestClusterStateName } from '../support/findClusterState';
-import type { RunMomentWithShareLink } from '../support/findRunMoment';
-import { tryFindMomentInClusterState, findMomentInClusterState } from '../support/findClusterState';
+import type { TestClusterStateName } from '../support/findMomentInClusterState';
+import type { RunMomentWithShareLink } from '../support/runMomentShareLinks';
+import {
+  tryFindMomentInClusterState,
+  findMomentInClusterState,
+} from '../support/findMomentInClusterState';
 import { algorithmRegistry } from '../../src/algorithms/registry';
 
 export const SCREENSHOT_FOLDER = 'shots';

@@ -5,7 +5,7 @@
 import { ConclavePage } from '../support/conclavePageObject';
 import { TimelinePage } from '../support/timelinePageObject';
 import { test } from '../support/playwrightFixtures';
-import type { TestClusterStateName } from '../support/findClusterState';
+import type { TestClusterStateName } from '../support/findMomentInClusterState';
 import type { ScreenshotViewport } from './picture';
 import {
   SCREENSHOT_ALGORITHM_IDS,

@@ -3,7 +3,7 @@
  * different.
  */
 import { loadAlgorithm } from '../../src/algorithms/registry';
-import { findMomentInClusterState } from '../support/findClusterState';
+import { findMomentInClusterState } from '../support/findMomentInClusterState';
 import { test } from '../support/playwrightFixtures';
 import type { ScreenshotViewport } from './picture';
 import {

@@ -3,7 +3,7 @@
  * during an election.
  */
 import { WORKLOAD_ALGORITHM_PAIRS } from '../support/serviceTestSettings';
-import { findMomentInClusterState } from '../support/findClusterState';
+import { findMomentInClusterState } from '../support/findMomentInClusterState';
 import { test } from '../support/playwrightFixtures';
 import {
   getScreenshotPath,

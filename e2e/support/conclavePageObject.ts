@@ -5,7 +5,7 @@
 import type { Locator, Page } from 'playwright/test';
 import type { DecodedShareLink } from '../../src/scenario/shareLink';
 import { decodeShareLink } from '../../src/scenario/shareLink';
-import { parseFirstDisplayedTimeMs, DISPLAYED_TIME_PATTERN } from './displayedTime';
+import { parseFirstDisplayedTimeMs, DISPLAYED_TIME_PATTERN } from './parseDisplayedTime';
 import { expect } from './playwrightFixtures';
 
 const LEADER_LABEL = /is the leader/;

@@ -2,7 +2,7 @@
 import type { Page } from 'playwright/test';
 import type { Scenario } from '../../src/scenario/types';
 import type { ConclavePage } from './conclavePageObject';
-import { createShareLink } from './findRunMoment';
+import { createShareLink } from './runMomentShareLinks';
 import { expect } from './playwrightFixtures';
 
 export const HOUR_MS = 3_600_000;

@@ -6,7 +6,7 @@ import {
   timelineLaneToY,
 } from '../../src/scene/timeline/buildTimelineScene';
 import type { TimelineViewOptions } from '../../src/scene/timeline/types';
-import { parseFirstDisplayedTimeMs } from './displayedTime';
+import { parseFirstDisplayedTimeMs } from './parseDisplayedTime';
 import type { ConclavePage } from './conclavePageObject';
 import { expect } from './playwrightFixtures';
 

@@ -5,7 +5,7 @@ export const LONG_TESTS = [
   'scripts/compareEngines.test.ts',
   'src/algorithms/conformance.test.ts',
   'src/algorithms/ruleConformance.test.ts',
-  'src/cli/labSubcommand.test.ts',
+  'src/cli/batchStatisticsSubcommand.test.ts',
   'src/tests/docs/etcd-failover/etcdFailover.test.ts',
   'src/export/exportEveryScenario.test.ts',
   'src/tests/mutants/mutants.test.ts',

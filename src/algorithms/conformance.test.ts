@@ -28,7 +28,7 @@ import {
   getAlgorithmPresets,
   hasOwnPresetScenarios,
   getAlgorithmAndPresetTexts,
-} from '../scenario/algorithmPresets';
+} from '../scenario/loadAlgorithmPresets';
 
 describe.each(sampleTestCases(allAlgorithmVariants).map((one) => [one.name, one] as const))(
   '%s',

@@ -1,14 +1,14 @@
 /** Options and messages shared by the subcommands that run a scenario with many seeds. */
-import { RUN_LIMIT_TEXT } from '../session/runEnd';
+import { RUN_LIMIT_TEXT } from '../session/runEndReasonAndTime';
 import { availableParallelism } from 'node:os';
 import type { JobRunner, SeedRange } from '../lab/runBatchExperiment';
 import type { RunStoppedAtLimit } from '../lab/batchRunner';
 import type { BatchStatisticsReport } from '../lab/statistics';
-import type { ElectionToMeasure } from '../lab/electionSelection';
+import type { ElectionToMeasure } from '../lab/selectElectionsToMeasure';
 import type { CliArgs } from './optionParsing';
-import type { CliIo } from './io';
+import type { CliIo } from './stdioAndFileAccess';
 import { formatDidYouMean, parseIntegerOption } from './optionParsing';
-import { createUsageError } from './exitCodes';
+import { createUsageError } from './exitCodesAndErrors';
 import { runJobsInWorkerPool } from './workerPool';
 import { startProgressBar } from './progressBar';
 import { formatCountWithNoun, formatNumber } from './terminalFormatting';

@@ -1,6 +1,6 @@
 /** Tests the `lesson` subcommand with a passing lesson, a failing lesson and invalid input. */
 import { expect, it } from 'vitest';
-import type { CliIo } from './io';
+import type { CliIo } from './stdioAndFileAccess';
 import { encodeLessonLink } from '../lessons/index';
 import type { Lesson } from '../lessons/index';
 import { runCommandLine } from './commandLineProgram';

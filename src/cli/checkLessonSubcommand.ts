@@ -4,15 +4,15 @@
  */
 import type { SceneCheckReport } from '../lessons/sceneCheckReport';
 import { createLessonSceneCheckReport } from '../lessons/sceneCheckReport';
-import { readTaskSolutions } from '../lessons/taskSolutions';
-import type { TaskSolutions } from '../lessons/taskSolutions';
+import { readTaskSolutions } from '../lessons/readTaskSolutions';
+import type { TaskSolutions } from '../lessons/readTaskSolutions';
 import type { LoadedLesson } from '../lessons/index';
 import { parseJsonFile } from '../scenario/parseJsonText';
 import type { CliArgs } from './optionParsing';
-import type { ExitCode } from './exitCodes';
-import type { CliIo } from './io';
+import type { ExitCode } from './exitCodesAndErrors';
+import type { CliIo } from './stdioAndFileAccess';
 import { printSubcommandOutput } from './printOutput';
-import { EXIT_CODES, createInvalidInputError } from './exitCodes';
+import { EXIT_CODES, createInvalidInputError } from './exitCodesAndErrors';
 import { loadLessonInput, readValidatedInputText } from './loadInput';
 import { formatCountWithNoun, wrapText } from './terminalFormatting';
 

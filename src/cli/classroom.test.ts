@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { loadScenarioLink } from '../scenario/loadScenario';
 import { listLanAddresses, resolveStartContent, renderQrCode } from './classroom';
-import { createProcessIo } from './io';
+import { createProcessIo } from './stdioAndFileAccess';
 
 const folder = mkdtempSync(join(tmpdir(), 'conclave-class-'));
 afterAll(() => rmSync(folder, { recursive: true }));

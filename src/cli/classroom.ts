@@ -6,15 +6,15 @@ import type { NetworkInterfaceInfo } from 'node:os';
 import { encode } from 'uqr';
 import type { LoadedLesson } from '../lessons/index';
 import { readLessonText, loadLessonCatalog } from '../lessons/index';
-import { looksLikeLessonLink } from '../lessons/lessonLink';
+import { looksLikeLessonLink } from '../lessons/lessonLinkEncoding';
 import { parseJsonFile } from '../scenario/parseJsonText';
 import { findScenarioLibraryEntry, loadScenarioLibrary } from '../scenario/scenarioLibrary';
 import { encodeShareLink } from '../scenario/shareLink';
 import { looksLikeScenarioLink } from '../scenario/loadScenario';
 import type { Result, Scenario } from '../scenario/types';
 import { getCurrentVersions } from '../scenario/simulatorVersions';
-import { createInvalidInputError } from './exitCodes';
-import type { CliIo } from './io';
+import { createInvalidInputError } from './exitCodesAndErrors';
+import type { CliIo } from './stdioAndFileAccess';
 import {
   createInputNotFoundError,
   loadLessonInput,
@@ -22,7 +22,7 @@ import {
   readFileIfExists,
 } from './loadInput';
 
-export { createProcessIo } from './io';
+export { createProcessIo } from './stdioAndFileAccess';
 
 type Interfaces = NodeJS.Dict<
   readonly Pick<NetworkInterfaceInfo, 'address' | 'family' | 'internal'>[]

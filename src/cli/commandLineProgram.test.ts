@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../algorithms/registry';
 import { ENGINE_VERSION } from '../engine/runSpec';
-import type { CliIo } from './io';
+import type { CliIo } from './stdioAndFileAccess';
 import { runCommandLine } from './commandLineProgram';
 
 interface Outcome {

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { ClusterComparisonReport } from '../lab/clusterComparison';
 import type { MetricDistribution } from '../lab/statistics';
 import type { Summary } from '../session/runSummary';
-import type { CliIo } from './io';
+import type { CliIo } from './stdioAndFileAccess';
 import { runCommandLine } from './commandLineProgram';
 
 const CRASH = [{ atMs: 500, do: 'crash', node: 'leader' }];

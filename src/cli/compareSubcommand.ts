@@ -21,13 +21,16 @@ import { looksLikeScenarioLink } from '../scenario/loadScenario';
 import { encodeShareLink } from '../scenario/shareLink';
 import { validateScenario } from '../scenario/validateScenario';
 import { getCurrentVersions } from '../scenario/simulatorVersions';
-import { findElectableLeader, withElectableInitialLeader } from '../session/comparisonSetup';
+import {
+  findElectableLeader,
+  withElectableInitialLeader,
+} from '../session/alignComparedClusterLeaders';
 import type { CliArgs } from './optionParsing';
-import type { ExitCode } from './exitCodes';
-import type { CliIo } from './io';
+import type { ExitCode } from './exitCodesAndErrors';
+import type { CliIo } from './stdioAndFileAccess';
 import { printSubcommandOutput } from './printOutput';
-import { formatClusterComparisonTable } from './textSummaries';
-import { EXIT_CODES, createInvalidInputError, createUsageError } from './exitCodes';
+import { formatClusterComparisonTable } from './formatRunSummaries';
+import { EXIT_CODES, createInvalidInputError, createUsageError } from './exitCodesAndErrors';
 import {
   formatBatchOutcomeNotes,
   formatCountOfRuns,

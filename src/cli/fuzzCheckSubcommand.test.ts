@@ -5,7 +5,7 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { algorithmRegistry } from '../algorithms/registry';
 import type { SwarmFuzzReport, CountsByName } from '../fuzz/swarmFuzzing';
-import type { CliIo } from './io';
+import type { CliIo } from './stdioAndFileAccess';
 import { runCommandLine } from './commandLineProgram';
 import * as pool from './workerPool';
 

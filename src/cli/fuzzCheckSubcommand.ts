@@ -21,15 +21,15 @@ import { loadAlgorithmWithWorkload } from '../scenario/loadWorkload';
 import { matchIgnoringCase } from '../scenario/fuzzyMatch';
 import { workloadKinds } from '../workloads/registry';
 import type { CliArgs } from './optionParsing';
-import type { ExitCode } from './exitCodes';
-import type { CliIo } from './io';
+import type { ExitCode } from './exitCodesAndErrors';
+import type { CliIo } from './stdioAndFileAccess';
 import { createJobRunnerWithProgressBar } from './batchOptions';
 import { shouldPrintTextSummary, printSubcommandOutput } from './printOutput';
 import { startProgressBar } from './progressBar';
 import { formatCountWithNoun, formatNumber, formatNumberTable } from './terminalFormatting';
 import { formatUnknownNameError, parseIntegerOption } from './optionParsing';
 import { getProgramName, replaceProgramName } from './programName';
-import { EXIT_CODES, createUsageError } from './exitCodes';
+import { EXIT_CODES, createUsageError } from './exitCodesAndErrors';
 import { runJobsInWorkerPool } from './workerPool';
 import type { FuzzCoverageJob } from './worker';
 

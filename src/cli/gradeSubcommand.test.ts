@@ -5,7 +5,7 @@ import {
   createSampleClassSubmissions,
 } from '../lessons/testing/sampleAnswers';
 import type { SampleClassSubmissions } from '../lessons/testing/sampleAnswers';
-import type { CliIo } from './io';
+import type { CliIo } from './stdioAndFileAccess';
 import { runCommandLine } from './commandLineProgram';
 
 let submissions: SampleClassSubmissions;

@@ -10,11 +10,11 @@ import {
 import type { GradedAnswer, GradingJob } from '../lessons/grading';
 import { startGradingAnswers as gradeAnswers } from '../lessons/grading';
 import { MAX_ANSWERS_FILE_BYTES } from '../lessons/limits';
-import { decodeAnswersFile } from '../lessons/submissions/textEncoding';
+import { decodeAnswersFile } from '../lessons/submissions/decodeAnswersFile';
 import { truncateWithEllipsis } from '../scenario/validationProblems';
 import type { CliArgs } from './optionParsing';
-import type { ExitCode } from './exitCodes';
-import type { CliIo } from './io';
+import type { ExitCode } from './exitCodesAndErrors';
+import type { CliIo } from './stdioAndFileAccess';
 import { printSubcommandOutput } from './printOutput';
 import { startProgressBar } from './progressBar';
 import { formatCountWithNoun, formatTable } from './terminalFormatting';
@@ -23,7 +23,7 @@ import {
   formatValidationProblem,
   createInvalidInputError,
   createUsageError,
-} from './exitCodes';
+} from './exitCodesAndErrors';
 import { parseBaseUrl } from './shareLinkSubcommands';
 import { readInputBytes, loadLessonInput } from './loadInput';
 import { writeLinesToFile } from './outputFiles';

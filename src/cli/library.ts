@@ -14,7 +14,7 @@ import {
 import { validateScenario } from '../scenario/validateScenario';
 import { runToEnd } from '../session/runToEnd';
 import { buildRunSummary } from '../session/runSummary';
-import { formatValidationProblem } from './exitCodes';
+import { formatValidationProblem } from './exitCodesAndErrors';
 import type { TraceEvent } from '../session/traceJsonExport';
 import { iterateTraceEvents } from '../session/traceJsonExport';
 

@@ -4,7 +4,7 @@
  */
 import type { LoadedLesson } from '../lessons/index';
 import { readLessonLink, readLessonText, loadLessonCatalog } from '../lessons/index';
-import { looksLikeLessonLink } from '../lessons/lessonLink';
+import { looksLikeLessonLink } from '../lessons/lessonLinkEncoding';
 import { findScenarioLibraryEntry, loadScenarioLibrary } from '../scenario/scenarioLibrary';
 import { findClosestWord } from '../scenario/fuzzyMatch';
 import type { LoadedScenario } from '../scenario/loadScenario';
@@ -17,7 +17,7 @@ import {
   looksLikeScenarioLink,
 } from '../scenario/loadScenario';
 import { findVersionWarning } from '../scenario/versionWarning';
-import type { CliIo } from './io';
+import type { CliIo } from './stdioAndFileAccess';
 import { getProgramName } from './programName';
 import {
   EXIT_CODES,
@@ -25,7 +25,7 @@ import {
   formatValidationProblem,
   createInvalidInputError,
   createUsageError,
-} from './exitCodes';
+} from './exitCodesAndErrors';
 
 /** Returns the name that messages use for a source. */
 function getSourceLabel(source: string): string {

@@ -15,7 +15,7 @@ if (isPoolWorkerThread()) {
   // slowly.
   const [{ runCommandLine }, { createProcessIo }] = await Promise.all([
     import('./commandLineProgram'),
-    import('./io'),
+    import('./stdioAndFileAccess'),
   ]);
   // The bundle is built into a direct subdirectory of the project root.
   const root = fileURLToPath(new URL('..', import.meta.url));

@@ -5,10 +5,10 @@
 import type { BatchReportFile } from '../lab/mergeShards';
 import { mergeReportShards as merged } from '../lab/mergeShards';
 import type { CliArgs } from './optionParsing';
-import type { ExitCode } from './exitCodes';
-import type { CliIo } from './io';
-import { createUsageError } from './exitCodes';
-import { printBatchReport } from './labSubcommand';
+import type { ExitCode } from './exitCodesAndErrors';
+import type { CliIo } from './stdioAndFileAccess';
+import { createUsageError } from './exitCodesAndErrors';
+import { printBatchReport } from './batchStatisticsSubcommand';
 import { readInputText } from './loadInput';
 
 /** The maximum size of a report file, which is enough for 200,000 runs. */

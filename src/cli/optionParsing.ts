@@ -1,7 +1,7 @@
 /** The parsed arguments of a subcommand, and validation of option values. */
 import { parseTypedNumber, getAmbiguousNumberReadings } from '../scenario/parseTypedNumber';
 import { findClosestWord } from '../scenario/fuzzyMatch';
-import { createUsageError } from './exitCodes';
+import { createUsageError } from './exitCodesAndErrors';
 
 export interface CliArgs {
   /** The positional arguments. */

@@ -1,7 +1,7 @@
 /** Opens and writes the CLI's output files, and reports failures as usage errors. */
-import { createUsageError } from './exitCodes';
-import type { OutputFileOptions } from './outputConflicts';
-import type { CliIo, LineWriter } from './io';
+import { createUsageError } from './exitCodesAndErrors';
+import type { OutputFileOptions } from './outputConflictGuard';
+import type { CliIo, LineWriter } from './stdioAndFileAccess';
 
 /** Opens an output file. One that cannot be written, or that is also an input, is a usage error. */
 export async function openOutputFile(

@@ -1,6 +1,6 @@
 /** Prints the result of a subcommand as JSON, as a readable summary, or both. */
 import type { CliArgs } from './optionParsing';
-import type { CliIo } from './io';
+import type { CliIo } from './stdioAndFileAccess';
 import { getTerminalOutputWidth, stripControlCharacters } from './terminalFormatting';
 
 export interface SubcommandOutput {

@@ -1,5 +1,5 @@
 /** The progress bar of long jobs. It is drawn only on a terminal. */
-import type { CliIo } from './io';
+import type { CliIo } from './stdioAndFileAccess';
 import { formatNumber } from './terminalFormatting';
 
 const BAR_WIDTH = 20;

@@ -2,17 +2,17 @@
 import { encodeShareLink } from '../scenario/shareLink';
 import { getCurrentVersions, addVersionsToScenario } from '../scenario/simulatorVersions';
 import type { CliArgs } from './optionParsing';
-import type { ExitCode } from './exitCodes';
-import type { CliIo } from './io';
+import type { ExitCode } from './exitCodesAndErrors';
+import type { CliIo } from './stdioAndFileAccess';
 import { printSubcommandOutput } from './printOutput';
-import { formatScenarioSummary } from './textSummaries';
+import { formatScenarioSummary } from './formatRunSummaries';
 import {
   EXIT_CODES,
   formatValidationProblem,
   createInvalidInputError,
   createUsageError,
-} from './exitCodes';
-import { verifyLinkReproducesRun } from './verifyShareLink';
+} from './exitCodesAndErrors';
+import { verifyLinkReproducesRun } from './verifyLinkReproducesRun';
 import { loadScenarioInput } from './loadInput';
 
 /** Validates the `--base` URL and removes its fragment. */

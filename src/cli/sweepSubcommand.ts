@@ -6,19 +6,19 @@ import type { Json } from '../engine/protocol';
 import type { LoadedScenario } from '../scenario/loadScenario';
 import type { Scenario } from '../scenario/types';
 import { runBatchExperiment } from '../lab/runBatchExperiment';
-import { getDefaultElectionToMeasure } from '../lab/electionSelection';
-import { applySweepValueToScenario, parseSweepValues } from '../lab/parameterSweep';
+import { getDefaultElectionToMeasure } from '../lab/selectElectionsToMeasure';
+import { applySweepValueToScenario, parseSweepValues } from '../lab/parseAndApplySweepValues';
 import { getHeartbeatAndDetectionMs, withRandomFaultOffset } from '../lab/randomFaultOffset';
 import { MAX_TIME_MS, MIN_TIME_MS } from '../scenario/limits';
 import { validateScenario } from '../scenario/validateScenario';
 import { getCurrentVersions } from '../scenario/simulatorVersions';
 import type { CliArgs } from './optionParsing';
-import type { ExitCode } from './exitCodes';
-import type { CliIo } from './io';
+import type { ExitCode } from './exitCodesAndErrors';
+import type { CliIo } from './stdioAndFileAccess';
 import { printSubcommandOutput } from './printOutput';
-import { formatParameterSweepTable } from './textSummaries';
+import { formatParameterSweepTable } from './formatRunSummaries';
 import { parseNumberOption } from './optionParsing';
-import { EXIT_CODES, createInvalidInputError, createUsageError } from './exitCodes';
+import { EXIT_CODES, createInvalidInputError, createUsageError } from './exitCodesAndErrors';
 import {
   parseElectionOption,
   formatBatchOutcomeNotes,

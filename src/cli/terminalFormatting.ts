@@ -1,5 +1,5 @@
 /** Formatting for the readable output of the CLI: numbers, tables and wrapped paragraphs. */
-import type { CliIo } from './io';
+import type { CliIo } from './stdioAndFileAccess';
 
 const MIN_WIDTH = 60;
 const MAX_WIDTH = 100;

@@ -12,10 +12,10 @@ import type {
   TimerSlot,
 } from './simulatedNode';
 import type { LayerHandlerContext } from './handlerContext';
-import { EffectExecutor } from './handlerEffects';
+import { EffectExecutor } from './handlerEffectExecutor';
 import { hashStringCached } from './messageHashing';
 import type { NodeId, ProtocolLayer, LayerState, Step } from './protocol';
-import { findLeadershipChanges } from './leadershipTracking';
+import { findLeadershipChanges } from './findLeadershipChanges';
 import { MESSAGE_STATUS_CODES, EVENT_KIND_CODES } from './packedTrace';
 import type { EventQueueItem, World } from './simulationState';
 

@@ -3,11 +3,11 @@
  * chosen event happens now or at its due time, whichever is later.
  */
 import type { Actor, MessageEnvelope, TimerSlot } from './simulatedNode';
-import { findDiskWriteQueueEntry } from './pendingEvents';
+import { findDiskWriteQueueEntry } from './pendingEventQueries';
 import { findMessageInFlight } from './messageCommands';
 import type { CommandAction, HeldEventKind, MessageSelector } from '../scenario/types';
 import type { CommandSkipReason } from './skipReasons';
-import type { CommandResult, CommandTargetResolver } from './commandTargets';
+import type { CommandResult, CommandTargetResolver } from './commandTargetResolver';
 import type { EventQueueItem, World } from './simulationState';
 
 type CommandOf<W extends CommandAction['do']> = Extract<CommandAction, { do: W }>;

@@ -8,7 +8,7 @@ import { Kernel } from './kernel';
 import type { Algorithm, ProtocolLayer } from './protocol';
 import type { CommandSpec } from './runSpec';
 import { TestClusterDriver, createTestRunSpec } from './testing/clusterDriver';
-import { formatGoldenTrace } from './testing/goldenTrace';
+import { formatGoldenTrace } from './testing/formatGoldenTrace';
 import { createTimedCommands, runKernelToEnd, createFaultyToySpec } from './testing/toyRuns';
 import { toyAlgorithm } from './testing/toyAlgorithm';
 

@@ -6,11 +6,11 @@ import { CommandExecutor } from './commandExecutor';
 import { StaleEventFilter } from './staleEventFilter';
 import { RUN_LIMITS } from './runLimits';
 import type { RunLimitReason } from './runLimits';
-import { listInFlightMessages, findOldestSendTime, listPendingEvents } from './pendingEvents';
+import { listInFlightMessages, findOldestSendTime, listPendingEvents } from './pendingEventQueries';
 import type { InFlightMessage, PendingEvent, Micros, WorldView } from './protocol';
 import type { CommandSpec, RunSpec } from './runSpec';
 import { EventStepper } from './eventStepper';
-import { createCommandRandomStream } from './commandTargets';
+import { createCommandRandomStream } from './commandTargetResolver';
 import { World } from './simulationState';
 import type { EventQueueItem, RunObserver, WorldSnapshot } from './simulationState';
 

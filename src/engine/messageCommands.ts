@@ -1,11 +1,11 @@
 /** Commands that drop, duplicate, delay or deliver a single message in flight. */
 import type { Actor, MessageEnvelope } from './simulatedNode';
 import { sampleNetworkDelay } from './networkDelay';
-import type { EffectExecutor } from './handlerEffects';
-import { forEachInFlightMessage } from './pendingEvents';
+import type { EffectExecutor } from './handlerEffectExecutor';
+import { forEachInFlightMessage } from './pendingEventQueries';
 import type { CommandAction, MessageSelector } from '../scenario/types';
 import type { CommandSkipReason } from './skipReasons';
-import type { CommandResult, CommandTargetResolver } from './commandTargets';
+import type { CommandResult, CommandTargetResolver } from './commandTargetResolver';
 import { MESSAGE_STATUS_CODES, formatMessageName } from './packedTrace';
 import type { EventQueueItem, World } from './simulationState';
 

@@ -1,6 +1,6 @@
 /** Tests that message hashing follows the schema order and ignores absent optional fields. */
 import { describe, expect, it } from 'vitest';
-import { RollingHash } from '../lib/hash';
+import { RollingHash } from '../lib/rollingHash';
 import { compileMessageSchema, hashMessageFields } from './messageHashing';
 import type { MessageSchema } from './protocol';
 

@@ -2,8 +2,8 @@
  * Adds messages to the trace hash, field by field in schema order. Each string contributes a 32-bit
  * hash that is computed only once.
  */
-import { hashText } from '../lib/hash';
-import type { RollingHash } from '../lib/hash';
+import { hashText } from '../lib/rollingHash';
+import type { RollingHash } from '../lib/rollingHash';
 import type { MessageFieldKind, MessageSchema } from './protocol';
 
 /** Represents null in the hash. No small number or boolean produces this value. */

@@ -1,6 +1,6 @@
 /** Tests the bounds, medians and percentiles of the delay distributions. */
 import { expect, it } from 'vitest';
-import { RandomStream } from '../lib/random';
+import { RandomStream } from '../lib/seededRandomStream';
 import { getNetworkDelayBounds, sampleNetworkDelay } from './networkDelay';
 import type { NetworkDelaySpec } from './runSpec';
 

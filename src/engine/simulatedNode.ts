@@ -2,8 +2,8 @@
  * The kernel's record of one simulated node: its protocol layers with their states and timers, its
  * clock, its inbox and any pending disk write. Contains no protocol behavior.
  */
-import { RandomStream } from '../lib/random';
-import type { RandomStreamState } from '../lib/random';
+import { RandomStream } from '../lib/seededRandomStream';
+import type { RandomStreamState } from '../lib/seededRandomStream';
 import { toLocalTime } from './nodeClock';
 import type { NodeClock } from './nodeClock';
 import { compileMessageSchema, hashStringCached } from './messageHashing';

@@ -2,11 +2,11 @@
  * The mutable state of a run: actors, links, event queue, time, established leaders and hash.
  * `EventStepper` and `CommandExecutor` decide what events do.
  */
-import { RollingHash } from '../lib/hash';
-import type { RollingHashState } from '../lib/hash';
+import { RollingHash } from '../lib/rollingHash';
+import type { RollingHashState } from '../lib/rollingHash';
 import { PriorityQueue } from '../lib/priorityQueue';
-import { RandomStream } from '../lib/random';
-import type { RandomStreamState } from '../lib/random';
+import { RandomStream } from '../lib/seededRandomStream';
+import type { RandomStreamState } from '../lib/seededRandomStream';
 import {
   restoreSimulatedNodeState,
   createSimulatedNode,

@@ -10,8 +10,8 @@ import { buildImageCaption, wrapBalancedLines } from './imageCaption';
 import { renderReactToSvgTree } from './reactToSvg';
 import type { SvgDrawing } from './svgDocument';
 import { createExportTextFormatter } from './exportTextFormatter';
-import type { StageExportOptions } from './stageImage';
-import { paintStageToSvg, createStaticSceneOptions } from './stageImage';
+import type { StageExportOptions } from './clusterViewImage';
+import { paintStageToSvg, createStaticSceneOptions } from './clusterViewImage';
 import { drawLeaderBar, drawLeaderBarLegend } from './leaderBarImage';
 import { SvgNode, appendSvgNode } from './svgTree';
 

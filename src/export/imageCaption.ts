@@ -1,7 +1,7 @@
 /** Builds the caption under an exported image, and wraps SVG text into lines. */
 import { findWhyRunIsStuck, isScenarioEndTimeReached } from '../narration/stuckClusterDetection';
 import { getCurrentCaption, formatCaptionText } from '../narration/currentCaption';
-import { explainLeadershipStatus } from '../narration/leadershipStatus';
+import { explainLeadershipStatus } from '../narration/explainLeadershipStatus';
 import { isNotableEvent } from '../narration/notableEvents';
 import { estimateTextWidth } from '../scene/fontMetrics';
 import type { RunView } from '../session/types';

@@ -14,7 +14,7 @@ import { getKeyEventMarkers } from '../scene/leader-bar/keyEventMarkers';
 import { isSplitBrain } from '../narration/leaderConflictCaptions';
 import { buildLeaderBarLayout } from '../scene/leader-bar/leaderBarLayout';
 import type { LeaderBarLayout } from '../scene/leader-bar/leaderBarTypes';
-import { getRunMetricsEndUs } from '../session/runEnd';
+import { getRunMetricsEndUs } from '../session/runEndReasonAndTime';
 import type { RunView } from '../session/types';
 import { renderReactToSvgTree } from './reactToSvg';
 import type { SvgDrawing } from './svgDocument';

@@ -6,7 +6,7 @@ import type { MessageShape } from '../engine/protocol';
 import { getKeyEvents } from '../narration/keyEventList';
 import { isNotableMessage } from '../narration/notableEvents';
 import { getSentMessageAppearance } from '../scene/messageAppearance';
-import { formatMessageLabel } from '../narration/messageName';
+import { formatMessageLabel } from '../narration/formatMessageName';
 import type { RunView } from '../session/types';
 import type { ExportTextFormatter } from './exportTextFormatter';
 

@@ -11,13 +11,13 @@ import { drawClusterComparisonImage } from './comparisonImage';
 import type { SvgDrawing, ImageExportStyle } from './svgDocument';
 import { centerSvgDrawing, renderSvgDocument } from './svgDocument';
 import { createExportTextFormatter } from './exportTextFormatter';
-import type { StageExportOptions } from './stageImage';
+import type { StageExportOptions } from './clusterViewImage';
 import {
   paintStageToSvg,
   getExportedStageHeight,
   drawStageWithLegendAndCaption,
   createStaticSceneOptions,
-} from './stageImage';
+} from './clusterViewImage';
 import { drawLeaderBarWithLegend } from './leaderBarImage';
 import { drawTimeline } from './timelineImage';
 

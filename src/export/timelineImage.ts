@@ -2,13 +2,13 @@
  * Exports the timeline as an image by running the app's canvas painter on a context that produces
  * SVG.
  */
-import { getCaptionTermLabelKey } from '../narration/termLabels';
+import { getCaptionTermLabelKey } from '../narration/electionRoundLabels';
 import { KEY_EVENT_KINDS } from '../narration/keyEvent';
 import { getKeyEvents } from '../narration/keyEventList';
 import { TimelinePainter } from '../render/timeline/timelinePainter';
 import { MessageHistogram } from '../scene/timeline/messageHistogram';
 import { TimelineMessageIndex } from '../scene/timeline/messageIndex';
-import { TimelineMessageClassifier } from '../scene/timeline/messageKinds';
+import { TimelineMessageClassifier } from '../scene/timeline/messageClassifier';
 import { buildTimelineScene } from '../scene/timeline/buildTimelineScene';
 import { NodeStatusHistory } from '../scene/timeline/nodeStatusHistory';
 import type { TimelineScene, TimelineViewOptions } from '../scene/timeline/types';

@@ -3,7 +3,7 @@
  * Each fault class must generate its own commands and no others.
  */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { bullyLayer } from '../algorithms/bully/protocol/layer';
+import { bullyLayer } from '../algorithms/bully/protocol/handlerTable';
 import { loadAlgorithm } from '../algorithms/registry';
 import type { Algorithm } from '../engine/protocol';
 import { loadProperties, getLoadedProperties } from '../properties/registry';

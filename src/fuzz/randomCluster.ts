@@ -3,7 +3,7 @@
  * Uses only the algorithm's declarations, with no special cases per algorithm.
  */
 import type { Algorithm, Json, NodeId, ParamSpec } from '../engine/protocol';
-import { getNonCandidateIds } from '../engine/nonCandidateNodes';
+import { getNonCandidateIds } from '../engine/nonCandidateNodeSpecs';
 import { applyAlgorithmVariant } from '../engine/algorithmVariants';
 import { supportsInitialState, supportsClientRequests } from '../scenario/algorithmCompatibility';
 import { getCandidateIds, getCandidatePriorities } from '../scenario/expandNodeList';

@@ -9,7 +9,7 @@ import {
   getAlgorithmTimerNames,
   listMessageTypeNames,
 } from '../scenario/algorithmCompatibility';
-import { usesNetworkConnections } from '../scenario/algorithmTraits';
+import { usesNetworkConnections } from '../scenario/algorithmFaultTraits';
 import { HOLDABLE_EVENT_KINDS } from '../scenario/commandSchema';
 import type {
   Command,

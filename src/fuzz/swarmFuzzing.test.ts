@@ -17,7 +17,7 @@ import {
   buildSwarmFuzzReport,
 } from './swarmFuzzing';
 import { alignTrialToTimeGrid } from './testing/alignFaultsToTimeGrid';
-import { FAILED_SEEDS, REGRESSION_LINKS } from './testing/regressions';
+import { FAILED_SEEDS, REGRESSION_LINKS } from './testing/knownRegressionCases';
 import { runFuzzTrial } from './runTrial';
 import { sampleTestCases } from '../lib/testing/testDepth';
 

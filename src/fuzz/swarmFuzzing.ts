@@ -4,7 +4,7 @@
  */
 import type { Algorithm } from '../engine/protocol';
 import { listAlgorithmVariants } from '../engine/algorithmVariants';
-import { RollingHash, hashText } from '../lib/hash';
+import { RollingHash, hashText } from '../lib/rollingHash';
 import type { Property } from '../properties/types';
 import { listMessageTypeNames } from '../scenario/algorithmCompatibility';
 import { encodeShareLink } from '../scenario/shareLink';

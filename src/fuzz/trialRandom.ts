@@ -3,7 +3,7 @@
  * its trial. The engine never uses this stream: the choices are stored in the scenario as plain
  * values.
  */
-import { RandomStream } from '../lib/random';
+import { RandomStream } from '../lib/seededRandomStream';
 
 export class FuzzTrialRandom {
   private readonly stream: RandomStream;

@@ -11,7 +11,7 @@ import { runToEnd } from '../session/runToEnd';
 import { buildRunSummary } from '../session/runSummary';
 import type { ElectionResultRow } from './batchRunner';
 import { BatchRunner, runScenarioBatch } from './batchRunner';
-import type { ElectionToMeasure } from './electionSelection';
+import type { ElectionToMeasure } from './selectElectionsToMeasure';
 
 const CRASH: Scenario = {
   v: 2,

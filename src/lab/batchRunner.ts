@@ -16,21 +16,21 @@ import type { Command, Scenario } from '../scenario/types';
 import { computeElectionMetrics } from '../session/electionMetrics';
 import type { ElectionMetrics as ElectionFigures } from '../session/electionMetrics';
 import { findLeaderlessSpans, sumSpansInRange } from '../session/leaderlessTime';
-import { getMetricsEndUs } from '../session/runEnd';
+import { getMetricsEndUs } from '../session/runEndReasonAndTime';
 import { DEFAULT_HEADLESS_UNTIL_MS } from '../session/runToEnd';
 import { computeSplitBrainUs } from '../session/runSummary';
 import type { MessageCounts } from '../session/runSummary';
 import type { LeadershipClaim } from '../session/types';
-import type { ElectionOutcome } from './unfinishedMetrics';
+import type { ElectionOutcome } from './rightCensoredMetrics';
 import {
   getLeadershipStateAtRunEnd,
   findElectionOutcome,
   listMetricsCutOffByRunEnd,
-} from './unfinishedMetrics';
+} from './rightCensoredMetrics';
 import { PropertyEvaluator } from './batchPropertyChecks';
 import type { PropertyViolationWithSeed } from './batchPropertyChecks';
-import { selectElectionsToMeasure } from './electionSelection';
-import type { ElectionToMeasure } from './electionSelection';
+import { selectElectionsToMeasure } from './selectElectionsToMeasure';
+import type { ElectionToMeasure } from './selectElectionsToMeasure';
 import { MessageCountLog } from './messageCountLog';
 
 /** A range of consecutive seeds for one worker. Must be serializable. */

@@ -13,7 +13,7 @@ import { getScenarioTimeShiftUs } from '../scenario/commandTimeShift';
 import type { NodeSwap } from '../scenario/swapNodes';
 import { swapNodesInCommands } from '../scenario/swapNodes';
 import type { Command, Scenario } from '../scenario/types';
-import { findLeaderSwapBetweenClusters } from '../session/comparisonSetup';
+import { findLeaderSwapBetweenClusters } from '../session/alignComparedClusterLeaders';
 import type { Property } from '../properties/types';
 import type { ElectionResultRow, RunStoppedAtLimit } from './batchRunner';
 import { BatchRunner } from './batchRunner';
@@ -23,8 +23,8 @@ import type { JobRunner } from './runBatchExperiment';
 import { splitSeedRange } from './runBatchExperiment';
 import type { BatchStatisticsReport } from './statistics';
 import { buildBatchStatisticsReport } from './statistics';
-import type { ElectionToMeasure } from './electionSelection';
-import { getDefaultElectionToMeasure } from './electionSelection';
+import type { ElectionToMeasure } from './selectElectionsToMeasure';
+import { getDefaultElectionToMeasure } from './selectElectionsToMeasure';
 import { getHeartbeatAndDetectionMs, withRandomFaultOffset } from './randomFaultOffset';
 
 /** A range of consecutive seeds for the compared clusters. Must be serializable. */

@@ -4,11 +4,11 @@
  */
 import type { Scenario, SimulatorVersions } from '../scenario/types';
 import type { ElectionResultRow } from './batchRunner';
-import { ELECTION_METRIC_NAMES } from './unfinishedMetrics';
+import { ELECTION_METRIC_NAMES } from './rightCensoredMetrics';
 import type { BatchPropertyReport } from './batchPropertyChecks';
 import type { BatchStatisticsReport } from './statistics';
 import { buildBatchStatisticsReport } from './statistics';
-import type { ElectionToMeasure } from './electionSelection';
+import type { ElectionToMeasure } from './selectElectionsToMeasure';
 
 /** A lab report as saved to a file, with the settings that produced it. */
 export interface BatchReportFile extends BatchStatisticsReport {

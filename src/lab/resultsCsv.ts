@@ -2,9 +2,9 @@
  * Formats lab results as CSV, with times in milliseconds and a column for each message type and
  * workload metric. Add new columns at the end, so that scripts that read by position keep working.
  */
-import { formatCsvRow } from '../lib/csv';
+import { formatCsvRow } from '../lib/csvWriter';
 import type { ElectionResultRow } from './batchRunner';
-import { isMetricCutOffByRunEnd } from './unfinishedMetrics';
+import { isMetricCutOffByRunEnd } from './rightCensoredMetrics';
 import { countElectionMessages, listWorkloadMetrics } from './statistics';
 
 /** Returns the message types that occur in any row, in alphabetical order. */

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';
-import { RandomStream } from '../lib/random';
+import { RandomStream } from '../lib/seededRandomStream';
 import type { Scenario } from '../scenario/types';
 import type { BatchRunJob } from './batchRunner';
 import { runScenarioBatch } from './batchRunner';

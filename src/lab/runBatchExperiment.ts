@@ -8,7 +8,7 @@ import type { BatchResult, BatchRunJob, ElectionResultRow, RunStoppedAtLimit } f
 import { buildPropertyReports } from './batchPropertyChecks';
 import type { BatchStatisticsReport } from './statistics';
 import { buildBatchStatisticsReport } from './statistics';
-import type { ElectionToMeasure } from './electionSelection';
+import type { ElectionToMeasure } from './selectElectionsToMeasure';
 
 /** Runs the jobs on any threads and in any order, and resolves to their results in job order. */
 export type JobRunner = <T>(kind: string, jobs: readonly object[]) => Promise<readonly T[]>;

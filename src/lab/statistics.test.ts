@@ -3,7 +3,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { ElectionResultRow } from './batchRunner';
-import { ELECTION_METRIC_NAMES } from './unfinishedMetrics';
+import { ELECTION_METRIC_NAMES } from './rightCensoredMetrics';
 import { computeDistribution, computePercentile, buildBatchStatisticsReport } from './statistics';
 
 const hundred = Array.from({ length: 100 }, (_, n) => n + 1);

@@ -3,8 +3,8 @@
  * every other run, because leaving it out would make the percentiles look too good.
  */
 import type { ClusterComparisonMetrics, ElectionResultRow } from './batchRunner';
-import type { ElectionOutcome } from './unfinishedMetrics';
-import { isMetricCutOffByRunEnd, ELECTION_OUTCOMES } from './unfinishedMetrics';
+import type { ElectionOutcome } from './rightCensoredMetrics';
+import { isMetricCutOffByRunEnd, ELECTION_OUTCOMES } from './rightCensoredMetrics';
 import type { BatchPropertyReport } from './batchPropertyChecks';
 
 /** The distribution of a metric. A statistic is null if there is no data, or if it depends on a run that never recovered. */

@@ -5,13 +5,13 @@
 import { describe, expect, it } from 'vitest';
 import { decodeShareLink, encodeShareLink, validateDecodedLink } from '../scenario/shareLink';
 import { getCurrentVersions } from '../scenario/simulatorVersions';
-import { FORMER_LESSON_TITLES, findLessonByTitle } from './renamedLessonTitles';
+import { FORMER_LESSON_TITLES, findLessonByTitle } from './findByCurrentOrFormerTitle';
 import { readLesson } from './readLesson';
 import type { LoadedLesson, LoadedLessonScene } from './readLesson';
 import { createLessonSceneCheckReport } from './sceneCheckReport';
 import { loadLessonCatalog } from './lessonCatalog';
-import { isRunOfLessonScene } from './matchSceneRun';
-import { loadBuiltInSolutions, LESSON_IDS_WITH_SOLUTIONS } from './testing/builtInSolutions';
+import { isRunOfLessonScene } from './isRunOfLessonScene';
+import { loadBuiltInSolutions, LESSON_IDS_WITH_SOLUTIONS } from './testing/loadBuiltInSolutions';
 import type { AnswerOption, LessonScene } from './types';
 
 const lessons = await loadLessonCatalog();

@@ -10,10 +10,10 @@ import { loadAlgorithmWithWorkload } from '../scenario/loadWorkload';
 import { createSession } from '../session/createSession';
 import { RUN_METRICS, listMetricNames } from '../session/runMetrics';
 import { workloadKinds } from '../workloads/registry';
-import { BUILT_IN_PLACEHOLDER_NAMES } from './placeholders';
+import { BUILT_IN_PLACEHOLDER_NAMES } from './fillMetricPlaceholders';
 import { readLesson } from './readLesson';
 import { createLessonSceneCheckReport } from './sceneCheckReport';
-import { readTaskSolutions } from './taskSolutions';
+import { readTaskSolutions } from './readTaskSolutions';
 import type { Lesson, LessonScene } from './types';
 
 const PAGE = readFileSync(join(import.meta.dirname, '../../docs/lessons.md'), 'utf8');

@@ -1,7 +1,7 @@
 /**
  * Exports graded answers as CSV. Columns copied from the input come after Conclave's own columns.
  */
-import { BYTE_ORDER_MARK, formatCsvRow } from '../lib/csv';
+import { BYTE_ORDER_MARK, formatCsvRow } from '../lib/csvWriter';
 import type { GradedAnswer } from './grading';
 
 const COLUMNS = ['by', 'note', 'task', 'solved', 'event', 'atMs', 'acts', 'why', 'link'] as const;

@@ -9,15 +9,15 @@ import type { DecodedShareLink } from '../scenario/shareLink';
 import type { Result } from '../scenario/types';
 import { hasDifferentVersions } from '../scenario/simulatorVersions';
 import { parseWorkloadKind } from '../scenario/loadWorkload';
-import { findTaskByTitle } from './renamedLessonTitles';
-import type { LessonTaskProgress } from './sceneProgress';
+import { findTaskByTitle } from './findByCurrentOrFormerTitle';
+import type { LessonTaskProgress } from './evaluateSceneProgress';
 import { MAX_GRADED_ANSWERS, MAX_EVENTS_PER_ANSWER } from './limits';
 import type { LoadedLesson } from './readLesson';
-import { isRunOfLessonScene } from './matchSceneRun';
+import { isRunOfLessonScene } from './isRunOfLessonScene';
 import { readStudentSubmissions } from './submissions/readSubmissions';
 import type { StudentSubmission } from './submissions/types';
-import { TaskReplayer } from './taskReplayer';
-import type { IncrementalWork } from './taskReplayer';
+import { TaskReplayer } from './taskAnswerReplayer';
+import type { IncrementalWork } from './taskAnswerReplayer';
 
 /** The result of replaying one answer against its task. */
 export interface GradingResult {

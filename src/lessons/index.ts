@@ -42,23 +42,23 @@ export {
   readLesson,
   readLessonText,
 } from './readLesson';
-export { loadSceneComparisonClusters } from './comparisonClusters';
-export { encodeLessonLink, readLessonLink } from './lessonLink';
+export { loadSceneComparisonClusters } from './loadComparisonClusters';
+export { encodeLessonLink, readLessonLink } from './lessonLinkEncoding';
 export { parseLessonSchema } from './lessonSchema';
 export type { SceneDryRun, UnreachedSceneBoundary } from './sceneDryRun';
 export { startSceneDryRun } from './sceneDryRun';
 export type { GoalResult } from '../session/goalEvaluation';
-export type { LessonTaskProgress } from './sceneProgress';
+export type { LessonTaskProgress } from './evaluateSceneProgress';
 export {
   evaluateAnswerOptions,
   findSceneEnd,
   seekSessionToPosition,
   evaluateLessonTask,
-} from './sceneProgress';
+} from './evaluateSceneProgress';
 export {
   fillPlaceholders,
   getAvailablePlaceholderNames,
   escapeUnknownPlaceholders,
-} from './placeholders';
+} from './fillMetricPlaceholders';
 export type { LessonCatalogEntry } from './lessonCatalog';
 export { loadLessonCatalog } from './lessonCatalog';

@@ -10,13 +10,13 @@ import { getMetricOverRange } from '../session/runMetrics';
 import { evaluateGoal } from '../session/goalEvaluation';
 import { describeEventAt } from '../session/describeEvent';
 import type { Playhead, RunView, Session } from '../session/types';
-import { fillPlaceholders } from './placeholders';
+import { fillPlaceholders } from './fillMetricPlaceholders';
 import {
   getSceneDeadlineUs,
   findSceneEnd,
   seekSessionToPosition,
   evaluateLessonTask,
-} from './sceneProgress';
+} from './evaluateSceneProgress';
 import type { LoadedLessonScene } from './readLesson';
 import { startSceneDryRun } from './sceneDryRun';
 import type { SceneDryRun } from './sceneDryRun';

@@ -13,7 +13,7 @@ import { getEventConditionNodes } from '../session/findMatchingEvents';
 import { listMetricNames } from '../session/runMetrics';
 import { isAwaitableGoal, isDurationGoal } from '../session/goalEvaluation';
 import type { Session } from '../session/types';
-import { getAvailablePlaceholderNames, findPlaceholderNames } from './placeholders';
+import { getAvailablePlaceholderNames, findPlaceholderNames } from './fillMetricPlaceholders';
 import type { Lesson, SceneBoundary, LessonQuestion, LessonScene, LessonTask } from './types';
 
 type Path = readonly PathSegment[];

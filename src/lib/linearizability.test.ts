@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { findNonLinearizableReads } from './linearizability';
 import type { RegisterOperation } from './linearizability';
-import { RandomStream } from './random';
+import { RandomStream } from './seededRandomStream';
 
 const write = (value: number, from: number, to: number | null): RegisterOperation => {
   return { kind: 'write', value, from, to };

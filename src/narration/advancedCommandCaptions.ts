@@ -11,7 +11,7 @@ import type {
   CommandTargets,
 } from '../scenario/types';
 import type { RunView } from '../session/types';
-import type { CommandFact } from './factSummary';
+import type { CommandFact } from './summarizeLeadershipChanges';
 import { formatCaptionMessageName } from './captionMessageName';
 import {
   formatNameList,

@@ -7,7 +7,7 @@ import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../algorithms/bully/index';
 import { algorithm as raft } from '../algorithms/raft/index';
 import { algorithmRegistry } from '../algorithms/registry';
-import { qualifyRaftLeaderInCaption } from '../algorithms/shared/raftLeaderCaptions';
+import { qualifyRaftLeaderInCaption } from '../algorithms/shared/qualifyRaftLeaderInCaption';
 import type { Algorithm } from '../engine/protocol';
 import type { Command } from '../scenario/types';
 import {

@@ -1,7 +1,7 @@
 /** Formats message names for captions. */
 import type { AnyMessage } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { formatMessageName } from './messageName';
+import { formatMessageName } from './formatMessageName';
 
 /**
  * Returns a message's name for a caption, including its main value if it has one, as in

@@ -6,11 +6,11 @@
 import type { Attempt, NodeId, NodeView, TranslatablePhrase, Micros } from '../engine/protocol';
 import type { RunView } from '../session/types';
 import { describePartitionedLeader } from './partitionedLeaderCaption';
-import { createPhraseWithTerm } from './termLabels';
-import { getRunHistory } from './runHistory';
-import type { SelfDeclaredLeader, RunHistory } from './runHistory';
+import { createPhraseWithTerm } from './electionRoundLabels';
+import { getRunHistory } from './runHistoryIndex';
+import type { SelfDeclaredLeader, RunHistory } from './runHistoryIndex';
 import { describeLeaderConflict } from './leaderConflictCaptions';
-import { areAllNodesVoters, filterClusterMembers } from './clusterMembership';
+import { areAllNodesVoters, filterClusterMembers } from './clusterMembershipQueries';
 import { getCoordinationServers } from './coordinationServiceCaptions';
 import {
   NARRATION_NAMESPACE,

@@ -7,10 +7,10 @@ import { COMMAND_SKIP_REASONS } from '../engine/skipReasons';
 import type { NodeId, TranslatablePhrase, Micros } from '../engine/protocol';
 import type { CommandAction } from '../scenario/types';
 import type { RunView } from '../session/types';
-import { createPhraseWithTerm } from './termLabels';
+import { createPhraseWithTerm } from './electionRoundLabels';
 import { KEY_EVENT_KINDS, createKeyEventDescription } from './keyEvent';
 import type { KeyEventDescription } from './keyEvent';
-import { getRunHistory } from './runHistory';
+import { getRunHistory } from './runHistoryIndex';
 import {
   describeReleaseHeldEventCommand,
   describeClockCommand,
@@ -20,8 +20,8 @@ import {
   createPhraseForNodes,
 } from './advancedCommandCaptions';
 import { getPartitionSides } from '../lib/partitionSides';
-import { findNewLeaderClaims } from './factSummary';
-import type { CommandFact, SimultaneousFactsSummary } from './factSummary';
+import { findNewLeaderClaims } from './summarizeLeadershipChanges';
+import type { CommandFact, SimultaneousFactsSummary } from './summarizeLeadershipChanges';
 import { describeLeaderConflict } from './leaderConflictCaptions';
 import {
   formatNameList,

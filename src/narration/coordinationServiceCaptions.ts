@@ -5,7 +5,7 @@
  */
 import type { NodeId, TranslatablePhrase } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { findFirstDueTimer, formatTimeUntil } from './remainingTime';
+import { findFirstDueTimer, formatTimeUntil } from './timerRemainingTime';
 import { formatNameList, createNarrationPhrase } from './phraseFormat';
 
 export function getCoordinationServers({ world, algorithm }: RunView): readonly NodeId[] {

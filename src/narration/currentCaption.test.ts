@@ -10,7 +10,7 @@ import { formatPhrase } from './phraseFormat';
 import type { Scenario } from '../scenario/types';
 import { createSession } from '../session/createSession';
 import type { Session } from '../session/types';
-import { getAlgorithmPresets } from '../scenario/algorithmPresets';
+import { getAlgorithmPresets } from '../scenario/loadAlgorithmPresets';
 import { getCurrentCaption, formatCaptionText, splitSentences } from './currentCaption';
 
 function openSession(algorithm: Algorithm, scenario: Scenario, untilMs: number): Session {

@@ -8,7 +8,7 @@ import type { KeyEvent } from './keyEvent';
 import { scenarioHighlightHooks } from './keyEventList';
 import { getPlaybackCaption } from './playbackCaption';
 import { describeLeaderConflict, describeLeaderConflictBriefly } from './leaderConflictCaptions';
-import { describeInitialLeader, explainLeadershipStatus } from './leadershipStatus';
+import { describeInitialLeader, explainLeadershipStatus } from './explainLeadershipStatus';
 import { describeEvent } from './stepCaptions';
 import { isNotableEvent, isNotableMessage } from './notableEvents';
 import { createNarrationPhrase as plain } from './phraseFormat';

@@ -4,13 +4,13 @@
  */
 import type { NodeId, TranslatablePhrase, LeadershipEndReason } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { createPhraseWithTerm } from './termLabels';
+import { createPhraseWithTerm } from './electionRoundLabels';
 import { KEY_EVENT_KINDS, createKeyEventDescription } from './keyEvent';
 import type { KeyEventDescription } from './keyEvent';
-import { getRunHistory } from './runHistory';
-import { findNewLeaderClaims } from './factSummary';
-import type { SimultaneousFactsSummary, LeadershipChange } from './factSummary';
-import { areAllNodesVoters } from './clusterMembership';
+import { getRunHistory } from './runHistoryIndex';
+import { findNewLeaderClaims } from './summarizeLeadershipChanges';
+import type { SimultaneousFactsSummary, LeadershipChange } from './summarizeLeadershipChanges';
+import { areAllNodesVoters } from './clusterMembershipQueries';
 import { describeLeaderConflict } from './leaderConflictCaptions';
 import { formatNameList, createNarrationPhrase, markAsTranslationKey } from './phraseFormat';
 

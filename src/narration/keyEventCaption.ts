@@ -7,7 +7,7 @@ import type { Fact, NodeId, TranslatablePhrase } from '../engine/protocol';
 import type { RunView } from '../session/types';
 import type { KeyEvent, KeyEventKind } from './keyEvent';
 import { HIGHLIGHT_PHRASE_KEY } from './keyEventList';
-import { getRunHistory } from './runHistory';
+import { getRunHistory } from './runHistoryIndex';
 import { describeEvent } from './stepCaptions';
 import { NARRATION_NAMESPACE } from './phraseFormat';
 

@@ -8,10 +8,10 @@ import type { Fact, Micros, TranslatablePhrase } from '../engine/protocol';
 import type { Election, RunView } from '../session/types';
 import { KEY_EVENT_KINDS, createKeyEventDescription } from './keyEvent';
 import type { KeyEvent, KeyEventDescription } from './keyEvent';
-import { countSortedValuesAtMost } from '../lib/countAtMost';
-import { getRunHistory } from './runHistory';
+import { countSortedValuesAtMost } from '../lib/countSortedValuesAtMost';
+import { getRunHistory } from './runHistoryIndex';
 import { describeCommand } from './commandCaptions';
-import { summarizeSimultaneousFacts } from './factSummary';
+import { summarizeSimultaneousFacts } from './summarizeLeadershipChanges';
 import { describeElectionEvent } from './electionCaptions';
 import { createNarrationPhrase } from './phraseFormat';
 

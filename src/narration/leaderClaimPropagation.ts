@@ -4,7 +4,7 @@
  */
 import type { Attempt, NodeId } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import type { SelfDeclaredLeader } from './runHistory';
+import type { SelfDeclaredLeader } from './runHistoryIndex';
 
 /**
  * Tracks which nodes could have learned that a node claims to be the leader. If the algorithm has

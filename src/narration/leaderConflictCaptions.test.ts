@@ -13,7 +13,7 @@ import { describeLeaderConflict, describeLeaderConflictBriefly } from './leaderC
 import { RecordedRun, createTestScenario } from './testing/recordedRun';
 import { createTestTranslator } from './testing/testTranslator';
 import { formatPhrase } from './phraseFormat';
-import { getAlgorithmPresets } from '../scenario/algorithmPresets';
+import { getAlgorithmPresets } from '../scenario/loadAlgorithmPresets';
 
 function createRun(
   algorithm: Algorithm,

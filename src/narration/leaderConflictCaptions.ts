@@ -5,11 +5,11 @@
  */
 import type { TranslatablePhrase, Leadership } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { createPhraseWithTerm, getTermLabelKey } from './termLabels';
-import { getRunHistory } from './runHistory';
-import type { SelfDeclaredLeader } from './runHistory';
+import { createPhraseWithTerm, getTermLabelKey } from './electionRoundLabels';
+import { getRunHistory } from './runHistoryIndex';
+import type { SelfDeclaredLeader } from './runHistoryIndex';
 import { getLeaderClaimPropagation } from './leaderClaimPropagation';
-import { areAllNodesVoters } from './clusterMembership';
+import { areAllNodesVoters } from './clusterMembershipQueries';
 import { getCoordinationServers } from './coordinationServiceCaptions';
 import { formatNameList, createNarrationPhrase } from './phraseFormat';
 

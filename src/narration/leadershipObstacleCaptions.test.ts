@@ -10,7 +10,7 @@ import { getPlaybackCaption } from './playbackCaption';
 import { findWhyRunIsStuck } from './stuckClusterDetection';
 import { createTestTranslator } from './testing/testTranslator';
 import { formatPhrase } from './phraseFormat';
-import { getAlgorithmPresets } from '../scenario/algorithmPresets';
+import { getAlgorithmPresets } from '../scenario/loadAlgorithmPresets';
 import { findScenarioLibraryEntry } from '../scenario/scenarioLibrary';
 
 const CRASH_LEADER: Command = { atMs: 20_000, do: 'crash', node: 'leader' };

@@ -4,8 +4,8 @@
  */
 import type { BlockingLease, NodeId, TranslatablePhrase, WorldView } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { findNodeBlockedOnDisk, diagnoseMissingQuorum } from './missingQuorum';
-import { findFirstDueTimer, formatTimeUntil } from './remainingTime';
+import { findNodeBlockedOnDisk, diagnoseMissingQuorum } from './diagnoseMissingQuorum';
+import { findFirstDueTimer, formatTimeUntil } from './timerRemainingTime';
 import {
   describeLeaderUnableToRenewLease,
   describeLeaderlessCoordinationService,

@@ -6,7 +6,7 @@ import { COMMAND_SKIP_REASONS } from '../engine/skipReasons';
 import { commandCaptionTexts } from './commandCaptionTexts';
 import { stuckClusterCaptionTexts } from './stuckClusterTexts';
 import { leaderConflictCaptionTexts } from './leaderConflictTexts';
-import { stepCaptionTexts } from './stepCaptionTexts';
+import { stepCaptionTexts } from './genericStepCaptionTexts';
 import { electionCaptionTexts } from './electionCaptions';
 
 /**

@@ -1,7 +1,7 @@
 /** Tests which messages and events count as notable, using only what is known at the playhead. */
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';
-import { getRunHistory } from './runHistory';
+import { getRunHistory } from './runHistoryIndex';
 import type { Command } from '../scenario/types';
 import {
   isRoutineMessage,

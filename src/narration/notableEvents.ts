@@ -4,8 +4,8 @@
  */
 import type { AnyMessage, NodeId, SentMessageRecord, Micros } from '../engine/protocol';
 import type { InFlightMessage, RunView } from '../session/types';
-import { getRunHistory } from './runHistory';
-import type { LeaderBelief } from './runHistory';
+import { getRunHistory } from './runHistoryIndex';
+import type { LeaderBelief } from './runHistoryIndex';
 
 /**
  * Classification of a message by its content alone: 0 is not yet classified, 1 is routine, 2 is

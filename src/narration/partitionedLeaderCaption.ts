@@ -4,10 +4,10 @@
  */
 import type { NodeId, TranslatablePhrase } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { createPhraseWithTerm } from './termLabels';
-import { getRunHistory } from './runHistory';
-import type { SelfDeclaredLeader } from './runHistory';
-import { areAllNodesVoters } from './clusterMembership';
+import { createPhraseWithTerm } from './electionRoundLabels';
+import { getRunHistory } from './runHistoryIndex';
+import type { SelfDeclaredLeader } from './runHistoryIndex';
+import { areAllNodesVoters } from './clusterMembershipQueries';
 import { getCoordinationServers } from './coordinationServiceCaptions';
 import { formatNameList } from './phraseFormat';
 

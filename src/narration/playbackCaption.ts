@@ -6,10 +6,10 @@ import type { TranslatablePhrase, Micros } from '../engine/protocol';
 import type { RunView } from '../session/types';
 import type { KeyEvent } from './keyEvent';
 import { HIGHLIGHT_PHRASE_KEY, getKeyEvents } from './keyEventList';
-import { getRunHistory } from './runHistory';
+import { getRunHistory } from './runHistoryIndex';
 import { getKeyEventCaption } from './keyEventCaption';
 import { describeLeadershipObstacle } from './leadershipObstacleCaptions';
-import { findSimulationTimeSecondsEarlier } from './playbackSpeed';
+import { findSimulationTimeSecondsEarlier } from './autoPlaybackSpeed';
 import { describeClusterState } from './clusterStateCaptions';
 import { countFollowersIncludingLeader } from './electionCaptions';
 

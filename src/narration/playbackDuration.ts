@@ -1,7 +1,7 @@
 /** Computes how long a time range of a run takes to play at Auto speed. */
 import type { Micros } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { computeAutoPlaybackSpeed, easePlaybackSpeed } from './playbackSpeed';
+import { computeAutoPlaybackSpeed, easePlaybackSpeed } from './autoPlaybackSpeed';
 
 /** Wall-clock duration of one simulated animation frame. */
 const FRAME_SECONDS = 1 / 60;

@@ -8,7 +8,7 @@ import { loadProperties } from '../properties/registry';
 import { algorithmRegistry } from '../algorithms/registry';
 import { isRequiredToHaveAllDocsAndTests } from '../algorithms/testing/completeAlgorithms';
 import { loadScenarioLibrary } from '../scenario/scenarioLibrary';
-import { getPresetHighlights } from '../scenario/presetHighlights';
+import { getPresetHighlights } from '../scenario/loadPresetHighlights';
 import type { Scenario } from '../scenario/types';
 import { buildStageScene } from '../scene/buildScene';
 import { createTestViewOptions } from '../scene/testing/fixtures';

@@ -13,7 +13,7 @@ import type { Session } from '../session/types';
 import { getKeyEvents } from './keyEventList';
 import { getPlaybackCaption } from './playbackCaption';
 import { findWhyRunIsStuck } from './stuckClusterDetection';
-import { computeAutoPlaybackSpeed } from './playbackSpeed';
+import { computeAutoPlaybackSpeed } from './autoPlaybackSpeed';
 import { findNextNotableEvent, findPreviousNotableEvent } from './notableEvents';
 import { describeEvent } from './stepCaptions';
 import { createTestTranslator } from './testing/testTranslator';

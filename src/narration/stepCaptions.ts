@@ -4,10 +4,10 @@
  */
 import type { Fact, NodeId, TranslatablePhrase, SentMessageRecord, Step } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { createPhraseWithTerm } from './termLabels';
-import { getRunHistory } from './runHistory';
+import { createPhraseWithTerm } from './electionRoundLabels';
+import { getRunHistory } from './runHistoryIndex';
 import { describeCommand } from './commandCaptions';
-import { summarizeSimultaneousFacts } from './factSummary';
+import { summarizeSimultaneousFacts } from './summarizeLeadershipChanges';
 import { formatCaptionMessageName } from './captionMessageName';
 import { createNarrationPhrase, markAsTranslationKey } from './phraseFormat';
 import type { PhrasePlaceholderValues } from './phraseFormat';

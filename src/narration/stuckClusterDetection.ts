@@ -4,14 +4,18 @@
  */
 import type { NodeId, TranslatablePhrase } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { getRunHistory } from './runHistory';
-import type { StuckClusterDiagnosis } from './missingQuorum';
-import { findNodeBlockedOnDisk, diagnoseMissingQuorum, findLastCrashedNode } from './missingQuorum';
-import { explainWhyNodeLeads } from './leadershipStatus';
+import { getRunHistory } from './runHistoryIndex';
+import type { StuckClusterDiagnosis } from './diagnoseMissingQuorum';
+import {
+  findNodeBlockedOnDisk,
+  diagnoseMissingQuorum,
+  findLastCrashedNode,
+} from './diagnoseMissingQuorum';
+import { explainWhyNodeLeads } from './explainLeadershipStatus';
 import { isRoutineMessage } from './notableEvents';
 import { formatNameList, createNarrationPhrase } from './phraseFormat';
 
-export type { StuckClusterDiagnosis } from './missingQuorum';
+export type { StuckClusterDiagnosis } from './diagnoseMissingQuorum';
 
 /** An election is considered stuck after this many failed attempts. */
 export const MAX_FAILED_ATTEMPTS_BEFORE_STUCK = 8;

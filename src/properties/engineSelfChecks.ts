@@ -3,14 +3,14 @@
  * checked in a single run and have their own tests: handler purity (E7), independent random streams
  * (E8), equal hashes (E9) and rule conditions (E10).
  */
-import { cleanRestartProperty } from './engine/crashRecovery';
+import { cleanRestartProperty } from './engine/cleanRestartProperty';
 import {
   noDeliveryWhenUnreachableProperty,
   messageConservationProperty,
   deliveryMatchesSendProperty,
-} from './engine/messageDelivery';
-import { heldEventsWaitForReleaseProperty } from './engine/heldEventTiming';
-import { fifoDeliveryOrderProperty, monotonicTimeProperty } from './engine/eventOrder';
+} from './engine/messageDeliveryProperties';
+import { heldEventsWaitForReleaseProperty } from './engine/heldEventReleaseProperty';
+import { fifoDeliveryOrderProperty, monotonicTimeProperty } from './engine/eventOrderProperties';
 import { pausedNodeIsIdleProperty } from './engine/pausedNodeIsIdle';
 import type { Property } from './types';
 

@@ -4,8 +4,8 @@
  */
 import type { Fact, Step, Micros, WorldView } from '../engine/protocol';
 import { NO_OP_CHECKER } from './conditionalProperties';
-import { FaultStatsTracker } from './faultStats';
-import type { SentMessageLookup } from './faultStats';
+import { FaultStatsTracker } from './faultStatsTracker';
+import type { SentMessageLookup } from './faultStatsTracker';
 import type {
   PropertyAssumptionStatus,
   Violation,

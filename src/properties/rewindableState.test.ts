@@ -1,6 +1,6 @@
 /** Compares the rewindable map, value and list with naive full copies taken at each mark. */
 import { describe, expect, it } from 'vitest';
-import { RandomStream } from '../lib/random';
+import { RandomStream } from '../lib/seededRandomStream';
 import {
   createRewindableValue,
   createRewindableMap,

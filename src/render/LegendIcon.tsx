@@ -4,8 +4,8 @@
  */
 import type { ReactNode } from 'react';
 import type { NodeKindGlyph, MessageShape } from '../engine/protocol';
-import type { LegendKey } from '../scene/legendKey';
-import { formatVoteTally } from '../scene/labelTexts';
+import type { LegendKey } from '../scene/legendSymbolIds';
+import { formatVoteTally } from '../scene/formatNodeLabelTexts';
 import { buildMessageDotPath } from './messageDotPaths';
 import {
   NODE_KIND_ICON_PATHS,

@@ -13,7 +13,7 @@ import {
   getNodeLabelBoxes,
 } from '../scene/boundingBoxes';
 import type { SceneElementBox } from '../scene/boundingBoxes';
-import { formatBelievedLeader, formatVoteTally } from '../scene/labelTexts';
+import { formatBelievedLeader, formatVoteTally } from '../scene/formatNodeLabelTexts';
 import type {
   NodeLogEntriesMark,
   LabelChipMark,

@@ -2,7 +2,7 @@
  * Paints nodes: disc, glyph, number and status badges. Timer rings and vote rings have their own
  * painters. Each node is a button whose accessible name is supplied by the caller.
  */
-import { MIN_RADIUS_FOR_ICON_AND_NUMBER, isNodeNumberVisible } from '../scene/nodeDecorations';
+import { MIN_RADIUS_FOR_ICON_AND_NUMBER, isNodeNumberVisible } from '../scene/nodeValueLabels';
 import type { NodeDrawingData, StageScene } from '../scene/types';
 import type { SvgElementFactory, CachedSvgElement } from './cachedSvgElements';
 import { appendSvgChild, roundToTenth } from './cachedSvgElements';

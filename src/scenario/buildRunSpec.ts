@@ -24,8 +24,8 @@ import {
   DEFAULT_DISK_WRITE_MS,
 } from './defaultSettings';
 import { selectAlgorithmVariant } from '../engine/algorithmVariants';
-import { RandomStream } from '../lib/random';
-import { getNonCandidateIds, getNonCandidateNodeSpecs } from '../engine/nonCandidateNodes';
+import { RandomStream } from '../lib/seededRandomStream';
+import { getNonCandidateIds, getNonCandidateNodeSpecs } from '../engine/nonCandidateNodeSpecs';
 import { getCandidateIds, getCandidatePriorities } from './expandNodeList';
 import { getCommandTimeShiftUs, getScenarioTimeShiftUs, getRunEndUs } from './commandTimeShift';
 import { rangeMsToUs, msToUs } from './timeUnits';

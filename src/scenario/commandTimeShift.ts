@@ -6,7 +6,7 @@
  */
 import type { Micros } from '../engine/protocol';
 import type { Command, Scenario } from './types';
-import { RandomStream } from '../lib/random';
+import { RandomStream } from '../lib/seededRandomStream';
 import { DEFAULT_SEED } from './defaultSettings';
 import { rangeMsToUs, msToUs } from './timeUnits';
 

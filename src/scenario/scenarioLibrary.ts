@@ -10,8 +10,8 @@ import { loadAlgorithm, algorithmRegistry } from '../algorithms/registry';
 import { loadWorkload, workloadRegistry } from '../workloads/registry';
 import type { WorkloadRegistryEntry } from '../workloads/registry';
 import { loadAlgorithmWithWorkload } from './loadWorkload';
-import { getAlgorithmPresets, getAlgorithmAndPresetTexts } from './algorithmPresets';
-import { getPresetHighlightField } from './presetHighlights';
+import { getAlgorithmPresets, getAlgorithmAndPresetTexts } from './loadAlgorithmPresets';
+import { getPresetHighlightField } from './loadPresetHighlights';
 import { parseAlgorithmId, validateScenario } from './validateScenario';
 
 /** A built-in scenario as listed in the library. */

@@ -12,13 +12,13 @@ import type {
   Result,
 } from './types';
 import type { JsonObject } from './copyAsPlainJson';
-import type { ShareLinkKind } from './urlFragment';
+import type { ShareLinkKind } from './urlFragmentCodec';
 import {
   decodeJsonFragment,
   compressToUrlFragment,
   encodeJsonFragment,
   decompressUrlFragment,
-} from './urlFragment';
+} from './urlFragmentCodec';
 import { convertZodIssues } from './schemaErrors';
 import { migrateAlgorithmVersion, migrateSchemaVersion } from './migrations';
 import { createValidationProblem, failWithProblems } from './validationProblems';

@@ -25,7 +25,7 @@ import {
   failWithProblem,
 } from './validationProblems';
 import { looseScenarioSchema, strictScenarioSchema } from './scenarioSchema';
-import { markCommandsWithUnsupportedTargets } from './unsupportedCommandTargets';
+import { markCommandsWithUnsupportedTargets } from './markUnsupportedCommandTargets';
 
 export type { ValidationMode };
 

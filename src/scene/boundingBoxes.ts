@@ -5,7 +5,7 @@
 import type { NodeId } from '../engine/protocol';
 import { SMALL_NODE_NAME_FONT_PX, estimateTextWidth } from './fontMetrics';
 import { getExclusiveHitRadius } from './hitTest';
-import { formatBelievedLeader, formatVoteTally } from './labelTexts';
+import { formatBelievedLeader, formatVoteTally } from './formatNodeLabelTexts';
 import { MESSAGE_PILL_FONT_PX } from './messagePillSizes';
 import type { Box, NodeLabelMark, NodeDrawingData, StageScene } from './types';
 

@@ -3,8 +3,8 @@
  * exactly those. The results are translation keys, which the UI translates.
  */
 import { getNodeLabelBoxes } from './boundingBoxes';
-import { isNodeNumberVisible } from './nodeDecorations';
-import type { LegendKey } from './legendKey';
+import { isNodeNumberVisible } from './nodeValueLabels';
+import type { LegendKey } from './legendSymbolIds';
 import type { MessageDrawingData, NodeDrawingData, NodeRingMark, StageScene } from './types';
 
 /** The symbols that the legend explains for one frame of the cluster view. */

@@ -13,16 +13,16 @@ import type {
   Micros,
   WorldView,
 } from '../engine/protocol';
-import { getRunHistory } from '../narration/runHistory';
+import { getRunHistory } from '../narration/runHistoryIndex';
 import { findBlockingLease } from '../narration/leadershipObstacleCaptions';
-import { getTermLabelKey } from '../narration/termLabels';
+import { getTermLabelKey } from '../narration/electionRoundLabels';
 import { isSplitBrain } from '../narration/leaderConflictCaptions';
 import { hasBeenLeaderInTerm } from '../narration/clusterStateCaptions';
 import type { RunView } from '../session/types';
 import type { NodeLabelFormat } from './labelSizes';
-import type { NodeLabelPlacement } from './labelPlacement';
-import { buildNodeLabelChips, buildNodeNumberMark } from './nodeDecorations';
-import { findNodeDecoration, buildNodeTimerOrVoteRing } from './nodeRingMarks';
+import type { NodeLabelPlacement } from './nodeLabelPlacement';
+import { buildNodeLabelChips, buildNodeNumberMark } from './nodeValueLabels';
+import { findNodeDecoration, buildNodeTimerOrVoteRing } from './timerAndVoteRingMarks';
 import type { NodeLayout } from './nodeLayout';
 import type {
   NodeLogEntriesMark,

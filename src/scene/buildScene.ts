@@ -4,16 +4,16 @@
  * backward and seeking give the same picture.
  */
 import type { NodeId, NodeView, NodeDecoration } from '../engine/protocol';
-import { getRunHistory } from '../narration/runHistory';
+import { getRunHistory } from '../narration/runHistoryIndex';
 import { getCoordinationServers } from '../narration/coordinationServiceCaptions';
 import type { RunView } from '../session/types';
 import { getOwnProperty } from '../lib/getOwnProperty';
 import { chooseNodeLayout, getClusterTopology } from './chooseNodeLayout';
 import { buildMessageDropMarks } from './messageDropMarks';
 import type { MessageMarkCache } from './inFlightMessageMarks';
-import { getCurrentNetworkSettings } from './currentNetworkRules';
-import { placeNodeLabels } from './labelPlacement';
-import type { NodeLabelPlacement } from './labelPlacement';
+import { getCurrentNetworkSettings } from './currentNetworkSettings';
+import { placeNodeLabels } from './nodeLabelPlacement';
+import type { NodeLabelPlacement } from './nodeLabelPlacement';
 import { MessagePathCache } from './messagePaths';
 import { appendConnectionLines, buildRingSuccessorArrows } from './connectionLines';
 import { buildNetworkLinkMarks } from './networkLinkMarks';
@@ -27,7 +27,7 @@ import type { NodeDrawingContext } from './buildNodeMarks';
 import { interpolateNodePositions } from './nodeLayout';
 import type { NodeLayoutTopology, NodeLayout } from './nodeLayout';
 import { previewPartitionStroke } from './partitionToolGeometry';
-import { chooseLessonNodeLayout } from './steadyLayout';
+import { chooseLessonNodeLayout } from './chooseLessonNodeLayout';
 import type {
   PartitionTintMark,
   NetworkLinkMark,

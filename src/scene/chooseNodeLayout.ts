@@ -10,7 +10,7 @@ import {
   getLabelDetailLevelForNodeCount,
   getLabelSizesToTry,
 } from './labelSizes';
-import { countNodeLabelConflicts, placeNodeLabels } from './labelPlacement';
+import { countNodeLabelConflicts, placeNodeLabels } from './nodeLabelPlacement';
 import { computeNodeLayout } from './nodeLayout';
 import type { NodeLayoutTopology, NodeLayout, StageLayoutOptions } from './nodeLayout';
 

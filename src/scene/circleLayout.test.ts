@@ -8,7 +8,7 @@ import { buildStageScene } from './buildScene';
 import { findSegmentIntersection, distance, isBoxWithinBounds, doBoxesOverlap } from './geometry';
 import { getSceneBoundingBoxes } from './boundingBoxes';
 import { findFirstPartitionGapCrossing } from './partitionGapGeometry';
-import { findLayoutProblems } from './testing/layoutProblems';
+import { findLayoutProblems } from './testing/findLayoutProblems';
 import { createTestSession, createTestViewOptions } from './testing/fixtures';
 
 const STAGES = [

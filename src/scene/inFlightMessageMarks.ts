@@ -7,7 +7,7 @@ import { isNotableMessage } from '../narration/notableEvents';
 import type { InFlightMessage, RunView } from '../session/types';
 import { layoutInFlightMessages, interpolateMessageRoute } from './messageBurstLayout';
 import type { InFlightMessageLayout, CachedInFlightMessageLayout } from './messageBurstLayout';
-import type { NodeLabelPlacement } from './labelPlacement';
+import type { NodeLabelPlacement } from './nodeLabelPlacement';
 import type { MessagePath } from './messagePaths';
 import { MessagePathCache, getPointOnPath } from './messagePaths';
 import { getInFlightMessageAppearance, isRoutineMessageDrawn } from './messageAppearance';

@@ -4,7 +4,7 @@
  */
 import type { Algorithm } from '../engine/protocol';
 import type { StageLegendContent } from './buildLegend';
-import type { LegendKey } from './legendKey';
+import type { LegendKey } from './legendSymbolIds';
 import type { StageViewOptions } from './types';
 
 /** The legend entries that an algorithm can reword by defining a `mark.<key>` translation. */

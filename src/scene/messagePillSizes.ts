@@ -5,7 +5,7 @@
 import type { MessageShape } from '../engine/protocol';
 import { estimateTextWidth } from './fontMetrics';
 import type { MessageAppearance } from './messageAppearance';
-import { formatMessageName } from '../narration/messageName';
+import { formatMessageName } from '../narration/formatMessageName';
 import type { LabelDetailLevel, StageViewOptions } from './types';
 
 export const MESSAGE_PILL_FONT_PX = 14;

@@ -4,8 +4,8 @@
  * partition heals in time.
  */
 import type { LinkName, NodeId, Micros } from '../engine/protocol';
-import { getRunHistory } from '../narration/runHistory';
-import type { TimedValue } from '../narration/runHistory';
+import { getRunHistory } from '../narration/runHistoryIndex';
+import type { TimedValue } from '../narration/runHistoryIndex';
 import type { RunView } from '../session/types';
 
 /** The set of directed links that are cut from a given time on. */

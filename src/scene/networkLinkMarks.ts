@@ -4,7 +4,7 @@
  */
 import type { NodeId, WorldView } from '../engine/protocol';
 import type { NetworkSettingsState } from '../narration/networkSettingsState';
-import { hasModifiedLinkSettings } from './currentNetworkRules';
+import { hasModifiedLinkSettings } from './currentNetworkSettings';
 import { trimSegment } from './geometry';
 import { areInDifferentPartitions } from './nodeLayout';
 import type { NodeLayout } from './nodeLayout';

@@ -7,9 +7,9 @@ import type { Presentation } from '../engine/protocol';
 import type { RunView } from '../session/types';
 import { buildStageScene } from './buildScene';
 import { distance } from './geometry';
-import { findLayoutProblems } from './testing/layoutProblems';
+import { findLayoutProblems } from './testing/findLayoutProblems';
 import { createTestSession, createTestViewOptions } from './testing/fixtures';
-import { overrideProperties } from './testing/overrideProperties';
+import { overrideProperties } from './testing/overrideObjectProperties';
 import type { StageScene } from './types';
 
 const STAGES = [

@@ -11,7 +11,7 @@ import { buildStageScene } from './buildScene';
 import { getNodeLabelBoxes } from './boundingBoxes';
 import { createTestSession, createTestViewOptions } from './testing/fixtures';
 import type { StageScene } from './types';
-import { getAlgorithmPresets } from '../scenario/algorithmPresets';
+import { getAlgorithmPresets } from '../scenario/loadAlgorithmPresets';
 
 /** Creates a session from a preset, defaulting to the algorithm's first one. */
 async function loadPresetSession(algorithm: string, id?: string): Promise<Session> {

@@ -1,7 +1,7 @@
 /** The default presentation of an algorithm, derived from the names in its definition. */
 /* oxlint-disable conclave/no-restricted-syntax -- key order affects only what is displayed, never a run */
 import type { AnyMessage, Presentation, Json, MessageStyle, LayerState } from '../engine/protocol';
-import { createParamHelpTexts } from './paramSpecBuilders';
+import { createParamHelpTexts } from './expandParamDefinitions';
 import { getFailureDetectionTimerName, getNodeTerm, mapValues } from './createProtocolLayer';
 import { buildCaptionFunctions, buildCaptionTexts } from './ruleTable';
 import type { AnyDefinition } from './types';

@@ -6,12 +6,12 @@ import type {
   Presentation,
   Step,
 } from '../engine/protocol';
-import { findLeaderWithMostFollowers } from './effectiveLeader';
+import { findLeaderWithMostFollowers } from './findLeaderWithMostFollowers';
 import {
   createParamResolver,
   createParamSpecs,
   inferHeartbeatAndDetectionTimes,
-} from './paramSpecBuilders';
+} from './expandParamDefinitions';
 import { createDefaultPresentation } from './defaultPresentation';
 import { createProtocolLayer, mapValues } from './createProtocolLayer';
 import { buildRuleConditionEvaluators, buildPseudocode } from './ruleTable';

@@ -29,7 +29,7 @@ import {
 } from './commandLog';
 import { StepDetailsCache } from './stepDetailsCache';
 import { RunRecorder, getRunNetworkDelayBounds } from './runRecorder';
-import { findCandidateQueueOrder } from './queueOrder';
+import { findCandidateQueueOrder } from './findCandidateQueueOrder';
 import { ReplayKernel } from './replayKernel';
 import type {
   UserActionResult,

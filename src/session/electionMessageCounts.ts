@@ -3,7 +3,7 @@
  * to the last one. The CLI's summary and the Overview panel both use this counter.
  */
 import type { Fact, NodeId, SentMessageRecord } from '../engine/protocol';
-import { countSortedValuesAtMost } from '../lib/countAtMost';
+import { countSortedValuesAtMost } from '../lib/countSortedValuesAtMost';
 import { findMessageThatCausedEvent } from './markElectionMessages';
 import type { RunView } from './types';
 

@@ -5,7 +5,7 @@
  */
 import type { EventKind, Fact, NodeId } from '../engine/protocol';
 import type { EventConditionName } from '../scenario/types';
-import { hasVoteGrantMessages, isVoteGrantMessage } from './voteGrantMessages';
+import { hasVoteGrantMessages, isVoteGrantMessage } from './isVoteGrantMessage';
 import type { RunView } from './types';
 
 /** The run data needed to search for event conditions. */

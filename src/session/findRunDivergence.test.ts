@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../algorithms/bully/index';
 import { algorithm as raft } from '../algorithms/raft/index';
-import { RandomStream } from '../lib/random';
+import { RandomStream } from '../lib/seededRandomStream';
 import { buildRunSpec } from '../scenario/buildRunSpec';
 import type { Scenario } from '../scenario/types';
 import { createSession } from './createSession';

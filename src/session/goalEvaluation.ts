@@ -10,7 +10,7 @@ import { findFirstMatchingEvent, getEventConditionNodes } from './findMatchingEv
 import { isCumulativeMetric, getMetricAt, getMetricOverRange } from './runMetrics';
 import type { RunDataForMetrics } from './runMetrics';
 import type { RunDataForConditions } from './eventConditionKinds';
-import { findTimeRangesOfState } from './clusterStateRanges';
+import { findTimeRangesOfState } from './clusterStateTimeRanges';
 import type { Playhead, RunView } from './types';
 
 /** The run data needed to evaluate goals. */

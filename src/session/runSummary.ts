@@ -22,7 +22,7 @@ import { computeElectionMetrics } from './electionMetrics';
 import type { ElectionMetrics } from './electionMetrics';
 import { findLeaderlessSpans, sumSpansInRange } from './leaderlessTime';
 import { countElectionProtocolMessages } from './electionMessageCounts';
-import { getRunMetricsEndUs, describeRunEndReason } from './runEnd';
+import { getRunMetricsEndUs, describeRunEndReason } from './runEndReasonAndTime';
 
 /** The number of messages sent, by message type. */
 export type MessageCounts = { readonly [type: string]: number };

@@ -8,7 +8,7 @@ import type { Fact, InFlightMessage, PendingEvent } from '../engine/protocol';
 import type { RunSpec } from '../engine/runSpec';
 import { Trace } from '../engine/packedTrace';
 import { GOLDEN_SCENARIOS } from '../tests/golden/scenarios';
-import { RandomStream } from '../lib/random';
+import { RandomStream } from '../lib/seededRandomStream';
 import { buildRunSpec } from '../scenario/buildRunSpec';
 import type { Scenario } from '../scenario/types';
 import { loadScenarioDocument } from '../scenario/loadScenario';

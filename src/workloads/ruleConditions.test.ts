@@ -7,7 +7,7 @@ import type { RuleConditionTable, Step } from '../engine/protocol';
 import { loadAlgorithmWithWorkload } from '../scenario/loadWorkload';
 import { doesRuleApply } from '../sdk/ruleConditionHelpers';
 import { loadWorkload, workloadKinds } from './registry';
-import { runScenarioDocument } from './testing/workloadTrace';
+import { runScenarioDocument } from './testing/recordWorkloadTrace';
 
 const COMMANDS = [
   { atMs: 1000, do: 'crash', node: 'leader' },

@@ -2,7 +2,7 @@
  * An algorithm's checkers must not mistake a workload's steps on the same node for the algorithm's.
  */
 import { describe, expect, it } from 'vitest';
-import { runScenarioAndSummarize } from './testing/runSummary';
+import { runScenarioAndSummarize } from './testing/runAndSummarize';
 
 /**
  * Builds a scenario in which the lease holder pauses past the end of its lease while it is writing

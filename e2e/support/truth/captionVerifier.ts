@@ -20,8 +20,8 @@ import { IndependentRunRecord } from '../../../src/narration/testing/independent
 import { buildRunSpec } from '../../../src/scenario/buildRunSpec';
 import type { Scenario } from '../../../src/scenario/types';
 import { loadAlgorithmWithWorkload } from '../../../src/scenario/loadWorkload';
-import type { PageSnapshot } from './pageSnapshot';
-import { splitCaptionIntoEventAndStatus } from './splitCaption';
+import type { PageSnapshot } from './capturePageSnapshot';
+import { splitCaptionIntoEventAndStatus } from './splitEventAndStatusCaption';
 
 /**
  * Loads the caption checks for the algorithm's variant. Falls back to the algorithm's own checks if

@@ -3,7 +3,7 @@
  * them. Each one is modeled on a real bug.
  */
 import type { UiArea } from './uiClaimTypes';
-import type { PageSnapshot } from './pageSnapshot';
+import type { PageSnapshot } from './capturePageSnapshot';
 
 export interface InjectedSnapshotError {
   readonly lie: string;

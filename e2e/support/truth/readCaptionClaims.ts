@@ -2,10 +2,10 @@
  * Parses the caption into checkable statements: which node acted, term numbers, and which nodes are
  * up, paused or leading. Unrecognized sentences are ignored.
  */
-import { parseFirstDisplayedTimeMs } from '../displayedTime';
+import { parseFirstDisplayedTimeMs } from '../parseDisplayedTime';
 import type { UiClaim } from './uiClaimTypes';
-import type { PageSnapshot } from './pageSnapshot';
-import { splitCaptionIntoEventAndStatus } from './splitCaption';
+import type { PageSnapshot } from './capturePageSnapshot';
+import { splitCaptionIntoEventAndStatus } from './splitEventAndStatusCaption';
 
 type ClaimWithoutArea = UiClaim extends infer C
   ? C extends UiClaim

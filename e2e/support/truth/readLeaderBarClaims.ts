@@ -1,9 +1,9 @@
 /**
  * Extracts claims from the leader bar: what is drawn under the playhead, and its accessible text.
  */
-import { parseFirstDisplayedTimeMs } from '../displayedTime';
+import { parseFirstDisplayedTimeMs } from '../parseDisplayedTime';
 import type { UiClaim } from './uiClaimTypes';
-import type { HorizontalPixelRange, PageSnapshot } from './pageSnapshot';
+import type { HorizontalPixelRange, PageSnapshot } from './capturePageSnapshot';
 
 /**
  * The leader bar draws each leadership period at least 3 px wide. Within this distance of a

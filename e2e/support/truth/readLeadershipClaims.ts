@@ -4,9 +4,9 @@
  */
 import type { UiClaim } from './uiClaimTypes';
 import type { DrawnLinkState } from './checkLeadershipClaims';
-import type { VoteRingSnapshot } from './captureStageMarks';
-import type { PageSnapshot, RenderedNodeSnapshot } from './pageSnapshot';
-import { findLinksNearPoint } from './readStageClaims';
+import type { VoteRingSnapshot } from './captureClusterViewMarks';
+import type { PageSnapshot, RenderedNodeSnapshot } from './capturePageSnapshot';
+import { findLinksNearPoint } from './readClusterViewClaims';
 import type { LeaderStatus } from './expectedLeadership';
 
 const FULL_CIRCLE = 2 * Math.PI;

@@ -4,7 +4,7 @@
  */
 import type { UiClaim, TimelineLaneStyle } from './uiClaimTypes';
 import type { CanvasCall } from './canvasRecorder';
-import type { PageSnapshot } from './pageSnapshot';
+import type { PageSnapshot } from './capturePageSnapshot';
 
 /**
  * The timeline draws each leadership period at least 3 px wide. Within this distance of a state

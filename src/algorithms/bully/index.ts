@@ -5,11 +5,11 @@
  * README.md lists the guarantees and limits.
  */
 import type { Algorithm } from '../../engine/protocol';
-import { findLeaderWithMostFollowers } from '../../sdk/effectiveLeader';
+import { findLeaderWithMostFollowers } from '../../sdk/findLeaderWithMostFollowers';
 import { buildRuleConditionEvaluators, buildPseudocode } from '../../sdk/ruleTable';
 import { bullyPresentation } from './presentation/visuals';
 import { garciaMolinaPresentation } from './presentation/garcia-molina/visuals';
-import { garciaMolinaLayer } from './protocol/garcia-molina/layer';
+import { garciaMolinaLayer } from './protocol/garcia-molina/handlerTable';
 import { garciaMolinaRules as originalTable } from './presentation/garcia-molina/rules';
 import { BULLY_ELECTION_MESSAGES, GARCIA_MOLINA_ELECTION_MESSAGES } from './protocol/messages';
 import {
@@ -18,7 +18,7 @@ import {
   resolveGarciaMolinaParams,
   resolveBullyParams,
 } from './protocol/params';
-import { bullyLayer } from './protocol/layer';
+import { bullyLayer } from './protocol/handlerTable';
 import { bullyRules } from './presentation/rules';
 
 export const algorithm: Algorithm = {

@@ -4,11 +4,11 @@
  * and client handlers. README.md lists the guarantees and their limits.
  */
 import type { Algorithm } from '../../engine/protocol';
-import { findActiveMaster } from './protocol/activeMaster';
+import { findActiveMaster } from './protocol/findActiveMaster';
 import { presentation } from './presentation/visuals';
 import { CHUBBY_ELECTION_MESSAGES } from './protocol/messages';
 import { createChubbyClientNodes, chubbyParamSpecs, resolveChubbyParams } from './protocol/params';
-import { chubbyClientLayer, chubbyReplicaLayer } from './protocol/layers';
+import { chubbyClientLayer, chubbyReplicaLayer } from './protocol/handlerTables';
 import { buildRuleConditionEvaluators } from '../../sdk/ruleTable';
 import { chubbyPseudocodeRules, chubbyRuleTable } from './presentation/rules';
 

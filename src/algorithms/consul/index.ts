@@ -19,7 +19,7 @@ import {
   consulParamSpecs,
   resolveConsulParams,
 } from './protocol/params';
-import { consulClientLayer, consulServerLayer } from './protocol/layers';
+import { consulClientLayer, consulServerLayer } from './protocol/handlerTables';
 import { consulPseudocodeRules, consulRuleTable } from './presentation/rules';
 
 export const algorithm: Algorithm = {

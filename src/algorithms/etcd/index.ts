@@ -13,7 +13,7 @@ import {
 import { presentation } from './presentation/visuals';
 import { ETCD_ELECTION_MESSAGES } from './protocol/messages';
 import { createEtcdServerNodes, etcdParamSpecs, resolveEtcdParams } from './protocol/params';
-import { etcdClientLayer, etcdServerLayer } from './protocol/layers';
+import { etcdClientLayer, etcdServerLayer } from './protocol/handlerTables';
 import { buildRuleConditionEvaluators } from '../../sdk/ruleTable';
 import { etcdPseudocodeRules, etcdRuleTable } from './presentation/rules';
 

@@ -4,7 +4,7 @@
  * protocol layers, then the candidate's handlers. README.md lists the guarantees and limits.
  */
 import type { Algorithm } from '../../engine/protocol';
-import { findLeaseHolder } from './protocol/effectiveLeader';
+import { findLeaseHolder } from './protocol/findLeaseHolder';
 import { presentation } from './presentation/visuals';
 import { KUBERNETES_ELECTION_MESSAGES } from './protocol/messages';
 import {
@@ -13,7 +13,7 @@ import {
   kubernetesParamSpecs,
   resolveKubernetesParams,
 } from './protocol/params';
-import { kubernetesCandidateLayer, kubernetesApiServerLayer } from './protocol/layers';
+import { kubernetesCandidateLayer, kubernetesApiServerLayer } from './protocol/handlerTables';
 import { buildRuleConditionEvaluators } from '../../sdk/ruleTable';
 import { kubernetesPseudocodeRules, kubernetesRuleTable } from './presentation/rules';
 

@@ -8,7 +8,7 @@ import { findRaftLeaderWithQuorum, getVoterGroups } from './protocol/effectiveLe
 import { raftPresentation } from './presentation/visuals';
 import { RAFT_ELECTION_MESSAGES } from './protocol/messages';
 import { raftParamSpecs, resolveRaftScenarioParams } from './protocol/params';
-import { raftLayer } from './protocol/layer';
+import { raftLayer } from './protocol/handlerTableAndStartup';
 import { buildRuleConditionEvaluators } from '../../sdk/ruleTable';
 import { raftPseudocodeRules, raftRuleTable } from './presentation/rules';
 

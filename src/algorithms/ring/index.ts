@@ -4,7 +4,7 @@
  * `changRobertsLayer`. README.md lists the guarantees and limits.
  */
 import type { Algorithm, VariantOverrides, ProtocolLayer } from '../../engine/protocol';
-import { findLeaderWithMostFollowers } from '../../sdk/effectiveLeader';
+import { findLeaderWithMostFollowers } from '../../sdk/findLeaderWithMostFollowers';
 import { buildRuleConditionEvaluators, buildPseudocode } from '../../sdk/ruleTable';
 import type { RuleTable } from '../../sdk/ruleTable';
 import {
@@ -21,7 +21,7 @@ import {
   hirschbergSinclairLayer,
   circulatingListLayer,
   petersonLayer,
-} from './protocol/layers';
+} from './protocol/handlerTables';
 import {
   changRobertsRules,
   hirschbergSinclairRules,

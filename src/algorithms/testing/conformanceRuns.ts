@@ -20,7 +20,7 @@ import { validateScenario } from '../../scenario/validateScenario';
 import type { CommandAction } from '../../scenario/types';
 import { algorithmRegistry } from '../registry';
 import { SERVICE_FAULT_SCHEDULE } from '../shared/testing/serviceFaultSchedule';
-import { getAlgorithmPresets } from '../../scenario/algorithmPresets';
+import { getAlgorithmPresets } from '../../scenario/loadAlgorithmPresets';
 
 type ScenarioParams = { readonly [name: string]: Json };
 

@@ -21,7 +21,7 @@ import type {
 import { sliceList } from '../../lib/persistentList';
 import { buildRuleConditionEvaluators } from '../../sdk/ruleTable';
 import { presentation } from './presentation/visuals';
-import { fleLayer } from './protocol/layer';
+import { fleLayer } from './protocol/handlerTableAndStartup';
 import { flePseudocodeRules, fleRuleTable } from './presentation/rules';
 import { proposeTransactions } from './protocol/requestAndPingHandlers';
 import type {

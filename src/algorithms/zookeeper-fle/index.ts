@@ -8,7 +8,7 @@ import { findEffectiveFleLeader } from './protocol/effectiveLeader';
 import { presentation } from './presentation/visuals';
 import { FLE_ELECTION_MESSAGES } from './protocol/messages';
 import { fleParamSpecs, resolveFleParams } from './protocol/params';
-import { fleLayer } from './protocol/layer';
+import { fleLayer } from './protocol/handlerTableAndStartup';
 import { buildRuleConditionEvaluators } from '../../sdk/ruleTable';
 import { flePseudocodeRules, fleRuleTable } from './presentation/rules';
 import { formatFleRuleValue } from './protocol/zxid';

@@ -14,7 +14,7 @@ import {
   zooKeeperParamSpecs,
   resolveZooKeeperParams,
 } from './protocol/params';
-import { zooKeeperClientLayer, zooKeeperServerLayer } from './protocol/layers';
+import { zooKeeperClientLayer, zooKeeperServerLayer } from './protocol/handlerTables';
 import { buildRuleConditionEvaluators } from '../../sdk/ruleTable';
 import {
   UNREACHABLE_FLE_RULES,

@@ -1,6 +1,6 @@
 /** Runs the CLI in this thread, with its input files in memory. For tests only. */
 import { runCommandLine } from '../commandLineProgram';
-import type { CliIo } from '../io';
+import type { CliIo } from '../stdioAndFileAccess';
 
 export interface CliResult {
   readonly code: number;

@@ -4,7 +4,7 @@
  * and `fire`, and `settle` delivers messages until none are left.
  */
 import type { CommandAction } from '../../scenario/types';
-import { getNonCandidateNodeSpecs } from '../nonCandidateNodes';
+import { getNonCandidateNodeSpecs } from '../nonCandidateNodeSpecs';
 import { selectAlgorithmVariant } from '../algorithmVariants';
 import { Kernel } from '../kernel';
 import type {

@@ -9,7 +9,7 @@ import {
   getAlgorithmTimerNames,
   listMessageTypeNames,
 } from '../../scenario/algorithmCompatibility';
-import { NodeRoleTracker, createCoverageGoal } from './coverageObservers';
+import { NodeRoleTracker, createCoverageGoal } from './coverageObserverHelpers';
 import type { CoverageObserver, CoverageGoal, AlgorithmCoverageGoals } from './types';
 
 const files = import.meta.glob<{ readonly coverageGoals: AlgorithmCoverageGoals }>(

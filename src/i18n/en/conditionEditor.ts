@@ -4,7 +4,7 @@
  */
 import { RUN_METRICS } from '../../session/runMetrics';
 import { EVENT_CONDITIONS } from '../../session/eventConditionKinds';
-import { CLUSTER_STATE_CONDITIONS } from '../../session/clusterStateRanges';
+import { CLUSTER_STATE_CONDITIONS } from '../../session/clusterStateTimeRanges';
 
 interface ConditionLabels {
   readonly any: string;

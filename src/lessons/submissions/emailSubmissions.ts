@@ -7,14 +7,14 @@ import {
   containsShareLink,
   restoreLinksRewrittenByEmailGateway,
 } from './findLinks';
-import type { MimePart } from './mime';
+import type { MimePart } from './mimeParser';
 import {
   decodeMimeBody,
   decodeMimeHeader,
   getContentTypeParameter,
   parseMimeHeaders,
   parseMimePart,
-} from './mime';
+} from './mimeParser';
 import type { LinkScanGenerator, ParsedSubmissions } from './types';
 
 const HEADER_LINE = /^[A-Za-z][\w-]* ?:(?!\/\/)/;

@@ -2,7 +2,7 @@
  * Reads submissions from plain text, such as a list or a chat. A student's name can be before or
  * after the link, or on an adjacent line.
  */
-import { isKnownColumnHeader } from './tableHeader';
+import { isKnownColumnHeader } from './findHeaderAndNameColumns';
 import { collapseSpaces, findSubmittedLinks, hasAlphanumeric } from './findLinks';
 import type { LinkScanGenerator, ParsedSubmissions } from './types';
 

@@ -1,7 +1,7 @@
 /** Tests that every input format attributes each link to the right student and drops no student. */
 import { describe, expect, it } from 'vitest';
 import { packScenarioFragment } from '../../scenario/shareLink';
-import { decodeAnswersFile } from './textEncoding';
+import { decodeAnswersFile } from './decodeAnswersFile';
 import { readStudentSubmissions } from './readSubmissions';
 import type { ParsedSubmissions } from './types';
 

@@ -2,7 +2,7 @@
  * Determines which student submitted which link, from a table, an HTML page, a mailbox or plain
  * text. Used by the web app and the CLI.
  */
-import { parseDelimitedTable } from './delimitedTable';
+import { parseDelimitedTable } from './parseDelimitedTable';
 import {
   containsHtml,
   convertHtmlToText,

@@ -1,5 +1,5 @@
 /** Reads a table with one student per row. Every student gets at least one submission. */
-import { findHeaderRow, findStudentNameColumns } from './tableHeader';
+import { findHeaderRow, findStudentNameColumns } from './findHeaderAndNameColumns';
 import {
   collapseSpaces,
   findSubmittedLinks,

@@ -4,7 +4,7 @@
  */
 import type { Fact, TranslatablePhrase, Step } from '../../engine/protocol';
 import type { RunView } from '../../session/types';
-import { getRunHistory } from '../runHistory';
+import { getRunHistory } from '../runHistoryIndex';
 import { createTestTranslator } from './testTranslator';
 import { NARRATION_NAMESPACE, formatPhrase } from '../phraseFormat';
 

@@ -11,7 +11,7 @@ import { getKeyEvents } from '../keyEventList';
 import { findWhyRunIsStuck } from '../stuckClusterDetection';
 import { describeLeadershipObstacle } from '../leadershipObstacleCaptions';
 import { describeLeaderConflict } from '../leaderConflictCaptions';
-import { describeInitialLeader, explainLeadershipStatus } from '../leadershipStatus';
+import { describeInitialLeader, explainLeadershipStatus } from '../explainLeadershipStatus';
 import { describeClusterState } from '../clusterStateCaptions';
 import { describeStep } from '../stepCaptions';
 import { createTestTranslator } from './testTranslator';

@@ -20,7 +20,7 @@ import type { Scenario } from '../../scenario/types';
 import { algorithm as heartbeat } from '../../sdk/testing/heartbeatAlgorithm';
 import { listGenericProperties, listViolations, runScenario } from '../../sdk/testing/runScenario';
 import { algorithm as voting } from '../../sdk/testing/votingAlgorithm';
-import { createLeaderAgreementProperty } from './liveness';
+import { createLeaderAgreementProperty } from './createLivenessProperty';
 
 const fuzz = (algorithm: Algorithm, seed: number) =>
   runFuzzTrial(

@@ -6,8 +6,8 @@ import {
   createEventualLeaderProperty,
   createHighestIdWinsProperty,
   createLeaderStabilityProperty,
-} from './liveness';
-import type { LivenessPropertyOptions } from './liveness';
+} from './createLivenessProperty';
+import type { LivenessPropertyOptions } from './createLivenessProperty';
 import { createOneLeaderPerTermProperty } from './oneLeaderPerTerm';
 
 const FACTORIES: Record<ElectionPropertyId, (options: LivenessPropertyOptions) => Property> = {

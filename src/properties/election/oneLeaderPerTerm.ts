@@ -2,7 +2,7 @@
 import type { NodeId } from '../../engine/protocol';
 import { createViolation, createRewindableMap, createStatefulChecker } from '../rewindableState';
 import type { Property } from '../types';
-import type { PropertyTextOverrides } from './liveness';
+import type { PropertyTextOverrides } from './createLivenessProperty';
 
 export interface OneLeaderPerTermOptions extends PropertyTextOverrides, Pick<Property, 'unless'> {
   /** The algorithm's word for a term, such as "ballot". */

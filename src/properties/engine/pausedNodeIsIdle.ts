@@ -5,7 +5,7 @@
 import type { Fact, NodeId, Step } from '../../engine/protocol';
 import { createViolation, createRewindableMap, createStatefulChecker } from '../rewindableState';
 import type { Violation, Property } from '../types';
-import { createInboxOrderAfterPauseChecker } from './inboxOrderAfterPause';
+import { createInboxOrderAfterPauseChecker } from './inboxOrderAfterPauseChecker';
 
 /** Timers that have become due wait in the inbox like messages. */
 function countOverdueTimers(step: Step, node: NodeId): number {

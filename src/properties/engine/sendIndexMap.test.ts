@@ -1,6 +1,6 @@
 /** Tests `MapBySendIndex` against a plain `Map` under random operations. */
 import { expect, it } from 'vitest';
-import { RandomStream } from '../../lib/random';
+import { RandomStream } from '../../lib/seededRandomStream';
 import { MapBySendIndex } from './sendIndexMap';
 
 it('behaves like a Map for recent and old sends, also after being rebuilt from its entries', () => {

@@ -5,7 +5,7 @@
 import type { ReactNode } from 'react';
 import type { Micros, TranslatablePhrase } from '../../engine/protocol';
 import { estimateTextWidth } from '../../scene/fontMetrics';
-import { placeSelfDeclaredLeaderLabels } from '../../scene/leader-bar/selfDeclaredLeaders';
+import { placeSelfDeclaredLeaderLabels } from '../../scene/leader-bar/selfDeclaredLeaderMarks';
 import type { SimultaneousLeadersRegion } from '../../scene/leader-bar/leaderBarTypes';
 import { MARKER_ICON_WIDTH_PX, getMarkerLabelKey } from '../../scene/leader-bar/leaderBarLayout';
 import type { LeaderBarLayout } from '../../scene/leader-bar/leaderBarTypes';

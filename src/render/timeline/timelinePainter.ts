@@ -10,7 +10,7 @@ import type {
   NodeStatusSpanMark,
   TimelineLabel,
 } from '../../scene/timeline/types';
-import { paintTrafficHistograms } from './trafficHistogram';
+import { paintTrafficHistograms } from './trafficHistogramPainter';
 import type { TimelineColors } from './timelineStyles';
 import {
   paintTimelineLabelBackgrounds,

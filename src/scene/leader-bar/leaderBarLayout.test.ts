@@ -5,11 +5,11 @@
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../../algorithms/raft/index';
 import type { Scenario } from '../../scenario/types';
-import { getRunMetricsEndUs } from '../../session/runEnd';
+import { getRunMetricsEndUs } from '../../session/runEndReasonAndTime';
 import { runToEnd } from '../../session/runToEnd';
 import { buildRunSummary } from '../../session/runSummary';
 import type { LeadershipPeriod, LeadershipClaim } from '../../session/types';
-import { placeSelfDeclaredLeaderLabels } from './selfDeclaredLeaders';
+import { placeSelfDeclaredLeaderLabels } from './selfDeclaredLeaderMarks';
 import {
   groupNearbyEventMarkers,
   EVENT_MARKER_MERGE_DISTANCE_PX,

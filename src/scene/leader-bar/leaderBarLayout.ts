@@ -14,7 +14,7 @@ import {
   isInsideChurnRegion,
   buildSimultaneousLeadersRegions,
 } from './leadershipBands';
-import { buildSelfDeclaredLeaderLines } from './selfDeclaredLeaders';
+import { buildSelfDeclaredLeaderLines } from './selfDeclaredLeaderMarks';
 import type {
   KeyEventMarkerGroup,
   MarkerGroupIcon,

@@ -17,7 +17,7 @@ import type {
 } from '../../engine/protocol';
 import { createSession } from '../../session/createSession';
 import type { RunView, Session } from '../../session/types';
-import { overrideProperties } from './overrideProperties';
+import { overrideProperties } from './overrideObjectProperties';
 
 export const TOY_STORE_NODE_IDS: readonly NodeId[] = ['n1', 'n2', 'n3'];
 export const TOY_CLIENT_IDS: readonly NodeId[] = ['n4', 'n5'];

@@ -15,7 +15,7 @@ import {
   findAdjacentEventOnLane,
 } from './timelineHitTest';
 import { TimelineMessageIndex } from './messageIndex';
-import { TimelineMessageClassifier } from './messageKinds';
+import { TimelineMessageClassifier } from './messageClassifier';
 import type { TimelineSources } from './buildTimelineScene';
 import {
   buildTimelineScene,

@@ -15,7 +15,7 @@ import { getHistogramBinLevel, HISTOGRAM_BINS_PER_TILE } from './messageHistogra
 import type { CausalCone } from './causalCone';
 import { estimateTextWidth } from '../fontMetrics';
 import type { TimelineMessageIndex } from './messageIndex';
-import type { TimelineMessageClassifier } from './messageKinds';
+import type { TimelineMessageClassifier } from './messageClassifier';
 import { buildTimelineMessageLine } from './messageLine';
 import type { NodeStatusHistory } from './nodeStatusHistory';
 import type {

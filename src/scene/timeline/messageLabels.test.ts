@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { estimateTextWidth } from '../fontMetrics';
-import type { TimelineMessageKind } from './messageKinds';
+import type { TimelineMessageKind } from './messageClassifier';
 import { TIMELINE_LABEL_LINE_HEIGHT_PX, placeTimelineMessageLabels } from './messageLabels';
 import { createCenteredBox, LabelObstacleMap } from './labelObstacleMap';
 import type {

@@ -4,7 +4,7 @@
  * latest simulated time.
  */
 import type { TimelineMessageIndex } from './messageIndex';
-import type { TimelineMessageClassifier } from './messageKinds';
+import type { TimelineMessageClassifier } from './messageClassifier';
 import type { TimelineMessageLine, MessageLineEnd, TimelinePlotArea } from './types';
 import type { RunView } from '../../session/types';
 import { DEFAULT_LINK_CUT_FRACTION } from '../partitionGapGeometry';

@@ -1,5 +1,5 @@
 /** Finds the timeline item under the pointer, and the next item for keyboard navigation. */
-import type { TimelineMessageClassifier } from './messageKinds';
+import type { TimelineMessageClassifier } from './messageClassifier';
 import type { TimelineMessageIndex } from './messageIndex';
 import { isNodeStepEventKind } from './causalCone';
 import { timelineXToTime, timeToTimelineX, timelineLaneToY } from './buildTimelineScene';

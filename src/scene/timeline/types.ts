@@ -1,6 +1,6 @@
 /** Types for the timeline's display settings and for the shapes that it draws. */
 import type { EventSymbol, EventSymbolStyle } from '../../narration/keyEvent';
-import type { TimelineMessageKind } from './messageKinds';
+import type { TimelineMessageKind } from './messageClassifier';
 import type { TimelineNodeStatus } from './nodeStatusHistory';
 import type { Micros } from '../../engine/protocol';
 import type { TimeWindow } from './timeWindow';

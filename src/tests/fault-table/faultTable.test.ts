@@ -14,16 +14,16 @@ import {
 } from './expectedResults';
 import { formatFaultResultCode, measureFaultTableCell } from './measureCell';
 import type { FaultTableColumn, FaultMeasurement } from './measureCell';
-import { FAULT_TABLE_ROWS } from '../../lab/faultTableRows';
-import type { FaultTableRow } from '../../lab/faultTableRows';
+import { FAULT_TABLE_ROWS } from '../../lab/faultToleranceTableCases';
+import type { FaultTableRow } from '../../lab/faultToleranceTableCases';
 import {
   GENERATED_TABLE_MARKER,
   parseFaultTable,
   getFaultTableCellKey,
-} from '../../lab/parseFaultTable';
-import type { FaultTableCells } from '../../lab/parseFaultTable';
+} from '../../lab/parseFaultTableMarkdown';
+import type { FaultTableCells } from '../../lab/parseFaultTableMarkdown';
 import { formatFaultTable } from './markdownTable';
-import { loadFaultTableColumns } from './columns';
+import { loadFaultTableColumns } from './loadFaultTableColumns';
 import { isDeepTestRun, sampleTestCases } from '../../lib/testing/testDepth';
 
 const isUpdate = process.env['UPDATE_FAULTS'] === '1';

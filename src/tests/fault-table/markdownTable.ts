@@ -7,9 +7,9 @@ import {
   getExpectedFaultResultCode,
   findUnexpectedResultExplanation,
 } from './expectedResults';
-import { FAULT_TABLE_ROWS } from '../../lab/faultTableRows';
-import { GENERATED_TABLE_MARKER, getFaultTableCellKey } from '../../lab/parseFaultTable';
-import type { FaultTableCells } from '../../lab/parseFaultTable';
+import { FAULT_TABLE_ROWS } from '../../lab/faultToleranceTableCases';
+import { GENERATED_TABLE_MARKER, getFaultTableCellKey } from '../../lab/parseFaultTableMarkdown';
+import type { FaultTableCells } from '../../lab/parseFaultTableMarkdown';
 
 /** Returns the generated part of the document, starting at the marker. */
 export function formatFaultTable(names: readonly string[], cells: FaultTableCells): string {

@@ -14,7 +14,7 @@ import { validateScenario } from '../../scenario/validateScenario';
 import type { Scenario } from '../../scenario/types';
 import { SelfDeclaredLeaderTracker } from '../../fuzz/coverage/finishedRunQueries';
 import { PropertyCheckedRun } from '../../fuzz/propertyCheckedRun';
-import type { FaultTableRow, ClusterBeforeFault } from '../../lab/faultTableRows';
+import type { FaultTableRow, ClusterBeforeFault } from '../../lab/faultToleranceTableCases';
 
 /** One column of the table: an algorithm variant and its properties. */
 export interface FaultTableColumn {

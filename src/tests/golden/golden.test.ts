@@ -11,7 +11,7 @@ import { ENGINE_VERSION } from '../../engine/runSpec';
 import type { RunSpec } from '../../engine/runSpec';
 import { Trace } from '../../engine/packedTrace';
 import type { RunObserver } from '../../engine/simulationState';
-import { RandomStream } from '../../lib/random';
+import { RandomStream } from '../../lib/seededRandomStream';
 import { loadProperties } from '../../properties/registry';
 import { buildRunSpec } from '../../scenario/buildRunSpec';
 import { encodeShareLink } from '../../scenario/shareLink';

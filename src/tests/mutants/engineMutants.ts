@@ -5,7 +5,7 @@
 import type { Actor, MessageEnvelope, TimerSlot } from '../../engine/simulatedNode';
 import { CommandExecutor } from '../../engine/commandExecutor';
 import { StaleEventFilter } from '../../engine/staleEventFilter';
-import { EffectExecutor } from '../../engine/handlerEffects';
+import { EffectExecutor } from '../../engine/handlerEffectExecutor';
 import { NetworkLinks } from '../../engine/networkLinks';
 import { EventStepper } from '../../engine/eventStepper';
 import { MESSAGE_STATUS_CODES } from '../../engine/packedTrace';

@@ -11,7 +11,7 @@ import { useApp } from '../state/context/appContext';
 import { isLessonPanelOpen, isEditingLesson } from '../state/stores/lessonStore';
 import { SectionBoundary } from '../components/ErrorBoundary';
 import { lazyLoadStore } from '../components/createLazyComponent';
-import { setInspectorOpen } from './defaultPanel';
+import { setInspectorOpen } from './openOverviewByDefault';
 import { LazyLessonDock, LazyInspectorPanels, LazyLessonEditorDock } from './lazyComponents';
 
 export function DetailsPanelTab(): ReactNode {

@@ -5,7 +5,7 @@
 import type { ReactNode } from 'react';
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { LoadError } from '../state/stores/pageStore';
+import type { LoadError } from '../state/stores/globalUiStore';
 import { useApp } from '../state/context/appContext';
 import { loadErrorTexts } from '../../i18n/en/loadError';
 import { registerUiTranslations } from '../../i18n/initTranslations';

@@ -6,7 +6,7 @@ import { ArrowLeft, ChevronDown } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { pageStore } from '../state/stores/pageStore';
+import { pageStore } from '../state/stores/globalUiStore';
 import { useApp } from '../state/context/appContext';
 import { useLessonLayout } from '../state/context/lessonLayout';
 import { Button } from '../components/Button';

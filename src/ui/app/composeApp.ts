@@ -4,14 +4,14 @@
  */
 import { algorithmRegistry } from '../../algorithms/registry';
 import type { Session } from '../../session/types';
-import { pageStore } from '../state/stores/pageStore';
+import { pageStore } from '../state/stores/globalUiStore';
 import type { App, AppModeHandlers } from '../state/context/appContext';
 import {
   isLessonUrl,
   launchLatestOrFirstLesson,
   launchLessonFromUrl,
 } from '../features/lesson/lessonLauncher';
-import { runLessonEditorAction } from '../features/lesson-editor/openEditor';
+import { runLessonEditorAction } from '../features/lesson-editor/lazyLessonEditorLauncher';
 import {
   launchPresenterNotes,
   loadAndTogglePresentationMode,
@@ -24,7 +24,7 @@ import { createBrowserFrameScheduler, createFrameLoop } from '../lib/frameLoop';
 import { restoreScenarioEndTime, isLessonInUrl } from '../state/stores/lessonStore';
 import { loadAlgorithmWithProperties } from '../state/persistence/loadAlgorithm';
 import { generateSeed } from '../lib/randomSeed';
-import type { RunOpenSaveApi } from '../state/context/runIoTypes';
+import type { RunOpenSaveApi } from '../state/context/runOpenSaveApiTypes';
 import {
   createRunOpenSaveApi,
   seekToEndOfFirstElection,
@@ -34,7 +34,7 @@ import type { RunControls } from '../state/player/runControls';
 import { notifyOfScenarioEdit } from '../state/player/scenarioEditNotices';
 import { editScenario } from '../state/player/editScenario';
 import { createRunControls } from '../state/player/runControls';
-import { createPlaybackDriver } from '../state/player/player';
+import { createPlaybackDriver } from '../state/player/playbackDriver';
 import { createGestureState } from '../state/context/gestureState';
 import { saveUrlFragmentForReload, takeUrlFragmentForReload } from '../lib/browserStorage';
 import { createRunStores } from '../state/stores/createRunStores';

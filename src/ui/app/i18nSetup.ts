@@ -3,7 +3,7 @@ import { pageActionTexts } from '../state/actions/pageActions';
 import { noticeTexts } from '../../i18n/en/notices';
 import { initialPageTexts } from '../../i18n/en/initialPage';
 import { iconLabelTexts } from '../../i18n/en/iconLabels';
-import { stageTexts } from '../../i18n/en/stage';
+import { stageTexts } from '../../i18n/en/clusterView';
 import type { TranslationTable } from '../../i18n/initTranslations';
 import { initTranslations } from '../../i18n/initTranslations';
 

@@ -4,7 +4,7 @@
  */
 import type { App } from '../state/context/appContext';
 import { loadLinkCodec } from '../state/persistence/openAndSaveRuns';
-import { loadLessonEditor } from '../features/lesson-editor/openEditor';
+import { loadLessonEditor } from '../features/lesson-editor/lazyLessonEditorLauncher';
 import { loadComparisonPage } from '../features/compare/comparisonLauncher';
 import { createLazyComponent } from '../components/createLazyComponent';
 import { loadLessonPlayer } from '../features/lesson/lessonLauncher';

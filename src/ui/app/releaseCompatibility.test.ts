@@ -7,10 +7,10 @@ import { loadScenarioDocument, loadScenarioLink } from '../../scenario/loadScena
 import { findVersionWarning } from '../../scenario/versionWarning';
 import { addVersionsToScenario } from '../../scenario/simulatorVersions';
 import { createSession } from '../../session/createSession';
-import { findLessonByTitle, findTaskByTitle } from '../../lessons/renamedLessonTitles';
+import { findLessonByTitle, findTaskByTitle } from '../../lessons/findByCurrentOrFormerTitle';
 import { startGradingAnswers, findLessonTitleInAnswers } from '../../lessons/grading';
 import { loadLessonCatalog } from '../../lessons/lessonCatalog';
-import { readTaskSolutions } from '../../lessons/taskSolutions';
+import { readTaskSolutions } from '../../lessons/readTaskSolutions';
 import { parseLessonProgress } from '../state/stores/lessonProgress';
 import { parseLessonDraft } from '../features/lesson-editor/lessonDraft';
 

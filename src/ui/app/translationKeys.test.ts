@@ -25,7 +25,7 @@ import { legendTexts } from '../../i18n/en/legend';
 import { menuTexts } from '../../i18n/en/menus';
 import { noticeTexts } from '../../i18n/en/notices';
 import { offlineTexts } from '../../i18n/en/offline';
-import { linkNoticeTexts } from '../../i18n/en/linkNotices';
+import { linkNoticeTexts } from '../../i18n/en/shareLinkNotices';
 import { initialPageTexts } from '../../i18n/en/initialPage';
 import { detailsPanelTexts } from '../../i18n/en/detailsPanel';
 import { batchRunTexts } from '../../i18n/en/batchRuns';
@@ -35,10 +35,10 @@ import { screenReaderTexts } from '../../i18n/en/screenReader';
 import { pendingEventTexts } from '../../i18n/en/pendingEvents';
 import { settingsTexts } from '../../i18n/en/settings';
 import { iconLabelTexts } from '../../i18n/en/iconLabels';
-import { stageTexts } from '../../i18n/en/stage';
+import { stageTexts } from '../../i18n/en/clusterView';
 import { timeNavigationTexts } from '../../i18n/en/timeNavigation';
 import { loadErrorTexts } from '../../i18n/en/loadError';
-import { ambiguousNumberTexts } from '../../i18n/en/ambiguousNumbers';
+import { ambiguousNumberTexts } from '../../i18n/en/ambiguousNumberMessage';
 import { lessonEditorTexts } from '../../i18n/en/lessonEditor';
 
 const catalog: { readonly [key: string]: string } = {

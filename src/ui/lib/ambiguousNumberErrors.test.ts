@@ -13,7 +13,7 @@ beforeAll(async () => {
   initTranslations(initialPageTexts, narrationTexts);
   ambiguousNumbers = await import('./ambiguousNumberErrors');
   // Another test may have reinitialized i18next after this module was loaded.
-  const { ambiguousNumberTexts } = await import('../../i18n/en/ambiguousNumbers');
+  const { ambiguousNumberTexts } = await import('../../i18n/en/ambiguousNumberMessage');
   i18next.addResourceBundle('en', 'page', ambiguousNumberTexts, true, true);
   t = i18next.t;
 });

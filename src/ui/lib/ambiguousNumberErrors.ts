@@ -5,7 +5,7 @@ import {
   parseTypedNumberList,
   getAmbiguousNumberReadings,
 } from '../../scenario/parseTypedNumber';
-import { ambiguousNumberTexts } from '../../i18n/en/ambiguousNumbers';
+import { ambiguousNumberTexts } from '../../i18n/en/ambiguousNumberMessage';
 import { registerUiTranslations } from '../../i18n/initTranslations';
 
 registerUiTranslations(ambiguousNumberTexts);

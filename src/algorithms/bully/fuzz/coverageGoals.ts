@@ -9,7 +9,7 @@ import {
   hasAppliedRule,
   createCoverageGoal,
   twoLeadersCoverageObserver,
-} from '../../../fuzz/coverage/coverageObservers';
+} from '../../../fuzz/coverage/coverageObserverHelpers';
 import type { CoverageObserver, AlgorithmCoverageGoals } from '../../../fuzz/coverage/types';
 
 /** True if the node with the highest ID restarts in this step while another node is the leader. */

@@ -1,5 +1,5 @@
 /** The English labels and help texts of textbook Bully. Step captions are in the rule table. */
-import { bullyWinReasonTexts } from './electionReason';
+import { bullyWinReasonTexts } from './explainElectionWin';
 
 const labels = {
   'role.leader': 'leader',

@@ -11,7 +11,7 @@ import type {
   LayerState,
 } from '../../../engine/protocol';
 import { didStepApplyRule } from '../../shared/stepPredicates';
-import { explainBullyElectionWin } from './electionReason';
+import { explainBullyElectionWin } from './explainElectionWin';
 import { buildCaptionFunctions, buildCaptionTexts } from '../../../sdk/ruleTable';
 import { getBullyCaptionValues, bullyRules } from './rules';
 import { bullyEnglishTexts } from './texts';

@@ -8,15 +8,15 @@ import {
   stableLeaderAgreementProperty,
   timelyLeaderAgreementProperty,
 } from './leaderAgreement';
-import { bullyNodeRulesProperty } from './nodeRules';
-import { bullyMessageCountProperty } from './messageCounts';
+import { bullyNodeRulesProperty } from './nodeRulesProperty';
+import { bullyMessageCountProperty } from './messageCountProperty';
 import {
   allNodesNormalProperty,
   electionCallCountProperty,
   sameCoordinatorProperty,
 } from './garciaMolinaGuarantees';
-import { boundedLeaderOverlapProperty } from './leaderOverlap';
-import { garciaMolinaProceduresProperty } from './garciaMolinaProcedures';
+import { boundedLeaderOverlapProperty } from './leaderOverlapProperty';
+import { garciaMolinaProceduresProperty } from './garciaMolinaProcedureProperty';
 import { restrictToBullyVariant } from './stateAccessors';
 import type { Property } from '../../../properties/types';
 

@@ -6,13 +6,13 @@ import { describe, expect, it } from 'vitest';
 import type { Command, Scenario } from '../../../scenario/types';
 import { selectAlgorithmVariant } from '../../../engine/algorithmVariants';
 import type { Algorithm, Step } from '../../../engine/protocol';
-import { findLeaderWithMostFollowers } from '../../../sdk/effectiveLeader';
+import { findLeaderWithMostFollowers } from '../../../sdk/findLeaderWithMostFollowers';
 import { algorithm } from '../index';
-import { bullyLayer } from '../protocol/layer';
+import { bullyLayer } from '../protocol/handlerTable';
 import { startPresetRun, startScenarioRun } from './runScenario';
 import type { BullyTestRun } from './runScenario';
 import type { BullyMessageContext, BullyState } from '../protocol/types';
-import { getAlgorithmPresets } from '../../../scenario/algorithmPresets';
+import { getAlgorithmPresets } from '../../../scenario/loadAlgorithmPresets';
 
 const base = { v: 2, algorithm: 'bully', nodes: 5, seed: '1' } as const;
 

@@ -14,7 +14,7 @@ import { validateScenario } from '../../../scenario/validateScenario';
 import type { Scenario } from '../../../scenario/types';
 import { algorithm as bully } from '../index';
 import type { BullyState } from '../protocol/types';
-import { getAlgorithmPresets } from '../../../scenario/algorithmPresets';
+import { getAlgorithmPresets } from '../../../scenario/loadAlgorithmPresets';
 
 /** A simulation run that a test can advance and inspect. */
 export interface BullyTestRun {

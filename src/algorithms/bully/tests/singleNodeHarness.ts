@@ -4,7 +4,7 @@
  */
 import type { AnyMessage, NodeId } from '../../../engine/protocol';
 import { resolveBullyParams } from '../protocol/params';
-import { bullyLayer } from '../protocol/layer';
+import { bullyLayer } from '../protocol/handlerTable';
 import type {
   BullyMessageContext,
   BullyMessages,

@@ -17,7 +17,7 @@ import type {
   WorldView,
 } from '../../../engine/protocol';
 import { getMajoritySize, getHighestReachedByMajority } from '../../shared/quorum';
-import { findActiveMaster } from '../protocol/activeMaster';
+import { findActiveMaster } from '../protocol/findActiveMaster';
 import { buildCaptionFunctions, buildCaptionTexts } from '../../../sdk/ruleTable';
 import { getChubbyCaptionDurations, chubbyRuleTable } from './rules';
 import { chubbyEnglishTexts } from './texts';

@@ -14,7 +14,7 @@ import {
   oneMasterPerEpochProperty,
   oneValidLeaseProperty,
   noServiceAfterLeaseProperty,
-} from './masterElectionAndLease';
+} from './masterProperties';
 import type { Property } from '../../../properties/types';
 
 export const properties: readonly Property[] = [

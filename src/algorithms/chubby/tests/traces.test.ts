@@ -3,7 +3,7 @@
  * readable diff. `npx vitest run -u` updates them.
  */
 import { describe, expect, it } from 'vitest';
-import { formatGoldenTrace } from '../../../engine/testing/goldenTrace';
+import { formatGoldenTrace } from '../../../engine/testing/formatGoldenTrace';
 import type { Command, Scenario } from '../../../scenario/types';
 import { runChubbyScenario } from './runScenario';
 

@@ -6,7 +6,7 @@ import {
   consulEventualLeaderProperty,
   consulSingleLeaderProperty,
   leaderHasValidSessionProperty,
-} from './clientLeadership';
+} from './clientLeadershipProperties';
 import {
   noEarlySessionExpiryProperty,
   lockDelayProperty,
@@ -16,7 +16,7 @@ import {
 import {
   adaptPropertiesToEmbeddedLayer,
   createRaftEmbedding,
-} from '../../../properties/embeddedProperties';
+} from '../../../properties/embeddedLayerProperties';
 import { properties as raft } from '../../raft/properties';
 import type { Property } from '../../../properties/types';
 

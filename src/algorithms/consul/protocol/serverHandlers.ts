@@ -8,7 +8,7 @@ import {
   takePendingRequest,
   proposeRaftCommand as propose,
   applyRaftRoleChange,
-} from '../../shared/replicatedStore';
+} from '../../shared/raftStoreReplicaHelpers';
 import { EMPTY_LOCK_KEY, applyConsulDatabaseCommand } from './replicatedStateMachine';
 import type { DatabaseCommandOutcome } from './replicatedStateMachine';
 import type {

@@ -4,7 +4,7 @@ import { countMaxConcurrentLeaders } from '../../shared/testing/serviceTestRun';
 import { algorithm } from '../index';
 import { runConsulScenarioDocument } from './runScenario';
 import type { ConsulTestRun } from './runScenario';
-import { getAlgorithmPresets } from '../../../scenario/algorithmPresets';
+import { getAlgorithmPresets } from '../../../scenario/loadAlgorithmPresets';
 
 /** Runs a preset with optional parameter overrides. */
 function runPreset(id: string, overrides: object = {}): ConsulTestRun {

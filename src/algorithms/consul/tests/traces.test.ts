@@ -3,7 +3,7 @@
  * behavior change appears as a reviewable diff. Update them with `npx vitest run -u`.
  */
 import { describe, expect, it } from 'vitest';
-import { formatGoldenTrace } from '../../../engine/testing/goldenTrace';
+import { formatGoldenTrace } from '../../../engine/testing/formatGoldenTrace';
 import type { Command } from '../../../scenario/types';
 import { runConsulScenarioDocument } from './runScenario';
 

@@ -5,14 +5,14 @@
 import {
   adaptPropertiesToEmbeddedLayer,
   createRaftEmbedding,
-} from '../../../properties/embeddedProperties';
+} from '../../../properties/embeddedLayerProperties';
 import {
   leaderKeyExistsProperty,
   leaderIsFirstInQueueProperty,
   etcdEventualLeaderProperty,
   etcdSingleLeaderProperty,
   stepsDownOnSessionEndProperty,
-} from './clientLeadership';
+} from './clientLeadershipProperties';
 import {
   guardedWritesProperty,
   consistentDatabasesProperty,

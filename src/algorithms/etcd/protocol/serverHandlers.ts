@@ -9,7 +9,7 @@ import {
   takePendingRequest,
   proposeRaftCommand,
   applyRaftRoleChange,
-} from '../../shared/replicatedStore';
+} from '../../shared/raftStoreReplicaHelpers';
 import {
   applyEtcdDatabaseCommand,
   getElectionQueueHead,

@@ -7,8 +7,8 @@ import {
   kubernetesSingleLeaderProperty,
   stepsDownByDeadlineProperty,
   waitsForLeaseExpiryProperty,
-} from './candidateLeadership';
-import { compareAndSwapProperty, leaderTransitionCountProperty } from './leaseRecordWrites';
+} from './candidateProperties';
+import { compareAndSwapProperty, leaderTransitionCountProperty } from './leaseRecordProperties';
 import type { Property } from '../../../properties/types';
 
 export const properties: readonly Property[] = [

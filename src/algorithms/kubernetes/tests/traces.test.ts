@@ -3,7 +3,7 @@
  * any change in behavior shows up as a readable diff. Update them with `npx vitest run -u`.
  */
 import { describe, expect, it } from 'vitest';
-import { formatGoldenTrace } from '../../../engine/testing/goldenTrace';
+import { formatGoldenTrace } from '../../../engine/testing/formatGoldenTrace';
 import type { Command } from '../../../scenario/types';
 import { runKubernetesScenarioDocument } from './runScenario';
 

@@ -15,7 +15,7 @@ import {
   createRewindableMap,
   createStatefulChecker,
 } from '../../../properties/rewindableState';
-import { findLargestLiveGroup } from '../../../properties/livenessAssumptions';
+import { findLargestLiveGroup } from '../../../properties/livenessConditionHelpers';
 import type { RewindableValue, RewindableMap } from '../../../properties/rewindableState';
 import type {
   Violation,

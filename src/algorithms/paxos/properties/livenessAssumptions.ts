@@ -4,7 +4,10 @@
  */
 import type { Fact, Step, Micros, WorldView } from '../../../engine/protocol';
 import type { FaultStats } from '../../../properties/types';
-import { findLargestLiveGroup, isMessageLossStep } from '../../../properties/livenessAssumptions';
+import {
+  findLargestLiveGroup,
+  isMessageLossStep,
+} from '../../../properties/livenessConditionHelpers';
 import { getMajoritySize } from '../../../properties/stepAccessors';
 
 /**

@@ -10,7 +10,7 @@ import { validateScenario } from '../../../scenario/validateScenario';
 import type { Scenario } from '../../../scenario/types';
 import { algorithm } from '../index';
 import type { MultiPaxosNodeState, SingleDecreeNodeState } from '../protocol/types';
-import { getAlgorithmPresets } from '../../../scenario/algorithmPresets';
+import { getAlgorithmPresets } from '../../../scenario/loadAlgorithmPresets';
 
 export interface PaxosTestRun {
   readonly kernel: Kernel;

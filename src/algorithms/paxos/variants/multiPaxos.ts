@@ -4,7 +4,7 @@ import { multiPaxosParamSpecs, resolveMultiPaxosParams } from '../protocol/param
 import { findMultiPaxosLeaderWithQuorum } from '../protocol/multi/effectiveLeader';
 import { multiPaxosPresentation } from '../presentation/multi/visuals';
 import { MULTI_PAXOS_ELECTION_MESSAGES } from '../protocol/messages';
-import { multiPaxosLayer } from '../protocol/multi/layer';
+import { multiPaxosLayer } from '../protocol/multi/handlerTable';
 import { multiPaxosRules } from '../presentation/multi/rules';
 
 export const multiPaxosVariant = {

@@ -3,11 +3,11 @@
  * nothing on disk.
  */
 import type { VariantOverrides } from '../../../engine/protocol';
-import { findLeaseholder } from '../protocol/lease/effectiveLeader';
+import { findLeaseholder } from '../protocol/lease/findLeaseholder';
 import { leasePresentation } from '../presentation/lease/visuals';
 import { PAXOS_LEASE_ELECTION_MESSAGES } from '../protocol/lease/messages';
 import { leaseParamSpecs, resolveLeaseParams } from '../protocol/lease/params';
-import { leaseLayer } from '../protocol/lease/layer';
+import { leaseLayer } from '../protocol/lease/handlerTable';
 import { leasePseudocodeRules } from '../presentation/lease/rules';
 
 export const paxosLeaseVariant: VariantOverrides = {

@@ -1,10 +1,10 @@
 /** The single-decree Paxos variant: one final decision on which node is the leader. */
 import type { VariantOverrides } from '../../../engine/protocol';
-import { findLeaderWithMostFollowers } from '../../../sdk/effectiveLeader';
+import { findLeaderWithMostFollowers } from '../../../sdk/findLeaderWithMostFollowers';
 import { resolveSingleDecreeParams, singleDecreeParamSpecs } from '../protocol/params';
 import { singleDecreePresentation } from '../presentation/single/visuals';
 import { SINGLE_DECREE_ELECTION_MESSAGES } from '../protocol/messages';
-import { singleDecreeLayer } from '../protocol/single/layer';
+import { singleDecreeLayer } from '../protocol/single/handlerTable';
 import { singleDecreeRules } from '../presentation/single/rules';
 
 export const singleDecreeVariant = {

@@ -9,7 +9,7 @@ import {
   hasAppliedRule,
   createCoverageGoal,
   twoLeadersCoverageObserver,
-} from '../../../fuzz/coverage/coverageObservers';
+} from '../../../fuzz/coverage/coverageObserverHelpers';
 import type { CoverageObserver, AlgorithmCoverageGoals } from '../../../fuzz/coverage/types';
 import { createMinorityPartitionScenario } from './faultExperiments';
 import {

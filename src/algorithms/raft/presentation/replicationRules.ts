@@ -2,7 +2,7 @@
 import type { AnyMessage, Presentation, RuleConditionValues } from '../../../engine/protocol';
 import type { TypedRuleTable, RuleCaptionContext } from '../../../sdk/ruleTable';
 import { getOwnProperty } from '../../../lib/getOwnProperty';
-import { mayAckPredatePeerRemoval } from '../protocol/peerProgress';
+import { mayAckPredatePeerRemoval } from '../protocol/peerProgressOnReconfig';
 import type { AppendEntries, AppendEntriesReply, RaftParams, RaftState } from '../protocol/types';
 
 const FIGURE_2 = 'Raft, Figure 2';

@@ -4,10 +4,10 @@
  */
 import { buildPseudocode } from '../../../sdk/ruleTable';
 import { membershipRules } from './membershipRules';
-import { checkQuorumAndLeaseRules } from './checkQuorumRules';
+import { checkQuorumAndLeaseRules } from './checkQuorumAndLeaseRules';
 import { raftElectionRules } from './electionRules';
 import { preVoteRules } from './preVoteRules';
-import { clientReadRules } from './readRules';
+import { clientReadRules } from './clientReadRules';
 import { replicationRules } from './replicationRules';
 import { snapshotRules } from './snapshotRules';
 import { leadershipTransferRules } from './leadershipTransferRules';

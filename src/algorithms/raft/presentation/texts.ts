@@ -4,10 +4,10 @@
  */
 import { buildCaptionTexts } from '../../../sdk/ruleTable';
 import { membershipTexts } from './membershipRules';
-import { checkQuorumAndLeaseTexts } from './checkQuorumRules';
+import { checkQuorumAndLeaseTexts } from './checkQuorumAndLeaseRules';
 import { raftElectionTexts } from './electionRules';
 import { preVoteTexts } from './preVoteRules';
-import { clientReadTexts } from './readRules';
+import { clientReadTexts } from './clientReadRules';
 import { replicationTexts } from './replicationRules';
 import { raftRuleTable } from './rules';
 import { snapshotTexts } from './snapshotRules';

@@ -21,7 +21,7 @@ import type { RuleCaptionContext } from '../../../sdk/ruleTable';
 import { didStepWipeLog } from '../../shared/stepPredicates';
 import { getCurrentClusterConfiguration } from '../protocol/effectiveLeader';
 import { getLastLogIndex } from '../protocol/log';
-import { isVoter } from '../protocol/membership';
+import { isVoter } from '../protocol/clusterConfiguration';
 import { electionMessageStyles } from './electionRules';
 import { preVoteMessageStyles } from './preVoteRules';
 import { isHeartbeat, replicationMessageStyles } from './replicationRules';
@@ -29,7 +29,7 @@ import { raftRuleTable } from './rules';
 import { snapshotMessageStyles } from './snapshotRules';
 import { leadershipTransferMessageStyles } from './leadershipTransferRules';
 import { raftEnglishTexts } from './texts';
-import { describeUnusualClusterStatus, clusterStatusTexts } from './clusterStatusCaptions';
+import { describeUnusualClusterStatus, clusterStatusTexts } from './unusualStatusCaptions';
 import type {
   ServedRead,
   AppendEntriesReply,

@@ -12,8 +12,11 @@ import {
   createStatefulChecker,
   createStatelessChecker,
 } from '../../../properties/rewindableState';
-import { isLeaderElectedAfterCommit } from '../../../properties/leaderCompleteness';
-import type { CommitRecord, LeaderTermRecord } from '../../../properties/leaderCompleteness';
+import { isLeaderElectedAfterCommit } from '../../../properties/isLeaderElectedAfterCommit';
+import type {
+  CommitRecord,
+  LeaderTermRecord,
+} from '../../../properties/isLeaderElectedAfterCommit';
 import type { Violation, Property } from '../../../properties/types';
 import { RAFT_SAFETY_ASSUMPTIONS_TEXT, explainBrokenSafetyAssumption } from './safetyAssumptions';
 import { isMoreThanIdleHeartbeat } from './skipIdleHeartbeats';

@@ -9,7 +9,7 @@ import {
   appliesOnlyCommittedProperty,
   stateMachineSafetyProperty,
 } from './commitSafety';
-import { raftMessageCountProperty } from './messageCounts';
+import { raftMessageCountProperty } from './messageCountProperty';
 import {
   electionRestrictionProperty,
   electionSafetyProperty,
@@ -18,7 +18,7 @@ import {
 import { raftLivenessProperty } from './liveness';
 import { leaderAppendOnlyProperty, logMatchingProperty } from './logSafety';
 import { safeMembershipChangeProperty, usesLatestConfigurationProperty } from './membershipSafety';
-import { checkQuorumProperty, preVoteProperty } from './preVoteAndCheckQuorum';
+import { checkQuorumProperty, preVoteProperty } from './preVoteCheckQuorumProperties';
 import { noStaleReadsProperty } from './noStaleReads';
 import { snapshotConsistencyProperty } from './snapshotConsistency';
 import type { Property } from '../../../properties/types';

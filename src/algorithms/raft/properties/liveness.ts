@@ -11,7 +11,10 @@ import {
   createRewindableMap,
   createStatefulChecker,
 } from '../../../properties/rewindableState';
-import { findLargestLiveGroup, isMessageLossStep } from '../../../properties/livenessAssumptions';
+import {
+  findLargestLiveGroup,
+  isMessageLossStep,
+} from '../../../properties/livenessConditionHelpers';
 import type { RewindableMap } from '../../../properties/rewindableState';
 import type {
   PropertyAssumptionStatus,

@@ -5,7 +5,7 @@
  */
 import type { Micros, NodeId } from '../../../engine/protocol';
 import { getOwnProperty } from '../../../lib/getOwnProperty';
-import { countMatchingVoters, getHighestValueReachedByMajority } from './membership';
+import { countMatchingVoters, getHighestValueReachedByMajority } from './clusterConfiguration';
 import { EMPTY_PEER_FLAG_MAP } from './state';
 import { becomeFollower, setKnownLeader } from './termHandling';
 import {

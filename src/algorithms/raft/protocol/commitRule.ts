@@ -5,7 +5,7 @@
 import { getOwnProperty } from '../../../lib/getOwnProperty';
 import { getLastLogIndex, getLogTermAt } from './log';
 import { commitAndApplyUpTo } from './stateMachine';
-import { getHighestValueReachedByMajority } from './membership';
+import { getHighestValueReachedByMajority } from './clusterConfiguration';
 import { compactLogIfNeeded } from './snapshots';
 import type { RaftHandlerContext, RaftState } from './types';
 

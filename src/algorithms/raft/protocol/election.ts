@@ -1,7 +1,7 @@
 /** Leader election: RequestVote and its replies (Raft §5.2 and §5.4.1). */
 import { shouldIgnoreVoteRequest } from './checkQuorumAndLease';
 import { isLogUpToDate, getLastLogIndex, getLastLogTerm } from './log';
-import { getOtherVoters } from './membership';
+import { getOtherVoters } from './clusterConfiguration';
 import { becomeLeader } from './leaderReplication';
 import {
   becomeFollower,

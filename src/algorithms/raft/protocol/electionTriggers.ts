@@ -3,7 +3,7 @@
  * TimeoutNow (Raft §5.2; thesis 3.10 and 9.6).
  */
 import { startRaftElection } from './election';
-import { isVoter, canStartElection } from './membership';
+import { isVoter, canStartElection } from './clusterConfiguration';
 import { startPreVote } from './preVote';
 import { adoptHigherTerm } from './termHandling';
 import type { RaftHandlerContext, RaftMessageContext, RaftState, TimeoutNow } from './types';

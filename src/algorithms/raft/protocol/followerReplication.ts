@@ -6,7 +6,7 @@ import {
   getLogTermAt,
 } from './log';
 import { commitAndApplyUpTo } from './stateMachine';
-import { updateMembersFromLog } from './membership';
+import { updateMembersFromLog } from './clusterConfiguration';
 import { compactLogIfNeeded, trimAppendEntriesToSnapshot } from './snapshots';
 import {
   becomeFollower,

@@ -9,8 +9,8 @@ import { continueMembershipChange, isMembershipChangePending } from './membershi
 import { advanceCommitIndex } from './commitRule';
 import { startQuorumTracking, recordFollowerReply } from './checkQuorumAndLease';
 import { getLastLogIndex } from './log';
-import { isClusterMember, getOtherMembers } from './membership';
-import { mayAckPredatePeerRemoval, recordLogAppendTime } from './peerProgress';
+import { isClusterMember, getOtherMembers } from './clusterConfiguration';
+import { mayAckPredatePeerRemoval, recordLogAppendTime } from './peerProgressOnReconfig';
 import { serveReadyReads, onClientRead, canReadBypassLog, enqueueRead } from './clientReads';
 import {
   MAX_ENTRIES_PER_MESSAGE,

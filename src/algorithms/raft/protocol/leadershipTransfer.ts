@@ -5,7 +5,7 @@
 import type { Json, CommandSkipReason, NodeId } from '../../../engine/protocol';
 import { getOwnProperty } from '../../../lib/getOwnProperty';
 import { getLastLogIndex } from './log';
-import { getOtherVoters } from './membership';
+import { getOtherVoters } from './clusterConfiguration';
 import { sendMissingEntries } from './sendAppendEntries';
 import { setRaftTimer } from './timers';
 import type { RaftHandlerContext, RaftState } from './types';

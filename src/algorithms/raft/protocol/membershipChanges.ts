@@ -7,12 +7,12 @@ import { appendToList } from '../../../lib/persistentList';
 import { advanceCommitIndex, hasCommittedInCurrentTerm } from './commitRule';
 import { stepDown } from './checkQuorumAndLease';
 import { getLastLogIndex, getLastLogTerm } from './log';
-import { createConfigurationEntry, isVoter } from './membership';
+import { createConfigurationEntry, isVoter } from './clusterConfiguration';
 import {
   hasLearnerCaughtUp,
   recordLogAppendTime,
   updatePeerProgressForMembershipChange,
-} from './peerProgress';
+} from './peerProgressOnReconfig';
 import { MAX_ENTRIES_PER_MESSAGE, broadcastAppendEntries } from './sendAppendEntries';
 import type { ClusterConfiguration, RaftHandlerContext, RaftState } from './types';
 

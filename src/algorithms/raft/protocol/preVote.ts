@@ -7,7 +7,7 @@
 import { shouldRejectCandidateWithStaleLog, startRaftElection } from './election';
 import { getLastLogIndex, getLastLogTerm } from './log';
 import { shouldIgnoreVoteRequest } from './checkQuorumAndLease';
-import { getOtherVoters } from './membership';
+import { getOtherVoters } from './clusterConfiguration';
 import {
   becomeFollower,
   setKnownLeader,

@@ -7,7 +7,7 @@ import { getOwnProperty } from '../../../lib/getOwnProperty';
 import { sliceList } from '../../../lib/persistentList';
 import { usesHeartbeatRounds, renewLease } from './checkQuorumAndLease';
 import { getLastLogIndex, getLogTermAt } from './log';
-import { isClusterMember, getOtherVoters, getOtherMembers } from './membership';
+import { isClusterMember, getOtherVoters, getOtherMembers } from './clusterConfiguration';
 import { usesLeaderLease } from './timers';
 import type { LogEntry, RaftHandlerContext, RaftMessages, RaftState } from './types';
 

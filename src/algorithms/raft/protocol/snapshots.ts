@@ -11,7 +11,7 @@ import {
   discardListPrefix,
 } from '../../../lib/persistentList';
 import { getLogTermAt } from './log';
-import { getFollowerDisplayRole, findLatestConfiguration } from './membership';
+import { getFollowerDisplayRole, findLatestConfiguration } from './clusterConfiguration';
 import {
   becomeFollower,
   setKnownLeader,

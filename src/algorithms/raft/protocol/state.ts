@@ -4,7 +4,7 @@
  */
 import type { NodeEnv } from '../../../engine/protocol';
 import { emptyList } from '../../../lib/persistentList';
-import { getInitialMembers } from './membership';
+import { getInitialMembers } from './clusterConfiguration';
 import type {
   ServedRead,
   LogAppendTimestamp,

@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '../../../engine/protocol';
 import { countPendingRequests } from './log';
-import { getFollowerDisplayRole } from './membership';
+import { getFollowerDisplayRole } from './clusterConfiguration';
 import {
   EMPTY_APPEND_RECORDS,
   EMPTY_PEER_FLAG_MAP,

@@ -3,8 +3,8 @@
  * §5.2).
  */
 import { getOwnProperty } from '../../../lib/getOwnProperty';
-import { countMatchingVoters } from './membership';
-import type { VoterCount } from './membership';
+import { countMatchingVoters } from './clusterConfiguration';
+import type { VoterCount } from './clusterConfiguration';
 import type { RaftMessageContext, RaftState } from './types';
 
 /** The vote count after the latest reply. */

@@ -12,7 +12,7 @@ import {
 } from './membershipFixtures';
 import { runRaftScenario } from './runScenario';
 import type { RaftTestRun } from './runScenario';
-import { describeUnusualClusterStatus } from '../presentation/clusterStatusCaptions';
+import { describeUnusualClusterStatus } from '../presentation/unusualStatusCaptions';
 
 function put(atMs: number): Command {
   return { atMs, do: 'request', node: 'n1', op: { put: ['x', `${atMs}`] } };

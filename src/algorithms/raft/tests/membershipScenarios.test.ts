@@ -5,7 +5,7 @@ import { validateScenario } from '../../../scenario/validateScenario';
 import { algorithm } from '../index';
 import { runRaftScenario } from './runScenario';
 import type { RaftTestRun } from './runScenario';
-import { getAlgorithmPresets } from '../../../scenario/algorithmPresets';
+import { getAlgorithmPresets } from '../../../scenario/loadAlgorithmPresets';
 
 function runPreset(id: string): RaftTestRun {
   const preset = getAlgorithmPresets(algorithm).find((one) => one.id === id);

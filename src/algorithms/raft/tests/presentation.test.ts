@@ -11,7 +11,7 @@ import { createLogFromTerms } from './singleServerHarness';
 import { MEMBERSHIP_TEST_SCENARIOS } from './membershipFixtures';
 import { runRaftScenario } from './runScenario';
 import type { RaftState } from '../protocol/types';
-import { getAlgorithmPresets } from '../../../scenario/algorithmPresets';
+import { getAlgorithmPresets } from '../../../scenario/loadAlgorithmPresets';
 
 const { presentation } = algorithm;
 const texts = presentation.texts.en;

@@ -3,7 +3,7 @@
  * 3A and 3B, hashicorp's old leader test, and the invariants of etcd's specification.
  */
 import { describe, expect, it } from 'vitest';
-import { RandomStream } from '../../../lib/random';
+import { RandomStream } from '../../../lib/seededRandomStream';
 import type { Command, Scenario } from '../../../scenario/types';
 import { createRaftTestCluster } from './testCluster';
 import type { RaftTestCluster } from './testCluster';

@@ -9,7 +9,7 @@ import { algorithm } from '../index';
 import { getLastLogTerm } from '../protocol/log';
 import { runRaftScenario } from './runScenario';
 import type { RaftTestRun } from './runScenario';
-import { getAlgorithmPresets } from '../../../scenario/algorithmPresets';
+import { getAlgorithmPresets } from '../../../scenario/loadAlgorithmPresets';
 
 function runPreset(id: string): RaftTestRun {
   const preset = getAlgorithmPresets(algorithm).find((one) => one.id === id);

@@ -5,7 +5,7 @@
 import type { AnyMessage, NodeId } from '../../../engine/protocol';
 import { appendToList, emptyList } from '../../../lib/persistentList';
 import { raftParamSpecs as specs, resolveRaftScenarioParams } from '../protocol/params';
-import { raftLayer } from '../protocol/layer';
+import { raftLayer } from '../protocol/handlerTableAndStartup';
 import type {
   RaftLog,
   RaftMessageContext,

@@ -4,10 +4,10 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Context } from '../../../engine/protocol';
-import { RandomStream } from '../../../lib/random';
+import { RandomStream } from '../../../lib/seededRandomStream';
 import { runRaftScenario } from './runScenario';
 import { resolveRaftScenarioParams } from '../protocol/params';
-import { raftLayer } from '../protocol/layer';
+import { raftLayer } from '../protocol/handlerTableAndStartup';
 import { pickRandomElectionTimeout, getElectionTickRange } from '../protocol/timers';
 import type { RaftHandlerContext, RaftParams } from '../protocol/types';
 

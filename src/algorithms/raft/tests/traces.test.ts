@@ -3,7 +3,7 @@
  * a readable diff. Update them with `npx vitest run -u`.
  */
 import { describe, expect, it } from 'vitest';
-import { formatGoldenTrace } from '../../../engine/testing/goldenTrace';
+import { formatGoldenTrace } from '../../../engine/testing/formatGoldenTrace';
 import type { Scenario } from '../../../scenario/types';
 import { runRaftScenario } from './runScenario';
 

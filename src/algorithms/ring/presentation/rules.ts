@@ -10,9 +10,9 @@ import {
   createEqualsCondition,
   HAS_INITIAL_LEADER_TEXT,
   NO_INITIAL_LEADER_TEXT,
-} from '../../shared/ruleTableConditions';
+} from '../../shared/ruleConditionFormatters';
 import { didStepApplyRule } from '../../shared/stepPredicates';
-import { createPingRules } from '../../shared/pingRules';
+import { createPingRules } from '../../shared/pingDetectorRuleTable';
 import type { RingParams, RingNodeState } from '../protocol/types';
 import {
   describeAcknowledgedMessage,

@@ -5,7 +5,7 @@
 import {
   createCoverageGoal,
   twoLeadersCoverageObserver,
-} from '../../../fuzz/coverage/coverageObservers';
+} from '../../../fuzz/coverage/coverageObserverHelpers';
 import type { AlgorithmCoverageGoals } from '../../../fuzz/coverage/types';
 import { createPrematureElectionScenario, createSlowLeaderClockScenario } from './faultExperiments';
 

@@ -12,7 +12,7 @@ import {
   bestVoteWithQuorumProperty,
   joinsOnlyConfirmedLeaderProperty,
   waitsForBetterVotesProperty,
-} from './leaderDecision';
+} from './leaderDecisionProperties';
 import { eventualStableLeaderProperty } from './liveness';
 import {
   leaderCompletenessProperty,

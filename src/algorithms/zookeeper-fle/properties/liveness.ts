@@ -10,7 +10,7 @@ import {
   createRewindableMap,
   createStatefulChecker,
 } from '../../../properties/rewindableState';
-import { findLargestLiveGroup } from '../../../properties/livenessAssumptions';
+import { findLargestLiveGroup } from '../../../properties/livenessConditionHelpers';
 import type { Violation, FaultStats, Property } from '../../../properties/types';
 import { getMajoritySize } from '../../../properties/stepAccessors';
 

@@ -9,8 +9,11 @@ import {
   createStatefulChecker,
   createStatelessChecker,
 } from '../../../properties/rewindableState';
-import { isLeaderElectedAfterCommit } from '../../../properties/leaderCompleteness';
-import type { CommitRecord, LeaderTermRecord } from '../../../properties/leaderCompleteness';
+import { isLeaderElectedAfterCommit } from '../../../properties/isLeaderElectedAfterCommit';
+import type {
+  CommitRecord,
+  LeaderTermRecord,
+} from '../../../properties/isLeaderElectedAfterCommit';
 import type { Violation, Property } from '../../../properties/types';
 import {
   DURABLE_DISK_ASSUMPTION_TEXT,

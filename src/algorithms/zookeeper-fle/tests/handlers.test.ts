@@ -7,7 +7,7 @@ import type { Algorithm, ProtocolLayer } from '../../../engine/protocol';
 import { TestClusterDriver } from '../../../engine/testing/clusterDriver';
 import { listToArray } from '../../../lib/persistentList';
 import { algorithm } from '../index';
-import { fleLayer } from '../protocol/layer';
+import { fleLayer } from '../protocol/handlerTableAndStartup';
 import { startFleRun, startFleRunFromDocument } from './runScenario';
 import type { FleTestRun } from './runScenario';
 import {

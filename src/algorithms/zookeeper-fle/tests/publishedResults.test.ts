@@ -8,7 +8,7 @@ import { freezeDeep } from '../../../engine/testing/freezeDeep';
 import type { NodeEnv, Json, MessageContext, NodeId } from '../../../engine/protocol';
 import { resolveTestParams } from '../../../engine/testing/clusterDriver';
 import { algorithm } from '../index';
-import { fleLayer } from '../protocol/layer';
+import { fleLayer } from '../protocol/handlerTableAndStartup';
 import { startFleRun, startFleRunFromDocument } from './runScenario';
 import type {
   FleMessages,

@@ -9,7 +9,7 @@ import { buildRunSpec } from '../../../scenario/buildRunSpec';
 import { validateScenario } from '../../../scenario/validateScenario';
 import { algorithm as whole } from '../index';
 import type { FleServerState } from '../protocol/types';
-import { getAlgorithmPresets } from '../../../scenario/algorithmPresets';
+import { getAlgorithmPresets } from '../../../scenario/loadAlgorithmPresets';
 
 export interface FleTestRun {
   readonly kernel: Kernel;

@@ -4,7 +4,7 @@ import { algorithm } from '../index';
 import type { FleTestRun } from './runScenario';
 import { startFlePresetRun } from './runScenario';
 import { getLastZxid, formatZxid } from '../protocol/zxid';
-import { getAlgorithmPresets } from '../../../scenario/algorithmPresets';
+import { getAlgorithmPresets } from '../../../scenario/loadAlgorithmPresets';
 
 /** Lists the established leaders and their epochs in order, formatted as `n1 in 2`. */
 function listLeaderships({ facts }: FleTestRun): readonly string[] {

@@ -3,7 +3,7 @@
  * shows up as a readable diff. Update them with `npx vitest run -u`.
  */
 import { describe, expect, it } from 'vitest';
-import { formatGoldenTrace } from '../../../engine/testing/goldenTrace';
+import { formatGoldenTrace } from '../../../engine/testing/formatGoldenTrace';
 import { startFleRun } from './runScenario';
 
 const TRACES: readonly (readonly [string, { readonly [key: string]: unknown }, number])[] = [

@@ -4,14 +4,14 @@
  */
 import type { FleServerState } from '../../zookeeper-fle/protocol/types';
 import type { EmbeddedLayerSpec } from '../../../engine/embeddedView';
-import { adaptPropertiesToEmbeddedLayer } from '../../../properties/embeddedProperties';
+import { adaptPropertiesToEmbeddedLayer } from '../../../properties/embeddedLayerProperties';
 import type { Property } from '../../../properties/types';
 import { properties as ofFle } from '../../zookeeper-fle/properties';
 import {
   noSplitBrainProperty,
   readsQueueBeforeLeadingProperty,
   stepsDownOnSessionLossProperty,
-} from './clientLeadership';
+} from './clientLeadershipProperties';
 import { zooKeeperEventualLeaderProperty } from './liveness';
 import {
   oneZnodePerSessionProperty,

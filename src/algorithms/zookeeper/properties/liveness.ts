@@ -3,7 +3,7 @@
  */
 import type { ZooKeeperParams } from '../protocol/types';
 import type { NodeId, WorldView } from '../../../engine/protocol';
-import { createFailoverProperty } from '../../../properties/election/failover';
+import { createFailoverProperty } from '../../../properties/election/failoverProperty';
 import type { FaultStats, Property } from '../../../properties/types';
 import { getServerIds } from './stateAccessors';
 

@@ -4,7 +4,7 @@ import type { NodeId } from '../../../engine/protocol';
 import { algorithm } from '../index';
 import { startZooKeeperRunFromDocument } from './runScenario';
 import type { ZooKeeperTestRun } from './runScenario';
-import { getAlgorithmPresets } from '../../../scenario/algorithmPresets';
+import { getAlgorithmPresets } from '../../../scenario/loadAlgorithmPresets';
 
 function runPreset(id: string, untilMs: number): ZooKeeperTestRun {
   const preset = getAlgorithmPresets(algorithm).find((one) => one.id === id);

@@ -3,7 +3,7 @@
  * an ensemble failover. Update them with `npx vitest run -u`.
  */
 import { describe, expect, it } from 'vitest';
-import { formatGoldenTrace } from '../../../engine/testing/goldenTrace';
+import { formatGoldenTrace } from '../../../engine/testing/formatGoldenTrace';
 import type { Command, Scenario } from '../../../scenario/types';
 import { startZooKeeperScenarioRun } from './runScenario';
 

@@ -15,7 +15,10 @@ import {
 } from '../../../lab/clusterComparison';
 import { COMPARED_CLUSTERS, COMPARED_FAULTS, createComparedScenarios } from './comparedScenarios';
 import type { ComparedFault } from './comparedScenarios';
-import { renderComparisonChart, formatComparisonMarkdownTable } from './renderComparison';
+import {
+  renderComparisonChart,
+  formatComparisonMarkdownTable,
+} from './renderComparisonTableAndChart';
 import { sampleTestCases } from '../../../lib/testing/testDepth';
 
 const PAGE = new URL('../../../../docs/experiments.md', import.meta.url);

@@ -8,7 +8,7 @@ import { loadScenarioDocument } from '../../../scenario/loadScenario';
 import type { BatchRunJob } from '../../../lab/batchRunner';
 import { BATCH_JOB_HANDLERS } from '../../../lab/batchJobHandlers';
 import { runBatchExperiment } from '../../../lab/runBatchExperiment';
-import { applySweepValueToScenario } from '../../../lab/parameterSweep';
+import { applySweepValueToScenario } from '../../../lab/parseAndApplySweepValues';
 import { REGISTER_READ_MODES, createLeaderBottleneckScenario } from './bottleneckScenario';
 import type { ReadMode } from './bottleneckScenario';
 import { renderResponseTimeChart } from './responseTimeChart';

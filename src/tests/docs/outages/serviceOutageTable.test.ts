@@ -6,12 +6,12 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { loadAlgorithm } from '../../../algorithms/registry';
-import type { CoordinationServiceDefaults } from './serviceOutages';
+import type { CoordinationServiceDefaults } from './measureServiceOutages';
 import {
   SERVICE_FAULTS,
   COORDINATION_SERVICE_DEFAULTS,
   formatOutageTableCell,
-} from './serviceOutages';
+} from './measureServiceOutages';
 import { isDeepTestRun } from '../../../lib/testing/testDepth';
 
 const PAGE = new URL('../../../../docs/figures.md', import.meta.url);

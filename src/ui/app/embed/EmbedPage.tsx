@@ -15,7 +15,7 @@ import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { GlossaryCardHost } from '../../features/glossary/GlossaryCardHost';
 import { GlossaryText } from '../../features/glossary/GlossaryText';
 import { StageTextAlternative } from '../../features/stage/StageTextAlternative';
-import { useStage } from '../../features/stage/useStage';
+import { useStage } from '../../features/stage/useStageRendering';
 import { StageLegend } from '../../features/stage/StageLegend';
 import { LeaderBar } from '../../features/leader-bar/LeaderBar';
 import type { EmbeddedApp } from './embeddedApp';

@@ -21,7 +21,7 @@ import { NetworkLinkStatus } from './NetworkLinkStatus';
 import type { MenuActionChoice } from '../../state/actions/menuActionTypes';
 import { getActionIcon, getAvailableActions } from '../../state/actions/clusterActions';
 import { runMenuChoice } from '../../state/actions/runMenuChoice';
-import { ActionMenuItems, ActionMenuTitle } from './menuItems';
+import { ActionMenuItems, ActionMenuTitle } from './ActionMenuItems';
 import { Menu } from '../../components/Menu';
 import { usePopoverPlacement } from '../../components/usePopoverPlacement';
 import { useActionLabels } from './useActionLabels';

@@ -10,7 +10,7 @@ import { useApp, useSessionTick } from '../../state/context/appContext';
 import { hasCutLinksOrBlockedMessages, getQuickAction } from '../../state/player/quickNodeActions';
 import { showNotice } from '../../state/stores/noticeStore';
 import { selectPointerTool } from '../../state/stores/pointerToolStore';
-import { chooseNodesToPartitionOff } from './leaderPartition';
+import { chooseNodesToPartitionOff } from './chooseNodesToPartitionOff';
 
 /**
  * The buttons that inject and repair faults. `offersRestart` is false while the adjacent suggestion

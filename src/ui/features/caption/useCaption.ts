@@ -6,8 +6,8 @@ import type { StuckClusterDiagnosis } from '../../../narration/stuckClusterDetec
 import { findWhyRunIsStuck } from '../../../narration/stuckClusterDetection';
 import { getCurrentCaption, formatCaptionText } from '../../../narration/currentCaption';
 import type { KeyEvent } from '../../../narration/keyEvent';
-import { pageStore } from '../../state/stores/pageStore';
-import { setCaptionNodes } from '../../state/stores/viewStore';
+import { pageStore } from '../../state/stores/globalUiStore';
+import { setCaptionNodes } from '../../state/stores/runViewSettingsStore';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { isAwaitingAnswer, shouldHideStuckRunWarning } from '../../state/stores/lessonStore';

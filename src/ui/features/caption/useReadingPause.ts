@@ -2,9 +2,9 @@
 import { useLayoutEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import type { KeyEvent } from '../../../narration/keyEvent';
-import { getReadingTimeMs, shouldWaitForCaption } from '../../../narration/readingTime';
+import { getReadingTimeMs, shouldWaitForCaption } from '../../../narration/captionReadingTime';
 import { useApp } from '../../state/context/appContext';
-import { pageStore } from '../../state/stores/pageStore';
+import { pageStore } from '../../state/stores/globalUiStore';
 import type { CaptionContent } from './useCaption';
 
 /** Returns the length of the current wait in ms, or 0 if playback is not waiting. */

@@ -20,13 +20,13 @@ import { ParamField } from '../settings/ParamField';
 import { getParamLabel } from '../settings/paramLabel';
 import { useParamFormatter } from '../settings/useParamFormatter';
 import { useSettingsOptions } from '../settings/useSettingsForm';
-import type { ComparisonChoice } from './comparisonChoices';
+import type { ComparisonChoice } from './comparisonScenarioBuilder';
 import {
   getScenarioVariantPresentation,
   createParamChoice,
   buildComparisonScenario,
   getDefaultComparisonChoice,
-} from './comparisonChoices';
+} from './comparisonScenarioBuilder';
 import './compare.css';
 
 export function CompareDialog(): ReactNode {

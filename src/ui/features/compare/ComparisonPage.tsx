@@ -10,7 +10,7 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { NodeId } from '../../../engine/protocol';
 import type { RunView } from '../../../session/types';
-import { pageStore } from '../../state/stores/pageStore';
+import { pageStore } from '../../state/stores/globalUiStore';
 import { AppContext, useApp, useSessionTick } from '../../state/context/appContext';
 import type { ActiveComparison, ComparedCluster } from '../../state/context/comparisonStore';
 import { comparisonStore } from '../../state/context/comparisonStore';

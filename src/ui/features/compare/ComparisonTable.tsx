@@ -10,7 +10,7 @@ import type { ActiveComparison, ComparedCluster } from '../../state/context/comp
 import { SectionBoundary } from '../../components/ErrorBoundary';
 import { Button } from '../../components/Button';
 import { openDialog } from '../settings/RunSetupPickers';
-import { chooseDurationUnit, formatDuration } from '../../../i18n/duration';
+import { chooseDurationUnit, formatDuration } from '../../../i18n/formatDuration';
 import { formatTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { LeaderBar } from '../leader-bar/LeaderBar';
 import type { ComparisonMetricColumn } from './comparisonMetrics';

@@ -11,9 +11,9 @@ import { useStore } from 'zustand';
 import { useSessionTick } from '../../state/context/appContext';
 import type { ComparedCluster } from '../../state/context/comparisonStore';
 import { comparisonStore } from '../../state/context/comparisonStore';
-import { chooseDurationUnit, formatDuration } from '../../../i18n/duration';
-import type { LeaderRecoveryStatus } from './leaderRecovery';
-import { getFastestRecoveryFlags, computeLeaderRecoveries } from './leaderRecovery';
+import { chooseDurationUnit, formatDuration } from '../../../i18n/formatDuration';
+import type { LeaderRecoveryStatus } from './leaderRecoveryStatus';
+import { getFastestRecoveryFlags, computeLeaderRecoveries } from './leaderRecoveryStatus';
 
 const ICONS = {
   first: Award,

@@ -14,7 +14,7 @@ import type { Command, CommandAction, Result, Scenario } from '../../../scenario
 import {
   withElectableInitialLeader,
   retargetFaultsToClusterLeader,
-} from '../../../session/comparisonSetup';
+} from '../../../session/alignComparedClusterLeaders';
 import { createSession } from '../../../session/createSession';
 import type { CommandRecord, Session } from '../../../session/types';
 import { mapCommandToCluster } from './mapCommandToCluster';

@@ -15,7 +15,7 @@ import {
   getFastestRecoveryFlags,
   haveAllClustersSettled,
   computeLeaderRecoveries,
-} from './leaderRecovery';
+} from './leaderRecoveryStatus';
 import { applySameFaultsToComparedRuns } from './applySameFaults';
 
 const RAFT: Scenario = { v: 2, algorithm: 'raft', nodes: 5, seed: '7' };

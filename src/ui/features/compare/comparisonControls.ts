@@ -13,7 +13,7 @@ import { shouldPlayAfterCommand } from '../../state/stores/lessonStore';
 import type { UrlSync } from '../../state/player/urlSync';
 import { stepThroughImmediateEffects } from '../../state/player/stepThroughImmediateEffects';
 import type { RunControls } from '../../state/player/runControls';
-import type { PlaybackDriver } from '../../state/player/player';
+import type { PlaybackDriver } from '../../state/player/playbackDriver';
 import { createPlaybackControls } from '../../state/player/playbackControls';
 import type { RunStores } from '../../state/stores/createRunStores';
 import { createComparisonStepControls } from './comparisonStepControls';

@@ -9,7 +9,7 @@ import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
 import type { Session } from '../../../session/types';
 import { computeComparisonMetricColumns } from './comparisonMetrics';
-import { getFastestRecoveryFlags, computeLeaderRecoveries } from './leaderRecovery';
+import { getFastestRecoveryFlags, computeLeaderRecoveries } from './leaderRecoveryStatus';
 import { applySameFaultsToComparedRuns } from './applySameFaults';
 
 const RAFT: Scenario = { v: 2, algorithm: 'raft', nodes: 5, seed: '1', initial: { leader: 'n1' } };

@@ -1,7 +1,7 @@
 /** Entry point for side-by-side comparison, which loads on first use. */
 import { showNotice } from '../../state/stores/noticeStore';
 import type { App } from '../../state/context/appContext';
-import type { ComparedRun } from '../../state/stores/comparedRun';
+import type { ComparedRun } from '../../state/stores/comparedRunType';
 
 export const loadComparisonPage = () => import('./ComparisonPage');
 

@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../../engine/protocol';
 import type { CommandAction } from '../../../scenario/types';
-import type { FakeNode } from '../../lib/testing/fakes';
-import { createFakeRun, createFakeWorld } from '../../lib/testing/fakes';
+import type { FakeNode } from '../../lib/testing/fakeRuns';
+import { createFakeRun, createFakeWorld } from '../../lib/testing/fakeRuns';
 import { findCounterpartNode, mapCommandToCluster } from './mapCommandToCluster';
 
 /**

@@ -4,8 +4,8 @@
  * comparison ends.
  */
 import type { Micros } from '../../../engine/protocol';
-import type { AutoPlaybackSpeed } from '../../../narration/playbackSpeed';
-import { computeAutoPlaybackSpeed } from '../../../narration/playbackSpeed';
+import type { AutoPlaybackSpeed } from '../../../narration/autoPlaybackSpeed';
+import { computeAutoPlaybackSpeed } from '../../../narration/autoPlaybackSpeed';
 import { findTimeWhenAllClustersHaveLeader } from '../../../lab/clusterComparison';
 import { seekSessionToPosition } from '../../../lessons';
 import type { Scenario } from '../../../scenario/types';
@@ -18,18 +18,18 @@ import type { App } from '../../state/context/appContext';
 import type { ActiveComparison, ComparedCluster } from '../../state/context/comparisonStore';
 import { comparisonStore } from '../../state/context/comparisonStore';
 import { prefersReducedMotion } from '../../state/persistence/theme';
-import type { ComparedRun } from '../../state/stores/comparedRun';
+import type { ComparedRun } from '../../state/stores/comparedRunType';
 import { generateSeed } from '../../lib/randomSeed';
 import { notifyOfScenarioEdit } from '../../state/player/scenarioEditNotices';
 import type { ScenarioEdit } from '../../state/player/editScenario';
 import { editScenario } from '../../state/player/editScenario';
-import { createPlaybackDriver } from '../../state/player/player';
+import { createPlaybackDriver } from '../../state/player/playbackDriver';
 import { createGestureState } from '../../state/context/gestureState';
 import type { RunStores } from '../../state/stores/createRunStores';
 import { createRunStores } from '../../state/stores/createRunStores';
 import { createComparisonControls } from './comparisonControls';
 import { getComparedClusterNames } from './clusterNames';
-import { haveAllClustersSettled } from './leaderRecovery';
+import { haveAllClustersSettled } from './leaderRecoveryStatus';
 import type { ComparisonSetup } from './applySameFaults';
 import { applySameFaultsToComparedRuns } from './applySameFaults';
 import { CombinedSession } from './combinedSession';

@@ -4,10 +4,10 @@ import type { ReactNode, RefObject } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { pageStore } from '../../state/stores/pageStore';
+import { pageStore } from '../../state/stores/globalUiStore';
 import { Button } from '../../components/Button';
 import { resolveTheme, usePrefersDarkMode } from '../../state/persistence/theme';
-import { runExportAndReportErrors } from '../../state/actions/tryExport';
+import { runExportAndReportErrors } from '../../state/actions/runExportAndReportErrors';
 import { Checkbox } from '../../components/Checkbox';
 
 interface Props {

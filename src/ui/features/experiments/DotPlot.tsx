@@ -13,7 +13,11 @@ import { useElementWidth } from '../leader-bar/leaderBarHooks';
 import { findNearestDot, layoutDotPlot } from './dotPlotLayout';
 import type { ExperimentMetric } from './experimentMetrics';
 import { getDistributionStatistic } from './experimentMetrics';
-import { useMetricAxis, useMetricValueFormatter, useMetricNameFormatter } from './metricFormatters';
+import {
+  useMetricAxis,
+  useMetricValueFormatter,
+  useMetricNameFormatter,
+} from './useMetricFormatters';
 import { Y_AXIS_WIDTH_PX, YAxis } from './YAxis';
 
 const DOTS_PX = 170;

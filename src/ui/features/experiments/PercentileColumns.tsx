@@ -5,7 +5,7 @@ import type { BatchStatisticsReport } from '../../../lab/statistics';
 import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import type { ExperimentMetric } from './experimentMetrics';
 import { getDistributionStatistic } from './experimentMetrics';
-import { useMetricValueFormatter } from './metricFormatters';
+import { useMetricValueFormatter } from './useMetricFormatters';
 
 const STATISTICS = ['p50', 'p95', 'max'] as const;
 

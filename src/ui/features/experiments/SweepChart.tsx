@@ -13,7 +13,11 @@ import type { ExperimentMetric } from './experimentMetrics';
 import { getDistributionStatistic } from './experimentMetrics';
 import type { ExperimentResultGroup } from './experimentStore';
 import { PercentileCells, PercentileHeaders } from './PercentileColumns';
-import { useMetricAxis, useMetricValueFormatter, useMetricNameFormatter } from './metricFormatters';
+import {
+  useMetricAxis,
+  useMetricValueFormatter,
+  useMetricNameFormatter,
+} from './useMetricFormatters';
 import { Y_AXIS_WIDTH_PX, YAxis } from './YAxis';
 
 const HEIGHT_PX = 230;

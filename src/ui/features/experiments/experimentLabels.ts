@@ -1,7 +1,7 @@
 /** Names what an experiment varies and which faults it injects. */
 import type { TFunction } from 'i18next';
 import type { Algorithm, Json } from '../../../engine/protocol';
-import { FAULT_COMMANDS } from '../../../lab/electionSelection';
+import { FAULT_COMMANDS } from '../../../lab/selectElectionsToMeasure';
 import type { Scenario } from '../../../scenario/types';
 import { formatCommand } from '../history/formatCommand';
 import { getParamLabel } from '../settings/paramLabel';

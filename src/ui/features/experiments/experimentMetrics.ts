@@ -1,6 +1,6 @@
 /** The metrics that an experiment can show, and how to read each from a run's results. */
-import type { DurationUnit } from '../../../i18n/duration';
-import { chooseDurationUnit } from '../../../i18n/duration';
+import type { DurationUnit } from '../../../i18n/formatDuration';
+import { chooseDurationUnit } from '../../../i18n/formatDuration';
 import type { ElectionResultRow } from '../../../lab/batchRunner';
 import type {
   BatchStatisticsReport,

@@ -8,12 +8,12 @@ import type { RunStoppedAtLimit } from '../../../lab/batchRunner';
 import type { ComparedClusterReport } from '../../../lab/clusterComparison';
 import { runClusterComparison, copyFaultsFromFirstScenario } from '../../../lab/clusterComparison';
 import { splitSeedRange } from '../../../lab/runBatchExperiment';
-import { applySweepValueToScenario } from '../../../lab/parameterSweep';
+import { applySweepValueToScenario } from '../../../lab/parseAndApplySweepValues';
 import { loadProperties } from '../../../properties/registry';
 import { adaptScenarioToAlgorithm } from '../../../scenario/adaptToAlgorithm';
 import { validateScenario } from '../../../scenario/validateScenario';
 import type { Problem, Scenario } from '../../../scenario/types';
-import { withElectableInitialLeader } from '../../../session/comparisonSetup';
+import { withElectableInitialLeader } from '../../../session/alignComparedClusterLeaders';
 import type { WorkerPool } from './workerPool';
 import { createWorkerPool } from './workerPool';
 

@@ -3,7 +3,7 @@
  * returned in job order. Stopping the pool returns the results so far.
  */
 import type { JobRunner } from '../../../lab/runBatchExperiment';
-import { getTrustedScriptUrl } from '../../lib/workers/trustedScripts';
+import { getTrustedScriptUrl } from '../../lib/workers/trustedTypesPolicy';
 import type { WorkerResponse, WorkerRequest } from '../../lib/workers/worker';
 
 const WORKERS_MAX = 8;

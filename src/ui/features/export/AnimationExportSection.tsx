@@ -6,7 +6,7 @@ import { useStore } from 'zustand';
 import type { ExportTheme } from '../../../export/inlineSvgStyles';
 import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
-import { runExportAndReportErrors } from '../../state/actions/tryExport';
+import { runExportAndReportErrors } from '../../state/actions/runExportAndReportErrors';
 import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { getRunFileName } from '../../state/persistence/openAndSaveRuns';
 import type { AnimationFormat } from './exportAnimation';
@@ -18,7 +18,7 @@ import {
 } from './exportAnimation';
 import { MAX_ANIMATION_SECONDS } from './animationFrames';
 import type { ExportRange } from './useExportRange';
-import { getStageViewSettings } from './stageViewSettings';
+import { getStageViewSettings } from './getStageViewSettings';
 
 /** Returns the animation formats that this browser can encode. */
 function useSupportedFormats(): readonly AnimationFormat[] {

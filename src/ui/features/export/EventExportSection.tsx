@@ -10,7 +10,7 @@ import { showNotice } from '../../state/stores/noticeStore';
 import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
 import { downloadText } from '../../lib/download';
-import { runExportAndReportErrors } from '../../state/actions/tryExport';
+import { runExportAndReportErrors } from '../../state/actions/runExportAndReportErrors';
 import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { getRunFileName } from '../../state/persistence/openAndSaveRuns';
 import { withRunComputedTo } from './withRunComputedTo';

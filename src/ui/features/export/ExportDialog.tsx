@@ -6,7 +6,7 @@ import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { ExportTheme } from '../../../export/inlineSvgStyles';
-import { pageStore } from '../../state/stores/pageStore';
+import { pageStore } from '../../state/stores/globalUiStore';
 import { useApp } from '../../state/context/appContext';
 import { resolveTheme, usePrefersDarkMode } from '../../state/persistence/theme';
 import { formatTime } from '../../../i18n/formatNumbersAndTimes';

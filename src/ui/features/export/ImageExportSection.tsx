@@ -12,11 +12,11 @@ import { useApp } from '../../state/context/appContext';
 import { comparisonStore } from '../../state/context/comparisonStore';
 import { Button } from '../../components/Button';
 import { downloadBlob, downloadText } from '../../lib/download';
-import { runExportAndReportErrors } from '../../state/actions/tryExport';
+import { runExportAndReportErrors } from '../../state/actions/runExportAndReportErrors';
 import { getRunFileName } from '../../state/persistence/openAndSaveRuns';
 import { Checkbox } from '../../components/Checkbox';
 import { svgToPng } from './rasterizeSvg';
-import { getStageViewSettings } from './stageViewSettings';
+import { getStageViewSettings } from './getStageViewSettings';
 
 interface Props {
   readonly look: ExportTheme;

@@ -8,15 +8,15 @@ import type { ExportTheme } from '../../../export/inlineSvgStyles';
 import { SLIDE_SIZE_PX, SLIDE_VIEWBOX_SIZE } from '../../../export/renderRunSvg';
 import { renderSvgDocument } from '../../../export/svgDocument';
 import { createExportTextFormatter } from '../../../export/exportTextFormatter';
-import type { StageExportOptions } from '../../../export/stageImage';
+import type { StageExportOptions } from '../../../export/clusterViewImage';
 import {
   getExportedStageHeight,
   drawStageWithLegendAndCaption,
   createStaticSceneOptions,
-} from '../../../export/stageImage';
+} from '../../../export/clusterViewImage';
 import { SvgNode, castToDomSvgElement, createHeadlessSvgElement } from '../../../export/svgTree';
-import { advanceAutoPlayback } from '../../../narration/autoSpeedPlayback';
-import { computeAutoPlaybackSpeed } from '../../../narration/playbackSpeed';
+import { advanceAutoPlayback } from '../../../narration/advanceAutoPlayback';
+import { computeAutoPlaybackSpeed } from '../../../narration/autoPlaybackSpeed';
 import { computeAutoPlaybackSeconds } from '../../../narration/playbackDuration';
 import { buildStageLegend } from '../../../scene/buildLegend';
 import type { Scenario } from '../../../scenario/types';

@@ -6,7 +6,7 @@ import type { ReactNode } from 'react';
 import { useLayoutEffect, useRef } from 'react';
 import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
-import { pageStore } from '../../state/stores/pageStore';
+import { pageStore } from '../../state/stores/globalUiStore';
 import { Button } from '../../components/Button';
 import { glossaryTexts } from '../../../i18n/en/glossary';
 import { registerUiTranslations } from '../../../i18n/initTranslations';

@@ -16,7 +16,7 @@ import { EVENT_CONDITIONS, EVENT_CONDITION_NAMES } from '../../../session/eventC
 import {
   CLUSTER_STATE_CONDITIONS,
   CLUSTER_STATE_CONDITION_NAMES,
-} from '../../../session/clusterStateRanges';
+} from '../../../session/clusterStateTimeRanges';
 import type { RunView } from '../../../session/types';
 import type { SingleConditionGoal } from './goalTreeEdits';
 

@@ -11,7 +11,7 @@ import type { Goal } from '../../../scenario/types';
 import { listMetricNames } from '../../../session/runMetrics';
 import { evaluateGoal } from '../../../session/goalEvaluation';
 import { EVENT_CONDITION_NAMES } from '../../../session/eventConditionKinds';
-import { CLUSTER_STATE_CONDITION_NAMES } from '../../../session/clusterStateRanges';
+import { CLUSTER_STATE_CONDITION_NAMES } from '../../../session/clusterStateTimeRanges';
 import type { Session } from '../../../session/types';
 import { workloadKinds } from '../../../workloads/registry';
 import type { App } from '../../state/context/appContext';

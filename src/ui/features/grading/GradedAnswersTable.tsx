@@ -11,14 +11,14 @@ import {
 import type { GradedAnswer } from '../../../lessons/grading';
 import { truncateWithEllipsis } from '../../../scenario/validationProblems';
 import { showNotice } from '../../state/stores/noticeStore';
-import { pageStore } from '../../state/stores/pageStore';
+import { pageStore } from '../../state/stores/globalUiStore';
 import type { App } from '../../state/context/appContext';
 import { useApp } from '../../state/context/appContext';
 import { getUrlWithFragment, copyFieldToClipboard } from '../../lib/clipboard';
 import { Button } from '../../components/Button';
 import { formatTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { downloadText } from '../../lib/download';
-import { runExportAndReportErrors } from '../../state/actions/tryExport';
+import { runExportAndReportErrors } from '../../state/actions/runExportAndReportErrors';
 import type { GradingResult } from './gradingStore';
 
 /** Opens an answer's run, with a notice that leads back to the table. */

@@ -7,7 +7,7 @@ import { useApp } from '../../state/context/appContext';
 import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import type { EventCauseInfo } from './findEventCause';
 import { findEventCause } from './findEventCause';
-import { useMessageAndTimerNames } from './useDisplayNames';
+import { useMessageAndTimerNames } from './useMessageAndTimerNames';
 
 const CAUSE_TEXT_KEYS: { readonly [by in EventCauseInfo['by']]: string } = {
   message: 'why.by.message',

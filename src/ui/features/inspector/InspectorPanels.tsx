@@ -6,7 +6,7 @@ import { ChevronDown, ChevronUp, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { PanelId } from '../../state/stores/viewStore';
+import type { PanelId } from '../../state/stores/runViewSettingsStore';
 import { useApp } from '../../state/context/appContext';
 import { ErrorBoundary } from '../../components/ErrorBoundary';
 import { Button } from '../../components/Button';

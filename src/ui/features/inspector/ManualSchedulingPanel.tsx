@@ -10,12 +10,12 @@ import type { PendingEvent } from '../../../engine/protocol';
 import type { HeldEventKind } from '../../../scenario/types';
 import { getActionShortcut } from '../../state/actions/pageActions';
 import { getMessageAppearance } from '../../../scene/messageAppearance';
-import { formatMessageLabel } from '../../../narration/messageName';
+import { formatMessageLabel } from '../../../narration/formatMessageName';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
 import { formatTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
-import { chooseNextEvent } from '../../state/actions/chooseNextEvent';
+import { chooseNextEvent } from '../../state/actions/runChosenPendingEvent';
 import type { RunStores } from '../../state/stores/createRunStores';
 import './manualScheduling.css';
 

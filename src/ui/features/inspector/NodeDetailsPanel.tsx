@@ -13,7 +13,7 @@ import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { GlossaryText } from '../glossary/GlossaryText';
 import { findCurrentLeader } from '../../state/player/quickNodeActions';
 import { usePhraseFormatter } from '../../lib/translateCaptions';
-import { NodeLeaseSection } from './NodeLease';
+import { NodeLeaseSection } from './NodeLeaseSection';
 import { NodeNextEvent } from './NodeNextEvent';
 import { NodeVariables } from './NodeVariables';
 import { NodeClockSection, NodeInboxSection, NodeTimersSection } from './NodeTimersAndInbox';

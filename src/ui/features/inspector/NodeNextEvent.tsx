@@ -8,7 +8,7 @@ import type { NodeView } from '../../../engine/protocol';
 import { predictTimerRules } from '../../../session/predictTimerRules';
 import { useApp } from '../../state/context/appContext';
 import { formatTime } from '../../../i18n/formatNumbersAndTimes';
-import { useMessageAndTimerNames } from './useDisplayNames';
+import { useMessageAndTimerNames } from './useMessageAndTimerNames';
 import type { PredictedNodeEvent } from './predictNextEvent';
 import { predictNextEvent } from './predictNextEvent';
 import { PseudocodeLines } from './PseudocodeLines';

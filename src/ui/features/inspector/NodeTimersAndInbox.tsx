@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import type { NodeView, Micros } from '../../../engine/protocol';
 import { useApp } from '../../state/context/appContext';
 import { formatTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
-import { useMessageAndTimerNames } from './useDisplayNames';
+import { useMessageAndTimerNames } from './useMessageAndTimerNames';
 
 /** The maximum number of inbox messages listed. Any more are shown only as a count. */
 const MAX_LISTED_MESSAGES = 6;

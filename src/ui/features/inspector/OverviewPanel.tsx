@@ -2,9 +2,9 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useApp } from '../../state/context/appContext';
-import { OverviewElection } from './OverviewElection';
-import { OverviewLeader } from './OverviewLeader';
-import { OverviewNodes } from './OverviewNodes';
+import { OverviewElection } from './OverviewElectionSection';
+import { OverviewLeader } from './OverviewLeaderSection';
+import { OverviewNodes } from './OverviewNodeTables';
 import './overview.css';
 
 export function OverviewPanel(): ReactNode {

@@ -18,7 +18,7 @@ import { EventCause } from './EventCause';
 import { PseudocodeRule } from './PseudocodeRule';
 import type { RuleSelection } from './appliedRules';
 import { getSelectedRuleIndex, getAppliedRuleIds, findCaptionRuleIndex } from './appliedRules';
-import { useCaptionEventDetails } from './useCurrentStep';
+import { useCaptionEventDetails } from './useEventDetails';
 import './ruleExplanationPanel.css';
 
 /** The maximum number of events to step through when looking for the next applied rule. */

@@ -1,8 +1,8 @@
 /** Determines who leads at the playhead, and which other nodes believe that they do. */
 import type { Attempt, NodeId } from '../../../engine/protocol';
-import { getTermLabelKey } from '../../../narration/termLabels';
+import { getTermLabelKey } from '../../../narration/electionRoundLabels';
 import { isSplitBrain } from '../../../narration/leaderConflictCaptions';
-import { getRunHistory } from '../../../narration/runHistory';
+import { getRunHistory } from '../../../narration/runHistoryIndex';
 import type { RunView } from '../../../session/types';
 
 export interface NodeClaimingLeadership {

@@ -6,8 +6,8 @@ import { expect, it } from 'vitest';
 import { loadAlgorithm } from '../../../algorithms/registry';
 import { createTestSession } from '../../../scene/testing/fixtures';
 import type { Scenario } from '../../../scenario/types';
-import { getLeaseRows } from './NodeLease';
-import { getAlgorithmPresets } from '../../../scenario/algorithmPresets';
+import { getLeaseRows } from './NodeLeaseSection';
+import { getAlgorithmPresets } from '../../../scenario/loadAlgorithmPresets';
 
 it('shows both sides of a lease, and how far a slow clock overruns it', async () => {
   const algorithm = await loadAlgorithm('consul');

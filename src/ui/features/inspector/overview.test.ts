@@ -5,7 +5,7 @@ import {
   runScenarioDocument,
 } from '../../../session/testing/runScenarioDocument';
 import { getLeaderStatus } from './leaderStatus';
-import { buildNodeTables } from './nodeTables';
+import { buildNodeTables } from './buildOverviewNodeTables';
 
 const PARTITIONED = {
   nodes: 5,

@@ -18,7 +18,7 @@ import {
   LeaderBarBandLabels,
   TALL_LEADER_BAR_ROWS,
 } from '../../../render/leader-bar/LeaderBarBody';
-import { getRunMetricsEndUs } from '../../../session/runEnd';
+import { getRunMetricsEndUs } from '../../../session/runEndReasonAndTime';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import {
   formatLeaderBarAxisTick,

@@ -7,7 +7,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { MAX_LABEL_CODE_POINTS } from '../../../scenario/limits';
-import { pageStore } from '../../state/stores/pageStore';
+import { pageStore } from '../../state/stores/globalUiStore';
 import { getActionShortcut } from '../../state/actions/pageActions';
 import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
@@ -17,7 +17,7 @@ import { addCurrentRunToLesson } from './addScenes';
 import { draftStore } from './draftStoreInstance';
 import { sanitizeSingleLineText } from './lessonDraft';
 import { LessonExportPanel } from './LessonExportPanel';
-import { DraftSceneList } from './SceneList';
+import { DraftSceneList } from './DraftSceneList';
 import { playDraftLesson, useHideEditorWhilePresenting } from './playDraft';
 import './lessonEditor.css';
 

@@ -9,7 +9,7 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { Lesson } from '../../../lessons';
 import { downloadText } from '../../lib/download';
-import { runExportAndReportErrors } from '../../state/actions/tryExport';
+import { runExportAndReportErrors } from '../../state/actions/runExportAndReportErrors';
 import { Button } from '../../components/Button';
 import { draftStore } from './draftStoreInstance';
 import { buildLessonDocument, omitTeacherNotes } from './buildLesson';

@@ -12,9 +12,9 @@ import { LessonTextField } from './LessonTextField';
 import { PlaceholderPreview } from './PlaceholderPreview';
 import { buildLessonDocument, omitTeacherNotes } from './buildLesson';
 import { LessonLinkSection } from './LessonLinkSection';
-import { SceneRangeSection } from './SceneRangeSection';
+import { SceneRangeSection } from './SceneTimeRangeSection';
 import { LessonTaskForm } from './TaskForm';
-import { ShowSceneButton } from './ShowSceneButton';
+import { ShowSceneButton } from './OpenSceneRunButton';
 import { useScenePreview } from './useScenePreview';
 
 /**

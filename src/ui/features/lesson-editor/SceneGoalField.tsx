@@ -8,10 +8,10 @@ import { useTranslation } from 'react-i18next';
 import type { Goal } from '../../../scenario/types';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { GoalForm } from '../goal-editor/GoalForm';
-import { computeRunUntil } from './scenePreview';
+import { computeRunUntil } from './simulateScenePreview';
 import { getNewLeaderCondition } from './suggestExercises';
 import { isDraftSceneOnStage } from './openSceneOnStage';
-import { ShowSceneButton } from './ShowSceneButton';
+import { ShowSceneButton } from './OpenSceneRunButton';
 import type { ScenePreviewResult } from './useScenePreview';
 import { isPreviewReady } from './useScenePreview';
 

@@ -4,7 +4,7 @@ import { showNotice } from '../../state/stores/noticeStore';
 import type { App } from '../../state/context/appContext';
 import { comparisonStore } from '../../state/context/comparisonStore';
 import { leaveLesson } from '../lesson/lessonController';
-import { createLessonSceneSession } from './scenePreview';
+import { createLessonSceneSession } from './simulateScenePreview';
 import {
   captureComparedScenarios,
   shouldCaptureEntireRun,
@@ -12,7 +12,7 @@ import {
   captureSceneScenario,
   getUnmodifiedLessonScene,
   captureSceneViewSettings,
-} from './captureScene';
+} from './captureRunAsScene';
 import type { DraftScene } from './lessonDraft';
 import { generateRandomId } from '../../lib/randomId';
 import { associateScenarioWithDraftScene } from './openSceneOnStage';

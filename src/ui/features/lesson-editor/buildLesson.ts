@@ -3,7 +3,7 @@ import i18next from 'i18next';
 import type { Lesson, LoadedLesson } from '../../../lessons';
 import { readLesson, getAvailablePlaceholderNames } from '../../../lessons';
 import type { Result } from '../../../scenario/types';
-import { createLessonSceneSession } from './scenePreview';
+import { createLessonSceneSession } from './simulateScenePreview';
 import type { LessonDraft } from './lessonDraft';
 import { draftToLesson } from './lessonDraft';
 

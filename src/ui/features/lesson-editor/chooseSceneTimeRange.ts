@@ -6,8 +6,8 @@ import type { SceneBoundary, LessonScene } from '../../../lessons';
 import type { Fact } from '../../../engine/protocol';
 import { findFirstMatchingEvent } from '../../../session/findMatchingEvents';
 import type { RunView } from '../../../session/types';
-import type { LessonScenePreview, SceneScenarioAndRange } from './scenePreview';
-import { simulateLessonScenePreview } from './scenePreview';
+import type { LessonScenePreview, SceneScenarioAndRange } from './simulateScenePreview';
+import { simulateLessonScenePreview } from './simulateScenePreview';
 
 /** An event within this time of the previous event is treated as related to it. */
 const RELATED_EVENT_GAP_US = 2_000_000;

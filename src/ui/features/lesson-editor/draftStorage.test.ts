@@ -3,7 +3,7 @@
  * corrupt.
  */
 import { describe, expect, it } from 'vitest';
-import { RandomStream } from '../../../lib/random';
+import { RandomStream } from '../../../lib/seededRandomStream';
 import type { DraftStore } from './createDraftStore';
 import { createDraftStore } from './createDraftStore';
 import type { LessonDraft, DraftScene } from './lessonDraft';

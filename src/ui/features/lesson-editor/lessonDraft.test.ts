@@ -5,12 +5,12 @@
 import { describe, expect, it } from 'vitest';
 import type { LessonScene } from '../../../lessons';
 import { evaluateAnswerOptions, readLesson, getAvailablePlaceholderNames } from '../../../lessons';
-import { RandomStream } from '../../../lib/random';
+import { RandomStream } from '../../../lib/seededRandomStream';
 import { createTestTranslator } from '../../../narration/testing/testTranslator';
 import { findScenarioLibraryEntry } from '../../../scenario/scenarioLibrary';
 import { lessonEditorTexts } from '../../../i18n/en/lessonEditor';
-import { simulateLessonScenePreview, createLessonSceneSession } from './scenePreview';
-import type { LessonScenePreview } from './scenePreview';
+import { simulateLessonScenePreview, createLessonSceneSession } from './simulateScenePreview';
+import type { LessonScenePreview } from './simulateScenePreview';
 import type { LessonDraft, DraftScene } from './lessonDraft';
 import {
   lessonToDraft,

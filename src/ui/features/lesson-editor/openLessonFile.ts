@@ -1,7 +1,7 @@
 /** Opens a lesson file in the editor. Validation errors are shown on the error page. */
 import type { Problem, Result } from '../../../scenario/types';
 import { readLessonText } from '../../../lessons';
-import { pageStore } from '../../state/stores/pageStore';
+import { pageStore } from '../../state/stores/globalUiStore';
 import { readUploadedFile } from '../../state/persistence/readUploadedFile';
 import { draftStore } from './draftStoreInstance';
 import { lessonToDraft } from './lessonDraft';

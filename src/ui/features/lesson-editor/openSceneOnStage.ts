@@ -6,12 +6,12 @@ import type { SceneBoundary } from '../../../lessons';
 import { loadSceneComparisonClusters } from '../../../lessons';
 import type { Scenario } from '../../../scenario/types';
 import type { App } from '../../state/context/appContext';
-import { simulateLessonScenePreview } from './scenePreview';
+import { simulateLessonScenePreview } from './simulateScenePreview';
 import {
   captureComparedScenarios,
   playheadToSceneBoundary,
   captureSceneScenario,
-} from './captureScene';
+} from './captureRunAsScene';
 import type { DraftScene } from './lessonDraft';
 import { updateDraftScene } from './draftStoreInstance';
 

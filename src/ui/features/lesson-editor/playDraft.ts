@@ -4,7 +4,7 @@
  */
 import { useLayoutEffect } from 'react';
 import { useStore } from 'zustand';
-import { pageStore } from '../../state/stores/pageStore';
+import { pageStore } from '../../state/stores/globalUiStore';
 import type { App } from '../../state/context/appContext';
 import { useApp } from '../../state/context/appContext';
 import { openLesson } from '../lesson/lessonController';

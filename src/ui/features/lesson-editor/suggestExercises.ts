@@ -8,7 +8,7 @@ import type { EventCondition, Goal } from '../../../scenario/types';
 import { findFirstMatchingEvent as firstMet } from '../../../session/findMatchingEvents';
 import { listMetricNames } from '../../../session/runMetrics';
 import { evaluateGoal } from '../../../session/goalEvaluation';
-import type { LessonScenePreview } from './scenePreview';
+import type { LessonScenePreview } from './simulateScenePreview';
 
 /** Looks up a UI string by its i18n key. */
 export type TranslateFn = (

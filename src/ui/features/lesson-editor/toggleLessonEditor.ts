@@ -1,5 +1,5 @@
 /** Opens and closes the lesson editor panel. */
-import { markSuggestionDone } from '../../state/stores/suggestionStore';
+import { markSuggestionDone } from '../../state/stores/completedSuggestionsStore';
 import { showNotice } from '../../state/stores/noticeStore';
 import type { App } from '../../state/context/appContext';
 import { leaveLesson } from '../lesson/lessonController';

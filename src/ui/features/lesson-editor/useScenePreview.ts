@@ -6,8 +6,8 @@ import { useEffect, useMemo, useState } from 'react';
 import type { LessonQuestion, LessonScene } from '../../../lessons';
 import { evaluateAnswerOptions } from '../../../lessons';
 import type { Problem } from '../../../scenario/types';
-import type { LessonScenePreview } from './scenePreview';
-import { simulateLessonScenePreview } from './scenePreview';
+import type { LessonScenePreview } from './simulateScenePreview';
+import { simulateLessonScenePreview } from './simulateScenePreview';
 
 export type ScenePreviewResult = LessonScenePreview | readonly Problem[];
 

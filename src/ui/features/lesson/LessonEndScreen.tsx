@@ -6,13 +6,13 @@ import { ArrowLeft } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
-import { pageStore } from '../../state/stores/pageStore';
+import { pageStore } from '../../state/stores/globalUiStore';
 import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
 import { leaveLesson, restartLesson, goToLessonScene } from './lessonController';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { LessonText } from './LessonText';
-import { markLessonStarted, openCatalogLesson, useLessonCatalog } from './openLessons';
+import { markLessonStarted, openCatalogLesson, useLessonCatalog } from './openCatalogOrFileLesson';
 
 export function LessonEndScreen({ standing }: { readonly standing: ActiveLesson }): ReactNode {
   const app = useApp();

@@ -8,14 +8,14 @@ import { useEffect, useRef } from 'react';
 import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { pageStore } from '../../state/stores/pageStore';
+import { pageStore } from '../../state/stores/globalUiStore';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { useLessonLayout } from '../../state/context/lessonLayout';
 import { ActionButton } from '../actions/ActionButton';
 import { Button } from '../../components/Button';
 import { lessonPlayerTexts } from '../../../i18n/en/lessonPlayer';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
-import { PresentedLesson } from './PresentedLesson';
+import { PresentedLesson } from './PresentationLessonView';
 import {
   answerQuestion,
   leaveLesson,
@@ -27,7 +27,7 @@ import { LessonEndScreen } from './LessonEndScreen';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { getSectionTitleAt, getLessonSections } from './lessonSections';
 import { LessonText } from './LessonText';
-import { getOptionIndexForKey } from './optionLetter';
+import { getOptionIndexForKey } from './answerOptionLetters';
 import { PlaySceneButton } from './PlaySceneButton';
 import { LessonSceneQuestion } from './SceneQuestion';
 import { LessonSceneTask } from './SceneTask';
@@ -35,7 +35,11 @@ import './lesson.css';
 import './focusedLayout.css';
 
 export { openLessonFromUrl } from './openLessonFromUrl';
-export { resumeLatestLesson, openCatalogLesson, openLessonFromJsonText } from './openLessons';
+export {
+  resumeLatestLesson,
+  openCatalogLesson,
+  openLessonFromJsonText,
+} from './openCatalogOrFileLesson';
 
 registerUiTranslations(lessonPlayerTexts);
 

@@ -12,8 +12,8 @@ import { answerQuestion, setAnswerRevealed, goToLessonScene } from './lessonCont
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { PlaySceneButton } from './PlaySceneButton';
 import { LessonText } from './LessonText';
-import { getOptionLetter } from './optionLetter';
-import { AnswerVerdict } from './Verdict';
+import { getOptionLetter } from './answerOptionLetters';
+import { AnswerVerdict } from './AnswerVerdict';
 
 interface Props {
   readonly standing: ActiveLesson;

@@ -6,16 +6,16 @@ import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { SceneDryRun, LessonTask } from '../../../lessons';
-import { pageStore } from '../../state/stores/pageStore';
+import { pageStore } from '../../state/stores/globalUiStore';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
 import { isAtRunEnd } from '../../state/player/isAtRunEnd';
 import { getTaskEndMessageKey, getLessonTaskState } from './lessonController';
-import { TaskSubmission } from './TaskSubmission';
+import { TaskSubmission } from './TaskSubmissionForm';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { isBuiltInLesson } from '../../state/stores/lessonProgress';
 import { LessonText } from './LessonText';
-import { AnswerVerdict } from './Verdict';
+import { AnswerVerdict } from './AnswerVerdict';
 
 interface Props {
   readonly standing: ActiveLesson;

@@ -12,9 +12,9 @@ import {
 } from '../../../lessons';
 import type { Scenario } from '../../../scenario/types';
 import type { Playhead, RunEndInfo } from '../../../session/types';
-import { markSuggestionDone } from '../../state/stores/suggestionStore';
+import { markSuggestionDone } from '../../state/stores/completedSuggestionsStore';
 import { showNotice } from '../../state/stores/noticeStore';
-import { pageStore } from '../../state/stores/pageStore';
+import { pageStore } from '../../state/stores/globalUiStore';
 import type { App } from '../../state/context/appContext';
 import { comparisonStore } from '../../state/context/comparisonStore';
 import { launchComparison } from '../compare/comparisonLauncher';

@@ -9,7 +9,7 @@ import type { Result } from '../../../scenario/types';
 import type { App } from '../../state/context/appContext';
 import { fetchHostedFile } from '../offline/fetchHostedFile';
 import { isNotFoundResponse } from '../offline/hostedFileCache';
-import { openParsedLesson } from './openLessons';
+import { openParsedLesson } from './openCatalogOrFileLesson';
 
 const ERROR_PATH = 'address';
 

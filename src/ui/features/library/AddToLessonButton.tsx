@@ -5,7 +5,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { showNotice } from '../../state/stores/noticeStore';
 import { Button } from '../../components/Button';
-import { loadLessonEditor } from '../lesson-editor/openEditor';
+import { loadLessonEditor } from '../lesson-editor/lazyLessonEditorLauncher';
 import type { LibraryScenarioItem, LibraryLessonSceneItem } from './libraryItems';
 
 interface Props {

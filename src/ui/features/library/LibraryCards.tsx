@@ -9,7 +9,7 @@ import { useApp } from '../../state/context/appContext';
 import { lessonProgressStore } from '../../state/stores/lessonProgress';
 import { launchLesson } from '../lesson/lessonLauncher';
 import { AddToLessonButton } from './AddToLessonButton';
-import { openExampleScenario } from './exampleScenarios';
+import { openExampleScenario } from './loadExampleScenarios';
 import type { LibraryLessonItem, LibraryItem, RunnableLibraryItem } from './libraryItems';
 import { Thumbnail } from './Thumbnail';
 

@@ -4,7 +4,7 @@ import { Suspense, useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import { ErrorBoundary } from '../../components/ErrorBoundary';
 import { createLazyComponent } from '../../components/createLazyComponent';
-import { loadLessonEditor } from '../lesson-editor/openEditor';
+import { loadLessonEditor } from '../lesson-editor/lazyLessonEditorLauncher';
 import { LibraryCards } from './LibraryCards';
 import type { LibraryItem } from './libraryItems';
 import { ALGORITHM_AND_WORKLOAD_NAMES } from './libraryItems';

@@ -10,9 +10,9 @@ import type { LessonCatalogEntry } from '../../../lessons';
 import { DIFFICULTY_LEVELS } from '../../../scenario/classifyScenario';
 import { Button } from '../../components/Button';
 import { useApp } from '../../state/context/appContext';
-import { useLessonCatalog } from '../lesson/openLessons';
-import type { ExampleScenario } from './exampleScenarios';
-import { useExampleScenarios } from './exampleScenarios';
+import { useLessonCatalog } from '../lesson/openCatalogOrFileLesson';
+import type { ExampleScenario } from './loadExampleScenarios';
+import { useExampleScenarios } from './loadExampleScenarios';
 import { LibraryCards } from './LibraryCards';
 import type { LibraryItem } from './libraryItems';
 import {

@@ -4,9 +4,9 @@ import type { ReactNode } from 'react';
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { StageSvgPainter, createDomSvgElementFactory } from '../../../render/sceneSvgPainter';
 import type { RunnableLibraryItem } from './libraryItems';
-import { simulateToThumbnailMoment } from './thumbnailRuns';
-import type { ThumbnailDrawing } from './thumbnailScene';
-import { buildThumbnailDrawing } from './thumbnailScene';
+import { simulateToThumbnailMoment } from './simulateToThumbnailMoment';
+import type { ThumbnailDrawing } from './buildThumbnailDrawing';
+import { buildThumbnailDrawing } from './buildThumbnailDrawing';
 
 const cache = new Map<string, ThumbnailDrawing>();
 let queue: Promise<unknown> = Promise.resolve();

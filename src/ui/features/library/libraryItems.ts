@@ -4,9 +4,9 @@ import { algorithmRegistry } from '../../../algorithms/registry';
 import { glossaryPhrases } from '../../../i18n/en/glossaryPhrases';
 import type { LessonCatalogEntry, LessonScene } from '../../../lessons';
 import { getOwnProperty } from '../../../lib/getOwnProperty';
-import { getLibraryListing } from '../../../scenario/libraryListings';
+import { getLibraryListing } from '../../../scenario/loadLibraryListings';
 import { workloadRegistry } from '../../../workloads/registry';
-import type { ExampleScenario } from './exampleScenarios';
+import type { ExampleScenario } from './loadExampleScenarios';
 import type { SearchableItem } from './search';
 
 interface ItemBase extends SearchableItem {

@@ -5,7 +5,7 @@ import { glossaryTexts } from '../../../i18n/en/glossary';
 import { scenarioLibraryTexts } from '../../../i18n/en/scenarioLibrary';
 import { searchStopWords, searchSynonyms } from '../../../i18n/en/searchVocabulary';
 import { loadLessonCatalog } from '../../../lessons';
-import { loadExampleScenarios } from './exampleScenarios';
+import { loadExampleScenarios } from './loadExampleScenarios';
 import { buildLibraryItems } from './libraryItems';
 import { createLibrarySearch } from './search';
 

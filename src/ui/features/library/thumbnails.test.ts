@@ -3,12 +3,15 @@ import i18next from 'i18next';
 import { describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../../../algorithms/registry';
 import { loadLessonCatalog } from '../../../lessons';
-import { getLibraryListing } from '../../../scenario/libraryListings';
+import { getLibraryListing } from '../../../scenario/loadLibraryListings';
 import { findHighlightEvent } from '../../../session/findHighlightEvent';
-import { loadExampleScenarios } from './exampleScenarios';
+import { loadExampleScenarios } from './loadExampleScenarios';
 import { ALGORITHM_AND_WORKLOAD_NAMES, buildLibraryItems } from './libraryItems';
-import { LESSON_THUMBNAIL_SCENE_TITLES, simulateToThumbnailMoment } from './thumbnailRuns';
-import { buildThumbnailDrawing } from './thumbnailScene';
+import {
+  LESSON_THUMBNAIL_SCENE_TITLES,
+  simulateToThumbnailMoment,
+} from './simulateToThumbnailMoment';
+import { buildThumbnailDrawing } from './buildThumbnailDrawing';
 
 const [examples, lessons] = [await loadExampleScenarios(), await loadLessonCatalog()];
 const i18n = i18next.createInstance();

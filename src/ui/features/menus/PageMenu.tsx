@@ -4,11 +4,11 @@ import { useTranslation } from 'react-i18next';
 import { menuTexts } from '../../../i18n/en/menus';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { MenuPopover } from '../../components/Menu';
-import { MoreMenuItems } from './MoreItems';
+import { MoreMenuItems } from './MoreMenuItems';
 import type { CloseMenuAndRun } from './pageMenuItems';
 import { CloseMenuAndRunContext } from './pageMenuItems';
-import { SpeedMenuItems } from './SpeedItems';
-import { ToolsMenuItems } from './ToolsItems';
+import { SpeedMenuItems } from './SpeedMenuItems';
+import { ToolsMenuItems } from './ToolsMenuItems';
 
 registerUiTranslations(menuTexts);
 

@@ -3,7 +3,11 @@
  * completed.
  */
 import { describe, expect, it } from 'vitest';
-import { createFakeRun, createFakeWorld, createUserCommandRecord } from '../../lib/testing/fakes';
+import {
+  createFakeRun,
+  createFakeWorld,
+  createUserCommandRecord,
+} from '../../lib/testing/fakeRuns';
 import { getCurrentOnboardingPrompt } from './onboardingPrompts';
 
 const crash = createUserCommandRecord({ do: 'crash', node: 'leader' }, 400_000);

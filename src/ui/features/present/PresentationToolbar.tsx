@@ -8,7 +8,7 @@ import type { ReactNode } from 'react';
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { pageStore } from '../../state/stores/pageStore';
+import { pageStore } from '../../state/stores/globalUiStore';
 import type { App } from '../../state/context/appContext';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { ActionButton } from '../actions/ActionButton';
@@ -23,7 +23,7 @@ import type { ClickerAction } from './clickerKeys';
 import { listenForClickerKeys } from './clickerKeys';
 import { runClickerAction } from './runClickerAction';
 import { savePresentationOnPageHide } from './restoreAfterReload';
-import { openPresenterWindow } from './presenterWindow';
+import { openPresenterWindow } from './presenterWindowConnection';
 import {
   PRESENTATION_PANELS,
   getOpenPresentationPanel,

@@ -3,8 +3,8 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import type { StoreApi } from 'zustand/vanilla';
 import { loadLessonCatalog } from '../../../lessons';
 import { createSession } from '../../../session/createSession';
-import { suggestionStore } from '../../state/stores/suggestionStore';
-import { pageStore } from '../../state/stores/pageStore';
+import { suggestionStore } from '../../state/stores/completedSuggestionsStore';
+import { pageStore } from '../../state/stores/globalUiStore';
 import type { App } from '../../state/context/appContext';
 import { loadAlgorithmWithProperties } from '../../state/persistence/loadAlgorithm';
 import { createFrameLoop } from '../../lib/frameLoop';
@@ -12,7 +12,7 @@ import { openLesson } from '../lesson/lessonController';
 import { lessonProgressStore } from '../../state/stores/lessonProgress';
 import { createRunOpenSaveApi } from '../../state/persistence/openAndSaveRuns';
 import { createRunControls } from '../../state/player/runControls';
-import { createPlaybackDriver } from '../../state/player/player';
+import { createPlaybackDriver } from '../../state/player/playbackDriver';
 import { createRunStores } from '../../state/stores/createRunStores';
 import {
   stepPresentationBack,

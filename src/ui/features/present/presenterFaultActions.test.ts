@@ -1,6 +1,6 @@
 /** Tests the presenter's partition action and the formatting of elapsed time. */
 import { describe, expect, it } from 'vitest';
-import { createFakeRun, createFakeWorld } from '../../lib/testing/fakes';
+import { createFakeRun, createFakeWorld } from '../../lib/testing/fakeRuns';
 import { formatPresenterClock } from './formatPresenterClock';
 import { createLeaderMinorityPartition } from './presenterFaultActions';
 

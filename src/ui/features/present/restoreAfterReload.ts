@@ -1,12 +1,12 @@
 /** Restores presentation mode, the lesson and the presenter's notes after a page reload. */
 import { readLessonText } from '../../../lessons';
-import { pageStore } from '../../state/stores/pageStore';
+import { pageStore } from '../../state/stores/globalUiStore';
 import type { App } from '../../state/context/appContext';
 import { openLesson } from '../lesson/lessonController';
 import type { FirstAnswerCorrectness } from '../../state/stores/lessonProgress';
 import { savePresentationState, readPresentationState } from '../../lib/browserStorage';
-import type { PresenterConnection } from './presenterWindow';
-import { startBroadcastingNotes, getPresenterConnection } from './presenterWindow';
+import type { PresenterConnection } from './presenterWindowConnection';
+import { startBroadcastingNotes, getPresenterConnection } from './presenterWindowConnection';
 import { enterFullscreenOnNextInput } from './fullscreen';
 
 interface SavedPresentation {

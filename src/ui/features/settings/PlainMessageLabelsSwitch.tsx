@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { pageStore } from '../../state/stores/pageStore';
+import { pageStore } from '../../state/stores/globalUiStore';
 
 export function PlainMessageLabelsSwitch(): ReactNode {
   const { t } = useTranslation();

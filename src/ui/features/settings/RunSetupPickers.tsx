@@ -4,8 +4,8 @@ import { useEffect, useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { MAX_NODES } from '../../../scenario/limits';
-import type { DialogId } from '../../state/stores/pageStore';
-import { pageStore } from '../../state/stores/pageStore';
+import type { DialogId } from '../../state/stores/globalUiStore';
+import { pageStore } from '../../state/stores/globalUiStore';
 import { useApp } from '../../state/context/appContext';
 import { ActionButton } from '../actions/ActionButton';
 

@@ -8,14 +8,14 @@ import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { Result } from '../../../scenario/types';
-import { markSuggestionDone } from '../../state/stores/suggestionStore';
+import { markSuggestionDone } from '../../state/stores/completedSuggestionsStore';
 import { useApp } from '../../state/context/appContext';
 import { ActionButton } from '../actions/ActionButton';
 import { getUrlWithFragment, copyFieldToClipboard } from '../../lib/clipboard';
 import { Button } from '../../components/Button';
 import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { EmbedSection } from './EmbedSection';
-import { openScenarioOrLessonFile } from './openFile';
+import { openScenarioOrLessonFile } from './openScenarioOrLessonFile';
 
 export function ShareDialog(): ReactNode {
   const { t, i18n } = useTranslation();

@@ -3,12 +3,12 @@ import type { TFunction } from 'i18next';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { pageStore } from '../../state/stores/pageStore';
+import { pageStore } from '../../state/stores/globalUiStore';
 import type { ShortcutGroup } from '../../state/actions/pageActions';
 import { pageActionList } from '../../state/actions/pageActions';
 import { isSingleKeyShortcut, formatShortcut } from '../../lib/keyboardShortcuts';
 import { LeaderBarLegend } from '../playback/LeaderBarLegend';
-import { TIMELINE_KEYS } from '../timeline/timelineKeys';
+import { TIMELINE_KEYS } from '../timeline/timelineKeyboardInput';
 
 const GROUPS: readonly ShortcutGroup[] = ['time', 'nodes', 'network', 'timeline', 'page'];
 

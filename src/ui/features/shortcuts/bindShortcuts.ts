@@ -1,6 +1,6 @@
 /** Binds the app's global keyboard shortcuts. */
 import { tinykeys } from 'tinykeys';
-import { pageStore } from '../../state/stores/pageStore';
+import { pageStore } from '../../state/stores/globalUiStore';
 import { pageActionList } from '../../state/actions/pageActions';
 import type { App } from '../../state/context/appContext';
 import { comparisonStore } from '../../state/context/comparisonStore';

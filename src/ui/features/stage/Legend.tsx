@@ -19,7 +19,7 @@ import type { StageScene, StageViewOptions } from '../../../scene/types';
 import { Button } from '../../components/Button';
 import { getTextScale } from '../../lib/pageWidth';
 import { useApp } from '../../state/context/appContext';
-import { pageStore } from '../../state/stores/pageStore';
+import { pageStore } from '../../state/stores/globalUiStore';
 import type { LegendRow } from './fullLegendStore';
 import { openFullLegend } from './fullLegendStore';
 import { useLegendEntries } from './legendEntries';

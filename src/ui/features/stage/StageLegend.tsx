@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { useApp } from '../../state/context/appContext';
 import { SectionBoundary } from '../../components/ErrorBoundary';
 import { Legend } from './Legend';
-import type { StageHandles } from './useStage';
+import type { StageHandles } from './useStageRendering';
 
 /** The legend for the current cluster drawing. It rerenders at most a few times per second. */
 export function StageLegend({

@@ -10,17 +10,17 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { WorldView } from '../../../engine/protocol';
 import { getPartitionSides } from '../../../lib/partitionSides';
-import { getCurrentNetworkSettings } from '../../../scene/currentNetworkRules';
+import { getCurrentNetworkSettings } from '../../../scene/currentNetworkSettings';
 import { isNotableMessage } from '../../../narration/notableEvents';
 import { getMessageAppearance } from '../../../scene/messageAppearance';
-import { formatMessageLabel } from '../../../narration/messageName';
+import { formatMessageLabel } from '../../../narration/formatMessageName';
 import type { InFlightMessage, RunView } from '../../../session/types';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { screenReaderTexts } from '../../../i18n/en/screenReader';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
-import { getNodeSummaries } from './nodeSummaries';
-import { createAlgorithmTranslator, describeNode } from './stageLabels';
+import { getNodeSummaries } from './screenReaderNodeSummaries';
+import { createAlgorithmTranslator, describeNode } from './nodeDescriptionsAndLabels';
 
 registerUiTranslations(screenReaderTexts);
 

@@ -4,7 +4,7 @@
  */
 import { createStore } from 'zustand/vanilla';
 import type { LegendIconProps } from '../../../render/LegendIcon';
-import { pageStore } from '../../state/stores/pageStore';
+import { pageStore } from '../../state/stores/globalUiStore';
 
 export interface LegendRow {
   readonly icon: LegendIconProps;

@@ -5,7 +5,7 @@ import { buildStageScene } from '../../../scene/buildScene';
 import { getNodeLabelBoxes } from '../../../scene/boundingBoxes';
 import { createTestSession, createTestViewOptions } from '../../../scene/testing/fixtures';
 import type { Algorithm } from '../../../engine/protocol';
-import type { LegendKey } from '../../../scene/legendKey';
+import type { LegendKey } from '../../../scene/legendSymbolIds';
 import { formatLegendEntry, omitRepeatedMessage } from '../../../scene/legendText';
 import { fillTemplate } from '../../../narration/testing/testTranslator';
 import type { StageScene, StageViewOptions } from '../../../scene/types';

@@ -13,7 +13,7 @@ import { toUnzoomedPoint } from '../../../scene/stageZoom';
 import { closeActionMenu, openActionMenu } from '../../state/stores/actionMenuStore';
 import { selectMessage, selectNode } from '../../state/stores/selectionStore';
 import { selectPointerTool } from '../../state/stores/pointerToolStore';
-import { setNodePosition } from '../../state/stores/viewStore';
+import { setNodePosition } from '../../state/stores/runViewSettingsStore';
 import type { App } from '../../state/context/appContext';
 import type { StageGestureHandlers, StageHitTarget } from './pointerStateMachine';
 import { PointerStateMachine } from './pointerStateMachine';

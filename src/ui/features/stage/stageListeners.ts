@@ -12,7 +12,7 @@ import type { RunStores } from '../../state/stores/createRunStores';
 import { handleNodeMoveKey } from '../../state/actions/keyboardNodeMove';
 import type { PointerStateMachine } from './pointerStateMachine';
 import { createStagePointerStateMachine } from './stageGestureHandlers';
-import type { StageHandles } from './useStage';
+import type { StageHandles } from './useStageRendering';
 import { handleWheelZoom } from '../../state/actions/zoomGestures';
 
 /** A touch held for this long opens the action menu. */

@@ -3,7 +3,7 @@ import type { RefObject } from 'react';
 import { useEffect } from 'react';
 import { useApp } from '../../state/context/appContext';
 import { addStageListeners } from './stageListeners';
-import type { StageHandles } from './useStage';
+import type { StageHandles } from './useStageRendering';
 
 export function useStageGestures(svg: RefObject<SVGSVGElement | null>, stage: StageHandles): void {
   const app = useApp();

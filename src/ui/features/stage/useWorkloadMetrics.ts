@@ -4,8 +4,8 @@
  */
 import { useRef } from 'react';
 import { useStore } from 'zustand';
-import type { WorkloadMetricLabel } from '../../../scene/workloadMetrics';
-import { getWorkloadMetricLabels } from '../../../scene/workloadMetrics';
+import type { WorkloadMetricLabel } from '../../../scene/workloadMetricLabels';
+import { getWorkloadMetricLabels } from '../../../scene/workloadMetricLabels';
 import type { StageViewOptions } from '../../../scene/types';
 import { useApp } from '../../state/context/appContext';
 

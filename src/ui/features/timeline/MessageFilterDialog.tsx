@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import type { TimelineMessageKind } from '../../../scene/timeline/messageKinds';
+import type { TimelineMessageKind } from '../../../scene/timeline/messageClassifier';
 import type { MessageLineEnd } from '../../../scene/timeline/types';
 import { MESSAGE_LINE_ENDS } from '../../../scene/timeline/types';
 import {

@@ -10,7 +10,7 @@ import { useApp, useSessionTick } from '../../state/context/appContext';
 import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { selectTimelineEvent, getEventTimelineLane } from './timelineActions';
 import type { TimelineController } from './timelineController';
-import { describeTimelineEvent, useTimelineTextContext } from './timelineLabels';
+import { describeTimelineEvent, useTimelineTextContext } from './timelineDescriptions';
 
 const ROW_HEIGHT_PX = 40;
 /** With more events than this in range, the message filter is not applied. */

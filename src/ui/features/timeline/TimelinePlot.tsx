@@ -7,16 +7,16 @@ import { useEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { getCaptionTermLabelKey } from '../../../narration/termLabels';
-import { pageStore } from '../../state/stores/pageStore';
+import { getCaptionTermLabelKey } from '../../../narration/electionRoundLabels';
+import { pageStore } from '../../state/stores/globalUiStore';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { TimelineRangeBracket } from './TimelineRangeBracket';
-import { readThemeColors } from './themeColors';
+import { readThemeColors } from './readThemeColors';
 import type { TimelineController } from './timelineController';
-import { handleTimelineKeyDown } from './timelineKeys';
+import { handleTimelineKeyDown } from './timelineKeyboardInput';
 import { TimelinePointerInput } from './timelinePointerInput';
 import { formatZoomedAxisTick } from '../../../i18n/formatAxisTick';
-import { describeEventWithTime, useTimelineTextContext } from './timelineLabels';
+import { describeEventWithTime, useTimelineTextContext } from './timelineDescriptions';
 import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
 
 interface PlotProps {

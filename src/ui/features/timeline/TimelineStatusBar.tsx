@@ -17,14 +17,14 @@ import {
   clearOneTimelineSelection,
 } from './timelineActions';
 import type { TimelineController } from './timelineController';
-import type { TimelineTextContext } from './timelineLabels';
+import type { TimelineTextContext } from './timelineDescriptions';
 import {
   describeMessageOutcome,
   formatMessageFields,
   getTimelineMessageLabel,
   describeEventWithTime,
   useTimelineTextContext,
-} from './timelineLabels';
+} from './timelineDescriptions';
 
 const MAX_MESSAGE_BUTTONS = 3;
 

@@ -16,7 +16,7 @@ import { Button } from '../../components/Button';
 import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import type { TimelineController } from './timelineController';
 import { MessageFilterDialog } from './MessageFilterDialog';
-import { formatTimeSpan } from './timelineLabels';
+import { formatTimeSpan } from './timelineDescriptions';
 
 const PRESETS: readonly TimeWindowPreset[] = ['flight', 'election', 'run'];
 const ZOOM_FACTOR = 1.6;

@@ -11,7 +11,7 @@ import { CausalCone } from '../../../scene/timeline/causalCone';
 import type { TimelineHit, TimelineHitTolerance } from '../../../scene/timeline/timelineHitTest';
 import { hitTestTimeline } from '../../../scene/timeline/timelineHitTest';
 import { TimelineMessageIndex } from '../../../scene/timeline/messageIndex';
-import { TimelineMessageClassifier } from '../../../scene/timeline/messageKinds';
+import { TimelineMessageClassifier } from '../../../scene/timeline/messageClassifier';
 import { buildTimelineScene, timelineXToTime } from '../../../scene/timeline/buildTimelineScene';
 import { NodeStatusHistory } from '../../../scene/timeline/nodeStatusHistory';
 import type { TimelineScene, TimelineViewOptions } from '../../../scene/timeline/types';

@@ -1,5 +1,5 @@
 /** Closes a dialog after the user has made a choice in it. */
-import { pageStore } from '../stores/pageStore';
+import { pageStore } from '../stores/globalUiStore';
 
 /**
  * Focuses the caption rather than the button that opened the dialog, so that shortcuts work again

@@ -6,7 +6,7 @@ import type { NodeId } from '../../../engine/protocol';
 import { clampToStage, toRelativeStagePosition } from '../../../scene/nodeLayout';
 import { toUnzoomedPoint } from '../../../scene/stageZoom';
 import { setMovingNode } from '../stores/pointerToolStore';
-import { setNodePosition } from '../stores/viewStore';
+import { setNodePosition } from '../stores/runViewSettingsStore';
 import type { App } from '../context/appContext';
 
 /** The minimum distance between a moved node and the edge of the cluster view. */

@@ -5,8 +5,8 @@ import type { NodeId } from '../../../engine/protocol';
 import type { CommandAction } from '../../../scenario/types';
 import type { RunView } from '../../../session/types';
 import type { ActionTarget } from '../stores/actionMenuStore';
-import type { DialogId } from '../stores/pageStore';
-import type { ViewState } from '../stores/viewStore';
+import type { DialogId } from '../stores/globalUiStore';
+import type { ViewState } from '../stores/runViewSettingsStore';
 import type { PageActionId } from './pageActions';
 
 /** An i18n key with its interpolation values. */

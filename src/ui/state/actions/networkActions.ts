@@ -5,7 +5,7 @@ import {
   getEffectiveLinkSettings,
   doesMessageBlockApplyToLink,
   getCurrentNetworkSettings,
-} from '../../../scene/currentNetworkRules';
+} from '../../../scene/currentNetworkSettings';
 import type { CommandAction, NetworkLinkSettings } from '../../../scenario/types';
 import { getParamsAtPlayhead } from '../../../session/currentParams';
 import type { RunView } from '../../../session/types';

@@ -1,6 +1,6 @@
 /** Node actions other than the quick actions in the node toolbar. */
 import type { NodeView } from '../../../engine/protocol';
-import { usesNetworkConnections, readsWallClock } from '../../../scenario/algorithmTraits';
+import { usesNetworkConnections, readsWallClock } from '../../../scenario/algorithmFaultTraits';
 import type { CommandAction } from '../../../scenario/types';
 import type { RunView } from '../../../session/types';
 import type { ActionTarget } from '../stores/actionMenuStore';

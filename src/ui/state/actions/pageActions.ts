@@ -35,14 +35,14 @@ import {
   StepForward,
   Undo2,
 } from 'lucide-react';
-import { pageStore } from '../stores/pageStore';
+import { pageStore } from '../stores/globalUiStore';
 import { toggleInPartitionGroup } from '../stores/selectionStore';
 import type { App } from '../context/appContext';
 import type { KeyBindings, Shortcut } from '../../lib/keyboardShortcuts';
 import { formatShortcut } from '../../lib/keyboardShortcuts';
 import { isAwaitingAnswer, isAtLessonSceneEnd } from '../stores/lessonStore';
 import { isAtRunEnd } from '../player/isAtRunEnd';
-import { SELECTABLE_PLAYBACK_SPEEDS } from '../../../narration/playbackSpeed';
+import { SELECTABLE_PLAYBACK_SPEEDS } from '../../../narration/autoPlaybackSpeed';
 import { toggleZoom } from './zoomGestures';
 import { setLoopMarker, togglePlaybackDialog } from '../stores/timeNavigationStore';
 import {
@@ -60,7 +60,7 @@ import {
   togglePartitionTool,
   toggleNodeFault,
   withNthNode,
-} from './shortcutHandlers';
+} from './clusterShortcutHandlers';
 
 /** The sections of the Shortcuts dialog. */
 export type ShortcutGroup = 'time' | 'nodes' | 'network' | 'timeline' | 'page';

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import type { PendingEvent } from '../../../engine/protocol';
 import { createTestSession } from '../../../scene/testing/fixtures';
 import type { Session } from '../../../session/types';
-import { toChosenEvent, runToChosenEvent } from './chooseNextEvent';
+import { toChosenEvent, runToChosenEvent } from './runChosenPendingEvent';
 import { stepThroughImmediateEffects } from '../player/stepThroughImmediateEffects';
 
 async function createSteadySession(): Promise<Session> {

@@ -1,7 +1,7 @@
 /** Runs a menu choice: issues a command, changes the view, or opens another menu or a dialog. */
 import type { ActionTarget } from '../stores/actionMenuStore';
 import { closeActionMenu, openActionMenu } from '../stores/actionMenuStore';
-import { pageStore } from '../stores/pageStore';
+import { pageStore } from '../stores/globalUiStore';
 import { selectNode } from '../stores/selectionStore';
 import type { App } from '../context/appContext';
 import { resetNodePosition, startKeyboardNodeMove } from './keyboardNodeMove';

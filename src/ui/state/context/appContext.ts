@@ -7,7 +7,7 @@ import { useStore } from 'zustand';
 import type { Session } from '../../../session/types';
 import type { RunControls } from '../player/runControls';
 import type { FrameLoop } from '../../lib/frameLoop';
-import type { RunOpenSaveApi } from './runIoTypes';
+import type { RunOpenSaveApi } from './runOpenSaveApiTypes';
 import type { GestureState } from './gestureState';
 import type { RunStores } from '../stores/createRunStores';
 

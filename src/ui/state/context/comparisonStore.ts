@@ -6,7 +6,7 @@ import { createStore } from 'zustand/vanilla';
 import type { RunInShareLink, Scenario } from '../../../scenario/types';
 import type { Playhead } from '../../../session/types';
 import type { App } from './appContext';
-import type { ComparedRun } from '../stores/comparedRun';
+import type { ComparedRun } from '../stores/comparedRunType';
 
 /** One cluster in a comparison, with its display name. */
 export interface ComparedCluster {

@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '../../../engine/protocol';
 import type { Point, StageScene } from '../../../scene/types';
-import type { ViewState } from '../stores/viewStore';
+import type { ViewState } from '../stores/runViewSettingsStore';
 import type { FrameLoop } from '../../lib/frameLoop';
 
 export interface StageHandle {

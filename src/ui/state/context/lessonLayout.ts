@@ -3,7 +3,7 @@
  * and `exploring` shows all controls.
  */
 import { useStore } from 'zustand';
-import { pageStore } from '../stores/pageStore';
+import { pageStore } from '../stores/globalUiStore';
 import type { RunStores } from '../stores/createRunStores';
 import { useApp } from './appContext';
 

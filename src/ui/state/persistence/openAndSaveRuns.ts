@@ -10,17 +10,17 @@ import { getParamWarnings } from '../../../scenario/paramWarnings';
 import { addVersionsToScenario } from '../../../scenario/simulatorVersions';
 import { closeActionMenu } from '../stores/actionMenuStore';
 import { clearRunNotices, showNotice } from '../stores/noticeStore';
-import type { LoadError } from '../stores/pageStore';
-import { pageStore } from '../stores/pageStore';
+import type { LoadError } from '../stores/globalUiStore';
+import { pageStore } from '../stores/globalUiStore';
 import { clearSelection } from '../stores/selectionStore';
 import { selectPointerTool } from '../stores/pointerToolStore';
-import type { ComparedRun } from '../stores/comparedRun';
+import type { ComparedRun } from '../stores/comparedRunType';
 import { comparisonStore } from '../context/comparisonStore';
 import { downloadText } from '../../lib/download';
-import { runExportAndReportErrors } from '../actions/tryExport';
+import { runExportAndReportErrors } from '../actions/runExportAndReportErrors';
 import { restoreScenarioEndTime } from '../stores/lessonStore';
 import { isSmallPage } from '../../lib/pageWidth';
-import type { BrowserHistoryMode, RunOpenSaveApi } from '../context/runIoTypes';
+import type { BrowserHistoryMode, RunOpenSaveApi } from '../context/runOpenSaveApiTypes';
 import { DEFAULT_SCENARIO } from './defaultScenario';
 import type { RunStores } from '../stores/createRunStores';
 import { readLocalStorage, writeLocalStorage } from '../../lib/browserStorage';
@@ -33,7 +33,7 @@ import {
  * Loads the code that encodes and decodes share links. It loads on first use, because it includes
  * the scenario schema.
  */
-export const loadLinkCodec = () => import('./shareLinkCodec');
+export const loadLinkCodec = () => import('./runLinkAndFileCodec');
 
 export interface RunOpenSaveDependencies {
   readonly session: Session;

@@ -6,11 +6,11 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vites
 import { narrationTexts } from '../../../narration/narrationTexts';
 import type { ShareLinkContent } from '../../../scenario/types';
 import { noticeStore } from '../stores/noticeStore';
-import { linkNoticeTexts } from '../../../i18n/en/linkNotices';
+import { linkNoticeTexts } from '../../../i18n/en/shareLinkNotices';
 import { noticeTexts } from '../../../i18n/en/notices';
 import { registerUiTranslations, initTranslations } from '../../../i18n/initTranslations';
 import { storeOversizedRun, loadStoredRun } from './oversizedRunStorage';
-import type * as Codec from './shareLinkCodec';
+import type * as Codec from './runLinkAndFileCodec';
 
 /** A fake `localStorage` that holds at most `capacity` characters per item. */
 const stored = new Map<string, string>();
@@ -26,7 +26,7 @@ const localStorage = {
 let codec: typeof Codec;
 beforeAll(async () => {
   initTranslations(noticeTexts, narrationTexts);
-  codec = await import('./shareLinkCodec');
+  codec = await import('./runLinkAndFileCodec');
   // Another test may have reinitialized i18next after this module was loaded.
   registerUiTranslations(linkNoticeTexts);
   vi.stubGlobal('window', { localStorage });

@@ -2,8 +2,8 @@
  * Stores runs that are too large for a share link in local storage. The URL then refers to the
  * stored run by ID. Only the most recent runs are kept, as space allows.
  */
-import { compressToUrlFragment, decompressUrlFragment } from '../../../scenario/urlFragment';
-import type { ShareLinkKind } from '../../../scenario/urlFragment';
+import { compressToUrlFragment, decompressUrlFragment } from '../../../scenario/urlFragmentCodec';
+import type { ShareLinkKind } from '../../../scenario/urlFragmentCodec';
 import { LOCAL_RUN_LINK_PREFIX } from '../../../scenario/shareLink';
 import { loadLinkContentJson, failWithRunNotStoredLocally } from '../../../scenario/loadScenario';
 import type { LoadedScenario } from '../../../scenario/loadScenario';

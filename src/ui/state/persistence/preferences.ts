@@ -1,5 +1,5 @@
 /** Persists the single-key shortcut and plain label settings across reloads. The theme is persisted separately. */
-import { pageStore } from '../stores/pageStore';
+import { pageStore } from '../stores/globalUiStore';
 import { readLocalStorage, writeLocalStorage } from '../../lib/browserStorage';
 
 /** Restores the saved preferences and saves later changes. */

@@ -9,7 +9,7 @@ import type { LoadedScenario } from '../../../scenario/loadScenario';
 import type { Problem } from '../../../scenario/types';
 import type { Session } from '../../../session/types';
 import { VERSION_WARNING_KEY, showNotice } from '../stores/noticeStore';
-import { linkNoticeTexts } from '../../../i18n/en/linkNotices';
+import { linkNoticeTexts } from '../../../i18n/en/shareLinkNotices';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 
 registerUiTranslations(linkNoticeTexts);

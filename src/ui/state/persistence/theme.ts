@@ -3,8 +3,8 @@
  * one, and the choice is saved.
  */
 import { useSyncExternalStore } from 'react';
-import type { Theme } from '../stores/pageStore';
-import { pageStore } from '../stores/pageStore';
+import type { Theme } from '../stores/globalUiStore';
+import { pageStore } from '../stores/globalUiStore';
 import { getTextScale } from '../../lib/pageWidth';
 import { readLocalStorage, writeLocalStorage } from '../../lib/browserStorage';
 

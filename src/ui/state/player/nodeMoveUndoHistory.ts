@@ -3,7 +3,7 @@
  * session stores the run changes, and this class only counts them.
  */
 import type { Playhead } from '../../../session/types';
-import type { ViewState } from '../stores/viewStore';
+import type { ViewState } from '../stores/runViewSettingsStore';
 
 export type NodePositions = ViewState['positions'];
 

@@ -6,7 +6,7 @@ import {
   getQuickAction,
   findCurrentLeader,
 } from './quickNodeActions';
-import { createFakeRun, createFakeWorld } from '../../lib/testing/fakes';
+import { createFakeRun, createFakeWorld } from '../../lib/testing/fakeRuns';
 
 const createLeadership = (node: string, sinceUs: number) => ({ node, attempt: 1, sinceUs });
 

@@ -5,7 +5,7 @@
 import type { LucideIcon } from 'lucide-react';
 import { CirclePause, CirclePlay, Power, PowerOff, Scissors, Send, TimerReset } from 'lucide-react';
 import type { NodeId, WorldView } from '../../../engine/protocol';
-import { getCurrentNetworkSettings } from '../../../scene/currentNetworkRules';
+import { getCurrentNetworkSettings } from '../../../scene/currentNetworkSettings';
 import type { CommandAction } from '../../../scenario/types';
 import type { RunView } from '../../../session/types';
 

@@ -14,7 +14,7 @@ import { setLoopMarker } from '../stores/timeNavigationStore';
 import type { UrlSync } from './urlSync';
 import { createRunControls } from './runControls';
 import type { ScenarioEdit } from './editScenario';
-import { createPlaybackDriver } from './player';
+import { createPlaybackDriver } from './playbackDriver';
 
 const START: Scenario = { v: 2, algorithm: 'raft', nodes: 5, seed: '7' };
 

@@ -15,7 +15,7 @@ import type { RunStores } from '../stores/createRunStores';
 import type { UrlSync } from './urlSync';
 import { stepThroughImmediateEffects } from './stepThroughImmediateEffects';
 import type { ScenarioEdit } from './editScenario';
-import type { PlaybackDriver } from './player';
+import type { PlaybackDriver } from './playbackDriver';
 import { createPlaybackControls } from './playbackControls';
 import { createUndoManager } from './undoManager';
 

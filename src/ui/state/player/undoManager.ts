@@ -4,7 +4,7 @@
  */
 import type { UndoableChange, Session } from '../../../session/types';
 import type { RunStores } from '../stores/createRunStores';
-import type { PlaybackDriver } from './player';
+import type { PlaybackDriver } from './playbackDriver';
 import type { NodePositionChange, NodePositions, UndoStep } from './nodeMoveUndoHistory';
 import { NodeMoveUndoHistory } from './nodeMoveUndoHistory';
 

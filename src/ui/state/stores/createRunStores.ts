@@ -8,7 +8,7 @@ import { createPlayerStore } from './playerStore';
 import { createSelectionStore } from './selectionStore';
 import { createBreakpointStore } from './breakpointStore';
 import { createPointerToolStore } from './pointerToolStore';
-import { createViewStore } from './viewStore';
+import { createViewStore } from './runViewSettingsStore';
 import { createLessonStore } from './lessonStore';
 import { INITIAL_LEADER_BAR_SPAN_US } from '../../../scene/leader-bar/leaderBarLayout';
 import { createTimeNavigationStore } from './timeNavigationStore';

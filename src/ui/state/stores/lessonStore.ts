@@ -7,7 +7,7 @@ import { createStore } from 'zustand/vanilla';
 import type { LoadedLesson, SceneDryRun } from '../../../lessons';
 import type { CommandAction, Scenario } from '../../../scenario/types';
 import type { Playhead } from '../../../session/types';
-import type { ComparedRun } from './comparedRun';
+import type { ComparedRun } from './comparedRunType';
 import type { FirstAnswerCorrectness } from './lessonProgress';
 import type { PlaybackSpeed } from './playerStore';
 

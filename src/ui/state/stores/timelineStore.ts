@@ -4,7 +4,7 @@
  */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
-import type { TimelineMessageKind } from '../../../scene/timeline/messageKinds';
+import type { TimelineMessageKind } from '../../../scene/timeline/messageClassifier';
 import type { TimelineHit } from '../../../scene/timeline/timelineHitTest';
 import type { TimeWindowPreset } from '../../../scene/timeline/timeWindow';
 

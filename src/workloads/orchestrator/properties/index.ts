@@ -1,10 +1,10 @@
 /** The orchestrator's properties, which apply with any underlying algorithm. */
-import { workersRelayLeaderCommandsProperty } from './workersFollowOrders';
+import { workersRelayLeaderCommandsProperty } from './workerCommandRelayProperty';
 import {
   apiServerRestartsInTimeProperty,
   noSpontaneousRestartProperty,
   onlyLeaderRestartsWorkersProperty,
-} from './restartGuarantees';
+} from './restartProperties';
 import type { Property } from '../../../properties/types';
 
 export const properties: readonly Property[] = [

@@ -3,7 +3,7 @@
  * run -u`.
  */
 import { expect, it } from 'vitest';
-import { recordWorkloadTraceOnRaft } from '../../testing/workloadTrace';
+import { recordWorkloadTraceOnRaft } from '../../testing/recordWorkloadTrace';
 
 it('golden trace: a worker restarts a crashed API server', async () => {
   const trace = await recordWorkloadTraceOnRaft({

@@ -13,7 +13,7 @@ import type {
   LayerState,
   WorldView,
 } from '../../../engine/protocol';
-import { EMPTY_CHUNKED_COUNTS, getCountAt, sumCounts } from '../../../lib/chunkedCounts';
+import { EMPTY_CHUNKED_COUNTS, getCountAt, sumCounts } from '../../../lib/immutableCounterArray';
 import type { WithWorkloadParams, WorkloadPresentation } from '../../types';
 import { getInvoiceNumber } from '../protocol/customer';
 import { countDuplicateCharges } from '../metrics';

@@ -7,8 +7,8 @@ import {
   oneChargePerIdempotencyKeyProperty,
   noFalsePaymentConfirmationProperty,
   onlyLeaderAcceptsOrdersProperty,
-} from './chargeSafety';
-import { fencingAtBankProperty, fencingAtDatabaseProperty } from './fencing';
+} from './chargeSafetyProperties';
+import { fencingAtBankProperty, fencingAtDatabaseProperty } from './fencingProperties';
 import type { Property } from '../../../properties/types';
 
 export const properties: readonly Property[] = [

@@ -3,7 +3,7 @@
  * importing handlers.
  */
 import type { NodeId, Step, WorldView } from '../../../engine/protocol';
-import { getCountAt } from '../../../lib/chunkedCounts';
+import { getCountAt } from '../../../lib/immutableCounterArray';
 import type { BankNodeState, PaymentsParams } from '../protocol/types';
 import type { FaultStats } from '../../../properties/types';
 import { readWorkloadParams } from '../../../properties/stepAccessors';

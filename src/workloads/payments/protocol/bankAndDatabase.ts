@@ -4,7 +4,11 @@
  * atomic, and the highest token survives a crash (Burrows 2006, 2.4; Kleppmann 2016).
  */
 import type { ProtocolLayer } from '../../../engine/protocol';
-import { EMPTY_CHUNKED_COUNTS, getCountAt, incrementCountAt } from '../../../lib/chunkedCounts';
+import {
+  EMPTY_CHUNKED_COUNTS,
+  getCountAt,
+  incrementCountAt,
+} from '../../../lib/immutableCounterArray';
 import type { WithWorkloadParams } from '../../types';
 import {
   BANK_MESSAGE_SCHEMAS,

@@ -4,7 +4,7 @@
  * import them.
  */
 import type { Context, MessageContext, MessagesOf, Micros, NodeId } from '../../../engine/protocol';
-import type { ChunkedCounts } from '../../../lib/chunkedCounts';
+import type { ChunkedCounts } from '../../../lib/immutableCounterArray';
 import type { WithWorkloadParams } from '../../types';
 import type {
   BANK_MESSAGE_SCHEMAS,

@@ -5,7 +5,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../../../engine/protocol';
-import { runPresetAndSummarize, runScenarioAndSummarize } from '../../testing/runSummary';
+import { runPresetAndSummarize, runScenarioAndSummarize } from '../../testing/runAndSummarize';
 import { scenarios } from '../scenarios';
 
 type JsonObject = { readonly [name: string]: Json };

@@ -1,6 +1,6 @@
 /** Tests the conditions and captions of the payment rules. */
 import { expect, it } from 'vitest';
-import { runScenarioDocument } from '../../testing/workloadTrace';
+import { runScenarioDocument } from '../../testing/recordWorkloadTrace';
 import { guards, sentences } from '../presentation/rules';
 import { scenarios } from '../scenarios';
 

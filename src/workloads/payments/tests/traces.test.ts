@@ -3,7 +3,7 @@
  * -u`.
  */
 import { expect, it } from 'vitest';
-import { recordWorkloadTraceOnRaft } from '../../testing/workloadTrace';
+import { recordWorkloadTraceOnRaft } from '../../testing/recordWorkloadTrace';
 
 it('golden trace: a late charge at a bank that checks fencing tokens', async () => {
   const trace = await recordWorkloadTraceOnRaft({

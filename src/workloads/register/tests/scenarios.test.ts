@@ -1,7 +1,7 @@
 /** Each register scenario behaves as its description says. */
 import { describe, expect, it } from 'vitest';
 import type { Summary } from '../../../session/runSummary';
-import { runPresetAndSummarize } from '../../testing/runSummary';
+import { runPresetAndSummarize } from '../../testing/runAndSummarize';
 import { scenarios } from '../scenarios';
 import { registerEnglishTexts } from '../presentation/texts';
 

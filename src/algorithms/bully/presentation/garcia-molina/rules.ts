@@ -12,7 +12,7 @@ import {
   createEqualsCondition,
   HAS_INITIAL_LEADER_TEXT,
   NO_INITIAL_LEADER_TEXT,
-} from '../../../shared/ruleTableConditions';
+} from '../../../shared/ruleConditionFormatters';
 import { didStepApplyRule } from '../../../shared/stepPredicates';
 import type { GarciaMolinaParams, GarciaMolinaState } from '../../protocol/types';
 

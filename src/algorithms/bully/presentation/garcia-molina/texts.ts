@@ -2,7 +2,7 @@
  * The English labels and help texts of the Garcia-Molina variant. Step captions are in the rule
  * table.
  */
-import { bullyWinReasonTexts } from '../electionReason';
+import { bullyWinReasonTexts } from '../explainElectionWin';
 
 const labels = {
   'role.leader': 'coordinator',

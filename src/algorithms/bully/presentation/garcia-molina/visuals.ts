@@ -11,7 +11,7 @@ import type {
   LayerState,
   WorldView,
 } from '../../../../engine/protocol';
-import { explainBullyElectionWin } from '../electionReason';
+import { explainBullyElectionWin } from '../explainElectionWin';
 import type { GarciaMolinaParams, GarciaMolinaState } from '../../protocol/types';
 import { didStepApplyRule } from '../../../shared/stepPredicates';
 import { buildCaptionFunctions, buildCaptionTexts } from '../../../../sdk/ruleTable';

@@ -10,7 +10,7 @@ import type {
   ReadyCallMessage,
 } from '../types';
 import { stopCallsAndTimers } from './election';
-import { startTimerForCurrentState } from './idleState';
+import { startTimerForCurrentState } from './idleRoleAndTimer';
 
 export function onAreYouThere(
   _s: GarciaMolinaState,

@@ -18,7 +18,7 @@ import {
   acceptReplyToPendingCall,
   cancelPendingCalls,
 } from './remoteCalls';
-import { getRoleWhenNoCallPending, startTimerForCurrentState } from './idleState';
+import { getRoleWhenNoCallPending, startTimerForCurrentState } from './idleRoleAndTimer';
 
 const TIMERS: readonly GarciaMolinaTimer[] = [
   'callWait',

@@ -18,7 +18,7 @@ import {
   cancelPendingCalls,
 } from './remoteCalls';
 import { startGarciaMolinaElection, onElectionCallTimeout, onHigherNodeAlive } from './election';
-import { startTimerForCurrentState } from './idleState';
+import { startTimerForCurrentState } from './idleRoleAndTimer';
 
 /** The paper's Check procedure: the coordinator asks every other node whether it is NORMAL. */
 export function onCoordinatorCheckTimer(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {

@@ -6,7 +6,7 @@ import type { InitialState } from '../../../../engine/protocol';
 import type { GarciaMolinaContext, GarciaMolinaState } from '../types';
 import { randomizeFirstCallId } from './remoteCalls';
 import { startGarciaMolinaElection } from './election';
-import { startTimerForCurrentState } from './idleState';
+import { startTimerForCurrentState } from './idleRoleAndTimer';
 
 /**
  * The paper's Recovery procedure. No state survives a crash, so a first start and a restart are the

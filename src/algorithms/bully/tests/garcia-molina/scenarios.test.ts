@@ -1,14 +1,14 @@
 /** Checks that each Garcia-Molina scenario behaves as its description (`watch` text) says. */
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../../../engine/protocol';
-import { RandomStream } from '../../../../lib/random';
+import { RandomStream } from '../../../../lib/seededRandomStream';
 import type { Command, Scenario } from '../../../../scenario/types';
 import { algorithm as bully } from '../../index';
 import type { BullyTestRun } from '../runScenario';
 import { startPresetRun, startScenarioRun } from '../runScenario';
 import type { GarciaMolinaState } from '../../protocol/types';
 import { garciaMolinaPresentation } from '../../presentation/garcia-molina/visuals';
-import { getAlgorithmPresets } from '../../../../scenario/algorithmPresets';
+import { getAlgorithmPresets } from '../../../../scenario/loadAlgorithmPresets';
 
 function getState(run: BullyTestRun, node: NodeId): GarciaMolinaState {
   return run.kernel.view.node(node).state as GarciaMolinaState;

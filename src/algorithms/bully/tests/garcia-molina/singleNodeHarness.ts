@@ -10,7 +10,7 @@ import type {
   GarciaMolinaState,
   GarciaMolinaTimer,
 } from '../../protocol/types';
-import { garciaMolinaLayer } from '../../protocol/garcia-molina/layer';
+import { garciaMolinaLayer } from '../../protocol/garcia-molina/handlerTable';
 
 /** The node under test is `self`, in a cluster of nodes n1 to nN. */
 export interface GarciaMolinaTestNodeOptions {

@@ -1,6 +1,6 @@
 /** Test helpers that build buggy versions of Bully and list the property violations in a run. */
 import { algorithm as bully } from '../../index';
-import { bullyLayer as part } from '../../protocol/layer';
+import { bullyLayer as part } from '../../protocol/handlerTable';
 import type { BullyTestRun } from '../runScenario';
 import type { BullyContext, BullyMessageContext, BullyState } from '../../protocol/types';
 import type { Algorithm, ProtocolLayer } from '../../../../engine/protocol';

@@ -5,11 +5,11 @@
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../../index';
-import { bullyLayer as part } from '../../protocol/layer';
+import { bullyLayer as part } from '../../protocol/handlerTable';
 import { createBullyTestRun, startScenarioRun } from '../runScenario';
 import type { BullyMessageContext, BullyState } from '../../protocol/types';
 import type { Context, ProtocolLayer } from '../../../../engine/protocol';
-import { RandomStream } from '../../../../lib/random';
+import { RandomStream } from '../../../../lib/seededRandomStream';
 import { buildRunSpec } from '../../../../scenario/buildRunSpec';
 import type { Command, Scenario } from '../../../../scenario/types';
 import { properties } from '../../properties/index';

@@ -10,7 +10,7 @@ import type { RuleCondition, TypedRuleTable, RuleCaptionContext } from '../../..
 import { didStepApplyRule } from '../../../shared/stepPredicates';
 import { formatLeaseBallot } from '../../protocol/lease/ballotEncoding';
 import type { LeaseParams, PaxosLeaseNodeState } from '../../protocol/lease/types';
-import { defineRuleCondition } from '../ruleTableConditions';
+import { defineRuleCondition } from '../ruleConditionFormatters';
 import { findTimerDurationMs, getPaxosCaptionValues } from '../captionValues';
 
 const BASIC = 'PaxosLease, section 3';

@@ -16,7 +16,7 @@ import type {
 } from '../../../../engine/protocol';
 import { getMajoritySize } from '../../../shared/quorum';
 import { didStepApplyRule } from '../../../shared/stepPredicates';
-import { holdsLease } from '../../protocol/lease/effectiveLeader';
+import { holdsLease } from '../../protocol/lease/findLeaseholder';
 import {
   getBallotProposerPosition,
   getBallotRunCounter,

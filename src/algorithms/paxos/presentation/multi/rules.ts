@@ -12,7 +12,7 @@ import {
   defineRuleCondition,
   defineEqualityCondition,
   formatNackSetting,
-} from '../ruleTableConditions';
+} from '../ruleConditionFormatters';
 
 const PROMISES = 'Lamport, Paxos Made Simple, section 2.2';
 const LOG = 'Lamport, Paxos Made Simple, section 3';

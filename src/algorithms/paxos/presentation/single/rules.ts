@@ -12,7 +12,7 @@ import {
   defineRuleCondition,
   defineEqualityCondition,
   formatNackSetting,
-} from '../ruleTableConditions';
+} from '../ruleConditionFormatters';
 import { findTimerDurationMs } from '../captionValues';
 
 const SIMPLE = 'Lamport, Paxos Made Simple, section 2.2';

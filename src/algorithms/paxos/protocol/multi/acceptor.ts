@@ -17,7 +17,7 @@ import {
   isBallotUpToDate,
   stepDown,
   resetElectionTimer,
-} from './follower';
+} from './leaderTrackingAndTimeout';
 import { listAcceptedFromSlot, copyLogWithSlot } from './logSlotHelpers';
 
 export function onPrepare(

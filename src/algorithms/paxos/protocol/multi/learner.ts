@@ -11,7 +11,7 @@ import type {
   NumberedLogEntry,
 } from '../types';
 import { rejectBallot } from './acceptor';
-import { followLeader, isBallotUpToDate } from './follower';
+import { followLeader, isBallotUpToDate } from './leaderTrackingAndTimeout';
 
 export function isSlotLearned(s: MultiPaxosNodeState, slot: number): boolean {
   return slot <= s.stable.ledger.length || s.beyond.some((one) => one.slot === slot);

@@ -11,7 +11,7 @@ import { buildRunSpec } from '../../../../scenario/buildRunSpec';
 import type { Scenario } from '../../../../scenario/types';
 import { algorithm } from '../../index';
 import { paxosLeaseVariant } from '../../variants/paxosLease';
-import { naiveLeaseAlgorithm } from './naiveLease';
+import { naiveLeaseAlgorithm } from './naiveLeaseAlgorithm';
 import { createLeaseRun, runLeasePreset } from './runScenario';
 
 /** Runs the given algorithm and returns the nodes that believe they hold the lease at `atMs`. */

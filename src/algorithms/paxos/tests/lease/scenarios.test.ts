@@ -1,6 +1,6 @@
 /** Checks that each built-in PaxosLease scenario behaves as its description says. */
 import { describe, expect, it } from 'vitest';
-import { findLeaseholder } from '../../protocol/lease/effectiveLeader';
+import { findLeaseholder } from '../../protocol/lease/findLeaseholder';
 import { runLeasePreset } from './runScenario';
 
 describe('presets of PaxosLease', () => {

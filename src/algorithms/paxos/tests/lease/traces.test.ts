@@ -3,7 +3,7 @@
  * reviewable diff. Update them with `npx vitest run -u`.
  */
 import { describe, expect, it } from 'vitest';
-import { formatGoldenTrace } from '../../../../engine/testing/goldenTrace';
+import { formatGoldenTrace } from '../../../../engine/testing/formatGoldenTrace';
 import { createLeaseRun, runLeasePreset } from './runScenario';
 import type { LeaseTestRun } from './runScenario';
 

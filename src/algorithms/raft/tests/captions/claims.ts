@@ -19,7 +19,7 @@ import {
   membershipCaptionClaims,
   snapshotCaptionClaims,
   getVotersBeforeStep,
-} from './membershipClaims';
+} from './membershipCaptionClaims';
 import { optionalFeatureCaptionClaims } from './optionalFeatureClaims';
 
 const N = String.raw`(n\d+)`;

@@ -17,7 +17,7 @@ import {
   getOtherVoters,
   getVoterMajoritySize as majority,
   getVotersBeforeStep,
-} from './membershipClaims';
+} from './membershipCaptionClaims';
 
 const N = String.raw`(n\d+)`;
 const globalRegex = (source: string): RegExp => new RegExp(source, 'g');

@@ -22,7 +22,7 @@ import {
   createScriptedScenario,
   createMutantWithMessageHandlers,
 } from './mutantBuilders';
-import { raftLayer as part } from '../../protocol/layer';
+import { raftLayer as part } from '../../protocol/handlerTableAndStartup';
 
 function checkProperties(
   scenario: Scenario,

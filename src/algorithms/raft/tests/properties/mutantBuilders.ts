@@ -3,7 +3,7 @@
  * checkers detect violations.
  */
 import { algorithm as raft } from '../../index';
-import { raftLayer as part } from '../../protocol/layer';
+import { raftLayer as part } from '../../protocol/handlerTableAndStartup';
 import { runRaftScenario } from '../runScenario';
 import type { RaftHandlerContext } from '../../protocol/types';
 import type { Algorithm } from '../../../../engine/protocol';

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../../index';
-import { raftLayer as part } from '../../protocol/layer';
+import { raftLayer as part } from '../../protocol/handlerTableAndStartup';
 import type { RaftHandlerContext } from '../../protocol/types';
 import type { Command, Scenario } from '../../../../scenario/types';
 import { findViolatedProperties, createRaftMutant, createPutCommand } from './mutantBuilders';

@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../../index';
 import { getLastLogIndex, getLogTermAt } from '../../protocol/log';
-import { raftLayer as part } from '../../protocol/layer';
+import { raftLayer as part } from '../../protocol/handlerTableAndStartup';
 import { commitAndApplyUpTo } from '../../protocol/stateMachine';
 import { becomeLeader } from '../../protocol/leaderReplication';
 import { createLogFromTerms } from '../singleServerHarness';
@@ -23,7 +23,7 @@ import {
   createScriptedScenario,
   createMutantWithMessageHandlers,
 } from './mutantBuilders';
-import { getAlgorithmPresets } from '../../../../scenario/algorithmPresets';
+import { getAlgorithmPresets } from '../../../../scenario/loadAlgorithmPresets';
 
 /** n3 votes for n1, restarts, and receives a vote request from n2 in the same term. */
 const DOUBLE_VOTE_SCENARIO = createScriptedScenario(3, [

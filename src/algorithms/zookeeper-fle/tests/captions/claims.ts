@@ -28,7 +28,7 @@ import {
   isReceivedMessageType,
   formatLastZxid,
   isJoiningLeader,
-} from './claimHelpers';
+} from './stepAccessors';
 
 const isLookingInRound = (context: CaptionCheckContext, round: string): boolean =>
   getStateAfterStep(context).state === 'LOOKING' &&

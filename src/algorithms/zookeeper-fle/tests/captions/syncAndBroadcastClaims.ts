@@ -23,7 +23,7 @@ import {
   isReceivedMessageType,
   formatZxid,
   formatLastZxid,
-} from './claimHelpers';
+} from './stepAccessors';
 
 export const syncAndBroadcastCaptionClaims: readonly CaptionStatementCheck[] = [
   {

@@ -16,14 +16,14 @@ import {
   noSplitBrainProperty,
   readsQueueBeforeLeadingProperty,
   stepsDownOnSessionLossProperty,
-} from '../../properties/clientLeadership';
+} from '../../properties/clientLeadershipProperties';
 import {
   oneZnodePerSessionProperty,
   serversAgreeOnQueueProperty,
   notifiesOnlySuccessorProperty,
   fencingTokensIncreaseProperty,
 } from '../../properties/serverSafety';
-import { getAlgorithmPresets } from '../../../../scenario/algorithmPresets';
+import { getAlgorithmPresets } from '../../../../scenario/loadAlgorithmPresets';
 
 const played = startZooKeeperRunFromDocument({
   v: 2,

@@ -1,0 +1,263 @@
+/**
+ * Captures the text, classes and geometry of the page and the timeline canvas in a single call, so
+ * that all of it comes from the same frame.
+ */
+import type { Page } from 'playwright/test';
+import type { CanvasCall } from './canvasRecorder';
+import type { StageMarksSnapshot } from './captureClusterViewMarks';
+import { captureStageMarks } from './captureClusterViewMarks';
+
+export interface HorizontalPixelRange {
+  readonly x: number;
+  readonly width: number;
+}
+
+export interface RenderedNodeSnapshot {
+  readonly id: string;
+  readonly classes: readonly string[];
+  /** The class of the node's icon, without the `glyph-` prefix. */
+  readonly glyph: string;
+  /** The disc's fill color. */
+  readonly fill: string;
+  readonly name: string;
+  /** The number shown inside the node's circle. */
+  readonly plate: string;
+  readonly x: number;
+  readonly y: number;
+}
+
+export interface MessageLabelSnapshot {
+  readonly text: string;
+  readonly x: number;
+  readonly y: number;
+}
+
+export interface PageSnapshot {
+  /** The simulated time that the cluster view shows. */
+  readonly us: number;
+  readonly playing: boolean;
+  readonly nodes: readonly RenderedNodeSnapshot[];
+  readonly labels: readonly {
+    readonly id: string;
+    readonly name: string;
+    readonly badge: string;
+    readonly flag: string;
+  }[];
+  readonly pills: readonly MessageLabelSnapshot[];
+  /** The SVG paths that draw messages as small shapes. One path draws many messages. */
+  readonly small: readonly { readonly look: string; readonly d: string }[];
+  readonly messages: 'focus' | 'all';
+  readonly clock: string;
+  readonly event: string;
+  readonly twin: readonly string[];
+  /** The sentence that summarizes the run for screen readers. */
+  readonly twinNow: string;
+  readonly twinMessages: readonly string[];
+  readonly caption: { readonly when: string; readonly text: string };
+  readonly strip: {
+    readonly box: { readonly x: number; readonly y: number; readonly width: number };
+    readonly headX: number;
+    readonly words: string;
+    readonly bands: readonly (HorizontalPixelRange & {
+      readonly tint: number;
+      readonly pattern: number;
+      readonly label: string;
+      /**
+       * The verb in a leader's label, `is` or `was`, or an empty string if there is no space for
+       * it.
+       */
+      readonly said: string;
+    })[];
+    /** Periods without a leader. */
+    readonly gaps: readonly HorizontalPixelRange[];
+    readonly crowds: readonly HorizontalPixelRange[];
+    readonly lines: readonly (HorizontalPixelRange & { readonly tip: string })[];
+  };
+  /** The timeline's canvas drawing calls, or null while the timeline is closed. */
+  readonly timeline: { readonly drawn: readonly CanvasCall[]; readonly lead: string } | null;
+  /** The Overview's leader line and the notes below it. Null while the Overview is closed. */
+  readonly overview: { readonly leader: string; readonly notes: readonly string[] } | null;
+  /** The contents of the Node panel, or null while the panel is closed. */
+  readonly panel: {
+    readonly node: string;
+    readonly words: string;
+    readonly rows: readonly { readonly name: string; readonly value: string }[];
+    readonly timers: number;
+    readonly lines: readonly string[];
+  } | null;
+  readonly lead: string;
+  readonly marks: StageMarksSnapshot;
+}
+
+/**
+ * Captures everything that the page currently shows. Playback must be paused or the animation loop
+ * stopped.
+ */
+export async function capturePageSnapshot(page: Page): Promise<PageSnapshot> {
+  return page.evaluate<PageSnapshot>(
+    `({ ...(${capturePage})(), marks: (${captureStageMarks})() })`,
+  );
+}
+
+/** Runs in the page and reads only what is rendered. */
+function capturePage(): Omit<PageSnapshot, 'marks'> {
+  const all = (selector: string, within: ParentNode = document): Element[] => [
+    ...within.querySelectorAll(selector),
+  ];
+  const isShown = (element: Element | null): boolean => {
+    for (let at = element; at !== null; at = at.parentElement) {
+      if (at.getAttribute('display') === 'none') return false;
+      if (at.tagName === 'svg') return true;
+    }
+    return element !== null;
+  };
+  const text = (element: Element | null | undefined): string =>
+    (element?.textContent ?? '').replace(/\s+/g, ' ').trim();
+  const shownText = (within: Element, selector: string): string => {
+    const found = within.querySelector(selector);
+    return isShown(found) ? text(found) : '';
+  };
+  /**
+   * Returns an element's text, excluding struck-out text and text that is only for screen readers.
+   */
+  const getCurrentText = (element: Element | null): string => {
+    const copy = element?.cloneNode(true) as Element | undefined;
+    for (const aside of copy?.querySelectorAll('del, .visually-hidden') ?? []) aside.remove();
+    return text(copy);
+  };
+  const getNumericAttribute = (element: Element | null, name: string): number =>
+    Number(element?.getAttribute(name) ?? NaN);
+  const getTranslation = (element: Element): readonly [number, number] => {
+    const [, x = '0', y = '0'] =
+      /translate\(\s*(-?[\d.]+)[ ,]+(-?[\d.]+)/.exec(element.getAttribute('transform') ?? '') ?? [];
+    return [Number(x), Number(y)];
+  };
+  const root = getComputedStyle(document.documentElement);
+  const probe = document.createElement('canvas').getContext('2d');
+  const normalizeColor = (color: string): string => {
+    if (probe === null) return color;
+    // An invalid color such as `none` leaves `fillStyle` unchanged, so set a known value first.
+    probe.fillStyle = '#010203';
+    probe.fillStyle = color.trim();
+    return String(probe.fillStyle);
+  };
+  const lead = normalizeColor(root.getPropertyValue('--lead'));
+
+  const stage = document.querySelector('svg[data-us]');
+  const nodes = all('[data-node]', stage ?? document).map((node): RenderedNodeSnapshot => {
+    const glyph = node.querySelector('[class*="glyph-"]');
+    const disc = node.querySelector('.node-disc');
+    const [x, y] = getTranslation(node);
+    return {
+      id: node.getAttribute('data-node') ?? '',
+      classes: [...node.classList],
+      glyph: /\bglyph-(\w+)/.exec(glyph?.getAttribute('class') ?? '')?.[1] ?? '',
+      fill: disc === null ? '' : normalizeColor(getComputedStyle(disc).fill),
+      name: node.getAttribute('aria-label') ?? '',
+      plate: shownText(node, '.node-plate'),
+      x,
+      y,
+    };
+  });
+  const labels = all('[data-label]', stage ?? document)
+    .filter((label) => isShown(label))
+    .map((label) => ({
+      id: label.getAttribute('data-label') ?? '',
+      name: shownText(label, '.label-name'),
+      badge: shownText(label, '.label-badge'),
+      flag: shownText(label, '.belief-word'),
+    }));
+  const pills = all('[data-mark="pill"]', stage ?? document)
+    .filter((pill) => isShown(pill))
+    .map((pill): MessageLabelSnapshot => {
+      const [x, y] = getTranslation(pill);
+      return { text: text(pill.querySelector('.pill-word')), x, y };
+    });
+  const small = all('path.tick, path.dot', stage ?? document)
+    .map((path) => ({ look: path.getAttribute('class') ?? '', d: path.getAttribute('d') ?? '' }))
+    .filter(({ d }) => d !== '');
+
+  const strip = document.querySelector('.strip');
+  const stripBox = strip?.getBoundingClientRect();
+  const span = (element: Element | null): HorizontalPixelRange => ({
+    x: getNumericAttribute(element, 'x'),
+    width: getNumericAttribute(element, 'width'),
+  });
+  const bands = all('.strip__reign', strip ?? document).map((band, index) => {
+    const group = band.parentElement;
+    const filled = group?.querySelector('[fill^="url(#strip-pattern-"]')?.getAttribute('fill');
+    const [label = '', said = ''] = text(strip?.querySelector(`[data-band="${index}"]`)).split(' ');
+    return {
+      ...span(band),
+      tint: Number(/strip__reign--(\d+)/.exec(band.getAttribute('class') ?? '')?.[1] ?? NaN),
+      pattern: Number(/pattern-(\d+)/.exec(filled ?? '')?.[1] ?? 0),
+      label,
+      said,
+    };
+  });
+  const lines = all('.strip__belief', strip ?? document).map((line) => ({
+    ...span(line),
+    tip: line.getAttribute('data-tip') ?? '',
+  }));
+
+  const canvas = document.querySelector<HTMLCanvasElement>('#timeline canvas');
+  const { drawnOn } = window as unknown as {
+    drawnOn?: (canvas: HTMLCanvasElement) => CanvasCall[];
+  };
+  const select = document.querySelector<HTMLSelectElement>('.panel__body select');
+  const table = document.querySelector('.panel__body table');
+  const overview = document.querySelector('.overview__leader');
+  const caption = document.querySelector('[data-caption]');
+  const when = caption?.querySelector('.caption__when') ?? null;
+  return {
+    us: getNumericAttribute(stage, 'data-us'),
+    playing: document.querySelector('button[aria-label="Pause"]') !== null,
+    nodes,
+    labels,
+    pills,
+    small,
+    messages: document.querySelector('.page[data-messages="all"]') === null ? 'focus' : 'all',
+    clock: text(document.querySelector('[data-clock]')),
+    event: text(document.querySelector('.transport__event')),
+    twin: all('ul[aria-label="Node states"] > li').map((item) => text(item)),
+    twinNow: text(document.querySelector('section[aria-label="Text description of the run"] > p')),
+    twinMessages: all('ul[aria-label="Messages in flight"] > li').map((item) => text(item)),
+    caption: {
+      when: text(when),
+      text: [...(caption?.childNodes ?? [])]
+        .filter((child) => child !== when)
+        .map((child) => child.textContent ?? '')
+        .join('')
+        .replace(/\s+/g, ' ')
+        .trim(),
+    },
+    strip: {
+      box: { x: stripBox?.x ?? 0, y: stripBox?.y ?? 0, width: stripBox?.width ?? 0 },
+      headX: getTranslation(strip?.querySelector('.strip__head') ?? document.body)[0],
+      words: strip?.getAttribute('aria-valuetext') ?? '',
+      bands,
+      gaps: all('.strip__gap', strip ?? document).map(span),
+      crowds: all('.strip__crowd', strip ?? document).map(span),
+      lines,
+    },
+    timeline: canvas === null ? null : { drawn: drawnOn?.(canvas) ?? [], lead },
+    overview: overview && {
+      leader: text(overview.querySelector('h3')),
+      notes: all('p', overview).map(text),
+    },
+    panel:
+      select === null || table === null
+        ? null
+        : {
+            node: select.value,
+            words: text(document.querySelector('.panel__body p')),
+            rows: all('tbody tr:not(.variables__part, .variables__help)', table).map((row) => ({
+              name: getCurrentText(row.querySelector('th')),
+              value: getCurrentText(row.querySelector('td')),
+            })),
+            timers: all('.timers:not(.leases) > div', document).length,
+            lines: all('.panel__body p').map((line) => text(line)),
+          },
+    lead,
+  };
+}

@@ -1,0 +1,177 @@
+/**
+ * Generates random runs from the fuzzer's fault schedules, opens them by link, and seeks to random
+ * times with the leader bar and the keyboard.
+ */
+import { loadAlgorithm, algorithmRegistry } from '../../../src/algorithms/registry';
+import { FuzzTrialRandom } from '../../../src/fuzz/trialRandom';
+import type { Algorithm } from '../../../src/engine/protocol';
+import type { FuzzTrial } from '../../../src/fuzz/generateTrial';
+import { generateFuzzTrial as drawTrial } from '../../../src/fuzz/generateTrial';
+import { loadAlgorithmWithWorkload } from '../../../src/scenario/loadWorkload';
+import type { Scenario } from '../../../src/scenario/types';
+import type { ConclavePage } from '../conclavePageObject';
+import { createShareLink } from '../runMomentShareLinks';
+import { WORKLOAD_ALGORITHM_PAIRS } from '../serviceTestSettings';
+import { expect } from '../playwrightFixtures';
+import type { PageSnapshot } from './capturePageSnapshot';
+import { capturePageSnapshot } from './capturePageSnapshot';
+import { CaptionVerifier } from './captionVerifier';
+import { ReferenceSimulation } from './referenceSimulation';
+
+/**
+ * The number of points in time checked in each random run. The share link opens at the first, and
+ * seeking reaches the others.
+ */
+export const TIMES_CHECKED_PER_RANDOM_RUN = 5;
+const MAX_NODES = 25;
+/**
+ * Random runs with more events than this are skipped. Retries and duplicates can cause hundreds of
+ * thousands of events, and other tests cover such runs.
+ */
+const MAX_EVENTS = 60_000;
+/** Wall-clock time after which every part of the page has updated. */
+export const UI_SETTLE_MS = 300;
+/** The time limit for opening a run. It allows for a long run with many nodes on a busy machine. */
+const OPEN_TIMEOUT_MS = 40_000;
+/** The keyboard shortcuts that move playback to another event. */
+const STEP_KEYS = [
+  '.',
+  '.',
+  ',',
+  ',',
+  'ArrowRight',
+  'ArrowLeft',
+  'Shift+ArrowRight',
+  'Shift+ArrowLeft',
+];
+
+export interface RandomRun {
+  readonly name: string;
+  /** The algorithm and variant. */
+  readonly form: string;
+  readonly run: ReferenceSimulation;
+  readonly sworn: CaptionVerifier;
+  readonly fragment: string;
+  /** The time at which the link opens. */
+  readonly us: number;
+  readonly draws: FuzzTrialRandom;
+}
+
+/** An algorithm, or one of its variants. */
+interface AlgorithmCase {
+  readonly name: string;
+  readonly algorithm: Algorithm;
+  readonly variant: string | null;
+}
+
+/**
+ * Lists every algorithm variant and workload. Set `ONE_TRUTH_ONLY=ring,paxos/lease,payments` to
+ * test only some of them.
+ */
+async function listAlgorithmCases(): Promise<readonly AlgorithmCase[]> {
+  const only = process.env['ONE_TRUTH_ONLY']?.split(',') ?? [];
+  const kinds: AlgorithmCase[] = [];
+  for (const { id } of algorithmRegistry) {
+    const algorithm = await loadAlgorithm(id);
+    if (algorithm === null) throw new Error(`no algorithm ${id}`);
+    const { variantNames } = algorithm;
+    if (variantNames.length === 0) kinds.push({ name: id, algorithm, variant: null });
+    for (const variant of variantNames)
+      kinds.push({ name: `${id}/${variant}`, algorithm, variant });
+  }
+  for (const [workload, id] of WORKLOAD_ALGORITHM_PAIRS) {
+    const algorithm = await loadAlgorithmWithWorkload(id, workload);
+    if (algorithm === null) throw new Error(`no algorithm ${id}`);
+    const variant = algorithm.variantNames[0] ?? null;
+    kinds.push({ name: `${workload} on ${id}`, algorithm, variant });
+  }
+  const isSelected = ({ name, algorithm: { id, workload } }: AlgorithmCase): boolean =>
+    only.length === 0 || [name, workload?.id ?? id].some((one) => only.includes(one));
+  return kinds.filter(isSelected);
+}
+
+/** The fuzzer picks the variant at random, so retry until it picks the requested one. */
+function generateTrial(
+  { algorithm, variant }: AlgorithmCase,
+  number: number,
+  nodes: number,
+): FuzzTrial {
+  for (let attempt = 0; ; attempt += 1) {
+    const trial = drawTrial(algorithm, attempt === 0 ? `${number}` : `${number}/${attempt}`, {
+      nodes,
+    });
+    const drawn = trial.scenario.params?.['variant'] ?? algorithm.variantNames[0] ?? null;
+    if (drawn === variant) return trial;
+  }
+}
+
+/**
+ * Generates a random run. Consecutive values of `number` cycle through all algorithms and variants.
+ * Returns null if the share link would be too long or the run has too many events.
+ */
+export async function generateRandomRun(number: number): Promise<RandomRun | null> {
+  const kinds = await listAlgorithmCases();
+  const kind = kinds[number % kinds.length];
+  if (kind === undefined) throw new Error('nothing to look at');
+  const draws = new FuzzTrialRandom(`one truth/${number}`);
+  // Test both small and large clusters, because they are drawn differently. Only small ones show
+  // all labels.
+  const nodes = draws.chance(2, 3) ? draws.integer(1, 9) : draws.integer(10, MAX_NODES);
+  const trial = generateTrial(kind, number, nodes);
+  const messages = draws.pick(['all', 'focus'] as const);
+  const scenario: Scenario = { ...trial.scenario, view: { messages } };
+  const run = await ReferenceSimulation.of(scenario);
+  const atUs = draws.integer(0, trial.faultsEndUs);
+  // Skip the run if it has too many events by twice the link's start time, which is as far as the
+  // leader bar can seek.
+  if (!run.isCalm(2 * atUs, MAX_EVENTS)) return null;
+  const [first] = run.at(atUs);
+  const { us, ...at } = run.runTo(first?.events ?? 0);
+  const name = `${kind.name}, ${nodes} nodes, seed ${trial.seed}`;
+  try {
+    const fragment = await createShareLink(scenario, at);
+    const sworn = await CaptionVerifier.of(scenario);
+    return { name, form: kind.name, run, sworn, fragment, us, draws };
+  } catch (error) {
+    if (/characters long, and many apps/.test(String(error))) return null;
+    throw error;
+  }
+}
+
+/** Opens the run's link without reloading the page. */
+export async function openRandomRun(
+  { page }: ConclavePage,
+  { name, fragment, us, run, draws }: RandomRun,
+): Promise<void> {
+  const nodes = run.at(us)[0]?.nodes.size ?? 0;
+  await page.evaluate((hash) => window.location.assign(hash), fragment);
+  await expect
+    .poll(
+      async () => {
+        await page.clock.runFor(UI_SETTLE_MS);
+        const snapshot = await capturePageSnapshot(page);
+        return `${snapshot.us} us, ${snapshot.nodes.length} nodes, ${snapshot.twin.length} lines`;
+      },
+      { message: name, timeout: OPEN_TIMEOUT_MS },
+    )
+    .toBe(`${us} us, ${nodes} nodes, ${nodes} lines`);
+  if (draws.chance(1, 2)) await page.keyboard.press(String(draws.integer(1, Math.min(9, nodes))));
+}
+
+/** Clicks a random point on the leader bar, or steps forward or back. */
+export async function seekRandomly(
+  { page }: ConclavePage,
+  { strip }: PageSnapshot,
+  draws: FuzzTrialRandom,
+): Promise<void> {
+  const { x, y, width } = strip.box;
+  if (draws.chance(1, 3)) {
+    await page.keyboard.press(draws.pick(STEP_KEYS));
+  } else {
+    // Occasionally click the end of the leader bar, which simulates further and doubles the bar's
+    // time range.
+    const fraction = draws.chance(1, 8) ? 0.995 : draws.integer(0, 1000) / 1000;
+    await page.mouse.click(x + fraction * (width - 1), y + 12);
+  }
+  await page.clock.runFor(UI_SETTLE_MS);
+}

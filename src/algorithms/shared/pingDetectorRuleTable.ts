@@ -1,0 +1,55 @@
+/**
+ * The rule table of the ping-based failure detector. Each algorithm supplies its own pseudocode and
+ * caption for the rule that sends a ping (PI1).
+ */
+import { formatPseudocodeValue } from '../../sdk/ruleConditionHelpers';
+import type { RuleCondition, RuleDefinition } from '../../sdk/ruleTable';
+import { createRuleCondition } from './ruleConditionFormatters';
+
+const DETECTOR = {
+  group: 'Failure detection',
+  source: 'Failure detector (not part of the algorithm)',
+};
+
+const withLeader = (text: string): RuleCondition =>
+  createRuleCondition(text, ({ leader }) => `leader ${formatPseudocodeValue(leader)}`);
+
+const withWait = (text: string): RuleCondition =>
+  createRuleCondition(
+    text,
+    ({ awaitingPong, leader }) =>
+      `${awaitingPong ? 'waiting' : 'not waiting'}; leader ${formatPseudocodeValue(leader)}`,
+  );
+
+export function createPingRules(onPingDue: Pick<RuleDefinition, 'lines' | 'caption'>): {
+  readonly [id: string]: RuleDefinition;
+} {
+  return {
+    PI1: { ...DETECTOR, if: withLeader('i follows another node'), ...onPingDue },
+    PI2: {
+      ...DETECTOR,
+      else: { of: 'PI3', if: withLeader('i does not follow another node') },
+      lines: ['on PING, unless i follows another node: reply PONG'],
+      caption: '{{node}} replies to {{from}} with PONG to show that it is alive.',
+    },
+    PI3: {
+      ...DETECTOR,
+      if: withLeader('i follows another node'),
+      lines: ['on PING, if i follows another node: do not reply'],
+      caption:
+        '{{node}} ignores the PING from {{from}}, because it now follows {{leader}} and is not the coordinator.',
+    },
+    PO1: {
+      ...DETECTOR,
+      if: withWait('i is waiting for a PONG from the leader'),
+      lines: ['on PONG from leader: cancel pingWait'],
+      caption: '{{node}} receives PONG from its coordinator, {{from}}, and remains a follower.',
+    },
+    PO2: {
+      ...DETECTOR,
+      else: { of: 'PO1', if: withWait('i is not waiting for a PONG from this node') },
+      lines: ['on any other PONG: ignore it'],
+      caption: '{{node}} ignores a late PONG from {{from}}.',
+    },
+  };
+}

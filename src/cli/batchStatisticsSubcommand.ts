@@ -1,0 +1,134 @@
+/**
+ * The `lab` subcommand: runs one scenario with many seeds on worker threads and reports election
+ * statistics. The results do not depend on the number of workers.
+ */
+import type { RunStoppedAtLimit } from '../lab/batchRunner';
+import type { BatchReportFile } from '../lab/mergeShards';
+import { formatBatchResultsCsv } from '../lab/resultsCsv';
+import { runBatchExperiment } from '../lab/runBatchExperiment';
+import { getDefaultElectionToMeasure } from '../lab/selectElectionsToMeasure';
+import { getHeartbeatAndDetectionMs, withRandomFaultOffset } from '../lab/randomFaultOffset';
+import { loadProperties } from '../properties/registry';
+import { getCurrentVersions } from '../scenario/simulatorVersions';
+import type { CliArgs } from './optionParsing';
+import type { ExitCode } from './exitCodesAndErrors';
+import type { CliIo } from './stdioAndFileAccess';
+import { printSubcommandOutput } from './printOutput';
+import { formatBatchReportSummary } from './formatRunSummaries';
+import type { BatchRunOptions } from './batchOptions';
+import { EXIT_CODES, createUsageError } from './exitCodesAndErrors';
+import {
+  parseElectionOption,
+  formatBatchOutcomeNotes,
+  formatCountOfRuns,
+  formatRunsStoppedAtLimit,
+  parseBatchRunOptions,
+  createJobRunnerWithProgressBar,
+} from './batchOptions';
+import { printJsonWithRows } from './printJsonRows';
+import { applySeedAndEndTimeOptions } from './runSubcommand';
+import { loadScenarioInput } from './loadInput';
+import { openOutputFile } from './outputFiles';
+
+/**
+ * `--shard i/n` selects the i-th of n seed ranges. The ranges differ in size by at most one run.
+ */
+function selectShard(all: BatchRunOptions, text: string | undefined): BatchRunOptions {
+  if (text === undefined) return all;
+  const [, index = '', count = ''] = /^([0-9]{1,6})\/([0-9]{1,6})$/.exec(text) ?? [];
+  const [part, parts] = [Number(index), Number(count)];
+  if (part < 1 || part > parts) {
+    throw createUsageError(
+      `--shard must have the form i/n with i from 1 to n, such as 3/40, not '${text}'.`,
+    );
+  }
+  if (parts > all.runs) {
+    throw createUsageError(
+      `--shard ${text} requires at least ${parts} runs, but --runs is ${all.runs}.`,
+    );
+  }
+  const before = Math.floor((all.runs * (part - 1)) / parts);
+  const runs = Math.floor((all.runs * part) / parts) - before;
+  return { ...all, firstSeed: all.firstSeed + before, runs };
+}
+
+function printJson(file: BatchReportFile, io: CliIo): void {
+  const { runs, unfinished, outcomes, election, scenario, made, perRun, ...rest } = file;
+  printJsonWithRows(
+    { runs, unfinished, outcomes, election, scenario, made, ...rest },
+    'perRun',
+    perRun,
+    io,
+  );
+  io.out('\n');
+}
+
+/** Prints the report of `lab` or `merge`, and returns the exit code for it. */
+export function printBatchReport(
+  file: BatchReportFile,
+  stopped: readonly RunStoppedAtLimit[],
+  args: CliArgs,
+  io: CliIo,
+): ExitCode {
+  const violated = (file.claims ?? []).filter(({ bugs, stalled }) => bugs + stalled > 0);
+  const violations = violated.map(
+    ({ id, bugs, stalled, firstSeed }) =>
+      `Property ${id} was violated in ${formatCountOfRuns(bugs + stalled, file.runs)}. The first violation occurred with seed ${firstSeed}.`,
+  );
+  printSubcommandOutput(args, io, {
+    json: () => printJson(file, io),
+    summarize: (width) => formatBatchReportSummary(file, width),
+    findings: [
+      ...formatBatchOutcomeNotes(file),
+      ...formatRunsStoppedAtLimit(stopped),
+      ...violations,
+    ],
+  });
+  if (violated.some(({ bugs }) => bugs > 0)) return EXIT_CODES.safety;
+  if (violated.length > 0) return EXIT_CODES.liveness;
+  return stopped.length > 0 ? EXIT_CODES.budget : EXIT_CODES.fine;
+}
+
+/**
+ * `lab FILE-or-LINK --runs N ...`: prints the statistics and one row for each selected election.
+ */
+export async function runBatchStatisticsCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
+  const { given, options, flags } = args;
+  const [source = ''] = given;
+  const { runs, firstSeed, workers } = selectShard(
+    parseBatchRunOptions('lab', options),
+    options['shard'],
+  );
+  const requested = parseElectionOption(options['election']);
+  const loaded = await loadScenarioInput(source, io);
+  const { algorithm } = loaded;
+  const shifted = flags.has('vary')
+    ? withRandomFaultOffset(
+        loaded.scenario,
+        getHeartbeatAndDetectionMs(loaded.scenario, algorithm).routineMs,
+      )
+    : loaded.scenario;
+  const { until } = options;
+  const scenario = applySeedAndEndTimeOptions(
+    { ...loaded, scenario: shifted },
+    until === undefined ? {} : { until },
+  );
+  // Open the CSV file first, so that a write error is reported before any time is spent on
+  // simulation.
+  const sink = options['csv'] === undefined ? null : await openOutputFile(options['csv'], io);
+  const election = requested ?? getDefaultElectionToMeasure(scenario);
+  const properties = flags.has('claims') && {
+    properties: await loadProperties(algorithm.id, algorithm.workload?.id),
+  };
+  const order = { scenario, runs, firstSeed, election, ...properties };
+  const { report, stopped } = await runBatchExperiment(
+    order,
+    createJobRunnerWithProgressBar(workers, runs, io),
+  );
+  if (sink !== null) {
+    for (const line of formatBatchResultsCsv(report.perRun)) await sink.line(line);
+    await sink.close();
+  }
+  const file = { ...report, election, scenario, made: getCurrentVersions(algorithm) };
+  return printBatchReport(file, stopped, args, io);
+}

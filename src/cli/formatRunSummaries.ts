@@ -1,0 +1,211 @@
+/** Readable summaries of a scenario, of one run, and of many runs. */
+import type { BatchStatisticsReport, MetricDistribution } from '../lab/statistics';
+import type { BatchReportFile } from '../lab/mergeShards';
+import type { ElectionToMeasure } from '../lab/selectElectionsToMeasure';
+import { DEFAULT_SEED } from '../scenario/defaultSettings';
+import type { Scenario } from '../scenario/types';
+import type { Summary } from '../session/runSummary';
+import {
+  formatCountWithNoun,
+  formatMs,
+  formatNumber,
+  formatNumberTable,
+  formatTableSection,
+  formatTable,
+  wrapText,
+} from './terminalFormatting';
+
+/** The maximum length of a list in the text summary. The JSON report has every entry. */
+const MAX_ROWS = 8;
+
+function limitRows(rows: readonly string[][]): readonly string[][] {
+  if (rows.length <= MAX_ROWS) return rows;
+  return [
+    ...rows.slice(0, MAX_ROWS - 1),
+    ['...', `and ${formatNumber(rows.length - MAX_ROWS + 1)} more`],
+  ];
+}
+
+function formatTitle({ name, algorithm, workload }: Scenario): string {
+  const setup = workload === undefined ? algorithm : `${algorithm} with ${workload.kind}`;
+  return name ? `${name} (${setup})` : setup;
+}
+
+export function formatScenarioSummary(scenario: Scenario, width: number): string[] {
+  const { about, nodes, seed = DEFAULT_SEED, untilMs, params = {}, commands = [] } = scenario;
+  const settings = [
+    ['Nodes', `${typeof nodes === 'number' ? nodes : nodes.length}`],
+    ['Seed', seed],
+    ...(untilMs === undefined ? [] : [['Duration', formatMs(untilMs)]]),
+    ...Object.entries(params).map(([name, value]) => [name, JSON.stringify(value)]),
+  ];
+  const rows = commands.map(({ atMs, do: commandName, ...fields }) => [
+    [atMs].flat().map(formatMs).join(' to '),
+    [
+      commandName,
+      ...Object.entries(fields).map(([key, value]) => `${key}=${JSON.stringify(value)}`),
+    ].join(' '),
+  ]);
+  return [
+    formatTitle(scenario),
+    ...(about ? wrapText(about, width) : []),
+    '',
+    ...formatTable(settings, width),
+    ...formatTableSection('Commands', limitRows(rows), width),
+  ];
+}
+
+function formatVerdicts({ properties }: Summary): string {
+  const labels = {
+    bug: 'violated',
+    stalled: 'stalled',
+    lesson: 'violated as expected (assumptions not met)',
+  };
+  const failed = Object.entries(labels).flatMap(([verdict, label]) => {
+    const ids = properties.filter((one) => one.verdict === verdict).map(({ id }) => id);
+    return ids.length === 0 ? [] : [`${ids.join(', ')} ${label}`];
+  });
+  const holding = properties.filter(({ verdict }) => verdict === 'holds').length;
+  return [`${holding} of ${properties.length} hold`, ...failed].join('; ');
+}
+
+export function formatRunSummaryLines(summary: Summary, width: number): string[] {
+  const { scenario, seed, endMs, events, reigns, elections, messages, workload = {} } = summary;
+  const open = elections.filter((election) => election.endMs === null).length;
+  const totals = [
+    ['Elections', `${formatNumber(elections.length)}${open > 0 ? ` (${open} unfinished)` : ''}`],
+    ['Time without a leader', formatMs(summary.leaderlessMs)],
+    ['Split-brain time', formatMs(summary.splitBrainMs)],
+    ['Messages', `${formatNumber(messages.sent)} sent, ${formatNumber(messages.dropped)} dropped`],
+    ['Properties', formatVerdicts(summary)],
+    ['Trace hash', summary.traceHash],
+  ];
+  const periods = reigns.map(({ leader, fromMs, toMs }) => [
+    leader,
+    `from ${formatMs(fromMs)} to ${toMs === null ? 'the end of the run' : formatMs(toMs)}`,
+  ]);
+  const skipped = summary.commands
+    .filter(({ effect }) => effect === 'missed')
+    .map(({ index, why }) => [`commands[${index}]`, why]);
+  const metrics = Object.entries(workload).map(([name, value]) => [name, formatNumber(value)]);
+  return [
+    `${formatTitle(scenario)}, seed ${seed}: ${formatCountWithNoun(events, 'event')} in ${formatMs(endMs)} of simulated time`,
+    '',
+    ...formatTable(totals, width),
+    ...(periods.length === 0
+      ? ['', 'No leader was established.']
+      : formatTableSection('Leaders', limitRows(periods), width)),
+    ...formatTableSection('Commands that had no effect', limitRows(skipped), width),
+    ...formatTableSection('Workload', metrics, width),
+  ];
+}
+
+type Measures = BatchStatisticsReport['measures'];
+
+function listMetrics(
+  measures: Measures,
+): (readonly [label: string, measure: MetricDistribution])[] {
+  const { leaderlessMs, splitBrainMs } = measures.compared ?? measures;
+  return [
+    ['Downtime (ms)', measures.downtimeMs],
+    ['Election duration (ms)', measures.doubtMs],
+    ['Rounds', measures.rounds],
+    ['Messages', measures.messages],
+    ['Time without a leader (ms)', leaderlessMs],
+    ['Split-brain time (ms)', splitBrainMs],
+    ...Object.entries(measures.workload ?? {}),
+  ];
+}
+
+const NEVER = 'never';
+
+function formatStatistic(measure: MetricDistribution, key: keyof MetricDistribution): string {
+  const value = measure[key];
+  if (value !== null) return formatNumber(value);
+  return measure.neverRecovered > 0 ? NEVER : '-';
+}
+
+function formatStatistics(rows: readonly (readonly string[])[]): string[] {
+  const hasNever = rows.slice(1).some((row) => row.slice(1).some((cell) => cell.includes(NEVER)));
+  const legend = `'${NEVER}' means that the cluster had not recovered by the end of the run.`;
+  return [...formatNumberTable(rows), ...(hasNever ? ['', legend] : [])];
+}
+
+function formatSelection(election: ElectionToMeasure): string {
+  if (election === 'fault') return 'the first election after the first fault';
+  if (election === 'all') return 'every election';
+  return typeof election === 'number' ? `election ${election}` : `the ${election} election`;
+}
+
+export function formatBatchReportSummary(
+  { scenario, runs, election, measures, claims }: BatchReportFile,
+  width: number,
+): string[] {
+  const keys = ['min', 'p50', 'p95', 'p99', 'max'] as const;
+  const rows = listMetrics(measures).map(([label, measure]) => [
+    label,
+    ...keys.map((key) => formatStatistic(measure, key)),
+  ]);
+  const violations = (claims ?? [])
+    .filter(({ broken }) => broken > 0)
+    .map(({ id, broken, lessons, firstSeed }) => [
+      id,
+      `${formatCountWithNoun(broken, 'run')} (${formatNumber(lessons)} expected), first with seed ${firstSeed}`,
+    ]);
+  return [
+    ...wrapText(
+      `${formatTitle(scenario)}: ${formatCountWithNoun(runs, 'run')}, measuring ${formatSelection(election)}`,
+      width,
+    ),
+    '',
+    ...formatStatistics([['', 'Minimum', 'Median', '95th pct', '99th pct', 'Maximum'], ...rows]),
+    ...formatTableSection('Property violations', violations, width),
+    ...(claims !== undefined && violations.length === 0 ? ['', 'No property was violated.'] : []),
+  ];
+}
+
+interface Series {
+  readonly label: string;
+  readonly measures: Measures;
+}
+
+const formatSpread = (measure: MetricDistribution): string =>
+  `${formatStatistic(measure, 'p50')} / ${formatStatistic(measure, 'p95')}`;
+
+/** Formats the results of a cluster comparison as a table with one column per cluster. */
+export function formatClusterComparisonTable(clusters: readonly Series[], runs: number): string[] {
+  const columns = clusters.map(({ measures }) => new Map(listMetrics(measures)));
+  const labels = [...new Set(columns.flatMap((column) => [...column.keys()]))];
+  const rows = labels.map((label) => [
+    label,
+    ...columns.map((column) => {
+      const measure = column.get(label);
+      return measure === undefined ? '-' : formatSpread(measure);
+    }),
+  ]);
+  return [
+    `${formatCountWithNoun(runs, 'run')} per cluster (median / 95th percentile)`,
+    '',
+    ...formatStatistics([['', ...clusters.map(({ label }) => label)], ...rows]),
+  ];
+}
+
+/** Formats the results of a parameter sweep as a table with one row per swept value. */
+export function formatParameterSweepTable(
+  name: string,
+  points: readonly Series[],
+  runs: number,
+): string[] {
+  const rows = points.map(({ label, measures: { downtimeMs, rounds, messages, splitBrainMs } }) => [
+    label,
+    ...[downtimeMs, rounds, messages, splitBrainMs].map(formatSpread),
+  ]);
+  return [
+    `${formatCountWithNoun(runs, 'run')} per value (median / 95th percentile)`,
+    '',
+    ...formatStatistics([
+      [name, 'Downtime (ms)', 'Rounds', 'Messages', 'Split-brain time (ms)'],
+      ...rows,
+    ]),
+  ];
+}

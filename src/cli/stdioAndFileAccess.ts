@@ -1,0 +1,136 @@
+/**
+ * The CLI's access to stdout, stderr and files. It is passed in as an object so that tests can
+ * replace it.
+ */
+import { open } from 'node:fs/promises';
+import { isAbsolute, join } from 'node:path';
+import type { OutputConflictGuard, OutputFileOptions } from './outputConflictGuard';
+import { createOutputConflictGuard } from './outputConflictGuard';
+import type { LineWriter } from './atomicFileWriter';
+import { openAtomicWriter } from './atomicFileWriter';
+
+export type { LineWriter };
+
+export interface CliIo {
+  /** Writes to stdout. */
+  out(text: string): void;
+  /** Writes a human-readable line to stderr. */
+  log(line: string): void;
+  /** The terminal's features. Present only if stderr is a terminal. */
+  readonly terminal?: {
+    readonly columns: number;
+    /** Replaces the status line, which holds the progress bar. An empty string erases it. */
+    readonly setStatus: (text: string) => void;
+  };
+  /**
+   * Reads at most `bytesMax` bytes from a file, or from stdin for `-`. Rejects with a Node.js error
+   * that has a `code`.
+   */
+  read(path: string, bytesMax: number): Promise<Uint8Array>;
+  /**
+   * Opens a file to be written line by line; its old content stays until it is closed. Rejects if the file cannot be
+   * written, or if it is an input or another output.
+   */
+  lines(path: string, options?: OutputFileOptions): Promise<LineWriter>;
+}
+
+const STDIN = 0;
+const STDOUT = 1;
+
+async function readStdin(bytesMax: number, guard: OutputConflictGuard): Promise<Uint8Array> {
+  guard.addInput(STDIN, 'on stdin');
+  const chunks: Uint8Array[] = [];
+  let size = 0;
+  for await (const chunk of process.stdin as AsyncIterable<Uint8Array>) {
+    chunks.push(chunk);
+    size += chunk.length;
+    if (size >= bytesMax) break;
+  }
+  return Buffer.concat(chunks).subarray(0, bytesMax);
+}
+
+/** Reads at most `bytesMax` bytes, however large the file is. */
+async function readFile(
+  path: string,
+  bytesMax: number,
+  guard: OutputConflictGuard,
+): Promise<Uint8Array> {
+  const file = await open(path, 'r');
+  try {
+    guard.addInput(file.fd, path);
+    const chunks: Uint8Array[] = [];
+    let size = 0;
+    while (size < bytesMax) {
+      const buffer = Buffer.alloc(Math.min(65_536, bytesMax - size));
+      const { bytesRead } = await file.read(buffer, 0, buffer.length);
+      if (bytesRead === 0) break;
+      chunks.push(buffer.subarray(0, bytesRead));
+      size += bytesRead;
+    }
+    return Buffer.concat(chunks);
+  } finally {
+    await file.close();
+  }
+}
+
+const isMissing = (error: unknown): boolean =>
+  error instanceof Error && 'code' in error && error.code === 'ENOENT';
+
+/**
+ * Resolves a relative path against the current directory first, and then against the project root.
+ */
+async function readWithProjectFallback(
+  path: string,
+  bytesMax: number,
+  root: string,
+  guard: OutputConflictGuard,
+): Promise<Uint8Array> {
+  try {
+    return await readFile(path, bytesMax, guard);
+  } catch (error) {
+    if (!isMissing(error) || isAbsolute(path)) throw error;
+    const fallbackPath = join(root, path);
+    const bytes = await readFile(fallbackPath, bytesMax, guard).catch((other: unknown) => {
+      throw isMissing(other) ? error : other;
+    });
+    process.stderr.write(
+      `Note: ${path} is not in the current directory. Using ${fallbackPath} instead.\n`,
+    );
+    return bytes;
+  }
+}
+
+/**
+ * Creates CLI input and output backed by the real streams and file system. `root` is the project
+ * directory.
+ */
+export function createProcessIo(root: string): CliIo {
+  const guard = createOutputConflictGuard(STDOUT);
+  // Some pseudo-terminals report a width of 0.
+  const columns = process.stderr.columns || 80;
+  let hasStatus = false;
+  const setStatus = (text: string): void => {
+    // Truncate the status to the terminal width, because a wrapped line could not be erased.
+    if (hasStatus || text !== '') process.stderr.write(`\r\u001b[K${text.slice(0, columns - 1)}`);
+    hasStatus = text !== '';
+  };
+  return {
+    out: (text) => {
+      setStatus('');
+      process.stdout.write(text);
+    },
+    log: (line) => {
+      setStatus('');
+      process.stderr.write(`${line}\n`);
+    },
+    ...(process.stderr.isTTY && { terminal: { columns, setStatus } }),
+    read: (path, bytesMax) =>
+      path === '-'
+        ? readStdin(bytesMax, guard)
+        : readWithProjectFallback(path, bytesMax, root, guard),
+    lines: async (path, options) => {
+      guard.addOutput(path, options);
+      return await openAtomicWriter(path);
+    },
+  };
+}

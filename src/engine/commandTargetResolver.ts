@@ -1,0 +1,159 @@
+/**
+ * Resolves a command's targets: node IDs, or roles that are looked up when the command is executed.
+ */
+import { RandomStream } from '../lib/seededRandomStream';
+import type { Actor } from './simulatedNode';
+import type { CommandSkipReason } from './skipReasons';
+import type { CommandSpec } from './runSpec';
+import type { CommandTarget, CommandTargets } from '../scenario/types';
+import type { World } from './simulationState';
+
+/**
+ * The outcome of a command: the nodes and the message that it affected, or the reason it was
+ * skipped.
+ */
+export type CommandResult =
+  | CommandSkipReason
+  | { readonly actors: readonly Actor[]; readonly message?: number };
+
+/**
+ * Creates a command's random stream. The first draw picks its time, and later draws pick its
+ * targets.
+ */
+export function createCommandRandomStream(seed: string, spec: CommandSpec): RandomStream {
+  return new RandomStream(`${seed}/command:${spec.key}`);
+}
+
+/**
+ * Finds the nodes that one command applies to, and remembers which nodes it has already selected.
+ */
+export class CommandTargetResolver {
+  private readonly named = new Set<number>();
+  /** Created lazily, because most commands name their nodes and need no randomness. */
+  private cachedStream: RandomStream | null = null;
+
+  constructor(
+    private readonly world: World,
+    private readonly spec: CommandSpec,
+  ) {}
+
+  private get stream(): RandomStream {
+    if (this.cachedStream === null) {
+      this.cachedStream = createCommandRandomStream(this.world.spec.seed, this.spec);
+      this.cachedStream.draw();
+    }
+    return this.cachedStream;
+  }
+
+  /**
+   * Returns the targeted nodes in the order given. If there are none, returns the reason to skip
+   * the command.
+   */
+  find(targets: CommandTargets): readonly Actor[] | CommandSkipReason {
+    const list = typeof targets === 'string' ? [targets] : targets;
+    const found: Actor[] = [];
+    for (const target of list) {
+      const matches = this.findOne(target);
+      if (typeof matches === 'string') return matches;
+      for (const actor of matches) this.named.add(actor.index);
+      found.push(...matches);
+    }
+    return found.length === 0 ? 'noTarget' : found;
+  }
+
+  /** Applies `act` to each target. The command is skipped only if it applies to none of them. */
+  each(targets: CommandTargets, act: (actor: Actor) => CommandSkipReason | null): CommandResult {
+    const found = this.find(targets);
+    if (typeof found === 'string') return found;
+    let why: CommandSkipReason = 'noTarget';
+    const done = found.filter((actor) => {
+      const skipReason = act(actor);
+      if (skipReason !== null) why = skipReason;
+      return skipReason === null;
+    });
+    return done.length === 0 ? why : { actors: done };
+  }
+
+  /** Returns the next random number in [0, 1) from the command's stream. */
+  draw(): number {
+    return this.stream.draw();
+  }
+
+  private findOne(target: CommandTarget): readonly Actor[] | CommandSkipReason {
+    switch (target) {
+      case 'leader':
+        return this.leader();
+      case 'store-leader':
+        return this.storeLeader();
+      case 'follower':
+      case 'any':
+        return this.pickRandom(target);
+      case 'crashed': {
+        const last = this.world.actors[this.world.lastCrashed];
+        return last === undefined || last.up ? 'noCrashed' : [last];
+      }
+      case 'rest':
+        return this.world.actors.filter((actor) => !this.named.has(actor.index));
+      default: {
+        const actor = this.world.actors[this.world.view.indexOf(target)];
+        return actor === undefined ? 'noTarget' : [actor];
+      }
+    }
+  }
+
+  /**
+   * Returns the most recently established leader. If there is none, returns the running node that
+   * claims leadership with the highest term or ballot.
+   */
+  private leader(): readonly Actor[] | CommandSkipReason {
+    const { actors, leaderships, view } = this.world;
+    let latest = leaderships[0];
+    for (const leadership of leaderships)
+      if (latest !== undefined && leadership.sinceUs >= latest.sinceUs) latest = leadership;
+    if (latest !== undefined) return [actors[view.indexOf(latest.node)] as Actor];
+    let best: Actor | null = null;
+    for (const actor of actors) {
+      if (!actor.candidate || !actor.up || actor.leader !== actor.id) continue;
+      if (best === null || (actor.attempt ?? 0) > (best.attempt ?? 0)) best = actor;
+    }
+    best ??= this.findStartingLeader();
+    return best === null ? 'noLeader' : [best];
+  }
+
+  /**
+   * Returns the scenario's initial leader while that node has yet to start and take its role.
+   * Otherwise returns null.
+   */
+  private findStartingLeader(): Actor | null {
+    const { actors, spec, view } = this.world;
+    const actor = actors[view.indexOf(spec.initial.state?.leader ?? '')];
+    return actor?.up === true && actor.incarnation === 1 && actor.role === '' ? actor : null;
+  }
+
+  /**
+   * Returns the leader among the replicas of the coordination service, if the algorithm uses one.
+   */
+  private storeLeader(): readonly Actor[] | CommandSkipReason {
+    const { actors, spec, view } = this.world;
+    const actor = actors[view.indexOf(spec.algorithm.storeLeader?.(view) ?? '')];
+    return actor === undefined ? 'noLeader' : [actor];
+  }
+
+  /**
+   * Picks a random running candidate that the command has not selected yet. Always consumes exactly
+   * one random number.
+   */
+  private pickRandom(target: 'follower' | 'any'): readonly Actor[] | CommandSkipReason {
+    const draw = this.stream.draw();
+    const startingLeader = this.findStartingLeader();
+    const eligible = this.world.actors.filter(
+      (actor) =>
+        actor.candidate &&
+        actor.up &&
+        !this.named.has(actor.index) &&
+        (target === 'any' || (actor.leader !== actor.id && actor !== startingLeader)),
+    );
+    const chosen = eligible[Math.floor(draw * eligible.length)];
+    return chosen === undefined ? 'noTarget' : [chosen];
+  }
+}

@@ -1,0 +1,202 @@
+/** Exports the cluster view as an image, with its legend and caption. */
+import { LegendIcon as Mark, getLegendIconWidth } from '../render/LegendIcon';
+import { StageSvgPainter } from '../render/sceneSvgPainter';
+import { buildStageScene } from '../scene/buildScene';
+import { getWorkloadMetricLabels } from '../scene/workloadMetricLabels';
+import { estimateTextWidth } from '../scene/fontMetrics';
+import type { LegendEntry } from '../scene/buildLegend';
+import { getMainLegendEntries, buildStageLegend } from '../scene/buildLegend';
+import { layoutLegendEntries } from '../scene/legendLayout';
+import { formatLegendEntry } from '../scene/legendText';
+import type { StageScene, StageViewOptions } from '../scene/types';
+import type { RunView } from '../session/types';
+import type { ImageCaption } from './imageCaption';
+import { wrapBalancedLines } from './imageCaption';
+import { renderReactToSvgTree } from './reactToSvg';
+import type { SvgDrawing } from './svgDocument';
+import type { ExportTextFormatter } from './exportTextFormatter';
+import { SvgNode, appendSvgNode, castToDomSvgElement, createHeadlessSvgElement } from './svgTree';
+
+const MARGIN = 24;
+const CAPTION_PX = 22;
+const CAPTION_LINE = 29;
+const LEGEND_PX = 14;
+const LEGEND_LINE = 24;
+const LEGEND_LINES = 2;
+const GAP = 8;
+
+/** The user's view settings that carry over to an exported image. */
+export type StageExportOptions = Pick<
+  StageViewOptions,
+  'messages' | 'plainLabels' | 'positions' | 'zoom' | 'named'
+>;
+
+const NO_INTERACTION = {
+  selected: null,
+  gathered: [],
+  pickedMessage: null,
+  pickedLink: null,
+  glide: null,
+  stroke: null,
+  present: false,
+} as const;
+
+export interface PaintedStageSvg {
+  readonly scene: StageScene;
+  readonly shape: SvgNode;
+}
+
+interface PlacedLegendEntry {
+  readonly x: number;
+  readonly line: number;
+  /** The icon drawn before the legend entry's label. Empty if the entry shows a metric. */
+  readonly mark: SvgNode;
+  readonly wide: number;
+  readonly words: string;
+  readonly look: { readonly [name: string]: string | number };
+}
+
+const MUTED_TEXT = { fill: 'var(--muted)' };
+
+/** Lays out the image's legend: the workload's metrics, plus as many symbols as fit. */
+function layoutLegend(
+  scene: StageScene,
+  legend: readonly LegendEntry[],
+  run: RunView,
+  { t, words }: ExportTextFormatter,
+  width: number,
+): readonly PlacedLegendEntry[] {
+  const dots = scene.messages.some(({ form }) => form === 'dot');
+  const metrics = getWorkloadMetricLabels(run, words).map(({ words: label, alarm }) => ({
+    mark: new SvgNode('g'),
+    wide: 0,
+    words: label,
+    look: { fill: alarm ? 'var(--alarm-text)' : 'var(--ink)', 'font-weight': 700 },
+  }));
+  const marks = legend.map(({ key, of }) => {
+    const initial = of.legendInitials[key] ?? '';
+    const mark = new SvgNode('g');
+    renderReactToSvgTree(mark, Mark({ of: key, initial, dots }));
+    const label = formatLegendEntry(key, of, run.algorithm, t, words, 'short');
+    return { mark, wide: getLegendIconWidth(key, initial) + 4, words: label, look: MUTED_TEXT };
+  });
+  const entries = [...metrics, ...marks].filter(
+    (entry, at, all) => all.findIndex((one) => one.words === entry.words) === at,
+  );
+  const widths = entries.map(
+    (one) => one.wide + estimateTextWidth(one.words, LEGEND_PX, one.wide === 0),
+  );
+  return layoutLegendEntries(widths, { width, lines: LEGEND_LINES, gap: 16 }).map(
+    ({ index, x, line }) => ({ ...entries[index]!, x, line }),
+  );
+}
+
+function addLegend(parent: SvgNode, entries: readonly PlacedLegendEntry[], y: number): void {
+  const legend = appendSvgNode(parent, 'g', {
+    class: 'legend',
+    transform: `translate(${MARGIN} ${y})`,
+  });
+  for (const { x, line, mark, wide, words, look } of entries) {
+    const middle = (line + 0.5) * LEGEND_LINE;
+    const place = appendSvgNode(legend, 'g', {
+      transform: `translate(${x + wide / 2 - 2} ${middle})`,
+    });
+    // Each symbol comes wrapped in its own `<svg>` element. Copy only its children, because the
+    // group already positions them.
+    for (const svg of mark.children) {
+      for (const child of [...(svg as SvgNode).children]) place.appendChild(child);
+    }
+    appendSvgNode(
+      legend,
+      'text',
+      { x: x + wide, y: middle + 5, 'font-size': LEGEND_PX, ...look },
+      words,
+    );
+  }
+}
+
+function addCaption(
+  parent: SvgNode,
+  { when, text }: ImageCaption,
+  width: number,
+  y: number,
+): number {
+  const whenPx = when === '' ? 0 : estimateTextWidth(when, CAPTION_PX) * 0.82 + 12;
+  const lines = wrapBalancedLines(text, CAPTION_PX, width - 2 * MARGIN, whenPx);
+  const at = (line: number): number => y + line * CAPTION_LINE + 21;
+  const look = { 'font-size': CAPTION_PX, fill: 'var(--ink)' };
+  if (when !== '') {
+    const small = { 'font-size': CAPTION_PX * 0.82, fill: 'var(--muted)' };
+    appendSvgNode(parent, 'text', { x: MARGIN, y: at(0), ...small }, when);
+  }
+  lines.forEach((line, index) => {
+    appendSvgNode(
+      parent,
+      'text',
+      { x: MARGIN + (index === 0 ? whenPx : 0), y: at(index), ...look },
+      line,
+    );
+  });
+  return lines.length * CAPTION_LINE;
+}
+
+/**
+ * Height of the footer in a fixed-height image. The legend and the caption always get two lines
+ * each.
+ */
+const FOOTER_PX = LEGEND_LINES * LEGEND_LINE + GAP + 2 * CAPTION_LINE + MARGIN;
+
+/** Returns the height left for the cluster view in an image of the given height. */
+export const getExportedStageHeight = (height: number): number => height - FOOTER_PX;
+
+/**
+ * Creates the options for drawing a still image of the cluster, with no selection, gesture or
+ * animation.
+ */
+export function createStaticSceneOptions(
+  { words }: ExportTextFormatter,
+  size: { readonly width: number; readonly height: number },
+  look: StageExportOptions,
+): StageViewOptions {
+  return { ...NO_INTERACTION, ...look, ...size, words };
+}
+
+/** Paints the cluster view at the playhead with the app's own SVG painter. */
+export function paintStageToSvg(run: RunView, view: StageViewOptions): PaintedStageSvg {
+  const shape = new SvgNode('g');
+  const scene = buildStageScene(run, view);
+  new StageSvgPainter(castToDomSvgElement(shape), createHeadlessSvgElement, ({ id }) => id).paint(
+    scene,
+  );
+  return { scene, shape };
+}
+
+/**
+ * Adds the legend and the caption below a painted cluster view. `height` is the total height, or
+ * null to fit the content.
+ */
+export function drawStageWithLegendAndCaption(
+  run: RunView,
+  formatter: ExportTextFormatter,
+  caption: ImageCaption,
+  { scene, shape: stage }: PaintedStageSvg,
+  height: number | null,
+  legend: readonly LegendEntry[] = getMainLegendEntries(buildStageLegend(scene)),
+): SvgDrawing {
+  const { width } = scene;
+  const shape = new SvgNode('g', { class: 'stage-svg' });
+  delete stage.attribs['viewBox'];
+  shape.appendChild(stage);
+  const entries = layoutLegend(scene, legend, run, formatter, width - 2 * MARGIN);
+  const lines = height === null ? (entries.at(-1)?.line ?? -1) + 1 : LEGEND_LINES;
+  addLegend(shape, entries, scene.height);
+  const captionY = scene.height + lines * LEGEND_LINE + GAP;
+  const captionPx = addCaption(shape, caption, width, captionY);
+  return {
+    shape,
+    width,
+    height: height ?? captionY + captionPx + MARGIN,
+    title: run.scenario.name ?? '',
+    text: `${caption.when} ${caption.text}`.trim(),
+  };
+}

@@ -1,0 +1,96 @@
+/**
+ * Tests which election of a run is selected for statistics, especially the first election after a
+ * fault.
+ */
+import { describe, expect, it } from 'vitest';
+import { algorithm as raft } from '../algorithms/raft/index';
+import { KEY_EVENT_KINDS } from '../narration/keyEvent';
+import { getAlgorithmLibraryEntries } from '../scenario/scenarioLibrary';
+import type { Command, Scenario } from '../scenario/types';
+import { runScenarioBatch } from './batchRunner';
+import type { ElectionResultRow } from './batchRunner';
+import { buildBatchStatisticsReport } from './statistics';
+import { FAULT_COMMANDS, getDefaultElectionToMeasure } from './selectElectionsToMeasure';
+import type { ElectionToMeasure } from './selectElectionsToMeasure';
+
+const withCommands = (...commands: readonly Command[]): Scenario => ({
+  v: 2,
+  algorithm: 'raft',
+  nodes: 5,
+  commands,
+  untilMs: 4000,
+});
+
+function rows(
+  scenario: Scenario,
+  election: ElectionToMeasure,
+  runs = 20,
+): readonly ElectionResultRow[] {
+  return runScenarioBatch({ scenario, firstSeed: 1, runs, election }, raft).rows;
+}
+
+const starts = (scenario: Scenario, election: ElectionToMeasure): readonly (number | null)[] => [
+  ...new Set(rows(scenario, election).map(({ startMs }) => startMs)),
+];
+
+describe('the election after the first fault', () => {
+  it('is the one caused by the crash, not the initial or a later one', () => {
+    const twice = withCommands(
+      { atMs: 1000, do: 'crash', node: 'leader' },
+      { atMs: 2500, do: 'crash', node: 'leader' },
+    );
+    expect(starts(twice, 'fault')).toEqual([1000]);
+    expect(starts(twice, 'last')).toEqual([2500]);
+  });
+
+  it('skips the initial election if a fault is present from the start', () => {
+    const blocked = withCommands(
+      { atMs: 0, do: 'block', types: ['AppendEntriesReply'], to: 'n1' },
+      { atMs: 1000, do: 'crash', node: 'leader' },
+    );
+    expect(starts(blocked, 'fault')).toEqual([1000]);
+  });
+
+  it('is the election open during the fault if no other follows', () => {
+    expect(starts(withCommands({ atMs: 20, do: 'crash', node: 'n1' }), 'fault')).toEqual([0]);
+  });
+
+  it('is absent if the fault had no effect or the leader survived', () => {
+    const noEffect = withCommands({ atMs: 1, do: 'crash', node: 'leader' });
+    expect(starts(noEffect, 'fault')).toEqual([null]);
+    const followerCrash = withCommands({ atMs: 2000, do: 'crash', node: 'follower' });
+    expect(starts(followerCrash, 'fault')).toEqual([null]);
+  });
+
+  it('covers the whole downtime when split votes take several terms', () => {
+    const opened = getAlgorithmLibraryEntries(raft)
+      .find(({ id }) => id === 'raft/published-downtime')
+      ?.load();
+    if (opened?.ok !== true) throw new Error('The library has no such scenario');
+    const { scenario } = opened.value;
+    const wider = { ...scenario, params: { ...scenario.params, electionTimeoutMs: [150, 200] } };
+    expect(getDefaultElectionToMeasure(wider)).toBe('fault');
+    const crashes = rows(wider, getDefaultElectionToMeasure(wider), 200);
+    expect(crashes).toEqual(rows(wider, 'first', 200));
+    expect(buildBatchStatisticsReport(crashes, 200).measures.downtimeMs.min).toBeGreaterThan(75);
+  });
+});
+
+describe('the default election selection', () => {
+  it('is `fault` if the scenario has a fault, and otherwise `last`', () => {
+    expect(getDefaultElectionToMeasure(withCommands({ atMs: 1, do: 'pause', node: 'n1' }))).toBe(
+      'fault',
+    );
+    expect(getDefaultElectionToMeasure(withCommands({ atMs: 1, do: 'timeout', node: 'n1' }))).toBe(
+      'last',
+    );
+    expect(getDefaultElectionToMeasure({ v: 2, algorithm: 'raft', nodes: 5 })).toBe('last');
+  });
+
+  it('counts the same commands as faults as the UI does', () => {
+    const marked = Object.entries(KEY_EVENT_KINDS)
+      .filter(([, { symbol }]) => ['crash', 'tear', 'fault'].includes(symbol))
+      .map(([kind]) => kind);
+    expect([...FAULT_COMMANDS].sort()).toEqual(marked.sort());
+  });
+});

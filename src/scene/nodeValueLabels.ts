@@ -1,0 +1,76 @@
+/**
+ * Converts an algorithm's per-node values, such as tokens and counters, into the number drawn
+ * inside a node and the small boxes beside its name.
+ */
+import type { NodeDecoration } from '../engine/protocol';
+import { findNodeDecoration } from './timerAndVoteRingMarks';
+import type { LabelChipMark, NodeDrawingData, NumberInsideNodeMark } from './types';
+
+/** Maximum number of characters in the number inside a node or in a value beside its name. */
+const MAX_PLATE_CHARS = 4;
+const NO_CHIPS: readonly LabelChipMark[] = [];
+
+/** Truncates a number or ID to fit inside a node's disc. */
+export function truncateNodeNumberText(value: number | string): string {
+  return String(value).slice(0, MAX_PLATE_CHARS);
+}
+
+/**
+ * Returns the number to draw inside a node. The first available value is used: a resource's fencing
+ * number, the node's token, or its sequence number in a queue.
+ */
+export function buildNodeNumberMark(
+  decorations: readonly NodeDecoration[],
+): NumberInsideNodeMark | null {
+  if (decorations.length === 0) return null;
+  const door = findNodeDecoration(decorations, 'door');
+  if (door !== undefined && door.number !== null) {
+    return { what: 'door', text: truncateNodeNumberText(door.number), word: door.label ?? '' };
+  }
+  const token = findNodeDecoration(decorations, 'token');
+  if (token !== undefined) {
+    const { value, spent, label = '' } = token;
+    return { what: 'token', text: truncateNodeNumberText(value), spent, word: label };
+  }
+  const queue = findNodeDecoration(decorations, 'queue');
+  if (queue?.number === undefined) return null;
+  return { what: 'queue', text: truncateNodeNumberText(queue.number), word: queue.label ?? '' };
+}
+
+/** A node with a smaller radius than this (px) has space for an icon or a number, but not both. */
+export const MIN_RADIUS_FOR_ICON_AND_NUMBER = 19;
+
+/**
+ * True if a number can be drawn inside the node. On a small node, the role icon takes priority over
+ * the number.
+ */
+export function isNodeNumberVisible({ up, glyph }: NodeDrawingData, radius: number): boolean {
+  return up && (radius >= MIN_RADIUS_FOR_ICON_AND_NUMBER || glyph === 'plain' || glyph === 'keeps');
+}
+
+/**
+ * Builds the small boxes in a node's label that show counters, votes and rejected numbers, in the
+ * algorithm's order.
+ */
+export function buildNodeLabelChips(
+  decorations: readonly NodeDecoration[],
+  translate: (key: string) => string,
+): readonly LabelChipMark[] {
+  let chips: LabelChipMark[] | null = null;
+  const add = (chip: LabelChipMark): void => {
+    (chips ??= []).push(chip);
+  };
+  for (const decoration of decorations) {
+    if (decoration.kind === 'count') {
+      const text = `${translate(decoration.word)} ${decoration.value ?? ''}`.trim();
+      add({ what: 'count', text, alarm: decoration.alarm === true });
+    } else if (decoration.kind === 'backs') {
+      add({ what: 'backs', text: decoration.node, alarm: false, word: decoration.label ?? '' });
+    } else if (decoration.kind === 'token' && decoration.swallowed !== undefined) {
+      add({ what: 'swallowed', text: truncateNodeNumberText(decoration.swallowed), alarm: false });
+    } else if (decoration.kind === 'door' && decoration.refused !== undefined) {
+      add({ what: 'refused', text: truncateNodeNumberText(decoration.refused), alarm: true });
+    }
+  }
+  return chips ?? NO_CHIPS;
+}

@@ -1,0 +1,53 @@
+/**
+ * Hooks that format an experiment metric's name and values. Times get a unit, and other values are
+ * plain numbers.
+ */
+import { useTranslation } from 'react-i18next';
+import { useApp } from '../../state/context/appContext';
+import { formatDuration, MS_PER_UNIT } from '../../../i18n/formatDuration';
+import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
+import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
+import type { ExperimentMetric } from './experimentMetrics';
+
+export function useMetricValueFormatter({ unit }: ExperimentMetric): (value: number) => string {
+  const { t, i18n } = useTranslation();
+  return (value) => {
+    if (value === Infinity) return t('many.never');
+    if (unit !== null) return formatDuration(value, unit, i18n.language);
+    return formatNumber(value, value < 1 ? 3 : 1, i18n.language);
+  };
+}
+
+/**
+ * Returns the axis labeling for a metric. The axis title includes the unit, so the tick labels are
+ * plain numbers.
+ */
+export function useMetricAxis(metric: ExperimentMetric): {
+  readonly title: string;
+  readonly formatTick: (value: number) => string;
+} {
+  const { t, i18n } = useTranslation();
+  const name = useMetricNameFormatter()(metric);
+  const { unit } = metric;
+  return {
+    title: unit === null ? name : t('many.withUnit', { name, unit }),
+    formatTick: (value) => formatNumber(value / MS_PER_UNIT[unit ?? 'ms'], 3, i18n.language),
+  };
+}
+
+/**
+ * Returns a function that formats a metric's name. Workload labels are worded to follow a number,
+ * so the function adapts them to stand alone.
+ */
+export function useMetricNameFormatter(): (metric: ExperimentMetric) => string {
+  const { t } = useTranslation();
+  const { algorithm } = useApp().session;
+  return ({ id, workloadMetric, unit }) => {
+    if (workloadMetric === null) return t(`many.figure.${id}`);
+    const label = t(`${algorithm.workload?.id}.amount.${workloadMetric}`, {
+      ns: getAlgorithmI18nNamespace(algorithm),
+    });
+    if (unit !== null) return t('many.figure.time', { words: label });
+    return `${label.slice(0, 1).toUpperCase()}${label.slice(1)}`;
+  };
+}

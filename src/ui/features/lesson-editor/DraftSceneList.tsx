@@ -1,0 +1,83 @@
+/** The ordered list of a draft's scenes, followed by the lesson's closing text. */
+import { Search } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useEffect, useRef } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { MAX_DESCRIPTION_CODE_POINTS } from '../../../scenario/limits';
+import { pageStore } from '../../state/stores/globalUiStore';
+import { Button } from '../../components/Button';
+import { LessonTextField } from './LessonTextField';
+import { SceneListItem } from './SceneListItem';
+import { getDropIndicatorSide, useSceneReorder } from './useSceneReorder';
+import { draftStore } from './draftStoreInstance';
+
+export function DraftSceneList(): ReactNode {
+  const { t } = useTranslation();
+  const { draft, open, hasFile, isSaved } = useStore(draftStore.store);
+  const list = useRef<HTMLOListElement>(null);
+  const reorder = useSceneReorder(list);
+  const { scenes, end = '' } = draft;
+  const keys = scenes.map(({ key }) => key);
+  const isEmpty = scenes.length === 0;
+  const moved = scenes.find(({ key }) => key === reorder.moved);
+  const number = moved === undefined ? 0 : scenes.indexOf(moved) + 1;
+  useEffect(() => {
+    if (open !== null) scrollToOpenScene(list.current, open);
+  }, [open]);
+  return (
+    <div className="writing__body">
+      {isEmpty && <p>{t('writing.begin')}</p>}
+      <ol ref={list} className="writing__scenes" aria-label={t('writing.scenes')}>
+        {scenes.map((scene, at) => (
+          <SceneListItem
+            key={scene.key}
+            scene={scene}
+            number={at + 1}
+            isOpen={scene.key === open}
+            reorder={reorder}
+            drop={getDropIndicatorSide(reorder, keys, at)}
+          />
+        ))}
+      </ol>
+      <p className="visually-hidden" role="status">
+        {moved !== undefined &&
+          t('writing.moved', {
+            title: moved.title || t('writing.sceneNumber', { number }),
+            number,
+            all: scenes.length,
+          })}
+      </p>
+      <Button
+        className="button--outlined"
+        label={t('writing.findScenario')}
+        icon={Search}
+        iconSize={18}
+        onPress={() => pageStore.setState({ dialog: 'lessons' })}
+      >
+        {t('writing.findScenario')}
+      </Button>
+      {!isEmpty && (
+        <LessonTextField
+          label={t('writing.end')}
+          value={end}
+          maxLength={MAX_DESCRIPTION_CODE_POINTS}
+          onType={(text) =>
+            draftStore.change((now) => ({ ...now, end: text }), 'end of the lesson')
+          }
+        />
+      )}
+      {!isEmpty && isSaved && !hasFile && <p className="writing__said">{t('writing.noFile')}</p>}
+    </div>
+  );
+}
+
+/** Scrolls the expanded lesson scene into view, and focuses it unless another control has focus. */
+function scrollToOpenScene(list: HTMLElement | null, key: string): void {
+  const item = list?.querySelector<HTMLElement>(`[data-key="${key}"]`);
+  item?.scrollIntoView({ block: 'start' });
+  const { activeElement } = document;
+  const canTakeFocus =
+    activeElement === document.body || activeElement?.matches('.caption') === true;
+  if (canTakeFocus) item?.focus({ preventScroll: true });
+}

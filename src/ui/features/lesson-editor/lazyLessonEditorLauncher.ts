@@ -1,0 +1,17 @@
+/** Opens the lesson editor, which loads on first use. */
+import { showNotice } from '../../state/stores/noticeStore';
+import { pageStore } from '../../state/stores/globalUiStore';
+import type { App } from '../../state/context/appContext';
+import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
+
+export const loadLessonEditor = () => import('./LessonEditorDock');
+
+/** Toggles the lesson editor (`turn`), or adds the open run to the draft lesson (`add`). */
+export function runLessonEditorAction(app: App, action: 'turn' | 'add'): void {
+  if (pageStore.getState().dialog !== null) closeDialogAndFocusCaption();
+  loadLessonEditor()
+    .then(({ addCurrentRunToLesson, toggleLessonEditor }) =>
+      action === 'add' ? addCurrentRunToLesson(app) : toggleLessonEditor(app),
+    )
+    .catch(() => showNotice({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null }));
+}

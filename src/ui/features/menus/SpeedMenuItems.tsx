@@ -1,0 +1,30 @@
+/** The items of the Speed menu. */
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { SELECTABLE_PLAYBACK_SPEEDS } from '../../../narration/autoPlaybackSpeed';
+import { useApp } from '../../state/context/appContext';
+import { formatSpeed } from './formatSpeed';
+import { PageActionMenuItem, PageMenuChoices } from './pageMenuItems';
+
+export function SpeedMenuItems(): ReactNode {
+  const { t, i18n } = useTranslation();
+  const { controls, stores } = useApp();
+  const speed = useStore(stores.player, ({ pace }) => pace);
+  const presets = SELECTABLE_PLAYBACK_SPEEDS.map((preset) => ({
+    id: String(preset),
+    label: formatSpeed(t, preset, i18n.language),
+  }));
+  return (
+    <>
+      <PageActionMenuItem action="slower" />
+      <PageActionMenuItem action="faster" />
+      <PageMenuChoices
+        label={t('menus.speeds')}
+        choices={[{ id: 'auto', label: t('button.autoPace') }, ...presets]}
+        selected={String(speed)}
+        onSelect={(id) => controls.setPace(id === 'auto' ? id : Number(id))}
+      />
+    </>
+  );
+}

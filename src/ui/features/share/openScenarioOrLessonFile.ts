@@ -1,0 +1,50 @@
+/** Opens scenario and lesson files. Read and validation errors are shown on the error page. */
+import type { LoadError } from '../../state/stores/globalUiStore';
+import { pageStore } from '../../state/stores/globalUiStore';
+import type { App } from '../../state/context/appContext';
+import { loadLessonPlayer } from '../lesson/lessonLauncher';
+import { loadLinkCodec } from '../../state/persistence/openAndSaveRuns';
+
+/** Opens a file that was picked or dropped onto the page. */
+export async function openScenarioOrLessonFile(app: App, file: File): Promise<void> {
+  let problems: LoadError['problems'];
+  try {
+    const { looksLikeLessonDocument, readUploadedFile } = await loadLinkCodec();
+    const text = await readUploadedFile(file);
+    if (text.ok) {
+      if (!looksLikeLessonDocument(text.value)) await app.runAccess.openFile(text.value);
+      else await (await loadLessonPlayer()).openLessonFromJsonText(app, text.value);
+      return;
+    }
+    ({ problems } = text);
+  } catch (error) {
+    // Reading can fail if, for example, the path is a folder or the file was deleted.
+    const problem = error instanceof Error ? error.message : String(error);
+    problems = [{ path: '', problem, hint: '' }];
+  }
+  app.controls.pause();
+  pageStore.setState({ loadError: { from: 'file', problems }, dialog: null });
+}
+
+/**
+ * Opens files dropped anywhere on the page, and share links found in text pasted outside a field.
+ * Dragged text is left to the browser.
+ */
+export function bindFileDropAndPaste(app: App): void {
+  window.addEventListener('paste', ({ target, clipboardData }) => {
+    const isField = target instanceof Element && target.closest('input, textarea') !== null;
+    const text = clipboardData?.getData('text') ?? '';
+    if (!isField && /(#|%23)s/.test(text)) void app.runAccess.openFile(text);
+  });
+  const hasFile = ({ dataTransfer }: DragEvent): boolean =>
+    dataTransfer?.types.includes('Files') === true;
+  window.addEventListener('dragover', (event) => {
+    if (hasFile(event)) event.preventDefault();
+  });
+  window.addEventListener('drop', (event) => {
+    if (!hasFile(event)) return;
+    event.preventDefault();
+    const file = event.dataTransfer?.files[0];
+    if (file !== undefined) void openScenarioOrLessonFile(app, file);
+  });
+}

@@ -1,0 +1,41 @@
+/**
+ * docs/shortcuts.md is generated from the key bindings. `npx vitest run -u shortcutsPage` updates
+ * it.
+ */
+import { expect, it } from 'vitest';
+import { pageActionList } from '../../state/actions/pageActions';
+import { dialogTexts } from '../../../i18n/en/dialogs';
+import { formatShortcut } from '../../lib/keyboardShortcuts';
+import { TIMELINE_KEYS } from '../timeline/timelineKeyboardInput';
+
+const GROUPS = ['time', 'nodes', 'network', 'timeline', 'page'] as const;
+
+function formatRows(group: (typeof GROUPS)[number]): string[] {
+  if (group === 'timeline')
+    return TIMELINE_KEYS.map(({ shown, words }) => `| \`${shown}\` | ${words} |`);
+  return pageActionList
+    .filter((act) => act.group === group && act.keys.length > 0)
+    .map((act) => {
+      const { shown, alternative } = formatShortcut(act);
+      return `| \`${shown}\`${alternative === '' ? '' : ` or \`${alternative}\``} | ${act.words} |`;
+    });
+}
+
+it('lists every shortcut in the docs', async () => {
+  const page = [
+    '# Keyboard shortcuts',
+    '',
+    'Press `?` on the page to see this list, along with mouse and touch gestures. You can turn off single-key shortcuts there.',
+    'The [teaching guide](teaching.md#presenting) lists the shortcuts for presentation mode.',
+    ...GROUPS.flatMap((group) => [
+      '',
+      `## ${dialogTexts[`keys.${group}`]}`,
+      '',
+      '| Key | Action |',
+      '|---|---|',
+      ...formatRows(group),
+    ]),
+    '',
+  ];
+  await expect(page.join('\n')).toMatchFileSnapshot('../../../../docs/shortcuts.md');
+});

@@ -1,0 +1,55 @@
+/**
+ * Summarizes each node at the playhead for the screen reader description of the cluster. It reads
+ * the simulation state directly, so that it works even if drawing fails.
+ */
+import type { NodeView } from '../../../engine/protocol';
+import { isDiskWiped } from '../../../scene/buildNodeMarks';
+import type { NodeDrawingData } from '../../../scene/types';
+import type { RunView } from '../../../session/types';
+import type { NodeSummary } from './nodeDescriptionsAndLabels';
+
+export function getNodeSummaries(run: RunView): readonly NodeSummary[] {
+  return run.world.ids.map((id) => summarizeNode(run, run.world.node(id)));
+}
+
+function summarizeNode(run: RunView, node: NodeView): NodeSummary {
+  const { world, algorithm, playhead } = run;
+  const { presentation } = algorithm;
+  const { id, up } = node;
+  const seated = up && world.leaderships.some((leadership) => leadership.node === id);
+  const badge = up
+    ? (presentation.kinds?.[node.kind]?.badge ?? presentation.badge)(node.state)
+    : null;
+  const voters =
+    up && !seated
+      ? presentation.decorations(node.state, world, id).find((one) => one.kind === 'voters')
+      : undefined;
+  const overdue = node.timers.some(({ dueUs }) => dueUs < playhead.us);
+  return {
+    id,
+    up,
+    wiped: isDiskWiped(run, node),
+    seated,
+    belief: up ? node.belief.leader : null,
+    roleWord: presentation.roles[node.role]?.word ?? '',
+    badge: badge === null ? null : { word: badge.word, value: badge.value },
+    paused: up && node.paused,
+    writing: up && node.writingUntilUs !== null,
+    diskStuck: up && node.diskStuck,
+    clock: getClockDrift(node),
+    heldTimer: up && !node.paused && world.holding.includes('timers') && overdue,
+    votes:
+      voters === undefined
+        ? null
+        : {
+            have: voters.voters.filter(({ vote }) => vote === 'yes').length,
+            need: voters.notch,
+            word: voters.label ?? '',
+          },
+  };
+}
+
+function getClockDrift({ up, clock }: NodeView): NodeDrawingData['clock'] {
+  if (!up || clock.ppm === 0) return null;
+  return clock.ppm > 0 ? 'fast' : 'slow';
+}

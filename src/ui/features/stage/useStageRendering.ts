@@ -1,0 +1,267 @@
+/**
+ * Connects the cluster view to its size, the stores, the frame loop and user input. Animation
+ * bypasses React, which is updated at most a few times per second.
+ */
+import type { RefObject } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { StoreApi } from 'zustand/vanilla';
+import { createStore } from 'zustand/vanilla';
+import type { Algorithm, NodeId } from '../../../engine/protocol';
+import type { NodeDrawingData, Point, StageScene, StageViewOptions } from '../../../scene/types';
+import { closeActionMenu } from '../../state/stores/actionMenuStore';
+import { pageStore } from '../../state/stores/globalUiStore';
+import type { App } from '../../state/context/appContext';
+import { useApp } from '../../state/context/appContext';
+import { getLessonLayout } from '../../state/context/lessonLayout';
+import { useThrowToBoundary } from '../../components/ErrorBoundary';
+import type { RunStores } from '../../state/stores/createRunStores';
+import type { StageHandle } from '../../state/context/gestureState';
+import { StageRenderer } from './stageRenderer';
+import type { StageRendererOptions } from './stageRenderer';
+import type { StageGestureContext, OpenNodeToolbarState } from './stageGestureHandlers';
+import { getStageScale } from './stageScale';
+import {
+  createAlgorithmTranslator,
+  describeNode,
+  nodeMarkToSummary,
+} from './nodeDescriptionsAndLabels';
+import { panNodeIntoView, clampZoomToStage } from '../../state/actions/zoomGestures';
+
+/** The minimum wall-clock time between updates of React with the latest drawing. */
+const PUBLISH_INTERVAL_MS = 250;
+/**
+ * A shorter update interval for while the user draws with the Partition tool, so that the count of
+ * crossed links keeps up with the pointer.
+ */
+const STROKE_PUBLISH_INTERVAL_MS = 60;
+
+/** A snapshot of the cluster drawing for React components. It can be up to 250 ms old. */
+export interface StageSnapshotState {
+  readonly scene: StageScene | null;
+  /**
+   * The algorithm that the drawing in `scene` belongs to. It is briefly out of date after the user
+   * switches algorithms.
+   */
+  readonly algorithm: Algorithm | null;
+  readonly width: number;
+  /** The scale of the cluster view, in CSS px per drawing unit. */
+  readonly unit: number;
+}
+
+export interface StageHandles {
+  /**
+   * The store with the latest cluster drawing. Read it with narrow selectors in small components,
+   * so that playback rerenders as little as possible.
+   */
+  readonly sceneStore: StoreApi<StageSnapshotState>;
+  /** Returns the most recently painted drawing of the cluster. */
+  readonly scene: () => StageScene | null;
+  readonly toolbar: OpenNodeToolbarState | null;
+  readonly openToolbar: (open: OpenNodeToolbarState | null) => void;
+  /** Closes the toolbar and action menu before their anchor moves. */
+  readonly closeOverlays: () => void;
+  /** Sets the hovered node, whose label is then shown even in a large cluster. */
+  readonly hover: (node: NodeId | null) => void;
+  readonly renderer: RefObject<StageRenderer | null>;
+  readonly gestures: StageGestureContext;
+  readonly words: StageViewOptions['words'];
+}
+
+/** State that changes between frames without going through React or a store. */
+interface MutableStageState {
+  /** The width of the cluster view, in drawing units rather than CSS px. */
+  width: number;
+  height: number;
+  unit: number;
+  stroke: readonly Point[] | null;
+  hovered: NodeId | null;
+  publishedMs: number;
+}
+
+function getCurrentView(
+  stores: RunStores,
+  mutable: MutableStageState,
+  words: StageViewOptions['words'],
+): StageRendererOptions {
+  const { messages, positions, zoom, named } = stores.view.getState();
+  const { present, plainLabels } = pageStore.getState();
+  const { node, partitionGroup, message, pointed } = stores.selection.getState();
+  const { subject } = stores.acts.getState();
+  return {
+    width: mutable.width,
+    height: mutable.height,
+    messages,
+    plainLabels,
+    positions,
+    zoom,
+    named: mutable.hovered === null ? named : [...named, mutable.hovered],
+    present,
+    steady: getLessonLayout(stores) !== undefined,
+    selected: node,
+    gathered: partitionGroup,
+    pickedMessage: message ?? pointed ?? (subject?.of === 'message' ? subject.sent : null),
+    pickedLink: subject?.of === 'link' ? [subject.from, subject.to] : null,
+    stroke: mutable.stroke,
+    words,
+  };
+}
+
+/** Paints on every frame. Returns a function that stops painting. */
+function startPainting(
+  app: App,
+  svg: SVGSVGElement,
+  renderer: StageRenderer,
+  mutable: MutableStageState,
+  words: StageViewOptions['words'],
+  publish: (state: StageSnapshotState) => void,
+  fail: (error: unknown) => void,
+): () => void {
+  const { session, frames, stores } = app;
+  const measure = (): void => {
+    const unit = getStageScale(svg.clientWidth);
+    mutable.unit = unit;
+    mutable.width = svg.clientWidth / unit;
+    mutable.height = svg.clientHeight / unit;
+    if (stores.view.getState().zoom !== null) clampZoomToStage(app);
+    frames.invalidate();
+  };
+  const size = new ResizeObserver(measure);
+  size.observe(svg);
+  /**
+   * Passes the latest drawing to React, throttled. Returns true if the update was postponed and
+   * needs another frame.
+   */
+  const publishThrottled = (scene: StageScene, wallMs: number): boolean => {
+    const rest = scene.stroke === null ? PUBLISH_INTERVAL_MS : STROKE_PUBLISH_INTERVAL_MS;
+    if (wallMs - mutable.publishedMs < rest) return true;
+    mutable.publishedMs = wallMs;
+    publish({ scene, algorithm: session.algorithm, width: mutable.width, unit: mutable.unit });
+    return false;
+  };
+  const off = frames.on(
+    'picture',
+    ({ wallMs }) => {
+      const again = renderer.paint(session, getCurrentView(stores, mutable, words), wallMs);
+      const isPublishPending = renderer.scene !== null && publishThrottled(renderer.scene, wallMs);
+      return again || isPublishPending;
+    },
+    fail,
+  );
+  const wake = (): void => frames.invalidate();
+  const { selection, view, tool, acts, lesson } = stores;
+  const viewStores = [selection, view, tool, acts, lesson, pageStore] as const;
+  const cleanups = viewStores.map((store) => store.subscribe(wake));
+  const remeasure = pageStore.subscribe(({ present }, before) => {
+    if (present !== before.present) measure();
+  });
+  return () => {
+    off();
+    size.disconnect();
+    for (const stop of [...cleanups, remeasure]) stop();
+    svg.replaceChildren();
+  };
+}
+
+function getStageSize({
+  width,
+  height,
+}: MutableStageState): ReturnType<StageGestureContext['size']> {
+  return { width, height };
+}
+
+/**
+ * Resets the zoom when another run opens, and keeps the selected node in view. Returns a function
+ * that stops tracking.
+ */
+function startZoomTracking(app: App, port: StageHandle): () => void {
+  const { stores, gestures } = app;
+  gestures.port = port;
+  const cleanups = [
+    stores.player.subscribe(({ opened }, before) => {
+      if (opened !== before.opened) stores.view.setState({ zoom: null });
+    }),
+    stores.selection.subscribe(({ node }, before) => {
+      const isZoomed = stores.view.getState().zoom !== null;
+      if (isZoomed && node !== null && node !== before.node) panNodeIntoView(app, node);
+    }),
+  ];
+  return () => {
+    gestures.port = null;
+    for (const stop of cleanups) stop();
+  };
+}
+
+export function useStage(svg: RefObject<SVGSVGElement | null>): StageHandles {
+  const app = useApp();
+  const { t } = useTranslation();
+  const words = useMemo(() => createAlgorithmTranslator(t, () => app.session.algorithm), [t, app]);
+  const renderer = useRef<StageRenderer | null>(null);
+  const fail = useThrowToBoundary();
+  const [mutable] = useState<MutableStageState>(() => ({
+    width: 0,
+    height: 0,
+    unit: 1,
+    stroke: null,
+    hovered: null,
+    publishedMs: 0,
+  }));
+  const [sceneStore] = useState(() =>
+    createStore<StageSnapshotState>(() => ({ scene: null, algorithm: null, width: 0, unit: 1 })),
+  );
+  const [toolbar, openToolbar] = useState<OpenNodeToolbarState | null>(null);
+  const [scene] = useState(() => () => renderer.current?.scene ?? null);
+  const gestures = useMemo((): StageGestureContext => {
+    const stroke = (points: readonly Point[] | null): void => {
+      mutable.stroke = points;
+      app.frames.invalidate();
+    };
+    return { size: () => getStageSize(mutable), scene, openToolbar, stroke };
+  }, [app, mutable, scene]);
+
+  useEffect(() => {
+    const element = svg.current;
+    if (element === null) return;
+    const reducedMotion = window.matchMedia('(prefers-reduced-motion: reduce)');
+    const describe = (node: NodeDrawingData): string =>
+      describeNode(t, words, nodeMarkToSummary(node));
+    const instance = new StageRenderer(element, describe, () => reducedMotion.matches);
+    renderer.current = instance;
+    const { frames } = app;
+    const stop = startPainting(app, element, instance, mutable, words, sceneStore.setState, fail);
+    const size = (): ReturnType<StageGestureContext['size']> => getStageSize(mutable);
+    const stopZoomTracking = startZoomTracking(app, {
+      size,
+      scene,
+      nodeElement: (node) => instance.nodeElement(node),
+      frames,
+      prefersReducedMotion: () => reducedMotion.matches,
+    });
+    return () => {
+      stop();
+      stopZoomTracking();
+      renderer.current = null;
+    };
+  }, [svg, app, mutable, words, sceneStore, scene, t, fail]);
+
+  const [closeOverlays] = useState(() => () => {
+    openToolbar(null);
+    closeActionMenu(app.stores.acts);
+  });
+  const [hover] = useState(() => (node: NodeId | null) => {
+    if (mutable.hovered === node) return;
+    mutable.hovered = node;
+    app.frames.invalidate();
+  });
+  return {
+    sceneStore,
+    scene,
+    toolbar,
+    openToolbar,
+    closeOverlays,
+    hover,
+    renderer,
+    gestures,
+    words,
+  };
+}

@@ -1,0 +1,104 @@
+/**
+ * Text for the timeline: descriptions of events and message outcomes, and time spans, built from
+ * the trace and the algorithm's labels.
+ */
+import type { TFunction } from 'i18next';
+import { useTranslation } from 'react-i18next';
+import type { TranslatablePhrase, Micros } from '../../../engine/protocol';
+import { getKeyEvents } from '../../../narration/keyEventList';
+import type { RunView } from '../../../session/types';
+import type { TimelineMessageClassifier } from '../../../scene/timeline/messageClassifier';
+import { useApp } from '../../state/context/appContext';
+import { formatTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
+import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
+import { usePhraseFormatter } from '../../lib/translateCaptions';
+
+export interface TimelineTextContext {
+  readonly t: TFunction;
+  readonly language: string;
+  readonly run: RunView;
+  readonly kinds: TimelineMessageClassifier;
+  /** Formats a narration phrase. */
+  readonly say: (phrase: TranslatablePhrase) => string;
+}
+
+export function getTimelineMessageLabel({ kinds }: TimelineTextContext, sent: number): string {
+  return kinds.label(sent);
+}
+
+export function describeTimelineEvent(context: TimelineTextContext, event: number): string {
+  const { t, run } = context;
+  const { kind, actor, message, timer, command } = run.trace.event(event);
+  if (message !== null) {
+    const { from, to, fate } = run.trace.sent(message);
+    const isOwn = kind === 'deliver' && from === to;
+    const key = kind === 'drop' ? `drop.${fate}` : isOwn ? 'own' : kind;
+    return t(`timeline.event.${key}`, {
+      from,
+      to,
+      word: getTimelineMessageLabel(context, message),
+    });
+  }
+  if (kind === 'deliver') return t('timeline.event.own', { to: actor ?? '' });
+  if (timer !== null) {
+    const wait = run.algorithm.presentation.waits[timer.name];
+    const words =
+      wait === undefined
+        ? timer.name
+        : t(wait.word, { ns: getAlgorithmI18nNamespace(run.algorithm) });
+    return t('timeline.event.timer', { node: actor, timer: words });
+  }
+  if (command !== null) {
+    const keyEvent = getKeyEvents(run).all.find((one) => one.event === event);
+    if (keyEvent !== undefined) return context.say(keyEvent.phrase).replace(/\.$/, '');
+    const record = run.commands[command];
+    const nodes = record?.outcome?.targets.join(', ') ?? '';
+    return t('timeline.event.command', { what: record?.command.do ?? '', nodes }).trim();
+  }
+  return t(`timeline.event.${kind}`, { node: actor ?? '' });
+}
+
+export function describeEventWithTime(context: TimelineTextContext, event: number): string {
+  const time = formatTime(context.run.trace.timeUs(event), context.language);
+  return context.t('timeline.place', { time, what: describeTimelineEvent(context, event) });
+}
+
+/** Describes when a message was sent and, if known, how it ended. */
+export function describeMessageOutcome(
+  { t, language, run }: TimelineTextContext,
+  sent: number,
+): readonly string[] {
+  const { sentUs, endedUs, fate } = run.trace.sent(sent);
+  const known = endedUs >= 0;
+  return [
+    t('timeline.sentAt', { time: formatTime(sentUs, language) }),
+    t(`timeline.end.${fate}`, { time: known ? formatTime(endedUs, language) : '' }).trim(),
+  ];
+}
+
+export function formatMessageFields(
+  { t, run }: TimelineTextContext,
+  sent: number,
+): readonly string[] {
+  return Object.entries(run.message(sent))
+    .filter(([name]) => name !== 'type')
+    .map(([name, value]) => {
+      const isNone = value === null || value === undefined;
+      const text = typeof value === 'object' ? JSON.stringify(value) : String(value);
+      return t('timeline.field', { name, value: isNone ? t('timeline.none') : text });
+    });
+}
+
+/** Formats a duration with a suitable unit, such as `400 ms`, `12.5 s` or `2 min`. */
+export function formatTimeSpan(us: Micros, language: string): string {
+  if (us < 10_000_000) return `${formatNumber(us / 1000, us < 100_000 ? 1 : 0, language)} ms`;
+  if (us < 120_000_000) return `${formatNumber(us / 1_000_000, 1, language)} s`;
+  return `${formatNumber(us / 60_000_000, 1, language)} min`;
+}
+
+export function useTimelineTextContext(kinds: TimelineMessageClassifier): TimelineTextContext {
+  const { t, i18n } = useTranslation();
+  const { session } = useApp();
+  const say = usePhraseFormatter(session.algorithm);
+  return { t, language: i18n.language, run: session, kinds, say };
+}

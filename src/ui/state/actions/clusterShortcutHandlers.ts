@@ -1,0 +1,164 @@
+/**
+ * Handlers for keyboard shortcuts that act on the cluster. Node shortcuts target the selected node,
+ * or the leader if none is selected. A notification explains when there is no target.
+ */
+import type { NodeId } from '../../../engine/protocol';
+import { closeActionMenu, openActionMenu } from '../stores/actionMenuStore';
+import { showNotice } from '../stores/noticeStore';
+import { pageStore } from '../stores/globalUiStore';
+import {
+  clearSelection,
+  getNodesToPartition,
+  selectMessage,
+  selectNode,
+} from '../stores/selectionStore';
+import { selectPointerTool } from '../stores/pointerToolStore';
+import type { App } from '../context/appContext';
+import type { QuickAction } from '../player/quickNodeActions';
+import {
+  hasCutLinksOrBlockedMessages,
+  getQuickAction,
+  findCurrentLeader,
+} from '../player/quickNodeActions';
+import { startKeyboardNodeMove } from './keyboardNodeMove';
+import type { RunStores } from '../stores/createRunStores';
+import { clearPlaybackLoop } from '../stores/timeNavigationStore';
+import { openNetworkSettings } from './runMenuChoice';
+
+/** Calls `act` with the nth electable node, counting from 1, if that node exists. */
+export function withNthNode({ session, frames }: App, n: number, act: (id: NodeId) => void): void {
+  const id = session.world.candidates[n - 1];
+  if (id !== undefined) act(id);
+  frames.invalidate();
+}
+
+export function toggleNodeSelection(stores: RunStores, id: NodeId): void {
+  selectNode(stores.selection, stores.selection.getState().node === id ? null : id);
+}
+
+/** Toggles a fault, such as crash and restart, on the selected node or else on the leader. */
+export function toggleNodeFault(
+  { session, controls, stores }: App,
+  first: 'crash' | 'resume',
+  second: 'restart' | 'pause',
+): void {
+  const { node } = stores.selection.getState();
+  const choices: readonly QuickAction['id'][] =
+    node === null && second === 'restart' ? [first] : [first, second];
+  const action = choices.map(getQuickAction).find((one) => one.appliesTo(session, node));
+  if (action !== undefined) controls.intervene(action, node);
+  else if (node === null && findCurrentLeader(session.world) === null) notifyNoLeader();
+}
+
+function notifyNoLeader(): void {
+  showNotice({ key: 'notice.noLeader', values: {}, tone: 'info', way: null });
+}
+
+/**
+ * Returns the selected node or the leader. Shows a notification and returns null if there is
+ * neither.
+ */
+function getTargetNode({ session, stores }: App): NodeId | null {
+  const node = stores.selection.getState().node ?? findCurrentLeader(session.world);
+  if (node === null) notifyNoLeader();
+  return node;
+}
+
+export function forceNodeTimeout(app: App): void {
+  const node = getTargetNode(app);
+  const action = getQuickAction('timeout');
+  if (node !== null && action.appliesTo(app.session, node)) app.controls.intervene(action, node);
+}
+
+/**
+ * Opens the menu of the selected node or the leader. If `act` is given, opens that action's
+ * choices.
+ */
+export function openNodeMenu(app: App, act: string | null): void {
+  const node = getTargetNode(app);
+  if (node === null) return;
+  selectNode(app.stores.selection, node);
+  openActionMenu(app.stores.acts, { of: 'node', node }, true, act);
+}
+
+/** Lets the arrow keys move the selected node or the leader until the user presses Enter or Esc. */
+export function startMovingSelectedNodeOrLeader(app: App): void {
+  const node = getTargetNode(app);
+  if (node !== null) startKeyboardNodeMove(app, node);
+}
+
+export function showNetworkSettings(stores: RunStores): void {
+  openNetworkSettings(stores, { of: 'network' });
+}
+
+/** Cycles the selection through the messages in flight, in order of arrival. */
+export function selectNextMessage({ session, frames, stores }: App): void {
+  const flights = [...session.flights()]
+    .filter(({ from, to }) => from !== to)
+    .sort((a, b) => a.arrivesUs - b.arrivesUs || a.sent - b.sent);
+  const at = flights.findIndex(({ sent }) => sent === stores.selection.getState().message);
+  const next = flights[(at + 1) % flights.length];
+  if (next === undefined) showNotice({ key: 'message.none', values: {}, tone: 'info', way: null });
+  else {
+    closeActionMenu(stores.acts);
+    selectMessage(stores.selection, next.sent);
+    stores.selection.setState({ byKey: true });
+  }
+  frames.invalidate();
+}
+
+/**
+ * Puts all events on hold. If events are already on hold, opens the panel that lists them, or
+ * releases them if that panel is open.
+ */
+export function toggleEventHold({ session, controls, stores }: App): void {
+  pageStore.setState({ dialog: null });
+  if (session.world.holding.length === 0) controls.hold();
+  else if (stores.view.getState().panel === 'choosing') controls.unhold();
+  else stores.view.setState({ panel: 'choosing' });
+}
+
+export function healNetwork({ session, controls }: App): void {
+  if (hasCutLinksOrBlockedMessages(session)) controls.act({ do: 'heal' });
+  else showNotice({ key: 'notice.nothingCut', values: {}, tone: 'info', way: null });
+}
+
+/** Opens or closes the "Your actions" panel. */
+export function toggleActionHistoryPanel({ stores }: App): void {
+  const { panel, defaultPanel } = stores.view.getState();
+  pageStore.setState({ dialog: null });
+  stores.view.setState({ panel: panel === 'done' ? defaultPanel : 'done' });
+}
+
+export function togglePartitionTool(stores: RunStores): void {
+  selectPointerTool(stores.tool, stores.tool.getState().tool === 'knife' ? 'hand' : 'knife');
+}
+
+/**
+ * Partitions the selected nodes from the rest of the cluster. Does nothing unless the Partition
+ * tool is active.
+ */
+export function partitionSelectedNodes({ controls, stores }: App): void {
+  const group = getNodesToPartition(stores.selection.getState());
+  if (stores.tool.getState().tool !== 'knife' || group.length === 0) return;
+  controls.act({ do: 'partition', groups: [group, ['rest']] });
+  stores.selection.setState({ partitionGroup: [] });
+  selectPointerTool(stores.tool, 'hand');
+}
+
+/**
+ * Cancels one thing per press: the tool, menu, selection, loop, and finally the panel or
+ * presentation mode.
+ */
+export function handleEscape({ frames, modes, stores }: App): void {
+  const { node, message, partitionGroup } = stores.selection.getState();
+  if (stores.tool.getState().tool === 'knife') selectPointerTool(stores.tool, 'hand');
+  else if (stores.acts.getState().subject !== null) closeActionMenu(stores.acts);
+  else if (node !== null || message !== null || partitionGroup.length > 0)
+    clearSelection(stores.selection);
+  else if (clearPlaybackLoop(stores.time)) frames.invalidate();
+  else if (pageStore.getState().present && stores.view.getState().panel === null)
+    modes.togglePresentation(stores);
+  else stores.view.setState({ panel: null });
+  frames.invalidate();
+}

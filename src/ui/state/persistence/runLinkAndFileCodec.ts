@@ -1,0 +1,35 @@
+/**
+ * Reads and writes links and files. This is a single module so that the schema loads as one chunk,
+ * on first use.
+ */
+import type { ShareLinkContent, Result } from '../../../scenario/types';
+import type { LoadedScenario } from '../../../scenario/loadScenario';
+import { encodeShareLink } from '../../../scenario/shareLink';
+import * as load from '../../../scenario/loadScenario';
+import { showNotice } from '../stores/noticeStore';
+import { pageStore } from '../stores/globalUiStore';
+import { isStoredRunFragment, storeOversizedRun, loadStoredRun } from './oversizedRunStorage';
+
+export { looksLikeLessonDocument, readUploadedFile } from './readUploadedFile';
+export { encodeShareLink };
+export { showRunOpenedNotices } from './runOpenedNotices';
+
+export const loadRunFromLink = (fragment: string): Promise<Result<LoadedScenario>> =>
+  isStoredRunFragment(fragment) ? loadStoredRun(fragment) : load.loadScenarioLink(fragment);
+
+export const loadRunFromText = load.loadScenarioText;
+
+/**
+ * Returns the run's share link. If the link would be too long, stores the run locally and returns a
+ * reference to it.
+ */
+export function getUrlFragmentForRun(content: ShareLinkContent, currentFragment: string): string {
+  const link = encodeShareLink(content);
+  if (link.ok) return link.value;
+  const { fragment, isKept } = storeOversizedRun(content, currentFragment);
+  if (fragment !== currentFragment || !isKept) {
+    const way = { key: 'opened.share', go: () => pageStore.setState({ dialog: 'share' }) };
+    showNotice({ key: isKept ? 'opened.kept' : 'opened.notKept', values: {}, tone: 'info', way });
+  }
+  return fragment;
+}
