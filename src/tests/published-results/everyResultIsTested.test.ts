@@ -25,7 +25,9 @@ function findTestsByOracleId(): ReadonlyMap<string, readonly string[]> {
   const files = readdirSync(SRC, { recursive: true, encoding: 'utf8' })
     .map((file) => file.replaceAll('\\', '/'))
     .filter(
-      (file) => file.endsWith('.test.ts') && !file.startsWith('tests/published-results/oracles.'),
+      (file) =>
+        file.endsWith('.test.ts') &&
+        !file.startsWith('tests/published-results/everyResultIsTested.test.ts'),
     )
     .sort();
   for (const file of files) {
