@@ -35,7 +35,7 @@ async function openSteadyRun(page: Page): Promise<ConclavePage> {
 /** A fault that is applied through a node or link menu, and its expected effect. */
 interface Fault {
   readonly path: readonly MenuItemName[];
-  readonly deed: ExpectedCommand;
+  readonly expectedCommand: ExpectedCommand;
   /** The expected accessible name of the node, or the expected caption. */
   readonly seen: { readonly node: RegExp } | { readonly says: RegExp };
 }
@@ -43,42 +43,42 @@ interface Fault {
 const NODE_FAULTS: readonly Fault[] = [
   {
     path: ['Clock', '10% fast'],
-    deed: { do: 'clock', node: NODE, ppm: 100_000 },
+    expectedCommand: { do: 'clock', node: NODE, ppm: 100_000 },
     seen: { node: /, fast clock$/ },
   },
   {
     path: ['Clock', '50% slow'],
-    deed: { do: 'clock', node: NODE, ppm: -500_000 },
+    expectedCommand: { do: 'clock', node: NODE, ppm: -500_000 },
     seen: { node: /, slow clock$/ },
   },
   {
     path: ['Clock', 'jump forward 1000 ms (no effect here)'],
-    deed: { do: 'clock', node: NODE, jumpMs: 1000 },
+    expectedCommand: { do: 'clock', node: NODE, jumpMs: 1000 },
     seen: { says: /n2's clock jumps forward/ },
   },
   {
     path: ['Client request', 'get x'],
-    deed: { do: 'request', node: NODE, op: { get: 'x' } },
+    expectedCommand: { do: 'request', node: NODE, op: { get: 'x' } },
     seen: { says: /n2/ },
   },
   {
     path: ['One-way partition', 'Drop incoming messages'],
-    deed: { do: 'cut', from: ['n1', 'n3', 'n4', 'n5'], to: NODE, oneWay: true },
+    expectedCommand: { do: 'cut', from: ['n1', 'n3', 'n4', 'n5'], to: NODE, oneWay: true },
     seen: { says: /n2.*cut|cut.*n2/i },
   },
   {
     path: ['Fire a timer', /^election timer/],
-    deed: { do: 'timeout', node: NODE },
+    expectedCommand: { do: 'timeout', node: NODE },
     seen: { node: /^n2: candidate/ },
   },
   {
     path: ['Pause and resume', 'handle messages first'],
-    deed: { do: 'pause', node: NODE, resumeFirst: 'messages' },
+    expectedCommand: { do: 'pause', node: NODE, resumeFirst: 'messages' },
     seen: { node: /, paused$/ },
   },
   {
     path: ['Crash and wipe disk'],
-    deed: { do: 'wipe', node: NODE },
+    expectedCommand: { do: 'wipe', node: NODE },
     seen: { node: /^n2: crashed, disk wiped$/ },
   },
 ];
@@ -86,42 +86,47 @@ const NODE_FAULTS: readonly Fault[] = [
 const LINK_FAULTS: readonly Fault[] = [
   {
     path: ['Cut', `only ${NODE} → ${OTHER}`],
-    deed: { do: 'cut', from: NODE, to: OTHER, oneWay: true },
+    expectedCommand: { do: 'cut', from: NODE, to: OTHER, oneWay: true },
     seen: { says: /The link from n2 to n4 is cut/ },
   },
   {
     path: ['Reconnect', 'both directions'],
-    deed: { do: 'join', from: NODE, to: OTHER },
+    expectedCommand: { do: 'join', from: NODE, to: OTHER },
     seen: { says: /(is|are) restored/ },
   },
   {
     path: ['Message loss', '50%'],
-    deed: { do: 'set', link: { from: NODE, to: OTHER, loss: 0.5 } },
+    expectedCommand: { do: 'set', link: { from: NODE, to: OTHER, loss: 0.5 } },
     seen: { says: /between n2 and n4 are lost 50% of the time/ },
   },
   {
     path: ['Delay', '200 ms'],
-    deed: { do: 'set', link: { from: NODE, to: OTHER, delayMs: 200 } },
+    expectedCommand: { do: 'set', link: { from: NODE, to: OTHER, delayMs: 200 } },
     seen: { says: /between n2 and n4 take 200 ms/ },
   },
   {
     path: ['Duplication', '50%'],
-    deed: { do: 'set', link: { from: NODE, to: OTHER, duplicate: 0.5 } },
+    expectedCommand: { do: 'set', link: { from: NODE, to: OTHER, duplicate: 0.5 } },
     seen: { says: /between n2 and n4 are duplicated 50% of the time/ },
   },
   {
     path: ['Ordering', 'in order (FIFO)'],
-    deed: { do: 'set', link: { from: NODE, to: OTHER, fifo: true } },
+    expectedCommand: { do: 'set', link: { from: NODE, to: OTHER, fifo: true } },
     seen: { says: /between n2 and n4 arrive in order/ },
   },
   {
     path: ['Block messages', 'AppendEntries'],
-    deed: { do: 'block', types: ['AppendEntries'], from: [NODE, OTHER], to: [NODE, OTHER] },
+    expectedCommand: {
+      do: 'block',
+      types: ['AppendEntries'],
+      from: [NODE, OTHER],
+      to: [NODE, OTHER],
+    },
     seen: { says: /AppendEntries messages are blocked/ },
   },
   {
     path: ['Unblock messages', /^AppendEntries/],
-    deed: { do: 'unblock', types: ['AppendEntries'] },
+    expectedCommand: { do: 'unblock', types: ['AppendEntries'] },
     seen: { says: /AppendEntries messages are no longer blocked/ },
   },
 ];
@@ -152,7 +157,7 @@ async function applyFaults(
   }
   await expectUrlReplaysRun(
     conclave,
-    faults.map(({ deed: command }) => command),
+    faults.map(({ expectedCommand: command }) => command),
   );
 }
 
@@ -178,10 +183,10 @@ for (const way of INPUT_METHODS) {
  * caption.
  */
 const MESSAGE_FAULTS = [
-  { button: 'Duplicate', deed: { do: 'duplicate' }, says: /is duplicated/ },
-  { button: 'Delay by', deed: { do: 'delay', byMs: 50 }, says: /is delayed by 50 ms/ },
-  { button: 'Drop', deed: { do: 'drop' }, says: /dropped manually/ },
-  { button: 'Deliver now', deed: { do: 'deliver' }, says: /n\d/ },
+  { button: 'Duplicate', expectedCommand: { do: 'duplicate' }, says: /is duplicated/ },
+  { button: 'Delay by', expectedCommand: { do: 'delay', byMs: 50 }, says: /is delayed by 50 ms/ },
+  { button: 'Drop', expectedCommand: { do: 'drop' }, says: /dropped manually/ },
+  { button: 'Deliver now', expectedCommand: { do: 'deliver' }, says: /n\d/ },
 ] as const;
 
 function getMessageCard(page: Page): Locator {
@@ -201,7 +206,7 @@ test('applies every message fault by mouse', SLOW, async ({ page }) => {
   }
   await expectUrlReplaysRun(
     conclave,
-    MESSAGE_FAULTS.map(({ deed: command }) => command),
+    MESSAGE_FAULTS.map(({ expectedCommand: command }) => command),
   );
 });
 
@@ -223,7 +228,7 @@ test('applies every message fault by keyboard', SLOW, async ({ page }) => {
   }
   await expectUrlReplaysRun(
     conclave,
-    MESSAGE_FAULTS.map(({ deed: command }) => command),
+    MESSAGE_FAULTS.map(({ expectedCommand: command }) => command),
   );
 });
 
