@@ -75,6 +75,8 @@ test('only the caption and notifications are live regions', async ({ page }) => 
   const conclave = new ConclavePage(page);
   await conclave.open();
   await expect(conclave.notices).toBeAttached();
+  // The Overview loads after the first frames.
+  await expect(conclave.details.getByRole('heading', { name: /^Election/ })).toBeVisible();
   const live = await page.evaluate(() =>
     [...document.querySelectorAll('[aria-live], [role=status], [role=log], [role=alert]')].map(
       (element) => element.getAttribute('aria-label'),

@@ -3,7 +3,6 @@ import { ChevronLeft, ChevronRight } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useStore } from 'zustand';
 import { formatNumber, formatTime } from '../../../i18n/formatNumbersAndTimes';
 import type { CountsByType } from '../../../session/liveMessageCounts';
 import { LiveMessageCounts } from '../../../session/liveMessageCounts';
@@ -14,9 +13,8 @@ import { useTimeSlicedScan } from './useTimeSlicedScan';
 
 export function OverviewElection(): ReactNode {
   const { t } = useTranslation();
-  const { session, stores } = useApp();
+  const { session } = useApp();
   useSessionTick();
-  const playing = useStore(stores.player, (state) => state.playing);
   /** The election that the user selected, or null to show the latest election. */
   const [chosen, setChosen] = useState<number | null>(null);
   const { elections, playhead } = session;
@@ -30,7 +28,7 @@ export function OverviewElection(): ReactNode {
   return (
     <section className="overview__election">
       <div className="overview__heading">
-        <h3 aria-live={playing ? 'off' : 'polite'}>
+        <h3>
           {latest < 1
             ? t('overview.election')
             : t('overview.electionOf', { number: index + 1, total: latest + 1 })}
