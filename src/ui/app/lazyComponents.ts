@@ -13,8 +13,12 @@ import { prefetchChunks } from '../lib/reloadOnStaleChunk';
 import { loadPlaybackDialog } from '../features/playback/PlaybackBar';
 import { loadPageMenu } from '../features/menus/MenuButton';
 import { loadActionMenu } from '../features/stage/Stage';
+import { loadTooltipBubble } from '../components/Tooltips';
+import { loadGlossaryCard } from '../features/glossary/GlossaryCardHost';
 
 const loaders = {
+  tooltip: loadTooltipBubble,
+  glossaryCard: loadGlossaryCard,
   menu: loadActionMenu,
   pageMenu: loadPageMenu,
   panels: () => import('../features/inspector/InspectorPanels'),

@@ -5,10 +5,15 @@
  * cells are not) and consumes the Escape key that should also close a menu or panel.
  */
 import type { ReactNode } from 'react';
-import { useEffect, useRef, useState } from 'react';
-import { Tooltip, TooltipTriggerStateContext } from 'react-aria-components';
+import { Suspense, useEffect, useState } from 'react';
+import { useStore } from 'zustand';
 import { getZoomCorrectedBoundingRect } from '../lib/cssZoom';
-import './tooltips.css';
+import { createLazyComponent, lazyLoadStore } from './createLazyComponent';
+
+export const loadTooltipBubble = () => import('./TooltipBubble');
+const LazyTooltipBubble = createLazyComponent(
+  async () => (await loadTooltipBubble()).TooltipBubble,
+);
 
 const HOVER_DELAY_MS = 450;
 
@@ -23,7 +28,6 @@ function findTrigger({ target }: Event): Element | null {
 
 export function Tooltips(): ReactNode {
   const [tip, setTip] = useState<Tip | null>(null);
-  const anchor = useRef<HTMLDivElement>(null);
 
   useEffect(() => {
     let timer = 0;
@@ -80,29 +84,15 @@ export function Tooltips(): ReactNode {
     };
   }, []);
 
+  useStore(lazyLoadStore);
   if (tip === null) return null;
-  const { left, top, width, height } = tip.rect;
-  const state = {
-    isOpen: true,
-    shouldSkipAnimation: true,
-    open: () => setTip(tip),
-    close: () => setTip(null),
-  };
   return (
-    <TooltipTriggerStateContext key={`${left} ${top}`} value={state}>
-      {/* This element is the tooltip's anchor, because React Aria measures the real trigger incorrectly under CSS zoom in WebKit. */}
-      <div ref={anchor} className="tooltip-anchor" style={{ left, top, width, height }} />
-      <Tooltip
-        className="tooltip"
-        triggerRef={anchor}
-        offset={6}
-        containerPadding={8}
-        // Hide the tooltip from screen readers, because the trigger's accessible name or
-        // description has the same text.
-        render={(props) => <div {...props} aria-hidden />}
-      >
-        {tip.text}
-      </Tooltip>
-    </TooltipTriggerStateContext>
+    <Suspense fallback={null}>
+      <LazyTooltipBubble
+        key={`${tip.rect.left} ${tip.rect.top}`}
+        {...tip}
+        onClose={() => setTip(null)}
+      />
+    </Suspense>
   );
 }

@@ -3,10 +3,13 @@
  * stays open even if the caption changes.
  */
 import type { ReactNode } from 'react';
-import { useEffect } from 'react';
+import { Suspense, useEffect } from 'react';
 import { useStore } from 'zustand';
 import { closeGlossaryCard, openGlossaryCard, glossaryStore } from './glossaryStore';
-import { GlossaryCard } from './GlossaryCard';
+import { createLazyComponent, lazyLoadStore } from '../../components/createLazyComponent';
+
+export const loadGlossaryCard = () => import('./GlossaryCard');
+const LazyGlossaryCard = createLazyComponent(async () => (await loadGlossaryCard()).GlossaryCard);
 
 /** How long the pointer must hover over a term before its glossary card opens. */
 const OPEN_DELAY_MS = 300;
@@ -15,7 +18,13 @@ const CLOSE_DELAY_MS = 250;
 export function GlossaryCardHost(): ReactNode {
   const open = useStore(glossaryStore, (state) => state.open);
   useTermListeners();
-  return open === null ? null : <GlossaryCard open={open} />;
+  useStore(lazyLoadStore);
+  if (open === null) return null;
+  return (
+    <Suspense fallback={null}>
+      <LazyGlossaryCard open={open} />
+    </Suspense>
+  );
 }
 
 /** Returns the term that an event targets, and whether the event is inside the open card. */
