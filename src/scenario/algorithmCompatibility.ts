@@ -103,8 +103,9 @@ function readChoiceOrNodes(
   const choices = spec.choices ?? [];
   if (choices.some((choice) => choice === value)) return value;
   const isList = Array.isArray(value) && value.length > 0 && value.length <= MAX_NODES;
-  if (isList && value.every((node) => typeof node === 'string')) return [...value];
-  const hint = `Use ${formatOrList(choices)}, or a list of nodes such as ["n1", "n3"].`;
+  if (isList && value.every((node) => typeof node === 'string' || typeof node === 'number'))
+    return value.map(String);
+  const hint = `Use ${formatOrList(choices)}, or a list of nodes such as ["n1", "n3"] or [17].`;
   return report('Expected one of the predefined values or a list of nodes.', hint);
 }
 

@@ -56,7 +56,7 @@ const NODES: readonly Case[] = [
     'node count given as a string',
     { ...SMALL, nodes: '5' },
     'nodes',
-    /Expected a whole number, but found "5"/,
+    /Expected a number of nodes or a list of nodes, but found "5"/,
   ],
   ['an empty node list', { ...SMALL, nodes: [] }, 'nodes', /too few nodes \(0\)/],
   ['51 listed nodes', { ...SMALL, nodes: createNodeList(51) }, 'nodes', /too many nodes \(51\)/],

@@ -4,6 +4,7 @@
  * code.
  */
 import type { NodeId } from '../engine/protocol';
+import { isNumericNodeId } from '../lib/numericNodeId';
 import type { Scenario } from './types';
 
 /** Returns the node IDs in list order. A count of N expands to n1..nN. */
@@ -21,10 +22,13 @@ function internString(text: string): string {
 }
 
 /**
- * Returns the node priorities in list order. The default is the 1-based position, and a larger
- * value ranks higher.
+ * Returns the node priorities in list order. A larger value ranks higher. The default is the node's
+ * number, or its 1-based position if it has a name.
  */
 export function getCandidatePriorities(nodes: Scenario['nodes']): number[] {
-  if (typeof nodes !== 'number') return nodes.map((node, index) => node.priority ?? index + 1);
+  if (typeof nodes !== 'number')
+    return nodes.map(
+      (node, index) => node.priority ?? (isNumericNodeId(node.id) ? Number(node.id) : index + 1),
+    );
   return Array.from({ length: nodes }, (_, index) => index + 1);
 }

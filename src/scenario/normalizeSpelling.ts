@@ -88,6 +88,11 @@ class SpellingNormalizer {
       return normalizeWord(value, ids);
     }
     if (key === 'id') return typeof value === 'string' ? value.trim() : value;
+    // The node list defines the names, so it is trimmed but never matched against roles.
+    if (key === 'nodes' && path.length === 1 && Array.isArray(value))
+      return (value as readonly Json[]).map((one, at) =>
+        typeof one === 'string' ? one.trim() : this.any(one, [...path, at], false),
+      );
     if (NODE_MAP_KEYS.includes(key) && isJsonObject(value)) return this.byNode(value, path);
     return this.any(value, path, NODE_VALUE_KEYS.includes(key));
   }
@@ -173,7 +178,7 @@ function getRawNodeIds(document: JsonObject): readonly string[] {
   }
   if (!Array.isArray(nodes)) return [];
   return (nodes as readonly Json[]).flatMap((node) => {
-    const id = isJsonObject(node) ? node['id'] : undefined;
+    const id = isJsonObject(node) ? node['id'] : node;
     return typeof id === 'string' ? [id.trim()] : [];
   });
 }

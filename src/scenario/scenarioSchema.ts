@@ -19,7 +19,6 @@ import {
   MAX_CLOCK_DRIFT_PPM,
   MAX_COMPARED_CLUSTERS,
   MAX_INITIAL_LOG_ENTRIES,
-  MAX_NODES,
   MAX_NOTES_CODE_POINTS,
   MAX_DOCUMENT_INTEGER,
   MAX_PLAYBACK_SPEED,
@@ -30,6 +29,7 @@ import {
   MAX_PLAYBACK_HINTS,
 } from './limits';
 import { createCommandListSchema } from './commandSchema';
+import { createNodeListSchema } from './nodeListSchema';
 import {
   recordSchema,
   selectSchemaByValue,
@@ -62,9 +62,7 @@ import { formatValueForErrorMessage } from './validationProblems';
 
 function createNodesSchema(object: ObjectSchemaFactory): FieldSchema<Scenario['nodes']> {
   const priority = optionalKey(integerSchema(0, MAX_DOCUMENT_INTEGER));
-  const list = listSchema(object({ id: nodeIdSchema, priority }), 1, MAX_NODES, 'nodes');
-  const count = integerSchema(1, MAX_NODES);
-  return selectSchemaByValue<Scenario['nodes']>((value) => (Array.isArray(value) ? list : count));
+  return createNodeListSchema(object({ id: nodeIdSchema, priority }));
 }
 
 /** Workload parameters are validated by the compatibility check, once the workload is loaded. */

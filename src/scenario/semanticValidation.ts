@@ -13,6 +13,7 @@ import type {
   CommandTargets,
 } from './types';
 import type { PathSegment } from './validationProblems';
+import { isNumericNodeId } from '../lib/numericNodeId';
 import { MAX_NODES, MAX_REPORTED_VALIDATION_PROBLEMS } from './limits';
 import {
   formatOrList,
@@ -115,12 +116,21 @@ class ScenarioChecker {
           `Two nodes have the ID ${id}.`,
           'Rename one of them.',
         );
+        continue;
       }
       ids.add(id);
+      if (isNumericNodeId(id) && priority !== Number(id)) {
+        const problem = `Node ${id} cannot have priority ${priority}, because its number is its priority.`;
+        const hint = `Remove "priority", or give the node a name such as "n${id}".`;
+        this.found.add(['nodes', index, 'priority'], problem, hint);
+        continue;
+      }
       const other = priorities.get(priority);
       if (other !== undefined) {
         const hint =
-          'Give each node a unique priority. The default priority is its position in the list.';
+          isNumericNodeId(id) || isNumericNodeId(other)
+            ? 'Use only numbers or only names, or give the named node a "priority". The default priority of a name is its position in the list.'
+            : 'Give each node a unique priority. The default priority is its position in the list.';
         const problem = `${other} and ${id} have the same priority (${priority}).`;
         this.found.add(['nodes', index, 'priority'], problem, hint);
       }

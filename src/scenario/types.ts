@@ -341,7 +341,10 @@ export interface Scenario {
   readonly name?: string;
   readonly about?: string;
   readonly algorithm: string;
-  /** A count creates nodes n1..nN. A list gives their IDs and priorities in order. */
+  /**
+   * A count creates nodes n1..nN. A list gives their IDs and priorities in order. Validation expands
+   * a document's short forms, such as `17` and `"A"`, to objects.
+   */
   readonly nodes: number | readonly { readonly id: NodeId; readonly priority?: number }[];
   readonly seed?: string;
   readonly params?: { readonly [name: string]: Json };

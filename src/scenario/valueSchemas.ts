@@ -7,6 +7,7 @@ import type { FieldSchema, ProblemReporter } from './schemaCombinators';
 import type { PathSegment } from './validationProblems';
 import {
   PROTOTYPE_POLLUTION_KEYS,
+  MAX_DOCUMENT_INTEGER,
   MAX_LABEL_CODE_POINTS,
   MAX_NODE_ID_LENGTH,
   MAX_COMMAND_TARGETS,
@@ -14,6 +15,7 @@ import {
   MIN_TIME_MS,
 } from './limits';
 import { customSchema } from './schemaCombinators';
+import { isNumericNodeId } from '../lib/numericNodeId';
 import { matchIgnoringCase } from './fuzzyMatch';
 import { formatOrList, formatValueForErrorMessage } from './validationProblems';
 
@@ -177,10 +179,29 @@ const RESERVED_NODE_IDS: readonly string[] = [
 ];
 const NAME = /^[A-Za-z][A-Za-z0-9_-]*$/;
 
-/** Accepts a short identifier that is not a reserved word. */
+/** True for a number, and for a string that was meant as one, such as "17", "-1" or "2.5". */
+const isMeantAsNumber = (value: unknown): value is number | string =>
+  typeof value === 'number' || (typeof value === 'string' && /^[-+]?[\d.]+$/.test(value));
+
+/** Accepts 17 or "17", and returns "17". */
+function parseNumericNodeId(
+  value: number | string,
+  report: ProblemReporter,
+  path: readonly PathSegment[] = [],
+): string | undefined {
+  const id = String(value);
+  if (isNumericNodeId(id) && Number(id) <= MAX_DOCUMENT_INTEGER) return id;
+  const hint = /^0\d+$/.test(id)
+    ? `Write ${Number(id)}, without leading zeros.`
+    : `Use a whole number from 0 to ${MAX_DOCUMENT_INTEGER}, or a name such as "n1".`;
+  return report(`${formatValueForErrorMessage(value)} is not a valid node ID.`, hint, path);
+}
+
+/** Accepts a whole number, or a short identifier that is not a reserved word. */
 export function parseNodeId(value: unknown, report: ProblemReporter): string | undefined {
+  if (isMeantAsNumber(value)) return parseNumericNodeId(value, report);
   const hint =
-    'Start with a letter and use only letters, digits, hyphens and underscores, as in n1.';
+    'Use a whole number, or start with a letter and use only letters, digits, hyphens and underscores, as in n1.';
   if (typeof value !== 'string' || !NAME.test(value)) {
     return report(`${formatValueForErrorMessage(value)} is not a valid node ID.`, hint);
   }
@@ -219,6 +240,7 @@ function parseTarget(
   report: ProblemReporter,
   path: readonly PathSegment[],
 ): string | undefined {
+  if (isMeantAsNumber(value)) return parseNumericNodeId(value, report, path);
   if (typeof value === 'string' && NAME.test(value) && value.length <= MAX_NODE_ID_LENGTH) {
     return value;
   }
