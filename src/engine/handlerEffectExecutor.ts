@@ -391,6 +391,7 @@ export class EffectExecutor implements KernelHandlerApi {
         `${actor.id} set timer ${name} to ${duration}, which is not a valid duration`,
       );
     }
+    if (world.spec.backgroundTimers?.includes(name) === true) return;
     const first = world.starting && world.spec.initial.timers === 'random';
     const us = first ? world.init.between(0, duration) : duration;
     const { clock } = actor;

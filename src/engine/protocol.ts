@@ -412,8 +412,20 @@ export type VariantOverrides = Partial<
     | 'electionMessages'
     | 'rules'
     | 'presentation'
+    | 'textbookTiming'
   >
 >;
+
+/** How an algorithm runs under `"timing": "textbook"`, where one message delay is 1 ms. */
+export interface TextbookTiming {
+  /** Replacements for parameter defaults. A time in ms is a number of message delays. */
+  readonly params: { readonly [name: string]: Json };
+  /**
+   * Timers that never start, such as heartbeats and election timeouts. The `timeout` command still
+   * fires them.
+   */
+  readonly backgroundTimers: readonly string[];
+}
 
 /** A node that cannot become the leader, such as a client. */
 export interface NonCandidateNode {
@@ -544,6 +556,8 @@ export interface Algorithm {
   readonly presentation: Presentation;
   /** The generic properties to check, in addition to those in the algorithm's `properties/` folder. */
   readonly checks?: ElectionPropertyChecks;
+  /** Omitted if the algorithm cannot run under textbook timing. */
+  readonly textbookTiming?: TextbookTiming;
 }
 
 export type ElectionPropertyId =

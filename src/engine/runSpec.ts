@@ -86,6 +86,8 @@ export interface RunSpec {
    * step.
    */
   readonly manualTimers?: boolean;
+  /** Timers that handlers cannot start. Set only under textbook timing. */
+  readonly backgroundTimers?: readonly string[] | undefined;
 }
 
 /** Incremented whenever the kernel's behavior changes. */

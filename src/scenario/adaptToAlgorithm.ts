@@ -42,7 +42,7 @@ export function adaptScenarioToAlgorithm(
 }
 
 /** Scenario settings that may be removed if the other algorithm does not support them. */
-const REMOVABLE_KEYS: readonly string[] = ['clocks', 'initial', 'network', 'disk'];
+const REMOVABLE_KEYS: readonly string[] = ['clocks', 'initial', 'network', 'disk', 'timing'];
 
 /** Returns the command (`commands[2]`) or the top-level key that a problem refers to. */
 const getProblemKey = ({ path }: Problem): string => /^commands\[\d+\]|^\w+/.exec(path)?.[0] ?? '';

@@ -388,6 +388,14 @@ export function checkAlgorithmCompatibility(
       hint,
     );
   }
+  if (scenario.timing !== undefined && algorithm.textbookTiming === undefined) {
+    const subject =
+      algorithm.variantNames.length > 0 ? `This variant of ${algorithm.id}` : algorithm.id;
+    found.add(['timing'], `${subject} does not support textbook timing.`, 'Remove "timing".');
+  } else if (scenario.timing !== undefined && scenario.workload !== undefined) {
+    const problem = 'A workload cannot run under textbook timing.';
+    found.add(['timing'], problem, 'Remove "timing" or "workload".');
+  }
   const requestedWorkload = scenario.workload?.kind;
   if (requestedWorkload !== undefined && requestedWorkload !== algorithm.workload?.id) {
     const hint = 'Open the scenario with the workload it was written for.';

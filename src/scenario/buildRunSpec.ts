@@ -28,6 +28,7 @@ import { RandomStream } from '../lib/seededRandomStream';
 import { getNonCandidateIds, getNonCandidateNodeSpecs } from '../engine/nonCandidateNodeSpecs';
 import { getCandidateIds, getCandidatePriorities } from './expandNodeList';
 import { getCommandTimeShiftUs, getScenarioTimeShiftUs, getRunEndUs } from './commandTimeShift';
+import { getTextbookTiming, TEXTBOOK_NETWORK } from './textbookTiming';
 import { rangeMsToUs, msToUs } from './timeUnits';
 
 export { msToUs };
@@ -129,7 +130,8 @@ export function getParamsWithDefaults(
   scenario: Scenario,
   algorithm: Algorithm,
 ): { readonly [name: string]: Json } {
-  const given = scenario.params ?? {};
+  const textbook = getTextbookTiming(scenario, algorithm);
+  const given = { ...textbook?.params, ...scenario.params };
   const filled: { [name: string]: Json } = {};
   for (const { name, shape, default: defaultValue } of algorithm.params) {
     const value = given[name] ?? (Object.hasOwn(given, name) ? null : defaultValue);
@@ -138,6 +140,7 @@ export function getParamsWithDefaults(
   const variant = given['variant'] ?? algorithm.variantNames[0];
   if (variant !== undefined) filled['variant'] = variant;
   if (scenario.workload !== undefined) filled['workload'] = scenario.workload;
+  if (textbook !== undefined) filled['timing'] = 'textbook';
   return filled;
 }
 
@@ -192,7 +195,8 @@ export function buildCommandSpecs(
 export function buildRunSpec(scenario: Scenario, baseAlgorithm: Algorithm): RunSpec {
   const algorithm = selectAlgorithmVariant(baseAlgorithm, scenario.params);
   const { network, disk, clocks, initial, commands } = scenario;
-  const link = applyLinkRules(network ?? {}, DEFAULT_LINK);
+  const textbook = getTextbookTiming(scenario, algorithm);
+  const link = applyLinkRules({ ...(textbook && TEXTBOOK_NETWORK), ...network }, DEFAULT_LINK);
   const links = new Map<string, NetworkLinkSpec>();
   for (const [name, rules] of Object.entries(network?.links ?? {})) {
     links.set(name, applyLinkRules(rules, link));
@@ -223,6 +227,7 @@ export function buildRunSpec(scenario: Scenario, baseAlgorithm: Algorithm): RunS
     },
     commands: buildCommandSpecs(commands ?? [], getScenarioTimeShiftUs(scenario)),
     untilUs: getRunEndUs(scenario),
+    ...(textbook && { backgroundTimers: textbook.backgroundTimers }),
   };
 }
 

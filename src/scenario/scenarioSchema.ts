@@ -38,6 +38,7 @@ import {
   pairSchema,
 } from './schemaCombinators';
 import {
+  booleanSchema,
   TIME_BOUNDS,
   POSITIVE_TIME_BOUNDS,
   nodeIdSchema,
@@ -99,6 +100,8 @@ function createScenarioSchema(object: ObjectSchemaFactory): FieldSchema<Scenario
     algorithm: singleLineTextSchema(),
     nodes: createNodesSchema(object),
     seed: optionalKey(singleLineTextSchema()),
+    timing: optionalKey(enumSchema(['textbook'])),
+    counting: optionalKey(object({ toCrashedNodes: optionalKey(booleanSchema) })),
     params: optionalKey(recordSchema(singleLineTextSchema(), anyJsonSchema)),
     workload: optionalKey(workloadSchema),
     network: optionalKey(

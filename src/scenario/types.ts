@@ -347,6 +347,10 @@ export interface Scenario {
    */
   readonly nodes: number | readonly { readonly id: NodeId; readonly priority?: number }[];
   readonly seed?: string;
+  /** With `textbook`, every message takes 1 ms, and no node acts until it is told to start. */
+  readonly timing?: 'textbook';
+  /** How the answer to an exercise counts messages. It does not affect the run. */
+  readonly counting?: { readonly toCrashedNodes?: boolean };
   readonly params?: { readonly [name: string]: Json };
   readonly workload?: WorkloadConfig;
   readonly network?: NetworkConfig;

@@ -49,7 +49,10 @@ export function createPropertyMonitorForRun(
   trace: Trace,
 ): PropertyMonitor {
   const clockPpm = [...spec.clocks.values()].map((clock) => clock.ppm);
-  return new PropertyMonitor(buildCheckerRunInfo(spec), clockPpm, properties, trace);
+  // Liveness relies on failure detectors and retries, which textbook timing turns off.
+  const checked =
+    spec.backgroundTimers === undefined ? properties : properties.filter((one) => !one.liveness);
+  return new PropertyMonitor(buildCheckerRunInfo(spec), clockPpm, checked, trace);
 }
 
 /** An error that ended the run. The event in which it occurred is discarded. */

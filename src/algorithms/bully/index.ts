@@ -35,6 +35,10 @@ export const algorithm: Algorithm = {
       electionMessages: GARCIA_MOLINA_ELECTION_MESSAGES,
       rules: buildPseudocode(originalTable),
       presentation: garciaMolinaPresentation,
+      textbookTiming: {
+        params: { okWaitMs: 2, pingWaitMs: 2 },
+        backgroundTimers: ['silence', 'check', 'coordWait'],
+      },
     },
   },
   params: bullyParamSpecs,
@@ -45,5 +49,10 @@ export const algorithm: Algorithm = {
   electionMessages: BULLY_ELECTION_MESSAGES,
   rules: buildPseudocode(bullyRules),
   presentation: bullyPresentation,
+  textbookTiming: {
+    // A reply takes one round trip. COORDINATOR can take a round trip more.
+    params: { okWaitMs: 2, coordinatorWaitMs: 4, pingWaitMs: 2 },
+    backgroundTimers: ['ping'],
+  },
   guards: buildRuleConditionEvaluators({ ...bullyRules, ...originalTable }),
 };

@@ -12,10 +12,8 @@ import { paxosLeaseVariant } from './variants/paxosLease';
 import { multiPaxosVariant } from './variants/multiPaxos';
 import { singleDecreeVariant } from './variants/singleDecree';
 
-/**
- * `recovers: false` applies only to single-decree Paxos, so the other variants must not inherit it.
- */
-const { recovers: _, ...shared } = singleDecreeVariant;
+/** These settings apply only to single-decree Paxos, so the other variants must not inherit them. */
+const { recovers: _, textbookTiming: _timing, ...shared } = singleDecreeVariant;
 
 export const algorithm: Algorithm = {
   id: 'paxos',

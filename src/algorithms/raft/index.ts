@@ -27,5 +27,6 @@ export const algorithm: Algorithm = {
   electionMessages: RAFT_ELECTION_MESSAGES,
   rules: raftPseudocodeRules,
   presentation: raftPresentation,
+  textbookTiming: { params: {}, backgroundTimers: ['election', 'heartbeat', 'quorum', 'lease'] },
   guards: buildRuleConditionEvaluators(raftRuleTable),
 };

@@ -41,6 +41,11 @@ function createVariant(
     params: createRingParamSpecs(skipsCrashedNodes),
     rules: buildPseudocode(table),
     presentation,
+    textbookTiming: {
+      // An ACK takes two delays, and must arrive before its timeout.
+      params: { initiators: 'detector', ...(skipsCrashedNodes === 'always' && { ackWaitMs: 3 }) },
+      backgroundTimers: ['ping', 'restart'],
+    },
   };
 }
 

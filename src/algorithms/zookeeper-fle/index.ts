@@ -30,5 +30,9 @@ export const algorithm: Algorithm = {
   electionMessages: FLE_ELECTION_MESSAGES,
   rules: flePseudocodeRules,
   presentation,
+  textbookTiming: {
+    params: { finalizeWaitMs: 2, connectMs: 2 },
+    backgroundTimers: ['resend', 'ping', 'initLimit', 'syncLimit'],
+  },
   guards: buildRuleConditionEvaluators(fleRuleTable, formatFleRuleValue),
 };

@@ -32,6 +32,7 @@ const roleChangeReasons = {
   'why.lowerClaims': 'a node with a lower ID claimed to be the coordinator',
   'why.answered': 'a node with a higher ID replied OK',
   'why.announced': 'a node with a higher ID announced itself as coordinator',
+  'why.waits': 'it has not been told to start an election',
   'why.seated': 'the scenario starts with a coordinator in place',
 };
 

@@ -188,6 +188,8 @@ function getExpectedTimer({ stage, s, c }: GarciaMolinaState, node: NodeId): str
 function checkTimerIsRunning(step: Step, { node, after }: Transition): Violation | null {
   const expectedTimer = getExpectedTimer(after, node);
   if (expectedTimer === 'check' && step.world.candidates.length === 1) return null;
+  // Under textbook timing, only a pending call has a timer.
+  if (after.stage === null && (step.params as GarciaMolinaParams).waitsToStart) return null;
   if (step.world.node(node).timers.some(({ name }) => name === expectedTimer)) return null;
   return createViolation(
     step,

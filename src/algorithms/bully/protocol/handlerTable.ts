@@ -11,7 +11,7 @@ import {
   onOkMessage,
   onOkTimeout,
 } from './election';
-import { applyBullyInitialState, onBullyNodeStart } from './startup';
+import { applyBullyInitialState, onBullyNodeRestart, onBullyNodeStart } from './startup';
 import { copyBullyState, createBullyState } from './state';
 import type { BullyMessages, BullyParams, BullyState, BullyTimer } from './types';
 
@@ -22,7 +22,7 @@ export const bullyLayer: ProtocolLayer<BullyState, BullyMessages, BullyTimer, Bu
   init: createBullyState,
   copyState: copyBullyState,
   onStart: onBullyNodeStart,
-  onRestart: onBullyNodeStart,
+  onRestart: onBullyNodeRestart,
   onInitialState: applyBullyInitialState,
   on: {
     ELECTION: onElectionMessage,

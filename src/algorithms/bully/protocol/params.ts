@@ -89,6 +89,7 @@ export function resolveBullyParams(values: { readonly [name: string]: Json }): B
     shortcut: values['shortcut'] === true,
     announceTo: values['announceTo'] === 'all' ? 'all' : 'lower',
     incumbent: values['incumbent'] === 'coordinator' ? 'coordinator' : 'election',
+    ...(values['timing'] === 'textbook' && { waitsToStart: true }),
   };
 }
 
@@ -111,6 +112,14 @@ export const garciaMolinaParamSpecs: readonly ParamSpec[] = [
 export function resolveGarciaMolinaParams(values: {
   readonly [name: string]: Json;
 }): GarciaMolinaParams {
-  const { okWaitUs, coordinatorWaitUs, pingEveryUs, pingWaitUs } = resolveBullyParams(values);
-  return { variant: 'garcia-molina', okWaitUs, coordinatorWaitUs, pingEveryUs, pingWaitUs };
+  const { okWaitUs, coordinatorWaitUs, pingEveryUs, pingWaitUs, waitsToStart } =
+    resolveBullyParams(values);
+  return {
+    variant: 'garcia-molina',
+    okWaitUs,
+    coordinatorWaitUs,
+    pingEveryUs,
+    pingWaitUs,
+    ...(waitsToStart && { waitsToStart }),
+  };
 }

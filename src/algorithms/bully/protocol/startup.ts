@@ -12,8 +12,13 @@ import {
 } from './election';
 import type { BullyContext, BullyState } from './types';
 
-/** No state survives a crash, so a first start and a restart are the same. */
 export function onBullyNodeStart(s: BullyState, ctx: BullyContext): void {
+  if (ctx.params.waitsToStart) ctx.becomes('follower', 'waits');
+  else onBullyNodeRestart(s, ctx);
+}
+
+/** No state survives a crash, so a restarted node holds an election like a new one. */
+export function onBullyNodeRestart(s: BullyState, ctx: BullyContext): void {
   const higherNodes = getNodesWithHigherId(ctx);
   if (ctx.when('ST1', higherNodes.length === 0, { higherNodes })) {
     recordElectionAttemptNumber(s, ctx);

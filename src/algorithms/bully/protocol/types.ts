@@ -69,6 +69,8 @@ export interface BullyParams {
    * other node has a higher ID.
    */
   readonly shortcut: boolean;
+  /** Set under textbook timing: a node holds no election when it first starts. */
+  readonly waitsToStart?: true;
   /** Whether COORDINATOR is sent to the lower nodes or to all nodes. */
   readonly announceTo: 'lower' | 'all';
   /**
@@ -165,6 +167,8 @@ export interface GarciaMolinaParams {
   readonly pingEveryUs: Micros;
   /** How long a follower waits for the coordinator to reply to AreYouThere. */
   readonly pingWaitUs: Micros;
+  /** Set under textbook timing: a node holds no election when it first starts. */
+  readonly waitsToStart?: true;
 }
 
 export type GarciaMolinaContext = Context<

@@ -16,4 +16,5 @@ export const multiPaxosVariant = {
   electionMessages: MULTI_PAXOS_ELECTION_MESSAGES,
   rules: multiPaxosRules,
   presentation: multiPaxosPresentation,
+  textbookTiming: { params: {}, backgroundTimers: ['retry', 'heartbeat'] },
 } as const satisfies VariantOverrides;

@@ -19,4 +19,6 @@ export const singleDecreeVariant = {
   electionMessages: SINGLE_DECREE_ELECTION_MESSAGES,
   rules: singleDecreeRules,
   presentation: singleDecreePresentation,
+  // A nonzero `proposeAtMs` makes each proposer wait for its `propose` timer, which never starts.
+  textbookTiming: { params: { proposeAtMs: [1] }, backgroundTimers: ['propose', 'retry'] },
 } as const satisfies VariantOverrides;

@@ -50,6 +50,7 @@ const roleChangeReasons = {
   'why.halted': 'it was halted by a node with a higher ID',
   'why.appointed': 'the node that halted it became the coordinator',
   'why.ready': 'it has received its task',
+  'why.waits': 'it has not been told to start an election',
   'why.seated': 'the scenario starts with a coordinator in place',
 };
 

@@ -19,7 +19,11 @@ import {
   onReadyCall,
 } from './callHandlers';
 import { onHaltReply, onNewCoordinatorReply, onReadyReply } from './election';
-import { applyGarciaMolinaInitialState, onGarciaMolinaNodeStart } from './startup';
+import {
+  applyGarciaMolinaInitialState,
+  onGarciaMolinaNodeRestart,
+  onGarciaMolinaNodeStart,
+} from './startup';
 import { copyGarciaMolinaState, createGarciaMolinaState } from './state';
 import {
   onAreYouNormalReply,
@@ -45,7 +49,7 @@ export const garciaMolinaLayer: ProtocolLayer<
   init: createGarciaMolinaState,
   copyState: copyGarciaMolinaState,
   onStart: onGarciaMolinaNodeStart,
-  onRestart: onGarciaMolinaNodeStart,
+  onRestart: onGarciaMolinaNodeRestart,
   onInitialState: applyGarciaMolinaInitialState,
   on: {
     AreYouThere: onAreYouThere,

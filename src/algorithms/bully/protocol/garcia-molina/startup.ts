@@ -8,11 +8,13 @@ import { randomizeFirstCallId } from './remoteCalls';
 import { startGarciaMolinaElection } from './election';
 import { startTimerForCurrentState } from './idleRoleAndTimer';
 
-/**
- * The paper's Recovery procedure. No state survives a crash, so a first start and a restart are the
- * same.
- */
 export function onGarciaMolinaNodeStart(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
+  if (ctx.params.waitsToStart) ctx.becomes('follower', 'waits');
+  else onGarciaMolinaNodeRestart(s, ctx);
+}
+
+/** The paper's Recovery procedure. No state survives a crash, so a new node runs it too. */
+export function onGarciaMolinaNodeRestart(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
   ctx.rule('RC1');
   randomizeFirstCallId(s, ctx);
   startGarciaMolinaElection(s, 'recovered', ctx);
