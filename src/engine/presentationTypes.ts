@@ -389,6 +389,19 @@ export interface Presentation {
    */
   readonly sentences: { readonly [rule: string]: (step: Step) => TranslatablePhrase | null };
   /**
+   * The reason (the `why` of a role change) with which a node joins an election in progress.
+   * Captions do not describe that node as starting an election.
+   */
+  readonly joinReason?: string;
+  /** True if "Next key event" also stops at each message, because each one decides something. */
+  readonly stopsAtEveryMessage?: true;
+  /**
+   * Short descriptions of a step for the summary of a round, such as "forwards ID 24", by rule ID.
+   * The values are text keys. The texts take the placeholders of the rule's caption, and have
+   * plural forms for the number of nodes.
+   */
+  readonly roundClauses?: { readonly [rule: string]: string };
+  /**
    * Returns the variables to list in the Node panel, named as in the paper and in display order.
    */
   readonly variables: (state: LayerState) => readonly {

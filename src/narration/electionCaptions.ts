@@ -13,6 +13,7 @@ import type { SimultaneousFactsSummary, LeadershipChange } from './summarizeLead
 import { areAllNodesVoters } from './clusterMembershipQueries';
 import { describeLeaderConflict } from './leaderConflictCaptions';
 import { formatNameList, createNarrationPhrase, markAsTranslationKey } from './phraseFormat';
+import { describeEvent } from './stepCaptions';
 
 /** English caption templates for election events. */
 export const electionCaptionTexts = {
@@ -23,6 +24,7 @@ export const electionCaptionTexts = {
   asks: '{{node}} tries to become the leader.',
   attemptIn: '{{node}} starts an election for {{word}} {{attempt}}.',
   attemptMany: '{{nodes}} start elections at the same time.',
+  joinsMany: '{{nodes}} join the election in progress.',
   takesLead: '{{node}} becomes the leader.',
   takesLeadIn: '{{node}} becomes the leader for {{word}} {{attempt}}.',
   takesLeadUnheard: '{{node}} becomes the leader, but the other nodes do not know yet.',
@@ -85,6 +87,7 @@ export function describeElectionEvent(
     describeNewClaim(run, summary) ??
     describeResume(run, summary) ??
     describeAttempts(run, summary) ??
+    describeJoins(run, summary) ??
     opened(summary)
   );
 }
@@ -279,6 +282,21 @@ function describeAttempts(
     ? createNarrationPhrase('asks', { node })
     : createPhraseWithTerm(run, 'attempt', last.key, { node });
   return createKeyEventDescription('attempt', nodes, sentence, priority);
+}
+
+/** A single node's step has the most specific caption, such as "24 replaces ID 17 with its own". */
+function describeJoins(
+  run: RunView,
+  { joins }: SimultaneousFactsSummary,
+): KeyEventDescription | null {
+  const [first, second] = joins;
+  if (first === undefined) return null;
+  const nodes = joins.map(({ node }) => node);
+  const phrase =
+    second === undefined
+      ? describeEvent(run, first.event)
+      : createNarrationPhrase('joinsMany', { nodes: formatNameList(nodes) });
+  return createKeyEventDescription('joined', nodes, phrase);
 }
 
 /**

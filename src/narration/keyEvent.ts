@@ -137,6 +137,8 @@ const KIND_DEFINITIONS = {
   electionOpened: { priority: 30, symbol: 'election' },
   /** A node started a new term, ballot or ring election round. */
   attempt: { priority: 40, symbol: 'election', isFrequent: true },
+  /** A node joined an election in progress as a candidate. */
+  joined: { priority: 40, symbol: 'other', isFrequent: true },
   /** A node started to believe that it is the leader. */
   ballotDecided: { priority: 50, symbol: 'election', isFrequent: true },
   /** A leader was established. */

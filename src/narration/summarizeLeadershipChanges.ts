@@ -21,7 +21,10 @@ export interface SimultaneousFactsSummary {
   readonly until: number;
   readonly command: CommandFact | null;
   readonly refusals: readonly Extract<Fact, { fact: 'refused' }>[];
+  /** The elections that nodes started. */
   readonly attempts: readonly { readonly node: NodeId; readonly key: Attempt }[];
+  /** The nodes that joined an election in progress as candidates. */
+  readonly joins: readonly { readonly node: NodeId; readonly event: number }[];
   readonly seated: readonly LeadershipChange[];
   readonly unseated: readonly (LeadershipChange & { readonly why: LeadershipEndReason })[];
   readonly crashed: readonly NodeId[];
@@ -48,18 +51,23 @@ export function summarizeSimultaneousFacts(
   const { believers } = getRunHistory(run);
   const factsOfKind = <K extends Fact['fact']>(kind: K): Extract<Fact, { fact: K }>[] =>
     facts.filter((fact): fact is Extract<Fact, { fact: K }> => fact.fact === kind);
+  const { joinReason } = run.algorithm.presentation;
+  const roles = factsOfKind('role');
+  const joinEvents = new Set(roles.filter(({ why }) => why === joinReason).map((one) => one.event));
+  const isJoin = (attempt: Fact): boolean => joinEvents.has(attempt.event);
   return {
     event,
     until,
     command: factsOfKind('command')[0] ?? null,
     refusals: factsOfKind('refused'),
-    attempts: factsOfKind('attempt'),
+    attempts: factsOfKind('attempt').filter((attempt) => !isJoin(attempt)),
+    joins: factsOfKind('attempt').filter(isJoin),
     seated: factsOfKind('seated'),
     unseated: factsOfKind('unseated'),
     crashed: factsOfKind('crashed').map((fact) => fact.node),
     resumed: factsOfKind('resumed').map((fact) => fact.node),
     groups: factsOfKind('links').at(-1)?.groups ?? null,
-    roles: factsOfKind('role'),
+    roles,
     election,
     before: believers.after(event),
     after: believers.after(until),

@@ -5,7 +5,7 @@
 import type {
   Algorithm,
   Presentation,
-  RuleConditionTable,
+  Step,
   VariantOverrides,
   Json,
   NodeKind,
@@ -29,6 +29,26 @@ export function fillWorkloadDefaults(
   );
 }
 
+type FunctionsByRule<T> = { readonly [rule: string]: (step: Step) => T | null };
+
+/**
+ * Merges the captions or the rule conditions of an algorithm and a workload. Both may use the same
+ * rule ID, such as PD1. The algorithm's rules never apply to the workload's own nodes.
+ */
+function mergeByRule<T>(
+  ofAlgorithm: FunctionsByRule<T>,
+  ofWorkload: FunctionsByRule<T>,
+  workloadKinds: Workload['kinds'],
+): FunctionsByRule<T> {
+  const isWorkloadNode = ({ node, world }: Step): boolean =>
+    node !== null && Object.hasOwn(workloadKinds, world.node(node).kind);
+  const shared = Object.entries(ofAlgorithm).map(([id, describe]) => [
+    id,
+    (step: Step) => (isWorkloadNode(step) ? (ofWorkload[id]?.(step) ?? null) : describe(step)),
+  ]);
+  return { ...ofWorkload, ...Object.fromEntries(shared) };
+}
+
 /**
  * Uses the workload's presentation for its own nodes and messages, and the algorithm's for the
  * rest.
@@ -48,7 +68,7 @@ function mergePresentations(
         ? own.routine(message)
         : presentation.routine(message),
     waits: { ...presentation.waits, ...own.waits },
-    sentences: { ...presentation.sentences, ...own.sentences },
+    sentences: mergeByRule(presentation.sentences, own.sentences, kinds),
     decorations: (state, world, node) => {
       const { kind, candidate } = world.node(node);
       if (isOwnKind(kind)) return own.decorations(state, world, node);
@@ -96,23 +116,6 @@ function buildVariantOverrides(algorithm: Algorithm, workload: Workload): Varian
   };
 }
 
-/**
- * Merges the rule conditions of the algorithm and the workload. The algorithm's conditions do not
- * apply to the workload's own nodes.
- */
-function mergeGuards({ guards = {} }: Algorithm, workload: Workload): RuleConditionTable {
-  const restricted = Object.entries(guards).map(
-    ([id, explain]): [string, RuleConditionTable[string]] => [
-      id,
-      (step) =>
-        step.node !== null && Object.hasOwn(workload.kinds, step.world.node(step.node).kind)
-          ? null
-          : explain(step),
-    ],
-  );
-  return { ...Object.fromEntries(restricted), ...workload.guards };
-}
-
 const cache = new WeakMap<Algorithm, Map<Workload, Algorithm>>();
 
 /**
@@ -134,7 +137,7 @@ function composeAlgorithm(algorithm: Algorithm, workload: Workload): Algorithm {
   return {
     ...algorithm,
     ...buildVariantOverrides(algorithm, workload),
-    guards: mergeGuards(algorithm, workload),
+    guards: mergeByRule(algorithm.guards ?? {}, workload.guards, workload.kinds),
     workload: {
       id,
       version,

@@ -851,7 +851,7 @@ const commandClaims: readonly CaptionStatementCheck[] = [
       ),
   },
   {
-    words: globalRegex(`${L} start elections at the same time`),
+    words: globalRegex(`${L} (?:start elections at the same time|join the election in progress)`),
     holds: ({ record, now }, list = '') =>
       holdsForEveryListedNode(list, (id) =>
         record.attempts.some(

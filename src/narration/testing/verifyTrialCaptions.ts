@@ -141,7 +141,9 @@ export function verifyTrialCaptions(
   );
   for (let events = 0; events < MAX_EVENTS && run.kernel.step(); events++);
   for (const keyEvent of getKeyEvents(run).all) {
-    if (keyEvent.kind !== 'ended' && keyEvent.kind !== 'broken') {
+    // A single node that joins an election gets its step's caption, which was verified above.
+    const isStepCaption = keyEvent.kind === 'joined' && keyEvent.node !== null;
+    if (keyEvent.kind !== 'ended' && keyEvent.kind !== 'broken' && !isStepCaption) {
       verify(keyEvent.phrase, keyEvent.event, keyEvent.until, null);
     }
   }

@@ -112,7 +112,9 @@ function createLabelRequest(
   const name = lines.every((line) => labelOf(line.sent) === labelOf(sent))
     ? labelOf(sent)
     : (kind?.type ?? '');
-  const word = view.initials && !picked ? (kind?.face.initial ?? '') : name;
+  // Abbreviating the type keeps the value that the message carries: `E(24)`.
+  const value = /^\S+?(\(.*?\))/.exec(name)?.[1] ?? '';
+  const word = view.initials && !picked ? `${kind?.face.initial ?? ''}${value}` : name;
   const text = lines.length === 1 ? word : `${lines.length} × ${word}`;
   return { text, lines, strong: picked };
 }

@@ -77,6 +77,7 @@ const FAULT_KINDS: readonly EventSymbol[] = ['crash', 'tear', 'fault'];
 const ELECTION_ACTION_KINDS: readonly KeyEventKind[] = [
   'electionOpened',
   'attempt',
+  'joined',
   'ballotDecided',
 ];
 

@@ -93,6 +93,7 @@ export const bullyPresentation: Presentation = {
   electedBy: explainBullyElectionWin,
   badge: () => null,
   sentences: buildCaptionFunctions(bullyRules, getBullyCaptionValues),
+  stopsAtEveryMessage: true,
   variables: getVariables,
   keyVariables: ['bids'],
   decorations: getDecorations,

@@ -82,7 +82,7 @@ const withPhase = (text: string): RuleCondition =>
 // Caption fragment that several ring variants share.
 
 const SENDS_ID = 'sends ELECTION({{own}}) to its successor, {{next}}.';
-const DISCARDS = '{{node}} discards {{type}}({{id}}), because its own ID, {{own}}, is {{better}}.';
+const DISCARDS = '{{node}} discards ID {{id}}, because its own ID is {{better}}.';
 const RELAYS = '{{node}} is not a candidate, so it forwards ELECTION({{id}}) to {{next}}.';
 const WINS =
   '{{node}} receives its own ID back in {{type}}({{own}}), so it becomes the coordinator. It sends ELECTED({{own}}) to {{next}}.';
@@ -233,7 +233,7 @@ const { CR2, CR4, CR5, CR7, CR8 } = {
     if: OUTRANKS,
     lines: ['if x outranks id: become a relay; forward ELECTION(x)'],
     caption:
-      '{{node}} forwards ELECTION({{id}}) to {{next}}, because {{id}} is {{better}} than its own ID, {{own}}.',
+      '{{node}} forwards ID {{id}} to {{next}}, because that ID is {{better}} than its own.',
   },
   CR4: {
     group: ELECTION,
@@ -279,7 +279,7 @@ export const changRobertsRules = addRecoveryRules(SENDS_ID, {
     else: { of: 'CR4', if: 'i is not a participant' },
     lines: ['if id outranks x and i is not a participant: send ELECTION(id)'],
     caption:
-      '{{node}} is not yet a participant, and its own ID is {{better}}. It replaces ELECTION({{id}}) with ELECTION({{own}}) and sends it to {{next}}.',
+      '{{node}} replaces ID {{id}} with its own, which is {{better}}, and sends ELECTION({{own}}) to {{next}}.',
   },
   CR4,
   CR5,
@@ -310,7 +310,7 @@ export const passiveChangRobertsRules = addRecoveryRules(SENDS_ID, {
     },
     lines: ['if id outranks x and i is the leader: discard x; send ELECTED(id)'],
     caption:
-      '{{node}} discards ELECTION({{id}}), because its own ID, {{own}}, is {{better}}. It is already the coordinator, so it resends ELECTED.',
+      '{{node}} discards ID {{id}}, because its own ID is {{better}}. It is already the coordinator, so it resends ELECTED.',
   },
   CR6: {
     group: ELECTION,
@@ -529,7 +529,7 @@ export const petersonRules: RingRules = {
     // Even an unexpected message makes a non-participant join the election.
     caption: {
       by: 'joins',
-      true: `{{node}} initiates an election. It ${SENDS_ID}`,
+      true: `{{node}} joins the election. It ${SENDS_ID}`,
       false: UNEXPECTED,
     },
     getValues: ({ step }) => ({ joins: didStepApplyRule(step, 'PD1') }),

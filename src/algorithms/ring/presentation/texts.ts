@@ -23,6 +23,12 @@ const labels = {
   'wait.ackWait': 'ACK timeout',
   'wait.restart': 'election timeout',
   'until.pingWait': 'ping timeout',
+  'round.forwards_one': 'forwards ID {{id}}',
+  'round.forwards_other': 'forward ID {{id}}',
+  'round.replaces_one': 'replaces ID {{id}} with its own',
+  'round.replaces_other': 'replace ID {{id}} with their own',
+  'round.discards_one': 'discards ID {{id}}',
+  'round.discards_other': 'discard ID {{id}}',
   'ring.id': 'node ID',
   'ring.standsFor': 'temporary ID',
 };

@@ -198,6 +198,15 @@ function createPresentation(
     },
     badge: () => null,
     sentences: buildCaptionFunctions(table, commonValues),
+    joinReason: 'asked',
+    stopsAtEveryMessage: true,
+    roundClauses: {
+      CR2: 'round.forwards',
+      CR3: 'round.replaces',
+      CR4: 'round.discards',
+      CR6: 'round.forwards',
+      HS4: 'round.discards',
+    },
     variables: (state) => [
       ...getSharedVariables(state as RingNodeState),
       ...getVariantVariables(state as RingNodeState),

@@ -70,6 +70,7 @@ const startClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(`initiates (?:an|a new) election|as an initiator`),
     holds: (context) =>
+      receivedMessage(context) === null &&
       after(context).status === 'running' && !believesItIsLeader(context.now, self(context)),
   },
   {
@@ -207,21 +208,26 @@ const comparisonClaims: readonly CaptionStatementCheck[] = [
       isBetter(context, other, word, id),
   },
   {
+    words: globalRegex(`forwards ID ${ID} to ${N}, because that ID is ${BETTER} than its own`),
+    holds: (context, other = '', to = '', word = '') =>
+      carriesId(context, other) &&
+      getMessageRecipients(context, 'ELECTION', ({ id }) => id === Number(other)).includes(to) &&
+      isBetter(context, other, word, String(ownId(context))),
+  },
+  {
     words: globalRegex(
-      `its own ID is ${BETTER}\\. It replaces ELECTION\\(${ID}\\) with ELECTION\\(${ID}\\)`,
+      `replaces ID ${ID} with its own, which is ${BETTER}, and sends ELECTION\\(${ID}\\)`,
     ),
-    holds: (context, word = '', other = '', id = '') =>
+    holds: (context, other = '', word = '', id = '') =>
+      !isParticipant(before(context)) &&
       ownId(context) === Number(id) &&
       carriesId(context, other) &&
       isBetter(context, id, word, other),
   },
   {
-    words: globalRegex(`discards (\\w+)\\(${ID}\\), because its own ID, ${ID}, is ${BETTER}`),
-    holds: (context, type, other = '', id = '', word = '') =>
-      receivedMessage(context)?.type === type &&
-      ownId(context) === Number(id) &&
-      carriesId(context, other) &&
-      isBetter(context, id, word, other),
+    words: globalRegex(`discards ID ${ID}, because its own ID is ${BETTER}`),
+    holds: (context, other = '', word = '') =>
+      carriesId(context, other) && isBetter(context, String(ownId(context)), word, other),
   },
   {
     words: globalRegex(`at ${N}\\. Since ${ID} is ${BETTER} than ${ID}`),
@@ -231,8 +237,8 @@ const comparisonClaims: readonly CaptionStatementCheck[] = [
       isBetter(context, other, word, id),
   },
   {
-    words: globalRegex('is not yet a participant'),
-    holds: (context) => !isParticipant(before(context)),
+    words: globalRegex('joins the election\\. It'),
+    holds: (context) => !isParticipant(before(context)) && after(context).status === 'running',
   },
   {
     words: globalRegex(`^${N} discards .* It is already the coordinator`),
