@@ -2,6 +2,7 @@
  * Resolves a command's targets: node IDs, or roles that are looked up when the command is executed.
  */
 import { RandomStream } from '../lib/seededRandomStream';
+import { findNodeStillDown } from './initiallyDownNodes';
 import type { Actor } from './simulatedNode';
 import type { CommandSkipReason } from './skipReasons';
 import type { CommandSpec } from './runSpec';
@@ -90,7 +91,8 @@ export class CommandTargetResolver {
         return this.pickRandom(target);
       case 'crashed': {
         const last = this.world.actors[this.world.lastCrashed];
-        return last === undefined || last.up ? 'noCrashed' : [last];
+        const crashed = last?.up === false ? last : findNodeStillDown(this.world);
+        return crashed === undefined ? 'noCrashed' : [crashed];
       }
       case 'rest':
         return this.world.actors.filter((actor) => !this.named.has(actor.index));

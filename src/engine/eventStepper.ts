@@ -13,6 +13,7 @@ import type {
 } from './simulatedNode';
 import type { LayerHandlerContext } from './handlerContext';
 import { EffectExecutor } from './handlerEffectExecutor';
+import { reportInitialCrashes } from './initiallyDownNodes';
 import { hashStringCached } from './messageHashing';
 import type { NodeId, ProtocolLayer, LayerState, Step } from './protocol';
 import { findLeadershipChanges } from './findLeadershipChanges';
@@ -54,6 +55,7 @@ export class EventStepper {
     observer?.trace?.addEvent(world.us, kind, index, ref);
     world.effects = observer !== null && observer.onStep !== null ? [] : null;
     world.reasons = world.effects !== null && observer?.reasons === true ? [] : null;
+    if (world.events === 1) reportInitialCrashes(world);
   }
 
   /** Finishes an event in which no handler ran. */

@@ -4,6 +4,7 @@
  */
 import { CommandExecutor } from './commandExecutor';
 import { StaleEventFilter } from './staleEventFilter';
+import { applyInitialCrashes } from './initiallyDownNodes';
 import { RUN_LIMITS } from './runLimits';
 import type { RunLimitReason } from './runLimits';
 import { listInFlightMessages, findOldestSendTime, listPendingEvents } from './pendingEventQueries';
@@ -48,7 +49,8 @@ export class Kernel {
     this.due = new StaleEventFilter(this.world);
     this.commands = new CommandExecutor(this.world, this.stepper);
     this.setCommands(spec.commands);
-    for (const actor of this.world.actors) this.world.schedule(0, 'start', actor);
+    applyInitialCrashes(this.world);
+    for (const actor of this.world.actors) if (actor.up) this.world.schedule(0, 'start', actor);
   }
 
   get view(): WorldView {

@@ -150,6 +150,17 @@ export interface InitialState {
    * empty log.
    */
   readonly logs: { readonly [node: NodeId]: readonly number[] };
+  /** The term, epoch or promised ballot of the nodes for which the scenario states one. */
+  readonly terms?: { readonly [node: NodeId]: number };
+  /** Each listed node's vote in its initial term. Null if it has not voted. */
+  readonly votedFor?: { readonly [node: NodeId]: NodeId | null };
+}
+
+/** A reason why no run can reach an initial state. `path` is relative to `initial`. */
+export interface InitialStateProblem {
+  readonly path: readonly string[];
+  readonly problem: string;
+  readonly hint: string;
 }
 
 /** The API through which a handler interacts with the simulation. */
@@ -320,6 +331,19 @@ export interface ProtocolLayer<
    * handler, such scenarios are rejected.
    */
   readonly onInitialState?: Method<[state: S, seating: InitialState, ctx: Context<M, T, P>]>;
+  /**
+   * Validates a scenario's `initial.terms` and `initial.votedFor` for the nodes that run this layer.
+   * Without it, such scenarios are rejected.
+   */
+  readonly checkInitialTerms?: Method<
+    [initial: InitialState, cluster: Pick<NodeEnv<P>, 'all' | 'params'>],
+    readonly InitialStateProblem[]
+  >;
+  /**
+   * Sets the persistent state of an embedded layer before the run begins. Such a layer is started
+   * by its host, so it gets no `onInitialState` call.
+   */
+  readonly loadInitialDisk?: Method<[state: S, initial: InitialState, env: NodeEnv<P>]>;
   readonly on: {
     readonly [K in keyof M]: Method<[state: S, message: M[K], ctx: MessageContext<M, T, P>]>;
   };

@@ -204,7 +204,8 @@ export type Fact = { readonly event: number; readonly us: Micros } & (
     }
   | { readonly fact: 'attempt'; readonly node: NodeId; readonly key: Attempt }
   | { readonly fact: 'up'; readonly node: NodeId }
-  | { readonly fact: 'crashed'; readonly node: NodeId }
+  /** `initial` marks a node of `initial.down`. It is reported with the first event of the run. */
+  | { readonly fact: 'crashed'; readonly node: NodeId; readonly initial?: true }
   | { readonly fact: 'paused'; readonly node: NodeId }
   | { readonly fact: 'resumed'; readonly node: NodeId }
   /**

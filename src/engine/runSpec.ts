@@ -77,7 +77,12 @@ export interface RunSpec {
   /** Per-node overrides of the default disk latency. */
   readonly disks: ReadonlyMap<NodeId, DiskLatencySpec>;
   readonly clocks: ReadonlyMap<NodeId, { readonly ppm: number; readonly offsetUs: Micros }>;
-  readonly initial: { readonly timers: 'fresh' | 'random'; readonly state: InitialState | null };
+  readonly initial: {
+    readonly timers: 'fresh' | 'random';
+    readonly state: InitialState | null;
+    /** The nodes that crashed before the run began. */
+    readonly down?: readonly NodeId[];
+  };
   readonly commands: readonly CommandSpec[];
   /** The end time; null if the run has no end time. */
   readonly untilUs: Micros | null;

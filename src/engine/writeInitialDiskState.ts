@@ -1,6 +1,6 @@
 /**
- * Sets up the disk of a node that crashes at 0 ms, before its start handler has written the
- * scenario's `initial.logs`.
+ * Sets up the disk of a node whose start handler never runs, because the node is down from the
+ * start or crashes at 0 ms.
  */
 import type { Actor, ProtocolLayerInstance } from './simulatedNode';
 import { LayerHandlerContext } from './handlerContext';
@@ -17,12 +17,11 @@ export function writeInitialDiskState(world: World, actor: Actor): void {
   const { state: initialState } = world.spec.initial;
   const runtime = actor.parts[0] as ProtocolLayerInstance;
   const { onInitialState } = runtime.part;
-  if (
-    initialState === null ||
-    onInitialState === undefined ||
-    !Object.hasOwn(initialState.logs, actor.id)
-  )
-    return;
+  if (initialState === null || onInitialState === undefined) return;
+  // A node that crashes at 0 ms has a disk state only if the scenario describes one.
+  const { logs, terms, votedFor } = initialState;
+  const isDescribed = Object.hasOwn(logs, actor.id) || (terms ?? votedFor) !== undefined;
+  if (actor.up && !isDescribed) return;
   const host: KernelHandlerApi = {
     us: world.us,
     params: world.params,

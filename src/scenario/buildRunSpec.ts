@@ -156,9 +156,16 @@ export function getNonCandidateNodeIds(
   return getNonCandidateIds(algorithm, getParamsWithDefaults(scenario, algorithm));
 }
 
+/** Returns the state that the nodes start from, or null if they start for the first time. */
 function getInitialState({ initial }: Scenario): InitialState | null {
-  if (initial?.leader === undefined && initial?.logs === undefined) return null;
-  return { leader: initial.leader ?? null, logs: initial.logs ?? {} };
+  const { leader, logs, terms, votedFor } = initial ?? {};
+  if ((leader ?? logs ?? terms ?? votedFor) === undefined) return null;
+  return {
+    leader: leader ?? null,
+    logs: logs ?? {},
+    ...(terms && { terms }),
+    ...(votedFor && { votedFor }),
+  };
 }
 
 /** Converts a scenario command to the kernel's format, with times in microseconds. */
@@ -224,6 +231,7 @@ export function buildRunSpec(scenario: Scenario, baseAlgorithm: Algorithm): RunS
     initial: {
       timers: initial?.timers ?? DEFAULT_INITIAL_TIMER_MODE,
       state: getInitialState(scenario),
+      ...(initial?.down && { down: initial.down }),
     },
     commands: buildCommandSpecs(commands ?? [], getScenarioTimeShiftUs(scenario)),
     untilUs: getRunEndUs(scenario),

@@ -71,7 +71,12 @@ export function sortScenarioKeys(scenario: Scenario, otherNodes: readonly string
     }),
     ...(clocks && { clocks: sortKeys(clocks, compareNodes) }),
     ...(initial && {
-      initial: { ...initial, ...(initial.logs && { logs: sortKeys(initial.logs, compareNodes) }) },
+      initial: {
+        ...initial,
+        ...(initial.logs && { logs: sortKeys(initial.logs, compareNodes) }),
+        ...(initial.terms && { terms: sortKeys(initial.terms, compareNodes) }),
+        ...(initial.votedFor && { votedFor: sortKeys(initial.votedFor, compareNodes) }),
+      },
     }),
     ...(commands && { commands: commands.map(sortCommandKeys) }),
     ...(view && {

@@ -19,6 +19,7 @@ import {
   MAX_CLOCK_DRIFT_PPM,
   MAX_COMPARED_CLUSTERS,
   MAX_INITIAL_LOG_ENTRIES,
+  MAX_NODES,
   MAX_NOTES_CODE_POINTS,
   MAX_DOCUMENT_INTEGER,
   MAX_PLAYBACK_SPEED,
@@ -84,6 +85,9 @@ function createScenarioSchema(object: ObjectSchemaFactory): FieldSchema<Scenario
     MAX_INITIAL_LOG_ENTRIES,
     'terms',
   );
+  const vote = selectSchemaByValue<string | null>((value) =>
+    value === null ? z.null() : nodeIdSchema,
+  );
   const pace = selectSchemaByValue<'auto' | number>((value) =>
     typeof value === 'number'
       ? numberSchema({ min: MIN_PLAYBACK_SPEED, max: MAX_PLAYBACK_SPEED })
@@ -123,6 +127,9 @@ function createScenarioSchema(object: ObjectSchemaFactory): FieldSchema<Scenario
         timers: optionalKey(enumSchema(['fresh', 'random'])),
         leader: optionalKey(nodeIdSchema),
         logs: optionalKey(recordSchema(nodeIdSchema, log)),
+        down: optionalKey(listSchema(nodeIdSchema, 0, MAX_NODES, 'nodes')),
+        terms: optionalKey(recordSchema(nodeIdSchema, integerSchema(0, MAX_DOCUMENT_INTEGER))),
+        votedFor: optionalKey(recordSchema(nodeIdSchema, vote)),
       }),
     ),
     commands: optionalKey(createCommandListSchema(object)),

@@ -70,6 +70,11 @@ class ScenarioChecker {
     }
     this.candidate(initial?.leader, ['initial', 'leader']);
     this.logs();
+    this.downNodes();
+    this.keys(initial?.terms, ['initial', 'terms']);
+    for (const [id, vote] of Object.entries(initial?.votedFor ?? {})) {
+      for (const node of [id, vote]) this.node(node ?? undefined, ['initial', 'votedFor', id]);
+    }
     this.keys(view?.seats, ['view', 'seats']);
     this.node(view?.select, ['view', 'select']);
     if (view?.windowMs !== undefined && view.windowMs[0] >= view.windowMs[1]) {
@@ -205,6 +210,20 @@ class ScenarioChecker {
           break;
         }
       }
+    }
+  }
+
+  private downNodes(): void {
+    const down = this.scenario.initial?.down ?? [];
+    for (const [index, id] of down.entries()) {
+      const path = ['initial', 'down', index];
+      this.node(id, path);
+      if (down.indexOf(id) < index)
+        this.found.add(path, `${id} is listed twice.`, 'List it only once.');
+    }
+    if (this.otherNodes !== null && [...this.known].every((id) => down.includes(id))) {
+      const hint = 'Leave at least one node running.';
+      this.found.add(['initial', 'down'], 'All nodes are down, so nothing can happen.', hint);
     }
   }
 

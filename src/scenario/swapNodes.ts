@@ -56,6 +56,14 @@ export function swapNodesInScenarioSetup(scenario: Scenario, swap: NodeSwap): Sc
         ...initial,
         ...(initial.leader !== undefined && { leader: swapName(initial.leader, swap) }),
         ...(initial.logs && { logs: swapInKeys(initial.logs, swap) }),
+        ...(initial.down && { down: initial.down.map((id) => swapName(id, swap)) }),
+        ...(initial.terms && { terms: swapInKeys(initial.terms, swap) }),
+        ...(initial.votedFor && {
+          votedFor: swapInKeys(
+            swapInValues(initial.votedFor, swap) as typeof initial.votedFor,
+            swap,
+          ),
+        }),
       },
     }),
     ...(clocks && { clocks: swapInKeys(clocks, swap) }),

@@ -225,6 +225,12 @@ export interface InitialStateConfig {
   readonly leader?: NodeId;
   /** The term of each entry in each node's initial log. */
   readonly logs?: { readonly [node: NodeId]: readonly number[] };
+  /** Nodes that have already crashed. If the leader is among them, the others still follow it. */
+  readonly down?: readonly NodeId[];
+  /** Each node's current term (Raft), current epoch (ZooKeeper) or promised ballot (Multi-Paxos). */
+  readonly terms?: { readonly [node: NodeId]: number };
+  /** Each node's vote in its current term (Raft). Null if it has not voted. */
+  readonly votedFor?: { readonly [node: NodeId]: NodeId | null };
 }
 
 /**

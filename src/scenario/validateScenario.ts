@@ -10,6 +10,7 @@ import { sortScenarioKeys } from './canonicalKeyOrder';
 import { getNonCandidateNodeIds } from './buildRunSpec';
 import { getParamWarnings } from './paramWarnings';
 import { checkAlgorithmCompatibility } from './algorithmCompatibility';
+import { checkInitialTerms } from './initialTermsValidation';
 import { parseWithSchema } from './schemaErrors';
 import type { ValidationMode } from './schemaErrors';
 import { ValidationProblemCollector, checkScenarioSemantics } from './semanticValidation';
@@ -111,6 +112,7 @@ export function validateScenario(
       scenario = { ...scenario, commands: compatibility.commands };
     if (compatibility.workload !== undefined)
       scenario = { ...scenario, workload: compatibility.workload };
+    if (found.problems.length === 0) checkInitialTerms(scenario, algorithm, found);
   }
   if (found.problems.length > 0) return failWithProblems(found.problems);
   for (const warning of algorithm === null ? [] : getParamWarnings(scenario, algorithm)) {

@@ -42,7 +42,8 @@ function clipRecordsTo<R extends { readonly fromUs: Micros; readonly toUs: Micro
 
 function createFactCounter(kind: 'crashed' | 'seated'): RunMetric['at'] {
   return ({ facts }, { event }) =>
-    facts.reduce((count, one) => count + (one.fact === kind && one.event < event ? 1 : 0), 0);
+    // A node that is down from the start did not crash during the run.
+    facts.filter((one) => one.fact === kind && one.event < event && !('initial' in one)).length;
 }
 
 /** The indices of the messages that the network duplicated, among the first `seen` messages. */

@@ -11,6 +11,7 @@ import type {
   Presentation,
   RuleConditionTable,
   Json,
+  NodeEnv,
   NodeId,
   NodeDecoration,
   ProtocolLayer,
@@ -22,6 +23,7 @@ import { membershipRules } from './presentation/membershipRules';
 import { raftPresentation } from './presentation/visuals';
 import { resolveRaftScenarioParams } from './protocol/params';
 import { raftLayer } from './protocol/handlerTableAndStartup';
+import { getInitialTermAndVote } from './protocol/initialTermsAndVotes';
 import { clientReadRules } from './presentation/clientReadRules';
 import { onClientRequest } from './protocol/leaderReplication';
 import { qualifyRaftLeaderInCaption } from '../shared/qualifyRaftLeaderInCaption';
@@ -32,7 +34,7 @@ import {
   leadershipTransferMessageStyles,
   leadershipTransferRules,
 } from './presentation/leadershipTransferRules';
-import type { RaftHandlerContext, RaftState } from './protocol/types';
+import type { RaftHandlerContext, RaftParams, RaftState } from './protocol/types';
 
 /**
  * Notifies the algorithm that embeds Raft of a change of role, term or leader. `leader` is null if
@@ -145,6 +147,9 @@ export const embeddedRaftLayer: ProtocolLayer = {
   ...baseLayer,
   messages,
   timers,
+  loadInitialDisk: (s: RaftState, initial, env: NodeEnv<RaftParams>) => {
+    Object.assign(s.stable, getInitialTermAndVote(initial, env, env.self));
+  },
   on: wrapMessageHandlers(raftLayer.on as Handlers),
   timeouts: wrapTimerHandlers(raftLayer.timeouts as Timeouts),
   calls: calls as NonNullable<ProtocolLayer['calls']>,

@@ -12,6 +12,7 @@ import { RAFT_MESSAGE_SCHEMAS } from './messages';
 import { onPreVote, onPreVoteReply } from './preVote';
 import { onAppendEntriesReply, onHeartbeatTimer, onClientRequest } from './leaderReplication';
 import { applyRaftInitialState } from './applyInitialLogsAndLeader';
+import { checkRaftInitialTerms } from './initialTermsAndVotes';
 import { onInstallSnapshot, restoreFromSnapshot } from './snapshots';
 import { copyRaftState, createRaftState } from './state';
 import { onElectionTimeout, onTimeoutNow } from './electionTriggers';
@@ -56,6 +57,7 @@ export const raftLayer: ProtocolLayer<RaftState, RaftMessages, RaftTimerName, Ra
   onStart,
   onRestart,
   onInitialState: applyRaftInitialState,
+  checkInitialTerms: checkRaftInitialTerms,
   on: {
     RequestVote: onRequestVote,
     RequestVoteReply: onRequestVoteReply,

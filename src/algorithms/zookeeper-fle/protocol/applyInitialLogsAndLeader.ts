@@ -1,10 +1,11 @@
 /**
- * Starts a server from the logs and optional leader that a scenario specifies. This replaces the
+ * Starts a server from the logs, epochs and leader that a scenario specifies. This replaces the
  * normal startup, so the resulting state must be one that ZooKeeper could have reached.
  */
-import type { NodeId, InitialState } from '../../../engine/protocol';
+import type { NodeId, InitialState, InitialStateProblem } from '../../../engine/protocol';
 import { getOwnProperty } from '../../../lib/getOwnProperty';
 import { appendToList, emptyList } from '../../../lib/persistentList';
+import { findTermsBelowLogs, getStatedTerm, rejectInitialVotes } from '../../shared/initialTerms';
 import { getMajoritySize } from '../../shared/quorum';
 import { startFleElection } from './startElection';
 import type { FleHandlerContext, FleServerState, LearnerRecord } from './types';
@@ -51,24 +52,58 @@ function isSynced(logs: Logs, leader: NodeId, node: NodeId, epoch: number): bool
   return isPrefix && leaderLog.slice(own.length).every((entry) => entry === epoch);
 }
 
+/** Checks the current epochs in `initial.terms` against the logs and the leader. */
+export function checkInitialEpochs(
+  initial: InitialState,
+  { all }: { readonly all: readonly NodeId[] },
+): readonly InitialStateProblem[] {
+  const { leader, logs } = initial;
+  const minimum = leader === null ? 0 : computeLeaderEpoch(logs, leader, all);
+  const problems = [
+    ...rejectInitialVotes(initial),
+    ...findTermsBelowLogs(initial, all, minimum, 'epoch'),
+  ];
+  if (leader === null || problems.length > 0) return problems;
+  const epoch = getStatedTerm(initial, leader) ?? minimum;
+  return all.flatMap((node) => {
+    const stated = getStatedTerm(initial, node);
+    if (stated === undefined) return [];
+    const hasSynced = isSynced(logs, leader, node, epoch);
+    if (hasSynced ? stated === epoch : stated < epoch) return [];
+    const problem = `${node} ${hasSynced ? 'has' : 'has not'} synchronized with ${leader}, the leader of epoch ${epoch}, so its epoch cannot be ${stated}.`;
+    return [
+      {
+        path: ['terms', node],
+        problem,
+        hint: 'Remove this epoch, or change the epoch of the leader.',
+      },
+    ];
+  });
+}
+
 export function applyFleInitialState(
   s: FleServerState,
-  { leader, logs }: InitialState,
+  initial: InitialState,
   ctx: FleHandlerContext,
 ): void {
   ctx.rule('ST2');
+  const { leader, logs } = initial;
   s.stable.log = appendToList(
     emptyList(),
     ...createLogEntriesFromEpochs(getOwnProperty(logs, ctx.self) ?? []),
   );
-  s.stable.currentEpoch = getZxidEpoch(getLastZxid(s.stable.log));
-  s.stable.acceptedEpoch = findHighestEpoch(logs, ctx.all);
+  s.stable.currentEpoch =
+    getStatedTerm(initial, ctx.self) ?? getZxidEpoch(getLastZxid(s.stable.log));
+  s.stable.acceptedEpoch = Math.max(
+    findHighestEpoch(logs, ctx.all),
+    ...ctx.all.map((node) => getStatedTerm(initial, node) ?? 0),
+  );
   if (leader === null) {
     startFleElection(s, 'start', ctx);
     ctx.persist();
     return;
   }
-  const epoch = computeLeaderEpoch(logs, leader, ctx.all);
+  const epoch = getStatedTerm(initial, leader) ?? computeLeaderEpoch(logs, leader, ctx.all);
   s.stable.acceptedEpoch = epoch;
   s.round = 1;
   const hasSynced = isSynced(logs, leader, ctx.self, epoch);

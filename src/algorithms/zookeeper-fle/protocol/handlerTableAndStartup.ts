@@ -23,7 +23,7 @@ import {
   resendVoteOnNewConnection,
 } from './startElection';
 import { FLE_MESSAGE_SCHEMAS } from './messages';
-import { applyFleInitialState } from './applyInitialLogsAndLeader';
+import { applyFleInitialState, checkInitialEpochs } from './applyInitialLogsAndLeader';
 import {
   onFleConnectionClosed,
   onInitLimitTimeout,
@@ -62,6 +62,7 @@ export const fleLayer: ProtocolLayer<FleServerState, FleMessages, FleTimerName, 
   onStart,
   onRestart,
   onInitialState: applyFleInitialState,
+  checkInitialTerms: checkInitialEpochs,
   connection: { closed: 'CLOSE', isOpen: hasLeaderFollowerConnection },
   refuse: ({ type }) => (type === 'FOLLOWERINFO' ? { type: 'CLOSE' } : null),
   onConnect: resendVoteOnNewConnection,

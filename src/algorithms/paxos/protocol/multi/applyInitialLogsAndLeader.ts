@@ -1,37 +1,86 @@
 /**
- * Applies the scenario's initial logs and leader, if any. Each number in an initial log is the
+ * Applies the scenario's initial logs, promises and leader. Each number in an initial log is the
  * ballot of a no-op entry, so the logs cannot conflict.
  */
-import type { InitialState } from '../../../../engine/protocol';
+import type { InitialState, InitialStateProblem, NodeId } from '../../../../engine/protocol';
 import { getOwnProperty } from '../../../../lib/getOwnProperty';
 import { appendToList, emptyList } from '../../../../lib/persistentList';
-import { getNextBallot } from '../ballotNumbering';
+import {
+  findTermsBelowLogs,
+  getLastLogTerm,
+  getStatedTerm,
+  rejectInitialVotes,
+} from '../../../shared/initialTerms';
+import { getMajoritySize } from '../../../shared/quorum';
+import { getBallotOwner, getNextBallot } from '../ballotNumbering';
 import type { MultiPaxosHandlerContext, MultiPaxosNodeState, PaxosLogEntry } from '../types';
 import { setKnownLeader, resetElectionTimer } from './leaderTrackingAndTimeout';
 import { proposeCommand, sendHeartbeat } from './leader';
 
+/** Returns the lowest ballot that the initial leader can have, or else the highest in any log. */
+function computeBallotFromLogs(initial: InitialState, all: readonly NodeId[]): number {
+  const highest = Math.max(...all.map((node) => getLastLogTerm(initial, node)));
+  return initial.leader === null ? highest : getNextBallot(highest, initial.leader, all);
+}
+
+/** Returns the highest ballot that a majority is known to have promised. */
+function getElectedBallot(initial: InitialState, all: readonly NodeId[]): number {
+  return getStatedTerm(initial, initial.leader) ?? computeBallotFromLogs(initial, all);
+}
+
+/** Checks the promised ballots in `initial.terms` against the logs and the leader. */
+export function checkInitialBallots(
+  initial: InitialState,
+  { all }: { readonly all: readonly NodeId[] },
+): readonly InitialStateProblem[] {
+  const problems = [
+    ...rejectInitialVotes(initial),
+    ...findTermsBelowLogs(initial, all, computeBallotFromLogs(initial, all), 'ballot'),
+  ];
+  if (problems.length > 0) return problems;
+  const { leader } = initial;
+  const ballot = getElectedBallot(initial, all);
+  if (leader !== null && getBallotOwner(ballot, all) !== leader) {
+    const problem = `Ballot ${ballot} belongs to ${getBallotOwner(ballot, all)}, not to the leader ${leader}.`;
+    const hint = `Use one of the leader's ballots, such as ${getNextBallot(ballot, leader, all)}.`;
+    return [{ path: ['terms', leader], problem, hint }];
+  }
+  const promised = all.filter((node) => (getStatedTerm(initial, node) ?? ballot) >= ballot).length;
+  const needed = getMajoritySize(all.length);
+  if (promised >= needed) return [];
+  const problem = `Ballot ${ballot} has a leader, but only ${promised} of ${all.length} nodes have promised it.`;
+  const hint = `Give at least ${needed} nodes ballot ${ballot} or higher.`;
+  return [{ path: ['terms'], problem, hint }];
+}
+
 export function applyMultiPaxosInitialState(
   s: MultiPaxosNodeState,
-  { leader, logs }: InitialState,
+  initial: InitialState,
   ctx: MultiPaxosHandlerContext,
 ): void {
   ctx.rule('MST3');
-  let highest = 0;
-  let longest = 0;
-  for (const node of ctx.all) {
-    const ballots = getOwnProperty(logs, node) ?? [];
-    highest = ballots.reduce((most, ballot) => Math.max(most, ballot), highest);
-    longest = Math.max(longest, ballots.length);
-  }
+  const { logs } = initial;
+  const longest = Math.max(...ctx.all.map((node) => getOwnProperty(logs, node)?.length ?? 0));
   const own = (getOwnProperty(logs, ctx.self) ?? []).map((bal): PaxosLogEntry => ({
     bal,
     command: null,
   }));
-  const ballot = leader === null ? highest : getNextBallot(highest, leader, ctx.all);
+  const elected = getElectedBallot(initial, ctx.all);
+  const getPromise = (node: NodeId): number => getStatedTerm(initial, node) ?? elected;
+  const ballot = getPromise(ctx.self);
+  // Only the nodes whose latest promise is to the leader follow it.
+  const leader = ballot === elected ? initial.leader : null;
   s.stable.accepted = appendToList(emptyList<PaxosLogEntry | null>(), ...own);
   s.stable.maxBal = ballot;
   // Treat the initial ballots as used, so that no node starts one of them again.
-  s.stable.lastTried = ballot;
+  const used = [
+    elected,
+    ...ctx.all.map(getPromise),
+    ...ctx.all.flatMap((node) => getOwnProperty(logs, node) ?? []),
+  ];
+  s.stable.lastTried = used
+    .filter((other) => getBallotOwner(other, ctx.all) === ctx.self)
+    .reduce((most, other) => Math.max(most, other), ballot);
   if (leader !== ctx.self) {
     ctx.becomes('follower', 'seated');
     resetElectionTimer(ctx);

@@ -16,7 +16,7 @@ import {
   createNodeStartHandler,
 } from './leaderElection';
 import { MULTI_PAXOS_MESSAGE_SCHEMAS } from '../messages';
-import { applyMultiPaxosInitialState } from './applyInitialLogsAndLeader';
+import { applyMultiPaxosInitialState, checkInitialBallots } from './applyInitialLogsAndLeader';
 import { copyMultiPaxosState, createMultiPaxosState } from './state';
 
 export const multiPaxosLayer: ProtocolLayer<
@@ -33,6 +33,7 @@ export const multiPaxosLayer: ProtocolLayer<
   onStart: createNodeStartHandler('MST1', 'start'),
   onRestart: createNodeStartHandler('MST2', 'restart'),
   onInitialState: applyMultiPaxosInitialState,
+  checkInitialTerms: checkInitialBallots,
   on: {
     Prepare: onPrepare,
     Promise: onPromiseMessage,
