@@ -75,7 +75,7 @@ const ALLOWED_IMPORTS = {
   fuzz: {
     internal: [
       SHARED_TYPES,
-      ...modulePaths('session', 'scenario', 'engine', 'workloads', 'properties', 'lib'),
+      ...modulePaths('session', 'scenario', 'engine', 'sdk', 'workloads', 'properties', 'lib'),
     ],
     packages: [],
   },
@@ -217,7 +217,7 @@ const algorithmRules = [
     from: { path: '^src/(algorithms|workloads)/([^/]+)/fuzz/' },
     to: {
       path: '^src/',
-      pathNot: [SHARED_TYPES, '^src/$1/$2/', ...modulePaths('fuzz', 'properties', 'lib')],
+      pathNot: [SHARED_TYPES, '^src/$1/$2/', ...modulePaths('fuzz', 'properties', 'sdk', 'lib')],
     },
   },
   {

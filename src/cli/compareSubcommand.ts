@@ -144,7 +144,7 @@ export async function runCompareCommand(args: CliArgs, io: CliIo): Promise<ExitC
   const { clusters, stopped } = comparison;
   const isDistinct = new Set(algorithms.map(({ id }) => id)).size === algorithms.length;
   const series = clusters.map(({ scenario, measures }, index) => ({
-    label: isDistinct ? scenario.algorithm : (names[index] ?? ''),
+    label: `${isDistinct ? scenario.algorithm : (names[index] ?? '')}${scenario.bug === undefined ? '' : ` (bug ${scenario.bug})`}`,
     measures,
   }));
   printSubcommandOutput(args, io, {

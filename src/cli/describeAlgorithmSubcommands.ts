@@ -2,7 +2,7 @@
  * The `algorithms` and `describe` subcommands. All output comes from the definitions of the
  * algorithms and workloads.
  */
-import type { Algorithm, ParamSpec, ProtocolLayer, ScenarioPreset } from '../engine/protocol';
+import type { Algorithm, Bug, ParamSpec, ProtocolLayer, ScenarioPreset } from '../engine/protocol';
 import { loadAlgorithm, algorithmRegistry } from '../algorithms/registry';
 import { COMMAND_NAMES } from '../scenario/commandSchema';
 import {
@@ -14,6 +14,7 @@ import {
   getAlgorithmTimerNames,
 } from '../scenario/algorithmCompatibility';
 import { listVariantsWithNames } from '../scenario/variantFormSpecs';
+import { loadBugs } from '../scenario/loadBugs';
 import { matchIgnoringCase } from '../scenario/fuzzyMatch';
 import type { Property } from '../properties/types';
 import { loadProperties } from '../properties/registry';
@@ -157,10 +158,26 @@ function describeScenarios(presets: readonly ScenarioPreset[], texts: Texts) {
   }));
 }
 
+function describeBugs(bugs: readonly Bug[]) {
+  return bugs.map(
+    ({ id, question, explanation, property, consequence, rules, variants, params }) => ({
+      id,
+      question,
+      explanation,
+      property,
+      consequence,
+      rules,
+      ...(variants && { variants }),
+      ...(params && { params }),
+    }),
+  );
+}
+
 /** Builds the JSON that `describe` prints for an algorithm. */
 export function buildAlgorithmDescriptionJson(
   algorithm: Algorithm,
   properties: readonly Property[],
+  bugs: readonly Bug[] = [],
 ) {
   return {
     id: algorithm.id,
@@ -184,6 +201,7 @@ export function buildAlgorithmDescriptionJson(
       ),
     }),
     properties: describeProperties(properties),
+    bugs: describeBugs(bugs),
     scenarios: describeScenarios(
       getAlgorithmPresets(algorithm),
       getAlgorithmAndPresetTexts(algorithm),
@@ -221,10 +239,12 @@ type Description =
   | ReturnType<typeof buildAlgorithmDescriptionJson>
   | Awaited<ReturnType<typeof describeWorkload>>;
 
-function summarize(
-  { id, version, idea, params, messages, properties, scenarios }: Description,
-  width: number,
-): string[] {
+function summarize(description: Description, width: number): string[] {
+  const { id, version, idea, params, messages, properties, scenarios } = description;
+  const bugRows = ('bugs' in description ? description.bugs : []).map((bug) => [
+    bug.id,
+    `${bug.question} ${bug.consequence} (${bug.property}).`,
+  ]);
   const paramRows = params.map(({ name, help, default: value }) => [
     name,
     `${help} (default: ${JSON.stringify(value)})`,
@@ -239,6 +259,7 @@ function summarize(
       properties.map((one) => [one.id, one.claim]),
       width,
     ),
+    ...formatTableSection('What if? switches ("bug" in a scenario)', bugRows, width),
     ...formatTableSection(
       'Scenarios',
       scenarios.map((one) => [`${id}/${one.id}`, one.title]),
@@ -258,7 +279,7 @@ export async function runDescribeCommand(args: CliArgs, io: CliIo): Promise<Exit
   const json =
     algorithm === null
       ? await describeWorkload(id)
-      : buildAlgorithmDescriptionJson(algorithm, await loadProperties(id));
+      : buildAlgorithmDescriptionJson(algorithm, await loadProperties(id), await loadBugs(id));
   printSubcommandOutput(args, io, { json, summarize: (width) => summarize(json, width) });
   return EXIT_CODES.fine;
 }

@@ -26,8 +26,9 @@ function limitRows(rows: readonly string[][]): readonly string[][] {
   ];
 }
 
-function formatTitle({ name, algorithm, workload }: Scenario): string {
-  const setup = workload === undefined ? algorithm : `${algorithm} with ${workload.kind}`;
+function formatTitle({ name, algorithm, workload, bug }: Scenario): string {
+  const extras = [workload?.kind, bug && `the bug ${bug}`].filter((one) => one !== undefined);
+  const setup = extras.length === 0 ? algorithm : `${algorithm} with ${extras.join(' and ')}`;
   return name ? `${name} (${setup})` : setup;
 }
 
@@ -73,6 +74,7 @@ export function formatRunSummaryLines(summary: Summary, width: number): string[]
   const { scenario, seed, endMs, events, reigns, elections, messages, workload = {} } = summary;
   const open = elections.filter((election) => election.endMs === null).length;
   const totals = [
+    ...(summary.bug ? [['Bug switched on', summary.bug.question]] : []),
     ['Elections', `${formatNumber(elections.length)}${open > 0 ? ` (${open} unfinished)` : ''}`],
     ['Time without a leader', formatMs(summary.leaderlessMs)],
     ['Split-brain time', formatMs(summary.splitBrainMs)],

@@ -50,6 +50,8 @@ function formatFindings(summary: Summary, { deviations, ended }: Session): strin
     );
   if (ended?.reason === 'error')
     lines.push(`Internal error at ${ended.us / 1000} ms: ${ended.detail}`);
+  if (summary.bug !== undefined)
+    lines.push(`Note: The bug ${summary.bug.id} is switched on, so violations are intended.`);
   for (const { id, verdict, why } of summary.properties) {
     if (verdict === 'bug' || verdict === 'stalled')
       lines.push(`Property ${id} was violated: ${why}`);

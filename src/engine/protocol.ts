@@ -7,11 +7,13 @@
  */
 
 import type { NullableFieldBrand } from '../lib/nullableMessageFields';
+import type { BugDescription } from './bugTypes';
 import type { Presentation } from './presentationTypes';
 import type { CommandSkipReason } from './skipReasons';
 import type { ParamSpec } from './paramSpec';
 import type { Fact, Step, RuleConditionValues, WorldView } from './runRecordTypes';
 
+export type * from './bugTypes';
 export type * from './presentationTypes';
 export type { CommandSkipReason };
 export type * from './paramSpec';
@@ -546,6 +548,8 @@ export interface Algorithm {
   readonly otherNodes?: (params: { readonly [name: string]: Json }) => readonly NonCandidateNode[];
   /** The attached workload, which adds its own layers and node kinds. */
   readonly workload?: AttachedWorkload;
+  /** The deliberate bug that has been injected, if the scenario names one. */
+  readonly bug?: BugDescription;
   /**
    * Converts validated parameters (times in milliseconds) to the form that handlers read
    * (microseconds).
@@ -621,6 +625,8 @@ export interface PseudocodeRule {
   readonly group: string;
   /** The pseudocode, one entry per line, indented by two spaces per level. */
   readonly lines: readonly string[];
+  /** The correct pseudocode, if an injected bug has replaced it with `lines`. */
+  readonly correctLines?: readonly string[];
 }
 
 /** One condition of a rule, as evaluated in a particular step. */

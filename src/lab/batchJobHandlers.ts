@@ -11,8 +11,12 @@ import { runScenarioBatch } from './batchRunner';
 import type { ClusterComparisonJob } from './clusterComparison';
 import { runComparisonBatch } from './clusterComparison';
 
-async function loadScenarioAlgorithm({ algorithm: id, workload }: Scenario): Promise<Algorithm> {
-  const algorithm = await loadAlgorithmWithWorkload(id, workload?.kind);
+async function loadScenarioAlgorithm({
+  algorithm: id,
+  workload,
+  bug,
+}: Scenario): Promise<Algorithm> {
+  const algorithm = await loadAlgorithmWithWorkload(id, workload?.kind, bug);
   if (algorithm === null) throw new Error(`Unknown algorithm '${id}'`);
   return algorithm;
 }

@@ -201,7 +201,9 @@ export function buildCommandSpecs(
  */
 export function buildRunSpec(scenario: Scenario, baseAlgorithm: Algorithm): RunSpec {
   const algorithm = selectAlgorithmVariant(baseAlgorithm, scenario.params);
-  const { network, disk, clocks, initial, commands } = scenario;
+  const { bug, network, disk, clocks, initial, commands } = scenario;
+  if (bug !== undefined && bug !== algorithm.bug?.id)
+    throw new Error(`The scenario names the bug '${bug}', but the algorithm was loaded without it`);
   const textbook = getTextbookTiming(scenario, algorithm);
   const link = applyLinkRules({ ...(textbook && TEXTBOOK_NETWORK), ...network }, DEFAULT_LINK);
   const links = new Map<string, NetworkLinkSpec>();

@@ -4,7 +4,7 @@
  * from the registry.
  */
 import * as z from 'zod/mini';
-import type { Algorithm } from '../engine/protocol';
+import type { Algorithm, Json } from '../engine/protocol';
 import type {
   LessonAnswerMetadata,
   ShareLinkContent,
@@ -36,6 +36,7 @@ import { isJsonObject, copyAsPlainJson } from './copyAsPlainJson';
 import { createValidationProblem, failWithProblem } from './validationProblems';
 import { versionsSchema } from './scenarioSchema';
 import { normalizeScenarioSpelling, normalizeParamNames } from './normalizeSpelling';
+import { findBug } from './loadBugs';
 import { loadAlgorithmWithWorkload, parseWorkloadKind } from './loadWorkload';
 import { parseAlgorithmId, validateScenario } from './validateScenario';
 
@@ -60,11 +61,14 @@ export interface LoadedScenario {
   readonly beside?: readonly LoadedScenario[];
 }
 
-/** Loads the algorithm with the verified `id` and attaches the workload that the document names. */
+/** Loads the algorithm with the verified `id` and the workload and bug that the document names. */
 async function loadDocumentAlgorithm(id: string, document: unknown): Promise<Result<Algorithm>> {
   const kind = parseWorkloadKind(document);
   if (!kind.ok) return kind;
-  const algorithm = await loadAlgorithmWithWorkload(id, kind.value);
+  const named = isJsonObject(document as Json) ? (document as JsonObject)['bug'] : undefined;
+  const bug = named === undefined ? undefined : await findBug(id, named);
+  if (bug?.ok === false) return bug;
+  const algorithm = await loadAlgorithmWithWorkload(id, kind.value, bug?.value.id);
   if (algorithm === null) throw new Error(`There is no algorithm ${id} in the registry`);
   return { ok: true, value: algorithm };
 }

@@ -6,6 +6,7 @@ import type { Algorithm } from '../engine/protocol';
 import type { Result } from './types';
 import { loadAlgorithm } from '../algorithms/registry';
 import { loadWorkload, workloadKinds } from '../workloads/registry';
+import { addBugToAlgorithm } from './loadBugs';
 import { formatOrList, formatValueForErrorMessage, failWithProblem } from './validationProblems';
 
 /**
@@ -33,14 +34,16 @@ export function parseWorkloadKind(document: unknown): Result<string | undefined>
 }
 
 /**
- * Loads an algorithm by ID and attaches the workload `kind`, if given. Returns null for an unknown
- * algorithm.
+ * Loads an algorithm by ID with the workload `kind` and the `bug`, if given. Returns null for an
+ * unknown algorithm.
  */
 export async function loadAlgorithmWithWorkload(
   id: string,
   kind?: string,
+  bug?: string,
 ): Promise<Algorithm | null> {
-  const algorithm = await loadAlgorithm(id);
+  let algorithm = await loadAlgorithm(id);
+  if (algorithm !== null && bug !== undefined) algorithm = await addBugToAlgorithm(algorithm, bug);
   if (algorithm === null || kind === undefined) return algorithm;
   const [{ addWorkloadToAlgorithm }, workload] = await Promise.all([
     import('../workloads/withWorkload'),

@@ -108,6 +108,7 @@ function createScenarioSchema(object: ObjectSchemaFactory): FieldSchema<Scenario
     counting: optionalKey(object({ toCrashedNodes: optionalKey(booleanSchema) })),
     params: optionalKey(recordSchema(singleLineTextSchema(), anyJsonSchema)),
     workload: optionalKey(workloadSchema),
+    bug: optionalKey(singleLineTextSchema()),
     network: optionalKey(
       object({
         ...rules,

@@ -359,6 +359,8 @@ export interface Scenario {
   readonly counting?: { readonly toCrashedNodes?: boolean };
   readonly params?: { readonly [name: string]: Json };
   readonly workload?: WorkloadConfig;
+  /** The ID of a deliberate bug (a "What if?" switch) to inject into the algorithm. */
+  readonly bug?: string;
   readonly network?: NetworkConfig;
   readonly disk?: DiskConfig;
   readonly clocks?: {

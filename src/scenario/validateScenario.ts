@@ -6,6 +6,7 @@
 import type { Algorithm } from '../engine/protocol';
 import type { Problem, Result, Scenario } from './types';
 import { algorithmRegistry } from '../algorithms/registry';
+import { findBugConflict } from './bugSettings';
 import { sortScenarioKeys } from './canonicalKeyOrder';
 import { getNonCandidateNodeIds } from './buildRunSpec';
 import { getParamWarnings } from './paramWarnings';
@@ -104,6 +105,8 @@ export function validateScenario(
   }
   if (algorithm !== null) {
     const compatibility = checkAlgorithmCompatibility(scenario, algorithm, found);
+    const conflict = algorithm.bug && findBugConflict(scenario, algorithm, algorithm.bug);
+    if (scenario.bug !== undefined && conflict) found.problems.push(conflict);
     if (mode === 'file') notes.push(...compatibility.unknownKeys);
     else found.problems.push(...compatibility.unknownKeys);
     // Object spread preserves the position of existing keys.

@@ -32,6 +32,8 @@ export interface Summary {
   /** The versions that computed this run. */
   readonly made: SimulatorVersions;
   readonly algorithm: string;
+  /** The deliberate bug that the scenario switches on; absent if the algorithm is correct. */
+  readonly bug?: { readonly id: string; readonly question: string; readonly property: string };
   readonly seed: string;
   /**
    * The time up to which all metrics count: the scenario's end time, unless a limit or an error
@@ -230,12 +232,13 @@ export function buildRunSummary(session: Session): Summary {
   session.seekEvent(session.frontier.event);
   const protocolMessages = countElectionProtocolMessages(session);
   const { world } = session;
-  const { workload } = session.algorithm;
+  const { workload, bug } = session.algorithm;
   const ended = session.ended?.reason ?? 'until';
   return {
     scenario: session.toScenario(),
     made: getCurrentVersions(session.algorithm),
     algorithm: session.algorithm.id,
+    ...(bug && { bug: { id: bug.id, question: bug.question, property: bug.property } }),
     seed: session.scenario.seed ?? DEFAULT_SEED,
     endMs: ms(endUs),
     ended,

@@ -4,14 +4,13 @@
  */
 import type { Context, MessageContext } from '../../../engine/protocol';
 import { garciaMolinaMutants } from './mutantsGarciaMolina';
+import * as bugs from './bugs';
 import type { Mutant } from '../../../fuzz/mutation/types';
 import {
   overrideHandlerContext,
   wrapHandlerContexts,
   wrapMessageHandler,
-  wrapTimerHandler,
 } from '../../../fuzz/mutation/mutationHelpers';
-import type { LayerMutation } from '../../../fuzz/mutation/mutationHelpers';
 import { createMutantFactory } from '../../../fuzz/mutation/mutantFactories';
 
 const MESSAGE_TYPES = ['ELECTION', 'OK', 'COORDINATOR', 'PING', 'PONG'];
@@ -58,15 +57,6 @@ const shortensOkTimeout = wrapHandlerContexts(MESSAGE_TYPES, (ctx) =>
   }),
 );
 
-const skipsAnnouncement = wrapTimerHandler('okWait', (handle) => (s, ctx, key) => {
-  const mutedContext = overrideHandlerContext(ctx, {
-    send: (to, message) => {
-      if (message.type !== 'COORDINATOR') ctx.send(to, message);
-    },
-  });
-  handle(s, mutedContext, key);
-});
-
 const repliesWithoutElecting = wrapMessageHandler(
   'ELECTION',
   () => (_s, _m, ctx) => ctx.reply({ type: 'OK' }),
@@ -79,19 +69,6 @@ const neverSuspects = wrapHandlerContexts(MESSAGE_TYPES, (ctx) =>
     },
   }),
 );
-
-const omitsCoordinatorTimeout = wrapHandlerContexts(MESSAGE_TYPES, (ctx) =>
-  overrideHandlerContext(ctx, {
-    setTimer: (name, us, key) => {
-      if (name !== 'coordWait') ctx.setTimer(name, us, key);
-    },
-  }),
-);
-
-const restartsSilently: LayerMutation = (part) => ({
-  ...part,
-  onRestart: (s, ctx) => part.onRestart(s, overrideHandlerContext(ctx, { send: () => undefined })),
-});
 
 export const mutants: readonly Mutant[] = [
   createMutant(
@@ -134,7 +111,7 @@ export const mutants: readonly Mutant[] = [
     'coordinator-not-announced',
     'The winner becomes the coordinator without sending COORDINATOR.',
     ['B1', 'B2', 'liveness'],
-    skipsAnnouncement,
+    bugs.coordinatorNotAnnounced.mutate,
   ),
   createMutant(
     'ok-without-election',
@@ -152,13 +129,13 @@ export const mutants: readonly Mutant[] = [
     'no-coordinator-timeout',
     'A node that has received an OK waits forever for COORDINATOR.',
     ['B2', 'B4', 'liveness'],
-    omitsCoordinatorTimeout,
+    bugs.noCoordinatorTimeout.mutate,
   ),
   createMutant(
     'no-election-on-restart',
     'A node sends no messages when it restarts.',
     ['B1', 'B2', 'liveness'],
-    restartsSilently,
+    bugs.noElectionOnRestart.mutate,
   ),
   ...garciaMolinaMutants,
 ];

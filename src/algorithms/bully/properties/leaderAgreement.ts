@@ -136,6 +136,14 @@ export const stableLeaderAgreementProperty: Property = {
   },
 };
 
+/** True if a node is waiting for an announcement and has no timer that could end the wait. */
+function hasDeadlockedNode(world: WorldView): boolean {
+  return world.candidates.some((id) => {
+    const { up, paused, role, timers } = world.node(id);
+    return up && !paused && role === 'waiting' && timers.length === 0;
+  });
+}
+
 /**
  * Creates a checker that reports a violation when connected nodes take too long to agree on a
  * leader after a fault.
@@ -157,9 +165,9 @@ export function createLeaderConvergenceChecker(
     }
     return null;
   };
-  const describeNonConvergence = (world: WorldView): string => {
+  const describeNonConvergence = (world: WorldView, nowUs = world.us): string => {
     const { since, crashes } = getProgress();
-    const waitedUs = world.us - since;
+    const waitedUs = nowUs - since;
     if (
       waitedUs <= getMaxConvergenceUs(tracker.timeouts.longest(), crashes, world.candidates.length)
     )
@@ -194,8 +202,9 @@ export function createLeaderConvergenceChecker(
     const why = describeNonConvergence(step.world);
     return why === '' ? null : createViolation(step, why, run.candidates);
   };
-  const judge = (world: WorldView): Violation | null => {
-    const why = describeNonConvergence(world);
+  const judge = (world: WorldView, _faultStats?: unknown, us = world.us): Violation | null => {
+    // A deadlock produces no more events, so its duration is measured to the end of the run.
+    const why = describeNonConvergence(world, hasDeadlockedNode(world) ? us : world.us);
     const event = world.events - 1;
     return why === '' ? null : { event, us: world.us, why, nodes: run.candidates };
   };

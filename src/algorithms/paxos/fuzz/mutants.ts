@@ -3,6 +3,7 @@
  * mistake that is easy to make when implementing the paper.
  */
 import type { AnyMessage, Context, MessageContext } from '../../../engine/protocol';
+import * as bugs from './bugs';
 import type { Mutant } from '../../../fuzz/mutation/types';
 import type { LayerMutation } from '../../../fuzz/mutation/mutationHelpers';
 import {
@@ -43,41 +44,9 @@ const forgetsPromise = wrapMessageHandler('Prepare', (handle) => (s, m, ctx) => 
   getStableState(s).maxBal = before;
 });
 
-const neverWrites = composeChanges(
-  wrapMessageHandler(
-    'Prepare',
-    (handle) => (s, m, ctx) => handle(s, m, createContextWithoutPersistence(ctx)),
-  ),
-  wrapMessageHandler(
-    'Accept',
-    (handle) => (s, m, ctx) => handle(s, m, createContextWithoutPersistence(ctx)),
-  ),
-);
-
 const repliesBeforePersisting = wrapMessageHandler('Accept', (handle) => (s, m, ctx) => {
   handle(s, m, createContextWithoutPersistence(ctx));
   ctx.persist();
-});
-
-/** Injected bug: exactly half of an even-sized cluster counts as a majority. */
-const halfIsEnough: LayerMutation = composeChanges(
-  ...['Promise', 'Accepted'].map((type) =>
-    wrapMessageHandler(type, (handle) => (s, m, ctx) => {
-      const all = ctx.all.length % 2 === 0 ? ctx.all.slice(1) : ctx.all;
-      handle(s, m, overrideHandlerContext<MessageContext>(ctx, { all }));
-    }),
-  ),
-);
-
-const ignoresReportedValues = wrapMessageHandler('Promise', (handle) => (s, m, ctx) => {
-  const blank = 'slots' in m ? { slots: [] } : { vBal: 0, vVal: null };
-  handle(s, { ...m, ...blank }, ctx);
-});
-
-const acceptsAll = wrapMessageHandler('Accept', (handle) => (s, m, ctx) => {
-  const { b } = m as { readonly b?: number };
-  getStableState(s).maxBal = Math.min(getStableState(s).maxBal, b ?? 0);
-  handle(s, m, ctx);
 });
 
 const promisesAll = wrapMessageHandler('Prepare', (handle) => (s, m, ctx) => {
@@ -153,7 +122,7 @@ export const mutants: readonly Mutant[] = [
     'never-persists',
     'An acceptor replies without writing to disk.',
     ['P4', 'P1'],
-    neverWrites,
+    bugs.neverPersists.mutate,
   ),
   defineMutant(
     'accepted-before-persist',
@@ -165,19 +134,19 @@ export const mutants: readonly Mutant[] = [
     'majority-off-by-one',
     'Half of an even number of nodes counts as a majority.',
     ['P1', 'P3', 'P6'],
-    halfIsEnough,
+    bugs.majorityOffByOne.mutate,
   ),
   defineMutant(
     'ignores-accepted-values',
     'A proposer ignores the values reported in Promise messages.',
     ['P1', 'P6'],
-    ignoresReportedValues,
+    bugs.ignoresAcceptedValues.mutate,
   ),
   defineMutant(
     'accepts-lower-ballot',
     'An acceptor accepts a ballot lower than the one it promised.',
     ['P4', 'P1'],
-    acceptsAll,
+    bugs.acceptsLowerBallot.mutate,
   ),
   defineMutant(
     'promises-lower-ballot',

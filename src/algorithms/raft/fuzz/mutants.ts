@@ -4,15 +4,14 @@
  */
 import type { MessageContext, ClientOperation, LayerState } from '../../../engine/protocol';
 import { getListItem, getListLength, truncateList } from '../../../lib/persistentList';
-import { getMajoritySize } from '../../../properties/stepAccessors';
 import type { RaftNodeTransition, getHandledMessage } from '../properties/stateAccessors';
-import { smallerQuorumMutation, membershipMutants } from './membershipMutants';
+import { membershipMutants } from './membershipMutants';
 import { optionalFeatureMutants } from './optionalFeatureMutants';
+import * as bugs from './bugs';
 import type { Mutant } from '../../../fuzz/mutation/types';
 import {
   castLayerState,
   overrideHandlerContext,
-  createContextWithoutPersistence,
   wrapMessageHandler,
   wrapTimerHandler,
 } from '../../../fuzz/mutation/mutationHelpers';
@@ -22,54 +21,12 @@ import { createMutantFactory } from '../../../fuzz/mutation/mutantFactories';
 type RaftState = RaftNodeTransition['after'];
 type RequestVote = NonNullable<ReturnType<typeof getHandledMessage<'RequestVote'>>>;
 type AppendEntries = NonNullable<ReturnType<typeof getHandledMessage<'AppendEntries'>>>;
-type AppendEntriesReply = NonNullable<ReturnType<typeof getHandledMessage<'AppendEntriesReply'>>>;
 
 const createMutant = createMutantFactory('raft');
-
-/** Larger than any log index or term that a fuzzing run can reach. */
-const HUGE_NUMBER = 1_000_000_000;
 
 function termAt(s: RaftState, index: number): number {
   return index === 0 ? 0 : (getListItem(s.stable.log, index - 1)?.term ?? -1);
 }
-
-/** Returns the highest index stored on a majority, regardless of the entry's term. */
-function getMajorityIndex(s: RaftState, ctx: MessageContext): number {
-  const reached = [
-    ...ctx.peers.map((peer) => s.matchIndex[peer] ?? 0),
-    getListLength(s.stable.log),
-  ];
-  reached.sort((a, b) => b - a);
-  return reached[getMajoritySize(ctx.all) - 1] ?? 0;
-}
-
-const voteNotDurable = wrapMessageHandler('RequestVote', (handle) => (s, m, ctx) => {
-  handle(s, m, createContextWithoutPersistence(ctx));
-});
-
-const noLogCheck = wrapMessageHandler('RequestVote', (handle) => (s, m, ctx) => {
-  handle(s, { ...m, lastLogTerm: HUGE_NUMBER, lastLogIndex: HUGE_NUMBER }, ctx);
-});
-
-const votesTwice = wrapMessageHandler('RequestVote', (handle) => (state, m, ctx) => {
-  const s = castLayerState<RaftState>(state);
-  if (s.role === 'follower' && (m as RequestVote).term === s.stable.currentTerm) {
-    s.stable.votedFor = null;
-  }
-  handle(s, m, ctx);
-});
-
-const majorityOffByOne = wrapMessageHandler('RequestVoteReply', smallerQuorumMutation);
-
-const oldTermCounted = wrapMessageHandler('AppendEntriesReply', (handle) => (state, m, ctx) => {
-  handle(state, m, ctx);
-  const s = castLayerState<RaftState>(state);
-  if (s.role !== 'leader') return;
-  const index = getMajorityIndex(s, ctx);
-  if (index <= s.commitIndex) return;
-  s.commitIndex = index;
-  s.lastApplied = index;
-});
 
 const noConsistencyCheck = wrapMessageHandler('AppendEntries', (handle) => (state, m, ctx) => {
   const s = castLayerState<RaftState>(state);
@@ -96,18 +53,6 @@ const repliesBeforePersisting = wrapMessageHandler('AppendEntries', (handle) => 
   });
   handle(s, m, deferringContext);
   if (writes) ctx.persist();
-});
-
-/** Injected bug: a leader that sees a higher term adopts the term but does not step down. */
-const neverStepsDown = wrapMessageHandler('AppendEntriesReply', (handle) => (state, m, ctx) => {
-  const s = castLayerState<RaftState>(state);
-  const { term } = m as AppendEntriesReply;
-  if (s.role !== 'leader' || term <= s.stable.currentTerm) {
-    handle(state, m, ctx);
-    return;
-  }
-  s.stable.currentTerm = term;
-  ctx.persist();
 });
 
 const termNotAdopted = wrapMessageHandler('RequestVote', (handle) => (state, m, ctx) => {
@@ -137,31 +82,37 @@ export const mutants: readonly Mutant[] = [
     'vote-not-durable',
     'A vote is granted before it is written to disk, so it is lost in a crash.',
     ['R1', 'R6', 'R10'],
-    voteNotDurable,
+    bugs.voteNotDurable.mutate,
   ),
   createMutant(
     'votes-twice',
     'A follower votes for every candidate in its current term.',
     ['R1', 'R6'],
-    votesTwice,
+    bugs.votesTwice.mutate,
   ),
   createMutant(
     'no-up-to-date-check',
     'A vote is granted to a candidate whose log is out of date.',
     ['R4', 'R10'],
-    noLogCheck,
+    bugs.noUpToDateCheck.mutate,
   ),
   createMutant(
     'majority-off-by-one',
     'A candidate becomes the leader with one vote fewer than a majority.',
     ['R1', 'R10'],
-    majorityOffByOne,
+    bugs.majorityOffByOne.mutate,
+  ),
+  createMutant(
+    'duplicate-vote-counted',
+    'A candidate counts a duplicated vote twice.',
+    ['R1', 'R10'],
+    bugs.duplicateVoteCounted.mutate,
   ),
   createMutant(
     'commits-old-term-entry',
     'A leader commits an entry from an earlier term because a majority has stored it.',
     ['R4', 'R5', 'R8'],
-    oldTermCounted,
+    bugs.commitsOldTermEntry.mutate,
   ),
   createMutant(
     'no-consistency-check',
@@ -185,7 +136,7 @@ export const mutants: readonly Mutant[] = [
     'no-step-down',
     'A leader that sees a higher term adopts it without stepping down.',
     ['R1', 'R10'],
-    neverStepsDown,
+    bugs.noStepDown.mutate,
   ),
   createMutant(
     'term-not-adopted',

@@ -260,7 +260,7 @@ function getVariables(state: LayerState): ReturnType<Presentation['variables']> 
 }
 
 /** Returns the values for the `{{placeholders}}` that any Raft caption may use. */
-function getCommonCaptionValues({
+export function getCommonCaptionValues({
   after,
 }: RuleCaptionContext<RaftState, RaftParams>): RuleConditionValues {
   const { voters, old } = after.members;

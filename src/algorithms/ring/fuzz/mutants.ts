@@ -3,6 +3,7 @@
  * make when implementing the papers.
  */
 import type { MessageContext } from '../../../engine/protocol';
+import * as bugs from './bugs';
 import type { Mutant } from '../../../fuzz/mutation/types';
 import { overrideHandlerContext, wrapMessageHandler } from '../../../fuzz/mutation/mutationHelpers';
 import { createMutantFactory } from '../../../fuzz/mutation/mutantFactories';
@@ -16,20 +17,9 @@ function getField(message: object, name: string): unknown {
 
 const createMutant = createMutantFactory('ring', { variants: CHANG_ROBERTS_VARIANTS });
 
-/** Injected bug: a node forwards every ID, including those that should lose to its own. */
-const forwardsEveryId = wrapMessageHandler('ELECTION', (handle) => (s, m, ctx) => {
-  const isOwn = getField(m, 'id') === ctx.rank(ctx.self);
-  handle(s, m, isOwn ? ctx : overrideHandlerContext<MessageContext>(ctx, { rank: () => 0 }));
-});
-
 const discardsBetterId = wrapMessageHandler('ELECTION', (handle) => (s, m, ctx) => {
   const isBetter = Number(getField(m, 'id')) > ctx.rank(ctx.self);
   if (!isBetter) handle(s, m, ctx);
-});
-
-/** Injected bug: a node treats every incoming ID as its own and declares itself the winner. */
-const winsOnAnyId = wrapMessageHandler('ELECTION', (handle) => (s, m, ctx) => {
-  handle(s, { ...m, id: ctx.rank(ctx.self) }, ctx);
 });
 
 const skipsAnnouncement = wrapMessageHandler('ELECTION', (handle) => (s, m, ctx) => {
@@ -42,10 +32,6 @@ const skipsAnnouncement = wrapMessageHandler('ELECTION', (handle) => (s, m, ctx)
       },
     }),
   );
-});
-
-const dropsAnnouncement = wrapMessageHandler('ELECTED', (handle) => (s, m, ctx) => {
-  handle(s, m, overrideHandlerContext<MessageContext>(ctx, { send: () => undefined }));
 });
 
 const forwardsTwice = wrapMessageHandler('ELECTION', (handle) => (s, m, ctx) => {
@@ -99,7 +85,7 @@ export const mutants: readonly Mutant[] = [
     'forwards-every-id',
     'A node forwards an ID that its own ID outranks.',
     ['G5'],
-    forwardsEveryId,
+    bugs.forwardsEveryId.mutate,
   ),
   createMutant(
     'discards-higher-ranked-id',
@@ -111,7 +97,7 @@ export const mutants: readonly Mutant[] = [
     'wins-on-any-id',
     'A node treats every ID it receives as its own.',
     ['G1'],
-    winsOnAnyId,
+    bugs.winsOnAnyId.mutate,
   ),
   createMutant(
     'elected-not-sent',
@@ -123,7 +109,7 @@ export const mutants: readonly Mutant[] = [
     'elected-not-forwarded',
     'A node does not forward ELECTED.',
     ['G2', 'G3'],
-    dropsAnnouncement,
+    bugs.electedNotForwarded.mutate,
   ),
   createMutant(
     'election-forwarded-twice',

@@ -4,6 +4,7 @@ import type {
   getZooKeeperClientTransition,
   getZooKeeperServerTransition,
 } from '../properties/stateAccessors';
+import * as bugs from './bugs';
 import type { Mutant } from '../../../fuzz/mutation/types';
 import {
   castLayerState,
@@ -47,16 +48,6 @@ function withMutatedServers(algorithm: Algorithm, change: LayerMutation): Algori
   return { ...algorithm, kinds };
 }
 
-const leadsWhenWatchFires = wrapMessageHandler('NodeDeleted', (handle) => (state, m, ctx) => {
-  const s = castLayerState<ClientState>(state);
-  const wasWatching = s.watching !== null;
-  handle(state, m, ctx);
-  if (!wasWatching || s.watching !== null || s.link !== 'connected') return;
-  s.leads = true;
-  ctx.becomes('leader', 'smallest');
-  ctx.believes(ctx.self, s.czxid);
-});
-
 /**
  * After a lost reply, the candidate creates another znode without checking whether it already has
  * one.
@@ -70,16 +61,6 @@ const createsAgain = wrapMessageHandler('ConnectReply', (handle) => (state, m, c
   s.asked = [...s.asked, 'create'];
   const to = ctx.of('server')[0] ?? ctx.of('replica')[s.at] ?? '';
   ctx.send(to, { type: 'Create', ...{ guid: 1, conn: s.conn, at: s.outAt } });
-});
-
-const ignoresSilence = wrapTimerHandler('silence', (handle) => (state, ctx, key) => {
-  const s = castLayerState<ClientState>(state);
-  const wasLeader = s.leads;
-  handle(state, ctx, key);
-  if (!wasLeader || s.leads) return;
-  s.leads = true;
-  ctx.becomes('leader', 'smallest');
-  ctx.believes(ctx.self, s.czxid);
 });
 
 const watchesFirstZnode = wrapMessageHandler('GetChildrenReply', (handle) => (s, m, ctx) => {
@@ -138,7 +119,7 @@ export const mutants: readonly Mutant[] = [
     'zookeeper-no-recheck-after-watch',
     'A candidate assumes leadership as soon as its watch fires.',
     ['Z2', 'Z8'],
-    leadsWhenWatchFires,
+    bugs.noRecheckAfterWatch.mutate,
   ),
   createClientMutant(
     'zookeeper-no-guid',
@@ -150,7 +131,7 @@ export const mutants: readonly Mutant[] = [
     'zookeeper-ignores-disconnect',
     'A leader keeps acting after its server stops responding.',
     ['Z3'],
-    ignoresSilence,
+    bugs.ignoresDisconnect.mutate,
   ),
   createClientMutant(
     'zookeeper-ignores-careful-setting',

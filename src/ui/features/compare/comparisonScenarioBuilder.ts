@@ -122,7 +122,8 @@ export function buildComparisonScenario(
       const { workload: _, ...alone } = rest;
       const changed = { ...params, [choice.id]: value };
       const checked = validateScenario({ ...alone, params: changed }, baseAlgorithm, 'link');
-      return checked.ok ? { ok: true, value: { ...rest, params: changed } } : checked;
+      const bug = run.bug !== undefined && { bug: run.bug };
+      return checked.ok ? { ok: true, value: { ...rest, params: changed, ...bug } } : checked;
     }
   }
 }

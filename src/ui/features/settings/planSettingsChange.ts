@@ -2,7 +2,8 @@
  * Works out what applying the Settings form would do (nothing, change parameters at the playhead,
  * or restart with a new scenario) and validates the result.
  */
-import type { Algorithm, NodeId, ParamSpec } from '../../../engine/protocol';
+import { findBugConflict, switchBugOff } from '../../../scenario/bugSettings';
+import type { Algorithm, BugDescription, NodeId, ParamSpec } from '../../../engine/protocol';
 import { getNonCandidateNodeIds } from '../../../scenario/buildRunSpec';
 import { getCandidateIds } from '../../../scenario/expandNodeList';
 import { validateScenario } from '../../../scenario/validateScenario';
@@ -30,6 +31,8 @@ export interface RequestedSettings {
   readonly workload: RequestedWorkload | null;
   /** The disk, clock, timer and inbox settings, or null if they are unchanged. */
   readonly setup: RunInitialConditions | null;
+  /** The open run's bug. It is switched off if it does not apply to the new settings. */
+  readonly bug?: BugDescription | undefined;
 }
 
 type Problems = ReadonlyMap<string, Problem>;
@@ -105,7 +108,7 @@ function buildScenario(
   fullAlgorithm: Algorithm,
   requested: RequestedSettings,
 ): UpdatedScenario {
-  const { specs, after, variant, setup, workload } = requested;
+  const { specs, after, variant, setup, workload, bug } = requested;
   const same = editScenario(scenario, setup === null ? {} : { setup });
   const { params: _params, workload: _workload, ...rest } = same;
   const params = toScenarioParams(specs, after, variant, baseAlgorithm.variantNames);
@@ -118,7 +121,8 @@ function buildScenario(
     ...getCandidateIds(configured.nodes),
     ...getNonCandidateNodeIds(configured, fullAlgorithm),
   ]);
-  const next = omitUnknownNodes(configured, ids);
+  const dropsBug = bug !== undefined && findBugConflict(configured, fullAlgorithm, bug) !== null;
+  const next = omitUnknownNodes(dropsBug ? switchBugOff(configured) : configured, ids);
   const checked = validateScenario(next, fullAlgorithm, 'link');
   const isScript = ({ path }: Problem): boolean => /^(commands|initial)\b/.test(path);
   if (checked.ok || !checked.problems.every(isScript)) return { next, unscripted: false };

@@ -128,6 +128,7 @@ export function useSettingsForm(options: SettingsOptions): SettingsFormModel {
     specs: face.params,
     variant,
     workload: chosen,
+    bug: session.algorithm.bug,
     setup: isSetupChanged && !('refused' in setup) ? setup : null,
   });
   const change: SettingsFormModel['change'] = (part) => setState({ ...state, ...part });

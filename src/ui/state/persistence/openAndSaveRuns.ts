@@ -39,7 +39,11 @@ export interface RunOpenSaveDependencies {
   readonly session: Session;
   readonly stores: RunStores;
   /** Loads an algorithm with its workload and properties. */
-  readonly loadAlgorithm: (id: string, workload?: string) => Promise<Algorithm | null>;
+  readonly loadAlgorithm: (
+    id: string,
+    workload?: string,
+    bug?: string,
+  ) => Promise<Algorithm | null>;
   /** Called after the run has been replaced. `push` means that it needs a new history entry. */
   readonly onOpened: (historyMode: BrowserHistoryMode) => void;
   /** True once the user has a run open, so that there is work to preserve. */
@@ -226,10 +230,10 @@ function getLinkContent(
 
 async function load(
   ports: RunOpenSaveDependencies,
-  { algorithm: id, workload }: Scenario,
+  { algorithm: id, workload, bug }: Scenario,
 ): Promise<Algorithm | null> {
   try {
-    const algorithm = await ports.loadAlgorithm(id, workload?.kind);
+    const algorithm = await ports.loadAlgorithm(id, workload?.kind, bug);
     if (algorithm !== null) return algorithm;
     showNotice({ key: 'notice.runFailed', values: { why: id }, tone: 'alert', way: null });
   } catch {

@@ -103,8 +103,8 @@ export function editScenario(
     ...(algorithm === undefined &&
       omitEmpty({ params: sameNodes ? params : omitNodeListParams(params) })),
     ...omitEmpty({ network: sameNodes ? network : createNetwork(scenario, algorithm), disk }),
-    // A new algorithm starts without a workload or a time limit.
-    ...(algorithm === undefined && omitEmpty({ workload, untilMs, shiftMs })),
+    // A new algorithm starts without a workload, a bug or a time limit.
+    ...(algorithm === undefined && omitEmpty({ workload, bug: scenario.bug, untilMs, shiftMs })),
     // These settings refer to specific nodes, so they apply only to the same cluster.
     ...(sameNodes && omitEmpty({ clocks, initial, commands: script })),
   };

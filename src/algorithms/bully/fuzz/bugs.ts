@@ -1,0 +1,113 @@
+/** The "What if?" switches of textbook Bully. */
+import { createBugFactory } from '../../../fuzz/mutation/defineBug';
+import {
+  overrideHandlerContext,
+  wrapMessageHandler,
+  wrapTimerHandler,
+} from '../../../fuzz/mutation/mutationHelpers';
+import type { Context, MessageContext } from '../../../engine/protocol';
+import type { CaptionVariants } from '../../../sdk/ruleTable';
+import { bullyRules, getBullyCaptionValues } from '../presentation/rules';
+import type { BullyParams, BullyState } from '../protocol/types';
+
+const defineBug = createBugFactory<BullyState, BullyParams>({
+  table: bullyRules,
+  getCaptionValues: getBullyCaptionValues,
+  variants: ['textbook'],
+});
+
+const getCaptions = (rule: string): CaptionVariants => bullyRules[rule]?.caption as CaptionVariants;
+
+/** The correct caption says that the coordinator has announced itself. */
+const UNANNOUNCED_ER3 = {
+  caption: {
+    ...getCaptions('ER3'),
+    true: '{{node}} replies OK to {{from}}. It does not start an election, because it has just become the coordinator.',
+  },
+};
+
+export const coordinatorNotAnnounced = defineBug({
+  id: 'coordinator-not-announced',
+  question: 'What if the winner does not announce itself?',
+  explanation:
+    'A node that gets no OK becomes the coordinator without sending COORDINATOR. The lower nodes never learn who won, and keep starting elections.',
+  property: 'B2',
+  consequence: 'The nodes never agree on a coordinator',
+  mutate: wrapTimerHandler('okWait', (handle) => (s, ctx, key) => {
+    handle(s, overrideHandlerContext<Context>(ctx, { send: () => undefined }), key);
+  }),
+  changes: {
+    WN1: {
+      lines: ['win: leader := i; status := NORMAL', '  send nothing'],
+      caption: {
+        by: 'case',
+        expiredAlone:
+          '{{node}} receives no OK within {{okMs}} ms and declares itself coordinator, but tells no other node.',
+        forcedAlone:
+          '{{node}} is forced to stop waiting for an OK and declares itself coordinator, but tells no other node.',
+      },
+    },
+    ER3: UNANNOUNCED_ER3,
+  },
+});
+
+export const noCoordinatorTimeout = defineBug({
+  id: 'no-coordinator-timeout',
+  question: 'What if a node waits forever after an OK?',
+  explanation:
+    'A node that receives an OK sets no timeout for the COORDINATOR message. If the higher node crashes before it wins, nobody restarts the election.',
+  property: 'B2',
+  consequence: 'No coordinator is ever elected',
+  mutate: wrapMessageHandler('OK', (handle) => (s, m, ctx) => {
+    handle(s, m, overrideHandlerContext<MessageContext>(ctx, { setTimer: () => undefined }));
+  }),
+  changes: {
+    OK1: {
+      lines: [
+        'if status is ELECTING:',
+        '  cancel okWait',
+        '  status := WAITING; do not start coordWait',
+      ],
+      caption:
+        '{{node}} receives OK from {{from}}, which has a higher ID. It now waits for a COORDINATOR message, with no timeout.',
+    },
+  },
+});
+
+export const noElectionOnRestart = defineBug({
+  id: 'no-election-on-restart',
+  question: 'What if a restarted node tells nobody?',
+  explanation:
+    'A node sends neither ELECTION nor COORDINATOR when it restarts. The other nodes never learn that the highest node is back.',
+  property: 'B1',
+  consequence: 'Nodes follow the wrong coordinator',
+  mutate: (part) => ({
+    ...part,
+    onRestart: (s, ctx) =>
+      part.onRestart(s, overrideHandlerContext(ctx, { send: () => undefined })),
+  }),
+  changes: {
+    ST1: {
+      lines: [
+        'if i has the highest ID:',
+        '  leader := i',
+        '  send COORDINATOR to all other nodes, except after a restart',
+      ],
+      caption: {
+        ...getCaptions('ST1'),
+        restartAlone:
+          '{{node}} restarts. It has the highest ID, so it declares itself coordinator, but tells no other node.',
+      },
+    },
+    ST2: {
+      lines: ['else: leader := none; start an election', '  after a restart, send no ELECTION'],
+      caption: {
+        ...getCaptions('ST2'),
+        restart: '{{node}} restarts and waits {{okMs}} ms for an OK, but sends no ELECTION.',
+      },
+    },
+    ER3: UNANNOUNCED_ER3,
+  },
+});
+
+export const bugs = [coordinatorNotAnnounced, noCoordinatorTimeout, noElectionOnRestart];

@@ -1,0 +1,214 @@
+/**
+ * The "What if?" switches of single-decree Paxos. The mutant tests apply the same changes to
+ * Multi-Paxos, whose rule IDs differ.
+ */
+import type { MessageContext } from '../../../engine/protocol';
+import {
+  applyUnconditionally,
+  createBugFactory,
+  overrideConditions,
+  withQuorumMark,
+} from '../../../fuzz/mutation/defineBug';
+import {
+  castLayerState,
+  createContextWithoutPersistence,
+  overrideHandlerContext,
+  wrapMessageHandler,
+} from '../../../fuzz/mutation/mutationHelpers';
+import type { LayerMutation, MessageHandler } from '../../../fuzz/mutation/mutationHelpers';
+import { getPaxosCaptionValues } from '../presentation/captionValues';
+import { singleDecreeRuleTable } from '../presentation/single/rules';
+import type { AcceptMessage, SingleDecreeNodeState, SingleDecreeParams } from '../protocol/types';
+
+const defineBug = createBugFactory<SingleDecreeNodeState, SingleDecreeParams>({
+  table: singleDecreeRuleTable,
+  getCaptionValues: getPaxosCaptionValues,
+  variants: ['single'],
+});
+
+const { AC1 } = singleDecreeRuleTable;
+const TWO_VALUES = { property: 'P1', consequence: 'Two values are chosen' };
+const NEVER_REACHED = { lines: ['(never reached)'] };
+
+function wrapMessageHandlers(
+  types: readonly string[],
+  wrap: (handle: MessageHandler) => MessageHandler,
+): LayerMutation {
+  return (part) => types.reduce((changed, type) => wrapMessageHandler(type, wrap)(changed), part);
+}
+
+export const neverPersists = defineBug({
+  id: 'paxos-never-persists',
+  question: 'What if an acceptor does not write to disk?',
+  explanation:
+    'An acceptor replies without writing its promise or its accepted value to disk. After a restart, it can help to choose a different value.',
+  ...TWO_VALUES,
+  mutate: wrapMessageHandlers(['Prepare', 'Accept'], (handle) => (s, m, ctx) => {
+    handle(s, m, createContextWithoutPersistence(ctx));
+  }),
+  changes: {
+    PP1: {
+      lines: [
+        'on Prepare(b), if b > maxBal:',
+        '  maxBal := b; do not persist',
+        '  reply Promise(b, maxVBal, maxVal)',
+      ],
+      caption: {
+        by: 'reply',
+        empty:
+          '{{node}} sends Promise({{b}}) to {{from}} without writing it to disk. It reports no accepted value.',
+        value:
+          '{{node}} sends Promise({{b}}) to {{from}} without writing it to disk. It reports that it accepted {{vVal}} in ballot {{vBal}}.',
+      },
+    },
+    AC1: {
+      lines: [
+        'on Accept(b, v), if b >= maxBal:',
+        '  maxBal, maxVBal := b; maxVal := v; do not persist',
+        '  send Accepted(b, v) to the proposer, or to all learners',
+      ],
+      caption:
+        '{{node}} accepts {{v}} in ballot {{b}} and sends Accepted without writing the value to disk.',
+    },
+  },
+});
+
+export const ignoresAcceptedValues = defineBug({
+  id: 'paxos-ignores-accepted-values',
+  question: 'What if a proposer ignores the values already accepted?',
+  explanation:
+    'A proposer always proposes itself, even if a Promise reports an accepted value. That value may already have been chosen.',
+  ...TWO_VALUES,
+  mutate: wrapMessageHandler('Promise', (handle) => (s, m, ctx) => {
+    const blank = 'slots' in m ? { slots: [] } : { vBal: 0, vVal: null };
+    const majorityOnly = overrideConditions(ctx, 'given', {
+      PM2: (holds, values) => ctx.when('PM2', holds, values),
+      PM3: () => false,
+    });
+    handle(s, { ...m, ...blank }, overrideConditions(majorityOnly, 'when', { PM2: () => true }));
+  }),
+  changes: {
+    PM1: {
+      caption: {
+        by: 'vVal',
+        null: singleDecreeRuleTable.PM1.caption,
+        other:
+          '{{node}} has {{yes}} of the {{needed}} promises it needs for ballot {{b}}. It ignores the report that {{vVal}} was accepted in ballot {{vBal}}.',
+      },
+    },
+    PM2: {
+      lines: [
+        '  if a majority has promised, whatever values are reported:',
+        '    value := i; send Accept(b, value) to all',
+      ],
+      caption: {
+        by: 'vVal',
+        null: 'A majority has promised ballot {{b}}. {{node}} proposes itself without looking at the values reported.',
+        other:
+          'A majority has promised ballot {{b}}. {{node}} ignores the report that {{vVal}} was accepted in ballot {{vBal}}, and proposes itself.',
+      },
+    },
+    PM3: { lines: ['  never adopt a reported value'] },
+  },
+  texts: { 'why.free': 'a majority promised' },
+});
+
+export const acceptsLowerBallot = defineBug({
+  id: 'paxos-accepts-lower-ballot',
+  question: 'What if an acceptor breaks its promise?',
+  explanation:
+    'An acceptor accepts a value from any ballot, even one lower than it has promised. An old proposer and a new one can then both succeed.',
+  ...TWO_VALUES,
+  mutate: wrapMessageHandler('Accept', (handle) => (state, m, ctx) => {
+    const { stable } = castLayerState<SingleDecreeNodeState>(state);
+    stable.maxBal = Math.min(stable.maxBal, (m as AcceptMessage).b);
+    handle(state, m, overrideConditions(ctx, 'when', { AC1: applyUnconditionally(ctx, 'AC1') }));
+  }),
+  changes: {
+    PP1: {
+      caption: {
+        ...singleDecreeRuleTable.PP1.caption,
+        empty: '{{node}} sends Promise({{b}}) to {{from}}. It has not accepted a value yet.',
+      },
+    },
+    AC1: {
+      lines: ['on Accept(b, v), for any b:', ...AC1.lines.slice(1)],
+      caption: {
+        ...AC1.caption,
+        broken:
+          '{{node}} accepts {{v}} in ballot {{b}}, although it has promised ballot {{promised}}.',
+      },
+      getValues: (context) => {
+        const promised = context.before.stable.maxBal;
+        return Number(context.message['b']) < promised
+          ? { reply: 'broken', promised }
+          : AC1.getValues(context);
+      },
+    },
+    AC2: NEVER_REACHED,
+    AC3: NEVER_REACHED,
+  },
+});
+
+const getHalf = (acceptors: number): number => Math.ceil(acceptors / 2);
+
+export const majorityOffByOne = defineBug({
+  id: 'paxos-majority-off-by-one',
+  question: 'What if half of the acceptors are enough?',
+  explanation:
+    'With an even number of nodes, exactly half counts as a quorum. The two halves do not overlap, so each can decide on its own.',
+  property: 'P3',
+  consequence: 'A node learns a value that was not chosen',
+  mutate: wrapMessageHandlers(['Promise', 'Accepted'], (handle) => (s, m, ctx) => {
+    const all = ctx.all.length % 2 === 0 ? ctx.all.slice(1) : ctx.all;
+    handle(s, m, overrideHandlerContext<MessageContext>(ctx, { all }));
+  }),
+  changes: {
+    PM1: {
+      getValues: ({ after, step }) => ({
+        yes: after.promises.length,
+        needed: getHalf(step.world.candidates.length),
+      }),
+    },
+    PM2: {
+      if: ['promises >= half', 'no value is reported'],
+      lines: [
+        '  if at least half have promised and no value is reported:',
+        ...singleDecreeRuleTable.PM2.lines.slice(1),
+      ],
+      caption:
+        '{{node}} has {{promises}} of the {{needed}} promises it needs for ballot {{b}}, and none reported a value. It sends Accept with itself as the value.',
+    },
+    PM3: {
+      if: ['promises >= half', 'a value is reported'],
+      lines: [
+        '  if at least half have promised and a value is reported:',
+        ...singleDecreeRuleTable.PM3.lines.slice(1),
+      ],
+      caption:
+        '{{node}} has {{promises}} of the {{needed}} promises it needs for ballot {{b}}. The latest value reported is {{v}}, so it must propose {{v}}.',
+    },
+    AD1: {
+      getValues: (context) => ({
+        ...singleDecreeRuleTable.AD1.getValues(context),
+        needed: getHalf(context.step.world.candidates.length),
+      }),
+    },
+    AD2: {
+      if: 'acceptances in b >= half',
+      lines: ['  if at least half have accepted ballot b: v is chosen; leader := v'],
+      caption:
+        '{{node}} counts {{votes}} of {{acceptors}} acceptances in ballot {{b}} and concludes that {{v}} is chosen.',
+      getValues: ({ step }) => ({ acceptors: step.world.candidates.length }),
+    },
+  },
+  texts: {
+    'why.free': 'at least half promised, and no acceptor reported a value',
+    'why.bound': 'at least half promised, and an acceptor reported a value',
+    'why.majority': 'at least half accepted the value',
+    'why.chosen': 'at least half of the acceptors accepted it',
+  },
+  present: (correct) => withQuorumMark(correct, ({ voters }) => getHalf(voters.length)),
+});
+
+export const bugs = [neverPersists, ignoresAcceptedValues, acceptsLowerBallot, majorityOffByOne];

@@ -1,0 +1,323 @@
+/** Raft's "What if?" switches. Each removes or weakens one rule of Figure 2. */
+import type { MessageContext } from '../../../engine/protocol';
+import {
+  createBugFactory,
+  overrideConditions,
+  withQuorumMark,
+} from '../../../fuzz/mutation/defineBug';
+import {
+  castLayerState,
+  createContextWithoutPersistence,
+  overrideHandlerContext,
+  wrapMessageHandler,
+} from '../../../fuzz/mutation/mutationHelpers';
+import { getOwnProperty } from '../../../lib/getOwnProperty';
+import { raftRuleTable } from '../presentation/rules';
+import { getCommonCaptionValues } from '../presentation/visuals';
+import { getLogTermAt, isLogUpToDate } from '../protocol/log';
+import type {
+  AppendEntriesReply,
+  RaftParams,
+  RaftState,
+  RequestVote,
+  RequestVoteReply,
+} from '../protocol/types';
+
+const defineBug = createBugFactory<RaftState, RaftParams>({
+  table: raftRuleTable,
+  getCaptionValues: getCommonCaptionValues,
+});
+
+const { C1, RV4, RVR2, RVR3, T1 } = raftRuleTable;
+const TWO_LEADERS = { property: 'R1', consequence: 'Two leaders in one term' };
+const NO_MAJORITY_TEXTS = {
+  'why.majority': 'it counted enough votes',
+  'why.elected': 'it counted enough votes',
+};
+
+export const voteNotDurable = defineBug({
+  id: 'vote-not-durable',
+  question: 'What if a vote is not written to disk?',
+  explanation:
+    'A server grants its vote without writing it to disk. After a restart, it has forgotten the vote and can vote again in the same term.',
+  ...TWO_LEADERS,
+  mutate: wrapMessageHandler('RequestVote', (handle) => (s, m, ctx) => {
+    handle(s, m, createContextWithoutPersistence(ctx));
+  }),
+  changes: {
+    RV4: {
+      lines: [
+        'else: votedFor := the candidate; reset the election timer',
+        '  grant the vote without persisting currentTerm and votedFor',
+      ],
+      caption: {
+        ...RV4.caption,
+        first: '{{node}} votes for {{from}} in term {{term}}, but does not write the vote to disk.',
+      },
+    },
+    RS1: {
+      caption: {
+        ...raftRuleTable.RS1.caption,
+        nothing:
+          '{{node}} restarts and finds nothing on its disk. It starts in term {{term}} and remembers no vote.',
+      },
+    },
+  },
+  texts: {
+    'var.votedFor':
+      'The candidate this node voted for in the current term. With this bug, granting a vote does not write it to disk.',
+  },
+});
+
+export const votesTwice = defineBug({
+  id: 'votes-twice',
+  question: 'What if a follower can vote twice in one term?',
+  explanation:
+    'A follower votes for every candidate that asks. Two candidates can then both collect a majority.',
+  ...TWO_LEADERS,
+  mutate: wrapMessageHandler('RequestVote', (handle) => (state, m, ctx) => {
+    const s = castLayerState<RaftState>(state);
+    const RV3 = (holds: boolean, values: Parameters<typeof ctx.when>[2]): boolean =>
+      ctx.given('RV3', holds, values) && ctx.when('RV3', s.role !== 'follower', { role: s.role });
+    handle(s, m, overrideConditions(ctx, 'when', { RV3 }));
+  }),
+  changes: {
+    RV3: {
+      if: ['votedFor is another server', 'not a follower'],
+      lines: ['if votedFor is another server: reject, unless this server is a follower'],
+      getValues: ({ step, before }) => ({
+        whom: before.stable.votedFor === step.node ? 'self' : 'other',
+      }),
+    },
+    RV4: {
+      caption: {
+        ...RV4.caption,
+        twice:
+          '{{node}} has already voted for {{earlier}} in term {{term}}, but votes for {{from}} too.',
+      },
+      getValues: (context) => {
+        const { currentTerm, votedFor } = context.before.stable;
+        const { term, candidate } = context.message;
+        if (currentTerm !== term || votedFor === null || votedFor === candidate)
+          return RV4.getValues(context);
+        return { how: 'twice', earlier: votedFor === context.step.node ? 'itself' : votedFor };
+      },
+    },
+  },
+  texts: { 'var.votedFor': 'The candidate this node last voted for in the current term.' },
+});
+
+export const noUpToDateCheck = defineBug({
+  id: 'no-up-to-date-check',
+  question: "What if voters do not check the candidate's log?",
+  explanation:
+    'A server votes without comparing logs. A candidate that missed a committed entry can win, and then overwrites that entry.',
+  property: 'R4',
+  consequence: 'A committed entry is lost',
+  mutate: wrapMessageHandler('RequestVote', (handle) => (s, m, ctx) => {
+    handle(s, m, overrideConditions(ctx, 'when', { RV2: () => false }));
+  }),
+  changes: {
+    RV2: { lines: ['do not compare the logs'] },
+    RV4: {
+      caption: {
+        ...RV4.caption,
+        stale:
+          "{{node}} votes for {{from}} in term {{term}} without noticing that {{from}}'s log is less up-to-date than its own.",
+      },
+      getValues: (context) => {
+        const { lastLogIndex, lastLogTerm } = context.message as unknown as RequestVote;
+        return isLogUpToDate(lastLogIndex, lastLogTerm, context.before.stable.log)
+          ? RV4.getValues(context)
+          : { how: 'stale' };
+      },
+    },
+  },
+});
+
+/** Votes are counted only when a reply arrives, so a candidate always needs one besides its own. */
+const getSmallerQuorum = (majority: number): number => (majority > 2 ? majority - 1 : majority);
+
+export const majorityOffByOne = defineBug({
+  id: 'majority-off-by-one',
+  question: 'What if one vote short of a majority is enough?',
+  explanation:
+    'In a cluster of four or more, a candidate wins with one vote fewer than a majority. Two such groups of voters need not overlap.',
+  ...TWO_LEADERS,
+  mutate: wrapMessageHandler('RequestVoteReply', (handle) => (s, m, ctx) => {
+    const decided = overrideConditions(ctx, 'when', {
+      RVR3: (_, values) => {
+        const yes = Number(values?.['yes']);
+        const needed = getSmallerQuorum(Number(values?.['needed']));
+        return ctx.when('RVR3', yes >= needed, { yes, needed });
+      },
+    });
+    handle(s, m, decided);
+  }),
+  changes: {
+    RVR2: {
+      getValues: (context) => ({
+        ...RVR2.getValues(context),
+        majority: getSmallerQuorum(Number(context.values['majority'])),
+      }),
+      caption: { ...RVR2.caption, joint: "{{node}} counts {{from}}'s reply." },
+    },
+    RVR3: {
+      if: 'votes granted >= max(2, majority - 1)',
+      lines: ['if votes granted >= max(2, majority - 1): become leader'],
+      caption: {
+        by: 'isShort',
+        true: '{{node}} becomes the leader of term {{term}} with only {{yes}} of {{voters}} votes, which is not a majority.',
+        other: RVR3.caption.other,
+      },
+      getValues: ({ values }) => ({ isShort: Number(values['yes']) < Number(values['majority']) }),
+    },
+    RVR4: {
+      caption:
+        '{{no}} of {{voters}} voters have rejected {{node}}, so it gives up on term {{term}} and reverts to follower.',
+    },
+  },
+  texts: NO_MAJORITY_TEXTS,
+  present: (correct) =>
+    withQuorumMark(correct, ({ notch, areVotes }) => (areVotes ? getSmallerQuorum(notch) : notch)),
+});
+
+/** A repeated vote is stored in `votes` under its own key. No node ID contains this text. */
+const REPEAT_MARK = ' again ';
+
+const countRepeatedVotes = ({ votes }: RaftState): number =>
+  Object.keys(votes).filter((voter) => voter.includes(REPEAT_MARK)).length;
+
+export const duplicateVoteCounted = defineBug({
+  id: 'duplicate-vote-counted',
+  question: 'What if a duplicated vote counts twice?',
+  explanation:
+    'A candidate counts replies instead of voters. If the network duplicates a reply, the candidate can win without a majority.',
+  ...TWO_LEADERS,
+  mutate: wrapMessageHandler('RequestVoteReply', (handle) => (state, m, ctx) => {
+    const s = castLayerState<RaftState>(state);
+    const { term, granted } = m as RequestVoteReply;
+    const isCurrent = s.role === 'candidate' && term === s.stable.currentTerm;
+    if (isCurrent && granted && ctx.from !== ctx.self && getOwnProperty(s.votes, ctx.from) === true)
+      s.votes = { ...s.votes, [`${ctx.from}${REPEAT_MARK}${countRepeatedVotes(s) + 1}`]: true };
+    const repeats = countRepeatedVotes(s);
+    const decided = overrideConditions(ctx, 'when', {
+      RVR3: (_, values) => {
+        const yes = Number(values?.['yes']) + repeats;
+        const needed = Number(values?.['needed']);
+        return ctx.when('RVR3', yes >= needed, { yes, needed });
+      },
+    });
+    const rule: MessageContext['rule'] = (id, values) => {
+      if (id !== 'RVR2') return ctx.rule(id, values);
+      const distinct = Number(values?.['yes']);
+      return ctx.rule(id, { ...values, distinct, yes: distinct + repeats });
+    };
+    handle(s, m, overrideHandlerContext<MessageContext>(decided, { rule }));
+  }),
+  changes: {
+    RVR2: {
+      lines: ['count every granted vote in this term, even from the same voter'],
+      caption: {
+        ...RVR2.caption,
+        repeat:
+          "{{node}} counts {{from}}'s vote again and now has {{yes}} of the {{majority}} votes it needs.",
+      },
+      getValues: (context) =>
+        countRepeatedVotes(context.after) > countRepeatedVotes(context.before)
+          ? { how: 'repeat' }
+          : RVR2.getValues(context),
+    },
+    RVR3: {
+      if: 'votes counted >= majority',
+      lines: ['if votes counted >= majority: become leader'],
+      caption: {
+        by: 'isInflated',
+        true: '{{node}} counts {{yes}} votes and becomes the leader of term {{term}}, although only {{distinct}} of {{voters}} servers voted for it.',
+        other: RVR3.caption.other,
+      },
+      getValues: ({ values }) => ({ isInflated: values['yes'] !== values['distinct'] }),
+    },
+  },
+  texts: NO_MAJORITY_TEXTS,
+});
+
+export const commitsOldTermEntry = defineBug({
+  id: 'commits-old-term-entry',
+  question: 'What if a leader commits an entry from an earlier term?',
+  explanation:
+    'A leader commits any entry that a majority has stored. As Figure 8 of the paper shows, a later leader can still overwrite an entry from an earlier term.',
+  property: 'R4',
+  consequence: 'A committed entry is lost',
+  mutate: wrapMessageHandler('AppendEntriesReply', (handle) => (s, m, ctx) => {
+    const firstOnly = overrideConditions(ctx, 'given', {
+      C1: (holds, values) => ctx.when('C1', holds, values),
+    });
+    handle(s, m, overrideConditions(firstOnly, 'when', { C1: () => true }));
+  }),
+  changes: {
+    C1: {
+      lines: [
+        'N := the highest index stored on a majority',
+        'if N > commitIndex, whatever the term of log[N]:',
+        '  commitIndex := N; apply the entries; notify all followers immediately',
+      ],
+      caption: {
+        ...C1.caption,
+        old: 'Entry {{index}} is stored on a majority, so {{node}} commits it, although it is from term {{entryTerm}} and not from term {{term}}.',
+      },
+      getValues: (context) => {
+        const { log, currentTerm } = context.after.stable;
+        const entryTerm = getLogTermAt(log, Number(context.values['index']));
+        return entryTerm === currentTerm ? C1.getValues(context) : { how: 'old', entryTerm };
+      },
+    },
+    C2: { lines: ['do not wait for an entry from the current term'] },
+  },
+});
+
+export const noStepDown = defineBug({
+  id: 'no-step-down',
+  question: 'What if a leader does not step down for a higher term?',
+  explanation:
+    "A leader that finds a higher term in a follower's reply adopts that term and keeps leading, although nobody elected it in that term.",
+  ...TWO_LEADERS,
+  mutate: wrapMessageHandler('AppendEntriesReply', (handle) => (state, m, ctx) => {
+    const s = castLayerState<RaftState>(state);
+    const { term } = m as AppendEntriesReply;
+    const { currentTerm } = s.stable;
+    if (s.role !== 'leader' || term <= currentTerm) return handle(state, m, ctx);
+    ctx.when('T1', true, { asked: term, currentTerm });
+    s.stable.currentTerm = term;
+    s.stable.votedFor = null;
+    ctx.believes(ctx.self, term);
+    return ctx.persist();
+  }),
+  changes: {
+    T1: {
+      lines: [
+        'if message.term > currentTerm:',
+        '  currentTerm := message.term; votedFor := none',
+        '  become follower, unless leader and the message is an AppendEntriesReply',
+      ],
+      caption: {
+        ...T1.caption,
+        stays:
+          '{{node}} learns of term {{term}} from {{from}} and adopts it, but does not step down as leader.',
+      },
+      getValues: (context) =>
+        context.after.role === 'leader' ? { news: 'stays' } : T1.getValues(context),
+    },
+  },
+  present: () => ({ electedBy: () => null }),
+});
+
+export const bugs = [
+  voteNotDurable,
+  votesTwice,
+  noUpToDateCheck,
+  majorityOffByOne,
+  duplicateVoteCounted,
+  commitsOldTermEntry,
+  noStepDown,
+];

@@ -1,0 +1,104 @@
+/** The "What if?" switches of the Chang-Roberts election. */
+import type { Presentation } from '../../../engine/protocol';
+import {
+  applyUnconditionally,
+  createBugFactory,
+  overrideConditions,
+} from '../../../fuzz/mutation/defineBug';
+import { castLayerState, wrapMessageHandler } from '../../../fuzz/mutation/mutationHelpers';
+import { getRingCaptionValues } from '../presentation/captionValues';
+import { changRobertsRules } from '../presentation/rules';
+import { acknowledgeAndDeduplicate } from '../protocol/messageForwarding';
+import { adoptLeaderByNumericId } from '../protocol/roleTransitions';
+import { getOwnNumericId } from '../protocol/topology';
+import type {
+  ElectedMessage,
+  RingMessageContext,
+  RingNodeState,
+  RingParams,
+} from '../protocol/types';
+
+const defineBug = createBugFactory<RingNodeState, RingParams>({
+  table: changRobertsRules,
+  getCaptionValues: getRingCaptionValues,
+  variants: ['chang-roberts'],
+});
+
+const WRONG_WINNER = { property: 'G2', consequence: 'The wrong node wins' };
+const NEVER_REACHED = { lines: ['(never reached)'] };
+
+/** With these bugs, the winner's ID is not the reason that it won. */
+const omitWinReason = (): Partial<Presentation> => ({ electedBy: () => null });
+
+export const forwardsEveryId = defineBug({
+  id: 'forwards-every-id',
+  question: 'What if a node forwards every ID?',
+  explanation:
+    'A node forwards an ID without comparing it with its own. Every ID then returns to its sender, so whoever starts an election wins it.',
+  ...WRONG_WINNER,
+  mutate: wrapMessageHandler('ELECTION', (handle) => (s, m, ctx) => {
+    handle(s, m, overrideConditions(ctx, 'when', { CR2: applyUnconditionally(ctx, 'CR2') }));
+  }),
+  changes: {
+    CR2: {
+      lines: ['if x ≠ id: become a relay; forward ELECTION(x)'],
+      caption:
+        '{{node}} forwards ELECTION({{id}}) to {{next}} without comparing {{id}} with its own ID, {{own}}.',
+    },
+    CR3: NEVER_REACHED,
+    CR4: NEVER_REACHED,
+  },
+  texts: { 'why.better': "it received another node's ID" },
+  present: omitWinReason,
+});
+
+export const winsOnAnyId = defineBug({
+  id: 'wins-on-any-id',
+  question: 'What if a node does not wait for its own ID?',
+  explanation:
+    'A node treats any ELECTION message as its own ID coming back. It declares itself the winner before the other nodes have been compared.',
+  ...WRONG_WINNER,
+  mutate: wrapMessageHandler('ELECTION', (handle) => (s, m, ctx) => {
+    handle(s, m, overrideConditions(ctx, 'when', { CR5: applyUnconditionally(ctx, 'CR5') }));
+  }),
+  changes: {
+    CR2: NEVER_REACHED,
+    CR3: NEVER_REACHED,
+    CR4: NEVER_REACHED,
+    CR5: {
+      lines: ['for any x: leader := i; send ELECTED(id) to successor'],
+      caption:
+        '{{node}} receives ELECTION({{id}}) and declares itself coordinator without checking the ID. It sends ELECTED({{own}}) to {{next}}.',
+    },
+  },
+  texts: { 'why.ownId': 'it received an ELECTION message' },
+  present: omitWinReason,
+});
+
+export const electedNotForwarded = defineBug({
+  id: 'elected-not-forwarded',
+  question: 'What if the result is not passed around the ring?',
+  explanation:
+    "A node that receives ELECTED does not forward it. Only the winner's successor learns the result.",
+  property: 'G2',
+  consequence: 'Some nodes never learn who won',
+  mutate: wrapMessageHandler('ELECTED', () => (state, message, context) => {
+    const s = castLayerState<RingNodeState>(state);
+    const m = message as ElectedMessage;
+    const ctx = context as unknown as RingMessageContext;
+    if (!acknowledgeAndDeduplicate(s, m, ctx)) return;
+    const own = getOwnNumericId(ctx);
+    if (ctx.when('CR8', m.id === own, { id: m.id, own })) return;
+    ctx.rule('CR7');
+    adoptLeaderByNumericId(s, m.id, 'announced', ctx);
+  }),
+  changes: {
+    CR7: {
+      lines: ['on ELECTED(x), x ≠ id: leader := x; do not forward the message'],
+      caption:
+        '{{node}} learns that {{holder}} is the coordinator, but does not forward ELECTED({{id}}).',
+    },
+  },
+});
+
+export const bugs = [forwardsEveryId, winsOnAnyId, electedNotForwarded];

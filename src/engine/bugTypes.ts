@@ -1,0 +1,27 @@
+/** Types for "What if?" switches: deliberate bugs that a scenario turns on with its `bug` key. */
+import type { Algorithm, Json } from './protocol';
+
+/** What users are told about a bug, and which scenarios can use it. */
+export interface BugDescription {
+  /** The ID by which a scenario selects the bug. It is also the ID of the bug's mutant. */
+  readonly id: string;
+  /** The title, such as "What if a vote is not written to disk?". */
+  readonly question: string;
+  /** One or two sentences on what the nodes do differently, and why that matters. */
+  readonly explanation: string;
+  /** The ID of the property that the bug visibly breaks. Internal checks may fail earlier. */
+  readonly property: string;
+  /** What goes wrong when `property` is violated, such as "Two leaders in one term". */
+  readonly consequence: string;
+  /** The IDs of the pseudocode rules that the bug replaces. */
+  readonly rules: readonly string[];
+  /** The variants that the bug applies to. If omitted, it applies to all. */
+  readonly variants?: readonly string[];
+  /** The parameter values that a scenario must have to use the bug. */
+  readonly params?: { readonly [name: string]: Json };
+}
+
+export interface Bug extends BugDescription {
+  /** Returns a copy of the algorithm with the bug in its handlers, pseudocode and captions. */
+  readonly inject: (algorithm: Algorithm) => Algorithm;
+}

@@ -1,0 +1,142 @@
+/**
+ * Defines "What if?" switches. A switch is a mutant that users can watch, so it changes the rule
+ * table along with the handlers: the pseudocode, the Why panel and the captions stay true.
+ */
+import { applyAlgorithmVariant } from '../../engine/algorithmVariants';
+import type {
+  Algorithm,
+  Bug,
+  BugDescription,
+  Context,
+  NodeDecoration,
+  Presentation,
+} from '../../engine/protocol';
+import {
+  buildCaptionFunctions,
+  buildCaptionTexts,
+  buildPseudocode,
+  buildRuleConditionEvaluators,
+} from '../../sdk/ruleTable';
+import type {
+  CommonCaptionValuesGetter,
+  RuleDefinition,
+  RuleTable,
+  TypedRuleTable,
+} from '../../sdk/ruleTable';
+import { overrideHandlerContext, withMutatedLayer } from './mutationHelpers';
+import type { LayerMutation } from './mutationHelpers';
+
+interface BugDefinition<S, P> extends Omit<BugDescription, 'rules' | 'variants'> {
+  /** The change to the candidates' handlers. The mutant tests use it too. */
+  readonly mutate: LayerMutation;
+  /** Changes to the rule table, by rule ID. A change with `lines` replaces the rule's pseudocode. */
+  readonly changes: { readonly [rule: string]: Partial<RuleDefinition<S, P>> };
+  /** Replacements for the algorithm's texts that the bug makes untrue. */
+  readonly texts?: { readonly [key: string]: string };
+  /** Returns replacements for the visuals that the bug makes untrue. */
+  readonly present?: (correct: Presentation) => Partial<Presentation>;
+}
+
+/** The rule table of the protocol that the bugs change. */
+interface BugTarget<S, P> {
+  readonly table: TypedRuleTable<S, P>;
+  readonly getCaptionValues?: CommonCaptionValuesGetter;
+  /** The variants that use this table. Omitted if all do. */
+  readonly variants?: readonly string[];
+}
+
+export interface MutantBug extends Bug {
+  readonly mutate: LayerMutation;
+}
+
+/** Returns a function that defines a bug in the protocol with this rule table. */
+export function createBugFactory<S, P>({ table, getCaptionValues, variants }: BugTarget<S, P>) {
+  return ({ mutate, changes, texts, present, ...facts }: BugDefinition<S, P>): MutantBug => {
+    const changed = { ...table };
+    const ids = Object.keys(table).filter((id) => Object.hasOwn(changes, id));
+    for (const id of ids) changed[id] = { ...(table[id] as RuleDefinition<S, P>), ...changes[id] };
+    const buggyTable: RuleTable = changed;
+    const description: BugDescription = {
+      ...facts,
+      rules: ids.filter((id) => changes[id]?.lines !== undefined),
+      ...(variants && { variants }),
+    };
+
+    const mutateVariant = (algorithm: Algorithm) => {
+      const { rules, presentation } = algorithm;
+      const replacements = buildPseudocode(buggyTable).filter(({ id }) =>
+        description.rules.includes(id),
+      );
+      return {
+        kinds: withMutatedLayer(algorithm, mutate).kinds,
+        rules: rules.map((rule) => {
+          const replacement = replacements.find(({ id }) => id === rule.id);
+          return replacement ? { ...replacement, correctLines: rule.lines } : rule;
+        }),
+        presentation: {
+          ...presentation,
+          sentences: {
+            ...presentation.sentences,
+            ...buildCaptionFunctions(buggyTable, getCaptionValues),
+          },
+          texts: { en: { ...presentation.texts.en, ...buildCaptionTexts(buggyTable), ...texts } },
+          ...present?.(presentation),
+        },
+      };
+    };
+
+    const inject = (algorithm: Algorithm): Algorithm => {
+      const overrides = { ...algorithm.variants };
+      for (const name of variants ?? algorithm.variantNames) {
+        if (!Object.hasOwn(overrides, name)) continue;
+        const variant = applyAlgorithmVariant(algorithm, name);
+        overrides[name] = { ...overrides[name], ...mutateVariant(variant) };
+      }
+      return {
+        ...algorithm,
+        ...mutateVariant(algorithm),
+        ...(algorithm.variants && { variants: overrides }),
+        guards: { ...algorithm.guards, ...buildRuleConditionEvaluators(buggyTable) },
+        bug: description,
+      };
+    };
+    return { ...description, mutate, inject };
+  };
+}
+
+type Decision = (holds: boolean, values: Parameters<Context['when']>[2]) => boolean;
+
+/**
+ * Returns a context in which the named rules are decided differently. A replacement gets what the
+ * correct handler found, records on `ctx` what it really tests, and returns the outcome.
+ */
+export function overrideConditions<C extends Context>(
+  ctx: C,
+  method: 'when' | 'given',
+  decisions: { readonly [rule: string]: Decision },
+): C {
+  const decide: Context['when'] = (id, holds, values) =>
+    decisions[id]?.(holds, values) ?? ctx[method](id, holds, values);
+  return overrideHandlerContext<Context>(ctx, { [method]: decide }) as C;
+}
+
+/** Returns a decision that applies a rule without testing its condition. */
+export function applyUnconditionally(ctx: Context, rule: string): Decision {
+  return (_holds, values) => {
+    ctx.rule(rule, values);
+    return true;
+  };
+}
+
+/** Returns visuals whose ring of votes marks the quorum size that the bug uses. */
+export function withQuorumMark(
+  { decorations }: Presentation,
+  getQuorumSize: (ring: Extract<NodeDecoration, { kind: 'voters' }>) => number,
+): Pick<Presentation, 'decorations'> {
+  return {
+    decorations: (state, world, node) =>
+      decorations(state, world, node).map((mark) =>
+        mark.kind === 'voters' ? { ...mark, notch: getQuorumSize(mark) } : mark,
+      ),
+  };
+}
