@@ -20,7 +20,7 @@ import type {
 } from '../../engine/protocol';
 import { getListItem } from '../../lib/persistentList';
 import { membershipRules } from './presentation/membershipRules';
-import { raftPresentation } from './presentation/visuals';
+import { raftLogs, raftPresentation } from './presentation/visuals';
 import { resolveRaftScenarioParams } from './protocol/params';
 import { raftLayer } from './protocol/handlerTableAndStartup';
 import { getInitialTermAndVote } from './protocol/initialTermsAndVotes';
@@ -272,6 +272,7 @@ export function createEmbeddedRaftPresentation(embedding: EmbeddedLayerSpec) {
     messages,
     texts,
     waits,
+    logs: { ...raftLogs, kind: embedding.kind },
     routine: (message: Parameters<Presentation['routine']>[0]): boolean =>
       message.type.startsWith('raft/') &&
       raftPresentation.routine({ ...message, type: message.type.slice('raft/'.length) }),

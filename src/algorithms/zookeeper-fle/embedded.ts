@@ -20,7 +20,7 @@ import type {
 } from '../../engine/protocol';
 import { sliceList } from '../../lib/persistentList';
 import { buildRuleConditionEvaluators } from '../../sdk/ruleTable';
-import { presentation } from './presentation/visuals';
+import { fleLogs, presentation } from './presentation/visuals';
 import { fleLayer } from './protocol/handlerTableAndStartup';
 import { flePseudocodeRules, fleRuleTable } from './presentation/rules';
 import { proposeTransactions } from './protocol/requestAndPingHandlers';
@@ -242,6 +242,7 @@ export function createEmbeddedFlePresentation(
   }
   return {
     sentences,
+    logs: { ...fleLogs, kind: embedding.kind },
     messages: mapEntries(
       presentation.messages,
       (type) => MESSAGE_PREFIX + type,

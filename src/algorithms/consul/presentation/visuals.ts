@@ -270,6 +270,7 @@ export const presentation: Presentation = {
   heldBy: findLockBlocker,
   badge: () => null,
   sentences: { ...buildCaptionFunctions(consulRuleTable), ...raft.sentences },
+  logs: raft.logs,
   variables: getClientVariables,
   keyVariables: ['session', 'holder', 'lockIndex'],
   decorations: (state, world, node) =>

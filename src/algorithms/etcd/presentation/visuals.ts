@@ -305,6 +305,7 @@ export const presentation: Presentation = {
   underLeader: describeDroppedCandidate,
   badge: () => null,
   sentences: { ...buildCaptionFunctions(etcdRuleTable), ...raft.sentences },
+  logs: raft.logs,
   variables: getClientVariables,
   keyVariables: ['lease', 'rev', 'revision'],
   decorations: (state, world, node) =>

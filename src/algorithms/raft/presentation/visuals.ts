@@ -9,6 +9,7 @@ import type {
   NodeId,
   NodeDecoration,
   LayerState,
+  LogPresentation,
   Micros,
   RuleConditionValues,
   WorldView,
@@ -272,6 +273,25 @@ export function getCommonCaptionValues({
   };
 }
 
+export const raftLogs: LogPresentation = {
+  kind: 'replica',
+  part: 'raft',
+  unit: 'term',
+  loadVotePredictor: () => import('./votePredictor'),
+  read: (state) => {
+    const { stable, role, commitIndex } = state as RaftState;
+    return {
+      lastIndex: getLastLogIndex(stable.log),
+      snapshotIndex: stable.snapshot?.index,
+      isLeader: role === 'leader',
+      getEntry: (index) => {
+        const entry = getListItem(stable.log, index - 1);
+        return entry && { term: entry.term, isCommitted: index <= commitIndex };
+      },
+    };
+  },
+};
+
 export const raftPresentation: Presentation = {
   roles: {
     follower: { glyph: 'plain', word: 'role.follower' },
@@ -316,6 +336,7 @@ export const raftPresentation: Presentation = {
   sentences: buildCaptionFunctions(raftRuleTable, getCommonCaptionValues),
   variables: getVariables,
   keyVariables: ['votedFor'],
+  logs: raftLogs,
   decorations: getDecorations,
   about: {
     assumes: ['about.assumes.1', 'about.assumes.2'],

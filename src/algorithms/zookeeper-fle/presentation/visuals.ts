@@ -11,6 +11,7 @@ import type {
   NodeId,
   NodeDecoration,
   LayerState,
+  LogPresentation,
   WorldView,
 } from '../../../engine/protocol';
 import { getOwnProperty } from '../../../lib/getOwnProperty';
@@ -205,6 +206,29 @@ function getAwaitedQuorum({ candidates, node }: WorldView): LeaderlessExplanatio
   return { key: 'awaits.joined', values: { node: elected } };
 }
 
+export const fleLogs: LogPresentation = {
+  kind: 'replica',
+  part: 'fle',
+  unit: 'epoch',
+  loadVotePredictor: () => import('./votePredictor'),
+  read: (state) => {
+    const { stable, state: peerState, committed } = state as FleServerState;
+    return {
+      lastIndex: stable.log.length,
+      isLeader: peerState === 'LEADING',
+      getEntry: (index) => {
+        const zxid = getListItem(stable.log, index - 1)?.zxid;
+        if (zxid === undefined) return null;
+        return {
+          term: getZxidEpoch(zxid),
+          label: formatZxid(zxid),
+          isCommitted: zxid <= committed,
+        };
+      },
+    };
+  },
+};
+
 export const presentation: Presentation = {
   roles: {
     looking: { glyph: 'waiting', word: 'role.looking', does: 'mark.looking' },
@@ -249,6 +273,7 @@ export const presentation: Presentation = {
   sentences: buildCaptionFunctions(fleRuleTable, getCommonFleCaptionValues),
   variables: getVariables,
   keyVariables: ['vote'],
+  logs: fleLogs,
   decorations: getDecorations,
   about: {
     assumes: ['about.assumes.1', 'about.assumes.2'],

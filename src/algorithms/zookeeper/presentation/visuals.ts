@@ -301,6 +301,7 @@ export const presentation: Presentation = {
   sentences: { ...flePresentation.sentences, ...buildCaptionFunctions(zooKeeperRuleTable) },
   variables: getClientVariables,
   keyVariables: ['node', 'watching', 'zxid'],
+  logs: flePresentation.logs,
   decorations: getDecorations,
   about: {
     assumes: ['about.assumes.1', 'about.assumes.2'],

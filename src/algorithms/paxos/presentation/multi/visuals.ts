@@ -8,6 +8,7 @@ import type {
   MessageStyle,
   NodeDecoration,
   LayerState,
+  ServerLog,
   WorldView,
 } from '../../../../engine/protocol';
 import { getListItem } from '../../../../lib/persistentList';
@@ -61,6 +62,21 @@ function createLogDecoration({ stable }: MultiPaxosNodeState): NodeDecoration | 
     shown.push((getListItem(accepted, slot - 1) ?? getListItem(ledger, slot - 1))?.bal ?? null);
   }
   return { kind: 'log', first, cells: shown, committed: ledger.length };
+}
+
+/** A slot shows its chosen value if the node knows it, and otherwise the value it has accepted. */
+function readLog(state: LayerState): ServerLog {
+  const { stable, beyond, role } = state as MultiPaxosNodeState;
+  const { accepted, ledger } = stable;
+  return {
+    lastIndex: Math.max(accepted.length, ledger.length, beyond.at(-1)?.slot ?? 0),
+    isLeader: role === 'leader',
+    getEntry: (index) => {
+      const chosen = getListItem(ledger, index - 1) ?? beyond.find(({ slot }) => slot === index);
+      const entry = chosen ?? getListItem(accepted, index - 1);
+      return entry && { term: entry.bal, isCommitted: chosen !== undefined };
+    },
+  };
 }
 
 function getDecorations(state: LayerState, world: WorldView): readonly NodeDecoration[] {
@@ -153,6 +169,7 @@ export const multiPaxosPresentation: Presentation = {
   sentences: buildCaptionFunctions(multiPaxosRuleTable, getPaxosCaptionValues),
   variables: getVariables,
   keyVariables: ['lastTried'],
+  logs: { kind: 'replica', part: 'paxos', unit: 'ballot', read: readLog },
   decorations: getDecorations,
   about: {
     assumes: ['about.assumes.1', 'about.assumes.2'],

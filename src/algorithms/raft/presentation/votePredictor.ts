@@ -1,0 +1,141 @@
+/**
+ * Predicts how each server would answer a candidate's RequestVote, in the order of the checks in
+ * `onRequestVote`. Loaded on demand.
+ */
+import type {
+  NodeId,
+  TranslatablePhrase,
+  VotePrediction,
+  VotePredictor,
+  WorldView,
+} from '../../../engine/protocol';
+import { getOwnProperty } from '../../../lib/getOwnProperty';
+import { countMatchingVoters, isVoter } from '../protocol/clusterConfiguration';
+import { getLastLogIndex, getLastLogTerm, isLogUpToDate } from '../protocol/log';
+import { hasRecentLeaderContact } from '../protocol/timers';
+import type { RaftLog, RaftParams, RaftState } from '../protocol/types';
+
+const texts = {
+  'raftVote.running': '{{candidate}} is a candidate in term {{term}}.',
+  'raftVote.ifStarted': 'If {{candidate}} started an election now, for term {{term}}:',
+  'raftVote.ifRestarted': 'If {{candidate}} restarted and started an election for term {{term}}:',
+  'raftVote.self': 'Votes for itself',
+  'raftVote.notVoter': 'Is not a voting member',
+  'raftVote.granted': 'Has voted for {{candidate}} in term {{term}}',
+  'raftVote.refused': 'Has refused its vote in term {{term}}',
+  'raftVote.down': 'Is down',
+  'raftVote.paused': 'Is paused',
+  'raftVote.unreachable': 'Is cut off from {{candidate}}',
+  'raftVote.hasLeader': 'Still hears from leader {{leader}}',
+  'raftVote.isLeader': 'Is the leader, and rejects challengers',
+  'raftVote.laterTerm': 'Is already in term {{own}}',
+  'raftVote.votedForOther': 'Already voted for {{other}} in term {{term}}',
+  'raftVote.lowerLastTerm': 'Its last term is lower ({{own}} < {{asked}})',
+  'raftVote.higherLastTerm': 'Its last term is higher ({{own}} > {{asked}})',
+  'raftVote.shorter': 'Same last term, shorter log ({{own}} < {{asked}})',
+  'raftVote.longer': 'Same last term, longer log ({{own}} > {{asked}})',
+  'raftVote.equal': 'Same last term and log length',
+  'raftVote.wins': '{{candidate}} can win.',
+  'raftVote.loses': '{{candidate}} cannot win this election.',
+  'raftVote.outside': '{{candidate}} is not a voting member.',
+};
+
+type Values = NonNullable<TranslatablePhrase['values']>;
+type Answer = readonly [isGranted: boolean, reason: string, values?: Values];
+
+function getState(world: WorldView, node: NodeId): RaftState {
+  return world.part(node, 'raft') as RaftState;
+}
+
+/** The election restriction (Raft §5.4.1). The protocol decides, and this only words the reason. */
+function compareLogs(own: RaftLog, asked: RaftLog): Answer {
+  const isGranted = isLogUpToDate(getLastLogIndex(asked), getLastLogTerm(asked), own);
+  const terms = { own: getLastLogTerm(own), asked: getLastLogTerm(asked) };
+  if (terms.own !== terms.asked)
+    return [isGranted, isGranted ? 'lowerLastTerm' : 'higherLastTerm', terms];
+  const lengths = { own: getLastLogIndex(own), asked: getLastLogIndex(asked) };
+  if (lengths.own === lengths.asked) return [isGranted, 'equal'];
+  return [isGranted, isGranted ? 'shorter' : 'longer', lengths];
+}
+
+/** True if CheckQuorum, a leader lease or PreVote makes the voter stay with its current leader. */
+function staysWithLeader(world: WorldView, voter: NodeId, candidate: NodeId): boolean {
+  const own = getState(world, voter);
+  if (own.leaderHint === null) return false;
+  // The leader's chosen successor is exempt.
+  if (getState(world, own.leaderHint).transferee === candidate) return false;
+  const { checkQuorum, leaderLease } = getParams(world, voter);
+  const needsPreVote =
+    getState(world, candidate).role !== 'candidate' &&
+    getParams(world, candidate).preVote &&
+    getParams(world, voter).preVoteReading === 'thesis';
+  return (
+    (checkQuorum || leaderLease || needsPreVote) &&
+    hasRecentLeaderContact(own, world.node(voter).clock.localUs, getParams(world, voter))
+  );
+}
+
+function getParams(world: WorldView, _node: NodeId): RaftParams {
+  return world.params as RaftParams;
+}
+
+function predictAnswer(world: WorldView, voter: NodeId, candidate: NodeId, term: number): Answer {
+  const asker = getState(world, candidate);
+  if (!isVoter(asker.members, voter)) return [false, 'notVoter'];
+  if (voter === candidate) return [true, 'self'];
+  const own = getState(world, voter);
+  const { currentTerm, votedFor, log } = own.stable;
+  const reply = asker.role === 'candidate' ? getOwnProperty(asker.votes, voter) : undefined;
+  if (reply === true) return [true, 'granted'];
+  const { up, paused } = world.node(voter);
+  if (!up) return [false, 'down'];
+  if (paused) return [false, 'paused'];
+  if (!world.linked(candidate, voter) || !world.linked(voter, candidate))
+    return [false, 'unreachable'];
+  if (term > currentTerm && staysWithLeader(world, voter, candidate))
+    return [
+      false,
+      own.role === 'leader' ? 'isLeader' : 'hasLeader',
+      { leader: own.leaderHint ?? '' },
+    ];
+  if (term < currentTerm) return [false, 'laterTerm', { own: currentTerm }];
+  if (term === currentTerm && votedFor !== null && votedFor !== candidate)
+    return [false, 'votedForOther', { other: votedFor }];
+  const answer = compareLogs(log, asker.stable.log);
+  return reply === false && answer[0] ? [false, 'refused'] : answer;
+}
+
+function predict(world: WorldView, servers: readonly NodeId[], candidate: NodeId): VotePrediction {
+  const { role, stable, members } = getState(world, candidate);
+  const isRunning = role === 'candidate';
+  const term = stable.currentTerm + (isRunning ? 0 : 1);
+  const createPhrase = (name: string, values: Values = {}): TranslatablePhrase => ({
+    key: `raftVote.${name}`,
+    values: { candidate, term, ...values },
+  });
+  const votes = servers.map((node) => {
+    const [isGranted, reason, values] = predictAnswer(world, node, candidate, term);
+    return { node, isGranted, reason: createPhrase(reason, values) };
+  });
+  const { have: granted, needed } = countMatchingVoters(members, (voter) =>
+    votes.some(({ node, isGranted }) => node === voter && isGranted),
+  );
+  const canStand = isRunning || isVoter(members, candidate);
+  const canWin = canStand && granted >= needed;
+  const premise = isRunning ? 'running' : world.node(candidate).up ? 'ifStarted' : 'ifRestarted';
+  const outcome = canWin ? 'wins' : canStand ? 'loses' : 'outside';
+  return {
+    premise: createPhrase(premise),
+    votes,
+    granted,
+    needed,
+    canWin,
+    outcome: createPhrase(outcome),
+  };
+}
+
+export const votePredictor: VotePredictor = {
+  predict,
+  isCandidate: (state) => ['candidate', 'precandidate'].includes((state as RaftState).role),
+  texts,
+};
