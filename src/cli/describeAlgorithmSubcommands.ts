@@ -26,7 +26,10 @@ import type { CliIo } from './stdioAndFileAccess';
 import { printSubcommandOutput } from './printOutput';
 import { formatUnknownNameError } from './optionParsing';
 import { formatTableSection, formatTable, wrapText } from './terminalFormatting';
-import { getAlgorithmPresets, getAlgorithmAndPresetTexts } from '../scenario/loadAlgorithmPresets';
+import {
+  getListedAlgorithmPresets,
+  getAlgorithmAndPresetTexts,
+} from '../scenario/loadAlgorithmPresets';
 import { EXIT_CODES, createUsageError } from './exitCodesAndErrors';
 
 type Texts = { readonly [key: string]: string };
@@ -203,7 +206,7 @@ export function buildAlgorithmDescriptionJson(
     properties: describeProperties(properties),
     bugs: describeBugs(bugs),
     scenarios: describeScenarios(
-      getAlgorithmPresets(algorithm),
+      getListedAlgorithmPresets(algorithm),
       getAlgorithmAndPresetTexts(algorithm),
     ),
   };

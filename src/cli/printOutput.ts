@@ -1,4 +1,5 @@
 /** Prints the result of a subcommand as JSON, as a readable summary, or both. */
+import { shortenNumberedNodes } from '../scenario/numberedNodes';
 import type { CliArgs } from './optionParsing';
 import type { CliIo } from './stdioAndFileAccess';
 import { getTerminalOutputWidth, stripControlCharacters } from './terminalFormatting';
@@ -26,7 +27,7 @@ export function printSubcommandOutput(
   const isText = args.options['format'] === 'text';
   if (!isText) {
     if (typeof json === 'function') json();
-    else io.out(`${JSON.stringify(json, null, 2)}\n`);
+    else io.out(`${JSON.stringify(json, shortenNumberedNodes, 2)}\n`);
   }
   const summary = shouldPrintTextSummary(args, io) ? summarize(getTerminalOutputWidth(io)) : [];
   const gap = summary.length > 0 && findings.length > 0 ? [''] : [];

@@ -161,6 +161,8 @@ export type NodeDecoration =
       readonly swallowed?: number | string;
       readonly spent?: boolean;
       readonly label?: string;
+      /** True if the value is the node's own name, so that it is not drawn a second time. */
+      readonly isName?: boolean;
     }
   /** A line to the node that this node watches, such as its predecessor in a ZooKeeper queue. */
   | { readonly kind: 'sight'; readonly to: NodeId; readonly label?: string }

@@ -530,6 +530,8 @@ export interface Algorithm {
    * this is omitted or returns null, all candidates vote.
    */
   readonly voters?: (world: WorldView, node: NodeId | null) => VoterGroups | null;
+  /** True if node priorities decide or help to decide the winner. */
+  readonly ranksNodes?: true;
   /** Variant names, with the default first. Empty if the algorithm has no variants. */
   readonly variantNames: readonly string[];
   /**
@@ -614,6 +616,8 @@ export interface ScenarioPreset {
   readonly title: string;
   readonly watch: string;
   readonly scenario: Json;
+  /** A released scenario that another has replaced. It still opens by ID, but appears in no list. */
+  readonly unlisted?: true;
 }
 
 /** One numbered rule of an algorithm's pseudocode. */

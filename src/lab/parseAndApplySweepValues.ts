@@ -2,11 +2,20 @@
  * Helpers for parameter sweeps, which vary an algorithm parameter, the node count or the loss rate.
  */
 import type { Json } from '../engine/protocol';
+import { MAX_NODES } from '../scenario/limits';
+import { areNodesNumbered, resizeNumberedNodes } from '../scenario/numberedNodes';
 import type { Scenario } from '../scenario/types';
+
+/** Numbered nodes keep their numbers and order. An invalid count is left for validation to report. */
+function getSweptNodes({ nodes }: Scenario, value: Json): unknown {
+  const isCount =
+    typeof value === 'number' && Number.isInteger(value) && value >= 1 && value <= MAX_NODES;
+  return isCount && areNodesNumbered(nodes) ? resizeNumberedNodes(nodes, value) : value;
+}
 
 /** Returns the scenario with `name` set to `value`. The result still has to be validated. */
 export function applySweepValueToScenario(scenario: Scenario, name: string, value: Json): object {
-  if (name === 'nodes') return { ...scenario, nodes: value };
+  if (name === 'nodes') return { ...scenario, nodes: getSweptNodes(scenario, value) };
   if (name === 'loss') return { ...scenario, network: { ...scenario.network, loss: value } };
   const { workload } = scenario;
   // Names such as `workload.clients` refer to a parameter of the workload.

@@ -336,7 +336,7 @@ function describeTimeout(
  * object of such lists.
  */
 function findNodeIds(args: unknown): string[] {
-  if (typeof args === 'string') return [args];
+  if (typeof args === 'string' || typeof args === 'number') return [String(args)];
   return typeof args === 'object' && args !== null ? Object.values(args).flatMap(findNodeIds) : [];
 }
 

@@ -24,6 +24,7 @@ import {
   DEFAULT_DISK_WRITE_MS,
 } from './defaultSettings';
 import { selectAlgorithmVariant } from '../engine/algorithmVariants';
+import { isNumericNodeId } from '../lib/numericNodeId';
 import { RandomStream } from '../lib/seededRandomStream';
 import { getNonCandidateIds, getNonCandidateNodeSpecs } from '../engine/nonCandidateNodeSpecs';
 import { getCandidateIds, getCandidatePriorities } from './expandNodeList';
@@ -93,7 +94,10 @@ function buildActorSpecs(
   given: { readonly [name: string]: Json },
 ): ActorSpec[] {
   const priorities = applyPlacement(getCandidatePriorities(scenario.nodes), scenario);
-  const candidates = getCandidateIds(scenario.nodes).map((id, index) => ({
+  const listedIds = getCandidateIds(scenario.nodes);
+  // A numbered node cannot take another priority, so it moves together with its priority.
+  const ids = listedIds.some(isNumericNodeId) ? applyPlacement(listedIds, scenario) : listedIds;
+  const candidates = ids.map((id, index) => ({
     id,
     kind: algorithm.candidates,
     candidate: true,
@@ -103,20 +107,17 @@ function buildActorSpecs(
 }
 
 /**
- * Shuffles the node priorities if `placement` is "random", using Fisher-Yates with the seed's
- * `layout` stream. Otherwise returns them unchanged.
+ * Shuffles a list with one item per node if `placement` is "random", using Fisher-Yates with the seed's
+ * `layout` stream. Otherwise returns the list unchanged.
  */
-function applyPlacement(
-  priorities: readonly number[],
-  { params, seed }: Scenario,
-): readonly number[] {
-  if (params?.['placement'] !== 'random') return priorities;
+function applyPlacement<T>(items: readonly T[], { params, seed }: Scenario): readonly T[] {
+  if (params?.['placement'] !== 'random') return items;
   const stream = new RandomStream(`${seed ?? DEFAULT_SEED}/layout`);
-  const shuffled = [...priorities];
+  const shuffled = [...items];
   for (let last = shuffled.length - 1; last > 0; last--) {
     const other = stream.between(0, last);
-    const kept = shuffled[last] as number;
-    shuffled[last] = shuffled[other] as number;
+    const kept = shuffled[last] as T;
+    shuffled[last] = shuffled[other] as T;
     shuffled[other] = kept;
   }
   return shuffled;

@@ -22,6 +22,7 @@ import {
   POSITIVE_TIME_BOUNDS,
   commandIdSchema,
   booleanSchema,
+  nodeIdSchema,
   numberSchema,
   rangeSchema,
   partitionGroupSchema,
@@ -44,6 +45,10 @@ import { formatOrList, formatValueForErrorMessage } from './validationProblems';
 export const HOLDABLE_EVENT_KINDS = ['messages', 'timers', 'writes'] as const;
 
 const label = singleLineTextSchema();
+/** A timer's key is often the node that the timer waits for. */
+const timerKey = selectSchemaByValue<string>((value) =>
+  typeof value === 'number' ? nodeIdSchema : label,
+);
 const onlyTrue = z.literal(true);
 
 function createCommonFields() {
@@ -181,7 +186,7 @@ function createRequestSchemas(object: ObjectSchemaFactory): {
       do: z.literal('timeout'),
       node: targetsSchema,
       timer: optionalKey(label),
-      key: optionalKey(label),
+      key: optionalKey(timerKey),
     }),
     request: object({ ...common, do: z.literal('request'), node: targetsSchema, op }),
     act: object({
@@ -250,7 +255,7 @@ function createHoldSchemas(object: ObjectSchemaFactory): {
     choose: exactlyOneOf(
       {
         message: object({ ...choose, message: messageNameSchema, type: optionalKey(label) }),
-        timer: object({ ...choose, node: targetsSchema, timer: label, key: optionalKey(label) }),
+        timer: object({ ...choose, node: targetsSchema, timer: label, key: optionalKey(timerKey) }),
         write: object({ ...choose, node: targetsSchema, write: onlyTrue }),
       },
       'A "choose" command must select exactly one message, timer or disk write.',

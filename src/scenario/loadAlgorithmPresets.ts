@@ -24,6 +24,11 @@ export function getAlgorithmPresets(algorithm: Algorithm): readonly ScenarioPres
   return findModuleByFolderId(files, algorithm.id)?.scenarios ?? createDefaultScenarios(algorithm);
 }
 
+/** Like `getAlgorithmPresets`, but without the scenarios that only open by ID. */
+export function getListedAlgorithmPresets(algorithm: Algorithm): readonly ScenarioPreset[] {
+  return getAlgorithmPresets(algorithm).filter(({ unlisted }) => unlisted !== true);
+}
+
 /** Returns the algorithm's texts merged with the texts of its presets. */
 export function getAlgorithmAndPresetTexts({
   id,

@@ -34,6 +34,7 @@ import type { PastedLink } from './findPastedLinks';
 import type { JsonObject } from './copyAsPlainJson';
 import { isJsonObject, copyAsPlainJson } from './copyAsPlainJson';
 import { createValidationProblem, failWithProblem } from './validationProblems';
+import { getSuggestedIdNotes } from './suggestedIdNotes';
 import { versionsSchema } from './scenarioSchema';
 import { normalizeScenarioSpelling, normalizeParamNames } from './normalizeSpelling';
 import { findBug } from './loadBugs';
@@ -145,7 +146,14 @@ async function loadAsWritten(
   if (!scenario.ok) return scenario;
   const run = migrateBullyEventCounts({ scenario: scenario.value }, made, algorithm.value);
   const value = { ...run, algorithm: algorithm.value, made };
-  return { ...scenario, value: { ...value, ...markFormat(written) } };
+  return addSuggestedIdNotes({ ...scenario, value: { ...value, ...markFormat(written) } });
+}
+
+function addSuggestedIdNotes(
+  loaded: Result<LoadedScenario> & { ok: true },
+): Result<LoadedScenario> {
+  const notes = getSuggestedIdNotes(loaded.value.scenario, loaded.value.algorithm);
+  return notes.length === 0 ? loaded : { ...loaded, notes: [...(loaded.notes ?? []), ...notes] };
 }
 
 /**
@@ -185,10 +193,10 @@ async function openDecoded(decoded: Result<DecodedShareLink>): Promise<Result<Lo
   const runs = combineLinkRunValidations(await Promise.all([first, ...beside].map(loadRun)));
   if (!runs.ok) return runs;
   const [run, ...others] = runs.value;
-  return {
+  return addSuggestedIdNotes({
     ok: true,
     value: { ...(run as LoadedScenario), ...(others.length > 0 && { beside: others }) },
-  };
+  });
 }
 
 async function loadRun(decoded: Omit<DecodedShareLink, 'beside'>): Promise<Result<LoadedScenario>> {
@@ -254,7 +262,7 @@ export async function loadScenarioLink(text: string): Promise<Result<LoadedScena
       : openFragment(text);
   const opened = await openFragment(link.fragment);
   if (!opened.ok) return failWithLineNumber(opened.problems, text, link);
-  const notes = warnAboutOtherLinks(text, link);
+  const notes = [...warnAboutOtherLinks(text, link), ...(opened.notes ?? [])];
   return { ...opened, ...(notes.length > 0 && { notes }) };
 }
 

@@ -10,7 +10,11 @@ import { loadAlgorithm, algorithmRegistry } from '../algorithms/registry';
 import { loadWorkload, workloadRegistry } from '../workloads/registry';
 import type { WorkloadRegistryEntry } from '../workloads/registry';
 import { loadAlgorithmWithWorkload } from './loadWorkload';
-import { getAlgorithmPresets, getAlgorithmAndPresetTexts } from './loadAlgorithmPresets';
+import {
+  getAlgorithmPresets,
+  getListedAlgorithmPresets,
+  getAlgorithmAndPresetTexts,
+} from './loadAlgorithmPresets';
 import { getPresetHighlightField } from './loadPresetHighlights';
 import { parseAlgorithmId, validateScenario } from './validateScenario';
 
@@ -68,9 +72,9 @@ function createEntry(
   };
 }
 
-/** Returns an algorithm's built-in scenarios in declaration order. */
+/** Returns an algorithm's listed scenarios in declaration order. */
 export function getAlgorithmLibraryEntries(algorithm: Algorithm): readonly ScenarioLibraryEntry[] {
-  return getAlgorithmPresets(algorithm).map((preset) =>
+  return getListedAlgorithmPresets(algorithm).map((preset) =>
     createEntry(algorithm.id, preset, algorithm),
   );
 }
@@ -125,12 +129,13 @@ export async function loadScenarioLibrary(): Promise<readonly ScenarioLibraryEnt
 }
 
 /**
- * Loads the scenarios of a single algorithm or workload. Returns an empty list for an unknown
- * `owner`.
+ * Loads the scenarios of a single algorithm or workload, including unlisted ones. Returns an empty
+ * list for an unknown `owner`.
  */
 async function loadOwnerEntries(owner: string): Promise<readonly ScenarioLibraryEntry[]> {
   const algorithm = await loadAlgorithm(owner);
-  if (algorithm !== null) return getAlgorithmLibraryEntries(algorithm);
+  if (algorithm !== null)
+    return getAlgorithmPresets(algorithm).map((preset) => createEntry(owner, preset, algorithm));
   const workloadEntry = workloadRegistry.find(({ kind }) => kind === owner);
   return workloadEntry === undefined ? [] : (await loadWorkloadCatalog(workloadEntry)).entries;
 }

@@ -28,7 +28,7 @@ export function buildNodeNumberMark(
     return { what: 'door', text: truncateNodeNumberText(door.number), word: door.label ?? '' };
   }
   const token = findNodeDecoration(decorations, 'token');
-  if (token !== undefined) {
+  if (token !== undefined && token.isName !== true) {
     const { value, spent, label = '' } = token;
     return { what: 'token', text: truncateNodeNumberText(value), spent, word: label };
   }

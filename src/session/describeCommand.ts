@@ -113,9 +113,9 @@ function formatPartition(session: Session, event: number): string {
     : `${groups} (every side can still reach ${formatList(between)})`;
 }
 
-/** Formats an action's arguments if they are a string or a list of strings. */
+/** Formats an action's arguments if they are a string, a number or a list of those. */
 function formatActionArgs(args: Json = null): string {
-  const words = [args].flat().filter((one) => typeof one === 'string');
+  const words = [args].flat().filter((one) => typeof one === 'string' || typeof one === 'number');
   return words.length === 0 ? '' : ` ${words.join(', ')}`;
 }
 

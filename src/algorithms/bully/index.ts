@@ -26,6 +26,7 @@ export const algorithm: Algorithm = {
   version: 2,
   idea: 'The live node with the highest ID becomes the coordinator (leader). A node that does not reply in time is assumed to have crashed.',
   leadershipRule: 'component',
+  ranksNodes: true,
   variantNames: ['textbook', 'garcia-molina'],
   variants: {
     'garcia-molina': {

@@ -13,5 +13,5 @@ export const listing: LibraryListing = {
     'hirschberg-sinclair': ['HS', 'bidirectional'],
     peterson: ['Dolev', 'Klawe', 'Rodeh', 'DKR'],
   },
-  essentials: ['typical', 'worst', 'hirschberg-sinclair'],
+  essentials: ['all-initiators', 'descending', 'doubling-probes'],
 };

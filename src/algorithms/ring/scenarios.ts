@@ -3,11 +3,7 @@
  * a ring fails.
  */
 import type { Json, ScenarioPreset } from '../../engine/protocol';
-
-/** Creates nodes with the given IDs, in ring order. */
-function createRingNodes(ids: readonly number[]): Json {
-  return ids.map((priority, index) => ({ id: `n${index + 1}`, priority }));
-}
+import { releasedScenarios } from './releasedScenarios';
 
 function createPreset(
   id: string,
@@ -22,7 +18,7 @@ function createPreset(
     scenario: {
       v: 2,
       algorithm: 'ring',
-      nodes: 5,
+      nodes: [1, 2, 3, 4, 5],
       seed: '7',
       network: { delayMs: 10 },
       ...rest,
@@ -31,44 +27,46 @@ function createPreset(
   };
 }
 
-const INITIAL_LEADER: Json = { leader: 'n5' };
+const INITIAL_LEADER: Json = { leader: 5 };
 
-export const scenarios: readonly ScenarioPreset[] = [
-  createPreset('typical', 'chang-roberts', { nodes: createRingNodes([3, 1, 4, 2, 5]) }),
-  createPreset('best', 'chang-roberts', {}),
-  createPreset('worst', 'chang-roberts', { nodes: createRingNodes([5, 4, 3, 2, 1]) }),
-  createPreset('lost-token', 'chang-roberts', {
+const listed: readonly ScenarioPreset[] = [
+  createPreset('all-initiators', 'chang-roberts', { nodes: [3, 1, 4, 2, 5] }),
+  createPreset('ascending', 'chang-roberts', {}),
+  createPreset('descending', 'chang-roberts', { nodes: [5, 4, 3, 2, 1] }),
+  createPreset('broken-ring', 'chang-roberts', {
     initial: INITIAL_LEADER,
     commands: [
-      { atMs: 200, do: 'crash', node: 'n5' },
-      { atMs: 300, do: 'timeout', node: 'n1' },
+      { atMs: 200, do: 'crash', node: 5 },
+      { atMs: 300, do: 'timeout', node: 1 },
     ],
   }),
-  createPreset('orphan', 'chang-roberts', {
-    params: { ackWaitMs: 50, restartMs: 2000, initiators: ['n1'] },
-    commands: [{ atMs: 75, do: 'crash', node: 'n5' }],
+  createPreset('winner-crashes', 'chang-roberts', {
+    params: { ackWaitMs: 50, restartMs: 2000, initiators: [1] },
+    commands: [{ atMs: 75, do: 'crash', node: 5 }],
   }),
-  createPreset('passive', 'passive', { params: { initiators: ['n2', 'n4'] } }),
-  createPreset('list', 'list', {
+  createPreset('passive-initiators', 'passive', { params: { initiators: [2, 4] } }),
+  createPreset('list-skips-crashed', 'list', {
     initial: INITIAL_LEADER,
     commands: [
-      { atMs: 200, do: 'crash', node: ['n4', 'n5'] },
-      { atMs: 300, do: 'timeout', node: 'n1' },
+      { atMs: 200, do: 'crash', node: [4, 5] },
+      { atMs: 300, do: 'timeout', node: 1 },
     ],
   }),
-  createPreset('two-lists', 'list', {
+  createPreset('concurrent-lists', 'list', {
     initial: INITIAL_LEADER,
     commands: [
-      { atMs: 200, do: 'crash', node: 'n5' },
-      { atMs: 300, do: 'timeout', node: ['n1', 'n3'] },
+      { atMs: 200, do: 'crash', node: 5 },
+      { atMs: 300, do: 'timeout', node: [1, 3] },
     ],
   }),
-  createPreset('two-rings', 'list', {
+  createPreset('partitioned-ring', 'list', {
     initial: INITIAL_LEADER,
-    commands: [{ atMs: 200, do: 'partition', groups: [['n1', 'n2', 'n3'], ['rest']] }],
+    commands: [{ atMs: 200, do: 'partition', groups: [[1, 2, 3], ['rest']] }],
   }),
-  createPreset('hirschberg-sinclair', 'hirschberg-sinclair', {
-    nodes: createRingNodes([3, 8, 1, 5, 2, 7, 4, 6]),
+  createPreset('doubling-probes', 'hirschberg-sinclair', {
+    nodes: [3, 8, 1, 5, 2, 7, 4, 6],
   }),
-  createPreset('peterson', 'peterson', { nodes: createRingNodes([3, 8, 1, 5, 2, 7, 4, 6]) }),
+  createPreset('temporary-ids', 'peterson', { nodes: [3, 8, 1, 5, 2, 7, 4, 6] }),
 ];
+
+export const scenarios: readonly ScenarioPreset[] = [...listed, ...releasedScenarios];

@@ -18,6 +18,7 @@ export const algorithm: Algorithm = {
   version: 3,
   idea: 'Servers exchange votes until a quorum agrees on the server with the most recent log. Based on ZooKeeper 3.9.3 and later.',
   leadershipRule: 'majority',
+  ranksNodes: true,
   variantNames: [],
   params: fleParamSpecs,
   kinds: { replica: { parts: { fle: fleLayer }, order: ['fle'] } },

@@ -11,7 +11,8 @@ import { setRaftTimer } from './timers';
 import type { RaftHandlerContext, RaftState } from './types';
 
 function readTarget(args: Json): Json | undefined {
-  return typeof args === 'object' && args !== null && 'to' in args ? args.to : args;
+  const target = typeof args === 'object' && args !== null && 'to' in args ? args.to : args;
+  return typeof target === 'number' ? String(target) : target;
 }
 
 /** Explains why a leadership transfer request was rejected (rule TL1). */

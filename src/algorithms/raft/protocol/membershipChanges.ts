@@ -63,7 +63,8 @@ function isApplicable(action: MembershipAction, now: MemberStatus): boolean {
 
 function toIdList(named: Json | undefined): readonly Json[] {
   if (named === undefined || named === null) return [];
-  return Array.isArray(named) ? (named as readonly Json[]) : [named as Json];
+  const list = Array.isArray(named) ? (named as readonly Json[]) : [named as Json];
+  return list.map((id) => (typeof id === 'number' ? String(id) : id));
 }
 
 /** Parses arguments such as `{"add": ["n4", "n5"], "remove": "n1"}`. */

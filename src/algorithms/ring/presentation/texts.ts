@@ -119,38 +119,38 @@ const helpTexts = {
 };
 
 const scenarioTexts = {
-  'preset.typical.title': 'Chang-Roberts: all nodes as initiators',
-  'preset.typical.watch':
-    'All five nodes send their IDs. Each node discards any ID lower than its own, so only ELECTION(5) travels all the way around the ring. When it returns, n5 becomes the coordinator and sends ELECTED around the ring.',
-  'preset.best.title': 'Best case: 2n - 1 messages',
-  'preset.best.watch':
+  'preset.all-initiators.title': 'Chang-Roberts: all nodes as initiators',
+  'preset.all-initiators.watch':
+    'All five nodes send their IDs. Each node discards any ID lower than its own, so only ELECTION(5) travels all the way around the ring. When it returns, node 5 becomes the coordinator and sends ELECTED around the ring.',
+  'preset.ascending.title': 'Best case: 2n - 1 messages',
+  'preset.ascending.watch':
     'The IDs increase around the ring, so every ID except the highest is discarded after one hop. With 5 nodes, the election takes 9 ELECTION messages and 5 ELECTED messages.',
-  'preset.worst.title': 'Worst case: n(n + 1) / 2 messages',
-  'preset.worst.watch':
+  'preset.descending.title': 'Worst case: n(n + 1) / 2 messages',
+  'preset.descending.watch':
     'The IDs decrease around the ring, so every ID travels until it reaches the node with the highest ID. With 5 nodes, the election takes 15 ELECTION messages and 5 ELECTED messages.',
-  'preset.lost-token.title': 'Ring broken by a crash',
-  'preset.lost-token.watch':
-    'The coordinator, n5, crashes, and n1 starts an election. The ELECTION message is lost when it is forwarded to n5. Without acknowledgments, nodes cannot skip a crashed successor, so no coordinator is ever elected. Bully makes the opposite trade-off: it risks having two coordinators rather than none.',
-  'preset.orphan.title': 'Crash of the would-be winner',
-  'preset.orphan.watch':
-    'With acknowledgments, the ring can skip crashed nodes. However, n5 crashes while its ID is still circulating. That ID eliminates every other candidate, so no node can win. Two seconds later the initiator, n1, times out and starts a new election.',
-  'preset.passive.title': 'Passive variant with two initiators',
-  'preset.passive.watch':
-    'n2 and n4 initiate the election, and the other nodes only forward messages. The initiator with the higher ID, n4, wins. Although n5 is alive and has the highest ID, it is never a candidate.',
-  'preset.list.title': 'Circulating list with crashed nodes',
-  'preset.list.watch':
-    'n4 and n5 have crashed, and n1 sends a list around the ring. After waiting 50 ms for an ACK from n4 and another 50 ms for n5, n3 skips both and forwards the list to n1. The list contains n1, n2 and n3, so n3 becomes the coordinator.',
-  'preset.two-lists.title': 'Two concurrent elections',
-  'preset.two-lists.watch':
-    'n1 and n3 detect at the same time that n5 has crashed. Two lists circulate and elect the same coordinator. This doubles the number of messages but does no harm.',
-  'preset.two-rings.title': 'Split brain in a partitioned ring',
-  'preset.two-rings.watch':
+  'preset.broken-ring.title': 'Ring broken by a crash',
+  'preset.broken-ring.watch':
+    'The coordinator, node 5, crashes, and node 1 starts an election. The ELECTION message is lost when it is forwarded to node 5. Without acknowledgments, nodes cannot skip a crashed successor, so no coordinator is ever elected. Bully makes the opposite trade-off: it risks having two coordinators rather than none.',
+  'preset.winner-crashes.title': 'Crash of the would-be winner',
+  'preset.winner-crashes.watch':
+    'With acknowledgments, the ring can skip crashed nodes. However, node 5 crashes while its ID is still circulating. That ID eliminates every other candidate, so no node can win. Two seconds later the initiator, node 1, times out and starts a new election.',
+  'preset.passive-initiators.title': 'Passive variant with two initiators',
+  'preset.passive-initiators.watch':
+    'Nodes 2 and 4 initiate the election, and the other nodes only forward messages. The initiator with the higher ID, node 4, wins. Although node 5 is alive and has the highest ID, it is never a candidate.',
+  'preset.list-skips-crashed.title': 'Circulating list with crashed nodes',
+  'preset.list-skips-crashed.watch':
+    'Nodes 4 and 5 have crashed, and node 1 sends a list around the ring. After waiting 50 ms for an ACK from node 4 and another 50 ms for node 5, node 3 skips both and forwards the list to node 1. The list contains nodes 1, 2 and 3, so node 3 becomes the coordinator.',
+  'preset.concurrent-lists.title': 'Two concurrent elections',
+  'preset.concurrent-lists.watch':
+    'Nodes 1 and 3 detect at the same time that node 5 has crashed. Two lists circulate and elect the same coordinator. This doubles the number of messages but does no harm.',
+  'preset.partitioned-ring.title': 'Split brain in a partitioned ring',
+  'preset.partitioned-ring.watch':
     'The network is partitioned. The nodes that are cut off from the coordinator skip the unreachable nodes, form a smaller ring and elect a coordinator of their own. Each side now has a coordinator and is unaware of the other.',
-  'preset.hirschberg-sinclair.title': 'Hirschberg-Sinclair: doubling the probe distance',
-  'preset.hirschberg-sinclair.watch':
+  'preset.doubling-probes.title': 'Hirschberg-Sinclair: doubling the probe distance',
+  'preset.doubling-probes.watch':
     'Every node probes its two neighbors. A node that sees a higher ID drops out and becomes a relay. The remaining candidates probe two hops away, then four, so only a few are left by the time probes travel a long way.',
-  'preset.peterson.title': 'Peterson: O(n log n) messages on a one-way ring',
-  'preset.peterson.watch':
+  'preset.temporary-ids.title': 'Peterson: O(n log n) messages on a one-way ring',
+  'preset.temporary-ids.watch':
     'Each candidate compares the previous candidate’s ID with its own ID and with the ID before that. Only local maxima advance to the next phase. Eventually one node receives its temporary ID back and announces the winner: the node that this ID originally belonged to.',
 };
 

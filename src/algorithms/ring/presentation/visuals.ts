@@ -99,6 +99,7 @@ function getDecorations(
       value,
       label: tid !== null && isRunning ? 'ring.standsFor' : 'ring.id',
       ...(swallowed !== null && isRunning && { swallowed }),
+      ...(String(value) === node && !(tid !== null && isRunning) && { isName: true }),
     },
   ];
 }

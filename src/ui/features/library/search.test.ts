@@ -16,7 +16,11 @@ import { createLibrarySearch } from './search';
 const QUERIES: readonly (readonly [string, readonly string[], RegExp?])[] = [
   ['herd', ['lesson:course/3-the-herd', 'zookeeper/herd'], /zookeeper|term:watch/],
   ['thundering herd', ['lesson:course/3-the-herd', 'zookeeper/herd'], /zookeeper|term:watch/],
-  ['Chang-Roberts', ['lesson:ring', 'ring/typical'], /^ring\/(best|worst|lost-token|orphan)/],
+  [
+    'Chang-Roberts',
+    ['lesson:ring', 'ring/all-initiators'],
+    /^ring\/(ascending|descending|broken-ring|winner-crashes)/,
+  ],
   ['bully', ['lesson:bully'], /^bully\//],
   [
     'liveness',
@@ -26,10 +30,10 @@ const QUERIES: readonly (readonly [string, readonly string[], RegExp?])[] = [
   ['Garcia-Molina', [], /^bully\/original-|lesson:bully/],
   ['Ongaro', ['lesson:raft'], /^raft\//],
   ['Lamport', ['lesson:paxos'], /^paxos\//],
-  ['Hirschberg-Sinclair', ['ring/hirschberg-sinclair'], /^ring\/|lesson:ring/],
+  ['Hirschberg-Sinclair', ['ring/doubling-probes'], /^ring\/|lesson:ring/],
   ['ZAB', ['lesson:zookeeper-fle'], /^zookeeper-fle\//],
   ['k8s', ['lesson:kubernetes'], /^kubernetes\//],
-  ['split brain', ['term:splitBrain', 'bully/two-leaders', 'ring/two-rings']],
+  ['split brain', ['term:splitBrain', 'bully/two-leaders', 'ring/partitioned-ring']],
   ['failover', ['term:failover'], /typical|leader-crashes|orchestrator\/leader/],
   ['netsplit', ['term:partition'], /cut-off|old-leader|split$|two-leaders|two-rings|stubborn/],
   ['raft split vote', ['raft/split-vote'], /term:splitVote|lesson:raft|\/split-vote/],
@@ -71,7 +75,7 @@ const QUERIES: readonly (readonly [string, readonly string[], RegExp?])[] = [
     /zookeeper\/|znode|sequential|herd/,
   ],
   ['kuberntes leader crash', ['kubernetes/typical'], /kubernetes/],
-  ['ring worst case', ['ring/worst'], /^ring\/best|lesson:ring|lowest-notices/],
+  ['ring worst case', ['ring/descending'], /^ring\/ascending|lesson:ring|lowest-notices/],
 ];
 
 const vocabulary = { stopWords: searchStopWords, synonyms: searchSynonyms };
@@ -101,7 +105,7 @@ describe('library search', () => {
   });
 
   it('matches an unfinished word and swapped letters', () => {
-    expect(search('hirsch')[0]).toBe('ring/hirschberg-sinclair');
+    expect(search('hirsch')[0]).toBe('ring/doubling-probes');
     expect(search('rfat', 'bully')[0]).toBe('lesson:raft');
   });
 

@@ -6,6 +6,7 @@ import { findBugConflict, switchBugOff } from '../../../scenario/bugSettings';
 import type { Algorithm, BugDescription, NodeId, ParamSpec } from '../../../engine/protocol';
 import { getNonCandidateNodeIds } from '../../../scenario/buildRunSpec';
 import { getCandidateIds } from '../../../scenario/expandNodeList';
+import { numberNodesByPriority } from '../../../scenario/numberNodesByPriority';
 import { validateScenario } from '../../../scenario/validateScenario';
 import type { Problem, Scenario, WorkloadConfig } from '../../../scenario/types';
 import { fillWorkloadDefaults, addWorkloadToAlgorithm } from '../../../workloads/withWorkload';
@@ -122,7 +123,10 @@ function buildScenario(
     ...getNonCandidateNodeIds(configured, fullAlgorithm),
   ]);
   const dropsBug = bug !== undefined && findBugConflict(configured, fullAlgorithm, bug) !== null;
-  const next = omitUnknownNodes(dropsBug ? switchBugOff(configured) : configured, ids);
+  const known = omitUnknownNodes(dropsBug ? switchBugOff(configured) : configured, ids);
+  // Shuffling the IDs of nodes such as n1 would give each node two numbers: n1 with ID 5.
+  const needsNumbers = params['placement'] === 'random' && getCandidateIds(known.nodes).some((id) => /\d/.test(id));
+  const next = needsNumbers ? numberNodesByPriority(known) : known;
   const checked = validateScenario(next, fullAlgorithm, 'link');
   const isScript = ({ path }: Problem): boolean => /^(commands|initial)\b/.test(path);
   if (checked.ok || !checked.problems.every(isScript)) return { next, unscripted: false };

@@ -25,9 +25,14 @@ import type { RunStores } from '../stores/createRunStores';
 import { clearPlaybackLoop } from '../stores/timeNavigationStore';
 import { openNetworkSettings } from './runMenuChoice';
 
-/** Calls `act` with the nth electable node, counting from 1, if that node exists. */
+/**
+ * Calls `act` with the nth electable node, counting from 1, if that node exists. If any node is
+ * named by a digit key, `n` is a name instead, so that pressing 3 never selects node 2.
+ */
 export function withNthNode({ session, frames }: App, n: number, act: (id: NodeId) => void): void {
-  const id = session.world.candidates[n - 1];
+  const { candidates } = session.world;
+  const isByName = candidates.some((one) => /^[1-9]$/.test(one));
+  const id = isByName ? candidates.find((one) => one === String(n)) : candidates[n - 1];
   if (id !== undefined) act(id);
   frames.invalidate();
 }

@@ -7,6 +7,7 @@ import type { ShareLinkContent, Problem, Result, Scenario } from '../../../scena
 import type { Session } from '../../../session/types';
 import type { LoadedScenario } from '../../../scenario/loadScenario';
 import { getParamWarnings } from '../../../scenario/paramWarnings';
+import { shortenNumberedNodes } from '../../../scenario/numberedNodes';
 import { addVersionsToScenario } from '../../../scenario/simulatorVersions';
 import { closeActionMenu } from '../stores/actionMenuStore';
 import { clearRunNotices, showNotice } from '../stores/noticeStore';
@@ -183,7 +184,7 @@ export function createRunOpenSaveApi(ports: RunOpenSaveDependencies): RunOpenSav
         const { scenario, made } = getLinkContent(stores, session, false);
         downloadText(
           `${getRunFileName(session)}.json`,
-          JSON.stringify(addVersionsToScenario(scenario, made), null, 2),
+          JSON.stringify(addVersionsToScenario(scenario, made), shortenNumberedNodes, 2),
         );
       }),
   };

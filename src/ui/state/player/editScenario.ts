@@ -3,7 +3,13 @@
  * longer fit. The user's commands are always dropped, because they belong to the original run.
  */
 import { assumesFifoChannels } from '../../../algorithms/registry';
-import { getCandidateIds, getCandidatePriorities } from '../../../scenario/expandNodeList';
+import { getCandidateIds } from '../../../scenario/expandNodeList';
+import {
+  areNodesNumbered,
+  arePrioritiesSorted,
+  createNumberedNodes,
+  resizeNumberedNodes,
+} from '../../../scenario/numberedNodes';
 import type { NetworkConfig, NumberOrRange, Scenario } from '../../../scenario/types';
 
 /** The initial conditions of a run, other than its nodes and algorithm. */
@@ -44,19 +50,14 @@ export function isNodeIdListValue(value: unknown): boolean {
 
 type Nodes = Scenario['nodes'];
 
-/** True if priorities rise (1) or fall (-1) all along the list of nodes. */
-function isSorted(nodes: Nodes, direction: 1 | -1): boolean {
-  const all = getCandidatePriorities(nodes);
-  return all.slice(1).every((next, at) => Math.sign(next - (all[at] as number)) === direction);
-}
-
 /**
- * Changes the number of nodes. Descending priorities (the worst case for ring algorithms) stay
- * descending, and any other order is reset to the default.
+ * Changes the number of nodes. Numbered nodes keep their numbers and order. Named nodes are reset to
+ * the default, except that descending priorities (the worst case for ring algorithms) stay descending.
  */
 function resize(nodes: Nodes, count: number): Nodes {
-  if (isSorted(nodes, 1) || !isSorted(nodes, -1)) return count;
-  return getCandidateIds(count).map((id, at) => ({ id, priority: count - at }));
+  if (areNodesNumbered(nodes)) return resizeNumberedNodes(nodes, count);
+  if (arePrioritiesSorted(nodes, 1) || !arePrioritiesSorted(nodes, -1)) return count;
+  return createNumberedNodes(Array.from({ length: count }, (_, at) => count - at));
 }
 
 /**
@@ -65,8 +66,9 @@ function resize(nodes: Nodes, count: number): Nodes {
  */
 export function hasSameNodeNamesAndOrder(before: Nodes, after: Nodes): boolean {
   if (before === after) return true;
+  if (areNodesNumbered(before)) return areNodesNumbered(after);
   const hasDefaultNames = getCandidateIds(before).every((id, at) => id === `n${at + 1}`);
-  return hasDefaultNames && (isSorted(before, 1) || isSorted(before, -1));
+  return hasDefaultNames && (arePrioritiesSorted(before, 1) || arePrioritiesSorted(before, -1));
 }
 
 /**

@@ -1,0 +1,45 @@
+/** Creates, resizes and prints lists of numbered nodes, whose number is both name and priority. */
+import { isNumericNodeId } from '../lib/numericNodeId';
+import { getCandidateIds, getCandidatePriorities } from './expandNodeList';
+import { MAX_DOCUMENT_INTEGER } from './limits';
+import type { Scenario } from './types';
+
+type Nodes = Scenario['nodes'];
+
+export const createNumberedNodes = (numbers: readonly number[]): Nodes =>
+  numbers.map((priority) => ({ id: String(priority), priority }));
+
+export const areNodesNumbered = (nodes: Nodes): boolean =>
+  getCandidateIds(nodes).every(isNumericNodeId);
+
+/** True if priorities rise (1) or fall (-1) all along the list of nodes. */
+export function arePrioritiesSorted(nodes: Nodes, direction: 1 | -1): boolean {
+  const all = getCandidatePriorities(nodes);
+  return all.slice(1).every((next, at) => Math.sign(next - (all[at] as number)) === direction);
+}
+
+/**
+ * Changes the number of numbered nodes by removing the highest numbers or adding higher ones. The
+ * other nodes keep their order, so an ascending or descending ring stays that way.
+ */
+export function resizeNumberedNodes(nodes: Nodes, count: number): Nodes {
+  const numbers = getCandidatePriorities(nodes);
+  const lowest = numbers.toSorted((a, b) => a - b).slice(0, count);
+  const kept = numbers.filter((number) => lowest.includes(number));
+  const highest = Math.max(...numbers);
+  const added = Array.from({ length: count - kept.length }, (_, at) => highest + at + 1);
+  if (highest + added.length > MAX_DOCUMENT_INTEGER) return count;
+  const isDescending = numbers.length > 1 && arePrioritiesSorted(nodes, -1);
+  return createNumberedNodes(isDescending ? [...added.toReversed(), ...kept] : [...kept, ...added]);
+}
+
+function shortenNode(node: unknown): unknown {
+  if (typeof node !== 'object' || node === null || !('id' in node && 'priority' in node))
+    return node;
+  return Object.keys(node).length === 2 && node.id === String(node.priority) ? node.priority : node;
+}
+
+/** A `JSON.stringify` replacer that writes the numbered nodes of any scenario as plain numbers. */
+export function shortenNumberedNodes(key: string, value: unknown): unknown {
+  return key === 'nodes' && Array.isArray(value) ? value.map(shortenNode) : value;
+}
