@@ -36,9 +36,13 @@ test('resizing the worst-case ring keeps its order and says what changed', async
   await expect
     .poll(() => conclave.getLinkInUrl()?.document)
     .toMatchObject({
-      nodes: [8, 7, 6, 5, 4, 3, 2, 1].map((priority) => ({ priority })),
+      nodes: [8, 7, 6, 5, 4, 3, 2, 1].map((priority) => ({ id: `${priority}`, priority })),
       network: { fifo: true },
     });
+  // A digit key selects the node with that number, not the node at that position.
+  await page.getByRole('combobox', { name: 'Nodes' }).blur();
+  await page.keyboard.press('3');
+  await expect(conclave.node('3')).toHaveAttribute('aria-pressed', 'true');
 });
 
 test('elects a leader with 1 to 25 nodes', SLOW, async ({ page }) => {

@@ -77,7 +77,7 @@ interface SceneSnapshot {
 }
 
 const findSceneNode = ({ scene }: SceneSnapshot, id = '') =>
-  scene.nodes.find((node) => node.id === id);
+  scene.nodes.find((node) => node.id === id || `n${node.id}` === id);
 
 /**
  * Returns true if the node is drawn with a crown, as the established leader or as a node that
@@ -154,8 +154,10 @@ function findFalseClaims(
   snapshot: SceneSnapshot,
   claims: readonly Claim[] = [...STATE_CLAIMS, ...EVENT_CLAIMS],
 ): readonly string[] {
+  // The patterns expect names, so "node 5" is read as "n5".
+  const named = sentence.replace(/\bnode (?=\d)/gi, 'n');
   return claims.flatMap(([words, holds]) =>
-    [...sentence.matchAll(words)]
+    [...named.matchAll(words)]
       .filter(([, first, second]) => !holds(snapshot, first, second))
       .map(([claim]) => claim),
   );

@@ -2,6 +2,7 @@
  * Computes the text and size of a drawn message, whether it has a full label, an initial or only a
  * dot.
  */
+import { isNumericNodeId } from '../lib/numericNodeId';
 import type { MessageShape } from '../engine/protocol';
 import { estimateTextWidth } from './fontMetrics';
 import type { MessageAppearance } from './messageAppearance';
@@ -9,7 +10,7 @@ import { formatMessageName } from '../narration/formatMessageName';
 import type { LabelDetailLevel, StageViewOptions } from './types';
 
 export const MESSAGE_PILL_FONT_PX = 14;
-/** A value shown in a message's label is truncated to this many characters. */
+/** Text shown in a message's label is truncated to this many characters. IDs are shown in full. */
 const MAX_PAYLOAD_CHARS = 4;
 
 type PillDetailLevel = Exclude<LabelDetailLevel, 'dots'>;
@@ -53,8 +54,8 @@ export function formatMessagePillText(
   detail: PillDetailLevel,
   labelOptions: MessageLabelOptions,
 ): string {
-  const payload =
-    face.carries === undefined ? '' : String(face.carries).slice(0, MAX_PAYLOAD_CHARS);
+  const carried = String(face.carries ?? '');
+  const payload = isNumericNodeId(carried) ? carried : carried.slice(0, MAX_PAYLOAD_CHARS);
   if (detail === 'initials') return payload === '' ? face.initial : payload;
   if (labelOptions.plainLabels !== true || face.word === '')
     return formatMessageName({ type, face });

@@ -10,9 +10,12 @@ import type { LabelChipMark, NodeDrawingData, NumberInsideNodeMark } from './typ
 const MAX_PLATE_CHARS = 4;
 const NO_CHIPS: readonly LabelChipMark[] = [];
 
-/** Truncates a number or ID to fit inside a node's disc. */
+/** Truncates a value to fit inside a node's disc. An ellipsis keeps 50000 from reading as 5000. */
 export function truncateNodeNumberText(value: number | string): string {
-  return String(value).slice(0, MAX_PLATE_CHARS);
+  const text = String(value);
+  return typeof value === 'number' && text.length > MAX_PLATE_CHARS
+    ? `${text.slice(0, MAX_PLATE_CHARS - 1)}…`
+    : text.slice(0, MAX_PLATE_CHARS);
 }
 
 /**
@@ -67,7 +70,7 @@ export function buildNodeLabelChips(
     } else if (decoration.kind === 'backs') {
       add({ what: 'backs', text: decoration.node, alarm: false, word: decoration.label ?? '' });
     } else if (decoration.kind === 'token' && decoration.swallowed !== undefined) {
-      add({ what: 'swallowed', text: truncateNodeNumberText(decoration.swallowed), alarm: false });
+      add({ what: 'swallowed', text: String(decoration.swallowed), alarm: false });
     } else if (decoration.kind === 'door' && decoration.refused !== undefined) {
       add({ what: 'refused', text: truncateNodeNumberText(decoration.refused), alarm: true });
     }

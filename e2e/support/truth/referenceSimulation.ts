@@ -301,9 +301,12 @@ export class ReferenceSimulation {
     // A node shows only one number. In order of preference, it is the highest fencing token that a
     // resource has seen, the node's own token, or its queue position.
     const door = decorations.find((one) => one.kind === 'door')?.number ?? null;
-    const token = decorations.find((one) => one.kind === 'token')?.value ?? null;
+    const held = decorations.find((one) => one.kind === 'token');
+    const token = held === undefined || held.isName === true ? null : held.value;
     const queue = decorations.find((one) => one.kind === 'queue')?.number ?? null;
-    return String(door ?? token ?? queue ?? '').slice(0, MAX_LABEL_CHARACTERS);
+    const value = door ?? token ?? queue ?? '';
+    const text = String(value).slice(0, MAX_LABEL_CHARACTERS);
+    return typeof value === 'number' && text !== String(value) ? `${text.slice(0, -1)}…` : text;
   }
 
   private votesOf(node: NodeView): string {

@@ -53,7 +53,7 @@ export const highlights: PresetHighlights = {
   'partitioned-ring': {
     when: 'rivals',
     node: '3',
-    say: 'The partition has split the ring in two. Both nodes 3 and 5 are acting as coordinator.',
+    say: 'The partition has split the ring in two. Both node 3 and node 5 are acting as coordinator.',
   },
   'doubling-probes': {
     when: 'applies',
@@ -64,67 +64,5 @@ export const highlights: PresetHighlights = {
     when: 'applies',
     rule: 'PD6',
     say: 'Node 3 receives its temporary ID back. That ID belongs to node 8, so node 8 has won.',
-  },
-
-  // The unlisted scenarios in releasedScenarios.ts.
-  typical: {
-    when: 'applies',
-    rule: 'CR5',
-    say: 'Only ELECTION(5) has traveled all the way around the ring, so n5 becomes the coordinator.',
-  },
-  best: {
-    when: 'applies',
-    rule: 'CR5',
-    say: 'After just nine ELECTION messages, n5 receives its own ID back and becomes the coordinator.',
-  },
-  worst: {
-    when: 'applies',
-    rule: 'CR5',
-    say: 'After 15 ELECTION messages, n1 finally receives its own ID back and becomes the coordinator.',
-  },
-  'lost-token': {
-    when: 'lost',
-    node: 'n5',
-    type: 'ELECTION',
-    afterMs: 300,
-    say: 'The ELECTION message is lost because n5 is down. It is never resent, so no coordinator will be elected.',
-  },
-  orphan: {
-    when: 'applies',
-    rule: 'PA6',
-    node: 'n1',
-    say: 'n5 has crashed, but its ID has eliminated every other candidate. No node can win this election.',
-  },
-  passive: {
-    when: 'applies',
-    rule: 'CR5',
-    say: 'n4 becomes the coordinator. Although n5 has a higher ID, it was never a candidate.',
-  },
-  list: {
-    when: 'seated',
-    node: 'n3',
-    afterMs: 200,
-    say: 'The crashed nodes were skipped. Among the nodes on the list, n3 has the highest ID and becomes the coordinator.',
-  },
-  'two-lists': {
-    when: 'seated',
-    node: 'n4',
-    afterMs: 200,
-    say: 'Both lists have returned to their initiators, and both elect n4 as coordinator.',
-  },
-  'two-rings': {
-    when: 'rivals',
-    node: 'n3',
-    say: 'The partition has split the ring in two. Both n3 and n5 are acting as coordinator.',
-  },
-  'hirschberg-sinclair': {
-    when: 'applies',
-    rule: 'HS7',
-    say: 'The PROBE from n2 has circled the ring without meeting a higher ID, so n2 becomes the coordinator.',
-  },
-  peterson: {
-    when: 'applies',
-    rule: 'PD6',
-    say: 'n1 receives its temporary ID back. That ID belongs to n2, so n2 has won.',
   },
 };

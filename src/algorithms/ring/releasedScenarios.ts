@@ -5,6 +5,69 @@
  */
 import type { Json, ScenarioPreset } from '../../engine/protocol';
 
+const HIGHLIGHTS: { readonly [id: string]: Json } = {
+  typical: {
+    when: 'applies',
+    rule: 'CR5',
+    say: 'Only ELECTION(5) has traveled all the way around the ring, so n5 becomes the coordinator.',
+  },
+  best: {
+    when: 'applies',
+    rule: 'CR5',
+    say: 'After just nine ELECTION messages, n5 receives its own ID back and becomes the coordinator.',
+  },
+  worst: {
+    when: 'applies',
+    rule: 'CR5',
+    say: 'After 15 ELECTION messages, n1 finally receives its own ID back and becomes the coordinator.',
+  },
+  'lost-token': {
+    when: 'lost',
+    node: 'n5',
+    type: 'ELECTION',
+    afterMs: 300,
+    say: 'The ELECTION message is lost because n5 is down. It is never resent, so no coordinator will be elected.',
+  },
+  orphan: {
+    when: 'applies',
+    rule: 'PA6',
+    node: 'n1',
+    say: 'n5 has crashed, but its ID has eliminated every other candidate. No node can win this election.',
+  },
+  passive: {
+    when: 'applies',
+    rule: 'CR5',
+    say: 'n4 becomes the coordinator. Although n5 has a higher ID, it was never a candidate.',
+  },
+  list: {
+    when: 'seated',
+    node: 'n3',
+    afterMs: 200,
+    say: 'The crashed nodes were skipped. Among the nodes on the list, n3 has the highest ID and becomes the coordinator.',
+  },
+  'two-lists': {
+    when: 'seated',
+    node: 'n4',
+    afterMs: 200,
+    say: 'Both lists have returned to their initiators, and both elect n4 as coordinator.',
+  },
+  'two-rings': {
+    when: 'rivals',
+    node: 'n3',
+    say: 'The partition has split the ring in two. Both n3 and n5 are acting as coordinator.',
+  },
+  'hirschberg-sinclair': {
+    when: 'applies',
+    rule: 'HS7',
+    say: 'The PROBE from n2 has circled the ring without meeting a higher ID, so n2 becomes the coordinator.',
+  },
+  peterson: {
+    when: 'applies',
+    rule: 'PD6',
+    say: 'n1 receives its temporary ID back. That ID belongs to n2, so n2 has won.',
+  },
+};
+
 /** Creates nodes with the given IDs, in ring order. */
 function createRingNodes(ids: readonly number[]): Json {
   return ids.map((priority, index) => ({ id: `n${index + 1}`, priority }));
@@ -29,6 +92,7 @@ function createPreset(
       nodes: 5,
       seed: '7',
       network: { delayMs: 10 },
+      point: HIGHLIGHTS[id] ?? null,
       ...rest,
       params: { variant, ...(params as { readonly [name: string]: Json } | undefined) },
     },

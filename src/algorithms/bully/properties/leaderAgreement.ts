@@ -175,7 +175,7 @@ export function createLeaderConvergenceChecker(
     const found = findFirstDisagreement(world);
     if (found === null) return '';
     const { node, believedLeader, highest } = found;
-    return `${node} still ${describeLeaderBelief(believedLeader)} ${Math.round(waitedUs / 1000)} ms after the last fault, even though ${highest} is up and has the highest ID`;
+    return `${node} still ${describeLeaderBelief(believedLeader)} after ${Math.round(waitedUs / 1000)} ms without a fault, even though ${highest} is up and has the highest ID`;
   };
   const see = (step: Step, facts: readonly Fact[]): Violation | null => {
     tracker.see(step);

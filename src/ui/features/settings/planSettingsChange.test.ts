@@ -48,6 +48,21 @@ async function plan(
 }
 
 describe('applying settings', () => {
+  it('numbers the nodes of a ring that is put in random order', async () => {
+    const ring: Scenario = {
+      v: 2,
+      algorithm: 'ring',
+      nodes: 3,
+      params: { initiators: ['n2'] },
+      commands: [{ atMs: 9, do: 'crash', node: 'n3' }],
+    };
+    expect((await plan(ring, { placement: 'random' })).anew).toMatchObject({
+      nodes: [{ id: '1' }, { id: '2' }, { id: '3' }],
+      params: { initiators: ['2'] },
+      commands: [{ node: '3' }],
+    });
+  });
+
   it('does nothing if nothing changed', async () => {
     expect(await plan(RAFT, {})).toMatchObject({ live: null, anew: null });
     expect(await plan(RAFT, { electionTimeoutMs: [150, 300] })).toMatchObject({ live: null });

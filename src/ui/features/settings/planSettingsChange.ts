@@ -125,7 +125,8 @@ function buildScenario(
   const dropsBug = bug !== undefined && findBugConflict(configured, fullAlgorithm, bug) !== null;
   const known = omitUnknownNodes(dropsBug ? switchBugOff(configured) : configured, ids);
   // Shuffling the IDs of nodes such as n1 would give each node two numbers: n1 with ID 5.
-  const needsNumbers = params['placement'] === 'random' && getCandidateIds(known.nodes).some((id) => /\d/.test(id));
+  const needsNumbers =
+    params['placement'] === 'random' && getCandidateIds(known.nodes).some((id) => /\d/.test(id));
   const next = needsNumbers ? numberNodesByPriority(known) : known;
   const checked = validateScenario(next, fullAlgorithm, 'link');
   const isScript = ({ path }: Problem): boolean => /^(commands|initial)\b/.test(path);
