@@ -8,6 +8,7 @@ import { isNotableMessage } from '../narration/notableEvents';
 import { getSentMessageAppearance } from '../scene/messageAppearance';
 import { formatMessageLabel } from '../narration/formatMessageName';
 import type { RunView } from '../session/types';
+import { formatBugLabel } from './bugLabel';
 import type { ExportTextFormatter } from './exportTextFormatter';
 
 /** `from` is inclusive and `to` is exclusive. */
@@ -52,7 +53,9 @@ export function formatMermaidDiagram(
   const { trace, world, scenario } = run;
   const participants = new Map(world.ids.map((id, index) => [id, `p${index + 1}`]));
   const lines = ['sequenceDiagram'];
-  const title = escapeMermaidText(scenario.name ?? '');
+  const title = escapeMermaidText(
+    [scenario.name ?? '', formatBugLabel(run)].filter((part) => part !== '').join('. '),
+  );
   if (title !== '') lines.push(`title: ${title}`);
   for (const [id, name] of participants)
     lines.push(`participant ${name} as ${escapeMermaidText(id)}`);

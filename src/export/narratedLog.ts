@@ -4,6 +4,7 @@ import { getKeyEvents } from '../narration/keyEventList';
 import { describeEvent } from '../narration/stepCaptions';
 import { isNotableEvent } from '../narration/notableEvents';
 import type { RunView } from '../session/types';
+import { formatBugLabel } from './bugLabel';
 import type { ExportTimeRange } from './eventLogExport';
 import { createExportTextFormatter } from './exportTextFormatter';
 
@@ -46,9 +47,11 @@ export function formatNarratedLog(
   }
   entries.sort((a, b) => a.us - b.us || a.order - b.order);
   const formatTime = (us: number): string => `${(us / 1000).toFixed(1)} ms`;
-  return entries
+  const lines = entries
     .filter(
       ({ order, text }, index) => Number.isInteger(order) || text !== entries[index - 1]?.text,
     )
     .map(({ us, text }) => `${formatTime(us).padStart(formatTime(toUs).length)}  ${text}`);
+  const label = formatBugLabel(run);
+  return label === '' ? lines : [label, ...lines];
 }

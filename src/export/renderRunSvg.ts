@@ -5,6 +5,7 @@
 import { getPresetTimeWindow } from '../scene/timeline/timeWindow';
 import type { TimeWindow } from '../scene/timeline/timeWindow';
 import type { RunView } from '../session/types';
+import { addBugLabel } from './bugLabel';
 import { buildImageCaption } from './imageCaption';
 import type { ComparedRun } from './comparisonImage';
 import { drawClusterComparisonImage } from './comparisonImage';
@@ -87,7 +88,7 @@ function drawView(run: RunView, options: ImageExportOptions): SvgDrawing {
 
 /** Returns a standalone SVG document. */
 export function renderRunSvg(run: RunView, options: ImageExportOptions): string {
-  const drawing = drawView(run, options);
+  const drawing = addBugLabel(drawView(run, options), run, options.wide);
   return renderSvgDocument(
     drawing,
     options,

@@ -188,7 +188,10 @@ function* gradeRun(
   const kind = parseWorkloadKind(link.document);
   const sameAlgorithmTasks = tasks.filter(
     ({ scene: { algorithm } }) =>
-      algorithm.id === link.algorithm && kind.ok && algorithm.workload?.id === kind.value,
+      algorithm.id === link.algorithm &&
+      kind.ok &&
+      algorithm.workload?.id === kind.value &&
+      algorithm.bug?.id === Reflect.get(Object(link.document), 'bug'),
   );
   const [firstTask] = sameAlgorithmTasks;
   if (firstTask === undefined) return createUngradedResult(UNKNOWN_TASK_MESSAGE);

@@ -25,6 +25,7 @@ export interface StuckClusterDiagnosis {
  */
 export function diagnoseMissingQuorum(run: RunView): StuckClusterDiagnosis | null {
   const { algorithm } = run;
+  if (algorithm.bug?.weakensQuorum === true) return null;
   const byMajority = algorithm.leadershipRule === 'majority' || algorithm.quorum === true;
   return (byMajority ? findMissingNodeQuorum(run) : null) ?? findMissingServerQuorum(run);
 }

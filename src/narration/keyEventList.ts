@@ -234,16 +234,23 @@ export class KeyEventList {
    */
   private updateExtra(results: readonly PropertyResult[]): boolean {
     const { run } = this;
-    const violated = results.filter(isReportable);
+    const { bug } = run.algorithm;
+    // A deliberate bug also trips internal checks. Only the property that it names is announced.
+    const violated = results
+      .filter(isReportable)
+      .filter(
+        ({ id, verdict }) => bug === undefined || id === bug.property || verdict === 'lesson',
+      );
     const key = violated
       .map(({ id, breach }) => `${id}@${String(breach?.event)}`)
       .concat(run.ended === null ? [] : [run.ended.reason])
       .join();
     if (key === this.extraKey) return false;
     this.extraKey = key;
-    this.extra = [...violated.map(createViolationKeyEvent), ...createEndKeyEvents(run)].sort(
-      (a, b) => a.event - b.event,
-    );
+    this.extra = [
+      ...violated.map((result) => createViolationKeyEvent(result, bug !== undefined)),
+      ...createEndKeyEvents(run),
+    ].sort((a, b) => a.event - b.event);
     return true;
   }
 
@@ -280,14 +287,17 @@ function isReportable({ breach, verdict, kind, describesCurrentState }: Property
  * Creates the key event for a property violation. An expected violation is not an error, so it has
  * a lower priority than a caption about two leaders.
  */
-function createViolationKeyEvent({ id, verdict, breach }: PropertyResult): KeyEvent {
+function createViolationKeyEvent(
+  { id, verdict, breach }: PropertyResult,
+  hasBug: boolean,
+): KeyEvent {
   const { event, us, why, nodes } = breach as NonNullable<typeof breach>;
   const isExpected = verdict === 'lesson';
   const values = { id, why: why.replace(/\.$/, '') };
   const description = createKeyEventDescription(
     'broken',
     nodes,
-    createNarrationPhrase(isExpected ? 'brokenLesson' : 'broken', values),
+    createNarrationPhrase(isExpected ? 'brokenLesson' : hasBug ? 'brokenByBug' : 'broken', values),
   );
   const gravity = isExpected ? KEY_EVENT_KINDS.accepted.priority + 5 : description.priority;
   return keyEvent({ ...description, priority: gravity }, event, event + 1, us);

@@ -120,6 +120,9 @@ export function describeLeaderConflict(
     leaderships.some(({ node }) => node === one.node);
   const isEstablished = holdsLeadership(ahead);
   const values = { node: ahead.node, other: behind.node };
+  // A deliberate bug can give one term two leaders, and then neither is stale.
+  if (run.algorithm.bug !== undefined && ahead.attempt === behind.attempt)
+    return createPhraseWithTerm(run, 'rivalsSame', ahead.attempt, values);
   if (isEstablished && holdsLeadership(behind) && isSplitBrain(run, leaderships)) {
     if (!areAllNodesVoters(run)) return createNarrationPhrase('rivalsSplitMembers', values);
     return createNarrationPhrase(`rivalsSplit${findConflictReason(run, pair, events)}`, values);

@@ -50,6 +50,8 @@ export const leaderConflictCaptionTexts: { readonly [key: string]: string } = {
   rivalsLateBelieves: '{{node}} believes it is the leader, and now so does {{other}}.',
   rivalsLateBelievesIn:
     '{{node}} believes it is the leader for {{word}} {{attempt}}, and {{other}} now believes it is the leader for an earlier {{word}}.',
+  rivalsSame: '{{node}} and {{other}} both believe they are the leader.',
+  rivalsSameIn: '{{node}} and {{other}} both believe they are the leader for {{word}} {{attempt}}.',
   rivalsBrief: '{{node}} and {{other}} both believe they are the leader.',
   rivalsSplitTorn:
     'Split brain: {{node}} and {{other}} are both leaders because a network partition separates them.',

@@ -15,6 +15,7 @@ import { electionCaptionTexts } from './electionCaptions';
  */
 const violationTexts = {
   broken: 'Property {{id}} is violated: {{why}}.',
+  brokenByBug: 'The bug breaks property {{id}}: {{why}}.',
   brokenLesson: '{{why}}.',
 };
 

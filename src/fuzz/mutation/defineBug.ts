@@ -128,6 +128,17 @@ export function applyUnconditionally(ctx: Context, rule: string): Decision {
   };
 }
 
+/** Returns visuals that do not list the named variables as stored on disk. */
+export function withVolatileVariables(
+  { variables }: Presentation,
+  names: readonly string[],
+): Pick<Presentation, 'variables'> {
+  return {
+    variables: (state) =>
+      variables(state).map((one) => (names.includes(one.name) ? { ...one, durable: false } : one)),
+  };
+}
+
 /** Returns visuals whose ring of votes marks the quorum size that the bug uses. */
 export function withQuorumMark(
   { decorations }: Presentation,

@@ -180,6 +180,12 @@ export const detailsPanelTexts = {
   'deed.choose': 'Choose the next event',
   'deed.unhold': 'Release held events',
 
+  'why.correctRule': 'Correct rule, removed by the bug:',
+  'why.buggyRule': 'With the bug:',
+  'checks.means.switchedOn':
+    'This comes from the bug that is switched on. The correct algorithm does not do this.',
+  'checks.bugIntact':
+    'A bug is switched on that can break property {{property}}, but that has not happened in this run so far.',
   'checks.deviations': 'How this run differs from the source or the real system',
   'checks.deviation': 'From {{time}}: {{text}}',
   'checks.upTo': 'Checked after every event up to {{time}}.',

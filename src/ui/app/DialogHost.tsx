@@ -27,6 +27,7 @@ import { AboutConclaveDialog } from './AboutConclaveDialog';
 import { NodesAndSeedDialog } from '../features/settings/NodesAndSeedDialog';
 import { SettingsDialog } from '../features/settings/SettingsDialog';
 import { ShareDialog } from '../features/share/ShareDialog';
+import { WhatIfDialog } from '../features/what-if/WhatIfDialog';
 import './dialogs.css';
 import '../features/settings/settings.css';
 
@@ -43,6 +44,7 @@ const CONTENT: Readonly<Record<DialogId, ComponentType>> = {
   scenarios: () => <ScenarioLibrary section="scenarios" />,
   share: ShareDialog,
   compare: CompareDialog,
+  whatIf: WhatIfDialog,
   promises: LazyGuaranteesDialog,
   keys: ShortcutsDialog,
   setup: SettingsDialog,

@@ -23,7 +23,12 @@ import { useLessonLayout } from '../state/context/lessonLayout';
 import { ErrorBoundary, SectionBoundary } from '../components/ErrorBoundary';
 import { TimelineDock, TimelineTab } from './TimelineDock';
 import { lazyLoadStore } from '../components/createLazyComponent';
-import { LazyDialogHost, LazyPresentationToolbar, LazyComparisonPage } from './lazyComponents';
+import {
+  LazyBugBanner,
+  LazyDialogHost,
+  LazyPresentationToolbar,
+  LazyComparisonPage,
+} from './lazyComponents';
 import { NextStepPrompt } from '../features/onboarding/NextStepPrompt';
 import { Tooltips } from '../components/Tooltips';
 import { LoadErrorPage } from './LoadErrorPage';
@@ -142,6 +147,15 @@ function PresentationControls(): ReactNode {
   );
 }
 
+function BugBannerSlot(): ReactNode {
+  useStore(lazyLoadStore);
+  return (
+    <Suspense fallback={null}>
+      <LazyBugBanner />
+    </Suspense>
+  );
+}
+
 /** The cluster view with its caption, panels and timeline. */
 function Cluster(): ReactNode {
   const { session, stores } = useApp();
@@ -150,7 +164,7 @@ function Cluster(): ReactNode {
     <>
       <div className="page__stage">
         <SectionBoundary name="stage" fallbackContent={<SafeTextAlternative seen />}>
-          <ClusterStage />
+          <ClusterStage banner={session.algorithm.bug && <BugBannerSlot />} />
           <SafeTextAlternative />
         </SectionBoundary>
       </div>

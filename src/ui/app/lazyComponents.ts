@@ -33,6 +33,7 @@ const loaders = {
   atRest: () => import('./printingAndOfflineSetup'),
   export: () => import('../features/export/ExportDialog'),
   charts: () => import('../features/export/exportCharts'),
+  bugBanner: () => import('../features/what-if/BugBannerWithActions'),
   answers: () => import('../features/grading/GradingDialog'),
 };
 
@@ -58,6 +59,9 @@ export const LazyComparisonPage = createLazyComponent(
 );
 export const LazyGuaranteesDialog = createLazyComponent(
   async () => (await loaders.compare()).GuaranteesDialog,
+);
+export const LazyBugBanner = createLazyComponent(
+  async () => (await loaders.bugBanner()).BugBannerWithActions,
 );
 export const LazyGradingDialog = createLazyComponent(
   async () => (await loaders.answers()).GradingDialog,

@@ -8,6 +8,7 @@ import {
   createBugFactory,
   overrideConditions,
   withQuorumMark,
+  withVolatileVariables,
 } from '../../../fuzz/mutation/defineBug';
 import {
   castLayerState,
@@ -71,6 +72,12 @@ export const neverPersists = defineBug({
         '{{node}} accepts {{v}} in ballot {{b}} and sends Accepted without writing the value to disk.',
     },
   },
+  texts: {
+    'var.maxBal': 'The highest ballot this node has promised. It rejects all lower ballots.',
+    'var.maxVBal': 'The highest ballot in which this node has accepted a value.',
+    'var.maxVal': 'The value this node accepted in ballot maxVBal.',
+  },
+  present: (correct) => withVolatileVariables(correct, ['maxBal', 'maxVBal', 'maxVal']),
 });
 
 export const ignoresAcceptedValues = defineBug({
@@ -148,6 +155,7 @@ export const acceptsLowerBallot = defineBug({
     AC2: NEVER_REACHED,
     AC3: NEVER_REACHED,
   },
+  texts: { 'var.maxBal': 'The ballot this node last promised or accepted. Stored on disk.' },
 });
 
 const getHalf = (acceptors: number): number => Math.ceil(acceptors / 2);
@@ -157,6 +165,7 @@ export const majorityOffByOne = defineBug({
   question: 'What if half of the acceptors are enough?',
   explanation:
     'With an even number of nodes, exactly half counts as a quorum. The two halves do not overlap, so each can decide on its own.',
+  weakensQuorum: true,
   property: 'P3',
   consequence: 'A node learns a value that was not chosen',
   mutate: wrapMessageHandlers(['Promise', 'Accepted'], (handle) => (s, m, ctx) => {
@@ -206,6 +215,7 @@ export const majorityOffByOne = defineBug({
     'why.free': 'at least half promised, and no acceptor reported a value',
     'why.bound': 'at least half promised, and an acceptor reported a value',
     'why.majority': 'at least half accepted the value',
+    'mark.leader': 'leader (accepted by at least half)',
     'why.chosen': 'at least half of the acceptors accepted it',
   },
   present: (correct) => withQuorumMark(correct, ({ voters }) => getHalf(voters.length)),

@@ -4,6 +4,7 @@ import {
   createBugFactory,
   overrideConditions,
   withQuorumMark,
+  withVolatileVariables,
 } from '../../../fuzz/mutation/defineBug';
 import {
   castLayerState,
@@ -30,6 +31,9 @@ const defineBug = createBugFactory<RaftState, RaftParams>({
 
 const { C1, RV4, RVR2, RVR3, T1 } = raftRuleTable;
 const TWO_LEADERS = { property: 'R1', consequence: 'Two leaders in one term' };
+const OVERWRITABLE_LOG_TEXTS = {
+  'var.log': 'The log entries, each with its index, command and term.',
+};
 const NO_MAJORITY_TEXTS = {
   'why.majority': 'it counted enough votes',
   'why.elected': 'it counted enough votes',
@@ -67,6 +71,7 @@ export const voteNotDurable = defineBug({
     'var.votedFor':
       'The candidate this node voted for in the current term. With this bug, granting a vote does not write it to disk.',
   },
+  present: (correct) => withVolatileVariables(correct, ['votedFor']),
 });
 
 export const votesTwice = defineBug({
@@ -133,6 +138,7 @@ export const noUpToDateCheck = defineBug({
       },
     },
   },
+  texts: OVERWRITABLE_LOG_TEXTS,
 });
 
 /** Votes are counted only when a reply arrives, so a candidate always needs one besides its own. */
@@ -144,6 +150,7 @@ export const majorityOffByOne = defineBug({
   explanation:
     'In a cluster of four or more, a candidate wins with one vote fewer than a majority. Two such groups of voters need not overlap.',
   ...TWO_LEADERS,
+  weakensQuorum: true,
   mutate: wrapMessageHandler('RequestVoteReply', (handle) => (s, m, ctx) => {
     const decided = overrideConditions(ctx, 'when', {
       RVR3: (_, values) => {
@@ -194,6 +201,7 @@ export const duplicateVoteCounted = defineBug({
   explanation:
     'A candidate counts replies instead of voters. If the network duplicates a reply, the candidate can win without a majority.',
   ...TWO_LEADERS,
+  weakensQuorum: true,
   mutate: wrapMessageHandler('RequestVoteReply', (handle) => (state, m, ctx) => {
     const s = castLayerState<RaftState>(state);
     const { term, granted } = m as RequestVoteReply;
@@ -274,6 +282,7 @@ export const commitsOldTermEntry = defineBug({
     },
     C2: { lines: ['do not wait for an entry from the current term'] },
   },
+  texts: OVERWRITABLE_LOG_TEXTS,
 });
 
 export const noStepDown = defineBug({

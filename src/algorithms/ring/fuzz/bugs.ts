@@ -99,6 +99,8 @@ export const electedNotForwarded = defineBug({
         '{{node}} learns that {{holder}} is the coordinator, but does not forward ELECTED({{id}}).',
     },
   },
+  // The correct explanation blames a fault and suggests a new election, which would not help.
+  present: () => ({ stranded: () => null }),
 });
 
 export const bugs = [forwardsEveryId, winsOnAnyId, electedNotForwarded];

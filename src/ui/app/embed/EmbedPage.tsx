@@ -18,6 +18,7 @@ import { StageTextAlternative } from '../../features/stage/StageTextAlternative'
 import { useStage } from '../../features/stage/useStageRendering';
 import { StageLegend } from '../../features/stage/StageLegend';
 import { LeaderBar } from '../../features/leader-bar/LeaderBar';
+import { BugBanner } from '../../features/what-if/BugBanner';
 import type { EmbeddedApp } from './embeddedApp';
 
 interface Props {
@@ -82,6 +83,7 @@ function ReadOnlyStage(): ReactNode {
   const stage = useStage(svg);
   return (
     <div className="stage">
+      <BugBanner />
       <div className="stage-frame">
         <svg ref={svg} aria-hidden="true" />
       </div>

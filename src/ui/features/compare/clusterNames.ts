@@ -33,7 +33,10 @@ export function getComparedClusterNames(
   const params = runs.map(({ scenario, algorithm }) => getParamsWithDefaults(scenario, algorithm));
   return runs.map(({ scenario, algorithm }, index) => {
     const { id } = algorithm;
-    const name = algorithms.find((one) => one.id === id)?.name ?? id;
+    const plainName = algorithms.find((one) => one.id === id)?.name ?? id;
+    const hasBuggyPeer = runs.some((run) => run.algorithm.id === id && run.algorithm.bug);
+    const mark = algorithm.bug ? ` with bug ${algorithm.bug.id}` : hasBuggyPeer ? ' (correct)' : '';
+    const name = `${plainName}${mark}`;
     const own = params[index] ?? {};
     const sameAlgorithm = params.filter((_, at) => at !== index && runs[at]?.algorithm.id === id);
     const differs = (key: string): boolean =>
@@ -54,7 +57,7 @@ export function getComparedClusterNames(
     const values = differing.map(({ value }) => value).join(', ');
     return {
       name: [name, ...differing.map(({ label, value }) => `${label}: ${value}`)].join(', '),
-      short: `${name} ${values}`.trim(),
+      short: `${algorithm.bug ? `${plainName} with bug` : name} ${values}`.trim(),
     };
   });
 }

@@ -63,6 +63,15 @@ function createTargetMapper(from: WorldView, to: WorldView): TargetMapper {
   return { all, some };
 }
 
+/** True if the runs use the same algorithm, but not the same bug. They then share every command. */
+export function areBugTwins({ scenario: a }: RunView, { scenario: b }: RunView): boolean {
+  return (
+    a.algorithm === b.algorithm &&
+    a.bug !== b.bug &&
+    a.params?.['variant'] === b.params?.['variant']
+  );
+}
+
 /**
  * Returns null if the command's target has no equivalent, such as a message in flight or an
  * algorithm-specific timer or parameter.
@@ -72,6 +81,7 @@ export function mapCommandToCluster(
   from: RunView,
   to: RunView,
 ): CommandAction | null {
+  if (areBugTwins(from, to)) return command;
   const { all, some } = createTargetMapper(from.world, to.world);
   switch (command.do) {
     case 'heal':

@@ -32,6 +32,7 @@ import { getComparedClusterNames } from './clusterNames';
 import { haveAllClustersSettled } from './leaderRecoveryStatus';
 import type { ComparisonSetup } from './applySameFaults';
 import { applySameFaultsToComparedRuns } from './applySameFaults';
+import { areBugTwins } from './mapCommandToCluster';
 import { CombinedSession } from './combinedSession';
 
 /**
@@ -214,8 +215,15 @@ async function editAllScenarios(
   const [first, ...others] = runs.map(({ scenario }) => editScenario(scenario, change));
   if (first === undefined) return;
   notifyOfScenarioEdit(own.session.scenario, first);
-  await own.runAccess.openScenario(first, 'firstReign');
-  await startComparison(own, others);
+  const [, second] = runs;
+  const [twin] = others;
+  const areTwins = runs.length === 2 && second !== undefined && areBugTwins(own.session, second);
+  await own.runAccess.openScenario(first, areTwins ? 'start' : 'firstReign');
+  if (!areTwins || twin === undefined) return startComparison(own, others);
+  // Twins keep their commands as written, because a bug may depend on the exact timing.
+  const algorithm = await own.runAccess.load(twin);
+  if (algorithm !== null) await openRunsSideBySide(own, [{ scenario: twin, algorithm }], true);
+  return own.controls.changed('edited');
 }
 
 /** Runs `scenarios` beside the open run, under the same faults. */

@@ -5,6 +5,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { pageStore } from '../../state/stores/globalUiStore';
+import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
 import { resolveTheme, usePrefersDarkMode } from '../../state/persistence/theme';
 import { runExportAndReportErrors } from '../../state/actions/runExportAndReportErrors';
@@ -25,6 +26,7 @@ const OPTION_NAMES = ['wide', 'night', 'transparent'] as const;
 
 export function ChartExportButtons({ within, title, faults, how, notes }: Props): ReactNode {
   const { t } = useTranslation();
+  const { session } = useApp();
   const theme = useStore(pageStore, (state) => state.theme);
   const shown = resolveTheme(theme, usePrefersDarkMode());
   const [options, setOptions] = useState({
@@ -35,12 +37,13 @@ export function ChartExportButtons({ within, title, faults, how, notes }: Props)
   const style = { ...options, look: options.night ? 'night' : 'paper' } as const;
   const save = async (as: (typeof FORMATS)[number]): Promise<void> => {
     const { saveChartsAsImage } = await import('../export/exportCharts');
+    const { formatBugLabel } = await import('../../../export/bugLabel');
     if (within.current === null) return;
     await saveChartsAsImage({
       within: within.current,
       name: 'runs',
       title,
-      subtitle: faults,
+      subtitle: `${faults} ${formatBugLabel(session)}`.trim(),
       how,
       notes,
       style,

@@ -3,6 +3,7 @@
  * session advances at the pace of normal playback, and the last frame is held briefly.
  */
 import type { Algorithm, Micros } from '../../../engine/protocol';
+import { addBugLabel } from '../../../export/bugLabel';
 import { buildImageCaption } from '../../../export/imageCaption';
 import type { ExportTheme } from '../../../export/inlineSvgStyles';
 import { SLIDE_SIZE_PX, SLIDE_VIEWBOX_SIZE } from '../../../export/renderRunSvg';
@@ -122,7 +123,11 @@ export async function* renderAnimationFrames(
     const caption = buildImageCaption(session, speech, pace);
     const painted = { scene, shape: shape.cloneNode(true) };
     const layout = drawStageWithLegendAndCaption(session, speech, caption, painted, height, legend);
-    yield renderSvgDocument(layout, { look, transparent: false }, SLIDE_SIZE_PX.width / width);
+    yield renderSvgDocument(
+      addBugLabel(layout, session, true),
+      { look, transparent: false },
+      SLIDE_SIZE_PX.width / width,
+    );
     if (session.playhead.us >= toUs || playback.exactUs >= toUs) return;
     if (pace === 'auto')
       playback = advanceAutoPlayback(session, playback, 1 / perSecond, Infinity, advanceTo);

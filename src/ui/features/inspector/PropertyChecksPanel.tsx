@@ -33,14 +33,21 @@ export function PropertyChecksPanel(): ReactNode {
   const { session } = useApp();
   useSessionTick();
   const { algorithm } = session;
+  const { bug } = algorithm;
+  const findings = session.findings();
+  const isBugHidden = findings.some(({ id, breach }) => id === bug?.property && breach === null);
   const sections = buildPropertyResultSections(
-    session.findings(),
+    findings,
     getLoadedProperties(algorithm.id, algorithm.workload?.id),
+    bug?.property,
   );
   const time = formatTime(session.frontier.us, i18n.language);
   return (
     <div className="checks">
       <ConflictingLeadersNote />
+      {isBugHidden && (
+        <p className="checks__rivals">{t('checks.bugIntact', { property: bug?.property })}</p>
+      )}
       {sections.filter(hasViolations).map(renderSection)}
       <Deviations />
       {sections.filter((section) => !hasViolations(section)).map(renderSection)}
@@ -89,7 +96,9 @@ function Section({ section }: { readonly section: PropertyResultSection }): Reac
   const { category, verdict, count, groups } = section;
   const Icon = verdict === 'holds' ? null : VIOLATION_ICONS[verdict];
   const status = verdict === 'lesson' ? 'expected' : 'violated';
-  const meaning = verdict === 'holds' || category === 'simulator' ? category : verdict;
+  const hasBug = useApp().session.algorithm.bug !== undefined;
+  const cause = hasBug && verdict !== 'lesson' ? 'switchedOn' : verdict;
+  const meaning = verdict === 'holds' || category === 'simulator' ? category : cause;
   return (
     <section className={`checks__section checks__section--${verdict}`}>
       <h3>

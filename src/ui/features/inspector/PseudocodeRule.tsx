@@ -49,7 +49,20 @@ export function PseudocodeRule({
       <span className="rule__id" data-tip={rule.source}>
         {rule.id}
       </span>
-      <PseudocodeLines lines={rule.lines} />
+      {rule.correctLines === undefined ? (
+        <PseudocodeLines lines={rule.lines} />
+      ) : (
+        <div className="rule__change">
+          <p className="rule__change-label">{t('why.correctRule')}</p>
+          <del>
+            <PseudocodeLines lines={rule.correctLines} />
+          </del>
+          <p className="rule__change-label">{t('why.buggyRule')}</p>
+          <ins>
+            <PseudocodeLines lines={rule.lines} />
+          </ins>
+        </div>
+      )}
       {visibleConditions.length > 0 && (
         <ul className="rule__guards" aria-label={t('why.guards', { rule: rule.id })}>
           {visibleConditions.map((guard) => (

@@ -58,17 +58,26 @@ function groupByAssumptions(findings: readonly PropertyResult[]): readonly Prope
   });
 }
 
-/** Returns the non-empty sections of the Checks panel, most serious first. */
+/**
+ * Returns the non-empty sections of the Checks panel, most serious first. A violation of the
+ * property `firstId` comes before all others.
+ */
 export function buildPropertyResultSections(
   findings: readonly PropertyResult[],
   properties: readonly Property[],
+  firstId?: string,
 ): readonly PropertyResultSection[] {
-  const byCategory = groupPropertyResultsByCategory(findings, properties);
+  const isFirst = ({ id, verdict }: PropertyResult): boolean =>
+    id === firstId && verdict !== 'holds';
+  const sorted = findings.toSorted((a, b) => Number(isFirst(b)) - Number(isFirst(a)));
+  const byCategory = groupPropertyResultsByCategory(sorted, properties);
+  const hasFirst = ({ groups }: PropertyResultSection): boolean =>
+    groups.some((group) => group.findings.some(isFirst));
   return VERDICTS.flatMap((verdict) =>
     byCategory.flatMap(({ category, findings: all }) => {
       const own = all.filter((result) => result.verdict === verdict);
       if (own.length === 0) return [];
       return [{ category, verdict, count: own.length, groups: groupByAssumptions(own) }];
     }),
-  );
+  ).toSorted((a, b) => Number(hasFirst(b)) - Number(hasFirst(a)));
 }

@@ -1,5 +1,5 @@
 /** The items of the Tools menu. */
-import { BookPlus, ClipboardCheck, NotebookText, Unplug } from 'lucide-react';
+import { BookPlus, Bug, ClipboardCheck, NotebookText, Unplug } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
@@ -18,6 +18,7 @@ export function ToolsMenuItems(): ReactNode {
       <MenuSection label={t('menus.analyze')}>
         <PageActionMenuItem action="compare" />
         <PageActionMenuItem action="many" />
+        <PageActionMenuItem action="whatIf" icon={Bug} />
         <PageActionMenuItem action="stops" />
         <PageActionMenuItem action="export" />
       </MenuSection>

@@ -212,7 +212,8 @@ function Overlays({ stage }: { readonly stage: StageHandles }): ReactNode {
   );
 }
 
-export function ClusterStage(): ReactNode {
+/** `banner` is shown above the drawing. */
+export function ClusterStage({ banner }: { readonly banner?: ReactNode }): ReactNode {
   const { stores } = useApp();
   const svg = useRef<SVGSVGElement>(null);
   const { t } = useTranslation();
@@ -225,6 +226,7 @@ export function ClusterStage(): ReactNode {
 
   return (
     <div className={isPartitionTool ? 'stage is-knife' : 'stage'}>
+      {banner}
       <div className="stage-frame">
         <svg
           ref={svg}

@@ -505,6 +505,13 @@ export const PAGE_ACTIONS = {
     keys: ['Shift+n'],
     go: () => pageStore.setState(({ plainLabels }) => ({ plainLabels: !plainLabels })),
   },
+  whatIf: {
+    group: 'page',
+    words: 'What if? Switch on a deliberate bug',
+    button: 'What if?',
+    keys: [],
+    go: createDialogOpener('whatIf'),
+  },
   many: {
     group: 'page',
     words: 'Run many times with different seeds',

@@ -11,6 +11,7 @@ export type DialogId =
   | 'scenarios'
   | 'share'
   | 'compare'
+  | 'whatIf'
   | 'promises'
   | 'keys'
   | 'setup'

@@ -1,0 +1,26 @@
+/** The banner above the cluster view that marks a run whose algorithm has a deliberate bug. */
+import { Bug } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { whatIfTexts } from '../../../i18n/en/whatIf';
+import { registerUiTranslations } from '../../../i18n/initTranslations';
+import { useApp } from '../../state/context/appContext';
+import './bugBanner.css';
+
+registerUiTranslations(whatIfTexts);
+
+/** `children` are the banner's buttons. Renders nothing for a correct algorithm. */
+export function BugBanner({ children }: { readonly children?: ReactNode }): ReactNode {
+  const { t } = useTranslation();
+  const { bug } = useApp().session.algorithm;
+  if (bug === undefined) return null;
+  return (
+    <div className="bug-banner" role="note">
+      <Bug size={18} aria-hidden />
+      <p data-tip={bug.explanation}>
+        <b>{t('whatIf.banner')}</b> {bug.question}
+      </p>
+      {children}
+    </div>
+  );
+}

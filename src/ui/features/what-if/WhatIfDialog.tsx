@@ -1,0 +1,137 @@
+/** The "What if?" dialog lists the deliberate bugs that can be switched on in the open algorithm. */
+import type { ReactNode } from 'react';
+import { useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import type { BugDescription } from '../../../engine/protocol';
+import { whatIfTexts } from '../../../i18n/en/whatIf';
+import { registerUiTranslations } from '../../../i18n/initTranslations';
+import { findBugConflict, switchBugOn } from '../../../scenario/bugSettings';
+import { hasBugs, loadBugs } from '../../../scenario/loadBugs';
+import { Button } from '../../components/Button';
+import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
+import type { App } from '../../state/context/appContext';
+import { useApp } from '../../state/context/appContext';
+import { comparisonStore } from '../../state/context/comparisonStore';
+import { compareWithCorrectAlgorithm, reopenWithBug } from './bugActions';
+import './whatIfDialog.css';
+
+registerUiTranslations(whatIfTexts);
+
+export function WhatIfDialog(): ReactNode {
+  const { t } = useTranslation();
+  const shown = useApp();
+  const app = useStore(comparisonStore, ({ now }) => now?.own) ?? shown;
+  useStore(app.stores.player, (state) => state.opened);
+  const isLesson = useStore(app.stores.lesson, ({ active }) => active !== null);
+  if (isLesson) return <p>{t('whatIf.inLesson')}</p>;
+  const { id } = app.session.algorithm;
+  const name = app.algorithms.find((one) => one.id === id)?.name ?? id;
+  const others = app.algorithms.filter((one) => one.id !== id && hasBugs(one.id));
+  return (
+    <>
+      <p className="dialog__intro">{t(hasBugs(id) ? 'whatIf.intro' : 'whatIf.none', { name })}</p>
+      {hasBugs(id) && <SwitchList key={id} app={app} algorithm={id} />}
+      <div className="what-if__row">
+        <p>{t(hasBugs(id) ? 'whatIf.moreOthers' : 'whatIf.others')}</p>
+        {others.map((other) => (
+          <Button
+            key={other.id}
+            className="button--outlined"
+            label={t('whatIf.open', { name: other.name })}
+            onPress={() => app.controls.edit({ algorithm: other.id })}
+          >
+            {other.name}
+          </Button>
+        ))}
+      </div>
+    </>
+  );
+}
+
+function SwitchList(props: { readonly app: App; readonly algorithm: string }): ReactNode {
+  const { app, algorithm } = props;
+  const { t } = useTranslation();
+  const [bugs, setBugs] = useState<readonly BugDescription[] | 'failed' | null>(null);
+  useEffect(() => {
+    loadBugs(algorithm).then(setBugs, () => setBugs('failed'));
+  }, [algorithm]);
+  if (bugs === null) return <p>{t('whatIf.loading')}</p>;
+  if (bugs === 'failed') return <p role="alert">{t('whatIf.failed')}</p>;
+  return (
+    <ul className="what-if__list">
+      {bugs.map((bug) => (
+        <SwitchCard key={bug.id} app={app} bug={bug} />
+      ))}
+    </ul>
+  );
+}
+
+interface SwitchProps {
+  readonly app: App;
+  readonly bug: BugDescription;
+}
+
+function SwitchCard({ app, bug }: SwitchProps): ReactNode {
+  const { t } = useTranslation();
+  const { scenario, algorithm } = app.session;
+  const { question, explanation, consequence, property, variants = [], params = {} } = bug;
+  const isOn = scenario.bug === bug.id;
+  const isApplicable = findBugConflict(switchBugOn(scenario, bug), algorithm, bug) === null;
+  const changedParams = Object.entries(params)
+    .filter(([name, value]) => scenario.params?.[name] !== value)
+    .map(([name, value]) => `${name} = ${JSON.stringify(value)}`);
+  return (
+    <li className={isOn ? 'what-if__switch what-if__switch--on' : 'what-if__switch'}>
+      <h3>{question}</h3>
+      <p>
+        {explanation}
+        {changedParams.length > 0 &&
+          ` ${t('whatIf.setsParams', { params: changedParams.join(', ') })}`}
+      </p>
+      <div className="what-if__row">
+        <p className="what-if__breaks">
+          <b>{t('whatIf.breaks')}</b> {t('whatIf.property', { consequence, property })}
+        </p>
+        {isApplicable ? (
+          <SwitchActions app={app} bug={bug} />
+        ) : (
+          <p>{t('whatIf.needsVariant', { variants: variants.join(', ') })}</p>
+        )}
+      </div>
+    </li>
+  );
+}
+
+/** The buttons of one switch. A primary button (`button--strong`) goes first in the row. */
+function SwitchActions({ app, bug }: SwitchProps): ReactNode {
+  const { t } = useTranslation();
+  const isOn = app.session.scenario.bug === bug.id;
+  const closeAnd = (action: () => Promise<void>) => (): void => {
+    closeDialogAndFocusCaption();
+    void action();
+  };
+  return (
+    <div className="what-if__row">
+      {isOn && (
+        <Button
+          className="button--outlined"
+          label={t('whatIf.compare')}
+          onPress={closeAnd(() => compareWithCorrectAlgorithm(app))}
+        >
+          {t('whatIf.compare')}
+        </Button>
+      )}
+      <Button
+        className="button--outlined"
+        label={
+          isOn ? t('whatIf.switchOffLabel') : t('whatIf.switchOnLabel', { question: bug.question })
+        }
+        onPress={closeAnd(() => reopenWithBug(app, isOn ? null : bug))}
+      >
+        {t(isOn ? 'whatIf.switchOff' : 'whatIf.switchOn')}
+        <span className="visually-hidden"> {bug.question}</span>
+      </Button>
+    </div>
+  );
+}

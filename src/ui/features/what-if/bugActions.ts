@@ -1,0 +1,37 @@
+/** Reopens the current run with a bug switched on or off, or beside the correct algorithm. */
+import type { BugDescription } from '../../../engine/protocol';
+import { switchBugOff, switchBugOn } from '../../../scenario/bugSettings';
+import type { Scenario } from '../../../scenario/types';
+import type { App } from '../../state/context/appContext';
+import { showNotice } from '../../state/stores/noticeStore';
+import { launchComparison } from '../compare/comparisonLauncher';
+
+/** A scenario's texts describe what happens in it, which changes with the bug. */
+function omitDescriptions(scenario: Scenario): Scenario {
+  const { name: _name, about: _about, notes: _notes, ...rest } = scenario;
+  const { watch: _watch, point: _point, ...setup } = rest;
+  return setup;
+}
+
+/** Restarts the run with the same seed and faults. A `bug` of null selects the correct algorithm. */
+export async function reopenWithBug(app: App, bug: BugDescription | null): Promise<void> {
+  const scenario = omitDescriptions(app.session.toScenario());
+  await app.runAccess.openScenario(
+    bug === null ? switchBugOff(scenario) : switchBugOn(scenario, bug),
+    'start',
+  );
+  if (bug === null || app.session.algorithm.bug?.id !== bug.id) return;
+  showNotice({ key: 'notice.watch', values: { watch: bug.explanation }, tone: 'watch', way: null });
+}
+
+/**
+ * Shows the correct algorithm beside the open run. Unlike other comparisons, this one neither delays
+ * nor retargets the commands, so both clusters get exactly the same ones.
+ */
+export async function compareWithCorrectAlgorithm(app: App): Promise<void> {
+  const scenario = switchBugOff(omitDescriptions(app.session.toScenario()));
+  const algorithm = await app.runAccess.load(scenario);
+  if (algorithm === null) return;
+  await launchComparison(app, [{ scenario, algorithm }], true);
+  app.controls.changed('edited');
+}
