@@ -120,6 +120,7 @@ const ALLOWED_IMPORTS = {
       REGISTRY,
       ...modulePaths('lib', 'workloads', 'properties', 'scenario', 'session', 'lab', 'narration'),
       ...modulePaths('scene', 'render', 'export', 'lessons', 'i18n', 'styles'),
+      '^src/fuzz/search/',
     ],
     packages: null,
   },

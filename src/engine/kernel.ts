@@ -124,7 +124,7 @@ export class Kernel {
     return { reason: held ? 'held' : 'quiet', us: this.world.us };
   }
 
-  private findExceededLimit(): RunLimitReason | null {
+  findExceededLimit(): RunLimitReason | null {
     if (this.world.inFlight >= RUN_LIMITS.messagesInFlight) return 'guardMessages';
     if (this.world.events >= RUN_LIMITS.runEvents) return 'guardEvents';
     const { instantCount, instantBacklog } = this.world;

@@ -64,14 +64,14 @@ export interface FuzzTrialOptions {
 }
 
 /** The repaired nodes must have a leader within this multiple of the longest timeout. */
-const RECOVERY_DEADLINE_UNITS = 50;
+export const RECOVERY_DEADLINE_UNITS = 50;
 /** The leader elected after recovery is crashed after this multiple of the longest timeout. */
 const LEADER_CRASH_UNITS = 5;
 /** The repaired nodes must keep their leader for this multiple of the longest timeout. */
-const STABLE_LEADER_UNITS = 4;
+export const STABLE_LEADER_UNITS = 4;
 
 const msToUs = (ms: number): Micros => Math.round(ms * 1000);
-const roundToMicrosecond = (ms: number): number => Math.round(ms * 1000) / 1000;
+export const roundToMicrosecond = (ms: number): number => Math.round(ms * 1000) / 1000;
 
 const disklessCache = new WeakMap<Algorithm, boolean>();
 
@@ -213,7 +213,7 @@ export function generateFuzzTrial(
 }
 
 /** A stable sort: commands with the same time keep their order. */
-function sortByTime(commands: readonly Command[]): readonly Command[] {
+export function sortByTime(commands: readonly Command[]): readonly Command[] {
   return commands
     .map((command, index) => ({ command, index }))
     .sort((a, b) => Number(a.command.atMs) - Number(b.command.atMs) || a.index - b.index)

@@ -23,6 +23,7 @@ export class PropertyCheckedRun {
   constructor(
     readonly spec: RunSpec,
     properties: readonly Property[],
+    private readonly onStep?: (step: Step) => void,
   ) {
     this.kernel = new Kernel(spec);
     this.trace = new Trace(spec.actors.map((actor) => actor.id));
@@ -42,6 +43,7 @@ export class PropertyCheckedRun {
   private see(step: Step): void {
     this.monitor.see(step, this.facts);
     this.late?.see(step, this.facts);
+    this.onStep?.(step);
     if (step.event.kind === 'deliver' && step.message !== null) this.handled.add(step.message.type);
     for (const effect of step.effects) if (effect.do === 'rule') this.rules.add(effect.id);
   }

@@ -92,7 +92,7 @@ function generateParams(
  * Returns the duration parameters in milliseconds. Lists of numbers are skipped, because they are
  * timestamps and may be 0.
  */
-function listDurationsMs(
+export function listDurationsMs(
   { params, presentation, resolveParams }: Algorithm,
   given: Params,
 ): readonly number[] {
@@ -157,7 +157,7 @@ function generateLogs(
   return logs;
 }
 
-function generateInitialState(
+export function generateInitialState(
   algorithm: Algorithm,
   nodes: Scenario['nodes'],
   random: FuzzTrialRandom,

@@ -57,7 +57,7 @@ export interface RunFuzzTrialOptions {
  * Returns the established leader that all live repaired nodes follow, or null if they disagree. At
  * most `maxDown` of them may be down.
  */
-function findAgreedLeader(
+export function findAgreedLeader(
   { kernel }: PropertyCheckedRun,
   core: readonly NodeId[],
   maxDown: number,
@@ -211,7 +211,7 @@ function computeReplayHash(run: PropertyCheckedRun): string {
  * True if the cluster's membership changed during the run. The repaired nodes are then not required
  * to elect a leader.
  */
-function hasMembershipChanged({ spec, kernel }: PropertyCheckedRun): boolean {
+export function hasMembershipChanged({ spec, kernel }: PropertyCheckedRun): boolean {
   return (spec.algorithm.voters?.(kernel.view, null) ?? null) !== null;
 }
 

@@ -119,6 +119,11 @@ export interface Property {
   readonly kind: PropertyKind;
   /** True for a liveness property. A violation is then reported as `stalled` rather than `bug`. */
   readonly liveness?: boolean;
+  /**
+   * True if the property checks one of the protocol's internal rules rather than an outcome that
+   * users would notice. The counterexample search prefers violations of the other properties.
+   */
+  readonly isInternal?: true;
   /** The property as one plain sentence. Also its key in the property catalog. */
   readonly claim: string;
   /** The assumptions, as text; empty if there are none. */

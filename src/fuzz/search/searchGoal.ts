@@ -1,0 +1,79 @@
+/** Decides which violations count in a search, and which of them it prefers. */
+import { getPropertyCategory } from '../../properties/propertyCategory';
+import type { Scenario } from '../../scenario/types';
+import { ERROR_PROPERTY, replayScenario } from './judgedRun';
+import type { RunChecks } from './judgedRun';
+import { RECOVERY_PROPERTY } from './recoveryCheck';
+import { ANY_PROPERTY } from './searchOptions';
+import type { FoundViolation, SearchTarget } from './types';
+
+/** Lower ranks are preferred. */
+export const RANKS = { visibleBug: 0, internalBug: 1, expected: 2 } as const;
+
+/** Returns the checks that can report a violation of `property`, which may be `any`. */
+export function selectChecks({ properties }: SearchTarget, property: string): RunChecks {
+  if (property === ANY_PROPERTY) return { properties, recovery: true };
+  return {
+    properties: properties.filter(({ id }) => id === property),
+    recovery: property === RECOVERY_PROPERTY.id,
+  };
+}
+
+/** Returns the violation's rank in a search for `wanted`, or null if it does not count. */
+export function rankViolation(
+  { properties, bug }: SearchTarget,
+  wanted: string,
+  { property: id, verdict }: FoundViolation,
+): number | null {
+  const isExpected = verdict === 'lesson';
+  // With an injected bug, an expected violation would show nothing about the bug.
+  if (isExpected && bug !== undefined) return null;
+  if (wanted !== ANY_PROPERTY) {
+    if (id !== wanted) return null;
+    return isExpected ? RANKS.expected : RANKS.visibleBug;
+  }
+  if (id === ERROR_PROPERTY) return RANKS.visibleBug;
+  const property = properties.find((one) => one.id === id);
+  if (property === undefined) return RANKS.internalBug;
+  const category = getPropertyCategory(property);
+  // No algorithm makes progress or keeps to its message counts during faults, so that is not news.
+  if (isExpected) return category === 'safety' && !property.isInternal ? RANKS.expected : null;
+  const isVisible = !property.isInternal && (category === 'safety' || category === 'liveness');
+  return isVisible ? RANKS.visibleBug : RANKS.internalBug;
+}
+
+/**
+ * True if the scenario forces a timeout after the start, or acts on single messages. That alone
+ * breaks the assumptions of many properties, so an expected violation could not be attributed to
+ * a fault.
+ */
+export function hasManualScheduling({ commands = [], initial }: Scenario): boolean {
+  return commands.some(
+    (command) =>
+      'message' in command ||
+      (command.do === 'timeout' && (command.atMs !== 0 || initial?.leader !== undefined)),
+  );
+}
+
+/** True if the algorithm without the injected bug has no bug in this run, and keeps `property`. */
+function passesWithoutBug(target: SearchTarget, scenario: Scenario, property: string): boolean {
+  if (target.bug === undefined) return true;
+  const checks = selectChecks(target, ANY_PROPERTY);
+  const correct = replayScenario(scenario, target.bug.correct, checks);
+  return correct
+    .listViolations()
+    .every((one) => one.verdict === 'lesson' && one.property !== property);
+}
+
+/** Replays the scenario, and returns its violation if it is a counterexample for this property. */
+export function confirmViolation(
+  target: SearchTarget,
+  scenario: Scenario,
+  property: string,
+): FoundViolation | null {
+  const replay = replayScenario(scenario, target.algorithm, selectChecks(target, property));
+  const found = replay.listViolations().find((one) => one.property === property);
+  if (found === undefined) return null;
+  if (found.verdict === 'lesson' && hasManualScheduling(scenario)) return null;
+  return passesWithoutBug(target, scenario, property) ? found : null;
+}

@@ -1,0 +1,117 @@
+/**
+ * The work of a counterexample search, in jobs that any thread can run. Run `i` depends only on
+ * the scenario, the options and `i`.
+ */
+import { getPropertyCategory } from '../../properties/propertyCategory';
+import { cutAtViolation } from '../shrink/reductions';
+import { shrinkCounterexample } from '../shrink/shrinkCounterexample';
+import { FuzzTrialRandom } from '../trialRandom';
+import { playPlan } from './playPlan';
+import type { PlayedRun } from './playPlan';
+import { playSwarmRun } from './playSwarmRun';
+import { createRandomPlan, createSystematicPlan } from './runPlans';
+import { RANKS, confirmViolation, rankViolation, selectChecks } from './searchGoal';
+import { buildSearchSpace, getSearchSettings } from './searchSpace';
+import type { SearchSpace } from './searchSpace';
+import { loadSearchTarget } from './searchTarget';
+import type {
+  SearchFinding,
+  SearchJob,
+  SearchJobResult,
+  SearchOptions,
+  SearchRangeResult,
+  SearchTarget,
+} from './types';
+
+/** Of every `CYCLE` runs, the first ones are systematic, the last is a swarm run, and the rest follow random plans. */
+const CYCLE = 8;
+const SYSTEMATIC_PER_CYCLE = 3;
+
+function playRun(
+  target: SearchTarget,
+  space: SearchSpace,
+  { property, seed }: Required<SearchOptions>,
+  run: number,
+): PlayedRun {
+  const random = new FuzzTrialRandom(`search/${seed}/${run}`);
+  const all = selectChecks(target, property);
+  const place = run % CYCLE;
+  const isSwarm = place === CYCLE - 1;
+  const isLivenessOnly = all.properties.every(({ liveness }) => liveness === true);
+  const hasLiveness = all.recovery || all.properties.some(({ timeLimitUs }) => timeLimitUs);
+  // Waiting for recovery makes a run several times longer.
+  const awaitsRecovery = isLivenessOnly || (hasLiveness && (isSwarm || random.chance(1, 4)));
+  // The engine's self-checks are slow, and rarely depend on the algorithm.
+  const properties = all.properties.filter(
+    (one) => isSwarm || getPropertyCategory(one) !== 'simulator',
+  );
+  const checks = { properties, recovery: all.recovery && awaitsRecovery };
+  const options = { target, space, checks, awaitsRecovery, random };
+  if (isSwarm) return playSwarmRun(options);
+  if (place >= SYSTEMATIC_PER_CYCLE) return playPlan(createRandomPlan(space, random), options);
+  const index = Math.floor(run / CYCLE) * SYSTEMATIC_PER_CYCLE + place;
+  return playPlan(createSystematicPlan(space, index, random), options);
+}
+
+/** Returns the run's best violation with a rank below `belowRank`, confirmed by a replay. */
+function findInRun(
+  target: SearchTarget,
+  wanted: string,
+  { scenario, judged }: PlayedRun,
+  belowRank: number,
+): Omit<SearchFinding, 'run'> | null {
+  let best: Omit<SearchFinding, 'run'> | null = null;
+  for (const seen of judged.listViolations()) {
+    const limit: number = best?.rank ?? belowRank;
+    // Faults after a bug can make it look expected, so the run is judged again without them.
+    const cut = cutAtViolation(scenario, seen);
+    const isConditional = target.properties.some(
+      ({ id, kind }) => id === seen.property && kind !== 'MUST',
+    );
+    const mayBeBug = isConditional && cut.commands?.length !== scenario.commands?.length;
+    const hoped = rankViolation(target, wanted, mayBeBug ? { ...seen, verdict: 'bug' } : seen);
+    if (hoped === null || hoped >= limit) continue;
+    for (const candidate of seen.verdict === 'lesson' ? [cut] : [cut, scenario]) {
+      const violation = confirmViolation(target, candidate, seen.property);
+      const rank = violation && rankViolation(target, wanted, violation);
+      if (violation === null || rank === null || rank >= limit) continue;
+      best = { rank, scenario: candidate, violation };
+      break;
+    }
+  }
+  return best;
+}
+
+function searchRange(
+  target: SearchTarget,
+  options: Required<SearchOptions>,
+  from: number,
+  to: number,
+): SearchRangeResult {
+  const space = buildSearchSpace(target, options.faults);
+  const findings: SearchFinding[] = [];
+  let incompleteRuns = 0;
+  let bestRank = Infinity;
+  for (let run = from; run < to && bestRank > RANKS.visibleBug; run++) {
+    const played = playRun(target, space, options, run);
+    if (played.judged.isIncomplete) incompleteRuns++;
+    const finding = findInRun(target, options.property, played, bestRank);
+    if (finding === null) continue;
+    findings.push({ run, ...finding });
+    bestRank = finding.rank;
+  }
+  return { findings, incompleteRuns };
+}
+
+/** Runs a job on a target that is already loaded. */
+export function runSearchJob(target: SearchTarget, job: SearchJob): SearchJobResult {
+  if (job.task === 'search') return searchRange(target, job.options, job.from, job.to);
+  const { scenario, violation } = job.finding;
+  const baseline = getSearchSettings(target.scenario, job.options.faults);
+  return shrinkCounterexample(target, scenario, violation, baseline);
+}
+
+/** The job handler for a worker. */
+export async function loadAndRunSearchJob(job: SearchJob): Promise<SearchJobResult> {
+  return runSearchJob(await loadSearchTarget(job.scenario), job);
+}

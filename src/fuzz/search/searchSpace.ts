@@ -1,0 +1,79 @@
+/** The clusters on which a search runs: the user's own, and smaller ones with the same settings. */
+import type { Algorithm, NodeId } from '../../engine/protocol';
+import { buildRunSpec } from '../../scenario/buildRunSpec';
+import { getCandidateIds } from '../../scenario/expandNodeList';
+import type { NetworkLinkSettings, Scenario } from '../../scenario/types';
+import { validateScenario } from '../../scenario/validateScenario';
+import { MIN_SHRUNK_NODES, removeNode } from '../shrink/removeNode';
+import type { SearchFault } from './searchFaults';
+import { getTimeScale } from './timeScale';
+import type { TimeScale } from './timeScale';
+import type { SearchTarget } from './types';
+
+/** The largest cluster that is tried in addition to the user's own. */
+const MAX_SMALL_CLUSTER = 5;
+
+export interface SearchCluster {
+  /** Has no commands and no end time. */
+  readonly scenario: Scenario;
+  readonly candidates: readonly NodeId[];
+  /** The candidates, followed by servers, clients and workload actors. */
+  readonly allNodes: readonly NodeId[];
+}
+
+export interface SearchSpace extends TimeScale {
+  /** With the scenario's variant applied. */
+  readonly algorithm: Algorithm;
+  readonly faults: readonly SearchFault[];
+  /** Smallest first. The last one is the user's. */
+  readonly clusters: readonly SearchCluster[];
+}
+
+function mapValues<T>(byName: Readonly<Record<string, T>>, map: (one: T) => T): Record<string, T> {
+  return Object.fromEntries(Object.entries(byName).map(([name, one]) => [name, map(one)]));
+}
+
+/** Returns the scenario's settings without its script, its texts, and faults that are not allowed. */
+export function getSearchSettings(scenario: Scenario, faults: readonly SearchFault[]): Scenario {
+  const { name: _name, about: _about, notes: _notes, watch: _watch, ...withoutTexts } = scenario;
+  const { point: _point, view: _view, ...script } = withoutTexts;
+  const { commands: _commands, untilMs: _until, shiftMs: _shift, ...settings } = script;
+  const filterLink = <T extends NetworkLinkSettings>(link: T): T => ({
+    ...link,
+    ...(link.loss !== undefined && !faults.includes('loss') && { loss: 0 }),
+    ...(link.duplicate !== undefined && !faults.includes('duplicate') && { duplicate: 0 }),
+  });
+  const { network, clocks } = settings;
+  const links = network?.links && { links: mapValues(network.links, filterLink) };
+  return {
+    ...settings,
+    ...(network && { network: { ...filterLink(network), ...links } }),
+    ...(clocks &&
+      !faults.includes('drift') && { clocks: mapValues(clocks, ({ ppm: _ppm, ...rest }) => rest) }),
+  };
+}
+
+export function buildSearchSpace(
+  { scenario: given, algorithm }: SearchTarget,
+  faults: readonly SearchFault[],
+): SearchSpace {
+  const settings = getSearchSettings(given, faults);
+  const scenarios = [settings];
+  let smaller = settings;
+  for (const id of getCandidateIds(settings.nodes).slice(MIN_SHRUNK_NODES).reverse()) {
+    smaller = removeNode(smaller, id);
+    const isSmall = getCandidateIds(smaller.nodes).length <= MAX_SMALL_CLUSTER;
+    if (isSmall && validateScenario(smaller, algorithm, 'link').ok) scenarios.unshift(smaller);
+  }
+  const spec = buildRunSpec(settings, algorithm);
+  return {
+    ...getTimeScale(spec),
+    algorithm: spec.algorithm,
+    faults,
+    clusters: scenarios.map((scenario) => ({
+      scenario,
+      candidates: getCandidateIds(scenario.nodes),
+      allNodes: buildRunSpec(scenario, algorithm).actors.map(({ id }) => id),
+    })),
+  };
+}

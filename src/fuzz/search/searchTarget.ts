@@ -1,0 +1,17 @@
+/** Loads what a counterexample search needs for a scenario. */
+import type { Algorithm } from '../../engine/protocol';
+import { loadProperties } from '../../properties/registry';
+import { loadAlgorithmWithWorkload } from '../../scenario/loadWorkload';
+import type { Scenario } from '../../scenario/types';
+import type { SearchTarget } from './types';
+
+/** `scenario` must be valid. Its algorithm is loaded unless the caller already has it. */
+export async function loadSearchTarget(
+  scenario: Scenario,
+  loaded?: Algorithm,
+): Promise<SearchTarget> {
+  const kind = scenario.workload?.kind;
+  const algorithm = loaded ?? (await loadAlgorithmWithWorkload(scenario.algorithm, kind));
+  if (algorithm === null) throw new Error(`Unknown algorithm '${scenario.algorithm}'`);
+  return { scenario, algorithm, properties: await loadProperties(algorithm.id, kind) };
+}
