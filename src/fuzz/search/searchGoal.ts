@@ -1,5 +1,6 @@
 /** Decides which violations count in a search, and which of them it prefers. */
 import { getPropertyCategory } from '../../properties/propertyCategory';
+import { switchBugOff } from '../../scenario/bugSettings';
 import type { Scenario } from '../../scenario/types';
 import { ERROR_PROPERTY, replayScenario } from './judgedRun';
 import type { RunChecks } from './judgedRun';
@@ -59,7 +60,7 @@ export function hasManualScheduling({ commands = [], initial }: Scenario): boole
 function passesWithoutBug(target: SearchTarget, scenario: Scenario, property: string): boolean {
   if (target.bug === undefined) return true;
   const checks = selectChecks(target, ANY_PROPERTY);
-  const correct = replayScenario(scenario, target.bug.correct, checks);
+  const correct = replayScenario(switchBugOff(scenario), target.bug.correct, checks);
   return correct
     .listViolations()
     .every((one) => one.verdict === 'lesson' && one.property !== property);

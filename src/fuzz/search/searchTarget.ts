@@ -11,7 +11,12 @@ export async function loadSearchTarget(
   loaded?: Algorithm,
 ): Promise<SearchTarget> {
   const kind = scenario.workload?.kind;
-  const algorithm = loaded ?? (await loadAlgorithmWithWorkload(scenario.algorithm, kind));
+  const algorithm =
+    loaded ?? (await loadAlgorithmWithWorkload(scenario.algorithm, kind, scenario.bug));
   if (algorithm === null) throw new Error(`Unknown algorithm '${scenario.algorithm}'`);
-  return { scenario, algorithm, properties: await loadProperties(algorithm.id, kind) };
+  const target = { scenario, algorithm, properties: await loadProperties(algorithm.id, kind) };
+  if (algorithm.bug === undefined) return target;
+  const correct = await loadAlgorithmWithWorkload(algorithm.id, kind);
+  if (correct === null) throw new Error(`Unknown algorithm '${algorithm.id}'`);
+  return { ...target, bug: { property: algorithm.bug.property, correct } };
 }
