@@ -72,3 +72,17 @@ it('labels the leaders on the leader bar and explains its symbols', async () => 
   expect(texts.filter((one) => / was the leader$/.test(one)).length).toBeGreaterThan(0);
   expect(texts).toEqual(expect.arrayContaining(['crash', 'network partition', 'no leader']));
 });
+
+it('tells apart logs that end with the same terms', async () => {
+  const logs = { n1: [1, 6, 6, 6, 6], n2: [1, 6, 6, 6, 6, 6], n3: [1] };
+  const run = await createTestSession({
+    v: 2,
+    algorithm: 'raft',
+    nodes: 3,
+    seed: '1',
+    initial: { logs },
+  });
+  run.seekUs(50_000);
+  const texts = extractTexts(renderRunSvg(run, DEFAULT_OPTIONS));
+  expect(texts.filter((text) => /^#\d+$/.test(text))).toEqual(['#5', '#6']);
+});

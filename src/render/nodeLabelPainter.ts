@@ -13,7 +13,11 @@ import {
   getNodeLabelBoxes,
 } from '../scene/boundingBoxes';
 import type { SceneElementBox } from '../scene/boundingBoxes';
-import { formatBelievedLeader, formatVoteTally } from '../scene/formatNodeLabelTexts';
+import {
+  formatBelievedLeader,
+  formatLastLogIndex,
+  formatVoteTally,
+} from '../scene/formatNodeLabelTexts';
 import type {
   NodeLogEntriesMark,
   LabelChipMark,
@@ -47,6 +51,7 @@ interface LabelElements {
   readonly badge: CachedSvgElement;
   readonly arrow: CachedSvgElement;
   readonly belief: CachedSvgElement;
+  readonly lastIndex: CachedSvgElement;
   readonly tallyBox: CachedSvgElement;
   readonly tally: CachedSvgElement;
   readonly cells: SvgElementPool<LogCellElements>;
@@ -98,6 +103,7 @@ export class NodeLabelPainter {
       badge: part('text', 'label-badge'),
       arrow: part('path', 'belief-arrow'),
       belief: part('text', 'belief-word'),
+      lastIndex: part('text', 'label-last-index'),
       tallyBox: part('rect', 'tally'),
       tally: part('text', 'tally-word'),
       cells: new SvgElementPool(() => {
@@ -252,6 +258,7 @@ export class NodeLabelPainter {
     box: SceneElementBox | undefined,
   ): void {
     parts.cells.begin();
+    parts.lastIndex.show(cells !== null && box !== undefined && cells.before > 0);
     if (cells !== null && box !== undefined) {
       cells.terms.forEach((term, index) => {
         const cell = parts.cells.next();
@@ -262,10 +269,12 @@ export class NodeLabelPainter {
         const kind = index < cells.committed ? 'cell is-committed' : 'cell';
         cell.root.set('class', kind);
         cell.box.set('class', 'cell-box');
-        // An ellipsis in the first cell shows that earlier log entries are omitted.
-        const text = index === 0 && cells.before > 0 ? '…' : String(term ?? '');
-        cell.term.set('x', (LOG_CELL_SIZE - 1) / 2).text(text);
+        cell.term.set('x', (LOG_CELL_SIZE - 1) / 2).text(String(term ?? ''));
       });
+      parts.lastIndex
+        .set('x', box.x + cells.terms.length * LOG_CELL_SIZE + 1)
+        .set('y', box.y + 2 + LOG_CELL_SIZE / 2 + LOG_CELL_FONT_PX * 0.36)
+        .text(formatLastLogIndex(cells));
     }
     parts.cells.end();
   }

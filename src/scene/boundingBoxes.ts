@@ -5,7 +5,7 @@
 import type { NodeId } from '../engine/protocol';
 import { SMALL_NODE_NAME_FONT_PX, estimateTextWidth } from './fontMetrics';
 import { getExclusiveHitRadius } from './hitTest';
-import { formatBelievedLeader, formatVoteTally } from './formatNodeLabelTexts';
+import { formatBelievedLeader, formatLastLogIndex, formatVoteTally } from './formatNodeLabelTexts';
 import { MESSAGE_PILL_FONT_PX } from './messagePillSizes';
 import type { Box, NodeLabelMark, NodeDrawingData, StageScene } from './types';
 
@@ -95,7 +95,15 @@ function buildLabelLines(id: string, label: NodeLabelMark): readonly (readonly L
   const cells: readonly LabelItem[] =
     label.cells === null
       ? []
-      : [{ what: 'cells', w: label.cells.terms.length * LOG_CELL_SIZE, fontPx: LOG_CELL_FONT_PX }];
+      : [
+          {
+            what: 'cells',
+            w:
+              label.cells.terms.length * LOG_CELL_SIZE +
+              estimateTextWidth(formatLastLogIndex(label.cells), LOG_CELL_FONT_PX),
+            fontPx: LOG_CELL_FONT_PX,
+          },
+        ];
   const chips = label.chips.flatMap(({ text }) =>
     createTextItem('chip', text, NODE_BADGE_FONT_PX, CHIP_PADDING),
   );

@@ -37,6 +37,8 @@ import type {
 
 /** Number of most recent log entries shown beside a node. */
 const MAX_LOG_CELLS = 4;
+/** A longer log shows fewer cells, to make room for its last index. */
+const MAX_CELLS_BESIDE_INDEX = 2;
 
 /** Values that are computed once per frame and used to draw every node. */
 export interface NodeDrawingContext {
@@ -166,7 +168,8 @@ export function buildLogCells(
 ): NodeLogEntriesMark | null {
   const log = findNodeDecoration(decorations, 'log');
   if (log === undefined || log.cells.length === 0 || !node.up) return null;
-  const skipped = Math.max(0, log.cells.length - MAX_LOG_CELLS);
+  const isComplete = log.first <= 1 && log.cells.length <= MAX_LOG_CELLS;
+  const skipped = isComplete ? 0 : Math.max(0, log.cells.length - MAX_CELLS_BESIDE_INDEX);
   return {
     terms: log.cells.slice(skipped),
     committed: Math.max(0, log.committed - Math.max(0, log.first - 1) - skipped),

@@ -2,7 +2,7 @@
  * Formats the texts in a node's label. Each text has a short form for tight spaces, which the
  * legend explains.
  */
-import type { BelievedLeaderMark, VoteTallyMark } from './types';
+import type { BelievedLeaderMark, NodeLogEntriesMark, VoteTallyMark } from './types';
 
 /**
  * Formats the leader that a node follows. The short form is only the leader's name, which is drawn
@@ -18,4 +18,12 @@ export function formatBelievedLeader({ leader }: BelievedLeaderMark, isShort: bo
  */
 export function formatVoteTally({ have, need }: VoteTallyMark, isShort: boolean): string {
   return isShort ? `${have} of ${need}` : `has ${have}, needs ${need}`;
+}
+
+/**
+ * Formats the index of a log's last entry, or returns '' if the label shows the whole log. Together
+ * with the last term, it identifies a Raft log (the Log Matching property).
+ */
+export function formatLastLogIndex({ terms, before }: NodeLogEntriesMark): string {
+  return before === 0 ? '' : `#${before + terms.length}`;
 }

@@ -71,5 +71,5 @@ export const legendTexts = {
   'legend.wiped': 'disk wiped',
   'legend.diskStuck': 'stalled disk',
   'legend.altered': 'modified link',
-  'legend.cells': 'log entries by term (solid: committed)',
+  'legend.cells': 'log entries by term (solid: committed, #: last index)',
 } as const;

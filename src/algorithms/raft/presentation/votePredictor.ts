@@ -18,6 +18,7 @@ import type { RaftLog, RaftParams, RaftState } from '../protocol/types';
 const texts = {
   'raftVote.running': '{{candidate}} is a candidate in term {{term}}.',
   'raftVote.ifStarted': 'If {{candidate}} started an election now, for term {{term}}:',
+  'raftVote.ifLeaderRan': '{{candidate}} is the leader. If it ran again, for term {{term}}:',
   'raftVote.ifRestarted': 'If {{candidate}} restarted and started an election for term {{term}}:',
   'raftVote.self': 'Votes for itself',
   'raftVote.notVoter': 'Is not a voting member',
@@ -122,7 +123,8 @@ function predict(world: WorldView, servers: readonly NodeId[], candidate: NodeId
   );
   const canStand = isRunning || isVoter(members, candidate);
   const canWin = canStand && granted >= needed;
-  const premise = isRunning ? 'running' : world.node(candidate).up ? 'ifStarted' : 'ifRestarted';
+  const condition = role === 'leader' ? 'ifLeaderRan' : 'ifStarted';
+  const premise = isRunning ? 'running' : world.node(candidate).up ? condition : 'ifRestarted';
   const outcome = canWin ? 'wins' : canStand ? 'loses' : 'outside';
   return {
     premise: createPhrase(premise),

@@ -17,13 +17,13 @@ import { formatZxid } from '../protocol/zxid';
 const texts = {
   'fleVote.ifStarted': 'In a new election, each server compares its own vote with {{candidate}}’s:',
   'fleVote.ifRestarted':
-    'If {{candidate}} restarted for a new election, each server would compare their votes:',
+    'If {{candidate}} restarted for a new election, each server would compare its own vote with {{candidate}}’s:',
   'fleVote.self': 'Votes for itself',
   'fleVote.down': 'Is down',
   'fleVote.paused': 'Is paused',
   'fleVote.unreachable': 'Is cut off from {{candidate}}',
-  'fleVote.epoch.lower': 'Its epoch is lower ({{own}} < {{asked}})',
-  'fleVote.epoch.higher': 'Its epoch is higher ({{own}} > {{asked}})',
+  'fleVote.epoch.lower': 'Its currentEpoch is lower ({{own}} < {{asked}})',
+  'fleVote.epoch.higher': 'Its currentEpoch is higher ({{own}} > {{asked}})',
   'fleVote.zxid.lower': 'Same epoch, lower zxid ({{own}} < {{asked}})',
   'fleVote.zxid.higher': 'Same epoch, higher zxid ({{own}} > {{asked}})',
   'fleVote.id.lower': 'Same epoch and zxid, lower ID ({{own}} < {{asked}})',

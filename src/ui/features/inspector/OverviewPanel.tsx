@@ -1,9 +1,10 @@
-/** The Overview panel: the leader, the election and the nodes at the playhead, for any algorithm. */
+/** The Overview panel: the leader, the election, the nodes and their logs at the playhead, for any algorithm. */
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useApp } from '../../state/context/appContext';
 import { OverviewElection } from './OverviewElectionSection';
 import { OverviewLeader } from './OverviewLeaderSection';
+import { OverviewLogs } from './OverviewLogsSection';
 import { OverviewNodes } from './OverviewNodeTables';
 import './overview.css';
 
@@ -13,8 +14,10 @@ export function OverviewPanel(): ReactNode {
   return (
     <div key={opened} className="overview">
       <OverviewLeader />
-      <OverviewElection />
-      <OverviewNodes />
+      <OverviewLogs>
+        <OverviewElection />
+        <OverviewNodes />
+      </OverviewLogs>
     </div>
   );
 }

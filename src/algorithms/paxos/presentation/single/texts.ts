@@ -18,7 +18,7 @@ export const sharedPaxosTexts: { readonly [key: string]: string } = {
   'paxos.promises': 'promises received',
   'paxos.acceptances': 'acceptances received',
   'until.propose': 'time until the next Prepare',
-  'mark.cells': 'log entries with their ballots (solid means chosen)',
+  'mark.cells': 'log entries by ballot (solid: chosen, #: last slot)',
   'param.proposers.label': 'Proposers',
   'param.proposers':
     'The nodes that propose automatically: all nodes, the highest-priority node, or a list. Every node is also an acceptor and a learner.',

@@ -1,0 +1,107 @@
+/** Shows which servers would vote for a candidate at the playhead, and why. */
+import { Check, X } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import type {
+  LogPresentation,
+  NodeId,
+  TranslatablePhrase,
+  VotePredictor,
+} from '../../../engine/protocol';
+import { registerUiTranslations } from '../../../i18n/initTranslations';
+import type { LogRow } from '../../../session/logGrid';
+import { useApp } from '../../state/context/appContext';
+
+/** Returns the predictor once it has loaded. A failure to load goes to the error boundary. */
+function useVotePredictor(load: LogPresentation['loadVotePredictor']): VotePredictor | null {
+  const [predictor, setPredictor] = useState<VotePredictor | null>(null);
+  useEffect(() => {
+    load?.().then(
+      ({ votePredictor }) => {
+        registerUiTranslations(votePredictor.texts);
+        setPredictor(votePredictor);
+      },
+      (error: unknown) =>
+        setPredictor(() => {
+          throw error;
+        }),
+    );
+  }, [load]);
+  return predictor;
+}
+
+export function VotePredictionTable({ rows }: { readonly rows: readonly LogRow[] }): ReactNode {
+  const { t } = useTranslation();
+  const { session, stores } = useApp();
+  const { world, algorithm } = session;
+  const { logs } = algorithm.presentation;
+  const predictor = useVotePredictor(logs?.loadVotePredictor);
+  const selected = useStore(stores.selection, (state) => state.node);
+  /** The user's choice. It holds until they select another node. */
+  const [choice, setChoice] = useState<{ node: NodeId; selected: NodeId | null } | null>(null);
+  if (choice !== null && choice.selected !== selected) setChoice(null);
+  if (logs === undefined || predictor === null) return null;
+  const servers = rows.map(({ node }) => node);
+  const candidate = [
+    choice?.node,
+    selected,
+    servers.find((node) => predictor.isCandidate(world.part(node, logs.part))),
+    rows.find(({ isLeader }) => isLeader)?.node,
+    rows.find(({ isUp }) => isUp)?.node,
+    servers[0],
+  ].find((node) => servers.some((server) => server === node));
+  if (typeof candidate !== 'string') return null;
+  const { premise, votes, granted, needed, canWin, outcome } = predictor.predict(
+    world,
+    servers,
+    candidate,
+  );
+  const format = ({ key, values }: TranslatablePhrase): string => t(key, { replace: values });
+  return (
+    <div className="votes">
+      <label className="votes__question">
+        {t('votes.question')}
+        <select
+          className="field"
+          value={candidate}
+          onChange={(event) => setChoice({ node: event.target.value, selected })}
+        >
+          {servers.map((node) => (
+            <option key={node} value={node}>
+              {node}
+            </option>
+          ))}
+        </select>
+        <span aria-hidden>?</span>
+      </label>
+      {session.scenario.bug !== undefined && <p>{t('votes.ignoresBug')}</p>}
+      <p className="logs__note">{format(premise)}</p>
+      <p className="votes__total" data-wins={canWin || undefined}>
+        {t('votes.total', { count: granted, needed })} <b>{format(outcome)}</b>
+      </p>
+      <table className="votes__table" aria-label={t('votes.table', { candidate })}>
+        <thead className="visually-hidden">
+          <tr>
+            <th scope="col">{t('votes.server')}</th>
+            <th scope="col">{t('votes.vote')}</th>
+            <th scope="col">{t('votes.reason')}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {votes.map(({ node, isGranted, reason }) => (
+            <tr key={node}>
+              <th scope="row">{node}</th>
+              <td data-granted={isGranted}>
+                {isGranted ? <Check size={14} aria-hidden /> : <X size={14} aria-hidden />}
+                {t(isGranted ? 'votes.yes' : 'votes.no')}
+              </td>
+              <td>{format(reason)}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
