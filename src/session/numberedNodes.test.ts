@@ -103,7 +103,7 @@ describe('runs with numbered nodes', () => {
   const NUMBERS = [24, 0, 600_000, 7, 310];
 
   it.each(algorithmRegistry.map(({ id }) => id))('%s fails over', async (algorithm) => {
-    const commands = [{ atMs: 3000, do: 'crash', node: 'leader' }];
+    const commands = [{ atMs: 10_000, do: 'crash', node: 'leader' }];
     const variant = { ring: 'list', paxos: 'multi' }[algorithm];
     const loaded = await load({
       algorithm,
@@ -112,7 +112,7 @@ describe('runs with numbered nodes', () => {
       ...(variant && { params: { variant } }),
     });
     const winners = getWinners(
-      run(loaded, algorithm === 'consul' || algorithm === 'etcd' ? 80_000 : 25_000),
+      run(loaded, algorithm === 'consul' || algorithm === 'etcd' ? 80_000 : 32_000),
     );
     expect(new Set(winners).size).toBeGreaterThan(1);
     if (loaded.algorithm.ranksNodes)
