@@ -84,5 +84,6 @@ it('tells apart logs that end with the same terms', async () => {
   });
   run.seekUs(50_000);
   const texts = extractTexts(renderRunSvg(run, DEFAULT_OPTIONS));
-  expect(texts.filter((text) => /^#\d+$/.test(text))).toEqual(['#5', '#6']);
+  // An outlined text is exported twice: its outline, then its fill.
+  expect(texts.filter((text) => /^#\d+$/.test(text))).toEqual(['#5', '#5', '#6', '#6']);
 });
