@@ -3,7 +3,7 @@
  * without the CLI.
  */
 import type { Problem, Scenario } from '../scenario/types';
-import type { Summary } from '../session/runSummary';
+import type { RunReport as Summary } from './runReport';
 import { loadProperties } from '../properties/registry';
 import {
   loadScenarioDocument,
@@ -13,7 +13,7 @@ import {
 } from '../scenario/loadScenario';
 import { validateScenario } from '../scenario/validateScenario';
 import { runToEnd } from '../session/runToEnd';
-import { buildRunSummary } from '../session/runSummary';
+import { buildRunReport } from './runReport';
 import { formatValidationProblem } from './exitCodesAndErrors';
 import type { TraceEvent } from '../session/traceJsonExport';
 import { iterateTraceEvents } from '../session/traceJsonExport';
@@ -67,5 +67,5 @@ export async function run(
   await loadProperties(algorithm.id, algorithm.workload?.id);
   const session = runToEnd(checked.value, algorithm);
   if (onEvent !== undefined) for (const event of iterateTraceEvents(session)) onEvent(event);
-  return buildRunSummary(session);
+  return buildRunReport(session);
 }

@@ -8,13 +8,14 @@ import { MAX_LABEL_CODE_POINTS, MAX_TIME_MS, MIN_TIME_MS } from '../scenario/lim
 import { validateScenario } from '../scenario/validateScenario';
 import { RUN_LIMIT_TEXT, isRunLimitReason } from '../session/runEndReasonAndTime';
 import { runToEnd } from '../session/runToEnd';
-import { getSummaryExitCode, buildRunSummary } from '../session/runSummary';
+import { getSummaryExitCode } from '../session/runSummary';
 import { iterateTraceEvents } from '../session/traceJsonExport';
 import type { CliArgs } from './optionParsing';
 import type { ExitCode } from './exitCodesAndErrors';
 import type { CliIo } from './stdioAndFileAccess';
 import { printSubcommandOutput } from './printOutput';
 import { formatRunSummaryLines } from './formatRunSummaries';
+import { buildRunReport, formatAnswerLines } from './runReport';
 import { parseNumberOption } from './optionParsing';
 import { EXIT_CODES, createUsageError } from './exitCodesAndErrors';
 import { verifyLinkReproducesRun } from './verifyLinkReproducesRun';
@@ -79,10 +80,13 @@ export async function runScenarioCommand(args: CliArgs, io: CliIo): Promise<Exit
   if (options['trace'] !== undefined)
     await writeLinesToFile(options['trace'], traceLines(session), io);
   const isSame = options['seed'] !== undefined || verifyLinkReproducesRun(loaded, io);
-  const summary = buildRunSummary(session);
+  const summary = buildRunReport(session);
   printSubcommandOutput(args, io, {
     json: summary,
-    summarize: (width) => formatRunSummaryLines(summary, width),
+    summarize: (width) => [
+      ...formatRunSummaryLines(summary, width),
+      ...(summary.answer ? formatAnswerLines(summary.answer, width) : []),
+    ],
     findings: formatFindings(summary, session),
   });
   const code = getSummaryExitCode(summary);

@@ -609,6 +609,14 @@ export interface ElectionPropertyChecks<P = object> {
   readonly maxDelayUs: (params: P) => Micros;
 }
 
+/** The source of a textbook exercise. */
+export interface Citation {
+  readonly author: string;
+  readonly work: string;
+  /** Where to find the exercise, such as a section or a figure. */
+  readonly section: string;
+}
+
 /** A named example scenario, with a hint on what to watch. `scenario` is a scenario document. */
 export interface ScenarioPreset {
   readonly id: string;
@@ -618,6 +626,8 @@ export interface ScenarioPreset {
   readonly scenario: Json;
   /** A released scenario that another has replaced. It still opens by ID, but appears in no list. */
   readonly unlisted?: true;
+  /** Set for the scenarios of the Textbook collection. */
+  readonly citation?: Citation;
 }
 
 /** One numbered rule of an algorithm's pseudocode. */

@@ -2,7 +2,7 @@
  * The built-in scenario library: the presets of every registered algorithm and workload. Listing
  * them requires loading the algorithms, so the functions are asynchronous.
  */
-import type { Algorithm, ScenarioPreset } from '../engine/protocol';
+import type { Algorithm, Citation, ScenarioPreset } from '../engine/protocol';
 import type { DifficultyLevel, ScenarioTopic } from './classifyScenario';
 import { getScenarioDifficulty, getScenarioTopic } from './classifyScenario';
 import type { Result, Scenario } from './types';
@@ -33,6 +33,8 @@ export interface ScenarioLibraryEntry {
   /** The topic under which the scenario is listed. */
   readonly question: ScenarioTopic;
   readonly level: DifficultyLevel;
+  /** The exercise's source, if the scenario is in the Textbook collection. */
+  readonly citation?: Citation;
   /** Validates the scenario and returns it with its algorithm. */
   load(): Result<{ readonly scenario: Scenario; readonly algorithm: Algorithm }>;
 }
@@ -68,6 +70,7 @@ function createEntry(
     point: getPresetHighlightField(owner, preset.id).point?.say ?? '',
     question: getScenarioTopic(scenario),
     level: getScenarioDifficulty(scenario),
+    ...(preset.citation && { citation: preset.citation }),
     load: () => loadPreset(preset, owner, algorithm),
   };
 }
@@ -155,7 +158,7 @@ export async function findScenarioLibraryEntry(id: string): Promise<ScenarioLibr
  */
 function serializeRun(scenario: Scenario): string {
   const { name: _name, about: _about, watch: _watch, notes: _notes, ...rest } = scenario;
-  const { view: _view, point: _point, ...run } = rest;
+  const { view: _view, point: _point, counting: _counting, ...run } = rest;
   return JSON.stringify(run);
 }
 

@@ -105,7 +105,12 @@ function createScenarioSchema(object: ObjectSchemaFactory): FieldSchema<Scenario
     nodes: createNodesSchema(object),
     seed: optionalKey(singleLineTextSchema()),
     timing: optionalKey(enumSchema(['textbook'])),
-    counting: optionalKey(object({ toCrashedNodes: optionalKey(booleanSchema) })),
+    counting: optionalKey(
+      object({
+        toCrashedNodes: optionalKey(booleanSchema),
+        toSuspectedLeader: optionalKey(booleanSchema),
+      }),
+    ),
     params: optionalKey(recordSchema(singleLineTextSchema(), anyJsonSchema)),
     workload: optionalKey(workloadSchema),
     bug: optionalKey(singleLineTextSchema()),

@@ -6,6 +6,8 @@
  */
 import type { Json, NodeId, ClientOperation } from '../engine/protocol';
 
+export type * from './exercise/definitionTypes';
+
 /** The current scenario format version. */
 export type ScenarioVersion = 2;
 
@@ -356,7 +358,7 @@ export interface Scenario {
   /** With `textbook`, every message takes 1 ms, and no node acts until it is told to start. */
   readonly timing?: 'textbook';
   /** How the answer to an exercise counts messages. It does not affect the run. */
-  readonly counting?: { readonly toCrashedNodes?: boolean };
+  readonly counting?: { readonly toCrashedNodes?: boolean; readonly toSuspectedLeader?: boolean };
   readonly params?: { readonly [name: string]: Json };
   readonly workload?: WorkloadConfig;
   /** The ID of a deliberate bug (a "What if?" switch) to inject into the algorithm. */

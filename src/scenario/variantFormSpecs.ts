@@ -4,6 +4,8 @@
  */
 import { applyAlgorithmVariant } from '../engine/algorithmVariants';
 import type { Algorithm, ParamSpec } from '../engine/protocol';
+import { getOwnProperty } from '../lib/getOwnProperty';
+import type { Scenario } from './types';
 
 /** The parameters and texts that the form shows for one variant. */
 export interface VariantFormSpec {
@@ -14,10 +16,20 @@ export interface VariantFormSpec {
 
 /**
  * Returns the parameters and texts of a variant, or those of the algorithm itself if it has no such
- * variant.
+ * variant. Under textbook timing, the parameters have their textbook defaults.
  */
-export function getVariantFormSpec(algorithm: Algorithm, variant: string | null): VariantFormSpec {
-  const { params, presentation } = applyAlgorithmVariant(algorithm, variant);
+export function getVariantFormSpec(
+  algorithm: Algorithm,
+  variant: string | null,
+  timing?: Scenario['timing'],
+): VariantFormSpec {
+  const { params: specs, presentation, textbookTiming } = applyAlgorithmVariant(algorithm, variant);
+  const params = specs.map((spec) => {
+    const value = timing && getOwnProperty(textbookTiming?.params, spec.name);
+    return value === undefined
+      ? spec
+      : { ...spec, default: value, source: 'Textbook timing, where one message delay is 1 ms' };
+  });
   return { params, texts: { ...algorithm.presentation.texts.en, ...presentation.texts.en } };
 }
 

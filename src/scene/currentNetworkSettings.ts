@@ -41,6 +41,8 @@ export function getEffectiveLinkSettings(
     loss: 0,
     duplicate: 0,
     fifo: false,
+    // Textbook timing has other defaults.
+    ...(run.scenario.timing && { delayMs: 1, fifo: true }),
     ...all,
     ...links?.[`${from}>${to}`],
     ...everywhere,

@@ -3,7 +3,7 @@
  * scenario together.
  */
 /* oxlint-disable conclave/no-restricted-syntax -- the order of the examples is that of the library; it decides no run */
-import type { Json, ScenarioPreset } from '../engine/protocol';
+import type { Citation, Json, ScenarioPreset } from '../engine/protocol';
 
 export interface PresetDefinition {
   readonly title: string;
@@ -11,16 +11,19 @@ export interface PresetDefinition {
   readonly watch: string;
   /** The scenario document. If it has no name, `title` is used. */
   readonly scenario: { readonly [field: string]: Json };
+  /** Set for the scenarios of the Textbook collection. */
+  readonly citation?: Citation;
 }
 
 export type PresetTable = { readonly [id: string]: PresetDefinition };
 
 export function buildPresets(table: PresetTable): readonly ScenarioPreset[] {
-  return Object.entries(table).map(([id, { title, scenario }]) => ({
+  return Object.entries(table).map(([id, { title, scenario, citation }]) => ({
     id,
     title: `preset.${id}.title`,
     watch: `preset.${id}.watch`,
     scenario: { v: 2, name: title, ...scenario },
+    ...(citation && { citation }),
   }));
 }
 

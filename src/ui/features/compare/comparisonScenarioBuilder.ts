@@ -87,6 +87,8 @@ function extractSharedSettings(scenario: Scenario): Scenario {
     algorithm,
     nodes,
     ...(seed !== undefined && { seed }),
+    ...(scenario.timing && { timing: scenario.timing }),
+    ...(scenario.counting && { counting: scenario.counting }),
     ...(params && { params }),
     ...(workload && { workload }),
     ...(network && { network }),
@@ -109,8 +111,18 @@ export function buildComparisonScenario(
   switch (choice.of) {
     case 'algorithm':
       return { ok: true, value: { ...rest, algorithm: choice.id } };
-    case 'variant':
-      return { ok: true, value: { ...rest, params: { variant: choice.id } } };
+    case 'variant': {
+      // Under textbook timing, nothing happens without the parameters that say which nodes start.
+      const starters = Object.entries(params ?? {}).filter(
+        ([name]) =>
+          run.timing !== undefined &&
+          baseAlgorithm.params.some((spec) => spec.name === name && spec.shape === 'choiceOrNodes'),
+      );
+      return {
+        ok: true,
+        value: { ...rest, params: { ...Object.fromEntries(starters), variant: choice.id } },
+      };
+    }
     case 'param': {
       const spec = getScenarioVariantPresentation(baseAlgorithm, run).params.find(
         ({ name }) => name === choice.id,

@@ -248,7 +248,8 @@ export async function startComparison(own: App, scenarios: readonly Scenario[]):
     return;
   }
   const { leftOut, together, ledUs } = compared.value;
-  together.seekUs(Math.max(together.playhead.us, ledUs + SETTLED_US));
+  if (session.scenario.timing !== 'textbook')
+    together.seekUs(Math.max(together.playhead.us, ledUs + SETTLED_US));
   showComparison(own, compared.value, { playing: !prefersReducedMotion() });
   if (leftOut > 0) {
     showNotice({ key: 'compare.leftOut', values: { count: leftOut }, tone: 'info', way: null });

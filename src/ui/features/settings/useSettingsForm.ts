@@ -114,7 +114,10 @@ export function useSettingsForm(options: SettingsOptions): SettingsFormModel {
   const before = useInitialFormState(options);
   const [state, setState] = useState<SettingsFormState>(before.state);
   const { variant, drafts, fields, workloadDrafts } = state;
-  const face = useMemo(() => getVariantFormSpec(baseAlgorithm, variant), [baseAlgorithm, variant]);
+  const face = useMemo(
+    () => getVariantFormSpec(baseAlgorithm, variant, scenario.timing),
+    [baseAlgorithm, variant, scenario.timing],
+  );
   const setup = parseRunSetupFields(fields, scenario.clocks);
   const isSetupChanged = JSON.stringify(fields) !== JSON.stringify(before.state.fields);
   const values = paramDraftsToValues(face.params, drafts);
@@ -136,7 +139,7 @@ export function useSettingsForm(options: SettingsOptions): SettingsFormModel {
     change({
       variant: next,
       drafts: migrateParamDraftsToVariant(
-        getVariantFormSpec(baseAlgorithm, next).params,
+        getVariantFormSpec(baseAlgorithm, next, scenario.timing).params,
         face.params,
         drafts,
       ),

@@ -84,10 +84,18 @@ function createNetwork({ algorithm, network }: Scenario, nextAlgorithm = algorit
   return assumesFifoChannels(algorithm) ? unordered : rules;
 }
 
-/** Parameters that list nodes become invalid when the nodes change. */
-function omitNodeListParams(params: Scenario['params'] = {}): NonNullable<Scenario['params']> {
+/**
+ * Parameters that list nodes become invalid when the nodes change. So do the timeouts of a textbook
+ * run, which are too short for any other timing.
+ */
+function omitNodeListParams(
+  params: Scenario['params'] = {},
+  timing?: Scenario['timing'],
+): NonNullable<Scenario['params']> {
   return Object.fromEntries(
-    Object.entries(params).filter(([, value]) => !isNodeIdListValue(value)),
+    Object.entries(params).filter(
+      ([name, value]) => !isNodeIdListValue(value) && !(timing && name.endsWith('Ms')),
+    ),
   );
 }
 
@@ -102,8 +110,10 @@ export function editScenario(
   const sameNodes = nodes === undefined && algorithm === undefined;
   const others: Omit<Scenario, 'v' | 'algorithm' | 'nodes'> = {
     ...(seed === undefined ? omitEmpty({ seed: scenario.seed }) : { seed }),
+    // Textbook timing ends with the script, because no node would start without it.
+    ...(sameNodes && omitEmpty({ timing: scenario.timing, counting: scenario.counting })),
     ...(algorithm === undefined &&
-      omitEmpty({ params: sameNodes ? params : omitNodeListParams(params) })),
+      omitEmpty({ params: sameNodes ? params : omitNodeListParams(params, scenario.timing) })),
     ...omitEmpty({ network: sameNodes ? network : createNetwork(scenario, algorithm), disk }),
     // A new algorithm starts without a workload, a bug or a time limit.
     ...(algorithm === undefined && omitEmpty({ workload, bug: scenario.bug, untilMs, shiftMs })),

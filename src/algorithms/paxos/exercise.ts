@@ -1,0 +1,35 @@
+/** Paxos exercises. There is no worst-case formula, because proposers can duel indefinitely. */
+import type { ExerciseDefinitions } from '../../scenario/types';
+import { TO_CRASHED_NODES } from '../shared/countingConventions';
+
+const when = 'all nodes are up and one node proposes';
+
+export const exercises: ExerciseDefinitions = {
+  single: {
+    fields: ['down', 'starters'],
+    majority: 'agreement',
+    conventions: [
+      TO_CRASHED_NODES,
+      {
+        id: 'learners',
+        storedIn: 'params',
+        label: 'Accepted goes to',
+        options: [
+          { value: 'distinguished', label: 'the proposer, which then sends Chosen' },
+          { value: 'all', label: 'all nodes' },
+        ],
+      },
+    ],
+    getFormulas: ({ learners }) => [
+      learners === 'all'
+        ? { case: 'best', when, text: '(n + 3)(n − 1)', evaluate: (n) => (n + 3) * (n - 1) }
+        : { case: 'best', when, text: '5(n − 1)', evaluate: (n) => 5 * (n - 1) },
+    ],
+  },
+  multi: {
+    fields: ['leader', 'down', 'starters', 'logs'],
+    majority: 'votes',
+    conventions: [TO_CRASHED_NODES],
+    getFormulas: () => [{ case: 'best', when, text: '2(n − 1)', evaluate: (n) => 2 * (n - 1) }],
+  },
+};

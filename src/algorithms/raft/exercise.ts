@@ -1,0 +1,20 @@
+/** Raft exercises. There is no worst-case formula, because split votes can repeat indefinitely. */
+import type { ExerciseDefinitions } from '../../scenario/types';
+import { TO_CRASHED_NODES } from '../shared/countingConventions';
+
+export const exercises: ExerciseDefinitions = {
+  default: {
+    fields: ['leader', 'down', 'starters', 'logs', 'terms'],
+    majority: 'votes',
+    conventions: [TO_CRASHED_NODES],
+    getFormulas: () => [
+      {
+        case: 'best',
+        when: 'all nodes are up and the only candidate wins',
+        types: ['RequestVote', 'RequestVoteReply'],
+        text: '2(n − 1)',
+        evaluate: (n) => 2 * (n - 1),
+      },
+    ],
+  },
+};

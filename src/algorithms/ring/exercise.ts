@@ -1,0 +1,110 @@
+/** Ring exercises: the form's fields, the conventions in which books differ, and the formulas. */
+import type {
+  Convention,
+  ExerciseDefinition,
+  ExerciseDefinitions,
+  MessageFormula,
+} from '../../scenario/types';
+import { TO_CRASHED_NODES } from '../shared/countingConventions';
+
+const WINNER: Convention = {
+  id: 'winner',
+  storedIn: 'params',
+  label: 'The winner has',
+  options: [
+    { value: 'max', label: 'the highest ID' },
+    { value: 'min', label: 'the lowest ID' },
+  ],
+};
+
+/** Hirschberg-Sinclair and Peterson cannot skip a crashed node. */
+const INTACT_RING: ExerciseDefinition = {
+  fields: ['starters'],
+  startersParam: 'initiators',
+  conventions: [WINNER],
+};
+
+const SKIPPING_RING: ExerciseDefinition = {
+  fields: ['leader', 'down', 'starters'],
+  startersParam: 'initiators',
+  conventions: [TO_CRASHED_NODES, WINNER],
+  countsLiveNodesOnly: true,
+};
+
+const CHANG_ROBERTS: ExerciseDefinition = {
+  ...SKIPPING_RING,
+  paramsIfDown: { textbook: { ackWaitMs: 3 }, realistic: { ackWaitMs: 50 } },
+};
+
+const ONE_STARTER: readonly MessageFormula[] = [
+  { case: 'best', when: 'only the winner starts', text: '2n', evaluate: (n) => 2 * n },
+  {
+    case: 'worst',
+    when: 'only the winner’s successor starts',
+    text: '3n − 1',
+    evaluate: (n) => 3 * n - 1,
+  },
+];
+
+function getAllStartFormulas(winner: unknown): readonly MessageFormula[] {
+  const [best, worst] =
+    winner === 'min' ? ['descending', 'ascending'] : ['ascending', 'descending'];
+  return [
+    {
+      case: 'best',
+      when: `all nodes start and the IDs are in ${best} order`,
+      types: ['ELECTION'],
+      text: '2n − 1',
+      evaluate: (n) => 2 * n - 1,
+    },
+    {
+      case: 'worst',
+      when: `all nodes start and the IDs are in ${worst} order`,
+      types: ['ELECTION'],
+      text: 'n(n + 1)/2',
+      evaluate: (n) => (n * (n + 1)) / 2,
+    },
+  ];
+}
+
+const floorLog2 = (n: number): number => 31 - Math.clz32(n);
+const ceilLog2 = (n: number): number => floorLog2(n - 1) + 1;
+
+export const exercises: ExerciseDefinitions = {
+  'chang-roberts': {
+    ...CHANG_ROBERTS,
+    getFormulas: ({ winner }) => [...ONE_STARTER, ...getAllStartFormulas(winner)],
+  },
+  passive: { ...CHANG_ROBERTS, getFormulas: ({ winner }) => getAllStartFormulas(winner) },
+  list: {
+    ...SKIPPING_RING,
+    getFormulas: () => [
+      { case: 'best', when: 'one node starts', text: '2n', evaluate: (n) => 2 * n },
+      { case: 'worst', when: 'all nodes start', text: '2n²', evaluate: (n) => 2 * n * n },
+    ],
+  },
+  'hirschberg-sinclair': {
+    ...INTACT_RING,
+    getFormulas: () => [
+      {
+        case: 'upperBound',
+        when: 'all nodes start',
+        types: ['PROBE', 'REPLY'],
+        text: '8n(1 + ⌈log₂ n⌉)',
+        evaluate: (n) => 8 * n * (1 + ceilLog2(n)),
+      },
+    ],
+  },
+  peterson: {
+    ...INTACT_RING,
+    getFormulas: () => [
+      {
+        case: 'upperBound',
+        when: 'all nodes start',
+        types: ['ELECTION'],
+        text: '2n⌊log₂ n⌋ + n',
+        evaluate: (n) => 2 * n * floorLog2(n) + n,
+      },
+    ],
+  },
+};

@@ -1,0 +1,7 @@
+/** ZooKeeper FLE exercises. Every server that is up starts by voting for itself. */
+import type { ExerciseDefinitions } from '../../scenario/types';
+import { TO_CRASHED_NODES } from '../shared/countingConventions';
+
+export const exercises: ExerciseDefinitions = {
+  default: { fields: ['down', 'zxids'], majority: 'agreement', conventions: [TO_CRASHED_NODES] },
+};

@@ -1,0 +1,63 @@
+/** The types with which an algorithm describes its exercises, in the `exercise.ts` in its folder. */
+import type { Json } from '../../engine/protocol';
+
+/** A form field that only some algorithms have. `logs`, `zxids` and `terms` have one value per node. */
+export type OptionalExerciseField = 'leader' | 'down' | 'starters' | 'logs' | 'zxids' | 'terms';
+
+/** The selected option of each convention, by convention ID. */
+export type ConventionValues = { readonly [id: string]: string | boolean };
+
+/** A detail in which books differ. */
+export interface Convention {
+  /** The key under which the scenario stores the selected option. */
+  readonly id: string;
+  /** A convention in `params` changes the run. One in `counting` changes only the answer. */
+  readonly storedIn: 'params' | 'counting';
+  readonly label: string;
+  /** The first option is the default. */
+  readonly options: readonly { readonly value: string | boolean; readonly label: string }[];
+}
+
+/** A message count as a function of the number of nodes. */
+export interface MessageFormula {
+  readonly case: 'best' | 'worst' | 'upperBound';
+  /** The situation that the formula describes, as a phrase such as "all nodes start". */
+  readonly when: string;
+  /** The message types that the formula counts. Omitted if it counts all election messages. */
+  readonly types?: readonly string[];
+  /** The formula in terms of n, such as "2n − 1". */
+  readonly text: string;
+  readonly evaluate: (n: number) => number;
+  /** The smallest n for which the formula holds. Defaults to 2. */
+  readonly minNodes?: number;
+}
+
+export interface ExerciseDefinition {
+  readonly fields: readonly OptionalExerciseField[];
+  /**
+   * The parameter that lists the starting nodes if there is no initial leader. Otherwise they are
+   * started by a `timeout` command.
+   */
+  readonly startersParam?: string;
+  /** The parameters that the algorithm needs to get past a crashed node, by timing. */
+  readonly paramsIfDown?: {
+    readonly [timing in 'textbook' | 'realistic']: { readonly [name: string]: Json };
+  };
+  readonly conventions: readonly Convention[];
+  /** The message type to which the `toSuspectedLeader` convention applies. */
+  readonly suspicionMessage?: string;
+  /** Returns the formulas that hold under these conventions. */
+  readonly getFormulas?: (conventions: ConventionValues) => readonly MessageFormula[];
+  /** True if n in the formulas leaves out the nodes that start crashed. */
+  readonly countsLiveNodesOnly?: true;
+  /**
+   * Set if the winner needs a majority. With `votes`, candidates ask for votes that are final, and
+   * the answer lists them.
+   */
+  readonly majority?: 'votes' | 'agreement';
+  /** Explains why this algorithm can stop without a winner although no message was lost. */
+  readonly noWinnerHint?: string;
+}
+
+/** An algorithm's exercises by variant name. An algorithm without variants uses the key `default`. */
+export type ExerciseDefinitions = { readonly [variant: string]: ExerciseDefinition };

@@ -1,0 +1,48 @@
+/** Finds the `exercise.ts` of each algorithm, which says what an exercise for it consists of. */
+import { algorithmRegistry } from '../../algorithms/registry';
+import { findModuleByFolderId } from '../../lib/findGlobbedModule';
+import { getOwnProperty } from '../../lib/getOwnProperty';
+import type { ExerciseDefinition, ExerciseDefinitions, Scenario } from '../types';
+
+const files = import.meta.glob<{ readonly exercises: ExerciseDefinitions }>(
+  '../../algorithms/*/exercise.ts',
+  { eager: true },
+);
+
+export interface ExerciseAlgorithm {
+  readonly id: string;
+  readonly name: string;
+  /** The variants that support exercises, with the default first. Empty if there are no variants. */
+  readonly variants: readonly string[];
+}
+
+const getDefinitions = (algorithm: string): ExerciseDefinitions =>
+  findModuleByFolderId(files, algorithm)?.exercises ?? {};
+
+/** Lists the algorithms that support exercises, in registry order. */
+export function listExerciseAlgorithms(): readonly ExerciseAlgorithm[] {
+  return algorithmRegistry.flatMap(({ id, name }) => {
+    const keys = Object.keys(getDefinitions(id));
+    return keys.length === 0
+      ? []
+      : [{ id, name, variants: keys.filter((key) => key !== 'default') }];
+  });
+}
+
+/** A `variant` of null selects the default. Returns null if the variant supports no exercises. */
+export function findExerciseDefinition(
+  algorithm: string,
+  variant: string | null,
+): ExerciseDefinition | null {
+  const definitions = getDefinitions(algorithm);
+  return (
+    (variant === null ? Object.values(definitions)[0] : getOwnProperty(definitions, variant)) ??
+    null
+  );
+}
+
+/** Returns the variant that the scenario names, or null if it uses the default. */
+export function getNamedVariant({ params }: Scenario): string | null {
+  const variant = params?.['variant'];
+  return typeof variant === 'string' ? variant : null;
+}

@@ -1,0 +1,279 @@
+/** Converts the values of the exercise form to an ordinary scenario, and back. */
+import { assumesFifoChannels } from '../../algorithms/registry';
+import type { Algorithm, NodeId } from '../../engine/protocol';
+import { getOwnProperty } from '../../lib/getOwnProperty';
+import { getCandidateIds, getCandidatePriorities } from '../expandNodeList';
+import type {
+  ConventionValues,
+  ExerciseDefinition,
+  OptionalExerciseField,
+  Problem,
+  Result,
+  Scenario,
+} from '../types';
+import { validateScenario } from '../validateScenario';
+import { applyConvention, getConventionValues } from './conventions';
+import { findExerciseDefinition, getNamedVariant } from './definitions';
+import { parseIds, parseNodeReferences } from './parseIds';
+import type { ExerciseNode } from './parseIds';
+import { createLogsFromZxids, formatLastZxid, parseLog, parseTerm, parseZxid } from './parseLogs';
+
+type ByNode<T> = { readonly [node: NodeId]: T };
+
+/** The form's contents as typed. Fields that the algorithm does not have are ignored. */
+export interface ExerciseValues {
+  readonly algorithm: string;
+  /** Null for the default variant. */
+  readonly variant: string | null;
+  /** The nodes in order, such as "0-7" or "3, 17, 24". */
+  readonly ids: string;
+  readonly leader: string;
+  readonly down: string;
+  /** The nodes that start an election, or "all" for every node that is up. */
+  readonly starters: string;
+  readonly logs: ByNode<string>;
+  readonly zxids: ByNode<string>;
+  readonly terms: ByNode<string>;
+  readonly timing: 'textbook' | 'realistic';
+  /** Conventions that are left out have their default. */
+  readonly conventions: ConventionValues;
+}
+
+export const EMPTY_EXERCISE: Omit<ExerciseValues, 'algorithm'> = {
+  variant: null,
+  ids: '',
+  leader: '',
+  down: '',
+  starters: '',
+  logs: {},
+  zxids: {},
+  terms: {},
+  timing: 'textbook',
+  conventions: {},
+};
+
+/**
+ * The first problem of each field. A key is the name of a field in `ExerciseValues`, followed by
+ * the node for a per-node field, as in `logs.S1`.
+ */
+export type ExerciseProblems = { readonly [field: string]: Omit<Problem, 'path'> };
+
+export type ExerciseResult =
+  | { readonly ok: true; readonly scenario: Scenario }
+  | { readonly ok: false; readonly problems: ExerciseProblems };
+
+/** Parses the fields that refer to nodes, and collects their problems. */
+class FieldReader {
+  readonly problems: { [field: string]: Omit<Problem, 'path'> } = {};
+
+  constructor(
+    private readonly values: ExerciseValues,
+    private readonly fields: readonly OptionalExerciseField[],
+    private readonly nodes: readonly ExerciseNode[],
+  ) {}
+
+  report(field: string, problem: string, hint: string): void {
+    this.problems[field] ??= { problem, hint };
+  }
+
+  readNodes(field: 'leader' | 'down' | 'starters', all?: readonly NodeId[]): readonly NodeId[] {
+    const text = this.values[field].trim();
+    if (!this.fields.includes(field) || /^(none|nobody|no one|-)$/i.test(text)) return [];
+    if (all !== undefined && /^(all|all nodes|everyone)$/i.test(text)) return all;
+    return this.unwrap(field, parseNodeReferences(text, this.nodes)) ?? [];
+  }
+
+  readPerNode<T>(field: 'logs' | 'zxids' | 'terms', parse: (text: string) => Result<T>): ByNode<T> {
+    if (!this.fields.includes(field)) return {};
+    return Object.fromEntries(
+      this.nodes.flatMap(({ id }) => {
+        const text = getOwnProperty(this.values[field], id)?.trim() ?? '';
+        const value = text === '' ? undefined : this.unwrap(`${field}.${id}`, parse(text));
+        return value === undefined ? [] : [[id, value]];
+      }),
+    );
+  }
+
+  private unwrap<T>(field: string, result: Result<T>): T | undefined {
+    if (result.ok) return result.value;
+    for (const { problem, hint } of result.problems) this.report(field, problem, hint);
+    return undefined;
+  }
+}
+
+const omitIfEmpty = (key: string, value: object): object =>
+  Object.keys(value).length > 0 ? { [key]: value } : {};
+
+/** Builds the scenario without validating it. The reader collects the problems. */
+function assembleScenario(
+  values: ExerciseValues,
+  { fields, startersParam, paramsIfDown }: ExerciseDefinition,
+  nodes: readonly ExerciseNode[],
+  reader: FieldReader,
+): Scenario {
+  const { algorithm, variant, timing } = values;
+  const [leader, secondLeader] = reader.readNodes('leader');
+  const down = reader.readNodes('down');
+  const live = nodes.map(({ id }) => id).filter((id) => !down.includes(id));
+  const starters = reader.readNodes('starters', live);
+  const crashedStarter = starters.find((id) => down.includes(id));
+  if (secondLeader !== undefined)
+    reader.report('leader', 'Only one node can be the leader.', 'Enter one ID, or none.');
+  if (live.length === 0)
+    reader.report('down', 'Every node is down.', 'Leave at least one node up.');
+  if (crashedStarter !== undefined)
+    reader.report(
+      'starters',
+      `${crashedStarter} is down, so it cannot start an election.`,
+      'Choose a node that is up.',
+    );
+  if (starters.length === 0 && fields.includes('starters') && timing === 'textbook')
+    reader.report('starters', 'No node starts an election.', 'Enter one or more IDs, or "all".');
+  const startsByParam = startersParam !== undefined && leader === undefined;
+  const hasStarters = starters.length > 0;
+  return {
+    v: 2,
+    algorithm,
+    nodes,
+    ...(timing === 'textbook' && { timing }),
+    ...(timing !== 'textbook' && assumesFifoChannels(algorithm) && { network: { fifo: true } }),
+    ...omitIfEmpty('params', {
+      ...(variant !== null && { variant }),
+      ...(hasStarters && startsByParam && { [startersParam]: starters }),
+      ...(down.length > 0 && paramsIfDown?.[timing]),
+    }),
+    ...omitIfEmpty('initial', {
+      ...(leader !== undefined && { leader }),
+      ...omitIfEmpty('down', down),
+      ...omitIfEmpty('logs', {
+        ...reader.readPerNode('logs', parseLog),
+        ...createLogsFromZxids(reader.readPerNode('zxids', parseZxid)),
+      }),
+      ...omitIfEmpty('terms', reader.readPerNode('terms', parseTerm)),
+    }),
+    ...(hasStarters &&
+      !startsByParam && { commands: [{ atMs: 0, do: 'timeout', node: starters }] }),
+  };
+}
+
+/** Returns the form field to which a problem in the scenario belongs. */
+function getFieldOfPath(path: string, { fields }: ExerciseDefinition): string {
+  const [top, key = '', node] = path.split(/[.[\]"]+/);
+  if (top === 'timing') return top;
+  if (top !== 'initial') return 'ids';
+  if (key !== 'logs' && key !== 'terms') return key === 'down' ? key : 'leader';
+  const field = key === 'logs' && fields.includes('zxids') ? 'zxids' : key;
+  return node === undefined ? field : `${field}.${node}`;
+}
+
+/** Builds a validated scenario. `algorithm` is the loaded algorithm that `values` names. */
+export function buildExerciseScenario(
+  values: ExerciseValues,
+  algorithm: Algorithm,
+): ExerciseResult {
+  const definition = findExerciseDefinition(values.algorithm, values.variant);
+  if (definition === null) {
+    const problem = {
+      problem: 'This algorithm does not support exercises.',
+      hint: 'Choose another one.',
+    };
+    return { ok: false, problems: { algorithm: problem } };
+  }
+  const nodes = parseIds(values.ids);
+  if (!nodes.ok) {
+    const { problem, hint } = nodes.problems[0] as Problem;
+    return { ok: false, problems: { ids: { problem, hint } } };
+  }
+  const variant = values.variant === algorithm.variantNames[0] ? null : values.variant;
+  const reader = new FieldReader(values, definition.fields, nodes.value);
+  let scenario = assembleScenario({ ...values, variant }, definition, nodes.value, reader);
+  for (const convention of definition.conventions) {
+    const option = convention.options.find(
+      ({ value }) => value === values.conventions[convention.id],
+    );
+    if (option !== undefined) scenario = applyConvention(scenario, convention, option.value);
+  }
+  if (Object.keys(reader.problems).length > 0) return { ok: false, problems: reader.problems };
+  const checked = validateScenario(scenario, algorithm, 'link');
+  if (checked.ok) return { ok: true, scenario: checked.value };
+  for (const { path, problem, hint } of checked.problems)
+    reader.report(getFieldOfPath(path, definition), problem, hint);
+  return { ok: false, problems: reader.problems };
+}
+
+const getScript = ({ commands = [] }: Scenario) =>
+  commands.filter(({ origin }) => origin !== 'hand');
+
+function listStarters(
+  scenario: Scenario,
+  { startersParam }: ExerciseDefinition,
+): readonly NodeId[] {
+  const listed = startersParam === undefined ? undefined : scenario.params?.[startersParam];
+  if (listed === 'all')
+    return getCandidateIds(scenario.nodes).filter((id) => !scenario.initial?.down?.includes(id));
+  if (Array.isArray(listed)) return listed as readonly NodeId[];
+  return getScript(scenario).flatMap((command) =>
+    command.do === 'timeout' && command.atMs === 0 && command.timer === undefined
+      ? command.node
+      : [],
+  );
+}
+
+/** Serializes what an exercise determines, so that equivalent spellings compare equal. */
+function serializeSetup(scenario: Scenario, definition: ExerciseDefinition): string {
+  const { nodes, timing, params = {}, workload, network, disk, clocks, initial } = scenario;
+  const chosenInForm = new Set([
+    'variant',
+    definition.startersParam,
+    ...definition.conventions.map(({ id }) => id),
+  ]);
+  return JSON.stringify([
+    getCandidateIds(nodes),
+    getCandidatePriorities(nodes),
+    listStarters(scenario, definition),
+    Object.entries(params).filter(([name]) => !chosenInForm.has(name)),
+    getScript(scenario).filter(
+      (command) => command.do !== 'timeout' || command.atMs !== 0 || command.timer !== undefined,
+    ),
+    { timing, workload, network, disk, clocks, initial },
+  ]);
+}
+
+function mapValues<T>(byNode: ByNode<T> | undefined, format: (value: T) => string): ByNode<string> {
+  return Object.fromEntries(
+    Object.entries(byNode ?? {}).map(([node, value]) => [node, format(value)]),
+  );
+}
+
+/**
+ * Returns the form values that recreate a validated scenario, apart from its seed, its descriptions
+ * and the user's actions. Returns null if the scenario contains something that the form cannot express.
+ */
+export function readExerciseValues(
+  scenario: Scenario,
+  algorithm: Algorithm,
+): ExerciseValues | null {
+  const variant = getNamedVariant(scenario);
+  const definition = findExerciseDefinition(scenario.algorithm, variant);
+  if (definition === null) return null;
+  const { leader = '', down = [], logs, terms } = scenario.initial ?? {};
+  const hasZxids = definition.fields.includes('zxids');
+  const values: ExerciseValues = {
+    algorithm: scenario.algorithm,
+    variant,
+    ids: getCandidateIds(scenario.nodes).join(', '),
+    leader,
+    down: down.join(', '),
+    starters: listStarters(scenario, definition).join(', '),
+    logs: hasZxids ? {} : mapValues(logs, (log) => log.join(' ')),
+    zxids: hasZxids ? mapValues(logs, formatLastZxid) : {},
+    terms: mapValues(terms, String),
+    timing: scenario.timing ?? 'realistic',
+    conventions: getConventionValues(scenario, definition.conventions),
+  };
+  const rebuilt = buildExerciseScenario(values, algorithm);
+  const isSame =
+    rebuilt.ok &&
+    serializeSetup(rebuilt.scenario, definition) === serializeSetup(scenario, definition);
+  return isSame ? values : null;
+}

@@ -1,0 +1,206 @@
+/**
+ * Computes the answer to an exercise from a run under textbook timing: the winner, the messages by
+ * type, the time in message delays, and the formulas and conventions to compare them with.
+ */
+import type { NodeId, SentMessageRecord } from '../engine/protocol';
+import { getConventionValues } from '../scenario/exercise/conventions';
+import { findExerciseDefinition, getNamedVariant } from '../scenario/exercise/definitions';
+import { getCandidateIds } from '../scenario/expandNodeList';
+import { TEXTBOOK_DELAY_US } from '../scenario/textbookTiming';
+import type {
+  Convention,
+  ConventionValues,
+  ExerciseDefinition,
+  MessageFormula,
+} from '../scenario/types';
+import { isVoteGrantMessage } from './isVoteGrantMessage';
+import { describeRunEndReason } from './runEndReasonAndTime';
+import type { RunView } from './types';
+
+export interface MessageTypeCount {
+  readonly type: string;
+  readonly count: number;
+}
+
+export interface EvaluatedFormula extends Pick<MessageFormula, 'case' | 'when' | 'text'> {
+  /** What the formula counts, such as "ELECTION messages". */
+  readonly counts: string;
+  readonly n: number;
+  readonly value: number;
+}
+
+/** A convention with its selected option. Pass it to `applyConvention` to switch it. */
+export interface ConventionInForce extends Convention {
+  readonly value: string | boolean;
+  readonly valueLabel: string;
+}
+
+export interface ExerciseAnswer {
+  /** False if events remain, so that the numbers may still change. */
+  readonly isFinal: boolean;
+  /** The established leader at the end of the run. */
+  readonly winner: NodeId | null;
+  /** Why there is no winner, in full sentences. Empty if there is one. */
+  readonly noWinnerReason: string;
+  /** The counted election messages, in the order in which their types first occur. */
+  readonly messages: readonly MessageTypeCount[];
+  readonly total: number;
+  /** The number of election messages that the counting conventions leave out. */
+  readonly uncounted: number;
+  /** Messages that are not part of the election, such as acknowledgments and log replication. */
+  readonly otherMessages: readonly MessageTypeCount[];
+  /** Message delays from the first election message until the last one arrives, timeouts included. */
+  readonly delays: number;
+  /** For algorithms with majority votes: the other nodes that voted for each candidate. */
+  readonly votes: readonly { readonly candidate: NodeId; readonly voters: readonly NodeId[] }[];
+  readonly formulas: readonly EvaluatedFormula[];
+  /** Counting conventions are listed only if a node has crashed, because they concern nothing else. */
+  readonly conventions: readonly ConventionInForce[];
+}
+
+function countByType(sends: readonly SentMessageRecord[]): readonly MessageTypeCount[] {
+  const counts = new Map<string, number>();
+  for (const { type } of sends) counts.set(type, (counts.get(type) ?? 0) + 1);
+  return [...counts].map(([type, count]) => ({ type, count }));
+}
+
+/** True if a node sent this message to its own leader at the moment it suspected that leader. */
+function isToSuspectedLeader(run: RunView, { to, sentBy }: SentMessageRecord): boolean {
+  const { timer, actor } = run.trace.event(sentBy);
+  const kind = run.algorithm.kinds[run.algorithm.candidates];
+  if (timer === null || timer.name !== kind?.parts[timer.part]?.suspect) return false;
+  const belief = run.facts.findLast(
+    (fact) => fact.fact === 'belief' && fact.node === actor && fact.event < sentBy,
+  );
+  return belief?.fact === 'belief' && belief.leader === to;
+}
+
+function isCounted(
+  run: RunView,
+  send: SentMessageRecord,
+  { suspicionMessage }: ExerciseDefinition,
+  conventions: ConventionValues,
+): boolean {
+  if (send.fate !== 'crashed') return true;
+  if (conventions['toCrashedNodes'] === false) return false;
+  if (conventions['toSuspectedLeader'] !== false) return true;
+  return send.type !== suspicionMessage || !isToSuspectedLeader(run, send);
+}
+
+function listVotes(run: RunView, sends: readonly SentMessageRecord[]): ExerciseAnswer['votes'] {
+  const started = new Map<NodeId, number>();
+  for (const fact of run.facts) if (fact.fact === 'attempt') started.set(fact.node, fact.event);
+  // Only a candidate's last attempt is listed.
+  return [...started].map(([candidate, event]) => {
+    const grants = sends.filter(
+      ({ to, sentBy, fate, index }) =>
+        to === candidate &&
+        sentBy > event &&
+        fate === 'delivered' &&
+        isVoteGrantMessage(run, index),
+    );
+    return { candidate, voters: [...new Set(grants.map(({ from }) => from))] };
+  });
+}
+
+function explainNoWinner(
+  run: RunView,
+  { noWinnerHint, majority: needsMajority }: ExerciseDefinition,
+  sends: readonly SentMessageRecord[],
+  votes: ExerciseAnswer['votes'],
+): string {
+  const { ended, selfBeliefs, scenario } = run;
+  if (ended === null) return 'The election is still in progress.';
+  if (ended.reason !== 'quiet')
+    return `The run stopped because ${describeRunEndReason(ended.reason)}.`;
+  const last = sends.at(-1);
+  if (last === undefined) return 'No node started an election.';
+  const claimants = selfBeliefs.filter(({ toUs }) => toUs === null).map(({ node }) => node);
+  if (claimants.length > 1)
+    return `Several nodes consider themselves the leader: ${claimants.join(', ')}.`;
+  if (claimants.length === 1)
+    return `${claimants.join('')} considers itself the leader, but too few nodes follow it.`;
+  const deposed = run.reigns.at(-1);
+  if (deposed !== undefined && (deposed.toEvent ?? 0) > Math.max(last.sentBy, last.endedBy))
+    return `${deposed.leader} is no longer the leader, and no node has started a new election.`;
+  if (needsMajority !== undefined) {
+    const n = getCandidateIds(scenario.nodes).length;
+    const only = votes.length === 1 ? votes[0] : undefined;
+    const majority = `a majority (${Math.floor(n / 2) + 1} of ${n})`;
+    if (only === undefined) return `No candidate has the support of ${majority}.`;
+    const got =
+      only.voters.length === 0
+        ? 'no vote from another node'
+        : `votes only from ${only.voters.join(', ')}`;
+    return `${only.candidate} gets ${got}, so it does not have ${majority}.`;
+  }
+  if (last.fate === 'crashed')
+    return `${last.type} from ${last.from} is lost because ${last.to} is down, and the election stops.`;
+  if (last.fate !== 'delivered')
+    return `${last.type} from ${last.from} to ${last.to} is lost, and the election stops.`;
+  return noWinnerHint ?? 'No messages are left, and the nodes have not agreed on a leader.';
+}
+
+function evaluateFormulas(
+  { scenario }: RunView,
+  { getFormulas, countsLiveNodesOnly }: ExerciseDefinition,
+  conventions: ConventionValues,
+): readonly EvaluatedFormula[] {
+  const down = countsLiveNodesOnly ? (scenario.initial?.down?.length ?? 0) : 0;
+  const n = getCandidateIds(scenario.nodes).length - down;
+  const condition = down > 0 ? ' between live nodes' : '';
+  return (getFormulas?.(conventions) ?? [])
+    .filter(({ minNodes = 2 }) => n >= minNodes)
+    .map(({ case: kind, when, text, types, evaluate }) => ({
+      case: kind,
+      when,
+      counts: `${types === undefined ? '' : `${types.join(' and ')} `}messages${condition}`,
+      text,
+      n,
+      value: evaluate(n),
+    }));
+}
+
+/**
+ * Returns the answer for the part of the run that has been computed, regardless of the playhead.
+ * Returns null unless the scenario uses textbook timing.
+ */
+export function computeExerciseAnswer(run: RunView): ExerciseAnswer | null {
+  const { scenario, trace } = run;
+  const definition = findExerciseDefinition(scenario.algorithm, getNamedVariant(scenario));
+  if (scenario.timing !== 'textbook' || definition === null) return null;
+  const conventions = getConventionValues(scenario, definition.conventions);
+  const all = Array.from({ length: trace.sends }, (_, index) => trace.sent(index)).filter(
+    ({ index }) => !trace.isCopy(index),
+  );
+  const sends = all.filter(({ index }) => trace.isElectionMessage(index));
+  const counted = sends.filter((send) => isCounted(run, send, definition, conventions));
+  const startUs = sends[0]?.sentUs ?? 0;
+  const endUs = sends.reduce(
+    (latest, { sentUs, endedUs }) => Math.max(latest, sentUs, endedUs),
+    startUs,
+  );
+  const winner = run.reigns.findLast(({ toUs }) => toUs === null)?.leader ?? null;
+  const votes = definition.majority === 'votes' ? listVotes(run, sends) : [];
+  const hasCrash =
+    run.facts.some(({ fact }) => fact === 'crashed') || (scenario.initial?.down?.length ?? 0) > 0;
+  return {
+    isFinal: run.ended?.reason === 'quiet',
+    winner,
+    noWinnerReason: winner === null ? explainNoWinner(run, definition, sends, votes) : '',
+    messages: countByType(counted),
+    total: counted.length,
+    uncounted: sends.length - counted.length,
+    otherMessages: countByType(all.filter(({ index }) => !trace.isElectionMessage(index))),
+    delays: (endUs - startUs) / TEXTBOOK_DELAY_US,
+    votes,
+    formulas: evaluateFormulas(run, definition, conventions),
+    conventions: definition.conventions
+      .filter(({ storedIn }) => hasCrash || storedIn !== 'counting')
+      .flatMap((convention) =>
+        convention.options
+          .filter(({ value }) => value === conventions[convention.id])
+          .map(({ value, label }) => ({ ...convention, value, valueLabel: label })),
+      ),
+  };
+}
