@@ -33,7 +33,7 @@ function addCluster(
   { name, run, stage }: ComparedRun,
   { x, width, height }: { readonly x: number; readonly width: number; readonly height: number },
 ): void {
-  const formatter = createExportTextFormatter(run.algorithm);
+  const formatter = createExportTextFormatter(run);
   const side = appendSvgNode(parent, 'g', { class: 'stage-svg', transform: `translate(${x} 0)` });
   const head = { x: MARGIN, y: 30, 'font-size': 22, 'font-weight': 700, fill: 'var(--ink)' };
   appendSvgNode(side, 'text', head, name);
@@ -68,19 +68,13 @@ export function drawClusterComparisonImage(
 ): SvgDrawing {
   const [first] = runs;
   if (first === undefined) throw new Error('there is nothing to compare');
-  const formatter = createExportTextFormatter(first.run.algorithm);
+  const formatter = createExportTextFormatter(first.run);
   const shape = new SvgNode('g');
   const namesPx = 16 + Math.max(...runs.map(({ name }) => estimateTextWidth(name, 15, true)));
   const leaderBarPx = width - 2 * MARGIN - namesPx;
   const spanUs = Math.max(1, ...runs.map(({ run }) => run.frontier.us));
   const leaderBars = runs.map(({ run }, index) =>
-    drawLeaderBar(
-      run,
-      createExportTextFormatter(run.algorithm),
-      leaderBarPx,
-      spanUs,
-      `strip${index}`,
-    ),
+    drawLeaderBar(run, createExportTextFormatter(run), leaderBarPx, spanUs, `strip${index}`),
   );
   const legend = drawLeaderBarLegend(leaderBars, formatter, width - 2 * MARGIN);
   const rowPx = TALL_LEADER_BAR_ROWS.height + LEADER_BAR_GAP;

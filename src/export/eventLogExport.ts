@@ -40,9 +40,9 @@ export function formatEventLog(
   const to = run.trace.countAt(range.toUs);
   switch (format) {
     case 'mermaid':
-      return formatMermaidDiagram(run, createExportTextFormatter(run.algorithm), { from, to }, all);
+      return formatMermaidDiagram(run, createExportTextFormatter(run), { from, to }, all);
     case 'shiviz':
-      return formatShivizLog(run, createExportTextFormatter(run.algorithm), { from, to });
+      return formatShivizLog(run, createExportTextFormatter(run), { from, to });
     case 'ndjson':
       return Array.from(iterateTraceEvents(run, from, to), (event) => JSON.stringify(event));
   }

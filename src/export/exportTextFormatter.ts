@@ -1,7 +1,7 @@
 /** Translates and formats the text in exported files. Works in both the browser and the CLI. */
 import type { TOptions } from 'i18next';
 import { createInstance } from 'i18next';
-import type { Algorithm, Micros, TranslatablePhrase } from '../engine/protocol';
+import type { Micros, TranslatablePhrase } from '../engine/protocol';
 import { narrationTexts as narration } from '../narration/narrationTexts';
 import { NARRATION_NAMESPACE, formatPhrase } from '../narration/phraseFormat';
 import type { StageViewOptions } from '../scene/types';
@@ -11,6 +11,8 @@ import { initialPageTexts } from '../i18n/en/initialPage';
 import { timeNavigationTexts } from '../i18n/en/timeNavigation';
 import { timelineTexts } from '../i18n/en/timeline';
 import { formatZoomedAxisTick } from '../i18n/formatAxisTick';
+import { TIME_UNIT_OPTIONS, getRunLanguage, timeUnitPostProcessor } from '../i18n/timeUnit';
+import type { RunView } from '../session/types';
 
 /** English is the only language so far. */
 const LANGUAGE = 'en';
@@ -28,12 +30,15 @@ export interface ExportTextFormatter {
 }
 
 export function createExportTextFormatter({
-  presentation,
-}: Pick<Algorithm, 'presentation'>): ExportTextFormatter {
-  const i18n = createInstance();
+  algorithm: { presentation },
+  scenario,
+}: Pick<RunView, 'algorithm' | 'scenario'>): ExportTextFormatter {
+  const language = getRunLanguage(scenario, LANGUAGE);
+  const i18n = createInstance().use(timeUnitPostProcessor);
   const uiTexts = { ...initialPageTexts, ...legendTexts, ...timeNavigationTexts, ...timelineTexts };
   void i18n.init({
-    lng: LANGUAGE,
+    ...TIME_UNIT_OPTIONS,
+    lng: language,
     resources: {
       [LANGUAGE]: { page: uiTexts, face: presentation.texts.en, [NARRATION_NAMESPACE]: narration },
     },
@@ -51,8 +56,8 @@ export function createExportTextFormatter({
     t: createTranslator('page'),
     words,
     say: (phrase) => formatPhrase(phrase, words),
-    instant: (us) => formatTime(us, LANGUAGE),
-    axis: (us, lastUs) => formatLeaderBarAxisTick(us, lastUs, LANGUAGE),
-    fineAxis: (us, stepUs, lastUs) => formatZoomedAxisTick(us, stepUs, lastUs, LANGUAGE),
+    instant: (us) => formatTime(us, language),
+    axis: (us, lastUs) => formatLeaderBarAxisTick(us, lastUs, language),
+    fineAxis: (us, stepUs, lastUs) => formatZoomedAxisTick(us, stepUs, lastUs, language),
   };
 }

@@ -6,6 +6,8 @@ import { isNotableEvent } from '../narration/notableEvents';
 import { estimateTextWidth } from '../scene/fontMetrics';
 import type { RunView } from '../session/types';
 import type { ExportTextFormatter } from './exportTextFormatter';
+import { hasRounds } from '../narration/rounds';
+import { getRoundCaption } from '../narration/roundSummary';
 
 export interface ImageCaption {
   /**
@@ -28,6 +30,10 @@ export function buildImageCaption(
   { say, instant }: ExportTextFormatter,
   pace: number | 'auto' | null,
 ): ImageCaption {
+  const round = hasRounds(run)
+    ? getRoundCaption(run, say, pace !== null, MAX_CAPTION_LENGTH)
+    : null;
+  if (round !== null) return { when: '', text: round };
   const end = findWhyRunIsStuck(run);
   const when = instant(run.playhead.us);
   // At the end of a scenario, describe the cluster's state. The usual caption, "The scenario is

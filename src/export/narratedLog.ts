@@ -7,6 +7,7 @@ import type { RunView } from '../session/types';
 import { formatBugLabel } from './bugLabel';
 import type { ExportTimeRange } from './eventLogExport';
 import { createExportTextFormatter } from './exportTextFormatter';
+import { hasRounds } from '../narration/rounds';
 
 /**
  * The kinds of key event that concern the whole cluster. They get their own log line, because the
@@ -31,7 +32,7 @@ export function formatNarratedLog(
   { fromUs, toUs }: ExportTimeRange,
   includesRoutine: boolean,
 ): string[] {
-  const { say } = createExportTextFormatter(run.algorithm);
+  const { say, instant } = createExportTextFormatter(run);
   const entries = getKeyEvents(run)
     .all.filter(({ kind, us }) => CLUSTER_EVENTS.has(kind) && us >= fromUs && us <= toUs)
     // Sort each key event (such as an election result) just after the last step that belongs to it.
@@ -46,7 +47,8 @@ export function formatNarratedLog(
     });
   }
   entries.sort((a, b) => a.us - b.us || a.order - b.order);
-  const formatTime = (us: number): string => `${(us / 1000).toFixed(1)} ms`;
+  const formatTime = (us: number): string =>
+    hasRounds(run) ? instant(us) : `${(us / 1000).toFixed(1)} ms`;
   const lines = entries
     .filter(
       ({ order, text }, index) => Number.isInteger(order) || text !== entries[index - 1]?.text,

@@ -52,7 +52,7 @@ const DEFAULT_STAGE_OPTIONS: StageExportOptions = { messages: 'focus', positions
 
 function drawView(run: RunView, options: ImageExportOptions): SvgDrawing {
   const { subject, wide, look, size = DEFAULT_SIZE } = options;
-  const formatter = createExportTextFormatter(run.algorithm);
+  const formatter = createExportTextFormatter(run);
   switch (subject) {
     case 'stage': {
       const { width, height } = SLIDE_VIEWBOX_SIZE;

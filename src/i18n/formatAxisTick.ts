@@ -6,6 +6,7 @@ import {
   MINUTE_US,
   SECONDS_FROM_US,
 } from './formatNumbersAndTimes';
+import { appendTimeUnit, usesMessageDelays } from './timeUnit';
 
 /**
  * Formats one tick label. The unit depends on the tick spacing and the last tick, so all ticks of
@@ -18,8 +19,8 @@ export function formatZoomedAxisTick(
   language: string,
 ): string {
   if (us === 0) return '0';
-  if (stepUs < 500_000 && lastUs < SECONDS_FROM_US)
-    return `${formatNumber(us / 1000, 1, language)} ms`;
+  if (usesMessageDelays(language) || (stepUs < 500_000 && lastUs < SECONDS_FROM_US))
+    return appendTimeUnit(formatNumber(us / 1000, 1, language), language);
   const decimals = Math.max(0, Math.ceil(6 - Math.log10(stepUs)));
   if (lastUs <= MINUTE_US) return `${formatNumber(us / 1_000_000, decimals, language)} s`;
   return formatMinutesAndSeconds(us, [decimals, decimals], language);

@@ -2,6 +2,7 @@
  * Formats a set of durations in one common unit, for example on a chart axis or in a table column.
  */
 import { formatNumber, SECONDS_FROM_US } from './formatNumbersAndTimes';
+import { appendTimeUnit } from './timeUnit';
 
 export type DurationUnit = 'ms' | 's';
 
@@ -17,6 +18,6 @@ export function chooseDurationUnit(durationsMs: readonly (number | null)[]): Dur
  * `0.186 s` compared with `61.2 s`.
  */
 export function formatDuration(ms: number, unit: DurationUnit, language: string): string {
-  if (unit === 'ms') return `${formatNumber(ms, ms < 10 ? 1 : 0, language)} ms`;
+  if (unit === 'ms') return appendTimeUnit(formatNumber(ms, ms < 10 ? 1 : 0, language), language);
   return `${formatNumber(ms / 1000, ms < 1000 ? 3 : ms < 10_000 ? 2 : 1, language)} s`;
 }

@@ -1,5 +1,6 @@
 /** Locale-aware formatting of numbers and times. */
 import type { Micros } from '../engine/protocol';
+import { appendTimeUnit, usesMessageDelays } from './timeUnit';
 
 /**
  * Cached because creating an `Intl.NumberFormat` is slow and allocates a lot, and the clock is
@@ -63,14 +64,17 @@ export function formatMinutesAndSeconds(
  */
 function formatLongTime(us: Micros, minDecimals: number, language: string): string | null {
   const rounded = Math.round(us / 100) * 100;
-  if (rounded < SECONDS_FROM_US) return null;
+  if (rounded < SECONDS_FROM_US || usesMessageDelays(language)) return null;
   if (rounded >= MINUTE_US) return formatMinutesAndSeconds(rounded, [minDecimals, 4], language);
   return `${getNumberFormat(language, minDecimals, 4).format(rounded / 1_000_000)} s`;
 }
 
 /** Formats a timestamp for display: `812.4 ms`, `12.5 s`, `18:51.8725 min`. */
 export function formatTime(us: Micros, language: string): string {
-  return formatLongTime(us, 0, language) ?? `${formatNumber(us / 1000, 1, language)} ms`;
+  return (
+    formatLongTime(us, 0, language) ??
+    appendTimeUnit(formatNumber(us / 1000, 1, language), language)
+  );
 }
 
 /**
@@ -83,12 +87,13 @@ export function formatPlaybackClockTime(us: Micros, language: string): string {
   const ms = us / 1000;
   const text =
     roundWithoutIntl(ms, 1, language)?.toFixed(1) ?? getNumberFormat(language, 1, 1).format(ms);
-  return `${text} ms`;
+  return appendTimeUnit(text, language);
 }
 
 /** Formats a tick label on the leader bar. The last tick, `lastUs`, sets the unit for all ticks. */
 export function formatLeaderBarAxisTick(us: Micros, lastUs: Micros, language: string): string {
   if (us === 0) return '0';
+  if (usesMessageDelays(language)) return formatTime(us, language);
   if (lastUs < 1_000_000) return `${formatNumber(us / 1000, 0, language)} ms`;
   if (lastUs < 5 * MINUTE_US) return `${formatNumber(us / 1_000_000, 2, language)} s`;
   return `${formatNumber(us / MINUTE_US, 2, language)} min`;

@@ -5,6 +5,8 @@
 import i18next from 'i18next';
 import { initReactI18next } from 'react-i18next';
 import type { Algorithm } from '../engine/protocol';
+import type { Scenario } from '../scenario/types';
+import { TIME_UNIT_OPTIONS, getRunLanguage, timeUnitPostProcessor } from './timeUnit';
 
 /** The namespaces that do not belong to an algorithm. */
 const PAGE_NAMESPACE = 'page';
@@ -17,21 +19,32 @@ let lazyTexts: TranslationTable = {};
 
 /** Initializes i18next synchronously, so `t` works as soon as this returns. */
 export function initTranslations(page: TranslationTable, narration: TranslationTable): void {
-  void i18next.use(initReactI18next).init({
-    lng: 'en',
-    fallbackLng: 'en',
-    resources: {
-      en: { [PAGE_NAMESPACE]: { ...page, ...lazyTexts }, [NARRATION_NAMESPACE]: narration },
-    },
-    ns: [PAGE_NAMESPACE, NARRATION_NAMESPACE],
-    defaultNS: PAGE_NAMESPACE,
-    keySeparator: false,
-    nsSeparator: false,
-    // React already escapes rendered text.
-    interpolation: { escapeValue: false },
-    react: { useSuspense: false },
-    initAsync: false,
-  });
+  void i18next
+    .use(initReactI18next)
+    .use(timeUnitPostProcessor)
+    .init({
+      ...TIME_UNIT_OPTIONS,
+      lng: 'en',
+      fallbackLng: 'en',
+      resources: {
+        en: { [PAGE_NAMESPACE]: { ...page, ...lazyTexts }, [NARRATION_NAMESPACE]: narration },
+      },
+      ns: [PAGE_NAMESPACE, NARRATION_NAMESPACE],
+      defaultNS: PAGE_NAMESPACE,
+      keySeparator: false,
+      nsSeparator: false,
+      // React already escapes rendered text.
+      interpolation: { escapeValue: false },
+      react: { useSuspense: false },
+      initAsync: false,
+    });
+}
+
+/** Makes the page show times in the unit of the scenario's timing. */
+export function applyTimeUnit(scenario: Scenario): void {
+  if (!i18next.isInitialized) return;
+  const language = getRunLanguage(scenario, i18next.language);
+  if (language !== i18next.language) void i18next.changeLanguage(language);
 }
 
 /** Registers the texts of a lazily loaded module. */

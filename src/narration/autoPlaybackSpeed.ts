@@ -7,6 +7,7 @@ import type { Micros } from '../engine/protocol';
 import type { RunView } from '../session/types';
 import { getRunHistory } from './runHistoryIndex';
 import { hasNotableMessageInFlight } from './notableEvents';
+import { hasRounds } from './rounds';
 
 /**
  * The speeds the user can choose: a 1-2-5 series from 1 to 100,000 virtual ms per wall-clock
@@ -15,6 +16,15 @@ import { hasNotableMessageInFlight } from './notableEvents';
 export const SELECTABLE_PLAYBACK_SPEEDS: readonly number[] = [
   1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000, 20_000, 50_000, 100_000,
 ];
+
+/** The speeds under textbook timing, in message delays per second. */
+const ROUND_PLAYBACK_SPEEDS: readonly number[] = [0.1, 0.2, 0.5, 1, 2, 5, 10];
+/** Under textbook timing, Auto playback shows each round for this many seconds. */
+const PLAYBACK_SECONDS_PER_ROUND = 2;
+
+export function getSelectableSpeeds(run: RunView): readonly number[] {
+  return hasRounds(run) ? ROUND_PLAYBACK_SPEEDS : SELECTABLE_PLAYBACK_SPEEDS;
+}
 
 /** While the cluster is idle, Auto playback shows one heartbeat interval in this many seconds. */
 export const PLAYBACK_SECONDS_PER_HEARTBEAT = 1;
@@ -59,6 +69,7 @@ export interface AutoPlaybackSpeed {
  * must already be simulated up to `us`.
  */
 export function computeAutoPlaybackSpeed(run: RunView, us: Micros): AutoPlaybackSpeed {
+  if (hasRounds(run)) return { msPerSecond: 1 / PLAYBACK_SECONDS_PER_ROUND, why: 'default' };
   const { routineUs, detectionUs } = run.algorithm.presentation.periods(run.params);
   const quiet = clampSpeed(routineUs / 1000 / PLAYBACK_SECONDS_PER_HEARTBEAT);
   const election = isElectionInProgress(run, us)

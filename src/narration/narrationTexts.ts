@@ -8,6 +8,7 @@ import { stuckClusterCaptionTexts } from './stuckClusterTexts';
 import { leaderConflictCaptionTexts } from './leaderConflictTexts';
 import { stepCaptionTexts } from './genericStepCaptionTexts';
 import { electionCaptionTexts } from './electionCaptions';
+import { roundSummaryTexts } from './roundSummaryTexts';
 
 /**
  * Templates for property violations. Only an unexpected violation, which indicates a bug, names the
@@ -179,5 +180,6 @@ export const narrationTexts: { readonly [key: string]: string } = {
   ...stuckClusterCaptionTexts,
   ...violationTexts,
   ...stepCaptionTexts,
+  ...roundSummaryTexts,
   ...highlightTexts,
 };

@@ -39,6 +39,9 @@ export const initialPageTexts = {
   'time.atSceneEnd': 'You are at the end of the scene.',
   'time.held': 'Events are on hold. Choose what happens next.',
 
+  'time.roundBack': 'Previous round',
+  'time.roundForward': 'Next round',
+  'time.round': 'Round',
   'pace.group': 'Speed',
   'pace.button': 'Speed: {{speed}}',
   'pace.autoTip':
@@ -46,6 +49,7 @@ export const initialPageTexts = {
   'pace.realTime': 'Real time',
   'pace.timesSlower': '{{factor}}× slower',
   'pace.timesFaster': '{{factor}}× faster',
+  'pace.perSecond': '{{time}} per second',
   'pace.slowest': 'This is the lowest speed.',
   'pace.fastest': 'This is the highest speed.',
   'pace.behind': 'This device cannot simulate any faster.',

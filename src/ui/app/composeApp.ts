@@ -16,7 +16,7 @@ import {
   launchPresenterNotes,
   loadAndTogglePresentationMode,
 } from '../features/present/presentationLauncher';
-import { prefersReducedMotion } from '../state/persistence/theme';
+import { prefersReducedMotion } from '../lib/reducedMotion';
 import { launchComparison } from '../features/compare/comparisonLauncher';
 import { watchModelDeviations } from '../features/notices/modelDeviationNotices';
 import type { FrameLoop } from '../lib/frameLoop';

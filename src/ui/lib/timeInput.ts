@@ -3,13 +3,19 @@ import type { Micros } from '../../engine/protocol';
 import { parseTypedNumber } from '../../scenario/parseTypedNumber';
 import { MAX_TIME_MS } from '../../scenario/limits';
 
-const MS_PER_UNIT: { readonly [unit: string]: number } = { ms: 1, s: 1000, min: 60_000 };
+const MS_PER_UNIT: { readonly [unit: string]: number } = {
+  ms: 1,
+  delay: 1,
+  delays: 1,
+  s: 1000,
+  min: 60_000,
+};
 
 /** Returns NaN if the text is not a time. */
 function parseMilliseconds(text: string): number {
   const [, minutes, seconds] = /^(\d+):([0-5]\d(?:\.\d+)?)\s*(?:min)?$/i.exec(text) ?? [];
   if (minutes !== undefined) return Number(minutes) * 60_000 + Number(seconds) * 1000;
-  const [, digits = '', unit = ''] = /^(.*?)\s*(ms|s|min)?$/i.exec(text) ?? [];
+  const [, digits = '', unit = ''] = /^(.*?)\s*(ms|delays?|s|min)?$/i.exec(text) ?? [];
   return (parseTypedNumber(digits) ?? NaN) * (MS_PER_UNIT[unit.toLowerCase() || 'ms'] as number);
 }
 

@@ -232,8 +232,7 @@ const { CR2, CR4, CR5, CR7, CR8 } = {
     else: { of: 'CR5', if: IS_NOT_OWN },
     if: OUTRANKS,
     lines: ['if x outranks id: become a relay; forward ELECTION(x)'],
-    caption:
-      '{{node}} forwards ID {{id}} to {{next}}, because that ID is {{better}} than its own.',
+    caption: '{{node}} forwards ID {{id}} to {{next}}, because that ID is {{better}} than its own.',
   },
   CR4: {
     group: ELECTION,

@@ -14,6 +14,7 @@ import { isAwaitingAnswer, shouldHideStuckRunWarning } from '../../state/stores/
 import { isLandscapePhone, isSmallPage } from '../../lib/pageWidth';
 import { usePhraseFormatter } from '../../lib/translateCaptions';
 import { useBreakpointMessage } from './useBreakpointMessage';
+import { useRoundCaption } from './useRoundCaption';
 
 /**
  * The number of characters that fit on two lines beside the next-step button, or three lines on a
@@ -54,6 +55,7 @@ export function useCaption(maxChars = Infinity): CaptionContent {
   const isChoicePanelOpen = useStore(stores.view, ({ panel }) => panel === 'choosing');
   const present = useStore(pageStore, (state) => state.present);
   const timeline = useStore(stores.view, (state) => state.timeline);
+  const getRoundCaption = useRoundCaption(session);
   const stopped = useBreakpointMessage();
   const isNarratedByLesson = useStore(stores.lesson, shouldHideStuckRunWarning);
   const isQuestionOpen = useStore(
@@ -68,13 +70,6 @@ export function useCaption(maxChars = Infinity): CaptionContent {
   const silent = { when: '', end, aloud: true, keyEvent: null };
   // Describing the current state would give away the answer to the lesson's question.
   if (isQuestionOpen) return { ...silent, text: '', end: null };
-  if (end !== null) {
-    const when = formatTime(session.playhead.us, i18n.language);
-    return { ...silent, text: `${stopped} ${say(end.phrase)}`.trim(), when };
-  }
-  const caption = getCurrentCaption(session, playing, pace);
-  if (caption === null) return { ...silent, text: t('caption.start') };
-  const { us, keyEvent } = caption;
   const isNarrow = present || isSmallPage();
   const layoutLimit =
     timeline && isLandscapePhone()
@@ -83,6 +78,15 @@ export function useCaption(maxChars = Infinity): CaptionContent {
         ? MAX_CHARS_NARROW
         : MAX_CHARS;
   const availableChars = Math.min(maxChars, layoutLimit) - stopped.length;
+  const round = getRoundCaption?.(session, say, playing, availableChars) ?? null;
+  if (round !== null) return { ...silent, text: `${stopped} ${round}`.trim() };
+  if (end !== null) {
+    const when = formatTime(session.playhead.us, i18n.language);
+    return { ...silent, text: `${stopped} ${say(end.phrase)}`.trim(), when };
+  }
+  const caption = getCurrentCaption(session, playing, pace);
+  if (caption === null) return { ...silent, text: t('caption.start') };
+  const { us, keyEvent } = caption;
   return {
     text: `${stopped} ${formatCaptionText(session, caption, say, availableChars)}`.trim(),
     when: us === null ? '' : formatTime(us, i18n.language),

@@ -22,7 +22,7 @@ import { ToastNotices } from '../notices/ToastNotices';
 import { Button } from '../../components/Button';
 import { MoreButton } from '../menus/MoreButton';
 import { NodeCountPicker, SeedField } from '../settings/RunSetupPickers';
-import { prefersReducedMotion } from '../../state/persistence/theme';
+import { prefersReducedMotion } from '../../lib/reducedMotion';
 import {
   PlaybackClock,
   SpeedControl,

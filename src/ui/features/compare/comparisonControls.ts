@@ -18,6 +18,7 @@ import { createPlaybackControls } from '../../state/player/playbackControls';
 import type { RunStores } from '../../state/stores/createRunStores';
 import { createComparisonStepControls } from './comparisonStepControls';
 import type { CombinedSession } from './combinedSession';
+import { hasRounds } from '../../../narration/rounds';
 
 export interface ComparisonControlsDependencies {
   /** The `App` of the main run, which is the run that the URL tracks. */
@@ -112,6 +113,8 @@ export function createComparisonControls(
       pauseAndMove,
       () => stores.view.getState().messages === 'all',
     ),
+    // Rounds are the same span of time in every cluster.
+    ...(hasRounds(together) && { storyForward: time.storyForward, storyBack: time.storyBack }),
     amend: notifySingleRunOnly,
     hold: notifySingleRunOnly,
     unhold: notifySingleRunOnly,

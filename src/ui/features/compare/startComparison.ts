@@ -17,7 +17,7 @@ import { clearSelection } from '../../state/stores/selectionStore';
 import type { App } from '../../state/context/appContext';
 import type { ActiveComparison, ComparedCluster } from '../../state/context/comparisonStore';
 import { comparisonStore } from '../../state/context/comparisonStore';
-import { prefersReducedMotion } from '../../state/persistence/theme';
+import { prefersReducedMotion } from '../../lib/reducedMotion';
 import type { ComparedRun } from '../../state/stores/comparedRunType';
 import { generateSeed } from '../../lib/randomSeed';
 import { notifyOfScenarioEdit } from '../../state/player/scenarioEditNotices';

@@ -93,7 +93,7 @@ export async function* renderAnimationFrames(
   const session = await prepareSession(source, isWanted);
   if (session === null) return;
   const { fromUs, toUs, pace, look } = source;
-  const speech = createExportTextFormatter(source.algorithm);
+  const speech = createExportTextFormatter(source);
   const { width, height } = SLIDE_VIEWBOX_SIZE;
   const view = createStaticSceneOptions(
     speech,

@@ -20,6 +20,7 @@ import { formatTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { downloadText } from '../../lib/download';
 import { runExportAndReportErrors } from '../../state/actions/runExportAndReportErrors';
 import type { GradingResult } from './gradingStore';
+import { getRunLanguage } from '../../../i18n/timeUnit';
 
 /** Opens an answer's run, with a notice that leads back to the table. */
 async function openAnswer({ runAccess }: App, { link }: GradedAnswer, by: string): Promise<void> {
@@ -101,7 +102,7 @@ function Row({ answer }: { readonly answer: GradedAnswer }): ReactNode {
         <Result answer={answer} />
       </td>
       <td>
-        {atMs !== null && formatTime(Math.round(atMs) * 1000, i18n.language)}
+        {atMs !== null && formatTime(Math.round(atMs) * 1000, getRunLanguage({}, i18n.language))}
         {event !== null && (
           <span className="answers__more">
             {t('answers.event', { event: formatNumber(event, 0, i18n.language) })}

@@ -8,6 +8,7 @@ import { formatTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { getAmbiguousNumberError } from '../../lib/ambiguousNumberErrors';
 import type { ParsedCommandTime } from './parseCommandTime';
 import { parseCommandTime } from './parseCommandTime';
+import { appendTimeUnit } from '../../../i18n/timeUnit';
 
 /**
  * Returns a parser for a command's time. The parser rejects times after the end of the run or
@@ -23,7 +24,7 @@ export function useCommandTimeParser(): (text: string) => ParsedCommandTime {
 
 /** Formats a time at full precision, so that it parses back to the same value. */
 export function formatExactTime(us: Micros, language: string): string {
-  return `${formatNumber(us / 1000, 3, language)} ms`;
+  return appendTimeUnit(formatNumber(us / 1000, 3, language), language);
 }
 
 interface Props {

@@ -24,6 +24,7 @@ import { pageStore } from '../../state/stores/globalUiStore';
 import { PageActionMenuItem, PageMenuChoices, PageMenuItem } from './pageMenuItems';
 import { SpeedMenuItems } from './SpeedMenuItems';
 import { ToolsMenuItems } from './ToolsMenuItems';
+import { hasRounds } from '../../../narration/rounds';
 
 /** Below this width the header hides most buttons. Must match the breakpoint in the stylesheets. */
 const COLLAPSED_HEADER_PX = 980;
@@ -96,13 +97,15 @@ export function MoreMenuItems(): ReactNode {
 
 function PlaybackItems(): ReactNode {
   const { t } = useTranslation();
+  // The menu offers the kind of step that the playback bar does not.
+  const step = hasRounds(useApp().session) ? 'event' : 'story';
   return (
     <>
       <MenuSection label={t('menus.goTo')}>
         <PageActionMenuItem action="nextReign" />
         <PageActionMenuItem action="replay" icon={RotateCcw} />
-        <PageActionMenuItem action="storyBack" />
-        <PageActionMenuItem action="storyForward" />
+        <PageActionMenuItem action={`${step}Back`} />
+        <PageActionMenuItem action={`${step}Forward`} />
         <PageActionMenuItem action="toStart" />
         <PageActionMenuItem action="toEnd" />
         <PageActionMenuItem action="goTo" />

@@ -2,16 +2,16 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { SELECTABLE_PLAYBACK_SPEEDS } from '../../../narration/autoPlaybackSpeed';
+import { getSelectableSpeeds } from '../../../narration/autoPlaybackSpeed';
 import { useApp } from '../../state/context/appContext';
 import { formatSpeed } from './formatSpeed';
 import { PageActionMenuItem, PageMenuChoices } from './pageMenuItems';
 
 export function SpeedMenuItems(): ReactNode {
   const { t, i18n } = useTranslation();
-  const { controls, stores } = useApp();
+  const { session, controls, stores } = useApp();
   const speed = useStore(stores.player, ({ pace }) => pace);
-  const presets = SELECTABLE_PLAYBACK_SPEEDS.map((preset) => ({
+  const presets = getSelectableSpeeds(session).map((preset) => ({
     id: String(preset),
     label: formatSpeed(t, preset, i18n.language),
   }));

@@ -16,6 +16,8 @@ import { ErrorBoundary, useThrowToBoundary } from '../../components/ErrorBoundar
 import { createLazyComponent } from '../../components/createLazyComponent';
 import { formatSpeed } from '../menus/formatSpeed';
 import { MenuButton } from '../menus/MenuButton';
+import { hasRounds } from '../../../narration/rounds';
+import { PAGE_ACTIONS } from '../../state/actions/pageActions';
 
 export const loadPlaybackDialog = () => import('./PlaybackDialog');
 export const PlaybackDialog = createLazyComponent(
@@ -108,7 +110,7 @@ export function PlaybackButtons(): ReactNode {
   return (
     <div className="transport__group transport__time" role="group" aria-label={t('time.controls')}>
       <ActionButton action="beatBack" />
-      <ActionButton action="eventBack" />
+      <StepButton direction="Back" />
       <ActionButton
         action="toggle"
         className="button--strong button--play"
@@ -117,9 +119,28 @@ export function PlaybackButtons(): ReactNode {
         icon={playing ? Pause : Play}
         {...((playing || loops) && { disabledReason: null })}
       />
-      <ActionButton action="eventForward" />
+      <StepButton direction="Forward" />
       <ActionButton action="beatForward" />
     </div>
+  );
+}
+
+/** Steps by one event, or by one round under textbook timing. */
+function StepButton({ direction }: { readonly direction: 'Back' | 'Forward' }): ReactNode {
+  const app = useApp();
+  const { t } = useTranslation();
+  useSessionTick();
+  if (!hasRounds(app.session)) return <ActionButton action={`event${direction}`} />;
+  const { icon, blocked } = PAGE_ACTIONS[`event${direction}`];
+  const reason = blocked(app);
+  return (
+    <ActionButton
+      action={`story${direction}`}
+      icon={icon}
+      label={t(`time.round${direction}`)}
+      iconLabel={t('time.round')}
+      disabledReason={reason === null ? null : t(reason)}
+    />
   );
 }
 

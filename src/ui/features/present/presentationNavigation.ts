@@ -7,7 +7,7 @@ import { getKeyEvents } from '../../../narration/keyEventList';
 import { getRunEndUs } from '../../../scenario/commandTimeShift';
 import type { Session } from '../../../session/types';
 import type { App } from '../../state/context/appContext';
-import { prefersReducedMotion } from '../../state/persistence/theme';
+import { prefersReducedMotion } from '../../lib/reducedMotion';
 import {
   updateLessonProgress,
   setAnswerRevealed,

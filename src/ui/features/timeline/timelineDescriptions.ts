@@ -12,6 +12,7 @@ import { useApp } from '../../state/context/appContext';
 import { formatTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
 import { usePhraseFormatter } from '../../lib/translateCaptions';
+import { appendTimeUnit } from '../../../i18n/timeUnit';
 
 export interface TimelineTextContext {
   readonly t: TFunction;
@@ -91,7 +92,8 @@ export function formatMessageFields(
 
 /** Formats a duration with a suitable unit, such as `400 ms`, `12.5 s` or `2 min`. */
 export function formatTimeSpan(us: Micros, language: string): string {
-  if (us < 10_000_000) return `${formatNumber(us / 1000, us < 100_000 ? 1 : 0, language)} ms`;
+  if (us < 10_000_000)
+    return appendTimeUnit(formatNumber(us / 1000, us < 100_000 ? 1 : 0, language), language);
   if (us < 120_000_000) return `${formatNumber(us / 1_000_000, 1, language)} s`;
   return `${formatNumber(us / 60_000_000, 1, language)} min`;
 }

@@ -42,7 +42,7 @@ import type { KeyBindings, Shortcut } from '../../lib/keyboardShortcuts';
 import { formatShortcut } from '../../lib/keyboardShortcuts';
 import { isAwaitingAnswer, isAtLessonSceneEnd } from '../stores/lessonStore';
 import { isAtRunEnd } from '../player/isAtRunEnd';
-import { SELECTABLE_PLAYBACK_SPEEDS } from '../../../narration/autoPlaybackSpeed';
+import { getSelectableSpeeds } from '../../../narration/autoPlaybackSpeed';
 import { toggleZoom } from './zoomGestures';
 import { setLoopMarker, togglePlaybackDialog } from '../stores/timeNavigationStore';
 import {
@@ -194,8 +194,8 @@ export const PAGE_ACTIONS = {
     keys: ['+'],
     aliases: ['Shift++', '=', 'NumpadAdd'],
     icon: Plus,
-    blocked: ({ stores }) =>
-      stores.player.getState().pace === SELECTABLE_PLAYBACK_SPEEDS.at(-1) ? 'pace.fastest' : null,
+    blocked: ({ session, stores }) =>
+      stores.player.getState().pace === getSelectableSpeeds(session).at(-1) ? 'pace.fastest' : null,
     go: ({ controls }) => controls.faster(),
   },
   slower: {
@@ -204,8 +204,8 @@ export const PAGE_ACTIONS = {
     keys: ['-'],
     aliases: ['NumpadSubtract'],
     icon: Minus,
-    blocked: ({ stores }) =>
-      stores.player.getState().pace === SELECTABLE_PLAYBACK_SPEEDS[0] ? 'pace.slowest' : null,
+    blocked: ({ session, stores }) =>
+      stores.player.getState().pace === getSelectableSpeeds(session)[0] ? 'pace.slowest' : null,
     go: ({ controls }) => controls.slower(),
   },
   autoPace: {

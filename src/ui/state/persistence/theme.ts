@@ -53,7 +53,3 @@ export function initTheme(): void {
     if (theme !== before.theme) writeLocalStorage('theme', theme);
   });
 }
-
-export function prefersReducedMotion(): boolean {
-  return window.matchMedia('(prefers-reduced-motion: reduce)').matches;
-}

@@ -7,11 +7,14 @@ import { getKeyEvents } from '../../../narration/keyEventList';
 import { findNextNotableEvent, findPreviousNotableEvent } from '../../../narration/notableEvents';
 import { getRunEndUs } from '../../../scenario/commandTimeShift';
 import { showNotice } from '../stores/noticeStore';
-import type { RunStores } from '../stores/createRunStores';
 import { clearPlaybackLoop, getPlaybackLoopRange } from '../stores/timeNavigationStore';
 import type { RunControls, RunControlsDependencies } from './runControls';
 import { getFasterSpeed, getNearestSpeed, getSlowerSpeed } from './playbackSpeed';
 import { isAtRunEnd } from './isAtRunEnd';
+import { applyTimeUnit } from '../../../i18n/initTranslations';
+import { getSelectableSpeeds } from '../../../narration/autoPlaybackSpeed';
+import { findNextStop, findPreviousStop } from '../../../narration/presentationStops';
+import { getRoundEndUs, getRoundNumber, hasRounds } from '../../../narration/rounds';
 
 /** The maximum number of events that a forward search simulates. */
 const SEARCH_EVENTS = 60_000;
@@ -51,6 +54,7 @@ export function createPlaybackControls({
 }: PlaybackDependencies): PlaybackControls {
   const changed: RunControls['changed'] = (what) => {
     const { tick, opened, playing } = stores.player.getState();
+    applyTimeUnit(session.scenario);
     const isNewRun = what === 'opened' || what === 'entered';
     stores.player.setState({ tick: tick + 1, opened: isNewRun ? opened + 1 : opened });
     // The loop belonged to the previous run.
@@ -80,9 +84,17 @@ export function createPlaybackControls({
     if (stores.player.getState().playing) stores.player.setState({ playing: false });
     player.seekUs(us);
   };
+  const changeSpeed = (getSpeed: typeof getFasterSpeed): void => {
+    const { pace, auto } = stores.player.getState();
+    const presets = getSelectableSpeeds(session);
+    // In Auto mode, start from the preset that is closest to the current speed.
+    const current = pace === 'auto' ? getNearestSpeed(auto.msPerSecond, presets) : pace;
+    stores.player.setState({ pace: getSpeed(current, presets) });
+  };
+  applyTimeUnit(session.scenario);
   return {
     changed,
-    ...createSearchControls(stores, session, pauseAndMove),
+    ...createSearchControls({ stores, session, player }, pauseAndMove),
     play: () => setPlaying(canPlay()),
     pause: () => setPlaying(false),
     toggle: () => setPlaying(!stores.player.getState().playing && canPlay()),
@@ -99,8 +111,8 @@ export function createPlaybackControls({
     seekUs: seekAsync,
     seekEvent: (event) => pauseAndMove(() => session.seekEvent(event)),
     setPace: (pace) => stores.player.setState({ pace }),
-    faster: () => stores.player.setState({ pace: getFasterSpeed(getCurrentSpeedPreset(stores)) }),
-    slower: () => stores.player.setState({ pace: getSlowerSpeed(getCurrentSpeedPreset(stores)) }),
+    faster: () => changeSpeed(getFasterSpeed),
+    slower: () => changeSpeed(getSlowerSpeed),
     replay: () => {
       player.cancelSeek();
       stores.selection.setState({ message: null });
@@ -117,15 +129,18 @@ type SearchControls = Pick<
 
 /** The controls that search for their destination. Forward searches may simulate more events. */
 function createSearchControls(
-  stores: RunStores,
-  session: RunControlsDependencies['session'],
+  { stores, session, player }: Pick<PlaybackDependencies, 'stores' | 'session' | 'player'>,
   pauseAndMove: PauseAndMove,
 ): SearchControls {
   /**
    * Simulates until `findTarget` returns an event to seek to, but never past the scenario's end. If
    * nothing is found, discards the extra events and shows a notification.
    */
-  const search = (findTarget: (from: number) => number | null, notFoundKey: string): void =>
+  const search = (
+    findTarget: (from: number) => number | null,
+    notFoundKey: string,
+    moveTo = (event: number): void => session.seekEvent(event),
+  ): void =>
     pauseAndMove(() => {
       const { playhead, frontier, scenario } = session;
       let at = findTarget(playhead.event);
@@ -137,39 +152,63 @@ function createSearchControls(
         session.computeTo(Math.min(us + CHUNK_US, untilUs), Infinity);
         at = findTarget(playhead.event);
       }
-      if (at !== null) return session.seekEvent(at);
+      if (at !== null) return moveTo(at);
       if (session.frontier.us > frontier.us) session.forgetFrom(frontier);
       showNotice({ key: notFoundKey, values: {}, tone: 'info', way: null });
     });
   const showsAllMessages = (): boolean => stores.view.getState().messages === 'all';
-  /**
-   * Creates a search for the next event that has a caption. It examines each event only once,
-   * however often it is called.
-   */
-  const createNextStoryFinder = (): ((from: number) => number | null) => {
+  /** Creates a search that examines each event only once, however often it is called. */
+  const createFinder = (
+    findNext: (from: number, searchedUpTo: number) => number | null,
+  ): ((from: number) => number | null) => {
     let searchedUpTo = 0;
     return (from) => {
-      const next = findNextNotableEvent(session, Math.max(searchedUpTo, from));
+      const next = findNext(from, searchedUpTo);
       searchedUpTo = session.frontier.event;
       return next;
     };
   };
+  const stepByRound = (by: 1 | -1): void => {
+    player.finishAnimation();
+    pauseAndMove(() => {
+      // At the end of a round, the next microsecond already belongs to the following round.
+      const { us } = session.playhead;
+      const round = by > 0 ? getRoundNumber(us + 1) : getRoundNumber(us) - 1;
+      if (round === 0) player.animateTo(0, 0);
+      else player.animateTo(getRoundEndUs(round));
+    });
+  };
+  /** Under textbook timing, the messages are seen traveling on the way to a stop. */
+  const moveToStop = (event: number): void => {
+    if (!hasRounds(session)) session.seekEvent(event);
+    else player.animateTo(event === 0 ? 0 : session.trace.timeUs(event - 1), event);
+  };
   return {
-    storyForward: () =>
-      showsAllMessages()
-        ? pauseAndMove(() => void session.stepForward())
-        : search(createNextStoryFinder(), 'notice.noBeat'),
-    storyBack: () =>
+    storyForward: () => {
+      if (hasRounds(session)) stepByRound(1);
+      else if (showsAllMessages()) pauseAndMove(() => void session.stepForward());
+      else
+        search(
+          createFinder((from, upTo) => findNextNotableEvent(session, Math.max(from, upTo))),
+          'notice.noBeat',
+        );
+    },
+    storyBack: () => {
+      if (hasRounds(session)) return stepByRound(-1);
       pauseAndMove(() => {
         if (showsAllMessages()) session.stepBack();
         else session.seekEvent(findPreviousNotableEvent(session, session.playhead.event));
-      }),
-    beatForward: () =>
-      search((from) => getKeyEvents(session).next(from)?.until ?? null, 'notice.noBeat'),
-    beatBack: () =>
-      pauseAndMove(() => {
-        session.seekEvent(getKeyEvents(session).previous(session.playhead.event)?.until ?? 0);
-      }),
+      });
+    },
+    beatForward: () => {
+      player.finishAnimation();
+      const findStop = createFinder((from, upTo) => findNextStop(session, from, upTo));
+      search(findStop, 'notice.noBeat', moveToStop);
+    },
+    beatBack: () => {
+      player.finishAnimation();
+      pauseAndMove(() => moveToStop(findPreviousStop(session, session.playhead.event)));
+    },
     seekToKeyEvent: (number) =>
       search(
         () => (number === 0 ? 0 : (getKeyEvents(session).all[number - 1]?.until ?? null)),
@@ -181,10 +220,4 @@ function createSearchControls(
         'notice.noReign',
       ),
   };
-}
-
-/** Returns the current playback speed or, in Auto mode, the preset closest to it. */
-function getCurrentSpeedPreset(stores: RunStores): number {
-  const { pace, auto } = stores.player.getState();
-  return pace === 'auto' ? getNearestSpeed(auto.msPerSecond) : pace;
 }

@@ -17,6 +17,8 @@ import { createReadingPauseTimer } from './readingPauseTimer';
 import { isAtRunEnd } from './isAtRunEnd';
 import { createLoopController } from './playbackLoopController';
 import { roundSpeedForDisplay } from './playbackSpeed';
+import { hasRounds } from '../../../narration/rounds';
+import { createStepAnimation } from './stepAnimation';
 
 /** The number of events that take about 6 ms to simulate with all properties checked. */
 export const MAX_EVENTS_PER_FRAME = 2000;
@@ -42,6 +44,13 @@ export interface PlaybackDriver {
    * yet, the playhead waits until it has.
    */
   seekUs(us: Micros): void;
+  /**
+   * Moves the playhead smoothly, forward or backward, while playback stays paused. `event` is the
+   * event count to stop at, if that is not the last event at `us`.
+   */
+  animateTo(us: Micros, event?: number): void;
+  /** Jumps to the end of the current animation, if there is one. */
+  finishAnimation(): void;
   cancelSeek(): void;
   isSeeking(): boolean;
   close(): void;
@@ -66,6 +75,7 @@ export function createPlaybackDriver(ports: PlaybackDriverDependencies): Playbac
   let currentSpeed = computeAutoPlaybackSpeed(session, session.playhead.us).msPerSecond;
   /** The playhead's time, including the fraction of a microsecond that the playhead cannot hold. */
   let exactUs = session.playhead.us;
+  const animation = createStepAnimation(session, stores.player, onSettled);
   const loop = createLoopController({ session, stores });
   const waitForReading = createReadingPauseTimer(session, stores.player);
   /** Stops at the end of the loop or at the first breakpoint hit. */
@@ -99,7 +109,7 @@ export function createPlaybackDriver(ports: PlaybackDriverDependencies): Playbac
     );
     exactUs = now.exactUs;
     currentSpeed = now.msPerSecond;
-    updateAutoSpeed(stores, now.auto);
+    updateAutoSpeed(session, stores, now.auto);
     return now.arrived;
   };
   const advanceAtFixedSpeed = (pace: number, seconds: number): boolean => {
@@ -145,15 +155,25 @@ export function createPlaybackDriver(ports: PlaybackDriverDependencies): Playbac
     }
     return true;
   };
-  const unsubscribe = frames.on('player', (frame) => continueSeek() || advancePlayback(frame));
+  const unsubscribe = frames.on(
+    'player',
+    (frame) => continueSeek() || animation.advance(frame.elapsedMs) || advancePlayback(frame),
+  );
   const unsubscribeTick = tickWhilePlaying(ports, () => goalUs);
 
   return {
     seekUs(us) {
+      animation.cancel();
       goalUs = Math.max(0, Math.floor(us));
       frames.invalidate();
     },
+    animateTo(us, event) {
+      animation.start(us, event);
+      frames.invalidate();
+    },
+    finishAnimation: animation.finish,
     cancelSeek() {
+      animation.cancel();
       goalUs = null;
       if (stores.player.getState().computing !== null) stores.player.setState({ computing: null });
       exactUs = session.playhead.us;
@@ -193,7 +213,8 @@ function tickWhilePlaying(
   return frames.on('after', ({ wallMs }) => {
     const { playing, pace, tick } = stores.player.getState();
     // While paused, the toolbar shows the speed that Auto would use from here.
-    if (!playing && pace === 'auto') updateAutoSpeed(stores, paceAt(session, session.playhead.us));
+    if (!playing && pace === 'auto')
+      updateAutoSpeed(session, stores, paceAt(session, session.playhead.us));
     const goal = goalUs();
     if (!playing && goal === null) return;
     const { event } = session.playhead;
@@ -227,9 +248,13 @@ function getSeekPercent({ frontier }: Session, goalUs: Micros | null): number | 
 }
 
 /** Updates the store only when the displayed speed or its reason changes. */
-function updateAutoSpeed(stores: RunStores, { msPerSecond, why }: AutoPlaybackSpeed): void {
+function updateAutoSpeed(
+  session: Session,
+  stores: RunStores,
+  { msPerSecond, why }: AutoPlaybackSpeed,
+): void {
   const { auto } = stores.player.getState();
-  const readable = roundSpeedForDisplay(msPerSecond);
+  const readable = hasRounds(session) ? msPerSecond : roundSpeedForDisplay(msPerSecond);
   if (auto.msPerSecond !== readable || auto.why !== why) {
     stores.player.setState({ auto: { msPerSecond: readable, why } });
   }

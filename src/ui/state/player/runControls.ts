@@ -25,7 +25,10 @@ export interface RunControls {
   toggle(): void;
   eventForward(): void;
   eventBack(): void;
-  /** Steps to the next event that has a caption, or to the next event if all messages are shown. */
+  /**
+   * Steps to the next event that has a caption, or to the next event if all messages are shown.
+   * Under textbook timing, steps by one round.
+   */
   storyForward(): void;
   storyBack(): void;
   beatForward(): void;

@@ -71,7 +71,8 @@ const startClaims: readonly CaptionStatementCheck[] = [
     words: globalRegex(`initiates (?:an|a new) election|as an initiator`),
     holds: (context) =>
       receivedMessage(context) === null &&
-      after(context).status === 'running' && !believesItIsLeader(context.now, self(context)),
+      after(context).status === 'running' &&
+      !believesItIsLeader(context.now, self(context)),
   },
   {
     words: globalRegex(`sends ELECTION\\(${ID}\\) to its successor, ${N}`),

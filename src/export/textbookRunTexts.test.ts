@@ -1,0 +1,113 @@
+/** Round summaries, times in message delays and clicker stops, on two textbook exercises. */
+import { describe, expect, it } from 'vitest';
+import { createExportTextFormatter } from './exportTextFormatter';
+import { formatMermaidDiagram } from './mermaidSequenceDiagram';
+import { formatNarratedLog } from './narratedLog';
+import { loadProperties } from '../properties/registry';
+import { loadScenarioDocument } from '../scenario/loadScenario';
+import { runToEnd } from '../session/runToEnd';
+import { getKeyEvents } from '../narration/keyEventList';
+import { findNextStop, findPreviousStop } from '../narration/presentationStops';
+import { getRoundEndUs } from '../narration/rounds';
+import { getRoundCaption, summarizeRound, summarizeRounds } from '../narration/roundSummary';
+
+const RING = {
+  algorithm: 'ring',
+  nodes: [3, 17, 24, 1, 28, 15, 9, 4],
+  params: { initiators: ['17'] },
+};
+const BULLY = {
+  algorithm: 'bully',
+  nodes: [0, 1, 2, 3, 4, 5, 6, 7],
+  initial: { leader: '7' },
+  commands: [
+    { atMs: 0, do: 'crash', node: '7' },
+    { atMs: 0, do: 'timeout', node: '4' },
+  ],
+};
+
+async function simulate(keys: object) {
+  const loaded = await loadScenarioDocument({ v: 2, ...keys }, 'link');
+  if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
+  const { scenario, algorithm } = loaded.value;
+  await loadProperties(algorithm.id);
+  const run = runToEnd(scenario, algorithm);
+  const formatter = createExportTextFormatter(run);
+  return { run, formatter, say: formatter.say };
+}
+
+const simulateTextbook = (keys: object) => simulate({ timing: 'textbook', ...keys });
+
+describe('round summaries', () => {
+  it('describe each round of Bully, with its messages', async () => {
+    const { run, say } = await simulateTextbook(BULLY);
+    const rounds = summarizeRounds(run, say);
+    expect(rounds.map(({ summary }) => summary)).toEqual([
+      '7 crashes. 4 suspects that 7 has crashed. It sends ELECTION to every higher node (5, 6, 7) and waits 2 message delays for an OK.',
+      '5 and 6 reply OK to 4 and start their own elections; 7 is down and does not receive ELECTION.',
+      '6 replies OK to 5; 4 receives OK from 5 and 6; 7 is down and does not receive ELECTION.',
+      '6 declares itself the leader and sends COORDINATOR to 0, 1, 2, 3, 4 and 5; 5 receives OK from 6.',
+      '0, 1, 2, 3, 4 and 5 receive COORDINATOR from 6 and accept 6 as the leader.',
+    ]);
+    expect(rounds.map(({ sent }) => sent.length)).toEqual([3, 5, 1, 6, 0]);
+    expect(rounds.map(({ delivered }) => delivered.length)).toEqual([0, 2, 3, 1, 6]);
+    expect(rounds.map(({ dropped }) => dropped.length)).toEqual([0, 1, 2, 0, 0]);
+    expect(rounds.filter(({ isClosing }) => isClosing)).toEqual([rounds[4]]);
+  });
+
+  it('name forwarded and discarded IDs, and count the nodes that do not fit', async () => {
+    const { run, say } = await simulateTextbook({
+      algorithm: 'ring',
+      nodes: [3, 1, 5, 2],
+      params: { initiators: 'all' },
+    });
+    expect(summarizeRound(run, 2, say).summary).toBe(
+      '1 forwards ID 3; 5 discards ID 1; 2 forwards ID 5; 3 discards ID 2.',
+    );
+    expect(summarizeRound(run, 2, say, { maxLength: 55 }).summary).toBe(
+      '1 forwards ID 3; 5 discards ID 1; 2 more nodes act.',
+    );
+  });
+
+  it('are the caption between events, and end with the result', async () => {
+    const { run, say } = await simulateTextbook(BULLY);
+    const getCaption = () => getRoundCaption(run, say, false, 176);
+    run.seekUs(getRoundEndUs(2));
+    expect(getCaption()).toMatch(/^Round 2: 5 and 6 reply OK/);
+    run.stepForward();
+    expect(getCaption()).toBeNull();
+    run.seekUs(getRoundEndUs(5));
+    expect(getCaption()).toMatch(/accept 6 as the leader\..* 6 is the leader because/);
+  });
+});
+
+describe('a ring election with one initiator', () => {
+  it('is started only once, and its exports show IDs and message delays', async () => {
+    const { run, say, formatter } = await simulateTextbook(RING);
+    const keyEvents = getKeyEvents(run).all.slice(0, 3);
+    expect(keyEvents.map(({ kind }) => kind)).toEqual(['attempt', 'joined', 'joined']);
+    expect(keyEvents.map(({ phrase }) => say(phrase))[1]).toMatch(
+      /^24 replaces ID 17 with its own/,
+    );
+    const diagram = formatMermaidDiagram(run, formatter, { from: 0, to: run.trace.length }, false);
+    expect(diagram).toContain('    p3->>p4: ELECTION(24)');
+    const log = formatNarratedLog(run, { fromUs: 0, toUs: run.frontier.us }, true);
+    expect(log.join('\n')).toContain(' 2 delays  1 forwards ID 24 to 28');
+    expect([...diagram, ...log].filter((line) => /\bms\b/.test(line))).toEqual([]);
+  });
+
+  it.each([{ timing: 'textbook' }, { untilMs: 400 }])(
+    'has a stop at every hop: %o',
+    async (keys) => {
+      const { run } = await simulate({ ...RING, ...keys });
+      const stops = [0];
+      for (let at = findNextStop(run, 0); at !== null; at = findNextStop(run, at)) stops.push(at);
+      const hops = stops
+        .slice(1)
+        .map((stop) => run.trace.messageOf(stop - 1))
+        .filter((sent) => sent >= 0 && run.trace.isElectionMessage(sent));
+      expect(hops).toHaveLength(11 + 8);
+      expect(stops.slice(1).map((stop) => findPreviousStop(run, stop))).toEqual(stops.slice(0, -1));
+    },
+  );
+});

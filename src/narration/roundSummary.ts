@@ -1,0 +1,261 @@
+/**
+ * Summarizes the rounds of a run under textbook timing, for captions and worked solutions. Nodes
+ * that do the same thing share a clause: "5 and 6 reply OK to 4 and start their own elections."
+ */
+import type { MessageShape, NodeId, Step, TranslatablePhrase } from '../engine/protocol';
+import type { RunView } from '../session/types';
+import { formatMessageLabel } from './formatMessageName';
+import { createNarrationPhrase, formatNameList } from './phraseFormat';
+import { getRoundEndUs, getRoundNumber } from './rounds';
+import { getRunHistory } from './runHistoryIndex';
+import { describeStep } from './stepCaptions';
+import { findWhyRunIsStuck } from './stuckClusterDetection';
+
+type PhraseFormatter = (phrase: TranslatablePhrase) => string;
+
+export interface RoundSummary {
+  /** Counts from 1. To show the round, seek to `getRoundEndUs(number)`. */
+  readonly number: number;
+  /**
+   * True if the run ends with these events. They only deliver the previous round's messages, so
+   * they take no time and do not count as a round.
+   */
+  readonly isClosing: boolean;
+  /** The indexes of the round's events, as a range [start, end). */
+  readonly events: readonly [number, number];
+  /** The messages that the round sends, as indexes for `trace.sent` and `run.message`. */
+  readonly sent: readonly number[];
+  /** The messages from earlier rounds that are delivered in this one. */
+  readonly delivered: readonly number[];
+  /** The messages from earlier rounds that are lost, for example because the receiver is down. */
+  readonly dropped: readonly number[];
+  /** The caption of each event that matters, in order. */
+  readonly sentences: readonly string[];
+  /** The whole round in brief, without its number. */
+  readonly summary: string;
+}
+
+/** Something that a node does. Clauses that differ only in their peers are merged. */
+interface Clause {
+  readonly phrase: TranslatablePhrase;
+  readonly peers: readonly NodeId[];
+}
+
+const REPLY_SHAPES: readonly MessageShape[] = ['answer', 'grant', 'refusal'];
+
+function createClause(
+  key: string,
+  values: TranslatablePhrase['values'] = {},
+  peers: readonly NodeId[] = [],
+): Clause {
+  return { phrase: createNarrationPhrase(key, values), peers };
+}
+
+/** Returns the algorithm's own short description of the step, if it has one. */
+function findAlgorithmClause(run: RunView, step: Step): Clause | null {
+  const { roundClauses = {}, sentences } = run.algorithm.presentation;
+  for (const effect of step.effects) {
+    if (effect.do !== 'rule') continue;
+    const key = roundClauses[effect.id];
+    const caption = key === undefined ? null : sentences[effect.id]?.(step);
+    if (key !== undefined && caption) return { phrase: { ...caption, key }, peers: [] };
+  }
+  return null;
+}
+
+/** Lists what the node does in a step. Returns null if only the step's caption can describe it. */
+function getClauses(run: RunView, step: Step): readonly Clause[] | null {
+  const { event, node, from, message } = step;
+  const { messages, joinReason } = run.algorithm.presentation;
+  const getLabel = (one: NonNullable<Step['message']>): string => {
+    const face = messages[one.type]?.(one);
+    return face === undefined ? one.type : formatMessageLabel({ type: one.type, face });
+  };
+  if (event.kind === 'drop' && event.message !== null && message !== null) {
+    const isDown = run.trace.sent(event.message).fate === 'crashed';
+    return isDown ? [createClause('roundMisses', { message: getLabel(message) })] : null;
+  }
+  if (node === null || ['command', 'drop', 'arrive', 'restart'].includes(event.kind)) return null;
+  const replies: Clause[] = [];
+  const sends: Clause[] = [];
+  for (const effect of step.effects) {
+    if (effect.do !== 'send' || effect.to === node) continue;
+    const shape = messages[effect.message.type]?.(effect.message).shape;
+    const values = { message: getLabel(effect.message) };
+    if (effect.to === from && shape !== undefined && REPLY_SHAPES.includes(shape))
+      replies.push(createClause('roundReplies', values, [effect.to]));
+    else sends.push(createClause('roundSends', values, [effect.to]));
+  }
+  const own = findAlgorithmClause(run, step);
+  // The algorithm's clause covers a message that is passed on, but not a broadcast.
+  if (own !== null) return sends.length > 1 ? [own, ...sends] : [own];
+  // A reply implies that the request was received.
+  const opening =
+    replies.length > 0 || message === null || from === null || from === node
+      ? replies
+      : [createClause('roundReceives', { message: getLabel(message) }, [from])];
+  const facts = getRunHistory(run).factsIn(event.number, event.number + 1);
+  const leader = facts.findLast((fact) => fact.fact === 'belief')?.leader ?? null;
+  // A node that the scenario starts with a leader learns nothing.
+  if (leader !== null && (event.kind !== 'start' || sends.length > 0)) {
+    const key = leader === node ? 'roundLeads' : 'roundFollows';
+    return [...opening, createClause(key, { leader }), ...sends];
+  }
+  const isJoin = facts.some((fact) => fact.fact === 'role' && fact.why === joinReason);
+  // Starting an election implies its requests. Without them, more nodes share a clause.
+  if (!isJoin && facts.some(({ fact }) => fact === 'attempt'))
+    return [...opening, createClause(from === null ? 'roundStarts' : 'roundStartsOwn')];
+  return [...opening, ...sends];
+}
+
+/** Formats what one node does, for `count` nodes that all do the same. */
+function formatClauses(
+  run: RunView,
+  node: NodeId,
+  clauses: readonly Clause[],
+  count: number,
+  say: PhraseFormatter,
+): string {
+  const format = ({ key, values }: TranslatablePhrase, peers: string): string =>
+    say({ key, values: { ...values, peers, count } });
+  const merged = new Map<string, Clause>();
+  for (const { phrase, peers } of clauses) {
+    const text = format(phrase, '');
+    merged.set(text, { phrase, peers: [...(merged.get(text)?.peers ?? []), ...peers] });
+  }
+  const others = run.world.ids.filter((id) => id !== node);
+  const texts = [...merged.values()].map(({ phrase, peers }) =>
+    format(
+      phrase,
+      others.length > 2 && others.every((id) => peers.includes(id))
+        ? say(createNarrationPhrase('roundOthers'))
+        : formatNameList(run.world.ids.filter((id) => peers.includes(id))),
+    ),
+  );
+  return texts.length > 2
+    ? `${texts.slice(0, -1).join(', ')}, and ${texts.at(-1)}`
+    : texts.join(' and ');
+}
+
+/** Joins what the nodes do into one sentence. Nodes that do not fit are only counted. */
+function formatNodeActions(
+  run: RunView,
+  clausesByNode: ReadonlyMap<NodeId, readonly Clause[]>,
+  say: PhraseFormatter,
+  maxLength: number,
+): string {
+  const groups = new Map<string, { nodes: NodeId[]; clauses: readonly Clause[] }>();
+  for (const [node, clauses] of clausesByNode) {
+    const text = formatClauses(run, node, clauses, 1, say);
+    groups.set(text, { nodes: [...(groups.get(text)?.nodes ?? []), node], clauses });
+  }
+  const isPassive = ({ phrase }: Clause): boolean => /:round(Receives|Misses)$/.test(phrase.key);
+  const parts = [...groups.values()]
+    .sort((a, b) => Number(a.clauses.every(isPassive)) - Number(b.clauses.every(isPassive)))
+    .map(({ nodes, clauses }) => ({
+      count: nodes.length,
+      text: `${formatNameList(run.world.ids.filter((id) => nodes.includes(id)))} ${formatClauses(run, nodes[0] ?? '', clauses, nodes.length, say)}`,
+    }));
+  for (let shown = parts.length; ; shown--) {
+    const texts = parts.slice(0, shown).map(({ text }) => text);
+    const count = parts.slice(shown).reduce((sum, part) => sum + part.count, 0);
+    if (count > 0) texts.push(say(createNarrationPhrase('roundMore', { count })));
+    const sentence = `${texts.join('; ')}.`;
+    if (sentence.length <= maxLength || shown <= 1) return sentence;
+  }
+}
+
+/** True for a command that only makes a timer fire. The timer's own event says what happens. */
+function isTimeoutCommand(run: RunView, { event }: Step): boolean {
+  const record = event.kind === 'command' ? run.commands[event.command ?? -1] : undefined;
+  return record?.command.do === 'timeout' && record.outcome?.effect === 'done';
+}
+
+/**
+ * Summarizes one round, as far as it has been simulated. `untilEvent` leaves out that event and
+ * later ones. The summary is shortened to about `maxLength` characters.
+ */
+export function summarizeRound(
+  run: RunView,
+  number: number,
+  say: PhraseFormatter,
+  { untilEvent = Infinity, maxLength = Infinity } = {},
+): RoundSummary {
+  const { trace, ended } = run;
+  const start = trace.countAt(getRoundEndUs(number - 1));
+  const end = Math.min(trace.countAt(getRoundEndUs(number)), untilEvent);
+  const sent: number[] = [];
+  const delivered: number[] = [];
+  const dropped: number[] = [];
+  const sentences: string[] = [];
+  /** Sentences about commands and faults, which no clause covers. */
+  const standalone: string[] = [];
+  const clausesByNode = new Map<NodeId, readonly Clause[]>();
+  for (let event = start; event < end; event++) {
+    const step = run.step(event);
+    const { kind, message, sends, actor } = step.event;
+    for (let index = sends[0]; index < sends[1]; index++) sent.push(index);
+    if (message !== null && kind === 'deliver') delivered.push(message);
+    if (message !== null && kind === 'drop') dropped.push(message);
+    const clauses = isTimeoutCommand(run, step) ? [] : getClauses(run, step);
+    if (clauses?.length === 0) continue;
+    const sentence = say(describeStep(step, run));
+    sentences.push(sentence);
+    const node = kind === 'drop' && message !== null ? trace.sent(message).to : actor;
+    if (clauses === null || node === null) standalone.push(sentence);
+    else clausesByNode.set(node, [...(clausesByNode.get(node) ?? []), ...clauses]);
+  }
+  const getSummary = (): string => {
+    if (sentences.length === 0) return say(createNarrationPhrase('roundIdle'));
+    // A single step keeps its caption, which gives the reason.
+    const steps = sentences.length - standalone.length;
+    const full = sentences.join(' ');
+    if (steps === 0 || (steps === 1 && full.length <= maxLength)) return full;
+    const room = maxLength - standalone.join(' ').length;
+    return [...standalone, formatNodeActions(run, clausesByNode, say, room)].join(' ');
+  };
+  const isClosing =
+    ended?.reason === 'quiet' && end === trace.length && sent.length === 0 && number > 1;
+  const summary = getSummary();
+  return { number, isClosing, events: [start, end], sent, delivered, dropped, sentences, summary };
+}
+
+/** Summarizes every round that has been simulated, including those in which nothing happens. */
+export function summarizeRounds(run: RunView, say: PhraseFormatter): readonly RoundSummary[] {
+  const { trace } = run;
+  const length = trace.length === 0 ? 0 : getRoundNumber(trace.timeUs(trace.length - 1));
+  return Array.from({ length }, (_, index) => summarizeRound(run, index + 1, say));
+}
+
+/** The length of "Round 10: ". */
+const ROUND_LABEL_LENGTH = 10;
+
+/**
+ * Returns the caption for the round at the playhead, or the last events and the result at the end
+ * of the run. Returns null if the playhead is paused on a single event, which has its own caption.
+ */
+export function getRoundCaption(
+  run: RunView,
+  say: PhraseFormatter,
+  isPlaying: boolean,
+  maxLength: number,
+): string | null {
+  const { playhead, trace, ended } = run;
+  if (playhead.event === 0) return null;
+  const summarize = (us: number, room: number): RoundSummary =>
+    summarizeRound(run, getRoundNumber(us), say, { untilEvent: playhead.event, maxLength: room });
+  const lastEventUs = trace.timeUs(playhead.event - 1);
+  if (ended !== null && playhead.event === trace.length) {
+    const end = findWhyRunIsStuck(run);
+    if (end !== null && ended.reason !== 'quiet') return null;
+    if (end !== null) {
+      const result = say(end.phrase);
+      const { summary, sentences } = summarize(lastEventUs, maxLength - result.length - 1);
+      const both = `${summary} ${result}`;
+      return sentences.length > 0 && both.length <= maxLength ? both : result;
+    }
+  }
+  if (!isPlaying && playhead.us === lastEventUs) return null;
+  const { number, summary } = summarize(playhead.us, maxLength - ROUND_LABEL_LENGTH);
+  return say(createNarrationPhrase('round', { round: number, summary }));
+}

@@ -1,0 +1,25 @@
+/** English templates for the summary of a round. `count` is the number of nodes that act alike. */
+
+export const roundSummaryTexts = {
+  round: 'Round {{round}}: {{summary}}',
+  roundIdle: 'No node sends or receives a message.',
+  roundMore_one: '{{count}} more node acts',
+  roundMore_other: '{{count}} more nodes act',
+  roundOthers: 'all other nodes',
+  roundReplies_one: 'replies {{message}} to {{peers}}',
+  roundReplies_other: 'reply {{message}} to {{peers}}',
+  roundSends_one: 'sends {{message}} to {{peers}}',
+  roundSends_other: 'send {{message}} to {{peers}}',
+  roundReceives_one: 'receives {{message}} from {{peers}}',
+  roundReceives_other: 'receive {{message}} from {{peers}}',
+  roundMisses_one: 'is down and does not receive {{message}}',
+  roundMisses_other: 'are down and do not receive {{message}}',
+  roundStarts_one: 'starts an election',
+  roundStarts_other: 'start elections',
+  roundStartsOwn_one: 'starts its own election',
+  roundStartsOwn_other: 'start their own elections',
+  roundLeads_one: 'declares itself the leader',
+  roundLeads_other: 'declare themselves the leader',
+  roundFollows_one: 'accepts {{leader}} as the leader',
+  roundFollows_other: 'accept {{leader}} as the leader',
+};
