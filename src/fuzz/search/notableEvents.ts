@@ -9,6 +9,7 @@ export class NotableEventTracker {
   count = 0;
   /** The number of times that a node has declared itself the leader. */
   leaders = 0;
+  newestLeader: NodeId | null = null;
   last: {
     readonly us: number;
     readonly node: NodeId;
@@ -31,7 +32,10 @@ export class NotableEventTracker {
         isNovel = true;
       } else if (effect.do === 'persist' || effect.do === 'becomes' || effect.do === 'attempt') {
         isChange = true;
-      } else if (effect.do === 'believes' && effect.leader === node) this.leaders++;
+      } else if (effect.do === 'believes' && effect.leader === node) {
+        this.leaders++;
+        this.newestLeader = node;
+      }
     }
     if (event.kind === 'start' && !isNovel) return;
     const isFollowUp = event.message !== null && this.followUps.has(event.message);

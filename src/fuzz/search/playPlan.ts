@@ -3,6 +3,7 @@ import type { InFlightMessage, Micros, NodeId } from '../../engine/protocol';
 import { buildCommandSpec } from '../../scenario/buildRunSpec';
 import type { Command, CommandAction, Scenario } from '../../scenario/types';
 import { sortByTime } from '../generateTrial';
+import { isSameJson } from '../shrink/reductions';
 import type { FuzzTrialRandom } from '../trialRandom';
 import { JudgedRun } from './judgedRun';
 import type { RunChecks } from './judgedRun';
@@ -58,6 +59,8 @@ class PlanPlayer {
   private readonly unitUs: Micros;
   /** The time at which the last fault with a known duration ends. */
   private faultsEndUs: Micros = 0;
+  /** The number of leaders that had declared themselves when the last move was played. */
+  private leadersSeen = 0;
 
   constructor(
     private readonly plan: RunPlan,
@@ -75,7 +78,7 @@ class PlanPlayer {
       this.wait(planned);
       if (!judged.isIncomplete) this.playMove(planned);
     }
-    if (this.repairs.length > 0 && (options.awaitsRecovery || options.random.chance(1, 2))) {
+    if (this.repairs.length > 0 && (options.awaitsRecovery || options.random.chance(1, 3))) {
       this.schedule(Math.max(judged.us, this.faultsEndUs) + TAIL_UNITS * unitUs, this.repairs);
     }
     finishRun(judged, Math.max(judged.us, this.faultsEndUs), unitUs, options);
@@ -83,12 +86,16 @@ class PlanPlayer {
     return { judged, scenario: { ...plan.start, commands, untilMs: judged.us / 1000 } };
   }
 
-  private wait({ after, patience }: PlannedMove): void {
+  private wait({ after, patience, victim }: PlannedMove): void {
     const { judged, notable, unitUs } = this;
-    const { count, leaders } = notable;
+    const { count } = notable;
     const fromUs = judged.us;
-    const hasArrived = (): boolean =>
-      after === 'leader' ? notable.leaders > leaders : notable.count >= count + after;
+    const hasArrived = (): boolean => {
+      if (after === 'leader') return notable.leaders > this.leadersSeen;
+      return (
+        notable.count >= count + after && (victim === undefined || notable.last?.node === victim)
+      );
+    };
     while (!hasArrived() && !judged.isIncomplete) {
       const quietUs = Math.max(fromUs, notable.last?.us ?? 0) + Math.ceil(patience * unitUs);
       const untilUs = Math.min(quietUs, fromUs + MAX_WAIT_UNITS * unitUs);
@@ -97,11 +104,13 @@ class PlanPlayer {
     }
   }
 
-  private pickNode({ target }: PlannedMove): NodeId {
+  private pickNode({ target, victim }: PlannedMove): NodeId {
+    if (victim !== undefined) return victim;
     const { random } = this.options;
-    const { last } = this.notable;
+    const { last, newestLeader } = this.notable;
     if (target === 'actor' && last !== null) return last.node;
     const leaders = target === 'any' ? [] : listCandidates(this.judged.run.kernel.view, true);
+    if (newestLeader !== null && leaders.includes(newestLeader)) return newestLeader;
     return random.pick(leaders.length > 0 ? leaders : this.plan.cluster.allNodes);
   }
 
@@ -123,11 +132,16 @@ class PlanPlayer {
     const { now, undo, undoAfterMs } = planned.move.play(context);
     // One microsecond later, so that the command does not depend on the order within an instant.
     const us = judged.us + 1;
+    this.leadersSeen = this.notable.leaders;
     this.schedule(us, now);
     if (undo !== undefined && undoAfterMs !== undefined)
       this.schedule(us + undoAfterMs * 1000, [undo]);
-    else if (undo !== undefined) this.repairs.push(undo);
+    else if (undo !== undefined) this.addRepair(undo);
     judged.advance(us);
+  }
+
+  private addRepair(undo: CommandAction): void {
+    if (!this.repairs.some((known) => isSameJson(known, undo))) this.repairs.push(undo);
   }
 
   private schedule(us: Micros, actions: readonly CommandAction[]): void {

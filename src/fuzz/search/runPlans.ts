@@ -7,9 +7,10 @@ import {
   supportsInitialState,
 } from '../../scenario/algorithmCompatibility';
 import { getCandidatePriorities } from '../../scenario/expandNodeList';
+import type { NodeId } from '../../engine/protocol';
 import type { Command, Scenario } from '../../scenario/types';
 import type { FuzzTrialRandom } from '../trialRandom';
-import { MOVES, listAllowedMoves } from './searchMoves';
+import { MOVES, NO_MOVE, isMoveAllowed, listAllowedMoves } from './searchMoves';
 import type { Move } from './searchMoves';
 import type { SearchCluster, SearchSpace } from './searchSpace';
 
@@ -21,8 +22,10 @@ export interface PlannedMove {
    */
   readonly after: number | 'leader';
   readonly patience: number;
-  /** The node to act on: the one that handled the last notable event, a leader, or any. */
+  /** The node to act on: the one that handled the last notable event, the newest leader, or any. */
   readonly target: 'actor' | 'leader' | 'any';
+  /** If set, only the events of this node count, and the move acts on it. */
+  readonly victim?: NodeId;
 }
 
 export interface RunPlan {
@@ -38,10 +41,12 @@ const STARTS = ['tie', 'led', 'given'] as const;
 type Start = (typeof STARTS)[number];
 
 /** The systematic search places its faults at this many of a run's first notable events. */
-const EARLY_EVENTS = 12;
-/** A prime, so that stepping by it visits every pair of faults once, in a scattered order. */
-const PAIR_STRIDE = 7919;
-const MAX_RANDOM_MOVES = 10;
+const EARLY_EVENTS = 10;
+/** A prime, so that stepping by it visits every placement of faults once, in a scattered order. */
+const STRIDE = 7919;
+const MAX_RANDOM_MOVES = 8;
+const MAX_FAILOVERS = 5;
+const MAX_REPEATS = 6;
 const UNTIL_QUIET = Infinity;
 
 export const pickRunSeed = (random: FuzzTrialRandom): string => String(random.integer(1, 9999));
@@ -94,10 +99,7 @@ export function createSystematicPlan(
   const singles = allowed.length * EARLY_EVENTS;
   const start = STARTS[index % STARTS.length] as Start;
   const number = Math.floor(index / STARTS.length);
-  const digits =
-    number < singles
-      ? toDigits(number, single)
-      : toDigits(number * PAIR_STRIDE, [...single, ...single]);
+  const digits = toDigits(number * STRIDE, number < singles ? single : [...single, ...single]);
   const moves: PlannedMove[] = [];
   // A cluster with a leader is idle until a client gives it work.
   if (start === 'led' && supportsClientRequests(space.algorithm)) {
@@ -106,11 +108,77 @@ export function createSystematicPlan(
   for (let at = 0; at < digits.length; at += 2) {
     const move = allowed[digits[at] as number] as Move;
     const target = start === 'led' && random.chance(1, 2) ? 'leader' : 'actor';
-    moves.push({ move, after: (digits[at + 1] as number) + 1, patience: 1.2, target });
+    moves.push({ move, after: digits[at + 1] as number, patience: 1.2, target });
   }
   const cluster = pickCluster(space, random);
   const unitMs = space.detectionMs;
   return { cluster, start: buildStart(space, cluster, start, random), moves, unitMs };
+}
+
+/** Picks one of the moves that is allowed, or null if none is. */
+function pickAllowed(
+  space: SearchSpace,
+  moves: readonly Move[],
+  random: FuzzTrialRandom,
+): Move | null {
+  const allowed = moves.filter((move) => isMoveAllowed(space, move));
+  return allowed.length === 0 ? null : random.pick(allowed);
+}
+
+/** Returns a plan in which one node suffers the same fault after each of its early events. */
+export function createFlakyNodePlan(space: SearchSpace, random: FuzzTrialRandom): RunPlan {
+  const { reboot, duplicate, drop, delay } = MOVES;
+  const move = pickAllowed(space, [reboot, reboot, duplicate, duplicate, drop, delay], random);
+  if (move === null) return createRandomPlan(space, random);
+  const cluster = random.pick(space.clusters);
+  const start = buildStart(space, cluster, random.pick(['tie', 'tie', 'given']), random);
+  // A node that starts no election is a voter, whose answers decide the outcome.
+  const rivals =
+    start.commands?.flatMap((command) => ('node' in command ? command.node : [])) ?? [];
+  const voters = cluster.allNodes.filter((id) => !rivals.includes(id));
+  const victim = random.pick(voters.length > 0 ? voters : cluster.allNodes);
+  // Duplicates take nothing away, so an election still finishes if every node suffers them.
+  const isEverywhere = move === duplicate && random.chance(3, 4);
+  const planned: PlannedMove = {
+    move,
+    after: 1,
+    patience: 0.2,
+    target: 'actor',
+    ...(!isEverywhere && { victim }),
+  };
+  const length = isEverywhere ? 2 * cluster.allNodes.length : random.integer(1, MAX_REPEATS);
+  const moves = Array.from({ length }, () => planned);
+  return { cluster, start, moves, unitMs: space.detectionMs };
+}
+
+/**
+ * Returns a plan that removes one leader after another. Each either has time to do its work, or
+ * is removed as soon as it is elected and is left with a request that it cannot complete.
+ */
+export function createFailoverPlan(space: SearchSpace, random: FuzzTrialRandom): RunPlan {
+  const { depose, outage, pause, request } = MOVES;
+  const move = pickAllowed(space, [depose, depose, depose, depose, outage, pause], random);
+  if (move === null) return createRandomPlan(space, random);
+  const hasRequests = isMoveAllowed(space, request);
+  const atOnce = { after: 0, patience: 0, target: 'leader' } as const;
+  const moves: PlannedMove[] = [];
+  for (let left = random.integer(1, MAX_FAILOVERS); left > 0; left--) {
+    const isInterrupted = random.chance(3, 5);
+    const isRequested = hasRequests && random.chance(isInterrupted ? 4 : 1, 5);
+    moves.push({
+      move: isRequested ? request : NO_MOVE,
+      after: 'leader',
+      patience: 2,
+      target: 'leader',
+    });
+    const after = random.pick([UNTIL_QUIET, UNTIL_QUIET, random.integer(1, 6)]);
+    moves.push(
+      isInterrupted ? { move, ...atOnce } : { move, after, patience: 0.3, target: 'leader' },
+    );
+  }
+  const cluster = pickCluster(space, random);
+  const start = buildStart(space, cluster, random.pick(['led', 'led', 'given']), random);
+  return { cluster, start, moves, unitMs: space.detectionMs };
 }
 
 /** Returns a longer plan that draws its moves from a random subset, as swarm testing does. */

@@ -9,7 +9,12 @@ import { FuzzTrialRandom } from '../trialRandom';
 import { playPlan } from './playPlan';
 import type { PlayedRun } from './playPlan';
 import { playSwarmRun } from './playSwarmRun';
-import { createRandomPlan, createSystematicPlan } from './runPlans';
+import {
+  createFailoverPlan,
+  createFlakyNodePlan,
+  createRandomPlan,
+  createSystematicPlan,
+} from './runPlans';
 import { RANKS, confirmViolation, rankViolation, selectChecks } from './searchGoal';
 import { buildSearchSpace, getSearchSettings } from './searchSpace';
 import type { SearchSpace } from './searchSpace';
@@ -23,9 +28,34 @@ import type {
   SearchTarget,
 } from './types';
 
-/** Of every `CYCLE` runs, the first ones are systematic, the last is a swarm run, and the rest follow random plans. */
-const CYCLE = 8;
-const SYSTEMATIC_PER_CYCLE = 3;
+/** The strategies take turns in this order, so that none has to finish before another starts. */
+const CYCLE = [
+  'systematic',
+  'failover',
+  'flaky',
+  'random',
+  'systematic',
+  'failover',
+  'flaky',
+  'random',
+  'systematic',
+  'failover',
+  'random',
+  'swarm',
+] as const;
+
+const PLANNERS = {
+  failover: createFailoverPlan,
+  flaky: createFlakyNodePlan,
+  random: createRandomPlan,
+};
+
+/** Returns the number of systematic runs before this run. */
+function countSystematicRuns(run: number): number {
+  const countUpTo = (end: number): number =>
+    CYCLE.slice(0, end).filter((strategy) => strategy === 'systematic').length;
+  return Math.floor(run / CYCLE.length) * countUpTo(CYCLE.length) + countUpTo(run % CYCLE.length);
+}
 
 function playRun(
   target: SearchTarget,
@@ -35,8 +65,8 @@ function playRun(
 ): PlayedRun {
   const random = new FuzzTrialRandom(`search/${seed}/${run}`);
   const all = selectChecks(target, property);
-  const place = run % CYCLE;
-  const isSwarm = place === CYCLE - 1;
+  const strategy = CYCLE[run % CYCLE.length] as (typeof CYCLE)[number];
+  const isSwarm = strategy === 'swarm';
   const isLivenessOnly = all.properties.every(({ liveness }) => liveness === true);
   const hasLiveness = all.recovery || all.properties.some(({ timeLimitUs }) => timeLimitUs);
   // Waiting for recovery makes a run several times longer.
@@ -48,9 +78,8 @@ function playRun(
   const checks = { properties, recovery: all.recovery && awaitsRecovery };
   const options = { target, space, checks, awaitsRecovery, random };
   if (isSwarm) return playSwarmRun(options);
-  if (place >= SYSTEMATIC_PER_CYCLE) return playPlan(createRandomPlan(space, random), options);
-  const index = Math.floor(run / CYCLE) * SYSTEMATIC_PER_CYCLE + place;
-  return playPlan(createSystematicPlan(space, index, random), options);
+  if (strategy !== 'systematic') return playPlan(PLANNERS[strategy](space, random), options);
+  return playPlan(createSystematicPlan(space, countSystematicRuns(run), random), options);
 }
 
 /** Returns the run's best violation with a rank below `belowRank`, confirmed by a replay. */

@@ -6,6 +6,7 @@ import type { InFlightMessage, NodeId, WorldView } from '../../engine/protocol';
 import { supportsClientRequests } from '../../scenario/algorithmCompatibility';
 import { usesNetworkConnections } from '../../scenario/algorithmFaultTraits';
 import { DEFAULT_NETWORK_DELAY_MS, DEFAULT_DISK_WRITE_MS } from '../../scenario/defaultSettings';
+import { MAX_CLOCK_DRIFT_PPM } from '../../scenario/limits';
 import type { CommandAction, NetworkLinkSettings } from '../../scenario/types';
 import type { FuzzTrialRandom } from '../trialRandom';
 import type { SearchFault } from './searchFaults';
@@ -69,7 +70,7 @@ function actOnMessage(
   return { now: [create({ message: name, type: message.type })] };
 }
 
-/** Changes the links between the node and one or all of the others. */
+/** Changes the links between the node and one or all of the others, or all links. */
 function changeLinks(context: MoveContext, change: NetworkLinkSettings): MoveEffect {
   const { cluster, random, node } = context;
   const others = cluster.allNodes.filter((id) => id !== node);
@@ -86,6 +87,9 @@ function changeLinks(context: MoveContext, change: NetworkLinkSettings): MoveEff
     duplicate = 0,
   } = cluster.scenario.network ?? {};
   const usual = 'delayMs' in change ? { delayMs } : 'loss' in change ? { loss } : { duplicate };
+  if (random.chance(1, 4)) {
+    return lastAWhile(context, { do: 'set', network: change }, { do: 'set', network: usual });
+  }
   return lastAWhile(
     context,
     { do: 'set', link: { ...ends, ...change } },
@@ -114,16 +118,26 @@ function forceTimeouts({ world, random }: MoveContext, count: number): MoveEffec
 }
 
 /** Sends a request to a node that considers itself the leader, even a stale one. */
-function sendRequest({ world, random }: MoveContext): MoveEffect {
+function sendRequest({ world, random, node }: MoveContext): MoveEffect {
   const leaders = listCandidates(world, true);
   if (leaders.length === 0) return NO_EFFECT;
   const put = ['x', String(random.integer(1, 99))] as const;
-  const op = random.chance(1, 6) ? { get: 'x' } : { put };
-  return { now: [{ do: 'request', node: random.pick(leaders), op }] };
+  const op = random.chance(1, 8) ? { get: 'x' } : { put };
+  return {
+    now: [{ do: 'request', node: leaders.includes(node) ? node : random.pick(leaders), op }],
+  };
 }
 
 export const MOVES = {
   isolate: { fault: 'partition', play: (context) => partition(context, [context.node]) },
+  /** Isolates the node until the next partition replaces this one. */
+  depose: {
+    fault: 'partition',
+    play: (context) => {
+      const { undoAfterMs: _never, ...lasting } = partition(context, [context.node]);
+      return lasting;
+    },
+  },
   /** The node loses its memory, but misses no message. */
   reboot: {
     fault: 'restart',
@@ -148,6 +162,17 @@ export const MOVES = {
     play: ({ node, random }) => ({
       now: [{ do: 'clock', node, ppm: random.pick([-500_000, -500_000, -200_000, 500_000]) }],
       undo: { do: 'clock', node, ppm: 0 },
+    }),
+  },
+  /** The node's clock runs slow and all others run fast, which is the worst case for a lease. */
+  oppositeDrift: {
+    fault: 'drift',
+    play: ({ node, cluster: { allNodes } }) => ({
+      now: [
+        { do: 'clock', node: allNodes, ppm: MAX_CLOCK_DRIFT_PPM },
+        { do: 'clock', node, ppm: -MAX_CLOCK_DRIFT_PPM },
+      ],
+      undo: { do: 'clock', node: allNodes, ppm: 0 },
     }),
   },
   duplicate: {
@@ -220,10 +245,13 @@ export const MOVES = {
   },
 } as const satisfies Record<string, Move>;
 
-/** Lists the moves that the allowed faults and the algorithm permit, most productive first. */
+/** Only waits. */
+export const NO_MOVE: Move = { fault: null, play: () => NO_EFFECT };
+
+export function isMoveAllowed(space: SearchSpace, { fault, isApplicable }: Move): boolean {
+  return (fault === null || space.faults.includes(fault)) && (isApplicable?.(space) ?? true);
+}
+
 export function listAllowedMoves(space: SearchSpace): readonly Move[] {
-  return Object.values<Move>(MOVES).filter(
-    ({ fault, isApplicable }) =>
-      (fault === null || space.faults.includes(fault)) && (isApplicable?.(space) ?? true),
-  );
+  return Object.values<Move>(MOVES).filter((move) => isMoveAllowed(space, move));
 }

@@ -86,23 +86,36 @@ export function* listRestoredSettings(scenario: Scenario, baseline: Scenario): G
   }
 }
 
+/** Lists versions in which a command also does the work of a later one that differs only in its nodes. */
+export function* listMergedCommands(scenario: Scenario): Generator<Scenario> {
+  const { commands = [] } = scenario;
+  const getAction = (command: Command): object => ['atMs', 'id', 'node'].reduce(omitKey, command);
+  for (const [index, first] of commands.entries()) {
+    const later = commands
+      .slice(index + 1)
+      .find((one) => isSameJson(getAction(one), getAction(first)));
+    if (later === undefined || !('node' in first) || !('node' in later)) continue;
+    const merged = { ...first, node: [...new Set([first.node, later.node].flat())] };
+    const others = commands.filter((one) => one !== later);
+    yield { ...scenario, commands: others.map((one) => (one === first ? merged : one)) };
+  }
+}
+
 /** Lists versions in which the commands from `index` on happen earlier. They are sorted by time. */
 export function* listEarlierSchedules(scenario: Scenario, index: number): Generator<Scenario> {
   const { commands = [] } = scenario;
   const times = commands.map(getTimeMs);
   const gapMs = (times[index] ?? 0) - (times[index - 1] ?? 0);
-  const shift = (byMs: number, end: number): Scenario => ({
+  const shift = (byMs: number): Scenario => ({
     ...scenario,
     commands: commands.map((command, at) =>
-      at < index || at >= end
-        ? command
-        : { ...command, atMs: roundToMicrosecond(getTimeMs(command) - byMs) },
+      at < index ? command : { ...command, atMs: roundToMicrosecond(getTimeMs(command) - byMs) },
     ),
   });
   for (const share of [1, 0.9, 0.5, 0.25]) {
     const byMs = Math.floor(gapMs * share);
     if (byMs < 1) return;
-    yield shift(byMs, commands.length);
+    yield shift(byMs);
   }
 }
 

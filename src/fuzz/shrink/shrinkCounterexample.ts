@@ -17,6 +17,7 @@ import {
   cutAtViolation,
   isSameJson,
   listEarlierSchedules,
+  listMergedCommands,
   listRestoredSettings,
   listRounderForms,
   listSimplerForms,
@@ -66,6 +67,7 @@ class Shrinker {
       this.repeat(() => listRestoredSettings(this.scenario, this.baseline));
       this.changeEachCommand(listSimplerForms);
       this.moveEarlier();
+      this.repeat(() => listMergedCommands(this.scenario));
       this.tryOtherSeeds();
       this.cut();
       if (isSameJson(before, this.scenario)) this.dropCommandsWithOtherSeeds();

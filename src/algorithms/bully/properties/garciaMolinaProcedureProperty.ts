@@ -241,6 +241,7 @@ function trackPendingCalls(
 export const garciaMolinaProceduresProperty: Property = restrictToBullyVariant('original', {
   id: 'B9',
   kind: 'MUST',
+  isInternal: true,
   claim:
     'No node becomes the coordinator until it has checked every higher node and halted every lower node.',
   assumes: '',

@@ -192,6 +192,7 @@ function checkRejectsLowerCoordinator(
 export const bullyNodeRulesProperty: Property = {
   id: 'B4',
   kind: 'MUST',
+  isInternal: true,
   claim:
     'No node declares itself coordinator without first waiting for the nodes with higher IDs, and no node follows a coordinator with a lower ID.',
   assumes: '',

@@ -18,6 +18,7 @@ function findFirstCall({ effects }: Step): string | null {
 export const noCallsInJeopardyProperty: Property = {
   id: 'C5',
   kind: 'MUST',
+  isInternal: true,
   claim: 'A client in jeopardy makes no lock or write calls until a master responds.',
   assumes: '',
   source: 'Burrows 2006, section 2.8: jeopardy',

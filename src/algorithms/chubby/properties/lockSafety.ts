@@ -140,6 +140,7 @@ export const fencedWritesProperty: Property = {
 export const lockDelayRespectedProperty: Property = {
   id: 'C4',
   kind: 'MUST',
+  isInternal: true,
   claim:
     'After a lock holder’s session expires, no client acquires the lock until the lock-delay ends.',
   assumes: '',

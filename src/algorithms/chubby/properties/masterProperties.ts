@@ -100,6 +100,7 @@ const CLIENT_REPLY_TYPES: readonly string[] = ['KEEPALIVE_REPLY', 'OPENED', 'LOC
 export const noServiceAfterLeaseProperty: Property = {
   id: 'C8',
   kind: 'MUST',
+  isInternal: true,
   claim: 'A master does not serve clients after its lease has expired.',
   assumes: '',
   source: 'Burrows 2006, section 2.1: the master lease',

@@ -24,6 +24,7 @@ import {
 export const leaderHasValidSessionProperty: Property = {
   id: 'K5',
   kind: 'MUST',
+  isInternal: true,
   claim:
     'With “careful” on, a candidate acts as leader only while it knows that its session is valid.',
   assumes: '',

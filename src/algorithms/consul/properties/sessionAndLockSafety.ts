@@ -72,6 +72,7 @@ const findSessionTimer = ({ timers }: ConsulServerState, session: number) =>
 export const noEarlySessionExpiryProperty: Property = {
   id: 'K2',
   kind: 'MUST',
+  isInternal: true,
   claim: 'A session never expires before twice its TTL has elapsed on the server’s clock.',
   assumes: '',
   source: 'consul agent/consul/session_ttl.go: the timer is twice the TTL',
@@ -133,6 +134,7 @@ function losesLock({
 export const lockDelayProperty: Property = {
   id: 'K3',
   kind: 'MUST',
+  isInternal: true,
   claim:
     'After the lock holder’s session is invalidated, no candidate can acquire the lock until the lock-delay has passed.',
   assumes: '',

@@ -51,6 +51,7 @@ function findNewLeader(
 export const leaderIsFirstInQueueProperty: Property = {
   id: 'K9',
   kind: 'MUST',
+  isInternal: true,
   claim: 'A candidate becomes the leader only after etcd reports that no key precedes its own.',
   assumes: '',
   source: 'etcd: client/v3/concurrency/election.go and key.go, waitDeletes',
@@ -75,6 +76,7 @@ export const leaderIsFirstInQueueProperty: Property = {
 export const leaderKeyExistsProperty: Property = {
   id: 'K5',
   kind: 'IF',
+  isInternal: true,
   claim: 'A candidate becomes the leader only after etcd confirms that its key still exists.',
   assumes: 'Each candidate checks its own key before becoming the leader (`checkKey`).',
   source: 'etcd: client/v3/concurrency/mutex.go; etcd-io/etcd#11007, #19597',
@@ -140,6 +142,7 @@ function trackIgnoredSessionEnd(): {
 export const stepsDownOnSessionEndProperty: Property = {
   id: 'K8',
   kind: 'IF',
+  isInternal: true,
   claim: 'A leader steps down when its client library detects that the session has ended.',
   assumes: 'Applications watch `session.Done()` (`careful`).',
   source: 'etcd: client/v3/lease.go; client/v3/concurrency/session.go, Done',

@@ -92,6 +92,7 @@ function getExpiredLeases(step: Step, node: NodeId): readonly number[] {
 export const noEarlyLeaseExpiryProperty: Property = {
   id: 'K2',
   kind: 'MUST',
+  isInternal: true,
   claim: 'A lease never expires before its TTL has elapsed on the Raft leader’s clock.',
   assumes: '',
   source: 'etcd: server/lease/lessor.go',

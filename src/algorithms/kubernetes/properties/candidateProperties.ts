@@ -47,6 +47,7 @@ function serializeRecord(m: GetLeaseReply): string {
 export const waitsForLeaseExpiryProperty: Property = {
   id: 'K2',
   kind: 'MUST',
+  isInternal: true,
   claim: 'A candidate never takes over a lease that its holder has renewed in time.',
   assumes: '',
   source: 'client-go, leaderelection.go: isLeaseValid, from the locally observed time',
@@ -81,6 +82,7 @@ export const waitsForLeaseExpiryProperty: Property = {
 export const stepsDownByDeadlineProperty: Property = {
   id: 'K5',
   kind: 'MUST',
+  isInternal: true,
   claim:
     'A leader acts for at most one retry period plus the renew deadline after its last renewal.',
   assumes: '',

@@ -47,6 +47,7 @@ function explainInvalidWrite(step: Step): string {
 export const compareAndSwapProperty: Property = {
   id: 'K1',
   kind: 'MUST',
+  isInternal: true,
   claim: 'A write to the Lease object succeeds only if it is based on the latest resourceVersion.',
   assumes: '',
   source: 'Kubernetes API: writes are conditional on resourceVersion',

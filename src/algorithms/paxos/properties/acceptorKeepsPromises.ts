@@ -70,6 +70,7 @@ function checkAcceptances(step: Step, node: NodeId, announced: AnnouncedBallots)
 export const promisesKeptProperty: Property = {
   id: 'P4',
   kind: 'MUST',
+  isInternal: true,
   claim: 'An acceptor never breaks a promise, even after a crash.',
   assumes: DURABLE_DISK_ASSUMPTION,
   unless: describeDiskLoss,

@@ -25,6 +25,7 @@ import { getMajoritySize } from '../../../properties/stepAccessors';
 export const oneValuePerBallotProperty: Property = {
   id: 'P5',
   kind: 'MUST',
+  isInternal: true,
   claim:
     'Each ballot belongs to one proposer and carries only one value (one per slot in Multi-Paxos).',
   assumes: DURABLE_DISK_ASSUMPTION,
@@ -91,6 +92,7 @@ function countPossibleAcceptors(
 export const noConflictingAcceptProperty: Property = {
   id: 'P6',
   kind: 'MUST',
+  isInternal: true,
   claim:
     'No acceptor accepts a value that conflicts with one that was chosen, or could still be chosen, in a lower ballot.',
   assumes: DURABLE_DISK_ASSUMPTION,

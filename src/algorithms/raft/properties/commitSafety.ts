@@ -225,6 +225,7 @@ export const stateMachineSafetyProperty: Property = {
 export const appliesOnlyCommittedProperty: Property = {
   id: 'R7',
   kind: 'MUST',
+  isInternal: true,
   claim: 'A server applies only committed entries.',
   assumes: RAFT_SAFETY_ASSUMPTIONS_TEXT,
   unless: explainBrokenSafetyAssumption,
@@ -249,6 +250,7 @@ export const appliesOnlyCommittedProperty: Property = {
 export const commitsOnlyOwnTermProperty: Property = {
   id: 'R8',
   kind: 'MUST',
+  isInternal: true,
   claim: 'A leader never commits an entry from an earlier term by counting replicas.',
   assumes: '',
   source: 'Raft §5.4.2, Figure 8',
@@ -268,6 +270,7 @@ export const commitsOnlyOwnTermProperty: Property = {
 export const durableCommitProperty: Property = {
   id: 'R9',
   kind: 'MUST',
+  isInternal: true,
   claim: 'A leader commits an entry only when a majority has it on disk.',
   assumes: RAFT_SAFETY_ASSUMPTIONS_TEXT,
   unless: explainBrokenSafetyAssumption,

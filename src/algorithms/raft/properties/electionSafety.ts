@@ -50,6 +50,7 @@ export const electionSafetyProperty: Property = {
 export const oneVotePerTermProperty: Property = {
   id: 'R6',
   kind: 'MUST',
+  isInternal: true,
   claim: 'A node votes for at most one candidate per term, even if it crashes.',
   assumes: RAFT_SAFETY_ASSUMPTIONS_TEXT,
   unless: explainBrokenSafetyAssumption,
@@ -129,6 +130,7 @@ function isAtLeastAsUpToDate(
 export const electionRestrictionProperty: Property = {
   id: 'R10',
   kind: 'MUST',
+  isInternal: true,
   claim:
     'Election restriction: every leader is elected by a majority of voters whose logs are no more up-to-date than its own.',
   assumes: '',

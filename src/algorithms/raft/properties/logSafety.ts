@@ -22,6 +22,7 @@ import {
 export const leaderAppendOnlyProperty: Property = {
   id: 'R2',
   kind: 'MUST',
+  isInternal: true,
   claim: 'Leader Append-Only: a leader never overwrites or deletes entries in its own log.',
   assumes: '',
   source: 'Raft, Figure 3: Leader Append-Only',

@@ -66,6 +66,7 @@ function getExpectedMembers(
 export const usesLatestConfigurationProperty: Property = {
   id: 'R17',
   kind: 'MUST',
+  isInternal: true,
   claim: 'Each node uses the latest configuration in its own log.',
   assumes: '',
   source: 'Raft §6; Raft thesis §4.1',
@@ -147,6 +148,7 @@ function explainUnsafeChange(
 export const safeMembershipChangeProperty: Property = {
   id: 'R18',
   kind: 'MUST',
+  isInternal: true,
   claim:
     'When the membership changes, any majority of the new configuration overlaps any majority of the previous one.',
   assumes: RAFT_SAFETY_ASSUMPTIONS_TEXT,

@@ -23,6 +23,7 @@ import type { RaftNodeTransition } from './stateAccessors';
 export const preVoteProperty: Property = {
   id: 'R15',
   kind: 'MUST',
+  isInternal: true,
   claim: 'With PreVote, a node starts a new term only if a majority would vote for it.',
   assumes: '',
   source: 'Raft thesis §9.6',

@@ -22,6 +22,7 @@ const serializeSorted = (value: { readonly [key: string]: unknown }): string =>
 export const snapshotConsistencyProperty: Property = {
   id: 'R19',
   kind: 'MUST',
+  isInternal: true,
   claim: 'A snapshot matches the state produced by applying the entries it covers.',
   assumes: RAFT_SAFETY_ASSUMPTIONS_TEXT,
   unless: explainBrokenSafetyAssumption,

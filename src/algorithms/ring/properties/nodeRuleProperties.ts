@@ -113,6 +113,7 @@ function checkBecomesLeader(
 export const winRequiresFullLapProperty: Property = {
   id: 'G1',
   kind: 'MUST',
+  isInternal: true,
   claim:
     'A coordinator is announced only after its ID, or the list, has traveled all the way around the ring.',
   assumes: '',
@@ -177,6 +178,7 @@ function checkNoExtraMessages(
 export const forwardingRulesProperty: Property = {
   id: 'G5',
   kind: 'MUST',
+  isInternal: true,
   claim:
     'No node forwards an ID that it should discard, and forwarding never creates extra messages.',
   assumes: '',

@@ -43,6 +43,7 @@ export const oneLeaderPerEpochProperty: Property = {
 export const epochsNeverDecreaseProperty: Property = {
   id: 'F2',
   kind: 'MUST',
+  isInternal: true,
   claim: 'A server’s epoch never decreases.',
   assumes: DURABLE_DISK_ASSUMPTION_TEXT,
   unless: describeDiskWipe,
@@ -77,6 +78,7 @@ export const epochsNeverDecreaseProperty: Property = {
 export const oneAckPerEpochProperty: Property = {
   id: 'F3',
   kind: 'MUST',
+  isInternal: true,
   claim: 'A server accepts each epoch from at most one leader.',
   assumes: DURABLE_DISK_ASSUMPTION_TEXT,
   unless: describeDiskWipe,
@@ -113,6 +115,7 @@ export const oneAckPerEpochProperty: Property = {
 export const leaderActivatedByQuorumProperty: Property = {
   id: 'F4',
   kind: 'MUST',
+  isInternal: true,
   claim: 'A leader serves only after a quorum has accepted its epoch.',
   assumes: DURABLE_DISK_ASSUMPTION_TEXT,
   unless: describeDiskWipe,

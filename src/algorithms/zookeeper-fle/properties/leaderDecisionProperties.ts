@@ -82,6 +82,7 @@ function checkDecision(
 export const bestVoteWithQuorumProperty: Property = {
   id: 'F5',
   kind: 'MUST',
+  isInternal: true,
   claim: 'A server is elected only with votes from a quorum.',
   assumes: '',
   source: 'FastLeaderElection.java, lookForLeader and totalOrderPredicate',
@@ -107,6 +108,7 @@ export const bestVoteWithQuorumProperty: Property = {
 export const joinsOnlyConfirmedLeaderProperty: Property = {
   id: 'F6',
   kind: 'MUST',
+  isInternal: true,
   claim:
     'A server joins an existing leader only after both a quorum and the leader itself have confirmed the leadership.',
   assumes: '',
@@ -171,6 +173,7 @@ export const joinsOnlyConfirmedLeaderProperty: Property = {
 export const waitsForBetterVotesProperty: Property = {
   id: 'F7',
   kind: 'MUST',
+  isInternal: true,
   claim: 'A server waits for better votes before it decides.',
   assumes: '',
   source: 'FastLeaderElection.java, finalizeWait',

@@ -225,6 +225,7 @@ export const commitsNeverRolledBackProperty: Property = {
 export const commitRequiresQuorumProperty: Property = {
   id: 'F11',
   kind: 'MUST',
+  isInternal: true,
   claim: 'A leader commits a transaction only after a quorum has written it to disk.',
   assumes: DURABLE_DISK_ASSUMPTION_TEXT,
   unless: describeDiskWipe,

@@ -31,6 +31,7 @@ function didReadOwnZnodeFirst(step: Step, node: NodeId): boolean {
 export const readsQueueBeforeLeadingProperty: Property = {
   id: 'Z2',
   kind: 'MUST',
+  isInternal: true,
   claim: 'A candidate becomes the leader only after reading that its znode is first in the queue.',
   assumes: '',
   source: 'ZooKeeper recipes, Leader Election',
@@ -55,6 +56,7 @@ const claimsLeadership = ({ effects }: Step, node: NodeId): boolean =>
 export const stepsDownOnSessionLossProperty: Property = {
   id: 'Z3',
   kind: 'MUST',
+  isInternal: true,
   claim:
     'Every leader steps down when its session expires. With “careful” on, it also steps down when it is disconnected.',
   assumes: '',

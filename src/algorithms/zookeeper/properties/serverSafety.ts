@@ -73,6 +73,7 @@ export const serversAgreeOnQueueProperty: Property = {
 export const oneZnodePerSessionProperty: Property = {
   id: 'Z5',
   kind: 'MUST',
+  isInternal: true,
   claim: 'A session never owns more than one znode in the queue.',
   assumes: '',
   source: 'ZooKeeper recipes, recoverable errors and the GUID',
@@ -145,6 +146,7 @@ function findViolatedAssumption(faultStats: FaultStats): string {
 export const notifiesOnlySuccessorProperty: Property = {
   id: 'Z4',
   kind: 'IF',
+  isInternal: true,
   claim:
     'Deleting a znode notifies only the next candidate in the queue. In the herd variant, every watcher is notified.',
   assumes: 'There is a single server, and neither the server nor any connection fails.',

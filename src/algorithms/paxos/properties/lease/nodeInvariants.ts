@@ -72,6 +72,7 @@ function checkLeaseEndsWithTimer(
 export const leaseEndsWithTimerProperty: Property = restrictToLeaseVariant({
   id: 'PL3',
   kind: 'MUST',
+  isInternal: true,
   claim:
     'A proposer starts its lease timer before sending Propose and steps down when the timer expires.',
   assumes: '',
@@ -91,6 +92,7 @@ const REPLY_TYPES: readonly string[] = ['PrepareReply', 'ProposeReply', 'Nack'];
 export const acceptorWaitsAfterRestartProperty: Property = restrictToLeaseVariant({
   id: 'PL4',
   kind: 'MUST',
+  isInternal: true,
   claim: 'A restarted acceptor does not reply until the configured wait (M) has elapsed.',
   assumes: '',
   source: 'PaxosLease, section 3: acceptors wait M before they rejoin',
@@ -165,6 +167,7 @@ function checkGrantDuration(step: Step, { node }: LeaseNodeTransition): Violatio
 export const acceptorKeepsPromisesProperty: Property = restrictToLeaseVariant({
   id: 'PL5',
   kind: 'MUST',
+  isInternal: true,
   claim: 'An acceptor never breaks a promise or revokes a lease before it expires.',
   assumes: '',
   source: 'PaxosLease, sections 3 and 7',
@@ -180,6 +183,7 @@ export const acceptorKeepsPromisesProperty: Property = restrictToLeaseVariant({
 export const uniqueBallotsProperty: Property = restrictToLeaseVariant({
   id: 'PL6',
   kind: 'MUST',
+  isInternal: true,
   claim: 'No ballot is ever used twice.',
   assumes: '',
   unless: ({ wiped }) => (wiped > 0 ? 'a disk was wiped, which erased the restart counter' : ''),
@@ -212,6 +216,7 @@ export const uniqueBallotsProperty: Property = restrictToLeaseVariant({
 export const leaseRequiresMajorityProperty: Property = restrictToLeaseVariant({
   id: 'PL7',
   kind: 'MUST',
+  isInternal: true,
   claim: 'No node acquires the lease without a majority.',
   assumes: '',
   unless: ({ wiped }) => (wiped > 0 ? 'a disk was wiped, which erased the restart counter' : ''),
