@@ -5,6 +5,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { EVENT_FORMAT_EXTENSIONS } from './eventLogExport';
 import type { EventLogFormat } from './eventLogExport';
 import { EXPORTABLE_VIEWS } from './renderRunSvg';
+import { loadScenarioFile } from '../scenario/loadScenario';
 import { loadScenarioLibrary } from '../scenario/scenarioLibrary';
 import { getCandidateIds } from '../scenario/expandNodeList';
 import * as headless from '../session/runToEnd';
@@ -103,7 +104,8 @@ describe.each(await loadScenarioLibrary())('$id', (entry) => {
     const { link } = JSON.parse((await runOnScenario('link')).stdout) as { link: string };
     const opened = await runCli(['open', link]);
     expect(opened).toMatchObject({ code: 0, stderr: '' });
-    expect(JSON.parse(opened.stdout)).toMatchObject(scenario);
+    const read = await loadScenarioFile(opened.stdout);
+    expect(read.ok && read.value.scenario).toMatchObject(scenario);
   });
 
   it('run', async () => {

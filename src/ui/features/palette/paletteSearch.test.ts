@@ -5,6 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { createFuzzySearch } from '../../lib/fuzzySearch';
 import { parsePaletteQueryNumbers } from '../../state/actions/nodeActions';
+import { parsePaletteQuery } from '../../state/actions/paletteEntries';
 
 const LINES = [
   'Crash n3',
@@ -38,6 +39,16 @@ describe('search', () => {
 });
 
 describe('numbers in a query', () => {
+  it('name a node if one has that number and no unit follows', () => {
+    const ids = ['3', '17', 'A'];
+    expect(parsePaletteQuery('cut 17 a', ids)).toEqual({
+      named: ['17', 'A'],
+      asked: { percent: null, ms: null },
+    });
+    expect(parsePaletteQuery('pause 3 200', ids).asked.ms).toBe(200);
+    expect(parsePaletteQuery('pause 3 17 ms', ids).asked.ms).toBe(17);
+  });
+
   it('are parsed as percentages or durations, depending on the unit', () => {
     expect(parsePaletteQueryNumbers('loss 35%')).toEqual({ percent: 35, ms: 35 });
     expect(parsePaletteQueryNumbers('loss 35 %')).toEqual({ percent: 35, ms: 35 });

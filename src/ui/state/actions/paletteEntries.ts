@@ -54,9 +54,13 @@ function getRoleTargets(
 /** Extracts the parts of a query that affect which entries exist: node names and a number. */
 export function parsePaletteQuery(query: string, ids: readonly NodeId[]) {
   const words = query.toLowerCase().split(/[\s>–-]+/);
+  // In "pause 3 200 ms", a number without a unit that names a node is not a duration.
+  const withoutNodes = query.replace(/(?<=^|\s)\d+(?=\s|$)(?!\s*(?:ms|s|%)(?:\s|$))/gi, (word) =>
+    ids.includes(word) ? '' : word,
+  );
   return {
-    named: words.filter((word) => ids.includes(word)),
-    asked: parsePaletteQueryNumbers(query),
+    named: words.flatMap((word) => ids.filter((id) => id.toLowerCase() === word)),
+    asked: parsePaletteQueryNumbers(withoutNodes),
   };
 }
 
