@@ -102,4 +102,16 @@ export const highlights: PresetHighlights = {
     afterMs: 4000,
     say: 'The partition has healed and every node reports NORMAL, so n3 and n5 both remain coordinators indefinitely.',
   },
+  tanenbaum: {
+    when: 'applies',
+    rule: 'WN1',
+    node: '6',
+    say: '6 gets no OK from 7, so it wins and announces itself with COORDINATOR.',
+  },
+  cs425: {
+    when: 'applies',
+    rule: 'WN1',
+    node: '32',
+    say: '32 gets no OK from 80, so it wins and announces itself with COORDINATOR.',
+  },
 };

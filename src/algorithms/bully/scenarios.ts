@@ -3,8 +3,9 @@
  * says.
  */
 import type { ScenarioPreset } from '../../engine/protocol';
-
-export { scenarioTexts } from './presentation/scenarioTexts';
+import { buildPresetTexts, buildPresets } from '../../sdk/presetTable';
+import { textbookScenarios } from './scenarios/textbook';
+import { scenarioTexts as coreTexts } from './presentation/scenarioTexts';
 
 function createPreset(id: string, scenario: ScenarioPreset['scenario']): ScenarioPreset {
   return { id, title: `preset.${id}.title`, watch: `preset.${id}.watch`, scenario };
@@ -181,4 +182,7 @@ export const scenarios: readonly ScenarioPreset[] = [
       { atMs: 4000, do: 'heal' },
     ],
   }),
+  ...buildPresets(textbookScenarios),
 ];
+
+export const scenarioTexts = { ...coreTexts, ...buildPresetTexts(textbookScenarios) };

@@ -184,4 +184,33 @@ export const highlights: PresetHighlights = {
     afterMs: 600,
     say: 'n2 is elected without the entry that n1 committed. Terms were reset, so its log from term 5 looks more up-to-date.',
   },
+  'figure-7-a': {
+    when: 'seated',
+    node: 'a',
+    say: 'b, e and f vote for a. With its own vote, a has four of seven, although c and d refuse.',
+  },
+  'figure-7-d': {
+    when: 'seated',
+    node: 'd',
+    say: 'The log of d ends with the highest term, so every server that is up votes for d.',
+  },
+  'figure-7-f': {
+    when: 'delivered',
+    node: 'f',
+    type: 'RequestVoteReply',
+    nth: 5,
+    say: 'Every server refuses. The log of f is long, but its last term, 3, is the lowest.',
+  },
+  'figure-8-d': {
+    when: 'seated',
+    node: 'S5',
+    say: 'S5 wins, because its last term is 3. It overwrites the entry from term 2, which a majority had stored.',
+  },
+  'figure-8-e': {
+    when: 'delivered',
+    node: 'S5',
+    type: 'RequestVoteReply',
+    nth: 3,
+    say: 'S2 and S3 have an entry from term 4 and vote no. S5 cannot win, so the entry from term 2 is safe.',
+  },
 };

@@ -9,6 +9,7 @@ import { diskFaultScenarios } from './scenarios/diskFaults';
 import { membershipScenarios } from './scenarios/membership';
 import { preVoteScenarios } from './scenarios/preVote';
 import { staleReadScenarios } from './scenarios/staleReads';
+import { textbookScenarios } from './scenarios/textbook';
 import { tickTimerScenarios } from './scenarios/tickTimers';
 import { leadershipTransferScenarios } from './scenarios/leadershipTransfer';
 
@@ -202,6 +203,7 @@ const allScenarios: PresetTable = {
   ...tickTimerScenarios,
   ...diskFaultScenarios,
   ...membershipScenarios,
+  ...textbookScenarios,
 };
 export const scenarios = buildPresets(allScenarios);
 export const scenarioTexts = buildPresetTexts(allScenarios);

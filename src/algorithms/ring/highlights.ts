@@ -65,4 +65,40 @@ export const highlights: PresetHighlights = {
     rule: 'PD6',
     say: 'Node 3 receives its temporary ID back. That ID belongs to node 8, so node 8 has won.',
   },
+  coulouris: {
+    when: 'applies',
+    rule: 'CR5',
+    say: '28 receives its own ID back after 11 ELECTION messages, and announces itself with ELECTED.',
+  },
+  'cs425-3': {
+    when: 'applies',
+    rule: 'CR5',
+    say: 'It took three hops to reach 80, and six more for its ID to return. 80 wins.',
+  },
+  'cs425-6': {
+    when: 'applies',
+    rule: 'CR5',
+    say: 'It took five hops to reach 80, and six more for its ID to return. This is the worst case for one initiator.',
+  },
+  'cs425-80': {
+    when: 'applies',
+    rule: 'CR5',
+    say: '80 receives its own ID back after six hops. This is the best case for one initiator.',
+  },
+  'chang-roberts-best': {
+    when: 'applies',
+    rule: 'CR5',
+    say: 'Every other ID was discarded after one hop, so 8 wins after 2n − 1 = 15 ELECTION messages.',
+  },
+  'chang-roberts-worst': {
+    when: 'applies',
+    rule: 'CR5',
+    say: 'Every other ID traveled until it reached 8, so 8 wins after n(n + 1)/2 = 36 ELECTION messages.',
+  },
+  tanenbaum: {
+    when: 'applies',
+    rule: 'LI3',
+    nth: 2,
+    say: 'Both lists have returned with the same members, so both initiators announce 6.',
+  },
 };

@@ -3,7 +3,9 @@
  * a ring fails.
  */
 import type { Json, ScenarioPreset } from '../../engine/protocol';
+import { buildPresetTexts, buildPresets } from '../../sdk/presetTable';
 import { releasedScenarios } from './releasedScenarios';
+import { textbookScenarios } from './scenarios/textbook';
 
 function createPreset(
   id: string,
@@ -69,4 +71,10 @@ const listed: readonly ScenarioPreset[] = [
   createPreset('temporary-ids', 'peterson', { nodes: [3, 8, 1, 5, 2, 7, 4, 6] }),
 ];
 
-export const scenarios: readonly ScenarioPreset[] = [...listed, ...releasedScenarios];
+export const scenarios: readonly ScenarioPreset[] = [
+  ...listed,
+  ...buildPresets(textbookScenarios),
+  ...releasedScenarios,
+];
+
+export const scenarioTexts = buildPresetTexts(textbookScenarios);

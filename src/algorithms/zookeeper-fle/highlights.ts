@@ -57,4 +57,9 @@ export const highlights: PresetHighlights = {
     afterMs: 5000,
     say: 'A third server has restarted, which restores the quorum. Now n4 is the leader.',
   },
+  'by-zxid': {
+    when: 'seated',
+    node: '3',
+    say: 'Servers 2 and 3 have the newest zxid. The higher server ID breaks the tie, so 3 wins.',
+  },
 };

@@ -2,6 +2,8 @@
  * Example scenarios for ZooKeeper FLE: the typical, best and worst cases, and its failure modes.
  */
 import type { Json, ScenarioPreset } from '../../engine/protocol';
+import { buildPresetTexts, buildPresets } from '../../sdk/presetTable';
+import { textbookScenarios } from './scenarios/textbook';
 
 function createPreset(id: string, scenario: { readonly [key: string]: Json }): ScenarioPreset {
   return {
@@ -83,4 +85,7 @@ export const scenarios: readonly ScenarioPreset[] = [
     ],
     untilMs: 10_000,
   }),
+  ...buildPresets(textbookScenarios),
 ];
+
+export const scenarioTexts = buildPresetTexts(textbookScenarios);

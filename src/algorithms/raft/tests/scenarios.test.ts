@@ -3,6 +3,7 @@
  * expected properties, and passes schema validation.
  */
 import { describe, expect, it } from 'vitest';
+import { getListItem } from '../../../lib/persistentList';
 import { validateScenario } from '../../../scenario/validateScenario';
 import type { Fact } from '../../../engine/protocol';
 import { algorithm } from '../index';
@@ -43,6 +44,14 @@ const EXPECTED_VIOLATIONS: { readonly [id: string]: readonly string[] } = {
   'changed-too-early': ['R18', 'R4', 'R5'],
 };
 
+const EXPECTED_LEADER_COUNTS: { readonly [id: string]: number } = {
+  // Two leaders of the same term both remain leaders, because neither sees a higher term.
+  'two-at-once': 2,
+  // The only candidate loses, and no other node times out under textbook timing.
+  'figure-7-f': 0,
+  'figure-8-e': 0,
+};
+
 describe('presets', () => {
   it.each(getAlgorithmPresets(algorithm).map((preset) => preset.id))(
     '%s violates only the expected properties',
@@ -51,10 +60,15 @@ describe('presets', () => {
 
       expect([...new Set(run.found.map((one) => one.id))]).toEqual(EXPECTED_VIOLATIONS[id] ?? []);
       expect(findSkippedCommands(run)).toEqual([]);
-      // Two leaders of the same term both remain leaders, because neither sees a higher term.
-      expect(run.in('leader')).toHaveLength(id === 'two-at-once' ? 2 : 1);
+      expect(run.in('leader')).toHaveLength(EXPECTED_LEADER_COUNTS[id] ?? 1);
     },
   );
+
+  it('figure-8-d: the entry from term 2 is overwritten although a majority stored it', () => {
+    const run = runPreset('figure-8-d').to(100);
+    for (const node of ['S2', 'S3', 'S4'])
+      expect(getListItem(run.state(node).stable.log, 1)?.term).toBe(3);
+  });
 
   it('leader-crashes: the first server to time out wins the next term, and the old leader rejoins as a follower', () => {
     const run = runPreset('leader-crashes').to(999);

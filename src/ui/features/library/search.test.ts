@@ -75,7 +75,11 @@ const QUERIES: readonly (readonly [string, readonly string[], RegExp?])[] = [
     /zookeeper\/|znode|sequential|herd/,
   ],
   ['kuberntes leader crash', ['kubernetes/typical'], /kubernetes/],
-  ['ring worst case', ['ring/descending'], /^ring\/ascending|lesson:ring|lowest-notices/],
+  [
+    'ring worst case',
+    ['ring/descending'],
+    /^ring\/ascending|cs425-6|chang-roberts-worst|lesson:ring|lowest-notices/,
+  ],
 ];
 
 const vocabulary = { stopWords: searchStopWords, synonyms: searchSynonyms };

@@ -146,6 +146,10 @@ describe('Garcia-Molina captions', () => {
       for (let seed = 1; seed <= 60; seed++)
         collectKeys(startScenarioRun(createRandomFaultScenario(nodes, seed)).to(6000));
     }
+    const params = { variant: 'garcia-molina' };
+    collectKeys(
+      startScenarioRun({ v: 2, algorithm: 'bully', nodes: 2, timing: 'textbook', params }).to(10),
+    );
     for (const key of usedKeys) expect(texts[key], key).toBeTypeOf('string');
     const definedKeys = Object.keys(texts).filter((key) => /^(say|why)\./.test(key));
     expect(definedKeys.filter((key) => !usedKeys.has(key))).toEqual([]);

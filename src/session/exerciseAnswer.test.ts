@@ -1,0 +1,230 @@
+/** The answers that the engine gives to exercises: the Textbook collection, formulas and conventions. */
+import { describe, expect, it } from 'vitest';
+import { loadAlgorithm } from '../algorithms/registry';
+import type { Algorithm } from '../engine/protocol';
+import { RandomStream } from '../lib/seededRandomStream';
+import { isFullTestRun } from '../lib/testing/testDepth';
+import { loadProperties } from '../properties/registry';
+import { applyConvention } from '../scenario/exercise/conventions';
+import { findExerciseDefinition, listExerciseAlgorithms } from '../scenario/exercise/definitions';
+import {
+  EMPTY_EXERCISE,
+  buildExerciseScenario,
+  readExerciseValues,
+} from '../scenario/exercise/exerciseScenario';
+import type { ExerciseValues } from '../scenario/exercise/exerciseScenario';
+import { formatIds, orderNodes } from '../scenario/exercise/parseIds';
+import { findScenarioLibraryEntry } from '../scenario/scenarioLibrary';
+import type { Scenario } from '../scenario/types';
+import { computeExerciseAnswer } from './exerciseAnswer';
+import type { ExerciseAnswer } from './exerciseAnswer';
+import { runToEnd } from './runToEnd';
+
+/** Also checks that the run ends by itself and violates no property. */
+async function solve(scenario: Scenario, algorithm: Algorithm): Promise<ExerciseAnswer> {
+  await loadProperties(algorithm.id);
+  const session = runToEnd(scenario, algorithm);
+  const answer = computeExerciseAnswer(session) as ExerciseAnswer;
+  const violations = session.findings().filter(({ verdict }) => verdict !== 'holds');
+  expect({ isFinal: answer.isFinal, violations }, JSON.stringify(scenario)).toEqual({
+    isFinal: true,
+    violations: [],
+  });
+  return answer;
+}
+
+async function solveExercise(id: string, values: Partial<ExerciseValues>): Promise<ExerciseAnswer> {
+  const algorithm = (await loadAlgorithm(id)) as Algorithm;
+  const built = buildExerciseScenario({ ...EMPTY_EXERCISE, algorithm: id, ...values }, algorithm);
+  if (!built.ok) throw new Error(JSON.stringify([values, built.problems]));
+  return solve(built.scenario, algorithm);
+}
+
+async function loadEntry(id: string) {
+  const entry = await findScenarioLibraryEntry(id);
+  const loaded = entry?.load();
+  if (loaded?.ok !== true) throw new Error(`${id} cannot be loaded`);
+  expect(entry?.citation?.author).toBeTruthy();
+  return loaded.value;
+}
+
+const formatCounts = ({ messages }: ExerciseAnswer): string =>
+  messages.map(({ type, count }) => `${count} ${type}`).join(', ');
+const countTypes = ({ messages }: ExerciseAnswer, types: readonly string[]): number =>
+  messages.reduce((sum, { type, count }) => sum + (types.includes(type) ? count : 0), 0);
+
+describe('the Textbook collection', () => {
+  it.each([
+    ['bully/tanenbaum', '6', '6 ELECTION, 3 OK, 6 COORDINATOR', 4],
+    ['bully/cs425', '32', '6 ELECTION, 3 OK, 4 COORDINATOR', 4],
+    ['ring/coulouris', '28', '11 ELECTION, 8 ELECTED', 19],
+    ['ring/cs425-3', '80', '9 ELECTION, 6 ELECTED', 15],
+    ['ring/cs425-6', '80', '11 ELECTION, 6 ELECTED', 17],
+    ['ring/cs425-80', '80', '6 ELECTION, 6 ELECTED', 12],
+    ['ring/chang-roberts-best', '8', '15 ELECTION, 8 ELECTED', 16],
+    ['ring/chang-roberts-worst', '8', '36 ELECTION, 8 ELECTED', 16],
+    ['ring/tanenbaum', '6', '16 ELECTION, 16 COORDINATOR', 20],
+  ])('%s: %s wins with %s', async (id, winner, counts, delays) => {
+    const { scenario, algorithm } = await loadEntry(id);
+    const answer = await solve(scenario, algorithm);
+    expect([answer.winner, formatCounts(answer), answer.delays]).toEqual([winner, counts, delays]);
+    expect(readExerciseValues(scenario, algorithm)).not.toBeNull();
+  });
+
+  it.each([
+    ['raft/figure-7-a', 'a', ['b', 'e', 'f']],
+    ['raft/figure-7-d', 'd', ['a', 'b', 'c', 'e', 'f']],
+    ['raft/figure-7-f', null, []],
+    ['raft/figure-8-d', 'S5', ['S2', 'S3', 'S4']],
+    ['raft/figure-8-e', null, ['S4']],
+    ['zookeeper-fle/by-zxid', '3', undefined],
+  ])('%s: the winner is %s', async (id, winner, voters) => {
+    const { scenario, algorithm } = await loadEntry(id);
+    const answer = await solve(scenario, algorithm);
+    expect([answer.winner, answer.votes[0]?.voters]).toEqual([winner, voters]);
+    expect(readExerciseValues(scenario, algorithm)).not.toBeNull();
+  });
+});
+
+describe('conventions', () => {
+  it.each([
+    ['toCrashedNodes', false, '3 ELECTION, 3 OK, 6 COORDINATOR'],
+    ['toSuspectedLeader', false, '5 ELECTION, 3 OK, 6 COORDINATOR'],
+    ['announceTo', 'all', '6 ELECTION, 3 OK, 7 COORDINATOR'],
+  ])('%s = %s gives %s', async (id, value, counts) => {
+    const { scenario, algorithm } = await loadEntry('bully/tanenbaum');
+    const convention = (await solve(scenario, algorithm)).conventions.find((one) => one.id === id)!;
+    const switched = applyConvention(scenario, convention, value);
+    const answer = await solve(switched, algorithm);
+    expect(formatCounts(answer)).toBe(counts);
+    expect(answer.conventions.find((one) => one.id === id)?.value).toBe(value);
+    const [before, after] = [scenario, switched].map((one) => runToEnd(one, algorithm).hashAt());
+    expect(before === after).toBe(convention.storedIn === 'counting');
+  });
+});
+
+describe.each(isFullTestRun ? [3, 4, 5, 8, 13] : [5])('the formulas for n = %i', (n) => {
+  const [ids, reversed, highest] = [`1-${n}`, `${n}-1`, `${n}`];
+
+  it('match Bully under every combination of conventions', async () => {
+    for (let bits = 0; bits < 16; bits++) {
+      const conventions = {
+        toCrashedNodes: (bits & 1) > 0,
+        toSuspectedLeader: (bits & 2) > 0,
+        shortcut: (bits & 4) > 0,
+        announceTo: (bits & 8) > 0 ? 'all' : 'lower',
+      };
+      for (const [index, starters] of [`${n - 1}`, '1'].entries()) {
+        const answer = await solveExercise('bully', {
+          ids,
+          leader: highest,
+          down: highest,
+          starters,
+          conventions,
+        });
+        expect(answer.formulas[index]?.value, JSON.stringify(conventions)).toBe(answer.total);
+      }
+    }
+  });
+
+  const min = { winner: 'min' };
+  it.each<[string, number, Partial<ExerciseValues>, string[]?]>([
+    ['ring', 0, { ids, starters: highest }],
+    ['ring', 1, { ids, starters: '1' }],
+    [
+      'ring',
+      1,
+      {
+        ids: `1-${n + 1}`,
+        down: `${n + 1}`,
+        starters: '1',
+        conventions: { toCrashedNodes: false },
+      },
+    ],
+    ['ring', 2, { ids }, ['ELECTION']],
+    ['ring', 3, { ids: reversed }, ['ELECTION']],
+    ['ring', 2, { ids: reversed, conventions: min }, ['ELECTION']],
+    ['ring', 3, { ids, conventions: min }, ['ELECTION']],
+    ['ring', 0, { variant: 'passive', ids }, ['ELECTION']],
+    ['ring', 1, { variant: 'passive', ids: reversed }, ['ELECTION']],
+    ['ring', 0, { variant: 'list', ids, starters: '2' }],
+    ['ring', 1, { variant: 'list', ids }],
+    ['raft', 0, { ids, starters: '2' }],
+    ['paxos', 0, { ids, starters: '2' }],
+    ['paxos', 0, { ids, starters: '2', conventions: { learners: 'all' } }],
+    ['paxos', 0, { variant: 'multi', ids, starters: '2' }],
+  ])('match %s, formula %i, in %j', async (id, index, values, types) => {
+    const answer = await solveExercise(id, { starters: 'all', ...values });
+    expect(answer.formulas[index]?.value).toBe(types ? countTypes(answer, types) : answer.total);
+  });
+});
+
+describe('without a winner, the answer says why', () => {
+  it.each<[string, Partial<ExerciseValues>, string]>([
+    [
+      'raft',
+      { ids: '1-4', starters: 'all' },
+      'No candidate has the support of a majority (3 of 4).',
+    ],
+    [
+      'raft',
+      { ids: '1-5', down: '3-5', starters: '1' },
+      '1 gets votes only from 2, so it does not have a majority (3 of 5).',
+    ],
+    [
+      'zookeeper-fle',
+      { ids: '1-3', down: '2 3' },
+      'No candidate has the support of a majority (2 of 3).',
+    ],
+    [
+      'bully',
+      { variant: 'garcia-molina', ids: '1-4', leader: '4', down: '4', starters: '1' },
+      'leaves the election to it',
+    ],
+  ])('%s with %j', async (id, values, reason) => {
+    const { winner, noWinnerReason } = await solveExercise(id, values);
+    expect(winner).toBeNull();
+    expect(noWinnerReason).toContain(reason);
+  });
+});
+
+const VARIANTS = listExerciseAlgorithms().flatMap(({ id, variants }) =>
+  (variants.length > 0 ? variants : [null]).map((variant) => ({ id, variant })),
+);
+
+describe.each(VARIANTS)('random exercises for $id $variant', ({ id, variant }) => {
+  it('end by themselves, violate nothing and stay within the upper bounds', async () => {
+    const definition = findExerciseDefinition(id, variant)!;
+    const random = new RandomStream(`${id} ${variant}`);
+    for (let trial = 0; trial < (isFullTestRun ? 100 : 4); trial++) {
+      const sorted = Array.from({ length: random.between(1, 12) }, (_, priority) => ({
+        id: `${priority}`,
+        priority,
+      }));
+      const nodes = orderNodes(sorted, 'random', `${trial}`);
+      const down = nodes.slice(1).filter(() => random.between(0, 3) === 0);
+      const starters = nodes.filter(
+        (node, at) =>
+          at === 0 || (!down.includes(node) && (trial % 4 === 0 || random.between(0, 3) === 0)),
+      );
+      const answer = await solveExercise(id, {
+        variant,
+        ids: formatIds(nodes),
+        leader: trial % 3 === 0 ? '' : `${nodes.length - 1}`,
+        down: formatIds(down),
+        starters: formatIds(starters),
+        logs: Object.fromEntries(nodes.map((node) => [node.id, '1 '.repeat(random.between(0, 3))])),
+        zxids: Object.fromEntries(
+          nodes.map((node) => [node.id, `${random.between(1, 2)}.${random.between(1, 3)}`]),
+        ),
+      });
+      expect(answer.winner === null).toBe(answer.noWinnerReason !== '');
+      for (const formula of definition.getFormulas?.({}) ?? []) {
+        if (formula.case !== 'upperBound' || nodes.length < 2) continue;
+        expect(countTypes(answer, formula.types ?? [])).toBeLessThanOrEqual(
+          formula.evaluate(nodes.length),
+        );
+      }
+    }
+  });
+});
