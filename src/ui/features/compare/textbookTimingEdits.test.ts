@@ -7,9 +7,9 @@ import { getVariantFormSpec } from '../../../scenario/variantFormSpecs';
 import { createSession } from '../../../session/createSession';
 import { loadProperties } from '../../../properties/registry';
 import { editScenario } from '../../state/player/editScenario';
-import { applySameFaultsToComparedRuns } from '../compare/applySameFaults';
-import { buildComparisonScenario } from '../compare/comparisonScenarioBuilder';
-import { planSettingsChange } from './planSettingsChange';
+import { applySameFaultsToComparedRuns } from './applySameFaults';
+import { buildComparisonScenario } from './comparisonScenarioBuilder';
+import { planSettingsChange } from '../settings/planSettingsChange';
 
 const EXERCISE: Scenario = {
   v: 2,
