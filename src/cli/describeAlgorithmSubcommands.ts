@@ -49,7 +49,7 @@ export async function runListAlgorithmsCommand(args: CliArgs, io: CliIo): Promis
 }
 
 function describeParam(spec: ParamSpec, texts: Texts) {
-  const { name, unit, shape, choices, live, source, help } = spec;
+  const { name, unit, shape, choices, live, perNode, source, help } = spec;
   const numeric = ['number', 'range', 'numberOrNull', 'numbers'].includes(shape);
   const { min, max } = getParamBounds(spec);
   return {
@@ -60,6 +60,7 @@ function describeParam(spec: ParamSpec, texts: Texts) {
     ...(numeric && { range: [min, max] }),
     ...(choices !== undefined && { choices }),
     live: live === true,
+    perNode: perNode === true,
     source,
     help: texts[help] ?? help,
   };

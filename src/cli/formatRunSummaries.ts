@@ -1,10 +1,12 @@
 /** Readable summaries of a scenario, of one run, and of many runs. */
+import type { Algorithm } from '../engine/protocol';
 import type { BatchStatisticsReport, MetricDistribution } from '../lab/statistics';
 import type { BatchReportFile } from '../lab/mergeShards';
 import type { ElectionToMeasure } from '../lab/selectElectionsToMeasure';
 import { DEFAULT_SEED } from '../scenario/defaultSettings';
 import type { Scenario } from '../scenario/types';
 import type { Summary } from '../session/runSummary';
+import { formatFinalState } from './formatFinalState';
 import {
   formatCountWithNoun,
   formatMs,
@@ -70,7 +72,11 @@ function formatVerdicts({ properties }: Summary): string {
   return [`${holding} of ${properties.length} hold`, ...failed].join('; ');
 }
 
-export function formatRunSummaryLines(summary: Summary, width: number): string[] {
+export function formatRunSummaryLines(
+  summary: Summary,
+  algorithm: Algorithm,
+  width: number,
+): string[] {
   const { scenario, seed, endMs, events, reigns, elections, messages, workload = {} } = summary;
   const open = elections.filter((election) => election.endMs === null).length;
   const totals = [
@@ -97,6 +103,7 @@ export function formatRunSummaryLines(summary: Summary, width: number): string[]
     ...(periods.length === 0
       ? ['', 'No leader was established.']
       : formatTableSection('Leaders', limitRows(periods), width)),
+    ...formatFinalState(summary, algorithm, width),
     ...formatTableSection('Commands that had no effect', limitRows(skipped), width),
     ...formatTableSection('Workload', metrics, width),
   ];

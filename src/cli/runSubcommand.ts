@@ -84,7 +84,7 @@ export async function runScenarioCommand(args: CliArgs, io: CliIo): Promise<Exit
   printSubcommandOutput(args, io, {
     json: summary,
     summarize: (width) => [
-      ...formatRunSummaryLines(summary, width),
+      ...formatRunSummaryLines(summary, session.algorithm, width),
       ...(summary.answer ? formatAnswerLines(summary.answer, width) : []),
     ],
     findings: formatFindings(summary, session),

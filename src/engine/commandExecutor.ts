@@ -10,10 +10,10 @@ import { HoldCommands } from './holdCommands';
 import { writeInitialDiskState } from './writeInitialDiskState';
 import { LinkCommands } from './networkLinkCommands';
 import { MessageCommands } from './messageCommands';
-import { applyParamChanges } from './applyParamChanges';
+import { changeNodeParams, changeSharedParams } from './nodeParams';
 import type { Json } from './protocol';
 import type { CommandSpec } from './runSpec';
-import type { CommandAction, DiskSettingsChange } from '../scenario/types';
+import type { CommandAction, CommandTargets, DiskSettingsChange } from '../scenario/types';
 import type { EventStepper } from './eventStepper';
 import { CommandTargetResolver } from './commandTargetResolver';
 import type { CommandSkipReason } from './skipReasons';
@@ -110,7 +110,11 @@ export class CommandExecutor {
       case 'unblock':
         return this.links.block(command, finder);
       case 'set':
-        if ('params' in command) return this.setParams(command.params);
+        if ('params' in command) {
+          return command.node === undefined
+            ? this.setParams(command.params)
+            : this.setNodeParams(command.node, command.params, finder);
+        }
         if ('disk' in command) {
           return finder.each(command.disk.node, (actor) =>
             this.setDisk(actor, command.disk, spec.disk),
@@ -295,7 +299,7 @@ export class CommandExecutor {
         slot.localUs,
       );
     }
-    const readsWall = actor.parts.some(({ part }) => part.wallClock?.(world.params) === true);
+    const readsWall = actor.parts.some(({ part }) => part.wallClock?.(actor.env.params) === true);
     world.fact({ fact: 'clock', node: actor.id, ppm, jumpUs, readsWall });
     return null;
   }
@@ -340,9 +344,32 @@ export class CommandExecutor {
    */
   private setParams(change: { readonly [name: string]: Json }): CommandResult {
     const { world } = this;
-    world.given = applyParamChanges(world.spec.algorithm, world.given, change);
-    world.params = world.spec.algorithm.resolveParams(world.given);
-    world.fact({ fact: 'params', params: world.given });
+    world.setParamTable(changeSharedParams(world.spec.algorithm, world.paramTable, change));
+    world.fact({ fact: 'params', params: world.paramTable.given });
     return { actors: world.actors };
+  }
+
+  /**
+   * Overrides parameters on some nodes. A parameter that a process reads only at startup can be
+   * changed only while the node is down, as in a rolling restart.
+   */
+  private setNodeParams(
+    targets: CommandTargets,
+    change: { readonly [name: string]: Json },
+    finder: CommandTargetResolver,
+  ): CommandResult {
+    const { world } = this;
+    const { algorithm } = world.spec;
+    const needsRestart = algorithm.params.some(
+      ({ name, live }) => live !== true && Object.hasOwn(change, name),
+    );
+    const result = finder.each(targets, ({ candidate, up }) => {
+      if (!candidate) return 'unsupportedTarget';
+      return needsRestart && up ? 'needsRestart' : null;
+    });
+    if (typeof result === 'string') return result;
+    const nodes = result.actors.map(({ index }) => index);
+    world.setParamTable(changeNodeParams(algorithm, world.paramTable, nodes, change));
+    return result;
   }
 }

@@ -85,6 +85,12 @@ class EmbeddedNodeView implements NodeView {
   get clock(): NodeView['clock'] {
     return this.node.clock;
   }
+  get params(): object {
+    return this.node.params;
+  }
+  get paramOverrides(): NodeView['paramOverrides'] {
+    return this.node.paramOverrides;
+  }
   get inbox(): number {
     return this.node.inbox;
   }
@@ -168,6 +174,9 @@ class EmbeddedWorldView implements WorldView {
   get params(): object {
     return this.world.params;
   }
+  get paramHistory(): WorldView['paramHistory'] {
+    return this.world.paramHistory;
+  }
   get leaderships(): readonly Leadership[] {
     return findEmbeddedLeaderships(this.world, this.candidates.map(this.node), this.embedding);
   }
@@ -210,6 +219,8 @@ function copyNodeView(node: NodeView): NodeView {
     belief: node.belief,
     state: node.state,
     durable: node.durable,
+    params: node.params,
+    paramOverrides: node.paramOverrides,
     inbox: node.inbox,
     timers: node.timers,
     diskStuck: node.diskStuck,

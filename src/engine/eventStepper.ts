@@ -94,7 +94,7 @@ export class EventStepper {
       message: flying?.message ?? null,
       from: flying === null ? null : this.senderOf(flying),
       byHand: this.byHand,
-      params: world.params,
+      params: actor === null ? world.paramTable.shared : actor.env.params,
       world: world.view,
     };
     // Add `reasons` to a copy of the step. A conditional spread in the original object literal

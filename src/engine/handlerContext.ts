@@ -31,7 +31,6 @@ const NO_VALUES: RuleConditionValues = {};
  */
 export interface KernelHandlerApi {
   readonly us: Micros;
-  readonly params: object;
   send(actor: Actor, part: number, to: NodeId, message: AnyMessage): void;
   setTimer(actor: Actor, part: number, name: string, us: Micros, key: string): void;
   cancelTimer(actor: Actor, part: number, name: string, key: string): void;
@@ -83,16 +82,14 @@ export class LayerHandlerContext implements MessageContext {
   get now(): Micros {
     // Fast path: nearly every step reads the time, and most layers never use the wall clock.
     if (this.readsWall === undefined) return getNodeLocalTime(this.actor, this.host.us);
-    return this.readsWall(this.host.params)
-      ? this.wallTime
-      : getNodeLocalTime(this.actor, this.host.us);
+    return this.readsWall(this.params) ? this.wallTime : getNodeLocalTime(this.actor, this.host.us);
   }
   get wallTime(): Micros {
     return getNodeLocalTime(this.actor, this.host.us) + this.actor.clock.aheadUs;
   }
-  /** The current parameters, which a `set` command may have changed since the last step. */
+  /** The node's parameters, which a `set` command may have changed since the last step. */
   get params(): object {
-    return this.host.params;
+    return this.actor.env.params;
   }
 
   send(to: NodeId, message: AnyMessage & { type: keyof MessageMap & string }): void {

@@ -119,9 +119,6 @@ export class EffectExecutor implements KernelHandlerApi {
   get us(): Micros {
     return this.world.us;
   }
-  get params(): object {
-    return this.world.params;
-  }
 
   contextOf(actor: Actor, part: number): LayerHandlerContext {
     return (this.contexts[actor.index] as readonly LayerHandlerContext[])[

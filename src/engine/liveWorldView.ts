@@ -6,6 +6,7 @@ import { getNodeLocalTime } from './simulatedNode';
 import type { Actor, ProtocolLayerInstance } from './simulatedNode';
 import type { HeldEvents } from './heldEvents';
 import type { NetworkLinks } from './networkLinks';
+import type { ParamTable } from './nodeParams';
 import type {
   Attempt,
   NodeId,
@@ -25,7 +26,7 @@ export interface WorldViewSource {
   readonly links: NetworkLinks;
   readonly leaderships: readonly Leadership[];
   readonly holding: HeldEvents;
-  readonly params: object;
+  readonly paramTable: ParamTable;
 }
 
 class ActorView implements NodeView {
@@ -81,6 +82,12 @@ class ActorView implements NodeView {
   get durable(): object {
     return (this.actor.parts[0] as (typeof this.actor.parts)[number]).durable;
   }
+  get params(): object {
+    return this.actor.env.params;
+  }
+  get paramOverrides(): NodeView['paramOverrides'] {
+    return this.kernel.paramTable.overrides[this.actor.index] ?? null;
+  }
   get inbox(): number {
     return this.actor.inbox.length;
   }
@@ -131,7 +138,10 @@ export class LiveWorldView implements WorldView {
     return this.kernel.holding.kinds;
   }
   get params(): object {
-    return this.kernel.params;
+    return this.kernel.paramTable.shared;
+  }
+  get paramHistory(): WorldView['paramHistory'] {
+    return this.kernel.paramTable.history;
   }
 
   readonly node = (id: NodeId): NodeView => {

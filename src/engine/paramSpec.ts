@@ -34,8 +34,15 @@ export interface ParamSpec {
    * that a test run would contain only heartbeats.
    */
   readonly trial?: Json;
+  /** True if other values reproduce a known defect. Fuzz tests then keep the default. */
+  readonly reproducesDefect?: boolean;
   /** True if a `set` command may change the parameter during a run. */
   readonly live?: boolean;
+  /**
+   * True if candidates may have different values. Unless the parameter is also `live`, a node's
+   * value can change only while that node is down.
+   */
+  readonly perNode?: boolean;
   /** True if the Settings form lists the parameter under "Advanced". */
   readonly advanced?: boolean;
   /** Citation for the default value, such as a paper or a real system's source code. */

@@ -480,6 +480,8 @@ export interface Presentation {
    * variables shows its first two simple values.
    */
   readonly keyVariables?: readonly string[];
+  /** The variables in the CLI's text summary of a run. Defaults to `keyVariables`. */
+  readonly summaryVariables?: readonly string[];
   readonly logs?: LogPresentation;
   readonly decorations: (
     state: LayerState,

@@ -174,6 +174,7 @@ export interface Step {
   readonly from: NodeId | null;
   /** True if the user, rather than the network or a timer, decided when this step happened. */
   readonly byHand: boolean;
+  /** The parameters of the step's node, or the shared parameters if the step has no node. */
   readonly params: object;
   /** The state of all nodes and layers after the step. */
   readonly world: WorldView;
@@ -230,7 +231,7 @@ export type Fact = { readonly event: number; readonly us: Micros } & (
     }
   /** Message types were blocked or unblocked. Lists everything that is now blocked. */
   | { readonly fact: 'blocks'; readonly blocked: readonly BlockedMessages[] }
-  /** Parameters changed. Lists all current values, with times in milliseconds. */
+  /** The shared parameters changed. Lists all values, with times in milliseconds. */
   | { readonly fact: 'params'; readonly params: { readonly [name: string]: Json } }
   /**
    * A node's clock changed. Records the new rate, the size of any wall clock jump, and whether the
@@ -342,6 +343,10 @@ export interface NodeView {
   readonly timers: readonly TimerView[];
   /** The persistent state of the node's outermost protocol layer, as last written to disk. */
   readonly durable: object;
+  /** The parameters that the node's handlers read. */
+  readonly params: object;
+  /** The node's own parameter values as a scenario writes them, or null if it has none. */
+  readonly paramOverrides: { readonly [name: string]: Json } | null;
 }
 
 /** A read-only view of the actual state of all nodes and links at one time. */
@@ -369,5 +374,11 @@ export interface WorldView {
   readonly leaderships: readonly Leadership[];
   /** The kinds of event currently on hold; empty if there is no hold. */
   readonly holding: readonly HeldEventKind[];
+  /** The shared parameters. A node may override some of them: see `NodeView.params`. */
   readonly params: object;
+  /**
+   * The parameters used so far, with one entry for the start of the run and one for each change.
+   * An entry lists the parameter sets that nodes were using at the same time.
+   */
+  readonly paramHistory: readonly (readonly object[])[];
 }

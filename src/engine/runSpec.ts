@@ -37,6 +37,8 @@ export interface ActorSpec {
   readonly candidate: boolean;
   /** Higher priority wins. */
   readonly priority: number;
+  /** The parameters in which this node differs from the others, as a scenario writes them. */
+  readonly overrides?: { readonly [name: string]: Json } | undefined;
 }
 
 /**

@@ -176,6 +176,8 @@ export interface Actor {
   readonly kind: string;
   readonly candidate: boolean;
   readonly priority: number;
+  /** Holds the node's current parameters. Its protocol layers share this object. */
+  readonly env: { params: object };
   readonly parts: readonly ProtocolLayerInstance[];
   readonly disk: RandomStream;
   readonly slots: TimerSlot[];
@@ -309,9 +311,6 @@ function createRoster(actors: readonly ActorSpec[]): Roster {
   return roster;
 }
 
-/**
- * This is a class for speed: V8 would give each object literal with a getter its own hidden class.
- */
 class ActorEnv implements NodeEnv {
   readonly peers: readonly NodeId[];
   readonly all: readonly NodeId[];
@@ -322,31 +321,27 @@ class ActorEnv implements NodeEnv {
     { all, of, peers, rank }: Roster,
     readonly self: NodeId,
     kind: string,
-    private readonly live: { readonly params: object },
+    public params: object,
   ) {
     this.peers = peers.get(self) ?? [];
     this.all = all.get(kind) ?? [];
     this.rank = rank;
     this.of = of;
   }
-
-  get params(): object {
-    return this.live.params;
-  }
 }
 
-/** Creates an actor in its state before `onStart`. `live` holds the current parameters. */
+/** Creates an actor in its state before `onStart`. */
 export function createSimulatedNode(
   spec: RunSpec,
   of: ActorSpec,
   index: number,
-  live: { readonly params: object },
+  params: object,
 ): Actor {
   const kind = spec.algorithm.kinds[of.kind];
   if (kind === undefined) {
     throw new Error(`Algorithm ${spec.algorithm.id} has no kind of node named ${of.kind}`);
   }
-  const env = new ActorEnv(getRoster(spec.actors), of.id, of.kind, live);
+  const env = new ActorEnv(getRoster(spec.actors), of.id, of.kind, params);
   const parts = kind.order.map((name, position): ProtocolLayerInstance => {
     const part = kind.parts[name];
     if (part === undefined) throw new Error(`Kind ${of.kind} lists no part named ${name}`);
@@ -370,6 +365,7 @@ export function createSimulatedNode(
     kind: of.kind,
     candidate: of.candidate,
     priority: of.priority,
+    env,
     parts,
     disk: new RandomStream(`${spec.seed}/disk:${of.id}`),
     slots: createTimerSlots(parts),

@@ -23,15 +23,9 @@ import { HeldEvents } from './heldEvents';
 import type { HeldEventsState } from './heldEvents';
 import { NetworkLinks } from './networkLinks';
 import type { NetworkLinksState } from './networkLinks';
-import type {
-  StepEffect,
-  Fact,
-  Json,
-  RuleConditionResult,
-  Leadership,
-  Step,
-  Micros,
-} from './protocol';
+import type { StepEffect, Fact, RuleConditionResult, Leadership, Step, Micros } from './protocol';
+import { createParamTable } from './nodeParams';
+import type { ParamTable } from './nodeParams';
 import type { RunSpec } from './runSpec';
 import type { Trace } from './packedTrace';
 import { LiveWorldView } from './liveWorldView';
@@ -127,8 +121,7 @@ export interface WorldSnapshot {
   readonly links: NetworkLinksState;
   readonly holding: HeldEventsState;
   readonly voided: ReadonlySet<number>;
-  readonly given: { readonly [name: string]: Json };
-  readonly params: object;
+  readonly paramTable: ParamTable;
   readonly actors: readonly ActorState[];
   readonly queue: readonly EventQueueItem[];
   readonly immediate: readonly EventQueueItem[];
@@ -176,12 +169,8 @@ export class World {
    * their message.
    */
   voided = new Set<number>();
-  /**
-   * The parameters as a scenario writes them, with times in milliseconds. The `set` command updates
-   * them together with `params`.
-   */
-  given: { readonly [name: string]: Json };
-  params: object;
+  /** Change it only through `setParamTable`. */
+  paramTable: ParamTable;
   readonly hash = new RollingHash();
   readonly init: RandomStream;
   readonly links: NetworkLinks;
@@ -190,15 +179,23 @@ export class World {
   private seq = 0;
 
   constructor(readonly spec: RunSpec) {
-    this.given = spec.given;
-    this.params = spec.params;
-    this.actors = spec.actors.map((actor, index) => createSimulatedNode(spec, actor, index, this));
+    this.paramTable = createParamTable(spec);
+    const { byNode } = this.paramTable;
+    this.actors = spec.actors.map((actor, index) =>
+      createSimulatedNode(spec, actor, index, byNode[index] as object),
+    );
     this.links = new NetworkLinks(
       this.actors.map((actor) => actor.id),
       spec,
     );
     this.init = new RandomStream(`${spec.seed}/init`);
     this.view = new LiveWorldView(this);
+  }
+
+  /** Gives each node its own reference to its parameters, which handlers read in every step. */
+  setParamTable(table: ParamTable): void {
+    this.paramTable = table;
+    for (const { env, index } of this.actors) env.params = table.byNode[index] as object;
   }
 
   /** Returns the next sequence number, which breaks ties between items due at the same time. */
@@ -349,8 +346,7 @@ export class World {
       links: this.links.save(),
       holding: this.holding.save(),
       voided: this.voided.size === 0 ? EMPTY_SET : new Set(this.voided),
-      given: this.given,
-      params: this.params,
+      paramTable: this.paramTable,
       actors: this.actors.map(saveSimulatedNodeState),
       queue: this.queue.save(),
       immediate: this.immediate.slice(),
@@ -374,8 +370,7 @@ export class World {
     this.links.load(state.links);
     this.holding.load(state.holding);
     this.voided = new Set(state.voided);
-    this.given = state.given;
-    this.params = state.params;
+    this.setParamTable(state.paramTable);
     this.actors.forEach((actor, index) =>
       restoreSimulatedNodeState(actor, state.actors[index] as ActorState),
     );

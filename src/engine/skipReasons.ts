@@ -141,6 +141,10 @@ export const COMMAND_SKIP_REASONS = {
     brief: 'the node crashed before handling the request',
     sentence: 'The node crashed before it handled the request.',
   },
+  needsRestart: {
+    brief: 'this parameter can change only while the node is down',
+    sentence: 'The parameter was not changed, because it can change only while the node is down.',
+  },
   unsupportedTarget: {
     brief: 'this action cannot be limited to the specified nodes',
     sentence: 'The action was skipped because it cannot be limited to the specified nodes.',

@@ -24,7 +24,6 @@ export function writeInitialDiskState(world: World, actor: Actor): void {
   if (actor.up && !isDescribed) return;
   const host: KernelHandlerApi = {
     us: world.us,
-    params: world.params,
     wantsReasons: false,
     send: ignore,
     setTimer: ignore,

@@ -54,6 +54,7 @@ function pickBaseValue({ trial, default: baseValue }: ParamSpec, random: FuzzTri
  * `scale`, which keeps them in proportion.
  */
 function generateParam(spec: ParamSpec, scale: number, random: FuzzTrialRandom): Json {
+  if (spec.reproducesDefect === true) return spec.default;
   const near = (ms: number): number => Math.round(ms * scale * random.integer(88, 112) * 10) / 1000;
   const baseValue = pickBaseValue(spec, random);
   if (spec.shape === 'flag') return random.chance(1, 2);

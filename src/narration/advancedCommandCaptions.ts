@@ -116,10 +116,8 @@ export function describeHoldEventsCommand(
 }
 
 /** Formats parameters and values as they appear in a scenario, so they need no translation. */
-function formatParamAssignments(
-  params: CommandOfType<'set'> & { readonly params: object },
-): string {
-  return Object.entries(params.params)
+export function formatParamAssignments({ params }: { readonly params: object }): string {
+  return Object.entries(params)
     .map(([name, value]) => `${name} = ${Array.isArray(value) ? value.join('–') : String(value)}`)
     .join(', ');
 }
@@ -166,8 +164,10 @@ export function describeSettingsChangeCommand(
   deed: CommandOfType<'set'>,
   targets: readonly NodeId[],
 ): TranslatablePhrase {
-  if ('params' in deed)
-    return createNarrationPhrase('setParams', { what: formatParamAssignments(deed) });
+  if ('params' in deed) {
+    const values = { what: formatParamAssignments(deed), nodes: formatNameList(targets) };
+    return createNarrationPhrase(deed.node === undefined ? 'setParams' : 'setNodeParams', values);
+  }
   if ('network' in deed) {
     const { key, values } = describeLinkRules(deed.network);
     return createNarrationPhrase(`setNetwork${key}`, values);

@@ -134,6 +134,7 @@ const advancedCommandTexts: Texts = {
   actAbout: '{{node}} receives the command “{{action}}” for {{whom}}.',
   actMany: '{{nodes}} receive the command “{{action}}”.',
   setParams: 'The parameters change to {{what}}.',
+  setNodeParams: 'The parameters of {{nodes}} change to {{what}}.',
   diskStuck: "{{node}}'s disk stalls, so the node will block on its next write.",
   diskStuckMany: 'The disks of {{nodes}} stall, so each node will block on its next write.',
   diskWorks: "{{node}}'s disk is working again.",

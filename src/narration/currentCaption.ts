@@ -4,6 +4,7 @@
  */
 import type { NodeId, TranslatablePhrase, Micros } from '../engine/protocol';
 import type { RunView } from '../session/types';
+import { createPhraseForNodes } from './advancedCommandCaptions';
 import type { KeyEvent } from './keyEvent';
 import { scenarioHighlightHooks } from './keyEventList';
 import { getPlaybackCaption } from './playbackCaption';
@@ -48,7 +49,10 @@ export function getCurrentCaption(
   const { event, us } = run.playhead;
   if (playing)
     return { ...getPlaybackCaption(run, us, pace), leaderConflict: null, leadershipStatus: null };
-  if (event === 0) return null;
+  const down =
+    event === 0 || run.trace.kind(event - 1) === 'start' ? describeInitiallyDown(run) : null;
+  const alone = { keyEvent: null, more: null, leaderConflict: null, leadershipStatus: null };
+  if (event === 0) return down === null ? null : { ...alone, phrase: down, us: null };
   const highlight = scenarioHighlightHooks.getPhrase?.(run, event) ?? describeInitialLeader(run);
   const phrase = highlight ?? describeEvent(run, event - 1);
   const full = describeLeaderConflict(run, event);
@@ -62,10 +66,20 @@ export function getCurrentCaption(
     phrase,
     us: run.trace.timeUs(event - 1),
     keyEvent: null,
-    more: null,
+    more: down,
     leaderConflict: rivals,
     leadershipStatus: clusterState,
   };
+}
+
+/** Names the nodes of `initial.down` that are still down, or returns null if there are none. */
+function describeInitiallyDown({ scenario, world }: RunView): TranslatablePhrase | null {
+  const { down = [], leader = '' } = scenario.initial ?? {};
+  const nodes = down.filter((id) => !world.node(id).up);
+  if (nodes.length === 0) return null;
+  return nodes.includes(leader)
+    ? createPhraseForNodes('leaderDownFromStart', nodes, { leader })
+    : createPhraseForNodes('downFromStart', nodes);
 }
 
 /**

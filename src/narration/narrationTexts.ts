@@ -22,6 +22,11 @@ const violationTexts = {
 
 /** Templates for the state of the cluster and of single nodes. */
 const stateTexts = {
+  downFromStart: '{{node}} is down from the start.',
+  downFromStartMany: '{{nodes}} are down from the start.',
+  leaderDownFromStart: 'The leader, {{node}}, has crashed, but no other node has noticed yet.',
+  leaderDownFromStartMany:
+    '{{nodes}} have crashed, but no other node has noticed yet that the leader, {{leader}}, is down.',
   stateAllDown: 'All nodes are down.',
   stateAgreed: '{{node}} is the leader, and all nodes agree.',
   stateAgreedIn: '{{node}} is the leader for {{word}} {{attempt}}, and all nodes agree.',

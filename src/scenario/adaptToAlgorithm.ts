@@ -3,6 +3,7 @@
  * under one list of faults.
  */
 import type { Algorithm } from '../engine/protocol';
+import { omitNodeParams } from './expandNodeList';
 import { failWithProblems } from './validationProblems';
 import { validateScenario } from './validateScenario';
 import type { Problem, Result, Scenario } from './types';
@@ -31,11 +32,16 @@ export function adaptScenarioToAlgorithm(
       ([key]) => !REMOVABLE_KEYS.includes(key) || !unsupported.has(key),
     ),
   );
+  const nodes = unsupported.has('nodes') ? omitNodeParams(scenario.nodes) : scenario.nodes;
   const removedCount =
-    commands.length - kept.length + Object.keys(scenario).length - Object.keys(rest).length;
+    (nodes === scenario.nodes ? 0 : 1) +
+    commands.length -
+    kept.length +
+    Object.keys(scenario).length -
+    Object.keys(rest).length;
   if (removedCount === 0) return failWithProblems(checked.problems);
   return adaptScenarioToAlgorithm(
-    { ...(rest as unknown as Scenario), commands: kept },
+    { ...(rest as unknown as Scenario), nodes, commands: kept },
     algorithm,
     leftOut + removedCount,
   );

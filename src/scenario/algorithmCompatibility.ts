@@ -12,7 +12,7 @@ import type { PathSegment } from './validationProblems';
 import type { ValidationProblemCollector } from './semanticValidation';
 import { MAX_NODES, MAX_DOCUMENT_INTEGER, MAX_TIME_MS, MIN_TIME_MS } from './limits';
 import { parseBoundedNumber, parseBoundedRange } from './valueSchemas';
-import { getCandidateIds } from './expandNodeList';
+import { getCandidateIds, mapNodeParams } from './expandNodeList';
 import { formatDidYouMeanHint, matchIgnoringCase } from './fuzzyMatch';
 import {
   formatOrList,
@@ -165,6 +165,7 @@ function readParam(spec: ParamSpec, value: Json, report: ProblemReporter): Json 
  */
 export interface AlgorithmCompatibilityResult {
   readonly params: { readonly [name: string]: Json };
+  readonly nodes: Scenario['nodes'];
   readonly commands: readonly Command[];
   /** The normalized workload settings. Absent if the scenario has no workload. */
   readonly workload?: WorkloadConfig;
@@ -238,8 +239,38 @@ class ParamChecker {
         this.found.add(
           here,
           problem,
-          names.length === 0 ? 'Remove this command.' : `You can change ${formatOrList(names)}.`,
+          spec?.perNode === true
+            ? 'Crash a node, change the parameter with "set" and "node", and restart the node.'
+            : names.length === 0
+              ? 'Remove this command.'
+              : `You can change ${formatOrList(names)}.`,
         );
+      } else {
+        const read = readParam(spec, value, this.createReporter(here));
+        if (read !== undefined) params[name] = read;
+      }
+    }
+    return params;
+  }
+
+  /** Validates one node's parameter overrides and returns a normalized copy. */
+  overrides(given: Params, path: readonly PathSegment[]): Params {
+    const { id } = this.algorithm;
+    const params: { [name: string]: Json } = {};
+    const names = [...this.specs.values()].filter(({ perNode }) => perNode).map(({ name }) => name);
+    const hint =
+      names.length === 0
+        ? 'Set it for all nodes, in the "params" of the scenario.'
+        : `A node can have its own ${formatOrList(names)}.`;
+    for (const [name, value] of Object.entries(given)) {
+      const here = [...path, name];
+      const spec = this.specs.get(name);
+      const quoted = formatValueForErrorMessage(name);
+      if (spec === undefined && name !== 'variant') {
+        const problem = `${id} has no parameter named ${quoted}.`;
+        this.found.add(here, problem, formatDidYouMeanHint(name, names, hint));
+      } else if (spec?.perNode !== true) {
+        this.found.add(here, `The ${id} parameter ${quoted} must be the same on all nodes.`, hint);
       } else {
         const read = readParam(spec, value, this.createReporter(here));
         if (read !== undefined) params[name] = read;
@@ -334,7 +365,13 @@ class CommandChecker {
         break;
       case 'set':
         if (!('params' in command)) break;
-        return { ...command, params: this.params.live(command.params, [...path, 'params']) };
+        return {
+          ...command,
+          params:
+            command.node === undefined
+              ? this.params.live(command.params, [...path, 'params'])
+              : this.params.overrides(command.params, [...path, 'params']),
+        };
       default:
     }
     return command;
@@ -412,10 +449,13 @@ export function checkAlgorithmCompatibility(
   );
   if (scenario.point !== undefined) commandChecker.checkHighlight(scenario.point);
   const params = paramChecker.checkAll(scenario.params ?? {});
+  const nodes = mapNodeParams(scenario.nodes, (own, index) =>
+    paramChecker.overrides(own, ['nodes', index, 'params']),
+  );
   const { workload: chosen } = scenario;
   const loadedWorkload = algorithm.workload;
   if (chosen === undefined || loadedWorkload === undefined) {
-    return { params, commands, unknownKeys: paramChecker.unknownKeys };
+    return { params, nodes, commands, unknownKeys: paramChecker.unknownKeys };
   }
   const { kind, ...given } = chosen;
   const workloadSpec = { id: loadedWorkload.id, variantNames: [], params: loadedWorkload.params };
@@ -427,5 +467,5 @@ export function checkAlgorithmCompatibility(
   );
   const workload = { kind, ...workloadChecker.checkAll(given) };
   const unknownKeys = [...paramChecker.unknownKeys, ...workloadChecker.unknownKeys];
-  return { params, commands, workload, unknownKeys };
+  return { params, nodes, commands, workload, unknownKeys };
 }

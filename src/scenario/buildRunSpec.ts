@@ -97,11 +97,14 @@ function buildActorSpecs(
   const listedIds = getCandidateIds(scenario.nodes);
   // A numbered node cannot take another priority, so it moves together with its priority.
   const ids = listedIds.some(isNumericNodeId) ? applyPlacement(listedIds, scenario) : listedIds;
+  const listed = typeof scenario.nodes === 'number' ? [] : scenario.nodes;
+  const overrides = new Map(listed.map(({ id, params }) => [id, params]));
   const candidates = ids.map((id, index) => ({
     id,
     kind: algorithm.candidates,
     candidate: true,
     priority: priorities[index] ?? index + 1,
+    overrides: overrides.get(id),
   }));
   return [...candidates, ...getNonCandidateNodeSpecs(algorithm, given)];
 }

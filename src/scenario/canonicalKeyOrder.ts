@@ -5,7 +5,7 @@
  */
 import type { Json } from '../engine/protocol';
 import type { Command, Scenario, WorkloadConfig } from './types';
-import { getCandidateIds } from './expandNodeList';
+import { getCandidateIds, mapNodeParams } from './expandNodeList';
 
 function sortKeys<T>(
   object: { readonly [key: string]: T },
@@ -64,6 +64,7 @@ export function sortScenarioKeys(scenario: Scenario, otherNodes: readonly string
   const { links } = network ?? {};
   return {
     ...scenario,
+    nodes: mapNodeParams(scenario.nodes, (own) => sortKeys(own, compareNames)),
     ...(params && { params: sortKeys(params, compareNames) }),
     ...(workload && { workload: sortWorkloadKeys(workload) }),
     ...(network && {

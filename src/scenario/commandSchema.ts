@@ -230,7 +230,11 @@ function createSetSchema(object: ObjectSchemaFactory): FieldSchema<Command> {
           ['writeMs', 'stuck'],
         ),
       }),
-      params: object({ ...common, params: some(recordSchema(label, anyJsonSchema), null) }),
+      params: object({
+        ...common,
+        node: optionalKey(targetsSchema),
+        params: some(recordSchema(label, anyJsonSchema), null),
+      }),
     },
     'A "set" command must change exactly one thing: the network, a link, a disk or the parameters.',
     'Use exactly one of "network", "link", "disk" and "params".',

@@ -32,3 +32,25 @@ export function getCandidatePriorities(nodes: Scenario['nodes']): number[] {
     );
   return Array.from({ length: nodes }, (_, index) => index + 1);
 }
+
+type NodeParams = NonNullable<Scenario['params']>;
+
+/**
+ * Transforms the parameter overrides of each node that has some. An empty result removes them.
+ * Returns `nodes` itself if no node has overrides.
+ */
+export function mapNodeParams(
+  nodes: Scenario['nodes'],
+  transform: (params: NodeParams, index: number) => NodeParams,
+): Scenario['nodes'] {
+  if (typeof nodes === 'number' || !nodes.some(({ params }) => params)) return nodes;
+  return nodes.map(({ params: own, ...node }, index) => {
+    const params = own === undefined ? {} : transform(own, index);
+    return Object.keys(params).length === 0 ? node : { ...node, params };
+  });
+}
+
+/** Removes all parameter overrides, which belong to one algorithm and variant. */
+export function omitNodeParams(nodes: Scenario['nodes']): Scenario['nodes'] {
+  return mapNodeParams(nodes, () => ({}));
+}

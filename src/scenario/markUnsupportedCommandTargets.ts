@@ -1,6 +1,6 @@
 /**
  * Unknown keys in a file are dropped with a note. That is unsafe if the key was meant to restrict a
- * command to some nodes, as in `{"do": "set", "node": "n2", "params": ...}`: without the key, the
+ * command to some nodes, as in `{"do": "heal", "node": "n2"}`: without the key, the
  * command would affect all nodes. Such a command is marked instead, and the engine skips it.
  */
 import type { Json, NodeId } from '../engine/protocol';
@@ -23,8 +23,7 @@ const REMARK_KEY = /^(_.*|\/\/|comments?|notes?|name|label|description|why)$/i;
 function suggestFix(command: Command): string | null {
   switch (command.do) {
     case 'set':
-      if ('params' in command)
-        return 'Parameters are shared by all nodes. Remove the key to apply the change to every node.';
+      if ('params' in command) return command.node === undefined ? 'Use "node".' : null;
       return 'network' in command ? 'Use "link" with "from" and "to" instead of "network".' : null;
     case 'heal':
       return 'To restore only some links, use "join" with "from" and "to".';

@@ -3,6 +3,8 @@
  * The scenario still runs, and the user sees the warnings on opening it.
  */
 import { selectAlgorithmVariant } from '../engine/algorithmVariants';
+import { applyParamChanges } from '../engine/applyParamChanges';
+import type { ScenarioParams } from '../engine/applyParamChanges';
 import type { Algorithm } from '../engine/protocol';
 import type { Scenario } from './types';
 import { getParamsWithDefaults } from './buildRunSpec';
@@ -10,9 +12,19 @@ import { getParamsWithDefaults } from './buildRunSpec';
 /** Returns one sentence per warning. The scenario must be valid for the algorithm. */
 export function getParamWarnings(scenario: Scenario, baseAlgorithm: Algorithm): readonly string[] {
   const algorithm = selectAlgorithmVariant(baseAlgorithm, scenario.params);
-  const keys =
-    algorithm.getParamWarnings?.(
-      algorithm.resolveParams(getParamsWithDefaults(scenario, algorithm)),
-    ) ?? [];
-  return keys.map((key) => algorithm.presentation.texts.en[key] ?? key);
+  const shared = getParamsWithDefaults(scenario, algorithm);
+  const getWarnings = (own: ScenarioParams): readonly string[] =>
+    (
+      algorithm.getParamWarnings?.(
+        algorithm.resolveParams(applyParamChanges(algorithm, shared, own)),
+      ) ?? []
+    ).map((key) => algorithm.presentation.texts.en[key] ?? key);
+  const common = getWarnings({});
+  const nodes = typeof scenario.nodes === 'number' ? [] : scenario.nodes;
+  const ofNodes = nodes.flatMap(({ id, params }) =>
+    (params === undefined ? [] : getWarnings(params))
+      .filter((warning) => !common.includes(warning))
+      .map((warning) => `${id}: ${warning}`),
+  );
+  return [...common, ...ofNodes];
 }

@@ -64,7 +64,13 @@ import { formatValueForErrorMessage } from './validationProblems';
 
 function createNodesSchema(object: ObjectSchemaFactory): FieldSchema<Scenario['nodes']> {
   const priority = optionalKey(integerSchema(0, MAX_DOCUMENT_INTEGER));
-  return createNodeListSchema(object({ id: nodeIdSchema, priority }));
+  return createNodeListSchema(
+    object({
+      id: nodeIdSchema,
+      priority,
+      params: optionalKey(recordSchema(singleLineTextSchema(), anyJsonSchema)),
+    }),
+  );
 }
 
 /** Workload parameters are validated by the compatibility check, once the workload is loaded. */

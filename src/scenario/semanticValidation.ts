@@ -277,6 +277,7 @@ class ScenarioChecker {
 
   private set(command: Command & { do: 'set' }, path: readonly PathSegment[]): void {
     if ('network' in command) this.delayDistribution(command.network, [...path, 'network']);
+    if ('params' in command) this.targets(command.node ?? [], [...path, 'node']);
     if ('disk' in command) this.targets(command.disk.node, [...path, 'disk', 'node']);
     if (!('link' in command)) return;
     this.endpoints(command.link, [...path, 'link']);

@@ -46,11 +46,20 @@ export function swapNodesInCommands(
   });
 }
 
-/** Swaps the nodes in the initial state, clocks, disks and network links. */
+function swapNodeParams(nodes: Scenario['nodes'], swap: NodeSwap): Scenario['nodes'] {
+  if (typeof nodes === 'number') return nodes;
+  return nodes.map(({ params: _own, ...node }) => {
+    const params = nodes.find(({ id }) => id === swapName(node.id, swap))?.params;
+    return { ...node, ...(params && { params }) };
+  });
+}
+
+/** Swaps the nodes in the parameter overrides, initial state, clocks, disks and network links. */
 export function swapNodesInScenarioSetup(scenario: Scenario, swap: NodeSwap): Scenario {
   const { initial, clocks, disk, network } = scenario;
   return {
     ...scenario,
+    nodes: swapNodeParams(scenario.nodes, swap),
     ...(initial && {
       initial: {
         ...initial,

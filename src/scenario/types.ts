@@ -159,7 +159,12 @@ export type CommandAction =
   | { readonly do: 'set'; readonly network: NetworkLinkSettings }
   | { readonly do: 'set'; readonly link: LinkSettingsChange }
   | { readonly do: 'set'; readonly disk: DiskSettingsChange }
-  | { readonly do: 'set'; readonly params: { readonly [name: string]: Json } }
+  /** With `node`, only these nodes get the new values. */
+  | {
+      readonly do: 'set';
+      readonly node?: CommandTargets;
+      readonly params: { readonly [name: string]: Json };
+    }
   /**
    * Holds due events until a `choose` or `unhold` command releases them. Defaults to all event
    * kinds on all nodes.
@@ -353,7 +358,14 @@ export interface Scenario {
    * A count creates nodes n1..nN. A list gives their IDs and priorities in order. Validation expands
    * a document's short forms, such as `17` and `"A"`, to objects.
    */
-  readonly nodes: number | readonly { readonly id: NodeId; readonly priority?: number }[];
+  readonly nodes:
+    | number
+    | readonly {
+        readonly id: NodeId;
+        readonly priority?: number;
+        /** Overrides the scenario's `params` on this node. */
+        readonly params?: { readonly [name: string]: Json };
+      }[];
   readonly seed?: string;
   /** With `textbook`, every message takes 1 ms, and no node acts until it is told to start. */
   readonly timing?: 'textbook';

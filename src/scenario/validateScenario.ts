@@ -110,6 +110,7 @@ export function validateScenario(
     if (mode === 'file') notes.push(...compatibility.unknownKeys);
     else found.problems.push(...compatibility.unknownKeys);
     // Object spread preserves the position of existing keys.
+    scenario = { ...scenario, nodes: compatibility.nodes };
     if (scenario.params !== undefined) scenario = { ...scenario, params: compatibility.params };
     if (scenario.commands !== undefined)
       scenario = { ...scenario, commands: compatibility.commands };

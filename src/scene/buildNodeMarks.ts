@@ -113,7 +113,7 @@ export function createNodeDrawingContext(
 ): NodeDrawingContext {
   const { presentation } = run.algorithm;
   const world = run.world;
-  const periods = presentation.periods(run.params);
+  const periods = (world.paramHistory.at(-1) ?? []).map((params) => presentation.periods(params));
   const countdowns = new Map<NodeId, TimerView>();
   const longestUs = new Map<string, Micros>();
   for (const node of nodes) {
@@ -131,7 +131,7 @@ export function createNodeDrawingContext(
     face: presentation,
     seated: new Set(world.leaderships.map((seat) => seat.node)),
     common: getMajorityBeliefs(world),
-    detectionUs: periods.detectionUs,
+    detectionUs: Math.max(...periods.map(({ detectionUs }) => detectionUs)),
     longestUs,
     countdowns,
     held: findBlockingLease(run),

@@ -85,7 +85,8 @@ function describeSet(deed: CommandOf<'set'>): string {
   const values = Object.entries(deed.params).map(
     ([name, value]) => `${name} ${Array.isArray(value) ? value.join(' to ') : String(value)}`,
   );
-  return `parameters changed: ${values.join(', ')}`;
+  const scope = deed.node === undefined ? '' : ` on ${formatTargets(deed.node)}`;
+  return `parameters changed${scope}: ${values.join(', ')}`;
 }
 
 function describeBlock({ do: word, types, from, to }: CommandOf<'block' | 'unblock'>): string {

@@ -1,5 +1,7 @@
 /** Tests `initial.down`, `initial.terms` and `initial.votedFor`, from the document to the verdicts. */
 import { describe, expect, it } from 'vitest';
+import { getCurrentCaption } from '../narration/currentCaption';
+import { createNarrationPhrase } from '../narration/phraseFormat';
 import { loadScenarioDocument } from '../scenario/loadScenario';
 import { buildRunSummary, getSummaryExitCode } from './runSummary';
 import {
@@ -51,6 +53,14 @@ describe('initial.down', () => {
     expect(summary.reigns).toMatchObject([{ attempt: 2 }]);
     expect(summary.elections).toHaveLength(1);
     expect(summary.leaderlessMs).toBe(summary.reigns[0]?.fromMs);
+  });
+
+  it('names the crashed nodes in the opening caption', async () => {
+    const readCaption = async (initial: object) =>
+      getCurrentCaption(await openScenarioDocument({ algorithm: 'bully', nodes: 3, initial }), false, 'auto')?.phrase;
+    expect(await readCaption({ leader: 'n3', down: ['n3'] })).toEqual(createNarrationPhrase('leaderDownFromStart', { node: 'n3', leader: 'n3' }));
+    expect(await readCaption({ leader: 'n3', down: ['n1'] })).toEqual(createNarrationPhrase('downFromStart', { node: 'n1' }));
+    expect(await readCaption({ leader: 'n3' })).toBeUndefined();
   });
 
   it('counts no election if only a follower is down', async () => {

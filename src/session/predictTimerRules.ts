@@ -12,11 +12,12 @@ const noop = (): void => undefined;
  * current state.
  */
 export function predictTimerRules(
-  run: Pick<RunView, 'algorithm' | 'world' | 'params' | 'playhead'>,
+  run: Pick<RunView, 'algorithm' | 'world' | 'playhead'>,
   node: NodeView,
   timer: TimerView,
 ): readonly string[] {
-  const { world, params, playhead } = run;
+  const { world, playhead } = run;
+  const { params } = node;
   const { parts = {}, order = [] } = run.algorithm.kinds[node.kind] ?? {};
   const applied: string[] = [];
   const of = (kind: string) => world.ids.filter((id) => world.node(id).kind === kind);

@@ -3,6 +3,7 @@
  * except when the user changes the past.
  */
 import { Kernel } from '../engine/kernel';
+import { createParamTable } from '../engine/nodeParams';
 import type { Fact, Micros, Step } from '../engine/protocol';
 import type { CommandSpec, RunSpec } from '../engine/runSpec';
 import { getNetworkDelayBounds } from '../engine/networkDelay';
@@ -30,11 +31,13 @@ export function getRunNetworkDelayBounds({ link, links }: RunSpec): {
 /** Returns the static information about a run that checkers may use. */
 export function buildCheckerRunInfo(spec: RunSpec): CheckerRunInfo {
   const { link, links } = spec;
+  const inUse = createParamTable(spec).byNode;
   const ranks = new Map(spec.actors.map((actor) => [actor.id, actor.priority]));
   return {
     algorithm: spec.algorithm.id,
     candidates: spec.actors.filter((actor) => actor.candidate).map((actor) => actor.id),
-    params: spec.params,
+    // Use a set that some node has, even if all nodes override the shared parameters.
+    params: inUse.includes(spec.params) ? spec.params : (inUse[0] as object),
     delayUs: getRunNetworkDelayBounds(spec),
     writeUsMax: spec.disk.hiUs,
     rank: (id) => ranks.get(id) ?? 0,

@@ -20,6 +20,8 @@ import { COMMAND_SKIP_REASONS } from '../engine/skipReasons';
 import { describeCommandOutcome } from './describeCommand';
 import { computeElectionMetrics } from './electionMetrics';
 import type { ElectionMetrics } from './electionMetrics';
+import { readNodeStates } from './finalNodeStates';
+import type { FinalNodeState } from './finalNodeStates';
 import { findLeaderlessSpans, sumSpansInRange } from './leaderlessTime';
 import { countElectionProtocolMessages } from './electionMessageCounts';
 import { getRunMetricsEndUs, describeRunEndReason } from './runEndReasonAndTime';
@@ -51,6 +53,8 @@ export interface Summary {
   readonly beliefs: {
     readonly [node: NodeId]: { readonly leader: NodeId | null; readonly attempt: number | null };
   };
+  /** Each node's state at the end of the run. */
+  readonly finalState: { readonly [node: NodeId]: FinalNodeState };
   readonly reigns: readonly {
     readonly leader: NodeId;
     readonly attempt: number;
@@ -247,6 +251,7 @@ export function buildRunSummary(session: Session): Summary {
     events: trace.length,
     traceHash: session.hashAt(),
     beliefs: Object.fromEntries(world.candidates.map((id) => [id, { ...world.node(id).belief }])),
+    finalState: readNodeStates(session),
     reigns: reigns.map(({ leader, attempt, fromUs, toUs }) => ({
       leader,
       attempt,

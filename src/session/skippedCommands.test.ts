@@ -102,7 +102,6 @@ describe('a command with an unsupported target key', () => {
   const params = { electionTimeoutMs: [10, 12] };
 
   it.each([
-    { do: 'set', node: 'n3', params },
     { do: 'set', nodes: ['n2', 'n3'], params },
     { do: 'set', only: 'follower', params },
     { do: 'set', node: 'n3', network: { loss: 1 } },

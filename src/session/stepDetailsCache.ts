@@ -39,6 +39,8 @@ function copyNodeView(node: NodeView): NodeView {
     inbox: node.inbox,
     timers: node.timers,
     durable: node.durable,
+    params: node.params,
+    paramOverrides: node.paramOverrides,
   };
 }
 
@@ -66,6 +68,9 @@ class ReplayedWorldView implements WorldView {
   }
   get params(): object {
     return this.seekView().params;
+  }
+  get paramHistory(): WorldView['paramHistory'] {
+    return this.seekView().paramHistory;
   }
   get holding(): WorldView['holding'] {
     return this.seekView().holding;

@@ -209,6 +209,7 @@ const UNUSED_RULES: ReadonlySet<string> = new Set([
   'LL1',
   'LL2',
   'PV4',
+  'PV7',
 ]);
 
 /**

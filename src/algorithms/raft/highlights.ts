@@ -69,6 +69,20 @@ export const highlights: PresetHighlights = {
     afterMs: 1500,
     say: 'n5 rejoins as a follower, and n1 remains the leader without interruption.',
   },
+  'pre-vote-upgrade': {
+    when: 'applies',
+    rule: 'PV7',
+    node: 'n3',
+    afterMs: 1400,
+    say: "n3 ignores n2's PreVote, so n2 never learns the higher term. n3's log is too short to win.",
+  },
+  'pre-vote-upgrade-fixed': {
+    when: 'applies',
+    rule: 'T1',
+    node: 'n2',
+    afterMs: 1400,
+    say: "n2 learns the higher term from n3's rejection, so its next PreVote can succeed.",
+  },
   'one-way-link': {
     when: 'unseated',
     node: 'n1',

@@ -119,6 +119,7 @@ export const detailsPanelTexts = {
   'node.inboxOne': '{{message}} from {{from}}',
   'node.inboxMore_one': 'and {{count}} more',
   'node.inboxMore_other': 'and {{count}} more',
+  'node.overrides': '{{node}} has its own parameters: {{values}}.',
   'node.clock': 'The local clock reads {{time}}{{off}}{{rate}}.',
   'node.clock.ahead': ' ({{time}} ahead)',
   'node.clock.behind': ' ({{time}} behind)',

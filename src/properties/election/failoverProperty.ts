@@ -3,6 +3,7 @@
  * within a time limit after the last fault or lost message. It tolerates lasting faults that leave
  * the service available, and it checks only the current state.
  */
+import { explainForAnyParams, listParamSets } from '../paramHistory';
 import type { Micros, NodeId, WorldView } from '../../engine/protocol';
 import { isMessageLossStep } from '../livenessConditionHelpers';
 import { createRewindableValue, createStatefulChecker } from '../rewindableState';
@@ -41,7 +42,6 @@ export function createFailoverProperty<P extends object>({
     kind: 'IF',
     liveness: true,
     start: (run) => {
-      const params = run.params as P;
       const lastLossUs = createRewindableValue<Micros>(0);
       const explainOutage = (world: WorldView): string =>
         findAvailabilityProblem(world, run.candidates);
@@ -53,7 +53,8 @@ export function createFailoverProperty<P extends object>({
         judge: (world, faultStats) => {
           if (world.leaderships.length > 0 || explainOutage(world) !== '') return null;
           const waitedUs = world.us - Math.max(faultStats.lastFaultUs ?? 0, lastLossUs.now);
-          if (waitedUs <= getTimeLimitUs(params, faultStats)) return null;
+          if (listParamSets<P>(world).some((one) => waitedUs <= getTimeLimitUs(one, faultStats)))
+            return null;
           const why = formatViolation(waitedUs / 1000);
           return { event: world.events - 1, us: world.us, why, nodes: [] };
         },
@@ -62,7 +63,9 @@ export function createFailoverProperty<P extends object>({
             explainOutage(world) ||
             (world.holding.length > 0 ? manualControlTexts.holding : '') ||
             (faultStats.byHand > 0 ? manualControlTexts.scheduled : '') ||
-            findTimingProblem(params, faultStats);
+            explainForAnyParams(listParamSets<P>(world), (one) =>
+              findTimingProblem(one, faultStats),
+            );
           return { held: why === '', why };
         },
         remark: explainOutage,

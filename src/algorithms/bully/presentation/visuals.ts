@@ -96,6 +96,7 @@ export const bullyPresentation: Presentation = {
   stopsAtEveryMessage: true,
   variables: getVariables,
   keyVariables: ['bids'],
+  summaryVariables: ['leader'],
   decorations: getDecorations,
   about: {
     assumes: ['about.assumes.1', 'about.assumes.2'],

@@ -13,6 +13,7 @@ import {
   getBullyNodeTransition,
 } from './stateAccessors';
 import type { AnyBullyParams } from './stateAccessors';
+import { listParamSets } from '../../../properties/paramHistory';
 
 export const BULLY_ASSUMPTIONS_TEXT =
   'Every reply arrives before its timeout, no messages are lost, the network is not partitioned, clocks run at the same rate, and no node pauses for long.';
@@ -46,24 +47,39 @@ interface TimeoutHistory {
   longest(): AnyBullyParams;
 }
 
+function getLongest(
+  sets: readonly AnyBullyParams[],
+  name: keyof AnyBullyParams & `${string}Us`,
+): Micros {
+  return sets.reduce((longest, params) => Math.max(longest, params[name]), 0);
+}
+
 function createTimeoutHistory(
   first: AnyBullyParams,
 ): TimeoutHistory & { see(step: Step): void; memory: Rewindable[] } {
   const versions = createRewindableValue<readonly AnyBullyParams[]>([first]);
   const longest = createRewindableValue(first);
+  const periodsSeen = createRewindableValue(0);
   return {
-    memory: [versions, longest],
-    see: (step) => {
-      const params = step.params as AnyBullyParams;
-      if (versions.now.at(-1) === params) return;
-      versions.now = [...versions.now, params];
-      const { now } = longest;
+    memory: [versions, longest, periodsSeen],
+    see: ({ world }) => {
+      if (periodsSeen.now === world.paramHistory.length) return;
+      periodsSeen.now = world.paramHistory.length;
+      const sets = listParamSets<AnyBullyParams>(world);
+      // A node that waits for COORDINATOR must allow for the reply timeout of any higher node.
+      versions.now = [
+        ...sets,
+        ...listParamSets<AnyBullyParams>(world, (own, all) => ({
+          ...own,
+          okWaitUs: getLongest(all, 'okWaitUs'),
+        })),
+      ];
       longest.now = {
-        ...params,
-        okWaitUs: Math.max(now.okWaitUs, params.okWaitUs),
-        coordinatorWaitUs: Math.max(now.coordinatorWaitUs, params.coordinatorWaitUs),
-        pingEveryUs: Math.max(now.pingEveryUs, params.pingEveryUs),
-        pingWaitUs: Math.max(now.pingWaitUs, params.pingWaitUs),
+        ...first,
+        okWaitUs: getLongest(sets, 'okWaitUs'),
+        coordinatorWaitUs: getLongest(sets, 'coordinatorWaitUs'),
+        pingEveryUs: getLongest(sets, 'pingEveryUs'),
+        pingWaitUs: getLongest(sets, 'pingWaitUs'),
       };
     },
     all: () => versions.now,

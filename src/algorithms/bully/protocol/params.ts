@@ -17,6 +17,7 @@ function createDurationParam(name: string, ms: number, source: string): ParamSpe
     min: 0.001,
     max: MAX_DURATION_MS,
     live: true,
+    perNode: true,
     source,
     help: `param.${name}`,
   };

@@ -36,6 +36,7 @@ export const chubbyParamSpecs: readonly ParamSpec[] = [
   },
   {
     name: 'backoffMs',
+    perNode: true,
     advanced: true,
     unit: 'ms',
     shape: 'range',

@@ -273,6 +273,7 @@ export const presentation: Presentation = {
   logs: raft.logs,
   variables: getClientVariables,
   keyVariables: ['session', 'holder', 'lockIndex'],
+  summaryVariables: ['session', 'holder', 'raft.currentTerm', 'raft.votedFor'],
   decorations: (state, world, node) =>
     world.node(node).kind === 'replica'
       ? getServerDecorations(state as ConsulServerState, world, node)

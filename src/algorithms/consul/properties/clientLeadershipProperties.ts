@@ -20,6 +20,7 @@ import {
   getConsulParams,
   getSentMessages,
 } from './stateAccessors';
+import { explainForAnyParams, listParamSets } from '../../../properties/paramHistory';
 
 export const leaderHasValidSessionProperty: Property = {
   id: 'K5',
@@ -132,8 +133,10 @@ export const consulSingleLeaderProperty: Property = {
         if (all.length < 2) return null;
         return createViolation(step, `${all.join(' and ')} both believe they are the leader`, all);
       },
-      assumed: (faultStats): PropertyAssumptionStatus => {
-        const why = findSplitBrainCause(faultStats, run.params as ConsulParams);
+      assumed: (faultStats, world): PropertyAssumptionStatus => {
+        const why = explainForAnyParams(listParamSets<ConsulParams>(world), (params) =>
+          findSplitBrainCause(faultStats, params),
+        );
         return { held: why === '', why };
       },
     }),

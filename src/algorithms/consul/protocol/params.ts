@@ -32,6 +32,7 @@ export const consulParamSpecs: readonly ParamSpec[] = [
   },
   {
     name: 'careful',
+    perNode: true,
     unit: 'flag',
     shape: 'flag',
     default: false,
@@ -40,6 +41,7 @@ export const consulParamSpecs: readonly ParamSpec[] = [
   },
   {
     name: 'retryMs',
+    perNode: true,
     advanced: true,
     unit: 'ms',
     shape: 'number',

@@ -308,6 +308,7 @@ export const presentation: Presentation = {
   logs: raft.logs,
   variables: getClientVariables,
   keyVariables: ['lease', 'rev', 'revision'],
+  summaryVariables: ['lease', 'rev', 'raft.currentTerm', 'raft.votedFor'],
   decorations: (state, world, node) =>
     world.node(node).kind === 'replica'
       ? raft.decorations(world, node)

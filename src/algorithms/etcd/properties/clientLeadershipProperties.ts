@@ -29,6 +29,7 @@ import {
   getEtcdClientState,
 } from './stateAccessors';
 import type { NodeTransition } from '../../../properties/stepAccessors';
+import { explainForAnyParams, listParamSets } from '../../../properties/paramHistory';
 
 /**
  * Returns the client that becomes the leader in this step and the RangeReply that caused it, or
@@ -184,7 +185,7 @@ export const etcdSingleLeaderProperty: Property = {
   assumes:
     'No node pauses, clocks run at the same rate, no messages are lost or delayed, and applications step down when their session ends.',
   source: 'etcd: client/v3/lease.go; Jepsen on etcd 3.4',
-  start: (run) => {
+  start: () => {
     const lost = trackIgnoredSessionEnd();
     return createStatefulChecker([lost.who], {
       see: (step) => {
@@ -198,7 +199,6 @@ export const etcdSingleLeaderProperty: Property = {
         return createViolation(step, `${all.join(' and ')} both believe they are the leader`, all);
       },
       assumed: (faultStats, world): PropertyAssumptionStatus => {
-        const params = run.params as EtcdParams;
         // A pause that began before this checker started is missing from the fault statistics.
         const pausedReason = world.ids.some((id) => world.node(id).paused)
           ? 'a node is paused'
@@ -208,7 +208,9 @@ export const etcdSingleLeaderProperty: Property = {
           findBrokenClockAssumption(faultStats) ||
           pausedReason ||
           describeDiskLoss(faultStats) ||
-          explainLateLeaseExpiryNotice(params, faultStats);
+          explainForAnyParams(listParamSets<EtcdParams>(world), (params) =>
+            explainLateLeaseExpiryNotice(params, faultStats),
+          );
         return { held: why === '', why };
       },
     });

@@ -10,6 +10,7 @@ const CLUSTER_SIZES = [1, 3, 5] as const;
 export const etcdParamSpecs: readonly ParamSpec[] = [
   {
     name: 'ttlMs',
+    perNode: true,
     unit: 'ms',
     shape: 'number',
     default: 60_000,
@@ -21,6 +22,7 @@ export const etcdParamSpecs: readonly ParamSpec[] = [
   },
   {
     name: 'keepAliveMs',
+    perNode: true,
     advanced: true,
     unit: 'ms',
     shape: 'numberOrNull',
@@ -96,6 +98,7 @@ export const etcdParamSpecs: readonly ParamSpec[] = [
   },
   {
     name: 'careful',
+    perNode: true,
     unit: 'flag',
     shape: 'flag',
     default: false,
@@ -105,6 +108,7 @@ export const etcdParamSpecs: readonly ParamSpec[] = [
   },
   {
     name: 'checkKey',
+    perNode: true,
     advanced: true,
     unit: 'flag',
     shape: 'flag',

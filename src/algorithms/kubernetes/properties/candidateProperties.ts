@@ -18,6 +18,7 @@ import {
   getLocalTime,
   getKubernetesParams,
 } from './stateAccessors';
+import { explainForAnyParams, listParamSets } from '../../../properties/paramHistory';
 
 const isStartOrRestart = ({ event }: Step): boolean =>
   event.kind === 'start' || event.kind === 'restart';
@@ -153,7 +154,7 @@ export const kubernetesSingleLeaderProperty: Property = {
   assumes:
     'The lease duration exceeds the renew deadline plus one retry period, the leader never pauses for long, and clocks run at nearly the same rate.',
   source: 'client-go, leaderelection.go, package comment: tolerance of clock skew rate',
-  start: (run) => {
+  start: () => {
     const leaders = createRewindableValue<readonly NodeId[]>([]);
     const releasedEarly = createRewindableValue(false);
     return createStatefulChecker([leaders, releasedEarly], {
@@ -176,11 +177,15 @@ export const kubernetesSingleLeaderProperty: Property = {
           leaders.now,
         );
       },
-      assumed: (faultStats) => {
+      assumed: (faultStats, world) => {
         const early = releasedEarly.now
           ? 'a leader released the lease before stopping its work'
           : '';
-        const why = early || explainPossibleSplitBrain(faultStats, run.params as KubernetesParams);
+        const why =
+          early ||
+          explainForAnyParams(listParamSets<KubernetesParams>(world), (params) =>
+            explainPossibleSplitBrain(faultStats, params),
+          );
         return { held: why === '', why };
       },
     });

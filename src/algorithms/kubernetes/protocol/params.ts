@@ -22,10 +22,21 @@ function createDurationParam(name: string, ms: number, source: string): ParamSpe
 
 export const kubernetesParamSpecs: readonly ParamSpec[] = [
   createDurationParam('leaseDurationMs', 15_000, 'client-go, leaderelection.go: 15 s by default'),
-  createDurationParam('renewDeadlineMs', 10_000, 'client-go, leaderelection.go: 10 s by default'),
-  createDurationParam('retryPeriodMs', 2000, 'client-go, leaderelection.go: 2 s by default'),
+  {
+    ...createDurationParam(
+      'renewDeadlineMs',
+      10_000,
+      'client-go, leaderelection.go: 10 s by default',
+    ),
+    perNode: true,
+  },
+  {
+    ...createDurationParam('retryPeriodMs', 2000, 'client-go, leaderelection.go: 2 s by default'),
+    perNode: true,
+  },
   {
     name: 'careful',
+    perNode: true,
     unit: 'flag',
     shape: 'flag',
     default: false,

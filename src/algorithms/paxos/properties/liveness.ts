@@ -31,6 +31,7 @@ import {
   describeQuorumProblem,
 } from './livenessAssumptions';
 import { getPaxosConsensusVariant } from './stateAccessors';
+import { explainForAnyParams, listParamSets } from '../../../properties/paramHistory';
 
 /** The time limit for electing a leader, as a multiple of the longest retry timeout. */
 const MAX_TIMEOUTS_WITHOUT_LEADER = 50;
@@ -48,8 +49,6 @@ interface ProgressState {
    * The oldest request that the leader is still waiting to see chosen, or null if there is none.
    */
   readonly open: RewindableValue<{ node: NodeId; ballot: number; slot: number; us: Micros } | null>;
-  /** Every parameter set used so far, because parameters can change during a run. */
-  readonly versions: RewindableValue<readonly object[]>;
 }
 
 function createViolation(world: WorldView, why: string, nodes: readonly NodeId[]): Violation {
@@ -99,7 +98,7 @@ function checkLoneProposerDecides(
   const since = memory.aloneSince.now;
   if (since === null || since === undefined) return null;
   const { proposeAtUs } = run.params as SingleDecreeParams;
-  const retryUs = getMaxRetryUs(memory);
+  const retryUs = getMaxRetryUs(world);
   const firstUs = Math.max(...proposeAtUs);
   const fromUs = Math.max(since, memory.quietSince.now, firstUs);
   // The time limit allows for two ballots: one that is rejected, and a higher one that succeeds.
@@ -134,7 +133,7 @@ function checkLeaderElected(memory: ProgressState, world: WorldView): Violation 
   const waitedUs = world.us - memory.quietSince.now;
   if (
     world.leaderships.length > 0 ||
-    waitedUs <= MAX_TIMEOUTS_WITHOUT_LEADER * getMaxRetryUs(memory)
+    waitedUs <= MAX_TIMEOUTS_WITHOUT_LEADER * getMaxRetryUs(world)
   )
     return null;
   return createViolation(
@@ -155,7 +154,7 @@ function checkRequestChosen(
   const isEstablishedLeader = world.leaderships.some(
     ({ node, attempt }) => node === now.node && attempt === now.ballot,
   );
-  const { heartbeatUs } = world.params as MultiPaxosParams;
+  const { heartbeatUs } = world.node(now.node).params as MultiPaxosParams;
   if (!isEstablishedLeader || waitedUs <= 4 * heartbeatUs + 4 * getMaxRoundTripUs(ledger))
     return null;
   return createViolation(
@@ -166,8 +165,17 @@ function checkRequestChosen(
 }
 
 /** Returns the longest retry timeout used at any point in the run. */
-function getMaxRetryUs({ versions }: ProgressState): Micros {
-  return Math.max(...versions.now.map((one) => (one as SingleDecreeParams).retryUsMax));
+function getMaxRetryUs(world: WorldView): Micros {
+  return Math.max(...listParamSets<SingleDecreeParams>(world).map((one) => one.retryUsMax));
+}
+
+/** A node's election timeout must allow for the heartbeat interval of any Multi-Paxos leader. */
+function withSlowestHeartbeat(
+  own: MultiPaxosParams,
+  all: readonly MultiPaxosParams[],
+): MultiPaxosParams {
+  if (getPaxosConsensusVariant(own) === 'single') return own;
+  return { ...own, heartbeatUs: Math.max(...all.map(({ heartbeatUs }) => heartbeatUs)) };
 }
 
 /** Describes the timing assumption that failed, or returns an empty string if all held. */
@@ -194,8 +202,7 @@ function recordStep(
   step: Step,
   facts: readonly Fact[],
 ): void {
-  const { versions, quietSince } = memory;
-  if (versions.now.at(-1) !== step.params) versions.now = [...versions.now, step.params];
+  const { quietSince } = memory;
   if (isFaultOrManualStep(step, facts)) quietSince.now = step.event.us;
   if (getPaxosConsensusVariant(step.params) === 'single') watchProposers(memory, step, facts);
   else watchRequests(memory, step);
@@ -207,11 +214,10 @@ function createProgressChecker(run: CheckerRunInfo): Checker {
     active: createRewindableMap(),
     aloneSince: createRewindableValue<Micros | null | undefined>(undefined),
     open: createRewindableValue<ProgressState['open']['now']>(null),
-    versions: createRewindableValue<readonly object[]>([run.params]),
   };
-  const { quietSince, active, aloneSince, open, versions } = memory;
+  const { quietSince, active, aloneSince, open } = memory;
   const isSingle = getPaxosConsensusVariant(run.params) === 'single';
-  return createStatefulChecker([quietSince, active, aloneSince, open, versions], {
+  return createStatefulChecker([quietSince, active, aloneSince, open], {
     see: (step, facts) => {
       recordStep(memory, run, step, facts);
       return null;
@@ -222,11 +228,10 @@ function createProgressChecker(run: CheckerRunInfo): Checker {
       return checkLeaderElected(memory, world) ?? checkRequestChosen(memory, world, ledger);
     },
     assumed: (ledger, world) => {
-      const slow = versions.now
-        .map((one) => findBrokenTimingAssumption(one, ledger))
-        .find((why) => why !== '');
-      const why =
-        describeQuorumProblem(world) || describeTimingInterference(world, ledger) || (slow ?? '');
+      const slow = explainForAnyParams(listParamSets(world, withSlowestHeartbeat), (one) =>
+        findBrokenTimingAssumption(one, ledger),
+      );
+      const why = describeQuorumProblem(world) || describeTimingInterference(world, ledger) || slow;
       return { held: why === '', why };
     },
     remark: describeQuorumProblem,

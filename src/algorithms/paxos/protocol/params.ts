@@ -68,6 +68,7 @@ export function defineRetryTimeoutParam(ms: readonly [number, number], source: s
     min: 0.001,
     max: MAX_DURATION_MS,
     live: true,
+    perNode: true,
     source,
     help: 'param.retryMs',
   };
@@ -111,11 +112,14 @@ export const multiPaxosParamSpecs: readonly ParamSpec[] = [
   defineProposersParam(['all']),
   defineRetryTimeoutParam(RETRY_MS, RETRY_SOURCE),
   defineNackParam(),
-  defineDurationParam(
-    'heartbeatMs',
-    HEARTBEAT_MS,
-    'Conclave default: one third of the shortest retry timeout',
-  ),
+  {
+    ...defineDurationParam(
+      'heartbeatMs',
+      HEARTBEAT_MS,
+      'Conclave default: one third of the shortest retry timeout',
+    ),
+    perNode: true,
+  },
 ];
 
 function toUs(ms: Json | undefined, defaultMs: number): number {

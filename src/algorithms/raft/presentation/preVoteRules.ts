@@ -24,6 +24,14 @@ export const preVoteRules = {
       '{{node}} times out. Before starting term {{next}}, it sends PreVote to find out whether it could win.',
     getValues: ({ after }) => ({ next: after.stable.currentTerm + 1 }),
   },
+  PV7: {
+    ...onPreVote,
+    source: 'etcd issue 8501',
+    if: ['ignoreStalePreVote', 'message.term < currentTerm'],
+    do: 'do not reply',
+    caption:
+      "{{node}} ignores {{from}}'s PreVote for term {{asked}} because it is already in term {{term}}. {{from}} gets no reply.",
+  },
   PV2: {
     ...onPreVote,
     source: ETCD,
@@ -145,6 +153,9 @@ export const preVoteTexts = {
   'param.preVote.label': 'Poll before an election (PreVote)',
   'param.preVote':
     'Before starting a new term, a node checks that a majority would vote for it. This keeps a rejoining node from disrupting the cluster.',
+  'param.ignoreStalePreVote.label': 'Ignore PreVote from earlier terms',
+  'param.ignoreStalePreVote':
+    'Reproduces a bug that etcd has fixed. A voter does not reply to a PreVote from an earlier term, so the sender never learns the current term.',
   'param.preVoteReading.label': 'PreVote rules',
   'param.preVoteReading':
     "What a voter checks before granting a pre-vote. With “thesis”, it checks the candidate's log and whether it has recently heard from a leader. With “etcd”, it checks only the log.",

@@ -336,6 +336,7 @@ export const raftPresentation: Presentation = {
   sentences: buildCaptionFunctions(raftRuleTable, getCommonCaptionValues),
   variables: getVariables,
   keyVariables: ['votedFor'],
+  summaryVariables: ['currentTerm', 'votedFor', 'members'],
   logs: raftLogs,
   decorations: getDecorations,
   about: {

@@ -7,7 +7,6 @@ import type { Fact, NodeId, Step, Micros, WorldView } from '../../../engine/prot
 import type { RaftParams, RaftState } from '../protocol/types';
 import {
   createViolation,
-  createRewindableValue,
   createRewindableMap,
   createStatefulChecker,
 } from '../../../properties/rewindableState';
@@ -26,6 +25,7 @@ import { getOwnProperty } from '../../../lib/getOwnProperty';
 import { isMoreThanIdleHeartbeat } from './skipIdleHeartbeats';
 import { getNewLeaderTransition, getRaftNodeTransition } from './stateAccessors';
 import { getMajoritySize } from '../../../properties/stepAccessors';
+import { explainForAnyParams, listParamSets } from '../../../properties/paramHistory';
 
 /** The time limit for electing a leader, as a multiple of the maximum election timeout. */
 const TIMEOUTS_TO_ELECT = 50;
@@ -200,6 +200,19 @@ function getEffectiveTimeouts(params: RaftParams): {
   };
 }
 
+/** Raft relies on every rejection to carry the voter's term. */
+function explainIgnoredPreVotes(world: WorldView): string {
+  const sets = listParamSets<RaftParams>(world);
+  return sets.some((one) => one.ignoreStalePreVote === true) && sets.some((one) => one.preVote)
+    ? 'a server does not reply to PreVote requests from earlier terms'
+    : '';
+}
+
+/** A server's election timeout must allow for the heartbeat interval of any leader. */
+function withSlowestHeartbeat(own: RaftParams, all: readonly RaftParams[]): RaftParams {
+  return { ...own, heartbeatUs: Math.max(...all.map(({ heartbeatUs }) => heartbeatUs)) };
+}
+
 interface CheckerState {
   /** The time of the last fault or manual action. */
   readonly quietSince: RewindableMap<'us', Micros>;
@@ -244,7 +257,7 @@ function findOverdueRequest(
   );
   const isDone = (world.node(node).state as RaftState).commitIndex >= index;
   const waitedUs = world.us - Math.max(us, since);
-  const { electionTimeoutUsMax } = world.params as RaftParams;
+  const { electionTimeoutUsMax } = world.node(node).params as RaftParams;
   if (!isEstablished || isDone || waitedUs <= electionTimeoutUsMax) return null;
   const why = `${node} has still not committed entry ${index} after ${waitedUs / 1000} ms`;
   return { event: world.events - 1, us: world.us, why, nodes: [node] };
@@ -294,12 +307,6 @@ export const raftLivenessProperty: Property = {
   source: 'Raft §5.6: broadcastTime << electionTimeout << MTBF',
   subscribesTo: isMoreThanIdleHeartbeat,
   start: (run) => {
-    /** Every parameter set used so far, since parameters can change during a run. */
-    const paramHistory = createRewindableValue<readonly RaftParams[]>([run.params as RaftParams]);
-    const noteParams = (params: object): void => {
-      if (paramHistory.now.at(-1) !== params)
-        paramHistory.now = [...paramHistory.now, params as RaftParams];
-    };
     const checkerState: CheckerState = {
       quietSince: createRewindableMap(),
       establishedAt: createRewindableMap(),
@@ -310,9 +317,8 @@ export const raftLivenessProperty: Property = {
       explainUnstableMembership(world, world.candidates) ??
       explainUnstableGroup(world, findLargestLiveGroup(world), run.candidates);
     const { quietSince, establishedAt, pending, deposed } = checkerState;
-    return createStatefulChecker([quietSince, establishedAt, pending, deposed, paramHistory], {
+    return createStatefulChecker([quietSince, establishedAt, pending, deposed], {
       see: (step, facts) => {
-        noteParams(step.params);
         if (isDisturbed(step, facts)) quietSince.set('us', step.event.us);
         if (facts.length > 0)
           trackLeaderships(
@@ -331,7 +337,7 @@ export const raftLivenessProperty: Property = {
         const since = Math.max(faultStats.lastFaultUs ?? 0, quietSince.get('us') ?? 0);
         const waitedUs = world.us - since;
         const longest = Math.max(
-          ...paramHistory.now.map((one) =>
+          ...listParamSets<RaftParams>(world).map((one) =>
             Math.max(one.electionTimeoutUsMax, getEffectiveTimeouts(one).mostUs),
           ),
         );
@@ -343,14 +349,15 @@ export const raftLivenessProperty: Property = {
         return findOverdueRequest(checkerState, world, since);
       },
       assumed: (faultStats, world): PropertyAssumptionStatus => {
-        const slow = paramHistory.now
-          .map((params) => explainBrokenTimingAssumption(params, faultStats))
-          .find((why) => why !== '');
+        const slow = explainForAnyParams(listParamSets(world, withSlowestHeartbeat), (params) =>
+          explainBrokenTimingAssumption(params, faultStats),
+        );
         const why =
           explainUnstableCluster(world) ||
           describeLostLog(world, run.candidates, faultStats) ||
           explainManualControl(world, faultStats) ||
-          (slow ?? '');
+          explainIgnoredPreVotes(world) ||
+          slow;
         return { held: why === '', why };
       },
       remark: explainUnstableCluster,

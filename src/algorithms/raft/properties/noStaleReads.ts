@@ -2,7 +2,7 @@
  * Raft's read property (R14): a read either reflects everything committed before it was requested,
  * or gets no reply.
  */
-import type { NodeId } from '../../../engine/protocol';
+import type { NodeId, WorldView } from '../../../engine/protocol';
 import type { RaftParams } from '../protocol/types';
 import {
   createViolation,
@@ -13,6 +13,7 @@ import {
 import type { PropertyAssumptionStatus, FaultStats, Property } from '../../../properties/types';
 import { explainBrokenSafetyAssumption } from './safetyAssumptions';
 import { getRaftNodeTransition } from './stateAccessors';
+import { explainForAnyParams, listParamSets } from '../../../properties/paramHistory';
 
 /** The largest ratio between two clock rates at which a leader lease is safe (11 to 10). */
 const MAX_CLOCK_RATIO = { of: 11, to: 10 } as const;
@@ -47,6 +48,17 @@ function explainPossibleStaleRead(params: RaftParams, faultStats: FaultStats): s
   return '';
 }
 
+/** A leader derives its lease from its own timeout, so it assumes that no follower waits less. */
+function explainUnequalTimeouts({ paramHistory }: WorldView): string {
+  const isUnequal = (paramHistory as readonly (readonly RaftParams[])[]).some(
+    (sets) =>
+      sets[0]?.reads === 'lease' &&
+      sets[0].leaderLease &&
+      new Set(sets.map((one) => one.electionTimeoutUsMin)).size > 1,
+  );
+  return isUnequal ? 'the servers had different minimum election timeouts' : '';
+}
+
 export const noStaleReadsProperty: Property = {
   id: 'R14',
   kind: 'IF',
@@ -54,21 +66,17 @@ export const noStaleReadsProperty: Property = {
   assumes:
     'The leader confirms its leadership with a majority before serving a read. Alternatively, it holds a lease, clocks run at nearly the same rate, and no node pauses or restarts.',
   source: 'Raft §8; Raft thesis §6.4',
-  start: (run) => {
+  start: () => {
     /** The highest index that any server knows to be committed. */
     const committed = createRewindableValue(0);
     /** The highest committed index when each read was requested, keyed by server and read ID. */
     const commitIndexAtRequest = createRewindableMap<string, number>();
-    const paramHistory = createRewindableValue<readonly RaftParams[]>([run.params as RaftParams]);
     const keyOf = (node: NodeId, read: number): string => `${node} ${read}`;
-    return createStatefulChecker([committed, commitIndexAtRequest, paramHistory], {
+    return createStatefulChecker([committed, commitIndexAtRequest], {
       see: (step) => {
         const transition = getRaftNodeTransition(step);
         if (transition === null) return null;
         const { node, before, after } = transition;
-        if (paramHistory.now.at(-1) !== step.params) {
-          paramHistory.now = [...paramHistory.now, step.params as RaftParams];
-        }
         for (let read = before.readsTaken + 1; read <= after.readsTaken; read++) {
           commitIndexAtRequest.set(keyOf(node, read), committed.now);
         }
@@ -83,11 +91,12 @@ export const noStaleReadsProperty: Property = {
         }
         return null;
       },
-      assumed: (faultStats): PropertyAssumptionStatus => {
-        const why = paramHistory.now
-          .map((one) => explainPossibleStaleRead(one, faultStats))
-          .find((one) => one !== '');
-        return { held: why === undefined, why: why ?? '' };
+      assumed: (faultStats, world): PropertyAssumptionStatus => {
+        const why =
+          explainForAnyParams(listParamSets<RaftParams>(world), (one) =>
+            explainPossibleStaleRead(one, faultStats),
+          ) || explainUnequalTimeouts(world);
+        return { held: why === '', why };
       },
     });
   },

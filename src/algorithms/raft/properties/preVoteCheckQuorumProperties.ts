@@ -97,16 +97,12 @@ export const checkQuorumProperty: Property = {
   source: 'etcd-io/raft, CheckQuorum',
   start: (run) => {
     const contacts = createRewindableMap<NodeId, Contact>();
-    const changes = createRewindableValue(0);
     // Tracks disk writes that the user held back. They delay the node, although releasing one is
     // not marked as a manual event.
     const writesHeld = createRewindableValue(0);
     const disksSet = createRewindableValue(0);
-    const { electionTimeoutUsMin, tickUs } = run.params as RaftParams;
-    const timeLimitUs = 2 * (electionTimeoutUsMin + (tickUs ?? 0)) + run.writeUsMax;
-    return createStatefulChecker([contacts, changes, writesHeld, disksSet], {
+    return createStatefulChecker([contacts, writesHeld, disksSet], {
       see: (step, facts) => {
-        if (step.params !== run.params) changes.now = 1;
         for (const fact of facts) {
           // Restart the measurement: a pause also delayed the node's timers, and a clock change
           // makes the elapsed local time meaningless.
@@ -147,19 +143,19 @@ export const checkQuorumProperty: Property = {
           return null;
         }
         if (answered !== known.answered) contacts.set(node, { ...known, answered });
+        const { electionTimeoutUsMin, tickUs } = step.params as RaftParams;
+        const timeLimitUs = 2 * (electionTimeoutUsMin + (tickUs ?? 0)) + run.writeUsMax;
         if (nowUs - known.sinceUs <= timeLimitUs) return null;
         const why = `${node} is still the leader although it has not heard from a majority for ${Math.round((nowUs - known.sinceUs) / 1000)} ms`;
         return createViolation(step, why, [node]);
       },
-      assumed: (faultStats): PropertyAssumptionStatus => {
+      assumed: (faultStats, world): PropertyAssumptionStatus => {
         if (faultStats.byHand + writesHeld.now > 0) {
           return { held: false, why: 'the timing of events was controlled manually' };
         }
         if (disksSet.now > 0) return { held: false, why: 'a disk was slow or stalled' };
-        return {
-          held: changes.now === 0,
-          why: changes.now === 0 ? '' : 'the parameters changed during the run',
-        };
+        const held = world.paramHistory.length === 1;
+        return { held, why: held ? '' : 'the parameters changed during the run' };
       },
     });
   },

@@ -13,6 +13,7 @@ const READ_MODES: readonly ReadMode[] = ['log', 'local', 'leader', 'lease', 'rea
 export const raftParamSpecs: readonly ParamSpec[] = [
   {
     name: 'electionTimeoutMs',
+    perNode: true,
     unit: 'ms',
     shape: 'range',
     default: [150, 300],
@@ -24,6 +25,7 @@ export const raftParamSpecs: readonly ParamSpec[] = [
   },
   {
     name: 'heartbeatMs',
+    perNode: true,
     unit: 'ms',
     shape: 'number',
     default: 50,
@@ -45,6 +47,7 @@ export const raftParamSpecs: readonly ParamSpec[] = [
   },
   {
     name: 'preVote',
+    perNode: true,
     unit: 'flag',
     shape: 'flag',
     default: false,
@@ -53,6 +56,7 @@ export const raftParamSpecs: readonly ParamSpec[] = [
   },
   {
     name: 'preVoteReading',
+    perNode: true,
     advanced: true,
     unit: 'choice',
     shape: 'choice',
@@ -63,7 +67,19 @@ export const raftParamSpecs: readonly ParamSpec[] = [
     help: 'param.preVoteReading',
   },
   {
+    name: 'ignoreStalePreVote',
+    perNode: true,
+    advanced: true,
+    unit: 'flag',
+    shape: 'flag',
+    default: false,
+    reproducesDefect: true,
+    source: 'etcd issue 8501: the behavior of the Raft library before pull request 8525',
+    help: 'param.ignoreStalePreVote',
+  },
+  {
     name: 'checkQuorum',
+    perNode: true,
     unit: 'flag',
     shape: 'flag',
     default: false,
@@ -117,6 +133,7 @@ export const raftParamSpecs: readonly ParamSpec[] = [
   },
   {
     name: 'snapshotAfter',
+    perNode: true,
     advanced: true,
     unit: 'count',
     shape: 'numberOrNull',
@@ -139,6 +156,7 @@ export function resolveRaftScenarioParams(given: { readonly [name: string]: Json
     noop: given['noop'] === true,
     preVote: given['preVote'] === true,
     preVoteReading: given['preVoteReading'] === 'etcd' ? 'etcd' : 'thesis',
+    ignoreStalePreVote: given['ignoreStalePreVote'] === true,
     checkQuorum: given['checkQuorum'] === true,
     leaderLease: given['leaderLease'] === true,
     reads: READ_MODES.find((mode) => mode === given['reads']) ?? 'log',

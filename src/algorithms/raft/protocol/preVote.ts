@@ -50,6 +50,10 @@ export function startPreVote(s: RaftState, ctx: RaftHandlerContext): void {
 export function onPreVote(s: RaftState, m: PreVote, ctx: RaftMessageContext): void {
   if (shouldIgnoreVoteRequest(s, m.term, false, ctx)) return;
   const { currentTerm, votedFor } = s.stable;
+  const isIgnored =
+    ctx.given('PV7', ctx.params.ignoreStalePreVote === true) &&
+    ctx.when('PV7', m.term < currentTerm, { asked: m.term, currentTerm });
+  if (isIgnored) return;
   const { leaderHint: leader } = s;
   const backsOther = votedFor === null ? leader !== null : votedFor !== m.candidate;
   const isRejected =

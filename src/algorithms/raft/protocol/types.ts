@@ -266,6 +266,8 @@ export interface RaftParams {
    * a pre-vote. With `etcd`, the voter checks only the candidate's log.
    */
   readonly preVoteReading: 'thesis' | 'etcd';
+  /** True if a PreVote from an earlier term gets no reply, as in etcd issue 8501. */
+  readonly ignoreStalePreVote?: boolean;
   /**
    * Enables CheckQuorum: a leader steps down when a majority stops replying. Servers that hear from
    * a leader also ignore vote requests.

@@ -1,5 +1,5 @@
-/** Scenarios in which a partitioned server rejoins, with and without PreVote. */
-import type { PresetTable } from '../../../sdk/presetTable';
+/** Scenarios in which a partitioned server rejoins: with PreVote, without it, and during an upgrade to it. */
+import type { PresetDefinition, PresetTable } from '../../../sdk/presetTable';
 import { createFiveNodeScenario, createPutCommand } from './scenarioBuilders';
 import type { ScenarioCommands } from './scenarioBuilders';
 
@@ -11,6 +11,31 @@ const ISOLATE_AND_REJOIN: ScenarioCommands = [
   // n5's election timer fires before the next heartbeat arrives.
   { atMs: 1501, do: 'timeout', node: 'n5' },
 ];
+
+const UPGRADED = { preVote: true, checkQuorum: false };
+
+/**
+ * etcd issue 8501. The old version uses CheckQuorum, and the new one PreVote. Only n3 still runs
+ * the old version, so its term rises while it is partitioned.
+ */
+function createUpgradeScenario(ignoreStalePreVote: boolean): PresetDefinition['scenario'] {
+  return {
+    algorithm: 'raft',
+    nodes: [{ id: 'n1', params: UPGRADED }, { id: 'n2', params: UPGRADED }, { id: 'n3' }],
+    seed: '1',
+    params: { checkQuorum: true, preVoteReading: 'etcd', ignoreStalePreVote },
+    initial: { leader: 'n1' },
+    commands: [
+      { atMs: 200, do: 'partition', groups: [['n3'], ['rest']] },
+      createPutCommand(300, 'leader', 'one'),
+      { atMs: 1000, do: 'crash', node: 'n3' },
+      { atMs: 1100, do: 'set', node: 'n3', params: UPGRADED },
+      { atMs: 1200, do: 'restart', node: 'n3' },
+      { atMs: 1300, do: 'crash', node: 'n1' },
+      { atMs: 1400, do: 'heal' },
+    ],
+  };
+}
 
 export const preVoteScenarios: PresetTable = {
   'returning-server': {
@@ -24,5 +49,17 @@ export const preVoteScenarios: PresetTable = {
     watch:
       'With PreVote, n5 checks whether it could win before starting a new term. It gets no replies during the partition, so it stays in term 1. When it rejoins, the leader is not disrupted.',
     scenario: createFiveNodeScenario({ preVote: true }, ISOLATE_AND_REJOIN),
+  },
+  'pre-vote-upgrade': {
+    title: 'Deadlock after enabling PreVote',
+    watch:
+      'A rolling restart enables PreVote, as in etcd issue 8501. n3 is upgraded last, with a higher term and a shorter log than n2. When the leader crashes, n2 rejects n3 for its log and n3 ignores n2 for its term, so neither is elected.',
+    scenario: createUpgradeScenario(true),
+  },
+  'pre-vote-upgrade-fixed': {
+    title: 'Enabling PreVote without deadlock',
+    watch:
+      "The same rolling restart, with etcd's fix. n3 rejects n2's PreVote instead of ignoring it. The rejection carries n3's term, so n2 catches up and wins the next election.",
+    scenario: createUpgradeScenario(false),
   },
 };

@@ -69,6 +69,28 @@ describe('optional feature presets', () => {
     expect(run.state('n5')).toMatchObject({ role: 'follower', commitIndex: 1 });
   });
 
+  it('pre-vote-upgrade: n2 and n3 are a connected majority, but neither is ever elected', () => {
+    const run = runPreset('pre-vote-upgrade').to(1400);
+    const term = run.state('n3').stable.currentTerm;
+    expect(term).toBeGreaterThan(2);
+    run.to(20_000);
+    expect(listLeaderships(run)).toEqual(['n1 in 1']);
+    expect(run.state('n2').stable).toMatchObject({ currentTerm: 1, log: { length: 1 } });
+    expect(run.state('n3').stable).toMatchObject({ currentTerm: term, log: { length: 0 } });
+    expect(new Set(findRuleApplications(run, 'PV7').map(([node]) => node))).toEqual(
+      new Set(['n3']),
+    );
+    expect(new Set(findRuleApplications(run, 'PV3').map(([node]) => node))).toEqual(
+      new Set(['n2']),
+    );
+  });
+
+  it("pre-vote-upgrade-fixed: n2 learns n3's term from the rejection and is elected", () => {
+    const run = runPreset('pre-vote-upgrade-fixed').to(1400);
+    const term = run.state('n3').stable.currentTerm;
+    expect(listLeaderships(run.to(2500))).toEqual(['n1 in 1', `n2 in ${term + 1}`]);
+  });
+
   it('one-way-link: one leader after another is deposed until the links are restored', () => {
     const run = runPreset('one-way-link').to(3000);
     expect(countStepDowns(run)).toBeGreaterThan(4);

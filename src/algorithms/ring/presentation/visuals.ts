@@ -213,6 +213,7 @@ function createPresentation(
       ...getVariantVariables(state as RingNodeState),
     ],
     keyVariables: ['swallowed'],
+    summaryVariables: ['leader'],
     decorations: getDecorations,
     about: {
       assumes: ['about.assumes.1', 'about.assumes.2'],

@@ -23,6 +23,7 @@ function createDurationParam(
     min: 0.001,
     max: MAX_DURATION_MS,
     live: typical === undefined,
+    perNode: typical === undefined,
     source,
     help: `param.${name}`,
     ...(typical !== undefined && { typical }),

@@ -273,6 +273,7 @@ export const presentation: Presentation = {
   sentences: buildCaptionFunctions(fleRuleTable, getCommonFleCaptionValues),
   variables: getVariables,
   keyVariables: ['vote'],
+  summaryVariables: ['currentEpoch', 'vote'],
   logs: fleLogs,
   decorations: getDecorations,
   about: {

@@ -13,6 +13,7 @@ import {
 import { findLargestLiveGroup } from '../../../properties/livenessConditionHelpers';
 import type { Violation, FaultStats, Property } from '../../../properties/types';
 import { getMajoritySize } from '../../../properties/stepAccessors';
+import { explainForAnyParams, listParamSets } from '../../../properties/paramHistory';
 
 /**
  * The shortest timeout must be at least this many times the longest message delay or disk write.
@@ -98,15 +99,11 @@ export const eventualStableLeaderProperty: Property = {
   source: 'ZooKeeper Internals, Leader Activation',
   start: (run) => {
     const quietSince = createRewindableValue<Micros>(0);
-    const versions = createRewindableValue<readonly FleParams[]>([run.params as FleParams]);
     const leaderSince = createRewindableMap<NodeId, Micros>();
     const stepDownViolation = createRewindableValue<Violation | null>(null);
-    return createStatefulChecker([quietSince, versions, leaderSince, stepDownViolation], {
+    return createStatefulChecker([quietSince, leaderSince, stepDownViolation], {
       see: (step, facts) => {
         const { us } = step.event;
-        if (versions.now.at(-1) !== step.params) {
-          versions.now = [...versions.now, step.params as FleParams];
-        }
         if (isDisturbed(step, facts)) quietSince.now = us;
         for (const fact of facts) {
           if (fact.fact === 'seated') leaderSince.set(fact.node, us);
@@ -130,7 +127,9 @@ export const eventualStableLeaderProperty: Property = {
           return null;
         const waitedUs = world.us - Math.max(faultStats.lastFaultUs ?? 0, quietSince.now);
         const longest = Math.max(
-          ...versions.now.map((params) => computeElectionDeadline(params, world, run.candidates)),
+          ...listParamSets<FleParams>(world).map((params) =>
+            computeElectionDeadline(params, world, run.candidates),
+          ),
         );
         if (waitedUs <= longest) return null;
         const why = `there was no leader for ${waitedUs / 1000} ms although a majority was up and connected`;
@@ -141,10 +140,10 @@ export const eventualStableLeaderProperty: Property = {
           world.holding.length > 0 || faultStats.byHand > 0
             ? 'messages or timers were controlled manually'
             : '';
-        const slow = versions.now
-          .map((params) => findTimingProblem(params, faultStats))
-          .find((why) => why !== '');
-        const why = findConnectivityProblem(world, run.candidates) || manual || (slow ?? '');
+        const slow = explainForAnyParams(listParamSets<FleParams>(world), (params) =>
+          findTimingProblem(params, faultStats),
+        );
+        const why = findConnectivityProblem(world, run.candidates) || manual || slow;
         return { held: why === '', why };
       },
       remark: (world) => findConnectivityProblem(world, run.candidates),

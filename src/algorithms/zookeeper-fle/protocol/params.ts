@@ -23,6 +23,7 @@ function createDurationParam(name: string, ms: number, source: string): ParamSpe
     min: 0.001,
     max: MAX_DURATION_MS,
     live: true,
+    perNode: true,
     source: `ZooKeeper 3.9.3, ${source}`,
     help: `param.${name}`,
   };

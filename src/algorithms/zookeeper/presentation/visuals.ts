@@ -145,7 +145,7 @@ function getClientDecorations(
   world: WorldView,
   node: NodeId,
 ): readonly NodeDecoration[] {
-  const { sessionTimeoutUs, careful } = world.params as ZooKeeperParams;
+  const { sessionTimeoutUs, careful } = world.node(node).params as ZooKeeperParams;
   const decorations: NodeDecoration[] = [];
   if (s.link === 'connected') decorations.push({ kind: 'tie', to: s.server, label: 'mark.tie' });
   const nodes = findNewestDataTree(world)?.nodes ?? [];

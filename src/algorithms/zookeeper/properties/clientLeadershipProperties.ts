@@ -16,6 +16,7 @@ import {
   getDeliveredMessage,
   getZooKeeperParams,
 } from './stateAccessors';
+import { explainForAnyParams, listParamSets } from '../../../properties/paramHistory';
 
 const becomesLeader = ({ effects }: Step): boolean =>
   effects.some((effect) => effect.do === 'becomes' && effect.role === 'leader');
@@ -119,7 +120,7 @@ export const noSplitBrainProperty: Property = {
   assumes:
     '“careful” is on, no leader pauses, clocks run at nearly the same rate, message delays are short, and the servers can reach each other.',
   source: 'ZooKeeper recipes, Leader Election; ClientCnxn.java: two thirds of the timeout',
-  start: (run) =>
+  start: () =>
     createStatefulChecker([], {
       see: (step, facts) => {
         if (!facts.some(({ fact }) => fact === 'belief')) return null;
@@ -131,8 +132,10 @@ export const noSplitBrainProperty: Property = {
           leaders,
         );
       },
-      assumed: (faultStats) => {
-        const why = findViolatedAssumption(run.params as ZooKeeperParams, faultStats);
+      assumed: (faultStats, world) => {
+        const why = explainForAnyParams(listParamSets<ZooKeeperParams>(world), (params) =>
+          findViolatedAssumption(params, faultStats),
+        );
         return { held: why === '', why };
       },
     }),

@@ -32,6 +32,7 @@ export const zooKeeperParamSpecs: readonly ParamSpec[] = [
   },
   {
     name: 'careful',
+    perNode: true,
     unit: 'flag',
     shape: 'flag',
     default: false,

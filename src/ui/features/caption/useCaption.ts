@@ -87,8 +87,11 @@ export function useCaption(maxChars = Infinity): CaptionContent {
   const caption = getCurrentCaption(session, playing, pace);
   if (caption === null) return { ...silent, text: t('caption.start') };
   const { us, keyEvent } = caption;
+  const text = `${stopped} ${formatCaptionText(session, caption, say, availableChars)}`.trim();
+  const withHint = `${text} ${t('caption.start')}`;
+  const showsHint = !playing && session.playhead.event === 0 && withHint.length < availableChars;
   return {
-    text: `${stopped} ${formatCaptionText(session, caption, say, availableChars)}`.trim(),
+    text: showsHint ? withHint : text,
     when: us === null ? '' : formatTime(us, i18n.language),
     end: null,
     aloud: !playing || keyEvent !== null,

@@ -6,6 +6,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { NodeView, Algorithm } from '../../../engine/protocol';
+import { formatParamAssignments } from '../../../narration/advancedCommandCaptions';
 import { describeNodeForScreenReader } from '../../../narration/clusterStateCaptions';
 import { selectNode } from '../../state/stores/selectionStore';
 import { useApp, useSessionTick } from '../../state/context/appContext';
@@ -63,6 +64,7 @@ export function NodeDetailsPanel(): ReactNode {
           <GlossaryText text={describeNodeForScreenReader(session, id).map(say).join(', ')} />
         </p>
       </div>
+      <OverridesSection node={node} />
       <NodeLeaseSection node={node} />
       <VariablesSection key={id} node={node} />
       <NodeNextEvent node={node} />
@@ -71,6 +73,14 @@ export function NodeDetailsPanel(): ReactNode {
       <NodeClockSection node={node} />
     </div>
   );
+}
+
+/** The parameters for which this node has its own value. */
+function OverridesSection({ node }: { readonly node: NodeView }): ReactNode {
+  const { t } = useTranslation();
+  if (node.paramOverrides === null) return null;
+  const values = formatParamAssignments({ params: node.paramOverrides });
+  return <p className="node__aside">{t('node.overrides', { node: node.id, values })}</p>;
 }
 
 /** The node's variables, with the changes from its last event highlighted. */

@@ -5,7 +5,7 @@
 import { findBugConflict, switchBugOff } from '../../../scenario/bugSettings';
 import type { Algorithm, BugDescription, NodeId, ParamSpec } from '../../../engine/protocol';
 import { getNonCandidateNodeIds } from '../../../scenario/buildRunSpec';
-import { getCandidateIds } from '../../../scenario/expandNodeList';
+import { getCandidateIds, omitNodeParams } from '../../../scenario/expandNodeList';
 import { numberNodesByPriority } from '../../../scenario/numberNodesByPriority';
 import { validateScenario } from '../../../scenario/validateScenario';
 import type { Problem, Scenario, WorkloadConfig } from '../../../scenario/types';
@@ -129,10 +129,11 @@ function buildScenario(
     params['placement'] === 'random' && getCandidateIds(known.nodes).some((id) => /\d/.test(id));
   const next = needsNumbers ? numberNodesByPriority(known) : known;
   const checked = validateScenario(next, fullAlgorithm, 'link');
-  const isScript = ({ path }: Problem): boolean => /^(commands|initial)\b/.test(path);
+  const isScript = ({ path }: Problem): boolean =>
+    /^(commands|initial|nodes\[\d+\]\.params)\b/.test(path);
   if (checked.ok || !checked.problems.every(isScript)) return { next, unscripted: false };
   const { commands: _commands, initial: _initial, ...bare } = next;
-  return { next: bare, unscripted: true };
+  return { next: { ...bare, nodes: omitNodeParams(bare.nodes) }, unscripted: true };
 }
 
 function groupProblemsByParam(

@@ -3,7 +3,7 @@
  * longer fit. The user's commands are always dropped, because they belong to the original run.
  */
 import { assumesFifoChannels } from '../../../algorithms/registry';
-import { getCandidateIds } from '../../../scenario/expandNodeList';
+import { getCandidateIds, omitNodeParams } from '../../../scenario/expandNodeList';
 import {
   areNodesNumbered,
   arePrioritiesSorted,
@@ -108,6 +108,7 @@ export function editScenario(
     scenario;
   const script = (commands ?? []).filter(({ origin }) => origin !== 'hand');
   const sameNodes = nodes === undefined && algorithm === undefined;
+  const kept = sameNodes ? scenario.nodes : omitNodeParams(scenario.nodes);
   const others: Omit<Scenario, 'v' | 'algorithm' | 'nodes'> = {
     ...(seed === undefined ? omitEmpty({ seed: scenario.seed }) : { seed }),
     // Textbook timing ends with the script, because no node would start without it.
@@ -123,7 +124,7 @@ export function editScenario(
   return {
     v,
     algorithm: algorithm ?? scenario.algorithm,
-    nodes: nodes === undefined ? scenario.nodes : resize(scenario.nodes, nodes),
+    nodes: nodes === undefined ? kept : resize(kept, nodes),
     ...others,
   };
 }

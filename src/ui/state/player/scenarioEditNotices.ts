@@ -12,10 +12,17 @@ function hasScript({ commands = [] }: Scenario): boolean {
 /** Whether settings that belong to particular nodes were dropped. */
 function hasLostSetup(before: Scenario, after: Scenario): boolean {
   const countSettings = (scenario: Scenario): number => {
-    const { initial, clocks, network, params = {} } = scenario;
+    const { nodes, initial, clocks, network, params = {} } = scenario;
     const nodeLists = Object.values(params).filter(isNodeIdListValue);
-    return [initial, clocks, network?.links, hasScript(scenario), ...nodeLists].filter(Boolean)
-      .length;
+    const hasNodeParams = typeof nodes !== 'number' && nodes.some((node) => node.params);
+    return [
+      initial,
+      clocks,
+      network?.links,
+      hasNodeParams,
+      hasScript(scenario),
+      ...nodeLists,
+    ].filter(Boolean).length;
   };
   return countSettings(after) < countSettings(before);
 }

@@ -169,6 +169,7 @@ export const multiPaxosPresentation: Presentation = {
   sentences: buildCaptionFunctions(multiPaxosRuleTable, getPaxosCaptionValues),
   variables: getVariables,
   keyVariables: ['lastTried'],
+  summaryVariables: ['maxBal', 'leader'],
   logs: { kind: 'replica', part: 'paxos', unit: 'ballot', read: readLog },
   decorations: getDecorations,
   about: {

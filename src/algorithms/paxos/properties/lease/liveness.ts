@@ -58,13 +58,13 @@ export const leaseLivenessProperty: Property = restrictToLeaseVariant({
       },
       assumed: (ledger, world) => {
         const delayUs = getMaxDelayUs(ledger);
+        const { retryUsMin } = world.node(tried.now[0] ?? run.candidates[0] ?? '')
+          .params as LeaseParams;
         const why =
           findDisturbance(ledger) ||
           (world.holding.length > 0 ? 'messages or timers are being held manually' : '') ||
           (tried.now.length > 1 ? `${tried.now.join(', ')} competed for the lease` : '') ||
-          (2 * delayUs >= leaseParams.retryUsMin
-            ? 'the proposer retries before any reply can arrive'
-            : '') ||
+          (2 * delayUs >= retryUsMin ? 'the proposer retries before any reply can arrive' : '') ||
           (3 * delayUs >= leaseParams.leaseUs ? 'the lease expires before it can be acquired' : '');
         return { held: why === '', why };
       },
