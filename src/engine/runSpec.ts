@@ -38,7 +38,7 @@ export interface ActorSpec {
   /** Higher priority wins. */
   readonly priority: number;
   /** The parameters in which this node differs from the others, as a scenario writes them. */
-  readonly overrides?: { readonly [name: string]: Json } | undefined;
+  readonly overrides?: { readonly [name: string]: Json };
 }
 
 /**

@@ -98,13 +98,13 @@ function buildActorSpecs(
   // A numbered node cannot take another priority, so it moves together with its priority.
   const ids = listedIds.some(isNumericNodeId) ? applyPlacement(listedIds, scenario) : listedIds;
   const listed = typeof scenario.nodes === 'number' ? [] : scenario.nodes;
-  const overrides = new Map(listed.map(({ id, params }) => [id, params]));
+  const overrides = new Map(listed.map(({ id, params }) => [id, params && { overrides: params }]));
   const candidates = ids.map((id, index) => ({
     id,
     kind: algorithm.candidates,
     candidate: true,
     priority: priorities[index] ?? index + 1,
-    overrides: overrides.get(id),
+    ...overrides.get(id),
   }));
   return [...candidates, ...getNonCandidateNodeSpecs(algorithm, given)];
 }

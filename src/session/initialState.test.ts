@@ -57,9 +57,17 @@ describe('initial.down', () => {
 
   it('names the crashed nodes in the opening caption', async () => {
     const readCaption = async (initial: object) =>
-      getCurrentCaption(await openScenarioDocument({ algorithm: 'bully', nodes: 3, initial }), false, 'auto')?.phrase;
-    expect(await readCaption({ leader: 'n3', down: ['n3'] })).toEqual(createNarrationPhrase('leaderDownFromStart', { node: 'n3', leader: 'n3' }));
-    expect(await readCaption({ leader: 'n3', down: ['n1'] })).toEqual(createNarrationPhrase('downFromStart', { node: 'n1' }));
+      getCurrentCaption(
+        await openScenarioDocument({ algorithm: 'bully', nodes: 3, initial }),
+        false,
+        'auto',
+      )?.phrase;
+    expect(await readCaption({ leader: 'n3', down: ['n3'] })).toEqual(
+      createNarrationPhrase('leaderDownFromStart', { node: 'n3', leader: 'n3' }),
+    );
+    expect(await readCaption({ leader: 'n3', down: ['n1'] })).toEqual(
+      createNarrationPhrase('downFromStart', { node: 'n1' }),
+    );
     expect(await readCaption({ leader: 'n3' })).toBeUndefined();
   });
 
