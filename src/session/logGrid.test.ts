@@ -111,7 +111,7 @@ describe('the log grid', () => {
   });
 
   it.each(['etcd', 'consul', 'zookeeper'])('lists only the servers of %s', async (algorithm) => {
-    const params = algorithm === 'zookeeper' ? { replicas: 3 } : {};
+    const params = { replicas: 3 };
     const session = await runScenarioDocument({ algorithm, params, nodes: 2, untilMs: 8000 });
     const { rows, lastIndex } = getGrid(session);
     expect(lastIndex).toBeGreaterThan(0);
@@ -167,6 +167,16 @@ describe("Raft's vote prediction", () => {
     expect(SERVERS.map((node) => getReason(prediction, node)).join(' ')).toBe(
       'self shorter lowerLastTerm longer higherLastTerm down unreachable',
     );
+  });
+
+  it("uses each server's own parameters", async () => {
+    const session = await runScenarioDocument({
+      algorithm: 'raft',
+      nodes: [{ id: 'n1' }, { id: 'n2' }, { id: 'n3', params: { checkQuorum: true } }],
+      initial: { leader: 'n1' },
+      untilMs: 50,
+    });
+    expect(listSupporters(await predict(session, 'n2'))).toEqual(['n1', 'n2']);
   });
 
   it('knows that a server votes once per term', async () => {

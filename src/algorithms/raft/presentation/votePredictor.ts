@@ -76,8 +76,8 @@ function staysWithLeader(world: WorldView, voter: NodeId, candidate: NodeId): bo
   );
 }
 
-function getParams(world: WorldView, _node: NodeId): RaftParams {
-  return world.params as RaftParams;
+function getParams(world: WorldView, node: NodeId): RaftParams {
+  return world.node(node).params as RaftParams;
 }
 
 function predictAnswer(world: WorldView, voter: NodeId, candidate: NodeId, term: number): Answer {

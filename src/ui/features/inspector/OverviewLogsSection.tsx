@@ -46,7 +46,7 @@ export function OverviewLogs({ children }: { readonly children: ReactNode }): Re
         {!isOpen && <span>{t('logs.length', { count: grid.lastIndex })}</span>}
       </summary>
       {isOpen && <LogGridTable grid={grid} />}
-      {isOpen && <VotePredictionTable rows={grid.rows} />}
+      {isOpen && grid.rows.length > 1 && <VotePredictionTable rows={grid.rows} />}
     </details>
   );
   return isProminent ? [logs, others] : [others, logs];
