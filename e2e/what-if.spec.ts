@@ -41,8 +41,10 @@ test('switches a bug on, compares it with the correct algorithm and switches it 
     'Raft with bug duplicate-vote-counted',
     'Raft (correct)',
   ]);
+  // The duplicated message gives the bug two leaders, and is harmless in the correct algorithm.
+  await expect(page.getByText('Safety violated')).toHaveCount(1);
   await page.reload();
-  await expect(page.getByRole('heading', { name: 'Raft (correct)' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Raft (correct)', exact: true })).toBeVisible();
   await page.getByRole('button', { name: /^Exit/ }).click();
   await conclave.button('Switch off').click();
   await expect(banner).toHaveCount(0);

@@ -37,3 +37,15 @@ export function switchBugOn(scenario: Scenario, { id, params }: BugDescription):
 export function switchBugOff({ bug: _, ...scenario }: Scenario): Scenario {
   return scenario;
 }
+
+/**
+ * True if the scenarios use the same algorithm and variant, but not the same bug. A comparison gives
+ * both exactly the same commands.
+ */
+export function areBugTwins(a: Scenario, b: Scenario): boolean {
+  return (
+    a.algorithm === b.algorithm &&
+    a.bug !== b.bug &&
+    a.params?.['variant'] === b.params?.['variant']
+  );
+}

@@ -234,6 +234,10 @@ function countSupport(
   const { leadershipRule } = run.algorithm;
   if (belief.leader !== id || leadershipRule === 'granted') return null;
   const up = world.candidates.map((one) => world.node(one)).filter((one) => one.up);
+  // With a deliberate bug, two nodes can win one term. A supporter count would read as their votes.
+  const isRival = (one: NodeView): boolean =>
+    one.id !== id && one.belief.leader === one.id && one.belief.attempt === belief.attempt;
+  if (run.algorithm.bug !== undefined && up.some(isRival)) return null;
   const reachable = up.filter((one) => world.linked(id, one.id) && world.linked(one.id, id));
   if (leadershipRule !== 'majority' && seated.has(id) && reachable.length === up.length)
     return null;

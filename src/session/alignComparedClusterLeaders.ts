@@ -5,6 +5,7 @@
  */
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, Micros, NodeId } from '../engine/protocol';
+import { areBugTwins } from '../scenario/bugSettings';
 import { buildRunSpec } from '../scenario/buildRunSpec';
 import { getCandidateIds } from '../scenario/expandNodeList';
 import type { NodeSwap } from '../scenario/swapNodes';
@@ -62,7 +63,7 @@ export function withElectableInitialLeader(
 ): Scenario {
   const { scenario } = other;
   const { leader, ...initial } = scenario.initial ?? {};
-  if (leader === undefined) return scenario;
+  if (leader === undefined || areBugTwins(scenario, first.scenario)) return scenario;
   // With random placement, the node with the highest ID depends on the seed, so the cluster must
   // start without a leader.
   if (scenario.params?.['placement'] === 'random') return { ...scenario, initial };
@@ -115,6 +116,7 @@ export function retargetFaultsToClusterLeader(
   first: ComparedCluster,
 ): Scenario {
   const { scenario } = other;
+  if (areBugTwins(scenario, first.scenario)) return scenario;
   const swap = findLeaderSwapBetweenClusters(other, first);
   if (swap === null) return scenario;
   return { ...scenario, commands: swapNodesInCommands(scenario.commands ?? [], swap) };

@@ -1,6 +1,7 @@
 /** Every "What if?" switch breaks the property that it names, and its run describes it truthfully. */
 import { describe, expect, it } from 'vitest';
 import { algorithmRegistry } from '../../algorithms/registry';
+import { getKeyEvents } from '../../narration/keyEventList';
 import { describeStep } from '../../narration/stepCaptions';
 import { loadBugs } from '../../scenario/loadBugs';
 import { loadScenarioDocument } from '../../scenario/loadScenario';
@@ -27,6 +28,22 @@ function listCaptions(run: Session): string[] {
   });
 }
 
+/** Returns the rules whose conditions in the Why panel are blank or contradict what the step did. */
+function listMisexplainedRules(run: Session): string[] {
+  const guards = Object.entries(run.algorithm.guards ?? {});
+  return Array.from({ length: run.trace.length }, (_, event) => run.step(event)).flatMap((step) =>
+    guards.flatMap(([id, explain]) => {
+      const conditions = explain(step);
+      if (conditions === null) return [];
+      const isApplied = step.effects.some((effect) => effect.do === 'rule' && effect.id === id);
+      const isExplained =
+        conditions.every(({ text }) => text !== '') &&
+        conditions.every(({ holds }) => holds) === isApplied;
+      return isExplained ? [] : [`${id} at event ${step.event.number}`];
+    }),
+  );
+}
+
 describe.each(bugs)('$id', (bug) => {
   const example = BUG_EXAMPLES[bug.id];
   if (example === undefined) throw new Error(`${bug.id} has no example`);
@@ -37,6 +54,9 @@ describe.each(bugs)('$id', (bug) => {
     expect(listFailures(buggy), captions).toContain(bug.property);
     expect(captions).toMatch(example.caption);
     expect(captions).not.toContain('???');
+    expect(listMisexplainedRules(buggy)).toEqual([]);
+    const violations = getKeyEvents(buggy).all.filter(({ kind }) => kind === 'broken');
+    expect(violations.map(({ phrase }) => phrase.values?.['id'])).toContain(bug.property);
     expect(buildRunSummary(buggy).bug).toMatchObject({ id: bug.id, property: bug.property });
     const replaced = buggy.algorithm.rules.filter(({ correctLines }) => correctLines !== undefined);
     expect(replaced.map(({ id }) => id)).toEqual(bug.rules);

@@ -3,6 +3,7 @@
  * crashed node to a crashed node, and other nodes by ID.
  */
 import type { NodeId, WorldView } from '../../../engine/protocol';
+import { areBugTwins } from '../../../scenario/bugSettings';
 import type { CommandAction, CommandTarget, CommandTargets } from '../../../scenario/types';
 import type { RunView } from '../../../session/types';
 import { findCurrentLeader, acceptsClientRequests } from '../../state/player/quickNodeActions';
@@ -63,15 +64,6 @@ function createTargetMapper(from: WorldView, to: WorldView): TargetMapper {
   return { all, some };
 }
 
-/** True if the runs use the same algorithm, but not the same bug. They then share every command. */
-export function areBugTwins({ scenario: a }: RunView, { scenario: b }: RunView): boolean {
-  return (
-    a.algorithm === b.algorithm &&
-    a.bug !== b.bug &&
-    a.params?.['variant'] === b.params?.['variant']
-  );
-}
-
 /**
  * Returns null if the command's target has no equivalent, such as a message in flight or an
  * algorithm-specific timer or parameter.
@@ -81,7 +73,7 @@ export function mapCommandToCluster(
   from: RunView,
   to: RunView,
 ): CommandAction | null {
-  if (areBugTwins(from, to)) return command;
+  if (areBugTwins(from.scenario, to.scenario)) return command;
   const { all, some } = createTargetMapper(from.world, to.world);
   switch (command.do) {
     case 'heal':

@@ -22,7 +22,9 @@ export function findViolatedProperty(run: RunView): string | undefined {
   const { algorithm, playhead } = run;
   const safety = getLoadedProperties(algorithm.id, algorithm.workload?.id)
     .filter(({ kind, liveness }) => kind !== 'COUNT' && liveness !== true)
-    .map(({ id }) => id);
+    .map(({ id }) => id)
+    // A deliberate bug also trips internal checks, which are not announced.
+    .filter((id) => algorithm.bug === undefined || id === algorithm.bug.property);
   // Skip results with `describesCurrentState`, because they describe the last simulated event,
   // which can be later than the playhead.
   return run

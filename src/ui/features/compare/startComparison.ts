@@ -8,6 +8,7 @@ import type { AutoPlaybackSpeed } from '../../../narration/autoPlaybackSpeed';
 import { computeAutoPlaybackSpeed } from '../../../narration/autoPlaybackSpeed';
 import { findTimeWhenAllClustersHaveLeader } from '../../../lab/clusterComparison';
 import { seekSessionToPosition } from '../../../lessons';
+import { areBugTwins } from '../../../scenario/bugSettings';
 import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
 import type { Session } from '../../../session/types';
@@ -32,7 +33,6 @@ import { getComparedClusterNames } from './clusterNames';
 import { haveAllClustersSettled } from './leaderRecoveryStatus';
 import type { ComparisonSetup } from './applySameFaults';
 import { applySameFaultsToComparedRuns } from './applySameFaults';
-import { areBugTwins } from './mapCommandToCluster';
 import { CombinedSession } from './combinedSession';
 
 /**
@@ -215,11 +215,10 @@ async function editAllScenarios(
   const [first, ...others] = runs.map(({ scenario }) => editScenario(scenario, change));
   if (first === undefined) return;
   notifyOfScenarioEdit(own.session.scenario, first);
-  const [, second] = runs;
   const [twin] = others;
-  const areTwins = runs.length === 2 && second !== undefined && areBugTwins(own.session, second);
+  const areTwins = others.length === 1 && twin !== undefined && areBugTwins(first, twin);
   await own.runAccess.openScenario(first, areTwins ? 'start' : 'firstReign');
-  if (!areTwins || twin === undefined) return startComparison(own, others);
+  if (!areTwins) return startComparison(own, others);
   // Twins keep their commands as written, because a bug may depend on the exact timing.
   const algorithm = await own.runAccess.load(twin);
   if (algorithm !== null) await openRunsSideBySide(own, [{ scenario: twin, algorithm }], true);
