@@ -42,7 +42,9 @@ test('switches a bug on, compares it with the correct algorithm and switches it 
     'Raft (correct)',
   ]);
   // The duplicated message gives the bug two leaders, and is harmless in the correct algorithm.
-  await expect(page.getByText('Safety violated')).toHaveCount(1);
+  const [buggy, correct] = await page.locator('.compare__head').all();
+  await expect(buggy!).toContainText('Safety violated');
+  await expect(correct!).not.toContainText('Safety violated');
   await page.reload();
   await expect(page.getByRole('heading', { name: 'Raft (correct)', exact: true })).toBeVisible();
   await page.getByRole('button', { name: /^Exit/ }).click();

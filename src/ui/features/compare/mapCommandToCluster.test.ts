@@ -44,7 +44,9 @@ describe('the counterpart of a node', () => {
 });
 
 describe('a command mapped to another cluster', () => {
-  const [from, to] = [createFakeRun(worldLedBy(3)), createFakeRun(worldLedBy(5))];
+  const scenario = { v: 2, algorithm: 'raft', nodes: 5 } as const;
+  const from = { ...createFakeRun(worldLedBy(3)), scenario };
+  const to = { ...createFakeRun(worldLedBy(5)), scenario };
   const mapCommand = (command: CommandAction): CommandAction | null =>
     mapCommandToCluster(command, from, to);
 
@@ -55,6 +57,16 @@ describe('a command mapped to another cluster', () => {
       do: 'partition',
       groups: [['n5', 'n1'], ['rest']],
     });
+  });
+
+  it('is unchanged between a bug and the correct algorithm', () => {
+    const buggy = { ...from, scenario: { ...scenario, bug: 'votes-twice' } };
+    for (const command of [
+      { do: 'drop', message: 'n1>n2#1' },
+      { do: 'crash', node: 'n3' },
+    ] as const) {
+      expect(mapCommandToCluster(command, buggy, to)).toEqual(command);
+    }
   });
 
   it('is null for a specific message, timer or parameter', () => {
