@@ -46,6 +46,8 @@ test('Step moves by one round, and Play ends with the result', async ({ page }) 
   await conclave.button('Play').click();
   await expect(conclave.caption).toContainText('6 is the leader');
   await conclave.expectPlaying(false);
+  await page.keyboard.press('ArrowRight');
+  await expect(conclave.clock).toContainText(/4\.\d delays/);
   await expect(page.locator('body')).not.toContainText(/\d ms\b/);
 });
 

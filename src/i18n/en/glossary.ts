@@ -210,7 +210,7 @@ export const glossaryTexts = {
 
   'term.round.name': 'round',
   'term.round.text':
-    'One attempt to choose a leader within an election. In Raft, each round starts a new term.',
+    'One attempt to choose a leader within an election. In Raft, each round starts a new term. Under textbook timing, a round is one message delay: the nodes act, and then their messages travel.',
 
   'term.safety.name': 'safety',
   'term.safety.text':

@@ -27,4 +27,5 @@ export const menuTexts = {
   'menus.about': 'About Conclave',
 
   'menus.speeds': 'Compared with real time',
+  'menus.speedsInDelays': 'In message delays',
 } as const;

@@ -31,6 +31,7 @@ export const timeNavigationTexts = {
   'go.event': 'Event',
   'go.eventGo': 'Go to this event',
   'go.time': 'Time (ms)',
+  'go.timeInDelays': 'Time (message delays)',
   'go.timeGo': 'Go to this time',
   'go.help': 'Simulated up to event {{event}} ({{time}}).',
   'go.badEvent': 'Enter a whole number from 0 to {{most}}. To go further, enter a time instead.',

@@ -23,9 +23,12 @@ import type {
   LeaderBarInput,
   LeaderBarLayout,
 } from './leaderBarTypes';
+import { ROUND_US } from '../../narration/rounds';
 
 /** The leader bar's initial time span, which doubles whenever the run reaches its end. */
 export const INITIAL_LEADER_BAR_SPAN_US = 2_000_000;
+/** The initial span under textbook timing. */
+const INITIAL_ROUNDS = 10;
 
 /**
  * The kinds of event that get an icon below the leader bar. Elections and lost leadership need no
@@ -51,8 +54,8 @@ const COUNT_PX = 20;
  * Returns the time span that the leader bar shows. The initial span is doubled until it covers all
  * of the simulated time.
  */
-export function getLeaderBarSpanUs(frontierUs: Micros): Micros {
-  let span = INITIAL_LEADER_BAR_SPAN_US;
+export function getLeaderBarSpanUs(frontierUs: Micros, hasRounds = false): Micros {
+  let span = hasRounds ? INITIAL_ROUNDS * ROUND_US : INITIAL_LEADER_BAR_SPAN_US;
   while (span <= frontierUs) span *= 2;
   return span;
 }

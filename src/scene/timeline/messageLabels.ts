@@ -15,7 +15,7 @@ import type {
 
 export const TIMELINE_FONT_PX = 13;
 export const TIMELINE_LABEL_LINE_HEIGHT_PX = 17;
-/** Timeline rows shorter than this have no space for message labels. */
+/** In rows shorter than this, only messages that carry a value, such as an ID, get a label. */
 const MIN_ROW_HEIGHT_PX = 24;
 /** With more labeled lines than this, no labels are shown, because they would hide the diagram. */
 const MAX_LABELED_LINES = 140;
@@ -36,6 +36,8 @@ const CALLOUT_LENGTH_PX = 12;
 const CALLOUT_COST = 0.5;
 /** A label is omitted if even its best position has a penalty score this high. */
 const MAX_PLACEMENT_COST = 1.1;
+/** Labels are abbreviated if that lets this many times more of them fit. */
+const MIN_ABBREVIATION_GAIN = 1.1;
 const ROUTINE_LINE_WEIGHT = 0.25;
 /** Messages that arrive within this distance of each other can share a label. */
 const GROUPING_DISTANCE_PX = 56;
@@ -69,13 +71,34 @@ export function placeTimelineMessageLabels(
   view: TimelineViewOptions,
   labelOf: (sent: number) => string,
 ): { readonly words: readonly TimelineLabel[]; readonly room: LabelObstacleMap } {
-  const labeled = lines.filter(
+  const significant = lines.filter(
     ({ kind, light, picked }) => kind !== null && light > 0 && (picked || !kind.routine),
   );
-  const showsLabels = plot.rowPx >= MIN_ROW_HEIGHT_PX && labeled.length <= MAX_LABELED_LINES;
   const createObstacles = (): LabelObstacleMap =>
-    buildObstacleMap(lines.length > MAX_OBSTACLE_LINES ? labeled : lines, plot);
-  if (!showsLabels) return { words: [], room: createObstacles() };
+    buildObstacleMap(lines.length > MAX_OBSTACLE_LINES ? significant : lines, plot);
+  if (significant.length > MAX_LABELED_LINES) return { words: [], room: createObstacles() };
+  // A line's shape and color tell its type, but only a label can tell the value that it carries.
+  const labeled = plot.rowPx >= MIN_ROW_HEIGHT_PX ? significant : significant.filter(carriesValue);
+  const full = placeSingleAndGroupLabels(labeled, plot, view, labelOf, createObstacles);
+  if (view.initials || !full.failed.some((request) => request.lines.some(carriesValue)))
+    return full;
+  const abbreviated = { ...view, initials: true };
+  const short = placeSingleAndGroupLabels(labeled, plot, abbreviated, labelOf, createObstacles);
+  // Full names are worth a few omitted labels.
+  return short.words.length > full.words.length * MIN_ABBREVIATION_GAIN ? short : full;
+}
+
+function carriesValue({ kind }: TimelineMessageLine): boolean {
+  return kind?.face.carries !== undefined;
+}
+
+function placeSingleAndGroupLabels(
+  labeled: readonly TimelineMessageLine[],
+  plot: TimelinePlotArea,
+  view: TimelineViewOptions,
+  labelOf: (sent: number) => string,
+  createObstacles: () => LabelObstacleMap,
+): ReturnType<typeof placeLabels> {
   const singles = sortByPriority(labeled).map((line) => createLabelRequest([line], view, labelOf));
   const first = placeLabels(singles, plot, createObstacles(), false);
   if (first.failed.length === 0) return first;
@@ -256,8 +279,17 @@ function getSingleLabelCandidates(
   const on = at.map(({ x, y }, index) => ({ x, y, tie: null, cost: index * 0.01 }));
   if (!allowCallouts) return on;
   const aside = width / 2 + CALLOUT_LENGTH_PX;
+  // A short line has no room for a label between its icons, so the label may go above or below it.
+  const middle = { x: (x1 + kneeX) / 2, y: (y1 + y2) / 2 };
+  const stacked = (carriesValue(line) ? [-1, 1] : []).map((side) => ({
+    x: middle.x,
+    y: middle.y + side * (TIMELINE_LABEL_LINE_HEIGHT_PX + LANE_HALF_PX / 2),
+    tie: middle,
+    cost: CALLOUT_COST / 2,
+  }));
   return [
     ...on,
+    ...stacked,
     ...at.flatMap(({ x, y }, index) =>
       [aside, -aside].map((by) => ({
         x: x + by,

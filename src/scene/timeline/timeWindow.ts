@@ -4,6 +4,7 @@ import { getKeyEvents } from '../../narration/keyEventList';
 import { KEY_EVENT_KINDS } from '../../narration/keyEvent';
 import type { EventSymbol, KeyEventKind } from '../../narration/keyEvent';
 import type { RunView } from '../../session/types';
+import { ROUND_US, hasRounds } from '../../narration/rounds';
 
 export interface TimeWindow {
   readonly fromUs: Micros;
@@ -24,6 +25,8 @@ export const PLAYHEAD_POSITION_IN_WINDOW = 0.75;
  */
 const EASE_MS = 150;
 const DELAYS_PER_FLIGHT_WINDOW = 40;
+/** Under textbook timing, elections take few delays and have no idle time. */
+const ROUNDS_PER_FLIGHT_WINDOW = 10;
 const MARGIN_FRACTION = 0.04;
 /** The time shown after an election, in mean network delays: enough for the last replies to arrive. */
 const DELAYS_AFTER_ELECTION = 3;
@@ -60,12 +63,15 @@ export function panTimeWindow({ fromUs, spanUs }: TimeWindow, fraction: number):
   return createWindow(fromUs + fraction * spanUs, spanUs);
 }
 
+function getDelaysPerWindow(run: RunView): number {
+  return hasRounds(run) ? ROUNDS_PER_FLIGHT_WINDOW : DELAYS_PER_FLIGHT_WINDOW;
+}
+
 /**
- * Returns the length of a time window in which individual messages are easy to follow: 40 times the
- * mean network delay.
+ * Returns the length of a time window in which individual messages are easy to follow.
  */
 export function getMessageLevelTimeSpanUs(run: RunView): Micros {
-  return clampTimeWindowSpan(DELAYS_PER_FLIGHT_WINDOW * run.delayUs.mean);
+  return clampTimeWindowSpan(getDelaysPerWindow(run) * run.delayUs.mean);
 }
 
 function getFlightWindow(run: RunView): TimeWindow {
@@ -109,7 +115,7 @@ function frameElection(run: RunView, fromUs: Micros, toUs: Micros | null): TimeW
   // position.
   const soFarUs = Math.max(
     (run.playhead.us - fromUs) / (PLAYHEAD_POSITION_IN_WINDOW - MARGIN_FRACTION),
-    DELAYS_PER_FLIGHT_WINDOW * run.delayUs.mean,
+    getDelaysPerWindow(run) * run.delayUs.mean,
   );
   const spanUs = toUs === null ? soFarUs : (toUs - fromUs) / (1 - MARGIN_FRACTION);
   return createWindow(fromUs - MARGIN_FRACTION * spanUs, spanUs);
@@ -122,7 +128,9 @@ function frameElection(run: RunView, fromUs: Micros, toUs: Micros | null): TimeW
 export function getTimeWindowAroundElection(run: RunView): TimeWindow {
   const { routineUs } = run.algorithm.presentation.periods(run.params);
   const { fromUs, endUs } = findElectionAtPlayhead(run);
-  return frameElection(run, fromUs, endUs === null ? null : endUs + 2 * routineUs);
+  // Textbook timing has no heartbeats.
+  const afterUs = 2 * (hasRounds(run) ? ROUND_US : routineUs);
+  return frameElection(run, fromUs, endUs === null ? null : endUs + afterUs);
 }
 
 /**

@@ -183,7 +183,7 @@ export const bullyRules: TypedRuleTable<BullyState, BullyParams> = {
   },
   ...createPingRules({
     lines: [
-      'every pingEvery ms, if i is a follower:',
+      'every pingEvery, if i is a follower:',
       '  send PING to leader',
       '  start pingWait unless it is already running',
     ],

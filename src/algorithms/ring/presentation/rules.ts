@@ -153,7 +153,7 @@ function createStartRules(action: string): RingRules {
 }
 
 const pingRules = createPingRules({
-  lines: ['every pingEvery ms, if i is a follower: send PING to leader'],
+  lines: ['every pingEvery, if i is a follower: send PING to leader'],
   caption:
     '{{node}} sends PING to its coordinator, {{leader}}. If no PONG arrives, it will start an election.',
 });

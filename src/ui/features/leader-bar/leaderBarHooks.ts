@@ -11,6 +11,7 @@ import {
   buildLeaderBarLayout,
 } from '../../../scene/leader-bar/leaderBarLayout';
 import type { LeaderBarLayout } from '../../../scene/leader-bar/leaderBarTypes';
+import { hasRounds } from '../../../narration/rounds';
 
 /**
  * A leader bar segment this wide fits any label. Narrower segments are checked again each time they
@@ -47,7 +48,7 @@ export function useVisibleTimeSpan(): number {
   useLayoutEffect(() => {
     const updateSpan = (): void => {
       const now = stores.span.getState();
-      const us = getLeaderBarSpanUs(session.frontier.us);
+      const us = getLeaderBarSpanUs(session.frontier.us, hasRounds(session));
       if (now.opened !== opened || us > now.us) stores.span.setState({ opened, us });
     };
     updateSpan();

@@ -6,6 +6,7 @@ import { getSelectableSpeeds } from '../../../narration/autoPlaybackSpeed';
 import { useApp } from '../../state/context/appContext';
 import { formatSpeed } from './formatSpeed';
 import { PageActionMenuItem, PageMenuChoices } from './pageMenuItems';
+import { hasRounds } from '../../../narration/rounds';
 
 export function SpeedMenuItems(): ReactNode {
   const { t, i18n } = useTranslation();
@@ -20,7 +21,7 @@ export function SpeedMenuItems(): ReactNode {
       <PageActionMenuItem action="slower" />
       <PageActionMenuItem action="faster" />
       <PageMenuChoices
-        label={t('menus.speeds')}
+        label={t(hasRounds(session) ? 'menus.speedsInDelays' : 'menus.speeds')}
         choices={[{ id: 'auto', label: t('button.autoPace') }, ...presets]}
         selected={String(speed)}
         onSelect={(id) => controls.setPace(id === 'auto' ? id : Number(id))}

@@ -9,6 +9,7 @@ import { formatTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { parseTimeInput } from '../../lib/timeInput';
 import { getAmbiguousNumberError } from '../../lib/ambiguousNumberErrors';
 import { parseEventNumber, getMaxSeekableEvent } from './parseEventNumber';
+import { usesMessageDelays } from '../../../i18n/timeUnit';
 
 export function GoToEventOrTimeForm({ onDone }: { readonly onDone: () => void }): ReactNode {
   const { t, i18n } = useTranslation();
@@ -50,7 +51,7 @@ export function GoToEventOrTimeForm({ onDone }: { readonly onDone: () => void })
         onSubmit={goToEvent}
       />
       <GoToField
-        label={t('go.time')}
+        label={t(usesMessageDelays(i18n.language) ? 'go.timeInDelays' : 'go.time')}
         buttonLabel={t('go.timeGo')}
         helpId={id}
         initialValue={String(playhead.us / 1000)}

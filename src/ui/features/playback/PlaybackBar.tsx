@@ -18,6 +18,7 @@ import { formatSpeed } from '../menus/formatSpeed';
 import { MenuButton } from '../menus/MenuButton';
 import { hasRounds } from '../../../narration/rounds';
 import { PAGE_ACTIONS } from '../../state/actions/pageActions';
+import { usesMessageDelays } from '../../../i18n/timeUnit';
 
 export const loadPlaybackDialog = () => import('./PlaybackDialog');
 export const PlaybackDialog = createLazyComponent(
@@ -92,7 +93,7 @@ export function PlaybackClock(): ReactNode {
     );
   }, [session, frames, language, t, fail]);
   return (
-    <div className="transport__clock">
+    <div className="transport__clock" data-rounds={usesMessageDelays(language)}>
       <span>
         <span className="visually-hidden">{t('time.clock')}</span>
         <span ref={time} className="mono" data-clock />

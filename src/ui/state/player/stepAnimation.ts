@@ -33,10 +33,18 @@ export function createStepAnimation(
   let movement: Movement | null = null;
   const finish = (): void => {
     if (movement === null) return;
-    const { toUs, event } = movement;
+    const { fromUs, toUs, event } = movement;
     movement = null;
-    if (event === undefined) session.seekUs(toUs);
-    else session.seekEvent(event);
+    if (event !== undefined) session.seekEvent(event);
+    else if (toUs < fromUs) session.seekUs(toUs);
+    else {
+      // Handle the first events on their own, because they may end the run.
+      session.seekUs(Math.min(toUs, session.playhead.us + 1));
+      if (!isAtRunEnd(session)) session.seekUs(toUs);
+    }
+    // Time can pass after the last event, but a step should not move the clock beyond it.
+    const endUs = Math.max(fromUs, session.ended?.us ?? Infinity);
+    if (session.playhead.us > endUs) session.seekUs(endUs);
     onSettled();
   };
   return {
