@@ -8,6 +8,8 @@ import type { Scenario } from '../scenario/types';
 
 /** Numbered nodes keep their numbers and order. An invalid count is left for validation to report. */
 function getSweptNodes({ nodes }: Scenario, value: Json): unknown {
+  // Named nodes cannot be resized, but their own count is a valid value.
+  if (typeof nodes !== 'number' && value === nodes.length) return nodes;
   const isCount =
     typeof value === 'number' && Number.isInteger(value) && value >= 1 && value <= MAX_NODES;
   return isCount && areNodesNumbered(nodes) ? resizeNumberedNodes(nodes, value) : value;
