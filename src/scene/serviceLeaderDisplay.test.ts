@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { buildStageLegend } from './buildLegend';
 import { loadAlgorithm, algorithmRegistry } from '../algorithms/registry';
-import type { Scenario } from '../scenario/types';
+import { validateScenario } from '../scenario/validateScenario';
 import type { Session } from '../session/types';
 import { buildStageScene } from './buildScene';
 import { getNodeLabelBoxes } from './boundingBoxes';
@@ -18,7 +18,9 @@ async function loadPresetSession(algorithm: string, id?: string): Promise<Sessio
   const loaded = await loadAlgorithm(algorithm);
   const preset = getAlgorithmPresets(loaded!).find((one) => id === undefined || one.id === id);
   if (preset === undefined) throw new Error(`${algorithm} has no such preset`);
-  return createTestSession(preset.scenario as Partial<Scenario>);
+  const checked = validateScenario(preset.scenario, loaded!, 'link');
+  if (!checked.ok) throw new Error(`${algorithm}/${preset.id} is invalid`);
+  return createTestSession(checked.value);
 }
 
 function buildSceneAt(session: Session, ms: number): StageScene {
