@@ -30,7 +30,7 @@ async function main(filters: readonly string[], commit: string): Promise<void> {
     .map(({ bench }) => bench)
     // The yardstick always runs, and runs first, because other rates are relative to it.
     .sort((a, b) => Number(b.name === 'yardstick') - Number(a.name === 'yardstick'))
-    .filter(({ name }) => name === 'yardstick' || isSelected(name, filters));
+    .filter((bench) => bench.name === 'yardstick' || isSelected(bench, filters));
   const results: BenchResult[] = [];
   for (const bench of benches) {
     console.error(`Measuring ${bench.name}...`);
@@ -48,7 +48,8 @@ async function main(filters: readonly string[], commit: string): Promise<void> {
   }
 }
 
-function isSelected(name: string, filters: readonly string[]): boolean {
+function isSelected({ name, isOptIn }: Bench, filters: readonly string[]): boolean {
+  if (isOptIn) return filters.includes(name);
   return filters.length === 0 || filters.some((filter) => name.includes(filter));
 }
 

@@ -23,3 +23,9 @@ export function measureBestRate(work: () => number, rounds = 5): number {
   }
   return best;
 }
+
+/** Returns the CPU time that this process has used. Other processes affect it less than the wall clock. */
+export function getCpuSeconds(): number {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1e6;
+}

@@ -8,7 +8,7 @@ export interface BenchResult {
   readonly id: string;
   readonly value: number;
   /** A rate in `events/s` is also shown relative to the yardstick. */
-  readonly unit: 'events/s' | 'ns/event' | 'ms' | 'fps' | 'MB' | 'ratio';
+  readonly unit: 'events/s' | 'ns/event' | 'ms' | 'fps' | 'MB' | 'ratio' | 'count';
   /** The run fails if the result is outside these limits. `share` is the minimum fraction of the yardstick's rate. */
   readonly goal?: {
     readonly atLeast?: number;
@@ -29,6 +29,8 @@ export interface BenchResult {
 /** Each `*.bench.ts` file exports one of these as `bench`. */
 export interface Bench {
   readonly name: string;
+  /** True for a benchmark that takes many minutes. It runs only if its full name is given. */
+  readonly isOptIn?: true;
   /** Throws if the measured code did not do the expected work. */
   run(): readonly BenchResult[] | Promise<readonly BenchResult[]>;
 }

@@ -12,6 +12,8 @@ export const LONG_TESTS = [
   'src/tests/published-results/publishedStatistics.test.ts',
   'src/fuzz/generateTrial.test.ts',
   'src/fuzz/swarmFuzzing.test.ts',
+  'src/fuzz/search/searchCoverage.test.ts',
+  'src/fuzz/shrink/shrinkFailedTrial.test.ts',
   'src/lessons/builtInLessons.test.ts',
   'src/narration/scenarioHighlight.test.ts',
   'src/narration/captionAccuracy.test.ts',

@@ -43,9 +43,13 @@ export function parseBatchRunOptions(
     0,
     FIRST_SEED_MAX,
   );
+  return { runs, firstSeed, workers: parseJobsOption(options) };
+}
+
+/** Parses `--jobs`, the number of worker threads. */
+export function parseJobsOption(options: CliArgs['options']): number {
   const defaultJobs = String(Math.min(JOBS_MAX, availableParallelism()));
-  const workers = parseIntegerOption('jobs', options['jobs'] ?? defaultJobs, 1, JOBS_MAX);
-  return { runs, firstSeed, workers };
+  return parseIntegerOption('jobs', options['jobs'] ?? defaultJobs, 1, JOBS_MAX);
 }
 
 /** Parses `--election`. Returns null if the option is absent. */

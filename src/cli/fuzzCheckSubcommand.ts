@@ -2,7 +2,6 @@
  * The `check` subcommand: fuzzes every algorithm on worker threads. Each failure is reported with a
  * command line and a share link that reproduce it.
  */
-import { availableParallelism } from 'node:os';
 import type { Algorithm } from '../engine/protocol';
 import type { CoverageReportRow } from '../fuzz/coverage/types';
 import type { JobRunner } from '../lab/runBatchExperiment';
@@ -23,7 +22,8 @@ import { workloadKinds } from '../workloads/registry';
 import type { CliArgs } from './optionParsing';
 import type { ExitCode } from './exitCodesAndErrors';
 import type { CliIo } from './stdioAndFileAccess';
-import { createJobRunnerWithProgressBar } from './batchOptions';
+import { createJobRunnerWithProgressBar, parseJobsOption } from './batchOptions';
+import { formatShrinking } from './fuzzSubcommand';
 import { shouldPrintTextSummary, printSubcommandOutput } from './printOutput';
 import { startProgressBar } from './progressBar';
 import { formatCountWithNoun, formatNumber, formatNumberTable } from './terminalFormatting';
@@ -36,7 +36,6 @@ import type { FuzzCoverageJob } from './worker';
 const DEFAULT_RUNS = 200;
 const RUNS_MAX = 1_000_000;
 const FIRST_SEED_MAX = 1_000_000_000;
-const JOBS_MAX = 64;
 const RUNS_PER_JOB = 25;
 /** The maximum number of seeds to try for each coverage goal or fault experiment. */
 const SEEDS_MAX = 500;
@@ -136,12 +135,15 @@ function formatSwarm(report: SwarmFuzzReport): string[] {
   const lines = [
     `${algorithm}: ${formatCountWithNoun(runs, 'run')}, ${formatNumber(countFailures(report))} failed.`,
   ];
-  for (const { seed, verdict, why, command, link } of failures) {
+  for (const { seed, verdict, why, command, link, shrunk } of failures) {
     lines.push(
       `  ${FAILURE_LABELS[verdict]} with seed ${seed} (engine ${engine}, ${algorithm} ${version}): ${why}`,
       `    ${command}`,
       `    ${link === null ? 'The scenario is too large for a share link.' : `${getProgramName()} run '${link}'`}`,
     );
+    if (shrunk?.link) {
+      lines.push(`    ${formatShrinking(shrunk)}`, `    ${getProgramName()} run '${shrunk.link}'`);
+    }
   }
   if (isSlow(report)) {
     lines.push(
@@ -214,8 +216,7 @@ export async function runFuzzCheckCommand(args: CliArgs, io: CliIo): Promise<Exi
     0,
     FIRST_SEED_MAX,
   );
-  const defaultJobs = String(Math.min(JOBS_MAX, availableParallelism()));
-  const workers = parseIntegerOption('jobs', options['jobs'] ?? defaultJobs, 1, JOBS_MAX);
+  const workers = parseJobsOption(options);
   const kind = options['workload'];
   const workload = kind === undefined ? undefined : matchIgnoringCase(kind, workloadKinds);
   if (workload === null) {

@@ -4,6 +4,12 @@
  */
 import type { Problem, Scenario } from '../scenario/types';
 import type { RunReport as Summary } from './runReport';
+import { findCounterexample } from '../fuzz/search/findCounterexample';
+import type { SearchFault } from '../fuzz/search/searchFaults';
+import { loadSearchTarget } from '../fuzz/search/searchTarget';
+import type { SearchOptions } from '../fuzz/search/types';
+import { addLinkToResult } from '../fuzz/search/counterexampleLink';
+import type { FuzzResult } from '../fuzz/search/counterexampleLink';
 import { loadProperties } from '../properties/registry';
 import {
   loadScenarioDocument,
@@ -18,6 +24,7 @@ import { formatValidationProblem } from './exitCodesAndErrors';
 import type { TraceEvent } from '../session/traceJsonExport';
 import { iterateTraceEvents } from '../session/traceJsonExport';
 
+export type { FuzzResult, SearchFault, SearchOptions };
 export type { Problem, Scenario, Summary, TraceEvent };
 
 export interface RunOptions {
@@ -68,4 +75,21 @@ export async function run(
   const session = runToEnd(checked.value, algorithm);
   if (onEvent !== undefined) for (const event of iterateTraceEvents(session)) onEvent(event);
   return buildRunReport(session);
+}
+
+/**
+ * Searches for a run that violates a property, and shrinks it. Runs in the calling thread.
+ * @param source A scenario object, its JSON text, or a share link.
+ * @returns The report that `conclave fuzz` prints. Rejects with `Refused` if the source is invalid,
+ * and with a `RangeError` if an option is.
+ */
+export async function fuzz(
+  source: Scenario | string,
+  options: SearchOptions = {},
+): Promise<FuzzResult> {
+  const loaded = await open(source);
+  if (!loaded.ok) throw new Refused(loaded.problems);
+  const { scenario, algorithm } = loaded.value;
+  const target = await loadSearchTarget(scenario, algorithm);
+  return addLinkToResult(await findCounterexample(target, options), algorithm);
 }

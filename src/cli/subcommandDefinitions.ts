@@ -1,7 +1,10 @@
 /** Every subcommand with its arguments, options, help text and examples. */
+import { SEARCH_FAULTS } from '../fuzz/search/searchFaults';
+import { DEFAULT_SEARCH_RUNS } from '../fuzz/search/searchOptions';
 import { MAX_COMPARED_CLUSTERS } from '../scenario/limits';
 import type { CliArgs } from './optionParsing';
 import { runFuzzCheckCommand } from './fuzzCheckSubcommand';
+import { runFuzzCommand } from './fuzzSubcommand';
 import { runCompareCommand } from './compareSubcommand';
 import { runListAlgorithmsCommand, runDescribeCommand } from './describeAlgorithmSubcommands';
 import type { ExitCode } from './exitCodesAndErrors';
@@ -257,6 +260,33 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       'merge shard-1.json shard-2.json --format text',
     ],
     perform: runMergeReportsCommand,
+  },
+  {
+    name: 'fuzz',
+    group: EXPERIMENTS,
+    summary: 'find a counterexample for a scenario and shrink it',
+    description:
+      "Search for a run that violates a property, using the scenario's algorithm and settings, and shrink that run to a few commands. The scenario's own faults are not used.",
+    arguments: [SCENARIO],
+    options: [
+      [
+        '--property <id>',
+        "the property to break, or any (default: the property that the scenario's bug breaks, or any)",
+      ],
+      [
+        '--faults <list>',
+        `the allowed faults, separated by commas: ${SEARCH_FAULTS.join(', ')}, or none (default: all)`,
+      ],
+      ['--runs <n>', `give up after this many runs (default: ${DEFAULT_SEARCH_RUNS})`],
+      ['--seed <seed>', "the seed of the search (default: the scenario's seed)"],
+      JOBS,
+      REPORT_FORMAT_OPTION,
+    ],
+    examples: [
+      'fuzz examples/bully.json --faults partition --runs 50 --format text',
+      'fuzz examples/leader-crash.json --property R1 --faults crash,restart --runs 50',
+    ],
+    perform: runFuzzCommand,
   },
   {
     name: 'check',

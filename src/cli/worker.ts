@@ -7,14 +7,26 @@ import type { BatchJobHandler } from '../lab/batchJobHandlers';
 import type { SwarmFuzzJob } from '../fuzz/swarmFuzzing';
 import { BATCH_JOB_HANDLERS } from '../lab/batchJobHandlers';
 import { buildCoverageReport } from '../fuzz/coverageReport';
-import { runSwarmFuzzJob } from '../fuzz/swarmFuzzing';
+import { loadAndRunSearchJob } from '../fuzz/search/searchJobs';
+import { shrinkFailedTrial } from '../fuzz/shrink/shrinkFailedTrial';
+import { generateSwarmTrial, runSwarmFuzzJob } from '../fuzz/swarmFuzzing';
 import { loadProperties } from '../properties/registry';
 import { loadAlgorithmWithWorkload } from '../scenario/loadWorkload';
+
+/** Shrinking costs hundreds of replays, and many failures in one job usually have one cause. */
+const MAX_SHRUNK_FAILURES_PER_JOB = 3;
 
 async function swarm(job: SwarmFuzzJob): Promise<unknown> {
   const algorithm = await loadAlgorithmWithWorkload(job.algorithm, job.workload);
   if (algorithm === null) throw new Error(`Unknown algorithm '${job.algorithm}'`);
-  return runSwarmFuzzJob(job, algorithm, await loadProperties(job.algorithm, job.workload));
+  const properties = await loadProperties(job.algorithm, job.workload);
+  const result = runSwarmFuzzJob(job, algorithm, properties);
+  const failures = result.failures.map((failure, index) => {
+    if (index >= MAX_SHRUNK_FAILURES_PER_JOB) return { ...failure, shrunk: null };
+    const trial = generateSwarmTrial(algorithm, Number(failure.seed));
+    return { ...failure, shrunk: shrinkFailedTrial(trial, algorithm, properties) };
+  });
+  return { ...result, failures };
 }
 
 async function teach({ algorithm: id, workload, seedsASide }: FuzzCoverageJob): Promise<unknown> {
@@ -38,6 +50,7 @@ const JOB_HANDLERS: { readonly [kind: string]: BatchJobHandler } = {
   ...BATCH_JOB_HANDLERS,
   swarm,
   teach,
+  search: loadAndRunSearchJob,
 };
 
 /** Runs one job in the current thread. Rejects if the job throws. */

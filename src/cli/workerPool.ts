@@ -144,6 +144,31 @@ async function drainQueue<T>(
   }
 }
 
+/** Worker threads for a caller that decides on each job after seeing the earlier results. */
+export interface OpenWorkers {
+  /** Runs a job on the thread with this index, which must be idle. Rejects if the thread crashes. */
+  readonly run: <T>(kind: string, job: object, worker: number) => Promise<T>;
+  readonly close: () => Promise<void>;
+}
+
+/** Each thread starts with its first job, and runs until `close` is called. */
+export function openWorkers(): OpenWorkers {
+  const threads = new Map<number, WorkerThread>();
+  let isClosed = false;
+  return {
+    run: async <T>(kind: string, job: object, worker: number) => {
+      if (isClosed) throw new Error('The worker threads have been closed');
+      const thread = threads.get(worker) ?? new WorkerThread(startWorker());
+      threads.set(worker, thread);
+      return (await thread.send({ kind, job })) as T;
+    },
+    close: async () => {
+      isClosed = true;
+      await Promise.all([...threads.values()].map((thread) => thread.end()));
+    },
+  };
+}
+
 /** Runs the jobs without a worker thread. Used when there is only one worker or one job. */
 async function runInCurrentThread<T>(kind: string, queue: JobQueue<T>): Promise<T[]> {
   for (let job = queue.take(); job !== null; job = queue.take()) {

@@ -15,6 +15,7 @@ import { listApplicableFaultClasses } from './faultClasses';
 import { generateFuzzTrial, isDisklessAlgorithm } from './generateTrial';
 import type { FuzzTrial } from './generateTrial';
 import { runFuzzTrial } from './runTrial';
+import type { ShrunkTrial } from './shrink/shrinkFailedTrial';
 import type { FuzzTrialOutcome, FuzzTrialVerdict } from './runTrial';
 
 /** A range of consecutive seeds for one algorithm. Must be serializable. */
@@ -37,6 +38,8 @@ export interface SwarmFuzzFailure {
   readonly command: string;
   /** A share link to the run, or null if the scenario is too large for one. */
   readonly link: string | null;
+  /** Added by `check`. Null if the failure was not shrunk. */
+  readonly shrunk?: ShrunkTrial | null;
 }
 
 export type CountsByName = { readonly [name: string]: number };
@@ -113,6 +116,10 @@ function createFailure(
   return { seed, verdict, why, made, command, link: link.ok ? link.value : null };
 }
 
+export function generateSwarmTrial(algorithm: Algorithm, seed: number): FuzzTrial {
+  return generateFuzzTrial(algorithm, String(seed), { disks: true });
+}
+
 /** Runs one independent trial for each seed of the job. */
 export function runSwarmFuzzJob(
   { firstSeed, runs }: Pick<SwarmFuzzJob, 'firstSeed' | 'runs'>,
@@ -127,7 +134,7 @@ export function runSwarmFuzzJob(
   const failures: SwarmFuzzFailure[] = [];
   let events = 0;
   for (let seed = firstSeed; seed < firstSeed + runs; seed++) {
-    const trial = generateFuzzTrial(algorithm, String(seed), { disks: true });
+    const trial = generateSwarmTrial(algorithm, seed);
     const twice = runs === 1 || seed % DETERMINISM_CHECK_INTERVAL === 0;
     const outcome = runFuzzTrial(trial, algorithm, properties, { twice });
     hashes.push(outcome.hash);

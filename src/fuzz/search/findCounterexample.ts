@@ -17,9 +17,11 @@ import type {
   SearchTarget,
 } from './types';
 
-const RUNS_PER_JOB = 24;
+const RUNS_PER_JOB = 12;
 /** After an expected violation or a bug in an internal rule, this many more runs look for a better finding. */
-const EXTRA_RUNS = 400;
+const EXTRA_RUNS = 300;
+/** The extra runs stop early after this many events, because some algorithms have very long runs. */
+const EXTRA_EVENTS = 150_000;
 
 export interface SearchHost {
   /**
@@ -42,6 +44,7 @@ class SearchTally {
   /** All runs below this index have been combined. */
   runs = 0;
   incompleteRuns = 0;
+  private eventsSinceFinding = 0;
   private readonly waiting = new Map<number, SearchRangeResult>();
 
   /** @param limit Runs from this index on are not needed. It falls when something is found. */
@@ -60,6 +63,8 @@ class SearchTally {
       for (const finding of next.findings) this.consider(finding);
       this.incompleteRuns += next.incompleteRuns;
       this.runs = Math.min(this.limit, this.runs + RUNS_PER_JOB);
+      if (this.best !== null) this.eventsSinceFinding += next.events;
+      if (this.eventsSinceFinding > EXTRA_EVENTS) this.limit = this.runs;
     }
   }
 

@@ -72,12 +72,12 @@ export function playSwarmRun(options: PlayOptions): PlayedRun {
   const commands = [...generated, ...repairs.filter((one) => one !== false)]
     .filter(isAllowed)
     .map((command) => ({ ...command, atMs: roundToMicrosecond(Number(command.atMs)) }));
+  // Random first timers would replace a setting, and can shorten a timeout that must not expire.
+  const { timers: _timers, ...state } = generateInitialState(algorithm, settings.nodes, random);
   const scenario: Scenario = {
     ...settings,
     seed: pickRunSeed(random),
-    ...(random.chance(1, 2) && {
-      initial: generateInitialState(algorithm, settings.nodes, random),
-    }),
+    ...(Object.keys(state).length > 0 && { initial: state }),
     commands: sortByTime(commands),
   };
   const judged = new JudgedRun(scenario, target.algorithm, checks);

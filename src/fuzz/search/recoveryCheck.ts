@@ -23,7 +23,8 @@ const MAX_DELAY_SHARE = 1 / 3;
 
 /** False if the algorithm or its parameters do not promise a leader after faults. */
 export function isRecoveryRequired({ algorithm, params, given }: RunSpec): boolean {
-  if (algorithm.recovers === false) return false;
+  // Under textbook timing, nodes detect no failures by themselves.
+  if (algorithm.recovers === false || given['timing'] === 'textbook') return false;
   if (algorithm.getParamWarnings?.(params).includes('doubt.noLeader') === true) return false;
   // The parameters may turn off a timeout, or let only some nodes start an election.
   return !algorithm.params.some(({ name, shape, default: usual }) =>

@@ -58,7 +58,7 @@ function buildStart(
   random: FuzzTrialRandom,
 ): Scenario {
   const given = { ...scenario, seed: pickRunSeed(random) };
-  const { initial: _initial, ...fresh } = given;
+  const { initial: _initial, commands: _commands, ...fresh } = given;
   if (start === 'tie') {
     const timeouts: Command = { atMs: 0, do: 'timeout', node: random.subset(candidates, 2) };
     return { ...fresh, commands: [timeouts] };
@@ -162,6 +162,12 @@ export function createFailoverPlan(space: SearchSpace, random: FuzzTrialRandom):
   const hasRequests = isMoveAllowed(space, request);
   const atOnce = { after: 0, patience: 0, target: 'leader' } as const;
   const moves: PlannedMove[] = [];
+  // A lease fails only if the clocks have drifted before its holder is cut off.
+  const drift = pickAllowed(space, [MOVES.drift, MOVES.oppositeDrift], random);
+  if (drift !== null && random.chance(1, 5)) {
+    moves.push({ move: drift, after: 'leader', patience: 2, target: 'leader' });
+    moves.push({ move, after: UNTIL_QUIET, patience: 0.3, target: 'leader' });
+  }
   for (let left = random.integer(1, MAX_FAILOVERS); left > 0; left--) {
     const isInterrupted = random.chance(3, 5);
     const isRequested = hasRequests && random.chance(isInterrupted ? 4 : 1, 5);

@@ -3,6 +3,7 @@
  * the scenario, the options and `i`.
  */
 import { getPropertyCategory } from '../../properties/propertyCategory';
+import { validateScenario } from '../../scenario/validateScenario';
 import { cutAtViolation } from '../shrink/reductions';
 import { shrinkCounterexample } from '../shrink/shrinkCounterexample';
 import { FuzzTrialRandom } from '../trialRandom';
@@ -20,6 +21,7 @@ import { buildSearchSpace, getSearchSettings } from './searchSpace';
 import type { SearchSpace } from './searchSpace';
 import { loadSearchTarget } from './searchTarget';
 import type {
+  Counterexample,
   SearchFinding,
   SearchJob,
   SearchJobResult,
@@ -43,6 +45,8 @@ const CYCLE = [
   'random',
   'swarm',
 ] as const;
+
+const SMALL_CLUSTER_RUNS = 120;
 
 const PLANNERS = {
   failover: createFailoverPlan,
@@ -104,6 +108,8 @@ function findInRun(
       const violation = confirmViolation(target, candidate, seen.property);
       const rank = violation && rankViolation(target, wanted, violation);
       if (violation === null || rank === null || rank >= limit) continue;
+      // The algorithm or the timing mode may not accept every command or starting state.
+      if (!validateScenario(candidate, target.algorithm, 'link').ok) continue;
       best = { rank, scenario: candidate, violation };
       break;
     }
@@ -120,24 +126,56 @@ function searchRange(
   const space = buildSearchSpace(target, options.faults);
   const findings: SearchFinding[] = [];
   let incompleteRuns = 0;
+  let events = 0;
   let bestRank = Infinity;
   for (let run = from; run < to && bestRank > RANKS.visibleBug; run++) {
     const played = playRun(target, space, options, run);
+    events += played.judged.run.kernel.events;
     if (played.judged.isIncomplete) incompleteRuns++;
     const finding = findInRun(target, options.property, played, bestRank);
     if (finding === null) continue;
     findings.push({ run, ...finding });
     bestRank = finding.rank;
   }
-  return { findings, incompleteRuns };
+  return { findings, incompleteRuns, events };
+}
+
+/**
+ * Removing a node changes the timing of a run, so the shrinker often cannot do it. A short search
+ * on the smallest cluster may find the same violation there instead.
+ */
+function findOnSmallestCluster(
+  target: SearchTarget,
+  options: Required<SearchOptions>,
+  { property, verdict, after }: Counterexample,
+): SearchFinding | undefined {
+  const [smallest] = buildSearchSpace(target, options.faults).clusters;
+  if (smallest === undefined || smallest.candidates.length >= after.nodes) return undefined;
+  const small = { ...target, scenario: smallest.scenario };
+  const { findings } = searchRange(small, { ...options, property }, 0, SMALL_CLUSTER_RUNS);
+  return findings.find(({ violation }) => violation.verdict === verdict);
+}
+
+function shrinkFinding(
+  target: SearchTarget,
+  options: Required<SearchOptions>,
+  finding: SearchFinding,
+): Counterexample {
+  const baseline = getSearchSettings(target.scenario, options.faults);
+  const shrink = ({ scenario, violation }: SearchFinding): Counterexample =>
+    shrinkCounterexample(target, scenario, violation, baseline);
+  const first = shrink(finding);
+  const other = findOnSmallestCluster(target, options, first);
+  if (other === undefined) return first;
+  const second = shrink(other);
+  const getSize = ({ after }: Counterexample): number => after.commands + after.nodes;
+  return getSize(second) <= getSize(first) ? second : first;
 }
 
 /** Runs a job on a target that is already loaded. */
 export function runSearchJob(target: SearchTarget, job: SearchJob): SearchJobResult {
   if (job.task === 'search') return searchRange(target, job.options, job.from, job.to);
-  const { scenario, violation } = job.finding;
-  const baseline = getSearchSettings(target.scenario, job.options.faults);
-  return shrinkCounterexample(target, scenario, violation, baseline);
+  return shrinkFinding(target, job.options, job.finding);
 }
 
 /** The job handler for a worker. */

@@ -14,7 +14,7 @@ import type { SearchTarget } from './types';
 const MAX_SMALL_CLUSTER = 5;
 
 export interface SearchCluster {
-  /** Has no commands and no end time. */
+  /** Has no end time, and no commands other than the user's timeouts at 0 ms. */
   readonly scenario: Scenario;
   readonly candidates: readonly NodeId[];
   /** The candidates, followed by servers, clients and workload actors. */
@@ -37,16 +37,18 @@ function mapValues<T>(byName: Readonly<Record<string, T>>, map: (one: T) => T): 
 export function getSearchSettings(scenario: Scenario, faults: readonly SearchFault[]): Scenario {
   const { name: _name, about: _about, notes: _notes, watch: _watch, ...withoutTexts } = scenario;
   const { point: _point, view: _view, ...script } = withoutTexts;
-  const { commands: _commands, untilMs: _until, shiftMs: _shift, ...settings } = script;
+  const { commands = [], untilMs: _until, shiftMs: _shift, ...settings } = script;
   const filterLink = <T extends NetworkLinkSettings>(link: T): T => ({
     ...link,
     ...(link.loss !== undefined && !faults.includes('loss') && { loss: 0 }),
     ...(link.duplicate !== undefined && !faults.includes('duplicate') && { duplicate: 0 }),
   });
   const { network, clocks } = settings;
+  const starters = commands.filter((command) => command.do === 'timeout' && command.atMs === 0);
   const links = network?.links && { links: mapValues(network.links, filterLink) };
   return {
     ...settings,
+    ...(starters.length > 0 && { commands: starters }),
     ...(network && { network: { ...filterLink(network), ...links } }),
     ...(clocks &&
       !faults.includes('drift') && { clocks: mapValues(clocks, ({ ppm: _ppm, ...rest }) => rest) }),

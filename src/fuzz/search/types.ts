@@ -89,6 +89,8 @@ export interface SearchRangeResult {
   /** In run order. Each has a lower rank than the one before. */
   readonly findings: readonly SearchFinding[];
   readonly incompleteRuns: number;
+  /** The number of events in the runs, as a measure of work that is the same on every machine. */
+  readonly events: number;
 }
 
 export type SearchJobResult = SearchRangeResult | Counterexample;

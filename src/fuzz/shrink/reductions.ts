@@ -1,21 +1,20 @@
 /** The ways to make a scenario simpler. Each lists candidates, and the shrinker tests them. */
 import type { Fact } from '../../engine/protocol';
 import type { Command, Scenario } from '../../scenario/types';
-import type { FoundViolation } from '../search/types';
+import { roundToMicrosecond } from '../generateTrial';
 
 /** Settings are compared as JSON text, so a different key order costs at most one extra replay. */
 export const isSameJson = (a: unknown, b: unknown): boolean =>
   JSON.stringify(a) === JSON.stringify(b);
 
 const getTimeMs = ({ atMs }: Command): number => (typeof atMs === 'number' ? atMs : atMs[0]);
-const roundToMicrosecond = (ms: number): number => Math.round(ms * 1000) / 1000;
 
 export function omitKey<T extends object>(value: T, key: string): T {
   return Object.fromEntries(Object.entries(value).filter(([name]) => name !== key)) as T;
 }
 
 /** Drops the commands after the violation, and ends the run at the next whole millisecond. */
-export function cutAtViolation(scenario: Scenario, { atMs }: FoundViolation): Scenario {
+export function cutAtViolation(scenario: Scenario, { atMs }: { readonly atMs: number }): Scenario {
   const commands = (scenario.commands ?? []).filter((command) => getTimeMs(command) <= atMs);
   return { ...scenario, commands, untilMs: Math.floor(atMs) + 1 };
 }

@@ -1,0 +1,62 @@
+/** Tests the `fuzz` subcommand in the current thread: its report, its exit codes and its errors. */
+import { describe, expect, it } from 'vitest';
+import { fuzz } from './library';
+import type { FuzzResult } from './library';
+import { runCli } from './testing/runCli';
+
+const BUGGY = { v: 2, algorithm: 'raft', nodes: 3, bug: 'votes-twice' } as const;
+const FILES = { 'buggy.json': BUGGY, 'bully.json': { v: 2, algorithm: 'bully', nodes: 3 } };
+
+const runFuzz = (...argv: string[]) => runCli(['fuzz', ...argv, '--jobs', '1'], FILES);
+
+describe('fuzz', () => {
+  it('exits 11 for a bug, with a link that replays it and the same report as the library', async () => {
+    const { code, stdout } = await runFuzz('buggy.json');
+    const report = JSON.parse(stdout) as FuzzResult;
+    expect([code, report.found, report.property]).toEqual([11, true, 'R1']);
+    expect((await runCli(['run', report.link ?? ''])).code).toBe(11);
+    expect(await fuzz(BUGGY)).toEqual(report);
+  });
+
+  it('exits 0 for an expected violation, and names the assumption', async () => {
+    const { code, stdout } = await runFuzz(
+      'bully.json',
+      '--faults',
+      'partition',
+      '--runs',
+      '5',
+      '--format',
+      'text',
+    );
+    expect(code).toBe(0);
+    expect(stdout).toContain('Broken assumption: the network was partitioned.');
+  });
+
+  it('says what it tried if it finds nothing', async () => {
+    const { code, stdout } = await runFuzz(
+      'bully.json',
+      '--property',
+      'b4',
+      '--faults',
+      'loss,crash',
+      '--runs',
+      '5',
+      '--format',
+      'text',
+    );
+    expect(code).toBe(0);
+    expect(stdout).toMatch(
+      /of B4 was found in 5 runs\.\nFaults tried: crash, loss\.\nThis is not a proof/,
+    );
+  });
+
+  it.each([
+    ['--faults', 'los', "Did you mean 'loss'?"],
+    ['--property', 'R1', 'Choose from: any, B1'],
+    ['--runs', '0', '--runs'],
+  ])('rejects %s %s', async (option, value, message) => {
+    const { code, stderr } = await runFuzz('bully.json', option, value);
+    expect(code).toBe(1);
+    expect(stderr).toContain(message);
+  });
+});

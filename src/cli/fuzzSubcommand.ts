@@ -1,0 +1,145 @@
+/** The `fuzz` subcommand: searches for a counterexample to a property, and shrinks it. */
+import { addLinkToResult } from '../fuzz/search/counterexampleLink';
+import type { FuzzResult } from '../fuzz/search/counterexampleLink';
+import { findCounterexample } from '../fuzz/search/findCounterexample';
+import type { SearchHost } from '../fuzz/search/findCounterexample';
+import { ERROR_PROPERTY } from '../fuzz/search/judgedRun';
+import { SEARCH_FAULTS } from '../fuzz/search/searchFaults';
+import type { SearchFault } from '../fuzz/search/searchFaults';
+import {
+  ANY_PROPERTY,
+  DEFAULT_SEARCH_RUNS,
+  MAX_SEARCH_RUNS,
+  listSearchableProperties,
+} from '../fuzz/search/searchOptions';
+import { loadSearchTarget } from '../fuzz/search/searchTarget';
+import type { Counterexample, SearchResult, SearchTarget } from '../fuzz/search/types';
+import { matchIgnoringCase } from '../scenario/fuzzyMatch';
+import { buildRunSummary } from '../session/runSummary';
+import { runToEnd } from '../session/runToEnd';
+import { parseJobsOption } from './batchOptions';
+import { EXIT_CODES, createUsageError } from './exitCodesAndErrors';
+import type { ExitCode } from './exitCodesAndErrors';
+import { loadScenarioInput } from './loadInput';
+import { formatUnknownNameError, parseIntegerOption } from './optionParsing';
+import type { CliArgs } from './optionParsing';
+import { printSubcommandOutput } from './printOutput';
+import { getProgramName } from './programName';
+import { startProgressBar } from './progressBar';
+import { applySeedAndEndTimeOptions } from './runSubcommand';
+import type { CliIo } from './stdioAndFileAccess';
+import { formatCountWithNoun } from './terminalFormatting';
+import { openWorkers } from './workerPool';
+
+const VERDICT_LABELS: Readonly<Record<Counterexample['verdict'], string>> = {
+  bug: 'a safety violation',
+  stalled: 'a liveness violation',
+  lesson: 'an expected violation',
+};
+
+function parseName<T extends string>(noun: string, text: string, names: readonly T[]): T {
+  const name = names.find((one) => one === text) ?? matchIgnoringCase(text, names);
+  if (name === null) throw createUsageError(formatUnknownNameError(noun, text, names));
+  return name as T;
+}
+
+function parseFaults(text: string): readonly SearchFault[] {
+  if (text === 'none') return [];
+  if (text === 'all') return SEARCH_FAULTS;
+  return text.split(',').map((name) => parseName('fault', name.trim(), SEARCH_FAULTS));
+}
+
+export function formatShrinking({
+  before,
+  after,
+}: Pick<Counterexample, 'before' | 'after'>): string {
+  const [from, to] = [before, after].map(
+    ({ commands, nodes, events }) =>
+      `${formatCountWithNoun(commands, 'command')}, ${formatCountWithNoun(nodes, 'node')} and ${formatCountWithNoun(events, 'event')}`,
+  );
+  return `Shrunk from ${from} to ${to}.`;
+}
+
+function summarize(result: FuzzResult, { algorithm }: SearchTarget): readonly string[] {
+  const runs = formatCountWithNoun(result.runs, 'run');
+  if (!result.found) {
+    const { property, faults, incompleteRuns } = result;
+    return [
+      `No violation${property === null ? '' : ` of ${property}`} was found in ${runs}.`,
+      `Faults tried: ${faults.length === 0 ? 'none' : faults.join(', ')}.`,
+      ...(incompleteRuns > 0
+        ? [`${formatCountWithNoun(incompleteRuns, 'run')} ended early at an error or a limit.`]
+        : []),
+      'This is not a proof: the search tries only some of the possible runs.',
+    ];
+  }
+  const { scenario, property, verdict, assumption, link } = result;
+  const { commands } = buildRunSummary(runToEnd(scenario, algorithm));
+  const what =
+    property === ERROR_PROPERTY ? 'an error' : `${VERDICT_LABELS[verdict]} of ${property}`;
+  return [
+    `Found ${what} after ${runs}.`,
+    `Property: ${result.claim}`,
+    ...(assumption === null ? [] : [`Broken assumption: ${assumption}.`]),
+    '',
+    ...(scenario.initial?.leader === undefined
+      ? []
+      : [`  ${scenario.initial.leader} starts as the leader.`]),
+    ...commands.map(({ atMs, did, why }) => `  At ${atMs} ms: ${did || why}`),
+    `  At ${result.atMs} ms: ${result.explanation}.`,
+    '',
+    formatShrinking(result),
+    link === null
+      ? 'The scenario is too large for a share link.'
+      : `${getProgramName()} run '${link}'`,
+  ];
+}
+
+/** As in `run` and `check`, an expected violation is not a failure. */
+function getExitCode(result: SearchResult): ExitCode {
+  if (!result.found || result.verdict === 'lesson') return EXIT_CODES.fine;
+  if (result.property === ERROR_PROPERTY) return EXIT_CODES.crash;
+  return result.verdict === 'bug' ? EXIT_CODES.safety : EXIT_CODES.liveness;
+}
+
+/** `fuzz SCENARIO [--property ID] [--faults LIST] [--runs N] [--seed S] [--jobs J]` */
+export async function runFuzzCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
+  const { given, options } = args;
+  const runs = parseIntegerOption(
+    'runs',
+    options['runs'] ?? String(DEFAULT_SEARCH_RUNS),
+    1,
+    MAX_SEARCH_RUNS,
+  );
+  const faults = parseFaults(options['faults'] ?? 'all');
+  const workers = parseJobsOption(options);
+  const loaded = await loadScenarioInput(given[0] ?? '', io);
+  const target = await loadSearchTarget(
+    applySeedAndEndTimeOptions(loaded, options),
+    loaded.algorithm,
+  );
+  const ids = [ANY_PROPERTY, ...listSearchableProperties(target).map(({ id }) => id)];
+  const named = options['property'];
+  const property = named !== undefined && { property: parseName('property', named, ids) };
+
+  const threads = openWorkers();
+  const advance = startProgressBar(io, runs, 'runs');
+  let shown = 0;
+  const host: SearchHost = {
+    workers,
+    ...(workers > 1 && { runJob: (job, worker) => threads.run('search', job, worker) }),
+    onProgress: (progress) => {
+      advance(progress.runs - shown);
+      shown = progress.runs;
+    },
+  };
+  const found = await findCounterexample(target, { ...property, faults, runs }, host).finally(
+    () => {
+      advance(runs);
+      return threads.close();
+    },
+  );
+  const result = addLinkToResult(found, target.algorithm);
+  printSubcommandOutput(args, io, { json: result, summarize: () => summarize(result, target) });
+  return getExitCode(result);
+}
