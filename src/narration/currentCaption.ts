@@ -4,7 +4,7 @@
  */
 import type { NodeId, TranslatablePhrase, Micros } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { createPhraseForNodes } from './advancedCommandCaptions';
+import { describeInitiallyDown } from './initiallyDownCaption';
 import type { KeyEvent } from './keyEvent';
 import { scenarioHighlightHooks } from './keyEventList';
 import { getPlaybackCaption } from './playbackCaption';
@@ -70,16 +70,6 @@ export function getCurrentCaption(
     leaderConflict: rivals,
     leadershipStatus: clusterState,
   };
-}
-
-/** Names the nodes of `initial.down` that are still down, or returns null if there are none. */
-function describeInitiallyDown({ scenario, world }: RunView): TranslatablePhrase | null {
-  const { down = [], leader = '' } = scenario.initial ?? {};
-  const nodes = down.filter((id) => !world.node(id).up);
-  if (nodes.length === 0) return null;
-  return nodes.includes(leader)
-    ? createPhraseForNodes('leaderDownFromStart', nodes, { leader })
-    : createPhraseForNodes('downFromStart', nodes);
 }
 
 /**

@@ -13,6 +13,7 @@ import type { SimultaneousFactsSummary, LeadershipChange } from './summarizeLead
 import { areAllNodesVoters } from './clusterMembershipQueries';
 import { describeLeaderConflict } from './leaderConflictCaptions';
 import { formatNameList, createNarrationPhrase, markAsTranslationKey } from './phraseFormat';
+import { describeInitiallyDown } from './initiallyDownCaption';
 import { describeEvent } from './stepCaptions';
 
 /** English caption templates for election events. */
@@ -88,7 +89,7 @@ export function describeElectionEvent(
     describeResume(run, summary) ??
     describeAttempts(run, summary) ??
     describeJoins(run, summary) ??
-    opened(summary)
+    opened(run, summary)
   );
 }
 
@@ -334,7 +335,10 @@ function describeResume(
   return createKeyEventDescription('resume', nodes, createNarrationPhrase('resume', { node }));
 }
 
-function opened({ election, event }: SimultaneousFactsSummary): KeyEventDescription | null {
+function opened(
+  run: RunView,
+  { election, event }: SimultaneousFactsSummary,
+): KeyEventDescription | null {
   if (election === null) return null;
   const { opener } = election;
   if (opener !== null) {
@@ -347,6 +351,8 @@ function opened({ election, event }: SimultaneousFactsSummary): KeyEventDescript
   return createKeyEventDescription(
     'electionOpened',
     [],
-    createNarrationPhrase(event === 0 ? 'openedAtStart' : 'opened'),
+    event === 0
+      ? (describeInitiallyDown(run) ?? createNarrationPhrase('openedAtStart'))
+      : createNarrationPhrase('opened'),
   );
 }

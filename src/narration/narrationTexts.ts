@@ -22,11 +22,10 @@ const violationTexts = {
 
 /** Templates for the state of the cluster and of single nodes. */
 const stateTexts = {
-  downFromStart: '{{node}} is down from the start.',
-  downFromStartMany: '{{nodes}} are down from the start.',
-  leaderDownFromStart: 'The leader, {{node}}, has crashed, but no other node has noticed yet.',
-  leaderDownFromStartMany:
-    '{{nodes}} have crashed, but no other node has noticed yet that the leader, {{leader}}, is down.',
+  downFromStart: 'The run begins with {{node}} down.',
+  downFromStartMany: 'The run begins with {{nodes}} down.',
+  leaderDownFromStart: 'The run begins after the leader, {{node}}, has crashed.',
+  leaderDownFromStartMany: 'The run begins with {{nodes}} down, including the leader, {{leader}}.',
   stateAllDown: 'All nodes are down.',
   stateAgreed: '{{node}} is the leader, and all nodes agree.',
   stateAgreedIn: '{{node}} is the leader for {{word}} {{attempt}}, and all nodes agree.',

@@ -871,7 +871,7 @@ const commandClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(
       [
-        '^(?:A client|From now on|The parameters change|All held events|An election begins|The run begins)',
+        '^(?:A client|From now on|The parameters (?:of .+ )?change|All held events|An election begins|The run begins)',
         "^(?:The (?:clocks|disks|disk writes) of|[ncs]\\d+'s (?:clock|disk))",
         '^The .* message from [ncs]\\d+ to [ncs]\\d+ (?:is (?:dropped|delayed|duplicated|released)|arrives)',
         'no longer (?:on hold|blocked)|is forced to expire|receives? the command|(?:is|are) now down',

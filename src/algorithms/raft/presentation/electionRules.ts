@@ -50,8 +50,8 @@ const startupRules = {
     ...onStart,
     source: 'scenario',
     lines: [
-      'if the scenario specifies initial logs or a leader:',
-      '  log := the specified log; currentTerm := the highest term in any log',
+      'if the scenario specifies an initial state:',
+      '  log := the specified log; currentTerm := the specified term, or the highest in any log',
       '  the leader sends AppendEntries to all other servers, which follow it',
     ],
     caption: {

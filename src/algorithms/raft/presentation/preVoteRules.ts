@@ -30,7 +30,7 @@ export const preVoteRules = {
     if: ['ignoreStalePreVote', 'message.term < currentTerm'],
     do: 'do not reply',
     caption:
-      "{{node}} ignores {{from}}'s PreVote for term {{asked}} because it is already in term {{term}}. {{from}} gets no reply.",
+      "{{node}} ignores {{from}}'s PreVote for term {{asked}} because it is already in term {{term}}.",
   },
   PV2: {
     ...onPreVote,

@@ -29,8 +29,8 @@ const starting = {
     group: 'On start',
     source: 'scenario',
     lines: [
-      'if the scenario specifies initial logs or a leader:',
-      '  log := the given log; acceptedEpoch := the highest epoch in any log',
+      'if the scenario specifies an initial state:',
+      '  log := the given log; acceptedEpoch := the highest epoch of any server',
       '  a server missing only proposals from the leader’s epoch starts as a follower',
       '  any other server starts connected to the leader and waits for NEWLEADER',
       '  the leader sends the missing transactions before its first broadcast',

@@ -80,7 +80,7 @@ export const multiPaxosRuleTable = {
   MST3: {
     group: START,
     source: 'scenario',
-    do: 'if the scenario specifies logs or a leader: start with them',
+    do: 'if the scenario specifies logs, promises or a leader: start with them',
     caption: {
       by: 'role',
       none: '{{node}} starts with the log that the scenario specifies.',
