@@ -54,7 +54,12 @@ test('Step moves by one round, and Play ends with the result', async ({ page }) 
 test('a clicker stops at every hop of a ring election', LONG, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await openAtStart(conclave, RING);
-  for (const caption of ['17', '24 replaces ID 17', '1 forwards ID 24', '28 replaces ID 24']) {
+  for (const caption of [
+    'Round 1: 17 starts',
+    '24 replaces ID 17',
+    '1 forwards ID 24',
+    '28 replaces ID 24',
+  ]) {
     await page.keyboard.press('PageDown');
     await expect(conclave.caption).toContainText(caption);
   }

@@ -255,7 +255,10 @@ export function getRoundCaption(
       return sentences.length > 0 && both.length <= maxLength ? both : result;
     }
   }
-  if (!isPlaying && playhead.us === lastEventUs) return null;
+  // The last node to start up says little about a first round in which other nodes act.
+  const hasJustStarted =
+    playhead.event === trace.countAt(0) && trace.kind(playhead.event - 1) === 'start';
+  if (!isPlaying && playhead.us === lastEventUs && !hasJustStarted) return null;
   const { number, summary } = summarize(playhead.us, maxLength - ROUND_LABEL_LENGTH);
   return say(createNarrationPhrase('round', { round: number, summary }));
 }
