@@ -12,6 +12,7 @@ import type {
   ConventionValues,
   ExerciseDefinition,
   MessageFormula,
+  Scenario,
 } from '../scenario/types';
 import { isVoteGrantMessage } from './isVoteGrantMessage';
 import { describeRunEndReason } from './runEndReasonAndTime';
@@ -35,13 +36,7 @@ export interface ConventionInForce extends Convention {
   readonly valueLabel: string;
 }
 
-export interface ExerciseAnswer {
-  /** False if events remain, so that the numbers may still change. */
-  readonly isFinal: boolean;
-  /** The established leader at the end of the run. */
-  readonly winner: NodeId | null;
-  /** Why there is no winner, in full sentences. Empty if there is one. */
-  readonly noWinnerReason: string;
+export interface ExerciseCounts {
   /** The counted election messages, in the order in which their types first occur. */
   readonly messages: readonly MessageTypeCount[];
   readonly total: number;
@@ -51,11 +46,20 @@ export interface ExerciseAnswer {
   readonly otherMessages: readonly MessageTypeCount[];
   /** Message delays from the first election message until the last one arrives, timeouts included. */
   readonly delays: number;
+  /** Omits counting conventions that cannot matter, for example because no node has crashed. */
+  readonly conventions: readonly ConventionInForce[];
+}
+
+export interface ExerciseAnswer extends ExerciseCounts {
+  /** False if events remain, so that the numbers may still change. */
+  readonly isFinal: boolean;
+  /** The established leader at the end of the run. */
+  readonly winner: NodeId | null;
+  /** Why there is no winner, in full sentences. Empty if there is one. */
+  readonly noWinnerReason: string;
   /** For algorithms with majority votes: the other nodes that voted for each candidate. */
   readonly votes: readonly { readonly candidate: NodeId; readonly voters: readonly NodeId[] }[];
   readonly formulas: readonly EvaluatedFormula[];
-  /** Counting conventions are listed only if a node has crashed, because they concern nothing else. */
-  readonly conventions: readonly ConventionInForce[];
 }
 
 function countByType(sends: readonly SentMessageRecord[]): readonly MessageTypeCount[] {
@@ -141,15 +145,19 @@ function explainNoWinner(
   return noWinnerHint ?? 'No messages are left, and the nodes have not agreed on a leader.';
 }
 
-function evaluateFormulas(
-  { scenario }: RunView,
-  { getFormulas, countsLiveNodesOnly }: ExerciseDefinition,
-  conventions: ConventionValues,
-): readonly EvaluatedFormula[] {
-  const down = countsLiveNodesOnly ? (scenario.initial?.down?.length ?? 0) : 0;
+function findDefinition(scenario: Scenario): ExerciseDefinition | null {
+  return findExerciseDefinition(scenario.algorithm, getNamedVariant(scenario));
+}
+
+/** Evaluates the algorithm's formulas for the scenario's nodes and conventions, under any timing. */
+export function listFormulas(scenario: Scenario): readonly EvaluatedFormula[] {
+  const definition = findDefinition(scenario);
+  if (definition?.getFormulas === undefined) return [];
+  const down = definition.countsLiveNodesOnly ? (scenario.initial?.down?.length ?? 0) : 0;
   const n = getCandidateIds(scenario.nodes).length - down;
   const condition = down > 0 ? ' between live nodes' : '';
-  return (getFormulas?.(conventions) ?? [])
+  return definition
+    .getFormulas(getConventionValues(scenario, definition.conventions))
     .filter(({ minNodes = 2 }) => n >= minNodes)
     .map(({ case: kind, when, text, types, evaluate }) => ({
       case: kind,
@@ -161,18 +169,36 @@ function evaluateFormulas(
     }));
 }
 
-/**
- * Returns the answer for the part of the run that has been computed, regardless of the playhead.
- * Returns null unless the scenario uses textbook timing.
- */
-export function computeExerciseAnswer(run: RunView): ExerciseAnswer | null {
-  const { scenario, trace } = run;
-  const definition = findExerciseDefinition(scenario.algorithm, getNamedVariant(scenario));
-  if (scenario.timing !== 'textbook' || definition === null) return null;
-  const conventions = getConventionValues(scenario, definition.conventions);
-  const all = Array.from({ length: trace.sends }, (_, index) => trace.sent(index)).filter(
+function listSends({ trace }: RunView): readonly SentMessageRecord[] {
+  return Array.from({ length: trace.sends }, (_, index) => trace.sent(index)).filter(
     ({ index }) => !trace.isCopy(index),
   );
+}
+
+function listConventions(
+  { scenario, facts }: RunView,
+  { conventions }: ExerciseDefinition,
+  values: ConventionValues,
+): readonly ConventionInForce[] {
+  const hasCrash =
+    facts.some(({ fact }) => fact === 'crashed') || (scenario.initial?.down?.length ?? 0) > 0;
+  return conventions
+    .filter(({ storedIn }) => hasCrash || storedIn !== 'counting')
+    .filter(({ id }) => id !== 'toSuspectedLeader' || values['toCrashedNodes'] !== false)
+    .flatMap((convention) =>
+      convention.options
+        .filter(({ value }) => value === values[convention.id])
+        .map(({ value, label }) => ({ ...convention, value, valueLabel: label })),
+    );
+}
+
+function countMessages(
+  run: RunView,
+  definition: ExerciseDefinition,
+  all: readonly SentMessageRecord[],
+): ExerciseCounts {
+  const { scenario, trace } = run;
+  const conventions = getConventionValues(scenario, definition.conventions);
   const sends = all.filter(({ index }) => trace.isElectionMessage(index));
   const counted = sends.filter((send) => isCounted(run, send, definition, conventions));
   const startUs = sends[0]?.sentUs ?? 0;
@@ -180,27 +206,52 @@ export function computeExerciseAnswer(run: RunView): ExerciseAnswer | null {
     (latest, { sentUs, endedUs }) => Math.max(latest, sentUs, endedUs),
     startUs,
   );
-  const winner = run.reigns.findLast(({ toUs }) => toUs === null)?.leader ?? null;
-  const votes = definition.majority === 'votes' ? listVotes(run, sends) : [];
-  const hasCrash =
-    run.facts.some(({ fact }) => fact === 'crashed') || (scenario.initial?.down?.length ?? 0) > 0;
   return {
-    isFinal: run.ended?.reason === 'quiet',
-    winner,
-    noWinnerReason: winner === null ? explainNoWinner(run, definition, sends, votes) : '',
     messages: countByType(counted),
     total: counted.length,
     uncounted: sends.length - counted.length,
     otherMessages: countByType(all.filter(({ index }) => !trace.isElectionMessage(index))),
     delays: (endUs - startUs) / TEXTBOOK_DELAY_US,
+    conventions: listConventions(run, definition, conventions),
+  };
+}
+
+/**
+ * Counts the messages sent before the playhead, using nothing that happens after it. Returns null
+ * unless the scenario uses textbook timing.
+ */
+export function countUpToPlayhead(run: RunView): ExerciseCounts | null {
+  const { scenario, playhead, world } = run;
+  const definition = findDefinition(scenario);
+  if (scenario.timing !== 'textbook' || definition === null) return null;
+  const sends = listSends(run)
+    .filter(({ sentBy }) => sentBy < playhead.event)
+    .map((send): SentMessageRecord => {
+      if (send.endedBy >= 0 && send.endedBy < playhead.event) return send;
+      // A message on its way to a crashed node is treated as lost, so that the count never drops.
+      return { ...send, endedUs: playhead.us, fate: world.node(send.to).up ? 'flying' : 'crashed' };
+    });
+  return countMessages(run, definition, sends);
+}
+
+/**
+ * Returns the answer for the part of the run that has been computed, regardless of the playhead.
+ * Returns null unless the scenario uses textbook timing.
+ */
+export function computeExerciseAnswer(run: RunView): ExerciseAnswer | null {
+  const { scenario, trace } = run;
+  const definition = findDefinition(scenario);
+  if (scenario.timing !== 'textbook' || definition === null) return null;
+  const all = listSends(run);
+  const sends = all.filter(({ index }) => trace.isElectionMessage(index));
+  const winner = run.reigns.findLast(({ toUs }) => toUs === null)?.leader ?? null;
+  const votes = definition.majority === 'votes' ? listVotes(run, sends) : [];
+  return {
+    isFinal: run.ended?.reason === 'quiet',
+    winner,
+    noWinnerReason: winner === null ? explainNoWinner(run, definition, sends, votes) : '',
+    ...countMessages(run, definition, all),
     votes,
-    formulas: evaluateFormulas(run, definition, conventions),
-    conventions: definition.conventions
-      .filter(({ storedIn }) => hasCrash || storedIn !== 'counting')
-      .flatMap((convention) =>
-        convention.options
-          .filter(({ value }) => value === conventions[convention.id])
-          .map(({ value, label }) => ({ ...convention, value, valueLabel: label })),
-      ),
+    formulas: listFormulas(scenario),
   };
 }

@@ -17,6 +17,7 @@ import { conditionEditorTexts } from '../../i18n/en/conditionEditor';
 import { dialogTexts } from '../../i18n/en/dialogs';
 import { actionHistoryTexts } from '../../i18n/en/actionHistory';
 import { exportTexts } from '../../i18n/en/export';
+import { exerciseAnswerTexts } from '../../i18n/en/exerciseAnswer';
 import { embedTexts } from '../../i18n/en/embed';
 import { glossaryTexts } from '../../i18n/en/glossary';
 import { lessonPlayerTexts } from '../../i18n/en/lessonPlayer';
@@ -69,6 +70,7 @@ const catalog: { readonly [key: string]: string } = {
   ...exportTexts,
   ...batchRunTexts,
   ...settingsTexts,
+  ...exerciseAnswerTexts,
   ...timeNavigationTexts,
   ...loadErrorTexts,
   ...presentationModeTexts,

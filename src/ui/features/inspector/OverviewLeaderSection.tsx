@@ -11,11 +11,15 @@ import { getLeaderStatus } from './leaderStatus';
 
 const ICONS = { none: CircleDashed, one: Crown, split: TriangleAlert } as const;
 
-export function OverviewLeader(): ReactNode {
+export function OverviewLeader(props: {
+  /** Show the section only if several nodes claim leadership. */
+  readonly onlyIfDisputed: boolean;
+}): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();
   useSessionTick();
   const { leaders, stale, unconfirmed } = getLeaderStatus(session);
+  if (props.onlyIfDisputed && leaders.length + stale.length + unconfirmed.length < 2) return null;
   const attemptKey = getCaptionTermLabelKey(session);
   const formatClaim = ({ node, attempt }: NodeClaimingLeadership): string => {
     if (attemptKey === null || attempt === null) return node;

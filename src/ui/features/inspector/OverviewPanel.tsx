@@ -1,23 +1,40 @@
-/** The Overview panel: the leader, the election, the nodes and their logs at the playhead, for any algorithm. */
+/**
+ * The Overview panel: the leader, the election, the nodes and their logs at the playhead, for any
+ * algorithm. Under textbook timing, the answer replaces the leader and the election.
+ */
 import type { ReactNode } from 'react';
+import { Fragment } from 'react';
 import { useStore } from 'zustand';
+import { exerciseAnswerTexts } from '../../../i18n/en/exerciseAnswer';
+import { registerUiTranslations } from '../../../i18n/initTranslations';
+import { hasRounds } from '../../../narration/rounds';
 import { useApp } from '../../state/context/appContext';
+import { OverviewAnswer } from './OverviewAnswerSection';
 import { OverviewElection } from './OverviewElectionSection';
+import { OverviewFormulas } from './OverviewFormulasSection';
 import { OverviewLeader } from './OverviewLeaderSection';
 import { OverviewLogs } from './OverviewLogsSection';
 import { OverviewNodes } from './OverviewNodeTables';
 import './overview.css';
 
+registerUiTranslations(exerciseAnswerTexts);
+
 export function OverviewPanel(): ReactNode {
-  const { stores } = useApp();
+  const { session, stores } = useApp();
   const opened = useStore(stores.player, (state) => state.opened);
+  const isExercise = hasRounds(session);
   return (
-    <div key={opened} className="overview">
-      <OverviewLeader />
-      <OverviewLogs>
-        <OverviewElection />
-        <OverviewNodes />
-      </OverviewLogs>
+    <div className="overview">
+      {/* Switching a convention reopens the run. The answer has no key, so that the focus stays in it. */}
+      {isExercise && <OverviewAnswer />}
+      <Fragment key={opened}>
+        <OverviewLeader onlyIfDisputed={isExercise} />
+        <OverviewLogs>
+          {isExercise ? <OverviewFormulas /> : <OverviewElection />}
+          <OverviewNodes />
+          {!isExercise && <OverviewFormulas />}
+        </OverviewLogs>
+      </Fragment>
     </div>
   );
 }

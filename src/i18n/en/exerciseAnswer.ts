@@ -1,0 +1,28 @@
+/** Texts of the Overview's sections on the answer to an exercise and the message count formulas. */
+export const exerciseAnswerTexts = {
+  'exerciseAnswer.region': 'Answer',
+  'exerciseAnswer.question': 'Exercise',
+  'exerciseAnswer.hint': 'Step through the election one round at a time, or skip to the answer.',
+  'exerciseAnswer.winner': 'Winner: {{node}}',
+  'exerciseAnswer.noWinner': 'No winner',
+  'exerciseAnswer.incomplete': 'The run stopped early, so the counts are incomplete.',
+  'exerciseAnswer.votes': '{{candidate}} has its own vote and votes from {{voters}}.',
+  'exerciseAnswer.noVotes': '{{candidate}} has only its own vote.',
+  'exerciseAnswer.show': 'Show the answer',
+  'exerciseAnswer.restart': 'Back to the start',
+  'exerciseAnswer.messages': 'Messages',
+  'exerciseAnswer.messagesSoFar': 'Messages so far',
+  'exerciseAnswer.time': 'Time in message delays',
+  'exerciseAnswer.timeSoFar': 'Message delays so far',
+  'exerciseAnswer.toCrashed': '{{count}} to a crashed node',
+  'exerciseAnswer.uncounted': 'Not counted: {{list}}',
+  'exerciseAnswer.conventions': 'Conventions (books differ)',
+
+  'formulas.title': 'Formulas for n = {{n}}',
+  'formulas.best': 'Best case',
+  'formulas.worst': 'Worst case',
+  'formulas.upperBound': 'Upper bound',
+  'formulas.condition': '{{counts}} if {{when}}',
+  'formulas.realistic':
+    'The formulas assume textbook timing. Varying delays, faults and retries can change the counts.',
+} as const;

@@ -1,0 +1,167 @@
+/**
+ * The Overview's section on an exercise. Until the run ends, it shows only the question and the counts
+ * so far, so that a lecturer can step through the election without revealing the answer.
+ */
+import { CircleDashed, Crown } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
+import { formatNameList } from '../../../narration/phraseFormat';
+import type {
+  ConventionInForce,
+  ExerciseAnswer,
+  ExerciseCounts,
+} from '../../../session/exerciseAnswer';
+import { computeExerciseAnswer, countUpToPlayhead } from '../../../session/exerciseAnswer';
+import { Button } from '../../components/Button';
+import {
+  isAnswerReached,
+  seekToAnswer,
+  switchConvention,
+} from '../../state/actions/exerciseActions';
+import { useApp, useSessionTick } from '../../state/context/appContext';
+import { comparisonStore } from '../../state/context/comparisonStore';
+import './overviewAnswer.css';
+
+export function OverviewAnswer(): ReactNode {
+  const { t } = useTranslation();
+  const app = useApp();
+  const { session, controls } = app;
+  useSessionTick();
+  const answer = isAnswerReached(session) ? computeExerciseAnswer(session) : null;
+  const counts = answer ?? countUpToPlayhead(session);
+  if (counts === null) return null;
+  const label = t(answer === null ? 'exerciseAnswer.show' : 'exerciseAnswer.restart');
+  return (
+    <section className="exercise-answer" aria-label={t('exerciseAnswer.region')}>
+      {answer === null ? <Question /> : <Outcome answer={answer} />}
+      {/* One button serves both states, so that it keeps the keyboard focus. */}
+      <div className="exercise-answer__actions">
+        <Button
+          className="button--outlined"
+          label={label}
+          onPress={() => (answer === null ? seekToAnswer(app) : controls.toStart())}
+        >
+          {label}
+        </Button>
+      </div>
+      <Counts counts={counts} isFinal={answer !== null} />
+      <Conventions conventions={counts.conventions} />
+    </section>
+  );
+}
+
+function Question(): ReactNode {
+  const { t } = useTranslation();
+  const { name, about } = useApp().session.scenario;
+  return (
+    <div className="exercise-answer__question">
+      <h3 dir="auto">{name ?? t('exerciseAnswer.question')}</h3>
+      <p dir="auto">{about?.split('\n', 1)[0] ?? t('exerciseAnswer.hint')}</p>
+    </div>
+  );
+}
+
+function Outcome({ answer }: { readonly answer: ExerciseAnswer }): ReactNode {
+  const { t } = useTranslation();
+  const { winner, noWinnerReason, votes, isFinal } = answer;
+  const Icon = winner === null ? CircleDashed : Crown;
+  // The reason already names the voters of a single losing candidate.
+  const shownVotes = winner === null && votes.length === 1 ? [] : votes;
+  return (
+    <div className="overview__leader" data-state={winner === null ? 'none' : 'one'}>
+      <Icon size={22} aria-hidden />
+      <div>
+        <h3>
+          {winner === null
+            ? t('exerciseAnswer.noWinner')
+            : t('exerciseAnswer.winner', { node: winner })}
+        </h3>
+        {winner === null && <p>{noWinnerReason}</p>}
+        {shownVotes.map(({ candidate, voters }) => (
+          <p key={candidate}>
+            {t(voters.length === 0 ? 'exerciseAnswer.noVotes' : 'exerciseAnswer.votes', {
+              candidate,
+              voters: formatNameList(voters),
+            })}
+          </p>
+        ))}
+        {!isFinal && <p>{t('exerciseAnswer.incomplete')}</p>}
+      </div>
+    </div>
+  );
+}
+
+function Counts(props: { readonly counts: ExerciseCounts; readonly isFinal: boolean }): ReactNode {
+  const { messages, total, uncounted, otherMessages, delays } = props.counts;
+  const { t, i18n } = useTranslation();
+  const format = (count: number): string => formatNumber(count, 0, i18n.language);
+  const title = t(props.isFinal ? 'exerciseAnswer.messages' : 'exerciseAnswer.messagesSoFar');
+  const leftOut = [
+    ...(uncounted > 0 ? [t('exerciseAnswer.toCrashed', { count: uncounted })] : []),
+    ...otherMessages.map(({ type, count }) => `${format(count)}\u00a0${type}`),
+  ];
+  return (
+    <>
+      <table className="overview__counts" aria-label={title}>
+        <tbody>
+          <tr className="overview__total">
+            <th scope="row">{title}</th>
+            <td>{format(total)}</td>
+          </tr>
+          {messages.map(({ type, count }) => (
+            <tr key={type}>
+              <th scope="row">{type}</th>
+              <td>{format(count)}</td>
+            </tr>
+          ))}
+          <tr className="overview__total">
+            <th scope="row">
+              {t(props.isFinal ? 'exerciseAnswer.time' : 'exerciseAnswer.timeSoFar')}
+            </th>
+            <td>{formatNumber(delays, Number.isInteger(delays) ? 0 : 1, i18n.language)}</td>
+          </tr>
+        </tbody>
+      </table>
+      {leftOut.length > 0 && (
+        <p className="exercise-answer__note">
+          {t('exerciseAnswer.uncounted', { list: leftOut.join(', ') })}
+        </p>
+      )}
+    </>
+  );
+}
+
+function Conventions(props: { readonly conventions: readonly ConventionInForce[] }): ReactNode {
+  const { t } = useTranslation();
+  const app = useApp();
+  // Switching reopens the run, which would leave a lesson's scene or end a comparison.
+  const isComparing = useStore(comparisonStore, ({ now }) => now !== null);
+  const isInLesson = useStore(app.stores.lesson, ({ active }) => active !== null);
+  if (props.conventions.length === 0) return null;
+  return (
+    <fieldset className="exercise-answer__conventions" disabled={isInLesson || isComparing}>
+      <legend>{t('exerciseAnswer.conventions')}</legend>
+      {props.conventions.map((convention) => (
+        <label key={convention.id}>
+          <span>{convention.label}</span>
+          <select
+            className="field"
+            value={String(convention.value)}
+            onChange={({ target }) => {
+              const option = convention.options[target.selectedIndex];
+              if (option !== undefined) void switchConvention(app, convention, option.value);
+            }}
+          >
+            {convention.options.map(({ value, label }) => (
+              <option key={String(value)} value={String(value)}>
+                {label}
+              </option>
+            ))}
+          </select>
+        </label>
+      ))}
+    </fieldset>
+  );
+}

@@ -1,0 +1,36 @@
+/** What users can do with an exercise: skip to its answer and switch a convention. */
+import { applyConvention } from '../../../scenario/exercise/conventions';
+import type { Convention } from '../../../scenario/types';
+import type { RunView } from '../../../session/types';
+import type { App } from '../context/appContext';
+
+/** An exercise ends by itself long before these limits, which only bound the work. */
+const MAX_RUN_US = 10_000_000;
+const MAX_EVENTS = 100_000;
+
+/** True once the playhead has passed the last event. Events on hold may still change the answer. */
+export function isAnswerReached({ ended, playhead, frontier }: RunView): boolean {
+  return ended !== null && ended.reason !== 'held' && playhead.event >= frontier.event;
+}
+
+export function seekToAnswer({ session, controls }: App): void {
+  session.computeTo(MAX_RUN_US, MAX_EVENTS);
+  controls.seekEvent(session.frontier.event);
+}
+
+/** Reopens the run with another convention as one undo step, at the same time or at the answer. */
+export async function switchConvention(
+  app: App,
+  convention: Convention,
+  value: string | boolean,
+): Promise<void> {
+  const { session, controls, runAccess } = app;
+  const { playhead } = session;
+  const wasAtAnswer = isAnswerReached(session);
+  const switched = applyConvention(runAccess.content(false).scenario, convention, value);
+  const keepsRun = convention.storedIn === 'counting';
+  const position = keepsRun ? playhead : { event: 0, us: 0 };
+  if (!(await runAccess.openAtPosition(switched, position, 'push'))) return;
+  if (wasAtAnswer) seekToAnswer(app);
+  else if (!keepsRun && playhead.us > 0) controls.seekUs(playhead.us);
+}
