@@ -161,6 +161,19 @@ for (const theme of ['paper', 'night'] as const) {
       }
     });
 
+    test(`the exercise form has no violations, ${theme}`, SLOW, async ({ page }) => {
+      const conclave = new ConclavePage(page);
+      await conclave.open();
+      await page.getByRole('combobox', { name: 'Nodes' }).selectOption('New exercise…');
+      await conclave.dialog.getByRole('textbox', { name: 'S1, index 1' }).fill('1 2 3 4 5 6 1');
+      await conclave.button('Show the answer').click();
+      await expect(conclave.dialog.getByRole('alert')).toContainText('cannot decrease');
+      expect(await getAxeViolations(page), 'the grid with an error').toEqual([]);
+      await conclave.dialog.getByRole('radio', { name: 'Bully' }).click();
+      await conclave.dialog.getByText(/^Conventions/).click();
+      expect(await getAxeViolations(page), 'the conventions').toEqual([]);
+    });
+
     test(`the grading dialog has no violations, ${theme}`, SLOW, async ({ page }) => {
       const conclave = new ConclavePage(page);
       await conclave.open();

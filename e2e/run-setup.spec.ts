@@ -49,7 +49,7 @@ test('elects a leader with 1 to 25 nodes', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   const picker = page.getByRole('combobox', { name: 'Nodes' });
-  await expect(picker.getByRole('option')).toHaveCount(25);
+  await expect(picker.getByRole('option', { name: /^\d/ })).toHaveCount(25);
   for (const nodes of [1, 2, 3, 10, 15, 25]) {
     await picker.selectOption(String(nodes));
     await expect(conclave.nodes).toHaveCount(nodes);

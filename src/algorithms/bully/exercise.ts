@@ -31,6 +31,9 @@ function getFormulas(conventions: ConventionValues): readonly MessageFormula[] {
 
 export const exercises: ExerciseDefinitions = {
   textbook: {
+    variantLabel: 'As in textbooks (ELECTION, OK, COORDINATOR)',
+    exampleIds: '0-7',
+    startsWithCrashedLeader: true,
     fields: ['leader', 'down', 'starters'],
     conventions: [
       TO_CRASHED_NODES,
@@ -63,6 +66,9 @@ export const exercises: ExerciseDefinitions = {
     getFormulas,
   },
   'garcia-molina': {
+    variantLabel: 'As in Garcia-Molina’s paper',
+    exampleIds: '0-7',
+    startsWithCrashedLeader: true,
     fields: ['leader', 'down', 'starters'],
     conventions: [TO_CRASHED_NODES],
     noWinnerHint:

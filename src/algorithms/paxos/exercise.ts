@@ -6,6 +6,7 @@ const when = 'all nodes are up and one node proposes';
 
 export const exercises: ExerciseDefinitions = {
   single: {
+    variantLabel: 'Single-decree Paxos',
     fields: ['down', 'starters'],
     majority: 'agreement',
     conventions: [
@@ -27,6 +28,7 @@ export const exercises: ExerciseDefinitions = {
     ],
   },
   multi: {
+    variantLabel: 'Multi-Paxos',
     fields: ['leader', 'down', 'starters', 'logs'],
     majority: 'votes',
     conventions: [TO_CRASHED_NODES],

@@ -4,7 +4,8 @@ import { TO_CRASHED_NODES } from '../shared/countingConventions';
 
 export const exercises: ExerciseDefinitions = {
   default: {
-    fields: ['leader', 'down', 'starters', 'logs', 'terms'],
+    exampleIds: 'S1-S5',
+    fields: ['leader', 'down', 'starters', 'logs', 'terms', 'votes'],
     majority: 'votes',
     conventions: [TO_CRASHED_NODES],
     getFormulas: () => [

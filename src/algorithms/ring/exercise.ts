@@ -73,11 +73,19 @@ const ceilLog2 = (n: number): number => floorLog2(n - 1) + 1;
 export const exercises: ExerciseDefinitions = {
   'chang-roberts': {
     ...CHANG_ROBERTS,
+    variantLabel: 'Chang-Roberts (LCR): forward the higher ID',
     getFormulas: ({ winner }) => [...ONE_STARTER, ...getAllStartFormulas(winner)],
   },
-  passive: { ...CHANG_ROBERTS, getFormulas: ({ winner }) => getAllStartFormulas(winner) },
+  passive: {
+    ...CHANG_ROBERTS,
+    variantLabel: 'Chang-Roberts, only starters compete',
+    getFormulas: ({ winner }) => getAllStartFormulas(winner),
+  },
   list: {
     ...SKIPPING_RING,
+    variantLabel: 'Tanenbaum’s ring: collect all IDs in a list',
+    exampleIds: '0-7',
+    startsWithCrashedLeader: true,
     getFormulas: () => [
       { case: 'best', when: 'one node starts', text: '2n', evaluate: (n) => 2 * n },
       { case: 'worst', when: 'all nodes start', text: '2n²', evaluate: (n) => 2 * n * n },
@@ -85,6 +93,7 @@ export const exercises: ExerciseDefinitions = {
   },
   'hirschberg-sinclair': {
     ...INTACT_RING,
+    variantLabel: 'Hirschberg-Sinclair: probe in both directions',
     getFormulas: () => [
       {
         case: 'upperBound',
@@ -97,6 +106,7 @@ export const exercises: ExerciseDefinitions = {
   },
   peterson: {
     ...INTACT_RING,
+    variantLabel: 'Peterson (Dolev-Klawe-Rodeh)',
     getFormulas: () => [
       {
         case: 'upperBound',

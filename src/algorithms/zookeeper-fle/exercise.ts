@@ -3,5 +3,9 @@ import type { ExerciseDefinitions } from '../../scenario/types';
 import { TO_CRASHED_NODES } from '../shared/countingConventions';
 
 export const exercises: ExerciseDefinitions = {
-  default: { fields: ['down', 'zxids'], majority: 'agreement', conventions: [TO_CRASHED_NODES] },
+  default: {
+    fields: ['down', 'zxids', 'terms'],
+    majority: 'agreement',
+    conventions: [TO_CRASHED_NODES],
+  },
 };

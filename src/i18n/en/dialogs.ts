@@ -56,6 +56,7 @@ export const dialogTexts = {
   'keys.singles': 'Enable single-key shortcuts',
   'keys.rest': 'Shortcuts are disabled while a text field, list or menu has focus.',
 
+  'exercise.title': 'New exercise',
   'cluster.title': 'Nodes and seed',
   'cluster.help':
     'The seed determines every random timeout and message delay, so the same seed always gives the same run. Changing either value restarts the run.',

@@ -21,6 +21,8 @@ export const initialPageTexts = {
   'title.nodesCount_other': '{{count}} nodes',
   'title.candidates_one': '{{count}} candidate',
   'title.candidates_other': '{{count}} candidates',
+  'title.ownIds': 'Your own IDs',
+  'title.newExercise': 'New exercise…',
   'title.seed': 'Seed',
   'title.backToLesson': 'Back to the lesson',
   'title.learnTip': 'Learn leader election in short, interactive lessons',

@@ -23,6 +23,7 @@ export const scenarioLibraryTexts = {
   'library.section.drafts': 'Your lessons',
   'library.lessons': 'Lessons',
   'library.scenes': 'Ready-made scenes with questions',
+  'library.exercise': 'Enter a question from your textbook, with its own IDs.',
   'library.essentials': 'Essential scenarios',
   'library.ownerSection': 'More scenarios: {{owner}}',
 

@@ -1,8 +1,11 @@
 /** The types with which an algorithm describes its exercises, in the `exercise.ts` in its folder. */
 import type { Json } from '../../engine/protocol';
 
-/** A form field that only some algorithms have. `logs`, `zxids` and `terms` have one value per node. */
-export type OptionalExerciseField = 'leader' | 'down' | 'starters' | 'logs' | 'zxids' | 'terms';
+/** A form field that has one value per node. */
+export type PerNodeExerciseField = 'logs' | 'zxids' | 'terms' | 'votes';
+
+/** A form field that only some algorithms have. */
+export type OptionalExerciseField = 'leader' | 'down' | 'starters' | PerNodeExerciseField;
 
 /** The selected option of each convention, by convention ID. */
 export type ConventionValues = { readonly [id: string]: string | boolean };
@@ -33,6 +36,12 @@ export interface MessageFormula {
 }
 
 export interface ExerciseDefinition {
+  /** The variant's name in the form, in the words that a textbook uses. */
+  readonly variantLabel?: string;
+  /** The IDs that the form starts with. Defaults to 1 to 5. */
+  readonly exampleIds?: string;
+  /** True if the form starts with the highest ID as a leader that has crashed. */
+  readonly startsWithCrashedLeader?: true;
   readonly fields: readonly OptionalExerciseField[];
   /**
    * The parameter that lists the starting nodes if there is no initial leader. Otherwise they are

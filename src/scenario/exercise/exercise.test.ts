@@ -96,7 +96,8 @@ describe('buildExerciseScenario', () => {
     ['bully', { ids: 'P0, P1, P2', leader: 'P2', down: 'P2', starters: 'P0, P1' }],
     ['ring', { variant: 'passive', ids: '3, 1, 2', down: '2', starters: '1', timing: 'realistic' }],
     ['raft', { ids: 'A, B, C', starters: 'A', logs: { A: '1 2', B: '1' }, terms: { C: '5' } }],
-    ['zookeeper-fle', { ids: '1, 2, 3', zxids: { 1: '1.4', 2: '2.1', 3: '0' } }],
+    ['raft', { ids: 'A, B, C', starters: 'A', terms: { B: '2', C: '2' }, votes: { B: 'C' } }],
+    ['zookeeper-fle', { ids: '1, 2, 3', zxids: { 1: '1.4', 2: '2.1', 3: '0' }, terms: { 2: '3' } }],
   ])('is undone by readExerciseValues for %s', async (id, values) => {
     const { algorithm, built } = await build(id, values);
     if (!built.ok) throw new Error(JSON.stringify(built.problems));
@@ -129,6 +130,7 @@ describe('buildExerciseScenario', () => {
     ['raft', { logs: { 2: '1 x' }, terms: { 3: '-1' } }, ['logs.2', 'terms.3']],
     ['raft', { logs: { 2: '2 1' } }, ['logs.2']],
     ['raft', { logs: { 2: '3' }, terms: { 2: '1' } }, ['terms.2']],
+    ['raft', { votes: { 1: '9', 2: '1 3' } }, ['votes.1', 'votes.2']],
     ['zookeeper-fle', { zxids: { 1: '1.0' } }, ['zxids.1']],
   ])('reports the problems of %s %j by field', async (id, values, fields) => {
     const { built } = await build(id, { ids: '1-3', starters: '1', ...values });

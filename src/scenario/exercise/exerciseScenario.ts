@@ -12,8 +12,10 @@ import type {
   Scenario,
 } from '../types';
 import { validateScenario } from '../validateScenario';
+import { failWithProblem } from '../validationProblems';
 import { applyConvention, getConventionValues } from './conventions';
 import { findExerciseDefinition, getNamedVariant } from './definitions';
+import type { PerNodeExerciseField } from './definitionTypes';
 import { parseIds, parseNodeReferences } from './parseIds';
 import type { ExerciseNode } from './parseIds';
 import { createLogsFromZxids, formatLastZxid, parseLog, parseTerm, parseZxid } from './parseLogs';
@@ -34,6 +36,8 @@ export interface ExerciseValues {
   readonly logs: ByNode<string>;
   readonly zxids: ByNode<string>;
   readonly terms: ByNode<string>;
+  /** The node that each node has voted for, or "none". */
+  readonly votes: ByNode<string>;
   readonly timing: 'textbook' | 'realistic';
   /** Conventions that are left out have their default. */
   readonly conventions: ConventionValues;
@@ -48,6 +52,7 @@ export const EMPTY_EXERCISE: Omit<ExerciseValues, 'algorithm'> = {
   logs: {},
   zxids: {},
   terms: {},
+  votes: {},
   timing: 'textbook',
   conventions: {},
 };
@@ -61,6 +66,27 @@ export type ExerciseProblems = { readonly [field: string]: Omit<Problem, 'path'>
 export type ExerciseResult =
   | { readonly ok: true; readonly scenario: Scenario }
   | { readonly ok: false; readonly problems: ExerciseProblems };
+
+const NO_NODE = /^(none|nobody|no one|-)$/i;
+
+/** Parses the leader, down or starters field. `all` is what the word "all" stands for, if anything. */
+export function parseNodeField(
+  text: string,
+  nodes: readonly ExerciseNode[],
+  all?: readonly NodeId[],
+): Result<readonly NodeId[]> {
+  if (NO_NODE.test(text.trim())) return { ok: true, value: [] };
+  if (all !== undefined && /^(all|all nodes|everyone)$/i.test(text.trim()))
+    return { ok: true, value: all };
+  return parseNodeReferences(text, nodes);
+}
+
+function parseVote(text: string, nodes: readonly ExerciseNode[]): Result<NodeId | null> {
+  const named = parseNodeField(text, nodes);
+  if (!named.ok) return named;
+  if (named.value.length <= 1) return { ok: true, value: named.value[0] ?? null };
+  return failWithProblem('', 'A server has only one vote per term.', 'Enter one ID, or "none".');
+}
 
 /** Parses the fields that refer to nodes, and collects their problems. */
 class FieldReader {
@@ -77,13 +103,11 @@ class FieldReader {
   }
 
   readNodes(field: 'leader' | 'down' | 'starters', all?: readonly NodeId[]): readonly NodeId[] {
-    const text = this.values[field].trim();
-    if (!this.fields.includes(field) || /^(none|nobody|no one|-)$/i.test(text)) return [];
-    if (all !== undefined && /^(all|all nodes|everyone)$/i.test(text)) return all;
-    return this.unwrap(field, parseNodeReferences(text, this.nodes)) ?? [];
+    if (!this.fields.includes(field)) return [];
+    return this.unwrap(field, parseNodeField(this.values[field], this.nodes, all)) ?? [];
   }
 
-  readPerNode<T>(field: 'logs' | 'zxids' | 'terms', parse: (text: string) => Result<T>): ByNode<T> {
+  readPerNode<T>(field: PerNodeExerciseField, parse: (text: string) => Result<T>): ByNode<T> {
     if (!this.fields.includes(field)) return {};
     return Object.fromEntries(
       this.nodes.flatMap(({ id }) => {
@@ -150,6 +174,10 @@ function assembleScenario(
         ...createLogsFromZxids(reader.readPerNode('zxids', parseZxid)),
       }),
       ...omitIfEmpty('terms', reader.readPerNode('terms', parseTerm)),
+      ...omitIfEmpty(
+        'votedFor',
+        reader.readPerNode('votes', (text) => parseVote(text, nodes)),
+      ),
     }),
     ...(hasStarters &&
       !startsByParam && { commands: [{ atMs: 0, do: 'timeout', node: starters }] }),
@@ -161,6 +189,7 @@ function getFieldOfPath(path: string, { fields }: ExerciseDefinition): string {
   const [top, key = '', node] = path.split(/[.[\]"]+/);
   if (top === 'timing') return top;
   if (top !== 'initial') return 'ids';
+  if (key === 'votedFor') return node === undefined ? 'votes' : `votes.${node}`;
   if (key !== 'logs' && key !== 'terms') return key === 'down' ? key : 'leader';
   const field = key === 'logs' && fields.includes('zxids') ? 'zxids' : key;
   return node === undefined ? field : `${field}.${node}`;
@@ -256,7 +285,7 @@ export function readExerciseValues(
   const variant = getNamedVariant(scenario);
   const definition = findExerciseDefinition(scenario.algorithm, variant);
   if (definition === null) return null;
-  const { leader = '', down = [], logs, terms } = scenario.initial ?? {};
+  const { leader = '', down = [], logs, terms, votedFor } = scenario.initial ?? {};
   const hasZxids = definition.fields.includes('zxids');
   const values: ExerciseValues = {
     algorithm: scenario.algorithm,
@@ -268,6 +297,7 @@ export function readExerciseValues(
     logs: hasZxids ? {} : mapValues(logs, (log) => log.join(' ')),
     zxids: hasZxids ? mapValues(logs, formatLastZxid) : {},
     terms: mapValues(terms, String),
+    votes: mapValues(votedFor, (vote) => vote ?? 'none'),
     timing: scenario.timing ?? 'realistic',
     conventions: getConventionValues(scenario, definition.conventions),
   };

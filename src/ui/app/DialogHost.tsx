@@ -7,7 +7,12 @@ import type { DialogId } from '../state/stores/globalUiStore';
 import { pageStore } from '../state/stores/globalUiStore';
 import { CommandPalette } from '../features/palette/CommandPalette';
 import { NetworkLinkSettingsDialog } from '../features/actions/NetworkLinkSettingsDialog';
-import { LazyGradingDialog, LazyExportDialog, LazyGuaranteesDialog } from './lazyComponents';
+import {
+  LazyExerciseDialog,
+  LazyGradingDialog,
+  LazyExportDialog,
+  LazyGuaranteesDialog,
+} from './lazyComponents';
 import { Button } from '../components/Button';
 import { GlossaryDialog } from '../features/glossary/GlossaryDialog';
 import { LeaderBarLegend } from '../features/playback/LeaderBarLegend';
@@ -42,6 +47,7 @@ const CONTENT: Readonly<Record<DialogId, ComponentType>> = {
   about: AboutScenarioDialog,
   lessons: () => <ScenarioLibrary section="lessons" />,
   scenarios: () => <ScenarioLibrary section="scenarios" />,
+  exercise: LazyExerciseDialog,
   share: ShareDialog,
   compare: CompareDialog,
   whatIf: WhatIfDialog,

@@ -31,6 +31,7 @@ const loaders = {
   writing: loadLessonEditor,
   compare: loadComparisonPage,
   atRest: () => import('./printingAndOfflineSetup'),
+  exercise: () => import('../features/exercise/ExerciseDialog'),
   export: () => import('../features/export/ExportDialog'),
   charts: () => import('../features/export/exportCharts'),
   bugBanner: () => import('../features/what-if/BugBannerWithActions'),
@@ -65,6 +66,9 @@ export const LazyBugBanner = createLazyComponent(
 );
 export const LazyGradingDialog = createLazyComponent(
   async () => (await loaders.answers()).GradingDialog,
+);
+export const LazyExerciseDialog = createLazyComponent(
+  async () => (await loaders.exercise()).ExerciseDialog,
 );
 export const LazyExportDialog = createLazyComponent(
   async () => (await loaders.export()).ExportDialog,

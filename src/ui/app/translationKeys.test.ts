@@ -16,6 +16,7 @@ import { compareTexts } from '../../i18n/en/compare';
 import { conditionEditorTexts } from '../../i18n/en/conditionEditor';
 import { dialogTexts } from '../../i18n/en/dialogs';
 import { actionHistoryTexts } from '../../i18n/en/actionHistory';
+import { exerciseFormTexts } from '../../i18n/en/exerciseForm';
 import { exportTexts } from '../../i18n/en/export';
 import { exerciseAnswerTexts } from '../../i18n/en/exerciseAnswer';
 import { embedTexts } from '../../i18n/en/embed';
@@ -67,6 +68,7 @@ const catalog: { readonly [key: string]: string } = {
   ...whatIfTexts,
   ...conditionEditorTexts,
   ...actionHistoryTexts,
+  ...exerciseFormTexts,
   ...exportTexts,
   ...batchRunTexts,
   ...settingsTexts,

@@ -1,6 +1,6 @@
 /** Draws a window of the log grid as a table, with its legend and the controls that move the window. */
 import { ChevronLeft, ChevronRight, Crown, X } from 'lucide-react';
-import type { CSSProperties, ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { LogCell, LogGrid, LogRow } from '../../../session/logGrid';
@@ -8,9 +8,8 @@ import { listLogCells } from '../../../session/logGrid';
 import { Button } from '../../components/Button';
 import { useApp } from '../../state/context/appContext';
 import { getLeaderStatus } from './leaderStatus';
+import { getTermTintStyle } from '../../lib/termTint';
 
-/** The number of `--tint` colors in the theme. */
-const TINT_COUNT = 6;
 /** Figure 7 of the Raft paper has 12 columns. */
 const MAX_COLUMNS = 12;
 /** About how many digits fit across the panel, counting each cell's border as one. */
@@ -160,11 +159,7 @@ function CellContent(props: {
       <span
         className="logs__entry"
         data-committed={cell.isCommitted || undefined}
-        style={
-          {
-            '--tint': `var(--tint-${((cell.term + TINT_COUNT - 1) % TINT_COUNT) + 1})`,
-          } as CSSProperties
-        }
+        style={getTermTintStyle(cell.term)}
       >
         {cell.label}
         {cell.isCommitted && (

@@ -9,6 +9,7 @@ import {
   Hash,
   Info,
   MousePointer2,
+  PencilLine,
   RotateCcw,
   Wrench,
   ZoomIn,
@@ -39,6 +40,7 @@ export function MoreMenuItems(): ReactNode {
       {isCollapsed && (
         <MenuSection label={t('menus.explore')}>
           <PageActionMenuItem action="scenarios" />
+          <PageActionMenuItem action="exercise" icon={PencilLine} />
           {!isCompared && (
             <PageMenuItem
               label={t('timeline.tab')}

@@ -1,5 +1,5 @@
 /** The items of the Tools menu. */
-import { BookPlus, Bug, ClipboardCheck, NotebookText, Unplug } from 'lucide-react';
+import { BookPlus, Bug, ClipboardCheck, NotebookText, PencilLine, Unplug } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
@@ -16,6 +16,7 @@ export function ToolsMenuItems(): ReactNode {
   return (
     <>
       <MenuSection label={t('menus.analyze')}>
+        <PageActionMenuItem action="exercise" icon={PencilLine} />
         <PageActionMenuItem action="compare" />
         <PageActionMenuItem action="many" />
         <PageActionMenuItem action="whatIf" icon={Bug} />

@@ -23,5 +23,6 @@ export const PALETTE_SEARCH_KEYWORDS: { readonly [id: string]: string } = {
   whatIf: 'mutant remove rule mistake',
   many: 'runs parameter sweep percentiles statistics',
   setup: 'setup options configuration workload',
+  exercise: 'textbook homework exam question solve answer ring order logs zxid',
   scenarios: 'library examples',
 };

@@ -16,6 +16,18 @@ export function openDialog(dialog: DialogId | null): void {
   pageStore.setState({ dialog });
 }
 
+const NEW_EXERCISE = 'new-exercise';
+
+/** An entry in a picker that opens the exercise form instead of changing the run. */
+function NewExerciseOption(): ReactNode {
+  const { t } = useTranslation();
+  return (
+    <optgroup label={t('title.ownIds')}>
+      <option value={NEW_EXERCISE}>{t('title.newExercise')}</option>
+    </optgroup>
+  );
+}
+
 export function AlgorithmPicker(): ReactNode {
   const { t } = useTranslation();
   const { session, controls, algorithms, stores } = useApp();
@@ -28,13 +40,16 @@ export function AlgorithmPicker(): ReactNode {
       className="field"
       aria-label={t('title.algorithm')}
       value={session.scenario.algorithm}
-      onChange={(event) => controls.edit({ algorithm: event.target.value })}
+      onChange={({ target: { value } }) =>
+        value === NEW_EXERCISE ? openDialog('exercise') : controls.edit({ algorithm: value })
+      }
     >
       {algorithms.map(({ id, name }) => (
         <option key={id} value={id}>
           {id === session.scenario.algorithm ? `${name}${variant}` : name}
         </option>
       ))}
+      <NewExerciseOption />
     </select>
   );
 }
@@ -62,8 +77,11 @@ export function NodeCountPicker(): ReactNode {
       className="field"
       aria-label={t('title.nodes')}
       value={count}
-      onChange={(event) => controls.edit({ nodes: Number(event.target.value) })}
+      onChange={({ target: { value } }) =>
+        value === NEW_EXERCISE ? openDialog('exercise') : controls.edit({ nodes: Number(value) })
+      }
     >
+      <NewExerciseOption />
       {Array.from({ length: maxNodes }, (_, index) => (
         <option key={index + 1} value={index + 1}>
           {t(words, { count: index + 1 })}

@@ -528,6 +528,13 @@ export const PAGE_ACTIONS = {
     icon: SlidersHorizontal,
     go: createDialogOpener('setup'),
   },
+  exercise: {
+    group: 'page',
+    words: 'New exercise with your own IDs',
+    button: 'New exercise',
+    keys: [],
+    go: createDialogOpener('exercise'),
+  },
   lessons: {
     group: 'page',
     words: 'Browse lessons',

@@ -9,6 +9,7 @@ export type DialogId =
   | 'about'
   | 'lessons'
   | 'scenarios'
+  | 'exercise'
   | 'share'
   | 'compare'
   | 'whatIf'

@@ -1,0 +1,256 @@
+/** The "New exercise" form, which turns a textbook question into an ordinary scenario. */
+import type { TFunction } from 'i18next';
+import type { ReactNode } from 'react';
+import { useEffect, useId, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { applyAlgorithmVariant } from '../../../engine/algorithmVariants';
+import type { Algorithm } from '../../../engine/protocol';
+import { exerciseFormTexts } from '../../../i18n/en/exerciseForm';
+import { registerUiTranslations } from '../../../i18n/initTranslations';
+import {
+  findExerciseDefinition,
+  listExerciseAlgorithms,
+} from '../../../scenario/exercise/definitions';
+import type { ExerciseResult } from '../../../scenario/exercise/exerciseScenario';
+import { buildExerciseScenario } from '../../../scenario/exercise/exerciseScenario';
+import { Button } from '../../components/Button';
+import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
+import { useApp } from '../../state/context/appContext';
+import { comparisonStore } from '../../state/context/comparisonStore';
+import { loadAlgorithmWithProperties } from '../../state/persistence/loadAlgorithm';
+import {
+  clearDraft,
+  draftStore,
+  editDraft,
+  markDraftSubmitted,
+  restoreReplacedDraft,
+  startDraftFromRun,
+} from './draftStore';
+import type { ExerciseDraft } from './exerciseDraft';
+import { NODE_FIELDS, resolveDraft } from './exerciseDraft';
+import type { FieldProps } from './fieldParts';
+import { ChoiceField, FieldProblem } from './fieldParts';
+import { IdsField } from './IdsField';
+import { NodeListField } from './NodeListField';
+import type { ExerciseStart } from './openExercise';
+import { openExercise } from './openExercise';
+import { ServerGrid } from './ServerGrid';
+import './exerciseDialog.css';
+
+registerUiTranslations(exerciseFormTexts);
+
+/** Problems appear after a pause in typing, so that "0-" on the way to "0-7" is not an error. */
+const PROBLEM_DELAY_MS = 900;
+const TIMINGS = ['textbook', 'realistic'] as const;
+
+/** Returns null while the algorithm loads, and if loading failed. */
+function useAlgorithm(id: string): Algorithm | null {
+  const [loaded, setLoaded] = useState<Algorithm | null>(null);
+  useEffect(() => {
+    let isCurrent = true;
+    // Submitting loads the algorithm again, and reports a failure.
+    loadAlgorithmWithProperties(id).then(
+      (algorithm) => isCurrent && setLoaded(algorithm),
+      () => isCurrent && setLoaded(null),
+    );
+    return () => void (isCurrent = false);
+  }, [id]);
+  return loaded?.id === id ? loaded : null;
+}
+
+/** Builds the scenario. Gaps in logs are found here, because only the grid can have them. */
+function buildScenario(draft: ExerciseDraft, algorithm: Algorithm, t: TFunction): ExerciseResult {
+  const { values, nodes, definition } = resolveDraft(draft);
+  const built = buildExerciseScenario(values, algorithm);
+  const gaps = nodes.flatMap(({ id }, row) => {
+    const index = (draft.rows[row]?.logs.indexOf('') ?? -1) + 1;
+    if (index === 0 || !definition.fields.includes('logs')) return [];
+    const problem = { problem: t('exercise.gap', { index }), hint: t('exercise.gapHint') };
+    return [[`logs.${id}`, problem] as const];
+  });
+  if (gaps.length === 0) return built;
+  return { ok: false, problems: { ...(!built.ok && built.problems), ...Object.fromEntries(gaps) } };
+}
+
+export function ExerciseDialog(): ReactNode {
+  const { t } = useTranslation();
+  const shown = useApp();
+  const app = useStore(comparisonStore, ({ now }) => now?.own) ?? shown;
+  useLayoutEffect(() => startDraftFromRun(app.session.scenario, app.session.algorithm), [app]);
+  const { draft, replaced } = useStore(draftStore);
+  const algorithm = useAlgorithm(draft.algorithm);
+  const form = useRef<HTMLFormElement>(null);
+  const [hasLoadFailed, setLoadFailed] = useState(false);
+  const [checked, setChecked] = useState(draft);
+  useEffect(() => {
+    const timer = setTimeout(() => setChecked(draft), PROBLEM_DELAY_MS);
+    return () => clearTimeout(timer);
+  }, [draft]);
+  const problems = useMemo(() => {
+    if (algorithm === null || checked.algorithm !== draft.algorithm) return {};
+    const [before, now] = [checked, draft].map((one) => buildScenario(one, algorithm, t));
+    if (before?.ok !== false || now?.ok !== false) return {};
+    // A problem disappears as soon as it is fixed.
+    return Object.fromEntries(
+      Object.entries(before.problems).filter(([field]) => field in now.problems),
+    );
+  }, [algorithm, checked, draft, t]);
+
+  const submit = async (at: ExerciseStart): Promise<void> => {
+    const loaded =
+      algorithm ?? (await loadAlgorithmWithProperties(draft.algorithm).catch(() => null));
+    setLoadFailed(loaded === null);
+    if (loaded === null) return;
+    const built = buildScenario(draft, loaded, t);
+    if (!built.ok) {
+      flushSync(() => setChecked(draft));
+      form.current?.querySelector<HTMLElement>('[aria-invalid=true]')?.focus();
+      return;
+    }
+    markDraftSubmitted(built.scenario, loaded);
+    closeDialogAndFocusCaption();
+    await openExercise(app, built.scenario, at);
+  };
+
+  const field: FieldProps = { ...resolveDraft(draft), draft, problems };
+  const { fields } = field.definition;
+  const presentation = algorithm && applyAlgorithmVariant(algorithm, draft.variant).presentation;
+  const hasGrid = fields.includes('logs') || fields.includes('zxids');
+  return (
+    <form
+      ref={form}
+      className="exercise"
+      onSubmit={(event) => {
+        event.preventDefault();
+        void submit('answer');
+      }}
+    >
+      {replaced !== null && (
+        <Button
+          className="button--outlined exercise__restore"
+          label={t('exercise.restore')}
+          onPress={restoreReplacedDraft}
+        >
+          {t('exercise.restore')}
+        </Button>
+      )}
+      <AlgorithmFields {...field} />
+      <IdsField {...field} isRing={presentation?.layout === 'ring'} hasGrid={hasGrid} />
+      {hasGrid && <ServerGrid {...field} unit={presentation?.logs?.unit ?? 'term'} />}
+      {NODE_FIELDS.map((name) =>
+        fields.includes(name) ? (
+          <NodeListField key={name} {...field} field={name} />
+        ) : (
+          <FieldProblem key={name} field={name} problems={problems} />
+        ),
+      )}
+      <ChoiceField
+        label={t('exercise.timing')}
+        options={TIMINGS.map((value) => ({ value, label: t(`exercise.timing.${value}`) }))}
+        value={draft.timing}
+        hint={t(`exercise.timingHint.${draft.timing}`)}
+        onChange={(timing) => editDraft({ ...draft, timing })}
+      />
+      <FieldProblem field="timing" problems={problems} />
+      <ConventionFields {...field} />
+      <div className="exercise__actions">
+        {hasLoadFailed && (
+          <p className="exercise__problem" role="alert">
+            {t('exercise.loadFailed')}
+          </p>
+        )}
+        <button type="submit" className="button button--strong">
+          {t('exercise.showAnswer')}
+        </button>
+        <Button
+          className="button--outlined"
+          label={t('exercise.stepThrough')}
+          onPress={() => void submit('start')}
+        >
+          {t('exercise.stepThrough')}
+        </Button>
+        <Button className="exercise__reset" label={t('exercise.reset')} onPress={clearDraft}>
+          {t('exercise.reset')}
+        </Button>
+      </div>
+    </form>
+  );
+}
+
+function AlgorithmFields({ draft }: FieldProps): ReactNode {
+  const { t } = useTranslation();
+  const id = useId();
+  const algorithms = listExerciseAlgorithms();
+  const variants = algorithms.find((one) => one.id === draft.algorithm)?.variants ?? [];
+  return (
+    <>
+      <ChoiceField
+        label={t('exercise.algorithm')}
+        options={algorithms.map((one) => ({ value: one.id, label: one.name }))}
+        value={draft.algorithm}
+        onChange={(algorithm) => editDraft({ ...draft, algorithm, variant: null })}
+      />
+      {variants.length > 1 && (
+        <div className="exercise__row">
+          <label htmlFor={id} className="exercise__label">
+            {t('exercise.variant')}
+          </label>
+          <select
+            id={id}
+            className="field"
+            value={draft.variant ?? variants[0]}
+            onChange={({ target }) => editDraft({ ...draft, variant: target.value })}
+          >
+            {variants.map((variant) => (
+              <option key={variant} value={variant}>
+                {findExerciseDefinition(draft.algorithm, variant)?.variantLabel ?? variant}
+              </option>
+            ))}
+          </select>
+        </div>
+      )}
+    </>
+  );
+}
+
+function ConventionFields({ draft, definition }: FieldProps): ReactNode {
+  const { t } = useTranslation();
+  const conventions = definition.conventions
+    // Only the answer under textbook timing uses the counting conventions.
+    .filter(({ storedIn }) => storedIn === 'params' || draft.timing === 'textbook')
+    .map((one) => {
+      const index = one.options.findIndex(({ value }) => value === draft.conventions[one.id]);
+      return { ...one, selected: Math.max(0, index) };
+    });
+  if (conventions.length === 0) return null;
+  const count = conventions.filter(({ selected }) => selected > 0).length;
+  return (
+    <details className="exercise__conventions">
+      <summary>
+        {count === 0 ? t('exercise.conventions') : t('exercise.conventionsChanged', { count })}
+      </summary>
+      {conventions.map(({ id, label, options, selected }) => (
+        <label key={id}>
+          {label}
+          <select
+            className="field"
+            value={selected}
+            onChange={({ target }) => {
+              const value = options[target.selectedIndex]?.value;
+              if (value !== undefined)
+                editDraft({ ...draft, conventions: { ...draft.conventions, [id]: value } });
+            }}
+          >
+            {options.map((option, index) => (
+              <option key={option.label} value={index}>
+                {option.label}
+              </option>
+            ))}
+          </select>
+        </label>
+      ))}
+    </details>
+  );
+}

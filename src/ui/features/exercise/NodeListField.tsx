@@ -1,0 +1,74 @@
+/** A field that names nodes, such as those that have crashed. They can be typed or tapped. */
+import type { ReactNode } from 'react';
+import { useId } from 'react';
+import { useTranslation } from 'react-i18next';
+import { Button } from '../../components/Button';
+import { Toolbar } from '../../components/Toolbar';
+import { editDraft } from './draftStore';
+import type { NodeField } from './exerciseDraft';
+import { listNamedNodes } from './exerciseDraft';
+import type { FieldProps } from './fieldParts';
+import { FieldProblem, getInputProps } from './fieldParts';
+
+/** With more nodes, the buttons would fill the form, and typing is quicker. */
+const MAX_NODE_BUTTONS = 16;
+
+export function NodeListField(props: FieldProps & { readonly field: NodeField }): ReactNode {
+  const { field, draft, values, nodes, problems, definition } = props;
+  const { t } = useTranslation();
+  const id = useId();
+  const ids = nodes.map((node) => node.id);
+  const down = definition.fields.includes('down') ? listNamedNodes(values.down, nodes) : [];
+  const live = field === 'starters' ? ids.filter((node) => !down.includes(node)) : undefined;
+  const selected = listNamedNodes(values[field], nodes, live);
+  const isAll = live !== undefined && live.every((node) => selected.includes(node));
+  const setText = (text: string): void => editDraft({ ...draft, [field]: text });
+  const toggle = (node: string): void => {
+    // The first starter that the user picks replaces the default one.
+    const isOnlyChoice = field === 'leader' || (field === 'starters' && draft[field] === undefined);
+    if (selected.includes(node) && !(isOnlyChoice && field === 'starters'))
+      setText(selected.filter((other) => other !== node).join(', '));
+    else setText(isOnlyChoice ? node : [...selected, node].join(', '));
+  };
+  const label = t(`exercise.${field}`);
+  return (
+    <div className="exercise__row exercise__row--nodes">
+      <label htmlFor={id} className="exercise__label">
+        {label}
+      </label>
+      <input
+        {...getInputProps(field, problems)}
+        id={id}
+        placeholder={t(`exercise.${field}.empty`)}
+        value={values[field]}
+        onChange={({ target }) => setText(target.value)}
+      />
+      {ids.length <= MAX_NODE_BUTTONS && (
+        <Toolbar label={t('exercise.choose', { field: label })} className="exercise__chips">
+          {ids.map((node) => (
+            <Button
+              key={node}
+              className="button--outlined"
+              label={node}
+              pressed={selected.includes(node)}
+              onPress={() => toggle(node)}
+            >
+              {node}
+            </Button>
+          ))}
+          {live !== undefined && (
+            <Button
+              className="button--outlined"
+              label={t('exercise.all')}
+              pressed={isAll}
+              onPress={() => setText(isAll ? '' : 'all')}
+            >
+              {t('exercise.all')}
+            </Button>
+          )}
+        </Toolbar>
+      )}
+      <FieldProblem field={field} problems={problems} />
+    </div>
+  );
+}

@@ -1,0 +1,169 @@
+/** The editable table of the servers' logs or zxids, terms and votes, with one row per server. */
+import type { ClipboardEvent, KeyboardEvent, ReactNode } from 'react';
+import { useId, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
+import { useTranslation } from 'react-i18next';
+import { getTermTintStyle } from '../../lib/termTint';
+import { editDraft } from './draftStore';
+import { EMPTY_ROW } from './exerciseDraft';
+import type { FieldProps } from './fieldParts';
+import { FieldProblem, getInputProps } from './fieldParts';
+import type { GridColumn } from './gridEditing';
+import { pasteRows, setCells, setLogEntries, splitLines, splitLogEntries } from './gridEditing';
+
+const MIN_LOG_COLUMNS = 6;
+const OTHER_COLUMNS = ['zxids', 'terms', 'votes'] as const;
+
+/** `at` is the position among the visible columns. */
+interface CellPosition {
+  readonly row: number;
+  readonly at: number;
+}
+
+/** Returns the cell that a key moves to. Left and right first move the caret within the text. */
+function findKeyTarget(
+  { key, shiftKey, currentTarget }: KeyboardEvent<HTMLInputElement>,
+  { row, at }: CellPosition,
+): CellPosition | null {
+  const { selectionStart, selectionEnd, value } = currentTarget;
+  if (shiftKey) return null;
+  if (key === 'ArrowUp') return { row: row - 1, at };
+  if (key === 'ArrowDown') return { row: row + 1, at };
+  if (key === 'Enter') return { row: row + 1, at: 0 };
+  if (key === 'ArrowRight' && selectionEnd === value.length) return { row, at: at + 1 };
+  const movesLeft = key === 'ArrowLeft' ? selectionStart === 0 : key === 'Backspace' && !value;
+  return movesLeft ? { row, at: at - 1 } : null;
+}
+
+/** `unit` is the algorithm's word for an entry's number: term, ballot or epoch. */
+export function ServerGrid(props: FieldProps & { readonly unit: string }): ReactNode {
+  const { draft, definition, nodes, problems, unit } = props;
+  const { t } = useTranslation();
+  const id = useId();
+  const body = useRef<HTMLTableSectionElement>(null);
+  const [active, setActive] = useState<CellPosition>({ row: 0, at: 0 });
+  const [rejectedLines, setRejectedLines] = useState(0);
+  const kind = definition.fields.includes('logs') ? 'logs' : 'zxids';
+  const rows = nodes.map((_, row) => draft.rows[row] ?? EMPTY_ROW);
+  // There is always an empty column for the next entry.
+  const logColumns = Math.max(MIN_LOG_COLUMNS, ...rows.map(({ logs }) => logs.length + 1));
+  const others = OTHER_COLUMNS.filter((field) => definition.fields.includes(field));
+  const columns: readonly GridColumn[] = [
+    ...Array.from({ length: kind === 'logs' ? logColumns : 0 }, (_, index) => index),
+    ...others,
+  ];
+  const focusCell = ({ row, at }: CellPosition): void =>
+    body.current?.rows[row]?.querySelectorAll('input')[at]?.focus();
+
+  const type = (row: number, column: GridColumn, text: string): void => {
+    setRejectedLines(0);
+    if (typeof column === 'string') return editDraft(setCells(draft, row, column, text));
+    // A separator moves on to the next entry. A phone's number pad has only a period or a comma.
+    const entries = text.trimStart().split(/[\s,.;]+/);
+    flushSync(() =>
+      editDraft(
+        setLogEntries(
+          draft,
+          row,
+          column,
+          entries.slice(0, entries.length > 1 && entries.at(-1) === '' ? -1 : undefined),
+        ),
+      ),
+    );
+    if (entries.length > 1) focusCell({ row, at: column + entries.length - 1 });
+  };
+  const paste = (row: number, column: GridColumn, event: ClipboardEvent): void => {
+    const text = event.clipboardData.getData('text');
+    const cells = typeof column === 'number' ? splitLogEntries(text) : splitLines(text);
+    if (cells.length <= 1) return;
+    event.preventDefault();
+    const pasted = pasteRows(draft, nodes, { row, column }, text);
+    setRejectedLines(pasted === null ? splitLines(text).length : 0);
+    if (pasted !== null) editDraft(pasted);
+  };
+  const renderCell = (node: string, row: number, column: GridColumn, at: number): ReactNode => {
+    const isEntry = typeof column === 'number';
+    const value = (isEntry ? rows[row]?.logs[column] : rows[row]?.[column]) ?? '';
+    const name = isEntry
+      ? t('exercise.index', { index: column + 1 })
+      : t(`exercise.column.${column}`, { unit });
+    const input = getInputProps(`${isEntry ? 'logs' : column}.${node}`, problems);
+    const isTabStop =
+      row === Math.min(active.row, nodes.length - 1) &&
+      at === Math.min(active.at, columns.length - 1);
+    return (
+      <td key={column} className={isEntry ? 'exercise__entry' : `exercise__${column}`}>
+        <input
+          {...input}
+          aria-label={t('exercise.cell', { node, column: name })}
+          inputMode={isEntry || column === 'terms' ? 'decimal' : 'text'}
+          placeholder={isEntry ? '' : column === 'zxids' ? '0' : t('exercise.auto')}
+          style={isEntry && /^[1-9]\d*$/.test(value) ? getTermTintStyle(Number(value)) : undefined}
+          tabIndex={isTabStop ? 0 : -1}
+          value={value}
+          onFocus={(event) => {
+            input.onFocus(event);
+            setActive({ row, at });
+          }}
+          onChange={({ target }) => type(row, column, target.value)}
+          onPaste={(event) => paste(row, column, event)}
+          onKeyDown={(event) => {
+            const target = findKeyTarget(event, { row, at });
+            if (target === null) return;
+            event.preventDefault();
+            focusCell(target);
+          }}
+        />
+      </td>
+    );
+  };
+  return (
+    <div className="exercise__row">
+      <span id={id} className="exercise__label">
+        {t(`exercise.grid.${kind}`)}
+      </span>
+      <div className="exercise__stack">
+        <p id={`${id}-hint`} className="exercise__hint">
+          {t(`exercise.gridHint.${kind}`, { unit })}{' '}
+          {others.includes('terms') && t('exercise.gridHint.auto')}
+        </p>
+        <div className="exercise__grid" data-scrolls>
+          <table role="grid" aria-labelledby={id} aria-describedby={`${id}-hint`}>
+            <thead>
+              <tr>
+                <th scope="col">{t('exercise.server')}</th>
+                {columns.map((column) => (
+                  <th key={column} scope="col">
+                    {typeof column === 'number'
+                      ? column + 1
+                      : t(`exercise.column.${column}`, { unit })}
+                  </th>
+                ))}
+              </tr>
+            </thead>
+            <tbody ref={body}>
+              {nodes.map((node, row) => (
+                <tr key={row}>
+                  <th scope="row">{node.id}</th>
+                  {columns.map((column, at) => renderCell(node.id, row, column, at))}
+                </tr>
+              ))}
+            </tbody>
+          </table>
+        </div>
+        {rejectedLines > 0 && (
+          <p className="exercise__problem" role="alert">
+            {t('exercise.tooManyRows', { count: rejectedLines })}
+          </p>
+        )}
+        {Object.keys(problems)
+          .filter((field) => /^(logs|zxids|terms|votes)\b/.test(field))
+          .map((field) => {
+            const node = field.split('.')[1];
+            const prefix = node === undefined ? '' : `${node}: `;
+            return <FieldProblem key={field} field={field} problems={problems} prefix={prefix} />;
+          })}
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,106 @@
+/** What the user has entered in the exercise form, and the defaults for everything else. */
+import { getOwnProperty } from '../../../lib/getOwnProperty';
+import type { PerNodeExerciseField } from '../../../scenario/exercise/definitionTypes';
+import { findExerciseDefinition } from '../../../scenario/exercise/definitions';
+import type { ExerciseValues } from '../../../scenario/exercise/exerciseScenario';
+import { parseNodeField } from '../../../scenario/exercise/exerciseScenario';
+import type { ExerciseNode } from '../../../scenario/exercise/parseIds';
+import { orderNodes, parseIds } from '../../../scenario/exercise/parseIds';
+import type { ExerciseDefinition } from '../../../scenario/types';
+
+export const NODE_FIELDS = ['leader', 'down', 'starters'] as const;
+export type NodeField = (typeof NODE_FIELDS)[number];
+
+/** One server's cells. The log has one string per index, which is empty where there is a gap. */
+export interface GridRow {
+  readonly logs: readonly string[];
+  readonly zxids: string;
+  readonly terms: string;
+  readonly votes: string;
+}
+
+export const EMPTY_ROW: GridRow = { logs: [], zxids: '', terms: '', votes: '' };
+
+/** A text field that is left out has its default, which follows the algorithm and the IDs. */
+export interface ExerciseDraft
+  extends
+    Pick<ExerciseValues, 'algorithm' | 'variant' | 'timing' | 'conventions'>,
+    Partial<Pick<ExerciseValues, 'ids' | NodeField>> {
+  /** The last IDs that could be parsed. The other fields use them while `ids` is being typed. */
+  readonly validIds?: string;
+  /** Rows are stored by position, so that renaming the servers keeps their logs. */
+  readonly rows: readonly GridRow[];
+}
+
+export interface ResolvedDraft {
+  readonly definition: ExerciseDefinition;
+  readonly nodes: readonly ExerciseNode[];
+  readonly values: ExerciseValues;
+}
+
+export function createDraft(algorithm: string): ExerciseDraft {
+  return { algorithm, variant: null, timing: 'textbook', conventions: {}, rows: [] };
+}
+
+export function setDraftIds(draft: ExerciseDraft, ids: string): ExerciseDraft {
+  return { ...draft, ids, ...(parseIds(ids).ok && { validIds: ids }) };
+}
+
+/** Returns the nodes that a field names, or none if its text is invalid. */
+export function listNamedNodes(...args: Parameters<typeof parseNodeField>): readonly string[] {
+  const named = parseNodeField(...args);
+  return named.ok ? named.value : [];
+}
+
+/** Fills in the defaults. The draft's algorithm must support exercises. */
+export function resolveDraft(draft: ExerciseDraft): ResolvedDraft {
+  const { algorithm, variant, timing, conventions, rows } = draft;
+  const definition = findExerciseDefinition(algorithm, variant);
+  if (definition === null) throw new Error(`${algorithm} does not support exercises.`);
+  const { exampleIds = '1-5', startsWithCrashedLeader, fields } = definition;
+  const parsed = parseIds(draft.validIds ?? exampleIds);
+  const nodes = parsed.ok ? parsed.value : [];
+  const highest = startsWithCrashedLeader && orderNodes(nodes, 'descending')[0]?.id;
+  const leader = draft.leader ?? highest ?? '';
+  // An invalid leader is reported once, beside its own field.
+  const down =
+    draft.down ?? (startsWithCrashedLeader ? (listNamedNodes(leader, nodes)[0] ?? '') : '');
+  const crashed = fields.includes('down') ? listNamedNodes(down, nodes) : [];
+  const starters = draft.starters ?? nodes.find(({ id }) => !crashed.includes(id))?.id ?? '';
+  const readColumn = (field: PerNodeExerciseField) =>
+    Object.fromEntries(nodes.map(({ id }, at) => [id, [rows[at]?.[field] ?? ''].flat().join(' ')]));
+  const values: ExerciseValues = {
+    algorithm,
+    variant,
+    timing,
+    conventions,
+    ids: draft.ids ?? exampleIds,
+    leader,
+    down,
+    starters,
+    logs: readColumn('logs'),
+    zxids: readColumn('zxids'),
+    terms: readColumn('terms'),
+    votes: readColumn('votes'),
+  };
+  return { definition, nodes, values };
+}
+
+/** Creates the draft of an existing exercise. Fields that have their default keep following the IDs. */
+export function createDraftFromValues(values: ExerciseValues): ExerciseDraft {
+  const { algorithm, variant, timing, conventions } = values;
+  const base = setDraftIds({ algorithm, variant, timing, conventions, rows: [] }, values.ids);
+  const rows = resolveDraft(base).nodes.map(({ id }): GridRow => {
+    const read = (field: PerNodeExerciseField): string => getOwnProperty(values[field], id) ?? '';
+    const logs = read('logs').match(/\S+/g) ?? [];
+    return { logs, zxids: read('zxids'), terms: read('terms'), votes: read('votes') };
+  });
+  return NODE_FIELDS.reduce<ExerciseDraft>(
+    (draft, field) =>
+      resolveDraft(draft).values[field] === values[field] ||
+      !resolveDraft(draft).definition.fields.includes(field)
+        ? draft
+        : { ...draft, [field]: values[field] },
+    { ...base, rows },
+  );
+}

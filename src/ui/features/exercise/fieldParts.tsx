@@ -1,0 +1,85 @@
+/** The parts that several fields of the exercise form share. */
+import type { FocusEvent, ReactNode } from 'react';
+import { useId } from 'react';
+import type { ExerciseProblems } from '../../../scenario/exercise/exerciseScenario';
+import type { ExerciseDraft, ResolvedDraft } from './exerciseDraft';
+
+export interface FieldProps extends ResolvedDraft {
+  readonly draft: ExerciseDraft;
+  readonly problems: ExerciseProblems;
+}
+
+export const getProblemId = (field: string): string => `exercise-problem-${field}`;
+
+/** The attributes of a text input. Its text is selected on focus, so that typing replaces a default. */
+export function getInputProps(field: string, problems: ExerciseProblems, hintId?: string) {
+  const isInvalid = problems[field] !== undefined;
+  const describedBy = [isInvalid && getProblemId(field), hintId].filter(Boolean).join(' ');
+  return {
+    className: 'field',
+    autoComplete: 'off',
+    autoCapitalize: 'off',
+    autoCorrect: 'off',
+    spellCheck: false,
+    'aria-invalid': isInvalid,
+    'aria-describedby': describedBy || undefined,
+    onFocus: (event: FocusEvent<HTMLInputElement>) => event.target.select(),
+  };
+}
+
+export function FieldProblem(props: {
+  readonly field: string;
+  readonly problems: ExerciseProblems;
+  readonly prefix?: string;
+}): ReactNode {
+  const { field, problems, prefix } = props;
+  const found = problems[field];
+  if (found === undefined) return null;
+  return (
+    <p id={getProblemId(field)} className="exercise__problem" role="alert">
+      {prefix}
+      {found.problem} {found.hint}
+    </p>
+  );
+}
+
+/** A row of radio buttons that look like toggle buttons. */
+export function ChoiceField<Value extends string>(props: {
+  readonly label: string;
+  readonly options: readonly { readonly value: Value; readonly label: string }[];
+  readonly value: Value;
+  readonly hint?: string;
+  readonly onChange: (value: Value) => void;
+}): ReactNode {
+  const id = useId();
+  return (
+    <div className="exercise__row">
+      <span id={id} className="exercise__label">
+        {props.label}
+      </span>
+      <div
+        className="exercise__chips"
+        role="radiogroup"
+        aria-labelledby={id}
+        aria-describedby={props.hint && `${id}-hint`}
+      >
+        {props.options.map(({ value, label }) => (
+          <label key={value} className="button button--outlined exercise__choice">
+            <input
+              type="radio"
+              name={id}
+              checked={value === props.value}
+              onChange={() => props.onChange(value)}
+            />
+            {label}
+          </label>
+        ))}
+        {props.hint !== undefined && (
+          <span id={`${id}-hint`} className="exercise__hint">
+            {props.hint}
+          </span>
+        )}
+      </div>
+    </div>
+  );
+}
