@@ -22,6 +22,7 @@ import type { SymbolLegend } from './symbolLegend';
 import { drawSymbolLegend } from './symbolLegend';
 import type { ExportTextFormatter } from './exportTextFormatter';
 import { SvgNode } from './svgTree';
+import { ROUND_US, hasRounds } from '../narration/rounds';
 
 const MARGIN = 24;
 const LEGEND_GAP = 12;
@@ -128,7 +129,10 @@ export function drawLeaderBarWithLegend(
   widthPx: number,
 ): SvgDrawing {
   const width = widthPx - 2 * MARGIN;
-  const leaderBar = drawLeaderBar(run, formatter, width, Math.max(1, run.frontier.us));
+  // Under textbook timing, the idle time after the last event would dwarf the election.
+  const endUs =
+    hasRounds(run) && run.ended?.reason === 'quiet' ? run.ended.us + ROUND_US : run.frontier.us;
+  const leaderBar = drawLeaderBar(run, formatter, width, Math.max(1, endUs));
   const legend = drawLeaderBarLegend([leaderBar], formatter, width);
   const shape = new SvgNode('g');
   renderReactToSvgTree(
