@@ -1,5 +1,8 @@
 /** A run with the swarm fuzzer's random faults, restricted to the user's settings and allowed faults. */
-import { supportsClientRequests } from '../../scenario/algorithmCompatibility';
+import {
+  getAlgorithmActionNames,
+  supportsClientRequests,
+} from '../../scenario/algorithmCompatibility';
 import { DEFAULT_NETWORK_DELAY_MS } from '../../scenario/defaultSettings';
 import type { Command, Scenario } from '../../scenario/types';
 import { pickRandomFaultClasses } from '../faultClasses';
@@ -11,6 +14,7 @@ import { JudgedRun } from './judgedRun';
 import { finishRun } from './playPlan';
 import type { PlayOptions, PlayedRun } from './playPlan';
 import { pickCluster, pickRunSeed } from './runPlans';
+import { SEARCH_FAULTS } from './searchFaults';
 import type { SearchFault } from './searchFaults';
 
 const CLASSES_BY_FAULT: Readonly<Record<SearchFault, readonly FaultClass[]>> = {
@@ -31,6 +35,9 @@ export function playSwarmRun(options: PlayOptions): PlayedRun {
   const classes = new Set<FaultClass>(faults.flatMap((fault) => CLASSES_BY_FAULT[fault]));
   classes.add('timeout');
   if (supportsClientRequests(algorithm)) classes.add('request');
+  // Actions such as membership changes are not among the faults, so only an unrestricted search uses them.
+  const isUnrestricted = faults.length === SEARCH_FAULTS.length;
+  if (isUnrestricted && getAlgorithmActionNames(algorithm).length > 0) classes.add('act');
   const {
     delayMs = DEFAULT_NETWORK_DELAY_MS,
     loss = 0,

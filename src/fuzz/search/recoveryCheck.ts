@@ -67,7 +67,8 @@ export class RecoveryCheck {
       }
     }
     this.facts = facts.length;
-    const leader = findAgreedLeader(this.run, this.listLiveCandidates(), 0);
+    const live = this.listLiveCandidates();
+    const leader = live.length === 0 ? null : findAgreedLeader(this.run, live, 0);
     if (leader !== this.leader) this.leaderSinceUs = us;
     this.leader = leader;
   }

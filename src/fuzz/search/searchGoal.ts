@@ -44,14 +44,15 @@ export function rankViolation(
 }
 
 /**
- * True if the scenario forces a timeout after the start, or acts on single messages. That alone
- * breaks the assumptions of many properties, so an expected violation could not be attributed to
- * a fault.
+ * True if the scenario forces a timeout after the start, acts on single messages or invokes an
+ * action. That alone breaks the assumptions of many properties, so an expected violation could not
+ * be attributed to a fault.
  */
 export function hasManualScheduling({ commands = [], initial }: Scenario): boolean {
   return commands.some(
     (command) =>
       'message' in command ||
+      command.do === 'act' ||
       (command.do === 'timeout' && (command.atMs !== 0 || initial?.leader !== undefined)),
   );
 }

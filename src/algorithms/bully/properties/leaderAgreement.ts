@@ -53,6 +53,16 @@ export interface LeaderDisagreement {
 }
 
 /**
+ * Under textbook timing, a node notices that it has no live coordinator only if the scenario tells
+ * it to. Until then, it cannot be expected to follow the highest node.
+ */
+function isWaitingToBeTold(world: WorldView, id: NodeId): boolean {
+  const { role, belief } = world.node(id);
+  if (role !== 'follower') return false;
+  return belief.leader === null || !world.node(belief.leader).up;
+}
+
+/**
  * Returns the first node that does not follow the live node with the highest ID among the given
  * nodes, or null if all of them do.
  */
@@ -63,9 +73,12 @@ function findDisagreement(
 ): LeaderDisagreement | null {
   const highest = findHighestLiveNode(world, group, run.rank);
   if (highest === null) return null;
+  const { waitsToStart } = run.params as AnyBullyParams;
   for (const node of group) {
     const { up, belief } = world.node(node);
-    if (up && belief.leader !== highest) return { node, believedLeader: belief.leader, highest };
+    if (!up || belief.leader === highest) continue;
+    if (waitsToStart && isWaitingToBeTold(world, node)) continue;
+    return { node, believedLeader: belief.leader, highest };
   }
   return null;
 }
