@@ -133,12 +133,14 @@ export async function runFuzzCommand(args: CliArgs, io: CliIo): Promise<ExitCode
       shown = progress.runs;
     },
   };
-  const found = await findCounterexample(target, { ...property, faults, runs }, host).finally(
-    () => {
-      advance(runs);
-      return threads.close();
-    },
-  );
+  let found: SearchResult;
+  try {
+    found = await findCounterexample(target, { ...property, faults, runs }, host);
+  } finally {
+    // Filling the bar erases it.
+    advance(runs);
+    await threads.close();
+  }
   const result = addLinkToResult(found, target.algorithm);
   printSubcommandOutput(args, io, { json: result, summarize: () => summarize(result, target) });
   return getExitCode(result);
