@@ -81,13 +81,15 @@ for (const { device, menu, options } of DEVICES) {
           .getByRole('button', { name: starter, exact: true })
           .click();
         await conclave.button('Show the answer').click();
-        await conclave.expectLeader(winner);
-        await conclave.expectPlaying(false);
-        for (const [type, count] of Object.entries(counts)) {
-          const line = conclave.details.getByText(type, { exact: true }).first().locator('..');
-          await expect(line).toContainText(String(count));
-          await expect(line).toBeInViewport({ ratio: 1 });
-        }
+        const answer = page.getByRole('region', { name: 'Answer', exact: true });
+        const total = Object.values(counts).reduce((sum, count) => sum + count);
+        const lines = [
+          answer.getByRole('heading', { name: `Winner: ${winner}`, exact: true }),
+          ...Object.entries({ Messages: total, ...counts }).map(([type, count]) =>
+            answer.getByRole('row', { name: `${type} ${count}`, exact: true }),
+          ),
+        ];
+        for (const line of lines) await expect(line).toBeInViewport({ ratio: 1 });
         expect(await getActionCount()).toBeLessThanOrEqual(MAX_ACTIONS);
       });
     }
@@ -117,6 +119,7 @@ test('an error is linked to its field, and nothing typed is lost', LONG, async (
   const link = new URL(page.url()).hash;
   await page.keyboard.press('Control+z');
   await expect(conclave.node('n5')).toBeVisible();
+  await expect.poll(() => conclave.getLinkInUrl()?.document['algorithm']).toBe('raft');
 
   await conclave.openWithFullLoad(link);
   await openForm(page);
@@ -162,7 +165,9 @@ test(
         await page.getByRole('radio', { name: algorithm }).click();
         await page.getByRole('radio', { name: timing }).click();
         await conclave.button('Show the answer').click();
-        await expect(page.getByRole('combobox', { name: 'Algorithm' })).toContainText(algorithm);
+        await expect(
+          page.getByRole('combobox', { name: 'Algorithm' }).locator(':checked'),
+        ).toContainText(algorithm);
         await expect(conclave.dialog).toHaveCount(0);
         await expect(conclave.leaders, `${algorithm}, ${timing}`).toHaveCount(1);
       }

@@ -25,6 +25,7 @@ import { lessonPlayerTexts } from '../../i18n/en/lessonPlayer';
 import { scenarioLibraryTexts } from '../../i18n/en/scenarioLibrary';
 import { timelineTexts } from '../../i18n/en/timeline';
 import { legendTexts } from '../../i18n/en/legend';
+import { logGridTexts } from '../../i18n/en/logGrid';
 import { menuTexts } from '../../i18n/en/menus';
 import { noticeTexts } from '../../i18n/en/notices';
 import { offlineTexts } from '../../i18n/en/offline';
@@ -52,6 +53,7 @@ const catalog: { readonly [key: string]: string } = {
   ...detailsPanelTexts,
   ...timelineTexts,
   ...legendTexts,
+  ...logGridTexts,
   ...menuTexts,
   ...noticeTexts,
   ...offlineTexts,

@@ -3,6 +3,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../../../algorithms/registry';
 import type { Algorithm } from '../../../engine/protocol';
 import { buildExerciseScenario } from '../../../scenario/exercise/exerciseScenario';
+import { findScenarioLibraryEntry } from '../../../scenario/scenarioLibrary';
 import { draftStore, editDraft, restoreReplacedDraft, startDraftFromRun } from './draftStore';
 import { createDraft, resolveDraft, setDraftIds } from './exerciseDraft';
 import type { GridColumn } from './gridEditing';
@@ -65,4 +66,16 @@ it('starts from the open exercise once, and can restore what that replaced', asy
   restoreReplacedDraft();
   startDraftFromRun(built.scenario, algorithm);
   expect(draftStore.getState().draft).toEqual(typed);
+});
+
+it.each([
+  ['bully/tanenbaum', { down: '7', starters: '4' }],
+  ['ring/tanenbaum', { variant: 'list', starters: '3, 6' }],
+  ['raft/figure-7-f', { starters: 'f', logs: { b: '1 1 1 4' } }],
+  ['zookeeper-fle/by-zxid', { zxids: { 1: '1.3' } }],
+])('starts from the library scenario %s', async (id, values) => {
+  const loaded = (await findScenarioLibraryEntry(id))?.load();
+  if (loaded?.ok !== true) throw new Error(`${id} did not load`);
+  startDraftFromRun(loaded.value.scenario, loaded.value.algorithm);
+  expect(resolveDraft(draftStore.getState().draft).values).toMatchObject(values);
 });
