@@ -122,7 +122,7 @@ test('an error is linked to its field, and nothing typed is lost', LONG, async (
   await expect.poll(() => conclave.getLinkInUrl()?.document['algorithm']).toBe('raft');
 
   await conclave.openWithFullLoad(link);
-  await openForm(page);
+  await conclave.button('Edit').click();
   await expect(getField(page, 'Node IDs')).toHaveValue('P1, P2, P3');
   await expect(starters).toHaveValue('P2');
 });

@@ -10,6 +10,7 @@ export const exerciseAnswerTexts = {
   'exerciseAnswer.noVotes': '{{candidate}} has only its own vote.',
   'exerciseAnswer.show': 'Show the answer',
   'exerciseAnswer.restart': 'Back to the start',
+  'exerciseAnswer.edit': 'Edit',
   'exerciseAnswer.messages': 'Messages',
   'exerciseAnswer.messagesSoFar': 'Messages so far',
   'exerciseAnswer.time': 'Time in message delays',

@@ -1,6 +1,8 @@
 /** Texts for the "New exercise" form. */
 export const exerciseFormTexts = {
   'exercise.loadFailed': 'The algorithm could not be loaded. Check your connection.',
+  'exercise.unsupported':
+    'The open exercise has settings or commands that this form lacks, so it was not copied here.',
   'exercise.restore': 'Restore the previous input',
   'exercise.reset': 'Reset',
   'exercise.algorithm': 'Algorithm',

@@ -79,7 +79,7 @@ export function ExerciseDialog(): ReactNode {
   const shown = useApp();
   const app = useStore(comparisonStore, ({ now }) => now?.own) ?? shown;
   useLayoutEffect(() => startDraftFromRun(app.session.scenario, app.session.algorithm), [app]);
-  const { draft, replaced } = useStore(draftStore);
+  const { draft, replaced, isRunUnsupported } = useStore(draftStore);
   const algorithm = useAlgorithm(draft.algorithm);
   const form = useRef<HTMLFormElement>(null);
   const [hasLoadFailed, setLoadFailed] = useState(false);
@@ -127,6 +127,7 @@ export function ExerciseDialog(): ReactNode {
         void submit('answer');
       }}
     >
+      {isRunUnsupported && <p className="exercise__hint">{t('exercise.unsupported')}</p>}
       {replaced !== null && (
         <Button
           className="button--outlined exercise__restore"

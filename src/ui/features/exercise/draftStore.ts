@@ -15,6 +15,8 @@ interface DraftState {
   readonly source: string | null;
   /** Unsubmitted changes that were replaced, which the user can restore. */
   readonly replaced: ExerciseDraft | null;
+  /** True if the open run is an exercise with settings or commands that the form lacks. */
+  readonly isRunUnsupported: boolean;
 }
 
 export const draftStore = createStore<DraftState>(() => ({
@@ -22,6 +24,7 @@ export const draftStore = createStore<DraftState>(() => ({
   isEdited: false,
   source: null,
   replaced: null,
+  isRunUnsupported: false,
 }));
 
 export function editDraft(draft: ExerciseDraft): void {
@@ -56,7 +59,9 @@ export function restoreReplacedDraft(): void {
 /** Starts from the open run if it is an exercise that the form has not shown yet. */
 export function startDraftFromRun(scenario: Scenario, algorithm: Algorithm): void {
   const { source, isEdited } = draftStore.getState();
-  const values = scenario.timing === 'textbook' ? readExerciseValues(scenario, algorithm) : null;
+  const isExercise = scenario.timing === 'textbook';
+  const values = isExercise ? readExerciseValues(scenario, algorithm) : null;
+  draftStore.setState({ isRunUnsupported: isExercise && values === null });
   if (values === null) {
     const isSupported = listExerciseAlgorithms().some(({ id }) => id === scenario.algorithm);
     if (isSupported && source === null && !isEdited) replaceDraft(createDraft(scenario.algorithm));

@@ -22,6 +22,7 @@ import {
 } from '../../state/actions/exerciseActions';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { comparisonStore } from '../../state/context/comparisonStore';
+import { ActionButton } from '../actions/ActionButton';
 import './overviewAnswer.css';
 
 export function OverviewAnswer(): ReactNode {
@@ -29,6 +30,7 @@ export function OverviewAnswer(): ReactNode {
   const app = useApp();
   const { session, controls } = app;
   useSessionTick();
+  const isInLesson = useStore(app.stores.lesson, ({ active }) => active !== null);
   const answer = isAnswerReached(session) ? computeExerciseAnswer(session) : null;
   const counts = answer ?? countUpToPlayhead(session);
   if (counts === null) return null;
@@ -45,6 +47,14 @@ export function OverviewAnswer(): ReactNode {
         >
           {label}
         </Button>
+        {!isInLesson && (
+          <ActionButton
+            action="exercise"
+            label={t('exerciseAnswer.edit')}
+            showLabel
+            className="button--outlined"
+          />
+        )}
       </div>
       <Counts counts={counts} isFinal={answer !== null} />
       <Conventions conventions={counts.conventions} />

@@ -4,8 +4,7 @@ import type { Convention } from '../../../scenario/types';
 import type { RunView } from '../../../session/types';
 import type { App } from '../context/appContext';
 
-/** An exercise ends by itself long before these limits, which only bound the work. */
-const MAX_RUN_US = 10_000_000;
+/** An exercise ends by itself long before this limit, which only bounds the work. */
 const MAX_EVENTS = 100_000;
 
 /** True once the playhead has passed the last event. Events on hold may still change the answer. */
@@ -14,7 +13,9 @@ export function isAnswerReached({ ended, playhead, frontier }: RunView): boolean
 }
 
 export function seekToAnswer({ session, controls }: App): void {
-  session.computeTo(MAX_RUN_US, MAX_EVENTS);
+  // Computing up to a time would stretch the leader bar far past the last event.
+  session.seekEvent(session.frontier.event);
+  for (let step = 0; step < MAX_EVENTS && session.stepForward(); step++);
   controls.seekEvent(session.frontier.event);
 }
 
