@@ -238,6 +238,8 @@ function trackPendingRequest({ pending }: CheckerState, step: Step): void {
   if (isDone || getNewLeaderTransition(step) !== null) pending.delete('request');
   if (pending.get('request') !== undefined || step.event.kind !== 'request') return;
   if (after.commitIndex >= log.length) return;
+  // A lease read appends nothing, and entries of earlier terms cannot be committed on their own.
+  if (log.chunks.at(-1)?.at(-1)?.term !== currentTerm) return;
   pending.set('request', { node, term: currentTerm, index: log.length, us: step.event.us });
 }
 

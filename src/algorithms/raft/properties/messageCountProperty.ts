@@ -139,7 +139,7 @@ export const raftMessageCountProperty: Property = {
   source: 'Raft §5.2, §5.3',
   start: (run) => {
     const { members } = run.params as RaftParams;
-    const others = (members ?? run.candidates.length) - 1;
+    const others = Math.min(members ?? Infinity, run.candidates.length) - 1;
     const checkerState: CheckerState = {
       ballots: createRewindableMap(),
       counted: createRewindableMap(),
