@@ -21,8 +21,24 @@ export const RECOVERY_PROPERTY = {
 /** A message or disk write that takes more than this share of the shortest timeout is a fault. */
 const MAX_DELAY_SHARE = 1 / 3;
 
+/** Timeouts may differ from their default proportions by this factor, as in the fuzzer's trials. */
+const MAX_DISPROPORTION = 1.3;
+
+/** Other proportions may keep a correct algorithm from ever settling, as a slow heartbeat does. */
+function hasUsualProportions({ algorithm, given }: RunSpec): boolean {
+  const ratios = algorithm.params
+    .filter(({ unit, shape }) => unit === 'ms' && shape !== 'numbers')
+    .flatMap(({ name, default: usual }) =>
+      [usual].flat().map((ms, index) => Number([given[name]].flat()[index]) / Number(ms)),
+    )
+    .filter(Number.isFinite);
+  return ratios.length === 0 || Math.max(...ratios) <= MAX_DISPROPORTION * Math.min(...ratios);
+}
+
 /** False if the algorithm or its parameters do not promise a leader after faults. */
-export function isRecoveryRequired({ algorithm, params, given }: RunSpec): boolean {
+export function isRecoveryRequired(spec: RunSpec): boolean {
+  const { algorithm, params, given } = spec;
+  if (!hasUsualProportions(spec)) return false;
   // Under textbook timing, nodes detect no failures by themselves.
   if (algorithm.recovers === false || given['timing'] === 'textbook') return false;
   if (algorithm.getParamWarnings?.(params).includes('doubt.noLeader') === true) return false;

@@ -76,6 +76,22 @@ describe('the counterexample search', () => {
     });
   });
 
+  it.each<Partial<Scenario>>([
+    { params: { members: 5 } },
+    {
+      algorithm: 'paxos',
+      params: { variant: 'multi', retryMs: [35, 35] },
+      network: { delayMs: 10 },
+    },
+    { algorithm: 'bully', timing: 'textbook' },
+  ])('reports no bug with the settings %j', async (settings) => {
+    const target = await loadSearchTarget({ ...createScenario('raft'), ...settings });
+    const options = resolveSearchOptions(target, {});
+    const job = { task: 'search', scenario: target.scenario, options, from: 0, to: 96 } as const;
+    const { findings } = runSearchJob(target, job) as SearchRangeResult;
+    expect(findings.filter(({ rank }) => rank < RANKS.expected)).toEqual([]);
+  });
+
   it.each(ids)('reports no bug in any variant of %s', async (id) => {
     const { variantNames } = (await loadSearchTarget(createScenario(id))).algorithm;
     for (const variant of variantNames.length === 0 ? [undefined] : variantNames) {
