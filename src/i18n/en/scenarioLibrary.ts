@@ -20,11 +20,13 @@ export const scenarioLibraryTexts = {
   'library.sections': 'Library sections',
   'library.section.lessons': 'Lessons',
   'library.section.scenarios': 'Scenarios',
+  'library.section.textbook': 'Textbook',
   'library.section.drafts': 'Your lessons',
   'library.lessons': 'Lessons',
   'library.scenes': 'Ready-made scenes with questions',
   'library.exercise': 'Enter a question from your textbook, with its own IDs.',
   'library.essentials': 'Essential scenarios',
+  'library.textbook': 'Textbook exercises',
   'library.ownerSection': 'More scenarios: {{owner}}',
 
   'library.lesson': 'Lesson',
@@ -43,6 +45,7 @@ export const scenarioLibraryTexts = {
   'library.keywords.time': 'timing',
   'library.keywords.handOver': 'handover',
   'library.keywords.messages': 'unreliable network',
+  'library.keywords.textbook': 'textbook exercise homework exam',
   'library.keywords.purpose': 'workload application',
 
   'library.addIntro':

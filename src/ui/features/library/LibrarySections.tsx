@@ -1,4 +1,4 @@
-/** The library without a search: lessons, essential scenarios, and the other scenarios by algorithm. */
+/** The library without a search: lessons, essential scenarios, textbook exercises, and the other scenarios by algorithm. */
 import { PencilLine } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Suspense, useId } from 'react';
@@ -24,7 +24,12 @@ export function LibrarySections({ items, openOwner, onAdded }: Props): ReactNode
   const { t } = useTranslation();
   const select = (kind: LibraryItem['kind']) => items.filter((item) => item.kind === kind);
   const essentials = items.filter((item) => item.kind === 'scenario' && item.isEssential);
-  const others = select('scenario').filter((item) => !essentials.includes(item));
+  const textbook = items
+    .filter((item) => item.kind === 'scenario' && item.example.citation !== undefined)
+    .sort((a, b) => (a.owners[0] ?? '').localeCompare(b.owners[0] ?? ''));
+  const others = select('scenario').filter(
+    (item) => !essentials.includes(item) && !textbook.includes(item),
+  );
   return (
     <>
       <div className="library__group" data-section="lessons" tabIndex={-1}>
@@ -60,6 +65,9 @@ export function LibrarySections({ items, openOwner, onAdded }: Props): ReactNode
           layout="tiles"
           onAdded={onAdded}
         />
+        <div className="library__group" data-section="textbook" tabIndex={-1}>
+          <Section title={t('library.textbook')} items={textbook} layout="rows" onAdded={onAdded} />
+        </div>
         {[...new Set([openOwner, ...ALGORITHM_AND_WORKLOAD_NAMES.keys()])].map((owner) => (
           <Section
             key={owner}

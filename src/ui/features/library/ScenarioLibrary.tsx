@@ -28,7 +28,7 @@ registerUiTranslations(glossaryTexts);
 
 const MAX_SEARCH_RESULTS = 30;
 const NO_LESSONS: readonly LessonCatalogEntry[] = [];
-const SECTIONS = ['lessons', 'scenarios', 'drafts'] as const;
+const SECTIONS = ['lessons', 'scenarios', 'textbook', 'drafts'] as const;
 
 type LibrarySection = (typeof SECTIONS)[number];
 

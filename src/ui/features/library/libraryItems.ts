@@ -58,7 +58,7 @@ function getVariantSearchNames({ algorithm, variant }: ExampleScenario): readonl
 }
 
 function createScenarioItem(example: ExampleScenario, t: TFunction): LibraryScenarioItem {
-  const { id, title, owner, algorithm, variant, level, question, watch, point } = example;
+  const { id, title, owner, algorithm, variant, level, question, watch, point, citation } = example;
   const { essentials = [] } = getLibraryListing(owner.id);
   const isWorkload = owner.id !== algorithm;
   const levelName = t(`library.level.${level}`);
@@ -66,21 +66,29 @@ function createScenarioItem(example: ExampleScenario, t: TFunction): LibraryScen
     kind: 'scenario',
     id,
     title,
-    subtitle: t('library.scenarioSubtitle', { owner: owner.name, level: levelName }),
+    subtitle: citation
+      ? `${citation.author}, ${citation.section}`
+      : t('library.scenarioSubtitle', { owner: owner.name, level: levelName }),
     example,
     isEssential: essentials.some((preset) => id === `${owner.id}/${preset}`),
     owners: [owner.id],
     fields: {
-      names: [...getSearchNames(owner.id), ...(isWorkload ? [] : getVariantSearchNames(example))],
-      title: [title],
+      names: [
+        ...getSearchNames(owner.id),
+        ...(isWorkload ? [] : getVariantSearchNames(example)),
+        citation?.author ?? '',
+      ],
+      // An author's own exercises rank above the other scenarios of the same variant.
+      title: citation ? [title, citation.author] : [title],
       // Index a variant's ID as a topic, which ranks below names, because the ID may be a common
       // word such as `lease`.
       topics: [
         levelName,
         t(`library.keywords.${question}`),
         isWorkload ? algorithm : (variant ?? ''),
+        ...(citation ? [citation.section, t('library.keywords.textbook')] : []),
       ],
-      text: [owner.name, watch, point],
+      text: [owner.name, watch, point, citation?.work ?? ''],
     },
   };
 }

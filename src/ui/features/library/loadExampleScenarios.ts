@@ -1,6 +1,7 @@
 /** Loads the built-in scenarios and their descriptions for the library and the command palette. */
 import { useEffect, useState } from 'react';
 import { algorithmRegistry } from '../../../algorithms/registry';
+import type { Citation } from '../../../engine/protocol';
 import type { ScenarioLibraryEntry } from '../../../scenario/scenarioLibrary';
 import {
   getAlgorithmLibraryEntries,
@@ -58,19 +59,24 @@ export function useExampleScenarios(): readonly ExampleScenario[] | 'failed' | n
   return found;
 }
 
+function formatCitation({ author, work, section }: Citation): string {
+  return `${author}, ${work}, ${section}`;
+}
+
 /**
- * Opens a built-in scenario with its title and description embedded, so that share links include
- * them.
+ * Opens a built-in scenario with its title, description and source embedded, so that share links
+ * include them.
  */
 export function openExampleScenario(
   { runAccess }: App,
-  { load, title, watch }: ExampleScenario,
+  { load, title, watch, citation }: ExampleScenario,
 ): void {
   const loaded = load();
   closeDialogAndFocusCaption();
   if (loaded.ok) {
     const { scenario } = loaded.value;
-    const about = [watch, scenario.about].filter(Boolean).join('\n\n');
+    const source = citation && `Source: ${formatCitation(citation)}.`;
+    const about = [watch, scenario.about, source].filter(Boolean).join('\n\n');
     const described: Scenario = { ...scenario, name: scenario.name ?? title, about };
     void runAccess.openScenario(described, 'start');
   } else pageStore.setState({ loadError: { from: 'file', problems: loaded.problems } });

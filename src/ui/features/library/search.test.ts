@@ -16,11 +16,6 @@ import { createLibrarySearch } from './search';
 const QUERIES: readonly (readonly [string, readonly string[], RegExp?])[] = [
   ['herd', ['lesson:course/3-the-herd', 'zookeeper/herd'], /zookeeper|term:watch/],
   ['thundering herd', ['lesson:course/3-the-herd', 'zookeeper/herd'], /zookeeper|term:watch/],
-  [
-    'Chang-Roberts',
-    ['lesson:ring', 'ring/all-initiators'],
-    /^ring\/(ascending|descending|broken-ring|winner-crashes)/,
-  ],
   ['bully', ['lesson:bully'], /^bully\//],
   [
     'liveness',
@@ -75,6 +70,16 @@ const QUERIES: readonly (readonly [string, readonly string[], RegExp?])[] = [
     /zookeeper\/|znode|sequential|herd/,
   ],
   ['kuberntes leader crash', ['kubernetes/typical'], /kubernetes/],
+  ['tanenbaum', ['bully/tanenbaum', 'ring/tanenbaum'], /bully|ring/],
+  ['van steen bully', ['bully/tanenbaum'], /bully|tanenbaum/],
+  ['coulouris ring', ['ring/coulouris'], /ring/],
+  ['cs425', [], /cs425/],
+  ['cs 425 bully', ['bully/cs425'], /cs425/],
+  ['chang roberts', ['ring/chang-roberts-best', 'ring/chang-roberts-worst', 'lesson:ring']],
+  ['Chang-Roberts', ['ring/chang-roberts-best', 'ring/chang-roberts-worst', 'lesson:ring']],
+  ['figure 7', ['raft/figure-7-a', 'raft/figure-7-d', 'raft/figure-7-f']],
+  ['raft fig. 8', ['raft/figure-8-d', 'raft/figure-8-e'], /raft/],
+  ['zxid', ['zookeeper-fle/by-zxid'], /zookeeper-fle|term:zxid/],
   [
     'ring worst case',
     ['ring/descending'],

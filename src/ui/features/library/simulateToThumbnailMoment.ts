@@ -2,6 +2,7 @@
 import type { LessonCatalogEntry, LessonScene } from '../../../lessons';
 import { loadLessonSceneScenario, seekSessionToPosition, startSceneDryRun } from '../../../lessons';
 import { getOwnProperty } from '../../../lib/getOwnProperty';
+import { hasRounds } from '../../../narration/rounds';
 import { loadProperties } from '../../../properties/registry';
 import type { Result } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
@@ -54,13 +55,17 @@ function advanceBeforeNextEvent(session: Session): void {
 
 /**
  * Simulates a scenario up to its most important moment or, if it defines none, until its first
- * leader is established.
+ * leader is established. An exercise stays in its first round, so that its answer is not shown.
  */
 async function runToHighlight(example: ExampleScenario, isNeeded: () => boolean) {
   const { scenario, algorithm } = unwrap(example.load());
   const point = scenario.point ?? { when: 'seated' };
   await loadProperties(algorithm.id, algorithm.workload?.id);
   const session = createSession({ ...scenario, point }, algorithm);
+  if (hasRounds(session)) {
+    session.seekUs(0);
+    return session;
+  }
   const step = (): boolean =>
     session.computeTo(Number.MAX_SAFE_INTEGER, EVENTS_PER_STEP) ||
     findHighlightEvent(session) >= 0 ||

@@ -76,6 +76,8 @@ export function createRunOpenSaveApi(ports: RunOpenSaveDependencies): RunOpenSav
   /** The fragment last written for the current run, or an empty string if there is none. */
   let currentFragment = '';
 
+  /** An exercise opens paused, so that it does not give its answer away. */
+  const shouldPlay = ({ timing }: Scenario): boolean => timing !== 'textbook' && ports.mayPlay();
   const showRun = (scenario: Scenario, algorithm: Algorithm, at?: number): void => {
     // Opening a different run ends any comparison.
     comparisonStore.setState({ now: null });
@@ -96,9 +98,9 @@ export function createRunOpenSaveApi(ports: RunOpenSaveDependencies): RunOpenSav
     if (algorithm === null || requestId !== latestRequestId) return;
     showRun(scenario, algorithm);
     if (from === 'firstReign') seekToEndOfFirstElection(session);
-    stores.player.setState({ playing: ports.mayPlay() });
+    stores.player.setState({ playing: shouldPlay(scenario) });
     ports.onOpened('push');
-    if (from === 'start') showScenarioIntro(scenario);
+    if (from === 'start') showScenarioIntro(stores, scenario);
   };
   const openPlace: RunOpenSaveApi['openAtPosition'] = async (
     scenario,
@@ -129,13 +131,13 @@ export function createRunOpenSaveApi(ports: RunOpenSaveDependencies): RunOpenSav
     const position = at?.event ?? scenario.view?.at;
     showRun(scenario, algorithm, position);
     // A link to a specific event opens paused.
-    stores.player.setState({ playing: position === undefined && ports.mayPlay() });
+    stores.player.setState({ playing: position === undefined && shouldPlay(scenario) });
     ports.onOpened(historyMode);
     codec?.showRunOpenedNotices(session, loaded, notes);
     if (answer?.by !== undefined) {
       showNotice({ key: 'notice.answer', values: { by: answer.by }, tone: 'info', way: null });
     }
-    if (historyMode !== 'again') showScenarioIntro(scenario);
+    if (historyMode !== 'again') showScenarioIntro(stores, scenario);
     if (beside !== undefined) void ports.compare?.(beside, false);
   };
   const open = async (
@@ -269,10 +271,12 @@ function toFailedResult(error: unknown): Result<never> {
 const MAX_ABOUT_LENGTH = 320;
 const MAX_ABOUT_LENGTH_SMALL = 110;
 
-function showScenarioIntro({ about }: Scenario): void {
+function showScenarioIntro({ view }: RunStores, { about, timing }: Scenario): void {
   const [first = ''] = about?.split('\n') ?? [];
-  if (first === '') return;
-  const maxLength = isSmallPage() ? MAX_ABOUT_LENGTH_SMALL : MAX_ABOUT_LENGTH;
+  const isExercise = timing === 'textbook';
+  // The Overview shows an exercise's question.
+  if (first === '' || (isExercise && view.getState().panel === 'overview')) return;
+  const maxLength = isSmallPage() && !isExercise ? MAX_ABOUT_LENGTH_SMALL : MAX_ABOUT_LENGTH;
   const isShort = first.length <= maxLength;
   const watch = isShort ? first : `${first.slice(0, first.lastIndexOf(' ', maxLength))} …`;
   const way = { key: 'notice.more', go: () => pageStore.setState({ dialog: 'about' }) };
