@@ -7,6 +7,7 @@ import type { RunView } from '../session/types';
 import { describeInitiallyDown } from './initiallyDownCaption';
 import type { KeyEvent } from './keyEvent';
 import { scenarioHighlightHooks } from './keyEventList';
+import { getStartEvent } from './rounds';
 import { getPlaybackCaption } from './playbackCaption';
 import { describeLeaderConflict, describeLeaderConflictBriefly } from './leaderConflictCaptions';
 import { describeInitialLeader, explainLeadershipStatus } from './explainLeadershipStatus';
@@ -52,7 +53,8 @@ export function getCurrentCaption(
   const down =
     event === 0 || run.trace.kind(event - 1) === 'start' ? describeInitiallyDown(run) : null;
   const alone = { keyEvent: null, more: null, leaderConflict: null, leadershipStatus: null };
-  if (event === 0) return down === null ? null : { ...alone, phrase: down, us: null };
+  if (event === 0 && down === null) return null;
+  if (down !== null && event <= getStartEvent(run)) return { ...alone, phrase: down, us: null };
   const highlight = scenarioHighlightHooks.getPhrase?.(run, event) ?? describeInitialLeader(run);
   const phrase = highlight ?? describeEvent(run, event - 1);
   const full = describeLeaderConflict(run, event);

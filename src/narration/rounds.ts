@@ -21,3 +21,15 @@ export function getRoundNumber(us: Micros): number {
 export function getRoundEndUs(round: number): Micros {
   return round * ROUND_US - 1;
 }
+
+/**
+ * Returns the event count at which an exercise is shown before it plays. Nodes take on the scenario's
+ * logs, terms and leader only when they start up, so the question includes these events.
+ */
+export function getStartEvent(run: RunView): number {
+  const { scenario, trace } = run;
+  let event = 0;
+  if (!hasRounds(run) || scenario.initial === undefined) return event;
+  while (event < trace.countAt(0) && trace.kind(event) === 'start') event++;
+  return event;
+}

@@ -14,6 +14,7 @@ import {
 import { explainWhyNodeLeads } from './explainLeadershipStatus';
 import { isRoutineMessage } from './notableEvents';
 import { formatNameList, createNarrationPhrase } from './phraseFormat';
+import { hasRounds } from './rounds';
 
 export type { StuckClusterDiagnosis } from './diagnoseMissingQuorum';
 
@@ -88,6 +89,8 @@ function findAwaitedRepair(run: RunView): StuckClusterDiagnosis | null {
     if (own?.values?.['node'] === node && !own.until)
       return { phrase: own, remedy: 'restart', node };
     const isRing = algorithm.presentation.layout === 'ring';
+    // Under textbook timing, another node may still win if the user makes it start an election.
+    if (!isRing && hasRounds(run)) return null;
     const key = isRing ? 'endRingBroken' : 'endAnswerLost';
     return { phrase: createNarrationPhrase(key, { node }), remedy: 'restart', node };
   }

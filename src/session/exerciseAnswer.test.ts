@@ -16,7 +16,7 @@ import type { ExerciseValues } from '../scenario/exercise/exerciseScenario';
 import { formatIds, orderNodes } from '../scenario/exercise/parseIds';
 import { findScenarioLibraryEntry } from '../scenario/scenarioLibrary';
 import type { Scenario } from '../scenario/types';
-import { computeExerciseAnswer } from './exerciseAnswer';
+import { computeExerciseAnswer, countUpToPlayhead } from './exerciseAnswer';
 import type { ExerciseAnswer } from './exerciseAnswer';
 import { runToEnd } from './runToEnd';
 
@@ -226,5 +226,22 @@ describe.each(VARIANTS)('random exercises for $id $variant', ({ id, variant }) =
         );
       }
     }
+  });
+});
+
+describe('the counts so far', () => {
+  it.each([
+    [true, [3, 8, 9, 15]],
+    [false, [2, 5, 6, 12]],
+  ])('depend only on the playhead, with toCrashedNodes %s', async (toCrashedNodes, totals) => {
+    const { scenario, algorithm } = await loadEntry('bully/tanenbaum');
+    await loadProperties(algorithm.id);
+    const session = runToEnd({ ...scenario, counting: { toCrashedNodes } }, algorithm);
+    for (const [round, total] of totals.entries()) {
+      session.seekUs(round * 1000 + 500);
+      expect(countUpToPlayhead(session)).toMatchObject({ total, delays: round + 0.5 });
+    }
+    session.seekEvent(session.trace.length);
+    expect(computeExerciseAnswer(session)).toMatchObject({ ...countUpToPlayhead(session) });
   });
 });

@@ -136,7 +136,9 @@ function describeElectionTimeout({ step, before, after }: RaftRuleStep): RuleCon
   const waitedMs = Math.round(waitedUs / 1000);
   // The timer fires early if the user fired it manually or the scenario randomized the first timer.
   const earlyUs = before.electionTimeoutUs - waitedUs;
-  if (earlyUs > 0) return { how: step.byHand ? 'early' : 'by its clock', waitedMs };
+  // A timeout at time 0 is the premise of an exercise, not an intervention.
+  if (earlyUs > 0)
+    return { how: step.byHand && step.event.us > 0 ? 'early' : 'by its clock', waitedMs };
   const how = before.role === 'candidate' ? 'again' : 'first';
   // The timer fires late if the server was paused or the timer was held. The caption then reports
   // the wait on the local clock.

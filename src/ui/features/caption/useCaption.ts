@@ -14,6 +14,7 @@ import { isAwaitingAnswer, shouldHideStuckRunWarning } from '../../state/stores/
 import { isLandscapePhone, isSmallPage } from '../../lib/pageWidth';
 import { usePhraseFormatter } from '../../lib/translateCaptions';
 import { useBreakpointMessage } from './useBreakpointMessage';
+import { getStartEvent } from '../../../narration/rounds';
 import { useRoundCaption } from './useRoundCaption';
 
 /**
@@ -89,7 +90,10 @@ export function useCaption(maxChars = Infinity): CaptionContent {
   const { us, keyEvent } = caption;
   const text = `${stopped} ${formatCaptionText(session, caption, say, availableChars)}`.trim();
   const withHint = `${text} ${t('caption.start')}`;
-  const showsHint = !playing && session.playhead.event === 0 && withHint.length < availableChars;
+  const showsHint =
+    !playing &&
+    session.playhead.event <= getStartEvent(session) &&
+    withHint.length < availableChars;
   return {
     text: showsHint ? withHint : text,
     when: us === null ? '' : formatTime(us, i18n.language),

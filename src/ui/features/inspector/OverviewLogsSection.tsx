@@ -4,8 +4,10 @@ import { Fragment, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { logGridTexts } from '../../../i18n/en/logGrid';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
+import { hasRounds } from '../../../narration/rounds';
 import { haveLogsDiverged, readLogGrid } from '../../../session/logGrid';
 import { useApp, useSessionTick } from '../../state/context/appContext';
+import { ExerciseVotes } from './ExerciseVotes';
 import { LogGridTable } from './LogGridTable';
 import { VotePredictionTable } from './VotePredictionTable';
 import './logGrid.css';
@@ -33,6 +35,7 @@ export function OverviewLogs({ children }: { readonly children: ReactNode }): Re
     if (areCandidates && haveLogsDiverged(grid, world)) setProminent(true);
   }
   const isOpen = choice ?? isProminent;
+  const Votes = hasRounds(session) ? ExerciseVotes : VotePredictionTable;
   const others = <Fragment key="others">{children}</Fragment>;
   const logs = grid !== null && (grid.lastIndex > 0 || isOpen) && (
     <details key="logs" className="logs" open={isOpen}>
@@ -46,7 +49,7 @@ export function OverviewLogs({ children }: { readonly children: ReactNode }): Re
         {!isOpen && <span>{t('logs.length', { count: grid.lastIndex })}</span>}
       </summary>
       {isOpen && <LogGridTable grid={grid} />}
-      {isOpen && grid.rows.length > 1 && <VotePredictionTable rows={grid.rows} />}
+      {isOpen && grid.rows.length > 1 && <Votes rows={grid.rows} />}
     </details>
   );
   return isProminent ? [logs, others] : [others, logs];

@@ -9,6 +9,7 @@ import type {
   NodeId,
   TranslatablePhrase,
   VotePredictor,
+  WorldView,
 } from '../../../engine/protocol';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import type { LogRow } from '../../../session/logGrid';
@@ -32,11 +33,21 @@ function useVotePredictor(load: LogPresentation['loadVotePredictor']): VotePredi
   return predictor;
 }
 
-export function VotePredictionTable({ rows }: { readonly rows: readonly LogRow[] }): ReactNode {
+interface Props {
+  readonly rows: readonly LogRow[];
+  /** Predicts from an earlier state instead, with a default candidate and a line that says so. */
+  readonly earlier?: {
+    readonly world: WorldView;
+    readonly candidate: NodeId | undefined;
+    readonly premise: string;
+  };
+}
+
+export function VotePredictionTable({ rows, earlier }: Props): ReactNode {
   const { t } = useTranslation();
   const { session, stores } = useApp();
-  const { world, algorithm } = session;
-  const { logs } = algorithm.presentation;
+  const { world } = earlier ?? session;
+  const { logs } = session.algorithm.presentation;
   const predictor = useVotePredictor(logs?.loadVotePredictor);
   const selected = useStore(stores.selection, (state) => state.node);
   /** The user's choice. It holds until they select another node. */
@@ -47,6 +58,7 @@ export function VotePredictionTable({ rows }: { readonly rows: readonly LogRow[]
   const candidate = [
     choice?.node,
     selected,
+    earlier?.candidate,
     servers.find((node) => predictor.isCandidate(world.part(node, logs.part))),
     rows.find(({ isLeader }) => isLeader)?.node,
     rows.find(({ isUp }) => isUp)?.node,
@@ -77,7 +89,7 @@ export function VotePredictionTable({ rows }: { readonly rows: readonly LogRow[]
         <span aria-hidden>?</span>
       </label>
       {session.scenario.bug !== undefined && <p>{t('votes.ignoresBug')}</p>}
-      <p className="logs__note">{format(premise)}</p>
+      <p className="logs__note">{earlier?.premise ?? format(premise)}</p>
       <p className="votes__total" data-wins={canWin || undefined}>
         {t('votes.total', { count: granted, needed })} <b>{format(outcome)}</b>
       </p>

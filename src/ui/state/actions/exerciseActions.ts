@@ -34,4 +34,5 @@ export async function switchConvention(
   if (!(await runAccess.openAtPosition(switched, position, 'push'))) return;
   if (wasAtAnswer) seekToAnswer(app);
   else if (!keepsRun && playhead.us > 0) controls.seekUs(playhead.us);
+  else if (!keepsRun) controls.toStart();
 }

@@ -22,6 +22,7 @@ import { runExportAndReportErrors } from '../actions/runExportAndReportErrors';
 import { restoreScenarioEndTime } from '../stores/lessonStore';
 import { isSmallPage } from '../../lib/pageWidth';
 import type { BrowserHistoryMode, RunOpenSaveApi } from '../context/runOpenSaveApiTypes';
+import { seekToStart } from '../player/seekToStart';
 import { DEFAULT_SCENARIO } from './defaultScenario';
 import type { RunStores } from '../stores/createRunStores';
 import { readLocalStorage, writeLocalStorage } from '../../lib/browserStorage';
@@ -82,6 +83,7 @@ export function createRunOpenSaveApi(ports: RunOpenSaveDependencies): RunOpenSav
     // Opening a different run ends any comparison.
     comparisonStore.setState({ now: null });
     session.open(scenario, algorithm, at);
+    if (at === undefined) seekToStart(session);
     currentFragment = '';
     clearRunUiState(stores);
     selectPointerTool(stores.tool, 'hand');
@@ -296,7 +298,7 @@ export function seekToEndOfFirstElection(session: Session): void {
   const first = session.reigns[0];
   session.seekUs((first?.fromUs ?? 0) + MIN_TIME_AFTER_ELECTION_US);
   const isOver = session.ended !== null && session.ended.reason !== 'until';
-  if (first === undefined || isOver) session.seekEvent(0);
+  if (first === undefined || isOver) seekToStart(session);
   else session.seekUs(first.fromUs);
 }
 

@@ -10,11 +10,12 @@ import { showNotice } from '../stores/noticeStore';
 import { clearPlaybackLoop, getPlaybackLoopRange } from '../stores/timeNavigationStore';
 import type { RunControls, RunControlsDependencies } from './runControls';
 import { getFasterSpeed, getNearestSpeed, getSlowerSpeed } from './playbackSpeed';
+import { seekToStart } from './seekToStart';
 import { isAtRunEnd } from './isAtRunEnd';
 import { applyTimeUnit } from '../../../i18n/initTranslations';
 import { getSelectableSpeeds } from '../../../narration/autoPlaybackSpeed';
 import { findNextStop, findPreviousStop } from '../../../narration/presentationStops';
-import { getRoundEndUs, getRoundNumber, hasRounds } from '../../../narration/rounds';
+import { getRoundEndUs, getRoundNumber, getStartEvent, hasRounds } from '../../../narration/rounds';
 
 /** The maximum number of events that a forward search simulates. */
 const SEARCH_EVENTS = 60_000;
@@ -100,7 +101,7 @@ export function createPlaybackControls({
     toggle: () => setPlaying(!stores.player.getState().playing && canPlay()),
     eventForward: () => pauseAndMove(() => void session.stepForward()),
     eventBack: () => pauseAndMove(() => void session.stepBack()),
-    toStart: () => pauseAndMove(() => session.seekEvent(0)),
+    toStart: () => pauseAndMove(() => seekToStart(session)),
     toEnd: () => {
       const { playhead, frontier, scenario } = session;
       const isAtFrontier = player.isSeeking() || playhead.us >= frontier.us;
@@ -174,14 +175,18 @@ function createSearchControls(
       // At the end of a round, the next microsecond already belongs to the following round.
       const { us } = session.playhead;
       const round = by > 0 ? getRoundNumber(us + 1) : getRoundNumber(us) - 1;
-      if (round === 0) player.animateTo(0, 0);
+      if (round === 0) player.animateTo(0, getStartEvent(session));
       else player.animateTo(getRoundEndUs(round));
     });
   };
   /** Under textbook timing, the messages are seen traveling on the way to a stop. */
   const moveToStop = (event: number): void => {
     if (!hasRounds(session)) session.seekEvent(event);
-    else player.animateTo(event === 0 ? 0 : session.trace.timeUs(event - 1), event);
+    else
+      player.animateTo(
+        event === 0 ? 0 : session.trace.timeUs(event - 1),
+        Math.max(event, getStartEvent(session)),
+      );
   };
   return {
     storyForward: () => {
