@@ -26,6 +26,7 @@ test('an exercise hides its answer until asked, and a convention can be switched
   await expect(answer).toContainText('Winner: 6');
   await expect(total).toHaveText('15');
   await expect(conclave.details).toContainText('n² − n − 1 = 55');
+  await expect(page.locator('body')).not.toContainText(/\d,000 delays/);
 
   const toCrashed = answer.getByRole('combobox', { name: 'Messages to a crashed node' });
   await toCrashed.focus();

@@ -28,8 +28,8 @@ export function getRoundEndUs(round: number): Micros {
  */
 export function getStartEvent(run: RunView): number {
   const { scenario, trace } = run;
-  let event = 0;
-  if (!hasRounds(run) || scenario.initial === undefined) return event;
-  while (event < trace.countAt(0) && trace.kind(event) === 'start') event++;
+  if (!hasRounds(run) || scenario.initial === undefined) return 0;
+  let event = trace.countAt(0);
+  while (event > 0 && trace.kind(event - 1) !== 'start') event--;
   return event;
 }

@@ -68,7 +68,7 @@ function formatCitation({ author, work, section }: Citation): string {
  * include them.
  */
 export function openExampleScenario(
-  { runAccess }: App,
+  { runAccess, stores }: App,
   { load, title, watch, citation }: ExampleScenario,
 ): void {
   const loaded = load();
@@ -78,6 +78,8 @@ export function openExampleScenario(
     const source = citation && `Source: ${formatCitation(citation)}.`;
     const about = [watch, scenario.about, source].filter(Boolean).join('\n\n');
     const described: Scenario = { ...scenario, name: scenario.name ?? title, about };
+    // The Overview has an exercise's question and its answer.
+    if (citation && !pageStore.getState().present) stores.view.setState({ panel: 'overview' });
     void runAccess.openScenario(described, 'start');
   } else pageStore.setState({ loadError: { from: 'file', problems: loaded.problems } });
 }
