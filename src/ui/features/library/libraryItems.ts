@@ -61,6 +61,10 @@ function createScenarioItem(example: ExampleScenario, t: TFunction): LibraryScen
   const { id, title, owner, algorithm, variant, level, question, watch, point, citation } = example;
   const { essentials = [] } = getLibraryListing(owner.id);
   const isWorkload = owner.id !== algorithm;
+  // A book's exercises rank first for its author. For the algorithm's own author, the lesson does.
+  const isFromOtherAuthor =
+    citation !== undefined &&
+    !getSearchNames(owner.id).some((name) => citation.author.includes(name));
   const levelName = t(`library.level.${level}`);
   return {
     kind: 'scenario',
@@ -78,8 +82,7 @@ function createScenarioItem(example: ExampleScenario, t: TFunction): LibraryScen
         ...(isWorkload ? [] : getVariantSearchNames(example)),
         citation?.author ?? '',
       ],
-      // An author's own exercises rank above the other scenarios of the same variant.
-      title: citation ? [title, citation.author] : [title],
+      title: isFromOtherAuthor ? [title, citation.author] : [title],
       // Index a variant's ID as a topic, which ranks below names, because the ID may be a common
       // word such as `lease`.
       topics: [
