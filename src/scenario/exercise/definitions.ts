@@ -1,5 +1,7 @@
 /** Finds the `exercise.ts` of each algorithm, which says what an exercise for it consists of. */
 import { algorithmRegistry } from '../../algorithms/registry';
+import { applyAlgorithmVariant } from '../../engine/algorithmVariants';
+import type { Algorithm } from '../../engine/protocol';
 import { findModuleByFolderId } from '../../lib/findGlobbedModule';
 import { getOwnProperty } from '../../lib/getOwnProperty';
 import type { ExerciseDefinition, ExerciseDefinitions, Scenario } from '../types';
@@ -45,4 +47,12 @@ export function findExerciseDefinition(
 export function getNamedVariant({ params }: Scenario): string | null {
   const variant = params?.['variant'];
   return typeof variant === 'string' ? variant : null;
+}
+
+/** Returns how a variant is drawn, such as in a ring. A `variant` of null selects the default. */
+export function getVariantPresentation(
+  algorithm: Algorithm,
+  variant: string | null,
+): Algorithm['presentation'] {
+  return applyAlgorithmVariant(algorithm, variant).presentation;
 }

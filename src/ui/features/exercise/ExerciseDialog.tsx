@@ -5,12 +5,12 @@ import { useEffect, useId, useLayoutEffect, useMemo, useRef, useState } from 're
 import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { applyAlgorithmVariant } from '../../../engine/algorithmVariants';
 import type { Algorithm } from '../../../engine/protocol';
 import { exerciseFormTexts } from '../../../i18n/en/exerciseForm';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import {
   findExerciseDefinition,
+  getVariantPresentation,
   listExerciseAlgorithms,
 } from '../../../scenario/exercise/definitions';
 import type { ExerciseResult } from '../../../scenario/exercise/exerciseScenario';
@@ -116,7 +116,7 @@ export function ExerciseDialog(): ReactNode {
 
   const field: FieldProps = { ...resolveDraft(draft), draft, problems };
   const { fields } = field.definition;
-  const presentation = algorithm && applyAlgorithmVariant(algorithm, draft.variant).presentation;
+  const presentation = algorithm && getVariantPresentation(algorithm, draft.variant);
   const hasGrid = fields.includes('logs') || fields.includes('zxids');
   return (
     <form
