@@ -15,6 +15,8 @@ export interface BugDescription {
   readonly consequence: string;
   /** The IDs of the pseudocode rules that the bug replaces. */
   readonly rules: readonly string[];
+  /** The keys of the captions that describe the bug taking effect. Set once the bug is injected. */
+  readonly captionKeys?: readonly string[];
   /** True if nodes can win without a majority, so captions must not say that they need one. */
   readonly weakensQuorum?: true;
   /** The variants that the bug applies to. If omitted, it applies to all. */

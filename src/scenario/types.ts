@@ -337,6 +337,8 @@ export interface SavedViewSettings {
   readonly pace?: 'auto' | number;
   readonly messages?: 'focus' | 'all';
   readonly select?: NodeId;
+  /** The ID of a property. The page opens the explanation of its violation. */
+  readonly explain?: string;
   /** The timeline's visible time range. If absent, the timeline is closed. */
   readonly windowMs?: readonly [number, number];
   readonly seats?: { readonly [node: NodeId]: readonly [number, number] };

@@ -49,6 +49,12 @@ export interface MutantBug extends Bug {
   readonly mutate: LayerMutation;
 }
 
+function listChangedCaptionKeys(correct: RuleTable, buggy: RuleTable): readonly string[] {
+  const correctTexts = buildCaptionTexts(correct);
+  const buggyTexts = buildCaptionTexts(buggy);
+  return Object.keys(buggyTexts).filter((key) => buggyTexts[key] !== correctTexts[key]);
+}
+
 /** Returns a function that defines a bug in the protocol with this rule table. */
 export function createBugFactory<S, P>({ table, getCaptionValues, variants }: BugTarget<S, P>) {
   return ({ mutate, changes, texts, present, ...facts }: BugDefinition<S, P>): MutantBug => {
@@ -97,7 +103,7 @@ export function createBugFactory<S, P>({ table, getCaptionValues, variants }: Bu
         ...mutateVariant(algorithm),
         ...(algorithm.variants && { variants: overrides }),
         guards: { ...algorithm.guards, ...buildRuleConditionEvaluators(buggyTable) },
-        bug: description,
+        bug: { ...description, captionKeys: listChangedCaptionKeys(table, buggyTable) },
       };
     };
     return { ...description, mutate, inject };

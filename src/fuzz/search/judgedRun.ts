@@ -1,6 +1,6 @@
 /** Runs a scenario and lists its violations, as `conclave run` would judge them at the same time. */
 import type { Algorithm, Micros, Step } from '../../engine/protocol';
-import type { Property } from '../../properties/types';
+import type { Property, PropertyResult } from '../../properties/types';
 import { buildRunSpec } from '../../scenario/buildRunSpec';
 import type { Scenario } from '../../scenario/types';
 import { PropertyCheckedRun } from '../propertyCheckedRun';
@@ -17,6 +17,22 @@ const MAX_EVENTS = 30_000;
 export interface RunChecks {
   readonly properties: readonly Property[];
   readonly recovery: boolean;
+}
+
+/** Returns null if the property holds. */
+export function describeViolation(result: PropertyResult): FoundViolation | null {
+  const { id, claim, verdict, breach, unmet } = result;
+  if (breach === null || verdict === 'holds') return null;
+  return {
+    property: id,
+    claim,
+    verdict,
+    assumption: verdict === 'lesson' ? unmet : null,
+    event: breach.event,
+    atMs: breach.us / 1000,
+    explanation: breach.why,
+    nodes: breach.nodes,
+  };
 }
 
 export class JudgedRun {
@@ -79,20 +95,7 @@ export class JudgedRun {
   /** Lists the violations so far, earliest first. */
   listViolations(): readonly FoundViolation[] {
     if (this.error !== null) return [this.error];
-    const found: FoundViolation[] = [];
-    for (const { id, claim, verdict, breach, unmet } of this.run.findings(this.us)) {
-      if (breach === null || verdict === 'holds') continue;
-      found.push({
-        property: id,
-        claim,
-        verdict,
-        assumption: verdict === 'lesson' ? unmet : null,
-        event: breach.event,
-        atMs: breach.us / 1000,
-        explanation: breach.why,
-        nodes: breach.nodes,
-      });
-    }
+    const found = this.run.findings(this.us).flatMap((result) => describeViolation(result) ?? []);
     const stall = this.recovery?.judge(this.us) ?? null;
     return [...found, ...(stall === null ? [] : [stall])].sort((a, b) => a.atMs - b.atMs);
   }

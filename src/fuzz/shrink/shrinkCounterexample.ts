@@ -226,7 +226,7 @@ export function shrinkCounterexample(
     ...shrinker.scenario,
     name: `Counterexample: ${found.property}`,
     ...(isProperty && { point: { when: 'broken', afterMs: eventMs } }),
-    view: { at: found.event + 1 },
+    view: { at: found.event + 1, explain: found.property },
   };
   const checked = validateScenario(shown, target.algorithm, 'link');
   if (!checked.ok) {

@@ -210,5 +210,7 @@ export const detailsPanelTexts = {
   'checks.rule': 'Property: {{claim}}',
   'checks.unmet': 'Not guaranteed in this run because {{why}}.',
   'checks.remark': 'In this run, {{why}}.',
+  'checks.how': 'How did this happen?',
+  'checks.breakIt': 'Try to break it',
   'checks.go': 'Go to the violation at {{time}}',
 } as const;

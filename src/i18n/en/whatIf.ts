@@ -2,7 +2,7 @@
 export const whatIfTexts = {
   'whatIf.title': 'What if?',
   'whatIf.intro':
-    'Each switch puts one deliberate bug into {{name}} and restarts this run with the same seed and faults. Most bugs show only when the right fault happens.',
+    'Each switch puts one deliberate bug into {{name}}. Most bugs show only when the right fault happens, so let Conclave find a counterexample. Or switch the bug on in this run and cause the fault yourself.',
   'whatIf.none': '{{name}} has no switches.',
   'whatIf.others': 'Algorithms with switches:',
   'whatIf.moreOthers': 'More switches:',
@@ -14,6 +14,7 @@ export const whatIfTexts = {
   'whatIf.property': '{{consequence}} (property {{property}})',
   'whatIf.needsVariant': 'Needs the variant {{variants}}, which you can choose in Settings.',
   'whatIf.setsParams': 'Also sets {{params}}.',
+  'whatIf.find': 'Find a counterexample',
   'whatIf.switchOn': 'Switch on',
   'whatIf.switchOnLabel': 'Switch on: {{question}}',
   'whatIf.banner': 'Bug switched on:',

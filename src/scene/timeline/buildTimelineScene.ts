@@ -12,7 +12,9 @@ import {
 import { getKeyEvents } from '../../narration/keyEventList';
 import type { MessageHistogram } from './messageHistogram';
 import { getHistogramBinLevel, HISTOGRAM_BINS_PER_TILE } from './messageHistogram';
-import type { CausalCone } from './causalCone';
+import type { CausalHighlight, CausalRelation } from './causalCone';
+import type { NumberedStep } from './numberedSteps';
+import { placeStepBadges } from './numberedSteps';
 import { estimateTextWidth } from '../fontMetrics';
 import type { TimelineMessageIndex } from './messageIndex';
 import type { TimelineMessageClassifier } from './messageClassifier';
@@ -67,7 +69,9 @@ export interface TimelineSources {
   readonly kinds: TimelineMessageClassifier;
   readonly spans: NodeStatusHistory;
   readonly bins: MessageHistogram;
-  readonly cone: CausalCone | null;
+  readonly cone: CausalHighlight | null;
+  /** The steps of an explanation, which get numbered badges. */
+  readonly steps?: readonly NumberedStep[];
 }
 
 export function computeTimelinePlotArea(
@@ -129,6 +133,13 @@ export function buildTimelineScene(
     dots,
     spans,
     marks: buildKeyEventMarks(sources, plot),
+    badges: placeStepBadges(
+      (sources.steps ?? []).map(({ event, node }) => ({
+        x: timeToTimelineX(plot, run.trace.timeUs(event)),
+        // A fault of the whole network goes into the row of the key event markers.
+        y: node === null ? plot.top - 13 : timelineLaneToY(plot, index.lane(node)),
+      })),
+    ),
     words,
     names: placeTimelineNodeNames(sources.spans, run, rows, plot, view),
     ticks: buildAxisTicks(plot, view),
@@ -161,7 +172,7 @@ function getVisibleMessages(
   return found.length > MAX_TIMELINE_MESSAGE_LINES ? null : found;
 }
 
-function light(cone: CausalCone | null, lit: ReturnType<CausalCone['of']>): TimelineEmphasisLevel {
+function light(cone: CausalHighlight | null, lit: CausalRelation): TimelineEmphasisLevel {
   if (cone === null) return 1;
   return lit === 'none' ? 0 : 2;
 }

@@ -12,7 +12,12 @@ import { isLessonPanelOpen, isEditingLesson } from '../state/stores/lessonStore'
 import { SectionBoundary } from '../components/ErrorBoundary';
 import { lazyLoadStore } from '../components/createLazyComponent';
 import { setInspectorOpen } from './openOverviewByDefault';
-import { LazyLessonDock, LazyInspectorPanels, LazyLessonEditorDock } from './lazyComponents';
+import {
+  LazyLessonDock,
+  LazyInspectorPanels,
+  LazyLessonEditorDock,
+  LazyViolationPanel,
+} from './lazyComponents';
 
 export function DetailsPanelTab(): ReactNode {
   const { stores } = useApp();
@@ -65,7 +70,9 @@ export function DetailsPanelDock(): ReactNode {
     <aside className="panel" aria-label={t('app.panels')}>
       <SectionBoundary name="panel" onClose={close}>
         <Suspense fallback={<p className="panel__loading">{t('panel.loading')}</p>}>
-          {hasPainted && <LazyInspectorPanels open={panel} onClose={close} />}
+          {hasPainted && (
+            <LazyInspectorPanels open={panel} onClose={close} Violation={LazyViolationPanel} />
+          )}
         </Suspense>
       </SectionBoundary>
     </aside>

@@ -33,6 +33,8 @@ import { NodesAndSeedDialog } from '../features/settings/NodesAndSeedDialog';
 import { SettingsDialog } from '../features/settings/SettingsDialog';
 import { ShareDialog } from '../features/share/ShareDialog';
 import { WhatIfDialog } from '../features/what-if/WhatIfDialog';
+import { BreakItDialog } from '../features/counterexample/BreakItDialog';
+import { searchWithBug } from '../features/counterexample/searchStore';
 import './dialogs.css';
 import '../features/settings/settings.css';
 
@@ -50,7 +52,8 @@ const CONTENT: Readonly<Record<DialogId, ComponentType>> = {
   exercise: LazyExerciseDialog,
   share: ShareDialog,
   compare: CompareDialog,
-  whatIf: WhatIfDialog,
+  whatIf: () => <WhatIfDialog onFindCounterexample={searchWithBug} />,
+  breakIt: BreakItDialog,
   promises: LazyGuaranteesDialog,
   keys: ShortcutsDialog,
   setup: SettingsDialog,

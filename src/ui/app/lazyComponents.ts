@@ -35,6 +35,7 @@ const loaders = {
   export: () => import('../features/export/ExportDialog'),
   charts: () => import('../features/export/exportCharts'),
   bugBanner: () => import('../features/what-if/BugBannerWithActions'),
+  violation: () => import('../features/counterexample/ViolationPanel'),
   answers: () => import('../features/grading/GradingDialog'),
 };
 
@@ -63,6 +64,9 @@ export const LazyGuaranteesDialog = createLazyComponent(
 );
 export const LazyBugBanner = createLazyComponent(
   async () => (await loaders.bugBanner()).BugBannerWithActions,
+);
+export const LazyViolationPanel = createLazyComponent(
+  async () => (await loaders.violation()).ViolationPanel,
 );
 export const LazyGradingDialog = createLazyComponent(
   async () => (await loaders.answers()).GradingDialog,

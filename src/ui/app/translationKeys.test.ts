@@ -11,6 +11,7 @@ import { CLUSTER_ACTIONS } from '../state/actions/clusterActions';
 import { pageActionTexts } from '../state/actions/pageActions';
 import { faultActionTexts } from '../../i18n/en/faultActions';
 import { answerGradingTexts } from '../../i18n/en/answerGrading';
+import { counterexampleTexts } from '../../i18n/en/counterexample';
 import { whatIfTexts } from '../../i18n/en/whatIf';
 import { compareTexts } from '../../i18n/en/compare';
 import { conditionEditorTexts } from '../../i18n/en/conditionEditor';
@@ -68,6 +69,7 @@ const catalog: { readonly [key: string]: string } = {
   ...pendingEventTexts,
   ...compareTexts,
   ...whatIfTexts,
+  ...counterexampleTexts,
   ...conditionEditorTexts,
   ...actionHistoryTexts,
   ...exerciseFormTexts,

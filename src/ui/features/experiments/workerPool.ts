@@ -7,6 +7,7 @@ import { getTrustedScriptUrl } from '../../lib/workers/trustedTypesPolicy';
 import type { WorkerResponse, WorkerRequest } from '../../lib/workers/worker';
 
 const WORKERS_MAX = 8;
+const START_FAILURE = 'A worker could not be started.';
 
 export interface WorkerPool {
   /**
@@ -69,7 +70,7 @@ export function createWorkerPool(
       if (isStopped || jobs.length === 0) return finish();
       for (let count = Math.min(maxWorkers, jobs.length); count > 0; count--) {
         const worker = start();
-        worker.onerror = ({ message }) => fail(message || 'A worker could not be started.');
+        worker.onerror = ({ message }) => fail(message || START_FAILURE);
         workers.push(worker);
         assignNextJob(worker);
       }
@@ -80,6 +81,35 @@ export function createWorkerPool(
     stop: () => {
       isStopped = true;
       resolveEarly();
+    },
+  };
+}
+
+/** Workers for a caller that decides on the next job only when it has the last result. */
+export interface DedicatedWorkers {
+  readonly count: number;
+  /** Gives a job to an idle worker, starting it on first use. Never settles after `stop`. */
+  run<T>(worker: number, kind: string, job: object): Promise<T>;
+  stop(): void;
+}
+
+export function createDedicatedWorkers(): DedicatedWorkers {
+  const workers: PoolWorker[] = [];
+  let isStopped = false;
+  return {
+    count: getDefaultWorkerCount(),
+    run: <T>(index: number, kind: string, job: object) =>
+      new Promise<T>((resolve, reject) => {
+        if (isStopped) return;
+        const worker = (workers[index] ??= startWorker());
+        worker.onerror = ({ message }) => reject(new Error(message || START_FAILURE));
+        worker.onmessage = ({ data }: MessageEvent<WorkerResponse>) =>
+          'failed' in data ? reject(new Error(data.failed)) : resolve(data.answer as T);
+        worker.postMessage({ kind, job } satisfies WorkerRequest);
+      }),
+    stop: () => {
+      isStopped = true;
+      workers.splice(0).forEach((worker) => worker.terminate());
     },
   };
 }

@@ -3,7 +3,7 @@
  * is a bottom sheet with three heights.
  */
 import { ChevronDown, ChevronUp, X } from 'lucide-react';
-import type { ReactNode } from 'react';
+import type { ComponentType, ReactNode } from 'react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PanelId } from '../../state/stores/runViewSettingsStore';
@@ -14,7 +14,7 @@ import { TabList, TabPanel, Tabs } from '../../components/Tabs';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { detailsPanelTexts } from '../../../i18n/en/detailsPanel';
 import { pendingEventTexts } from '../../../i18n/en/pendingEvents';
-import { PropertyChecksPanel } from './PropertyChecksPanel';
+import { PropertyChecksPanel, ViolationPanelHeader } from './PropertyChecksPanel';
 import { EventsPanel } from './EventsPanel';
 import { NodeDetailsPanel } from './NodeDetailsPanel';
 import { OverviewPanel } from './OverviewPanel';
@@ -48,8 +48,10 @@ const HEIGHTS = ['peek', 'half', 'full'] as const;
 export function InspectorPanels(props: {
   readonly open: PanelId;
   readonly onClose: () => void;
+  /** The content of the panel that explains a violation. */
+  readonly Violation: ComponentType;
 }): ReactNode {
-  const { open, onClose } = props;
+  const { open, onClose, Violation } = props;
   const { t } = useTranslation();
   const { stores } = useApp();
   const [height, setHeight] = useState<number>(1);
@@ -61,7 +63,8 @@ export function InspectorPanels(props: {
     };
   }, [height]);
   const isTallest = height === HEIGHTS.length - 1;
-  const mode = MODES[open];
+  const mode =
+    open === 'violation' ? { Head: ViolationPanelHeader, Content: Violation } : MODES[open];
   const Content = mode?.Content ?? TABS.find(({ id }) => id === open)?.Content ?? OverviewPanel;
   const tabs = TABS.map(({ id }) => ({ id, label: t(`panel.${id}`) }));
   const head = (

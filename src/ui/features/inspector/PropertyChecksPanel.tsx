@@ -3,7 +3,15 @@
  * complexity properties with their assumptions. If two nodes appear to be leader, an explanation
  * comes at the top, because that is the most common reason to open the panel.
  */
-import { Check, CircleAlert, CircleDashed, GraduationCap, Hourglass, Info } from 'lucide-react';
+import {
+  Check,
+  CircleAlert,
+  CircleDashed,
+  GraduationCap,
+  Hammer,
+  Hourglass,
+  Info,
+} from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { getLoadedProperties } from '../../../properties/registry';
@@ -11,6 +19,7 @@ import type { Violation, PropertyResult } from '../../../properties/types';
 import { describeLeaderConflict } from '../../../narration/leaderConflictCaptions';
 import { Button } from '../../components/Button';
 import { useApp, useSessionTick } from '../../state/context/appContext';
+import { pageStore } from '../../state/stores/globalUiStore';
 import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { GlossaryText } from '../glossary/GlossaryText';
 import { usePhraseFormatter } from '../../lib/translateCaptions';
@@ -49,10 +58,33 @@ export function PropertyChecksPanel(): ReactNode {
         <p className="checks__rivals">{t('checks.bugIntact', { property: bug?.property })}</p>
       )}
       {sections.filter(hasViolations).map(renderSection)}
+      <Button
+        className="button--outlined checks__break"
+        label={t('checks.breakIt')}
+        icon={Hammer}
+        iconSize={16}
+        onPress={() => pageStore.setState({ dialog: 'breakIt' })}
+      >
+        {t('checks.breakIt')}
+      </Button>
       <Deviations />
       {sections.filter((section) => !hasViolations(section)).map(renderSection)}
       <p className="checks__aside checks__end">{t('checks.upTo', { time })}</p>
     </div>
+  );
+}
+
+/** The header of the panel that "How did this happen?" opens, with the way back to this one. */
+export function ViolationPanelHeader(): ReactNode {
+  const { stores } = useApp();
+  const { t } = useTranslation();
+  return (
+    <>
+      <h2 className="done__title">{t('checks.how')}</h2>
+      <Button label={t('panel.checks')} onPress={() => stores.view.setState({ panel: 'checks' })}>
+        {t('panel.checks')}
+      </Button>
+    </>
   );
 }
 
@@ -173,7 +205,11 @@ function ViolationDetails(props: {
 }): ReactNode {
   const { finding: result, breach: violation, claim: statement } = props;
   const { t, i18n } = useTranslation();
-  const { controls } = useApp();
+  const { controls, stores } = useApp();
+  const explain = (): void => {
+    controls.seekEvent(violation.event + 1);
+    stores.view.setState({ panel: 'violation', explained: result.id });
+  };
   const jumpLabel = t('checks.go', { time: formatTime(violation.us, i18n.language) });
   return (
     <>
@@ -187,6 +223,9 @@ function ViolationDetails(props: {
         onPress={() => controls.seekEvent(violation.event + 1)}
       >
         {jumpLabel}
+      </Button>
+      <Button className="button--outlined" label={t('checks.how')} onPress={explain}>
+        {t('checks.how')}
       </Button>
     </>
   );

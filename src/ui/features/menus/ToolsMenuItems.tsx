@@ -1,5 +1,5 @@
 /** The items of the Tools menu. */
-import { BookPlus, Bug, ClipboardCheck, NotebookText, PencilLine, Unplug } from 'lucide-react';
+import { BookPlus, Bug, ClipboardCheck, Hammer, NotebookText, PencilLine, Unplug } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
@@ -19,6 +19,7 @@ export function ToolsMenuItems(): ReactNode {
         <PageActionMenuItem action="exercise" icon={PencilLine} />
         <PageActionMenuItem action="compare" />
         <PageActionMenuItem action="many" />
+        <PageActionMenuItem action="breakIt" icon={Hammer} />
         <PageActionMenuItem action="whatIf" icon={Bug} />
         <PageActionMenuItem action="stops" />
         <PageActionMenuItem action="export" />

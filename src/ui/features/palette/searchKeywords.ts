@@ -20,6 +20,7 @@ export const PALETTE_SEARCH_KEYWORDS: { readonly [id: string]: string } = {
   learn: 'tutorial course',
   answers: 'grade class',
   export: 'slides papers picture PNG SVG GIF video',
+  breakIt: 'fuzz shrink violation',
   whatIf: 'mutant remove rule mistake',
   many: 'runs parameter sweep percentiles statistics',
   setup: 'setup options configuration workload',

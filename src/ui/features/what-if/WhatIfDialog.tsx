@@ -18,7 +18,11 @@ import './whatIfDialog.css';
 
 registerUiTranslations(whatIfTexts);
 
-export function WhatIfDialog(): ReactNode {
+interface DialogProps {
+  readonly onFindCounterexample: (app: App, bug: BugDescription) => void;
+}
+
+export function WhatIfDialog(props: DialogProps): ReactNode {
   const { t } = useTranslation();
   const shown = useApp();
   const app = useStore(comparisonStore, ({ now }) => now?.own) ?? shown;
@@ -31,7 +35,7 @@ export function WhatIfDialog(): ReactNode {
   return (
     <>
       <p className="dialog__intro">{t(hasBugs(id) ? 'whatIf.intro' : 'whatIf.none', { name })}</p>
-      {hasBugs(id) && <SwitchList key={id} app={app} algorithm={id} />}
+      {hasBugs(id) && <SwitchList key={id} app={app} algorithm={id} {...props} />}
       <div className="what-if__row">
         <p>{t(hasBugs(id) ? 'whatIf.moreOthers' : 'whatIf.others')}</p>
         {others.map((other) => (
@@ -49,8 +53,10 @@ export function WhatIfDialog(): ReactNode {
   );
 }
 
-function SwitchList(props: { readonly app: App; readonly algorithm: string }): ReactNode {
-  const { app, algorithm } = props;
+function SwitchList(
+  props: DialogProps & { readonly app: App; readonly algorithm: string },
+): ReactNode {
+  const { algorithm, ...shared } = props;
   const { t } = useTranslation();
   const [bugs, setBugs] = useState<readonly BugDescription[] | 'failed' | null>(null);
   useEffect(() => {
@@ -61,18 +67,19 @@ function SwitchList(props: { readonly app: App; readonly algorithm: string }): R
   return (
     <ul className="what-if__list">
       {bugs.map((bug) => (
-        <SwitchCard key={bug.id} app={app} bug={bug} />
+        <SwitchCard key={bug.id} bug={bug} {...shared} />
       ))}
     </ul>
   );
 }
 
-interface SwitchProps {
+interface SwitchProps extends DialogProps {
   readonly app: App;
   readonly bug: BugDescription;
 }
 
-function SwitchCard({ app, bug }: SwitchProps): ReactNode {
+function SwitchCard(props: SwitchProps): ReactNode {
+  const { app, bug } = props;
   const { t } = useTranslation();
   const { scenario, algorithm } = app.session;
   const { question, explanation, consequence, property, variants = [], params = {} } = bug;
@@ -94,7 +101,7 @@ function SwitchCard({ app, bug }: SwitchProps): ReactNode {
           <b>{t('whatIf.breaks')}</b> {t('whatIf.property', { consequence, property })}
         </p>
         {isApplicable ? (
-          <SwitchActions app={app} bug={bug} />
+          <SwitchActions {...props} />
         ) : (
           <p>{t('whatIf.needsVariant', { variants: variants.join(', ') })}</p>
         )}
@@ -103,8 +110,7 @@ function SwitchCard({ app, bug }: SwitchProps): ReactNode {
   );
 }
 
-/** The buttons of one switch. A primary button (`button--strong`) goes first in the row. */
-function SwitchActions({ app, bug }: SwitchProps): ReactNode {
+function SwitchActions({ app, bug, onFindCounterexample }: SwitchProps): ReactNode {
   const { t } = useTranslation();
   const isOn = app.session.scenario.bug === bug.id;
   const closeAnd = (action: () => Promise<void>) => (): void => {
@@ -113,6 +119,14 @@ function SwitchActions({ app, bug }: SwitchProps): ReactNode {
   };
   return (
     <div className="what-if__row">
+      <Button
+        className="button--strong"
+        label={t('whatIf.find')}
+        onPress={() => onFindCounterexample(app, bug)}
+      >
+        {t('whatIf.find')}
+        <span className="visually-hidden"> {bug.question}</span>
+      </Button>
       {isOn && (
         <Button
           className="button--outlined"

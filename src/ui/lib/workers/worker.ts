@@ -1,6 +1,7 @@
 /**
  * The web worker entry point. It runs each job sent by the worker pool and posts back the result.
  */
+import { loadAndRunSearchJob } from '../../../fuzz/search/searchJobs';
 import type { BatchJobHandler } from '../../../lab/batchJobHandlers';
 import { BATCH_JOB_HANDLERS } from '../../../lab/batchJobHandlers';
 
@@ -12,7 +13,10 @@ export interface WorkerRequest {
 /** The job's result, or an error message. */
 export type WorkerResponse = { readonly answer: unknown } | { readonly failed: string };
 
-const JOBS: { readonly [kind: string]: BatchJobHandler | undefined } = BATCH_JOB_HANDLERS;
+const JOBS: { readonly [kind: string]: BatchJobHandler | undefined } = {
+  ...BATCH_JOB_HANDLERS,
+  search: loadAndRunSearchJob,
+};
 
 async function handleRequest({ kind, job }: WorkerRequest): Promise<WorkerResponse> {
   const perform = JOBS[kind];

@@ -505,6 +505,13 @@ export const PAGE_ACTIONS = {
     keys: ['Shift+n'],
     go: () => pageStore.setState(({ plainLabels }) => ({ plainLabels: !plainLabels })),
   },
+  breakIt: {
+    group: 'page',
+    words: 'Try to break it: find a counterexample',
+    button: 'Try to break it',
+    keys: [],
+    go: createDialogOpener('breakIt'),
+  },
   whatIf: {
     group: 'page',
     words: 'What if? Switch on a deliberate bug',

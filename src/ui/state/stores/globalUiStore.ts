@@ -13,6 +13,7 @@ export type DialogId =
   | 'share'
   | 'compare'
   | 'whatIf'
+  | 'breakIt'
   | 'promises'
   | 'keys'
   | 'setup'

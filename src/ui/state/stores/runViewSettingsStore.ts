@@ -6,7 +6,15 @@ import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import type { NodeId } from '../../../engine/protocol';
 
-export type PanelId = 'overview' | 'why' | 'node' | 'events' | 'checks' | 'choosing' | 'done';
+export type PanelId =
+  | 'overview'
+  | 'why'
+  | 'node'
+  | 'events'
+  | 'checks'
+  | 'choosing'
+  | 'done'
+  | 'violation';
 
 export interface ViewState {
   /** `focus` hides routine traffic, and `all` shows every message. */
@@ -21,6 +29,8 @@ export interface ViewState {
    * closes.
    */
   readonly defaultPanel: PanelId | null;
+  /** The ID of the property whose violation the `violation` panel explains. */
+  readonly explained: string;
   /**
    * Whether the timeline is open. It takes focus if it was opened by keyboard (`timelineByKey`).
    */
@@ -39,6 +49,7 @@ export function createViewStore(): ViewStore {
     zoom: null,
     panel: null,
     defaultPanel: null,
+    explained: '',
     timeline: false,
     timelineByKey: false,
     named: [],

@@ -15,6 +15,8 @@ export function applyScenarioViewSettings(
   if (view?.seats !== undefined) stores.view.setState({ positions: view.seats });
   stores.player.setState({ pace: view?.pace ?? 'auto' });
   if (view?.select !== undefined) selectNode(stores.selection, view.select);
+  if (view?.explain !== undefined)
+    stores.view.setState({ panel: 'violation', explained: view.explain });
   if (view?.windowMs !== undefined) {
     requestTimelineWindow(stores.time, view.windowMs);
     stores.view.setState({ timeline: true, timelineByKey: false });
@@ -23,7 +25,7 @@ export function applyScenarioViewSettings(
 
 /** Returns the view settings that differ from the defaults, or null if none do. */
 export function getNonDefaultViewSettings(stores: RunStores): SavedViewSettings | null {
-  const { messages, positions } = stores.view.getState();
+  const { messages, positions, panel, explained } = stores.view.getState();
   const { pace } = stores.player.getState();
   const { node } = stores.selection.getState();
   const windowMs = getTimelineWindowMs(stores.time);
@@ -31,7 +33,9 @@ export function getNonDefaultViewSettings(stores: RunStores): SavedViewSettings 
     ...(pace !== 'auto' && { pace }),
     ...(messages !== 'focus' && { messages }),
     ...(node !== null && { select: node }),
-    ...(windowMs !== null && { windowMs }),
+    ...(panel === 'violation' && { explain: explained }),
+    // The explanation chooses the timeline's range itself.
+    ...(windowMs !== null && panel !== 'violation' && { windowMs }),
     ...(Object.keys(positions).length > 0 && { seats: positions }),
   };
   return Object.keys(hints).length === 0 ? null : hints;

@@ -1,0 +1,193 @@
+/**
+ * The "How did this happen?" panel: what was violated, why that was possible, and the steps that led
+ * to it. Everything is derived from the run, so a shared link shows the same explanation.
+ */
+import { Bug, CircleAlert, Columns2, RotateCcw, Zap } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useEffect, useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import type { FoundViolation } from '../../../fuzz/search/types';
+import { counterexampleTexts } from '../../../i18n/en/counterexample';
+import { whatIfTexts } from '../../../i18n/en/whatIf';
+import { formatTime } from '../../../i18n/formatNumbersAndTimes';
+import { registerUiTranslations } from '../../../i18n/initTranslations';
+import type { ViolationStep } from '../../../narration/violationSteps';
+import { listViolationSteps } from '../../../narration/violationSteps';
+import { getLoadedProperties } from '../../../properties/registry';
+import { Button } from '../../components/Button';
+import { usePhraseFormatter } from '../../lib/translateCaptions';
+import { useApp, useSessionTick } from '../../state/context/appContext';
+import { GlossaryText } from '../glossary/GlossaryText';
+import { compareWithCorrectAlgorithm } from '../what-if/bugActions';
+import { findExplainedViolation } from './findExplainedViolation';
+import { showStepsInTimeline } from './showStepsInTimeline';
+import './violationPanel.css';
+
+registerUiTranslations({ ...counterexampleTexts, ...whatIfTexts });
+
+const STEP_ICONS = { fault: Zap, bug: Bug } as const;
+
+interface Explanation {
+  readonly violation: FoundViolation;
+  readonly steps: readonly ViolationStep[];
+}
+
+export function ViolationPanel(): ReactNode {
+  const { t } = useTranslation();
+  const app = useApp();
+  const { session, stores } = app;
+  useSessionTick();
+  const property = useStore(stores.view, (state) => state.explained);
+  const [shown, setShown] = useState<{ revision: number; found: Explanation | null } | null>(null);
+  const { revision, scenario } = session;
+  const firstScenario = useRef(scenario);
+  useEffect(() => {
+    // Undo or a change of settings has replaced the run that the panel was opened for.
+    if (scenario !== firstScenario.current && scenario.view?.explain === undefined) {
+      stores.view.setState(({ defaultPanel }) => ({ panel: defaultPanel }));
+      return undefined;
+    }
+    const violation = findExplainedViolation(session, property);
+    const found = violation && {
+      violation,
+      steps: listViolationSteps(session, { ...violation, why: violation.explanation }),
+    };
+    setShown({ revision, found });
+    return found === null ? undefined : showStepsInTimeline(app, found.steps, found.violation);
+  }, [app, session, stores, property, revision, scenario]);
+  if (shown?.revision !== revision) return null;
+  if (shown.found === null) return <p>{t('violation.none', { property })}</p>;
+  return (
+    <div className="violation">
+      <Summary violation={shown.found.violation} />
+      <StepList {...shown.found} />
+      <Actions />
+      <Background violation={shown.found.violation} />
+    </div>
+  );
+}
+
+/** Says what happened, and whether a bug or a broken assumption made it possible. */
+function Summary({ violation }: { readonly violation: FoundViolation }): ReactNode {
+  const { t } = useTranslation();
+  const { bug } = useApp().session.algorithm;
+  const { verdict, assumption, explanation } = violation;
+  const cause = verdict === 'lesson' ? 'expected' : bug === undefined ? 'unexpected' : 'bug';
+  const rules = bug?.rules ?? [];
+  return (
+    <>
+      <h3>{t('checks.happened', { what: explanation })}</h3>
+      <p>
+        <b>{t(`violation.${cause}`, { count: rules.length, rules: rules.join(', ') })}</b>{' '}
+        <GlossaryText
+          text={t(`violation.${cause}Why`, { assumption, explanation: bug?.explanation })}
+        />
+      </p>
+    </>
+  );
+}
+
+function StepList({ violation, steps }: Explanation): ReactNode {
+  const { t, i18n } = useTranslation();
+  const { session, controls } = useApp();
+  const format = usePhraseFormatter(session.algorithm);
+  const violationUs = Math.round(violation.atMs * 1000);
+  const { playhead } = session;
+  const current = steps.findLast(({ event }) => event < playhead.event);
+  // A violation of a time limit happens after the last step, and gets a line of its own.
+  const isSeparate = steps.at(-1)?.event !== violation.event || steps.at(-1)?.us !== violationUs;
+  const isReached = playhead.event > violation.event && playhead.us >= violationUs;
+  const renderTag = (Icon: typeof Bug, label: string, kind: string): ReactNode => (
+    <span className={`violation__tag violation__tag--${kind}`}>
+      <Icon size={14} aria-hidden /> {label}
+    </span>
+  );
+  const violationTag = renderTag(CircleAlert, t('violation.tag.violation'), 'violation');
+  return (
+    <ol className="violation__steps" aria-label={t('violation.steps')}>
+      {steps.map((step, index) => (
+        <li key={step.event}>
+          <button
+            type="button"
+            aria-current={step === current && !(isSeparate && isReached) && 'step'}
+            onClick={() => controls.seekEvent(step.event + 1)}
+          >
+            <span className="violation__number">{index + 1}</span>
+            <span>
+              {format(step.phrase)}{' '}
+              <span className="violation__time">{formatTime(step.us, i18n.language)}</span>{' '}
+              {step.kind !== 'protocol' &&
+                renderTag(STEP_ICONS[step.kind], t(`violation.tag.${step.kind}`), step.kind)}{' '}
+              {!isSeparate && step === steps.at(-1) && violationTag}
+            </span>
+          </button>
+        </li>
+      ))}
+      {isSeparate && (
+        <li>
+          <button
+            type="button"
+            aria-current={isReached && 'step'}
+            onClick={() =>
+              violationUs > session.trace.timeUs(violation.event)
+                ? controls.seekUs(violationUs)
+                : controls.seekEvent(violation.event + 1)
+            }
+          >
+            <span className="violation__number">{steps.length + 1}</span>
+            <span>
+              {t('checks.happened', { what: violation.explanation })}{' '}
+              <span className="violation__time">{formatTime(violationUs, i18n.language)}</span>{' '}
+              {violationTag}
+            </span>
+          </button>
+        </li>
+      )}
+    </ol>
+  );
+}
+
+function Actions(): ReactNode {
+  const { t } = useTranslation();
+  const app = useApp();
+  const isLesson = useStore(app.stores.lesson, ({ active }) => active !== null);
+  return (
+    <div className="violation__actions">
+      <Button
+        className="button--outlined"
+        label={t('violation.replay')}
+        icon={RotateCcw}
+        iconSize={16}
+        onPress={() => app.controls.replay()}
+      >
+        {t('violation.replay')}
+      </Button>
+      {app.session.algorithm.bug !== undefined && !isLesson && (
+        <Button
+          className="button--outlined"
+          label={t('whatIf.compare')}
+          icon={Columns2}
+          iconSize={16}
+          onPress={() => void compareWithCorrectAlgorithm(app)}
+        >
+          {t('whatIf.compare')}
+        </Button>
+      )}
+    </div>
+  );
+}
+
+/** States the violated property and what it assumes. */
+function Background({ violation }: { readonly violation: FoundViolation }): ReactNode {
+  const { t } = useTranslation();
+  const { id, workload } = useApp().session.algorithm;
+  const { property, claim } = violation;
+  const assumes = getLoadedProperties(id, workload?.id).find((one) => one.id === property)?.assumes;
+  return (
+    <p className="violation__property">
+      <GlossaryText text={t('violation.property', { property, claim })} />{' '}
+      {assumes !== undefined && assumes !== '' && t('checks.assumes', { what: assumes })}
+    </p>
+  );
+}
