@@ -174,6 +174,20 @@ for (const theme of ['paper', 'night'] as const) {
       expect(await getAxeViolations(page), 'the conventions').toEqual([]);
     });
 
+    test(`the search and its explanation have no violations, ${theme}`, SLOW, async ({ page }) => {
+      const conclave = new ConclavePage(page);
+      await conclave.open();
+      await conclave.chooseFromMenu('Try to break it');
+      await conclave.button('Find a counterexample').click();
+      await conclave.button('Cancel').click();
+      expect(await getAxeViolations(page), 'search').toEqual([]);
+      await page.keyboard.press('Escape');
+      await conclave.chooseFromMenu('What if?');
+      await page.getByRole('button', { name: /^Find a counterexample .* vote twice/ }).click();
+      await expect(conclave.button('Replay from the start')).toBeVisible({ timeout: 30_000 });
+      expect(await getAxeViolations(page), 'explanation').toEqual([]);
+    });
+
     test(`the grading dialog has no violations, ${theme}`, SLOW, async ({ page }) => {
       const conclave = new ConclavePage(page);
       await conclave.open();

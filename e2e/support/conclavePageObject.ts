@@ -14,6 +14,7 @@ const LEADER_LABEL = /is the leader/;
 const TOOLS_ITEMS = [
   'Compare',
   'Run many times',
+  'Try to break it',
   'What if?',
   'Breakpoints and loop',
   'Export',

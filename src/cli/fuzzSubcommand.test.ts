@@ -30,6 +30,7 @@ describe('fuzz', () => {
     );
     expect(code).toBe(0);
     expect(stdout).toContain('Broken assumption: the network was partitioned.');
+    expect(stdout).toMatch(/How it happened:\n[^]*\d\. .* declares itself coordinator/);
   });
 
   it('says what it tried if it finds nothing', async () => {

@@ -1,4 +1,5 @@
 /** The `fuzz` subcommand: searches for a counterexample to a property, and shrinks it. */
+import { createExportTextFormatter } from '../export/exportTextFormatter';
 import { addLinkToResult } from '../fuzz/search/counterexampleLink';
 import type { FuzzResult } from '../fuzz/search/counterexampleLink';
 import { findCounterexample } from '../fuzz/search/findCounterexample';
@@ -14,6 +15,7 @@ import {
 } from '../fuzz/search/searchOptions';
 import { loadSearchTarget } from '../fuzz/search/searchTarget';
 import type { Counterexample, SearchResult, SearchTarget } from '../fuzz/search/types';
+import { listViolationSteps } from '../narration/violationSteps';
 import { matchIgnoringCase } from '../scenario/fuzzyMatch';
 import { buildRunSummary } from '../session/runSummary';
 import { runToEnd } from '../session/runToEnd';
@@ -74,7 +76,10 @@ function summarize(result: FuzzResult, { algorithm }: SearchTarget): readonly st
     ];
   }
   const { scenario, property, verdict, assumption, link } = result;
-  const { commands } = buildRunSummary(runToEnd(scenario, algorithm));
+  const run = runToEnd(scenario, algorithm);
+  const { commands } = buildRunSummary(run);
+  const { say, instant } = createExportTextFormatter(run);
+  const steps = listViolationSteps(run, { ...result, why: result.explanation });
   const what =
     property === ERROR_PROPERTY ? 'an error' : `${VERDICT_LABELS[verdict]} of ${property}`;
   return [
@@ -87,6 +92,9 @@ function summarize(result: FuzzResult, { algorithm }: SearchTarget): readonly st
       : [`  ${scenario.initial.leader} starts as the leader.`]),
     ...commands.map(({ atMs, did, why }) => `  At ${atMs} ms: ${did || why}`),
     `  At ${result.atMs} ms: ${result.explanation}.`,
+    '',
+    'How it happened:',
+    ...steps.map(({ us, phrase }, index) => `  ${index + 1}. ${instant(us)}: ${say(phrase)}`),
     '',
     formatShrinking(result),
     link === null

@@ -49,7 +49,7 @@ const SCORES = {
   /** Added at most for words that the caption shares with the violation. */
   sharedWordsBonus: 50,
   /** Subtracted for each later fault, and for each chosen step with the same caption. */
-  olderFaultPenalty: 5,
+  olderFaultPenalty: 8,
   repeatPenalty: 16,
   minimum: 45,
 } as const;

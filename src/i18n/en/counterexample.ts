@@ -35,9 +35,13 @@ export const counterexampleTexts = {
   'violation.bug_one': 'Caused by the bug in rule {{rules}}.',
   'violation.bug_other': 'Caused by the bug in rules {{rules}}.',
   'violation.bugWhy': '{{explanation}}',
-  'violation.expected': 'Expected violation.',
-  'violation.expectedWhy':
-    'This is not a bug. The run broke an assumption of the property: {{assumption}}.',
+  'violation.expected': 'Expected violation, not a bug.',
+  'violation.expectedWhy': 'The run broke an assumption: {{assumption}}.',
+  'violation.assumes': 'The property assumes: {{assumes}}',
+  'violation.slowClock':
+    'At the violation, {{node}}’s clock has lost {{time}} since {{since}}, so its timers and leases expire late.',
+  'violation.fastClock':
+    'At the violation, {{node}}’s clock has gained {{time}} since {{since}}, so its timers and leases expire early.',
   'violation.unexpected': 'This indicates a bug.',
   'violation.unexpectedWhy': 'The run met all assumptions of the property.',
   'violation.steps': 'Steps that led to the violation',

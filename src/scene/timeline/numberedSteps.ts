@@ -12,19 +12,24 @@ export interface NumberedStep {
 
 export const STEP_BADGE_RADIUS_PX = 9;
 
-/** Highlights the steps, the messages that led to them, and their own messages that were dropped. */
+/**
+ * Highlights the steps and the messages that led to them. Of the messages that the steps sent, it
+ * highlights those that were dropped or that reached the node of a later step.
+ */
 export function createStepHighlight(run: RunView, steps: readonly NumberedStep[]): CausalHighlight {
   const listed = new Set(steps.map(({ event }) => event));
   const events = new Set([...listed].flatMap((event) => [event, ...listMessageChain(run, event)]));
   const messages = new Set([...events].map((event) => run.trace.messageOf(event)));
-  const isDroppedFromStep = (sent: number): boolean => {
-    const { sentBy, endedBy } = run.trace.sent(sent);
-    return listed.has(sentBy) && endedBy >= 0 && run.trace.kind(endedBy) === 'drop';
+  const isRelevantSend = (sent: number): boolean => {
+    const { sentBy, endedBy, to } = run.trace.sent(sent);
+    if (!listed.has(sentBy) || endedBy < 0) return false;
+    const isUsed = steps.some(({ node, event }) => node === to && event >= endedBy);
+    return isUsed || run.trace.kind(endedBy) === 'drop';
   };
   return {
     extendTo: () => undefined,
     of: (event) => (events.has(event) ? 'past' : 'none'),
-    getMessageRelation: (sent) => (messages.has(sent) || isDroppedFromStep(sent) ? 'past' : 'none'),
+    getMessageRelation: (sent) => (messages.has(sent) || isRelevantSend(sent) ? 'past' : 'none'),
   };
 }
 

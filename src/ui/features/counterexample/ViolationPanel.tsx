@@ -12,6 +12,7 @@ import { counterexampleTexts } from '../../../i18n/en/counterexample';
 import { whatIfTexts } from '../../../i18n/en/whatIf';
 import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
+import { listClockDrifts } from '../../../narration/clockDriftAtViolation';
 import type { ViolationStep } from '../../../narration/violationSteps';
 import { listViolationSteps } from '../../../narration/violationSteps';
 import { getLoadedProperties } from '../../../properties/registry';
@@ -62,8 +63,13 @@ export function ViolationPanel(): ReactNode {
     <div className="violation">
       <Summary violation={shown.found.violation} />
       <StepList {...shown.found} />
+      <ClockDrifts violation={shown.found.violation} />
       <Actions />
-      <Background violation={shown.found.violation} />
+      <p className="violation__property">
+        <GlossaryText
+          text={t('violation.property', { property, claim: shown.found.violation.claim })}
+        />
+      </p>
     </div>
   );
 }
@@ -71,8 +77,10 @@ export function ViolationPanel(): ReactNode {
 /** Says what happened, and whether a bug or a broken assumption made it possible. */
 function Summary({ violation }: { readonly violation: FoundViolation }): ReactNode {
   const { t } = useTranslation();
-  const { bug } = useApp().session.algorithm;
-  const { verdict, assumption, explanation } = violation;
+  const { id, workload, bug } = useApp().session.algorithm;
+  const { property, verdict, assumption, explanation } = violation;
+  const { assumes = '' } =
+    getLoadedProperties(id, workload?.id).find((one) => one.id === property) ?? {};
   const cause = verdict === 'lesson' ? 'expected' : bug === undefined ? 'unexpected' : 'bug';
   const rules = bug?.rules ?? [];
   return (
@@ -83,6 +91,7 @@ function Summary({ violation }: { readonly violation: FoundViolation }): ReactNo
         <GlossaryText
           text={t(`violation.${cause}Why`, { assumption, explanation: bug?.explanation })}
         />
+        {cause === 'expected' && assumes !== '' && ` ${t('violation.assumes', { assumes })}`}
       </p>
     </>
   );
@@ -178,16 +187,19 @@ function Actions(): ReactNode {
   );
 }
 
-/** States the violated property and what it assumes. */
-function Background({ violation }: { readonly violation: FoundViolation }): ReactNode {
-  const { t } = useTranslation();
-  const { id, workload } = useApp().session.algorithm;
-  const { property, claim } = violation;
-  const assumes = getLoadedProperties(id, workload?.id).find((one) => one.id === property)?.assumes;
-  return (
-    <p className="violation__property">
-      <GlossaryText text={t('violation.property', { property, claim })} />{' '}
-      {assumes !== undefined && assumes !== '' && t('checks.assumes', { what: assumes })}
-    </p>
+/** Drift accumulates between the steps, so no step shows it. */
+function ClockDrifts({ violation }: { readonly violation: FoundViolation }): ReactNode {
+  const { t, i18n } = useTranslation();
+  const { session } = useApp();
+  return listClockDrifts(session, violation.event, violation.atMs * 1000).map(
+    ({ node, sinceUs, gainedUs }) => (
+      <p key={node}>
+        {t(gainedUs < 0 ? 'violation.slowClock' : 'violation.fastClock', {
+          node,
+          time: formatTime(Math.abs(gainedUs), i18n.language),
+          since: formatTime(sinceUs, i18n.language),
+        })}
+      </p>
+    ),
   );
 }

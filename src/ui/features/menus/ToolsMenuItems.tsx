@@ -1,5 +1,13 @@
 /** The items of the Tools menu. */
-import { BookPlus, Bug, ClipboardCheck, Hammer, NotebookText, PencilLine, Unplug } from 'lucide-react';
+import {
+  BookPlus,
+  Bug,
+  ClipboardCheck,
+  Hammer,
+  NotebookText,
+  PencilLine,
+  Unplug,
+} from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
