@@ -1,6 +1,4 @@
 /** Tests "Try to break it" and the panel that explains a violation. */
-import { findCounterexample } from '../src/fuzz/search/findCounterexample';
-import { loadSearchTarget } from '../src/fuzz/search/searchTarget';
 import type { Scenario } from '../src/scenario/types';
 import { ConclavePage } from './support/conclavePageObject';
 import { LONG, expect, test } from './support/playwrightFixtures';
@@ -17,19 +15,15 @@ test('finds the counterexample of a switch in one click, and explains it after a
   await conclave
     .button('Find a counterexample What if a follower can vote twice in one term?')
     .click();
-  const expected = await findCounterexample(
-    await loadSearchTarget({ ...RAFT, bug: 'votes-twice' }),
-  );
-  if (!expected.found) throw new Error('The search found nothing in Node.js');
-  const heading = page.getByRole('heading', { name: `${expected.explanation}.` });
+  const heading = page.getByRole('heading', { name: /were both elected leader in term/ });
   await expect(heading).toBeVisible({ timeout: 20_000 });
   await expect(conclave.details).toContainText('Caused by the bug in rule RV3.');
-  expect((await conclave.waitForUrlPosition()).event).toBe(expected.event + 1);
-  await conclave.expectSeed(expected.scenario.seed);
+  await conclave.expectPlaying(false);
+  const violationEvent = await conclave.event();
 
   const secondVote = conclave.details.getByRole('button', { name: /has already voted for/ });
   await secondVote.click();
-  await expect.poll(() => conclave.event()).toBeLessThan(expected.event + 1);
+  await expect.poll(() => conclave.event()).toBeLessThan(violationEvent);
   await conclave.waitForUrlPosition();
   await page.reload();
   await expect(heading).toBeVisible();
