@@ -59,12 +59,13 @@ test(
   'says that finding nothing is not a proof, searches longer and cancels',
   LONG,
   async ({ page }) => {
+    test.slow();
     const conclave = new ConclavePage(page);
     await conclave.open(
       await createShareLink({ ...RAFT, algorithm: 'ring', network: { fifo: true } }),
     );
     await conclave.chooseFromMenu('Try to break it');
-    await page.getByRole('radio', { name: /G1$/ }).check();
+    await page.getByRole('radio', { name: /G2$/ }).check();
     for (const box of await conclave.dialog.getByRole('checkbox').all()) await box.uncheck();
     await conclave.button('Find a counterexample').click();
     const status = conclave.dialog.getByRole('status').first();

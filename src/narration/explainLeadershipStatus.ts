@@ -22,6 +22,8 @@ export function explainLeadershipStatus(run: RunView): TranslatablePhrase {
 /** Adds the reason why a node won to a phrase that announces its election. */
 function withWinReason(run: RunView, state: TranslatablePhrase): TranslatablePhrase {
   const isElected = state.key.startsWith(`${NARRATION_NAMESPACE}:stateElected`);
+  if (isElected && run.algorithm.bug?.omitsAnnouncement === true)
+    return createNarrationPhrase('hasWonSilently', state.values);
   const sentence = isElected
     ? explainWhyNodeLeads(run, 'hasWon', String(state.values?.['node']))
     : state;

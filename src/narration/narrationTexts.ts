@@ -87,6 +87,7 @@ const stateTexts = {
   stateElected: '{{node}} has been elected and is notifying the other nodes.',
   stateElectedIn:
     '{{node}} has been elected for {{word}} {{attempt}} and is notifying the other nodes.',
+  hasWonSilently: '{{node}} has been elected, but has not told the other nodes.',
   hasWon: '{{node}} has been elected because {{why}}. It is now notifying the other nodes.',
   hasWonIn:
     '{{node}} has been elected for {{word}} {{attempt}} because {{why}}. It is now notifying the other nodes.',

@@ -42,7 +42,7 @@ it('lists both elections, and the vote that a restart erased', async () => {
       matching(
         /^bug: n2 votes for n1 in term 1/,
         /^fault: n2 crashes/,
-        /^bug: n2 restarts .* remembers no vote/,
+        /^fault: n2 restarts .* remembers no vote/,
         /^bug: n2 votes for n3 in term 1/,
         /^protocol: n1 is elected/,
         /^protocol: n3 is elected/,

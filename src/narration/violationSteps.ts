@@ -32,7 +32,7 @@ export interface ViolationStep {
 const SCORES = {
   violatingStep: 200,
   fault: 100,
-  claimByNamedNode: 90,
+  claimByNamedNode: 96,
   counterpart: 90,
   bug: 75,
   forcedStep: 70,
@@ -169,7 +169,8 @@ function scoreDrops(
     const { fate, to, sentBy } = trace.sent(trace.messageOf(event));
     const isNews = (scores.byEvent.get(sentBy) ?? 0) >= SCORES.claim && nodes.includes(to);
     if (fate === 'lost') drops.push([event, isNews ? SCORES.bug : SCORES.lostMessage]);
-    else if (isNews && fate !== 'byHand') drops.push([event, SCORES.undeliveredToNamedNode]);
+    else if (isNews && (fate === 'cut' || fate === 'blocked'))
+      drops.push([event, SCORES.undeliveredToNamedNode]);
     if (fate === 'lost') scores.faults.add(event);
   }
   for (const [event, score] of drops.slice(-MAX_CAPTIONED)) scores.raise(event, score);
@@ -236,8 +237,24 @@ function findCounterpart(
   return best?.[0] ?? null;
 }
 
+/** A phrase can have values that its template does not show. */
+function hasSameWording(run: RunView, a: TranslatablePhrase, b: TranslatablePhrase): boolean {
+  const template = run.algorithm.presentation.texts.en[a.key];
+  const isShown = (name: string): boolean => template?.includes(`{{${name}`) ?? true;
+  return (
+    a.key === b.key &&
+    Object.entries(a.values ?? {}).every(
+      ([name, value]) => b.values?.[name] === value || !isShown(name),
+    )
+  );
+}
+
 /** Picks the best steps one by one. Of equal ones, the later is closer to the violation. */
-function pickSteps(candidates: readonly ViolationStep[], scores: StepScores): ViolationStep[] {
+function pickSteps(
+  run: RunView,
+  candidates: readonly ViolationStep[],
+  scores: StepScores,
+): ViolationStep[] {
   const faults = candidates.filter(({ kind }) => kind === 'fault').length;
   const limit = faults > 2 ? MAX_STEPS_WITH_MANY_FAULTS : MAX_STEPS;
   const remaining = new Set(candidates);
@@ -252,7 +269,7 @@ function pickSteps(candidates: readonly ViolationStep[], scores: StepScores): Vi
     picked.push(best);
     // A step that is retried again and again is listed once.
     for (const other of remaining) {
-      const isSame = JSON.stringify(other.phrase) === JSON.stringify(best.phrase);
+      const isSame = hasSameWording(run, other.phrase, best.phrase);
       if (isSame && (scores.byEvent.get(other.event) ?? 0) < SCORES.counterpart)
         remaining.delete(other);
     }
@@ -317,5 +334,5 @@ export function listViolationSteps(
       const kind = isBug(phrase) ? 'bug' : scores.faults.has(event) ? 'fault' : 'protocol';
       return { event, us: trace.timeUs(event), node: findAffectedNode(run, event), kind, phrase };
     });
-  return pickSteps(candidates, scores);
+  return pickSteps(run, candidates, scores);
 }

@@ -49,10 +49,20 @@ export interface MutantBug extends Bug {
   readonly mutate: LayerMutation;
 }
 
-function listChangedCaptionKeys(correct: RuleTable, buggy: RuleTable): readonly string[] {
+/** Names a caption variant that had to be reworded, for steps in which the bug makes no difference. */
+const UNAFFECTED_CASE = '.unaffected';
+
+/** A caption that is only reworded shows the bug only if its rule is among the changed `rules`. */
+function listBugCaptionKeys(
+  correct: RuleTable,
+  buggy: RuleTable,
+  rules: readonly string[],
+): readonly string[] {
   const correctTexts = buildCaptionTexts(correct);
-  const buggyTexts = buildCaptionTexts(buggy);
-  return Object.keys(buggyTexts).filter((key) => buggyTexts[key] !== correctTexts[key]);
+  return Object.entries(buildCaptionTexts(buggy))
+    .filter(([key, text]) => text !== correctTexts[key] && !key.endsWith(UNAFFECTED_CASE))
+    .filter(([key]) => !(key in correctTexts) || rules.includes(key.split('.')[1] ?? ''))
+    .map(([key]) => key);
 }
 
 /** Returns a function that defines a bug in the protocol with this rule table. */
@@ -103,7 +113,10 @@ export function createBugFactory<S, P>({ table, getCaptionValues, variants }: Bu
         ...mutateVariant(algorithm),
         ...(algorithm.variants && { variants: overrides }),
         guards: { ...algorithm.guards, ...buildRuleConditionEvaluators(buggyTable) },
-        bug: { ...description, captionKeys: listChangedCaptionKeys(table, buggyTable) },
+        bug: {
+          ...description,
+          captionKeys: listBugCaptionKeys(table, buggyTable, description.rules),
+        },
       };
     };
     return { ...description, mutate, inject };

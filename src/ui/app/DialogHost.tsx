@@ -9,7 +9,9 @@ import { CommandPalette } from '../features/palette/CommandPalette';
 import { NetworkLinkSettingsDialog } from '../features/actions/NetworkLinkSettingsDialog';
 import {
   LazyExerciseDialog,
+  LazyBreakItDialog,
   LazyGradingDialog,
+  loadAndSearchWithBug,
   LazyExportDialog,
   LazyGuaranteesDialog,
 } from './lazyComponents';
@@ -33,8 +35,6 @@ import { NodesAndSeedDialog } from '../features/settings/NodesAndSeedDialog';
 import { SettingsDialog } from '../features/settings/SettingsDialog';
 import { ShareDialog } from '../features/share/ShareDialog';
 import { WhatIfDialog } from '../features/what-if/WhatIfDialog';
-import { BreakItDialog } from '../features/counterexample/BreakItDialog';
-import { searchWithBug } from '../features/counterexample/searchStore';
 import './dialogs.css';
 import '../features/settings/settings.css';
 
@@ -52,8 +52,8 @@ const CONTENT: Readonly<Record<DialogId, ComponentType>> = {
   exercise: LazyExerciseDialog,
   share: ShareDialog,
   compare: CompareDialog,
-  whatIf: () => <WhatIfDialog onFindCounterexample={searchWithBug} />,
-  breakIt: BreakItDialog,
+  whatIf: () => <WhatIfDialog onFindCounterexample={loadAndSearchWithBug} />,
+  breakIt: LazyBreakItDialog,
   promises: LazyGuaranteesDialog,
   keys: ShortcutsDialog,
   setup: SettingsDialog,

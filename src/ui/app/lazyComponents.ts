@@ -2,6 +2,8 @@
  * Components that load on first use and are prefetched once the page is idle. A failed load is
  * retried on the next use and does not affect the run.
  */
+import type { BugDescription } from '../../engine/protocol';
+import { pageStore } from '../state/stores/globalUiStore';
 import type { App } from '../state/context/appContext';
 import { loadLinkCodec } from '../state/persistence/openAndSaveRuns';
 import { loadLessonEditor } from '../features/lesson-editor/lazyLessonEditorLauncher';
@@ -35,6 +37,7 @@ const loaders = {
   export: () => import('../features/export/ExportDialog'),
   charts: () => import('../features/export/exportCharts'),
   bugBanner: () => import('../features/what-if/BugBannerWithActions'),
+  breakIt: () => import('../features/counterexample/BreakItDialog'),
   violation: () => import('../features/counterexample/ViolationPanel'),
   answers: () => import('../features/grading/GradingDialog'),
 };
@@ -65,6 +68,9 @@ export const LazyGuaranteesDialog = createLazyComponent(
 export const LazyBugBanner = createLazyComponent(
   async () => (await loaders.bugBanner()).BugBannerWithActions,
 );
+export const LazyBreakItDialog = createLazyComponent(
+  async () => (await loaders.breakIt()).BreakItDialog,
+);
 export const LazyViolationPanel = createLazyComponent(
   async () => (await loaders.violation()).ViolationPanel,
 );
@@ -77,6 +83,14 @@ export const LazyExerciseDialog = createLazyComponent(
 export const LazyExportDialog = createLazyComponent(
   async () => (await loaders.export()).ExportDialog,
 );
+
+/** If the search fails to load, its dialog still opens, and reports the failure. */
+export function loadAndSearchWithBug(app: App, bug: BugDescription): void {
+  loaders.breakIt().then(
+    ({ searchWithBug }) => searchWithBug(app, bug),
+    () => pageStore.setState({ dialog: 'breakIt' }),
+  );
+}
 
 /** Prefetches all lazy modules when the browser is idle. */
 export function prefetchLazyModulesWhenIdle(app: App): void {

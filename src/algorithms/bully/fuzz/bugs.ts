@@ -33,6 +33,7 @@ export const coordinatorNotAnnounced = defineBug({
     'A node that gets no OK becomes the coordinator without sending COORDINATOR. The lower nodes never learn who won, and keep starting elections.',
   property: 'B2',
   consequence: 'The nodes never agree on a coordinator',
+  omitsAnnouncement: true,
   mutate: wrapTimerHandler('okWait', (handle) => (s, ctx, key) => {
     handle(s, overrideHandlerContext<Context>(ctx, { send: () => undefined }), key);
   }),

@@ -42,8 +42,15 @@ export const forwardsEveryId = defineBug({
   changes: {
     CR2: {
       lines: ['if x ≠ id: become a relay; forward ELECTION(x)'],
-      caption:
-        '{{node}} forwards ELECTION({{id}}) to {{next}} without comparing {{id}} with its own ID, {{own}}.',
+      caption: {
+        by: 'how',
+        outranked:
+          '{{node}} forwards ELECTION({{id}}) to {{next}} without comparing {{id}} with its own ID, {{own}}.',
+        unaffected: '{{node}} forwards ELECTION({{id}}) to {{next}}.',
+      },
+      getValues: ({ values: { id, own }, params }) => ({
+        how: Number(id) < Number(own) === (params.winner === 'max') ? 'outranked' : 'unaffected',
+      }),
     },
     CR3: NEVER_REACHED,
     CR4: NEVER_REACHED,

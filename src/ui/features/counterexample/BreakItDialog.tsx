@@ -1,6 +1,6 @@
 /** The "Try to break it" dialog: choose a property and the allowed faults, and watch the search. */
 import type { ReactNode } from 'react';
-import { useEffect, useId, useState } from 'react';
+import { useEffect, useId, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { SEARCH_FAULTS } from '../../../fuzz/search/searchFaults';
@@ -23,6 +23,8 @@ import { comparisonStore } from '../../state/context/comparisonStore';
 import type { SearchStatus } from './searchStore';
 import { cancelSearch, getSearchedScenario, searchStore, startSearch } from './searchStore';
 import './breakItDialog.css';
+
+export { searchWithBug } from './searchStore';
 
 registerUiTranslations(counterexampleTexts);
 
@@ -58,6 +60,11 @@ function SearchForm(props: { readonly app: App; readonly target: SearchTarget })
   const [property, setProperty] = useState(bug?.property ?? ANY_PROPERTY);
   const [faults, setFaults] = useState<readonly SearchFault[]>(SEARCH_FAULTS);
   const isRunning = status.is === 'running';
+  const button = useRef<HTMLButtonElement>(null);
+  // The "What if?" dialog starts a search and takes its focused button with it.
+  useEffect(() => {
+    if (isRunning) button.current?.focus();
+  }, [isRunning]);
   const searchLonger = (): void => {
     if (status.is !== 'notFound') return;
     const { result } = status;
@@ -87,7 +94,11 @@ function SearchForm(props: { readonly app: App; readonly target: SearchTarget })
       </fieldset>
       <div className="break-it__footer">
         <SearchStatusText status={status} />
-        <Button className={isRunning ? 'button--outlined' : 'button--strong'} {...action}>
+        <Button
+          ref={button}
+          className={isRunning ? 'button--outlined' : 'button--strong'}
+          {...action}
+        >
           {action.label}
         </Button>
       </div>
