@@ -1,6 +1,6 @@
 /**
- * The `picture` and `events` subcommands: export a run for slides, papers and other programs. The
- * same run always gives identical bytes.
+ * The `picture`, `solution` and `events` subcommands: export a run for slides, papers and other
+ * programs. The same run always gives identical bytes.
  */
 import type { EventLogFormat, ExportTimeRange } from '../export/eventLogExport';
 import {
@@ -11,6 +11,9 @@ import {
 import { formatNarratedLog } from '../export/narratedLog';
 import { stripControlCharacters } from './terminalFormatting';
 import { EXPORTABLE_VIEWS, renderRunSvg } from '../export/renderRunSvg';
+import { renderBareFigureSvg } from '../export/solution/bareFigure';
+import { renderSolutionHtml } from '../export/solution/solutionDocument';
+import { solveExercise } from '../export/solution/workedSolution';
 import { MERMAID_MAX_CHARACTERS } from '../export/mermaidSequenceDiagram';
 import { enableScenarioHighlights } from '../narration/scenarioHighlight';
 import { loadProperties } from '../properties/registry';
@@ -114,6 +117,28 @@ function rejectRasterFormat(out: string): void {
   );
 }
 
+async function writeDocument(text: string, out: string | undefined, io: CliIo): Promise<void> {
+  if (out === undefined) io.out(text);
+  else await writeLinesToFile(out, [text.trimEnd()], io, { replacesStdout: true });
+}
+
+/** `picture FILE-or-LINK --bare`: the initial state alone, for setting a question. */
+async function runBareFigureCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
+  const { options, flags } = args;
+  const conflict = ['what', 'at', 'from', 'to', 'theme', 'wide'].find(
+    (name) => options[name] !== undefined || flags.has(name),
+  );
+  if (conflict !== undefined) {
+    throw createUsageError(
+      `--bare always draws the initial state in black and white. Remove --${conflict}.`,
+    );
+  }
+  const { session, code } = await openRun(args, io);
+  const svg = renderBareFigureSvg(session, { transparent: flags.has('transparent') });
+  await writeDocument(svg, options['out'], io);
+  return code;
+}
+
 /** `picture FILE-or-LINK`: writes a standalone SVG to `--out` or stdout. */
 export async function runSvgExportCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const { options, flags } = args;
@@ -121,6 +146,7 @@ export async function runSvgExportCommand(args: CliArgs, io: CliIo): Promise<Exi
   const subject = parseChoiceOption('what', options['what'] ?? 'stage', EXPORTABLE_VIEWS);
   const look = parseChoiceOption('theme', options['theme'] ?? 'paper', ['paper', 'night']);
   if (out !== undefined) rejectRasterFormat(out);
+  if (flags.has('bare')) return runBareFigureCommand(args, io);
   const { session, code } = await openRun(args, io);
   const { fromUs, toUs } = parseTimeRange(session, options);
   const { view } = session.scenario;
@@ -132,9 +158,27 @@ export async function runSvgExportCommand(args: CliArgs, io: CliIo): Promise<Exi
     stage: { messages: view?.messages ?? 'focus', positions: view?.seats ?? {} },
     window: { fromUs, spanUs: toUs - fromUs },
   });
-  if (out === undefined) io.out(svg);
-  else await writeLinesToFile(out, [svg.trimEnd()], io, { replacesStdout: true });
+  await writeDocument(svg, out, io);
   return code;
+}
+
+/** `solution FILE-or-LINK`: writes a worked solution as HTML to `--out` or stdout. */
+export async function runSolutionCommand(
+  { given: [source = ''], options: { out } }: CliArgs,
+  io: CliIo,
+): Promise<ExitCode> {
+  if (out !== undefined && /\.(pdf|png|svg|docx?)$/i.test(out)) {
+    throw createUsageError(
+      `Cannot write ${out}: a worked solution is an HTML file. Use --out ${out.replace(/\.\w+$/, '.html')}, then open the file in a browser and print it or save it as PDF.`,
+    );
+  }
+  const loaded = await loadScenarioInput(source, io);
+  const result = await solveExercise(loaded.scenario, loaded.algorithm);
+  if (!result.ok) throw createUsageError(result.reason);
+  await loadProperties(loaded.algorithm.id);
+  const isSame = verifyLinkReproducesRun(loaded, io);
+  await writeDocument(renderSolutionHtml(result.solution), out, io);
+  return isSame ? EXIT_CODES.fine : EXIT_CODES.nondeterminism;
 }
 
 /** Uses `--format`, or else infers the format from the extension of `--out`. */

@@ -19,6 +19,10 @@ import {
 } from '../scenario/loadScenario';
 import { validateScenario } from '../scenario/validateScenario';
 import { runToEnd } from '../session/runToEnd';
+import { renderBareFigureSvg } from '../export/solution/bareFigure';
+import { renderSolutionHtml } from '../export/solution/solutionDocument';
+import { runExercise, solveExercise } from '../export/solution/workedSolution';
+import { createValidationProblem } from '../scenario/validationProblems';
 import { buildRunReport } from './runReport';
 import { formatValidationProblem } from './exitCodesAndErrors';
 import type { TraceEvent } from '../session/traceJsonExport';
@@ -92,4 +96,26 @@ export async function fuzz(
   const { scenario, algorithm } = loaded.value;
   const target = await loadSearchTarget(scenario, algorithm);
   return addLinkToResult(await findCounterexample(target, options), algorithm);
+}
+
+/**
+ * Returns the worked solution of an exercise as a self-contained HTML document, like `conclave
+ * solution`. Rejects with `Refused` if the source is invalid, lacks textbook timing or is too long.
+ */
+export async function renderSolution(source: Scenario | string): Promise<string> {
+  const loaded = await open(source);
+  if (!loaded.ok) throw new Refused(loaded.problems);
+  const result = await solveExercise(loaded.value.scenario, loaded.value.algorithm);
+  if (!result.ok) throw new Refused([createValidationProblem('', result.reason, '')]);
+  return renderSolutionHtml(result.solution);
+}
+
+/**
+ * Returns the initial state of a scenario as an SVG document, like `conclave picture --bare`.
+ * Rejects with `Refused` if the source is invalid.
+ */
+export async function renderBareFigure(source: Scenario | string): Promise<string> {
+  const loaded = await open(source);
+  if (!loaded.ok) throw new Refused(loaded.problems);
+  return renderBareFigureSvg(runExercise(loaded.value.scenario, loaded.value.algorithm));
 }

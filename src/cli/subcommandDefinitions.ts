@@ -17,7 +17,7 @@ import { runListBuiltInsCommand } from './listBuiltInsSubcommand';
 import { runMergeReportsCommand } from './mergeReportsSubcommand';
 import { runScenarioCommand } from './runSubcommand';
 import { runParameterSweepCommand } from './sweepSubcommand';
-import { runEventLogExportCommand, runSvgExportCommand } from './exportSubcommands';
+import { runEventLogExportCommand, runSolutionCommand, runSvgExportCommand } from './exportSubcommands';
 
 /** An argument or option in commander's syntax, and its help text. */
 export type CliParameterSpec = readonly [syntax: string, help: string];
@@ -144,6 +144,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       ['--theme <theme>', 'paper (light) or night (dark) (default: paper)'],
       ['--wide', 'use a 16:9 layout with larger text, for slides'],
       ['--transparent', 'use a transparent background'],
+      ['--bare', 'draw only the initial state, without legend or caption, for setting a question'],
       SEED,
       UNTIL,
     ],
@@ -152,6 +153,17 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       'picture examples/leader-crash.json --what timeline --out timeline.svg',
     ],
     perform: runSvgExportCommand,
+  },
+  {
+    name: 'solution',
+    group: SINGLE_RUNS,
+    summary: 'export the worked solution of an exercise as HTML',
+    description:
+      'Export the worked solution of a scenario with textbook timing as one printable HTML file: the question, a picture of each round, and the totals.',
+    arguments: [SCENARIO],
+    options: [OUT],
+    examples: ['solution bully/tanenbaum --out solution.html'],
+    perform: runSolutionCommand,
   },
   {
     name: 'link',

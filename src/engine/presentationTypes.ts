@@ -41,6 +41,8 @@ export interface MessageStyle {
    * or replaces a label that does not fit. At most 4 characters are drawn.
    */
   readonly carries?: number | string;
+  /** A longer value, such as a list of IDs, that printed figures show instead of `carries`. */
+  readonly contents?: string;
 }
 
 /**

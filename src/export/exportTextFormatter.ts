@@ -29,10 +29,11 @@ export interface ExportTextFormatter {
   readonly fineAxis: (us: Micros, stepUs: Micros, lastUs: Micros) => string;
 }
 
-export function createExportTextFormatter({
-  algorithm: { presentation },
-  scenario,
-}: Pick<RunView, 'algorithm' | 'scenario'>): ExportTextFormatter {
+/** `lazyTexts` are texts of the algorithm that load separately, such as its vote predictor's. */
+export function createExportTextFormatter(
+  { algorithm: { presentation }, scenario }: Pick<RunView, 'algorithm' | 'scenario'>,
+  lazyTexts: { readonly [key: string]: string } = {},
+): ExportTextFormatter {
   const language = getRunLanguage(scenario, LANGUAGE);
   const i18n = createInstance().use(timeUnitPostProcessor);
   const uiTexts = { ...initialPageTexts, ...legendTexts, ...timeNavigationTexts, ...timelineTexts };
@@ -40,7 +41,7 @@ export function createExportTextFormatter({
     ...TIME_UNIT_OPTIONS,
     lng: language,
     resources: {
-      [LANGUAGE]: { page: uiTexts, face: presentation.texts.en, [NARRATION_NAMESPACE]: narration },
+      [LANGUAGE]: { page: uiTexts, face: { ...presentation.texts.en, ...lazyTexts }, [NARRATION_NAMESPACE]: narration },
     },
     keySeparator: false,
     nsSeparator: ':',

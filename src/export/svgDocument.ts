@@ -31,10 +31,10 @@ const FONT_FAMILY = 'Atkinson Hyperlegible Next';
  */
 const FALLBACK_FONTS = 'Arial, Liberation Sans, Helvetica, sans-serif';
 
-const FONT_CSS = [
-  `@font-face{font-family:'${FONT_FAMILY}';font-weight:200 800;src:url(${font}) format('woff2')}`,
-  `@supports(display:grid){text{font-family:'${FONT_FAMILY}',${FALLBACK_FONTS};font-variant-numeric:tabular-nums}}`,
-].join('');
+export const EMBEDDED_FONT_CSS = `@font-face{font-family:'${FONT_FAMILY}';font-weight:200 800;src:url(${font}) format('woff2')}`;
+export const EMBEDDED_FONT_STACK = `'${FONT_FAMILY}',${FALLBACK_FONTS}`;
+
+const FONT_CSS = `${EMBEDDED_FONT_CSS}@supports(display:grid){text{font-family:${EMBEDDED_FONT_STACK};font-variant-numeric:tabular-nums}}`;
 
 /** Centers a drawing on a larger canvas. */
 export function centerSvgDrawing(drawing: SvgDrawing, width: number, height: number): SvgDrawing {

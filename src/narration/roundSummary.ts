@@ -41,7 +41,9 @@ interface Clause {
   readonly peers: readonly NodeId[];
 }
 
-const REPLY_SHAPES: readonly MessageShape[] = ['answer', 'grant', 'refusal'];
+export function isReplyShape(shape: MessageShape): boolean {
+  return ['answer', 'grant', 'refusal'].includes(shape);
+}
 
 function createClause(
   key: string,
@@ -82,7 +84,7 @@ function getClauses(run: RunView, step: Step): readonly Clause[] | null {
     if (effect.do !== 'send' || effect.to === node) continue;
     const shape = messages[effect.message.type]?.(effect.message).shape;
     const values = { message: getLabel(effect.message) };
-    if (effect.to === from && shape !== undefined && REPLY_SHAPES.includes(shape))
+    if (effect.to === from && shape !== undefined && isReplyShape(shape))
       replies.push(createClause('roundReplies', values, [effect.to]));
     else sends.push(createClause('roundSends', values, [effect.to]));
   }

@@ -91,6 +91,18 @@ function isCounted(
   return send.type !== suspicionMessage || !isToSuspectedLeader(run, send);
 }
 
+/** Returns a test for whether a message, given by its index in the trace, is in the answer's total. */
+export function createCountingTest(run: RunView): (index: number) => boolean {
+  const { scenario, trace } = run;
+  const definition = findExerciseDefinition(scenario.algorithm, getNamedVariant(scenario));
+  if (definition === null) return () => false;
+  const conventions = getConventionValues(scenario, definition.conventions);
+  return (index) =>
+    !trace.isCopy(index) &&
+    trace.isElectionMessage(index) &&
+    isCounted(run, trace.sent(index), definition, conventions);
+}
+
 function listVotes(run: RunView, sends: readonly SentMessageRecord[]): ExerciseAnswer['votes'] {
   const started = new Map<NodeId, number>();
   for (const fact of run.facts) if (fact.fact === 'attempt') started.set(fact.node, fact.event);

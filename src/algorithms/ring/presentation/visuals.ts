@@ -65,7 +65,7 @@ const changRobertsStyles: Presentation['messages'] = {
   ...sharedStyles,
 };
 const listStyles: Presentation['messages'] = {
-  ELECTION: () => LIST,
+  ELECTION: ({ list }) => ({ ...LIST, contents: String(list) }),
   COORDINATOR: (message) => ({ ...ELECTED, initial: 'C', carries: String(message['leader']) }),
   ...sharedStyles,
 };

@@ -1,0 +1,79 @@
+/** The figure for setting a question: the initial state alone, with no legend, caption or result. */
+import { formatNameList } from '../../narration/phraseFormat';
+import { readLogGrid } from '../../session/logGrid';
+import type { RunView, Session } from '../../session/types';
+import type { SvgDrawing } from '../svgDocument';
+import { renderSvgDocument } from '../svgDocument';
+import { SvgNode, appendSvgNode } from '../svgTree';
+import { PAPER, drawFigure } from './drawFigure';
+import { drawLogFigure } from './drawLogFigure';
+import type { Figure, FigureNode } from './figureLayout';
+import { layOutFigure } from './figureLayout';
+
+/** The number of image pixels per drawing unit in a standalone file. */
+const FILE_SCALE = 2;
+
+/** Calls `read` with the playhead after `event` events, and then moves the playhead back. */
+export function readAtEvent<T>(run: Session, event: number, read: () => T): T {
+  const { playhead } = run;
+  run.seekEvent(event);
+  try {
+    return read();
+  } finally {
+    run.seekEvent(playhead.event);
+    if (playhead.us > run.playhead.us) run.seekUs(playhead.us);
+  }
+}
+
+/** Returns the number of events after which every node has loaded its initial state. */
+export function countStartupEvents({ trace }: RunView): number {
+  let count = trace.countAt(0);
+  while (count > 0 && trace.kind(count - 1) !== 'start') count--;
+  return count;
+}
+
+/** Returns the nodes at the playhead, with no messages. */
+export function readFigure({ world, algorithm }: RunView): Figure {
+  const nodes = world.ids.map((id): FigureNode => {
+    const { up, belief, priority, candidate } = world.node(id);
+    const hasRank = algorithm.ranksNodes === true && candidate && String(priority) !== id;
+    return { id, rank: hasRank ? priority : null, isDown: !up, isLeader: belief.leader === id };
+  });
+  return { nodes, arrows: [], isRing: algorithm.presentation.layout === 'ring' };
+}
+
+/** Draws the logs at the playhead. Returns null if there are no entries. */
+export function drawLogs(run: RunView): SvgDrawing | null {
+  const grid = readLogGrid(run);
+  return grid === null || grid.lastIndex === 0 ? null : drawLogFigure(grid);
+}
+
+/** Returns the nodes before the election. Only a leader that the scenario names is marked. */
+export function readInitialFigure(run: Session): Figure {
+  const figure = readAtEvent(run, countStartupEvents(run), () => readFigure(run));
+  const leader = run.scenario.initial?.leader;
+  return { ...figure, nodes: figure.nodes.map((one) => ({ ...one, isLeader: one.id === leader })) };
+}
+
+/** Draws the initial logs if the scenario gives any, and otherwise the nodes. */
+export function drawBareFigure(run: Session): SvgDrawing {
+  if (run.scenario.initial?.logs !== undefined) {
+    const logs = readAtEvent(run, countStartupEvents(run), () => drawLogs(run));
+    if (logs !== null) return logs;
+  }
+  const figure = readInitialFigure(run);
+  const down = figure.nodes.filter(({ isDown }) => isDown).map(({ id }) => id);
+  const names = figure.nodes.map(({ id }) => id).join(', ');
+  const text = `${figure.isRing ? 'A ring of the nodes' : 'The nodes'} ${names}.${down.length === 0 ? '' : ` Crashed: ${formatNameList(down)}.`}`;
+  return drawFigure(layOutFigure(figure), text, true);
+}
+
+/** Returns the bare figure as a standalone SVG document. The run must be computed past time 0. */
+export function renderBareFigureSvg(run: Session, { transparent = false } = {}): string {
+  const drawing = drawBareFigure(run);
+  const { width, height } = drawing;
+  const shape = new SvgNode('g');
+  if (!transparent) appendSvgNode(shape, 'rect', { width, height, fill: PAPER });
+  shape.appendChild(drawing.shape);
+  return renderSvgDocument({ ...drawing, shape }, { look: 'paper', transparent: true }, FILE_SCALE);
+}

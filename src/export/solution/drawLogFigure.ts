@@ -1,0 +1,68 @@
+/** Draws the servers' logs as in the figures of the Raft paper, in shades of gray. */
+import { logGridTexts } from '../../i18n/en/logGrid';
+import { estimateTextWidth } from '../../scene/fontMetrics';
+import type { LogGrid } from '../../session/logGrid';
+import { listLogCells } from '../../session/logGrid';
+import type { SvgDrawing } from '../svgDocument';
+import { SvgNode, appendSvgNode } from '../svgTree';
+import { GRAY_INK, INK, PAPER } from './drawFigure';
+
+const FONT_PX = 13;
+const ROW_PX = 29;
+const CELL_HEIGHT = 23;
+const MARGIN = 6;
+/** Longer logs continue in another block below. */
+const COLUMNS_PER_BLOCK = 20;
+/** Consecutive terms get different shades. */
+const TERM_SHADES = [PAPER, '#e6e6e6', '#c8c8c8'] as const;
+
+/** The figure holds no references to the run's state, so the playhead may move afterwards. */
+export function drawLogFigure({ rows, lastIndex, unit }: LogGrid): SvgDrawing {
+  const shape = new SvgNode('g', { 'font-size': FONT_PX, 'text-anchor': 'middle', fill: INK });
+  const measure = (texts: readonly string[]): number =>
+    Math.ceil(texts.reduce((most, text) => Math.max(most, estimateTextWidth(text, FONT_PX)), 0));
+  const labelsByRow = rows.map((row) =>
+    listLogCells(row, 1, lastIndex).flatMap((cell) => (cell.kind === 'entry' ? cell.label : [])),
+  );
+  const names = rows.map(({ node, isUp, isLeader }) =>
+    isUp && !isLeader ? node : `${node} (${logGridTexts[isUp ? 'logs.leader' : 'logs.down']})`,
+  );
+  const heading = logGridTexts[`logs.index.${unit}`];
+  const left = MARGIN + measure([heading, ...names]) + 10;
+  const cellWidth = Math.max(26, measure(labelsByRow.flat()) + 10);
+  let top = 0;
+  for (let first = 1; first <= lastIndex; first += COLUMNS_PER_BLOCK) {
+    const last = Math.min(lastIndex, first + COLUMNS_PER_BLOCK - 1);
+    const getX = (index: number): number => left + (index - first) * cellWidth;
+    const rowHead = { x: left - 10, 'text-anchor': 'end' };
+    const small = { y: top + 16, 'font-size': 10.5, fill: GRAY_INK };
+    appendSvgNode(shape, 'text', { ...rowHead, ...small }, heading);
+    for (let index = first; index <= last; index++)
+      appendSvgNode(shape, 'text', { x: getX(index) + cellWidth / 2, ...small }, String(index));
+    top += 22;
+    for (const [at, row] of rows.entries()) {
+      appendSvgNode(shape, 'text', { ...rowHead, y: top + 16 }, names[at]);
+      for (const cell of listLogCells(row, first, last)) {
+        if (cell.kind === 'end') continue;
+        const [x, width] = [getX(cell.index), cell.span * cellWidth];
+        const entry = cell.kind === 'entry' ? cell : null;
+        const fill = TERM_SHADES[((entry?.term ?? 1) + 2) % TERM_SHADES.length] ?? PAPER;
+        appendSvgNode(shape, 'rect', { x, y: top, width, height: CELL_HEIGHT, fill, stroke: INK });
+        if (entry?.isCommitted)
+          appendSvgNode(shape, 'rect', { x, y: top + CELL_HEIGHT - 3, width, height: 3 });
+        const label = cell.kind === 'snapshot' ? logGridTexts['logs.snapshotShort'] : entry?.label;
+        if (label) appendSvgNode(shape, 'text', { x: x + width / 2, y: top + 16 }, label);
+      }
+      top += ROW_PX;
+    }
+  }
+  return {
+    shape,
+    width: left + Math.min(lastIndex, COLUMNS_PER_BLOCK) * cellWidth + MARGIN,
+    height: top,
+    title: '',
+    text: names
+      .map((name, at) => `${name}: ${labelsByRow[at]?.join(' ') || logGridTexts['logs.isEmpty']}.`)
+      .join(' '),
+  };
+}

@@ -1,0 +1,81 @@
+/** States an exercise in words, from its scenario. Nothing here gives away the answer. */
+import type { NodeId } from '../../engine/protocol';
+import { formatNameList } from '../../narration/phraseFormat';
+import { describeCommandOutcome } from '../../session/describeCommand';
+import type { CommandRecord, RunView, Session } from '../../session/types';
+import { ROUND_US } from '../../narration/rounds';
+import { readInitialFigure } from './bareFigure';
+
+/** Unlike `formatNameList`, this never leaves out a name. */
+export function formatFullList(names: readonly string[]): string {
+  return names.length < 3
+    ? formatNameList(names)
+    : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
+}
+
+const isInitialTimeout = ({ us, command }: CommandRecord): boolean =>
+  us === 0 && command.do === 'timeout';
+
+/** Lists the nodes that are told to start, or that start by themselves, at time 0. */
+function listStarters({ world, trace, commands }: RunView): readonly NodeId[] {
+  const starters = new Set(
+    commands.filter(isInitialTimeout).flatMap(({ outcome }) => outcome?.targets ?? []),
+  );
+  for (let index = 0; index < trace.sends && trace.sent(index).sentUs === 0; index++) {
+    const { from, sentBy } = trace.sent(index);
+    if (trace.isElectionMessage(index) && trace.kind(sentBy) === 'start') starters.add(from);
+  }
+  return world.ids.filter((id) => starters.has(id));
+}
+
+function formatValues(label: string, values: object | undefined): readonly string[] {
+  const pairs = Object.entries(values ?? {}).map(
+    ([name, value]) => `${name} = ${typeof value === 'string' ? value : JSON.stringify(value)}`,
+  );
+  return pairs.length === 0 ? [] : [`${label}: ${pairs.join(', ')}.`];
+}
+
+/** Returns the sentences that set the exercise. `algorithmName` includes the variant. */
+export function describeExercise(run: Session, algorithmName: string): readonly string[] {
+  const { initial = {}, params = {}, network, nodes: given } = run.scenario;
+  const { nodes, isRing } = readInitialFigure(run);
+  const names = formatFullList(
+    nodes.map(({ id, rank }) => (rank === null ? id : `${id} (ID ${rank})`)),
+  );
+  const sentences = [
+    `The algorithm is ${algorithmName}.`,
+    `The nodes are ${names}${isRing ? ', in clockwise order around the ring' : ''}.`,
+  ];
+  const { leader, down = [] } = initial;
+  if (leader !== undefined)
+    sentences.push(
+      down.includes(leader) ? `The leader, ${leader}, has crashed.` : `${leader} is the leader.`,
+    );
+  const others = down.filter((id) => id !== leader);
+  if (others.length > 0)
+    sentences.push(`${formatFullList(others)} ${others.length > 1 ? 'are' : 'is'} down.`);
+  const starters = listStarters(run);
+  const isEveryone = starters.length > 2 && starters.length === nodes.length - down.length;
+  const subject = isEveryone
+    ? `All ${down.length > 0 ? 'live ' : ''}nodes`
+    : `${starters.length > 1 ? 'Nodes' : 'Node'} ${formatFullList(starters)}`;
+  if (starters.length === 1) sentences.push(`${subject} starts an election.`);
+  if (starters.length > 1) sentences.push(`${subject} start an election at the same time.`);
+  for (const record of run.commands) {
+    const effect = isInitialTimeout(record) ? '' : describeCommandOutcome(run, record);
+    if (effect !== '')
+      sentences.push(`At time ${record.us / ROUND_US}: ${effect.replace(/\.$/, '')}.`);
+  }
+  // The sentences above already give the variant and the initiators.
+  const { variant: _variant, initiators: _initiators, ...settings } = params;
+  return [
+    ...sentences,
+    ...formatValues('Current terms', initial.terms),
+    ...formatValues('Votes already cast', initial.votedFor),
+    ...formatValues('Parameters', settings),
+    ...(typeof given === 'number' ? [] : given).flatMap(({ id, params: own }) =>
+      formatValues(`Parameters of ${id}`, own),
+    ),
+    ...formatValues('Network', network),
+  ];
+}

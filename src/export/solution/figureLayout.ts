@@ -1,0 +1,253 @@
+/**
+ * Lays out textbook figures: nodes on a circle, arrows that avoid other nodes, and labels that never
+ * overlap a node or each other. Labels that do not fit are abbreviated, or else left out.
+ */
+import type { NodeId } from '../../engine/protocol';
+import { estimateTextWidth } from '../../scene/fontMetrics';
+import type { Box, Point } from './figureGeometry';
+import {
+  areBoxesTouching,
+  getAngle,
+  getDistance,
+  getReach,
+  measureFromBox,
+  movePoint,
+  sampleCurve,
+} from './figureGeometry';
+
+export interface FigureNode {
+  readonly id: NodeId;
+  /** The ID that the algorithm compares, if it differs from the node's name. */
+  readonly rank: number | null;
+  readonly isDown: boolean;
+  readonly isLeader: boolean;
+}
+
+/** All messages that one node sends to another in a round. */
+export interface FigureArrow {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly label: string;
+  readonly shortLabel: string;
+  readonly line: 'request' | 'reply' | 'uncounted';
+  /** True if the network loses the messages. A message to a crashed node is drawn as usual. */
+  readonly isLost: boolean;
+}
+
+export interface Figure {
+  readonly nodes: readonly FigureNode[];
+  readonly arrows: readonly FigureArrow[];
+  readonly isRing: boolean;
+}
+
+/** The dimensions that all figures of one exercise share. The origin is at the center. */
+export interface FigureFrame {
+  readonly width: number;
+  readonly height: number;
+  readonly radius: number;
+  readonly nodeRadius: number;
+}
+
+export interface PlacedLabel extends Box {
+  readonly lines: readonly string[];
+}
+
+export interface PlacedArrow extends FigureArrow {
+  readonly points: readonly Point[];
+}
+
+export interface FigureLayout {
+  readonly frame: FigureFrame;
+  readonly isRing: boolean;
+  readonly nodes: readonly (FigureNode & Point)[];
+  readonly arrows: readonly PlacedArrow[];
+  /** One label per arrow, in the same order. Empty if `labelStyle` is `none`. */
+  readonly labels: readonly PlacedLabel[];
+  readonly labelStyle: 'full' | 'short' | 'none';
+}
+
+export const LABEL_FONT_PX = 10.5;
+export const LABEL_LINE_PX = 11;
+export const NAME_FONT_PX = 13;
+
+/** A printed page holds three small figures in a row, or two larger ones. */
+export const SMALL_FIGURE_WIDTH = 220;
+const FRAME_SIZES = [
+  { width: SMALL_FIGURE_WIDTH, radius: 72 },
+  { width: 330, radius: 108 },
+  { width: 350, radius: 138 },
+] as const;
+
+/** Labels are not even tried on more arrows than this. */
+const MAX_LABELED_ARROWS = 50;
+/** The penalty for a label that an arrow passes through. All other penalties are much lower. */
+const CROSSING_COST = 1000;
+
+/** Lists the frames that have room for the nodes, smallest first. */
+function listFrames(nodes: readonly FigureNode[]): readonly [FigureFrame, ...FigureFrame[]] {
+  const nameWidth = Math.max(...nodes.map(({ id }) => estimateTextWidth(id, NAME_FONT_PX)));
+  const least = nodes.some(({ rank }) => rank !== null) ? 16 : nodes.length > 16 ? 11 : 13;
+  const nodeRadius = Math.min(22, Math.max(least, Math.ceil(nameWidth / 2) + 2));
+  const needed = Math.ceil((nodes.length * (2 * nodeRadius + 18)) / (2 * Math.PI));
+  const createFrame = (width: number, radius: number): FigureFrame => {
+    const height = 2 * (radius + nodeRadius + 10);
+    return { width: Math.max(width, height), height, radius, nodeRadius };
+  };
+  const [first = createFrame(0, needed), ...others] = FRAME_SIZES.filter(
+    ({ radius }) => radius >= needed,
+  ).map(({ width, radius }) => createFrame(width, radius));
+  return [first, ...others];
+}
+
+function routeArrows(
+  { arrows, isRing }: Figure,
+  nodes: FigureLayout['nodes'],
+  { radius, nodeRadius }: FigureFrame,
+): readonly PlacedArrow[] {
+  const pairs = new Set(arrows.map(({ from, to }) => JSON.stringify([from, to])));
+  return arrows.map((arrow) => {
+    const from = nodes.find(({ id }) => id === arrow.from);
+    const to = nodes.find(({ id }) => id === arrow.to);
+    if (from === undefined || to === undefined)
+      throw new Error(`The figure lacks ${arrow.from} or ${arrow.to}`);
+    const hops = (nodes.indexOf(to) - nodes.indexOf(from) + nodes.length) % nodes.length;
+    const hasReverse = pairs.has(JSON.stringify([arrow.to, arrow.from]));
+    const alongRing = radius * (1 - Math.cos(Math.PI / Math.max(3, nodes.length)));
+    let bend = isRing && hops === 1 ? alongRing : hasReverse ? 7 : 0;
+    const others = nodes.filter((node) => node !== from && node !== to);
+    const isClear = (point: Point): boolean =>
+      others.every((node) => getDistance(node, point) > nodeRadius + 5);
+    // An arrow that would touch another node bends toward the center instead.
+    const inward = hops <= nodes.length / 2 ? -6 : 6;
+    let curve = sampleCurve(from, to, bend);
+    for (let tries = 0; tries < 8 && !curve.every(isClear); tries++)
+      curve = sampleCurve(from, to, (bend += inward));
+    const points = curve.filter(
+      (point) =>
+        getDistance(point, from) > nodeRadius + 0.5 && getDistance(point, to) > nodeRadius + 1,
+    );
+    return { ...arrow, points };
+  });
+}
+
+/** Returns the text on one line and, if it has a space or brackets, on two. */
+function listLineBreaks(text: string): readonly (readonly string[])[] {
+  const at = text.slice(1).search(/ ?[([]|(?<=,) /) + 1;
+  return at === 0 ? [[text]] : [[text], [text.slice(0, at), text.slice(at).trim()]];
+}
+
+/** Lists the places for an arrow's label, best first. */
+function listLabelPlaces(
+  { points }: PlacedArrow,
+  text: string,
+  prefersHorizontal: boolean,
+): readonly (PlacedLabel & { readonly cost: number })[] {
+  const places: (PlacedLabel & { cost: number })[] = [];
+  for (const lines of listLineBreaks(text)) {
+    const width = Math.max(...lines.map((line) => estimateTextWidth(line, LABEL_FONT_PX)));
+    const height = lines.length * LABEL_LINE_PX;
+    for (const t of [0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2]) {
+      const index = Math.floor(t * (points.length - 1));
+      const [point, next] = [points[index], points[index + 1]];
+      if (point === undefined || next === undefined) continue;
+      const direction = getAngle(point, next);
+      const upright = Math.cos(direction) < -0.001 ? direction + Math.PI : direction;
+      for (const angle of [upright, 0]) {
+        for (const side of [direction - Math.PI / 2, direction + Math.PI / 2]) {
+          for (const gap of [3, 7, 12, 17]) {
+            const size = { ...point, width, height, angle };
+            const isPreferred = (angle === 0) === prefersHorizontal || upright === 0;
+            const cost =
+              Math.abs(t - 0.5) * 40 +
+              gap * 2.5 +
+              (isPreferred ? 0 : 14) +
+              (lines.length - 1) * 8 +
+              (Math.sin(side) > 0 ? 1 : 0);
+            const center = movePoint(point, side, getReach(size, side) + gap);
+            places.push({ ...size, ...center, lines, cost });
+          }
+        }
+      }
+    }
+  }
+  return places.sort((a, b) => a.cost - b.cost);
+}
+
+type Drawing = Omit<FigureLayout, 'labels' | 'labelStyle'>;
+
+/** Places every label. Returns null if one has no free place. */
+function placeLabels(
+  { frame, nodes, arrows, isRing }: Drawing,
+  getText: (arrow: PlacedArrow) => string,
+): { readonly labels: readonly PlacedLabel[]; readonly crossings: number } | null {
+  const labels = new Map<PlacedArrow, PlacedLabel>();
+  let crossings = 0;
+  // Short arrows have the fewest places, so they choose first.
+  for (const arrow of arrows.toSorted((a, b) => a.points.length - b.points.length)) {
+    let best: (PlacedLabel & { cost: number }) | null = null;
+    for (const place of listLabelPlaces(arrow, getText(arrow), isRing)) {
+      if (best !== null && place.cost >= best.cost) break;
+      const measure = measureFromBox(place);
+      if (
+        Math.abs(place.x) + getReach(place, 0) > frame.width / 2 ||
+        Math.abs(place.y) + getReach(place, Math.PI / 2) > frame.height / 2 ||
+        nodes.some((node) => measure(node) < frame.nodeRadius + (node.isDown ? 4 : 2)) ||
+        [...labels.values()].some((other) => areBoxesTouching(place, other, 2))
+      )
+        continue;
+      const gaps = arrows.map(({ points }) =>
+        points.reduce((least, point) => Math.min(least, measure(point)), Infinity),
+      );
+      const ownGap = gaps[arrows.indexOf(arrow)] ?? 0;
+      // A label that is as close to another arrow as to its own is ambiguous.
+      const rivals = gaps.filter((gap) => gap < ownGap + 3).length - 1;
+      const cost = place.cost + rivals * 30 + gaps.filter((gap) => gap < 1.5).length * CROSSING_COST;
+      if (best === null || cost < best.cost) best = { ...place, cost };
+    }
+    if (best === null) return null;
+    crossings += Math.floor(best.cost / CROSSING_COST);
+    labels.set(arrow, best);
+  }
+  return { labels: arrows.flatMap((arrow) => labels.get(arrow) ?? []), crossings };
+}
+
+/** Lays out one figure with the longest labels that no arrow crosses. */
+function layOutInFrame(figure: Figure, frame: FigureFrame): FigureLayout {
+  const nodes = figure.nodes.map((node, index, { length }) => ({
+    ...node,
+    ...movePoint({ x: 0, y: 0 }, (2 * Math.PI * index) / length - Math.PI / 2, frame.radius),
+  }));
+  const arrows = routeArrows(figure, nodes, frame);
+  const drawing = { frame, nodes, arrows, isRing: figure.isRing };
+  if (arrows.length <= MAX_LABELED_ARROWS) {
+    const full = placeLabels(drawing, ({ label }) => label);
+    if (full?.crossings === 0) return { ...drawing, labels: full.labels, labelStyle: 'full' };
+    const short = placeLabels(drawing, ({ shortLabel }) => shortLabel);
+    // A label's white background interrupts an arrow that crosses it, which is fine now and then.
+    if (short !== null && short.crossings <= arrows.length / 4)
+      return { ...drawing, labels: short.labels, labelStyle: 'short' };
+  }
+  return { ...drawing, labels: [], labelStyle: 'none' };
+}
+
+/** Lays out figures of the same nodes in one frame: the smallest in which all labels fit in full. */
+export function layOutFigures(figures: readonly Figure[]): readonly FigureLayout[] {
+  const [first] = figures;
+  if (first === undefined) return [];
+  const frames = listFrames(first.nodes);
+  for (const frame of frames) {
+    const layouts: FigureLayout[] = [];
+    for (const figure of figures) {
+      const layout = layOutInFrame(figure, frame);
+      if (layout.labelStyle !== 'full' && frame !== frames.at(-1)) break;
+      layouts.push(layout);
+    }
+    if (layouts.length === figures.length) return layouts;
+  }
+  throw new Error('The largest frame accepts every figure');
+}
+
+export function layOutFigure(figure: Figure): FigureLayout {
+  const frames = listFrames(figure.nodes);
+  return layOutInFrame(figure, frames[0]);
+}

@@ -1,0 +1,232 @@
+/**
+ * Turns a worked solution into an element tree, which the page shows and prints, and into a
+ * self-contained HTML file. The tree has no inline styles, so it satisfies the page's CSP.
+ */
+import { render } from 'dom-serializer';
+import { logGridTexts } from '../../i18n/en/logGrid';
+import { groupBy } from '../../lib/groupBy';
+import type { ExerciseAnswer, MessageTypeCount } from '../../session/exerciseAnswer';
+import solutionCss from '../../styles/workedSolution.css?raw';
+import type { SvgDrawing } from '../svgDocument';
+import { EMBEDDED_FONT_CSS, EMBEDDED_FONT_STACK } from '../svgDocument';
+import { SvgNode, appendSvgNode as add } from '../svgTree';
+import { drawFigure } from './drawFigure';
+import { formatFullList } from './exerciseQuestion';
+import { SMALL_FIGURE_WIDTH } from './figureLayout';
+import type { StepMessage } from './solutionSteps';
+import type { VoteTable } from './voteTables';
+import type { WorkedSolution } from './workedSolution';
+import { MAX_PICTURED_NODES, MAX_PICTURES } from './workedSolution';
+
+type Step = WorkedSolution['steps'][number];
+
+const CASE_NAMES = { best: 'Best case', worst: 'Worst case', upperBound: 'Upper bound' } as const;
+
+const formatCount = (count: number, noun: string): string =>
+  `${count} ${noun}${count === 1 ? '' : 's'}`;
+
+const formatCounts = (counts: readonly MessageTypeCount[]): string =>
+  counts.map(({ type, count }) => `${count}\u00A0${type}`).join(', ');
+
+function countTypes(messages: readonly StepMessage[]): readonly MessageTypeCount[] {
+  return [...groupBy(messages, ({ type }) => type)].map(([type, { length }]) => ({
+    type,
+    count: length,
+  }));
+}
+
+/** Lists messages by label and sender: "ELECTION: 5 → 6, 7; 6 → 7." */
+function formatMessageList(messages: readonly StepMessage[]): string {
+  return [...groupBy(messages, ({ label }) => label)]
+    .map(([label, group]) => {
+      const senders = [...groupBy(group, ({ from }) => from)].map(
+        ([from, sent]) => `${from}\u00A0→\u00A0${sent.map(({ to }) => to).join(', ')}`,
+      );
+      return `${label}: ${senders.join('; ')}.`;
+    })
+    .join(' ');
+}
+
+function addDrawing(parent: SvgNode, { shape, width, height, text }: SvgDrawing): void {
+  const size = { width, height, viewBox: `0 0 ${width} ${height}` };
+  // A node has only one parent, and a solution can be rendered more than once.
+  add(parent, 'svg', { ...size, role: 'img', 'aria-label': text }).appendChild(
+    shape.cloneNode(true),
+  );
+}
+
+function addTable(
+  parent: SvgNode,
+  headings: readonly string[],
+  rows: readonly (readonly (string | number)[])[],
+): void {
+  const table = add(parent, 'table');
+  const head = add(add(table, 'thead'), 'tr');
+  for (const heading of headings) add(head, 'th', { scope: 'col' }, heading);
+  const body = add(table, 'tbody');
+  for (const cells of rows) {
+    const row = add(body, 'tr');
+    for (const cell of cells) add(row, 'td', {}, String(cell));
+  }
+}
+
+function addSection(parent: SvgNode, heading: string, kind = 'whole'): SvgNode {
+  const section = add(parent, 'section', { class: `solution__${kind}` });
+  add(section, 'h2', {}, heading);
+  return section;
+}
+
+const addNote = (parent: SvgNode, text: string): SvgNode =>
+  add(parent, 'p', { class: 'solution__note' }, text);
+
+function formatStepHeading({ kind, firstRound, lastRound }: Step): string {
+  if (kind === 'closing') return 'The last messages arrive';
+  return lastRound > firstRound ? `Rounds ${firstRound} to ${lastRound}` : `Round ${firstRound}`;
+}
+
+function addStep(list: SvgNode, step: Step, number: number, total: number): void {
+  const { layout, messages, sentences, kind } = step;
+  const item = add(list, 'li');
+  const heading = add(item, 'h3');
+  add(heading, 'span', { class: 'solution__number' }, `${number}. `);
+  add(heading, 'span', {}, formatStepHeading(step));
+  const messageList = formatMessageList(messages);
+  if (layout !== null) addDrawing(item, drawFigure(layout, messageList || 'No messages.'));
+  if (layout?.labelStyle === 'short') {
+    const keys = messages.map(
+      ({ initial, label }) => `${initial} = ${label.replace(/(?<! )\(.*?\)/, '')}`,
+    );
+    addNote(item, [...new Set(keys)].join(', '));
+  }
+  for (const sentence of sentences) add(item, 'p', {}, sentence);
+  if (messages.length === 0) return;
+  if (kind === 'round' && (layout?.labelStyle ?? 'none') === 'none') addNote(item, messageList);
+  const counted = countTypes(messages.filter(({ isCounted }) => isCounted));
+  const others = countTypes(messages.filter(({ isCounted }) => !isCounted));
+  const tally = [
+    ...(counted.length > 0 ? [`Sent: ${formatCounts(counted)}. Total:\u00A0${total}.`] : []),
+    ...(others.length > 0 ? [`Not counted: ${formatCounts(others)}.`] : []),
+  ];
+  add(item, 'p', { class: 'solution__tally' }, tally.join(' '));
+}
+
+/** Explains only the symbols that the pictures use. */
+function formatLegend(steps: readonly Step[]): string {
+  const arrows = steps.flatMap(({ layout }) => layout?.arrows ?? []);
+  const nodes = steps.flatMap(({ layout }) => layout?.nodes ?? []);
+  if (nodes.length === 0)
+    return `Pictures are drawn only for up to ${MAX_PICTURED_NODES} nodes and ${MAX_PICTURES} rounds.`;
+  const notes: readonly (readonly [boolean, string])[] = [
+    [true, 'Each picture shows the messages sent in one round.'],
+    [arrows.some(({ line }) => line === 'reply'), 'Dashed arrows are replies.'],
+    [arrows.some(({ line }) => line === 'uncounted'), 'Dotted arrows are not counted.'],
+    [arrows.some(({ isLost }) => isLost), 'A message that ends in a cross is lost.'],
+    [nodes.some(({ isDown }) => isDown), 'A crossed-out node is down.'],
+    [
+      nodes.some(({ isLeader, isDown }) => isLeader && !isDown),
+      'A black node considers itself the leader.',
+    ],
+  ];
+  return notes.flatMap(([applies, text]) => (applies ? text : [])).join(' ');
+}
+
+function addSteps(parent: SvgNode, steps: readonly Step[]): void {
+  const section = addSection(parent, 'Solution', 'steps');
+  addNote(section, formatLegend(steps));
+  const width = steps.find(({ layout }) => layout !== null)?.layout?.frame.width;
+  const size = width === undefined ? 'text' : width <= SMALL_FIGURE_WIDTH ? 'small' : 'large';
+  const list = add(section, 'ol', { class: `solution__${size}` });
+  let total = 0;
+  for (const [index, step] of steps.entries()) {
+    total += step.messages.filter(({ isCounted }) => isCounted).length;
+    addStep(list, step, index + 1, total);
+  }
+}
+
+function addVotes(parent: SvgNode, { candidate, votes, needed }: VoteTable): void {
+  const section = addSection(parent, `Votes for ${candidate}`);
+  addTable(
+    section,
+    [logGridTexts['votes.server'], logGridTexts['votes.vote'], logGridTexts['votes.reason']],
+    votes.map(({ node, isGranted, reason }) => [node, isGranted ? 'Yes' : 'No', reason]),
+  );
+  const granted = votes.filter(({ isGranted }) => isGranted).length;
+  add(section, 'p', {}, `${candidate} has ${formatCount(granted, 'vote')} and needs ${needed}.`);
+}
+
+function addAnswer(parent: SvgNode, answer: ExerciseAnswer): void {
+  const { winner, messages, total, delays, uncounted, otherMessages, formulas } = answer;
+  const section = addSection(parent, 'Answer');
+  const outcome = winner === null ? `No node wins. ${answer.noWinnerReason}` : `${winner} wins.`;
+  const byType = messages.length === 0 ? '' : ` (${formatCounts(messages)})`;
+  add(
+    section,
+    'p',
+    { class: 'solution__result' },
+    `${outcome} The election takes ${formatCount(total, 'message')}${byType} and ${formatCount(delays, 'message delay')}.`,
+  );
+  if (formulas.length > 0) {
+    addTable(
+      section,
+      ['Case', 'When', 'Formula', `For n = ${formulas[0]?.n}`],
+      formulas.map((one) => [
+        CASE_NAMES[one.case],
+        one.when,
+        one.text.replaceAll(' ', '\u00A0'),
+        `${one.value} ${one.counts}`,
+      ]),
+    );
+  }
+  add(section, 'h3', {}, 'Conventions');
+  const leftOut = otherMessages.map(({ type, count }) => `${count} ${type}`);
+  const conventions = [
+    'A round lasts one message delay. A node’s messages to itself are not counted.',
+    ...answer.conventions.map(({ label, valueLabel }) => `${label}: ${valueLabel}.`),
+    ...(uncounted > 0 ? [`These conventions leave out ${formatCount(uncounted, 'message')}.`] : []),
+    ...(leftOut.length > 0 ? [`Not part of the election: ${formatFullList(leftOut)}.`] : []),
+  ];
+  const list = add(section, 'ul');
+  for (const text of conventions) add(list, 'li', {}, text);
+}
+
+/** Returns the solution as an `article` element, styled by `styles/workedSolution.css`. */
+export function buildSolutionElement(solution: WorkedSolution): SvgNode {
+  const { title, citation, bugLabel, question, finalLogs } = solution;
+  const article = new SvgNode('article', { class: 'solution' });
+  add(article, 'h1', {}, title);
+  if (citation !== null) {
+    const { author, work, section } = citation;
+    addNote(article, `Worked solution. After ${[author, work, section].filter(Boolean).join(', ')}.`);
+  }
+  if (bugLabel !== '') add(article, 'p', { class: 'solution__result' }, bugLabel);
+  const task = add(addSection(article, 'Question'), 'div', { class: 'solution__question' });
+  const words = add(task, 'div');
+  add(words, 'p', {}, question.join(' '));
+  add(words, 'p', {}, 'Which node wins, if any? How many messages and message delays does the election take?');
+  addDrawing(task, solution.questionFigure);
+  addSteps(article, solution.steps);
+  for (const table of solution.voteTables) addVotes(article, table);
+  if (finalLogs !== null) {
+    const { drawing, unit } = finalLogs;
+    const section = addSection(article, 'Logs at the end');
+    addDrawing(section, drawing);
+    const bar = `A bar marks an entry that the server knows to be ${logGridTexts[`logs.committed.${unit}`]}.`;
+    addNote(section, `${logGridTexts[`logs.note.${unit}`]} ${bar}`);
+  }
+  addAnswer(article, solution.answer);
+  return article;
+}
+
+const PAGE_CSS = `${EMBEDDED_FONT_CSS}@page{margin:14mm}body{margin:0;background:#fff;font-family:${EMBEDDED_FONT_STACK}}@media screen{body{padding:24px 16px}}`;
+
+/** Returns one HTML file with no scripts and no external resources. */
+export function renderSolutionHtml(solution: WorkedSolution): string {
+  const html = new SvgNode('html', { lang: 'en' });
+  const head = add(html, 'head');
+  add(head, 'meta', { charset: 'utf-8' });
+  add(head, 'meta', { name: 'viewport', content: 'width=device-width, initial-scale=1' });
+  add(head, 'title', {}, `${solution.title}: worked solution`);
+  add(head, 'style', {}, `${PAGE_CSS}\n${solutionCss}`);
+  add(add(html, 'body'), 'main').appendChild(buildSolutionElement(solution));
+  return `<!doctype html>\n${render(html, { encodeEntities: 'utf8' })}\n`;
+}

@@ -1,0 +1,175 @@
+/** Divides a run under textbook timing into the steps of a worked solution. */
+import type { NodeId, SentMessageRecord } from '../../engine/protocol';
+import { groupBy } from '../../lib/groupBy';
+import { formatMessageLabel } from '../../narration/formatMessageName';
+import { getRoundNumber } from '../../narration/rounds';
+import type { RoundSummary } from '../../narration/roundSummary';
+import { isReplyShape, summarizeRound } from '../../narration/roundSummary';
+import { getRunHistory } from '../../narration/runHistoryIndex';
+import { describeStep } from '../../narration/stepCaptions';
+import { createCountingTest } from '../../session/exerciseAnswer';
+import type { RunView, Session } from '../../session/types';
+import type { ExportTextFormatter } from '../exportTextFormatter';
+import { readFigure } from './bareFigure';
+import type { Figure, FigureArrow } from './figureLayout';
+
+export interface StepMessage extends Pick<SentMessageRecord, 'from' | 'to' | 'type'> {
+  readonly label: string;
+  readonly initial: string;
+  readonly shortLabel: string;
+  readonly isReply: boolean;
+  readonly isLost: boolean;
+  /** True if the message counts toward the answer's total. */
+  readonly isCounted: boolean;
+}
+
+export interface SolutionStep {
+  readonly firstRound: number;
+  readonly lastRound: number;
+  /** `closing` only delivers the last messages, and `aftermath` covers the rounds after the election. */
+  readonly kind: 'round' | 'idle' | 'closing' | 'aftermath';
+  readonly sentences: readonly string[];
+  readonly messages: readonly StepMessage[];
+  /** The messages of the round, and the nodes after they have acted. */
+  readonly figure: Figure | null;
+}
+
+/** With more events than this, a round is described by its summary or by the nodes that send. */
+const MAX_CAPTIONS = 5;
+const MAX_SENDER_CAPTIONS = 8;
+const SHORT_SUMMARY_LENGTH = 160;
+const LONG_SUMMARY_LENGTH = 320;
+
+function readMessage(run: RunView, index: number, isCounted: boolean): StepMessage {
+  const { from, to, type, fate, endedBy } = run.trace.sent(index);
+  const message = run.message(index);
+  const style = run.algorithm.presentation.messages[message.type]?.(message);
+  const value = style?.contents ?? style?.carries;
+  const initial = style?.initial ?? type;
+  const face = { shape: style?.shape ?? 'request', ...(value !== undefined && { carries: value }) };
+  return {
+    from,
+    to,
+    type,
+    label: formatMessageLabel({ type, face }),
+    initial,
+    shortLabel: value === undefined ? initial : `${initial}(${value})`,
+    isReply: isReplyShape(face.shape),
+    isLost: endedBy >= 0 && fate !== 'delivered' && fate !== 'crashed',
+    isCounted,
+  };
+}
+
+/** Joins labels and counts repeats: "OK ×2, ELECTION". */
+function joinLabels(labels: readonly string[]): string {
+  return [...groupBy(labels, (label) => label)]
+    .map(([label, { length }]) => (length > 1 ? `${label} ×${length}` : label))
+    .join(', ');
+}
+
+function createArrows(messages: readonly StepMessage[]): readonly FigureArrow[] {
+  const byLink = groupBy(messages, ({ from, to }) => JSON.stringify([from, to]));
+  return [...byLink].map(([link, group]) => {
+    const [from, to] = JSON.parse(link) as [NodeId, NodeId];
+    const counted = group.filter(({ isCounted }) => isCounted);
+    const isReply = counted.every((message) => message.isReply);
+    return {
+      from,
+      to,
+      label: joinLabels(group.map(({ label }) => label)),
+      shortLabel: joinLabels(group.map(({ shortLabel }) => shortLabel)),
+      line: counted.length === 0 ? 'uncounted' : isReply ? 'reply' : 'request',
+      isLost: group.every(({ isLost }) => isLost),
+    };
+  });
+}
+
+/** True if a reader needs this event. Acknowledgments and silent timers only add noise. */
+function isWorthTelling(run: RunView, event: number): boolean {
+  const { kind, sends, message, command } = run.trace.event(event);
+  if (sends[1] > sends[0]) return true;
+  if (kind === 'command') return run.commands[command ?? -1]?.command.do !== 'timeout';
+  if (kind === 'start') return false;
+  if (message !== null && kind === 'drop') return run.trace.sent(message).fate !== 'crashed';
+  if (message !== null && run.trace.isElectionMessage(message)) return true;
+  return getRunHistory(run).factsIn(event, event + 1).length > 0;
+}
+
+/** Prefers the events' own captions, because they give the reasons. */
+function describeRound(
+  run: RunView,
+  { events: [start, end], summary, sent }: RoundSummary,
+  say: ExportTextFormatter['say'],
+): readonly string[] {
+  const events = Array.from({ length: end - start }, (_, index) => start + index).filter((event) =>
+    isWorthTelling(run, event),
+  );
+  const describe = (event: number): string => say(describeStep(run.step(event), run));
+  if (events.length > 0 && events.length <= MAX_CAPTIONS) return events.map(describe);
+  if (summary.length <= SHORT_SUMMARY_LENGTH) return [summary];
+  const decisive = events.filter((event) => {
+    const { sends, kind } = run.trace.event(event);
+    return sends[1] > sends[0] || kind === 'command';
+  });
+  if (sent.length === 0 && decisive.length === 0)
+    return ['The messages of the previous round arrive, and no node sends a message.'];
+  return decisive.length <= MAX_SENDER_CAPTIONS ? decisive.map(describe) : [summary];
+}
+
+/** Returns the last round with an election message, a command or a change of leader. */
+export function findLastElectionRound({ trace, commands, reigns }: RunView): number {
+  let lastUs = Math.max(
+    reigns.at(-1)?.fromUs ?? 0,
+    ...commands.map(({ outcome }) => outcome?.us ?? 0),
+  );
+  for (let index = 0; index < trace.sends; index++) {
+    const { sentUs, endedUs } = trace.sent(index);
+    if (trace.isElectionMessage(index)) lastUs = Math.max(lastUs, sentUs, endedUs);
+  }
+  return getRoundNumber(lastUs);
+}
+
+/** Moves the playhead. A network's duplicates are left out, as they are in the answer. */
+export function listSolutionSteps(
+  run: Session,
+  say: ExportTextFormatter['say'],
+): readonly SolutionStep[] {
+  const { trace } = run;
+  const isCounted = createCountingTest(run);
+  const readMessages = (indexes: readonly number[]): readonly StepMessage[] =>
+    indexes
+      .filter((index) => !trace.isCopy(index))
+      .map((index) => readMessage(run, index, isCounted(index)));
+  const steps: SolutionStep[] = [];
+  const lastRound = findLastElectionRound(run);
+  let sends = 0;
+  for (let number = 1; number <= lastRound; number++) {
+    const round = summarizeRound(run, number, say, { maxLength: LONG_SUMMARY_LENGTH });
+    const rounds = { firstRound: number, lastRound: number };
+    sends += round.sent.length;
+    if (round.sentences.length === 0 && round.sent.length === 0) {
+      const firstRound = steps.at(-1)?.kind === 'idle' ? steps.pop()?.firstRound : number;
+      const idle = { sentences: [round.summary], messages: [], figure: null };
+      steps.push({ ...rounds, ...idle, firstRound: firstRound ?? number, kind: 'idle' });
+      continue;
+    }
+    const messages = readMessages(round.sent);
+    const sentences = describeRound(run, round, say);
+    run.seekEvent(round.events[1]);
+    const figure = { ...readFigure(run), arrows: createArrows(messages) };
+    const kind = round.isClosing ? 'closing' : 'round';
+    steps.push({ ...rounds, kind, sentences, messages, figure });
+  }
+  const later = Array.from({ length: trace.sends - sends }, (_, index) => sends + index);
+  if (later.length > 0) {
+    steps.push({
+      firstRound: lastRound + 1,
+      lastRound: getRoundNumber(trace.sent(trace.sends - 1).sentUs),
+      kind: 'aftermath',
+      sentences: ['The election is over. The remaining messages are not part of it.'],
+      messages: readMessages(later),
+      figure: null,
+    });
+  }
+  return steps;
+}

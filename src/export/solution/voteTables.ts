@@ -1,0 +1,68 @@
+/** Lists who voted for each candidate and why, for algorithms in which the logs decide. */
+import type { NodeId, VotePredictor } from '../../engine/protocol';
+import { describeStep } from '../../narration/stepCaptions';
+import type { ExerciseAnswer } from '../../session/exerciseAnswer';
+import { readLogGrid } from '../../session/logGrid';
+import type { Session } from '../../session/types';
+import type { ExportTextFormatter } from '../exportTextFormatter';
+import { countStartupEvents } from './bareFigure';
+
+export interface VoteTable {
+  readonly candidate: NodeId;
+  readonly votes: readonly {
+    readonly node: NodeId;
+    readonly isGranted: boolean;
+    readonly reason: string;
+  }[];
+  readonly needed: number;
+}
+
+/**
+ * The votes are the ones cast in the run. The predictor only words the reasons, from the state in
+ * which each server got the request. Moves the playhead.
+ */
+export function listVoteTables(
+  run: Session,
+  { votes, winner }: ExerciseAnswer,
+  { predict }: VotePredictor,
+  say: ExportTextFormatter['say'],
+): readonly VoteTable[] {
+  const { trace } = run;
+  const servers = readLogGrid(run)?.rows.map(({ node }) => node) ?? [];
+  const predictAt = (event: number, candidate: NodeId, node: NodeId) => {
+    run.seekEvent(event);
+    const { votes: predicted, needed } = predict(run.world, servers, candidate);
+    const vote = predicted.find((one) => one.node === node);
+    if (vote === undefined) throw new Error(`No vote was predicted for ${node}`);
+    return { isGranted: vote.isGranted, reason: say(vote.reason), needed };
+  };
+  // Where servers converge on the best vote, the winner is compared with each server's first vote.
+  if (votes.length === 0 && winner !== null && run.elections.length <= 1) {
+    const rows = servers.map((node) => {
+      const { reason, needed } = predictAt(countStartupEvents(run), winner, node);
+      run.seekEvent(trace.length);
+      const { up, belief } = run.world.node(node);
+      return { node, isGranted: up && belief.leader === winner, reason, needed };
+    });
+    return [{ candidate: winner, votes: rows, needed: rows[0]?.needed ?? 0 }];
+  }
+  const sends = Array.from({ length: trace.sends }, (_, index) => trace.sent(index));
+  return votes.map(({ candidate, voters }) => {
+    const attempt = run.facts.findLast((one) => one.fact === 'attempt' && one.node === candidate);
+    const started = attempt?.event ?? 0;
+    const rows = servers.map((node) => {
+      const request = sends.find(
+        ({ from, to, sentBy }) => from === candidate && to === node && sentBy >= started,
+      );
+      const ended = request === undefined || request.endedBy < 0 ? null : request.endedBy;
+      const predicted = predictAt(ended ?? started + 1, candidate, node);
+      const isGranted = node === candidate ? predicted.isGranted : voters.includes(node);
+      if (predicted.isGranted === isGranted) return { ...predicted, node };
+      // A lost message or a deliberate bug has changed the outcome.
+      const caption = ended === null ? '' : say(describeStep(run.step(ended), run));
+      const reason = isGranted ? caption : `${caption} No vote reaches ${candidate}.`.trim();
+      return { ...predicted, node, isGranted, reason };
+    });
+    return { candidate, votes: rows, needed: rows[0]?.needed ?? 0 };
+  });
+}

@@ -1,0 +1,111 @@
+/** Builds the worked solution of an exercise: the question, the steps and the answer. */
+import type { Algorithm, Citation } from '../../engine/protocol';
+import { getRoundNumber } from '../../narration/rounds';
+import type { Scenario } from '../../scenario/types';
+import type { ExerciseAnswer } from '../../session/exerciseAnswer';
+import { computeExerciseAnswer } from '../../session/exerciseAnswer';
+import type { ExerciseSource } from '../../session/exerciseSource';
+import { findExerciseSource } from '../../session/exerciseSource';
+import { describeRunEndReason } from '../../session/runEndReasonAndTime';
+import { runToEnd } from '../../session/runToEnd';
+import type { Session } from '../../session/types';
+import { formatBugLabel } from '../bugLabel';
+import { createExportTextFormatter } from '../exportTextFormatter';
+import type { SvgDrawing } from '../svgDocument';
+import { drawBareFigure, drawLogs, readAtEvent } from './bareFigure';
+import { describeExercise } from './exerciseQuestion';
+import type { FigureLayout } from './figureLayout';
+import { layOutFigures } from './figureLayout';
+import type { SolutionStep } from './solutionSteps';
+import { listSolutionSteps } from './solutionSteps';
+import type { VoteTable } from './voteTables';
+import { listVoteTables } from './voteTables';
+
+export interface WorkedSolution {
+  readonly title: string;
+  readonly citation: Citation | null;
+  /** Names the deliberate bug, if the run has one. */
+  readonly bugLabel: string;
+  readonly question: readonly string[];
+  readonly questionFigure: SvgDrawing;
+  /** No step has a layout if the exercise is too large for pictures. */
+  readonly steps: readonly (SolutionStep & { readonly layout: FigureLayout | null })[];
+  readonly voteTables: readonly VoteTable[];
+  readonly finalLogs: { readonly drawing: SvgDrawing; readonly unit: 'term' | 'ballot' | 'epoch' } | null;
+  readonly answer: ExerciseAnswer;
+}
+
+export type SolutionResult =
+  | { readonly ok: true; readonly solution: WorkedSolution }
+  | { readonly ok: false; readonly reason: string };
+
+/** Larger exercises get steps without pictures. */
+export const MAX_PICTURED_NODES = 25;
+export const MAX_PICTURES = 80;
+/** Longer runs are refused. */
+const MAX_MESSAGES = 3000;
+const MAX_ROUNDS = 1000;
+
+/** Runs a scenario to its end in a session of its own, without checking properties. */
+export function runExercise(scenario: Scenario, algorithm: Algorithm): Session {
+  return runToEnd(scenario, algorithm, () => []);
+}
+
+function findObstacle({ ended, trace }: Session, { isFinal }: ExerciseAnswer): string | null {
+  if (!isFinal && ended?.reason !== 'quiet') {
+    const why = ended === null ? 'it was not computed' : describeRunEndReason(ended.reason);
+    return `A worked solution needs a run that ends by itself, but this one stopped because ${why}. Remove "untilMs", and any parameter that turns on pings, heartbeats or retries.`;
+  }
+  const rounds = trace.length === 0 ? 0 : getRoundNumber(trace.timeUs(trace.length - 1));
+  if (trace.sends <= MAX_MESSAGES && rounds <= MAX_ROUNDS) return null;
+  return `This run has ${trace.sends} messages in ${rounds} rounds, but a worked solution is limited to ${MAX_MESSAGES} messages and ${MAX_ROUNDS} rounds. Use fewer nodes or earlier commands.`;
+}
+
+/** The run must be computed to its end. Its playhead is left where it was. */
+export async function buildWorkedSolution(
+  run: Session,
+  { algorithmName, title, citation }: ExerciseSource,
+): Promise<SolutionResult> {
+  const answer = computeExerciseAnswer(run);
+  if (answer === null) {
+    const reason =
+      'A worked solution needs textbook timing, in which every message takes one time unit. Add "timing": "textbook" to the scenario, or use a Textbook scenario such as bully/tanenbaum.';
+    return { ok: false, reason };
+  }
+  const obstacle = findObstacle(run, answer);
+  if (obstacle !== null) return { ok: false, reason: obstacle };
+  const { logs } = run.algorithm.presentation;
+  const predictor = (await logs?.loadVotePredictor?.())?.votePredictor;
+  const { say } = createExportTextFormatter(run, predictor?.texts);
+  const solution = readAtEvent(run, run.trace.length, (): WorkedSolution => {
+    const finalLogs = drawLogs(run);
+    const steps = listSolutionSteps(run, say);
+    const figures = steps.flatMap(({ figure }) => figure ?? []);
+    const fits = run.world.ids.length <= MAX_PICTURED_NODES && figures.length <= MAX_PICTURES;
+    const layouts = fits ? layOutFigures(figures) : [];
+    return {
+      title,
+      citation,
+      bugLabel: formatBugLabel(run),
+      question: describeExercise(run, algorithmName),
+      questionFigure: drawBareFigure(run),
+      steps: steps.map((step) => ({
+        ...step,
+        layout: (step.figure && layouts[figures.indexOf(step.figure)]) ?? null,
+      })),
+      voteTables: predictor === undefined ? [] : listVoteTables(run, answer, predictor, say),
+      finalLogs: finalLogs && logs ? { drawing: finalLogs, unit: logs.unit } : null,
+      answer,
+    };
+  });
+  return { ok: true, solution };
+}
+
+/** Runs an exercise and builds its worked solution. A Textbook scenario gets its citation. */
+export async function solveExercise(
+  scenario: Scenario,
+  algorithm: Algorithm,
+): Promise<SolutionResult> {
+  const run = runExercise(scenario, algorithm);
+  return buildWorkedSolution(run, await findExerciseSource(scenario, run.algorithm));
+}
