@@ -8,6 +8,7 @@ export const LONG_TESTS = [
   'src/cli/batchStatisticsSubcommand.test.ts',
   'src/tests/docs/etcd-failover/etcdFailover.test.ts',
   'src/export/exportEveryScenario.test.ts',
+  'src/export/solution/workedSolution.test.ts',
   'src/tests/mutants/mutants.test.ts',
   'src/tests/published-results/publishedStatistics.test.ts',
   'src/fuzz/generateTrial.test.ts',

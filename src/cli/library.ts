@@ -22,7 +22,6 @@ import { runToEnd } from '../session/runToEnd';
 import { renderBareFigureSvg } from '../export/solution/bareFigure';
 import { renderSolutionHtml } from '../export/solution/solutionDocument';
 import { runExercise, solveExercise } from '../export/solution/workedSolution';
-import { createValidationProblem } from '../scenario/validationProblems';
 import { buildRunReport } from './runReport';
 import { formatValidationProblem } from './exitCodesAndErrors';
 import type { TraceEvent } from '../session/traceJsonExport';
@@ -106,7 +105,7 @@ export async function renderSolution(source: Scenario | string): Promise<string>
   const loaded = await open(source);
   if (!loaded.ok) throw new Refused(loaded.problems);
   const result = await solveExercise(loaded.value.scenario, loaded.value.algorithm);
-  if (!result.ok) throw new Refused([createValidationProblem('', result.reason, '')]);
+  if (!result.ok) throw new Refused([{ path: '', problem: result.reason, hint: '' }]);
   return renderSolutionHtml(result.solution);
 }
 

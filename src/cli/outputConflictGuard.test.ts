@@ -40,6 +40,7 @@ describe.each([
   ['run', ['--trace']],
   ['lab', ['--runs', '1', '--jobs', '1', '--csv']],
   ['picture', ['--out']],
+  ['solution', ['--out']],
   ['events', ['--out']],
 ])('%s', (subcommand, options) => {
   it.each([

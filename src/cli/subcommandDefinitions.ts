@@ -17,7 +17,11 @@ import { runListBuiltInsCommand } from './listBuiltInsSubcommand';
 import { runMergeReportsCommand } from './mergeReportsSubcommand';
 import { runScenarioCommand } from './runSubcommand';
 import { runParameterSweepCommand } from './sweepSubcommand';
-import { runEventLogExportCommand, runSolutionCommand, runSvgExportCommand } from './exportSubcommands';
+import {
+  runEventLogExportCommand,
+  runSolutionCommand,
+  runSvgExportCommand,
+} from './exportSubcommands';
 
 /** An argument or option in commander's syntax, and its help text. */
 export type CliParameterSpec = readonly [syntax: string, help: string];

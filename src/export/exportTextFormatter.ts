@@ -41,7 +41,11 @@ export function createExportTextFormatter(
     ...TIME_UNIT_OPTIONS,
     lng: language,
     resources: {
-      [LANGUAGE]: { page: uiTexts, face: { ...presentation.texts.en, ...lazyTexts }, [NARRATION_NAMESPACE]: narration },
+      [LANGUAGE]: {
+        page: uiTexts,
+        face: { ...presentation.texts.en, ...lazyTexts },
+        [NARRATION_NAMESPACE]: narration,
+      },
     },
     keySeparator: false,
     nsSeparator: ':',

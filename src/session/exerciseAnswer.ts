@@ -94,7 +94,7 @@ function isCounted(
 /** Returns a test for whether a message, given by its index in the trace, is in the answer's total. */
 export function createCountingTest(run: RunView): (index: number) => boolean {
   const { scenario, trace } = run;
-  const definition = findExerciseDefinition(scenario.algorithm, getNamedVariant(scenario));
+  const definition = findDefinition(scenario);
   if (definition === null) return () => false;
   const conventions = getConventionValues(scenario, definition.conventions);
   return (index) =>

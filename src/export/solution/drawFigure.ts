@@ -3,7 +3,7 @@ import { estimateTextWidth } from '../../scene/fontMetrics';
 import type { SvgDrawing } from '../svgDocument';
 import { SvgNode, appendSvgNode } from '../svgTree';
 import type { Point } from './figureGeometry';
-import { getAngle, movePoint } from './figureGeometry';
+import { ORIGIN, getAngle, movePoint } from './figureGeometry';
 import type { FigureLayout, PlacedArrow, PlacedLabel } from './figureLayout';
 import { LABEL_FONT_PX, LABEL_LINE_PX, NAME_FONT_PX } from './figureLayout';
 
@@ -70,7 +70,7 @@ function drawNode(parent: SvgNode, node: FigureLayout['nodes'][number], radius: 
   const [fill, ink] = isFilled ? [INK, PAPER] : [PAPER, INK];
   appendSvgNode(group, 'circle', { r: radius, fill, stroke: INK, 'stroke-width': 1.2 });
   // The cross leaves its middle open, so that the name stays legible.
-  if (isDown) drawCross(group, { x: 0, y: 0 }, radius * 0.62, radius + 6);
+  if (isDown) drawCross(group, ORIGIN, radius * 0.62, radius + 6);
   const fit = Math.min(1, (2 * radius - 4) / estimateTextWidth(id, NAME_FONT_PX, isFilled));
   const size = round(NAME_FONT_PX * fit * (rank === null ? 1 : 0.9));
   const style = { fill: ink, 'font-size': size, 'font-weight': isFilled ? 700 : 400 };
@@ -95,7 +95,7 @@ export function drawFigure(
     appendSvgNode(shape, 'circle', { r: radius, fill: 'none', stroke, 'stroke-width': 0.8 });
     for (const index of showsDirection ? nodes.keys() : []) {
       const angle = (2 * Math.PI * (index + 0.5)) / nodes.length - Math.PI / 2;
-      const middle = movePoint({ x: 0, y: 0 }, angle, radius);
+      const middle = movePoint(ORIGIN, angle, radius);
       drawArrowhead(shape, movePoint(middle, angle + Math.PI / 2, 4), angle + Math.PI / 2, INK);
     }
   }

@@ -13,17 +13,19 @@ const CELL_HEIGHT = 23;
 const MARGIN = 6;
 /** Longer logs continue in another block below. */
 const COLUMNS_PER_BLOCK = 20;
-/** Consecutive terms get different shades. */
-const TERM_SHADES = [PAPER, '#e6e6e6', '#c8c8c8'] as const;
+/** The terms that occur take these shades in turn. */
+const TERM_SHADES = [PAPER, '#dadada', '#f0f0f0', '#c2c2c2'] as const;
 
 /** The figure holds no references to the run's state, so the playhead may move afterwards. */
 export function drawLogFigure({ rows, lastIndex, unit }: LogGrid): SvgDrawing {
   const shape = new SvgNode('g', { 'font-size': FONT_PX, 'text-anchor': 'middle', fill: INK });
   const measure = (texts: readonly string[]): number =>
     Math.ceil(texts.reduce((most, text) => Math.max(most, estimateTextWidth(text, FONT_PX)), 0));
-  const labelsByRow = rows.map((row) =>
-    listLogCells(row, 1, lastIndex).flatMap((cell) => (cell.kind === 'entry' ? cell.label : [])),
+  const entriesByRow = rows.map((row) =>
+    listLogCells(row, 1, lastIndex).filter((cell) => cell.kind === 'entry'),
   );
+  const labelsByRow = entriesByRow.map((entries) => entries.map(({ label }) => label));
+  const terms = [...new Set(entriesByRow.flat().map(({ term }) => term))].sort((a, b) => a - b);
   const names = rows.map(({ node, isUp, isLeader }) =>
     isUp && !isLeader ? node : `${node} (${logGridTexts[isUp ? 'logs.leader' : 'logs.down']})`,
   );
@@ -46,7 +48,7 @@ export function drawLogFigure({ rows, lastIndex, unit }: LogGrid): SvgDrawing {
         if (cell.kind === 'end') continue;
         const [x, width] = [getX(cell.index), cell.span * cellWidth];
         const entry = cell.kind === 'entry' ? cell : null;
-        const fill = TERM_SHADES[((entry?.term ?? 1) + 2) % TERM_SHADES.length] ?? PAPER;
+        const fill = TERM_SHADES[terms.indexOf(entry?.term ?? -1) % TERM_SHADES.length] ?? PAPER;
         appendSvgNode(shape, 'rect', { x, y: top, width, height: CELL_HEIGHT, fill, stroke: INK });
         if (entry?.isCommitted)
           appendSvgNode(shape, 'rect', { x, y: top + CELL_HEIGHT - 3, width, height: 3 });

@@ -4,7 +4,7 @@ import { formatNameList } from '../../narration/phraseFormat';
 import { describeCommandOutcome } from '../../session/describeCommand';
 import type { CommandRecord, RunView, Session } from '../../session/types';
 import { ROUND_US } from '../../narration/rounds';
-import { readInitialFigure } from './bareFigure';
+import { countStartupEvents, readAtEvent, readInitialFigure } from './bareFigure';
 
 /** Unlike `formatNameList`, this never leaves out a name. */
 export function formatFullList(names: readonly string[]): string {
@@ -12,6 +12,9 @@ export function formatFullList(names: readonly string[]): string {
     ? formatNameList(names)
     : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
 }
+
+const formatNodes = (names: readonly string[]): string =>
+  `${names.length > 1 ? 'Nodes' : 'Node'} ${formatFullList(names)}`;
 
 const isInitialTimeout = ({ us, command }: CommandRecord): boolean =>
   us === 0 && command.do === 'timeout';
@@ -35,6 +38,16 @@ function formatValues(label: string, values: object | undefined): readonly strin
   return pairs.length === 0 ? [] : [`${label}: ${pairs.join(', ')}.`];
 }
 
+/** States the term that the servers start in, if the scenario leaves it to be derived from the logs. */
+function describeCommonTerm(run: Session): readonly string[] {
+  const { logs, badge } = run.algorithm.presentation;
+  if (logs?.unit !== 'term' || run.scenario.initial?.terms !== undefined) return [];
+  const terms = readAtEvent(run, countStartupEvents(run), () =>
+    run.world.candidates.map((id) => badge(run.world.part(id, logs.part))?.value),
+  );
+  return new Set(terms).size === 1 && terms[0] ? [`The current term is ${terms[0]}.`] : [];
+}
+
 /** Returns the sentences that set the exercise. `algorithmName` includes the variant. */
 export function describeExercise(run: Session, algorithmName: string): readonly string[] {
   const { initial = {}, params = {}, network, nodes: given } = run.scenario;
@@ -49,16 +62,15 @@ export function describeExercise(run: Session, algorithmName: string): readonly 
   const { leader, down = [] } = initial;
   if (leader !== undefined)
     sentences.push(
-      down.includes(leader) ? `The leader, ${leader}, has crashed.` : `${leader} is the leader.`,
+      down.includes(leader) ? `The leader, ${leader}, has crashed.` : `The leader is ${leader}.`,
     );
   const others = down.filter((id) => id !== leader);
   if (others.length > 0)
-    sentences.push(`${formatFullList(others)} ${others.length > 1 ? 'are' : 'is'} down.`);
+    sentences.push(`${formatNodes(others)} ${others.length > 1 ? 'are' : 'is'} down.`);
+  sentences.push(...describeCommonTerm(run));
   const starters = listStarters(run);
   const isEveryone = starters.length > 2 && starters.length === nodes.length - down.length;
-  const subject = isEveryone
-    ? `All ${down.length > 0 ? 'live ' : ''}nodes`
-    : `${starters.length > 1 ? 'Nodes' : 'Node'} ${formatFullList(starters)}`;
+  const subject = isEveryone ? `All ${down.length > 0 ? 'live ' : ''}nodes` : formatNodes(starters);
   if (starters.length === 1) sentences.push(`${subject} starts an election.`);
   if (starters.length > 1) sentences.push(`${subject} start an election at the same time.`);
   for (const record of run.commands) {

@@ -12,6 +12,8 @@ export interface Box extends Point {
   readonly angle: number;
 }
 
+export const ORIGIN: Point = { x: 0, y: 0 };
+
 export const getDistance = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y);
 
 export const getAngle = (from: Point, to: Point): number =>
@@ -44,6 +46,21 @@ export function measureFromBox(box: Box): (point: Point) => number {
     const across = Math.max(0, Math.abs(dy * cos - dx * sin) - box.height / 2);
     return Math.sqrt(along * along + across * across);
   };
+}
+
+/** Returns the least distance that `measure` reports for the points of a sampled curve. */
+export function measureFromCurve(
+  measure: (point: Point) => number,
+  points: readonly Point[],
+): number {
+  let least = Infinity;
+  for (let index = 0; index < points.length;) {
+    const distance = measure(points[index] ?? ORIGIN);
+    least = Math.min(least, distance);
+    // The next few points cannot be closer than the closest so far.
+    index += Math.max(1, Math.floor((distance - least) / SAMPLE_SPACING));
+  }
+  return least;
 }
 
 /** Returns how far the box extends from its center in a direction. */

@@ -6,11 +6,13 @@ import type { NodeId } from '../../engine/protocol';
 import { estimateTextWidth } from '../../scene/fontMetrics';
 import type { Box, Point } from './figureGeometry';
 import {
+  ORIGIN,
   areBoxesTouching,
   getAngle,
   getDistance,
   getReach,
   measureFromBox,
+  measureFromCurve,
   movePoint,
   sampleCurve,
 } from './figureGeometry';
@@ -74,23 +76,24 @@ export const NAME_FONT_PX = 13;
 export const SMALL_FIGURE_WIDTH = 220;
 const FRAME_SIZES = [
   { width: SMALL_FIGURE_WIDTH, radius: 72 },
-  { width: 330, radius: 108 },
+  { width: SMALL_FIGURE_WIDTH, radius: 86 },
+  { width: 330, radius: 92 },
+  { width: 330, radius: 104 },
+  { width: 330, radius: 118 },
   { width: 350, radius: 138 },
 ] as const;
 
 /** Labels are not even tried on more arrows than this. */
 const MAX_LABELED_ARROWS = 50;
-/** The penalty for a label that an arrow passes through. All other penalties are much lower. */
-const CROSSING_COST = 1000;
 
 /** Lists the frames that have room for the nodes, smallest first. */
 function listFrames(nodes: readonly FigureNode[]): readonly [FigureFrame, ...FigureFrame[]] {
   const nameWidth = Math.max(...nodes.map(({ id }) => estimateTextWidth(id, NAME_FONT_PX)));
   const least = nodes.some(({ rank }) => rank !== null) ? 16 : nodes.length > 16 ? 11 : 13;
-  const nodeRadius = Math.min(22, Math.max(least, Math.ceil(nameWidth / 2) + 2));
+  const nodeRadius = Math.min(22, Math.max(least, Math.ceil(nameWidth / 2) + 4));
   const needed = Math.ceil((nodes.length * (2 * nodeRadius + 18)) / (2 * Math.PI));
   const createFrame = (width: number, radius: number): FigureFrame => {
-    const height = 2 * (radius + nodeRadius + 10);
+    const height = 2 * (radius + nodeRadius + 7);
     return { width: Math.max(width, height), height, radius, nodeRadius };
   };
   const [first = createFrame(0, needed), ...others] = FRAME_SIZES.filter(
@@ -130,10 +133,10 @@ function routeArrows(
   });
 }
 
-/** Returns the text on one line and, if it has a space or brackets, on two. */
+/** Returns the text on one line and, if it is long and has a list or a value, on two. */
 function listLineBreaks(text: string): readonly (readonly string[])[] {
-  const at = text.slice(1).search(/ ?[([]|(?<=,) /) + 1;
-  return at === 0 ? [[text]] : [[text], [text.slice(0, at), text.slice(at).trim()]];
+  const at = text.includes(', ') ? text.indexOf(', ') + 1 : text.search(/ ?\(/);
+  return at < 4 ? [[text]] : [[text], [text.slice(0, at), text.slice(at).trim()]];
 }
 
 /** Lists the places for an arrow's label, best first. */
@@ -142,6 +145,7 @@ function listLabelPlaces(
   text: string,
   prefersHorizontal: boolean,
 ): readonly (PlacedLabel & { readonly cost: number })[] {
+  const length = getDistance(points[0] ?? ORIGIN, points.at(-1) ?? ORIGIN);
   const places: (PlacedLabel & { cost: number })[] = [];
   for (const lines of listLineBreaks(text)) {
     const width = Math.max(...lines.map((line) => estimateTextWidth(line, LABEL_FONT_PX)));
@@ -162,6 +166,7 @@ function listLabelPlaces(
               gap * 2.5 +
               (isPreferred ? 0 : 14) +
               (lines.length - 1) * 8 +
+              (angle === 0 ? 0 : Math.max(0, width - length) * 0.6) +
               (Math.sin(side) > 0 ? 1 : 0);
             const center = movePoint(point, side, getReach(size, side) + gap);
             places.push({ ...size, ...center, lines, cost });
@@ -175,79 +180,105 @@ function listLabelPlaces(
 
 type Drawing = Omit<FigureLayout, 'labels' | 'labelStyle'>;
 
-/** Places every label. Returns null if one has no free place. */
-function placeLabels(
+interface RatedPlace extends PlacedLabel {
+  readonly cost: number;
+  /** The number of arrows that pass through the label. */
+  readonly crossings: number;
+  /** True if the label is next to its own arrow and to no third node. */
+  readonly isTidy: boolean;
+}
+
+/** Returns the best place that touches no node and none of the `taken` labels, if there is one. */
+function placeLabel(
   { frame, nodes, arrows, isRing }: Drawing,
+  arrow: PlacedArrow,
+  text: string,
+  taken: readonly PlacedLabel[],
+): RatedPlace | null {
+  let best: RatedPlace | null = null;
+  for (const place of listLabelPlaces(arrow, text, isRing || text.length <= 2)) {
+    if (best !== null && place.cost >= best.cost) break;
+    const measure = measureFromBox(place);
+    if (
+      Math.abs(place.x) + getReach(place, 0) > frame.width / 2 ||
+      Math.abs(place.y) + getReach(place, Math.PI / 2) > frame.height / 2 ||
+      nodes.some((node) => measure(node) < frame.nodeRadius + (node.isDown ? 7 : 2)) ||
+      taken.some((other) => areBoxesTouching(place, other, 2))
+    )
+      continue;
+    const gaps = arrows.map(({ points }) => measureFromCurve(measure, points));
+    const ownGap = gaps[arrows.indexOf(arrow)] ?? 0;
+    const crossings = gaps.filter((gap) => gap < 1.5).length;
+    // A label that is as close to another arrow as to its own is ambiguous.
+    const rivals = gaps.filter((gap) => gap < ownGap + 3).length - 1;
+    const isTidy =
+      (isRing || ownGap < 9) &&
+      nodes.every(
+        (node) => [arrow.from, arrow.to].includes(node.id) || measure(node) > frame.nodeRadius + 6,
+      );
+    const cost = place.cost + rivals * 30 + (isTidy ? 0 : 80) + crossings * 1000;
+    if (best === null || cost < best.cost) best = { ...place, cost, crossings, isTidy };
+  }
+  return best;
+}
+
+/** Places every label. Returns null if one has no free place, or too many are crossed by arrows. */
+function placeLabels(
+  drawing: Drawing,
   getText: (arrow: PlacedArrow) => string,
-): { readonly labels: readonly PlacedLabel[]; readonly crossings: number } | null {
-  const labels = new Map<PlacedArrow, PlacedLabel>();
+  maxCrossings: number,
+): readonly RatedPlace[] | null {
+  const labels = new Map<PlacedArrow, RatedPlace>();
   let crossings = 0;
   // Short arrows have the fewest places, so they choose first.
-  for (const arrow of arrows.toSorted((a, b) => a.points.length - b.points.length)) {
-    let best: (PlacedLabel & { cost: number }) | null = null;
-    for (const place of listLabelPlaces(arrow, getText(arrow), isRing)) {
-      if (best !== null && place.cost >= best.cost) break;
-      const measure = measureFromBox(place);
-      if (
-        Math.abs(place.x) + getReach(place, 0) > frame.width / 2 ||
-        Math.abs(place.y) + getReach(place, Math.PI / 2) > frame.height / 2 ||
-        nodes.some((node) => measure(node) < frame.nodeRadius + (node.isDown ? 4 : 2)) ||
-        [...labels.values()].some((other) => areBoxesTouching(place, other, 2))
-      )
-        continue;
-      const gaps = arrows.map(({ points }) =>
-        points.reduce((least, point) => Math.min(least, measure(point)), Infinity),
-      );
-      const ownGap = gaps[arrows.indexOf(arrow)] ?? 0;
-      // A label that is as close to another arrow as to its own is ambiguous.
-      const rivals = gaps.filter((gap) => gap < ownGap + 3).length - 1;
-      const cost = place.cost + rivals * 30 + gaps.filter((gap) => gap < 1.5).length * CROSSING_COST;
-      if (best === null || cost < best.cost) best = { ...place, cost };
-    }
-    if (best === null) return null;
-    crossings += Math.floor(best.cost / CROSSING_COST);
-    labels.set(arrow, best);
+  for (const arrow of drawing.arrows.toSorted((a, b) => a.points.length - b.points.length)) {
+    const label = placeLabel(drawing, arrow, getText(arrow), [...labels.values()]);
+    crossings += label?.crossings ?? 0;
+    if (label === null || crossings > maxCrossings) return null;
+    labels.set(arrow, label);
   }
-  return { labels: arrows.flatMap((arrow) => labels.get(arrow) ?? []), crossings };
+  return drawing.arrows.flatMap((arrow) => labels.get(arrow) ?? []);
 }
 
-/** Lays out one figure with the longest labels that no arrow crosses. */
-function layOutInFrame(figure: Figure, frame: FigureFrame): FigureLayout {
+function placeNodesAndArrows(figure: Figure, frame: FigureFrame): Drawing {
   const nodes = figure.nodes.map((node, index, { length }) => ({
     ...node,
-    ...movePoint({ x: 0, y: 0 }, (2 * Math.PI * index) / length - Math.PI / 2, frame.radius),
+    ...movePoint(ORIGIN, (2 * Math.PI * index) / length - Math.PI / 2, frame.radius),
   }));
-  const arrows = routeArrows(figure, nodes, frame);
-  const drawing = { frame, nodes, arrows, isRing: figure.isRing };
-  if (arrows.length <= MAX_LABELED_ARROWS) {
-    const full = placeLabels(drawing, ({ label }) => label);
-    if (full?.crossings === 0) return { ...drawing, labels: full.labels, labelStyle: 'full' };
-    const short = placeLabels(drawing, ({ shortLabel }) => shortLabel);
-    // A label's white background interrupts an arrow that crosses it, which is fine now and then.
-    if (short !== null && short.crossings <= arrows.length / 4)
-      return { ...drawing, labels: short.labels, labelStyle: 'short' };
-  }
-  return { ...drawing, labels: [], labelStyle: 'none' };
+  return { frame, nodes, arrows: routeArrows(figure, nodes, frame), isRing: figure.isRing };
 }
 
-/** Lays out figures of the same nodes in one frame: the smallest in which all labels fit in full. */
+function placeFullLabels(drawing: Drawing): readonly RatedPlace[] | null {
+  if (drawing.arrows.length > MAX_LABELED_ARROWS) return null;
+  return placeLabels(drawing, ({ label }) => label, 0);
+}
+
+/** Uses the longest labels that fit. */
+function layOutInFrame(figure: Figure, frame: FigureFrame): FigureLayout {
+  const drawing = placeNodesAndArrows(figure, frame);
+  const { length } = drawing.arrows;
+  const full = placeFullLabels(drawing);
+  if (full !== null) return { ...drawing, labels: full, labelStyle: 'full' };
+  // A label's white background interrupts an arrow that crosses it, which is fine now and then.
+  const short =
+    length > MAX_LABELED_ARROWS ? null : placeLabels(drawing, (one) => one.shortLabel, length / 4);
+  return { ...drawing, labels: short ?? [], labelStyle: short === null ? 'none' : 'short' };
+}
+
+/** Lays out figures of the same nodes in one frame: the smallest in which all labels fit well. */
 export function layOutFigures(figures: readonly Figure[]): readonly FigureLayout[] {
   const [first] = figures;
   if (first === undefined) return [];
   const frames = listFrames(first.nodes);
-  for (const frame of frames) {
-    const layouts: FigureLayout[] = [];
-    for (const figure of figures) {
-      const layout = layOutInFrame(figure, frame);
-      if (layout.labelStyle !== 'full' && frame !== frames.at(-1)) break;
-      layouts.push(layout);
-    }
-    if (layouts.length === figures.length) return layouts;
-  }
-  throw new Error('The largest frame accepts every figure');
+  const isLargeEnough = (frame: FigureFrame): boolean =>
+    frame === frames.at(-1) ||
+    figures.every((figure) =>
+      placeFullLabels(placeNodesAndArrows(figure, frame))?.every(({ isTidy }) => isTidy),
+    );
+  const frame = frames.find(isLargeEnough) ?? frames[0];
+  return figures.map((figure) => layOutInFrame(figure, frame));
 }
 
 export function layOutFigure(figure: Figure): FigureLayout {
-  const frames = listFrames(figure.nodes);
-  return layOutInFrame(figure, frames[0]);
+  return layOutInFrame(figure, listFrames(figure.nodes)[0]);
 }

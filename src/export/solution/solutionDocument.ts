@@ -3,6 +3,7 @@
  * self-contained HTML file. The tree has no inline styles, so it satisfies the page's CSP.
  */
 import { render } from 'dom-serializer';
+import { exerciseAnswerTexts } from '../../i18n/en/exerciseAnswer';
 import { logGridTexts } from '../../i18n/en/logGrid';
 import { groupBy } from '../../lib/groupBy';
 import type { ExerciseAnswer, MessageTypeCount } from '../../session/exerciseAnswer';
@@ -19,8 +20,6 @@ import type { WorkedSolution } from './workedSolution';
 import { MAX_PICTURED_NODES, MAX_PICTURES } from './workedSolution';
 
 type Step = WorkedSolution['steps'][number];
-
-const CASE_NAMES = { best: 'Best case', worst: 'Worst case', upperBound: 'Upper bound' } as const;
 
 const formatCount = (count: number, noun: string): string =>
   `${count} ${noun}${count === 1 ? '' : 's'}`;
@@ -80,27 +79,25 @@ const addNote = (parent: SvgNode, text: string): SvgNode =>
   add(parent, 'p', { class: 'solution__note' }, text);
 
 function formatStepHeading({ kind, firstRound, lastRound }: Step): string {
-  if (kind === 'closing') return 'The last messages arrive';
+  if (kind === 'closing') return 'End: the last messages arrive';
   return lastRound > firstRound ? `Rounds ${firstRound} to ${lastRound}` : `Round ${firstRound}`;
 }
 
-function addStep(list: SvgNode, step: Step, number: number, total: number): void {
+function addStep(list: SvgNode, step: Step, total: number): void {
   const { layout, messages, sentences, kind } = step;
   const item = add(list, 'li');
-  const heading = add(item, 'h3');
-  add(heading, 'span', { class: 'solution__number' }, `${number}. `);
-  add(heading, 'span', {}, formatStepHeading(step));
+  add(item, 'h3', {}, formatStepHeading(step));
   const messageList = formatMessageList(messages);
   if (layout !== null) addDrawing(item, drawFigure(layout, messageList || 'No messages.'));
   if (layout?.labelStyle === 'short') {
-    const keys = messages.map(
-      ({ initial, label }) => `${initial} = ${label.replace(/(?<! )\(.*?\)/, '')}`,
-    );
+    const keys = messages
+      .filter(({ label, shortLabel }) => label !== shortLabel)
+      .map(({ initial, label }) => `${initial} = ${label.replace(/(?<! )\(.*?\)/, '')}`);
     addNote(item, [...new Set(keys)].join(', '));
   }
   for (const sentence of sentences) add(item, 'p', {}, sentence);
   if (messages.length === 0) return;
-  if (kind === 'round' && (layout?.labelStyle ?? 'none') === 'none') addNote(item, messageList);
+  if (kind !== 'aftermath' && (layout?.labelStyle ?? 'none') !== 'full') addNote(item, messageList);
   const counted = countTypes(messages.filter(({ isCounted }) => isCounted));
   const others = countTypes(messages.filter(({ isCounted }) => !isCounted));
   const tally = [
@@ -137,9 +134,9 @@ function addSteps(parent: SvgNode, steps: readonly Step[]): void {
   const size = width === undefined ? 'text' : width <= SMALL_FIGURE_WIDTH ? 'small' : 'large';
   const list = add(section, 'ol', { class: `solution__${size}` });
   let total = 0;
-  for (const [index, step] of steps.entries()) {
+  for (const step of steps) {
     total += step.messages.filter(({ isCounted }) => isCounted).length;
-    addStep(list, step, index + 1, total);
+    addStep(list, step, total);
   }
 }
 
@@ -170,7 +167,7 @@ function addAnswer(parent: SvgNode, answer: ExerciseAnswer): void {
       section,
       ['Case', 'When', 'Formula', `For n = ${formulas[0]?.n}`],
       formulas.map((one) => [
-        CASE_NAMES[one.case],
+        exerciseAnswerTexts[`formulas.${one.case}`],
         one.when,
         one.text.replaceAll(' ', '\u00A0'),
         `${one.value} ${one.counts}`,
@@ -196,13 +193,21 @@ export function buildSolutionElement(solution: WorkedSolution): SvgNode {
   add(article, 'h1', {}, title);
   if (citation !== null) {
     const { author, work, section } = citation;
-    addNote(article, `Worked solution. After ${[author, work, section].filter(Boolean).join(', ')}.`);
+    addNote(
+      article,
+      `Worked solution. After ${[author, work, section].filter(Boolean).join(', ')}.`,
+    );
   }
   if (bugLabel !== '') add(article, 'p', { class: 'solution__result' }, bugLabel);
   const task = add(addSection(article, 'Question'), 'div', { class: 'solution__question' });
   const words = add(task, 'div');
   add(words, 'p', {}, question.join(' '));
-  add(words, 'p', {}, 'Which node wins, if any? How many messages and message delays does the election take?');
+  add(
+    words,
+    'p',
+    {},
+    'Which node wins, if any? How many messages and message delays does the election take?',
+  );
   addDrawing(task, solution.questionFigure);
   addSteps(article, solution.steps);
   for (const table of solution.voteTables) addVotes(article, table);

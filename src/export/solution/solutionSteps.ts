@@ -30,7 +30,7 @@ export interface SolutionStep {
   readonly kind: 'round' | 'idle' | 'closing' | 'aftermath';
   readonly sentences: readonly string[];
   readonly messages: readonly StepMessage[];
-  /** The messages of the round, and the nodes after they have acted. */
+  /** The messages of the round, and the nodes after they have acted. Null if nothing is new. */
   readonly figure: Figure | null;
 }
 
@@ -95,6 +95,18 @@ function isWorthTelling(run: RunView, event: number): boolean {
   return getRunHistory(run).factsIn(event, event + 1).length > 0;
 }
 
+/** Keeps a caption's general remark, such as how votes are ranked, only the first time. */
+function dropRepeatedRemarks(captions: readonly string[]): readonly string[] {
+  const seen = new Set<string>();
+  return captions.map((caption) => {
+    // A sentence that starts with "It" is about this caption's node.
+    const [, main = caption, remark = ''] = /^(.+\.) (?!It )([A-Z][^.]+\.)$/.exec(caption) ?? [];
+    const isRepeat = seen.has(remark);
+    seen.add(remark);
+    return isRepeat ? main : caption;
+  });
+}
+
 /** Prefers the events' own captions, because they give the reasons. */
 function describeRound(
   run: RunView,
@@ -105,7 +117,8 @@ function describeRound(
     isWorthTelling(run, event),
   );
   const describe = (event: number): string => say(describeStep(run.step(event), run));
-  if (events.length > 0 && events.length <= MAX_CAPTIONS) return events.map(describe);
+  if (events.length > 0 && events.length <= MAX_CAPTIONS)
+    return dropRepeatedRemarks(events.map(describe));
   if (summary.length <= SHORT_SUMMARY_LENGTH) return [summary];
   const decisive = events.filter((event) => {
     const { sends, kind } = run.trace.event(event);
@@ -113,13 +126,15 @@ function describeRound(
   });
   if (sent.length === 0 && decisive.length === 0)
     return ['The messages of the previous round arrive, and no node sends a message.'];
-  return decisive.length <= MAX_SENDER_CAPTIONS ? decisive.map(describe) : [summary];
+  return decisive.length <= MAX_SENDER_CAPTIONS
+    ? dropRepeatedRemarks(decisive.map(describe))
+    : [summary];
 }
 
-/** Returns the last round with an election message, a command or a change of leader. */
-export function findLastElectionRound({ trace, commands, reigns }: RunView): number {
+/** Returns the last round with an election message, a command or a new claim to leadership. */
+function findLastElectionRound({ trace, commands, selfBeliefs }: RunView): number {
   let lastUs = Math.max(
-    reigns.at(-1)?.fromUs ?? 0,
+    selfBeliefs.at(-1)?.fromUs ?? 0,
     ...commands.map(({ outcome }) => outcome?.us ?? 0),
   );
   for (let index = 0; index < trace.sends; index++) {
@@ -158,7 +173,9 @@ export function listSolutionSteps(
     run.seekEvent(round.events[1]);
     const figure = { ...readFigure(run), arrows: createArrows(messages) };
     const kind = round.isClosing ? 'closing' : 'round';
-    steps.push({ ...rounds, kind, sentences, messages, figure });
+    const shown = steps.findLast((step) => step.figure !== null)?.figure?.nodes;
+    const isNews = messages.length > 0 || JSON.stringify(shown) !== JSON.stringify(figure.nodes);
+    steps.push({ ...rounds, kind, sentences, messages, figure: isNews ? figure : null });
   }
   const later = Array.from({ length: trace.sends - sends }, (_, index) => sends + index);
   if (later.length > 0) {

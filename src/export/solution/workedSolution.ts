@@ -31,7 +31,10 @@ export interface WorkedSolution {
   /** No step has a layout if the exercise is too large for pictures. */
   readonly steps: readonly (SolutionStep & { readonly layout: FigureLayout | null })[];
   readonly voteTables: readonly VoteTable[];
-  readonly finalLogs: { readonly drawing: SvgDrawing; readonly unit: 'term' | 'ballot' | 'epoch' } | null;
+  readonly finalLogs: {
+    readonly drawing: SvgDrawing;
+    readonly unit: 'term' | 'ballot' | 'epoch';
+  } | null;
   readonly answer: ExerciseAnswer;
 }
 

@@ -71,6 +71,7 @@ export const dialogTexts = {
 
   'answers.title': 'Student answers',
   'export.title': 'Export',
+  'solution.title': 'Worked solution',
   'palette.title': 'Search commands',
   'rules.title': 'Network settings',
 } as const;

@@ -43,5 +43,20 @@ export const exportTexts = {
   'export.all': 'Include heartbeats in the diagram',
   'export.longDiagram':
     'This diagram exceeds Mermaid’s limit of {{most}} characters. Select a shorter range.',
+  'solution.open': 'Worked solution',
+  'solution.about': 'A worked solution to print, and a bare figure for setting a question.',
+  'solution.needsTiming':
+    'A worked solution needs textbook timing, in which every message takes one time unit. This run uses realistic timing. Create an exercise, or open one from the Textbook collection in the scenario library.',
+  'solution.newExercise': 'New exercise',
+  'solution.library': 'Scenario library',
+  'solution.building': 'Building the solution…',
+  'solution.print': 'Print',
+  'solution.printTip': 'Print the solution or save it as PDF',
+  'solution.download': 'Download',
+  'solution.downloadTip': 'One HTML file that opens and prints in any browser',
+  'solution.figureSvg': 'Bare figure (SVG)',
+  'solution.figurePng': 'Bare figure (PNG)',
+  'solution.figureTip': 'Only the initial state, without legend or answer, for setting a question',
+  'solution.preview': 'Preview of the worked solution',
   'export.made': 'Saved {{name}}.',
 } as const;

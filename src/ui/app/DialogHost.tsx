@@ -13,6 +13,7 @@ import {
   LazyGradingDialog,
   loadAndSearchWithBug,
   LazyExportDialog,
+  LazySolutionDialog,
   LazyGuaranteesDialog,
 } from './lazyComponents';
 import { Button } from '../components/Button';
@@ -70,6 +71,7 @@ const CONTENT: Readonly<Record<DialogId, ComponentType>> = {
   answers: LazyGradingDialog,
   many: BatchRunDialog,
   export: LazyExportDialog,
+  solution: LazySolutionDialog,
 };
 
 export function DialogHost({ open }: { readonly open: DialogId }): ReactNode {

@@ -35,6 +35,7 @@ const loaders = {
   atRest: () => import('./printingAndOfflineSetup'),
   exercise: () => import('../features/exercise/ExerciseDialog'),
   export: () => import('../features/export/ExportDialog'),
+  solution: () => import('../features/export/SolutionDialog'),
   charts: () => import('../features/export/exportCharts'),
   bugBanner: () => import('../features/what-if/BugBannerWithActions'),
   breakIt: () => import('../features/counterexample/BreakItDialog'),
@@ -79,6 +80,9 @@ export const LazyGradingDialog = createLazyComponent(
 );
 export const LazyExerciseDialog = createLazyComponent(
   async () => (await loaders.exercise()).ExerciseDialog,
+);
+export const LazySolutionDialog = createLazyComponent(
+  async () => (await loaders.solution()).SolutionDialog,
 );
 export const LazyExportDialog = createLazyComponent(
   async () => (await loaders.export()).ExportDialog,

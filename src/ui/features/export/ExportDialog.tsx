@@ -1,6 +1,7 @@
 /**
  * The Export dialog: saves a run as an image, an animation or a text log, for slides and papers.
  */
+import { ListOrdered } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -12,6 +13,7 @@ import { resolveTheme, usePrefersDarkMode } from '../../state/persistence/theme'
 import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { exportTexts } from '../../../i18n/en/export';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
+import { Button } from '../../components/Button';
 import { EventExportSection } from './EventExportSection';
 import { AnimationExportSection } from './AnimationExportSection';
 import { useExportRange } from './useExportRange';
@@ -33,7 +35,19 @@ export function ExportDialog(): ReactNode {
   const [look, setLook] = useState(useCurrentTheme());
   return (
     <div className="export">
-      <p className="dialog__intro">{t('export.intro')}</p>
+      <div className="dialog__intro export__buttons">
+        <p>{t('export.intro')}</p>
+        <Button
+          className="button--outlined"
+          label={t('solution.open')}
+          tip={t('solution.about')}
+          icon={ListOrdered}
+          iconSize={18}
+          onPress={() => pageStore.setState({ dialog: 'solution' })}
+        >
+          {t('solution.open')}
+        </Button>
+      </div>
       <ImageExportSection look={look} onThemeChange={setLook} />
       <TimeRangeSection look={look} />
     </div>

@@ -55,6 +55,9 @@ export function OverviewAnswer(): ReactNode {
             className="button--outlined"
           />
         )}
+        {!isInLesson && answer !== null && (
+          <ActionButton action="solution" showLabel className="button--outlined" />
+        )}
       </div>
       <Counts counts={counts} isFinal={answer !== null} />
       <Conventions conventions={counts.conventions} />

@@ -21,6 +21,7 @@ export const PALETTE_SEARCH_KEYWORDS: { readonly [id: string]: string } = {
   answers: 'grade class',
   export: 'slides papers picture PNG SVG GIF video',
   breakIt: 'fuzz shrink violation',
+  solution: 'exercise answer steps handout PDF bare figure question',
   whatIf: 'mutant remove rule mistake',
   many: 'runs parameter sweep percentiles statistics',
   setup: 'setup options configuration workload',

@@ -498,6 +498,13 @@ export const PAGE_ACTIONS = {
     icon: ImageDown,
     go: createDialogOpener('export'),
   },
+  solution: {
+    group: 'page',
+    words: 'Worked solution to print or download',
+    button: 'Worked solution',
+    keys: [],
+    go: createDialogOpener('solution'),
+  },
   plainLabels: {
     group: 'page',
     words: 'Switch between real message names and plain labels',

@@ -14,6 +14,7 @@ export type DialogId =
   | 'compare'
   | 'whatIf'
   | 'breakIt'
+  | 'solution'
   | 'promises'
   | 'keys'
   | 'setup'

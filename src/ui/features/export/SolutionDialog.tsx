@@ -1,0 +1,138 @@
+/** The Worked solution dialog: a preview with Print and Download, and the bare figure. */
+import type { LucideIcon } from 'lucide-react';
+import { Download, ImageDown, Printer } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { renderBareFigureSvg } from '../../../export/solution/bareFigure';
+import {
+  buildSolutionElement,
+  renderSolutionHtml,
+} from '../../../export/solution/solutionDocument';
+import type { SolutionResult, WorkedSolution } from '../../../export/solution/workedSolution';
+import { runExercise, solveExercise } from '../../../export/solution/workedSolution';
+import { exportTexts } from '../../../i18n/en/export';
+import { registerUiTranslations } from '../../../i18n/initTranslations';
+import { hasRounds } from '../../../narration/rounds';
+import { Button } from '../../components/Button';
+import { downloadBlob, downloadText } from '../../lib/download';
+import { runExportAndReportErrors } from '../../state/actions/runExportAndReportErrors';
+import { useApp } from '../../state/context/appContext';
+import { getRunFileName } from '../../state/persistence/openAndSaveRuns';
+import { pageStore } from '../../state/stores/globalUiStore';
+import { PrintPreview } from '../print/PrintPreview';
+import { svgToPng } from './rasterizeSvg';
+import '../../../styles/workedSolution.css';
+import './export.css';
+
+registerUiTranslations(exportTexts);
+
+interface ActionProps {
+  readonly label: string;
+  readonly tip?: string;
+  readonly icon?: LucideIcon;
+  readonly run: () => void | Promise<void>;
+}
+
+function Action({ run, ...look }: ActionProps): ReactNode {
+  return (
+    <Button
+      className="button--outlined"
+      iconSize={18}
+      {...look}
+      onPress={() => void runExportAndReportErrors(run)}
+    >
+      {look.label}
+    </Button>
+  );
+}
+
+export function SolutionDialog(): ReactNode {
+  const { t } = useTranslation();
+  const app = useApp();
+  useEffect(() => app.controls.pause(), [app]);
+  if (hasRounds(app.session)) return <Solution />;
+  return (
+    <div className="solution-dialog">
+      <p>{t('solution.needsTiming')}</p>
+      <div className="export__buttons">
+        <Action
+          label={t('solution.newExercise')}
+          run={() => pageStore.setState({ dialog: 'exercise' })}
+        />
+        <Action
+          label={t('solution.library')}
+          run={() => pageStore.setState({ dialog: 'scenarios' })}
+        />
+      </div>
+    </div>
+  );
+}
+
+/** Returns null until the solution is built. A failure goes to the error boundary. */
+function useSolution(): SolutionResult | null {
+  const { session } = useApp();
+  const [result, setResult] = useState<SolutionResult | null>(null);
+  useEffect(() => {
+    solveExercise(session.toScenario(), session.algorithm).then(setResult, (error: unknown) =>
+      setResult(() => {
+        throw error;
+      }),
+    );
+  }, [session]);
+  return result;
+}
+
+function Solution(): ReactNode {
+  const { t } = useTranslation();
+  const { session } = useApp();
+  const result = useSolution();
+  if (result === null) return <p>{t('solution.building')}</p>;
+  const name = getRunFileName(session);
+  const renderFigure = (): string =>
+    renderBareFigureSvg(runExercise(session.toScenario(), session.algorithm));
+  const download = (solution: WorkedSolution): void =>
+    downloadText(`${name}-solution.html`, renderSolutionHtml(solution), 'text/html');
+  return (
+    <div className="solution-dialog">
+      {!result.ok && <p>{result.reason}</p>}
+      <div className="export__buttons">
+        {result.ok && (
+          <>
+            <Action
+              label={t('solution.print')}
+              tip={t('solution.printTip')}
+              icon={Printer}
+              run={() => window.print()}
+            />
+            <Action
+              label={t('solution.download')}
+              tip={t('solution.downloadTip')}
+              icon={Download}
+              run={() => download(result.solution)}
+            />
+          </>
+        )}
+        <Action
+          label={t('solution.figureSvg')}
+          tip={t('solution.figureTip')}
+          icon={ImageDown}
+          run={() => downloadText(`${name}-figure.svg`, renderFigure(), 'image/svg+xml')}
+        />
+        <Action
+          label={t('solution.figurePng')}
+          tip={t('solution.figureTip')}
+          icon={ImageDown}
+          run={async () => downloadBlob(`${name}-figure.png`, await svgToPng(renderFigure()))}
+        />
+      </div>
+      {result.ok && (
+        <PrintPreview
+          label={t('solution.preview')}
+          content={result.solution}
+          build={buildSolutionElement}
+        />
+      )}
+    </div>
+  );
+}

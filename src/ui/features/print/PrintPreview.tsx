@@ -1,0 +1,43 @@
+/**
+ * Shows a printable document. While the preview is open, the browser prints the document instead of
+ * the page. The CSP forbids frames and HTML strings, so the elements are created one by one.
+ */
+import type { AnyNode } from 'domhandler';
+import { isTag, isText } from 'domhandler';
+import type { ReactNode } from 'react';
+import { useEffect, useRef } from 'react';
+import './print.css';
+
+const HTML_NAMESPACE = 'http://www.w3.org/1999/xhtml';
+const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
+
+function createDomNode(node: AnyNode, parentNamespace: string): Node | string {
+  if (!isTag(node)) return isText(node) ? node.data : '';
+  const namespace = node.name === 'svg' ? SVG_NAMESPACE : parentNamespace;
+  const element = document.createElementNS(namespace, node.name);
+  for (const [name, value] of Object.entries(node.attribs)) element.setAttribute(name, value);
+  for (const child of node.children) element.append(createDomNode(child, namespace));
+  return element;
+}
+
+interface Props<T> {
+  readonly label: string;
+  readonly content: T;
+  /** Must be the same function on every render. */
+  readonly build: (content: T) => AnyNode;
+}
+
+export function PrintPreview<T>({ label, content, build }: Props<T>): ReactNode {
+  const preview = useRef<HTMLElement>(null);
+  useEffect(() => {
+    const tree = build(content);
+    preview.current?.replaceChildren(createDomNode(tree, HTML_NAMESPACE));
+    const sheet = document.createElement('div');
+    sheet.className = 'print-sheet';
+    sheet.append(createDomNode(tree, HTML_NAMESPACE));
+    document.body.append(sheet);
+    return () => sheet.remove();
+  }, [content, build]);
+  // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the preview scrolls
+  return <section ref={preview} className="print-preview" aria-label={label} tabIndex={0} />;
+}
