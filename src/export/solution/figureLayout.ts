@@ -184,7 +184,7 @@ interface RatedPlace extends PlacedLabel {
   readonly cost: number;
   /** The number of arrows that pass through the label. */
   readonly crossings: number;
-  /** True if the label is next to its own arrow and to no third node. */
+  /** True if the label is next to the middle of its own arrow and to no third node. */
   readonly isTidy: boolean;
 }
 
@@ -211,10 +211,12 @@ function placeLabel(
     const crossings = gaps.filter((gap) => gap < 1.5).length;
     // A label that is as close to another arrow as to its own is ambiguous.
     const rivals = gaps.filter((gap) => gap < ownGap + 3).length - 1;
+    // Beside the end of an arrow, a label could be mistaken for the node's own.
+    const fromMiddle = measure(arrow.points[arrow.points.length >> 1] ?? ORIGIN);
     const isTidy =
-      (isRing || ownGap < 9) &&
+      (isRing || (ownGap < 9 && fromMiddle < 16)) &&
       nodes.every(
-        (node) => [arrow.from, arrow.to].includes(node.id) || measure(node) > frame.nodeRadius + 6,
+        (node) => [arrow.from, arrow.to].includes(node.id) || measure(node) > frame.nodeRadius + 5,
       );
     const cost = place.cost + rivals * 30 + (isTidy ? 0 : 80) + crossings * 1000;
     if (best === null || cost < best.cost) best = { ...place, cost, crossings, isTidy };

@@ -97,7 +97,10 @@ function addStep(list: SvgNode, step: Step, total: number): void {
   }
   for (const sentence of sentences) add(item, 'p', {}, sentence);
   if (messages.length === 0) return;
-  if (kind !== 'aftermath' && (layout?.labelStyle ?? 'none') !== 'full') addNote(item, messageList);
+  const labelStyle = layout?.labelStyle ?? 'none';
+  // Short labels are clear on a ring, but not among arrows that cross.
+  const isClear = labelStyle === 'full' || (labelStyle === 'short' && layout?.isRing === true);
+  if (kind !== 'aftermath' && !isClear) addNote(item, messageList);
   const counted = countTypes(messages.filter(({ isCounted }) => isCounted));
   const others = countTypes(messages.filter(({ isCounted }) => !isCounted));
   const tally = [

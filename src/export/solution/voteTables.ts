@@ -23,7 +23,7 @@ export interface VoteTable {
  */
 export function listVoteTables(
   run: Session,
-  { votes, winner }: ExerciseAnswer,
+  { votes, winner, total }: ExerciseAnswer,
   { predict }: VotePredictor,
   say: ExportTextFormatter['say'],
 ): readonly VoteTable[] {
@@ -37,12 +37,15 @@ export function listVoteTables(
     return { isGranted: vote.isGranted, reason: say(vote.reason), needed };
   };
   // Where servers converge on the best vote, the winner is compared with each server's first vote.
-  if (votes.length === 0 && winner !== null && run.elections.length <= 1) {
+  if (votes.length === 0 && winner !== null && total > 0 && run.elections.length <= 1) {
     const rows = servers.map((node) => {
-      const { reason, needed } = predictAt(countStartupEvents(run), winner, node);
+      const predicted = predictAt(countStartupEvents(run), winner, node);
       run.seekEvent(trace.length);
       const { up, belief } = run.world.node(node);
-      return { node, isGranted: up && belief.leader === winner, reason, needed };
+      const isGranted = up && belief.leader === winner;
+      if (isGranted === predicted.isGranted) return { ...predicted, node };
+      const reason = `${isGranted ? 'Follows' : 'Does not follow'} ${winner} when the run ends`;
+      return { ...predicted, node, isGranted, reason };
     });
     return [{ candidate: winner, votes: rows, needed: rows[0]?.needed ?? 0 }];
   }
