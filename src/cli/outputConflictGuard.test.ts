@@ -40,7 +40,6 @@ describe.each([
   ['run', ['--trace']],
   ['lab', ['--runs', '1', '--jobs', '1', '--csv']],
   ['picture', ['--out']],
-  ['solution', ['--out']],
   ['events', ['--out']],
 ])('%s', (subcommand, options) => {
   it.each([

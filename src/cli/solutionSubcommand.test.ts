@@ -1,5 +1,6 @@
 /** Tests `solution` and `picture --bare`, and the library functions that give the same files. */
 import { describe, expect, it } from 'vitest';
+import { EXIT_CODES } from './exitCodesAndErrors';
 import { Refused, renderBareFigure, renderSolution } from './library';
 import { runCli } from './testing/runCli';
 
@@ -22,7 +23,7 @@ describe('solution', () => {
   ])('explains why %j is refused', async (argv, advice) => {
     const { code, stderr, written } = await runCli(argv, FILES);
     expect(stderr).toContain(advice);
-    expect([code, written]).toEqual([2, []]);
+    expect([code, written]).toEqual([EXIT_CODES.usage, []]);
   });
 
   it('is refused by the library without textbook timing', async () => {

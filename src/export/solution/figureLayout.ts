@@ -158,7 +158,7 @@ function listLabelPlaces(
       const upright = Math.cos(direction) < -0.001 ? direction + Math.PI : direction;
       for (const angle of [upright, 0]) {
         for (const side of [direction - Math.PI / 2, direction + Math.PI / 2]) {
-          for (const gap of [3, 7, 12, 17]) {
+          for (const gap of [4, 8, 12, 17]) {
             const size = { ...point, width, height, angle };
             const isPreferred = (angle === 0) === prefersHorizontal || upright === 0;
             const cost =

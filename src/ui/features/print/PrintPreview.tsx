@@ -38,6 +38,5 @@ export function PrintPreview<T>({ label, content, build }: Props<T>): ReactNode 
     document.body.append(sheet);
     return () => sheet.remove();
   }, [content, build]);
-  // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the preview scrolls
   return <section ref={preview} className="print-preview" aria-label={label} tabIndex={0} />;
 }
