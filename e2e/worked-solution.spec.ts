@@ -47,8 +47,7 @@ test('previews, prints and downloads the worked solution of an exercise', async 
 test('explains that a worked solution needs textbook timing', LONG, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
-  await conclave.button('Tools').click();
-  await page.getByRole('menuitem', { name: 'Export' }).click();
+  await conclave.chooseFromMenu('Export');
   await conclave.button('Worked solution').click();
   await expect(conclave.dialog).toContainText('needs textbook timing');
   await expect(conclave.dialog).toBeFocused();

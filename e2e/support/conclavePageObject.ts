@@ -21,6 +21,7 @@ const TOOLS_ITEMS = [
   'Draw a partition',
   'Actions for all links',
   'Choose what happens next',
+  'Worked solution',
   'Present',
   'Create a lesson',
 ];

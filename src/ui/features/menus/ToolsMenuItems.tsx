@@ -4,6 +4,7 @@ import {
   Bug,
   ClipboardCheck,
   Hammer,
+  ListOrdered,
   NotebookText,
   PencilLine,
   Unplug,
@@ -47,6 +48,7 @@ export function ToolsMenuItems(): ReactNode {
         <PageActionMenuItem action="done" />
       </MenuSection>
       <MenuSection label={t('menus.teach')}>
+        <PageActionMenuItem action="solution" icon={ListOrdered} />
         <PageActionMenuItem action="present" />
         <PageActionMenuItem action="notes" icon={NotebookText} />
         <PageActionMenuItem action="write" />

@@ -3,7 +3,6 @@
  * the page. The CSP forbids frames and HTML strings, so the elements are created one by one.
  */
 import type { AnyNode } from 'domhandler';
-import { isTag, isText } from 'domhandler';
 import type { ReactNode } from 'react';
 import { useEffect, useRef } from 'react';
 import './print.css';
@@ -12,7 +11,7 @@ const HTML_NAMESPACE = 'http://www.w3.org/1999/xhtml';
 const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
 
 function createDomNode(node: AnyNode, parentNamespace: string): Node | string {
-  if (!isTag(node)) return isText(node) ? node.data : '';
+  if (!('attribs' in node)) return 'data' in node ? node.data : '';
   const namespace = node.name === 'svg' ? SVG_NAMESPACE : parentNamespace;
   const element = document.createElementNS(namespace, node.name);
   for (const [name, value] of Object.entries(node.attribs)) element.setAttribute(name, value);
