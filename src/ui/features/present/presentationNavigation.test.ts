@@ -1,7 +1,7 @@
 /** Tests the order in which a presented lesson advances, and that Back undoes every step. */
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import type { StoreApi } from 'zustand/vanilla';
-import { loadLessonCatalog } from '../../../lessons';
+import { loadLessonCatalog, readLessonText } from '../../../lessons';
 import { createSession } from '../../../session/createSession';
 import { suggestionStore } from '../../state/stores/completedSuggestionsStore';
 import { pageStore } from '../../state/stores/globalUiStore';
@@ -125,4 +125,24 @@ describe('a presented lesson', () => {
       expect(await waitUntilReady(app), 'nothing comes before the start').toBe(seen[0]);
     },
   );
+});
+
+it('stops at every round of a lesson scene under textbook timing, in both directions', async () => {
+  const nodes = [3, 17, 24, 1, 28];
+  const params = { initiators: [17] };
+  const scenario = { v: 2, algorithm: 'ring', timing: 'textbook', nodes, params };
+  const scenes = [{ title: 'Ring', scenario, from: { atMs: 0.5 }, until: { when: 'seated' } }];
+  const read = await readLessonText(JSON.stringify({ v: 1, title: 'Rounds', scenes }));
+  if (!read.ok) throw new Error(JSON.stringify(read.problems));
+  const app = await createTestApp();
+  openLesson(app, read.value, 'rounds', 0);
+  await waitUntilReady(app);
+  const delays: number[] = [];
+  for (let click = 0; click < 8; click++) {
+    if (click < 5) await advancePresentation(app);
+    else stepPresentationBack(app);
+    await waitUntilReady(app);
+    delays.push(app.session.playhead.us / 1000);
+  }
+  expect(delays).toEqual([1, 2, 3, 4, 5, 4, 3, 2]);
 });

@@ -2,10 +2,11 @@
  * Next and Back navigation for presentations, through a lesson's scenes or the key events of a
  * single run. The lesson controller decides what each scene shows.
  */
-import type { KeyEvent } from '../../../narration/keyEvent';
 import { getKeyEvents } from '../../../narration/keyEventList';
+import { findNextStop, findPreviousStop } from '../../../narration/presentationStops';
+import { hasRounds } from '../../../narration/rounds';
 import { getRunEndUs } from '../../../scenario/commandTimeShift';
-import type { Session } from '../../../session/types';
+import type { Playhead, Session } from '../../../session/types';
 import type { App } from '../../state/context/appContext';
 import { prefersReducedMotion } from '../../lib/reducedMotion';
 import {
@@ -49,7 +50,7 @@ export async function advancePresentation(app: App): Promise<void> {
   const { active } = app.stores.lesson.getState();
   if (step === 'wait') return;
   if (active === null) app.controls.beatForward();
-  else if (step === 'play') await playToNextKeyEvent(app, active);
+  else if (step === 'play') await playToNextStop(app, active);
   else if (step === 'hurry') skipAhead(app, active);
   else if (step === 'reveal') setAnswerRevealed(app, true);
   else if (step === 'scene' || step === 'end') goToLessonScene(app, active.at + 1);
@@ -74,9 +75,9 @@ export function stepPresentationBack(app: App): void {
     if (at > 0) goToLessonSceneEnd(app, at - 1);
   } else if (scene.ask !== undefined && revealed) setAnswerRevealed(app, false);
   else {
-    const keyEvent = getKeyEvents(session).previous(playhead.event);
-    if (scene.task === undefined && keyEvent !== null && keyEvent.until > from.event)
-      seekAndPause(app, { event: keyEvent.until, us: keyEvent.us });
+    const stop = findPreviousLessonStop(session, playhead.event);
+    if (scene.task === undefined && stop !== null && stop.event > from.event)
+      seekAndPause(app, stop);
     else goToLessonScene(app, at);
     updateLessonProgress(app);
   }
@@ -105,10 +106,10 @@ function clearBlackScreen(): boolean {
 }
 
 /**
- * Plays to the next key event or the end of the scene. Jumps there if the user prefers reduced
+ * Plays to the next stop or the end of the scene. Jumps there if the user prefers reduced
  * motion.
  */
-async function playToNextKeyEvent(app: App, standing: ActiveLesson): Promise<void> {
+async function playToNextStop(app: App, standing: ActiveLesson): Promise<void> {
   const { session, stores, controls, frames } = app;
   if (isAwaitingAnswer(standing) && !(await playSceneWithoutAnswering(app))) return;
   if (prefersReducedMotion()) {
@@ -119,24 +120,36 @@ async function playToNextKeyEvent(app: App, standing: ActiveLesson): Promise<voi
   controls.play();
   const off = frames.on('player', () => {
     if (stores.player.getState().playing) {
-      const keyEvent = getKeyEvents(session).next(from);
-      if (
-        keyEvent === null ||
-        keyEvent.until > session.playhead.event ||
-        isLastKeyEvent(app, keyEvent)
-      )
-        return;
-      seekAndPause(app, { event: keyEvent.until, us: keyEvent.us });
+      const stop = findNextLessonStop(session, from);
+      if (stop === null || stop.event > session.playhead.event || isLastStop(app, stop)) return;
+      seekAndPause(app, stop);
     }
     off();
   });
 }
 
-/** True if the lesson scene ends with this key event, so that playback stops there anyway. */
-function isLastKeyEvent({ session, stores }: App, { us, until }: KeyEvent): boolean {
+function getPositionAfter({ trace }: Session, events: number | null): Playhead | null {
+  return events === null || events === 0 ? null : { event: events, us: trace.timeUs(events - 1) };
+}
+
+/** A lesson stops at key events and, under textbook timing, at the messages of every round. */
+function findNextLessonStop(session: Session, events: number): Playhead | null {
+  if (hasRounds(session)) return getPositionAfter(session, findNextStop(session, events));
+  const keyEvent = getKeyEvents(session).next(events);
+  return keyEvent && { event: keyEvent.until, us: keyEvent.us };
+}
+
+function findPreviousLessonStop(session: Session, events: number): Playhead | null {
+  if (hasRounds(session)) return getPositionAfter(session, findPreviousStop(session, events));
+  const keyEvent = getKeyEvents(session).previous(events);
+  return keyEvent && { event: keyEvent.until, us: keyEvent.us };
+}
+
+/** True if the lesson scene ends with this stop, so that playback stops there anyway. */
+function isLastStop({ session, stores }: App, { us, event }: Playhead): boolean {
   const { run = null } = stores.lesson.getState().active ?? {};
   const last = run?.until?.event ?? Infinity;
-  return until >= last || us >= (getRunEndUs(session.scenario) ?? Infinity);
+  return event >= last || us >= (getRunEndUs(session.scenario) ?? Infinity);
 }
 
 /**
@@ -154,21 +167,21 @@ function skipAhead(app: App, { loaded, at }: ActiveLesson): void {
     session.playhead.us >= endUs ||
     getLessonTaskState(app)?.solved === true;
   do {
-    const keyEvent = findNextKeyEvent(session, endUs);
-    if (keyEvent === null || (!hasTask && isLastKeyEvent(app, keyEvent))) session.seekUs(endUs);
-    else session.seekEvent(keyEvent.until);
+    const stop = computeToNextStop(session, endUs);
+    if (stop === null || (!hasTask && isLastStop(app, stop))) session.seekUs(endUs);
+    else session.seekEvent(stop.event);
   } while (!isDone());
   controls.pause();
   updateLessonProgress(app);
 }
 
-/** Finds the next key event before `endUs`, computing no more of the run than necessary. */
-function findNextKeyEvent(session: Session, endUs: number): KeyEvent | null {
+/** Finds the next stop before `endUs`, computing no more of the run than necessary. */
+function computeToNextStop(session: Session, endUs: number): Playhead | null {
   const from = session.playhead.event;
-  let keyEvent = getKeyEvents(session).next(from);
-  while (keyEvent === null && session.ended === null && session.frontier.us < endUs) {
+  let stop = findNextLessonStop(session, from);
+  while (stop === null && session.ended === null && session.frontier.us < endUs) {
     session.computeTo(Math.min(session.frontier.us + SEARCH_STEP_US, endUs), Infinity);
-    keyEvent = getKeyEvents(session).next(from);
+    stop = findNextLessonStop(session, from);
   }
-  return keyEvent;
+  return stop;
 }
