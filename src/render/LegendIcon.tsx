@@ -30,6 +30,7 @@ const TALLY_ICON_WIDTH = 44;
 
 export function getLegendIconWidth(key: LegendKey, initial = ''): number {
   if (key === 'tally' || key === 'agreed') return TALLY_ICON_WIDTH;
+  if (key === 'belief' || key === 'different') return Math.max(ICON_WIDTH, 8 * initial.length + 12);
   if (key === 'queue') return LABELED_ICON_WIDTH;
   return initial === '' ? ICON_WIDTH : Math.max(LABELED_ICON_WIDTH, 9 * initial.length + 20);
 }
@@ -162,10 +163,11 @@ function renderTally(): ReactNode {
 }
 
 function renderBelief(text: string, className = ''): ReactNode {
+  const left = 0.5 - getLegendIconWidth('belief', text) / 2;
   return (
     <g>
-      <path className="belief-arrow" d={buildBelievedLeaderArrowPath(-13.5, 0)} />
-      <text className={`belief-word ${className}`} x={-1.5} y={4.5}>
+      <path className="belief-arrow" d={buildBelievedLeaderArrowPath(left, 0)} />
+      <text className={`belief-word ${className}`} x={left + 12} y={4.5}>
         {text}
       </text>
     </g>
@@ -252,9 +254,9 @@ const ICON_RENDERERS: { readonly [K in LegendKey]: (initial?: string) => ReactNo
       <circle className="node-disc" r={8} />
     </g>
   ),
-  different: () => renderBelief('n2', 'is-different'),
+  different: (leader = '') => renderBelief(leader, 'is-different'),
   unknown: () => renderBelief('?'),
-  belief: () => renderBelief('n1'),
+  belief: (leader = '') => renderBelief(leader),
   request: (initial) => renderPill('request', 'ask', initial),
   grant: (initial) => renderPill('grant', 'yes', initial),
   refusal: (initial) => renderPill('refusal', 'no', initial),

@@ -12,7 +12,7 @@ export interface StageLegendContent {
   readonly legend: readonly LegendKey[];
   /** Algorithm-specific text keys that replace the generic legend text. */
   readonly legendWords: { readonly [K in LegendKey]?: string };
-  /** Sample text to draw on each legend icon: a message initial or a number. */
+  /** Sample text to draw on each legend icon: a message initial, a number or a node name. */
   readonly legendInitials: { readonly [K in LegendKey]?: string };
   /**
    * For each message shape, maps the initials drawn on it to the translation keys of the full
@@ -138,7 +138,11 @@ function collectLabel(collector: LegendCollector, node: NodeDrawingData): void {
   if (!getNodeLabelBoxes(node).some(({ isShort }) => isShort === true)) return;
   if (tally !== null) collector.add(node.ring?.kind === 'voters' ? 'tally' : 'agreed');
   else if (belief?.leader === null) collector.add('unknown');
-  else collector.add(belief?.differs === true ? 'different' : 'belief');
+  else if (belief !== null) {
+    const key = belief.differs ? 'different' : 'belief';
+    collector.add(key);
+    collector.initials[key] ??= belief.leader;
+  }
 }
 
 /** Lists the symbols drawn in one frame of the cluster view, in legend order. */
