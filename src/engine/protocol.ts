@@ -641,6 +641,8 @@ export interface PseudocodeRule {
   readonly lines: readonly string[];
   /** The correct pseudocode, if an injected bug has replaced it with `lines`. */
   readonly correctLines?: readonly string[];
+  /** Set if another layer has a rule with the same ID. True if the step ran this rule's layer. */
+  readonly belongsTo?: (step: Step) => boolean;
 }
 
 /** One condition of a rule, as evaluated in a particular step. */

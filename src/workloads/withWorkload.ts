@@ -29,6 +29,27 @@ export function fillWorkloadDefaults(
   );
 }
 
+function isWorkloadNode({ node, world }: Step, workloadKinds: Workload['kinds']): boolean {
+  return node !== null && Object.hasOwn(workloadKinds, world.node(node).kind);
+}
+
+/** Lists the pseudocode of both layers. Rules that share an ID are told apart by the acting node. */
+function mergePseudocode(algorithm: Algorithm, workload: Workload): Algorithm['rules'] {
+  const markShared = (own: Algorithm['rules'], other: Algorithm['rules'], isWorkload: boolean) =>
+    own.map((rule) =>
+      other.some(({ id }) => id === rule.id)
+        ? {
+            ...rule,
+            belongsTo: (step: Step) => isWorkloadNode(step, workload.kinds) === isWorkload,
+          }
+        : rule,
+    );
+  return [
+    ...markShared(algorithm.rules, workload.rules, false),
+    ...markShared(workload.rules, algorithm.rules, true),
+  ];
+}
+
 type FunctionsByRule<T> = { readonly [rule: string]: (step: Step) => T | null };
 
 /**
@@ -40,11 +61,10 @@ function mergeByRule<T>(
   ofWorkload: FunctionsByRule<T>,
   workloadKinds: Workload['kinds'],
 ): FunctionsByRule<T> {
-  const isWorkloadNode = ({ node, world }: Step): boolean =>
-    node !== null && Object.hasOwn(workloadKinds, world.node(node).kind);
   const shared = Object.entries(ofAlgorithm).map(([id, describe]) => [
     id,
-    (step: Step) => (isWorkloadNode(step) ? (ofWorkload[id]?.(step) ?? null) : describe(step)),
+    (step: Step) =>
+      isWorkloadNode(step, workloadKinds) ? (ofWorkload[id]?.(step) ?? null) : describe(step),
   ]);
   return { ...ofWorkload, ...Object.fromEntries(shared) };
 }
@@ -111,7 +131,7 @@ function buildVariantOverrides(algorithm: Algorithm, workload: Workload): Varian
         candidates,
       }),
     }),
-    rules: [...algorithm.rules, ...workload.rules],
+    rules: mergePseudocode(algorithm, workload),
     presentation: mergePresentations(algorithm.presentation, workload),
   };
 }

@@ -49,15 +49,18 @@ export function RuleExplanationPanel(): ReactNode {
           <h3>{group}</h3>
           {rules
             .filter((rule) => rule.group === group)
-            .map((rule) => (
-              <PseudocodeRule
-                key={rule.id}
-                rule={rule}
-                state={getRuleState(rule.id, applied, place)}
-                conditions={step === null ? null : (guards?.[rule.id]?.(step) ?? null)}
-                scrollKey={`${event} ${place}`}
-              />
-            ))}
+            .map((rule) => {
+              const isInStep = step !== null && (rule.belongsTo?.(step) ?? true);
+              return (
+                <PseudocodeRule
+                  key={rule.id}
+                  rule={rule}
+                  state={isInStep ? getRuleState(rule.id, applied, place) : 'passed'}
+                  conditions={isInStep ? (guards?.[rule.id]?.(step) ?? null) : null}
+                  scrollKey={`${event} ${place}`}
+                />
+              );
+            })}
         </section>
       ))}
       <AlgorithmAssumptions />

@@ -6,6 +6,7 @@ import { loadAlgorithm } from '../../../algorithms/registry';
 import type { Step } from '../../../engine/protocol';
 import { loadProperties } from '../../../properties/registry';
 import type { PropertyResult } from '../../../properties/types';
+import { loadScenarioDocument } from '../../../scenario/loadScenario';
 import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
 import { predictTimerRules } from '../../../session/predictTimerRules';
@@ -260,4 +261,25 @@ it('formats state values compactly', () => {
   expect(formatStateValue({ n1: 4, n2: [1] })).toBe('n1 4, n2 [1]');
   expect(formatStateValue(['1: x = 1 (term 1)', '2: y'])).toBe('1: x = 1 (term 1)\n2: y');
   expect(formatStateValue('x'.repeat(900))).toHaveLength(400);
+});
+
+it('attributes a rule ID that Peterson’s ring and payments share to the layer that ran', async () => {
+  const setup = { params: { variant: 'peterson' }, workload: { kind: 'payments' } };
+  const loaded = await loadScenarioDocument(
+    { v: 2, algorithm: 'ring', nodes: 3, ...setup },
+    'link',
+  );
+  if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
+  const { scenario, algorithm } = loaded.value;
+  const session = createSession(scenario, algorithm, undefined, () => []);
+  session.seekUs(2_000_000);
+  const twins = session.algorithm.rules.filter(({ id }) => id === 'PD1');
+  const seen = new Set<string>();
+  for (let event = 0; event < session.playhead.event && seen.size < 2; event++) {
+    const step = session.step(event);
+    if (!getAppliedRuleIds(step).includes('PD1')) continue;
+    const actor = session.world.node(step.node!).candidate ? 'candidate' : 'database';
+    seen.add(`${actor}: ${twins.map((rule) => rule.belongsTo?.(step)).join()}`);
+  }
+  expect([...seen]).toEqual(['candidate: true,false', 'database: false,true']);
 });
