@@ -8,6 +8,8 @@ import { Kernel } from '../engine/kernel';
 import type { Algorithm, Fact, Micros } from '../engine/protocol';
 import { LeadershipHistory } from '../properties/leadershipHistory';
 import { buildRunSpec } from '../scenario/buildRunSpec';
+import { listStartersByParam } from '../scenario/exercise/definitions';
+import { getCandidateIds } from '../scenario/expandNodeList';
 import { MAX_TIME_MS } from '../scenario/limits';
 import { getScenarioTimeShiftUs } from '../scenario/commandTimeShift';
 import type { NodeSwap } from '../scenario/swapNodes';
@@ -263,7 +265,22 @@ export function copyFaultsFromFirstScenario(
   const { commands = [], shiftMs = 0 } = vary
     ? withRandomFaultOffset(first, Math.max(...periods))
     : first;
-  return scenarios.map(({ untilMs: _, ...one }) => ({ ...one, commands, shiftMs }));
+  return scenarios.map(({ untilMs: _, ...one }) => {
+    const start = getStartCommands(first, one);
+    return { ...one, commands: start.length === 0 ? commands : [...start, ...commands], shiftMs };
+  });
+}
+
+/**
+ * Under textbook timing, no node starts an election by itself. If a parameter starts the first
+ * cluster, another algorithm needs a command that starts the same nodes.
+ */
+function getStartCommands(first: Scenario, other: Scenario): readonly Command[] {
+  const areTextbook = first.timing === 'textbook' && other.timing === 'textbook';
+  if (!areTextbook || other.algorithm === first.algorithm) return [];
+  const ids = getCandidateIds(other.nodes);
+  const starters = (listStartersByParam(first) ?? []).filter((id) => ids.includes(id));
+  return starters.length === 0 ? [] : [{ atMs: 0, do: 'timeout', node: starters }];
 }
 
 export interface ClusterComparisonRequest extends Omit<ClusterComparisonJob, 'claims'> {

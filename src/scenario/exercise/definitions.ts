@@ -2,8 +2,10 @@
 import { algorithmRegistry } from '../../algorithms/registry';
 import { applyAlgorithmVariant } from '../../engine/algorithmVariants';
 import type { Algorithm } from '../../engine/protocol';
+import type { NodeId } from '../../engine/protocol';
 import { findModuleByFolderId } from '../../lib/findGlobbedModule';
 import { getOwnProperty } from '../../lib/getOwnProperty';
+import { getCandidateIds } from '../expandNodeList';
 import type { ExerciseDefinition, ExerciseDefinitions, Scenario } from '../types';
 
 const files = import.meta.glob<{ readonly exercises: ExerciseDefinitions }>(
@@ -55,4 +57,13 @@ export function getVariantPresentation(
   variant: string | null,
 ): Algorithm['presentation'] {
   return applyAlgorithmVariant(algorithm, variant).presentation;
+}
+
+/** Returns the nodes that a parameter makes start an election, or null if no parameter lists any. */
+export function listStartersByParam(scenario: Scenario): readonly NodeId[] | null {
+  const name = findExerciseDefinition(scenario.algorithm, getNamedVariant(scenario))?.startersParam;
+  const listed = name === undefined ? undefined : scenario.params?.[name];
+  if (listed === 'all')
+    return getCandidateIds(scenario.nodes).filter((id) => !scenario.initial?.down?.includes(id));
+  return Array.isArray(listed) ? (listed as readonly NodeId[]) : null;
 }

@@ -14,7 +14,7 @@ import type {
 import { validateScenario } from '../validateScenario';
 import { failWithProblem } from '../validationProblems';
 import { applyConvention, getConventionValues } from './conventions';
-import { findExerciseDefinition, getNamedVariant } from './definitions';
+import { findExerciseDefinition, getNamedVariant, listStartersByParam } from './definitions';
 import type { PerNodeExerciseField } from './definitionTypes';
 import { parseIds, parseNodeReferences } from './parseIds';
 import type { ExerciseNode } from './parseIds';
@@ -233,14 +233,9 @@ export function buildExerciseScenario(
 const getScript = ({ commands = [] }: Scenario) =>
   commands.filter(({ origin }) => origin !== 'hand');
 
-function listStarters(
-  scenario: Scenario,
-  { startersParam }: ExerciseDefinition,
-): readonly NodeId[] {
-  const listed = startersParam === undefined ? undefined : scenario.params?.[startersParam];
-  if (listed === 'all')
-    return getCandidateIds(scenario.nodes).filter((id) => !scenario.initial?.down?.includes(id));
-  if (Array.isArray(listed)) return listed as readonly NodeId[];
+function listStarters(scenario: Scenario): readonly NodeId[] {
+  const listed = listStartersByParam(scenario);
+  if (listed !== null) return listed;
   return getScript(scenario).flatMap((command) =>
     command.do === 'timeout' && command.atMs === 0 && command.timer === undefined
       ? command.node
@@ -259,7 +254,7 @@ function serializeSetup(scenario: Scenario, definition: ExerciseDefinition): str
   return JSON.stringify([
     getCandidateIds(nodes),
     getCandidatePriorities(nodes),
-    listStarters(scenario, definition),
+    listStarters(scenario),
     Object.entries(params).filter(([name]) => !chosenInForm.has(name)),
     getScript(scenario).filter(
       (command) => command.do !== 'timeout' || command.atMs !== 0 || command.timer !== undefined,
@@ -293,7 +288,7 @@ export function readExerciseValues(
     ids: getCandidateIds(scenario.nodes).join(', '),
     leader,
     down: down.join(', '),
-    starters: listStarters(scenario, definition).join(', '),
+    starters: listStarters(scenario).join(', '),
     logs: hasZxids ? {} : mapValues(logs, (log) => log.join(' ')),
     zxids: hasZxids ? mapValues(logs, formatLastZxid) : {},
     terms: mapValues(terms, String),

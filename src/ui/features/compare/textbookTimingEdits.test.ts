@@ -62,3 +62,23 @@ it.each([
   ]);
   expect(scenarios[1]?.commands).toMatchObject([{ do: 'timeout', node: ['n2'] }]);
 });
+
+it.each([
+  ['bully', ['n2'], 'n3'],
+  ['bully', 'all', 'n3'],
+  ['raft', ['n2'], 'n2'],
+])('starts %s at the initiators of a ring exercise (%s)', async (id, initiators, winner) => {
+  const [ring, algorithm] = [(await loadAlgorithm('ring'))!, (await loadAlgorithm(id))!];
+  await Promise.all([loadProperties('ring'), loadProperties(id)]);
+  const params = { initiators };
+  const exercise: Scenario = { v: 2, algorithm: 'ring', nodes: 3, timing: 'textbook', params };
+  const built = buildComparisonScenario({ of: 'algorithm', id }, exercise, ring);
+  if (!built.ok) throw new Error('The comparison cannot be built');
+  const compared = applySameFaultsToComparedRuns(createSession(exercise, ring), ring, [
+    { algorithm, scenario: built.value },
+  ]);
+  if (!compared.ok) throw new Error(JSON.stringify(compared.problems));
+  const { together } = compared.value;
+  together.seekUs(20_000);
+  expect(together.runs.map(({ reigns }) => reigns.at(-1)?.leader)).toEqual(['n3', winner]);
+});
