@@ -7,6 +7,7 @@ import { packScenarioFragment, unpackScenarioFragment } from '../scenario/shareL
 import type { Command, ShareLinkContent } from '../scenario/types';
 import { startGradingAnswers, findLessonTitleInAnswers } from './grading';
 import type { GradedAnswer, GradingJob } from './grading';
+import { loadLessonCatalog } from './lessonCatalog';
 import { readLesson } from './readLesson';
 import type { LoadedLesson, LoadedLessonScene } from './readLesson';
 import {
@@ -183,5 +184,54 @@ it('returns no answers for text without links', () => {
   expect(gradeAll(lesson, 'Hello\n\nsee you')).toMatchObject({
     answers: [],
     skippedLines: ['Hello', 'see you'],
+  });
+});
+
+describe('the setup of an answer', () => {
+  const SPLIT: Command = { atMs: 5, do: 'partition', groups: [['n1', 'n2'], ['rest']] };
+  let buggy: LoadedLesson;
+  let correct: LoadedLesson;
+  let solution: string;
+
+  beforeAll(async () => {
+    const catalog = await loadLessonCatalog();
+    buggy = await catalog.find(({ id }) => id === 'course/7-why-every-rule-matters')!.load();
+    const task = buggy.scenes.find(({ scene }) => scene.task !== undefined)!;
+    solution = createAnswerLink(buggy, task, [SPLIT]);
+    const { bug: _, ...scenario } = task.scenario;
+    correct = await read({ ...buggy.lesson, scenes: [{ ...task.scene, scenario }] });
+  });
+
+  const changeSetup = (keys: object): string =>
+    tamperWithLink(solution, (content) => ({
+      ...content,
+      scenario: { ...content.scenario, ...keys },
+    }));
+
+  it('is replayed with the bug that the task has', () => {
+    expect(gradeAll(buggy, solution).answers).toMatchObject([{ solved: true, acts: 1 }]);
+    const { answers } = gradeAll(correct, changeSetup({ bug: undefined }));
+    expect(answers).toMatchObject([{ task: expect.any(String), solved: false }]);
+  });
+
+  it('cannot switch on a bug that the task does not have', () => {
+    expect(gradeAll(correct, solution).answers).toMatchObject([
+      { solved: false, why: expect.stringContaining('the scenario itself was modified') },
+    ]);
+  });
+
+  it.each([
+    ['another bug', { bug: 'votes-twice' }],
+    ['no bug', { bug: undefined }],
+    ['initial terms', { initial: { terms: { n3: 1 } } }],
+    ['initial votes', { initial: { terms: { n3: 1, n4: 1 }, votedFor: { n3: 'n3', n4: 'n3' } } }],
+    ['initial logs', { initial: { logs: { n3: [1] } } }],
+    ['a node that starts down', { initial: { down: ['n4'] } }],
+    ['textbook timing', { timing: 'textbook', network: undefined }],
+    ['per-node parameters', { nodes: ['n1', 'n2', 'n3', { id: 'n4', params: { preVote: true } }] }],
+  ])('is rejected if it has %s', (_, keys) => {
+    expect(gradeAll(buggy, changeSetup(keys)).answers).toMatchObject([
+      { solved: false, why: expect.stringContaining('the scenario itself was modified') },
+    ]);
   });
 });

@@ -188,13 +188,17 @@ function* gradeRun(
   const kind = parseWorkloadKind(link.document);
   const sameAlgorithmTasks = tasks.filter(
     ({ scene: { algorithm } }) =>
-      algorithm.id === link.algorithm &&
-      kind.ok &&
-      algorithm.workload?.id === kind.value &&
-      algorithm.bug?.id === Reflect.get(Object(link.document), 'bug'),
+      algorithm.id === link.algorithm && kind.ok && algorithm.workload?.id === kind.value,
   );
-  const [firstTask] = sameAlgorithmTasks;
-  if (firstTask === undefined) return createUngradedResult(UNKNOWN_TASK_MESSAGE);
+  const scenes = tasks.map(({ scene }) => scene);
+  const title = findTaskByTitle(scenes, answer?.task)?.scene.title;
+  const isNamed = ({ scene }: TaskReplayer): boolean => scene.scene.title === title;
+  const mismatch = sameAlgorithmTasks.some(isNamed)
+    ? MODIFIED_SCENARIO_MESSAGE
+    : UNKNOWN_TASK_MESSAGE;
+  const bug: unknown = Reflect.get(Object(link.document), 'bug');
+  const firstTask = sameAlgorithmTasks.find(({ scene }) => scene.algorithm.bug?.id === bug);
+  if (firstTask === undefined) return createUngradedResult(mismatch);
   const { algorithm } = firstTask.scene;
   const isOtherVersion = hasDifferentVersions(made, algorithm);
   const content = validateDecodedLink(link, algorithm);
@@ -209,9 +213,6 @@ function* gradeRun(
   );
   // Several tasks may start from the same run. Prefer the task that the link names, or else any
   // task that the run solves.
-  const scenes = tasks.map(({ scene }) => scene);
-  const title = findTaskByTitle(scenes, answer?.task)?.scene.title;
-  const isNamed = ({ scene }: TaskReplayer): boolean => scene.scene.title === title;
   const named = matchingTasks.filter(isNamed);
   let verdict: GradingResult | null = null;
   for (const task of named.length > 0 ? named : matchingTasks) {
@@ -224,10 +225,7 @@ function* gradeRun(
     verdict ??= next;
   }
   if (verdict !== null) return verdict;
-  if (isOtherVersion) return createUngradedResult(OTHER_VERSION_MESSAGE);
-  return createUngradedResult(
-    sameAlgorithmTasks.some(isNamed) ? MODIFIED_SCENARIO_MESSAGE : UNKNOWN_TASK_MESSAGE,
-  );
+  return createUngradedResult(isOtherVersion ? OTHER_VERSION_MESSAGE : mismatch);
 }
 
 /** Maximum number of links to inspect when looking for the lesson title. */

@@ -47,6 +47,7 @@ export const searchSynonyms: readonly string[] = [
   'log replication|append entries|appendentries > log repair|replicated log',
   'lock|mutex|mutual exclusion',
   'lease|ttl',
+  'bug|mutant|mutation|whatif > counterexample',
   'lesson|tutorial|course',
   'start here|introduction|intro|getting started|basics',
 ];

@@ -3,6 +3,8 @@ export const whatIfTexts = {
   'whatIf.title': 'What if?',
   'whatIf.intro':
     'Each switch puts one deliberate bug into {{name}}. Most bugs show only when the right fault happens, so let Conclave find a counterexample. Or switch the bug on in this run and cause the fault yourself.',
+  'whatIf.lessonIntro': 'For a guided tour:',
+  'whatIf.lesson': 'Lesson: Why every rule matters',
   'whatIf.none': '{{name}} has no switches.',
   'whatIf.others': 'Algorithms with switches:',
   'whatIf.moreOthers': 'More switches:',

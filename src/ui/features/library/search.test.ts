@@ -113,6 +113,11 @@ describe('library search', () => {
     expect(search('bully leader crash', 'raft')[0]).toBe('bully/leader-crashes');
   });
 
+  it.for(['what if', 'What if?', 'mutant', 'persist vote', 'counterexample'])(
+    'finds the lesson on deliberate bugs first for "%s"',
+    (query) => expect(search(query)[0]).toBe('lesson:course/7-why-every-rule-matters'),
+  );
+
   it('matches an unfinished word and swapped letters', () => {
     expect(search('hirsch')[0]).toBe('ring/doubling-probes');
     expect(search('rfat', 'bully')[0]).toBe('lesson:raft');

@@ -195,7 +195,11 @@ export function createLibrarySearch<T extends SearchableItem>(
   // Frequent words come first, so they win among equally close corrections.
   const known = [...counts.keys()].sort((a, b) => counts.get(b)! - counts.get(a)!);
   return (query, openOwner) => {
-    const words = tokenize(query).map((word) => correctTypos(word, known));
+    // A query of only stop words, such as "what if", can still be a synonym when written as one word.
+    const joined = splitWords(query).join('');
+    const typed = tokenize(query);
+    const isJoined = typed.length === 0 && synonyms.has(toPhrase([joined]));
+    const words = (isJoined ? [joined] : typed).map((word) => correctTypos(word, known));
     const concepts = parseConcepts(words, synonyms, (word) => counts.has(word));
     const scores = scoreItems(index, concepts);
     const minScore = Math.max(0, ...scores) * MIN_RELATIVE_SCORE;

@@ -27,6 +27,7 @@ export const LESSON_THUMBNAIL_SCENE_TITLES: { readonly [lesson: string]: string 
   'course/1-start-here': 'A partition: two against three',
   'course/2-leases-and-clocks': 'A clock that runs at half speed',
   'course/6-consensus-consistency-availability': 'A partition: choosing availability',
+  'course/7-why-every-rule-matters': 'Count each voter once',
   raft: 'Split vote',
   paxos: 'Dueling proposers',
   chubby: 'A partitioned primary',

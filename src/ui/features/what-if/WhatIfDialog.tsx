@@ -14,6 +14,7 @@ import type { App } from '../../state/context/appContext';
 import { useApp } from '../../state/context/appContext';
 import { comparisonStore } from '../../state/context/comparisonStore';
 import { compareWithCorrectAlgorithm, reopenWithBug } from './bugActions';
+import { openWhatIfLesson } from './openWhatIfLesson';
 import './whatIfDialog.css';
 
 registerUiTranslations(whatIfTexts);
@@ -35,6 +36,16 @@ export function WhatIfDialog(props: DialogProps): ReactNode {
   return (
     <>
       <p className="dialog__intro">{t(hasBugs(id) ? 'whatIf.intro' : 'whatIf.none', { name })}</p>
+      <div className="what-if__row">
+        <p>{t('whatIf.lessonIntro')}</p>
+        <Button
+          className="button--outlined"
+          label={t('whatIf.lesson')}
+          onPress={() => void openWhatIfLesson(app)}
+        >
+          {t('whatIf.lesson')}
+        </Button>
+      </div>
       {hasBugs(id) && <SwitchList key={id} app={app} algorithm={id} {...props} />}
       <div className="what-if__row">
         <p>{t(hasBugs(id) ? 'whatIf.moreOthers' : 'whatIf.others')}</p>
