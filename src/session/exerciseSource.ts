@@ -17,7 +17,8 @@ export async function findExerciseSource(
 ): Promise<ExerciseSource> {
   const { name = id, variants = [] } = listExerciseAlgorithms().find((one) => one.id === id) ?? {};
   const variant = presentation.texts.en[`variant.${getNamedVariant(scenario) ?? variants[0]}`];
-  const algorithmName = variant === undefined ? name : `${name} (${variant})`;
+  const label = variant?.replace(/ \((.*)\)$/, ', $1');
+  const algorithmName = label === undefined ? name : `${name} (${label})`;
   const entry = await findEquivalentLibraryEntry(scenario);
   return {
     algorithmName,

@@ -65,7 +65,8 @@ export function drawBareFigure(run: Session): SvgDrawing {
   const down = figure.nodes.filter(({ isDown }) => isDown).map(({ id }) => id);
   const names = figure.nodes.map(({ id }) => id).join(', ');
   const text = `${figure.isRing ? 'A ring of the nodes' : 'The nodes'} ${names}.${down.length === 0 ? '' : ` Crashed: ${formatNameList(down)}.`}`;
-  return drawFigure(layOutFigure(figure), text, true);
+  const isOneWay = run.algorithm.presentation.ring?.bothWays?.(run.params) !== true;
+  return drawFigure(layOutFigure(figure), text, isOneWay);
 }
 
 /** Returns the bare figure as a standalone SVG document. The run must be computed past time 0. */
