@@ -53,6 +53,11 @@ export interface RingElectionTracker {
    * Returns an empty string if none did.
    */
   lateStart(): string;
+  /**
+   * Describes the first ACK timeout that was shorter than configured, as a scenario's random first
+   * timers can be. Returns an empty string if there was none.
+   */
+  shortAckTimeout(): string;
 }
 
 interface MessageCounts {
@@ -68,6 +73,11 @@ function isAwaitingAck({ up, state }: NodeView): boolean {
   return up && (state as RingNodeState).unacked.length > 0;
 }
 
+/** True if an ACK timer fires before even one set at time 0 could have run its full length. */
+function isShortAckTimeout({ event, params }: Step): boolean {
+  return event.timer?.name === 'ackWait' && event.us < ((params as RingParams).ackWaitUs ?? 0);
+}
+
 export function createRingElectionTracker(candidates: readonly NodeId[]): RingElectionTracker {
   const inFlight = createRewindableMap<'n', number>();
   const initiators = createRewindableValue<readonly NodeId[]>([]);
@@ -75,6 +85,7 @@ export function createRingElectionTracker(candidates: readonly NodeId[]): RingEl
   const counted = createRewindableValue<MessageCounts>({ election: 0, announced: 0 });
   const unfinishedElection = createRewindableValue<string | null>(null);
   const lateStart = createRewindableValue('');
+  const shortAckTimeout = createRewindableValue('');
   const overlap = createRewindableValue(false);
   const checkInitialState = (step: Step): void => {
     if (unfinishedElection.now !== null) return;
@@ -90,9 +101,20 @@ export function createRingElectionTracker(candidates: readonly NodeId[]): RingEl
         : `${participant} was still a participant in an earlier election`;
   };
   return {
-    memory: [inFlight, initiators, lastStart, counted, unfinishedElection, lateStart, overlap],
+    memory: [
+      inFlight,
+      initiators,
+      lastStart,
+      counted,
+      unfinishedElection,
+      lateStart,
+      shortAckTimeout,
+      overlap,
+    ],
     see: (step) => {
       checkInitialState(step);
+      if (isShortAckTimeout(step) && shortAckTimeout.now === '')
+        shortAckTimeout.now = `the first ACK timeout of ${step.node} expired early`;
       const { kind, message: index } = step.event;
       const isEnd =
         (kind === 'deliver' || kind === 'drop') && index !== null && isRingMessage(step.message);
@@ -134,6 +156,7 @@ export function createRingElectionTracker(candidates: readonly NodeId[]): RingEl
     },
     unfinishedElection: () => unfinishedElection.now ?? '',
     lateStart: () => lateStart.now,
+    shortAckTimeout: () => shortAckTimeout.now,
   };
 }
 
@@ -162,7 +185,7 @@ export function checkRingAssumptions(
   run: CheckerRunInfo,
   faultStats: FaultStats,
   world: WorldView,
-  { unfinishedElection, lateStart }: RingElectionTracker,
+  { unfinishedElection, lateStart, shortAckTimeout }: RingElectionTracker,
 ): PropertyAssumptionStatus {
   // The ring consists of all nodes, even if only some of them are being checked.
   const ring = world.candidates;
@@ -175,6 +198,7 @@ export function checkRingAssumptions(
     (areAllLinksUp ? '' : 'a network link is down') ||
     (world.holding.length > 0 ? 'messages or timers are being held manually' : '') ||
     unfinishedElection() ||
+    shortAckTimeout() ||
     // The passive variant assumes that no node becomes a candidate while a winner is being
     // announced, because the announcement would ignore that candidate.
     (params.variant === 'passive' ? lateStart() : '') ||

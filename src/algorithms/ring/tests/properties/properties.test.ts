@@ -147,6 +147,29 @@ describe('a ring with crashed nodes', () => {
   });
 });
 
+describe('random first timers', () => {
+  const createList = (timers: 'random' | 'fresh'): Scenario => ({
+    v: 2,
+    algorithm: 'ring',
+    nodes: 3,
+    seed: '7777',
+    untilMs: 1000,
+    params: { variant: 'list' },
+    initial: { timers },
+  });
+
+  it('can cut an ACK timeout short, which is an expected violation', () => {
+    expect(getResultsById(createList('random')).get('G2')).toMatchObject({
+      verdict: 'lesson',
+      unmet: 'the first ACK timeout of n2 expired early',
+    });
+    expect(getResultsById(createList('fresh')).get('G2')).toMatchObject({
+      verdict: 'holds',
+      assumed: true,
+    });
+  });
+});
+
 describe('overlapping elections', () => {
   it('G4 does not add an election that starts during an announcement to the previous count', () => {
     // n2 wins at 130 ms, and its announcement returns at 150 ms.
