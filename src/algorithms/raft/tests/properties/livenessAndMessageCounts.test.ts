@@ -104,6 +104,18 @@ describe('R11', () => {
     );
   });
 
+  it('does not expect a lease read to commit the entries of earlier terms', () => {
+    const read: Scenario = {
+      ...quiet,
+      nodes: 3,
+      params: { reads: 'lease', noop: false },
+      initial: { logs: { n1: [1], n2: [1], n3: [1] } },
+      commands: [{ atMs: 1000, do: 'request', node: 'leader', op: { get: 'x' } }],
+    };
+
+    expect(evaluateProperty('R11', read, raft, 3000)).toMatchObject({ found: [], breach: null });
+  });
+
   it('reports an unmet assumption instead of a violation when there is no majority', () => {
     const lost: Scenario = {
       ...quiet,
