@@ -463,10 +463,9 @@ export interface Presentation {
   readonly stopsAtEveryMessage?: true;
   /**
    * Short descriptions of a step for the summary of a round, such as "forwards ID 24", by rule ID.
-   * The values are text keys. The texts take the placeholders of the rule's caption, and have
-   * plural forms for the number of nodes.
+   * `RULE.variant` selects one variant of the rule's caption. A string is short for `{ text }`.
    */
-  readonly roundClauses?: { readonly [rule: string]: string };
+  readonly roundClauses?: { readonly [rule: string]: string | RoundClause };
   /**
    * Returns the variables to list in the Node panel, named as in the paper and in display order.
    */
@@ -510,4 +509,17 @@ export interface Presentation {
    * `{{name}}` placeholders.
    */
   readonly texts: { readonly en: { readonly [key: string]: string } };
+}
+
+/** Describes a step, including the messages that it sends, in the summary of a round. */
+export interface RoundClause {
+  /**
+   * A text key with plural forms for the number of nodes. The text takes the placeholders of the
+   * step's caption, and `peers`: the senders of the messages that the node handled in this way.
+   */
+  readonly text: string;
+  /** Left out if anything more important happens in the round. */
+  readonly isMinor?: true;
+  /** Only the node's last such step in the round is described. */
+  readonly replacesEarlier?: true;
 }

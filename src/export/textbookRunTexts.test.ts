@@ -5,6 +5,7 @@ import { formatMermaidDiagram } from './mermaidSequenceDiagram';
 import { formatNarratedLog } from './narratedLog';
 import { loadProperties } from '../properties/registry';
 import { loadScenarioDocument } from '../scenario/loadScenario';
+import { findScenarioLibraryEntry } from '../scenario/scenarioLibrary';
 import { runToEnd } from '../session/runToEnd';
 import { getKeyEvents } from '../narration/keyEventList';
 import { findNextStop, findPreviousStop } from '../narration/presentationStops';
@@ -78,6 +79,44 @@ describe('round summaries', () => {
     expect(getCaption()).toBeNull();
     run.seekUs(getRoundEndUs(5));
     expect(getCaption()).toMatch(/accept 6 as the leader\..* 6 is the leader because/);
+  });
+});
+
+describe('round summaries of the Textbook collection', () => {
+  async function simulateEntry(id: string) {
+    const loaded = (await findScenarioLibraryEntry(id))?.load();
+    if (loaded?.ok !== true) throw new Error(`${id} cannot be loaded`);
+    return simulate(loaded.value.scenario);
+  }
+
+  it.each([
+    ['ring/chang-roberts-best', 1, 'All 8 nodes start elections.'],
+    [
+      'ring/tanenbaum',
+      4,
+      '6 gets no ACK from 7 and tries 0 instead, then adds itself to the list started by 3 and sends it to 7.',
+    ],
+    [
+      'raft/figure-8-e',
+      2,
+      'S2 and S3 refuse to vote for S5, because their logs are more up-to-date; S4 votes for S5, whose log is at least as up-to-date; S1 is down and does not receive RequestVote.',
+    ],
+    ['raft/figure-8-d', 3, 'S5 wins a majority and announces itself as the leader.'],
+    [
+      'zookeeper-fle/by-zxid',
+      2,
+      '1, 2 and 4 compare the votes by epoch, zxid and ID, end up voting for 3, and broadcast each change; 5 is down and does not receive NOTIFICATION.',
+    ],
+  ])('%s, round %i', async (id, round, summary) => {
+    const { run, say } = await simulateEntry(id);
+    expect(summarizeRound(run, round, say).summary).toBe(summary);
+  });
+
+  it('end with the result, without the last acknowledgments', async () => {
+    const { run, say } = await simulateEntry('raft/figure-8-d');
+    expect(getRoundCaption(run, say, false, 176)).toBe(
+      'S5 is the leader for term 5 because it won a majority of the votes.',
+    );
   });
 });
 

@@ -2,7 +2,14 @@
  * Summarizes the rounds of a run under textbook timing, for captions and worked solutions. Nodes
  * that do the same thing share a clause: "5 and 6 reply OK to 4 and start their own elections."
  */
-import type { MessageShape, NodeId, Step, TranslatablePhrase } from '../engine/protocol';
+import type {
+  MessageShape,
+  NodeId,
+  RoundClause,
+  Step,
+  TranslatablePhrase,
+} from '../engine/protocol';
+import { groupBy } from '../lib/groupBy';
 import type { RunView } from '../session/types';
 import { formatMessageLabel } from './formatMessageName';
 import { createNarrationPhrase, formatNameList } from './phraseFormat';
@@ -36,10 +43,21 @@ export interface RoundSummary {
 }
 
 /** Something that a node does. Clauses that differ only in their peers are merged. */
-interface Clause {
+interface Clause extends Omit<RoundClause, 'text'> {
   readonly phrase: TranslatablePhrase;
   readonly peers: readonly NodeId[];
 }
+
+/** An event that matters: its caption, and what its node does. */
+interface NodeAction {
+  readonly sentence: string;
+  readonly node: NodeId;
+  readonly clauses: readonly Clause[];
+}
+
+/** Longer lists of nodes name the first few and count the others. */
+const MAX_NAMED_NODES = 7;
+const FIRST_NAMED_NODES = 3;
 
 export function isReplyShape(shape: MessageShape): boolean {
   return ['answer', 'grant', 'refusal'].includes(shape);
@@ -53,14 +71,25 @@ function createClause(
   return { phrase: createNarrationPhrase(key, values), peers };
 }
 
-/** Returns the algorithm's own short description of the step, if it has one. */
+/**
+ * Returns the algorithm's own short description of the step, if it has one. The rule that provides
+ * the step's caption is preferred, and then the last rule that was applied.
+ */
 function findAlgorithmClause(run: RunView, step: Step): Clause | null {
-  const { roundClauses = {}, sentences } = run.algorithm.presentation;
-  for (const effect of step.effects) {
-    if (effect.do !== 'rule') continue;
-    const key = roundClauses[effect.id];
-    const caption = key === undefined ? null : sentences[effect.id]?.(step);
-    if (key !== undefined && caption) return { phrase: { ...caption, key }, peers: [] };
+  const { roundClauses, sentences } = run.algorithm.presentation;
+  // The clauses give the correct algorithm's reasons, which a deliberate bug may ignore.
+  if (roundClauses === undefined || run.algorithm.bug !== undefined) return null;
+  const applied = step.effects.flatMap((effect) => (effect.do === 'rule' ? [effect.id] : []));
+  for (const id of applied) {
+    const caption = sentences[id]?.(step);
+    if (!caption) continue;
+    const variant = caption.key.slice(caption.key.indexOf(id));
+    const clause = [variant, id, ...applied.toReversed()]
+      .map((name) => roundClauses[name])
+      .find((one) => one !== undefined);
+    if (clause === undefined) return null;
+    const { text: key, ...options } = typeof clause === 'string' ? { text: clause } : clause;
+    return { ...options, phrase: { ...caption, key }, peers: step.from ? [step.from] : [] };
   }
   return null;
 }
@@ -75,7 +104,7 @@ function getClauses(run: RunView, step: Step): readonly Clause[] | null {
   };
   if (event.kind === 'drop' && event.message !== null && message !== null) {
     const isDown = run.trace.sent(event.message).fate === 'crashed';
-    return isDown ? [createClause('roundMisses', { message: getLabel(message) })] : null;
+    return isDown ? [createClause('roundMisses', { message: message.type })] : null;
   }
   if (node === null || ['command', 'drop', 'arrive', 'restart'].includes(event.kind)) return null;
   const replies: Clause[] = [];
@@ -88,16 +117,19 @@ function getClauses(run: RunView, step: Step): readonly Clause[] | null {
       replies.push(createClause('roundReplies', values, [effect.to]));
     else sends.push(createClause('roundSends', values, [effect.to]));
   }
+  const facts = getRunHistory(run).factsIn(event.number, event.number + 1);
+  const leader = facts.findLast((fact) => fact.fact === 'belief')?.leader ?? null;
+  // The algorithm's clause covers the messages that the step sends.
   const own = findAlgorithmClause(run, step);
-  // The algorithm's clause covers a message that is passed on, but not a broadcast.
-  if (own !== null) return sends.length > 1 ? [own, ...sends] : [own];
+  if (own !== null) {
+    const isFromNewLeader = leader !== null && leader === from && leader !== node;
+    return isFromNewLeader ? [createClause('roundFollows', { leader }), own] : [own];
+  }
   // A reply implies that the request was received.
   const opening =
     replies.length > 0 || message === null || from === null || from === node
       ? replies
       : [createClause('roundReceives', { message: getLabel(message) }, [from])];
-  const facts = getRunHistory(run).factsIn(event.number, event.number + 1);
-  const leader = facts.findLast((fact) => fact.fact === 'belief')?.leader ?? null;
   // A node that the scenario starts with a leader learns nothing.
   if (leader !== null && (event.kind !== 'start' || sends.length > 0)) {
     const key = leader === node ? 'roundLeads' : 'roundFollows';
@@ -108,6 +140,16 @@ function getClauses(run: RunView, step: Step): readonly Clause[] | null {
   if (!isJoin && facts.some(({ fact }) => fact === 'attempt'))
     return [...opening, createClause(from === null ? 'roundStarts' : 'roundStartsOwn')];
   return [...opening, ...sends];
+}
+
+/** Names nodes in the scenario's order, in a form that can be read aloud. */
+function formatNodes(run: RunView, nodes: readonly NodeId[], say: PhraseFormatter): string {
+  const names = run.world.ids.filter((id) => nodes.includes(id));
+  if (names.length <= MAX_NAMED_NODES) return formatNameList(names);
+  if (names.length === run.world.ids.length)
+    return say(createNarrationPhrase('roundAll', { total: names.length }));
+  const first = names.slice(0, FIRST_NAMED_NODES).join(', ');
+  return say(createNarrationPhrase('roundSome', { first, rest: names.length - FIRST_NAMED_NODES }));
 }
 
 /** Formats what one node does, for `count` nodes that all do the same. */
@@ -121,8 +163,8 @@ function formatClauses(
   const format = ({ key, values }: TranslatablePhrase, peers: string): string =>
     say({ key, values: { ...values, peers, count } });
   const merged = new Map<string, Clause>();
-  for (const { phrase, peers } of clauses) {
-    const text = format(phrase, '');
+  for (const { phrase, peers, replacesEarlier } of clauses) {
+    const text = replacesEarlier ? phrase.key : format(phrase, '');
     merged.set(text, { phrase, peers: [...(merged.get(text)?.peers ?? []), ...peers] });
   }
   const others = run.world.ids.filter((id) => id !== node);
@@ -131,32 +173,38 @@ function formatClauses(
       phrase,
       others.length > 2 && others.every((id) => peers.includes(id))
         ? say(createNarrationPhrase('roundOthers'))
-        : formatNameList(run.world.ids.filter((id) => peers.includes(id))),
+        : formatNodes(run, peers, say),
     ),
   );
   return texts.length > 2
     ? `${texts.slice(0, -1).join(', ')}, and ${texts.at(-1)}`
-    : texts.join(' and ');
+    : texts.join(texts[0]?.includes(' and ') ? ', then ' : ' and ');
 }
+
+const isMissed = ({ phrase }: Clause): boolean => phrase.key.endsWith(':roundMisses');
+const isPassive = (clause: Clause): boolean =>
+  isMissed(clause) || clause.phrase.key.endsWith(':roundReceives');
+const isMinor = ({ clauses }: NodeAction): boolean => clauses.every((clause) => clause.isMinor);
 
 /** Joins what the nodes do into one sentence. Nodes that do not fit are only counted. */
 function formatNodeActions(
   run: RunView,
-  clausesByNode: ReadonlyMap<NodeId, readonly Clause[]>,
+  actions: readonly NodeAction[],
   say: PhraseFormatter,
   maxLength: number,
 ): string {
   const groups = new Map<string, { nodes: NodeId[]; clauses: readonly Clause[] }>();
-  for (const [node, clauses] of clausesByNode) {
+  for (const [node, own] of groupBy(actions, (action) => action.node)) {
+    const clauses = own.flatMap((action) => action.clauses);
     const text = formatClauses(run, node, clauses, 1, say);
     groups.set(text, { nodes: [...(groups.get(text)?.nodes ?? []), node], clauses });
   }
-  const isPassive = ({ phrase }: Clause): boolean => /:round(Receives|Misses)$/.test(phrase.key);
   const parts = [...groups.values()]
     .sort((a, b) => Number(a.clauses.every(isPassive)) - Number(b.clauses.every(isPassive)))
     .map(({ nodes, clauses }) => ({
-      count: nodes.length,
-      text: `${formatNameList(run.world.ids.filter((id) => nodes.includes(id)))} ${formatClauses(run, nodes[0] ?? '', clauses, nodes.length, say)}`,
+      // A node that is down does not act.
+      count: clauses.every(isMissed) ? 0 : nodes.length,
+      text: `${formatNodes(run, nodes, say)} ${formatClauses(run, nodes[0] ?? '', clauses, nodes.length, say)}`,
     }));
   for (let shown = parts.length; ; shown--) {
     const texts = parts.slice(0, shown).map(({ text }) => text);
@@ -165,6 +213,27 @@ function formatNodeActions(
     const sentence = `${texts.join('; ')}.`;
     if (sentence.length <= maxLength || shown <= 1) return sentence;
   }
+}
+
+/** `standalone` has the sentences about commands and faults, which no clause covers. */
+function formatSummary(
+  run: RunView,
+  standalone: readonly string[],
+  all: readonly NodeAction[],
+  say: PhraseFormatter,
+  maxLength: number,
+): string {
+  const hasMajor = all.some((action) => !isMinor(action) && !action.clauses.every(isMissed));
+  const actions = hasMajor ? all.filter((action) => !isMinor(action)) : all;
+  const full = [...standalone, ...actions.map(({ sentence }) => sentence)].join(' ');
+  if (full === '') return say(createNarrationPhrase('roundIdle'));
+  // A single step keeps its caption, which gives the reason. After a node's further steps, the
+  // caption's numbers, such as the votes so far, would be out of date.
+  const isSingle =
+    actions.length === 1 && all.filter(({ node }) => node === actions[0]?.node).length === 1;
+  if (actions.length === 0 || (isSingle && full.length <= maxLength)) return full;
+  const room = maxLength - standalone.join(' ').length;
+  return [...standalone, formatNodeActions(run, actions, say, room)].join(' ');
 }
 
 /** True for a command that only makes a timer fire. The timer's own event says what happens. */
@@ -190,9 +259,8 @@ export function summarizeRound(
   const delivered: number[] = [];
   const dropped: number[] = [];
   const sentences: string[] = [];
-  /** Sentences about commands and faults, which no clause covers. */
   const standalone: string[] = [];
-  const clausesByNode = new Map<NodeId, readonly Clause[]>();
+  const actions: NodeAction[] = [];
   for (let event = start; event < end; event++) {
     const step = run.step(event);
     const { kind, message, sends, actor } = step.event;
@@ -205,20 +273,11 @@ export function summarizeRound(
     sentences.push(sentence);
     const node = kind === 'drop' && message !== null ? trace.sent(message).to : actor;
     if (clauses === null || node === null) standalone.push(sentence);
-    else clausesByNode.set(node, [...(clausesByNode.get(node) ?? []), ...clauses]);
+    else actions.push({ sentence, node, clauses });
   }
-  const getSummary = (): string => {
-    if (sentences.length === 0) return say(createNarrationPhrase('roundIdle'));
-    // A single step keeps its caption, which gives the reason.
-    const steps = sentences.length - standalone.length;
-    const full = sentences.join(' ');
-    if (steps === 0 || (steps === 1 && full.length <= maxLength)) return full;
-    const room = maxLength - standalone.join(' ').length;
-    return [...standalone, formatNodeActions(run, clausesByNode, say, room)].join(' ');
-  };
   const isClosing =
     ended?.reason === 'quiet' && end === trace.length && sent.length === 0 && number > 1;
-  const summary = getSummary();
+  const summary = formatSummary(run, standalone, actions, say, maxLength);
   return { number, isClosing, events: [start, end], sent, delivered, dropped, sentences, summary };
 }
 
@@ -228,6 +287,15 @@ export function summarizeRounds(run: RunView, say: PhraseFormatter): readonly Ro
   const length = trace.length === 0 ? 0 : getRoundNumber(trace.timeUs(trace.length - 1));
   return Array.from({ length }, (_, index) => summarizeRound(run, index + 1, say));
 }
+
+/** An exercise ends with the election, so its result need not say that no events remain. */
+const RESULT_KEYS = new Map(
+  Object.entries({
+    endQuiet: 'roundEndNoLeader',
+    endQuietLed: 'roundEndLed',
+    endQuietLedIn: 'roundEndLedIn',
+  }).map(([general, own]) => [createNarrationPhrase(general).key, createNarrationPhrase(own).key]),
+);
 
 /** The length of "Round 10: ". */
 const ROUND_LABEL_LENGTH = 10;
@@ -251,10 +319,16 @@ export function getRoundCaption(
     const end = findWhyRunIsStuck(run);
     if (end !== null && ended.reason !== 'quiet') return null;
     if (end !== null) {
-      const result = say(end.phrase);
-      const { summary, sentences } = summarize(lastEventUs, maxLength - result.length - 1);
+      const result = say({ ...end.phrase, key: RESULT_KEYS.get(end.phrase.key) ?? end.phrase.key });
+      const { summary, sentences, delivered } = summarize(
+        lastEventUs,
+        maxLength - result.length - 1,
+      );
+      // Acknowledgments and log repair after the election would distract from its result.
+      const isAftermath =
+        delivered.length > 0 && !delivered.some((index) => trace.isElectionMessage(index));
       const both = `${summary} ${result}`;
-      return sentences.length > 0 && both.length <= maxLength ? both : result;
+      return sentences.length > 0 && !isAftermath && both.length <= maxLength ? both : result;
     }
   }
   // The last node to start up says little about a first round in which other nodes act.

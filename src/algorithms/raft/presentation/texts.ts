@@ -9,6 +9,7 @@ import { raftElectionTexts } from './electionRules';
 import { preVoteTexts } from './preVoteRules';
 import { clientReadTexts } from './clientReadRules';
 import { replicationTexts } from './replicationRules';
+import { roundClauseTexts } from './roundClauses';
 import { raftRuleTable } from './rules';
 import { snapshotTexts } from './snapshotRules';
 import { leadershipTransferTexts } from './leadershipTransferRules';
@@ -89,6 +90,7 @@ const aboutTexts = {
 };
 
 export const raftEnglishTexts: { readonly [key: string]: string } = {
+  ...roundClauseTexts,
   ...clusterViewTexts,
   ...roleChangeReasons,
   ...helpTexts,

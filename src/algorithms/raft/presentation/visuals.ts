@@ -26,6 +26,7 @@ import { isVoter } from '../protocol/clusterConfiguration';
 import { electionMessageStyles } from './electionRules';
 import { preVoteMessageStyles } from './preVoteRules';
 import { isHeartbeat, replicationMessageStyles } from './replicationRules';
+import { roundClauses } from './roundClauses';
 import { raftRuleTable } from './rules';
 import { snapshotMessageStyles } from './snapshotRules';
 import { leadershipTransferMessageStyles } from './leadershipTransferRules';
@@ -333,6 +334,7 @@ export const raftPresentation: Presentation = {
     change: () => false,
   },
   badge: (state) => ({ word: 'badge.term', value: (state as RaftState).stable.currentTerm }),
+  roundClauses,
   sentences: buildCaptionFunctions(raftRuleTable, getCommonCaptionValues),
   variables: getVariables,
   keyVariables: ['votedFor'],

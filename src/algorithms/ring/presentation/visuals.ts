@@ -207,6 +207,12 @@ function createPresentation(
       CR4: 'round.discards',
       CR6: 'round.forwards',
       HS4: 'round.discards',
+      LI2: 'round.adds',
+      LI3: 'round.announces',
+      LI5: 'round.passesOn',
+      LI6: 'round.completes',
+      PA2: { text: 'round.acknowledged', isMinor: true },
+      PA3: 'round.skips',
     },
     variables: (state) => [
       ...getSharedVariables(state as RingNodeState),

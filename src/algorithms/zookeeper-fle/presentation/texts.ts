@@ -1,4 +1,5 @@
 /** English UI text for ZooKeeper FLE. Captions are defined with the rules. */
+import { roundClauseTexts } from './roundClauses';
 
 const roles = {
   'role.looking': 'looking',
@@ -139,6 +140,7 @@ const about = {
 };
 
 export const fleEnglishTexts: { readonly [key: string]: string } = {
+  ...roundClauseTexts,
   toWin:
     'A quorum must vote for the same server. The most recent log wins, and the highest ID breaks ties.',
   ...roles,

@@ -19,6 +19,7 @@ import { getListItem } from '../../../lib/persistentList';
 import { getMajoritySize } from '../../shared/quorum';
 import { buildCaptionFunctions, buildCaptionTexts } from '../../../sdk/ruleTable';
 import { didStepBlockOnDisk } from '../../shared/stepPredicates';
+import { roundClauses } from './roundClauses';
 import { getCommonFleCaptionValues, fleRuleTable } from './rules';
 import { fleEnglishTexts } from './texts';
 import type {
@@ -270,6 +271,7 @@ export const presentation: Presentation = {
     word: 'badge.epoch',
     value: (state as FleServerState).stable.acceptedEpoch,
   }),
+  roundClauses,
   sentences: buildCaptionFunctions(fleRuleTable, getCommonFleCaptionValues),
   variables: getVariables,
   keyVariables: ['vote'],
