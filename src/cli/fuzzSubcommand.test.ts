@@ -18,6 +18,23 @@ describe('fuzz', () => {
     expect(await fuzz(BUGGY)).toEqual(report);
   });
 
+  it('has counterexamples to the recovery check that fail in `run` too', async () => {
+    const stalled = {
+      v: 2,
+      algorithm: 'bully',
+      nodes: 3,
+      seed: '5338',
+      bug: 'coordinator-not-announced',
+      commands: [{ atMs: 2000, do: 'crash', node: 'n3' }],
+      untilMs: 59_245,
+      view: { explain: 'liveness' },
+    };
+    const { code, stdout, stderr } = await runCli(['run', 'a.json'], { 'a.json': stalled });
+    expect(code).toBe(12);
+    expect(JSON.parse(stdout)).toMatchObject({ recoveryViolation: { verdict: 'stalled' } });
+    expect(stderr).toContain('The recovery check (liveness) failed: The live nodes did not agree');
+  });
+
   it('exits 0 for an expected violation, and names the assumption', async () => {
     const { code, stdout } = await runFuzz(
       'bully.json',

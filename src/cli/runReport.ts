@@ -1,4 +1,7 @@
 /** The result of `run`: the summary of a run and, under textbook timing, the exercise's answer. */
+import { replayScenario } from '../fuzz/search/judgedRun';
+import { RECOVERY_PROPERTY } from '../fuzz/search/recoveryCheck';
+import type { FoundViolation } from '../fuzz/search/types';
 import { computeExerciseAnswer } from '../session/exerciseAnswer';
 import type { EvaluatedFormula, ExerciseAnswer, MessageTypeCount } from '../session/exerciseAnswer';
 import { buildRunSummary } from '../session/runSummary';
@@ -9,11 +12,26 @@ import { formatCountWithNoun, formatTableSection } from './terminalFormatting';
 export interface RunReport extends Summary {
   /** Present only under textbook timing. */
   readonly answer?: ExerciseAnswer;
+  /** Present only if the scenario is a counterexample to the search's recovery check, and fails it. */
+  readonly recoveryViolation?: FoundViolation;
+}
+
+/** The recovery check is not among a run's properties, so it needs a replay. */
+function findRecoveryViolation({ scenario, algorithm }: Session): FoundViolation | undefined {
+  if (scenario.view?.explain !== RECOVERY_PROPERTY.id) return undefined;
+  return replayScenario(scenario, algorithm, { properties: [], recovery: true })
+    .listViolations()
+    .find(({ property }) => property === RECOVERY_PROPERTY.id);
 }
 
 export function buildRunReport(session: Session): RunReport {
   const answer = computeExerciseAnswer(session);
-  return { ...buildRunSummary(session), ...(answer && { answer }) };
+  const recoveryViolation = findRecoveryViolation(session);
+  return {
+    ...buildRunSummary(session),
+    ...(answer && { answer }),
+    ...(recoveryViolation && { recoveryViolation }),
+  };
 }
 
 const CASE_LABELS: Readonly<Record<EvaluatedFormula['case'], string>> = {

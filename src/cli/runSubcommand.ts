@@ -1,7 +1,6 @@
 /** The `run` subcommand: runs a scenario or share link to its end and prints the summary. */
 import type { Scenario } from '../scenario/types';
 import type { LoadedScenario } from '../scenario/loadScenario';
-import type { Summary } from '../session/runSummary';
 import type { Session } from '../session/types';
 import { loadProperties } from '../properties/registry';
 import { MAX_LABEL_CODE_POINTS, MAX_TIME_MS, MIN_TIME_MS } from '../scenario/limits';
@@ -16,6 +15,7 @@ import type { CliIo } from './stdioAndFileAccess';
 import { printSubcommandOutput } from './printOutput';
 import { formatRunSummaryLines } from './formatRunSummaries';
 import { buildRunReport, formatAnswerLines } from './runReport';
+import type { RunReport } from './runReport';
 import { parseNumberOption } from './optionParsing';
 import { EXIT_CODES, createUsageError } from './exitCodesAndErrors';
 import { verifyLinkReproducesRun } from './verifyLinkReproducesRun';
@@ -42,7 +42,7 @@ export function applySeedAndEndTimeOptions(
   );
 }
 
-function formatFindings(summary: Summary, { deviations, ended }: Session): string[] {
+function formatFindings(summary: RunReport, { deviations, ended }: Session): string[] {
   const lines = deviations
     .filter(({ isRoutine }) => !isRoutine)
     .map(
@@ -56,6 +56,10 @@ function formatFindings(summary: Summary, { deviations, ended }: Session): strin
   for (const { id, verdict, why } of summary.properties) {
     if (verdict === 'bug' || verdict === 'stalled')
       lines.push(`Property ${id} was violated: ${why}`);
+  }
+  if (summary.recoveryViolation !== undefined) {
+    const { property, explanation } = summary.recoveryViolation;
+    lines.push(`The recovery check (${property}) failed: ${explanation}`);
   }
   if (ended !== null && isRunLimitReason(ended.reason)) {
     lines.push(
@@ -89,6 +93,8 @@ export async function runScenarioCommand(args: CliArgs, io: CliIo): Promise<Exit
     ],
     findings: formatFindings(summary, session),
   });
-  const code = getSummaryExitCode(summary);
+  const summaryCode = getSummaryExitCode(summary);
+  const isStalled = summaryCode === EXIT_CODES.fine && summary.recoveryViolation !== undefined;
+  const code = isStalled ? EXIT_CODES.liveness : summaryCode;
   return isSame || code === EXIT_CODES.crash ? code : EXIT_CODES.nondeterminism;
 }
