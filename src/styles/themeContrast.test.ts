@@ -35,7 +35,7 @@ function getContrastRatio(one: string, other: string): number {
 }
 
 const BACKGROUNDS = ['ground', 'surface'];
-const TINTS = [1, 2, 3, 4, 5, 6].map((n) => `tint-${n}`);
+const TINTS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10].map((n) => `tint-${n}`);
 
 /** Foreground, background and minimum contrast ratio. */
 const PAIRS: readonly (readonly [string, string, number])[] = [
