@@ -1,15 +1,14 @@
 /** The library without a search: lessons, essential scenarios, textbook exercises, and the other scenarios by algorithm. */
-import { PencilLine } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Suspense, useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import { ErrorBoundary } from '../../components/ErrorBoundary';
 import { createLazyComponent } from '../../components/createLazyComponent';
-import { ActionButton } from '../actions/ActionButton';
 import { loadLessonEditor } from '../lesson-editor/lazyLessonEditorLauncher';
 import { LibraryCards } from './LibraryCards';
 import type { LibraryItem } from './libraryItems';
 import { ALGORITHM_AND_WORKLOAD_NAMES } from './libraryItems';
+import { NewExerciseOffer } from './NewExerciseOffer';
 
 const YourLessons = createLazyComponent(async () => (await loadLessonEditor()).DraftLessonsSection);
 
@@ -47,18 +46,7 @@ export function LibrarySections({ items, openOwner, onAdded }: Props): ReactNode
         />
       </div>
       <div className="library__group" data-section="scenarios" tabIndex={-1}>
-        {onAdded === null && (
-          <p className="library__exercise">
-            <ActionButton
-              action="exercise"
-              showLabel
-              icon={PencilLine}
-              iconSize={18}
-              className="button--outlined"
-            />
-            {t('library.exercise')}
-          </p>
-        )}
+        {onAdded === null && <NewExerciseOffer />}
         <Section
           title={t('library.essentials')}
           items={essentials}

@@ -4,7 +4,11 @@ import { useCallback, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { glossaryTexts } from '../../../i18n/en/glossary';
-import { searchStopWords, searchSynonyms } from '../../../i18n/en/searchVocabulary';
+import {
+  exerciseSearchPhrases,
+  searchStopWords,
+  searchSynonyms,
+} from '../../../i18n/en/searchVocabulary';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import type { LessonCatalogEntry } from '../../../lessons';
 import { DIFFICULTY_LEVELS } from '../../../scenario/classifyScenario';
@@ -21,7 +25,8 @@ import {
   buildLibraryItemsForLessonScenes,
 } from './libraryItems';
 import { LibrarySections } from './LibrarySections';
-import { createLibrarySearch } from './search';
+import { NewExerciseOffer } from './NewExerciseOffer';
+import { containsAnyPhrase, createLibrarySearch } from './search';
 import './library.css';
 
 registerUiTranslations(glossaryTexts);
@@ -122,6 +127,7 @@ function LibraryBrowser(props: BrowserProps): ReactNode {
     field.current.select();
   }, []);
   const onAdded = isEditing ? selectQuery : null;
+  const offersExercise = !isEditing && containsAnyPhrase(filter.query, exerciseSearchPhrases);
   return (
     <div className="library">
       {isEditing && <p className="dialog__intro">{t('library.addIntro')}</p>}
@@ -160,7 +166,10 @@ function LibraryBrowser(props: BrowserProps): ReactNode {
         {t('library.count', { count: shown.length })}
       </p>
       <div ref={list} className="library__list" data-scrolls>
-        {shown.length === 0 && <p className="library__none">{t('library.none')}</p>}
+        {offersExercise && <NewExerciseOffer />}
+        {shown.length === 0 && !offersExercise && (
+          <p className="library__none">{t('library.none')}</p>
+        )}
         {isSearching ? (
           shown.length > 0 && <LibraryCards items={shown} layout="rows" onAdded={onAdded} />
         ) : (

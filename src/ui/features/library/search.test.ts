@@ -3,11 +3,15 @@ import { createInstance } from 'i18next';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { glossaryTexts } from '../../../i18n/en/glossary';
 import { scenarioLibraryTexts } from '../../../i18n/en/scenarioLibrary';
-import { searchStopWords, searchSynonyms } from '../../../i18n/en/searchVocabulary';
+import {
+  exerciseSearchPhrases,
+  searchStopWords,
+  searchSynonyms,
+} from '../../../i18n/en/searchVocabulary';
 import { loadLessonCatalog } from '../../../lessons';
 import { loadExampleScenarios } from './loadExampleScenarios';
 import { buildLibraryItems } from './libraryItems';
-import { createLibrarySearch } from './search';
+import { containsAnyPhrase, createLibrarySearch } from './search';
 
 /**
  * Each case has a query, the results that must be in its top three, and an optional pattern that
@@ -131,4 +135,11 @@ describe('library search', () => {
     expect(search('zzzzz')).toEqual([]);
     expect(search('(*')).toEqual([]);
   });
+});
+
+it('offers the New exercise form only for queries about exercises', () => {
+  const offers = (query: string): boolean => containsAnyPhrase(query, exerciseSearchPhrases);
+  const wanted = ['exercise', 'Exercises', 'own IDs', 'ring homework', 'homew'];
+  expect(wanted.filter(offers)).toEqual(wanted);
+  expect(['', 'e', 'leader down', 'example', 'customer', 'raft'].filter(offers)).toEqual([]);
 });

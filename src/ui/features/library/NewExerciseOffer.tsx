@@ -1,0 +1,21 @@
+/** The library's button for the New exercise form. */
+import { PencilLine } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { ActionButton } from '../actions/ActionButton';
+
+export function NewExerciseOffer(): ReactNode {
+  const { t } = useTranslation();
+  return (
+    <p className="library__exercise">
+      <ActionButton
+        action="exercise"
+        showLabel
+        icon={PencilLine}
+        iconSize={18}
+        className="button--outlined"
+      />
+      {t('library.exercise')}
+    </p>
+  );
+}
