@@ -1,6 +1,7 @@
 /** Tests the Textbook collection and the answer in the Overview. */
 import { ConclavePage } from './support/conclavePageObject';
 import { expect, LONG, test } from './support/playwrightFixtures';
+import { createShareLink } from './support/runMomentShareLinks';
 
 async function openFromLibrary(conclave: ConclavePage, query: string): Promise<void> {
   await conclave.open();
@@ -44,6 +45,29 @@ test('an exercise hides its answer until asked, and a convention can be switched
 });
 
 test(
+  'Figure 8 keeps its initial logs when stepping back, and is answered in words',
+  LONG,
+  async ({ page }) => {
+    const conclave = new ConclavePage(page);
+    const answer = page.getByRole('region', { name: 'Answer' });
+    await openFromLibrary(conclave, 'figure 8 a majority is not enough');
+    const lastRow = conclave.details.locator('.logs__grid tbody tr').last();
+    await expect(lastRow).toContainText('13');
+    await page.keyboard.press('.');
+    for (let press = 0; press < 8; press++) await page.keyboard.press(',');
+    await expect(lastRow).toContainText('13');
+    await conclave.button('Show the answer').click();
+    await expect(answer).toContainText('Entry 2 from term 2 was overwritten on S2, S3.');
+    await expect(answer).toContainText('The leader bar shows S5 as elected at 3 delays');
+
+    await conclave.button('Scenarios').click();
+    await conclave.dialog.getByRole('searchbox').fill('homework');
+    await conclave.dialog.getByRole('button', { name: /New exercise/ }).click();
+    await expect(page.getByRole('dialog', { name: /exercise/i })).toBeVisible();
+  },
+);
+
+test(
   'a Raft exercise opens with its logs, and the answer explains each vote',
   LONG,
   async ({ page }) => {
@@ -59,3 +83,17 @@ test(
     await expect(conclave.caption).not.toContainText('until it restarts');
   },
 );
+
+test('an embedded exercise opens with its initial state', LONG, async ({ page }) => {
+  const link = await createShareLink({
+    v: 2,
+    algorithm: 'raft',
+    nodes: 3,
+    timing: 'textbook',
+    initial: { logs: { n1: [1, 4], n2: [1, 4], n3: [1] } },
+  });
+  await page.goto(`./embed.html${link}`);
+  const description = page.getByRole('region', { name: 'Text description of the run' });
+  await expect(description).toContainText('term 4');
+  await expect(description).not.toContainText('term 0');
+});

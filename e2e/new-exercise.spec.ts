@@ -113,7 +113,7 @@ test('an error is linked to its field, and nothing typed is lost', LONG, async (
   await expect(getField(page, 'Node IDs')).toHaveValue('P1-P3');
   await typeInto(starters, '2');
   await conclave.button('Step through').click();
-  await expect(conclave.clock).toContainText('0.0 delays');
+  await expect(conclave.clock).toContainText(/(?<![.\d])0 delays/);
   await conclave.expectPlaying(false);
   await expect.poll(() => conclave.getLinkInUrl()?.document['timing']).toBe('textbook');
   const link = new URL(page.url()).hash;

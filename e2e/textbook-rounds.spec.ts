@@ -28,7 +28,7 @@ const RING: Scenario = {
 async function openAtStart(conclave: ConclavePage, scenario: Scenario): Promise<void> {
   await conclave.open(await createShareLink(scenario));
   await conclave.page.keyboard.press('Home');
-  await expect(conclave.clock).toContainText('0.0 delays');
+  await expect(conclave.clock).toContainText(/(?<![.\d])0 delays/);
 }
 
 test('Step moves by one round, and Play ends with the result', async ({ page }) => {
@@ -36,10 +36,10 @@ test('Step moves by one round, and Play ends with the result', async ({ page }) 
   await openAtStart(conclave, BULLY);
   await conclave.button('Next round').click();
   await page.keyboard.press('ArrowRight');
-  await expect(conclave.clock).toContainText('2.0 delays');
+  await expect(conclave.clock).toContainText(/(?<![.\d])2 delays/);
   await expect(conclave.caption).toContainText('Round 2: 5 and 6 reply OK to 4');
   await conclave.button('Previous round').click();
-  await expect(conclave.clock).toContainText('1.0 delays');
+  await expect(conclave.clock).toContainText('1 delay');
   await expect(conclave.caption).toContainText('waits 2 message delays for an OK');
   await page.keyboard.press('.');
   await expect(conclave.caption).toContainText('5 replies OK to 4 and takes over');
@@ -47,7 +47,7 @@ test('Step moves by one round, and Play ends with the result', async ({ page }) 
   await expect(conclave.caption).toContainText('6 is the leader');
   await conclave.expectPlaying(false);
   await page.keyboard.press('ArrowRight');
-  await expect(conclave.clock).toContainText(/4\.\d delays/);
+  await expect(conclave.clock).toContainText(/4(\.\d)? delays/);
   await expect(page.locator('body')).not.toContainText(/\d ms\b/);
 });
 

@@ -79,9 +79,10 @@ export function formatTime(us: Micros, language: string): string {
 
 /**
  * Formats the time for the playback clock. Trailing zeros are kept, so that the clock's width does
- * not jitter.
+ * not jitter. Message delays are mostly whole numbers, and have none.
  */
 export function formatPlaybackClockTime(us: Micros, language: string): string {
+  if (usesMessageDelays(language)) return formatTime(us, language);
   const long = formatLongTime(us, 4, language);
   if (long !== null) return long.replace(' min', '');
   const ms = us / 1000;

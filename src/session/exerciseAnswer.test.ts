@@ -18,6 +18,7 @@ import { findScenarioLibraryEntry } from '../scenario/scenarioLibrary';
 import type { Scenario } from '../scenario/types';
 import { computeExerciseAnswer, countUpToPlayhead } from './exerciseAnswer';
 import type { ExerciseAnswer } from './exerciseAnswer';
+import { describeOverwrittenEntries } from './overwrittenEntries';
 import { runToEnd } from './runToEnd';
 
 /** Also checks that the run ends by itself and violates no property. */
@@ -244,4 +245,22 @@ describe('the counts so far', () => {
     session.seekEvent(session.trace.length);
     expect(computeExerciseAnswer(session)).toMatchObject({ ...countUpToPlayhead(session) });
   });
+});
+
+it.each([
+  ['raft/figure-8-d', ['Entry 2 from term 2 was overwritten on S2, S3.']],
+  ['raft/figure-8-e', ['Every log entry survives: none was overwritten.']],
+  [
+    'raft/figure-7-a',
+    [
+      'Entries 6 to 7 from term 4 were overwritten on e.',
+      'Entries 4 to 6 from term 2 were overwritten on f.',
+      'Entries 7 to 11 from term 3 were overwritten on f.',
+    ],
+  ],
+  ['bully/tanenbaum', []],
+])('%s says which log entries were overwritten', async (id, sentences) => {
+  const { scenario, algorithm } = await loadEntry(id);
+  await loadProperties(algorithm.id);
+  expect(describeOverwrittenEntries(runToEnd(scenario, algorithm))).toEqual(sentences);
 });

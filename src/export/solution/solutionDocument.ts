@@ -215,8 +215,9 @@ export function buildSolutionElement(solution: WorkedSolution): SvgNode {
   addSteps(article, solution.steps);
   for (const table of solution.voteTables) addVotes(article, table);
   if (finalLogs !== null) {
-    const { drawing, unit } = finalLogs;
+    const { drawing, unit, changes } = finalLogs;
     const section = addSection(article, 'Logs at the end');
+    if (changes.length > 0) add(section, 'p', {}, changes.join(' '));
     addDrawing(section, drawing);
     const bar = `A bar marks an entry that the server knows to be ${logGridTexts[`logs.committed.${unit}`]}.`;
     addNote(section, `${logGridTexts[`logs.note.${unit}`]} ${bar}`);

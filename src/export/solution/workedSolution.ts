@@ -7,6 +7,7 @@ import { computeExerciseAnswer } from '../../session/exerciseAnswer';
 import type { ExerciseSource } from '../../session/exerciseSource';
 import { findExerciseSource } from '../../session/exerciseSource';
 import { describeRunEndReason } from '../../session/runEndReasonAndTime';
+import { describeOverwrittenEntries } from '../../session/overwrittenEntries';
 import { runToEnd } from '../../session/runToEnd';
 import type { Session } from '../../session/types';
 import { formatBugLabel } from '../bugLabel';
@@ -34,6 +35,8 @@ export interface WorkedSolution {
   readonly finalLogs: {
     readonly drawing: SvgDrawing;
     readonly unit: 'term' | 'ballot' | 'epoch';
+    /** Sentences about the initial entries that were overwritten. */
+    readonly changes: readonly string[];
   } | null;
   readonly answer: ExerciseAnswer;
 }
@@ -82,6 +85,7 @@ export async function buildWorkedSolution(
   const { say } = createExportTextFormatter(run, predictor?.texts);
   const solution = readAtEvent(run, run.trace.length, (): WorkedSolution => {
     const finalLogs = drawLogs(run);
+    const changes = describeOverwrittenEntries(run);
     const steps = listSolutionSteps(run, say);
     const figures = steps.flatMap(({ figure }) => figure ?? []);
     const fits = run.world.ids.length <= MAX_PICTURED_NODES && figures.length <= MAX_PICTURES;
@@ -97,7 +101,7 @@ export async function buildWorkedSolution(
         layout: (step.figure && layouts[figures.indexOf(step.figure)]) ?? null,
       })),
       voteTables: predictor === undefined ? [] : listVoteTables(run, answer, predictor, say),
-      finalLogs: finalLogs && logs ? { drawing: finalLogs, unit: logs.unit } : null,
+      finalLogs: finalLogs && logs ? { drawing: finalLogs, unit: logs.unit, changes } : null,
       answer,
     };
   });

@@ -14,6 +14,10 @@ export const exerciseAnswerTexts = {
   'exerciseAnswer.messages': 'Election messages',
   'exerciseAnswer.messagesSoFar': 'Election messages so far',
   'exerciseAnswer.time': 'Time in message delays',
+  'exerciseAnswer.timeNote':
+    'Time runs from the first election message until the last one arrives.',
+  'exerciseAnswer.electedAt':
+    'The leader bar shows {{node}} as elected at {{time}}, when enough nodes know the result.',
   'exerciseAnswer.timeSoFar': 'Message delays so far',
   'exerciseAnswer.toCrashed': '{{count}} to a crashed node',
   'exerciseAnswer.uncounted': 'Not counted: {{list}}',

@@ -21,6 +21,7 @@ import type { PlaybackDriver } from '../../state/player/playbackDriver';
 import { createPlaybackDriver } from '../../state/player/playbackDriver';
 import { createGestureState } from '../../state/context/gestureState';
 import type { RunStores } from '../../state/stores/createRunStores';
+import { skipStartupEvents } from '../../state/player/seekToStart';
 import { createRunStores } from '../../state/stores/createRunStores';
 import { applyScenarioViewSettings } from '../../state/stores/scenarioViewSettings';
 
@@ -90,6 +91,7 @@ export function createEmbeddedApp(
 ): EmbeddedApp {
   const { scenario, algorithm, at } = loaded;
   const session = createSession(scenario, algorithm, at?.event ?? scenario.view?.at);
+  skipStartupEvents(session);
   const stores = createRunStores();
   const frames = createFrameLoop(createBrowserFrameScheduler());
   applyScenarioViewSettings(stores, scenario.view);

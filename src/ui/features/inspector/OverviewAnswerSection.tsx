@@ -6,14 +6,16 @@ import { CircleDashed, Crown } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
+import { formatNumber, formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { formatNameList } from '../../../narration/phraseFormat';
+import { ROUND_US } from '../../../narration/rounds';
 import type {
   ConventionInForce,
   ExerciseAnswer,
   ExerciseCounts,
 } from '../../../session/exerciseAnswer';
 import { computeExerciseAnswer, countUpToPlayhead } from '../../../session/exerciseAnswer';
+import { describeOverwrittenEntries } from '../../../session/overwrittenEntries';
 import { Button } from '../../components/Button';
 import {
   isAnswerReached,
@@ -60,6 +62,7 @@ export function OverviewAnswer(): ReactNode {
         )}
       </div>
       <Counts counts={counts} isFinal={answer !== null} />
+      {answer !== null && <TimeNote delays={answer.delays} />}
       <Conventions conventions={counts.conventions} />
     </section>
   );
@@ -79,6 +82,7 @@ function Question(): ReactNode {
 function Outcome({ answer }: { readonly answer: ExerciseAnswer }): ReactNode {
   const { t } = useTranslation();
   const { winner, noWinnerReason, votes, isFinal } = answer;
+  const logOutcome = describeOverwrittenEntries(useApp().session).join(' ');
   const Icon = winner === null ? CircleDashed : Crown;
   // The reason already names the voters of a single losing candidate.
   const shownVotes = winner === null && votes.length === 1 ? [] : votes;
@@ -100,6 +104,7 @@ function Outcome({ answer }: { readonly answer: ExerciseAnswer }): ReactNode {
             })}
           </p>
         ))}
+        {logOutcome !== '' && <p>{logOutcome}</p>}
         {!isFinal && <p>{t('exerciseAnswer.incomplete')}</p>}
       </div>
     </div>
@@ -143,6 +148,23 @@ function Counts(props: { readonly counts: ExerciseCounts; readonly isFinal: bool
         </p>
       )}
     </>
+  );
+}
+
+/** Says what the time measures, and explains a different time on the leader bar. */
+function TimeNote({ delays }: { readonly delays: number }): ReactNode {
+  const { t, i18n } = useTranslation();
+  const period = useApp().session.reigns.findLast(({ toUs }) => toUs === null);
+  const differs = period !== undefined && period.fromUs > 0 && period.fromUs !== delays * ROUND_US;
+  return (
+    <p className="exercise-answer__note">
+      {t('exerciseAnswer.timeNote')}{' '}
+      {differs &&
+        t('exerciseAnswer.electedAt', {
+          node: period.leader,
+          time: formatTime(period.fromUs, i18n.language),
+        })}
+    </p>
   );
 }
 

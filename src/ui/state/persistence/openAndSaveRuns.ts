@@ -22,7 +22,7 @@ import { runExportAndReportErrors } from '../actions/runExportAndReportErrors';
 import { restoreScenarioEndTime } from '../stores/lessonStore';
 import { isSmallPage } from '../../lib/pageWidth';
 import type { BrowserHistoryMode, RunOpenSaveApi } from '../context/runOpenSaveApiTypes';
-import { seekToStart } from '../player/seekToStart';
+import { seekToStart, skipStartupEvents } from '../player/seekToStart';
 import { DEFAULT_SCENARIO } from './defaultScenario';
 import type { RunStores } from '../stores/createRunStores';
 import { readLocalStorage, writeLocalStorage } from '../../lib/browserStorage';
@@ -84,6 +84,7 @@ export function createRunOpenSaveApi(ports: RunOpenSaveDependencies): RunOpenSav
     comparisonStore.setState({ now: null });
     session.open(scenario, algorithm, at);
     if (at === undefined) seekToStart(session);
+    else skipStartupEvents(session);
     currentFragment = '';
     clearRunUiState(stores);
     selectPointerTool(stores.tool, 'hand');

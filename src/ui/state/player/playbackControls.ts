@@ -10,7 +10,7 @@ import { showNotice } from '../stores/noticeStore';
 import { clearPlaybackLoop, getPlaybackLoopRange } from '../stores/timeNavigationStore';
 import type { RunControls, RunControlsDependencies } from './runControls';
 import { getFasterSpeed, getNearestSpeed, getSlowerSpeed } from './playbackSpeed';
-import { seekToStart } from './seekToStart';
+import { seekToStart, skipStartupEvents } from './seekToStart';
 import { isAtRunEnd } from './isAtRunEnd';
 import { applyTimeUnit } from '../../../i18n/initTranslations';
 import { getSelectableSpeeds } from '../../../narration/autoPlaybackSpeed';
@@ -78,6 +78,7 @@ export function createPlaybackControls({
     player.cancelSeek();
     stores.player.setState({ playing: false });
     move();
+    skipStartupEvents(session);
     changed('moved');
   };
   /** The seek is spread over several frames, so the page stays responsive. */
@@ -117,7 +118,7 @@ export function createPlaybackControls({
     replay: () => {
       player.cancelSeek();
       stores.selection.setState({ message: null });
-      session.seekEvent(0);
+      seekToStart(session);
       setPlaying(true);
     },
   };

@@ -6,3 +6,10 @@ export function seekToStart(session: Session): void {
   if (hasRounds(session)) session.computeTo(0, Infinity);
   session.seekEvent(getStartEvent(session));
 }
+
+/** Moves a playhead that lies before an exercise's initial state, where logs are still empty, to it. */
+export function skipStartupEvents(session: Session): void {
+  if (!hasRounds(session) || session.playhead.us > 0) return;
+  session.computeTo(0, Infinity);
+  if (session.playhead.event < getStartEvent(session)) seekToStart(session);
+}
