@@ -100,6 +100,7 @@ export class RecoveryCheck {
     const nodes = this.listLiveCandidates();
     const beliefs = nodes.map((id) => {
       const { leader } = view.node(id).belief;
+      if (leader === id) return `${id} considers itself the leader`;
       return `${id} ${leader === null ? 'has no leader' : `follows ${leader}`}`;
     });
     return {
