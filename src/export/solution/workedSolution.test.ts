@@ -111,6 +111,11 @@ describe('a worked solution', () => {
     expect(table?.votes[3]?.reason).toBe('Same last term, longer log (11 > 9)');
   });
 
+  it('says which log entries were overwritten', async () => {
+    const { html } = await solve('raft/figure-8-d');
+    expect(html).toContain('Entry 2 from term 2 was overwritten on S2, S3.');
+  });
+
   it('escapes the scenario’s text', async () => {
     const { html } = await solve({ ...createWorstBully(3), name: '</title><b>&' });
     expect(html).toContain('<h1>&lt;/title&gt;&lt;b&gt;&amp;</h1>');
