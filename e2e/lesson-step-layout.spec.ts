@@ -102,11 +102,16 @@ async function checkLesson(page: Page, lesson: Lesson, mustFit: boolean): Promis
     const where = `scene ${index + 1}, ${scene.title}`;
     await expect(page.locator('#lesson-title')).toHaveText(scene.title);
     await body.locator('#lesson-say, #lesson-ask').first().waitFor();
+    // The bug banner takes space from the picture, so scenes with and without it differ.
+    const hasBug = typeof scene.scenario !== 'string' && scene.scenario.bug !== undefined;
+    // The banner loads on first use.
+    if (hasBug) await page.getByRole('note').waitFor();
     const before = await checkPicture(page, where);
+    const getKey = ({ ids }: Picture): string => `${ids} ${hasBug}`;
     expect
       .soft(before, `${where}: same cluster`)
-      .toEqual(picturesByCluster.get(before.ids) ?? before);
-    picturesByCluster.set(before.ids, before);
+      .toEqual(picturesByCluster.get(getKey(before)) ?? before);
+    picturesByCluster.set(getKey(before), before);
     if (mustFit) {
       const hidden = await body.evaluate((text) => text.scrollHeight - text.clientHeight);
       expect.soft(hidden, `${where}: text below the fold`).toBe(0);
@@ -117,7 +122,7 @@ async function checkLesson(page: Page, lesson: Lesson, mustFit: boolean): Promis
       if (scene.title === SCENE_THAT_REORDERS_NODES)
         expect.soft(ignoreOrder(after), where).toEqual(ignoreOrder(before));
       else expect.soft(after, where).toEqual(before);
-      picturesByCluster.set(after.ids, after);
+      picturesByCluster.set(getKey(after), after);
     }
     await page.locator('.lesson__on .button').click();
   }
