@@ -5,7 +5,7 @@ import type { FuzzResult } from '../fuzz/search/counterexampleLink';
 import { findCounterexample } from '../fuzz/search/findCounterexample';
 import type { SearchHost } from '../fuzz/search/findCounterexample';
 import { ERROR_PROPERTY } from '../fuzz/search/judgedRun';
-import { SEARCH_FAULTS } from '../fuzz/search/searchFaults';
+import { SEARCH_FAULTS, allowsDriftWithoutLoss } from '../fuzz/search/searchFaults';
 import type { SearchFault } from '../fuzz/search/searchFaults';
 import {
   ANY_PROPERTY,
@@ -71,6 +71,11 @@ function summarize(result: FuzzResult, { algorithm }: SearchTarget): readonly st
       `Faults tried: ${faults.length === 0 ? 'none' : faults.join(', ')}.`,
       ...(incompleteRuns > 0
         ? [`${formatCountWithNoun(incompleteRuns, 'run')} ended early at an error or a limit.`]
+        : []),
+      ...(allowsDriftWithoutLoss(faults)
+        ? [
+            'Drift usually breaks a lease only when renewals also fail. Add partition or loss to --faults.',
+          ]
         : []),
       'This is not a proof: the search tries only some of the possible runs.',
     ];

@@ -16,3 +16,8 @@ export const SEARCH_FAULTS = [
 ] as const;
 
 export type SearchFault = (typeof SEARCH_FAULTS)[number];
+
+/** True if clocks may drift but lease renewals always arrive, so that drift is unlikely to matter. */
+export function allowsDriftWithoutLoss(faults: readonly SearchFault[]): boolean {
+  return faults.includes('drift') && !faults.includes('partition') && !faults.includes('loss');
+}

@@ -30,6 +30,8 @@ export const counterexampleTexts = {
   'breakIt.tried': 'Faults tried: {{faults}}.',
   'breakIt.triedNoFaults': 'No faults were allowed.',
   'breakIt.incomplete': 'Runs that ended early at a limit or an error: {{runs}}.',
+  'breakIt.driftHint':
+    'Clock drift usually breaks a lease only when renewals also fail. Allow partitions or message loss too.',
   'breakIt.notProof': 'This is not a proof. A run that was not tried may still violate a property.',
 
   'violation.bug_one': 'Caused by the bug in rule {{rules}}.',

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { useEffect, useId, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { SEARCH_FAULTS } from '../../../fuzz/search/searchFaults';
+import { SEARCH_FAULTS, allowsDriftWithoutLoss } from '../../../fuzz/search/searchFaults';
 import type { SearchFault } from '../../../fuzz/search/searchFaults';
 import {
   ANY_PROPERTY,
@@ -190,6 +190,7 @@ function SearchStatusText({ status }: { readonly status: SearchStatus }): ReactN
               })}{' '}
               {incompleteRuns > 0 && t('breakIt.incomplete', { runs: format(incompleteRuns) })}
             </p>
+            {allowsDriftWithoutLoss(faults) && <p>{t('breakIt.driftHint')}</p>}
             <p>{t('breakIt.notProof')}</p>
           </>
         );
