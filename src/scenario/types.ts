@@ -325,6 +325,8 @@ export interface LibraryListing {
   readonly names?: readonly string[];
   /** Extra search terms that match only one variant, by variant ID. */
   readonly variantNames?: { readonly [variant: string]: readonly string[] };
+  /** The authors of books that teach a variant, by variant ID. They only narrow a longer search. */
+  readonly variantBooks?: { readonly [variant: string]: readonly string[] };
   /** IDs of the presets that the library shows first. */
   readonly essentials?: readonly string[];
 }

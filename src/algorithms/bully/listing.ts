@@ -3,7 +3,7 @@ import type { LibraryListing } from '../../scenario/types';
 
 export const listing: LibraryListing = {
   names: ['Garcia-Molina'],
-  variantNames: {
+  variantBooks: {
     textbook: ['Coulouris', 'Tanenbaum'],
   },
   essentials: ['leader-crashes', 'lowest-notices', 'two-leaders'],

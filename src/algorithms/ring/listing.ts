@@ -7,11 +7,12 @@ import type { LibraryListing } from '../../scenario/types';
 export const listing: LibraryListing = {
   names: [],
   variantNames: {
-    'chang-roberts': ['LCR', 'Coulouris'],
+    'chang-roberts': ['LCR'],
     passive: ['Merz'],
-    list: ['Le Lann', 'LeLann', 'Tanenbaum'],
+    list: ['Le Lann', 'LeLann'],
     'hirschberg-sinclair': ['HS', 'bidirectional'],
     peterson: ['Dolev', 'Klawe', 'Rodeh', 'DKR'],
   },
+  variantBooks: { 'chang-roberts': ['Coulouris'], list: ['Tanenbaum'] },
   essentials: ['all-initiators', 'descending', 'doubling-probes'],
 };

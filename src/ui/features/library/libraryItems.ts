@@ -52,9 +52,12 @@ const getSearchNames = (owner: string): readonly string[] => [
   ...(getLibraryListing(owner).names ?? []),
 ];
 
-function getVariantSearchNames({ algorithm, variant }: ExampleScenario): readonly string[] {
+function getVariantSearchNames(
+  { algorithm, variant }: ExampleScenario,
+  list: 'variantNames' | 'variantBooks',
+): readonly string[] {
   if (variant === null) return [];
-  return getOwnProperty(getLibraryListing(algorithm).variantNames ?? {}, variant) ?? [];
+  return getOwnProperty(getLibraryListing(algorithm)[list] ?? {}, variant) ?? [];
 }
 
 function createScenarioItem(example: ExampleScenario, t: TFunction): LibraryScenarioItem {
@@ -79,9 +82,10 @@ function createScenarioItem(example: ExampleScenario, t: TFunction): LibraryScen
     fields: {
       names: [
         ...getSearchNames(owner.id),
-        ...(isWorkload ? [] : getVariantSearchNames(example)),
+        ...(isWorkload ? [] : getVariantSearchNames(example, 'variantNames')),
         citation?.author ?? '',
       ],
+      qualifiers: isWorkload ? [] : getVariantSearchNames(example, 'variantBooks'),
       title: isFromOtherAuthor ? [title, citation.author] : [title],
       // Index a variant's ID as a topic, which ranks below names, because the ID may be a common
       // word such as `lease`.

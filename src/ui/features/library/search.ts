@@ -8,6 +8,11 @@ import { findClosestWord } from '../../../scenario/fuzzyMatch';
 export interface SearchFields {
   /** Names of the item's algorithm, variant and authors. */
   readonly names: readonly string[];
+  /**
+   * Names that match only together with another search term. "Coulouris bully" finds the variant in
+   * his book, but "Coulouris" finds only the items that show his name.
+   */
+  readonly qualifiers?: readonly string[];
   readonly title: readonly string[];
   /** Short phrases that say what the item covers, such as a lesson's scene titles. */
   readonly topics: readonly string[];
@@ -136,7 +141,7 @@ function parseConcepts(
   return concepts;
 }
 
-type IndexedFields = Readonly<Record<keyof SearchFields, string>>;
+type IndexedFields = Readonly<Record<Exclude<keyof SearchFields, 'qualifiers'>, string>>;
 
 function scoreConcept(fields: IndexedFields, concept: Concept): number {
   let best = 0;
@@ -203,6 +208,10 @@ export function createLibrarySearch<T extends SearchableItem>(
     topics: indexField(topics),
     text: indexField(text),
   }));
+  const qualifiedIndex = index.map((fields, at) => ({
+    ...fields,
+    names: fields.names + indexField(items[at]!.fields.qualifiers ?? []),
+  }));
   const synonyms = parseSynonyms(vocabulary.synonyms, tokenizeAndCount);
   // Frequent words come first, so they win among equally close corrections.
   const known = [...counts.keys()].sort((a, b) => counts.get(b)! - counts.get(a)!);
@@ -213,7 +222,7 @@ export function createLibrarySearch<T extends SearchableItem>(
     const isJoined = typed.length === 0 && synonyms.has(toPhrase([joined]));
     const words = (isJoined ? [joined] : typed).map((word) => correctTypos(word, known));
     const concepts = parseConcepts(words, synonyms, (word) => counts.has(word));
-    const scores = scoreItems(index, concepts);
+    const scores = scoreItems(concepts.length > 1 ? qualifiedIndex : index, concepts);
     const minScore = Math.max(0, ...scores) * MIN_RELATIVE_SCORE;
     const isOpen = ({ owners }: T): number => Number(owners.includes(openOwner));
     return items
