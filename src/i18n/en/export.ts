@@ -26,9 +26,10 @@ export const exportTexts = {
   'export.kind.mp4': 'MP4 (for PowerPoint and Keynote)',
   'export.kind.webm': 'WebM (for web pages)',
   'export.kind.gif': 'GIF (works everywhere)',
-  'export.lasts': 'The animation uses the current playback speed and lasts about {{seconds}} s.',
+  'export.lasts':
+    'The animation uses the current playback speed and lasts about {{seconds}} seconds.',
   'export.tooLong':
-    'The animation would last {{seconds}} s, but the limit is {{most}} s. Select a shorter range or increase the speed.',
+    'The animation would last {{seconds}} seconds, but the limit is {{most}} seconds. Select a shorter range or increase the speed.',
   'export.make': 'Export animation',
   'export.making': 'Rendering animation: {{percent}}%',
   'export.cancel': 'Cancel',

@@ -3,6 +3,7 @@ import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { ExportTimeRange } from '../../../export/eventLogExport';
 import { getDefaultExportTimeRange } from '../../../export/eventLogExport';
+import { hasRounds } from '../../../narration/rounds';
 import { useApp } from '../../state/context/appContext';
 import { getPlaybackLoopRange } from '../../state/stores/timeNavigationStore';
 import { withRunComputedTo } from './withRunComputedTo';
@@ -28,7 +29,10 @@ export function useExportRange(): ExportRange {
     const { fromUs, toUs } = marked ?? getDefaultExportTimeRange(session);
     return withRunComputedTo(session, toUs, () => {
       // The run may end before the range does.
-      const range = { fromUs, toUs: Math.min(toUs, session.frontier.us) };
+      const { ended, frontier, trace } = session;
+      const isOver = marked === null && hasRounds(session) && ended !== null && trace.length > 0;
+      const endUs = isOver ? Math.max(fromUs, trace.timeUs(trace.length - 1)) : frontier.us;
+      const range = { fromUs, toUs: Math.min(toUs, endUs) };
       return {
         ...range,
         isLoop: marked !== null,
