@@ -321,6 +321,15 @@ export interface VotePredictor {
     servers: readonly NodeId[],
     candidate: NodeId,
   ) => VotePrediction;
+  /**
+   * True if the candidate can win by running in a term that no server has reached. Only for
+   * algorithms in which the winner depends on who runs first.
+   */
+  readonly canWinNewTerm?: (
+    world: WorldView,
+    servers: readonly NodeId[],
+    candidate: NodeId,
+  ) => boolean;
   /** True if a server in this state of the log's layer is asking for votes. */
   readonly isCandidate: (state: LayerState) => boolean;
   /** The English templates of the prediction's phrases, by key. */
@@ -381,6 +390,8 @@ export interface Presentation {
        * Text key of the legend entry for the timer's arc, which says what the node does on expiry.
        */
       readonly until?: string;
+      /** The rule with which the timer lets messages that arrive exactly at its deadline go first. */
+      readonly deadlineRule?: string;
     };
   };
   /**

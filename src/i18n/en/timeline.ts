@@ -83,6 +83,8 @@ export const timelineTexts = {
   'timeline.event.drop.blocked': '{{word}} {{from}} → {{to}} is blocked',
   'timeline.event.drop.byHand': '{{word}} {{from}} → {{to}} is dropped manually',
   'timeline.event.arrive': '{{word}} from {{from}} is queued at {{to}}',
+  'timeline.event.deadline':
+    '{{node}}: deadline reached; messages arriving now still count ({{timer}})',
   'timeline.event.timer': '{{node}}: {{timer}} expires',
   'timeline.event.written': '{{node}} finishes a disk write',
   'timeline.event.start': '{{node}} starts',

@@ -82,9 +82,15 @@ export const bullyPresentation: Presentation = {
   routine: isRoutine,
   waits: {
     ping: { word: 'wait.ping', arc: true, until: 'until.ping' },
-    pingWait: { word: 'wait.pingWait', arc: true, detection: true, until: 'until.pingWait' },
-    okWait: { word: 'wait.okWait', arc: false },
-    coordWait: { word: 'wait.coordWait', arc: false },
+    pingWait: {
+      word: 'wait.pingWait',
+      arc: true,
+      detection: true,
+      until: 'until.pingWait',
+      deadlineRule: 'DL1',
+    },
+    okWait: { word: 'wait.okWait', arc: false, deadlineRule: 'DL1' },
+    coordWait: { word: 'wait.coordWait', arc: false, deadlineRule: 'DL1' },
   },
   periods: (params) => {
     const { pingEveryUs, pingWaitUs } = params as BullyParams;

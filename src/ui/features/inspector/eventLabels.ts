@@ -3,6 +3,7 @@
  * node pair, so that a million rows stay cheap.
  */
 import type { TFunction } from 'i18next';
+import { isDeadlineEvent } from '../../../session/isDeadlineEvent';
 import type { RunView } from '../../../session/types';
 import type { EventMatcher } from './filteredEventList';
 import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
@@ -29,9 +30,10 @@ export class EventLabels implements EventMatcher {
     const node = actor ?? '';
     if (kind === 'deliver') return this.memoize(`own ${node}`, () => this.t('event.own', { node }));
     if (timer !== null) {
-      return this.memoize(`timer ${timer.name} ${timer.key} ${node}`, () => {
+      const key = isDeadlineEvent(run, event) ? 'event.deadline' : 'event.timer';
+      return this.memoize(`${key} ${timer.name} ${timer.key} ${node}`, () => {
         const name = [this.timerName(timer.name), timer.key].join(' ').trim();
-        return this.t('event.timer', { node, timer: name });
+        return this.t(key, { node, timer: name });
       });
     }
     if (command !== null) return this.command(command);

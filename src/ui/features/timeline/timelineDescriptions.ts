@@ -6,6 +6,7 @@ import type { TFunction } from 'i18next';
 import { useTranslation } from 'react-i18next';
 import type { TranslatablePhrase, Micros } from '../../../engine/protocol';
 import { getKeyEvents } from '../../../narration/keyEventList';
+import { isDeadlineEvent } from '../../../session/isDeadlineEvent';
 import type { RunView } from '../../../session/types';
 import type { TimelineMessageClassifier } from '../../../scene/timeline/messageClassifier';
 import { useApp } from '../../state/context/appContext';
@@ -47,7 +48,8 @@ export function describeTimelineEvent(context: TimelineTextContext, event: numbe
       wait === undefined
         ? timer.name
         : t(wait.word, { ns: getAlgorithmI18nNamespace(run.algorithm) });
-    return t('timeline.event.timer', { node: actor, timer: words });
+    const key = isDeadlineEvent(run, event) ? 'deadline' : 'timer';
+    return t(`timeline.event.${key}`, { node: actor, timer: words });
   }
   if (command !== null) {
     const keyEvent = getKeyEvents(run).all.find((one) => one.event === event);

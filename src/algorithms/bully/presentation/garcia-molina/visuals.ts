@@ -123,10 +123,16 @@ export const garciaMolinaPresentation: Presentation = {
     (message.type === 'AreYouNormalReply' && message['normal'] === true),
   waits: {
     check: { word: 'wait.check', arc: true, until: 'until.check' },
-    silence: { word: 'wait.silence', arc: true, detection: true, until: 'until.silence' },
-    pingWait: { word: 'wait.pingWait', arc: false },
-    callWait: { word: 'wait.callWait', arc: false },
-    coordWait: { word: 'wait.coordWait', arc: false },
+    silence: {
+      word: 'wait.silence',
+      arc: true,
+      detection: true,
+      until: 'until.silence',
+      deadlineRule: 'DL2',
+    },
+    pingWait: { word: 'wait.pingWait', arc: false, deadlineRule: 'DL2' },
+    callWait: { word: 'wait.callWait', arc: false, deadlineRule: 'DL2' },
+    coordWait: { word: 'wait.coordWait', arc: false, deadlineRule: 'DL2' },
   },
   periods: (params) => {
     const { pingEveryUs, okWaitUs, pingWaitUs } = params as GarciaMolinaParams;
