@@ -179,6 +179,33 @@ describe("Raft's vote prediction", () => {
     expect(listSupporters(await predict(session, 'n2'))).toEqual(['n1', 'n2']);
   });
 
+  it('gives an outdated log as the reason, and knows that a lagging term only delays a win', async () => {
+    const session = await runScenarioDocument({
+      algorithm: 'raft',
+      nodes: ['S1', 'S2', 'S3', 'S4', 'S5'],
+      initial: {
+        leader: 'S1',
+        down: ['S1'],
+        logs: {
+          S1: [1, 1, 2, 3],
+          S2: [1, 1, 2, 3],
+          S3: [1, 1, 2],
+          S4: [1, 1, 1, 1, 1],
+          S5: [1, 1, 2],
+        },
+        terms: { S1: 3, S2: 3, S3: 3, S4: 3, S5: 2 },
+      },
+      untilMs: 1,
+    });
+    const outdated = await predict(session, 'S4');
+    expect(getReason(outdated, 'S3')).toBe('higherLastTerm');
+    expect(outdated.outcome.key).toBe('raftVote.loses');
+    const lagging = await predict(session, 'S5');
+    expect(getReason(lagging, 'S2')).toBe('higherLastTerm');
+    expect(getReason(lagging, 'S3')).toBe('termHadLeader');
+    expect(lagging).toMatchObject({ canWin: false, outcome: { key: 'raftVote.winsLater' } });
+  });
+
   it('knows that a server votes once per term', async () => {
     const commands = ['c', 'd'].map((node) => ({ atMs: 50, do: 'timeout', node }));
     const session = await runScenarioDocument({ ...FIGURE_7, commands, untilMs: 51 });

@@ -1,6 +1,6 @@
 /**
- * Predicts how each server would answer a candidate's RequestVote, in the order of the checks in
- * `onRequestVote`. Loaded on demand.
+ * Predicts how each server would answer a candidate's RequestVote. Of several reasons to refuse, an
+ * outdated log is given first, because it also holds in later terms. Loaded on demand.
  */
 import type {
   NodeId,
@@ -31,6 +31,7 @@ const texts = {
   'raftVote.isLeader': 'Is the leader, and rejects challengers',
   'raftVote.laterTerm': 'Is already in term {{own}}',
   'raftVote.votedForOther': 'Already voted for {{other}} in term {{term}}',
+  'raftVote.termHadLeader': 'Term {{term}} already had a leader, {{other}}',
   'raftVote.lowerLastTerm': 'Its last term is lower ({{own}} < {{asked}})',
   'raftVote.higherLastTerm': 'Its last term is higher ({{own}} > {{asked}})',
   'raftVote.shorter': 'Same last term, shorter log ({{own}} < {{asked}})',
@@ -38,6 +39,7 @@ const texts = {
   'raftVote.equal': 'Same last term and log length',
   'raftVote.wins': '{{candidate}} can win.',
   'raftVote.loses': '{{candidate}} cannot win this election.',
+  'raftVote.winsLater': '{{candidate}} cannot win term {{term}}, but can win a later term.',
   'raftVote.outside': '{{candidate}} is not a voting member.',
 };
 
@@ -86,13 +88,16 @@ function predictAnswer(world: WorldView, voter: NodeId, candidate: NodeId, term:
   if (voter === candidate) return [true, 'self'];
   const own = getState(world, voter);
   const { currentTerm, votedFor, log } = own.stable;
-  const reply = asker.role === 'candidate' ? getOwnProperty(asker.votes, voter) : undefined;
+  const isRunning = asker.role === 'candidate' && term === asker.stable.currentTerm;
+  const reply = isRunning ? getOwnProperty(asker.votes, voter) : undefined;
   if (reply === true) return [true, 'granted'];
   const { up, paused } = world.node(voter);
   if (!up) return [false, 'down'];
   if (paused) return [false, 'paused'];
   if (!world.linked(candidate, voter) || !world.linked(voter, candidate))
     return [false, 'unreachable'];
+  const answer = compareLogs(log, asker.stable.log);
+  if (!answer[0]) return answer;
   if (term > currentTerm && staysWithLeader(world, voter, candidate))
     return [
       false,
@@ -100,10 +105,23 @@ function predictAnswer(world: WorldView, voter: NodeId, candidate: NodeId, term:
       { leader: own.leaderHint ?? '' },
     ];
   if (term < currentTerm) return [false, 'laterTerm', { own: currentTerm }];
-  if (term === currentTerm && votedFor !== null && votedFor !== candidate)
-    return [false, 'votedForOther', { other: votedFor }];
-  const answer = compareLogs(log, asker.stable.log);
-  return reply === false && answer[0] ? [false, 'refused'] : answer;
+  if (term === currentTerm && votedFor !== null && votedFor !== candidate) {
+    // A scenario's initial leader or logs imply such votes, although the user never entered them.
+    const hasLed =
+      own.leaderHint === votedFor || getLastLogTerm(getState(world, votedFor).stable.log) === term;
+    return [false, hasLed ? 'termHadLeader' : 'votedForOther', { other: votedFor }];
+  }
+  return reply === false ? [false, 'refused'] : answer;
+}
+
+function canWinNewTerm(world: WorldView, servers: readonly NodeId[], candidate: NodeId): boolean {
+  const { members } = getState(world, candidate);
+  const term = 1 + Math.max(...servers.map((node) => getState(world, node).stable.currentTerm));
+  const { have, needed } = countMatchingVoters(
+    members,
+    (voter) => servers.includes(voter) && predictAnswer(world, voter, candidate, term)[0],
+  );
+  return isVoter(members, candidate) && have >= needed;
 }
 
 function predict(world: WorldView, servers: readonly NodeId[], candidate: NodeId): VotePrediction {
@@ -125,7 +143,8 @@ function predict(world: WorldView, servers: readonly NodeId[], candidate: NodeId
   const canWin = canStand && granted >= needed;
   const condition = role === 'leader' ? 'ifLeaderRan' : 'ifStarted';
   const premise = isRunning ? 'running' : world.node(candidate).up ? condition : 'ifRestarted';
-  const outcome = canWin ? 'wins' : canStand ? 'loses' : 'outside';
+  const defeat = canWinNewTerm(world, servers, candidate) ? 'winsLater' : 'loses';
+  const outcome = canWin ? 'wins' : canStand ? defeat : 'outside';
   return {
     premise: createPhrase(premise),
     votes,
@@ -138,6 +157,7 @@ function predict(world: WorldView, servers: readonly NodeId[], candidate: NodeId
 
 export const votePredictor: VotePredictor = {
   predict,
+  canWinNewTerm,
   isCandidate: (state) => ['candidate', 'precandidate'].includes((state as RaftState).role),
   texts,
 };
