@@ -15,7 +15,7 @@ test('an exercise hides its answer until asked, and a convention can be switched
 }) => {
   const conclave = new ConclavePage(page);
   const answer = page.getByRole('region', { name: 'Answer' });
-  const total = answer.getByRole('row', { name: /^Election messages/ }).getByRole('cell');
+  const total = answer.getByRole('row', { name: /^Messages (in total|so far)/ }).getByRole('cell');
   await openFromLibrary(conclave, 'van steen bully');
   await expect(answer).toContainText('Process 4 is the first to notice');
   await conclave.expectPlaying(false);
@@ -80,6 +80,10 @@ test(
     await conclave.button('Show the answer').click();
     await expect(conclave.details).toContainText('f gets no vote from another node');
     await expect(votes).toContainText('Its last term is higher (7 > 3)');
+    await expect(conclave.details).toContainText('Can win an election: a, c, d');
+    await expect(
+      conclave.details.getByRole('radio', { name: 'Before the election' }),
+    ).toBeChecked();
     await expect(conclave.caption).not.toContainText('until it restarts');
   },
 );

@@ -85,7 +85,7 @@ for (const { device, menu, options } of DEVICES) {
         const total = Object.values(counts).reduce((sum, count) => sum + count);
         const lines = [
           answer.getByRole('heading', { name: `Winner: ${winner}`, exact: true }),
-          ...Object.entries({ 'Election messages': total, ...counts }).map(([type, count]) =>
+          ...Object.entries({ 'Messages in total': total, ...counts }).map(([type, count]) =>
             answer.getByRole('row', { name: `${type} ${count}`, exact: true }),
           ),
         ];

@@ -69,6 +69,7 @@ export function drawLeaderBar(
     spanUs,
     frontierUs: run.frontier.us,
     widthPx: width,
+    hasRounds: hasRounds(run),
     nodes: run.world.candidates,
   });
   const all = { picture, rows: TALL_LEADER_BAR_ROWS, words: formatter };

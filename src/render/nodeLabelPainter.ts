@@ -124,8 +124,9 @@ export class NodeLabelPainter {
         return {
           root: chip,
           box: appendSvgChild(this.make, chip, 'rect', 'chip-box'),
-          word: appendSvgChild(this.make, chip, 'text', 'chip-word'),
+          // The line passes behind the number, which stays readable.
           strike: appendSvgChild(this.make, chip, 'path', 'chip-strike'),
+          word: appendSvgChild(this.make, chip, 'text', 'chip-word'),
         };
       }),
       key: '',
@@ -183,7 +184,7 @@ export class NodeLabelPainter {
       chip.strike.show(struck);
       if (!struck) return;
       const y = box.y + box.h / 2;
-      chip.strike.set('d', `M${n(box.x + 2)} ${n(y + 5)}L${n(box.x + box.w - 2)} ${n(y - 6)}`);
+      chip.strike.set('d', `M${n(box.x - 1)} ${n(y + 9)}L${n(box.x + box.w + 1)} ${n(y - 10)}`);
     });
     parts.chips.end();
   }

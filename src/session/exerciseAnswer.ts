@@ -23,7 +23,10 @@ export interface MessageTypeCount {
   readonly count: number;
 }
 
-export interface EvaluatedFormula extends Pick<MessageFormula, 'case' | 'when' | 'text'> {
+export interface EvaluatedFormula extends Pick<
+  MessageFormula,
+  'case' | 'when' | 'text' | 'starters' | 'types'
+> {
   /** What the formula counts, such as "ELECTION messages". */
   readonly counts: string;
   readonly n: number;
@@ -171,9 +174,11 @@ export function listFormulas(scenario: Scenario): readonly EvaluatedFormula[] {
   return definition
     .getFormulas(getConventionValues(scenario, definition.conventions))
     .filter(({ minNodes = 2 }) => n >= minNodes)
-    .map(({ case: kind, when, text, types, evaluate }) => ({
+    .map(({ case: kind, when, starters, text, types, evaluate }) => ({
       case: kind,
       when,
+      ...(starters && { starters }),
+      ...(types && { types }),
       counts: `${types === undefined ? '' : `${types.join(' and ')} `}messages${condition}`,
       text,
       n,

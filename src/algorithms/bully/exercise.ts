@@ -40,7 +40,7 @@ export const exercises: ExerciseDefinitions = {
       {
         id: 'toSuspectedLeader',
         storedIn: 'counting',
-        label: 'ELECTION from the node that notices to the crashed coordinator',
+        label: 'The initiator’s ELECTION to the crashed coordinator',
         options: COUNTED_OR_NOT,
       },
       {

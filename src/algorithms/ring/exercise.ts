@@ -37,9 +37,16 @@ const CHANG_ROBERTS: ExerciseDefinition = {
 };
 
 const ONE_STARTER: readonly MessageFormula[] = [
-  { case: 'best', when: 'only the winner starts', text: '2n', evaluate: (n) => 2 * n },
+  {
+    case: 'best',
+    starters: 'one',
+    when: 'only the winner starts',
+    text: '2n',
+    evaluate: (n) => 2 * n,
+  },
   {
     case: 'worst',
+    starters: 'one',
     when: 'only the winner’s successor starts',
     text: '3n − 1',
     evaluate: (n) => 3 * n - 1,
@@ -52,6 +59,7 @@ function getAllStartFormulas(winner: unknown): readonly MessageFormula[] {
   return [
     {
       case: 'best',
+      starters: 'all',
       when: `all nodes start and the IDs are in ${best} order`,
       types: ['ELECTION'],
       text: '2n − 1',
@@ -59,6 +67,7 @@ function getAllStartFormulas(winner: unknown): readonly MessageFormula[] {
     },
     {
       case: 'worst',
+      starters: 'all',
       when: `all nodes start and the IDs are in ${worst} order`,
       types: ['ELECTION'],
       text: 'n(n + 1)/2',

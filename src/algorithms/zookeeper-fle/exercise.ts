@@ -4,6 +4,7 @@ import { TO_CRASHED_NODES } from '../shared/countingConventions';
 
 export const exercises: ExerciseDefinitions = {
   default: {
+    algorithmHint: 'FLE is Fast Leader Election, which ZooKeeper’s servers run among themselves.',
     fields: ['down', 'zxids', 'terms'],
     majority: 'agreement',
     conventions: [TO_CRASHED_NODES],

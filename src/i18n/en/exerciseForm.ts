@@ -1,5 +1,6 @@
 /** Texts for the "New exercise" form. */
 export const exerciseFormTexts = {
+  'exercise.intro': 'Enter a textbook question, and Conclave solves it.',
   'exercise.loadFailed': 'The algorithm could not be loaded. Check your connection.',
   'exercise.unsupported':
     'The open exercise has settings or commands that this form lacks, so it was not copied here.',

@@ -43,7 +43,7 @@ export const initialPageTexts = {
 
   'time.roundBack': 'Previous round',
   'time.roundForward': 'Next round',
-  'time.round': 'Round',
+  'time.roundBackShort': 'Back',
   'pace.group': 'Speed',
   'pace.button': 'Speed: {{speed}}',
   'pace.autoTip':
@@ -97,6 +97,9 @@ export const initialPageTexts = {
   'strip.leadsOverThen': '{{node}} was the leader (stale: {{old}})',
   'strip.nobody': 'no leader',
   'strip.nobodyThen': 'no leader',
+  'strip.won': '{{node}} has won; not all nodes know yet',
+  'strip.wonThen': '{{node}} won, then told the others',
+  'strip.wonShort': '{{node}} has won',
   'strip.believes': '{{node}} believes it is the leader',
   'strip.believesThen': '{{node}} believed it was the leader',
   'strip.crowd': '{{count}} leadership periods, too short to display',
@@ -162,6 +165,7 @@ export const initialPageTexts = {
 
   'timeline.tab': 'Timeline',
 
+  'caption.startRounds': 'Press Next round to start the election.',
   'caption.start': 'Press Play to start the simulation.',
   'caption.region': 'Caption',
 

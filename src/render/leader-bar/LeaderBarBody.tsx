@@ -137,6 +137,8 @@ export function LeaderBarBody({ picture, rows, words, countedUs }: LeaderBarBody
   );
 }
 
+const BAND_LABEL_FONT_PX = 15;
+
 /** Renders the text inside the bands. It is drawn above the dimmed future, which would split it. */
 export function LeaderBarBandLabels({ picture, rows, words, atUs }: TimedLayerProps): ReactNode {
   const { t } = words;
@@ -171,6 +173,24 @@ export function LeaderBarBandLabels({ picture, rows, words, atUs }: TimedLayerPr
             </text>
           ),
       )}
+      {picture.gaps.map(({ x, winner, fromUs, toUs }) => {
+        if (winner === undefined) return null;
+        const measure = (text: string): number => estimateTextWidth(text, BAND_LABEL_FONT_PX);
+        const freePx = winner.endX - x - measure(t('strip.nobody')) - 24;
+        const label = [`strip.won${getTenseSuffix(toUs)}`, 'strip.wonShort']
+          .map((key) => t(key, { node: winner.node }))
+          .find((text) => measure(text) <= freePx);
+        return (
+          <text
+            key={`won ${fromUs}`}
+            className="strip__nobody strip__won"
+            x={winner.endX - 6}
+            y={y}
+          >
+            {label}
+          </text>
+        );
+      })}
       {picture.bands.map(
         ({ x, label, said, toUs, rows: shared }, index) =>
           label !== null &&

@@ -26,6 +26,8 @@ export interface MessageFormula {
   readonly case: 'best' | 'worst' | 'upperBound';
   /** The situation that the formula describes, as a phrase such as "all nodes start". */
   readonly when: string;
+  /** How many nodes start the election, if the algorithm has formulas for both cases. */
+  readonly starters?: 'one' | 'all';
   /** The message types that the formula counts. Omitted if it counts all election messages. */
   readonly types?: readonly string[];
   /** The formula in terms of n, such as "2n − 1". */
@@ -38,6 +40,8 @@ export interface MessageFormula {
 export interface ExerciseDefinition {
   /** The variant's name in the form, in the words that a textbook uses. */
   readonly variantLabel?: string;
+  /** A line that explains the algorithm's name in the form. */
+  readonly algorithmHint?: string;
   /** The IDs that the form starts with. Defaults to 1 to 5. */
   readonly exampleIds?: string;
   /** True if the form starts with the highest ID as a leader that has crashed. */

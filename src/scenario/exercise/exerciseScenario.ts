@@ -233,7 +233,8 @@ export function buildExerciseScenario(
 const getScript = ({ commands = [] }: Scenario) =>
   commands.filter(({ origin }) => origin !== 'hand');
 
-function listStarters(scenario: Scenario): readonly NodeId[] {
+/** Lists the nodes that the scenario tells to start the election. */
+export function listStarters(scenario: Scenario): readonly NodeId[] {
   const listed = listStartersByParam(scenario);
   if (listed !== null) return listed;
   return getScript(scenario).flatMap((command) =>

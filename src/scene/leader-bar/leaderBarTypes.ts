@@ -26,6 +26,8 @@ export interface LeaderBarInput {
    */
   readonly frontierUs: Micros;
   readonly widthPx: number;
+  /** True under textbook timing, where announcing the winner takes a visible share of the run. */
+  readonly hasRounds?: boolean;
   /**
    * Returns whether leaders with overlapping periods can each make decisions. Treated as true if
    * omitted.
@@ -88,6 +90,8 @@ export interface LeaderlessGap {
   readonly toUs: Micros | null;
   /** True if there is space for the "no leader" label. */
   readonly said: boolean;
+  /** The node that has won and is announcing it, and where the label that says so ends. */
+  readonly winner?: { readonly node: NodeId; readonly endX: number };
 }
 
 /** A region of the bar where leaders change too quickly to be drawn individually. */

@@ -203,9 +203,17 @@ export function buildSimultaneousLeadersRegions(
 
 export function buildLeaderlessGaps(
   intervals: readonly LeadershipInterval[],
-  { frontierUs, spanUs }: LeaderBarInput,
+  { frontierUs, spanUs, selfBeliefs, hasRounds }: LeaderBarInput,
   x: TimeToPixelScale,
 ): LeaderlessGap[] {
+  const findWinner = (fromUs: Micros, toUs: Micros): Pick<LeaderlessGap, 'winner'> => {
+    const [claim, rival] = selfBeliefs.filter(
+      (one) => one.fromUs < toUs && (one.toUs ?? spanUs) > fromUs,
+    );
+    // A claim from before the gap is a stale leader's, and one that ends inside it has failed.
+    if (!claim || rival || claim.fromUs <= fromUs || (claim.toUs ?? spanUs) < toUs) return {};
+    return { winner: { node: claim.node, endX: x(Math.min(toUs, frontierUs)) } };
+  };
   return intervals
     .filter(({ reigns }) => reigns.length === 0)
     .map(({ fromUs, toUs }) => ({
@@ -214,5 +222,6 @@ export function buildLeaderlessGaps(
       fromUs,
       toUs: toUs < spanUs ? toUs : null,
       said: x(Math.min(toUs, frontierUs)) - x(fromUs) >= NO_LEADER_LABEL_PX,
+      ...(hasRounds === true && findWinner(fromUs, toUs)),
     }));
 }

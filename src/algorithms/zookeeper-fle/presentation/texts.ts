@@ -145,7 +145,7 @@ export const fleEnglishTexts: { readonly [key: string]: string } = {
     'A quorum must vote for the same server. The most recent log wins, and the highest ID breaks ties.',
   ...roles,
   ...messages,
-  'why.joined': 'a majority of the servers joined it',
+  'why.bestVote': 'it has a majority’s best vote (highest epoch, then zxid, then ID)',
   ...why,
   ...panel,
   ...presets,

@@ -265,7 +265,7 @@ export const presentation: Presentation = {
     const { pingEveryUs, syncLimitUs } = params as FleParams;
     return { routineUs: pingEveryUs, detectionUs: syncLimitUs };
   },
-  electedBy: ({ began }) => (began ? null : 'why.joined'),
+  electedBy: ({ began }) => (began ? null : 'why.bestVote'),
   explainNoLeader: getAwaitedQuorum,
   badge: (state) => ({
     word: 'badge.epoch',

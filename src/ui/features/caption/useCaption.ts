@@ -14,7 +14,7 @@ import { isAwaitingAnswer, shouldHideStuckRunWarning } from '../../state/stores/
 import { isLandscapePhone, isSmallPage } from '../../lib/pageWidth';
 import { usePhraseFormatter } from '../../lib/translateCaptions';
 import { useBreakpointMessage } from './useBreakpointMessage';
-import { getStartEvent } from '../../../narration/rounds';
+import { getStartEvent, hasRounds } from '../../../narration/rounds';
 import { useRoundCaption } from './useRoundCaption';
 
 /**
@@ -86,10 +86,11 @@ export function useCaption(maxChars = Infinity): CaptionContent {
     return { ...silent, text: `${stopped} ${say(end.phrase)}`.trim(), when };
   }
   const caption = getCurrentCaption(session, playing, pace);
-  if (caption === null) return { ...silent, text: t('caption.start') };
+  const hint = t(hasRounds(session) ? 'caption.startRounds' : 'caption.start');
+  if (caption === null) return { ...silent, text: hint };
   const { us, keyEvent } = caption;
   const text = `${stopped} ${formatCaptionText(session, caption, say, availableChars)}`.trim();
-  const withHint = `${text} ${t('caption.start')}`;
+  const withHint = `${text} ${hint}`;
   const showsHint =
     !playing &&
     session.playhead.event <= getStartEvent(session) &&

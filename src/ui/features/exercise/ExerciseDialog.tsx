@@ -127,6 +127,7 @@ export function ExerciseDialog(): ReactNode {
         void submit('answer');
       }}
     >
+      <p className="exercise__hint">{t('exercise.intro')}</p>
       {isRunUnsupported && <p className="exercise__hint">{t('exercise.unsupported')}</p>}
       {replaced !== null && (
         <Button
@@ -185,12 +186,14 @@ function AlgorithmFields({ draft }: FieldProps): ReactNode {
   const id = useId();
   const algorithms = listExerciseAlgorithms();
   const variants = algorithms.find((one) => one.id === draft.algorithm)?.variants ?? [];
+  const { algorithmHint } = findExerciseDefinition(draft.algorithm, draft.variant) ?? {};
   return (
     <>
       <ChoiceField
         label={t('exercise.algorithm')}
         options={algorithms.map((one) => ({ value: one.id, label: one.name }))}
         value={draft.algorithm}
+        {...(algorithmHint !== undefined && { hint: algorithmHint })}
         onChange={(algorithm) => editDraft({ ...draft, algorithm, variant: null })}
       />
       {variants.length > 1 && (

@@ -1,38 +1,103 @@
 /**
- * The votes in an exercise. The prediction is collapsed until the answer is shown, because it gives
- * the answer away. It then uses the initial logs, which the winner has overwritten by that time.
+ * The logs and votes in an exercise. The prediction is collapsed until the answer is shown, because it
+ * gives the answer away. It then uses the initial logs, which the winner has overwritten by that time.
  */
 import type { ReactNode } from 'react';
-import { useMemo } from 'react';
+import { useId, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { createSession } from '../../../session/createSession';
-import type { LogRow } from '../../../session/logGrid';
+import type { LogGrid } from '../../../session/logGrid';
+import { readLogGrid } from '../../../session/logGrid';
+import type { RunView } from '../../../session/types';
 import { isAnswerReached } from '../../state/actions/exerciseActions';
 import { useApp } from '../../state/context/appContext';
 import { seekToStart } from '../../state/player/seekToStart';
-import { VotePredictionTable } from './VotePredictionTable';
+import { LogGridTable } from './LogGridTable';
+import { useVotePredictor, VotePredictionTable } from './VotePredictionTable';
 
-export function ExerciseVotes({ rows }: { readonly rows: readonly LogRow[] }): ReactNode {
-  const { t } = useTranslation();
-  const { session } = useApp();
-  const { scenario, algorithm, facts } = session;
-  const world = useMemo(() => {
+const LOG_TIMES = ['start', 'end'] as const;
+
+export function hasInitialLogs({ scenario }: Pick<RunView, 'scenario'>): boolean {
+  return Object.values(scenario.initial?.logs ?? {}).some((log) => log.length > 0);
+}
+
+/** Returns a copy of the open run that stays at the start of the exercise. */
+function useRunAtStart(): RunView {
+  const { scenario, algorithm } = useApp().session;
+  return useMemo(() => {
     const copy = createSession(scenario, algorithm, undefined, () => []);
     seekToStart(copy);
-    return copy.world;
+    return copy;
   }, [scenario, algorithm]);
-  if (algorithm.presentation.logs?.loadVotePredictor === undefined) return null;
+}
+
+/** Lists the servers whose initial logs would let them win, whichever of them runs first. */
+export function PossibleWinners(): ReactNode {
+  const { t } = useTranslation();
+  const start = useRunAtStart();
+  const predictor = useVotePredictor(start.algorithm.presentation.logs?.loadVotePredictor);
+  const canWin = predictor?.canWinNewTerm;
+  if (canWin === undefined) return null;
+  const servers = readLogGrid(start)?.rows.map(({ node }) => node) ?? [];
+  const winners = servers.filter(
+    (node) => start.world.node(node).up && canWin(start.world, servers, node),
+  );
+  return (
+    <p>
+      {t(winners.length > 0 ? 'exerciseAnswer.canWin' : 'exerciseAnswer.noneCanWin', {
+        servers: winners.join(', '),
+      })}
+    </p>
+  );
+}
+
+export function ExerciseLogsAndVotes({ grid }: { readonly grid: LogGrid }): ReactNode {
+  const { t } = useTranslation();
+  const { session } = useApp();
+  const start = useRunAtStart();
+  const group = useId();
+  const [chosen, setChosen] = useState<(typeof LOG_TIMES)[number] | null>(null);
+  const { rows } = grid;
+  const hasVotes =
+    rows.length > 1 && session.algorithm.presentation.logs?.loadVotePredictor !== undefined;
   if (!isAnswerReached(session)) {
     return (
-      <details>
-        <summary>{t('exerciseAnswer.predict')}</summary>
-        <VotePredictionTable rows={rows} />
-      </details>
+      <>
+        <LogGridTable grid={grid} run={session} />
+        {hasVotes && (
+          <details>
+            <summary>{t('exerciseAnswer.predict')}</summary>
+            <VotePredictionTable rows={rows} />
+          </details>
+        )}
+      </>
     );
   }
+  const time = chosen ?? (hasVotes && hasInitialLogs(session) ? 'start' : 'end');
+  const run = time === 'start' ? start : session;
   const candidate =
     rows.find(({ isLeader }) => isLeader)?.node ??
-    facts.findLast((fact) => fact.fact === 'attempt')?.node;
-  const premise = t('exerciseAnswer.initialLogs');
-  return <VotePredictionTable rows={rows} earlier={{ world, candidate, premise }} />;
+    session.facts.findLast((fact) => fact.fact === 'attempt')?.node;
+  const premise = t(`exerciseAnswer.initialLogs.${time}`);
+  return (
+    <>
+      <div className="logs__times" role="radiogroup" aria-label={t('exerciseAnswer.logTime')}>
+        {LOG_TIMES.map((one) => (
+          <label key={one}>
+            <input
+              type="radio"
+              name={group}
+              checked={one === time}
+              onChange={() => setChosen(one)}
+            />
+            {t(`exerciseAnswer.logTime.${one}`)}
+          </label>
+        ))}
+      </div>
+      <LogGridTable grid={readLogGrid(run) ?? grid} run={run} />
+      {hasVotes && (
+        <VotePredictionTable rows={rows} earlier={{ world: start.world, candidate, premise }} />
+      )}
+    </>
+  );
 }

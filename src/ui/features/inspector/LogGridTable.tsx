@@ -5,8 +5,8 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { LogCell, LogGrid, LogRow } from '../../../session/logGrid';
 import { listLogCells } from '../../../session/logGrid';
+import type { RunView } from '../../../session/types';
 import { Button } from '../../components/Button';
-import { useApp } from '../../state/context/appContext';
 import { getLeaderStatus } from './leaderStatus';
 import { getTermTintStyle } from '../../lib/termTint';
 
@@ -39,9 +39,15 @@ function countColumns(grid: LogGrid, last: number): number {
   );
 }
 
-export function LogGridTable({ grid }: { readonly grid: LogGrid }): ReactNode {
+/** `run` is the run from which `grid` was read. */
+export function LogGridTable({
+  grid,
+  run,
+}: {
+  readonly grid: LogGrid;
+  readonly run: RunView;
+}): ReactNode {
   const { t } = useTranslation();
-  const { session } = useApp();
   const { unit, rows, lastIndex } = grid;
   /** The first visible index, or null to follow the end of the logs. */
   const [chosenFirst, setChosenFirst] = useState<number | null>(null);
@@ -51,7 +57,7 @@ export function LogGridTable({ grid }: { readonly grid: LogGrid }): ReactNode {
   const last = first + columns - 1;
   const scrollTo = (index: number): void =>
     setChosenFirst(index >= maxFirst ? null : Math.max(1, index));
-  const { stale } = getLeaderStatus(session);
+  const { stale } = getLeaderStatus(run);
   const getStatus = ({ node, isUp, isLeader }: LogRow): RowStatus => {
     if (!isLeader) return isUp ? null : 'down';
     return stale.some((claim) => claim.node === node) ? 'staleLeader' : 'leader';

@@ -25,6 +25,7 @@ import {
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { comparisonStore } from '../../state/context/comparisonStore';
 import { ActionButton } from '../actions/ActionButton';
+import { hasInitialLogs, PossibleWinners } from './ExerciseVotes';
 import './overviewAnswer.css';
 
 export function OverviewAnswer(): ReactNode {
@@ -54,7 +55,7 @@ export function OverviewAnswer(): ReactNode {
             action="exercise"
             label={t('exerciseAnswer.edit')}
             showLabel
-            className="button--outlined"
+            className="button--outlined exercise-answer__edit"
           />
         )}
         {!isInLesson && answer !== null && (
@@ -81,8 +82,9 @@ function Question(): ReactNode {
 
 function Outcome({ answer }: { readonly answer: ExerciseAnswer }): ReactNode {
   const { t } = useTranslation();
+  const { session } = useApp();
   const { winner, noWinnerReason, votes, isFinal } = answer;
-  const logOutcome = describeOverwrittenEntries(useApp().session).join(' ');
+  const logOutcome = describeOverwrittenEntries(session).join(' ');
   const Icon = winner === null ? CircleDashed : Crown;
   // The reason already names the voters of a single losing candidate.
   const shownVotes = winner === null && votes.length === 1 ? [] : votes;
@@ -104,6 +106,7 @@ function Outcome({ answer }: { readonly answer: ExerciseAnswer }): ReactNode {
             })}
           </p>
         ))}
+        {hasInitialLogs(session) && <PossibleWinners />}
         {logOutcome !== '' && <p>{logOutcome}</p>}
         {!isFinal && <p>{t('exerciseAnswer.incomplete')}</p>}
       </div>
@@ -134,6 +137,13 @@ function Counts(props: { readonly counts: ExerciseCounts; readonly isFinal: bool
               <td>{format(count)}</td>
             </tr>
           ))}
+          {leftOut.length > 0 && (
+            <tr>
+              <td colSpan={2} className="exercise-answer__note">
+                {t('exerciseAnswer.uncounted', { list: leftOut.join(', ') })}
+              </td>
+            </tr>
+          )}
           <tr className="overview__total">
             <th scope="row">
               {t(props.isFinal ? 'exerciseAnswer.time' : 'exerciseAnswer.timeSoFar')}
@@ -142,11 +152,6 @@ function Counts(props: { readonly counts: ExerciseCounts; readonly isFinal: bool
           </tr>
         </tbody>
       </table>
-      {leftOut.length > 0 && (
-        <p className="exercise-answer__note">
-          {t('exerciseAnswer.uncounted', { list: leftOut.join(', ') })}
-        </p>
-      )}
     </>
   );
 }

@@ -1,8 +1,11 @@
 /** The Overview's section on the best and worst case message counts, evaluated for this cluster. */
 import type { ReactNode } from 'react';
+import { Fragment } from 'react';
 import { useTranslation } from 'react-i18next';
 import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { hasRounds } from '../../../narration/rounds';
+import { listStarters } from '../../../scenario/exercise/exerciseScenario';
+import type { EvaluatedFormula } from '../../../session/exerciseAnswer';
 import { listFormulas } from '../../../session/exerciseAnswer';
 import { isAnswerReached } from '../../state/actions/exerciseActions';
 import { useApp, useSessionTick } from '../../state/context/appContext';
@@ -17,27 +20,45 @@ export function OverviewFormulas(): ReactNode {
   const { session } = useApp();
   useSessionTick();
   const isExercise = hasRounds(session);
-  const formulas = listFormulas(session.scenario);
+  const starters = listStarters(session.scenario).length;
+  const getFit = (one: EvaluatedFormula): number =>
+    Number(one.starters === (starters > 1 ? 'all' : 'one'));
+  const formulas = listFormulas(session.scenario).toSorted((a, b) => getFit(b) - getFit(a));
   const isShown = isExercise
     ? isAnswerReached(session)
     : formulas.some((one) => one.case !== 'best');
   if (!isShown || formulas[0] === undefined) return null;
+  const { n } = formulas[0];
+  const formatHeading = (one: EvaluatedFormula): string =>
+    t(one.starters ? `formulas.group.${one.starters}` : 'formulas.group', {
+      counts: t(one.types ? 'formulas.someTypes' : 'formulas.allTypes', { counts: one.counts }),
+    });
   return (
     <details className="formulas" open={isExercise}>
       <summary>
-        <h3>{t('formulas.title', { n: formulas[0].n })}</h3>
+        <h3>{t('formulas.title', { n })}</h3>
       </summary>
-      <dl>
-        {formulas.map(({ case: kind, when, counts, text, value }) => (
-          <div key={when + kind}>
-            <dt>{t(`formulas.${kind}`)}</dt>
-            <dd className="formulas__value">
-              {text} = <b>{formatNumber(value, 0, i18n.language)}</b>
-            </dd>
-            <dd className="formulas__condition">{t('formulas.condition', { counts, when })}</dd>
-          </div>
-        ))}
-      </dl>
+      {isExercise && formulas[0].starters && starters > 1 && starters < n && (
+        <p className="exercise-answer__note">{t('formulas.someStart', { count: starters, n })}</p>
+      )}
+      {[...new Set(formulas.map(formatHeading))].map((heading) => (
+        <Fragment key={heading}>
+          <h4>{heading}</h4>
+          <dl>
+            {formulas
+              .filter((one) => formatHeading(one) === heading)
+              .map(({ case: kind, when, text, value }) => (
+                <div key={kind}>
+                  <dt>{t(`formulas.${kind}`)}</dt>
+                  <dd className="formulas__value">
+                    {text} = <b>{formatNumber(value, 0, i18n.language)}</b>
+                  </dd>
+                  <dd className="formulas__condition">{t('formulas.condition', { when })}</dd>
+                </div>
+              ))}
+          </dl>
+        </Fragment>
+      ))}
       {!isExercise && <p className="exercise-answer__note">{t('formulas.realistic')}</p>}
     </details>
   );

@@ -7,7 +7,7 @@ import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { hasRounds } from '../../../narration/rounds';
 import { haveLogsDiverged, readLogGrid } from '../../../session/logGrid';
 import { useApp, useSessionTick } from '../../state/context/appContext';
-import { ExerciseVotes } from './ExerciseVotes';
+import { ExerciseLogsAndVotes, hasInitialLogs } from './ExerciseVotes';
 import { LogGridTable } from './LogGridTable';
 import { VotePredictionTable } from './VotePredictionTable';
 import './logGrid.css';
@@ -23,9 +23,7 @@ export function OverviewLogs({ children }: { readonly children: ReactNode }): Re
   const { t } = useTranslation();
   const { session } = useApp();
   useSessionTick();
-  const [isProminent, setProminent] = useState(() =>
-    Object.values(session.scenario.initial?.logs ?? {}).some((log) => log.length > 0),
-  );
+  const [isProminent, setProminent] = useState(() => hasInitialLogs(session));
   /** Whether the user opened or closed the section, or null if they did neither. */
   const [choice, setChoice] = useState<boolean | null>(null);
   const { world } = session;
@@ -35,7 +33,7 @@ export function OverviewLogs({ children }: { readonly children: ReactNode }): Re
     if (areCandidates && haveLogsDiverged(grid, world)) setProminent(true);
   }
   const isOpen = choice ?? isProminent;
-  const Votes = hasRounds(session) ? ExerciseVotes : VotePredictionTable;
+  const isExercise = hasRounds(session);
   const others = <Fragment key="others">{children}</Fragment>;
   const logs = grid !== null && (grid.lastIndex > 0 || isOpen) && (
     <details key="logs" className="logs" open={isOpen}>
@@ -48,8 +46,9 @@ export function OverviewLogs({ children }: { readonly children: ReactNode }): Re
         <h3>{t('logs.title')}</h3>
         {!isOpen && <span>{t('logs.length', { count: grid.lastIndex })}</span>}
       </summary>
-      {isOpen && <LogGridTable grid={grid} />}
-      {isOpen && grid.rows.length > 1 && <Votes rows={grid.rows} />}
+      {isOpen && isExercise && <ExerciseLogsAndVotes grid={grid} />}
+      {isOpen && !isExercise && <LogGridTable grid={grid} run={session} />}
+      {isOpen && !isExercise && grid.rows.length > 1 && <VotePredictionTable rows={grid.rows} />}
     </details>
   );
   return isProminent ? [logs, others] : [others, logs];

@@ -7,6 +7,8 @@ import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { NodeId, NodeView } from '../../../engine/protocol';
+import { hasRounds } from '../../../narration/rounds';
+import { listStarters } from '../../../scenario/exercise/exerciseScenario';
 import { toggleNodeSelection } from '../../state/actions/clusterShortcutHandlers';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
@@ -68,10 +70,16 @@ function NodeGrid(props: { readonly table: NodeTable; readonly isOnlyKind: boole
   ];
   const { leaders, stale } = getLeaderStatus(session);
   const isLeader = (id: NodeId): boolean => leaders.some(({ node }) => node === id);
+  // In an exercise, "starting" would read as "starts the election".
+  const describeBeforeStart = (id: NodeId): string => {
+    if (!hasRounds(session)) return t('stage.node.starting');
+    const isInitiator = listStarters(session.scenario).includes(id);
+    return t(isInitiator ? 'exerciseAnswer.initiator' : 'exerciseAnswer.idle');
+  };
   const describeRole = ({ id, up, paused, role }: NodeView): string => {
     if (!up) return t('overview.crashed');
     const key = roles[role]?.word;
-    const name = key === undefined ? t('stage.node.starting') : translate(key);
+    const name = key === undefined ? describeBeforeStart(id) : translate(key);
     if (paused) return t('overview.paused', { role: name });
     return stale.some(({ node }) => node === id) ? t('overview.staleRole', { role: name }) : name;
   };

@@ -16,7 +16,7 @@ import type { LogRow } from '../../../session/logGrid';
 import { useApp } from '../../state/context/appContext';
 
 /** Returns the predictor once it has loaded. A failure to load goes to the error boundary. */
-function useVotePredictor(load: LogPresentation['loadVotePredictor']): VotePredictor | null {
+export function useVotePredictor(load: LogPresentation['loadVotePredictor']): VotePredictor | null {
   const [predictor, setPredictor] = useState<VotePredictor | null>(null);
   useEffect(() => {
     load?.().then(

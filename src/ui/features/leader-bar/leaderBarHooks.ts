@@ -112,6 +112,7 @@ export function useLeaderBarLayout(spanUs: number, widthPx: number): LeaderBarLa
       spanUs,
       frontierUs: session.frontier.us,
       widthPx,
+      hasRounds: hasRounds(session),
       nodes: session.world.candidates,
     });
   }, [session, changeKey, spanUs, widthPx]);

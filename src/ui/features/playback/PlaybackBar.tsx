@@ -103,14 +103,17 @@ export function PlaybackClock(): ReactNode {
   );
 }
 
+/** Under textbook timing, rounds replace both single events and key events. */
 export function PlaybackButtons(): ReactNode {
-  const { stores } = useApp();
+  const { stores, session } = useApp();
   const { t } = useTranslation();
+  useStore(stores.player, (state) => state.opened);
+  const hasKeyEvents = !hasRounds(session);
   const playing = useStore(stores.player, (state) => state.playing);
   const loops = useStore(stores.time, ({ loop }) => loop.fromUs !== null && loop.toUs !== null);
   return (
     <div className="transport__group transport__time" role="group" aria-label={t('time.controls')}>
-      <ActionButton action="beatBack" />
+      {hasKeyEvents && <ActionButton action="beatBack" />}
       <StepButton direction="Back" />
       <ActionButton
         action="toggle"
@@ -121,7 +124,7 @@ export function PlaybackButtons(): ReactNode {
         {...((playing || loops) && { disabledReason: null })}
       />
       <StepButton direction="Forward" />
-      <ActionButton action="beatForward" />
+      {hasKeyEvents && <ActionButton action="beatForward" />}
     </div>
   );
 }
@@ -139,7 +142,11 @@ function StepButton({ direction }: { readonly direction: 'Back' | 'Forward' }): 
       action={`story${direction}`}
       icon={icon}
       label={t(`time.round${direction}`)}
-      iconLabel={t('time.round')}
+      iconLabel={t('time.roundBackShort')}
+      {...(direction === 'Forward' && {
+        showLabel: true,
+        className: 'button--outlined transport__round',
+      })}
       disabledReason={reason === null ? null : t(reason)}
     />
   );

@@ -4,6 +4,7 @@ import { useEffect, useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { MAX_NODES } from '../../../scenario/limits';
+import { isSmallPage } from '../../lib/pageWidth';
 import type { DialogId } from '../../state/stores/globalUiStore';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { useApp } from '../../state/context/appContext';
@@ -34,7 +35,11 @@ export function AlgorithmPicker(): ReactNode {
   useStore(stores.player, (state) => state.opened);
   const { scenario, algorithm } = session;
   const running = scenario.params?.['variant'] ?? algorithm.variantNames[0];
-  const variant = typeof running === 'string' ? `: ${running}` : '';
+  // A phone has no room for the variant.
+  const variant =
+    typeof running === 'string' && !isSmallPage()
+      ? `: ${running.replaceAll(/\b[a-z]/g, (letter) => letter.toUpperCase())}`
+      : '';
   return (
     <select
       className="field"
