@@ -122,7 +122,8 @@ describe('the narration text catalog', () => {
     const all = Object.entries(narrationTexts);
     expect(all.filter(([, text]) => text.includes('!'))).toEqual([]);
     expect(all.filter(([, text]) => text.replaceAll(/\{\{\w+\}\}/g, '').match(/[{}]/))).toEqual([]);
-    const sentences = all.filter(([key]) => !/^(node|pace|why)[A-Z]/.test(key));
+    // Keys with these prefixes are labels, or clauses from which sentences are built.
+    const sentences = all.filter(([key]) => !/^(node|pace|why|round)[A-Z]/.test(key));
     expect(sentences.filter(([, text]) => !/(\.|\}\})$/.test(text))).toEqual([]);
     const attemptTemplates = all.filter(([key]) => key.endsWith('In') && key !== 'In');
     expect(attemptTemplates.filter(([, text]) => !text.includes('{{word}} {{attempt}}'))).toEqual(

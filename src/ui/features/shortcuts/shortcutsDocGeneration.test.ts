@@ -27,6 +27,7 @@ it('lists every shortcut in the docs', async () => {
     '',
     'Press `?` on the page to see this list, along with mouse and touch gestures. You can turn off single-key shortcuts there.',
     'The [teaching guide](teaching.md#presenting) lists the shortcuts for presentation mode.',
+    'Under textbook timing, `←`, `→` and the step buttons move by one [round](teaching.md#rounds). `,` and `.` still move by one event.',
     ...GROUPS.flatMap((group) => [
       '',
       `## ${dialogTexts[`keys.${group}`]}`,
