@@ -83,7 +83,7 @@ function createScenarioItem(example: ExampleScenario, t: TFunction): LibraryScen
       names: [
         ...getSearchNames(owner.id),
         ...(isWorkload ? [] : getVariantSearchNames(example, 'variantNames')),
-        citation?.author ?? '',
+        ...(citation ? [citation.author] : []),
       ],
       qualifiers: isWorkload ? [] : getVariantSearchNames(example, 'variantBooks'),
       title: isFromOtherAuthor ? [title, citation.author] : [title],
