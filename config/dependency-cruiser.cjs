@@ -64,6 +64,14 @@ const ALLOWED_IMPORTS = {
     internal: [SHARED_TYPES, REGISTRY, ...modulePaths('engine', 'workloads', 'lib')],
     packages: ['zod', 'fflate', 'jsonc-parser'],
   },
+  programs: {
+    internal: [SHARED_TYPES, ...modulePaths('engine', 'sdk', 'scenario', 'lib')],
+    packages: [
+      'quickjs-emscripten-core',
+      '@jitl/quickjs-singlefile-browser-release-sync',
+      'sucrase',
+    ],
+  },
   session: {
     internal: [SHARED_TYPES, ...modulePaths('engine', 'scenario', 'properties', 'lib')],
     packages: [],
@@ -119,7 +127,7 @@ const ALLOWED_IMPORTS = {
       SHARED_TYPES,
       REGISTRY,
       ...modulePaths('lib', 'workloads', 'properties', 'scenario', 'session', 'lab', 'narration'),
-      ...modulePaths('scene', 'render', 'export', 'lessons', 'i18n', 'styles'),
+      ...modulePaths('scene', 'render', 'export', 'lessons', 'i18n', 'styles', 'programs'),
     ],
     packages: null,
   },
@@ -136,7 +144,8 @@ const ALLOWED_IMPORTS = {
         'properties',
         'workloads',
       ),
-      ...modulePaths('export', 'fuzz'),
+      ...modulePaths('export', 'fuzz', 'programs'),
+      '^src/lib/programError\\.ts$',
     ],
     packages: ['commander', 'uqr'],
   },
@@ -144,7 +153,7 @@ const ALLOWED_IMPORTS = {
 
 /** Tests of these modules set up complete runs, so they may import any module that does not need a DOM. */
 const HEADLESS_MODULES =
-  'sdk|algorithms|workloads|properties|scenario|session|lab|fuzz|narration|scene|lessons|cli|tests';
+  'sdk|algorithms|workloads|properties|scenario|programs|session|lab|fuzz|narration|scene|lessons|cli|tests';
 const HEADLESS_PATHS = [
   modulePath('lib'),
   modulePath('engine'),

@@ -8,7 +8,7 @@ import { defineConfig } from 'oxlint';
 
 /** Modules that determine the outcome of a run. They must give bit-identical results in every JavaScript engine. */
 const DETERMINISTIC_MODULES =
-  'lib,engine,sdk,algorithms,workloads,properties,scenario,session,lab,fuzz'.split(',');
+  'lib,engine,sdk,algorithms,workloads,properties,scenario,programs,session,lab,fuzz'.split(',');
 /** Adds the modules that only draw or describe a run. They are pure too, but may use inexact math such as `Math.sin`. */
 const PURE_MODULES = [...DETERMINISTIC_MODULES, 'narration', 'scene', 'lessons'];
 const TESTS = ['**/*.test.{ts,tsx}', '**/testing/**', '**/tests/**'];
@@ -195,6 +195,8 @@ export default defineConfig({
   categories: { correctness: 'error' },
   options: { typeAware: true, reportUnusedDisableDirectives: 'error' },
   env: { builtin: true },
+  // Users' programs, which follow their own API.
+  ignorePatterns: ['**/examples/programs/**'],
   rules: {
     ...Object.fromEntries(RECOMMENDED.map((rule) => [rule, 'error'])),
     ...Object.fromEntries(DISABLED.map((rule) => [rule, 'off'])),
@@ -291,7 +293,12 @@ export default defineConfig({
     },
     {
       // Tools require a default export from these files.
-      files: ['**/*.config.{ts,js}', 'src/lib/alea.d.ts', 'scripts/lib/restrictedSyntax.mjs'],
+      files: [
+        '**/*.config.{ts,js}',
+        'src/lib/alea.d.ts',
+        'src/programs/rawImports.d.ts',
+        'scripts/lib/restrictedSyntax.mjs',
+      ],
       rules: { ...restrictSyntax(NO_MARKUP), 'typescript/consistent-type-imports': 'off' },
     },
   ].map(anchorAtRoot),

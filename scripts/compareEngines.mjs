@@ -138,7 +138,8 @@ async function servePage() {
       return void response.writeHead(404).end();
     try {
       const body = readFileSync(file);
-      const policy = "default-src 'none'; script-src 'self'; worker-src 'self'; img-src data:";
+      const policy =
+        "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; worker-src 'self'; img-src data:";
       response
         .writeHead(200, { 'Content-Type': type, 'Content-Security-Policy': policy })
         .end(body);

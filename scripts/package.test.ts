@@ -112,9 +112,9 @@ describe('the single-file build', () => {
 
   it('allows no unsafe source and no host', () => {
     expect(buildSingleFilePolicy('a', 'b')).toMatch(
-      /^default-src 'none'; script-src 'sha256-[^ ]+'; /,
+      /^default-src 'none'; script-src 'sha256-[^ ]+' 'wasm-unsafe-eval'; /,
     );
-    expect(buildSingleFilePolicy('a', 'b')).not.toMatch(/unsafe|https?:|\*|'self'/);
+    expect(buildSingleFilePolicy('a', 'b')).not.toMatch(/(?<!'wasm-)unsafe|https?:|\*|'self'/);
   });
 
   it('throws if the template lacks an element to replace', () => {

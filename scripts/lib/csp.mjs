@@ -55,7 +55,8 @@ export function buildPagePolicy() {
   const styles = hashReactAriaStyles().map((hash) => `'${hash}'`);
   return [
     "default-src 'none'",
-    "script-src 'self'",
+    // WebAssembly runs the sandbox for users' programs. JavaScript's eval stays blocked.
+    "script-src 'self' 'wasm-unsafe-eval'",
     `style-src 'self' ${styles.join(' ')}`,
     "img-src 'self' blob:",
     "font-src 'self'",

@@ -3,6 +3,7 @@ export const LONG_TESTS = [
   'scripts/scriptErrors.test.ts',
   'scripts/docs.test.ts',
   'scripts/compareEngines.test.ts',
+  'src/programs/programErrors.test.ts',
   'src/algorithms/conformance.test.ts',
   'src/algorithms/ruleConformance.test.ts',
   'src/cli/batchStatisticsSubcommand.test.ts',

@@ -27,6 +27,7 @@ const APP_SOURCES = [
 /** The inputs of the CLI and library bundles. */
 export const CLI_SOURCES = [
   'src',
+  'examples/programs',
   'package.json',
   'scripts/lib/bundle.mjs',
   'scripts/lib/licenses.mjs',

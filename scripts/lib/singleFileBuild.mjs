@@ -34,7 +34,7 @@ export function buildSingleFilePolicy(script, style) {
   const styleHashes = hashReactAriaStyles().map((hash) => `'${hash}'`);
   return [
     "default-src 'none'",
-    `script-src ${computeCspHash(script)}`,
+    `script-src ${computeCspHash(script)} 'wasm-unsafe-eval'`,
     `style-src ${[computeCspHash(style), ...styleHashes].join(' ')}`,
     'img-src data: blob:',
     'font-src data:',

@@ -100,7 +100,7 @@ export async function runBatchStatisticsCommand(args: CliArgs, io: CliIo): Promi
     options['shard'],
   );
   const requested = parseElectionOption(options['election']);
-  const loaded = await loadScenarioInput(source, io);
+  const loaded = await loadScenarioInput(source, io, options);
   const { algorithm } = loaded;
   const shifted = flags.has('vary')
     ? withRandomFaultOffset(
@@ -118,7 +118,7 @@ export async function runBatchStatisticsCommand(args: CliArgs, io: CliIo): Promi
   const sink = options['csv'] === undefined ? null : await openOutputFile(options['csv'], io);
   const election = requested ?? getDefaultElectionToMeasure(scenario);
   const properties = flags.has('claims') && {
-    properties: await loadProperties(algorithm.id, algorithm.workload?.id),
+    properties: await loadProperties(algorithm),
   };
   const order = { scenario, runs, firstSeed, election, ...properties };
   const { report, stopped } = await runBatchExperiment(

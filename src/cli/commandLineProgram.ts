@@ -4,11 +4,17 @@
  */
 import { Command, CommanderError } from 'commander';
 import { version } from '../../package.json';
+import { ProgramError } from '../lib/programError';
 import type { CliArgs } from './optionParsing';
 import { parseChoiceOption, formatDidYouMean } from './optionParsing';
 import { INSTALLED_PROGRAM_NAME, getProgramName } from './programName';
 import type { ExitCode } from './exitCodesAndErrors';
-import { EXIT_CODES, CliError, createUsageError } from './exitCodesAndErrors';
+import {
+  EXIT_CODES,
+  CliError,
+  createUsageError,
+  formatProgramErrorLines,
+} from './exitCodesAndErrors';
 import type { CliIo } from './stdioAndFileAccess';
 import type { EnvironmentVariables } from './optionsSwallowedByNpm';
 import { reconstructCommandLine } from './optionsSwallowedByNpm';
@@ -32,7 +38,7 @@ Exit codes:
    1  usage error                        13  run is not reproducible
    2  invalid scenario, lesson or link   14  coverage gap or faulty lesson scene
   10  internal error                     15  run stopped at a resource limit
-  11  safety violation`;
+  11  safety violation                   16  error in a program`;
 
 function formatExamples(examples: readonly string[]): string {
   return ['', 'Examples:', ...examples.map((example) => `  ${getProgramName()} ${example}`)].join(
@@ -216,12 +222,21 @@ export async function runCommandLine(
   try {
     return await dispatch(argv, io, env);
   } catch (thrown) {
-    if (thrown instanceof CliError) {
-      for (const line of thrown.lines) io.log(line);
-      return thrown.code;
-    }
-    io.log(`Internal error: ${thrown instanceof Error ? thrown.message : String(thrown)}`);
-    if (thrown instanceof Error && thrown.stack !== undefined) io.log(thrown.stack);
-    return EXIT_CODES.crash;
+    return reportError(thrown, io);
   }
+}
+
+/** Prints an error that ended a subcommand, and returns its exit code. */
+export function reportError(thrown: unknown, io: CliIo): ExitCode {
+  if (thrown instanceof CliError) {
+    for (const line of thrown.lines) io.log(line);
+    return thrown.code;
+  }
+  if (thrown instanceof ProgramError) {
+    for (const line of formatProgramErrorLines(thrown.details)) io.log(line);
+    return EXIT_CODES.program;
+  }
+  io.log(`Internal error: ${thrown instanceof Error ? thrown.message : String(thrown)}`);
+  if (thrown instanceof Error && thrown.stack !== undefined) io.log(thrown.stack);
+  return EXIT_CODES.crash;
 }

@@ -123,7 +123,7 @@ export async function runCompareCommand(args: CliArgs, io: CliIo): Promise<ExitC
   );
   const { workers, ...seeds } = parseBatchRunOptions('compare', options);
   const loaded: LoadedScenario[] = [];
-  for (const source of given) loaded.push(await loadScenarioInput(source, io));
+  for (const source of given) loaded.push(await loadScenarioInput(source, io, options));
   const algorithms = loaded.map(({ algorithm }) => algorithm);
   const scenarios = copyFaultsFromFirstScenario(
     loaded.map((one, index) => chooseStart(one, loaded[0] ?? one, names[index] ?? '', io)),

@@ -2,7 +2,10 @@
  * The exit codes of the CLI, and the errors that end a subcommand with a code and a message on
  * stderr.
  */
+import { formatProgramError } from '../lib/programError';
+import type { ProgramErrorDetails } from '../lib/programError';
 import type { Problem } from '../scenario/types';
+import { stripControlCharacters } from './terminalFormatting';
 
 export const EXIT_CODES = {
   fine: 0,
@@ -21,6 +24,8 @@ export const EXIT_CODES = {
   weak: 14,
   /** A run reached the limit on events or messages. */
   budget: 15,
+  /** A user's program has an error. */
+  program: 16,
 } as const;
 
 export type ExitCode = (typeof EXIT_CODES)[keyof typeof EXIT_CODES];
@@ -64,4 +69,12 @@ export function createInvalidInputError(
     `${source} cannot be ${action}${count}:`,
     ...problems.map((problem) => `  ${formatValidationProblem(problem)}`),
   ]);
+}
+
+/** Describes an error in a user's program, with its hint and the output of the event that failed. */
+export function formatProgramErrorLines(details: ProgramErrorDetails): string[] {
+  const { event, atMs, hint, logs = [] } = details;
+  const when = event === undefined ? '' : ` in event ${event}, at ${atMs} ms`;
+  const lines = [formatProgramError(details), hint, ...logs.map((line) => `log: ${line}`)];
+  return [`Program error${when}:`, ...lines.map((line) => `  ${stripControlCharacters(line)}`)];
 }

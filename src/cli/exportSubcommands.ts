@@ -22,7 +22,12 @@ import type { Session } from '../session/types';
 import type { CliArgs } from './optionParsing';
 import { parseNumberOption, parseChoiceOption } from './optionParsing';
 import type { ExitCode } from './exitCodesAndErrors';
-import { EXIT_CODES, CliError, createUsageError } from './exitCodesAndErrors';
+import {
+  EXIT_CODES,
+  CliError,
+  createUsageError,
+  formatProgramErrorLines,
+} from './exitCodesAndErrors';
 import type { CliIo } from './stdioAndFileAccess';
 import { verifyLinkReproducesRun } from './verifyLinkReproducesRun';
 import { applySeedAndEndTimeOptions } from './runSubcommand';
@@ -70,9 +75,9 @@ interface OpenedRun {
 /** Runs the scenario to its end and moves the playhead to the position to export. */
 async function openRun({ given, options }: CliArgs, io: CliIo): Promise<OpenedRun> {
   const [source = ''] = given;
-  const loaded = await loadScenarioInput(source, io);
+  const loaded = await loadScenarioInput(source, io, options);
   const scenario = applySeedAndEndTimeOptions(loaded, options);
-  await loadProperties(loaded.algorithm.id, loaded.algorithm.workload?.id);
+  await loadProperties(loaded.algorithm);
   enableScenarioHighlights(findHighlightEvent);
   const session = runToEnd(scenario, loaded.algorithm);
   positionPlayhead(session, loaded, options);
@@ -81,6 +86,13 @@ async function openRun({ given, options }: CliArgs, io: CliIo): Promise<OpenedRu
     throw new CliError(EXIT_CODES.crash, [`Internal error at ${us / 1000} ms: ${detail}`]);
   }
   const isSame = options['seed'] !== undefined || verifyLinkReproducesRun(loaded, io);
+  const programError = session.ended?.programError;
+  if (programError !== undefined) {
+    // The events before the error are still exported.
+    for (const line of formatProgramErrorLines(programError)) io.log(line);
+    if (session.frontier.us === 0) throw new CliError(EXIT_CODES.program, []);
+    return { session, code: EXIT_CODES.program };
+  }
   return { session, code: isSame ? EXIT_CODES.fine : EXIT_CODES.nondeterminism };
 }
 

@@ -4,6 +4,7 @@
  */
 import type { Problem, Scenario } from '../scenario/types';
 import type { Summary } from '../session/runSummary';
+import { allowAllPrograms } from '../programs/allowPrograms';
 import { loadProperties } from '../properties/registry';
 import {
   loadScenarioDocument,
@@ -18,6 +19,8 @@ import { formatValidationProblem } from './exitCodesAndErrors';
 import type { TraceEvent } from '../session/traceJsonExport';
 import { iterateTraceEvents } from '../session/traceJsonExport';
 
+export type { Id, Json, Node, Program, State } from '../programs/api';
+export type { ProgramErrorDetails } from '../lib/programError';
 export type { Problem, Scenario, Summary, TraceEvent };
 
 export interface RunOptions {
@@ -54,6 +57,7 @@ export async function run(
   source: Scenario | string,
   { seed, untilMs, onEvent }: RunOptions = {},
 ): Promise<Summary> {
+  allowAllPrograms();
   const loaded = await open(source);
   if (!loaded.ok) throw new Refused(loaded.problems);
   const { scenario, algorithm } = loaded.value;
@@ -64,7 +68,7 @@ export async function run(
   };
   const checked = validateScenario(withOverrides, algorithm, 'link');
   if (!checked.ok) throw new Refused(checked.problems);
-  await loadProperties(algorithm.id, algorithm.workload?.id);
+  await loadProperties(algorithm);
   const session = runToEnd(checked.value, algorithm);
   if (onEvent !== undefined) for (const event of iterateTraceEvents(session)) onEvent(event);
   return buildRunSummary(session);

@@ -17,6 +17,11 @@ import {
   looksLikeScenarioLink,
 } from '../scenario/loadScenario';
 import { findVersionWarning } from '../scenario/versionWarning';
+import { ProgramError } from '../lib/programError';
+import { PROGRAM_EXAMPLES } from '../programs/examples';
+import { PROGRAM_ALGORITHM_ID } from '../scenario/programPolicy';
+import { loadProgramScenario } from './loadProgramScenario';
+import type { CliArgs } from './optionParsing';
 import type { CliIo } from './stdioAndFileAccess';
 import { getProgramName } from './programName';
 import {
@@ -124,7 +129,23 @@ export function createInputNotFoundError(
   ]);
 }
 
-async function load(source: string, io: CliIo): Promise<Result<LoadedScenario>> {
+/** Reads a program file, or an example such as `custom/bully`. Returns null if `source` names neither. */
+export async function readProgramSource(source: string, io: CliIo): Promise<string | null> {
+  if (looksLikeScenarioLink(source)) return null;
+  if (/\.m?[jt]s$/i.test(source)) return readValidatedInputText(source, io);
+  const example = Object.entries(PROGRAM_EXAMPLES).find(
+    ([name]) => source === `${PROGRAM_ALGORITHM_ID}/${name}`,
+  );
+  return example?.[1] ?? null;
+}
+
+async function load(source: string, io: CliIo, nodes?: string): Promise<Result<LoadedScenario>> {
+  const program = await readProgramSource(source, io);
+  if (program !== null) return loadProgramScenario(program, nodes);
+  if (nodes !== undefined)
+    io.log(
+      `Note: --nodes applies only to programs. ${getSourceLabel(source)} keeps its own nodes.`,
+    );
   if (looksLikeScenarioLink(source)) return loadScenarioLink(source);
   const text = await readFileIfExists(source, io);
   if (text !== null) return loadScenarioText(text);
@@ -157,8 +178,14 @@ export async function loadLessonInput(source: string, io: CliIo): Promise<Loaded
 }
 
 /** Loads a scenario and prints its notes to stderr. Throws `CliError` if it cannot be loaded. */
-export async function loadScenarioInput(source: string, io: CliIo): Promise<LoadedScenario> {
-  const loaded = await load(source, io);
+export async function loadScenarioInput(
+  source: string,
+  io: CliIo,
+  { nodes }: CliArgs['options'] = {},
+): Promise<LoadedScenario> {
+  const loaded = await load(source, io, nodes);
+  const programError = loaded.ok ? undefined : loaded.problems[0]?.programError;
+  if (programError !== undefined) throw new ProgramError(programError);
   if (!loaded.ok) throw createInvalidInputError(getSourceLabel(source), loaded.problems);
   const warning = findVersionWarning(loaded.value);
   if (warning !== null)

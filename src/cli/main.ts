@@ -13,15 +13,15 @@ if (isPoolWorkerThread()) {
 
   // Imported lazily, because worker threads do not need the subcommands and would start more
   // slowly.
-  const [{ runCommandLine }, { createProcessIo }] = await Promise.all([
-    import('./commandLineProgram'),
+  const [{ runGuardedCommandLine }, { createProcessIo }] = await Promise.all([
+    import('./guardedCommandLine'),
     import('./stdioAndFileAccess'),
   ]);
   // The bundle is built into a direct subdirectory of the project root.
   const root = fileURLToPath(new URL('..', import.meta.url));
-  process.exitCode = await runCommandLine(
+  process.exitCode = await runGuardedCommandLine(
     process.argv.slice(2),
     createProcessIo(root),
-    process.env,
+    root,
   );
 }

@@ -16,7 +16,7 @@ import type { CliIo } from './stdioAndFileAccess';
 import { printSubcommandOutput } from './printOutput';
 import { formatRunSummaryLines } from './formatRunSummaries';
 import { parseNumberOption } from './optionParsing';
-import { EXIT_CODES, createUsageError } from './exitCodesAndErrors';
+import { EXIT_CODES, createUsageError, formatProgramErrorLines } from './exitCodesAndErrors';
 import { verifyLinkReproducesRun } from './verifyLinkReproducesRun';
 import { loadScenarioInput } from './loadInput';
 import { writeLinesToFile } from './outputFiles';
@@ -52,6 +52,7 @@ function formatFindings(summary: Summary, { deviations, ended }: Session): strin
     lines.push(`Internal error at ${ended.us / 1000} ms: ${ended.detail}`);
   if (summary.bug !== undefined)
     lines.push(`Note: The bug ${summary.bug.id} is switched on, so violations are intended.`);
+  if (ended?.programError !== undefined) lines.push(...formatProgramErrorLines(ended.programError));
   for (const { id, verdict, why } of summary.properties) {
     if (verdict === 'bug' || verdict === 'stalled')
       lines.push(`Property ${id} was violated: ${why}`);
@@ -72,9 +73,9 @@ function* traceLines(session: Session): Generator<string> {
 export async function runScenarioCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const { given, options } = args;
   const [source = ''] = given;
-  const loaded = await loadScenarioInput(source, io);
+  const loaded = await loadScenarioInput(source, io, options);
   const scenario = applySeedAndEndTimeOptions(loaded, options);
-  await loadProperties(loaded.algorithm.id, loaded.algorithm.workload?.id);
+  await loadProperties(loaded.algorithm);
   const session = runToEnd(scenario, loaded.algorithm);
   if (options['trace'] !== undefined)
     await writeLinesToFile(options['trace'], traceLines(session), io);

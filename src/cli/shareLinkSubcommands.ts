@@ -34,7 +34,7 @@ export async function runCreateLinkCommand(args: CliArgs, io: CliIo): Promise<Ex
   const { given, options } = args;
   const [source = ''] = given;
   const base = options['base'] === undefined ? '' : parseBaseUrl(options['base']);
-  const { scenario, algorithm } = await loadScenarioInput(source, io);
+  const { scenario, algorithm } = await loadScenarioInput(source, io, args.options);
   const encoded = encodeShareLink({ scenario, made: getCurrentVersions(algorithm) });
   if (!encoded.ok)
     throw createInvalidInputError('The scenario', encoded.problems, 'converted to a share link');
@@ -50,7 +50,7 @@ export async function runCreateLinkCommand(args: CliArgs, io: CliIo): Promise<Ex
  */
 export async function runDecodeLinkCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const [source = ''] = args.given;
-  const loaded = await loadScenarioInput(source, io);
+  const loaded = await loadScenarioInput(source, io, args.options);
   const { scenario } = loaded.saved ?? loaded;
   const file = addVersionsToScenario(scenario, loaded.made ?? getCurrentVersions(loaded.algorithm));
   printSubcommandOutput(args, io, {

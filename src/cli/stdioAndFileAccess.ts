@@ -2,6 +2,7 @@
  * The CLI's access to stdout, stderr and files. It is passed in as an object so that tests can
  * replace it.
  */
+import { statSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { isAbsolute, join } from 'node:path';
 import type { OutputConflictGuard, OutputFileOptions } from './outputConflictGuard';
@@ -102,9 +103,12 @@ async function readWithProjectFallback(
 
 /**
  * Creates CLI input and output backed by the real streams and file system. `root` is the project
- * directory.
+ * directory. `alreadyRead` holds the contents of inputs that another thread has read.
  */
-export function createProcessIo(root: string): CliIo {
+export function createProcessIo(
+  root: string,
+  alreadyRead?: ReadonlyMap<string, Uint8Array>,
+): CliIo {
   const guard = createOutputConflictGuard(STDOUT);
   // Some pseudo-terminals report a width of 0.
   const columns = process.stderr.columns || 80;
@@ -124,10 +128,17 @@ export function createProcessIo(root: string): CliIo {
       process.stderr.write(`${line}\n`);
     },
     ...(process.stderr.isTTY && { terminal: { columns, setStatus } }),
-    read: (path, bytesMax) =>
-      path === '-'
-        ? readStdin(bytesMax, guard)
-        : readWithProjectFallback(path, bytesMax, root, guard),
+    read: async (path, bytesMax) => {
+      const known = alreadyRead?.get(path);
+      if (known === undefined)
+        return path === '-'
+          ? readStdin(bytesMax, guard)
+          : readWithProjectFallback(path, bytesMax, root, guard);
+      // The guard still has to know the input. Opening a pipe again could block.
+      if (path === '-') guard.addInput(STDIN, 'on stdin');
+      else if (statSync(path, { throwIfNoEntry: false })?.isFile()) await readFile(path, 0, guard);
+      return known;
+    },
     lines: async (path, options) => {
       guard.addOutput(path, options);
       return await openAtomicWriter(path);

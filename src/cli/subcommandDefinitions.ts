@@ -34,7 +34,7 @@ export interface Subcommand {
 
 const SCENARIO: CliParameterSpec = [
   '<scenario>',
-  'a scenario file, a library ID, a share link in quotes, or - for stdin',
+  'a scenario file, a program (.js, .mjs or .ts), a library ID, a share link in quotes, or - for stdin',
 ];
 const LESSON: CliParameterSpec = [
   '<lesson>',
@@ -44,6 +44,10 @@ const LESSON: CliParameterSpec = [
 export const REPORT_FORMAT_OPTION: CliParameterSpec = [
   '--format <format>',
   'json, or text for a readable summary (default: json)',
+];
+const NODES: CliParameterSpec = [
+  '--nodes <n>',
+  'for a program: the number of nodes, or their IDs, such as 3,17,5 (default: 5)',
 ];
 const SEED: CliParameterSpec = ['--seed <seed>', "use this seed instead of the scenario's seed"];
 const UNTIL: CliParameterSpec = [
@@ -83,6 +87,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       'Run a scenario once and report its leaders, elections, message counts and property checks.',
     arguments: [SCENARIO],
     options: [
+      NODES,
       SEED,
       UNTIL,
       ['--trace <file>', 'write every event to this file as newline-delimited JSON'],
@@ -92,6 +97,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       'run raft/split-vote --format text',
       'run examples/leader-crash.json --seed 7 --until 5000',
       'run examples/bully.json --trace trace.ndjson',
+      'run examples/programs/raft-election.js --nodes 5 --format text',
     ],
     perform: runScenarioCommand,
   },
@@ -103,6 +109,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       'Export the events of a run. By default, the text format covers the entire run, and the other formats cover one election.',
     arguments: [SCENARIO],
     options: [
+      NODES,
       [
         '--format <format>',
         'text (narrated log), mermaid (sequence diagram), shiviz (log with vector clocks) or ndjson (default: inferred from --out, or mermaid)',
@@ -130,6 +137,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       'Export the cluster view, the leader bar or the timeline as a standalone SVG image.',
     arguments: [SCENARIO],
     options: [
+      NODES,
       OUT,
       ['--what <view>', 'stage (cluster view), strip (leader bar) or timeline (default: stage)'],
       [
@@ -157,6 +165,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     description: 'Create a share link that replays a scenario in the browser.',
     arguments: [SCENARIO],
     options: [
+      NODES,
       ['--base <url>', 'the URL where Conclave is hosted (default: print only the #s= fragment)'],
       REPORT_FORMAT_OPTION,
     ],
@@ -173,7 +182,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     description:
       'Print the scenario for a share link or library ID as a file that you can edit. If the link points to an event, also verify that the run is reproduced up to that event.',
     arguments: [SCENARIO],
-    options: [REPORT_FORMAT_OPTION],
+    options: [NODES, REPORT_FORMAT_OPTION],
     examples: ['open raft/split-vote > split-vote.json', 'open raft/split-vote --format text'],
     perform: runDecodeLinkCommand,
   },
@@ -185,6 +194,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       'Run a scenario with many seeds and report percentiles for downtime, message counts and other metrics.',
     arguments: [SCENARIO],
     options: [
+      NODES,
       RUNS,
       FIRST_SEED,
       ELECTION,
@@ -214,7 +224,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
         `2 to ${MAX_COMPARED_CLUSTERS} scenario files, library IDs or share links`,
       ],
     ],
-    options: [RUNS, FIRST_SEED, VARY, JOBS, REPORT_FORMAT_OPTION],
+    options: [NODES, RUNS, FIRST_SEED, VARY, JOBS, REPORT_FORMAT_OPTION],
     examples: ['compare examples/leader-crash.json examples/bully.json --runs 50 --format text'],
     perform: runCompareCommand,
   },
@@ -225,6 +235,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     description: 'Run a scenario with many seeds for each value of one parameter.',
     arguments: [SCENARIO],
     options: [
+      NODES,
       [
         '--over <name=a,b,c>',
         'the parameter and its values: nodes, loss, an algorithm parameter, or workload.NAME (required)',

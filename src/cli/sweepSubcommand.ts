@@ -66,7 +66,7 @@ export async function runParameterSweepCommand(args: CliArgs, io: CliIo): Promis
   const { workers, ...seeds } = parseBatchRunOptions('sweep', options);
   const requested = parseElectionOption(options['election']);
   const { name, values } = parseOverOption(options['over']);
-  const loaded = await loadScenarioInput(source, io);
+  const loaded = await loadScenarioInput(source, io, options);
   const { until } = options;
   const untilMs = until && { untilMs: parseNumberOption('until', until, MIN_TIME_MS, MAX_TIME_MS) };
   const scenarios = values.map((value) =>

@@ -8,6 +8,10 @@ import type { SwarmFuzzJob } from '../fuzz/swarmFuzzing';
 import { BATCH_JOB_HANDLERS } from '../lab/batchJobHandlers';
 import { buildCoverageReport } from '../fuzz/coverageReport';
 import { runSwarmFuzzJob } from '../fuzz/swarmFuzzing';
+import { ProgramError } from '../lib/programError';
+import type { ProgramErrorDetails } from '../lib/programError';
+import { allowAllPrograms } from '../programs/allowPrograms';
+import { reportCallsToWatchdog } from './watchdogMemory';
 import { loadProperties } from '../properties/registry';
 import { loadAlgorithmWithWorkload } from '../scenario/loadWorkload';
 
@@ -38,6 +42,8 @@ const JOB_HANDLERS: { readonly [kind: string]: BatchJobHandler } = {
   ...BATCH_JOB_HANDLERS,
   swarm,
   teach,
+  // Imported lazily, because the other jobs do not need the subcommands.
+  command: async (job: never) => (await import('./guardedCommandLine')).runCommandInWorker(job),
 };
 
 /** Runs one job in the current thread. Rejects if the job throws. */
@@ -64,20 +70,27 @@ export interface WorkerJobRequest {
 /** A worker's reply: the job's result, or the message and stack of its error. */
 export type WorkerJobResponse =
   | { readonly answer: unknown }
-  | { readonly failed: string; readonly stack: string };
+  | {
+      readonly failed: string;
+      readonly stack: string;
+      readonly programError?: ProgramErrorDetails;
+    };
 
 /**
  * Handles job requests from the pool. A job that throws is reported back and does not end the
  * thread.
  */
 export function listenForWorkerJobs(): void {
+  allowAllPrograms();
+  reportCallsToWatchdog();
   parentPort?.on('message', ({ kind, job }: WorkerJobRequest) => {
     performWorkerJob(kind, job).then(
       (answer) => parentPort?.postMessage({ answer } satisfies WorkerJobResponse),
       (error: unknown) => {
         const failed = error instanceof Error ? error.message : String(error);
         const stack = error instanceof Error ? (error.stack ?? '') : '';
-        parentPort?.postMessage({ failed, stack } satisfies WorkerJobResponse);
+        const details = error instanceof ProgramError && { programError: error.details };
+        parentPort?.postMessage({ failed, stack, ...details } satisfies WorkerJobResponse);
       },
     );
   });

@@ -4,6 +4,7 @@
  */
 import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
+import { ProgramError } from '../lib/programError';
 import type { WorkerJobResponse, WorkerJobRequest } from './worker';
 import { POOL_WORKER_MARKER, performWorkerJob } from './worker';
 
@@ -67,6 +68,17 @@ class JobQueue<T> {
   }
 }
 
+/** Recreates the error that a job threw in its thread. */
+export function toJobError({
+  failed,
+  stack,
+  programError,
+}: Extract<WorkerJobResponse, { failed: string }>): Error {
+  return programError === undefined
+    ? Object.assign(new Error(failed), { stack })
+    : new ProgramError(programError);
+}
+
 /** A worker thread exited before it responded. */
 class WorkerCrashError extends Error {}
 
@@ -109,7 +121,7 @@ class WorkerThread {
     const { waiting } = this;
     this.waiting = null;
     if ('answer' in response) waiting?.resolve(response.answer);
-    else waiting?.reject(Object.assign(new Error(response.failed), { stack: response.stack }));
+    else waiting?.reject(toJobError(response));
   }
 
   private handleCrash(why: string): void {

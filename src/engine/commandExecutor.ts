@@ -4,7 +4,7 @@
  * commands have their own files.
  */
 import type { Actor, TimerSlot } from './simulatedNode';
-import { getNodeLocalTime, createUnarmedTimer } from './simulatedNode';
+import { canFireTimer, getNodeLocalTime, createUnarmedTimer } from './simulatedNode';
 import { toSimulationDueTime } from './nodeClock';
 import { HoldCommands } from './holdCommands';
 import { writeInitialDiskState } from './writeInitialDiskState';
@@ -318,6 +318,7 @@ export class CommandExecutor {
     if (place < 0) return 'noTimer';
     const { world } = this;
     const slot = effects.slotOf(actor, place, name, key ?? '');
+    if (actor.started && !canFireTimer(actor, slot)) return 'timerNotSet';
     if (actor.started) world.fireTimerNow(actor, slot);
     else world.earlyTimeouts = [...world.earlyTimeouts, { actor: actor.index, slot }];
     return null;

@@ -318,6 +318,8 @@ export interface ProtocolLayer<
   readonly timers: readonly T[];
   /** The failure detection timer, which the `timeout` command fires by default. */
   readonly suspect: T | '';
+  /** True if the `timeout` command must skip a timer that is not set, because the handlers do not expect it. */
+  readonly firesOnlySetTimers?: true;
   /** Returns the volatile state and the initial `stable`. Must be pure. */
   readonly init: Method<[env: NodeEnv<P>], S>;
   /** Returns a shallow copy of the state and of its `stable` object. Nested values are shared. */
@@ -584,6 +586,8 @@ export interface Algorithm {
   readonly presentation: Presentation;
   /** The generic properties to check, in addition to those in the algorithm's `properties/` folder. */
   readonly checks?: ElectionPropertyChecks;
+  /** The source code, if the algorithm is a user's program. */
+  readonly program?: string;
   /** Omitted if the algorithm cannot run under textbook timing. */
   readonly textbookTiming?: TextbookTiming;
 }
@@ -625,6 +629,8 @@ export interface PseudocodeRule {
   readonly group: string;
   /** The pseudocode, one entry per line, indented by two spaces per level. */
   readonly lines: readonly string[];
+  /** The first and last line of the handler in `Algorithm.program`, starting at 1. */
+  readonly sourceLines?: { readonly from: number; readonly to: number };
   /** The correct pseudocode, if an injected bug has replaced it with `lines`. */
   readonly correctLines?: readonly string[];
 }

@@ -480,3 +480,9 @@ export function restoreSimulatedNodeState(actor: Actor, saved: ActorState): void
     runtime.nodeRandom.load(streams.shift() as RandomStreamState);
   });
 }
+
+/** True if the `timeout` command may fire the timer in this slot. */
+export function canFireTimer({ slots, parts }: Actor, index: number): boolean {
+  const { armed, part } = slots[index] as TimerSlot;
+  return armed || parts[part]?.part.firesOnlySetTimers !== true;
+}

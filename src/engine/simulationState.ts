@@ -8,6 +8,7 @@ import { PriorityQueue } from '../lib/priorityQueue';
 import { RandomStream } from '../lib/seededRandomStream';
 import type { RandomStreamState } from '../lib/seededRandomStream';
 import {
+  canFireTimer,
   restoreSimulatedNodeState,
   createSimulatedNode,
   saveSimulatedNodeState,
@@ -255,8 +256,8 @@ export class World {
     const waiting: TimeoutBeforeNodeStart[] = [];
     for (const early of this.earlyTimeouts) {
       const actor = this.actors[early.actor] as Actor;
-      if (actor.writing === null) this.fireTimerNow(actor, early.slot);
-      else waiting.push(early);
+      if (actor.writing !== null) waiting.push(early);
+      else if (canFireTimer(actor, early.slot)) this.fireTimerNow(actor, early.slot);
     }
     this.earlyTimeouts = waiting;
   }

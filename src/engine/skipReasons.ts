@@ -51,6 +51,10 @@ export const COMMAND_SKIP_REASONS = {
     brief: 'the algorithm has no such timer',
     sentence: 'The action had no effect because this algorithm has no such timer.',
   },
+  timerNotSet: {
+    brief: 'the timer is not set',
+    sentence: 'The action had no effect because the timer is not set.',
+  },
   noAction: {
     brief: 'the algorithm has no such action',
     sentence: 'The action was ignored because this algorithm does not support it.',

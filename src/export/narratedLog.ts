@@ -3,6 +3,7 @@ import type { KeyEventKind } from '../narration/keyEvent';
 import { getKeyEvents } from '../narration/keyEventList';
 import { describeEvent } from '../narration/stepCaptions';
 import { isNotableEvent } from '../narration/notableEvents';
+import { getProgramOutput } from '../session/programEventDetails';
 import type { RunView } from '../session/types';
 import type { ExportTimeRange } from './eventLogExport';
 import { createExportTextFormatter } from './exportTextFormatter';
@@ -37,12 +38,10 @@ export function formatNarratedLog(
     .map(({ until, us, phrase }) => ({ order: until - 0.5, us, text: say(phrase) }));
   const end = run.trace.countAt(toUs);
   for (let event = run.trace.countAt(fromUs - 1); event < end; event++) {
-    if (!includesRoutine && !isNotableEvent(run, event)) continue;
-    entries.push({
-      order: event,
-      us: run.trace.timeUs(event),
-      text: say(describeEvent(run, event)),
-    });
+    const output = getProgramOutput(run, event);
+    if (!includesRoutine && output.length === 0 && !isNotableEvent(run, event)) continue;
+    const texts = [say(describeEvent(run, event)), ...output.map((line) => `  log: ${line}`)];
+    entries.push(...texts.map((text) => ({ order: event, us: run.trace.timeUs(event), text })));
   }
   entries.sort((a, b) => a.us - b.us || a.order - b.order);
   const formatTime = (us: number): string => `${(us / 1000).toFixed(1)} ms`;

@@ -3,40 +3,20 @@
  * workers.
  */
 import { loadProperties } from '../properties/registry';
-import { loadAlgorithmWithWorkload } from '../scenario/loadWorkload';
-import type { Algorithm } from '../engine/protocol';
-import type { Scenario } from '../scenario/types';
+import { loadScenarioAlgorithm } from '../scenario/loadWorkload';
 import type { BatchRunJob } from './batchRunner';
 import { runScenarioBatch } from './batchRunner';
 import type { ClusterComparisonJob } from './clusterComparison';
 import { runComparisonBatch } from './clusterComparison';
 
-async function loadScenarioAlgorithm({
-  algorithm: id,
-  workload,
-  bug,
-}: Scenario): Promise<Algorithm> {
-  const algorithm = await loadAlgorithmWithWorkload(id, workload?.kind, bug);
-  if (algorithm === null) throw new Error(`Unknown algorithm '${id}'`);
-  return algorithm;
-}
-
 async function lab(job: BatchRunJob): Promise<unknown> {
-  const { algorithm: id, workload } = job.scenario;
   const algorithm = await loadScenarioAlgorithm(job.scenario);
-  return runScenarioBatch(
-    job,
-    algorithm,
-    job.claims ? await loadProperties(id, workload?.kind) : [],
-  );
+  return runScenarioBatch(job, algorithm, job.claims ? await loadProperties(algorithm) : []);
 }
 
 async function compare(job: ClusterComparisonJob): Promise<unknown> {
   const algorithms = await Promise.all(job.scenarios.map(loadScenarioAlgorithm));
-  const checkedScenarios = job.claims ? job.scenarios : [];
-  const properties = checkedScenarios.map(({ algorithm, workload }) =>
-    loadProperties(algorithm, workload?.kind),
-  );
+  const properties = job.claims ? algorithms.map((algorithm) => loadProperties(algorithm)) : [];
   return runComparisonBatch(job, algorithms, await Promise.all(properties));
 }
 

@@ -51,7 +51,7 @@ export async function loadSceneComparisonClusters(
     if (warning !== null) notes.push({ ...warning, path: `${path}[${at}]` });
     const { algorithm } = read.value;
     const { untilMs: _, ...scenario } = read.value.scenario;
-    await loadProperties(algorithm.id, algorithm.workload?.id);
+    await loadProperties(algorithm);
     const inheritsCommands = scenario.commands === undefined;
     // A cluster with its own commands is a recorded run, which must replay exactly as it was saved.
     const start = inheritsCommands

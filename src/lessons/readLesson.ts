@@ -106,7 +106,7 @@ export async function readLesson(
     notes.push(...prefixProblemPaths(path, run.notes ?? []));
     const { algorithm } = run.value;
     const scenario = convertUserCommandsToScript(run.value.scenario);
-    await loadProperties(algorithm.id, algorithm.workload?.id);
+    await loadProperties(algorithm);
     validateLessonScene(shape.value, at, createSession(scenario, algorithm), found);
     const others = await loadSceneComparisonClusters(
       scene.beside ?? [],

@@ -66,6 +66,11 @@ function findRunEnd(run: RunView): StuckClusterDiagnosis | null {
       return { phrase: createNarrationPhrase('endGuardEvents'), remedy: 'newSeed' };
     case 'guardMessages':
       return { phrase: createNarrationPhrase('endGuardMessages'), remedy: 'newSeed' };
+    case 'programError':
+      return {
+        phrase: createNarrationPhrase('endedProgramError', { detail: ended.detail }),
+        remedy: 'replay',
+      };
     case 'error':
       return {
         phrase: createNarrationPhrase('endError', { detail: ended.detail }),

@@ -94,6 +94,7 @@ const runEndTemplates = {
     'The run stopped because it reached the limit of 10,000 events at a single instant.',
   endedGuardEvents: 'The run stopped because it reached the limit of 5,000,000 events.',
   endedGuardMessages: 'The run stopped because it reached the limit of 50,000 messages in flight.',
+  endedProgramError: 'The program has an error. {{detail}}',
   endedError: 'The run stopped because of a simulator error: {{detail}}',
 };
 

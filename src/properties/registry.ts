@@ -1,5 +1,6 @@
 /** Loads each algorithm's properties by ID. The engine's self-checks are added to every run. */
 import { loadAlgorithm } from '../algorithms/registry';
+import type { Algorithm } from '../engine/protocol';
 import { findModuleByFolderId } from '../lib/findGlobbedModule';
 import type { Property } from './types';
 
@@ -21,15 +22,6 @@ async function loadPropertiesModule(id: string): Promise<PropertiesModule> {
   return (await findModuleByFolderId(folders, id)?.()) ?? { properties: [] };
 }
 
-/** Loads the generic election properties that an algorithm has selected. */
-async function loadGeneric(id: string): Promise<readonly Property[]> {
-  const algorithm = await loadAlgorithm(id);
-  if (algorithm?.checks === undefined) return [];
-  return (await import('./election/index')).createElectionProperties(algorithm);
-}
-
-const cache = new Map<string, readonly Property[]>();
-
 /**
  * Loads a workload's properties, and a function that hides the workload from the algorithm's
  * checkers.
@@ -46,29 +38,70 @@ async function loadWorkloadProperties(kind: string) {
   };
 }
 
-const getCacheKey = (id: string, workload = ''): string => `${id} ${workload}`;
+/**
+ * An algorithm, or the ID of a built-in one. A program must be passed as an object, because all programs share one ID.
+ */
+type Subject = Algorithm | string;
 
-/** Loads and caches the properties of an algorithm, its workload and the engine. */
-export async function loadProperties(id: string, workload?: string): Promise<readonly Property[]> {
-  const key = getCacheKey(id, workload);
-  const known = cache.get(key);
-  if (known !== undefined) return known;
-  const [engine, own, generic, workloadProperties] = await Promise.all([
-    import('./engineSelfChecks'),
-    loadPropertiesModule(id),
-    loadGeneric(id),
-    workload === undefined ? undefined : loadWorkloadProperties(workload),
-  ]);
-  const selected = [...own.properties, ...generic];
-  const algorithmProperties = workloadProperties?.beneath(selected) ?? selected;
-  const all = [...(workloadProperties?.above ?? []), ...algorithmProperties, ...engine.properties];
-  cache.set(key, all);
-  return all;
+/** Builds the list of properties. `algorithm` selects the generic election properties. */
+type PropertyListBuilder = (algorithm: Algorithm | null) => readonly Property[];
+
+const builders = new Map<string, PropertyListBuilder>();
+/** The lists of built-in algorithms. */
+const cache = new Map<string, readonly Property[]>();
+
+function identify(subject: Subject, workload?: string) {
+  const isId = typeof subject === 'string';
+  const [id, kind] = isId ? [subject, workload] : [subject.id, subject.workload?.id];
+  const program = isId || subject.program === undefined ? null : subject;
+  return { id, kind, program, key: `${id} ${kind ?? ''}` };
 }
 
-/** Returns an algorithm's cached properties. Throws if `loadProperties` was not awaited. */
-export function getLoadedProperties(id: string, workload?: string): readonly Property[] {
-  const known = cache.get(getCacheKey(id, workload));
+/** Loads the properties of an algorithm, its workload and the engine. `workload` goes with an ID. */
+export async function loadProperties(
+  subject: Subject,
+  workload?: string,
+): Promise<readonly Property[]> {
+  const { id, kind, program, key } = identify(subject, workload);
+  const known = cache.get(key);
+  if (known !== undefined) return known;
+  if (subject === 'custom') throw new Error('Pass the program to loadProperties, not its ID');
+  const loading = program === null ? loadAlgorithm(id) : Promise.resolve(program);
+  const [algorithm, generic, engine, own, workloadProperties] = await Promise.all([
+    loading,
+    loading.then((loaded) => loaded?.checks && import('./election/index')),
+    import('./engineSelfChecks'),
+    loadPropertiesModule(id),
+    kind === undefined ? undefined : loadWorkloadProperties(kind),
+  ]);
+  const build = createBuilder(
+    own.properties,
+    generic?.createElectionProperties,
+    engine.properties,
+    workloadProperties,
+  );
+  if (program === null) cache.set(key, build(algorithm));
+  else builders.set(key, build);
+  return getLoadedProperties(subject, workload);
+}
+
+/** A separate function, so that a cached builder does not keep a program and its memory alive. */
+function createBuilder(
+  own: readonly Property[],
+  createGeneric: ((algorithm: Algorithm) => readonly Property[]) | undefined,
+  engine: readonly Property[],
+  workload: Awaited<ReturnType<typeof loadWorkloadProperties>> | undefined,
+): PropertyListBuilder {
+  return (algorithm) => {
+    const selected = [...own, ...((algorithm && createGeneric?.(algorithm)) ?? [])];
+    return [...(workload?.above ?? []), ...(workload?.beneath(selected) ?? selected), ...engine];
+  };
+}
+
+/** Returns an algorithm's properties. Throws if `loadProperties` was not awaited. */
+export function getLoadedProperties(subject: Subject, workload?: string): readonly Property[] {
+  const { id, program, key } = identify(subject, workload);
+  const known = program === null ? cache.get(key) : builders.get(key)?.(program);
   if (known === undefined) throw new Error(`The properties of ${id} have not been loaded`);
   return known;
 }

@@ -38,6 +38,7 @@ export const MAX_LABEL_CODE_POINTS = 80;
 export const MAX_SENTENCE_CODE_POINTS = 400;
 export const MAX_DESCRIPTION_CODE_POINTS = 2_000;
 export const MAX_NOTES_CODE_POINTS = 10_000;
+export const MAX_PROGRAM_CODE_POINTS = 100_000;
 /** A node ID must fit inside the node's drawing. */
 export const MAX_NODE_ID_LENGTH = 16;
 

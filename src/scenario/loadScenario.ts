@@ -34,11 +34,17 @@ import type { PastedLink } from './findPastedLinks';
 import type { JsonObject } from './copyAsPlainJson';
 import { isJsonObject, copyAsPlainJson } from './copyAsPlainJson';
 import { createValidationProblem, failWithProblem } from './validationProblems';
-import { versionsSchema } from './scenarioSchema';
+import { PROGRAM_ALGORITHM_ID } from './programPolicy';
+import { parseWithSchema } from './schemaErrors';
+import { programSchema, versionsSchema } from './scenarioSchema';
 import { normalizeScenarioSpelling, normalizeParamNames } from './normalizeSpelling';
 import { findBug } from './loadBugs';
-import { loadAlgorithmWithWorkload, parseWorkloadKind } from './loadWorkload';
-import { parseAlgorithmId, validateScenario } from './validateScenario';
+import {
+  loadAlgorithmWithWorkload,
+  loadProgramWithWorkload,
+  parseWorkloadKind,
+} from './loadWorkload';
+import { MISSING_PROGRAM, parseAlgorithmId, validateScenario } from './validateScenario';
 
 /** A validated scenario with its algorithm, ready for `buildRunSpec`. */
 export interface LoadedScenario {
@@ -68,6 +74,13 @@ async function loadDocumentAlgorithm(id: string, document: unknown): Promise<Res
   const named = isJsonObject(document as Json) ? (document as JsonObject)['bug'] : undefined;
   const bug = named === undefined ? undefined : await findBug(id, named);
   if (bug?.ok === false) return bug;
+  if (id === PROGRAM_ALGORITHM_ID) {
+    const read = parseWithSchema(programSchema, programSchema, document as JsonObject, 'link');
+    if (!read.ok) return read;
+    const { program, programOptions } = read.value;
+    if (program !== undefined) return loadProgramWithWorkload(program, programOptions, kind.value);
+    return { ok: false, problems: [MISSING_PROGRAM] };
+  }
   const algorithm = await loadAlgorithmWithWorkload(id, kind.value, bug?.value.id);
   if (algorithm === null) throw new Error(`There is no algorithm ${id} in the registry`);
   return { ok: true, value: algorithm };
@@ -219,9 +232,10 @@ function failWithLineNumber(
   const where = `line ${line}`;
   return {
     ok: false,
-    problems: problems.map(({ path, problem, hint }) =>
-      createValidationProblem(path === '' ? where : `${where}, ${path}`, problem, hint),
-    ),
+    problems: problems.map(({ path, problem, hint, ...details }) => ({
+      ...createValidationProblem(path === '' ? where : `${where}, ${path}`, problem, hint),
+      ...details,
+    })),
   };
 }
 

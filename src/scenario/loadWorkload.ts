@@ -3,10 +3,11 @@
  * attached. The workloads module defines how the two are combined.
  */
 import type { Algorithm } from '../engine/protocol';
-import type { Result } from './types';
+import type { Result, Scenario } from './types';
 import { loadAlgorithm } from '../algorithms/registry';
 import { loadWorkload, workloadKinds } from '../workloads/registry';
 import { addBugToAlgorithm } from './loadBugs';
+import { applyProgramPolicy } from './programPolicy';
 import { formatOrList, formatValueForErrorMessage, failWithProblem } from './validationProblems';
 
 /**
@@ -44,10 +45,37 @@ export async function loadAlgorithmWithWorkload(
 ): Promise<Algorithm | null> {
   let algorithm = await loadAlgorithm(id);
   if (algorithm !== null && bug !== undefined) algorithm = await addBugToAlgorithm(algorithm, bug);
-  if (algorithm === null || kind === undefined) return algorithm;
+  return algorithm && attachWorkload(algorithm, kind);
+}
+
+async function attachWorkload(algorithm: Algorithm, kind?: string): Promise<Algorithm> {
+  if (kind === undefined) return algorithm;
   const [{ addWorkloadToAlgorithm }, workload] = await Promise.all([
     import('../workloads/withWorkload'),
     loadWorkload(kind),
   ]);
   return addWorkloadToAlgorithm(algorithm, workload);
+}
+
+/** Loads a program with the workload `kind`, if the host's policy allows the program to run. */
+export async function loadProgramWithWorkload(
+  source: string,
+  options: Scenario['programOptions'],
+  kind?: string,
+): Promise<Result<Algorithm>> {
+  const loaded = await applyProgramPolicy(source, options);
+  return loaded.ok ? { ok: true, value: await attachWorkload(loaded.value, kind) } : loaded;
+}
+
+/** Loads the algorithm or program of a validated scenario. Rejects if that fails. */
+export async function loadScenarioAlgorithm(scenario: Scenario): Promise<Algorithm> {
+  const { algorithm: id, workload, bug, program, programOptions } = scenario;
+  if (program !== undefined) {
+    const loaded = await loadProgramWithWorkload(program, programOptions, workload?.kind);
+    if (loaded.ok) return loaded.value;
+    throw new Error(loaded.problems.map(({ problem }) => problem).join(' '));
+  }
+  const algorithm = await loadAlgorithmWithWorkload(id, workload?.kind, bug);
+  if (algorithm === null) throw new Error(`Unknown algorithm '${id}'`);
+  return algorithm;
 }

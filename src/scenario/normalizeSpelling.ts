@@ -6,6 +6,7 @@
 import { algorithmRegistry } from '../algorithms/registry';
 import type { Algorithm, Json } from '../engine/protocol';
 import { selectAlgorithmVariant } from '../engine/algorithmVariants';
+import { PROGRAM_ALGORITHM_ID } from './programPolicy';
 import { workloadKinds } from '../workloads/registry';
 import { COMMAND_NAMES } from './commandSchema';
 import { COMMAND_TARGET_ROLES, STORE_LEADER_ROLE } from './valueSchemas';
@@ -85,7 +86,7 @@ class SpellingNormalizer {
     if (key === 'do') return normalizeWord(value, COMMAND_NAMES);
     if (key === 'algorithm') {
       const ids = algorithmRegistry.map(({ id }) => id);
-      return normalizeWord(value, ids);
+      return normalizeWord(value, [...ids, PROGRAM_ALGORITHM_ID]);
     }
     if (key === 'id') return typeof value === 'string' ? value.trim() : value;
     // The node list defines the names, so it is trimmed but never matched against roles.

@@ -23,6 +23,7 @@ import {
   MAX_NOTES_CODE_POINTS,
   MAX_DOCUMENT_INTEGER,
   MAX_PLAYBACK_SPEED,
+  MAX_PROGRAM_CODE_POINTS,
   MIN_PLAYBACK_SPEED,
   MAX_EVENTS_PER_RUN,
   MAX_SENTENCE_CODE_POINTS,
@@ -73,6 +74,30 @@ const workloadSchema = recordSchema(
   anyJsonSchema,
 ) as unknown as FieldSchema<WorkloadConfig>;
 
+function createProgramSchemaFields(object: ObjectSchemaFactory) {
+  const ids = [
+    'oneLeaderPerTerm',
+    'highestIdWins',
+    'eventualLeader',
+    'agreement',
+    'stability',
+  ] as const;
+  const options = object({
+    properties: optionalKey(listSchema(enumSchema(ids), 0, ids.length, 'properties')),
+    leadershipRule: optionalKey(enumSchema(['majority', 'component'])),
+    recovers: optionalKey(z.boolean()),
+    timeLimitMs: optionalKey(numberSchema(POSITIVE_TIME_BOUNDS)),
+  });
+  return {
+    program: optionalKey(multilineTextSchema(MAX_PROGRAM_CODE_POINTS)),
+    programOptions: optionalKey(options),
+  };
+}
+
+/** Reads only the program from a document, because it has to be loaded before the rest can be validated. */
+export const programSchema: FieldSchema<Pick<Scenario, 'program' | 'programOptions'>> =
+  looseObjectSchema(createProgramSchemaFields(looseObjectSchema));
+
 function createScenarioSchema(object: ObjectSchemaFactory): FieldSchema<Scenario> {
   const rules = createLinkSettingsSchemaFields(object);
   const clock = object({
@@ -102,6 +127,7 @@ function createScenarioSchema(object: ObjectSchemaFactory): FieldSchema<Scenario
     name: optionalKey(singleLineTextSchema()),
     about: optionalKey(multilineTextSchema(MAX_DESCRIPTION_CODE_POINTS)),
     algorithm: singleLineTextSchema(),
+    ...createProgramSchemaFields(object),
     nodes: createNodesSchema(object),
     seed: optionalKey(singleLineTextSchema()),
     timing: optionalKey(enumSchema(['textbook'])),

@@ -86,8 +86,10 @@ export function combineLinkRunValidations<T>(results: readonly Result<T>[]): Res
 
 const prefixComparisonPath =
   (index: number) =>
-  ({ path, problem, hint }: Problem): Problem =>
-    createValidationProblem(`beside[${index}]${path === '' ? '' : `.${path}`}`, problem, hint);
+  ({ path, problem, hint, ...details }: Problem): Problem => ({
+    ...createValidationProblem(`beside[${index}]${path === '' ? '' : `.${path}`}`, problem, hint),
+    ...details,
+  });
 
 /** A run decoded from a link, before its algorithm is loaded and its scenario is validated. */
 export interface RunDecodedFromLink {

@@ -4,7 +4,8 @@
  * Times are milliseconds with at most three decimals; `buildRunSpec` converts them to microseconds.
  * `validateScenario` is the only way to create a `Scenario` from JSON.
  */
-import type { Json, NodeId, ClientOperation } from '../engine/protocol';
+import type { ElectionPropertyId, Json, NodeId, ClientOperation } from '../engine/protocol';
+import type { ProgramErrorDetails } from '../lib/programError';
 
 /** The current scenario format version. */
 export type ScenarioVersion = 2;
@@ -341,12 +342,26 @@ export interface WorkloadConfig {
   readonly [name: string]: Json;
 }
 
+/** Overrides what a program declares or what is inferred from it, as an assignment does. */
+export interface ProgramOptions {
+  /** The complete list of properties to check. */
+  readonly properties?: readonly ElectionPropertyId[];
+  readonly leadershipRule?: 'majority' | 'component';
+  /** Whether the program must elect a leader again after faults. If false, it is judged only in fault-free runs. */
+  readonly recovers?: boolean;
+  /** How long the program may take to settle after the last fault. */
+  readonly timeLimitMs?: number;
+}
+
 /** Everything that determines a run, plus descriptive metadata. */
 export interface Scenario {
   readonly v: ScenarioVersion;
   readonly name?: string;
   readonly about?: string;
   readonly algorithm: string;
+  /** The source of a JavaScript or TypeScript program. Present exactly if `algorithm` is `custom`. */
+  readonly program?: string;
+  readonly programOptions?: ProgramOptions;
   /**
    * A count creates nodes n1..nN. A list gives their IDs and priorities in order. Validation expands
    * a document's short forms, such as `17` and `"A"`, to objects.
@@ -387,6 +402,10 @@ export interface Problem {
   readonly path: string;
   readonly problem: string;
   readonly hint: string;
+  /** The source of a program that the host's policy did not allow to run. */
+  readonly unapprovedProgram?: string;
+  /** Set if a program failed to load. */
+  readonly programError?: ProgramErrorDetails;
 }
 
 export type Result<T> =

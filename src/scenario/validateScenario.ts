@@ -16,6 +16,7 @@ import { parseWithSchema } from './schemaErrors';
 import type { ValidationMode } from './schemaErrors';
 import { ValidationProblemCollector, checkScenarioSemantics } from './semanticValidation';
 import { migrateSchemaVersion } from './migrations';
+import { PROGRAM_ALGORITHM_ID } from './programPolicy';
 import { formatDidYouMeanHint } from './fuzzyMatch';
 import { isJsonObject, copyAsPlainJson } from './copyAsPlainJson';
 import { getCandidateIds } from './expandNodeList';
@@ -58,13 +59,40 @@ export function parseAlgorithmId(
   }
   if (id === undefined)
     return failWithProblem('algorithm', 'The scenario does not specify an algorithm.', hint);
-  const found = known.find((one) => one === id);
+  const found = [...known, PROGRAM_ALGORITHM_ID].find((one) => one === id);
   if (found !== undefined) return { ok: true, value: found };
   return failWithProblem(
     'algorithm',
     `Unknown algorithm ${formatValueForErrorMessage(id)}.`,
     formatDidYouMeanHint(id, known, hint),
   );
+}
+
+export const MISSING_PROGRAM: Problem = {
+  path: 'program',
+  problem: 'The custom algorithm has no program.',
+  hint: 'Add "program" with the source code as a string.',
+};
+
+function checkProgram(
+  { algorithm: id, program, programOptions }: Scenario,
+  algorithm: Algorithm | null,
+  found: ValidationProblemCollector,
+): void {
+  if (id !== PROGRAM_ALGORITHM_ID) {
+    if (program === undefined && programOptions === undefined) return;
+    const key = program === undefined ? 'programOptions' : 'program';
+    const hint = `Set "algorithm" to "${PROGRAM_ALGORITHM_ID}", or remove this key.`;
+    found.add([key], 'A built-in algorithm does not use a program.', hint);
+  } else if (program === undefined) {
+    found.problems.push(MISSING_PROGRAM);
+  } else if (algorithm?.id === id && algorithm.program !== program) {
+    found.add(
+      ['program'],
+      'This scenario has a different program.',
+      'Open the scenario with its own program.',
+    );
+  }
 }
 
 /**
@@ -94,6 +122,7 @@ export function validateScenario(
   const found = new ValidationProblemCollector();
   const otherNodes = algorithm === null ? null : getNonCandidateNodeIds(shape.value, algorithm);
   checkScenarioSemantics(shape.value, found, otherNodes);
+  checkProgram(shape.value, algorithm, found);
   let scenario = shape.value;
   let notes: Problem[] = [...(shape.notes ?? [])];
   if (notes.length > 0) {

@@ -50,7 +50,7 @@ const MAX_UNDO_STEPS = 100;
 const MAX_RECOMPUTED_EVENTS = 100_000;
 
 /** Returns the properties to check for an algorithm and workload. */
-export type PropertyLookup = (algorithmId: string, workload?: string) => readonly Property[];
+export type PropertyLookup = (algorithm: Algorithm) => readonly Property[];
 
 /** A state of the run that undo and redo can restore. */
 interface RunVersion {
@@ -117,10 +117,7 @@ class SessionImpl implements Session {
     this.document = scenario;
     this.module = algorithm;
     this.spec = buildRunSpec({ ...scenario, commands }, algorithm);
-    this.recorder = new RunRecorder(
-      this.spec,
-      this.propertiesOf(algorithm.id, algorithm.workload?.id),
-    );
+    this.recorder = new RunRecorder(this.spec, this.propertiesOf(algorithm));
     this.log = new CommandLog(commands, this.recorder.kernel.commandTimes());
     this.viewer = new ReplayKernel(this.recorder);
     this.details = new StepDetailsCache(this.recorder);

@@ -113,8 +113,11 @@ function compareRecords(session: Session): void {
   expect(session.findings()).toEqual(fresh.findings());
 }
 
-const propertiesOrNone = (id: string): ReturnType<typeof getLoadedProperties> =>
-  id === 'toy' ? [] : getLoadedProperties(id);
+const propertiesOrNone = ({
+  id,
+}: {
+  readonly id: string;
+}): ReturnType<typeof getLoadedProperties> => (id === 'toy' ? [] : getLoadedProperties(id));
 
 interface AlgorithmCase {
   readonly id: string;

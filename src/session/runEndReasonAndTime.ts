@@ -13,6 +13,7 @@ const END_REASON_TEXT: Readonly<Record<RunEndInfo['reason'], string>> = {
   guardEvents: 'the run reached the event limit',
   guardMessages: 'too many messages were in flight',
   error: 'the simulator encountered an internal error',
+  programError: 'the program has an error',
 };
 
 export function describeRunEndReason(reason: RunEndInfo['reason']): string {

@@ -7,6 +7,7 @@ import type { Fact, Micros, Step } from '../engine/protocol';
 import type { CommandSpec, RunSpec } from '../engine/runSpec';
 import { getNetworkDelayBounds } from '../engine/networkDelay';
 import { Trace } from '../engine/packedTrace';
+import { ProgramError } from '../lib/programError';
 import { PropertyMonitor } from '../properties/propertyMonitor';
 import type { PropertyResult, Property, CheckerRunInfo } from '../properties/types';
 import { KeyframeStore } from './keyframeStore';
@@ -55,10 +56,16 @@ export function createPropertyMonitorForRun(
   return new PropertyMonitor(buildCheckerRunInfo(spec), clockPpm, checked, trace);
 }
 
-/** An error that ended the run. The event in which it occurred is discarded. */
-interface Failure {
-  readonly us: Micros;
-  readonly detail: string;
+/** Describes an error that ended the run. The event in which it occurred is discarded. */
+function describeFailure(error: unknown, us: Micros, event: number): RunEndInfo {
+  const detail = error instanceof Error ? error.message : String(error);
+  if (!(error instanceof ProgramError)) return { reason: 'error', us, detail };
+  return {
+    reason: 'programError',
+    us,
+    detail,
+    programError: { ...error.details, event, atMs: us / 1000 },
+  };
 }
 
 export class RunRecorder {
@@ -69,7 +76,7 @@ export class RunRecorder {
   readonly keyframes = new KeyframeStore();
   /** The virtual time up to which the run has been computed. It can lie between two events. */
   reachedUs: Micros = 0;
-  private failed: Failure | null = null;
+  private failed: RunEndInfo | null = null;
   private readonly monitor: PropertyMonitor;
 
   constructor(
@@ -97,7 +104,7 @@ export class RunRecorder {
 
   /** The reason the run has ended; null while it can continue. */
   get ended(): RunEndInfo | null {
-    if (this.failed !== null) return { reason: 'error', ...this.failed };
+    if (this.failed !== null) return this.failed;
     const ended = this.kernel.ended;
     return ended === null ? null : { ...ended, detail: '' };
   }
@@ -110,7 +117,7 @@ export class RunRecorder {
 
   /**
    * Handles one event, or returns false if there is none up to `limitUs`. An error in a handler
-   * ends the run with the reason `error`.
+   * ends the run with the reason `error` or `programError`.
    */
   step(limitUs: Micros = Infinity): boolean {
     if (this.failed !== null) return false;
@@ -118,8 +125,7 @@ export class RunRecorder {
     try {
       if (!this.kernel.step(limitUs)) return false;
     } catch (error) {
-      const detail = error instanceof Error ? error.message : String(error);
-      const failed = { us: this.kernel.us, detail };
+      const failed = describeFailure(error, this.kernel.us, events);
       // The event was only partly applied, so end the run just before it.
       this.rewindTo(events);
       this.failed = failed;

@@ -2,6 +2,7 @@
  * Builds the run summary that the `run` subcommand prints. Times are in milliseconds, and all
  * values come from the same records that the UI shows.
  */
+import type { ProgramErrorDetails } from '../lib/programError';
 import type { LeadershipRule, NodeId, Micros } from '../engine/protocol';
 import type { PropertyVerdict } from '../properties/types';
 import type { Scenario, SimulatorVersions } from '../scenario/types';
@@ -44,6 +45,8 @@ export interface Summary {
   readonly ended: RunEndInfo['reason'];
   /** The end reason in plain English. */
   readonly endedWhy: string;
+  /** Set if `ended` is `programError`. */
+  readonly programError?: ProgramErrorDetails;
   /** Time of the last event; 0 if there were no events. */
   readonly lastEventMs: number;
   readonly events: number;
@@ -243,6 +246,7 @@ export function buildRunSummary(session: Session): Summary {
     endMs: ms(endUs),
     ended,
     endedWhy: describeRunEndReason(ended),
+    ...(session.ended?.programError && { programError: session.ended.programError }),
     lastEventMs: trace.length === 0 ? 0 : ms(trace.timeUs(trace.length - 1)),
     events: trace.length,
     traceHash: session.hashAt(),
@@ -294,9 +298,10 @@ export function buildRunSummary(session: Session): Summary {
 
 /**
  * Returns the CLI exit code: 0 for success (including expected violations), 10 for an internal
- * error, 11 for a bug, 12 for a stall, or 15 for a run limit.
+ * error, 11 for a bug, 12 for a stall, 15 for a run limit, or 16 for an error in a program.
  */
-export function getSummaryExitCode(summary: Summary): 0 | 10 | 11 | 12 | 15 {
+export function getSummaryExitCode(summary: Summary): 0 | 10 | 11 | 12 | 15 | 16 {
+  if (summary.ended === 'programError') return 16;
   if (summary.ended === 'error') return 10;
   if (summary.properties.some(({ verdict }) => verdict === 'bug')) return 11;
   if (summary.properties.some(({ verdict }) => verdict === 'stalled')) return 12;

@@ -4,6 +4,7 @@
  * `RunView` is read-only access to a run and its playback position, and is all that the UI reads.
  * `Session` adds user actions. All times are simulated.
  */
+import type { ProgramErrorDetails } from '../lib/programError';
 import type {
   Algorithm,
   AnyMessage,
@@ -165,10 +166,12 @@ export interface RunView {
 /** The reason and time at which a run ended. */
 export interface RunEndInfo {
   /** `quiet` means that no events are left. `held` means that all remaining events are on hold. */
-  readonly reason: 'until' | RunLimitReason | 'quiet' | 'held' | 'error';
+  readonly reason: 'until' | RunLimitReason | 'quiet' | 'held' | 'error' | 'programError';
   readonly us: Micros;
   /** The error message, if the run ended because an internal invariant failed. */
   readonly detail: string;
+  /** Set if the reason is `programError`: a user's program failed, not the simulator. */
+  readonly programError?: ProgramErrorDetails;
 }
 
 /** The first event of a run at which a documented difference from the real system took effect. */

@@ -33,7 +33,7 @@ export function CompareDialog(): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
   const own = useStore(comparisonStore, ({ now }) => now?.own) ?? app;
-  const offered = useSettingsOptions(own.session.scenario.algorithm);
+  const offered = useSettingsOptions(own.session.scenario);
   const isLesson = useStore(own.stores.lesson, ({ active }) => active !== null);
   if (isLesson) return <p>{t('compare.inLesson')}</p>;
   if (offered === null) return <p>{t('setup.loading')}</p>;

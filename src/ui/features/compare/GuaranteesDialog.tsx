@@ -163,10 +163,9 @@ function FaultRow({ name, description, clusters, outcomes }: FaultRowProps): Rea
 function PropertyList({ side }: { readonly side: ComparedCluster }): ReactNode {
   const { t } = useTranslation();
   const { session } = side.app;
-  const { id: algorithm, workload } = session.algorithm;
   const groups = groupPropertyResultsByCategory(
     session.findings(),
-    getLoadedProperties(algorithm, workload?.id),
+    getLoadedProperties(session.algorithm),
   );
   return (
     <details>

@@ -20,7 +20,7 @@ export function hasTwoEffectiveLeaders({ algorithm, world }: RunView): boolean {
  */
 export function findViolatedProperty(run: RunView): string | undefined {
   const { algorithm, playhead } = run;
-  const safety = getLoadedProperties(algorithm.id, algorithm.workload?.id)
+  const safety = getLoadedProperties(algorithm)
     .filter(({ kind, liveness }) => kind !== 'COUNT' && liveness !== true)
     .map(({ id }) => id);
   // Skip results with `describesCurrentState`, because they describe the last simulated event,

@@ -155,9 +155,7 @@ export async function runExperiment(
     for (const group of groups) {
       const scenarios = group.map(({ scenario }) => scenario);
       const properties = await Promise.all(
-        (request.checkProperties ? scenarios : []).map(({ algorithm, workload }) =>
-          loadProperties(algorithm, workload?.kind),
-        ),
+        (request.checkProperties ? group : []).map(({ algorithm }) => loadProperties(algorithm)),
       );
       const checks = request.checkProperties && { properties };
       const { clusters, stopped } = await runClusterComparison(

@@ -33,10 +33,7 @@ export function PropertyChecksPanel(): ReactNode {
   const { session } = useApp();
   useSessionTick();
   const { algorithm } = session;
-  const sections = buildPropertyResultSections(
-    session.findings(),
-    getLoadedProperties(algorithm.id, algorithm.workload?.id),
-  );
+  const sections = buildPropertyResultSections(session.findings(), getLoadedProperties(algorithm));
   const time = formatTime(session.frontier.us, i18n.language);
   return (
     <div className="checks">

@@ -8,6 +8,7 @@ import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Step } from '../../../engine/protocol';
 import { describeEvent } from '../../../narration/stepCaptions';
+import { getProgramOutput } from '../../../session/programEventDetails';
 import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
 import { formatTime } from '../../../i18n/formatNumbersAndTimes';
@@ -78,12 +79,14 @@ function getRuleState(
 function EventSummary({ step }: { readonly step: Step }): ReactNode {
   const { session } = useApp();
   const say = usePhraseFormatter(session.algorithm);
+  const output = getProgramOutput(session, step.event.number);
   return (
     <>
       <p className="why__said">
         <GlossaryText text={say(describeEvent(session, step.event.number))} />
       </p>
       <EventCause step={step} />
+      {output.length > 0 && <pre className="why__output">{output.join('\n')}</pre>}
     </>
   );
 }

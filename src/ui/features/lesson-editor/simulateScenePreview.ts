@@ -61,7 +61,7 @@ export async function createLessonSceneSession(
   const read = await loadLessonSceneScenario(given, 'file');
   if (!read.ok) return read;
   const { scenario, algorithm } = read.value;
-  await loadProperties(algorithm.id, algorithm.workload?.id);
+  await loadProperties(algorithm);
   return { ok: true, value: createSession(scenario, algorithm) };
 }
 

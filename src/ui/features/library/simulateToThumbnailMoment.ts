@@ -59,7 +59,7 @@ function advanceBeforeNextEvent(session: Session): void {
 async function runToHighlight(example: ExampleScenario, isNeeded: () => boolean) {
   const { scenario, algorithm } = unwrap(example.load());
   const point = scenario.point ?? { when: 'seated' };
-  await loadProperties(algorithm.id, algorithm.workload?.id);
+  await loadProperties(algorithm);
   const session = createSession({ ...scenario, point }, algorithm);
   const step = (): boolean =>
     session.computeTo(Number.MAX_SAFE_INTEGER, EVENTS_PER_STEP) ||
@@ -76,7 +76,7 @@ async function runToHighlight(example: ExampleScenario, isNeeded: () => boolean)
  */
 async function runScene(scene: LessonScene, isNeeded: () => boolean) {
   const { scenario, algorithm } = unwrap(await loadLessonSceneScenario(scene.scenario, 'link'));
-  await loadProperties(algorithm.id, algorithm.workload?.id);
+  await loadProperties(algorithm);
   const session = createSession(scenario, algorithm);
   const dryRun = startSceneDryRun({ scene, scenario, algorithm }, session);
   const step = (): boolean =>

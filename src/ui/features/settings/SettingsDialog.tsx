@@ -33,7 +33,7 @@ export function SettingsDialog(): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();
   const { id } = session.algorithm;
-  const offered = useSettingsOptions(id);
+  const offered = useSettingsOptions(session.scenario);
   if (offered === null) return <p className="setup__intro">{t('setup.loading')}</p>;
   if (offered === 'failed') return <p className="setup__problem">{t('setup.failed')}</p>;
   return <SettingsForm key={id} offered={offered} />;

@@ -3,6 +3,8 @@
  * the effect of applying them.
  */
 import { useEffect, useMemo, useState } from 'react';
+import { applyProgramPolicy } from '../../../scenario/programPolicy';
+import type { ProgramOptions, Scenario } from '../../../scenario/types';
 import { loadAlgorithm } from '../../../algorithms/registry';
 import type { Algorithm } from '../../../engine/protocol';
 import type { VariantFormSpec } from '../../../scenario/variantFormSpecs';
@@ -33,11 +35,19 @@ export interface SettingsOptions {
   readonly workloads: readonly WorkloadOption[];
 }
 
-async function loadSettingsOptions(id: string): Promise<SettingsOptions | null> {
+async function loadSettingsOptions(
+  id: string,
+  source?: string,
+  programOptions?: ProgramOptions,
+): Promise<SettingsOptions | null> {
   const [whole, found] = await Promise.all([
     // Load the full algorithm, because the form offers all its variants and the session holds only
     // one.
-    loadAlgorithm(id),
+    source === undefined
+      ? loadAlgorithm(id)
+      : applyProgramPolicy(source, programOptions).then((loaded) =>
+          loaded.ok ? loaded.value : null,
+        ),
     Promise.all(
       workloadRegistry.map(async ({ name, load }) => ({ name, of: (await load()).workload })),
     ),
@@ -46,18 +56,22 @@ async function loadSettingsOptions(id: string): Promise<SettingsOptions | null> 
 }
 
 /** Returns null while loading. */
-export function useSettingsOptions(id: string): SettingsOptions | 'failed' | null {
+export function useSettingsOptions({
+  algorithm: id,
+  program,
+  programOptions,
+}: Scenario): SettingsOptions | 'failed' | null {
   const [options, setOptions] = useState<SettingsOptions | 'failed' | null>(null);
   useEffect(() => {
     let isMounted = true;
     const handleLoaded = (found: SettingsOptions | null): void => {
       if (isMounted) setOptions(found ?? 'failed');
     };
-    loadSettingsOptions(id).then(handleLoaded, () => handleLoaded(null));
+    loadSettingsOptions(id, program, programOptions).then(handleLoaded, () => handleLoaded(null));
     return () => {
       isMounted = false;
     };
-  }, [id]);
+  }, [id, program, programOptions]);
   return options;
 }
 

@@ -3,6 +3,10 @@
  */
 import type { BatchJobHandler } from '../../../lab/batchJobHandlers';
 import { BATCH_JOB_HANDLERS } from '../../../lab/batchJobHandlers';
+import { allowAllPrograms } from '../../../programs/allowPrograms';
+
+// The page sends only scenarios that it has already loaded under its own policy.
+allowAllPrograms();
 
 export interface WorkerRequest {
   readonly kind: string;

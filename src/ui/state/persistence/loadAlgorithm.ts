@@ -2,6 +2,7 @@
 import { loadAlgorithm } from '../../../algorithms/registry';
 import type { Algorithm } from '../../../engine/protocol';
 import { loadProperties } from '../../../properties/registry';
+import type { Scenario } from '../../../scenario/types';
 
 async function loadWithOptionalWorkload(
   id: string,
@@ -26,5 +27,14 @@ export async function loadAlgorithmWithProperties(
     loadWithOptionalWorkload(id, workload, bug),
     loadProperties(id, workload),
   ]);
+  return algorithm;
+}
+
+/** Rejects unless the page's program policy allows the scenario's program to run. */
+export async function loadProgramWithProperties(scenario: Scenario): Promise<Algorithm> {
+  const algorithm = await (
+    await import('../../../scenario/loadWorkload')
+  ).loadScenarioAlgorithm(scenario);
+  await loadProperties(algorithm);
   return algorithm;
 }

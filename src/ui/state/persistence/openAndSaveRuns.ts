@@ -2,6 +2,8 @@
  * Opens runs from the default scenario, a URL, a file, the library or browser history, and writes
  * them to the URL or a file. The current run is never lost when opening another one fails.
  */
+import { loadProperties } from '../../../properties/registry';
+import { loadProgramWithProperties } from './loadAlgorithm';
 import type { Algorithm } from '../../../engine/protocol';
 import type { ShareLinkContent, Problem, Result, Scenario } from '../../../scenario/types';
 import type { Session } from '../../../session/types';
@@ -228,11 +230,10 @@ function getLinkContent(
   };
 }
 
-async function load(
-  ports: RunOpenSaveDependencies,
-  { algorithm: id, workload, bug }: Scenario,
-): Promise<Algorithm | null> {
+async function load(ports: RunOpenSaveDependencies, scenario: Scenario): Promise<Algorithm | null> {
+  const { algorithm: id, workload, bug, program } = scenario;
   try {
+    if (program !== undefined) return await loadProgramWithProperties(scenario);
     const algorithm = await ports.loadAlgorithm(id, workload?.kind, bug);
     if (algorithm !== null) return algorithm;
     showNotice({ key: 'notice.runFailed', values: { why: id }, tone: 'alert', way: null });
@@ -249,8 +250,10 @@ async function readAndLoadAlgorithm(
 ): Promise<Result<LoadedScenario>> {
   const result = await read();
   if (result.ok) {
-    const { id, workload } = result.value.algorithm;
-    await ports.loadAlgorithm(id, workload?.id);
+    const { algorithm } = result.value;
+    if (algorithm.program === undefined)
+      await ports.loadAlgorithm(algorithm.id, algorithm.workload?.id);
+    else await loadProperties(algorithm);
   }
   return result;
 }

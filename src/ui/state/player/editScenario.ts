@@ -111,6 +111,8 @@ export function editScenario(
   return {
     v,
     algorithm: algorithm ?? scenario.algorithm,
+    ...(algorithm === undefined &&
+      omitEmpty({ program: scenario.program, programOptions: scenario.programOptions })),
     nodes: nodes === undefined ? scenario.nodes : resize(scenario.nodes, nodes),
     ...others,
   };

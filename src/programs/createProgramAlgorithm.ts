@@ -1,0 +1,87 @@
+/** Makes a program a complete `Algorithm`. */
+import type {
+  Algorithm,
+  ElectionPropertyId,
+  ProtocolLayer,
+  PseudocodeRule,
+} from '../engine/protocol';
+import { PROGRAM_ALGORITHM_ID } from '../scenario/programPolicy';
+import type { ProgramOptions } from '../scenario/types';
+import { defineAlgorithm } from '../sdk/defineAlgorithm';
+import type { ProgramProfile } from './profileProgram';
+import { createInitialState, createProgramHandlers } from './programHandlers';
+import type { ProgramNodeState } from './programHandlers';
+import { createProgramPresentation } from './programPresentation';
+import type { ProgramManifest, StepRunner } from './sandbox';
+
+/** Increment when the same program and scenario would give a different run. */
+const VERSION = 1;
+const ALWAYS_CHECKED: readonly ElectionPropertyId[] = ['eventualLeader', 'agreement', 'stability'];
+
+export interface ProgramParts {
+  readonly source: string;
+  readonly manifest: ProgramManifest;
+  readonly profile: ProgramProfile;
+  readonly runStep: StepRunner;
+}
+
+/** Each handler is a rule, so the Why panel shows the code that ran. */
+function listRules({ source, manifest }: ProgramParts): readonly PseudocodeRule[] {
+  const allLines = source.split(/\r?\n/);
+  return manifest.handlers.map(({ name, lines: range }) => {
+    const lines = range === undefined ? [] : allLines.slice(range.from - 1, range.to);
+    const indent = lines[0]?.search(/\S/) ?? 0;
+    return {
+      id: name,
+      group:
+        { onMessage: 'Messages', onTimer: 'Timers' }[name.split('.')[0] ?? ''] ??
+        'Start and restart',
+      source: range === undefined ? 'The program' : `Line ${range.from} of the program`,
+      lines: lines.map((line) => line.slice(Math.min(indent, Math.max(0, line.search(/\S/))))),
+      ...(range !== undefined && { sourceLines: range }),
+    };
+  });
+}
+
+export function createProgramAlgorithm(
+  parts: ProgramParts,
+  options: ProgramOptions = {},
+): Algorithm {
+  const { source, manifest, profile, runStep } = parts;
+  const { properties = [...manifest.properties, ...ALWAYS_CHECKED], timeLimitMs } = options;
+  const needsTerm = properties.includes('oneLeaderPerTerm');
+  const usesMajority =
+    needsTerm || (profile.hasTerms && !properties.includes('highestIdWins') && !manifest.isRing);
+  // Without a timer, a program cannot notice that a message was lost.
+  const { recovers = manifest.timerNames.length > 0 } = options;
+  const algorithm = defineAlgorithm({
+    id: PROGRAM_ALGORITHM_ID,
+    version: VERSION,
+    description: 'A custom algorithm, written as a program.',
+    leadershipRule: options.leadershipRule ?? (usesMajority ? 'majority' : 'component'),
+    ...(!recovers && { recovers }),
+    ...(manifest.isRing && { forwardsDuplicates: true }),
+    initialState: () => createInitialState(needsTerm || profile.hasTerms),
+    copyState: (state: ProgramNodeState) => ({ ...state, stable: { saved: state.stable.saved } }),
+    ...createProgramHandlers(manifest, runStep, needsTerm),
+    ...(manifest.heartbeats.length > 0 && { heartbeats: manifest.heartbeats }),
+    presentation: createProgramPresentation(source, manifest, profile),
+    checks: {
+      properties,
+      maxDelayUs: () => profile.maxDelayUs,
+      ...(timeLimitMs !== undefined && { timeLimitUs: () => Math.round(timeLimitMs * 1000) }),
+    },
+    // The handlers' names are known only at run time, so their types cannot be inferred.
+  } as never);
+  const { id, candidates, kinds } = algorithm;
+  const layer = {
+    ...(kinds[candidates]?.parts[id] as ProtocolLayer),
+    firesOnlySetTimers: true,
+  } as const;
+  return {
+    ...algorithm,
+    kinds: { [candidates]: { parts: { [id]: layer }, order: [id] } },
+    rules: listRules(parts),
+    program: source,
+  };
+}

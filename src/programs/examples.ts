@@ -1,0 +1,12 @@
+/** The example programs and the template, as source text. */
+import bully from '../../examples/programs/bully.js?raw';
+import changRoberts from '../../examples/programs/chang-roberts.js?raw';
+import raftElection from '../../examples/programs/raft-election.js?raw';
+import template from '../../examples/programs/template.js?raw';
+
+export const PROGRAM_EXAMPLES = {
+  template,
+  'chang-roberts': changRoberts,
+  bully,
+  'raft-election': raftElection,
+} as const;

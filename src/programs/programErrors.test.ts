@@ -1,0 +1,128 @@
+/** Each kind of bad program gives a structured error at its line. */
+import { describe, expect, it } from 'vitest';
+import { buildRunSummary, getSummaryExitCode } from '../session/runSummary';
+import { findProgramError, runProgram, withOnStart } from './testing/runProgram';
+import { compileProgram } from './compileProgram';
+import { VirtualMachine } from './virtualMachine';
+
+describe('errors in a handler', () => {
+  it.each([
+    ['stepLimit', 'try { for (;;) state.n = 1; } catch {}', /million/],
+    ['recursion', 'const f = () => f() + 1; f();', /stack/],
+    ['memory', 'const all = []; for (;;) all.push(new ArrayBuffer(1e7));', /64 MiB/],
+    ['messageStorm', "for (;;) node.broadcast('PING');", /1000 messages/],
+    ['unknownNode', "node.send('n2', 'PING');", /ID "n2"/],
+    ['unknownMessage', "try { node.broadcast('PNIG'); } catch {}", /"PNIG"/],
+    ['unknownTimer', "node.setTimer('tock', 1);", /"tock"/],
+    ['invalidCall', "node.setTimer('tick', NaN);", /NaN/],
+    ['notJson', "node.broadcast('PING', { f() {} });", /`message.f` is a function/],
+    ['tooLarge', "node.broadcast('PING', 'x'.repeat(5000));", /4096/],
+    ['async', 'setTimeout(() => {}, 1);', /setTimeout/],
+    ['exception', 'state.votes.push(1);', /TypeError.*push/],
+    ['exception', "fetch('/');", /fetch. is not defined/],
+    ['exception', 'Math.counter = 1;', /not extensible/],
+  ])('%s: %s', async (kind, body, message) => {
+    const error = await findProgramError(withOnStart(body));
+    expect(error).toMatchObject({ kind, node: 'n1', handler: 'onStart', event: 0 });
+    expect(error?.message).toMatch(message);
+    // QuickJS may know only the function in which a loop was interrupted.
+    expect(kind === 'stepLimit' ? [3, 4] : [4]).toContain(error?.line);
+  });
+
+  it.each([
+    ['notJson', 'state.votes = new Set();', /`state.votes` is an instance of "Set"/],
+    ['notJson', 'state.self = state;', /circular/],
+    ['invalidState', "state.leader = 'n1';", /not the ID of a node/],
+    ['async', '(async () => { await 0; })();', /promise/],
+    ['exception', "throw 'no';", /threw "no"/],
+    ['recursion', "eval('('.repeat(1e5));", /stack/],
+  ])('%s, at the handler: %s', async (kind, body, message) => {
+    const error = await findProgramError(withOnStart(body));
+    expect(error).toMatchObject({
+      kind,
+      handler: 'onStart',
+      message: expect.stringMatching(message) as unknown,
+    });
+    expect([3, 4]).toContain(error?.line);
+  });
+
+  it('stops a storm that grows over many events', async () => {
+    const storm = withOnStart("node.broadcast('PING');").replace(
+      'state.received = message;',
+      "node.broadcast('PING'); node.broadcast('PING');",
+    );
+    expect(await findProgramError(storm)).toMatchObject({
+      kind: 'messageStorm',
+      handler: 'onMessage.PING',
+    });
+  });
+
+  it('keeps the events before the error, and blames the program', async () => {
+    const source = withOnStart(
+      "state.at = Math.random(); node.setTimer('tick', 10 * node.id);",
+    ).replace(
+      'tick() {}',
+      "tick(state, node) { console.log('at', node.now); if (node.id === 2) for (;;); }",
+    );
+    const session = await runProgram(source);
+    const summary = buildRunSummary(session);
+    expect(summary).toMatchObject({
+      ended: 'programError',
+      events: 4,
+      programError: { kind: 'stepLimit', node: 'n2', event: 4, atMs: 20, logs: ['at 20'] },
+    });
+    expect(getSummaryExitCode(summary)).toBe(16);
+    session.seekEvent(1);
+    expect(session.step(3).node).toBe('n1');
+  });
+
+  it('reaches the step limit at the same point, whatever ran before', async () => {
+    const machine = await VirtualMachine.create();
+    const source = withOnStart(
+      'Math.random(); for (let i = 0; i < node.id; i++); for (;;) { if (node.id !== 1) return; for (let i = 0; i < 50; i++); node.now; }',
+    );
+    await compileProgram(source, (script) => machine.load(script));
+    const countIterations = (warmUp: number): number => {
+      let reads = 0;
+      const inputs = { readClock: () => ++reads, drawSeed: () => 0 };
+      machine.step(`[false,${warmUp},[${warmUp}],[],"start"]`, inputs, {});
+      // The first, short attempt may stop anywhere. Only the second one counts.
+      const restart = { ...inputs, drawSeed: () => (reads = 0) };
+      expect(() => machine.step('[false,1,[1],[],"start"]', restart, {})).toThrow(/million/);
+      return reads;
+    };
+    expect(countIterations(1234)).toBe(countIterations(2));
+  });
+});
+
+describe('errors in the definition', () => {
+  it.each([
+    ['syntax', withOnStart('state.x = = 1;'), { line: 4, column: 15 }],
+    ['syntax', withOnStart('let a; let a;'), { line: 4 }],
+    ['import', withOnStart('', "import fs from 'node:fs';"), { line: 1 }],
+    ['definition', 'const program = {};', { message: 'The program has no default export.' }],
+    [
+      'definition',
+      'export default { init() {}, onMessage: {} };',
+      { message: 'The handler onStart is missing.' },
+    ],
+    ['async', withOnStart('').replace('onStart', 'async onStart'), { line: 3 }],
+    [
+      'invalidState',
+      withOnStart('').replace('({ leader: null })', '{}'),
+      { line: 2, handler: 'init' },
+    ],
+    ['stepLimit', 'for (;;);', {}],
+    ['hiddenState', withOnStart('', 'const delay = Math.random();'), { line: 1 }],
+    [
+      'hiddenState',
+      withOnStart("count++; node.broadcast('PING');", 'let count = 0;').replace(
+        '= message',
+        '= count',
+      ),
+      { line: 1, handler: 'onMessage.PING' },
+    ],
+  ])('%s (%#)', async (kind, source, details) => {
+    expect(await findProgramError(source)).toMatchObject({ kind, ...details });
+  });
+});

@@ -1,0 +1,88 @@
+/** Infers how to draw a program's messages, roles and variables. */
+import type { AnyMessage, Json, MessageStyle, Presentation } from '../engine/protocol';
+import type { PresentationOptions } from '../sdk/types';
+import type { ProgramNodeState } from './programHandlers';
+import type { ProgramManifest } from './sandbox';
+import type { ProgramProfile } from './profileProgram';
+
+const NEGATIVE = /refus|reject|den(y|ied)|declin|nack|^no$/i;
+const POSITIVE = /grant|accept|success|agree|approv|^(ok|yes|vote)$/i;
+const MAX_LABEL_LENGTH = 4;
+
+/** Returns whether a message says yes or no, judging by a boolean field or else by its type. Null if it says neither. */
+function readAnswer({ type, ...fields }: AnyMessage, isHeartbeat: boolean): boolean | null {
+  const flags = Object.keys(fields).filter((name) => typeof fields[name] === 'boolean');
+  const named = flags.find((name) => POSITIVE.test(name) || NEGATIVE.test(name));
+  if (isHeartbeat) return null;
+  const flag = named ?? flags[0];
+  if (flag !== undefined) return fields[flag] !== NEGATIVE.test(flag);
+  if (NEGATIVE.test(type)) return false;
+  return /grant|accepted/i.test(type) ? true : null;
+}
+
+/** Picks the field to draw on a message: the term, or else the first value that fits. */
+function findLabel({ type: _, ...fields }: AnyMessage): number | string | undefined {
+  return [fields['term'], ...Object.values(fields)].find(
+    (value): value is number | string =>
+      (typeof value === 'number' || typeof value === 'string') &&
+      /^[\w.-]+$/.test(String(value)) &&
+      String(value).length <= MAX_LABEL_LENGTH,
+  );
+}
+
+function styleMessage(message: AnyMessage, isHeartbeat: boolean): Partial<MessageStyle> {
+  const answer = readAnswer(message, isHeartbeat);
+  const carries = isHeartbeat ? undefined : findLabel(message);
+  return {
+    ...(answer === true && { shape: 'grant', color: 'yes' }),
+    ...(answer === false && { shape: 'refusal', color: 'no' }),
+    ...(carries !== undefined && { carries }),
+  };
+}
+
+function listVariables({
+  json,
+  stable: { saved },
+}: ProgramNodeState): ReturnType<Presentation['variables']> {
+  const variables = Object.entries(JSON.parse(json) as Record<string, Json>);
+  return [
+    ...variables.map(([name, value]) => ({ name, value, durable: false })),
+    ...(saved === ''
+      ? []
+      : [{ name: 'saved value', value: JSON.parse(saved) as Json, durable: true }]),
+  ];
+}
+
+export function createProgramPresentation(
+  source: string,
+  { messageTypes, heartbeats, isRing }: ProgramManifest,
+  { periods, roles }: ProgramProfile,
+): PresentationOptions<ProgramNodeState> {
+  // The trial run may not reach every role, so also look for assignments in the source.
+  const written = [...source.matchAll(/\brole ?[:=] ?['"`]([a-z][\w -]{0,39})['"`]/gi)];
+  const names = [...written.map(([, role = '']) => role.toLowerCase()), ...roles.keys()];
+  return {
+    roles: Object.fromEntries(
+      names.map((role) => [
+        role,
+        { isOptional: true, ...(roles.get(role) === true && { glyph: 'crown' }) },
+      ]),
+    ),
+    messages: Object.fromEntries(
+      messageTypes.map((type) => [
+        type,
+        (message: AnyMessage) => styleMessage(message, heartbeats.includes(type)),
+      ]),
+    ),
+    variables: listVariables,
+    periods: () => periods,
+    layout: isRing ? 'ring' : 'circle',
+    // `node.next` does not skip crashed nodes.
+    ...(isRing && {
+      ring: {
+        next: (_, { candidates }, node) =>
+          candidates[(candidates.indexOf(node) + 1) % candidates.length] ?? null,
+      },
+    }),
+  };
+}

@@ -1,0 +1,177 @@
+/** A program behaves as a full algorithm, and runs only if the host allows it. */
+import { describe, expect, it } from 'vitest';
+import { loadScenarioDocument, loadScenarioLink } from '../scenario/loadScenario';
+import { encodeShareLink } from '../scenario/shareLink';
+import { getCurrentVersions } from '../scenario/simulatorVersions';
+import { getProgramHandlers, getProgramOutput } from '../session/programEventDetails';
+import { buildRunSummary } from '../session/runSummary';
+import { runToEnd } from '../session/runToEnd';
+import type { Session } from '../session/types';
+import { PROGRAM_EXAMPLES } from './examples';
+import {
+  loadProgramDocument,
+  runProgram,
+  withOnStart,
+  withProgramsAllowed,
+} from './testing/runProgram';
+
+const RAFT = PROGRAM_EXAMPLES['raft-election'];
+const FAILOVER = [
+  { atMs: 600, do: 'crash', node: 'leader' },
+  { atMs: 1500, do: 'restart', node: 'crashed' },
+];
+
+const listVerdicts = (session: Session) =>
+  new Set(session.findings().map(({ verdict }) => verdict));
+const readVariables = ({ algorithm, world }: Session, node: string) =>
+  Object.fromEntries(
+    algorithm.presentation
+      .variables(world.part(node, 'custom'))
+      .map(({ name, value }) => [name, value]),
+  );
+
+describe('the examples', () => {
+  it('Chang-Roberts elects the highest ID of a numeric node list', async () => {
+    const session = await runProgram(PROGRAM_EXAMPLES['chang-roberts'], {
+      nodes: [3, 17, 5],
+      untilMs: 6000,
+    });
+    expect(session.reigns.map(({ leader }) => session.world.node(leader).priority)).toEqual([17]);
+    expect(listVerdicts(session)).toEqual(new Set(['holds']));
+  });
+
+  it('Bully hands leadership back to a restarted node', async () => {
+    const session = await runProgram(PROGRAM_EXAMPLES.bully, { commands: FAILOVER, untilMs: 6000 });
+    expect(session.reigns.map(({ leader }) => leader)).toEqual(['n3', 'n2', 'n3']);
+    expect(listVerdicts(session)).toEqual(new Set(['holds']));
+  });
+
+  it('Raft fails over with a slow disk, and replays from its link', async () => {
+    const session = await runProgram(RAFT, {
+      commands: FAILOVER,
+      disk: { writeMs: 2 },
+      untilMs: 5000,
+    });
+    expect(session.reigns).toHaveLength(2);
+    expect(listVerdicts(session)).toEqual(new Set(['holds']));
+    const link = encodeShareLink({
+      scenario: session.toScenario(),
+      made: getCurrentVersions(session.algorithm),
+    });
+    const opened = await withProgramsAllowed(() => loadScenarioLink(link.ok ? link.value : ''));
+    if (!opened.ok) throw new Error(opened.problems[0]?.problem);
+    expect(runToEnd(opened.value.scenario, opened.value.algorithm).hashAt()).toBe(session.hashAt());
+    const { messages } = session.algorithm.presentation;
+    expect(
+      [true, false].map((granted) => messages['Vote']?.({ type: 'Vote', term: 2, granted })),
+    ).toMatchObject([
+      { shape: 'grant', carries: 2 },
+      { shape: 'refusal', carries: 2 },
+    ]);
+  });
+
+  it('a slow Raft gets a longer time limit', async () => {
+    const slow = RAFT.replace('150, 300', '15000, 30000').replace(
+      "'heartbeat', 50",
+      "'heartbeat', 5000",
+    );
+    const session = await runProgram(slow, { untilMs: 400_000 });
+    expect(session.algorithm.checks?.timeLimitUs({})).toBe(300_000_000);
+    expect(listVerdicts(session)).toEqual(new Set(['holds']));
+  });
+
+  it('the template runs, but fails unless the scenario replaces its properties', async () => {
+    const run = (programOptions: object) =>
+      runProgram(PROGRAM_EXAMPLES.template, { programOptions, untilMs: 3000 });
+    expect(listVerdicts(await run({}))).toContain('stalled');
+    expect(listVerdicts(await run({ properties: ['stability'] }))).toEqual(new Set(['holds']));
+  });
+});
+
+describe('the API', () => {
+  it('passes the last persisted value to init after a restart', async () => {
+    const source = withOnStart('node.persist(0); node.persist(state.starts);').replace(
+      '() => ({ leader: null })',
+      '(node, saved = 0) => ({ leader: null, starts: saved + 1 })',
+    );
+    const commands = ['crash', 'restart'].map((fault, index) => ({
+      atMs: index + 1,
+      do: fault,
+      node: 'n1',
+    }));
+    const session = await runProgram(source, { commands });
+    expect(readVariables(session, 'n1')).toMatchObject({ starts: 2, 'saved value': 2 });
+    session.seekEvent(3);
+    expect(readVariables(session, 'n1')).toMatchObject({ starts: 1 });
+  });
+
+  it.each(['7', '[1]', 'null', '{"type":"x"}', '{"body":1}', '{"a":1}'])(
+    'delivers the body %s',
+    async (body) => {
+      const session = await runProgram(withOnStart(`node.send(node.next, 'PING', ${body});`));
+      expect(readVariables(session, 'n1')['received']).toEqual(JSON.parse(body));
+    },
+  );
+
+  it('derives randomness from the seed, and the date from the clock', async () => {
+    const source = withOnStart(
+      'state.values = [Math.random(), node.random(1, 1e6), Date.now(), +new Date()];',
+    );
+    const commands = [
+      { atMs: 1, do: 'crash', node: 'n1' },
+      { atMs: 40, do: 'restart', node: 'n1' },
+    ];
+    const read = async (seed: string) =>
+      readVariables(await runProgram(source, { seed, commands }), 'n1')['values'];
+    expect(await read('a')).toEqual(await read('a'));
+    expect(await read('a')).not.toEqual(await read('b'));
+    expect(await read('a')).toEqual([expect.any(Number), expect.any(Number), 40, 40]);
+  });
+
+  it('runs TypeScript, and reports the handler and output of an event', async () => {
+    const top = "import type { Program } from 'conclave'; interface Unused { a: 1 }";
+    const session = await runProgram(
+      withOnStart("console.log('id', node.id as number, { a: [1] });", top),
+    );
+    expect(getProgramOutput(session, 1)).toEqual(['id 2 {"a":[1]}']);
+    expect(getProgramHandlers(session, 1)).toMatchObject([
+      { id: 'init', sourceLines: { from: 2, to: 2 } },
+      { id: 'onStart', sourceLines: { from: 3, to: 5 } },
+    ]);
+  });
+
+  it('skips a timeout command for a timer that is not set', async () => {
+    const commands = [{ atMs: 600, do: 'timeout', node: 'leader' }];
+    const summary = buildRunSummary(await runProgram(RAFT, { commands }));
+    expect(summary.commands[0]?.why).toBe('the timer is not set');
+  });
+
+  it('refuses an initial leader', async () => {
+    expect(await loadProgramDocument(RAFT, { initial: { leader: 'n1' } })).toMatchObject({
+      problems: [{ path: 'initial' }],
+    });
+  });
+});
+
+describe('consent', () => {
+  it('returns the source unexecuted by default, even if it was loaded before', async () => {
+    await loadProgramDocument(RAFT);
+    const loaded = await loadScenarioDocument(
+      { v: 2, algorithm: 'custom', program: RAFT, nodes: 3 },
+      'file',
+    );
+    expect(loaded).toMatchObject({
+      ok: false,
+      problems: [{ path: 'program', unapprovedProgram: RAFT }],
+    });
+  });
+
+  it.each([
+    { algorithm: 'custom' },
+    { algorithm: 'raft', program: RAFT },
+    { algorithm: 'custom', program: 1 },
+  ])('rejects a program that is missing or misplaced (%#)', async (keys) => {
+    const loaded = await loadScenarioDocument({ v: 2, nodes: 3, ...keys }, 'file');
+    expect(loaded).toMatchObject({ ok: false, problems: [{ path: 'program' }] });
+  });
+});

@@ -1,0 +1,5 @@
+/** Types Vite's `?raw` imports of scripts for the projects that are compiled without `vite/client`. */
+declare module '*.js?raw' {
+  const text: string;
+  export default text;
+}
