@@ -2,7 +2,7 @@
  * The built-in scenario library: the presets of every registered algorithm and workload. Listing
  * them requires loading the algorithms, so the functions are asynchronous.
  */
-import type { Algorithm, ScenarioPreset } from '../engine/protocol';
+import type { Algorithm, Citation, ScenarioPreset } from '../engine/protocol';
 import type { DifficultyLevel, ScenarioTopic } from './classifyScenario';
 import { getScenarioDifficulty, getScenarioTopic } from './classifyScenario';
 import type { Result, Scenario } from './types';
@@ -10,7 +10,11 @@ import { loadAlgorithm, algorithmRegistry } from '../algorithms/registry';
 import { loadWorkload, workloadRegistry } from '../workloads/registry';
 import type { WorkloadRegistryEntry } from '../workloads/registry';
 import { loadAlgorithmWithWorkload } from './loadWorkload';
-import { getAlgorithmPresets, getAlgorithmAndPresetTexts } from './loadAlgorithmPresets';
+import {
+  getAlgorithmPresets,
+  getListedAlgorithmPresets,
+  getAlgorithmAndPresetTexts,
+} from './loadAlgorithmPresets';
 import { getPresetHighlightField } from './loadPresetHighlights';
 import { parseAlgorithmId, validateScenario } from './validateScenario';
 
@@ -29,6 +33,8 @@ export interface ScenarioLibraryEntry {
   /** The topic under which the scenario is listed. */
   readonly question: ScenarioTopic;
   readonly level: DifficultyLevel;
+  /** The exercise's source, if the scenario is in the Textbook collection. */
+  readonly citation?: Citation;
   /** Validates the scenario and returns it with its algorithm. */
   load(): Result<{ readonly scenario: Scenario; readonly algorithm: Algorithm }>;
 }
@@ -64,13 +70,14 @@ function createEntry(
     point: getPresetHighlightField(owner, preset.id).point?.say ?? '',
     question: getScenarioTopic(scenario),
     level: getScenarioDifficulty(scenario),
+    ...(preset.citation && { citation: preset.citation }),
     load: () => loadPreset(preset, owner, algorithm),
   };
 }
 
-/** Returns an algorithm's built-in scenarios in declaration order. */
+/** Returns an algorithm's listed scenarios in declaration order. */
 export function getAlgorithmLibraryEntries(algorithm: Algorithm): readonly ScenarioLibraryEntry[] {
-  return getAlgorithmPresets(algorithm).map((preset) =>
+  return getListedAlgorithmPresets(algorithm).map((preset) =>
     createEntry(algorithm.id, preset, algorithm),
   );
 }
@@ -125,12 +132,13 @@ export async function loadScenarioLibrary(): Promise<readonly ScenarioLibraryEnt
 }
 
 /**
- * Loads the scenarios of a single algorithm or workload. Returns an empty list for an unknown
- * `owner`.
+ * Loads the scenarios of a single algorithm or workload, including unlisted ones. Returns an empty
+ * list for an unknown `owner`.
  */
 async function loadOwnerEntries(owner: string): Promise<readonly ScenarioLibraryEntry[]> {
   const algorithm = await loadAlgorithm(owner);
-  if (algorithm !== null) return getAlgorithmLibraryEntries(algorithm);
+  if (algorithm !== null)
+    return getAlgorithmPresets(algorithm).map((preset) => createEntry(owner, preset, algorithm));
   const workloadEntry = workloadRegistry.find(({ kind }) => kind === owner);
   return workloadEntry === undefined ? [] : (await loadWorkloadCatalog(workloadEntry)).entries;
 }
@@ -150,7 +158,7 @@ export async function findScenarioLibraryEntry(id: string): Promise<ScenarioLibr
  */
 function serializeRun(scenario: Scenario): string {
   const { name: _name, about: _about, watch: _watch, notes: _notes, ...rest } = scenario;
-  const { view: _view, point: _point, ...run } = rest;
+  const { view: _view, point: _point, counting: _counting, ...run } = rest;
   return JSON.stringify(run);
 }
 

@@ -5,64 +5,64 @@
 import type { PresetHighlights } from '../../scenario/types';
 
 export const highlights: PresetHighlights = {
-  typical: {
+  'all-initiators': {
     when: 'applies',
     rule: 'CR5',
-    say: 'Only ELECTION(5) has traveled all the way around the ring, so n5 becomes the coordinator.',
+    say: 'Only ELECTION(5) has traveled all the way around the ring, so node 5 becomes the coordinator.',
   },
-  best: {
+  ascending: {
     when: 'applies',
     rule: 'CR5',
-    say: 'After just nine ELECTION messages, n5 receives its own ID back and becomes the coordinator.',
+    say: 'After just nine ELECTION messages, node 5 receives its own ID back and becomes the coordinator.',
   },
-  worst: {
+  descending: {
     when: 'applies',
     rule: 'CR5',
-    say: 'After 15 ELECTION messages, n1 finally receives its own ID back and becomes the coordinator.',
+    say: 'After 15 ELECTION messages, node 5 finally receives its own ID back and becomes the coordinator.',
   },
-  'lost-token': {
+  'broken-ring': {
     when: 'lost',
-    node: 'n5',
+    node: '5',
     type: 'ELECTION',
     afterMs: 300,
-    say: 'The ELECTION message is lost because n5 is down. It is never resent, so no coordinator will be elected.',
+    say: 'The ELECTION message is lost because node 5 is down. It is never resent, so no coordinator will be elected.',
   },
-  orphan: {
+  'winner-crashes': {
     when: 'applies',
     rule: 'PA6',
-    node: 'n1',
-    say: 'n5 has crashed, but its ID has eliminated every other candidate. No node can win this election.',
+    node: '1',
+    say: 'Node 5 has crashed, but its ID has eliminated every other candidate. No node can win this election.',
   },
-  passive: {
+  'passive-initiators': {
     when: 'applies',
     rule: 'CR5',
-    say: 'n4 becomes the coordinator. Although n5 has a higher ID, it was never a candidate.',
+    say: 'Node 4 becomes the coordinator. Although node 5 has a higher ID, it was never a candidate.',
   },
-  list: {
+  'list-skips-crashed': {
     when: 'seated',
-    node: 'n3',
+    node: '3',
     afterMs: 200,
-    say: 'The crashed nodes were skipped. Among the nodes on the list, n3 has the highest ID and becomes the coordinator.',
+    say: 'The crashed nodes were skipped. Among the nodes on the list, node 3 has the highest ID and becomes the coordinator.',
   },
-  'two-lists': {
+  'concurrent-lists': {
     when: 'seated',
-    node: 'n4',
+    node: '4',
     afterMs: 200,
-    say: 'Both lists have returned to their initiators, and both elect n4 as coordinator.',
+    say: 'Both lists have returned to their initiators, and both elect node 4 as coordinator.',
   },
-  'two-rings': {
+  'partitioned-ring': {
     when: 'rivals',
-    node: 'n3',
-    say: 'The partition has split the ring in two. Both n3 and n5 are acting as coordinator.',
+    node: '3',
+    say: 'The partition has split the ring in two. Both node 3 and node 5 are acting as coordinator.',
   },
-  'hirschberg-sinclair': {
+  'doubling-probes': {
     when: 'applies',
     rule: 'HS7',
-    say: 'The PROBE from n2 has circled the ring without meeting a higher ID, so n2 becomes the coordinator.',
+    say: 'The PROBE from node 8 has circled the ring without meeting a higher ID, so node 8 becomes the coordinator.',
   },
-  peterson: {
+  'temporary-ids': {
     when: 'applies',
     rule: 'PD6',
-    say: 'n1 receives its temporary ID back. That ID belongs to n2, so n2 has won.',
+    say: 'Node 3 receives its temporary ID back. That ID belongs to node 8, so node 8 has won.',
   },
 };

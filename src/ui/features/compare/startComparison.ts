@@ -17,7 +17,7 @@ import { clearSelection } from '../../state/stores/selectionStore';
 import type { App } from '../../state/context/appContext';
 import type { ActiveComparison, ComparedCluster } from '../../state/context/comparisonStore';
 import { comparisonStore } from '../../state/context/comparisonStore';
-import { prefersReducedMotion } from '../../state/persistence/theme';
+import { prefersReducedMotion } from '../../lib/reducedMotion';
 import type { ComparedRun } from '../../state/stores/comparedRunType';
 import { generateSeed } from '../../lib/randomSeed';
 import { notifyOfScenarioEdit } from '../../state/player/scenarioEditNotices';
@@ -32,6 +32,7 @@ import { getComparedClusterNames } from './clusterNames';
 import { haveAllClustersSettled } from './leaderRecoveryStatus';
 import type { ComparisonSetup } from './applySameFaults';
 import { applySameFaultsToComparedRuns } from './applySameFaults';
+import { areBugTwins } from './mapCommandToCluster';
 import { CombinedSession } from './combinedSession';
 
 /**
@@ -214,8 +215,15 @@ async function editAllScenarios(
   const [first, ...others] = runs.map(({ scenario }) => editScenario(scenario, change));
   if (first === undefined) return;
   notifyOfScenarioEdit(own.session.scenario, first);
-  await own.runAccess.openScenario(first, 'firstReign');
-  await startComparison(own, others);
+  const [, second] = runs;
+  const [twin] = others;
+  const areTwins = runs.length === 2 && second !== undefined && areBugTwins(own.session, second);
+  await own.runAccess.openScenario(first, areTwins ? 'start' : 'firstReign');
+  if (!areTwins || twin === undefined) return startComparison(own, others);
+  // Twins keep their commands as written, because a bug may depend on the exact timing.
+  const algorithm = await own.runAccess.load(twin);
+  if (algorithm !== null) await openRunsSideBySide(own, [{ scenario: twin, algorithm }], true);
+  return own.controls.changed('edited');
 }
 
 /** Runs `scenarios` beside the open run, under the same faults. */
@@ -240,7 +248,8 @@ export async function startComparison(own: App, scenarios: readonly Scenario[]):
     return;
   }
   const { leftOut, together, ledUs } = compared.value;
-  together.seekUs(Math.max(together.playhead.us, ledUs + SETTLED_US));
+  if (session.scenario.timing !== 'textbook')
+    together.seekUs(Math.max(together.playhead.us, ledUs + SETTLED_US));
   showComparison(own, compared.value, { playing: !prefersReducedMotion() });
   if (leftOut > 0) {
     showNotice({ key: 'compare.leftOut', values: { count: leftOut }, tone: 'info', way: null });

@@ -3,7 +3,13 @@
  * longer fit. The user's commands are always dropped, because they belong to the original run.
  */
 import { assumesFifoChannels } from '../../../algorithms/registry';
-import { getCandidateIds, getCandidatePriorities } from '../../../scenario/expandNodeList';
+import { getCandidateIds } from '../../../scenario/expandNodeList';
+import {
+  areNodesNumbered,
+  arePrioritiesSorted,
+  createNumberedNodes,
+  resizeNumberedNodes,
+} from '../../../scenario/numberedNodes';
 import type { NetworkConfig, NumberOrRange, Scenario } from '../../../scenario/types';
 
 /** The initial conditions of a run, other than its nodes and algorithm. */
@@ -44,19 +50,14 @@ export function isNodeIdListValue(value: unknown): boolean {
 
 type Nodes = Scenario['nodes'];
 
-/** True if priorities rise (1) or fall (-1) all along the list of nodes. */
-function isSorted(nodes: Nodes, direction: 1 | -1): boolean {
-  const all = getCandidatePriorities(nodes);
-  return all.slice(1).every((next, at) => Math.sign(next - (all[at] as number)) === direction);
-}
-
 /**
- * Changes the number of nodes. Descending priorities (the worst case for ring algorithms) stay
- * descending, and any other order is reset to the default.
+ * Changes the number of nodes. Numbered nodes keep their numbers and order. Named nodes are reset to
+ * the default, except that descending priorities (the worst case for ring algorithms) stay descending.
  */
 function resize(nodes: Nodes, count: number): Nodes {
-  if (isSorted(nodes, 1) || !isSorted(nodes, -1)) return count;
-  return getCandidateIds(count).map((id, at) => ({ id, priority: count - at }));
+  if (areNodesNumbered(nodes)) return resizeNumberedNodes(nodes, count);
+  if (arePrioritiesSorted(nodes, 1) || !arePrioritiesSorted(nodes, -1)) return count;
+  return createNumberedNodes(Array.from({ length: count }, (_, at) => count - at));
 }
 
 /**
@@ -65,8 +66,9 @@ function resize(nodes: Nodes, count: number): Nodes {
  */
 export function hasSameNodeNamesAndOrder(before: Nodes, after: Nodes): boolean {
   if (before === after) return true;
+  if (areNodesNumbered(before)) return areNodesNumbered(after);
   const hasDefaultNames = getCandidateIds(before).every((id, at) => id === `n${at + 1}`);
-  return hasDefaultNames && (isSorted(before, 1) || isSorted(before, -1));
+  return hasDefaultNames && (arePrioritiesSorted(before, 1) || arePrioritiesSorted(before, -1));
 }
 
 /**
@@ -82,10 +84,18 @@ function createNetwork({ algorithm, network }: Scenario, nextAlgorithm = algorit
   return assumesFifoChannels(algorithm) ? unordered : rules;
 }
 
-/** Parameters that list nodes become invalid when the nodes change. */
-function omitNodeListParams(params: Scenario['params'] = {}): NonNullable<Scenario['params']> {
+/**
+ * Parameters that list nodes become invalid when the nodes change. So do the timeouts of a textbook
+ * run, which are too short for any other timing.
+ */
+function omitNodeListParams(
+  params: Scenario['params'] = {},
+  timing?: Scenario['timing'],
+): NonNullable<Scenario['params']> {
   return Object.fromEntries(
-    Object.entries(params).filter(([, value]) => !isNodeIdListValue(value)),
+    Object.entries(params).filter(
+      ([name, value]) => !isNodeIdListValue(value) && !(timing && name.endsWith('Ms')),
+    ),
   );
 }
 
@@ -100,8 +110,10 @@ export function editScenario(
   const sameNodes = nodes === undefined && algorithm === undefined;
   const others: Omit<Scenario, 'v' | 'algorithm' | 'nodes'> = {
     ...(seed === undefined ? omitEmpty({ seed: scenario.seed }) : { seed }),
+    // Textbook timing ends with the script, because no node would start without it.
+    ...(sameNodes && omitEmpty({ timing: scenario.timing, counting: scenario.counting })),
     ...(algorithm === undefined &&
-      omitEmpty({ params: sameNodes ? params : omitNodeListParams(params) })),
+      omitEmpty({ params: sameNodes ? params : omitNodeListParams(params, scenario.timing) })),
     ...omitEmpty({ network: sameNodes ? network : createNetwork(scenario, algorithm), disk }),
     // A new algorithm starts without a workload, a bug or a time limit.
     ...(algorithm === undefined && omitEmpty({ workload, bug: scenario.bug, untilMs, shiftMs })),
