@@ -6,6 +6,9 @@ import { build } from 'vite';
 import { BROWSER_TARGETS } from './browserTargets.mjs';
 import { ROOT } from './project.mjs';
 
+/** The sandbox for users' programs is large and most visitors never need it, so it is cached only on first use. */
+const ON_DEMAND = /^assets\/(loadProgram|transpileProgram|emscripten-module|ffi-|module-)/;
+
 async function buildServiceWorker() {
   const built = await build({
     root: ROOT,
@@ -42,7 +45,12 @@ export function createServiceWorkerPlugin() {
         // Asset names contain content hashes, so only the page's own content needs to be hashed.
         const fingerprint = `${files.join()} ${String(page.source)}`;
         const name = createHash('sha256').update(fingerprint).digest('hex').slice(0, 12);
-        const version = JSON.stringify({ name, script: entry.fileName, files });
+        const version = JSON.stringify({
+          name,
+          script: entry.fileName,
+          files: files.filter((file) => !ON_DEMAND.test(file)),
+          onDemand: files.filter((file) => ON_DEMAND.test(file)),
+        });
         const source = `self.VERSION = ${version};\n${await buildServiceWorker()}`;
         this.emitFile({ type: 'asset', fileName: 'sw.js', source });
       },

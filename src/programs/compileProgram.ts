@@ -1,33 +1,11 @@
 /** Turns a program's source into a script that assigns its default export to `exports`. Every line keeps its number. */
 import { ProgramError } from '../lib/programError';
-import { SYNTAX_HINT } from './describeFailure';
 
 /** The replacement has the same length, so that columns stay the same too. */
 const [EXPORT_DEFAULT, ASSIGNMENT] = ['export default', 'exports.value='];
 
 const isSyntaxError = (error: unknown): boolean =>
   error instanceof ProgramError && error.details.kind === 'syntax';
-
-/** Strips types, and converts imports and exports. */
-async function transpile(source: string): Promise<string> {
-  const { transform } = await import('sucrase');
-  try {
-    return transform(source, {
-      transforms: ['typescript', 'imports'],
-      disableESTransforms: true,
-      keepUnusedImports: true,
-      preserveDynamicImport: true,
-    }).code;
-  } catch (error) {
-    const { message, loc } = error as Error & { loc?: { line: number; column: number } };
-    throw new ProgramError({
-      kind: 'syntax',
-      message: `SyntaxError: ${message.replace(/ \(\d+:\d+\)$/, '').replace(/\.?$/, '.')}`,
-      hint: SYNTAX_HINT,
-      ...(loc !== undefined && { line: loc.line, column: loc.column }),
-    });
-  }
-}
 
 /**
  * Passes the script to `load` and returns its result. Plain JavaScript needs only `export default` replaced. If that
@@ -39,5 +17,5 @@ export async function compileProgram<T>(source: string, load: (script: string) =
   } catch (error) {
     if (!isSyntaxError(error)) throw error;
   }
-  return load(await transpile(source));
+  return load((await import('./transpileProgram')).transpileProgram(source));
 }

@@ -8,12 +8,8 @@ import { buildRunSummary } from '../session/runSummary';
 import { runToEnd } from '../session/runToEnd';
 import type { Session } from '../session/types';
 import { PROGRAM_EXAMPLES } from './examples';
-import {
-  loadProgramDocument,
-  runProgram,
-  withOnStart,
-  withProgramsAllowed,
-} from './testing/runProgram';
+import { loadProgramDocument, runProgram, withOnStart } from './testing/runProgram';
+import { withProgramsAllowed } from './testing/withProgramsAllowed';
 
 const RAFT = PROGRAM_EXAMPLES['raft-election'];
 const FAILOVER = [

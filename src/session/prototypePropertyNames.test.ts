@@ -10,6 +10,7 @@ import { describeEvent } from '../narration/stepCaptions';
 import { formatPhrase } from '../narration/phraseFormat';
 import { supportsInitialState, supportsClientRequests } from '../scenario/algorithmCompatibility';
 import { findScenarioLibraryEntry } from '../scenario/scenarioLibrary';
+import { withProgramsAllowed } from '../programs/testing/withProgramsAllowed';
 import { loadScenarioDocument } from '../scenario/loadScenario';
 import { buildStageScene } from '../scene/buildScene';
 import { createTestViewOptions } from '../scene/testing/fixtures';
@@ -87,8 +88,10 @@ describe('a node name', () => {
     'is never looked up among inherited members in a golden run',
     { timeout: 120_000 },
     async () => {
-      const sessions = await Promise.all(
-        sampleTestCases(GOLDEN_SCENARIOS).map(({ scenario }) => openScenarioDocument(scenario)),
+      const sessions = await withProgramsAllowed(() =>
+        Promise.all(
+          sampleTestCases(GOLDEN_SCENARIOS).map(({ scenario }) => openScenarioDocument(scenario)),
+        ),
       );
       const names = new Set(sessions.flatMap(({ world }) => world.candidates));
       const reads = findInheritedReads([...names], () => {

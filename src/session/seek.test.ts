@@ -11,6 +11,7 @@ import { GOLDEN_SCENARIOS } from '../tests/golden/scenarios';
 import { RandomStream } from '../lib/seededRandomStream';
 import { buildRunSpec } from '../scenario/buildRunSpec';
 import type { Scenario } from '../scenario/types';
+import { withProgramsAllowed } from '../programs/testing/withProgramsAllowed';
 import { loadScenarioDocument } from '../scenario/loadScenario';
 import { createSession } from './createSession';
 import { serializeWorld } from './testing/freshRunOracle';
@@ -98,7 +99,7 @@ it(
     const draws = new RandomStream('seek');
     let pairs = 0;
     for (const { name, scenario } of GOLDEN_SCENARIOS) {
-      const loaded = await loadScenarioDocument(scenario, 'link');
+      const loaded = await withProgramsAllowed(() => loadScenarioDocument(scenario, 'link'));
       if (!loaded.ok) throw new Error(`Invalid scenario ${name}`);
       const session = createSession(
         loaded.value.scenario,

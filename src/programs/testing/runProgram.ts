@@ -1,20 +1,10 @@
-/** Loads and runs programs in tests, without leaving a permissive policy behind for other test files. */
+/** Loads and runs programs in tests. */
 import type { ProgramErrorDetails } from '../../lib/programError';
 import { loadProperties } from '../../properties/registry';
 import { loadScenarioDocument } from '../../scenario/loadScenario';
-import { refuseProgram, setProgramPolicy } from '../../scenario/programPolicy';
 import { runToEnd } from '../../session/runToEnd';
 import type { Session } from '../../session/types';
-import { allowAllPrograms } from '../allowPrograms';
-
-export async function withProgramsAllowed<T>(action: () => Promise<T>): Promise<T> {
-  allowAllPrograms();
-  try {
-    return await action();
-  } finally {
-    setProgramPolicy(refuseProgram);
-  }
-}
+import { withProgramsAllowed } from './withProgramsAllowed';
 
 export function loadProgramDocument(program: string, settings: object = {}) {
   const document = { v: 2, algorithm: 'custom', program, nodes: 3, untilMs: 1000, ...settings };

@@ -34,7 +34,7 @@ export async function openScenarioDocument(document: object): Promise<Session> {
   const loaded = await loadScenarioDocument({ v: 2, ...document }, 'file');
   if (!loaded.ok) throw new Error(`Invalid scenario: ${JSON.stringify(loaded.problems)}`);
   const { scenario, algorithm } = loaded.value;
-  await loadProperties(algorithm.id, algorithm.workload?.id);
+  await loadProperties(algorithm);
   return createSession(scenario, algorithm);
 }
 

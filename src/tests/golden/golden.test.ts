@@ -15,6 +15,7 @@ import { RandomStream } from '../../lib/seededRandomStream';
 import { loadProperties } from '../../properties/registry';
 import { buildRunSpec } from '../../scenario/buildRunSpec';
 import { encodeShareLink } from '../../scenario/shareLink';
+import { withProgramsAllowed } from '../../programs/testing/withProgramsAllowed';
 import { loadScenarioLink } from '../../scenario/loadScenario';
 import { getCurrentVersions as versionsNow } from '../../scenario/simulatorVersions';
 import { createSession } from '../../session/createSession';
@@ -197,8 +198,8 @@ describe('a golden run depends only on its scenario', () => {
     { timeout: 120_000 },
     async () => {
       const random = new RandomStream('reader');
-      for (const { scenario } of sampleTestCases(GOLDEN_SCENARIOS)) {
-        await loadProperties(scenario.algorithm, scenario.workload?.kind);
+      for (const { name } of sampleTestCases(GOLDEN_SCENARIOS)) {
+        await loadProperties(getSpec(name).algorithm);
       }
       for (const { name, scenario } of sampleTestCases(GOLDEN_SCENARIOS)) {
         const { events = 0, hashes = [] } = stored[name] ?? {};
@@ -218,7 +219,7 @@ describe('a golden run depends only on its scenario', () => {
       const { algorithm } = getSpec(name);
       const link = encodeShareLink({ scenario, made: versionsNow(algorithm) });
       if (!link.ok) throw new Error(`${name} is too large for a share link`);
-      const loaded = await loadScenarioLink(link.value);
+      const loaded = await withProgramsAllowed(() => loadScenarioLink(link.value));
       if (!loaded.ok) throw new Error(`Failed to load the share link of ${name}`);
       const spec = buildRunSpec(loaded.value.scenario, loaded.value.algorithm);
       expect(computeHashCheckpoints(spec, stored[name]?.events), name).toEqual(stored[name]);

@@ -4,6 +4,7 @@
  */
 import type { RunSpec } from '../../engine/runSpec';
 import { buildRunSpec } from '../../scenario/buildRunSpec';
+import { withProgramsAllowed } from '../../programs/testing/withProgramsAllowed';
 import { loadScenarioDocument } from '../../scenario/loadScenario';
 import type { RecordedRun } from '../../session/findRunDivergence';
 import { recordRunHashes } from '../../session/findRunDivergence';
@@ -19,7 +20,7 @@ export interface NamedHashCheckpoints extends HashCheckpoints {
 
 /** Validates the scenario like a share link and assembles its run. Rejects if it is invalid. */
 export async function loadGoldenRunSpec({ name, scenario }: GoldenScenario): Promise<RunSpec> {
-  const loaded = await loadScenarioDocument(scenario, 'link');
+  const loaded = await withProgramsAllowed(() => loadScenarioDocument(scenario, 'link'));
   if (!loaded.ok) {
     const problems = loaded.problems.map(({ path, problem }) => `${path}: ${problem}`);
     throw new Error(`Invalid scenario ${name}: ${problems.join(' ')}`);

@@ -14,6 +14,8 @@ interface BuildManifest {
   readonly script: string;
   /** Assets to precache, excluding the HTML page. */
   readonly files: readonly string[];
+  /** Assets to cache when they are first requested. */
+  readonly onDemand: readonly string[];
 }
 
 /** The messages that a page can send to the service worker. */
@@ -120,7 +122,12 @@ async function servePage(request: Request): Promise<Response> {
 async function serveAsset(request: Request): Promise<Response> {
   const cacheName = getCacheName(scope, VERSION.name);
   const own = await caches.match(request, { cacheName, ignoreVary: true });
-  return own ?? (await caches.match(request, { ignoreVary: true })) ?? fetch(request);
+  const cached = own ?? (await caches.match(request, { ignoreVary: true }));
+  if (cached !== undefined) return cached;
+  const response = await fetch(request);
+  if (response.ok && VERSION.onDemand.includes(request.url.slice(scope.length)))
+    await (await caches.open(cacheName)).put(request, response.clone());
+  return response;
 }
 
 worker.addEventListener('install', (event) => {

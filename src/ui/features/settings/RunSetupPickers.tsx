@@ -30,6 +30,9 @@ export function AlgorithmPicker(): ReactNode {
       value={session.scenario.algorithm}
       onChange={(event) => controls.edit({ algorithm: event.target.value })}
     >
+      {scenario.program !== undefined && (
+        <option value={scenario.algorithm}>{scenario.algorithm}</option>
+      )}
       {algorithms.map(({ id, name }) => (
         <option key={id} value={id}>
           {id === session.scenario.algorithm ? `${name}${variant}` : name}

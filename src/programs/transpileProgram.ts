@@ -1,0 +1,23 @@
+/** Strips a program's types, and converts its imports and exports. Loaded only when needed. */
+import { transform } from 'sucrase';
+import { ProgramError } from '../lib/programError';
+import { SYNTAX_HINT } from './describeFailure';
+
+export function transpileProgram(source: string): string {
+  try {
+    return transform(source, {
+      transforms: ['typescript', 'imports'],
+      disableESTransforms: true,
+      keepUnusedImports: true,
+      preserveDynamicImport: true,
+    }).code;
+  } catch (error) {
+    const { message, loc } = error as Error & { loc?: { line: number; column: number } };
+    throw new ProgramError({
+      kind: 'syntax',
+      message: `SyntaxError: ${message.replace(/ \(\d+:\d+\)$/, '').replace(/\.?$/, '.')}`,
+      hint: SYNTAX_HINT,
+      ...(loc !== undefined && { line: loc.line, column: loc.column }),
+    });
+  }
+}
