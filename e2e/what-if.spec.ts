@@ -41,8 +41,12 @@ test('switches a bug on, compares it with the correct algorithm and switches it 
     'Raft with bug duplicate-vote-counted',
     'Raft (correct)',
   ]);
+  // The duplicated message gives the bug two leaders, and is harmless in the correct algorithm.
+  const [buggy, correct] = await page.locator('.compare__head').all();
+  await expect(buggy!).toContainText('Safety violated');
+  await expect(correct!).not.toContainText('Safety violated');
   await page.reload();
-  await expect(page.getByRole('heading', { name: 'Raft (correct)' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Raft (correct)', exact: true })).toBeVisible();
   await page.getByRole('button', { name: /^Exit/ }).click();
   await conclave.button('Switch off').click();
   await expect(banner).toHaveCount(0);
