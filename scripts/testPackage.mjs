@@ -75,6 +75,43 @@ async function checkLibraryAndCli(folder) {
     await runOrThrow(command, ['lab', 'scenario.json', '--runs', '60'], folder),
   );
   assert.equal(labReport.perRun.length, 60);
+  await checkPrograms(command, folder);
+}
+
+/**
+ * @param {string} command the installed CLI
+ * @param {string} folder
+ */
+async function checkPrograms(command, folder) {
+  /** @param {string} onStart */
+  const write = (onStart) =>
+    writeFileSync(
+      join(folder, 'election.ts'),
+      `import type { Node, Program, State } from 'conclave';
+export default {
+  init: (): State => ({ leader: null }),
+  onStart(state, node: Node) { ${onStart} },
+  onMessage: {},
+} satisfies Program;`,
+    );
+  write('state.leader = Math.max(...node.all);');
+  const tsc = [
+    resolveTool('typescript-native/bin/tsc'),
+    '--strict',
+    '--noEmit',
+    '--module',
+    'nodenext',
+  ];
+  assert.equal((await runNode([...tsc, 'election.ts'], { cwd: folder })).output, '');
+  const summary = JSON.parse(
+    await runOrThrow(command, ['run', 'election.ts', '--nodes', '3'], folder),
+  );
+  assert.equal(summary.reigns[0].leader, 'n3');
+  // This call never checks the step limit, so only the watchdog can stop it.
+  write('Array.prototype.indexOf.call({ length: 2 ** 50 }, 1);');
+  const { code, output } = await runCommand(command, ['run', 'election.ts'], { cwd: folder });
+  assert.equal(code, 16);
+  assert.match(output, /Line 4, in onStart on n1: The program was stopped/);
 }
 
 /**

@@ -3,6 +3,7 @@
  * records only sends, and checks properties only on request. Each run goes to the scenario's end,
  * so its hash equals that of `sim run` with the same seed.
  */
+import { ProgramError } from '../lib/programError';
 import { isRunLimitReason } from '../engine/runLimits';
 import type { RunLimitReason } from '../engine/runLimits';
 import { Kernel } from '../engine/kernel';
@@ -209,6 +210,13 @@ export class BatchRunner {
     try {
       while (kernel.step());
     } catch (error) {
+      if (error instanceof ProgramError)
+        throw new ProgramError({
+          ...error.details,
+          seed,
+          event: kernel.events - 1,
+          atMs: kernel.us / 1000,
+        });
       const why = error instanceof Error ? error.message : String(error);
       throw new Error(`Seed ${seed}, at ${kernel.us / 1000} ms: ${why}`, { cause: error });
     }

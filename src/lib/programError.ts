@@ -35,6 +35,8 @@ export interface ProgramErrorDetails {
   /** The number of the event that failed, starting at 0. The run contains the events before it. */
   readonly event?: number;
   readonly atMs?: number;
+  /** The seed of the run, if it was one of many. */
+  readonly seed?: string;
   /** What the handler logged before it failed. */
   readonly logs?: readonly string[];
 }

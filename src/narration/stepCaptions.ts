@@ -156,6 +156,8 @@ function describeHandledEvent(step: Step, run: RunView): TranslatablePhrase {
   const isStart = event.kind === 'start' || event.kind === 'restart';
   const [change = EMPTY_CLAUSE, sends = EMPTY_CLAUSE] = clauses.map((one) =>
     (isStart && ['becomes', 'waits'].includes(one.key)) ||
+    // A new term also counts as a new belief, even if the node had no leader before.
+    (one.key === 'forgets' && hadNoLeader(step, run)) ||
     (one.key === 'waits' && one.values['wait'] === cause.values['timer'])
       ? EMPTY_CLAUSE
       : one,
@@ -166,6 +168,13 @@ function describeHandledEvent(step: Step, run: RunView): TranslatablePhrase {
     ...change.values,
     ...sends.values,
   });
+}
+
+/** Only a program's state is known to have a `leader` field. */
+function hadNoLeader({ before }: Step, { algorithm }: RunView): boolean {
+  return (
+    algorithm.program !== undefined && before !== null && Reflect.get(before, 'leader') === null
+  );
 }
 
 function getCauseClause(step: Step, run: RunView, node: NodeId): Clause {

@@ -9,15 +9,18 @@ const NEGATIVE = /refus|reject|den(y|ied)|declin|nack|^no$/i;
 const POSITIVE = /grant|accept|success|agree|approv|^(ok|yes|vote)$/i;
 const MAX_LABEL_LENGTH = 4;
 
-/** Returns whether a message says yes or no, judging by a boolean field or else by its type. Null if it says neither. */
-function readAnswer({ type, ...fields }: AnyMessage, isHeartbeat: boolean): boolean | null {
+/**
+ * Returns whether a message says yes or no, judging by a boolean field or else by its type. `isNamed` is true if the
+ * field's name, such as `granted`, shows that it is an answer.
+ */
+function readAnswer({ type, ...fields }: AnyMessage): { isYes: boolean; isNamed: boolean } | null {
   const flags = Object.keys(fields).filter((name) => typeof fields[name] === 'boolean');
   const named = flags.find((name) => POSITIVE.test(name) || NEGATIVE.test(name));
-  if (isHeartbeat) return null;
   const flag = named ?? flags[0];
-  if (flag !== undefined) return fields[flag] !== NEGATIVE.test(flag);
-  if (NEGATIVE.test(type)) return false;
-  return /grant|accepted/i.test(type) ? true : null;
+  if (flag !== undefined)
+    return { isYes: fields[flag] !== NEGATIVE.test(flag), isNamed: named !== undefined };
+  if (NEGATIVE.test(type)) return { isYes: false, isNamed: false };
+  return /grant|accepted/i.test(type) ? { isYes: true, isNamed: false } : null;
 }
 
 /** Picks the field to draw on a message: the term, or else the first value that fits. */
@@ -31,11 +34,13 @@ function findLabel({ type: _, ...fields }: AnyMessage): number | string | undefi
 }
 
 function styleMessage(message: AnyMessage, isHeartbeat: boolean): Partial<MessageStyle> {
-  const answer = readAnswer(message, isHeartbeat);
-  const carries = isHeartbeat ? undefined : findLabel(message);
+  if (isHeartbeat) return {};
+  const answer = readAnswer(message);
+  // Captions and logs show the label but not the shape, so an answer's label says which it is.
+  const carries = answer?.isNamed === true ? (answer.isYes ? 'yes' : 'no') : findLabel(message);
   return {
-    ...(answer === true && { shape: 'grant', color: 'yes' }),
-    ...(answer === false && { shape: 'refusal', color: 'no' }),
+    ...(answer?.isYes === true && { shape: 'grant', color: 'yes' }),
+    ...(answer?.isYes === false && { shape: 'refusal', color: 'no' }),
     ...(carries !== undefined && { carries }),
   };
 }

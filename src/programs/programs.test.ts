@@ -61,8 +61,8 @@ describe('the examples', () => {
     expect(
       [true, false].map((granted) => messages['Vote']?.({ type: 'Vote', term: 2, granted })),
     ).toMatchObject([
-      { shape: 'grant', carries: 2 },
-      { shape: 'refusal', carries: 2 },
+      { shape: 'grant', carries: 'yes' },
+      { shape: 'refusal', carries: 'no' },
     ]);
   });
 
