@@ -23,7 +23,8 @@ const MAX_DELAY_SHARE = 1 / 3;
 
 /** False if the algorithm or its parameters do not promise a leader after faults. */
 export function isRecoveryRequired({ algorithm, params, given }: RunSpec): boolean {
-  if (algorithm.recovers === false) return false;
+  // Under textbook timing, nodes detect no failures by themselves.
+  if (algorithm.recovers === false || given['timing'] === 'textbook') return false;
   if (algorithm.getParamWarnings?.(params).includes('doubt.noLeader') === true) return false;
   // The parameters may turn off a timeout, or let only some nodes start an election.
   return !algorithm.params.some(({ name, shape, default: usual }) =>
@@ -66,7 +67,8 @@ export class RecoveryCheck {
       }
     }
     this.facts = facts.length;
-    const leader = findAgreedLeader(this.run, this.listLiveCandidates(), 0);
+    const live = this.listLiveCandidates();
+    const leader = live.length === 0 ? null : findAgreedLeader(this.run, live, 0);
     if (leader !== this.leader) this.leaderSinceUs = us;
     this.leader = leader;
   }

@@ -16,7 +16,9 @@ import { compareTexts } from '../../i18n/en/compare';
 import { conditionEditorTexts } from '../../i18n/en/conditionEditor';
 import { dialogTexts } from '../../i18n/en/dialogs';
 import { actionHistoryTexts } from '../../i18n/en/actionHistory';
+import { exerciseFormTexts } from '../../i18n/en/exerciseForm';
 import { exportTexts } from '../../i18n/en/export';
+import { exerciseAnswerTexts } from '../../i18n/en/exerciseAnswer';
 import { embedTexts } from '../../i18n/en/embed';
 import { glossaryTexts } from '../../i18n/en/glossary';
 import { lessonPlayerTexts } from '../../i18n/en/lessonPlayer';
@@ -66,9 +68,11 @@ const catalog: { readonly [key: string]: string } = {
   ...whatIfTexts,
   ...conditionEditorTexts,
   ...actionHistoryTexts,
+  ...exerciseFormTexts,
   ...exportTexts,
   ...batchRunTexts,
   ...settingsTexts,
+  ...exerciseAnswerTexts,
   ...timeNavigationTexts,
   ...loadErrorTexts,
   ...presentationModeTexts,
