@@ -191,6 +191,7 @@ function* gradeRun(
       algorithm.id === link.algorithm &&
       kind.ok &&
       algorithm.workload?.id === kind.value &&
+      algorithm.program === link.document['program'] &&
       algorithm.bug?.id === Reflect.get(Object(link.document), 'bug'),
   );
   const [firstTask] = sameAlgorithmTasks;

@@ -4,6 +4,7 @@
  * cluster's leader are redirected to that leader.
  */
 import { Kernel } from '../engine/kernel';
+import { ProgramError } from '../lib/programError';
 import type { Algorithm, Micros, NodeId } from '../engine/protocol';
 import { areBugTwins } from '../scenario/bugSettings';
 import { buildRunSpec } from '../scenario/buildRunSpec';
@@ -24,6 +25,16 @@ const MAX_COLD_STARTS = 30;
 /** The event limit for one trial run, which may never elect a leader. */
 const MAX_COLD_START_EVENTS = 100_000;
 
+/** A program's error only ends this trial. The cluster's own run reports it. */
+function stepUnlessProgramFails(kernel: Kernel, limitUs?: number): boolean {
+  try {
+    return kernel.step(limitUs);
+  } catch (error) {
+    if (error instanceof ProgramError) return false;
+    throw error;
+  }
+}
+
 function startWithoutFaults({ scenario, algorithm }: ComparedCluster): Kernel {
   const { untilMs: _, ...endless } = scenario;
   return new Kernel(buildRunSpec({ ...endless, commands: [] }, algorithm));
@@ -36,7 +47,7 @@ function electLeader({ scenario, algorithm }: ComparedCluster, seed: string): No
   while (
     kernel.view.leaderships.length === 0 &&
     kernel.events < MAX_COLD_START_EVENTS &&
-    kernel.step()
+    stepUnlessProgramFails(kernel)
   );
   return kernel.view.leaderships[0]?.node;
 }
@@ -81,7 +92,7 @@ export function withElectableInitialLeader(
 /** The leader at `us` in a run without faults. */
 function findLeaderAt(cluster: ComparedCluster, us: Micros): NodeId | undefined {
   const kernel = startWithoutFaults(cluster);
-  while ((kernel.nextUs() ?? Infinity) <= us && kernel.step());
+  while ((kernel.nextUs() ?? Infinity) <= us && stepUnlessProgramFails(kernel));
   return kernel.view.leaderships.at(-1)?.node;
 }
 

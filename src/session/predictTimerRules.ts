@@ -3,6 +3,7 @@
  * context that only records applied rules, so the run is unaffected.
  */
 import type { Context, NodeView, ProtocolLayer, LayerState, TimerView } from '../engine/protocol';
+import { ProgramError } from '../lib/programError';
 import type { RunView } from './types';
 
 const noop = (): void => undefined;
@@ -71,6 +72,11 @@ export function predictTimerRules(
     return { part, ctx, state: part.copyState(world.part(node.id, name)) as LayerState };
   });
   const host = layers[order.indexOf(timer.part)];
-  host?.part.timeouts[timer.name]?.(host.state, host.ctx, timer.key);
+  try {
+    host?.part.timeouts[timer.name]?.(host.state, host.ctx, timer.key);
+  } catch (error) {
+    // The run reports a program's error if the timer really fires.
+    if (!(error instanceof ProgramError)) throw error;
+  }
   return applied;
 }

@@ -43,7 +43,7 @@ export function PseudocodeRule({
   return (
     <div
       ref={element}
-      className={`rule rule--${state}`}
+      className={`rule rule--${state}${rule.sourceLines === undefined ? '' : ' rule--handler'}`}
       {...(isShown && { 'aria-current': 'step' as const })}
     >
       <span className="rule__id" data-tip={rule.source}>
