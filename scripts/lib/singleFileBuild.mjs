@@ -5,6 +5,8 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { runInNewContext } from 'node:vm';
+import { deflateRawSync } from 'node:zlib';
 import { build } from 'vite';
 import { BROWSER_TARGETS } from './browserTargets.mjs';
 import { TRUSTED_TYPES_POLICY, hashReactAriaStyles } from './csp.mjs';
@@ -68,6 +70,43 @@ export function inlineAssets(html, { script, style, icon }) {
   }, html);
 }
 
+/** Chromium does not start a worker from a longer URL. */
+const MAX_URL_LENGTH = 2 * 1024 * 1024;
+
+/**
+ * Escapes only what a data URL requires.
+ * @param {string} code
+ */
+function toWorkerUrl(code) {
+  const url = `data:text/javascript,${code.replaceAll(/[^ -~]|[%#?]/gu, encodeURIComponent)}`;
+  if (url.length > MAX_URL_LENGTH)
+    throw new Error(
+      `A worker's URL has ${url.length} characters, but browsers allow ${MAX_URL_LENGTH}.`,
+    );
+  return url;
+}
+
+/**
+ * QuickJS holds its WebAssembly in a string literal with one character per byte, which would not fit in the worker's
+ * URL. This replaces the literal with a compressed one.
+ * @returns {import('vite').Plugin}
+ */
+function createCompressWasmPlugin() {
+  return {
+    name: 'conclave:compress-wasm',
+    enforce: 'pre',
+    transform(code, id) {
+      if (!/quickjs.*emscripten-module/.test(id)) return null;
+      const [start, end] = [code.indexOf('`\\0asm'), code.lastIndexOf('`') + 1];
+      if (start < 0) throw new Error(`${id} no longer contains its WebAssembly as a string.`);
+      const text = /** @type {string} */ (runInNewContext(code.slice(start, end)));
+      const packed = deflateRawSync(text, { level: 9 }).toString('base64');
+      const unpack = `strFromU8(inflateSync(strToU8(atob('${packed}'), true)))`;
+      return `import { inflateSync, strFromU8, strToU8 } from 'fflate';${code.slice(0, start)}${unpack}${code.slice(end)}`;
+    },
+  };
+}
+
 /**
  * @param {string} file
  * @param {import('vite').Rolldown.RolldownOptions} options
@@ -77,6 +116,7 @@ async function buildWorker(file, options) {
     root: ROOT,
     configFile: false,
     logLevel: 'error',
+    plugins: [createCompressWasmPlugin()],
     build: {
       target: BROWSER_TARGETS,
       write: false,
@@ -113,9 +153,9 @@ export function createSingleFilePlugin(name, options) {
       order: 'pre',
       async handler(id) {
         if (!id.endsWith(WORKER_QUERY)) return null;
-        const code = JSON.stringify(await buildWorker(id.slice(0, -WORKER_QUERY.length), options));
+        const code = await buildWorker(id.slice(0, -WORKER_QUERY.length), options);
         // A page opened from disk can start a module worker from a data URL, but not from a blob URL.
-        return `export default 'data:text/javascript,' + encodeURIComponent(${code});`;
+        return `export default ${JSON.stringify(toWorkerUrl(code))};`;
       },
     },
     generateBundle: {

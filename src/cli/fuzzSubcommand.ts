@@ -113,7 +113,7 @@ export async function runFuzzCommand(args: CliArgs, io: CliIo): Promise<ExitCode
   );
   const faults = parseFaults(options['faults'] ?? 'all');
   const workers = parseJobsOption(options);
-  const loaded = await loadScenarioInput(given[0] ?? '', io);
+  const loaded = await loadScenarioInput(given[0] ?? '', io, options);
   const target = await loadSearchTarget(
     applySeedAndEndTimeOptions(loaded, options),
     loaded.algorithm,

@@ -50,6 +50,7 @@ export class Refused extends Error {
 }
 
 function open(source: Scenario | string): ReturnType<typeof loadScenarioText> {
+  allowAllPrograms();
   if (typeof source !== 'string') return loadScenarioDocument(source, 'file');
   return looksLikeScenarioLink(source) ? loadScenarioLink(source) : loadScenarioText(source);
 }
@@ -64,7 +65,6 @@ export async function run(
   source: Scenario | string,
   { seed, untilMs, onEvent }: RunOptions = {},
 ): Promise<Summary> {
-  allowAllPrograms();
   const loaded = await open(source);
   if (!loaded.ok) throw new Refused(loaded.problems);
   const { scenario, algorithm } = loaded.value;

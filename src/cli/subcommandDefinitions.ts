@@ -280,6 +280,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       "Search for a run that violates a property, using the scenario's algorithm and settings, and shrink that run to a few commands. The scenario's own faults are not used.",
     arguments: [SCENARIO],
     options: [
+      NODES,
       [
         '--property <id>',
         "the property to break, or any (default: the property that the scenario's bug breaks, or any)",
