@@ -122,12 +122,20 @@ const ALLOWED_IMPORTS = {
     internal: [SHARED_TYPES, REGISTRY, ...modulePaths('scenario', 'session', 'properties', 'lib')],
     packages: ['d3', 'htmlparser2'],
   },
+  assignments: {
+    internal: [
+      SHARED_TYPES,
+      ...modulePaths('programs', 'fuzz', 'lessons', 'session', 'scenario', 'properties', 'lib'),
+    ],
+    packages: [],
+  },
   ui: {
     internal: [
       SHARED_TYPES,
       REGISTRY,
       ...modulePaths('lib', 'workloads', 'properties', 'scenario', 'session', 'lab', 'narration'),
       ...modulePaths('scene', 'render', 'export', 'lessons', 'i18n', 'styles', 'programs'),
+      ...modulePaths('assignments'),
       '^src/fuzz/search/',
     ],
     packages: null,
@@ -145,7 +153,7 @@ const ALLOWED_IMPORTS = {
         'properties',
         'workloads',
       ),
-      ...modulePaths('export', 'fuzz', 'programs'),
+      ...modulePaths('export', 'fuzz', 'programs', 'assignments'),
       '^src/lib/programError\\.ts$',
     ],
     packages: ['commander', 'uqr'],
@@ -154,7 +162,7 @@ const ALLOWED_IMPORTS = {
 
 /** Tests of these modules set up complete runs, so they may import any module that does not need a DOM. */
 const HEADLESS_MODULES =
-  'sdk|algorithms|workloads|properties|scenario|programs|session|lab|fuzz|narration|scene|lessons|cli|tests';
+  'sdk|algorithms|workloads|properties|scenario|programs|session|lab|fuzz|narration|scene|lessons|assignments|cli|tests';
 const HEADLESS_PATHS = [
   modulePath('lib'),
   modulePath('engine'),

@@ -71,7 +71,10 @@ const version: FieldSchema<LessonFormatVersion> = customSchema((value, report) =
   );
 });
 
-function createGoalSchema(object: ObjectSchemaFactory, depth = MAX_GOAL_DEPTH): FieldSchema<Goal> {
+export function createGoalSchema(
+  object: ObjectSchemaFactory,
+  depth = MAX_GOAL_DEPTH,
+): FieldSchema<Goal> {
   const lasting: FieldSchema<StateCondition> = object({
     when: enumSchema(STATE_CONDITION_NAMES),
     node: optionalKey(nodeOrNodeListSchema),

@@ -80,14 +80,16 @@ const workloadSchema = recordSchema(
   anyJsonSchema,
 ) as unknown as FieldSchema<WorkloadConfig>;
 
+export const ELECTION_PROPERTY_IDS = [
+  'oneLeaderPerTerm',
+  'highestIdWins',
+  'eventualLeader',
+  'agreement',
+  'stability',
+] as const;
+
 function createProgramSchemaFields(object: ObjectSchemaFactory) {
-  const ids = [
-    'oneLeaderPerTerm',
-    'highestIdWins',
-    'eventualLeader',
-    'agreement',
-    'stability',
-  ] as const;
+  const ids = ELECTION_PROPERTY_IDS;
   const options = object({
     properties: optionalKey(listSchema(enumSchema(ids), 0, ids.length, 'properties')),
     leadershipRule: optionalKey(enumSchema(['majority', 'component'])),

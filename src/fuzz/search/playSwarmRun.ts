@@ -33,7 +33,7 @@ export function playSwarmRun(options: PlayOptions): PlayedRun {
   const { algorithm, faults, shortestMs, longestMs, detectionMs } = space;
   const { scenario: settings, candidates: ids, allNodes } = pickCluster(space, random);
   const classes = new Set<FaultClass>(faults.flatMap((fault) => CLASSES_BY_FAULT[fault]));
-  classes.add('timeout');
+  if (space.forcesTimeouts) classes.add('timeout');
   if (supportsClientRequests(algorithm)) classes.add('request');
   // Actions such as membership changes are not among the faults, so only an unrestricted search uses them.
   const isUnrestricted = faults.length === SEARCH_FAULTS.length;

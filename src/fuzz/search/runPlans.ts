@@ -52,7 +52,7 @@ const UNTIL_QUIET = Infinity;
 export const pickRunSeed = (random: FuzzTrialRandom): string => String(random.integer(1, 9999));
 
 function buildStart(
-  { algorithm }: SearchSpace,
+  { algorithm, forcesTimeouts }: SearchSpace,
   { scenario, candidates }: SearchCluster,
   start: Start,
   random: FuzzTrialRandom,
@@ -61,7 +61,7 @@ function buildStart(
   const { initial: _initial, commands: _commands, ...fresh } = given;
   if (start === 'tie') {
     const timeouts: Command = { atMs: 0, do: 'timeout', node: random.subset(candidates, 2) };
-    return { ...fresh, commands: [timeouts] };
+    return forcesTimeouts ? { ...fresh, commands: [timeouts] } : fresh;
   }
   if (start === 'given') return given;
   if (!supportsInitialState(algorithm)) return fresh;

@@ -111,9 +111,9 @@ export function listCandidates(world: WorldView, areLeaders: boolean): readonly 
   });
 }
 
-function forceTimeouts({ world, random }: MoveContext, count: number): MoveEffect {
+function forceTimeouts({ space, world, random }: MoveContext, count: number): MoveEffect {
   const followers = listCandidates(world, false);
-  if (followers.length === 0) return NO_EFFECT;
+  if (followers.length === 0 || !space.forcesTimeouts) return NO_EFFECT;
   return { now: [{ do: 'timeout', node: random.subset(followers, count) }] };
 }
 

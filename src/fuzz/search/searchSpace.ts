@@ -25,6 +25,7 @@ export interface SearchSpace extends TimeScale {
   /** With the scenario's variant applied. */
   readonly algorithm: Algorithm;
   readonly faults: readonly SearchFault[];
+  readonly forcesTimeouts: boolean;
   /** Smallest first. The last one is the user's. */
   readonly clusters: readonly SearchCluster[];
 }
@@ -56,7 +57,7 @@ export function getSearchSettings(scenario: Scenario, faults: readonly SearchFau
 }
 
 export function buildSearchSpace(
-  { scenario: given, algorithm }: SearchTarget,
+  { scenario: given, algorithm, forcesTimeouts = true }: SearchTarget,
   faults: readonly SearchFault[],
 ): SearchSpace {
   const settings = getSearchSettings(given, faults);
@@ -72,6 +73,7 @@ export function buildSearchSpace(
     ...getTimeScale(spec),
     algorithm: spec.algorithm,
     faults,
+    forcesTimeouts,
     clusters: scenarios.map((scenario) => ({
       scenario,
       candidates: getCandidateIds(scenario.nodes),

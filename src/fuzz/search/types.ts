@@ -10,6 +10,8 @@ export interface SearchTarget {
   readonly scenario: Scenario;
   readonly algorithm: Algorithm;
   readonly properties: readonly Property[];
+  /** False if the search must not fire timers early, because the algorithm may rely on them. */
+  readonly forcesTimeouts?: boolean;
   /** For an algorithm with an injected bug. */
   readonly bug?: {
     /** The property that the search aims for by default. */

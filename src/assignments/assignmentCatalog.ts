@@ -1,0 +1,24 @@
+/** The built-in assignments, easiest first. They are ordinary assignment files. */
+import bully from './builtIn/bully.json';
+import raftElection from './builtIn/raft-election.json';
+import ring from './builtIn/ring.json';
+import { readAssignment } from './readAssignment';
+import type { Assignment } from './types';
+
+const DOCUMENTS = new Map<string, unknown>([
+  ['ring', ring],
+  ['bully', bully],
+  ['raft-election', raftElection],
+]);
+
+export const ASSIGNMENT_IDS: readonly string[] = [...DOCUMENTS.keys()];
+
+/** Returns the assignment as its file has it, or undefined for an unknown ID. */
+export const findAssignmentDocument = (id: string): unknown => DOCUMENTS.get(id);
+
+export function findAssignment(id: string): Assignment | null {
+  if (!DOCUMENTS.has(id)) return null;
+  const read = readAssignment(DOCUMENTS.get(id));
+  if (!read.ok) throw new Error(`Invalid assignment '${id}': ${JSON.stringify(read.problems)}`);
+  return read.value;
+}

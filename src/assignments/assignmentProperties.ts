@@ -1,0 +1,195 @@
+/**
+ * Safety properties that tell an election from a program that only reaches the expected result. They read `leader`,
+ * `term` and who sends to whom, but never a message's type or contents, so they apply to any solution.
+ */
+import type { Micros, NodeId, Step } from '../engine/protocol';
+import type { ProgramNodeState } from '../programs/programHandlers';
+import {
+  createRewindableMap,
+  createStatefulChecker,
+  createViolation,
+} from '../properties/rewindableState';
+import type { RewindableMap } from '../properties/rewindableState';
+import type { CheckerRunInfo, Property } from '../properties/types';
+import type { AssignmentPropertyId } from './types';
+
+/** An event on one node. */
+interface NodeStep {
+  readonly step: Step;
+  readonly node: NodeId;
+  readonly term: number;
+  readonly leader: NodeId | null;
+  /** True if the event changed `leader`, or the term of a node that names itself. */
+  readonly isNewLeader: boolean;
+  /** The sender, if the event is a delivery. */
+  readonly from: NodeId | null;
+}
+
+interface CheckContext extends CheckerRunInfo {
+  readonly timeoutUs: Micros;
+  readonly createMap: <K, V>() => RewindableMap<K, V>;
+}
+
+interface Definition {
+  readonly claim: string;
+  /** The returned function describes a violation, or returns null. */
+  readonly start: (context: CheckContext) => (event: NodeStep) => string | null;
+}
+
+/** An election that began while a node was down may still end this many timeouts after its restart. */
+const RESTART_GRACE_TIMEOUTS = 2;
+
+const listSends = ({ effects }: Step) => effects.filter((effect) => effect.do === 'send');
+const isStart = ({ event }: Step): boolean => event.kind === 'start' || event.kind === 'restart';
+
+const DEFINITIONS: Readonly<Record<AssignmentPropertyId, Definition>> = {
+  neighborsOnly: {
+    claim: 'A node sends messages only to its neighbors in the ring.',
+    start:
+      ({ candidates }) =>
+      ({ step, node }) => {
+        const far = listSends(step).find(({ to }) => {
+          const distance = Math.abs(candidates.indexOf(to) - candidates.indexOf(node));
+          return distance > 1 && distance < candidates.length - 1;
+        });
+        return far
+          ? `${node} sent ${far.message.type} to ${far.to}, which is not its neighbor`
+          : null;
+      },
+  },
+  hearsFromAll: {
+    claim:
+      'A node names a leader only after a chain of messages has reached it from every other node.',
+    start: ({ candidates, createMap }) => {
+      /** For each node, and for each message by its index, the nodes in its causal past. */
+      const pasts = createMap<NodeId | number, readonly NodeId[]>();
+      return ({ step, node, leader, from, isNewLeader }) => {
+        // A duplicate has no entry of its own, so it gets all that its sender knows.
+        const news = from === null ? [] : (pasts.get(step.event.message ?? -1) ?? pasts.get(from));
+        const past = [...new Set([node, ...(pasts.get(node) ?? []), ...(news ?? [])])];
+        pasts.set(node, past);
+        for (const { sent } of listSends(step)) pasts.set(sent, past);
+        if (!isNewLeader || leader === null || past.length === candidates.length) return null;
+        const unheard = candidates.filter((id) => !past.includes(id)).join(', ');
+        return `${node} named ${leader} as the leader before it could have heard from ${unheard}`;
+      };
+    },
+  },
+  decisionIsFinal: {
+    claim: 'Once a node has named a leader, it never changes `leader`.',
+    start: ({ createMap }) => {
+      const decisions = createMap<NodeId, NodeId | null>();
+      return ({ step, node, leader }) => {
+        const before = isStart(step) ? null : (decisions.get(node) ?? null);
+        decisions.set(node, leader);
+        if (before === null || before === leader) return null;
+        return `${node} changed its leader from ${before} to ${leader ?? 'null'}`;
+      };
+    },
+  },
+  defersToHigherId: {
+    claim: 'A node does not become the leader while a node with a higher ID is up.',
+    start: ({ candidates, rank, timeoutUs, createMap }) => {
+      const restartsUs = createMap<NodeId, Micros>();
+      return ({ step, node, leader, isNewLeader }) => {
+        const { event, world } = step;
+        if (event.kind === 'restart') restartsUs.set(node, event.us);
+        if (!isNewLeader || leader !== node) return null;
+        const higher = candidates.find(
+          (id) =>
+            rank(id) > rank(node) &&
+            world.node(id).up &&
+            event.us - (restartsUs.get(id) ?? -Infinity) > RESTART_GRACE_TIMEOUTS * timeoutUs,
+        );
+        return higher ? `${node} became the leader although ${higher} was up` : null;
+      };
+    },
+  },
+  electedByMajority: {
+    claim:
+      'A node becomes the leader only after it has heard from a majority of the nodes in its term.',
+    start: ({ candidates, createMap }) => {
+      /** For each node, the highest term that it has had. For each link, that of its sender at the last delivery. */
+      const terms = createMap<string, number>();
+      return ({ node, term, leader, from, isNewLeader }) => {
+        terms.set(node, Math.max(term, terms.get(node) ?? term));
+        if (from !== null) terms.set(`${from}>${node}`, terms.get(from) ?? 0);
+        if (!isNewLeader || leader !== node) return null;
+        const voters = candidates.filter(
+          (id) => id === node || (terms.get(`${id}>${node}`) ?? -Infinity) >= term,
+        );
+        if (voters.length * 2 > candidates.length) return null;
+        return `${node} named itself the leader in term ${term}, but only ${voters.join(' and ')} of the ${candidates.length} nodes could have voted for it`;
+      };
+    },
+  },
+  followsLeaderOfTerm: {
+    claim:
+      "A node starts to follow another node only if that node has won the follower's current term.",
+    start: ({ createMap }) => {
+      const wins = createMap<string, true>();
+      return ({ step, node, term, leader, isNewLeader }) => {
+        if (!isNewLeader || leader === null) return null;
+        if (leader === node) wins.set(`${node} ${term}`, true);
+        if (isStart(step) || wins.get(`${leader} ${term}`)) return null;
+        return `${node} named ${leader} as its leader in term ${term}, which ${leader} had not won`;
+      };
+    },
+  },
+  termNeverDecreases: {
+    claim: "A node's term never decreases, even across a restart.",
+    start: ({ createMap }) => {
+      const current = createMap<NodeId, number>();
+      // A crash may lose a term that no other node can have seen.
+      const revealed = createMap<NodeId, number>();
+      return ({ step, node, term }) => {
+        const before = (isStart(step) ? revealed : current).get(node) ?? term;
+        current.set(node, term);
+        if (listSends(step).length > 0) revealed.set(node, term);
+        if (term >= before) return null;
+        return isStart(step)
+          ? `${node} had sent messages in term ${before}, but restarted in term ${term}`
+          : `${node} went from term ${before} back to term ${term}`;
+      };
+    },
+  },
+};
+
+export const ASSIGNMENT_PROPERTY_IDS = Object.keys(DEFINITIONS) as readonly AssignmentPropertyId[];
+
+export const isAssignmentProperty = (id: string): id is AssignmentPropertyId =>
+  Object.hasOwn(DEFINITIONS, id);
+
+/** `timeoutUs` is the program's timeout. */
+export function createAssignmentProperty(id: AssignmentPropertyId, timeoutUs: Micros): Property {
+  const { claim, start } = DEFINITIONS[id];
+  return {
+    id,
+    kind: 'MUST',
+    claim,
+    assumes: '',
+    source: 'The assignment',
+    start: (run) => {
+      const memory: RewindableMap<unknown, unknown>[] = [];
+      const createMap = <K, V>(): RewindableMap<K, V> => {
+        const map = createRewindableMap<K, V>();
+        memory.push(map);
+        return map;
+      };
+      const check = start({ ...run, timeoutUs, createMap });
+      return createStatefulChecker(memory, {
+        see: (step) => {
+          const { node, event } = step;
+          if (node === null || step.after === null) return null;
+          const { leader, term = 0 } = step.after as ProgramNodeState;
+          const before = isStart(step) ? null : (step.before as ProgramNodeState | null);
+          const isNewLeader =
+            leader !== before?.leader || (leader === node && term !== (before.term ?? 0));
+          const from = event.kind === 'deliver' ? step.from : null;
+          const why = check({ step, node, term, leader, isNewLeader, from });
+          return why === null ? null : createViolation(step, why, [node]);
+        },
+      });
+    },
+  };
+}

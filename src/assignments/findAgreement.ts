@@ -1,0 +1,71 @@
+/** Decides whether the nodes that can elect a leader currently agree on one. */
+import type { NodeView, WorldView } from '../engine/protocol';
+
+export interface AgreementRules {
+  /** True if only a majority can elect a leader, and its members must also agree on the term. */
+  readonly hasTerms: boolean;
+  readonly highestIdWins: boolean;
+}
+
+export interface Agreement {
+  readonly isAgreed: boolean;
+  /** The nodes that have to agree, in connected groups. */
+  readonly groups: readonly (readonly NodeView[])[];
+}
+
+/** Lists the sets of running nodes that are all linked to each other and to no other running node. */
+function listConnectedGroups(world: WorldView): readonly (readonly NodeView[])[] {
+  const live = world.candidates.map(world.node).filter(({ up, paused }) => up && !paused);
+  return live.flatMap((first) => {
+    const group = live.filter((other) => other === first || world.linked(first.id, other.id));
+    if (group[0] !== first) return [];
+    const isClosed = group.every((a) =>
+      live.every(
+        (b) =>
+          a === b ||
+          (world.linked(a.id, b.id) === group.includes(b) &&
+            world.linked(b.id, a.id) === group.includes(b)),
+      ),
+    );
+    return isClosed ? [group] : [];
+  });
+}
+
+const findHighest = (group: readonly NodeView[]): NodeView =>
+  group.reduce((best, node) => (node.priority > best.priority ? node : best));
+
+export function findAgreement(world: WorldView, rules: AgreementRules): Agreement {
+  const groups = listConnectedGroups(world).filter(
+    (group) => !rules.hasTerms || group.length * 2 > world.candidates.length,
+  );
+  const isAgreed = groups.every((group) => {
+    const leader = rules.highestIdWins
+      ? findHighest(group)
+      : group.find(({ id, belief }) => belief.leader === id);
+    return group.every(
+      ({ belief }) =>
+        belief.leader === leader?.id &&
+        (!rules.hasTerms || belief.attempt === leader.belief.attempt),
+    );
+  });
+  return { isAgreed, groups };
+}
+
+/** Returns, for example, `n1, n2 agree on one leader among them and on the term`. */
+export function describeExpectedAgreement({ groups }: Agreement, rules: AgreementRules): string {
+  const parts = groups.map((group) => {
+    const leader = rules.highestIdWins
+      ? `${findHighest(group).id} (the highest ID among them) as the leader`
+      : 'one of them as the leader';
+    return `${group.map(({ id }) => id).join(', ')} agree on ${leader}${rules.hasTerms ? ' and on the term' : ''}`;
+  });
+  return parts.join(', and ');
+}
+
+export function describeBeliefs({ groups }: Agreement, rules: AgreementRules): string {
+  const parts = groups.flat().map(({ id, belief: { leader, attempt } }) => {
+    const named = leader === null ? 'has no leader' : leader === id ? 'leads' : `follows ${leader}`;
+    return `${id} ${named}${rules.hasTerms ? ` in term ${attempt ?? 0}` : ''}`;
+  });
+  return parts.join(', ');
+}

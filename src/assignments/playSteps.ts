@@ -1,0 +1,231 @@
+/**
+ * Plays the steps of a test. Each step starts when the one before it ends, so a test follows the program's own pace.
+ * The commands are recorded with their times, so the run replays as an ordinary scenario.
+ */
+import type { Algorithm, Micros } from '../engine/protocol';
+import { PropertyCheckedRun } from '../fuzz/propertyCheckedRun';
+import { ERROR_PROPERTY } from '../fuzz/search/judgedRun';
+import { ProgramError } from '../lib/programError';
+import type { Property } from '../properties/types';
+import { buildCommandSpec, buildRunSpec } from '../scenario/buildRunSpec';
+import type { Command, Scenario } from '../scenario/types';
+import { evaluateGoal } from '../session/goalEvaluation';
+import { RUN_METRICS, getMetricOverRange } from '../session/runMetrics';
+import type { RunMetricName } from '../session/runMetrics';
+import { runToEnd } from '../session/runToEnd';
+import { describeBeliefs, describeExpectedAgreement, findAgreement } from './findAgreement';
+import type { AgreementRules } from './findAgreement';
+import { isCommandStep } from './testSteps';
+import type { GoalStep, LeaderStep, StepDuration, TestStep } from './types';
+
+const MAX_EVENTS = 200_000;
+/** An expected leader must last this many timeouts, unless the step gives a duration. */
+const DEFAULT_HOLD_TIMEOUTS = 0.5;
+
+/** A loaded program, and what the assignment requires of it. */
+export interface TestSubject {
+  readonly algorithm: Algorithm;
+  readonly properties: readonly Property[];
+  readonly rules: AgreementRules;
+  /** The program's longest timeout. */
+  readonly timeoutMs: number;
+  readonly timeLimitMs: number;
+}
+
+export interface RunFailure {
+  readonly expected: string;
+  readonly actual: string;
+  /** A property ID, `ERROR_PROPERTY`, or null for a failed step. */
+  readonly property: string | null;
+  readonly event: number;
+  readonly atMs: number;
+  readonly scenario: Scenario;
+}
+
+export interface PlayedSteps {
+  readonly failure: RunFailure | null;
+  /** The number of steps that were started. */
+  readonly steps: number;
+  /** For each leader that was expected, how long the nodes took to agree on it. */
+  readonly electionsMs: readonly number[];
+}
+
+type Moment = { readonly event: number; readonly us: Micros };
+
+const formatMs = (us: Micros): string => `${Math.round(us / 1000)} ms`;
+
+class StepPlayer {
+  private readonly run: PropertyCheckedRun;
+  private readonly commands: Command[] = [];
+  private readonly electionsMs: number[] = [];
+  private failure: RunFailure | null = null;
+  private us: Micros = 0;
+  private messages = 0;
+
+  constructor(
+    private readonly subject: TestSubject,
+    private readonly start: Scenario,
+  ) {
+    // The steps say when progress is due, so only safety is checked on every event.
+    const safety = subject.properties.filter(({ liveness }) => liveness !== true);
+    this.run = new PropertyCheckedRun(buildRunSpec(start, subject.algorithm), safety, (step) => {
+      for (const effect of step.effects) if (effect.do === 'send') this.messages++;
+    });
+  }
+
+  play(steps: readonly TestStep[]): PlayedSteps {
+    let started = 0;
+    for (const step of steps) {
+      started++;
+      try {
+        this.playStep(step);
+      } catch (error) {
+        if (!(error instanceof ProgramError)) throw error;
+        this.us = this.run.kernel.us;
+        this.fail('The program runs without an error.', error.message, this.now, ERROR_PROPERTY);
+      }
+      // A violation comes first, because it usually explains why the step failed.
+      for (const { id, claim, verdict, breach } of this.run.findings(this.us)) {
+        if (breach === null || verdict !== 'bug') continue;
+        const isLater = this.failure?.property != null && this.failure.event <= breach.event;
+        if (!isLater) this.fail(claim, `${breach.why}.`, breach, id);
+      }
+      if (this.failure !== null) break;
+    }
+    return { failure: this.failure, steps: started, electionsMs: this.electionsMs };
+  }
+
+  private get now(): Moment {
+    const { events, us } = this.run.kernel;
+    return { event: Math.max(0, events - 1), us };
+  }
+
+  private get scenario(): Scenario {
+    return { ...this.start, commands: [...this.commands], untilMs: Math.floor(this.us / 1000) + 1 };
+  }
+
+  private fail(expected: string, actual: string, at: Moment, property: string | null = null): void {
+    const { scenario } = this;
+    this.failure = { expected, actual, property, event: at.event, atMs: at.us / 1000, scenario };
+  }
+
+  private getDurationUs({ forMs = 0, forTimeouts = 0 }: StepDuration): Micros {
+    return Math.ceil(Math.max(forMs, forTimeouts * this.subject.timeoutMs) * 1000);
+  }
+
+  /** Handles the next event up to `untilUs`. If there is none, moves to that time and returns false. */
+  private handleNextEvent(untilUs: Micros): boolean {
+    const { kernel } = this.run;
+    if (this.failure !== null) return false;
+    if (kernel.events < MAX_EVENTS && kernel.step(untilUs)) {
+      this.us = kernel.us;
+      return true;
+    }
+    if (kernel.events < MAX_EVENTS && kernel.findExceededLimit() === null) {
+      this.us = Math.max(this.us, untilUs);
+    } else {
+      const actual = `The run was stopped after ${kernel.events} events in ${formatMs(this.us)}. The program sends too many messages, or its timers fire too often.`;
+      this.fail('The run stays within the limits on events and messages.', actual, this.now);
+    }
+    return false;
+  }
+
+  private advance(untilUs: Micros): void {
+    while (this.handleNextEvent(untilUs));
+  }
+
+  private playStep(step: TestStep): void {
+    if (isCommandStep(step)) {
+      // Commands before the first event run before the nodes start.
+      const atMs = this.run.kernel.events === 0 ? 0 : Math.floor(this.us / 1000) + 1;
+      this.commands.push({ atMs, ...step });
+      this.run.kernel.setCommands(this.commands.map(buildCommandSpec));
+      return;
+    }
+    this.advance(Math.max(this.us, Number(this.commands.at(-1)?.atMs ?? 0) * 1000));
+    if ('do' in step) this.advance(this.us + this.getDurationUs(step));
+    else if (step.expect === 'leader') this.expectLeader(step);
+    else this.expectGoal(step);
+  }
+
+  /** An agreement may break and form again, as long as the one that lasts begins within the time limit. */
+  private expectLeader(step: LeaderStep): void {
+    const { rules, timeLimitMs } = this.subject;
+    const { facts, kernel } = this.run;
+    const hasDuration = (step.forMs ?? step.forTimeouts) !== undefined;
+    const holdUs = this.getDurationUs(hasDuration ? step : { forTimeouts: DEFAULT_HOLD_TIMEOUTS });
+    const [fromUs, messagesBefore] = [this.us, this.messages];
+    // The extra millisecond lets the scenario's own liveness properties see the same failure.
+    const deadlineUs = fromUs + timeLimitMs * 1000 + 1000;
+    let agreement = findAgreement(kernel.view, rules);
+    let since = agreement.isAgreed ? { ...this.now, us: fromUs, messages: this.messages } : null;
+    let lastChange = this.now;
+    let firstBreak: (Moment & { readonly text: string }) | null = null;
+    let seen = facts.length;
+    while (this.handleNextEvent(since === null ? deadlineUs : since.us + holdUs)) {
+      const news = facts.slice(seen);
+      seen = facts.length;
+      if (!news.some(({ fact }) => fact === 'belief' || fact === 'resumed' || fact === 'up'))
+        continue;
+      agreement = findAgreement(kernel.view, rules);
+      const nodes = agreement.groups.flat().map(({ id }) => id);
+      if (!news.some((fact) => 'node' in fact && nodes.includes(fact.node))) continue;
+      lastChange = this.now;
+      if (since !== null) {
+        const text = `The nodes agreed, but the agreement did not last. It first ended after ${formatMs(this.us - since.us)}, at ${formatMs(this.us)}: ${describeBeliefs(agreement, rules)}.`;
+        firstBreak ??= { ...this.now, text };
+      }
+      const isInTime = agreement.isAgreed && this.us <= deadlineUs;
+      since = isInTime ? { ...this.now, messages: this.messages } : null;
+    }
+    if (this.failure !== null) return;
+    if (since === null) {
+      const expected = `Within ${timeLimitMs} ms, ${describeExpectedAgreement(agreement, rules)}, and nothing changes for ${formatMs(holdUs)}.`;
+      const stuck = `After ${timeLimitMs} ms: ${describeBeliefs(agreement, rules)}.`;
+      const isFlapping = firstBreak !== null && lastChange.us > (fromUs + deadlineUs) / 2;
+      if (isFlapping && firstBreak !== null) this.fail(expected, firstBreak.text, firstBreak);
+      else this.fail(expected, stuck, lastChange);
+      return;
+    }
+    this.electionsMs.push((since.us - fromUs) / 1000);
+    const used = since.messages - messagesBefore;
+    if (used > (step.maxMessages ?? Infinity)) {
+      const expected = `The nodes agree on a leader with at most ${step.maxMessages} messages.`;
+      this.fail(expected, `They sent ${used} messages.`, since);
+    }
+  }
+
+  private expectGoal(step: GoalStep): void {
+    const { expect: goal, text } = step;
+    const from = { event: this.run.kernel.events, us: this.us };
+    this.advance(this.us + this.getDurationUs(step));
+    if (this.failure !== null) return;
+    const to = { event: this.run.kernel.events, us: this.us };
+    // Goals read a session's records, which the lightweight run does not keep.
+    const session = runToEnd(this.scenario, this.subject.algorithm, () => []);
+    if (evaluateGoal(session, goal, from, to).met) return;
+    const range = `Between ${formatMs(from.us)} and ${formatMs(to.us)}`;
+    const measured =
+      'figure' in goal
+        ? `the run had ${getMetricOverRange(session, goal.figure, from, to)} ${RUN_METRICS[goal.figure as RunMetricName].amount}`
+        : 'this was not the case';
+    // A goal that forbids something fails at the moment when that thing happens.
+    const forbidden =
+      'not' in goal
+        ? goal.not
+        : 'figure' in goal && goal.atMost !== undefined
+          ? { figure: goal.figure, atLeast: goal.atMost + 1 }
+          : null;
+    const at = (forbidden && evaluateGoal(session, forbidden, from, to).at) ?? to;
+    this.fail(text, `${range}, ${measured}.`, { event: Math.max(0, at.event - 1), us: at.us });
+  }
+}
+
+/** `start` must be a valid scenario without commands. Stops at the first failure. */
+export function playSteps(
+  subject: TestSubject,
+  start: Scenario,
+  steps: readonly TestStep[],
+): PlayedSteps {
+  return new StepPlayer(subject, start).play(steps);
+}

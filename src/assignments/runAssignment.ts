@@ -1,0 +1,107 @@
+/**
+ * Tests a program against an assignment. Start here. These functions run the program in the calling thread, so call
+ * them only with the user's consent, in a worker that a watchdog can stop.
+ */
+import { createScenarioLink } from '../fuzz/search/counterexampleLink';
+import { ERROR_PROPERTY } from '../fuzz/search/judgedRun';
+import type { Problem, Result, Scenario } from '../scenario/types';
+import { validateScenario } from '../scenario/validateScenario';
+import { runToEnd } from '../session/runToEnd';
+import type { RunFailure } from './playSteps';
+import { prepareProgram } from './prepareProgram';
+import type { PreparedProgram } from './prepareProgram';
+import { runScriptedTest } from './runScriptedTest';
+import { runSearchTest } from './runSearchTest';
+import { buildReport, describeProgramError, failWithoutRun } from './testResults';
+import { isCommandStep } from './testSteps';
+import type {
+  Assignment,
+  AssignmentReport,
+  AssignmentTest,
+  TestFailure,
+  TestJob,
+  TestProgress,
+  TestResult,
+} from './types';
+
+function describeFailure(
+  { algorithm }: PreparedProgram,
+  name: string,
+  failure: RunFailure,
+): TestFailure {
+  const { expected, actual, property } = failure;
+  const { point: _point, ...run } = failure.scenario;
+  const programError =
+    property === ERROR_PROPERTY
+      ? (runToEnd(run, algorithm, () => []).ended?.programError ?? null)
+      : null;
+  const { event = failure.event, atMs = failure.atMs } = programError ?? {};
+  // A run ends just before the event that has an error.
+  const scenario: Scenario = {
+    ...run,
+    name,
+    view: { at: programError === null ? event + 1 : event },
+  };
+  const link = createScenarioLink(scenario, algorithm);
+  const reason =
+    programError === null
+      ? { expected, actual, property, programError }
+      : describeProgramError(programError);
+  return { ...reason, event, atMs, link, scenario };
+}
+
+function failWithProblem(name: string, [first]: readonly Problem[]): TestResult {
+  return failWithoutRun(name, first?.programError ?? `${first?.problem} ${first?.hint}`);
+}
+
+async function runTest(
+  assignment: Assignment,
+  test: AssignmentTest,
+  prepared: Result<PreparedProgram>,
+  onProgress: (progress: TestProgress) => void,
+): Promise<TestResult> {
+  const { name } = test;
+  if (!prepared.ok) return failWithProblem(name, prepared.problems);
+  // A command may name a message type or a timer, which only now can be checked against the program.
+  const steps = 'steps' in test ? test.steps : [];
+  const given = steps.filter(isCommandStep).map((step) => ({ atMs: 1, ...step }));
+  const document = { ...prepared.value.scenario, ...test.scenario, commands: given };
+  const checked = validateScenario(document, prepared.value.algorithm, 'file');
+  if (!checked.ok) return failWithProblem(name, checked.problems);
+  const { commands = [], ...scenario } = checked.value;
+  const normalized = commands.map(({ atMs: _atMs, ...action }) => action);
+  const script = steps.map((step) => (isCommandStep(step) ? (normalized.shift() ?? step) : step));
+  const subject = { ...prepared.value, scenario };
+  const { runs, failure } =
+    'search' in test
+      ? await runSearchTest(subject, assignment, test, onProgress)
+      : runScriptedTest(subject, { ...test, steps: script }, onProgress);
+  if (failure === null) return { name, passed: true, runs };
+  return { name, passed: false, runs, ...describeFailure(subject, name, failure) };
+}
+
+/** Runs one test. Its result does not depend on which tests ran before it. */
+export async function runAssignmentTest(
+  { assignment, program, test: index }: TestJob,
+  onProgress: (progress: TestProgress) => void = () => undefined,
+): Promise<TestResult> {
+  const test = assignment.tests[index];
+  if (test === undefined) throw new RangeError(`The assignment has no test ${index}.`);
+  return runTest(assignment, test, await prepareProgram(assignment, program), onProgress);
+}
+
+/** Runs all tests in order, and reports each result as soon as it is known. */
+export async function runAssignment(
+  assignment: Assignment,
+  program: string,
+  onResult?: (result: TestResult) => void,
+): Promise<AssignmentReport> {
+  const prepared = await prepareProgram(assignment, program);
+  const results: TestResult[] = [];
+  for (const test of assignment.tests) {
+    const result = await runTest(assignment, test, prepared, () => undefined);
+    results.push(result);
+    onResult?.(result);
+  }
+  return buildReport(assignment, results);
+}

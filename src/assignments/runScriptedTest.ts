@@ -1,0 +1,78 @@
+/** Runs a test's steps with each of its seeds, and shrinks the first run that fails. */
+import { confirmViolation } from '../fuzz/search/searchGoal';
+import { minimizeList } from '../fuzz/shrink/deltaDebugging';
+import { cutAtViolation } from '../fuzz/shrink/reductions';
+import { shrinkCounterexample } from '../fuzz/shrink/shrinkCounterexample';
+import { playSteps } from './playSteps';
+import type { RunFailure } from './playSteps';
+import type { PreparedProgram } from './prepareProgram';
+import { convertCounterexample } from './runSearchTest';
+import type { TestOutcome } from './runSearchTest';
+import { DEFAULT_SEEDS, isCommandStep, splitIntoPhases } from './testSteps';
+import type { ScriptedTest, TestProgress, TestStep } from './types';
+
+/** An expected leader takes the effect of these commands into account, so leaving one out keeps a test fair. */
+const REMOVABLE_COMMANDS: readonly string[] = ['crash', 'restart', 'partition', 'heal'];
+
+/** Leaves out the phases that the last step does not need in order to fail. */
+function shrinkSteps(
+  subject: PreparedProgram,
+  steps: readonly TestStep[],
+  failure: RunFailure,
+): RunFailure {
+  const last = steps.at(-1);
+  if (last === undefined || !('expect' in last) || last.expect !== 'leader') return failure;
+  const phases = splitIntoPhases(steps);
+  const removable = phases
+    .slice(1, -1)
+    .filter((phase) =>
+      phase.filter(isCommandStep).every((step) => REMOVABLE_COMMANDS.includes(step.do)),
+    );
+  let smallest = failure;
+  minimizeList(removable, (kept) => {
+    const fewer = phases
+      .filter((phase) => !removable.includes(phase) || kept.includes(phase))
+      .flat();
+    const played = playSteps(subject, subject.scenario, fewer);
+    if (played.failure?.property !== null || played.steps < fewer.length) return false;
+    smallest = played.failure;
+    return true;
+  });
+  return smallest;
+}
+
+function shrinkViolation(
+  subject: PreparedProgram,
+  failure: RunFailure,
+  property: string,
+): RunFailure {
+  const scenario = cutAtViolation(failure.scenario, failure);
+  const violation = confirmViolation(subject, scenario, property);
+  // The shrinker replays fewer events than a test may have.
+  if (violation === null) return { ...failure, scenario };
+  return convertCounterexample(
+    shrinkCounterexample(subject, scenario, violation, subject.scenario),
+  );
+}
+
+export function runScriptedTest(
+  prepared: PreparedProgram,
+  { steps: once, repeat = 1, seeds = DEFAULT_SEEDS }: ScriptedTest,
+  onProgress: (progress: TestProgress) => void,
+): TestOutcome {
+  const steps = Array.from({ length: repeat }, () => once).flat();
+  // Commands take effect only in the time that passes after them.
+  if (isCommandStep(steps.at(-1) as TestStep)) steps.push({ do: 'wait', forTimeouts: 1 });
+  for (let runs = 1; runs <= seeds; runs++) {
+    const subject = { ...prepared, scenario: { ...prepared.scenario, seed: String(runs) } };
+    const { failure, steps: started } = playSteps(subject, subject.scenario, steps);
+    onProgress({ phase: failure === null ? 'running' : 'shrinking', done: runs / seeds });
+    if (failure === null) continue;
+    const shrunk =
+      failure.property === null
+        ? shrinkSteps(subject, steps.slice(0, started), failure)
+        : shrinkViolation(subject, failure, failure.property);
+    return { runs, failure: shrunk };
+  }
+  return { runs: seeds, failure: null };
+}

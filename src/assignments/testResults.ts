@@ -1,0 +1,38 @@
+/** Builds results without loading the sandbox, so that a watchdog's thread can report a test that it stopped. */
+import { formatProgramError } from '../lib/programError';
+import type { ProgramErrorDetails } from '../lib/programError';
+import type { Assignment, AssignmentReport, TestFailure, TestResult } from './types';
+
+type FailureReason = Pick<TestFailure, 'expected' | 'actual' | 'property' | 'programError'>;
+
+export function describeProgramError(programError: ProgramErrorDetails): FailureReason {
+  const actual = `${formatProgramError(programError)} ${programError.hint}`;
+  return { expected: 'The program runs without an error.', actual, property: null, programError };
+}
+
+/** A failed test that has no run to show, because the program could not be read or loaded, or was stopped. */
+export function failWithoutRun(name: string, cause: ProgramErrorDetails | string): TestResult {
+  const reason =
+    typeof cause === 'string'
+      ? {
+          expected: 'The program can be tested.',
+          actual: cause,
+          property: null,
+          programError: null,
+        }
+      : describeProgramError(cause);
+  return {
+    name,
+    passed: false,
+    runs: 0,
+    ...reason,
+    event: null,
+    atMs: null,
+    link: null,
+    scenario: null,
+  };
+}
+
+export function buildReport({ title }: Assignment, tests: readonly TestResult[]): AssignmentReport {
+  return { assignment: title, passed: tests.every(({ passed }) => passed), tests };
+}

@@ -1,0 +1,24 @@
+/** The defaults of an assignment file, and helpers for its steps. */
+import type { CommandAction } from '../scenario/types';
+import type { TestStep } from './types';
+
+export const DEFAULT_NODES = 5;
+export const DEFAULT_SEEDS = 3;
+export const DEFAULT_TIME_LIMIT_MS = 5000;
+export const DEFAULT_MAX_TIMEOUT_MS = 5000;
+export const DEFAULT_SEARCH = { runs: 600, maxEvents: 150_000 } as const;
+
+export const isCommandStep = (step: TestStep): step is CommandAction =>
+  'do' in step && step.do !== 'wait';
+
+/** Splits steps into phases: some commands, and the waits and expectations that follow them. */
+export function splitIntoPhases(steps: readonly TestStep[]): readonly (readonly TestStep[])[] {
+  const phases: TestStep[][] = [[]];
+  for (const [index, step] of steps.entries()) {
+    const previous = steps[index - 1];
+    if (isCommandStep(step) && (previous === undefined || !isCommandStep(previous)))
+      phases.push([]);
+    phases.at(-1)?.push(step);
+  }
+  return phases;
+}
