@@ -35,6 +35,8 @@ const APP_PACKAGES = [
   'zustand',
   'fflate',
   'd3',
+  '@codemirror',
+  '@lezer/highlight',
   'mediabunny',
   'gifenc',
   '@fontsource-variable',

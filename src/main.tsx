@@ -15,6 +15,7 @@ import './ui/app/landscape.css';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { narrationTexts } from './narration/narrationTexts';
+import { setProgramPolicy } from './scenario/programPolicy';
 import { createSession } from './session/createSession';
 import { AppContext } from './ui/state/context/appContext';
 import { showStartupError } from './ui/app/startupErrorScreen';
@@ -39,6 +40,9 @@ async function boot(): Promise<void> {
   initTheme();
   initPreferences();
   initPageTranslations(narrationTexts);
+  setProgramPolicy(async (...program) =>
+    (await import('./ui/features/program-consent/pageProgramPolicy')).pageProgramPolicy(...program),
+  );
   const root = document.getElementById('root');
   if (root === null) throw new Error('the page has no #root');
   if (window.location.search.startsWith('?notes=')) {

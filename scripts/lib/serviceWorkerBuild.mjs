@@ -6,8 +6,9 @@ import { build } from 'vite';
 import { BROWSER_TARGETS } from './browserTargets.mjs';
 import { ROOT } from './project.mjs';
 
-/** The sandbox for users' programs is large and most visitors never need it, so it is cached only on first use. */
-const ON_DEMAND = /^assets\/(loadProgram|transpileProgram|emscripten-module|ffi-|module-)/;
+/** The editor and the sandbox for users' programs are large and most visitors never need them, so they are cached only on first use. */
+const ON_DEMAND =
+  /^assets\/(ProgramEditor|loadProgram|transpileProgram|emscripten-module|ffi-|module-)/;
 
 async function buildServiceWorker() {
   const built = await build({

@@ -9,6 +9,8 @@ export const embedTexts = {
   'frame.otherVersion':
     'This run was saved by a different version of Conclave and may differ from the original.',
   'frame.trouble': 'This run cannot be displayed',
+  'frame.program': 'This run contains a program',
+  'frame.programHint': 'Programs run only on the full page, where you can read the code first.',
   'frame.endless': 'This run has no end, so it cannot loop.',
   'frame.endlessHint': 'Set an end time in milliseconds, such as to=3000.',
 

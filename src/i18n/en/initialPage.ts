@@ -16,6 +16,7 @@ export const initialPageTexts = {
   'unit.ms': 'ms',
 
   'title.algorithm': 'Algorithm',
+  'title.program': 'Program',
   'title.nodes': 'Nodes',
   'title.nodesCount_one': '{{count}} node',
   'title.nodesCount_other': '{{count}} nodes',

@@ -28,6 +28,7 @@ import {
   LazyDialogHost,
   LazyPresentationToolbar,
   LazyComparisonPage,
+  LazyProgramEditor,
 } from './lazyComponents';
 import { NextStepPrompt } from '../features/onboarding/NextStepPrompt';
 import { Tooltips } from '../components/Tooltips';
@@ -87,6 +88,7 @@ function SingleRunLayout({
           </SectionBoundary>
         )}
       </main>
+      <ProgramEditorSlot />
       {loadError === null && (
         <>
           <LessonPanelSlot />
@@ -142,6 +144,18 @@ function PresentationControls(): ReactNode {
     <SectionBoundary name="present">
       <Suspense fallback={null}>
         <LazyPresentationToolbar />
+      </Suspense>
+    </SectionBoundary>
+  );
+}
+
+function ProgramEditorSlot(): ReactNode {
+  useStore(lazyLoadStore);
+  if (!useStore(pageStore, (state) => state.isEditorOpen)) return null;
+  return (
+    <SectionBoundary name="panel" onClose={() => pageStore.setState({ isEditorOpen: false })}>
+      <Suspense fallback={null}>
+        <LazyProgramEditor />
       </Suspense>
     </SectionBoundary>
   );

@@ -9,6 +9,7 @@ import { loadComparisonPage } from '../features/compare/comparisonLauncher';
 import { createLazyComponent } from '../components/createLazyComponent';
 import { loadLessonPlayer } from '../features/lesson/lessonLauncher';
 import { loadPresentationMode } from '../features/present/presentationLauncher';
+import { loadProgramEditor } from '../features/program-editor/programEditorLauncher';
 import { prefetchChunks } from '../lib/reloadOnStaleChunk';
 import { loadPlaybackDialog } from '../features/playback/PlaybackBar';
 import { loadPageMenu } from '../features/menus/MenuButton';
@@ -42,6 +43,9 @@ const loaders = {
 /** The speaker notes window is a separate page. */
 export const loadSpeakerNotesPage = () => import('../features/present/PresenterNotesPage');
 
+export const LazyProgramEditor = createLazyComponent(
+  async () => (await loadProgramEditor()).ProgramEditor,
+);
 export const LazyTimeline = createLazyComponent(async () => (await loaders.timeline()).Timeline);
 export const LazyInspectorPanels = createLazyComponent(
   async () => (await loaders.panels()).InspectorPanels,

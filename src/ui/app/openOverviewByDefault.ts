@@ -17,6 +17,7 @@ function hasRoomForInspector({ lesson }: RunStores): boolean {
     getPageWidthAdjustedForTextSize() >= MIN_PAGE_WIDTH_PX &&
     !isSmallPage() &&
     !pageStore.getState().present &&
+    !pageStore.getState().isEditorOpen &&
     comparisonStore.getState().now === null &&
     !isLessonPanelOpen(lesson.getState())
   );

@@ -45,6 +45,8 @@ import { timeNavigationTexts } from '../../i18n/en/timeNavigation';
 import { loadErrorTexts } from '../../i18n/en/loadError';
 import { ambiguousNumberTexts } from '../../i18n/en/ambiguousNumberMessage';
 import { lessonEditorTexts } from '../../i18n/en/lessonEditor';
+import { programConsentTexts } from '../../i18n/en/programConsent';
+import { programEditorTexts } from '../../i18n/en/programEditor';
 
 const catalog: { readonly [key: string]: string } = {
   ...initialPageTexts,
@@ -70,6 +72,8 @@ const catalog: { readonly [key: string]: string } = {
   ...compareTexts,
   ...whatIfTexts,
   ...counterexampleTexts,
+  ...programConsentTexts,
+  ...programEditorTexts,
   ...conditionEditorTexts,
   ...actionHistoryTexts,
   ...exerciseFormTexts,

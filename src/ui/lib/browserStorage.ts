@@ -1,6 +1,6 @@
 /**
  * Browser storage for the theme, shortcut settings, the last run, runs too long for a link, and the
- * learner's name. Apart from lesson drafts, all storage access goes through this module, because
+ * learner's name. Apart from lesson drafts and programs, all storage access goes through this module, because
  * any access can throw (private windows, blocked sites, embedded frames).
  */
 
@@ -12,9 +12,10 @@ export type StorageKey =
   | 'work'
   | 'kept'
   | 'lessons'
-  | 'name';
+  | 'name'
+  | `program.${string}`;
 
-const toPrefixedKey = (key: StorageKey): string => `conclave.${key}`;
+export const toPrefixedKey = (key: string): string => `conclave.${key}`;
 
 /** Returns null if the value is missing or storage is unavailable. */
 export function readLocalStorage(key: StorageKey): string | null {

@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import { useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
+import { parseEmbedLink } from '../../../scenario/embedLink';
 import type { Problem } from '../../../scenario/types';
 import { AppContext, useApp, useSessionTick } from '../../state/context/appContext';
 import { ScreenReaderAnnouncer } from '../../components/ScreenReaderAnnouncer';
@@ -170,9 +171,25 @@ function FullPageLink({ link }: Pick<EmbeddedApp, 'link'>): ReactNode {
 }
 
 /** Lists the problems with the embed URL and how to fix them. */
+/** The embed has no worker in which to try a program, so it links to the full page. */
+function ProgramNotice(): ReactNode {
+  const { t } = useTranslation();
+  const parsed = parseEmbedLink(location.hash);
+  return (
+    <main className="trouble">
+      <title>{t('frame.program')}</title>
+      <h1>{t('frame.program')}</h1>
+      <p>{t('frame.programHint')}</p>
+      {parsed.ok && <FullPageLink link={() => parsed.value.link} />}
+    </main>
+  );
+}
+
 export function EmbedErrorPage({ problems }: { readonly problems: readonly Problem[] }): ReactNode {
   const { t } = useTranslation();
   const title = t('frame.trouble');
+  if (problems.some(({ unapprovedProgram }) => unapprovedProgram !== undefined))
+    return <ProgramNotice />;
   return (
     <main className="trouble" role="alert">
       <title>{title}</title>

@@ -3,7 +3,8 @@
  * returned in job order. Stopping the pool returns the results so far.
  */
 import type { JobRunner } from '../../../lab/runBatchExperiment';
-import { getTrustedScriptUrl } from '../../lib/workers/trustedTypesPolicy';
+import { startWatchedWorker as startWorker } from '../../lib/workers/watchedWorker';
+import type { JobWorker } from '../../lib/workers/watchedWorker';
 import type { WorkerResponse, WorkerRequest } from '../../lib/workers/worker';
 
 const WORKERS_MAX = 8;
@@ -18,10 +19,7 @@ export interface WorkerPool {
   stop(): void;
 }
 
-/** The subset of `Worker` that the pool uses, so that tests can supply a fake. */
-export type PoolWorker = Pick<Worker, 'postMessage' | 'terminate' | 'onmessage' | 'onerror'>;
-
-const startWorker = (): PoolWorker => new Worker(getTrustedScriptUrl('many'), { type: 'module' });
+export type PoolWorker = JobWorker;
 
 /** Leaves one core free for the page. */
 const getDefaultWorkerCount = (): number =>

@@ -4,6 +4,7 @@ import {
   Bug,
   ClipboardCheck,
   Hammer,
+  Code,
   NotebookText,
   PencilLine,
   Unplug,
@@ -25,6 +26,7 @@ export function ToolsMenuItems(): ReactNode {
     <>
       <MenuSection label={t('menus.analyze')}>
         <PageActionMenuItem action="exercise" icon={PencilLine} />
+        <PageActionMenuItem action="program" icon={Code} />
         <PageActionMenuItem action="compare" />
         <PageActionMenuItem action="many" />
         <PageActionMenuItem action="breakIt" icon={Hammer} />

@@ -17,6 +17,7 @@ export function openDialog(dialog: DialogId | null): void {
 }
 
 const NEW_EXERCISE = 'new-exercise';
+const OPEN_EDITOR = 'open-editor';
 
 /** An entry in a picker that opens the exercise form instead of changing the run. */
 function NewExerciseOption(): ReactNode {
@@ -40,18 +41,21 @@ export function AlgorithmPicker(): ReactNode {
       className="field"
       aria-label={t('title.algorithm')}
       value={session.scenario.algorithm}
-      onChange={({ target: { value } }) =>
-        value === NEW_EXERCISE ? openDialog('exercise') : controls.edit({ algorithm: value })
-      }
+      onChange={({ target: { value } }) => {
+        if (value === NEW_EXERCISE) openDialog('exercise');
+        else if (value === OPEN_EDITOR) pageStore.setState({ isEditorOpen: true, dialog: null });
+        else controls.edit({ algorithm: value });
+      }}
     >
       {scenario.program !== undefined && (
-        <option value={scenario.algorithm}>{scenario.algorithm}</option>
+        <option value={scenario.algorithm}>{t('title.program')}</option>
       )}
       {algorithms.map(({ id, name }) => (
         <option key={id} value={id}>
           {id === session.scenario.algorithm ? `${name}${variant}` : name}
         </option>
       ))}
+      <option value={OPEN_EDITOR}>{t('key.program')}…</option>
       <NewExerciseOption />
     </select>
   );

@@ -3,10 +3,12 @@ import type { LoadError } from '../../state/stores/globalUiStore';
 import { pageStore } from '../../state/stores/globalUiStore';
 import type { App } from '../../state/context/appContext';
 import { loadLessonPlayer } from '../lesson/lessonLauncher';
+import { openInProgramEditor } from '../program-editor/programEditorLauncher';
 import { loadLinkCodec } from '../../state/persistence/openAndSaveRuns';
 
 /** Opens a file that was picked or dropped onto the page. */
 export async function openScenarioOrLessonFile(app: App, file: File): Promise<void> {
+  if (/\.[cm]?[jt]s$/i.test(file.name)) return openInProgramEditor(file);
   let problems: LoadError['problems'];
   try {
     const { looksLikeLessonDocument, readUploadedFile } = await loadLinkCodec();

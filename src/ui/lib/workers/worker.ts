@@ -4,22 +4,30 @@
 import { loadAndRunSearchJob } from '../../../fuzz/search/searchJobs';
 import type { BatchJobHandler } from '../../../lab/batchJobHandlers';
 import { BATCH_JOB_HANDLERS } from '../../../lab/batchJobHandlers';
+import type { ProgramErrorDetails } from '../../../lib/programError';
 import { allowAllPrograms } from '../../../programs/allowPrograms';
+import { reportCalls } from './callReports';
+import { runTrialJob } from './trialJob';
 
-// The page sends only scenarios that it has already loaded under its own policy.
+// The page sends only scenarios whose programs the user has agreed to run.
 allowAllPrograms();
 
 export interface WorkerRequest {
   readonly kind: string;
   readonly job: object;
+  /** Makes the worker report every call of a user's program to the watchdog, instead of a sample. */
+  readonly reportsEveryCall?: boolean;
 }
 
 /** The job's result, or an error message. */
-export type WorkerResponse = { readonly answer: unknown } | { readonly failed: string };
+export type WorkerResponse =
+  | { readonly answer: unknown }
+  | { readonly failed: string; readonly programError?: ProgramErrorDetails };
 
 const JOBS: { readonly [kind: string]: BatchJobHandler | undefined } = {
   ...BATCH_JOB_HANDLERS,
   search: loadAndRunSearchJob,
+  trial: runTrialJob,
 };
 
 async function handleRequest({ kind, job }: WorkerRequest): Promise<WorkerResponse> {
@@ -33,5 +41,6 @@ async function handleRequest({ kind, job }: WorkerRequest): Promise<WorkerRespon
 }
 
 addEventListener('message', ({ data }: MessageEvent<WorkerRequest>) => {
+  reportCalls(data.reportsEveryCall === true);
   void handleRequest(data).then((response) => postMessage(response));
 });

@@ -37,6 +37,7 @@ import {
 } from 'lucide-react';
 import { pageStore } from '../stores/globalUiStore';
 import { toggleInPartitionGroup } from '../stores/selectionStore';
+import { comparisonStore } from '../context/comparisonStore';
 import type { App } from '../context/appContext';
 import type { KeyBindings, Shortcut } from '../../lib/keyboardShortcuts';
 import { formatShortcut } from '../../lib/keyboardShortcuts';
@@ -541,6 +542,15 @@ export const PAGE_ACTIONS = {
     button: 'New exercise',
     keys: [],
     go: createDialogOpener('exercise'),
+  },
+  program: {
+    group: 'page',
+    words: 'Write your own algorithm',
+    keys: [],
+    go: () => {
+      comparisonStore.getState().now?.leave();
+      pageStore.setState({ isEditorOpen: true });
+    },
   },
   lessons: {
     group: 'page',

@@ -32,9 +32,5 @@ export async function loadAlgorithmWithProperties(
 
 /** Rejects unless the page's program policy allows the scenario's program to run. */
 export async function loadProgramWithProperties(scenario: Scenario): Promise<Algorithm> {
-  const algorithm = await (
-    await import('../../../scenario/loadWorkload')
-  ).loadScenarioAlgorithm(scenario);
-  await loadProperties(algorithm);
-  return algorithm;
+  return (await import('../programs/tryProgram')).loadAndTryScenario(scenario);
 }

@@ -2,7 +2,6 @@
  * Opens runs from the default scenario, a URL, a file, the library or browser history, and writes
  * them to the URL or a file. The current run is never lost when opening another one fails.
  */
-import { loadProperties } from '../../../properties/registry';
 import { loadProgramWithProperties } from './loadAlgorithm';
 import type { Algorithm } from '../../../engine/protocol';
 import type { ShareLinkContent, Problem, Result, Scenario } from '../../../scenario/types';
@@ -143,6 +142,8 @@ export function createRunOpenSaveApi(ports: RunOpenSaveDependencies): RunOpenSav
     }
     if (historyMode !== 'again') showScenarioIntro(stores, scenario);
     if (beside !== undefined) void ports.compare?.(beside, false);
+    else if (scenario.program !== undefined && !isSmallPage())
+      pageStore.setState({ isEditorOpen: true });
   };
   const open = async (
     from: LoadError['from'],
@@ -242,8 +243,9 @@ async function load(ports: RunOpenSaveDependencies, scenario: Scenario): Promise
     const algorithm = await ports.loadAlgorithm(id, workload?.kind, bug);
     if (algorithm !== null) return algorithm;
     showNotice({ key: 'notice.runFailed', values: { why: id }, tone: 'alert', way: null });
-  } catch {
-    showNotice({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null });
+  } catch (error) {
+    const key = program === undefined ? 'notice.loadFailed' : 'notice.runFailed';
+    showNotice({ key, values: { why: (error as Error).message }, tone: 'alert', way: null });
   }
   return null;
 }
@@ -258,7 +260,7 @@ async function readAndLoadAlgorithm(
     const { algorithm } = result.value;
     if (algorithm.program === undefined)
       await ports.loadAlgorithm(algorithm.id, algorithm.workload?.id);
-    else await loadProperties(algorithm);
+    else await loadProgramWithProperties(result.value.scenario);
   }
   return result;
 }

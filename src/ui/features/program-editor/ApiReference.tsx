@@ -1,0 +1,33 @@
+/** A short reference for the program API. */
+import type { ReactNode } from 'react';
+import { Fragment } from 'react';
+import { useTranslation } from 'react-i18next';
+import { API } from './apiMembers';
+
+export function ApiReference(): ReactNode {
+  const { t } = useTranslation();
+  return (
+    <div className="editor__api">
+      <p>{t('editor.api.intro')}</p>
+      {Object.entries(API).map(([type, members]) => (
+        <Fragment key={type}>
+          <h3>{t(`editor.api.${type}`)}</h3>
+          <dl>
+            {members.map(({ name, signature, doc }) => (
+              <div key={name}>
+                <dt>
+                  <code>
+                    <b>{name}</b>
+                    {signature.slice(name.length)}
+                  </code>
+                </dt>
+                <dd>{doc}</dd>
+              </div>
+            ))}
+          </dl>
+        </Fragment>
+      ))}
+      <p>{t('editor.api.keys')}</p>
+    </div>
+  );
+}

@@ -1,0 +1,98 @@
+/** Shows the draft in CodeMirror. It lives in a shadow root, where it uses adopted style sheets, which the Content Security Policy allows. */
+import { EditorState } from '@codemirror/state';
+import { EditorView } from '@codemirror/view';
+import type { ReactNode, Ref } from 'react';
+import { useEffect, useImperativeHandle, useRef } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
+import type { ProgramErrorDetails } from '../../../lib/programError';
+import { draftStore, updateDraft } from './draftStore';
+import { createExtensions, getLine, setLineMarks } from './editorExtensions';
+import type { LineMark } from './editorExtensions';
+
+export interface CodeEditorHandle {
+  /** Focuses the editor, at a position if one is given. */
+  focus(line?: number, column?: number): void;
+}
+
+/** The result of the latest syntax check, which runs when the user pauses. */
+export const syntaxStore = createStore<{
+  readonly source: string;
+  readonly error: ProgramErrorDetails | null;
+}>(() => ({ source: '', error: null }));
+
+/** By draft ID, so that the undo history and the cursor outlive the panel. */
+const savedStates = new Map<string, EditorState>();
+
+function restoreOrCreateState(label: string): EditorState {
+  const { id, source } = draftStore.getState().draft;
+  const saved = savedStates.get(id);
+  if (saved?.doc.toString() === source) return saved;
+  const extensions = createExtensions({
+    label,
+    onChange: (changed) => updateDraft({ source: changed }),
+    onSyntaxCheck: (checked, error) => syntaxStore.setState({ source: checked, error }),
+  });
+  return EditorState.create({ doc: source, extensions });
+}
+
+interface Props {
+  readonly ref: Ref<CodeEditorHandle>;
+  readonly marks: readonly LineMark[];
+  /** Scrolls to the first mark, unless the user is typing. */
+  readonly revealsMarks: boolean;
+}
+
+export function CodeEditor({ ref, marks, revealsMarks }: Props): ReactNode {
+  const { t } = useTranslation();
+  const label = t('editor.code');
+  const host = useRef<HTMLDivElement>(null);
+  const view = useRef<EditorView>(null);
+  const draftId = useStore(draftStore, ({ draft }) => draft.id);
+
+  useEffect(() => {
+    if (host.current === null) return undefined;
+    const root = host.current.shadowRoot ?? host.current.attachShadow({ mode: 'open' });
+    const created = new EditorView({ root, parent: root, state: restoreOrCreateState(label) });
+    view.current = created;
+    const unsubscribe = draftStore.subscribe(({ draft }, { draft: previous }) => {
+      if (draft.source === created.state.doc.toString()) return;
+      savedStates.set(previous.id, created.state);
+      created.setState(restoreOrCreateState(label));
+    });
+    return () => {
+      unsubscribe();
+      savedStates.set(draftStore.getState().draft.id, created.state);
+      created.destroy();
+    };
+  }, [label]);
+
+  // The marks are compared by value, because they are recomputed on every tick of the run.
+  const marksJson = JSON.stringify(marks);
+  useEffect(() => {
+    const { current } = view;
+    if (current === null) return;
+    const next = JSON.parse(marksJson) as readonly LineMark[];
+    current.dispatch({ effects: setLineMarks.of(next) });
+    if (next[0] === undefined || !revealsMarks || current.hasFocus) return;
+    const { from } = getLine(current.state.doc, next[0].from);
+    current.dispatch({ effects: EditorView.scrollIntoView(from, { yMargin: 80 }) });
+  }, [marksJson, revealsMarks, draftId]);
+
+  useImperativeHandle(ref, () => ({
+    focus(line, column = 1) {
+      const { current } = view;
+      current?.focus();
+      if (current === null || line === undefined) return;
+      const { from, to } = getLine(current.state.doc, line);
+      const anchor = Math.min(from + column - 1, to);
+      const effects = EditorView.scrollIntoView(anchor, { y: 'center' });
+      current.dispatch({ selection: { anchor }, effects });
+    },
+  }));
+
+  // Outside the shadow root these events seem to come from a plain element, so the page would act on them.
+  const stop = (event: { stopPropagation(): void }): void => event.stopPropagation();
+  return <div ref={host} className="editor__code" onKeyDown={stop} onPaste={stop} />;
+}

@@ -1,0 +1,37 @@
+/** A program's error, with buttons that go to its line and its event. */
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { formatTime } from '../../../i18n/formatNumbersAndTimes';
+import { formatProgramError } from '../../../lib/programError';
+import { Button } from '../../components/Button';
+import { useApp } from '../../state/context/appContext';
+import type { RunError } from './runDraft';
+
+interface Props {
+  readonly error: RunError;
+  readonly onGoToLine: (line: number, column?: number) => void;
+}
+
+export function ErrorReport({ error, onGoToLine }: Props): ReactNode {
+  const { t, i18n } = useTranslation();
+  const { controls } = useApp();
+  const { line, column, event, atMs = 0, hint, logs = [] } = error;
+  const renderButton = (label: string, onPress: () => void): ReactNode => (
+    <Button className="button--outlined" label={label} onPress={onPress}>
+      {label}
+    </Button>
+  );
+  const time = formatTime(Math.round(atMs * 1000), i18n.language);
+  return (
+    <div className="editor__error" tabIndex={0} data-scrolls>
+      <p>
+        <strong>{formatProgramError({ ...error, kind: 'exception' })}</strong> {hint}
+      </p>
+      {logs.length > 0 && <pre>{logs.join('\n')}</pre>}
+      {line !== undefined &&
+        renderButton(t('editor.goToLine', { line }), () => onGoToLine(line, column))}
+      {event !== undefined &&
+        renderButton(t('editor.goToEvent', { time }), () => controls.seekEvent(event))}
+    </div>
+  );
+}

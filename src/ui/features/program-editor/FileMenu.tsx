@@ -1,0 +1,99 @@
+/** The editor's File menu: examples, opening and downloading files, and the saved drafts. */
+import { ChevronDown, Download, FolderOpen, Trash2 } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { PROGRAM_EXAMPLES } from '../../../programs/examples';
+import { Button } from '../../components/Button';
+import { MenuChoices, MenuItem, MenuPopover, MenuSection } from '../../components/Menu';
+import { useApp } from '../../state/context/appContext';
+import {
+  DEFAULT_NAME,
+  deleteDraft,
+  draftStore,
+  listDrafts,
+  openSource,
+  selectDraft,
+} from './draftStore';
+import { SHARED_NAME, downloadDraft, openProgram } from './programFiles';
+
+function FileMenuItems({ onOpenFile }: { readonly onOpenFile: () => void }): ReactNode {
+  const { t, i18n } = useTranslation();
+  const { program } = useApp().session.scenario;
+  const { draft: current } = draftStore.getState();
+  const drafts = listDrafts();
+  const dates = new Intl.DateTimeFormat(i18n.language, { dateStyle: 'medium', timeStyle: 'short' });
+  return (
+    <>
+      <MenuSection label={t('editor.new')}>
+        {Object.entries(PROGRAM_EXAMPLES).map(([id, source]) => (
+          <MenuItem
+            key={id}
+            label={t(`editor.example.${id}`)}
+            onAction={() => openSource(id === 'template' ? DEFAULT_NAME : `${id}.js`, source)}
+          />
+        ))}
+        <MenuItem label={t('editor.open')} icon={FolderOpen} onAction={onOpenFile} />
+        {program !== undefined && program !== current.source && (
+          <MenuItem
+            label={t('editor.showRunning')}
+            onAction={() => openSource(SHARED_NAME, program)}
+          />
+        )}
+      </MenuSection>
+      <MenuSection label={t('editor.thisProgram')}>
+        <MenuItem label={t('editor.download')} icon={Download} onAction={downloadDraft} />
+        <MenuItem label={t('editor.delete')} icon={Trash2} onAction={deleteDraft} />
+      </MenuSection>
+      {drafts.length > 0 && (
+        <MenuChoices
+          label={t('editor.drafts')}
+          choices={drafts.map(({ id, name, editedAt }) => ({
+            id,
+            label: t('editor.draft', { name, time: dates.format(editedAt) }),
+          }))}
+          selected={current.id}
+          onSelect={(id) => selectDraft(drafts.find((draft) => draft.id === id) ?? current)}
+        />
+      )}
+    </>
+  );
+}
+
+export function FileMenu(): ReactNode {
+  const { t } = useTranslation();
+  const trigger = useRef<HTMLButtonElement>(null);
+  const picker = useRef<HTMLInputElement>(null);
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <>
+      <Button
+        ref={trigger}
+        className="editor__file"
+        label={t('editor.file')}
+        opensMenu
+        expanded={isOpen}
+        onPress={() => setOpen(!isOpen)}
+      >
+        {t('editor.file')}
+        <ChevronDown size={16} aria-hidden />
+      </Button>
+      {isOpen && (
+        <MenuPopover label={t('editor.file')} triggerRef={trigger} onClose={() => setOpen(false)}>
+          <FileMenuItems onOpenFile={() => picker.current?.click()} />
+        </MenuPopover>
+      )}
+      <input
+        ref={picker}
+        type="file"
+        accept=".js,.mjs,.ts,.mts,.txt"
+        hidden
+        onChange={({ target }) => {
+          const file = target.files?.[0];
+          if (file !== undefined) void openProgram(file);
+          target.value = '';
+        }}
+      />
+    </>
+  );
+}

@@ -1,0 +1,110 @@
+/** Configures CodeMirror: the language, keys, syntax errors, and the marks for the handler that ran and for an error. */
+import {
+  acceptCompletion,
+  autocompletion,
+  closeBrackets,
+  closeBracketsKeymap,
+} from '@codemirror/autocomplete';
+import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
+import { javascript, typescriptLanguage } from '@codemirror/lang-javascript';
+import { bracketMatching, indentOnInput } from '@codemirror/language';
+import { linter } from '@codemirror/lint';
+import { searchKeymap } from '@codemirror/search';
+import { Prec, StateEffect, StateField } from '@codemirror/state';
+import type { Extension, Text } from '@codemirror/state';
+import { Decoration, EditorView, keymap, lineNumbers } from '@codemirror/view';
+import type { DecorationSet } from '@codemirror/view';
+import { ProgramError } from '../../../lib/programError';
+import type { ProgramErrorDetails } from '../../../lib/programError';
+import { transpileProgram } from '../../../programs/transpileProgram';
+import { apiHoverHelp, completeApi } from './completeApi';
+import { editorTheme } from './editorTheme';
+
+/** A range of lines, starting at 1. */
+export interface LineMark {
+  readonly kind: 'handler' | 'error';
+  readonly from: number;
+  readonly to: number;
+}
+
+export const setLineMarks = StateEffect.define<readonly LineMark[]>();
+
+/** Clamps the line number, because an error can be reported just past the end. */
+export const getLine = (doc: Text, line: number) =>
+  doc.line(Math.min(Math.max(1, line), doc.lines));
+
+const lineMarks = StateField.define<DecorationSet>({
+  create: () => Decoration.none,
+  update(decorations, { effects, changes, newDoc }) {
+    const marks = effects.find((effect) => effect.is(setLineMarks))?.value;
+    if (marks === undefined) return decorations.map(changes);
+    const ranges = marks.flatMap(({ kind, from, to }) =>
+      Array.from({ length: to - from + 1 }, (_, index) =>
+        Decoration.line({ class: `cm-${kind}` }).range(getLine(newDoc, from + index).from),
+      ),
+    );
+    return Decoration.set(ranges, true);
+  },
+  provide: (field) => EditorView.decorations.from(field),
+});
+
+/** Parses the source without running it. */
+function findSyntaxError(source: string): ProgramErrorDetails | null {
+  try {
+    transpileProgram(source);
+    return null;
+  } catch (error) {
+    if (error instanceof ProgramError) return error.details;
+    throw error;
+  }
+}
+
+export interface EditorHandlers {
+  readonly label: string;
+  readonly onChange: (source: string) => void;
+  readonly onSyntaxCheck: (source: string, error: ProgramErrorDetails | null) => void;
+}
+
+export function createExtensions({ label, onChange, onSyntaxCheck }: EditorHandlers): Extension {
+  const checkSyntax = linter(({ state: { doc } }) => {
+    const source = doc.toString();
+    const error = findSyntaxError(source);
+    onSyntaxCheck(source, error);
+    if (error === null) return [];
+    const line = getLine(doc, error.line ?? 1);
+    const from = Math.max(line.from, Math.min(line.from + (error.column ?? 1) - 1, line.to - 1));
+    return [{ from, to: line.to, severity: 'error', message: error.message }];
+  });
+  return [
+    lineNumbers(),
+    history(),
+    indentOnInput(),
+    bracketMatching(),
+    closeBrackets(),
+    autocompletion({ icons: false }),
+    javascript({ typescript: true }),
+    typescriptLanguage.data.of({ autocomplete: completeApi }),
+    apiHoverHelp,
+    checkSyntax,
+    lineMarks,
+    editorTheme,
+    EditorView.lineWrapping,
+    EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
+    // The panel handles Ctrl+Enter, and the page opens dropped files.
+    Prec.highest(keymap.of([{ key: 'Mod-Enter', run: () => true }])),
+    EditorView.domEventHandlers({
+      drop: ({ dataTransfer }) => Boolean(dataTransfer?.files.length),
+    }),
+    keymap.of([
+      ...closeBracketsKeymap,
+      ...defaultKeymap,
+      ...historyKeymap,
+      ...searchKeymap,
+      { key: 'Tab', run: acceptCompletion },
+      indentWithTab,
+    ]),
+    EditorView.updateListener.of(({ docChanged, state }) => {
+      if (docChanged) onChange(state.doc.toString());
+    }),
+  ];
+}

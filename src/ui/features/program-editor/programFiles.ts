@@ -1,0 +1,34 @@
+/** Opens and downloads programs as files. */
+import i18next from 'i18next';
+import { MAX_PROGRAM_CODE_POINTS } from '../../../scenario/limits';
+import { downloadText } from '../../lib/download';
+import { readUploadedFile } from '../../state/persistence/readUploadedFile';
+import { showNotice } from '../../state/stores/noticeStore';
+import { DEFAULT_NAME, draftStore, openSource } from './draftStore';
+
+/** The name of a program that came without one. */
+export const SHARED_NAME = 'shared-program.js';
+
+async function readProgramFile(file: File): Promise<string> {
+  const text = await readUploadedFile(file);
+  if (!text.ok) throw new Error(text.problems.map(({ problem }) => problem).join(' '));
+  if (text.value.length <= MAX_PROGRAM_CODE_POINTS) return text.value;
+  throw new Error(i18next.t('editor.tooLong', { limit: MAX_PROGRAM_CODE_POINTS }));
+}
+
+/** Shows a file or source text as a draft, without running it. */
+export async function openProgram(program: File | string): Promise<void> {
+  if (typeof program === 'string') return openSource(SHARED_NAME, program);
+  try {
+    openSource(program.name, await readProgramFile(program));
+  } catch (error) {
+    const values = { name: program.name, why: (error as Error).message };
+    showNotice({ key: 'editor.fileFailed', values, tone: 'alert', way: null });
+  }
+}
+
+export function downloadDraft(): void {
+  const { name, source } = draftStore.getState().draft;
+  const base = name.trim() || DEFAULT_NAME;
+  downloadText(/\.[cm]?[jt]s$/.test(base) ? base : `${base}.js`, source, 'text/plain');
+}

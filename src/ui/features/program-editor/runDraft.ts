@@ -1,0 +1,108 @@
+/** Runs the draft on the cluster, and keeps the editor on the draft that belongs to the open run. */
+import { createStore } from 'zustand/vanilla';
+import { ProgramError } from '../../../lib/programError';
+import type { ProgramErrorDetails } from '../../../lib/programError';
+import { applyProgramPolicy } from '../../../scenario/programPolicy';
+import type { Result } from '../../../scenario/types';
+import type { App } from '../../state/context/appContext';
+import { approveProgram } from '../../state/programs/approvedPrograms';
+import { tryProgram } from '../../state/programs/tryProgram';
+import { showNotice } from '../../state/stores/noticeStore';
+import { buildProgramScenario } from './buildProgramScenario';
+import { draftStore, listDrafts, openSource, selectDraft, updateDraft } from './draftStore';
+import { SHARED_NAME } from './programFiles';
+
+/** An error of the program, or of loading it, which has no `kind`. */
+export type RunError = Omit<ProgramErrorDetails, 'kind'>;
+
+interface RunState {
+  readonly isStarting: boolean;
+  /** Why the last run could not start. An error during a run is in `session.ended`. */
+  readonly failure: { readonly source: string; readonly error: RunError } | null;
+}
+
+export const runStore = createStore<RunState>(() => ({ isStarting: false, failure: null }));
+
+/** The programs that this editor has run, with their drafts' IDs. Undo can bring back any of them. */
+const draftIds = new Map<string, string>();
+let followedProgram: string | undefined;
+
+function unwrap<T>(result: Result<T>): T {
+  if (result.ok) return result.value;
+  const details = result.problems[0]?.programError;
+  if (details !== undefined) throw new ProgramError(details);
+  throw new Error(result.problems.map(({ problem, hint }) => `${problem} ${hint}`).join(' '));
+}
+
+async function openRun({ session, runAccess, controls }: App, source: string): Promise<void> {
+  const { programOptions, ...open } = runAccess.content(false).scenario;
+  // Options describe one program, so they apply only to later versions of it.
+  const options = findDraftId(open.program) === draftIds.get(source) ? programOptions : undefined;
+  approveProgram(source);
+  const algorithm = unwrap(await applyProgramPolicy(source, options));
+  const built = buildProgramScenario(
+    {
+      scenario: { ...open, ...(options && { programOptions: options }) },
+      algorithm: session.algorithm,
+    },
+    algorithm,
+  );
+  const scenario = unwrap(built.scenario);
+  const error = await tryProgram({ scenario });
+  if (error?.kind === 'timeout') throw new ProgramError(error);
+  await runAccess.openScenario(scenario, 'start');
+  if (built.dropped > 0)
+    showNotice({
+      key: 'editor.dropped',
+      values: { count: built.dropped },
+      tone: 'info',
+      way: null,
+    });
+  // Show the error now, instead of when playback gets there.
+  if (error?.event !== undefined && session.scenario.program === source) {
+    session.computeTo(Math.ceil((error.atMs ?? 0) * 1000) + 1, error.event + 1);
+    controls.changed('moved');
+  }
+}
+
+/** Returns false if the run could not start. Calling this is the user's consent. */
+export async function runDraft(app: App): Promise<boolean> {
+  if (runStore.getState().isStarting) return false;
+  const { source } = draftStore.getState().draft;
+  runStore.setState({ isStarting: true, failure: null });
+  const { id } = draftStore.getState().draft;
+  draftIds.set(source, id);
+  try {
+    await openRun(app, source);
+    if (draftStore.getState().draft.id === id) updateDraft({ ranSource: source });
+    return true;
+  } catch (thrown) {
+    const error =
+      thrown instanceof ProgramError
+        ? thrown.details
+        : { message: (thrown as Error).message, hint: '' };
+    runStore.setState({ failure: { source, error } });
+    return false;
+  } finally {
+    runStore.setState({ isStarting: false });
+  }
+}
+
+/** Returns the ID of the draft from which a program was run, or which has the same source. */
+export function findDraftId(program: string | undefined): string | undefined {
+  return program === undefined ? undefined : draftIds.get(program);
+}
+
+/** Call when a run opens. If it has another program than the last one, the editor switches to that program's draft. */
+export function followProgram(program: string | undefined): void {
+  if (program === followedProgram) return;
+  followedProgram = program;
+  if (program === undefined || runStore.getState().isStarting) return;
+  const found = [draftStore.getState().draft, ...listDrafts()].find(
+    ({ id, source, ranSource }) =>
+      id === draftIds.get(program) || source === program || ranSource === program,
+  );
+  if (found === undefined) openSource(SHARED_NAME, program);
+  else if (found !== draftStore.getState().draft) selectDraft(found);
+  draftIds.set(program, draftStore.getState().draft.id);
+}

@@ -1,0 +1,69 @@
+/**
+ * A web worker with a watchdog, which fails the job if a user's program hangs in a built-in function. The page has no
+ * shared memory, so the worker reports its calls by message, and normally only a sample of them. Silence after a sample
+ * proves nothing, so the job is then repeated with every call reported.
+ */
+import { ProgramError } from '../../../lib/programError';
+import { describeHungCall } from '../../../programs/callMonitor';
+import type { CallSite } from '../../../programs/callMonitor';
+import { PROGRAM_LIMITS } from '../../../programs/limits';
+import type { CallReport } from './callReports';
+import { getTrustedScriptUrl } from './trustedTypesPolicy';
+import type { WorkerRequest, WorkerResponse } from './worker';
+
+/** The subset of `Worker` that the page uses, so that tests can supply a fake. */
+export type JobWorker = Pick<Worker, 'postMessage' | 'terminate' | 'onmessage' | 'onerror'>;
+
+const POLL_MS = 250;
+const SUSPICIOUS_SILENCE_MS = 1500;
+
+/** The worker takes one job at a time, and cannot be used again after a hang. */
+export function startWatchedWorker(): JobWorker {
+  let request: WorkerRequest;
+  let call: CallSite | null = null;
+  /** Counted in polls instead of read from the clock, so that a suspended tab does not look like a hang. */
+  let silenceMs = 0;
+
+  const respond = (data: WorkerResponse): void => {
+    call = null;
+    watched.onmessage?.call(worker, new MessageEvent('message', { data }));
+  };
+  const start = (): Worker => {
+    const started = new Worker(getTrustedScriptUrl('many'), { type: 'module' });
+    started.onerror = (event) => watched.onerror?.call(started, event);
+    started.onmessage = ({ data }: MessageEvent<WorkerResponse | CallReport>) => {
+      silenceMs = 0;
+      if ('call' in data) ({ call } = data);
+      else respond(data);
+    };
+    return started;
+  };
+  const poll = (): void => {
+    if (call === null) return;
+    silenceMs += POLL_MS;
+    if (request.reportsEveryCall !== true) {
+      if (silenceMs < SUSPICIOUS_SILENCE_MS) return;
+      worker.terminate();
+      worker = start();
+      call = null;
+      watched.postMessage({ ...request, reportsEveryCall: true });
+    } else if (silenceMs >= PROGRAM_LIMITS.watchdogMs) {
+      watched.terminate();
+      const programError = describeHungCall(call);
+      respond({ failed: new ProgramError(programError).message, programError });
+    }
+  };
+
+  let worker = start();
+  const timer = setInterval(poll, POLL_MS);
+  const watched: JobWorker = {
+    onmessage: null,
+    onerror: null,
+    postMessage: (next: WorkerRequest) => worker.postMessage((request = next)),
+    terminate() {
+      clearInterval(timer);
+      worker.terminate();
+    },
+  };
+  return watched;
+}

@@ -1,0 +1,88 @@
+/** Tries a program in a worker under a watchdog, so that a hang gives an error instead of freezing the page. */
+import type { Algorithm } from '../../../engine/protocol';
+import { ProgramError } from '../../../lib/programError';
+import type { ProgramErrorDetails } from '../../../lib/programError';
+import { loadProperties } from '../../../properties/registry';
+import { loadScenarioAlgorithm } from '../../../scenario/loadWorkload';
+import type { Scenario } from '../../../scenario/types';
+import type { TrialJob } from '../../lib/workers/trialJob';
+import { startWatchedWorker } from '../../lib/workers/watchedWorker';
+import type { JobWorker } from '../../lib/workers/watchedWorker';
+import type { WorkerRequest, WorkerResponse } from '../../lib/workers/worker';
+import { revokeApproval } from './approvedPrograms';
+
+type Outcome = ProgramErrorDetails | null;
+
+/** Catches a program whose events each stay within the limits, but would together freeze the page. */
+const MAX_TRIAL_MS = 15_000;
+const TOO_SLOW: ProgramErrorDetails = {
+  kind: 'timeout',
+  message: `The program was stopped because a short trial run took more than ${MAX_TRIAL_MS / 1000} seconds.`,
+  hint: 'Do less work in each handler.',
+};
+const MAX_REMEMBERED = 16;
+
+/** Kept between trials, because loading the sandbox takes longer than most trials. */
+let worker: JobWorker | null = null;
+let queue: Promise<unknown> = Promise.resolve();
+/** By job, as JSON. */
+const outcomes = new Map<string, Outcome>();
+
+/** Only makes a worker load the sandbox. */
+const EMPTY_JOB: TrialJob = { source: 'export default {}' };
+
+function runInWorker(job: TrialJob): Promise<Outcome> {
+  let timer = 0;
+  return new Promise<Outcome>((resolve, reject) => {
+    const fail = (why: ProgramErrorDetails | Error): void => {
+      worker?.terminate();
+      worker = null;
+      if (why instanceof Error) reject(why);
+      else resolve(why);
+    };
+    worker ??= startWatchedWorker();
+    worker.onerror = ({ message }) => fail(new Error(message || 'A worker could not be started.'));
+    worker.onmessage = ({ data }: MessageEvent<WorkerResponse>) =>
+      'failed' in data
+        ? fail(data.programError ?? new Error(data.failed))
+        : resolve(data.answer as Outcome);
+    // Download time does not count, so the limit starts once the sandbox has been loaded.
+    if (job !== EMPTY_JOB) timer = window.setTimeout(() => fail(TOO_SLOW), MAX_TRIAL_MS);
+    worker.postMessage({ kind: 'trial', job, reportsEveryCall: true } satisfies WorkerRequest);
+  }).finally(() => window.clearTimeout(timer));
+}
+
+async function runOrRecall(job: TrialJob): Promise<Outcome> {
+  const key = JSON.stringify(job);
+  const known = outcomes.get(key);
+  if (known !== undefined) return known;
+  if (worker === null) await runInWorker(EMPTY_JOB);
+  const outcome = await runInWorker(job);
+  if (outcome?.kind === 'timeout') {
+    revokeApproval('source' in job ? job.source : (job.scenario.program ?? ''));
+    return outcome;
+  }
+  outcomes.set(key, outcome);
+  for (const oldest of [...outcomes.keys()].slice(0, -MAX_REMEMBERED)) outcomes.delete(oldest);
+  return outcome;
+}
+
+/** Resolves to the program's first error, or null. Rejects if the worker cannot be loaded. */
+export function tryProgram(job: TrialJob): Promise<Outcome> {
+  const run = (): Promise<Outcome> => runOrRecall(job);
+  return (queue = queue.then(run, run));
+}
+
+/** Starts the downloads that the first run needs. If they fail, that run tries again and reports it. */
+export function preloadSandbox(): void {
+  void Promise.allSettled([tryProgram(EMPTY_JOB), import('../../../programs/loadProgram')]);
+}
+
+/** Loads a scenario's program and its properties. Rejects if the program is refused, is invalid or hangs. */
+export async function loadAndTryScenario(scenario: Scenario): Promise<Algorithm> {
+  const algorithm = await loadScenarioAlgorithm(scenario);
+  const [error] = await Promise.all([tryProgram({ scenario }), loadProperties(algorithm)]);
+  // Any other error only ends the run, at the event that causes it.
+  if (error?.kind === 'timeout') throw new ProgramError(error);
+  return algorithm;
+}
