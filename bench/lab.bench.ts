@@ -4,7 +4,8 @@
  */
 import { availableParallelism } from 'node:os';
 import { algorithm as raft } from '../src/algorithms/raft/index';
-import { runJobsInWorkerPool, startWorker } from '../src/cli/workerPool';
+import { runJobsInWorkerPool } from '../src/cli/workerPool';
+import { startWorker } from '../src/cli/workerProtocol';
 import { runScenarioBatch } from '../src/lab/batchRunner';
 import type { BatchResult } from '../src/lab/batchRunner';
 import { runBatchExperiment } from '../src/lab/runBatchExperiment';

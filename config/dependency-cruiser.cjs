@@ -156,7 +156,7 @@ const ALLOWED_IMPORTS = {
         'workloads',
       ),
       ...modulePaths('export', 'fuzz', 'programs', 'assignments'),
-      '^src/lib/programError\\.ts$',
+      '^src/lib/(programError|csvWriter)\\.ts$',
     ],
     packages: ['commander', 'uqr'],
   },

@@ -5,7 +5,7 @@ import ring from './builtIn/ring.json';
 import { readAssignment } from './readAssignment';
 import type { Assignment } from './types';
 
-const DOCUMENTS = new Map<string, unknown>([
+const DOCUMENTS = new Map<string, object>([
   ['ring', ring],
   ['bully', bully],
   ['raft-election', raftElection],
@@ -14,7 +14,7 @@ const DOCUMENTS = new Map<string, unknown>([
 export const ASSIGNMENT_IDS: readonly string[] = [...DOCUMENTS.keys()];
 
 /** Returns the assignment as its file has it, or undefined for an unknown ID. */
-export const findAssignmentDocument = (id: string): unknown => DOCUMENTS.get(id);
+export const findAssignmentDocument = (id: string): object | undefined => DOCUMENTS.get(id);
 
 export function findAssignment(id: string): Assignment | null {
   if (!DOCUMENTS.has(id)) return null;

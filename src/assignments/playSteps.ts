@@ -87,7 +87,8 @@ class StepPlayer {
       // A violation comes first, because it usually explains why the step failed.
       for (const { id, claim, verdict, breach } of this.run.findings(this.us)) {
         if (breach === null || verdict !== 'bug') continue;
-        const isLater = this.failure?.property != null && this.failure.event <= breach.event;
+        const isLater =
+          typeof this.failure?.property === 'string' && this.failure.event <= breach.event;
         if (!isLater) this.fail(claim, `${breach.why}.`, breach, id);
       }
       if (this.failure !== null) break;

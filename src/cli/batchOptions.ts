@@ -52,6 +52,25 @@ export function parseJobsOption(options: CliArgs['options']): number {
   return parseIntegerOption('jobs', options['jobs'] ?? defaultJobs, 1, JOBS_MAX);
 }
 
+/** Parses `--shard i/n`, and returns the i-th of n ranges of `count` items as [from, to). */
+export function parseShardOption(
+  text: string,
+  count: number,
+): { parts: number; from: number; to: number } {
+  const [, index = '', total = ''] = /^([0-9]{1,6})\/([0-9]{1,6})$/.exec(text) ?? [];
+  const [part, parts] = [Number(index), Number(total)];
+  if (part < 1 || part > parts) {
+    throw createUsageError(
+      `--shard must have the form i/n with i from 1 to n, such as 3/40, not '${text}'.`,
+    );
+  }
+  return {
+    parts,
+    from: Math.floor((count * (part - 1)) / parts),
+    to: Math.floor((count * part) / parts),
+  };
+}
+
 /** Parses `--election`. Returns null if the option is absent. */
 export function parseElectionOption(text: string | undefined): ElectionToMeasure | null {
   if (text === undefined) return null;

@@ -23,6 +23,7 @@ import {
   formatCountOfRuns,
   formatRunsStoppedAtLimit,
   parseBatchRunOptions,
+  parseShardOption,
   createJobRunnerWithProgressBar,
 } from './batchOptions';
 import { printJsonWithRows } from './printJsonRows';
@@ -35,21 +36,13 @@ import { openOutputFile } from './outputFiles';
  */
 function selectShard(all: BatchRunOptions, text: string | undefined): BatchRunOptions {
   if (text === undefined) return all;
-  const [, index = '', count = ''] = /^([0-9]{1,6})\/([0-9]{1,6})$/.exec(text) ?? [];
-  const [part, parts] = [Number(index), Number(count)];
-  if (part < 1 || part > parts) {
-    throw createUsageError(
-      `--shard must have the form i/n with i from 1 to n, such as 3/40, not '${text}'.`,
-    );
-  }
+  const { parts, from, to } = parseShardOption(text, all.runs);
   if (parts > all.runs) {
     throw createUsageError(
       `--shard ${text} requires at least ${parts} runs, but --runs is ${all.runs}.`,
     );
   }
-  const before = Math.floor((all.runs * (part - 1)) / parts);
-  const runs = Math.floor((all.runs * part) / parts) - before;
-  return { ...all, firstSeed: all.firstSeed + before, runs };
+  return { ...all, firstSeed: all.firstSeed + from, runs: to - from };
 }
 
 function printJson(file: BatchReportFile, io: CliIo): void {

@@ -26,6 +26,8 @@ export const EXIT_CODES = {
   budget: 15,
   /** A user's program has an error. */
   program: 16,
+  /** A program failed a test of an assignment. */
+  failedTest: 17,
 } as const;
 
 export type ExitCode = (typeof EXIT_CODES)[keyof typeof EXIT_CODES];

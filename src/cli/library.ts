@@ -2,6 +2,12 @@
  * The public library API. `import { run } from 'conclave'` runs a scenario and returns its summary,
  * without the CLI.
  */
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { ASSIGNMENT_IDS, findAssignment } from '../assignments/assignmentCatalog';
+import { readAssignment, readAssignmentText } from '../assignments/readAssignment';
+import type { AssignmentReport, TestResult } from '../assignments/types';
+import { testUnderWatchdog } from './testUnderWatchdog';
 import type { Problem, Scenario } from '../scenario/types';
 import type { RunReport as Summary } from './runReport';
 import { allowAllPrograms } from '../programs/allowPrograms';
@@ -27,6 +33,7 @@ import { iterateTraceEvents } from '../session/traceJsonExport';
 
 export type { Id, Json, Node, Program, State } from '../programs/api';
 export type { ProgramErrorDetails } from '../lib/programError';
+export type { AssignmentReport, TestResult };
 export type { FuzzResult, SearchFault, SearchOptions };
 export type { Problem, Scenario, Summary, TraceEvent };
 
@@ -41,10 +48,13 @@ export interface RunOptions {
   readonly onEvent?: (event: TraceEvent) => void;
 }
 
-/** The input is not a valid scenario. `problems` gives the path and description of each error. */
+/** The input is not a valid scenario or assignment. `problems` gives the path and description of each error. */
 export class Refused extends Error {
-  constructor(readonly problems: readonly Problem[]) {
-    super(['The scenario is invalid:', ...problems.map(formatValidationProblem)].join('\n'));
+  constructor(
+    readonly problems: readonly Problem[],
+    what = 'scenario',
+  ) {
+    super([`The ${what} is invalid:`, ...problems.map(formatValidationProblem)].join('\n'));
     this.name = 'Refused';
   }
 }
@@ -96,4 +106,42 @@ export async function fuzz(
   const { scenario, algorithm } = loaded.value;
   const target = await loadSearchTarget(scenario, algorithm);
   return addLinkToResult(await findCounterexample(target, options), algorithm);
+}
+
+export interface TestOptions {
+  /** The ID of a built-in assignment, an assignment object, or its JSON text. */
+  readonly assignment: string | object;
+  /** Called as soon as each test has finished. */
+  readonly onResult?: (result: TestResult) => void;
+}
+
+/**
+ * Runs an assignment's tests on a program, in a worker thread that is stopped if the program hangs.
+ * @param program The source code.
+ * @param options The options, or just the ID of a built-in assignment.
+ * @returns The report that `conclave test` prints. An error in the program is a failed test. Rejects with `Refused` if
+ * the assignment is invalid, and with a `RangeError` if its ID is unknown.
+ */
+export async function testProgram(
+  program: string,
+  options: TestOptions | string,
+): Promise<AssignmentReport> {
+  if (typeof program !== 'string')
+    throw new TypeError("Pass the program's source code as a string.");
+  const { assignment: source, onResult }: TestOptions =
+    typeof options === 'string' ? { assignment: options } : options;
+  const isText = typeof source === 'string' && source.includes('{');
+  const document = typeof source === 'string' && !isText ? findAssignment(source) : source;
+  if (document === null)
+    throw new RangeError(
+      `Unknown assignment '${String(source)}'. Use ${ASSIGNMENT_IDS.join(', ')}.`,
+    );
+  const read = isText ? readAssignmentText(source) : readAssignment(document);
+  if (!read.ok) throw new Refused(read.problems, 'assignment');
+  // The package has the CLI's bundle next to the library's.
+  const bundle = join(dirname(fileURLToPath(import.meta.url)), 'main.js');
+  return testUnderWatchdog(
+    { assignment: read.value, program },
+    { bundle, ...(onResult && { onResult }) },
+  );
 }

@@ -3,6 +3,9 @@ import { SEARCH_FAULTS } from '../fuzz/search/searchFaults';
 import { DEFAULT_SEARCH_RUNS } from '../fuzz/search/searchOptions';
 import { MAX_COMPARED_CLUSTERS } from '../scenario/limits';
 import type { CliArgs } from './optionParsing';
+import { ASSIGNMENT_IDS } from '../assignments/assignmentCatalog';
+import { runAssignmentCommand } from './assignmentSubcommand';
+import { runTestCommand } from './testSubcommand';
 import { runFuzzCheckCommand } from './fuzzCheckSubcommand';
 import { runFuzzCommand } from './fuzzSubcommand';
 import { runCompareCommand } from './compareSubcommand';
@@ -353,6 +356,36 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       'grade examples/lesson.json examples/answers.csv --out grades.csv',
     ],
     perform: runGradeAnswersCommand,
+  },
+  {
+    name: 'assignment',
+    group: TEACHING,
+    summary: "show a programming assignment's description or starter file",
+    description:
+      'Print an assignment as a file that you can edit. The text format shows its description and tests. Without an argument, list the built-in assignments.',
+    arguments: [['[assignment]', `${ASSIGNMENT_IDS.join(', ')}, or an assignment file`]],
+    options: [['--starter', 'print only the starter file'], REPORT_FORMAT_OPTION],
+    examples: ['assignment bully --format text', 'assignment bully --starter > bully.js'],
+    perform: runAssignmentCommand,
+  },
+  {
+    name: 'test',
+    group: TEACHING,
+    summary: 'test a program against an assignment, or grade a folder of them',
+    description:
+      "Run an assignment's tests on a program, and exit with 0 only if all pass. Given a folder with one file or subfolder per student, print one CSV row for each.",
+    arguments: [['<program>', 'a program, a folder of submissions, or - for stdin']],
+    options: [
+      ['--assignment <id>', `${ASSIGNMENT_IDS.join(', ')}, or an assignment file (required)`],
+      ['--base <url>', 'the URL where Conclave is hosted, which makes the links clickable'],
+      ['--out <file>', 'for a folder: write the grades to this CSV file'],
+      ['--file <name>', 'for a folder: the file to test if a subfolder has several programs'],
+      ['--shard <i/n>', 'for a folder: split the submissions into n ranges and grade only range i'],
+      JOBS,
+      REPORT_FORMAT_OPTION,
+    ],
+    examples: ['test examples/programs/chang-roberts.js --assignment ring --format text'],
+    perform: runTestCommand,
   },
   {
     name: 'list',

@@ -4,8 +4,8 @@ import { ProgramError } from '../lib/programError';
 import { describeHungCall } from '../programs/callMonitor';
 import { PROGRAM_LIMITS } from '../programs/limits';
 import { readCallCounters, readCallSite, shareWatchdogMemory } from './watchdogMemory';
-import type { WorkerJobRequest, WorkerJobResponse } from './worker';
-import { startWorker, toJobError } from './workerPool';
+import type { WorkerJobRequest, WorkerJobResponse } from './workerProtocol';
+import { startWorker, toJobError } from './workerProtocol';
 
 const POLL_MS = 250;
 

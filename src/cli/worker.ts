@@ -8,9 +8,12 @@ import type { SwarmFuzzJob } from '../fuzz/swarmFuzzing';
 import { BATCH_JOB_HANDLERS } from '../lab/batchJobHandlers';
 import { buildCoverageReport } from '../fuzz/coverageReport';
 import { ProgramError } from '../lib/programError';
-import type { ProgramErrorDetails } from '../lib/programError';
 import { allowAllPrograms } from '../programs/allowPrograms';
+import { runAssignment } from '../assignments/runAssignment';
+import type { AssignmentJob } from './testUnderWatchdog';
 import { reportCallsToWatchdog } from './watchdogMemory';
+import { POOL_WORKER_MARKER } from './workerProtocol';
+import type { WorkerJobRequest, WorkerJobResponse } from './workerProtocol';
 import { loadAndRunSearchJob } from '../fuzz/search/searchJobs';
 import { shrinkFailedTrial } from '../fuzz/shrink/shrinkFailedTrial';
 import { generateSwarmTrial, runSwarmFuzzJob } from '../fuzz/swarmFuzzing';
@@ -57,6 +60,8 @@ const JOB_HANDLERS: { readonly [kind: string]: BatchJobHandler } = {
   // Imported lazily, because the other jobs do not need the subcommands.
   command: async (job: never) => (await import('./guardedCommandLine')).runCommandInWorker(job),
   search: loadAndRunSearchJob,
+  assignment: ({ assignment, program }: AssignmentJob) =>
+    runAssignment(assignment, program, (progress) => parentPort?.postMessage({ progress })),
 };
 
 /** Runs one job in the current thread. Rejects if the job throws. */
@@ -66,28 +71,10 @@ export async function performWorkerJob(kind: string, job: object): Promise<unkno
   return handler(job as never);
 }
 
-/** Passed as `workerData`, so that a thread can recognize that the pool started it. */
-export const POOL_WORKER_MARKER = 'conclave:jobs';
-
 /** True in a thread that the pool started. */
 export function isPoolWorkerThread(): boolean {
   return parentPort !== null && workerData === POOL_WORKER_MARKER;
 }
-
-/** The message that sends a job to a worker thread. */
-export interface WorkerJobRequest {
-  readonly kind: string;
-  readonly job: object;
-}
-
-/** A worker's reply: the job's result, or the message and stack of its error. */
-export type WorkerJobResponse =
-  | { readonly answer: unknown }
-  | {
-      readonly failed: string;
-      readonly stack: string;
-      readonly programError?: ProgramErrorDetails;
-    };
 
 /**
  * Handles job requests from the pool. A job that throws is reported back and does not end the

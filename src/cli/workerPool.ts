@@ -2,11 +2,10 @@
  * A pool of worker threads that runs a list of jobs. Results are returned in job order, regardless
  * of which thread finishes first.
  */
-import { fileURLToPath } from 'node:url';
-import { Worker } from 'node:worker_threads';
-import { ProgramError } from '../lib/programError';
-import type { WorkerJobResponse, WorkerJobRequest } from './worker';
-import { POOL_WORKER_MARKER, performWorkerJob } from './worker';
+import type { Worker } from 'node:worker_threads';
+import { performWorkerJob } from './worker';
+import { startWorker, toJobError } from './workerProtocol';
+import type { WorkerJobRequest, WorkerJobResponse } from './workerProtocol';
 
 /** The pool fails once the same job has crashed this many threads. */
 const MAX_CRASHES_PER_JOB = 2;
@@ -19,13 +18,6 @@ export interface WorkerPoolOptions {
    * runs as a worker.
    */
   readonly start?: () => Worker;
-}
-
-/**
- * Starts a worker thread from the CLI bundle. It runs until it is terminated or the process exits.
- */
-export function startWorker(): Worker {
-  return new Worker(fileURLToPath(import.meta.url), { workerData: POOL_WORKER_MARKER });
 }
 
 /** Tracks pending jobs and the results of finished ones. */
@@ -66,17 +58,6 @@ class JobQueue<T> {
   get all(): T[] {
     return this.answers;
   }
-}
-
-/** Recreates the error that a job threw in its thread. */
-export function toJobError({
-  failed,
-  stack,
-  programError,
-}: Extract<WorkerJobResponse, { failed: string }>): Error {
-  return programError === undefined
-    ? Object.assign(new Error(failed), { stack })
-    : new ProgramError(programError);
 }
 
 /** A worker thread exited before it responded. */

@@ -1,0 +1,132 @@
+/** The `test` subcommand: tests one program against an assignment, or grades a folder of submissions. */
+import { ASSIGNMENT_IDS } from '../assignments/assignmentCatalog';
+import { buildReport, failWithoutRun } from '../assignments/testResults';
+import type { Assignment, AssignmentReport } from '../assignments/types';
+import { BYTE_ORDER_MARK } from '../lib/csvWriter';
+import { loadAssignmentInput } from './assignmentSubcommand';
+import { parseJobsOption, parseShardOption } from './batchOptions';
+import { EXIT_CODES, createUsageError } from './exitCodesAndErrors';
+import type { ExitCode } from './exitCodesAndErrors';
+import { isFolder, listSubmissions, readProgramFile, readSubmission } from './findSubmissions';
+import type { Submission } from './findSubmissions';
+import { formatGradesCsv, formatGradesTable, formatTestReport } from './formatTestReports';
+import type { GradedSubmission } from './formatTestReports';
+import type { CliArgs } from './optionParsing';
+import { openOutputFile } from './outputFiles';
+import { printSubcommandOutput } from './printOutput';
+import { startProgressBar } from './progressBar';
+import { parseBaseUrl } from './shareLinkSubcommands';
+import type { CliIo } from './stdioAndFileAccess';
+import { formatCountWithNoun } from './terminalFormatting';
+import { testUnderWatchdog } from './testUnderWatchdog';
+
+const FOLDER_OPTIONS = ['out', 'shard', 'file'];
+
+interface Grader {
+  readonly assignment: Assignment;
+  /** The URL to put before each link. May be empty. */
+  readonly base: string;
+}
+
+async function testSubmission(
+  { assignment, base }: Grader,
+  submission: Submission,
+  onResult = (): void => undefined,
+): Promise<AssignmentReport> {
+  if ('problem' in submission)
+    return buildReport(
+      assignment,
+      assignment.tests.map(({ name }) => failWithoutRun(name, submission.problem)),
+    );
+  const report = await testUnderWatchdog({ assignment, program: submission.program }, { onResult });
+  const tests = report.tests.map((test) =>
+    test.passed || test.link === null ? test : { ...test, link: base + test.link },
+  );
+  return { ...report, tests };
+}
+
+async function gradeFolder(
+  folder: string,
+  grader: Grader,
+  workers: number,
+  args: CliArgs,
+  io: CliIo,
+): Promise<void> {
+  const { options } = args;
+  const { names: all, skipped } = await listSubmissions(folder).catch((error: Error) => {
+    throw createUsageError(`Cannot read ${folder}: ${error.message}.`);
+  });
+  if (all.length === 0) throw createUsageError(`${folder} contains no submissions.`);
+  const { from, to } = parseShardOption(options['shard'] ?? '1/1', all.length);
+  const names = all.slice(from, to);
+  const { out, format } = options;
+  // Open the file first, so that a write error is reported before any time is spent on grading.
+  const sink =
+    out === undefined
+      ? null
+      : await openOutputFile(out, io, { replacesStdout: format === undefined });
+
+  const advance = startProgressBar(io, names.length, 'submissions');
+  const graded: GradedSubmission[] = [];
+  const queue = names.entries();
+  const work = async (): Promise<void> => {
+    for (const [index, name] of queue) {
+      const submission = await readSubmission(folder, name, io, options['file']);
+      graded[index] = {
+        submission: name,
+        file: submission.file,
+        ...(await testSubmission(grader, submission)),
+      };
+      advance(1);
+    }
+  };
+  await Promise.all(Array.from({ length: workers }, work));
+
+  const csv = formatGradesCsv(grader.assignment, graded);
+  for (const [index, line] of csv.entries())
+    await sink?.line(index === 0 ? BYTE_ORDER_MARK + line : line);
+  await sink?.close();
+  const printCsv = (): void => {
+    if (sink === null) io.out(`${csv.join('\n')}\n`);
+  };
+  const passed = graded.filter((one) => one.passed).length;
+  printSubcommandOutput(args, io, {
+    json: format === 'json' ? { submissions: graded } : printCsv,
+    summarize: (width) => formatGradesTable(graded, width),
+    findings: [
+      ...skipped.map((name) => `Skipped (not a submission): ${name}`),
+      `${passed} of ${formatCountWithNoun(graded.length, 'submission')} passed all tests.`,
+    ],
+  });
+}
+
+/** `test PROGRAM|FOLDER --assignment ID|FILE`. As in `grade`, a wrong submission in a folder is not an error. */
+export async function runTestCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
+  const { given, options } = args;
+  const [path = ''] = given;
+  const source = options['assignment'];
+  if (source === undefined)
+    throw createUsageError(
+      `'test' requires --assignment with a file or one of: ${ASSIGNMENT_IDS.join(', ')}.`,
+    );
+  if (source === '-' && path === '-')
+    throw createUsageError('The program and the assignment cannot both be read from stdin.');
+  const workers = parseJobsOption(options);
+  const base = options['base'] === undefined ? '' : parseBaseUrl(options['base']);
+  const grader = { assignment: await loadAssignmentInput(source, io), base };
+  if (await isFolder(path)) {
+    await gradeFolder(path, grader, workers, args, io);
+    return EXIT_CODES.fine;
+  }
+  const submission = await readProgramFile(path, io);
+  const misplaced = FOLDER_OPTIONS.find((name) => options[name] !== undefined);
+  if (misplaced !== undefined)
+    throw createUsageError(`--${misplaced} applies only to a folder of submissions.`);
+  const advance = startProgressBar(io, grader.assignment.tests.length, 'tests');
+  const report = await testSubmission(grader, submission, () => advance(1));
+  printSubcommandOutput(args, io, {
+    json: report,
+    summarize: (width) => formatTestReport(report, width),
+  });
+  return report.passed ? EXIT_CODES.fine : EXIT_CODES.failedTest;
+}
