@@ -10,6 +10,7 @@ import {
 } from './support/renderErrorInjection';
 import { createBrokenLinks } from './support/createBrokenLinks';
 import { ConclavePage } from './support/conclavePageObject';
+import { ProgramEditorPage } from './support/programEditorPageObject';
 import { openLesson, openSpeakerNotes } from './support/presentLessonHelpers';
 import {
   COORDINATION_SERVICE_ALGORITHMS,
@@ -100,6 +101,30 @@ for (const theme of ['paper', 'night'] as const) {
           (await findMomentInClusterState('rest', 'bully', 25)).fragment,
         );
         expect(await getAxeViolations(page), '25 nodes').toEqual([]);
+      },
+    );
+
+    test(
+      `the program editor and its consent dialog have no violations, ${theme}`,
+      SLOW,
+      async ({ page, context }) => {
+        const [conclave, editor] = [new ConclavePage(page), new ProgramEditorPage(page)];
+        await conclave.open();
+        await editor.open();
+        await editor.run(
+          `export default { init: () => ({ leader: null }), onMessage: {}, // A comment
+          onStart(state, node) { console.log('start'); if (node.id === 3) throw 'failed'; } };`,
+        );
+        await editor.panel.getByRole('button', { name: 'n1 start' }).click();
+        await expect(editor.error).toContainText('failed');
+        expect(await getAxeViolations(page), 'console').toEqual([]);
+        await editor.panel.getByRole('tab', { name: 'API' }).click();
+        expect(await getAxeViolations(page), 'API').toEqual([]);
+        await conclave.waitForUrlPosition();
+        const other = await context.newPage();
+        await other.goto(page.url());
+        await expect(other.getByRole('dialog')).toBeVisible();
+        expect(await getAxeViolations(other), 'consent').toEqual([]);
       },
     );
 

@@ -7,4 +7,7 @@ export const programConsentTexts = {
   'consent.run': 'Run program',
   'consent.edit': 'Edit without running',
   'consent.cancel': 'Cancel',
+  'consent.starting': 'Starting the program…',
+  'consent.declined': 'This scenario contains a program, which was not run.',
+  'consent.declinedHint': 'To run the program, open the link or file again and choose Run program.',
 } as const;

@@ -56,7 +56,7 @@ export function askForConsent(source: string): Promise<boolean> {
   dialog.showModal();
   const cancelOnNavigation = (): void => {
     // While the page is starting, nothing else listens for a new link.
-    if (document.getElementById('root')?.hasChildNodes() === true) dialog.close();
+    if (document.querySelector('main') !== null) dialog.close();
     else window.location.reload();
   };
   window.addEventListener('hashchange', cancelOnNavigation);

@@ -1,6 +1,8 @@
 /** The page's program policy: a program runs only after the user has agreed, and after a worker has tried it. */
-import { failWithProgramError, refuseProgram } from '../../../scenario/programPolicy';
+import i18next from 'i18next';
+import { failWithProgramError } from '../../../scenario/programPolicy';
 import type { ProgramPolicy } from '../../../scenario/programPolicy';
+import { failWithProblem } from '../../../scenario/validationProblems';
 import { approveProgram, isProgramApproved } from '../../state/programs/approvedPrograms';
 import { tryProgram } from '../../state/programs/tryProgram';
 import { askForConsent } from './ConsentDialog';
@@ -21,9 +23,24 @@ function getConsent(source: string): Promise<boolean> {
   return question;
 }
 
+/** A link is opened before the page is rendered, and the sandbox is a large download. React removes this text. */
+function showProgressOnBlankPage(): void {
+  const root = document.getElementById('root');
+  if (root === null || root.hasChildNodes()) return;
+  const progress = root.appendChild(document.createElement('p'));
+  progress.className = 'panel__loading';
+  progress.textContent = i18next.t('consent.starting');
+}
+
 export const pageProgramPolicy: ProgramPolicy = async (source, options) => {
-  if (!isProgramApproved(source) && !(await getConsent(source))) return refuseProgram(source);
+  if (!isProgramApproved(source) && !(await getConsent(source)))
+    return failWithProblem(
+      'program',
+      i18next.t('consent.declined'),
+      i18next.t('consent.declinedHint'),
+    );
   approveProgram(source);
+  showProgressOnBlankPage();
   const [error, { loadProgram }] = await Promise.all([
     tryProgram({ source }),
     import('../../../programs/loadProgram'),

@@ -40,7 +40,7 @@ function restoreOrCreateState(label: string): EditorState {
 interface Props {
   readonly ref: Ref<CodeEditorHandle>;
   readonly marks: readonly LineMark[];
-  /** Scrolls to the first mark, unless the user is typing. */
+  /** Scrolls to the last mark, unless the user is typing. */
   readonly revealsMarks: boolean;
 }
 
@@ -75,8 +75,9 @@ export function CodeEditor({ ref, marks, revealsMarks }: Props): ReactNode {
     if (current === null) return;
     const next = JSON.parse(marksJson) as readonly LineMark[];
     current.dispatch({ effects: setLineMarks.of(next) });
-    if (next[0] === undefined || !revealsMarks || current.hasFocus) return;
-    const { from } = getLine(current.state.doc, next[0].from);
+    const last = next.at(-1);
+    if (last === undefined || !revealsMarks || current.hasFocus) return;
+    const { from } = getLine(current.state.doc, last.from);
     current.dispatch({ effects: EditorView.scrollIntoView(from, { yMargin: 80 }) });
   }, [marksJson, revealsMarks, draftId]);
 

@@ -21,7 +21,9 @@ export function ErrorReport({ error, onGoToLine }: Props): ReactNode {
       {label}
     </Button>
   );
-  const time = formatTime(Math.round(atMs * 1000), i18n.language);
+  // The run ends just before the event that failed.
+  const us = Math.round(atMs * 1000);
+  const time = formatTime(us, i18n.language);
   return (
     <div className="editor__error" tabIndex={0} data-scrolls>
       <p>
@@ -31,7 +33,7 @@ export function ErrorReport({ error, onGoToLine }: Props): ReactNode {
       {line !== undefined &&
         renderButton(t('editor.goToLine', { line }), () => onGoToLine(line, column))}
       {event !== undefined &&
-        renderButton(t('editor.goToEvent', { time }), () => controls.seekEvent(event))}
+        renderButton(t('editor.goToEvent', { time }), () => controls.seekUs(us))}
     </div>
   );
 }

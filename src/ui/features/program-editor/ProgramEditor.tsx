@@ -93,7 +93,9 @@ export function ProgramEditor(): ReactNode {
   useEffect(() => followProgram(program), [program]);
   useEffect(() => {
     preloadSandbox();
-    if (!isSmallPage()) code.current?.focus();
+    // A phone has no room for the inspector, and focusing the code would open its keyboard.
+    if (isSmallPage()) stores.view.setState({ panel: null });
+    else code.current?.focus();
     // A lesson needs this column.
     return stores.lesson.subscribe((now, before) => {
       if (isLessonPanelOpen(now) && !isLessonPanelOpen(before))
