@@ -5,6 +5,7 @@ export const programEditorTexts = {
   'editor.run': 'Run',
   'editor.runTip': 'Run the program with the current nodes, seed and faults',
   'editor.running': 'Starting…',
+  'editor.notStarted': 'The program did not start. The editor shows the error.',
   'editor.close': 'Close the editor',
   'editor.showCode': 'Edit code',
   'editor.showCluster': 'Cluster',

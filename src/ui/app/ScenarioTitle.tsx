@@ -8,6 +8,7 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useApp } from '../state/context/appContext';
 import { openDialog } from '../features/settings/RunSetupPickers';
+import { getAlgorithmName } from '../state/context/algorithmName';
 
 export function ScenarioTitle(): ReactNode {
   const { t } = useTranslation();
@@ -15,7 +16,7 @@ export function ScenarioTitle(): ReactNode {
   useStore(stores.player, (state) => state.opened);
   const { name, algorithm } = session.scenario;
   const appName = t('app.name');
-  const algorithmName = algorithms.find(({ id }) => id === algorithm)?.name;
+  const algorithmName = getAlgorithmName(algorithms, algorithm);
   useEffect(() => {
     document.title = `${name ?? algorithmName} – ${appName}`;
   }, [name, algorithmName, appName]);

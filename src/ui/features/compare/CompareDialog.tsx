@@ -20,6 +20,7 @@ import { ParamField } from '../settings/ParamField';
 import { getParamLabel } from '../settings/paramLabel';
 import { useParamFormatter } from '../settings/useParamFormatter';
 import { useSettingsOptions } from '../settings/useSettingsForm';
+import { getAlgorithmName } from '../../state/context/algorithmName';
 import type { ComparisonChoice } from './comparisonScenarioBuilder';
 import {
   getScenarioVariantPresentation,
@@ -57,7 +58,7 @@ function CompareForm({ own, whole }: FormProps): ReactNode {
   const results = choices.map((pick) => buildComparisonScenario(pick, run, whole));
   const scenarios = results.flatMap((result) => (result.ok ? [result.value] : []));
   const isReady = scenarios.length === choices.length;
-  const nameOf = (id: string): string => algorithms.find((one) => one.id === id)?.name ?? id;
+  const nameOf = (id: string): string => getAlgorithmName(algorithms, id);
   const { params, texts } = getScenarioVariantPresentation(whole, run);
   const names = choices.map(({ of, id }) => {
     if (of === 'algorithm') return nameOf(id);

@@ -7,6 +7,7 @@ import { getParamsWithDefaults } from '../../../scenario/buildRunSpec';
 import type { RunView } from '../../../session/types';
 import type { App } from '../../state/context/appContext';
 import { getParamLabel } from '../settings/paramLabel';
+import { getAlgorithmName } from '../../state/context/algorithmName';
 
 function formatParamValue(spec: ParamSpec | undefined, value: Json | undefined): string {
   const text = Array.isArray(value) ? value.join('–') : String(value ?? 'off');
@@ -33,7 +34,7 @@ export function getComparedClusterNames(
   const params = runs.map(({ scenario, algorithm }) => getParamsWithDefaults(scenario, algorithm));
   return runs.map(({ scenario, algorithm }, index) => {
     const { id } = algorithm;
-    const plainName = algorithms.find((one) => one.id === id)?.name ?? id;
+    const plainName = getAlgorithmName(algorithms, id);
     const hasBuggyPeer = runs.some((run) => run.algorithm.id === id && run.algorithm.bug);
     const mark = algorithm.bug ? ` with bug ${algorithm.bug.id}` : hasBuggyPeer ? ' (correct)' : '';
     const name = `${plainName}${mark}`;

@@ -20,6 +20,7 @@ import { Checkbox } from '../../components/Checkbox';
 import type { App } from '../../state/context/appContext';
 import { useApp } from '../../state/context/appContext';
 import { comparisonStore } from '../../state/context/comparisonStore';
+import { getAlgorithmName } from '../../state/context/algorithmName';
 import type { SearchStatus } from './searchStore';
 import { cancelSearch, getSearchedScenario, searchStore, startSearch } from './searchStore';
 import './breakItDialog.css';
@@ -53,7 +54,7 @@ function SearchForm(props: { readonly app: App; readonly target: SearchTarget })
   const { t } = useTranslation();
   const status = useStore(searchStore, (state) => state.status);
   const { id, bug } = target.algorithm;
-  const name = app.algorithms.find((one) => one.id === id)?.name ?? id;
+  const name = getAlgorithmName(app.algorithms, id);
   const [properties] = useState(() => listSearchableProperties(target));
   const [property, setProperty] = useState(bug?.property ?? ANY_PROPERTY);
   const [faults, setFaults] = useState<readonly SearchFault[]>(SEARCH_FAULTS);

@@ -27,6 +27,7 @@ import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { actionHistoryTexts } from '../../../i18n/en/actionHistory';
 import { batchRunTexts } from '../../../i18n/en/batchRuns';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
+import { getAlgorithmName } from '../../state/context/algorithmName';
 import { SweepChart } from './SweepChart';
 import { ChartExportButtons } from './ChartExportButtons';
 import { DotPlot } from './DotPlot';
@@ -83,7 +84,7 @@ function useClusters(): readonly ExperimentCluster[] {
   const sides = useStore(comparisonStore, ({ now }) => now?.sides);
   if (sides === undefined) {
     const { algorithm } = session;
-    const name = algorithms.find((one) => one.id === algorithm.id)?.name ?? algorithm.id;
+    const name = getAlgorithmName(algorithms, algorithm.id);
     return [
       {
         name,

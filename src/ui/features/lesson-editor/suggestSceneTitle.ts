@@ -9,6 +9,7 @@ import type { RunView } from '../../../session/types';
 import type { App } from '../../state/context/appContext';
 import { getKeyEventMarkers } from '../../../scene/leader-bar/keyEventMarkers';
 import { createPhraseTranslator } from '../../lib/translateCaptions';
+import { getAlgorithmName } from '../../state/context/algorithmName';
 
 /**
  * Returns the latest key event's caption without its period. Empty if there is none or it is too
@@ -28,7 +29,7 @@ function describeLastKeyEvent(run: RunView): string {
 export function suggestSceneTitle({ session, algorithms }: App, taken: readonly string[]): string {
   const { scenario, commands } = session;
   const isChanged = commands.some(({ origin }) => origin === 'hand');
-  const algorithmName = algorithms.find(({ id }) => id === scenario.algorithm)?.name ?? '';
+  const algorithmName = getAlgorithmName(algorithms, scenario.algorithm);
   const name = scenario.name ?? algorithmName;
   const candidates = isChanged
     ? [describeLastKeyEvent(session), name]

@@ -1,5 +1,6 @@
 /** Builds the data for the presenter's window from the current lesson or run. */
 import type { App } from '../../state/context/appContext';
+import { getAlgorithmName } from '../../state/context/algorithmName';
 import { getOpenPresentationPanel } from './presentationDetailPanels';
 import { getPendingPresentationStep } from './presentationNavigation';
 import { PRESENTER_FAULT_ACTIONS, getPresenterActionBlockReason } from './presenterFaultActions';
@@ -25,10 +26,10 @@ export function buildPresenterNotes(app: App, startedMs: number | null): Present
   } as const;
   if (active === null) {
     const { name, notes = '' } = session.scenario;
-    const algorithm = app.algorithms.find(({ id }) => id === session.algorithm.id);
+    const algorithm = getAlgorithmName(app.algorithms, session.algorithm.id);
     return {
       ...common,
-      title: name ?? algorithm?.name ?? '',
+      title: name ?? algorithm,
       scenes: [],
       at: 0,
       notes,

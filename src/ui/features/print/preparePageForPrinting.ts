@@ -7,6 +7,7 @@ import type { App } from '../../state/context/appContext';
 import { printTexts } from '../../../i18n/en/print';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { getUrlWithFragment } from '../../lib/clipboard';
+import { getAlgorithmName } from '../../state/context/algorithmName';
 import './print.css';
 
 registerUiTranslations(printTexts);
@@ -31,7 +32,7 @@ function createPrintElement(
 
 function createRunFooter({ session, algorithms, runAccess }: App): HTMLElement {
   const { algorithm: id, nodes, seed } = session.scenario;
-  const algorithm = algorithms.find((one) => one.id === id)?.name ?? id;
+  const algorithm = getAlgorithmName(algorithms, id);
   const count = typeof nodes === 'number' ? nodes : nodes.length;
   const { event } = session.playhead;
   const link = document.createElement('a');

@@ -1,5 +1,5 @@
 /** Shows the draft in CodeMirror. It lives in a shadow root, where it uses adopted style sheets, which the Content Security Policy allows. */
-import { EditorState } from '@codemirror/state';
+import { EditorSelection, EditorState } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import type { ReactNode, Ref } from 'react';
 import { useEffect, useImperativeHandle, useRef } from 'react';
@@ -77,8 +77,9 @@ export function CodeEditor({ ref, marks, revealsMarks }: Props): ReactNode {
     current.dispatch({ effects: setLineMarks.of(next) });
     const last = next.at(-1);
     if (last === undefined || !revealsMarks || current.hasFocus) return;
-    const { from } = getLine(current.state.doc, last.from);
-    current.dispatch({ effects: EditorView.scrollIntoView(from, { yMargin: 80 }) });
+    const { doc } = current.state;
+    const range = EditorSelection.range(getLine(doc, last.to).to, getLine(doc, last.from).from);
+    current.dispatch({ effects: EditorView.scrollIntoView(range, { yMargin: 24 }) });
   }, [marksJson, revealsMarks, draftId]);
 
   useImperativeHandle(ref, () => ({

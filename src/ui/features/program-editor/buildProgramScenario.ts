@@ -20,7 +20,7 @@ function replaceAlgorithm({ scenario, algorithm }: Run, next: Algorithm): Scenar
     commands: _commands,
     network: { fifo, ...network } = {},
     ...rest
-  } = isProgram ? scenario : editScenario(scenario, { algorithm: PROGRAM_ALGORITHM_ID });
+  } = editScenario(scenario, isProgram ? {} : { algorithm: PROGRAM_ALGORITHM_ID });
   // Ring algorithms assume FIFO channels. Otherwise the user's setting stays.
   const isFifo = isProgram && isRing(algorithm) === isRing(next) ? fifo : isRing(next) || undefined;
   const settings = { ...network, ...(isFifo !== undefined && { fifo: isFifo }) };
@@ -29,6 +29,7 @@ function replaceAlgorithm({ scenario, algorithm }: Run, next: Algorithm): Scenar
   return {
     ...rest,
     program,
+    ...(scenario.view !== undefined && { view: scenario.view }),
     ...(Object.keys(settings).length > 0 && { network: settings }),
     ...(commands.length > 0 && { commands }),
   };

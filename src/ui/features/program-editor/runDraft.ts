@@ -82,6 +82,8 @@ export async function runDraft(app: App): Promise<boolean> {
         ? thrown.details
         : { message: (thrown as Error).message, hint: '' };
     runStore.setState({ failure: { source, error } });
+    // The editor's error report is not a live region, so screen readers need this.
+    showNotice({ key: 'editor.notStarted', values: {}, tone: 'info', way: null });
     return false;
   } finally {
     runStore.setState({ isStarting: false });

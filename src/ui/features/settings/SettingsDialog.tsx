@@ -12,6 +12,7 @@ import { Button } from '../../components/Button';
 import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { notifyScenarioTitleRemoved } from '../../state/player/scenarioEditNotices';
 import { getAmbiguousNumberError } from '../../lib/ambiguousNumberErrors';
+import { getAlgorithmName } from '../../state/context/algorithmName';
 import { paramValuesToDrafts } from './paramFormValues';
 import { getParamLabel } from './paramLabel';
 import type { SettingsChangePlan } from './planSettingsChange';
@@ -58,7 +59,7 @@ function SettingsForm({ offered }: { readonly offered: SettingsOptions }): React
     onVariant: form.selectVariant,
     onDraft: (name, draft) => form.change({ drafts: { ...state.drafts, [name]: draft } }),
   };
-  const name = algorithms.find(({ id }) => id === baseAlgorithm.id)?.name ?? baseAlgorithm.id;
+  const name = getAlgorithmName(algorithms, baseAlgorithm.id);
   const numberTexts = [fields.writeFrom, fields.writeTo, ...Object.values(fields.clocks)];
   const refused =
     'refused' in setup ? (getAmbiguousNumberError(t, ...numberTexts) ?? t(setup.refused)) : null;

@@ -13,6 +13,7 @@ import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
 import type { App } from '../../state/context/appContext';
 import { useApp } from '../../state/context/appContext';
 import { comparisonStore } from '../../state/context/comparisonStore';
+import { getAlgorithmName } from '../../state/context/algorithmName';
 import { compareWithCorrectAlgorithm, reopenWithBug } from './bugActions';
 import './whatIfDialog.css';
 
@@ -30,7 +31,7 @@ export function WhatIfDialog(props: DialogProps): ReactNode {
   const isLesson = useStore(app.stores.lesson, ({ active }) => active !== null);
   if (isLesson) return <p>{t('whatIf.inLesson')}</p>;
   const { id } = app.session.algorithm;
-  const name = app.algorithms.find((one) => one.id === id)?.name ?? id;
+  const name = getAlgorithmName(app.algorithms, id);
   const others = app.algorithms.filter((one) => one.id !== id && hasBugs(one.id));
   return (
     <>

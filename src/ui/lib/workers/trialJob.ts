@@ -10,7 +10,7 @@ export type TrialJob = { readonly source: string } | { readonly scenario: Scenar
 /** The trial ends at the first of these limits. The time counts from the scenario's last command. */
 const TRIAL_MS = 10_000;
 const MAX_EVENTS = 20_000;
-const MAX_REAL_MS = 300;
+const MAX_REAL_MS = 1000;
 const EVENTS_PER_SLICE = 20;
 
 /** Returns the program's first error, or null. */
