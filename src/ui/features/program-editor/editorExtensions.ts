@@ -59,6 +59,20 @@ function findSyntaxError(source: string): ProgramErrorDetails | null {
   }
 }
 
+/** When Chromium itself replaces a selection, it adds style attributes, which violate the Content Security Policy. */
+const replaceSelectionOnInput = EditorView.domEventHandlers({
+  beforeinput({ inputType, data: text }, view) {
+    const { state } = view;
+    const { from, to } = state.selection.main;
+    if (inputType !== 'insertText' || text === null || from === to) return false;
+    const insert = () =>
+      state.update(state.replaceSelection(text), { userEvent: 'input.type', scrollIntoView: true });
+    const handlers = state.facet(EditorView.inputHandler);
+    if (!handlers.some((handle) => handle(view, from, to, text, insert))) view.dispatch(insert());
+    return true;
+  },
+});
+
 export interface EditorHandlers {
   readonly label: string;
   readonly onChange: (source: string) => void;
@@ -87,6 +101,7 @@ export function createExtensions({ label, onChange, onSyntaxCheck }: EditorHandl
     apiHoverHelp,
     checkSyntax,
     lineMarks,
+    replaceSelectionOnInput,
     editorTheme,
     EditorView.lineWrapping,
     EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
