@@ -647,6 +647,8 @@ export interface PseudocodeRule {
   readonly sourceLines?: { readonly from: number; readonly to: number };
   /** The correct pseudocode, if an injected bug has replaced it with `lines`. */
   readonly correctLines?: readonly string[];
+  /** Set if another layer has a rule with the same ID. True if the step ran this rule's layer. */
+  readonly belongsTo?: (step: Step) => boolean;
 }
 
 /** One condition of a rule, as evaluated in a particular step. */

@@ -9,8 +9,11 @@ import { CommandPalette } from '../features/palette/CommandPalette';
 import { NetworkLinkSettingsDialog } from '../features/actions/NetworkLinkSettingsDialog';
 import {
   LazyExerciseDialog,
+  LazyBreakItDialog,
   LazyGradingDialog,
+  loadAndSearchWithBug,
   LazyExportDialog,
+  LazySolutionDialog,
   LazyGuaranteesDialog,
 } from './lazyComponents';
 import { Button } from '../components/Button';
@@ -33,8 +36,6 @@ import { NodesAndSeedDialog } from '../features/settings/NodesAndSeedDialog';
 import { SettingsDialog } from '../features/settings/SettingsDialog';
 import { ShareDialog } from '../features/share/ShareDialog';
 import { WhatIfDialog } from '../features/what-if/WhatIfDialog';
-import { BreakItDialog } from '../features/counterexample/BreakItDialog';
-import { searchWithBug } from '../features/counterexample/searchStore';
 import './dialogs.css';
 import '../features/settings/settings.css';
 
@@ -52,8 +53,8 @@ const CONTENT: Readonly<Record<DialogId, ComponentType>> = {
   exercise: LazyExerciseDialog,
   share: ShareDialog,
   compare: CompareDialog,
-  whatIf: () => <WhatIfDialog onFindCounterexample={searchWithBug} />,
-  breakIt: BreakItDialog,
+  whatIf: () => <WhatIfDialog onFindCounterexample={loadAndSearchWithBug} />,
+  breakIt: LazyBreakItDialog,
   promises: LazyGuaranteesDialog,
   keys: ShortcutsDialog,
   setup: SettingsDialog,
@@ -70,6 +71,7 @@ const CONTENT: Readonly<Record<DialogId, ComponentType>> = {
   answers: LazyGradingDialog,
   many: BatchRunDialog,
   export: LazyExportDialog,
+  solution: LazySolutionDialog,
 };
 
 export function DialogHost({ open }: { readonly open: DialogId }): ReactNode {

@@ -2,6 +2,8 @@
  * Components that load on first use and are prefetched once the page is idle. A failed load is
  * retried on the next use and does not affect the run.
  */
+import type { BugDescription } from '../../engine/protocol';
+import { pageStore } from '../state/stores/globalUiStore';
 import type { App } from '../state/context/appContext';
 import { loadLinkCodec } from '../state/persistence/openAndSaveRuns';
 import { loadLessonEditor } from '../features/lesson-editor/lazyLessonEditorLauncher';
@@ -34,8 +36,10 @@ const loaders = {
   atRest: () => import('./printingAndOfflineSetup'),
   exercise: () => import('../features/exercise/ExerciseDialog'),
   export: () => import('../features/export/ExportDialog'),
+  solution: () => import('../features/export/SolutionDialog'),
   charts: () => import('../features/export/exportCharts'),
   bugBanner: () => import('../features/what-if/BugBannerWithActions'),
+  breakIt: () => import('../features/counterexample/BreakItDialog'),
   violation: () => import('../features/counterexample/ViolationPanel'),
   answers: () => import('../features/grading/GradingDialog'),
 };
@@ -69,6 +73,9 @@ export const LazyGuaranteesDialog = createLazyComponent(
 export const LazyBugBanner = createLazyComponent(
   async () => (await loaders.bugBanner()).BugBannerWithActions,
 );
+export const LazyBreakItDialog = createLazyComponent(
+  async () => (await loaders.breakIt()).BreakItDialog,
+);
 export const LazyViolationPanel = createLazyComponent(
   async () => (await loaders.violation()).ViolationPanel,
 );
@@ -78,9 +85,20 @@ export const LazyGradingDialog = createLazyComponent(
 export const LazyExerciseDialog = createLazyComponent(
   async () => (await loaders.exercise()).ExerciseDialog,
 );
+export const LazySolutionDialog = createLazyComponent(
+  async () => (await loaders.solution()).SolutionDialog,
+);
 export const LazyExportDialog = createLazyComponent(
   async () => (await loaders.export()).ExportDialog,
 );
+
+/** If the search fails to load, its dialog still opens, and reports the failure. */
+export function loadAndSearchWithBug(app: App, bug: BugDescription): void {
+  loaders.breakIt().then(
+    ({ searchWithBug }) => searchWithBug(app, bug),
+    () => pageStore.setState({ dialog: 'breakIt' }),
+  );
+}
 
 /** Prefetches all lazy modules when the browser is idle. */
 export function prefetchLazyModulesWhenIdle(app: App): void {

@@ -5,6 +5,7 @@ import {
   ClipboardCheck,
   Hammer,
   Code,
+  ListOrdered,
   NotebookText,
   PencilLine,
   Unplug,
@@ -49,6 +50,7 @@ export function ToolsMenuItems(): ReactNode {
         <PageActionMenuItem action="done" />
       </MenuSection>
       <MenuSection label={t('menus.teach')}>
+        <PageActionMenuItem action="solution" icon={ListOrdered} />
         <PageActionMenuItem action="present" />
         <PageActionMenuItem action="notes" icon={NotebookText} />
         <PageActionMenuItem action="write" />
