@@ -4,6 +4,7 @@ export const LONG_TESTS = [
   'scripts/docs.test.ts',
   'scripts/compareEngines.test.ts',
   'src/programs/programErrors.test.ts',
+  'src/assignments/tutorial.test.ts',
   'src/algorithms/conformance.test.ts',
   'src/algorithms/ruleConformance.test.ts',
   'src/cli/batchStatisticsSubcommand.test.ts',

@@ -13,6 +13,7 @@ export const LOOPBACK = '127.0.0.1';
 const APP_SOURCES = [
   'src',
   'public',
+  'docs/writing-an-algorithm.md',
   'index.html',
   'vite.config.ts',
   'scripts/lib/browserTargets.mjs',

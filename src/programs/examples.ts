@@ -2,6 +2,7 @@
 import bully from '../../examples/programs/bully.js?raw';
 import changRoberts from '../../examples/programs/chang-roberts.js?raw';
 import raftElection from '../../examples/programs/raft-election.js?raw';
+import raftWithBug from '../../examples/programs/raft-with-bug.js?raw';
 import template from '../../examples/programs/template.js?raw';
 
 export const PROGRAM_EXAMPLES = {
@@ -9,4 +10,5 @@ export const PROGRAM_EXAMPLES = {
   'chang-roberts': changRoberts,
   bully,
   'raft-election': raftElection,
+  'raft-with-bug': raftWithBug,
 } as const;

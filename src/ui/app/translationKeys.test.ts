@@ -45,6 +45,7 @@ import { timeNavigationTexts } from '../../i18n/en/timeNavigation';
 import { loadErrorTexts } from '../../i18n/en/loadError';
 import { ambiguousNumberTexts } from '../../i18n/en/ambiguousNumberMessage';
 import { lessonEditorTexts } from '../../i18n/en/lessonEditor';
+import { assignmentTexts } from '../../i18n/en/assignment';
 import { programConsentTexts } from '../../i18n/en/programConsent';
 import { programEditorTexts } from '../../i18n/en/programEditor';
 
@@ -72,6 +73,7 @@ const catalog: { readonly [key: string]: string } = {
   ...compareTexts,
   ...whatIfTexts,
   ...counterexampleTexts,
+  ...assignmentTexts,
   ...programConsentTexts,
   ...programEditorTexts,
   ...conditionEditorTexts,

@@ -2,7 +2,7 @@
 import { toPrefixedKey } from './browserStorage';
 import type { StorageKey } from './browserStorage';
 
-type SessionKey = 'approvedPrograms' | 'draft' | 'unsavedDrafts';
+type SessionKey = 'approvedPrograms' | 'assignment' | 'draft' | 'unsavedDrafts';
 
 /** Any access to storage can throw, which callers treat like empty or full storage. */
 function attempt<T>(access: () => T, fallback: T): T {

@@ -29,8 +29,8 @@ registerUiTranslations({ ...counterexampleTexts, ...whatIfTexts });
 
 const STEP_ICONS = { fault: Zap, bug: Bug } as const;
 
-interface Explanation {
-  readonly violation: FoundViolation;
+export interface Explanation<Violation = Pick<FoundViolation, 'event' | 'atMs' | 'explanation'>> {
+  readonly violation: Violation;
   readonly steps: readonly ViolationStep[];
 }
 
@@ -40,7 +40,10 @@ export function ViolationPanel(): ReactNode {
   const { session, stores } = app;
   useSessionTick();
   const property = useStore(stores.view, (state) => state.explained);
-  const [shown, setShown] = useState<{ revision: number; found: Explanation | null } | null>(null);
+  const [shown, setShown] = useState<{
+    revision: number;
+    found: Explanation<FoundViolation> | null;
+  } | null>(null);
   const { revision, scenario } = session;
   const firstScenario = useRef(scenario);
   useEffect(() => {
@@ -97,7 +100,7 @@ function Summary({ violation }: { readonly violation: FoundViolation }): ReactNo
   );
 }
 
-function StepList({ violation, steps }: Explanation): ReactNode {
+export function StepList({ violation, steps }: Explanation): ReactNode {
   const { t, i18n } = useTranslation();
   const { session, controls } = useApp();
   const format = usePhraseFormatter(session.algorithm);

@@ -3,6 +3,7 @@
  * returned in job order. Stopping the pool returns the results so far.
  */
 import type { JobRunner } from '../../../lab/runBatchExperiment';
+import { ProgramError } from '../../../lib/programError';
 import { startWatchedWorker as startWorker } from '../../lib/workers/watchedWorker';
 import type { JobWorker } from '../../lib/workers/watchedWorker';
 import type { WorkerResponse, WorkerRequest } from '../../lib/workers/worker';
@@ -102,7 +103,11 @@ export function createDedicatedWorkers(): DedicatedWorkers {
         const worker = (workers[index] ??= startWorker());
         worker.onerror = ({ message }) => reject(new Error(message || START_FAILURE));
         worker.onmessage = ({ data }: MessageEvent<WorkerResponse>) =>
-          'failed' in data ? reject(new Error(data.failed)) : resolve(data.answer as T);
+          'failed' in data
+            ? reject(
+                data.programError ? new ProgramError(data.programError) : new Error(data.failed),
+              )
+            : resolve(data.answer as T);
         worker.postMessage({ kind, job } satisfies WorkerRequest);
       }),
     stop: () => {

@@ -19,16 +19,21 @@ import { pageStore } from '../../state/stores/globalUiStore';
 import { isLessonPanelOpen } from '../../state/stores/lessonStore';
 import { showNotice } from '../../state/stores/noticeStore';
 import { ApiReference } from './ApiReference';
+import { AssignmentBar } from './AssignmentBar';
+import { AssignmentTab } from './AssignmentTab';
 import { CodeEditor, syntaxStore } from './CodeEditor';
 import type { CodeEditorHandle } from './CodeEditor';
 import { draftStore, updateDraft } from './draftStore';
 import type { LineMark } from './editorExtensions';
+import { editorTabStore, selectEditorTab } from './editorTabStore';
 import { ErrorReport } from './ErrorReport';
 import { FileMenu } from './FileMenu';
 import { ProgramConsole } from './ProgramConsole';
 import { downloadDraft } from './programFiles';
 import { findDraftId, followProgram, runDraft, runStore } from './runDraft';
 import type { RunError } from './runDraft';
+import { TestsTab } from './TestsTab';
+import { TutorialTab } from './TutorialTab';
 import './programEditor.css';
 
 export { openProgram } from './programFiles';
@@ -36,21 +41,27 @@ export { openProgram } from './programFiles';
 registerUiTranslations(programEditorTexts);
 
 /** The tabs below the code. Each needs the text `editor.tab.<id>`. */
-const TABS = { console: ProgramConsole, api: ApiReference } as const;
+const TABS = {
+  console: ProgramConsole,
+  api: ApiReference,
+  tutorial: TutorialTab,
+  assignment: AssignmentTab,
+  tests: TestsTab,
+} as const;
 
 const RUN_SHORTCUT = formatShortcut({ keys: ['$mod+Enter'] });
 
-function EditorTabs(): ReactNode {
+function EditorTabs({ onShowCluster }: { readonly onShowCluster: () => void }): ReactNode {
   const { t } = useTranslation();
-  const [selected, select] = useState<keyof typeof TABS>('console');
+  const selected = useStore(editorTabStore).tab;
   const tabs = Object.keys(TABS).map((id) => ({ id, label: t(`editor.tab.${id}`) }));
   const Content = TABS[selected];
   return (
     <div className="editor__tabs" data-tab={selected}>
-      <Tabs selected={selected} onSelect={select}>
+      <Tabs selected={selected} onSelect={selectEditorTab}>
         <TabList label={t('editor.tools')} tabs={tabs} />
         <TabPanel id={selected} className="editor__tab">
-          <Content />
+          <Content onShowCluster={onShowCluster} />
         </TabPanel>
       </Tabs>
     </div>
@@ -169,6 +180,7 @@ export function ProgramEditor(): ReactNode {
         </Button>
         <Button label={t('editor.close')} icon={X} iconSize={18} onPress={closeEditor} />
       </div>
+      <AssignmentBar onExpand={() => setCollapsed(false)} />
       {!isSaved && (
         <div className="editor__error">
           <p>{t('editor.notSaved')}</p>
@@ -179,7 +191,7 @@ export function ProgramEditor(): ReactNode {
       )}
       <CodeEditor ref={code} marks={marks} revealsMarks={!isPlaying} />
       {error !== null && <ErrorReport error={error} onGoToLine={goToLine} />}
-      <EditorTabs />
+      <EditorTabs onShowCluster={() => setCollapsed(true)} />
     </aside>
   );
 }

@@ -9,6 +9,8 @@ export interface Draft {
   readonly source: string;
   /** The source that was last run. It tells which draft a reloaded run belongs to. */
   readonly ranSource?: string;
+  /** The assignment that this draft was started for: a built-in ID, or the text of a file. */
+  readonly assignment?: string;
   /** Real time, in milliseconds since 1970. */
   readonly editedAt: number;
 }

@@ -29,7 +29,7 @@ export function listDrafts(): readonly Draft[] {
   return [...unsaved.values(), ...stored].toSorted((a, b) => b.editedAt - a.editedAt);
 }
 
-function createDraft(wantedName: string, source: string): Draft {
+export function createDraft(wantedName: string, source: string): Draft {
   const taken = new Set(listDrafts().map(({ name }) => name));
   let name = wantedName;
   for (let number = 2; taken.has(name); number++)
@@ -77,7 +77,9 @@ function saveAndSelect(draft: Draft): void {
   selectDraft(draft);
 }
 
-export function updateDraft(change: Partial<Pick<Draft, 'name' | 'source' | 'ranSource'>>): void {
+export function updateDraft(
+  change: Partial<Pick<Draft, 'name' | 'source' | 'ranSource' | 'assignment'>>,
+): void {
   const draft = { ...draftStore.getState().draft, ...change, editedAt: Date.now() };
   const stored = readDraft(draft.id);
   if (stored === null || stored.source === knownSource) return saveAndSelect(draft);

@@ -3,11 +3,12 @@ import { createStore } from 'zustand/vanilla';
 import { ProgramError } from '../../../lib/programError';
 import type { ProgramErrorDetails } from '../../../lib/programError';
 import { applyProgramPolicy } from '../../../scenario/programPolicy';
-import type { Result } from '../../../scenario/types';
+import type { Result, Scenario } from '../../../scenario/types';
 import type { App } from '../../state/context/appContext';
 import { approveProgram } from '../../state/programs/approvedPrograms';
 import { tryProgram } from '../../state/programs/tryProgram';
 import { showNotice } from '../../state/stores/noticeStore';
+import { buildAssignmentScenario } from './buildAssignmentScenario';
 import { buildProgramScenario } from './buildProgramScenario';
 import { draftStore, listDrafts, openSource, selectDraft, updateDraft } from './draftStore';
 import { SHARED_NAME } from './programFiles';
@@ -34,8 +35,14 @@ function unwrap<T>(result: Result<T>): T {
   throw new Error(result.problems.map(({ problem, hint }) => `${problem} ${hint}`).join(' '));
 }
 
-async function openRun({ session, runAccess, controls }: App, source: string): Promise<void> {
-  const { programOptions, ...open } = runAccess.content(false).scenario;
+async function openRun(
+  { session, runAccess, controls }: App,
+  source: string,
+  setup?: Scenario,
+): Promise<void> {
+  const shown = runAccess.content(false).scenario;
+  const given = setup ? { ...setup, program: source } : buildAssignmentScenario(shown, source);
+  const { programOptions, ...open } = given ?? shown;
   // Options describe one program, so they apply only to later versions of it.
   const options = findDraftId(open.program) === draftIds.get(source) ? programOptions : undefined;
   approveProgram(source);
@@ -65,15 +72,15 @@ async function openRun({ session, runAccess, controls }: App, source: string): P
   }
 }
 
-/** Returns false if the run could not start. Calling this is the user's consent. */
-export async function runDraft(app: App): Promise<boolean> {
+/** Returns false if the run could not start. Calling this is the user's consent. `setup` replaces the open scenario. */
+export async function runDraft(app: App, setup?: Scenario): Promise<boolean> {
   if (runStore.getState().isStarting) return false;
   const { source } = draftStore.getState().draft;
   runStore.setState({ isStarting: true, failure: null });
   const { id } = draftStore.getState().draft;
   draftIds.set(source, id);
   try {
-    await openRun(app, source);
+    await openRun(app, source, setup);
     if (draftStore.getState().draft.id === id) updateDraft({ ranSource: source });
     return true;
   } catch (thrown) {

@@ -1,6 +1,7 @@
 /**
  * The web worker entry point. It runs each job sent by the worker pool and posts back the result.
  */
+import type { TestJob } from '../../../assignments/types';
 import { loadAndRunSearchJob } from '../../../fuzz/search/searchJobs';
 import type { BatchJobHandler } from '../../../lab/batchJobHandlers';
 import { BATCH_JOB_HANDLERS } from '../../../lab/batchJobHandlers';
@@ -28,6 +29,8 @@ const JOBS: { readonly [kind: string]: BatchJobHandler | undefined } = {
   ...BATCH_JOB_HANDLERS,
   search: loadAndRunSearchJob,
   trial: runTrialJob,
+  assignmentTest: async (job: TestJob) =>
+    (await import('../../../assignments/runAssignment')).runAssignmentTest(job),
 };
 
 async function handleRequest({ kind, job }: WorkerRequest): Promise<WorkerResponse> {

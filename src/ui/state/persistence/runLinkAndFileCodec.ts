@@ -8,14 +8,19 @@ import { encodeShareLink } from '../../../scenario/shareLink';
 import * as load from '../../../scenario/loadScenario';
 import { showNotice } from '../stores/noticeStore';
 import { pageStore } from '../stores/globalUiStore';
+import { followAssignmentLink } from '../programs/assignmentLink';
+import { DEFAULT_SCENARIO } from './defaultScenario';
 import { isStoredRunFragment, storeOversizedRun, loadStoredRun } from './oversizedRunStorage';
 
 export { looksLikeLessonDocument, readUploadedFile } from './readUploadedFile';
 export { encodeShareLink };
 export { showRunOpenedNotices } from './runOpenedNotices';
 
-export const loadRunFromLink = (fragment: string): Promise<Result<LoadedScenario>> =>
-  isStoredRunFragment(fragment) ? loadStoredRun(fragment) : load.loadScenarioLink(fragment);
+export function loadRunFromLink(fragment: string): Promise<Result<LoadedScenario>> {
+  if (followAssignmentLink(fragment))
+    return load.loadScenarioText(JSON.stringify(DEFAULT_SCENARIO));
+  return isStoredRunFragment(fragment) ? loadStoredRun(fragment) : load.loadScenarioLink(fragment);
+}
 
 export const loadRunFromText = load.loadScenarioText;
 

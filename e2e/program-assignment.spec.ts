@@ -1,0 +1,50 @@
+/** Solving an assignment in the editor. */
+import { ConclavePage } from './support/conclavePageObject';
+import { expect, LONG, test } from './support/playwrightFixtures';
+import { ProgramEditorPage } from './support/programEditorPageObject';
+
+/** Chang-Roberts, in which a node runs `onForward` when it forwards a higher ID. */
+const createRing = (onForward: string): string => `export default {
+  topology: 'ring',
+  init: () => ({ leader: null }),
+  onStart(state, node) { node.send(node.next, 'ELECTION', { id: node.id }); },
+  onMessage: {
+    ELECTION(state, node, { id }) {
+      if (id > node.id) { node.send(node.next, 'ELECTION', { id }); ${onForward} }
+      if (id === node.id) node.send(node.next, 'ELECTED', { id });
+    },
+    ELECTED(state, node, { id }) {
+      state.leader = id;
+      if (id !== node.id) node.send(node.next, 'ELECTED', { id });
+    },
+  },
+};`;
+
+test('a failed test opens its run, and passes after a fix', LONG, async ({ page }) => {
+  const editor = new ProgramEditorPage(page);
+  const write = async (source: string): Promise<void> => {
+    await editor.code.press('ControlOrMeta+a');
+    await page.keyboard.insertText(source);
+  };
+  const runTests = editor.panel.getByRole('button', { name: 'Run tests' });
+  const summary = editor.panel.getByRole('button', { name: 'Ring election:' });
+  await page.goto('./#assignment=ring');
+  await expect(editor.panel).toContainText('Every node learns the result');
+  await expect(editor.panel).toContainText('The cluster is running this code.');
+
+  await write(createRing('state.leader = id;'));
+  await runTests.click();
+  await expect(summary).toContainText(/\d failed/, { timeout: 30_000 });
+  const failed = editor.panel.getByRole('listitem').filter({ hasText: 'Failed Three nodes' });
+  await expect(failed).toContainText('before it could have heard from');
+  await failed.getByRole('button', { name: 'Show the run' }).click();
+  await expect(editor.panel.locator('.cm-handler').first()).toContainText('ELECTION(state');
+  await expect(failed).toContainText('How did this happen?');
+
+  await write(createRing(''));
+  await expect(summary).toContainText('outdated');
+  await runTests.click();
+  await expect(summary).toContainText(/all \d+ tests passed$/, { timeout: 30_000 });
+  await editor.code.press('ControlOrMeta+Enter');
+  await new ConclavePage(page).expectLeader('24');
+});

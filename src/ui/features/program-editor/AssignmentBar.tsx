@@ -1,0 +1,80 @@
+/** The row below the editor's toolbar. It keeps the tests within reach while the tabs are hidden. */
+import { ListChecks, Square } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useEffect } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { ASSIGNMENT_IDS } from '../../../assignments/assignmentCatalog';
+import { assignmentTexts } from '../../../i18n/en/assignment';
+import { registerUiTranslations } from '../../../i18n/initTranslations';
+import { Button } from '../../components/Button';
+import { useApp } from '../../state/context/appContext';
+import { linkedAssignmentStore } from '../../state/programs/assignmentLink';
+import { showNotice } from '../../state/stores/noticeStore';
+import { assignmentStore, resolveAssignment } from './assignmentStore';
+import { chooseAssignment } from './AssignmentTab';
+import { selectEditorTab } from './editorTabStore';
+import type { EditorTab } from './editorTabStore';
+import { runTests, stopTests } from './testRunStore';
+import { useTestRun } from './useTestRun';
+import './assignment.css';
+
+registerUiTranslations(assignmentTexts);
+
+function useAssignmentLink(): void {
+  const app = useApp();
+  const linked = useStore(linkedAssignmentStore);
+  useEffect(() => {
+    const { id } = linkedAssignmentStore.getState();
+    if (id === null) return;
+    linkedAssignmentStore.setState({ id: null });
+    selectEditorTab('assignment');
+    app.stores.view.setState({ panel: null });
+    const choice = ASSIGNMENT_IDS.includes(id) ? resolveAssignment(id) : null;
+    if (choice !== null) return chooseAssignment(app, choice);
+    const values = { id: id.slice(0, 40), ids: ASSIGNMENT_IDS.join(', ') };
+    showNotice({ key: 'assignment.unknown', values, tone: 'alert', way: null });
+  }, [app, linked]);
+}
+
+/** `onExpand` shows the code and the tabs on a phone. */
+export function AssignmentBar({ onExpand }: { readonly onExpand: () => void }): ReactNode {
+  const { t } = useTranslation();
+  const { stores, controls } = useApp();
+  const { choice } = useStore(assignmentStore);
+  const { run, finished, summary } = useTestRun();
+  useAssignmentLink();
+  if (choice === null) return null;
+  const show = (tab: EditorTab): void => {
+    // The inspector takes the place of the tabs.
+    stores.view.setState({ panel: null });
+    selectEditorTab(tab);
+    onExpand();
+  };
+  const start = (): void => {
+    controls.pause();
+    runTests(choice);
+    show('tests');
+  };
+  const isRunning = run?.isRunning === true;
+  const label = t(isRunning ? 'assignment.cancel' : 'assignment.runTests');
+  return (
+    <div className="assignment-bar">
+      <Button
+        className="button--outlined"
+        label={label}
+        icon={isRunning ? Square : ListChecks}
+        iconSize={16}
+        onPress={isRunning ? stopTests : start}
+      >
+        {label}
+      </Button>
+      <button type="button" className="assignment-bar__summary" onClick={() => show('tests')}>
+        <b>{choice.assignment.title}:</b> {summary}
+      </button>
+      {isRunning && (
+        <progress aria-label={t('assignment.progress')} value={finished} max={run.results.length} />
+      )}
+    </div>
+  );
+}

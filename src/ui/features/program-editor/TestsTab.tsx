@@ -1,0 +1,131 @@
+/** The editor's Tests tab: each test with its result, and for a failed test, its run and the steps that led to the failure. */
+import { Check, Circle, Hourglass, X } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useEffect, useRef } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import type { AssignmentTest, TestFailure } from '../../../assignments/types';
+import { Button } from '../../components/Button';
+import { Markdown } from '../../components/Markdown';
+import { useApp, useSessionTick } from '../../state/context/appContext';
+import { StepList } from '../counterexample/ViolationPanel';
+import { assignmentStore } from './assignmentStore';
+import { openFailure, openedFailureStore, replayFailure } from './openFailure';
+import type { TestRun } from './testRunStore';
+import { useTestRun } from './useTestRun';
+
+const ICONS = { passed: Check, failed: X, running: Hourglass, waiting: Circle } as const;
+
+interface TabProps {
+  /** Collapses the editor on a phone, where it covers the cluster. */
+  readonly onShowCluster: () => void;
+}
+
+interface FailureProps extends TabProps {
+  readonly failure: TestFailure;
+  readonly run: TestRun;
+}
+
+function FailureDetails({ failure, run, onShowCluster }: FailureProps): ReactNode {
+  const { t } = useTranslation();
+  const app = useApp();
+  const { isOutdated } = useTestRun();
+  useSessionTick();
+  const { opened } = useStore(openedFailureStore);
+  const isOpen = opened?.failure === failure && opened.revision === app.session.revision;
+  const renderButton = (label: string, open: () => Promise<boolean>): ReactNode => (
+    <Button
+      className="button--outlined"
+      label={label}
+      onPress={() => void open().then((hasOpened) => hasOpened && onShowCluster())}
+    >
+      {label}
+    </Button>
+  );
+  return (
+    <div className="tests__failure">
+      <dl>
+        <dt>{t('assignment.expected')}</dt>
+        <dd>
+          <Markdown text={failure.expected} />
+        </dd>
+        <dt>{t('assignment.actual')}</dt>
+        <dd>{failure.actual}</dd>
+      </dl>
+      {failure.scenario !== null && (
+        <div className="assignment__row">
+          {renderButton(t('assignment.showRun'), () => openFailure(app, failure, run))}
+          {isOutdated && renderButton(t('assignment.replay'), () => replayFailure(app, failure))}
+        </div>
+      )}
+      {isOpen && opened.explanation !== null && (
+        <div className="violation">
+          <h3>{t('assignment.steps')}</h3>
+          <StepList {...opened.explanation} />
+        </div>
+      )}
+    </div>
+  );
+}
+
+interface RowProps extends TabProps {
+  readonly test: AssignmentTest;
+  readonly run: TestRun | null;
+  readonly index: number;
+}
+
+function TestRow({ test, run, index, onShowCluster }: RowProps): ReactNode {
+  const { t } = useTranslation();
+  const result = run?.results[index] ?? 'waiting';
+  const status = typeof result === 'string' ? result : result.passed ? 'passed' : 'failed';
+  const Icon = ICONS[status];
+  return (
+    <li data-status={status}>
+      <p className="tests__heading">
+        <span className="tests__status">
+          <Icon size={16} aria-hidden /> {t(`assignment.status.${status}`)}
+        </span>{' '}
+        <span>
+          <b>{test.name}</b> <span className="tests__about">{test.about}</span>
+        </span>
+      </p>
+      {run !== null && typeof result !== 'string' && !result.passed && (
+        <FailureDetails failure={result} run={run} onShowCluster={onShowCluster} />
+      )}
+    </li>
+  );
+}
+
+export function TestsTab({ onShowCluster }: TabProps): ReactNode {
+  const { t } = useTranslation();
+  const { choice } = useStore(assignmentStore);
+  const { run, isOutdated, summary } = useTestRun();
+  const list = useRef<HTMLOListElement>(null);
+  const isFinished = run?.isRunning === false;
+  useEffect(() => {
+    const failed =
+      list.current?.querySelector('li:has(.violation)') ??
+      list.current?.querySelector<HTMLElement>('[data-status="failed"]');
+    const panel = list.current?.closest('.editor__tab');
+    if (!isFinished || !failed || !panel) return;
+    panel.scrollTop += failed.getBoundingClientRect().top - panel.getBoundingClientRect().top;
+  }, [isFinished]);
+  if (choice === null) return <p className="editor__hint">{t('assignment.noTests')}</p>;
+  return (
+    <div className="assignment">
+      {/* The count changes too often to be announced. The bar shows it. */}
+      <p className="visually-hidden" role="status">
+        {isFinished && !isOutdated && summary}
+      </p>
+      {isOutdated && <p className="tests__outdated">{t('assignment.outdated')}</p>}
+      {run?.error != null && (
+        <p className="assignment__problems">{t('assignment.error', { why: run.error })}</p>
+      )}
+      <ol ref={list} className="tests" aria-label={t('editor.tab.tests')}>
+        {choice.assignment.tests.map((test, index) => (
+          <TestRow key={index} {...{ test, run, index, onShowCluster }} />
+        ))}
+      </ol>
+    </div>
+  );
+}

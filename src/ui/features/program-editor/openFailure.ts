@@ -1,0 +1,62 @@
+/** Opens the run of a failed test, and finds the steps that led to the failure. */
+import { createStore } from 'zustand/vanilla';
+import { isAssignmentProperty } from '../../../assignments/assignmentProperties';
+import type { TestFailure } from '../../../assignments/types';
+import { listViolationSteps } from '../../../narration/violationSteps';
+import type { Session } from '../../../session/types';
+import type { App } from '../../state/context/appContext';
+import { approveProgram } from '../../state/programs/approvedPrograms';
+import { findExplainedViolation } from '../counterexample/findExplainedViolation';
+import type { Explanation } from '../counterexample/ViolationPanel';
+import { draftStore, updateDraft } from './draftStore';
+import { runDraft } from './runDraft';
+import type { TestRun } from './testRunStore';
+
+interface OpenedFailure {
+  readonly failure: TestFailure;
+  /** The steps apply only until the user changes the run. */
+  readonly revision: number;
+  readonly explanation: Explanation | null;
+}
+
+export const openedFailureStore = createStore<{ readonly opened: OpenedFailure | null }>(() => ({
+  opened: null,
+}));
+
+/** Only a violated property has steps. A missed deadline or a program error has none. */
+function explainFailure(session: Session, failure: TestFailure): Explanation | null {
+  const { property, event, atMs, actual } = failure;
+  if (property === null || event === null || atMs === null) return null;
+  // The page's run does not check an assignment's own properties. Each is violated by one node's step.
+  const node = isAssignmentProperty(property) ? session.step(event).node : null;
+  const violation =
+    node === null
+      ? findExplainedViolation(session, property)
+      : { event, atMs, explanation: actual.replace(/\.$/, ''), nodes: [node] };
+  if (violation === null) return null;
+  const steps = listViolationSteps(session, { ...violation, why: violation.explanation });
+  return { violation, steps };
+}
+
+/** Resolves to false if the run could not be opened, which a notice then explains. */
+export async function openFailure(app: App, failure: TestFailure, run: TestRun): Promise<boolean> {
+  const { session, runAccess } = app;
+  if (failure.scenario === null) return false;
+  // Without its view settings, the run does not open the explanation panel, which would hide the tests.
+  const { view, ...scenario } = failure.scenario;
+  approveProgram(run.source);
+  // Keeps the editor on this draft, even if its code has changed since the tests.
+  if (draftStore.getState().draft.id === run.draftId) updateDraft({ ranSource: run.source });
+  const position = { event: view?.at ?? 0, us: Math.round((failure.atMs ?? 0) * 1000) };
+  if (!(await runAccess.openAtPosition(scenario, position, 'push'))) return false;
+  const explanation = explainFailure(session, failure);
+  openedFailureStore.setState({ opened: { failure, revision: session.revision, explanation } });
+  return true;
+}
+
+/** Plays the failed test's faults from the start, with the code that is now in the editor. */
+export async function replayFailure(app: App, failure: TestFailure): Promise<boolean> {
+  if (failure.scenario === null) return false;
+  const { view: _view, ...scenario } = failure.scenario;
+  return runDraft(app, scenario);
+}

@@ -1,0 +1,78 @@
+/** Runs an assignment's tests in web workers under the watchdog, and holds their results. */
+import { createStore } from 'zustand/vanilla';
+import { failWithoutRun } from '../../../assignments/testResults';
+import type { TestJob, TestResult } from '../../../assignments/types';
+import { ProgramError } from '../../../lib/programError';
+import { createDedicatedWorkers } from '../experiments/workerPool';
+import { assignmentStore } from './assignmentStore';
+import type { AssignmentChoice } from './assignmentStore';
+import { draftStore } from './draftStore';
+
+export interface TestRun {
+  readonly choice: AssignmentChoice;
+  readonly draftId: string;
+  /** The code that was tested. */
+  readonly source: string;
+  /** One entry for each of the assignment's tests. */
+  readonly results: readonly (TestResult | 'running' | 'waiting')[];
+  readonly isRunning: boolean;
+  /** Why the tests could not run, if the program is not at fault. */
+  readonly error: string | null;
+}
+
+export const testRunStore = createStore<{ readonly run: TestRun | null }>(() => ({ run: null }));
+
+let stopWorkers = (): void => undefined;
+
+function updateRun(change: (run: TestRun) => Partial<TestRun>): void {
+  testRunStore.setState(({ run }) => ({ run: run && { ...run, ...change(run) } }));
+}
+
+/** Keeps the results so far. */
+export function stopTests(): void {
+  stopWorkers();
+  updateRun(({ results }) => ({
+    isRunning: false,
+    results: results.map((result) => (result === 'running' ? 'waiting' : result)),
+  }));
+}
+
+/** Calling this is the user's consent to run the draft. */
+export function runTests(choice: AssignmentChoice): void {
+  stopWorkers();
+  const workers = createDedicatedWorkers();
+  stopWorkers = () => workers.stop();
+  const { assignment } = choice;
+  const { id: draftId, source } = draftStore.getState().draft;
+  const results = assignment.tests.map(() => 'waiting' as const);
+  testRunStore.setState({
+    run: { choice, draftId, source, results, isRunning: true, error: null },
+  });
+  const report = (test: number, result: TestResult | 'running'): void =>
+    updateRun((run) => ({ results: run.results.with(test, result) }));
+
+  const queue = [...assignment.tests.entries()];
+  const work = async (worker: number): Promise<void> => {
+    for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
+      const [test, { name }] = next;
+      report(test, 'running');
+      const job: TestJob = { assignment, program: source, test };
+      try {
+        report(test, await workers.run<TestResult>(worker, 'assignmentTest', job));
+      } catch (error) {
+        if (error instanceof ProgramError) report(test, failWithoutRun(name, error.details));
+        else updateRun(() => ({ error: (error as Error).message }));
+        // A program that hangs would keep each remaining test waiting for the watchdog too.
+        return stopTests();
+      }
+    }
+    if (testRunStore.getState().run?.results.includes('running') === false) stopTests();
+  };
+  for (let worker = 0; worker < Math.min(workers.count, results.length); worker++)
+    void work(worker);
+}
+
+// Without their assignment, running tests would have no Cancel button.
+assignmentStore.subscribe(({ choice }) => {
+  if (choice?.reference !== testRunStore.getState().run?.choice.reference) stopTests();
+});
