@@ -7,6 +7,7 @@ import { useStore } from 'zustand';
 import type { AssignmentTest, TestFailure } from '../../../assignments/types';
 import { Button } from '../../components/Button';
 import { Markdown } from '../../components/Markdown';
+import { isSmallPage } from '../../lib/pageWidth';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { StepList } from '../counterexample/ViolationPanel';
 import { assignmentStore } from './assignmentStore';
@@ -33,17 +34,22 @@ function FailureDetails({ failure, run, onShowCluster }: FailureProps): ReactNod
   useSessionTick();
   const { opened } = useStore(openedFailureStore);
   const isOpen = opened?.failure === failure && opened.revision === app.session.revision;
+  const showCluster = (): void => {
+    onShowCluster();
+    // On a phone, the pressed button is now hidden. The summary leads back to it.
+    if (isSmallPage()) document.querySelector<HTMLElement>('.assignment-bar__summary')?.focus();
+  };
   const renderButton = (label: string, open: () => Promise<boolean>): ReactNode => (
     <Button
       className="button--outlined"
       label={label}
-      onPress={() => void open().then((hasOpened) => hasOpened && onShowCluster())}
+      onPress={() => void open().then((hasOpened) => hasOpened && showCluster())}
     >
       {label}
     </Button>
   );
   return (
-    <div className="tests__failure">
+    <div className="tests__failure" data-open={isOpen}>
       <dl>
         <dt>{t('assignment.expected')}</dt>
         <dd>
@@ -102,14 +108,18 @@ export function TestsTab({ onShowCluster }: TabProps): ReactNode {
   const { run, isOutdated, summary } = useTestRun();
   const list = useRef<HTMLOListElement>(null);
   const isFinished = run?.isRunning === false;
+  const { opened } = useStore(openedFailureStore);
+  // Scrolls to the open failure, or else to the first failure.
   useEffect(() => {
-    const failed =
-      list.current?.querySelector('li:has(.violation)') ??
-      list.current?.querySelector<HTMLElement>('[data-status="failed"]');
-    const panel = list.current?.closest('.editor__tab');
-    if (!isFinished || !failed || !panel) return;
-    panel.scrollTop += failed.getBoundingClientRect().top - panel.getBoundingClientRect().top;
-  }, [isFinished]);
+    const find = (selector: string) => list.current?.querySelector(selector);
+    const target =
+      find('[data-open="true"]:has(.violation)') ??
+      find('li:has([data-open="true"])') ??
+      find('[data-status="failed"]');
+    const panel = target?.closest('.editor__tab');
+    if (!target || !panel || (!isFinished && opened === null)) return;
+    panel.scrollTop += target.getBoundingClientRect().top - panel.getBoundingClientRect().top;
+  }, [isFinished, opened]);
   if (choice === null) return <p className="editor__hint">{t('assignment.noTests')}</p>;
   return (
     <div className="assignment">

@@ -8,7 +8,7 @@ import type { App } from '../../state/context/appContext';
 import { approveProgram } from '../../state/programs/approvedPrograms';
 import { findExplainedViolation } from '../counterexample/findExplainedViolation';
 import type { Explanation } from '../counterexample/ViolationPanel';
-import { draftStore, updateDraft } from './draftStore';
+import { draftStore, listDrafts, selectDraft, updateDraft } from './draftStore';
 import { runDraft } from './runDraft';
 import type { TestRun } from './testRunStore';
 
@@ -39,14 +39,20 @@ function explainFailure(session: Session, failure: TestFailure): Explanation | n
 }
 
 /** Resolves to false if the run could not be opened, which a notice then explains. */
-export async function openFailure(app: App, failure: TestFailure, run: TestRun): Promise<boolean> {
+export async function openFailure(
+  app: App,
+  failure: TestFailure,
+  { draft }: TestRun,
+): Promise<boolean> {
   const { session, runAccess } = app;
   if (failure.scenario === null) return false;
   // Without its view settings, the run does not open the explanation panel, which would hide the tests.
   const { view, ...scenario } = failure.scenario;
-  approveProgram(run.source);
-  // Keeps the editor on this draft, even if its code has changed since the tests.
-  if (draftStore.getState().draft.id === run.draftId) updateDraft({ ranSource: run.source });
+  approveProgram(draft.source);
+  // Keeps the editor on the tested draft, even if its code has changed since the tests.
+  if (draftStore.getState().draft.id !== draft.id)
+    selectDraft(listDrafts().find(({ id }) => id === draft.id) ?? draft);
+  updateDraft({ ranSource: draft.source });
   const position = { event: view?.at ?? 0, us: Math.round((failure.atMs ?? 0) * 1000) };
   if (!(await runAccess.openAtPosition(scenario, position, 'push'))) return false;
   const explanation = explainFailure(session, failure);

@@ -8,6 +8,7 @@ import type { App } from '../../state/context/appContext';
 import { approveProgram } from '../../state/programs/approvedPrograms';
 import { tryProgram } from '../../state/programs/tryProgram';
 import { showNotice } from '../../state/stores/noticeStore';
+import { selectAssignment } from './assignmentStore';
 import { buildAssignmentScenario } from './buildAssignmentScenario';
 import { buildProgramScenario } from './buildProgramScenario';
 import { draftStore, listDrafts, openSource, selectDraft, updateDraft } from './draftStore';
@@ -111,7 +112,10 @@ export function followProgram(program: string | undefined): void {
     ({ id, source, ranSource }) =>
       id === draftIds.get(program) || source === program || ranSource === program,
   );
-  if (found === undefined) openSource(SHARED_NAME, program);
-  else if (found !== draftStore.getState().draft) selectDraft(found);
+  if (found === undefined) {
+    // Run must keep the scenario that came with this program.
+    selectAssignment(null);
+    openSource(SHARED_NAME, program);
+  } else if (found !== draftStore.getState().draft) selectDraft(found);
   draftIds.set(program, draftStore.getState().draft.id);
 }

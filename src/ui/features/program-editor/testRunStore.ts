@@ -6,13 +6,13 @@ import { ProgramError } from '../../../lib/programError';
 import { createDedicatedWorkers } from '../experiments/workerPool';
 import { assignmentStore } from './assignmentStore';
 import type { AssignmentChoice } from './assignmentStore';
+import type { Draft } from './draftStorage';
 import { draftStore } from './draftStore';
 
 export interface TestRun {
   readonly choice: AssignmentChoice;
-  readonly draftId: string;
-  /** The code that was tested. */
-  readonly source: string;
+  /** The draft as it was tested. */
+  readonly draft: Draft;
   /** One entry for each of the assignment's tests. */
   readonly results: readonly (TestResult | 'running' | 'waiting')[];
   readonly isRunning: boolean;
@@ -43,10 +43,10 @@ export function runTests(choice: AssignmentChoice): void {
   const workers = createDedicatedWorkers();
   stopWorkers = () => workers.stop();
   const { assignment } = choice;
-  const { id: draftId, source } = draftStore.getState().draft;
+  const { draft } = draftStore.getState();
   const results = assignment.tests.map(() => 'waiting' as const);
   testRunStore.setState({
-    run: { choice, draftId, source, results, isRunning: true, error: null },
+    run: { choice, draft, results, isRunning: true, error: null },
   });
   const report = (test: number, result: TestResult | 'running'): void =>
     updateRun((run) => ({ results: run.results.with(test, result) }));
@@ -56,7 +56,7 @@ export function runTests(choice: AssignmentChoice): void {
     for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
       const [test, { name }] = next;
       report(test, 'running');
-      const job: TestJob = { assignment, program: source, test };
+      const job: TestJob = { assignment, program: draft.source, test };
       try {
         report(test, await workers.run<TestResult>(worker, 'assignmentTest', job));
       } catch (error) {

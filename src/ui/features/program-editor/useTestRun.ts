@@ -17,7 +17,7 @@ export function useTestRun(): ShownTestRun {
   const { t } = useTranslation();
   const { choice } = useStore(assignmentStore);
   const { run } = useStore(testRunStore);
-  const isOutdated = useStore(draftStore, ({ draft }) => draft.source !== run?.source);
+  const isOutdated = useStore(draftStore, ({ draft }) => draft.source !== run?.draft.source);
   if (run === null || run.choice.reference !== choice?.reference)
     return { run: null, finished: 0, isOutdated: false, summary: t('assignment.summary.none') };
   const results = run.results.filter((result) => typeof result !== 'string');
