@@ -128,7 +128,7 @@ export function TestsTab({ onShowCluster }: TabProps): ReactNode {
         {isFinished && !isOutdated && summary}
       </p>
       {isOutdated && <p className="tests__outdated">{t('assignment.outdated')}</p>}
-      {run?.error != null && (
+      {run !== null && run.error !== null && (
         <p className="assignment__problems">{t('assignment.error', { why: run.error })}</p>
       )}
       <ol ref={list} className="tests" aria-label={t('editor.tab.tests')}>
