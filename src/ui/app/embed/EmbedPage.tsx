@@ -180,7 +180,16 @@ function ProgramNotice(): ReactNode {
       <title>{t('frame.program')}</title>
       <h1>{t('frame.program')}</h1>
       <p>{t('frame.programHint')}</p>
-      {parsed.ok && <FullPageLink link={() => parsed.value.link} />}
+      {parsed.ok && (
+        <a
+          className="button button--strong"
+          href={getFullPageUrl(parsed.value.link)}
+          target="_blank"
+          rel="noopener"
+        >
+          {t('frame.whole')}
+        </a>
+      )}
     </main>
   );
 }

@@ -80,10 +80,10 @@ export function ViolationPanel(): ReactNode {
 /** Says what happened, and whether a bug or a broken assumption made it possible. */
 function Summary({ violation }: { readonly violation: FoundViolation }): ReactNode {
   const { t } = useTranslation();
-  const { id, workload, bug } = useApp().session.algorithm;
+  const { algorithm } = useApp().session;
+  const { bug } = algorithm;
   const { property, verdict, assumption, explanation } = violation;
-  const { assumes = '' } =
-    getLoadedProperties(id, workload?.id).find((one) => one.id === property) ?? {};
+  const { assumes = '' } = getLoadedProperties(algorithm).find((one) => one.id === property) ?? {};
   const cause = verdict === 'lesson' ? 'expected' : bug === undefined ? 'unexpected' : 'bug';
   const rules = bug?.rules ?? [];
   return (

@@ -2,8 +2,8 @@
 import { createStore } from 'zustand/vanilla';
 import { ProgramError } from '../../../lib/programError';
 import type { ProgramErrorDetails } from '../../../lib/programError';
-import { applyProgramPolicy } from '../../../scenario/programPolicy';
 import type { Result, Scenario } from '../../../scenario/types';
+import { loadProgramWithWorkload } from '../../../scenario/loadWorkload';
 import type { App } from '../../state/context/appContext';
 import { approveProgram } from '../../state/programs/approvedPrograms';
 import { tryProgram } from '../../state/programs/tryProgram';
@@ -47,7 +47,9 @@ async function openRun(
   // Options describe one program, so they apply only to later versions of it.
   const options = findDraftId(open.program) === draftIds.get(source) ? programOptions : undefined;
   approveProgram(source);
-  const algorithm = unwrap(await applyProgramPolicy(source, options));
+  // Like any change of algorithm, the first run of a program removes the workload.
+  const workload = open.program === undefined ? undefined : open.workload?.kind;
+  const algorithm = unwrap(await loadProgramWithWorkload(source, options, workload));
   const built = buildProgramScenario(
     {
       scenario: { ...open, ...(options && { programOptions: options }) },
@@ -90,7 +92,7 @@ export async function runDraft(app: App, setup?: Scenario): Promise<boolean> {
         ? thrown.details
         : { message: (thrown as Error).message, hint: '' };
     runStore.setState({ failure: { source, error } });
-    // The editor's error report is not a live region, so screen readers need this.
+    // The error report is not a live region, so screen readers need a notice.
     showNotice({ key: 'editor.notStarted', values: {}, tone: 'info', way: null });
     return false;
   } finally {
