@@ -74,7 +74,7 @@ test('each bad program gives a clear error, and its text stays', LONG, async ({ 
   const ping = "node.broadcast('Ping');";
   const cases: readonly (readonly [string, RegExp])[] = [
     [createProgram('for (;;);'), /^Line [23]\b.*endless loop/],
-    [createProgram('const f = () => 1 + f(); f();'), /^Line 3\b.*recursi/],
+    [createProgram('const f = () => 1 + f(); f();'), /^Line 3\b.*call stack overflowed/],
     [createProgram('for (const a = []; ; ) a.push(new ArrayBuffer(1e6));'), /^Line [23]\b.*memory/],
     [createProgram(ping, ping), /^Line 5\b.*messages and timeouts within/],
     [createProgram('state.votes = new Set();'), /^Line 2\b.*state\.votes.*Set/],
