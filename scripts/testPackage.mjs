@@ -112,6 +112,12 @@ export default {
   const { code, output } = await runCommand(command, ['run', 'election.ts'], { cwd: folder });
   assert.equal(code, 16);
   assert.match(output, /Line 4, in onStart on n1: The program was stopped/);
+  // The library starts its worker thread from the CLI's bundle.
+  const script = `import { testProgram } from 'conclave';
+const { tests } = await testProgram('export default { init: () => ({ leader: null }), onStart() {}, onMessage: {} }', 'ring');
+console.log(tests[0].actual);`;
+  const tested = await runNode(['--input-type=module', '-e', script], { cwd: folder });
+  assert.match(tested.output, /n1 has no leader/);
 }
 
 /**

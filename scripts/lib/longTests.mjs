@@ -3,6 +3,8 @@ export const LONG_TESTS = [
   'scripts/scriptErrors.test.ts',
   'scripts/docs.test.ts',
   'scripts/compareEngines.test.ts',
+  'scripts/testSubcommand.test.ts',
+  'src/assignments/runAssignment.test.ts',
   'src/programs/programErrors.test.ts',
   'src/assignments/tutorial.test.ts',
   'src/algorithms/conformance.test.ts',

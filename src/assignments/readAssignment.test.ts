@@ -1,0 +1,38 @@
+/** Tests the validation of assignment files. */
+import { expect, it } from 'vitest';
+import { ASSIGNMENT_IDS, findAssignment, findAssignmentDocument } from './assignmentCatalog';
+import { readAssignment } from './readAssignment';
+
+it.each(ASSIGNMENT_IDS)(
+  '%s is valid, stays the same when read again, and ends with the search',
+  (id) => {
+    const assignment = findAssignment(id);
+    expect(readAssignment(assignment)).toEqual({ ok: true, value: assignment });
+    expect(assignment?.tests.at(-1)).toHaveProperty('search');
+  },
+);
+
+const withStep = (step: object): object => ({
+  tests: [{ name: 'a', steps: [{ expect: 'leader' }, step] }],
+});
+const search = { name: 'a', search: {} };
+
+it.each([
+  [{ v: 2 }, 'v'],
+  [{ fault: [] }, 'fault'],
+  [{ properties: ['oneLeader'] }, 'properties[0]'],
+  [{ scenario: { nodes: 0 } }, 'scenario.nodes'],
+  [{ scenario: { network: { los: 1 } } }, 'scenario.network.los'],
+  [{ tests: [search, search] }, 'tests[1].name'],
+  [withStep({}), 'tests[0].steps[1]'],
+  [withStep({ do: 'wait' }), 'tests[0].steps[1]'],
+  [withStep({ do: 'crash', node: 'n9' }), 'tests[0].steps[1].node'],
+  [withStep({ do: 'heal', atMs: 5 }), 'tests[0].steps[1].atMs'],
+  [
+    withStep({ expect: { figure: 'mesages', atMost: 1 }, forMs: 1, text: 'a' }),
+    'tests[0].steps[1].expect',
+  ],
+])('rejects %j at %s', (change, path) => {
+  const read = readAssignment({ ...findAssignmentDocument('bully'), ...change });
+  expect(read).toMatchObject({ ok: false, problems: [{ path }] });
+});

@@ -1,0 +1,75 @@
+/** Tests that the built-in assignments accept correct solutions and catch planted bugs. */
+import { expect, it } from 'vitest';
+import { PROGRAM_EXAMPLES } from '../programs/examples';
+import { runProgram } from '../programs/testing/runProgram';
+import { findAssignment } from './assignmentCatalog';
+import { runAssignment, runAssignmentTest } from './runAssignment';
+import { CORRECT_SOLUTIONS, PLANTED_BUGS } from './testing/sampleSolutions';
+import type { Assignment, TestResult } from './types';
+
+const TIMEOUT_MS = 60_000;
+
+function runTest(id: string, name: string, program: string): Promise<TestResult> {
+  const assignment = findAssignment(id) as Assignment;
+  const test = assignment.tests.findIndex((one) => one.name === name);
+  return runAssignmentTest({ assignment, program, test });
+}
+
+it.each(CORRECT_SOLUTIONS)(
+  '%s accepts %s',
+  async (id, _name, program) => {
+    const assignment = findAssignment(id) as Assignment;
+    // Fewer runs keep this fast. `npm run bench assignments` runs the examples in full.
+    const tests = assignment.tests.map((test) =>
+      'search' in test ? { ...test, search: { runs: 12 } } : { ...test, seeds: 1 },
+    );
+    const report = await runAssignment({ ...assignment, tests }, program);
+    expect(report.tests.filter(({ passed }) => !passed)).toEqual([]);
+  },
+  TIMEOUT_MS,
+);
+
+it.each(PLANTED_BUGS)(
+  '%s catches: %s',
+  async (id, _name, test, text, program) => {
+    expect(await runTest(id, test, program)).toMatchObject({
+      passed: false,
+      actual: expect.stringContaining(text),
+      link: expect.stringMatching(/^#s=/),
+      programError: null,
+    });
+  },
+  TIMEOUT_MS,
+);
+
+it(
+  'gives the same failure every time, with a shrunk scenario that replays it',
+  async () => {
+    const program = PROGRAM_EXAMPLES['raft-election'].replace(', votedFor: state.votedFor }', ' }');
+    const result = await runTest('raft-election', 'Votes survive a restart', program);
+    expect(await runTest('raft-election', 'Votes survive a restart', program)).toEqual(result);
+    if (result.passed || result.scenario === null)
+      throw new Error('Expected a failure with a scenario');
+    expect(result.scenario.commands?.length).toBeLessThanOrEqual(4);
+    const { facts } = await runProgram(program, result.scenario);
+    const wins = facts.filter((fact) => fact.fact === 'belief' && fact.leader === fact.node);
+    expect(wins[1]).toMatchObject({ event: result.event, attempt: 1 });
+  },
+  TIMEOUT_MS,
+);
+
+it(
+  'reports errors in a program as failed tests, with their lines',
+  async () => {
+    const program = PROGRAM_EXAMPLES.bully.replace("node.send(from, 'OK');", 'state.a.b = 1;');
+    expect(await runTest('bully', 'Initial election', program)).toMatchObject({
+      programError: { kind: 'exception', line: 25, handler: 'onMessage.ELECTION' },
+      link: expect.stringMatching(/^#s=/),
+    });
+    expect(await runTest('bully', 'Initial election', '\nexport default {{')).toMatchObject({
+      programError: { kind: 'syntax', line: 2 },
+      scenario: null,
+    });
+  },
+  TIMEOUT_MS,
+);

@@ -1,0 +1,370 @@
+/** Correct solutions that differ from the examples, and programs with one planted bug each. */
+import { PROGRAM_EXAMPLES } from '../../programs/examples';
+
+const { 'chang-roberts': RING, bully: BULLY, 'raft-election': RAFT } = PROGRAM_EXAMPLES;
+
+/** Replaces every occurrence of each text. Throws if one is missing, so that no sample silently stays unchanged. */
+function edit(source: string, ...changes: (readonly [from: string, to: string])[]): string {
+  return changes.reduce((text, [from, to]) => {
+    if (!text.includes(from)) throw new Error(`The program does not contain: ${from}`);
+    return text.replaceAll(from, to);
+  }, source);
+}
+
+const LE_LANN = `export default {
+  init: (node) => ({ leader: null, best: node.id }),
+  onStart: (s, node) => node.send(node.next, 'token', node.id),
+  onMessage: {
+    token(s, node, id) {
+      s.best = Math.max(s.best, id);
+      if (id === node.id) s.leader = s.best;
+      else node.send(node.next, 'token', id);
+    },
+  },
+};`;
+
+/** Its first timer does not mean "suspect the leader". */
+const BULLY_WITH_PINGS = `function elect(s, node) {
+  s.leader = null;
+  s.electing = true;
+  for (const timer of ['ping', 'silence']) node.cancelTimer(timer);
+  for (const id of node.peers) if (id > node.id) node.send(id, 'election');
+  node.setTimer('win', 60);
+}
+export default {
+  init: () => ({ leader: null, electing: false }),
+  onStart: elect,
+  onTimer: {
+    win(s, node) {
+      Object.assign(s, { leader: node.id, electing: false });
+      node.broadcast('victory');
+    },
+    ping(s, node) {
+      node.send(s.leader, 'ping');
+      node.setTimer('silence', 200);
+    },
+    silence: elect,
+  },
+  onMessage: {
+    election(s, node, m, from) {
+      node.send(from, s.leader === node.id ? 'victory' : 'alive');
+      if (!s.electing && s.leader !== node.id) elect(s, node);
+    },
+    alive(s, node) {
+      if (!s.electing) return;
+      node.cancelTimer('win');
+      node.setTimer('silence', 300);
+    },
+    victory(s, node, m, from) {
+      if (from < node.id) return elect(s, node);
+      Object.assign(s, { leader: from, electing: false });
+      for (const timer of ['win', 'silence']) node.cancelTimer(timer);
+      node.setTimer('ping', 1000);
+    },
+    ping(s, node, m, from) {
+      if (s.leader === node.id) node.send(from, 'pong');
+    },
+    pong(s, node, m, from) {
+      if (from !== s.leader) return;
+      node.cancelTimer('silence');
+      node.setTimer('ping', 1000);
+    },
+  },
+};`;
+
+/** Like etcd: one timer that ticks, PreVote, a sticky leader, and acknowledged heartbeats. */
+const RAFT_WITH_TICKS = `const save = (s, node) => node.persist([s.term, s.vote]);
+const rest = (s) => Object.assign(s, { idle: 0, patience: 10 + Math.floor(Math.random() * 10) });
+function observe(s, node, term) {
+  if (term <= s.term) return;
+  Object.assign(s, { term, vote: null, leader: null, phase: 'follow' });
+  save(s, node);
+}
+function campaign(s, node, phase) {
+  Object.assign(rest(s), { phase, leader: null, yes: { [node.id]: true } });
+  if (phase === 'vote') {
+    Object.assign(s, { term: s.term + 1, vote: node.id });
+    save(s, node);
+  }
+  node.broadcast('ask', { term: s.term, phase });
+}
+export default {
+  init: (node, [term, vote] = [0, null]) => rest({ term, vote, leader: null, phase: 'follow', yes: {} }),
+  onStart: (s, node) => node.setTimer('tick', 1, 100),
+  onTimer: {
+    tick(s, node) {
+      node.setTimer('tick', 100);
+      if (s.phase === 'lead') node.broadcast('append', { term: s.term });
+      else if (++s.idle >= s.patience) campaign(s, node, 'pre');
+    },
+  },
+  onMessage: {
+    ask(s, node, { term, phase }, from) {
+      observe(s, node, term);
+      const isFree = phase === 'pre' ? s.leader === null || s.idle >= 10 : (s.vote ?? from) === from;
+      const ok = term === s.term && isFree;
+      if (ok && phase === 'vote') {
+        rest(s).vote = from;
+        save(s, node);
+      }
+      node.send(from, 'reply', { term: s.term, phase, ok });
+    },
+    reply(s, node, { term, phase, ok }, from) {
+      observe(s, node, term);
+      if (!ok || term !== s.term || phase !== s.phase) return;
+      s.yes[from] = true;
+      if (Object.keys(s.yes).length <= node.all.length / 2) return;
+      if (phase === 'pre') campaign(s, node, 'vote');
+      else Object.assign(s, { phase: 'lead', leader: node.id, idle: 0 });
+    },
+    append(s, node, { term }, from) {
+      observe(s, node, term);
+      if (term === s.term) Object.assign(s, { phase: 'follow', leader: from, idle: 0 });
+      node.send(from, 'reply', { term: s.term, ok: false });
+    },
+  },
+};`;
+
+/** Like a solution to MIT's lab: a timer polls a deadline. */
+const RAFT_WITH_DEADLINE = edit(
+  RAFT,
+  [
+    "node.setTimer('election', 150, 300);",
+    '{ state.deadline = node.now + node.random(400, 800); };',
+  ],
+  [
+    'onStart: resetElectionTimer',
+    "onStart(state, node) { resetElectionTimer(state, node); node.setTimer('election', 1, 40); }",
+  ],
+  ["node.cancelTimer('election');", ''],
+  [
+    'election(state, node) {',
+    "election(state, node) {\nnode.setTimer('election', 40);\nif (state.role === 'leader' || node.now < state.deadline) return;",
+  ],
+);
+
+const withTimeouts = (election: string, heartbeat: number): string =>
+  edit(RAFT, ['150, 300', election], ["'heartbeat', 50", `'heartbeat', ${heartbeat}`]);
+
+const namingItself = (leader: string): string => `export default {
+  init: () => ({ leader: null, term: 1 }),
+  onStart(state, node) { state.leader = ${leader}; },
+  onMessage: {},
+};`;
+
+export const CORRECT_SOLUTIONS: readonly (readonly [
+  assignment: string,
+  name: string,
+  program: string,
+])[] = [
+  ['ring', 'the example', RING],
+  ['ring', "LeLann's algorithm", LE_LANN],
+  ['bully', 'the example', BULLY],
+  ['bully', 'pings', BULLY_WITH_PINGS],
+  ['raft-election', 'the example', RAFT],
+  ['raft-election', 'slow timeouts', withTimeouts('2000, 4000', 500)],
+  ['raft-election', 'fast timeouts', withTimeouts('50, 100', 10)],
+  ['raft-election', 'a polled deadline', RAFT_WITH_DEADLINE],
+  ['raft-election', 'ticks and PreVote', RAFT_WITH_TICKS],
+];
+
+const SEARCH = 'Counterexample search';
+
+/** Each bug with a test that it must fail, and a text from that failure. */
+export const PLANTED_BUGS: readonly (readonly [
+  assignment: string,
+  name: string,
+  test: string,
+  text: string,
+  program: string,
+])[] = [
+  [
+    'ring',
+    'names the highest of node.all',
+    'Three nodes',
+    'could have heard',
+    namingItself('Math.max(...node.all)'),
+  ],
+  [
+    'ring',
+    'broadcasts the result',
+    'IDs in any order',
+    'not its neighbor',
+    edit(RING, [
+      'state.leader = id;\n        node.send(node.next, ',
+      'state.leader = id;\n        node.broadcast(',
+    ]),
+  ],
+  [
+    'ring',
+    'elects the lowest ID',
+    'Three nodes',
+    'n3 follows n1',
+    edit(RING, ['id > node.id', 'id < node.id']),
+  ],
+  [
+    'ring',
+    'compares IDs as text',
+    'IDs in any order',
+    '24 follows 9',
+    edit(RING, ['id > node.id', 'String(id) > String(node.id)']),
+  ],
+  [
+    'ring',
+    'forwards every ID',
+    'Three nodes',
+    'changed its leader',
+    edit(RING, ['id > node.id', 'id !== node.id']),
+  ],
+  [
+    'ring',
+    'announces forever',
+    'The election ends',
+    'messages',
+    edit(RING, ['if (id === node.id) return;', '']),
+  ],
+  [
+    'bully',
+    'names the highest of node.all',
+    'The leader crashes',
+    'n4 follows n5',
+    namingItself('Math.max(...node.all)'),
+  ],
+  [
+    'bully',
+    'never answers',
+    'Initial election',
+    'although',
+    edit(BULLY, ["node.send(from, 'OK');", '']),
+  ],
+  [
+    'bully',
+    'waits forever after an answer',
+    'A crash during the election',
+    'has no leader',
+    edit(BULLY, [
+      "node.setTimer('leaderTimeout', 400);\n    },\n    COORDINATOR",
+      '},\n    COORDINATOR',
+    ]),
+  ],
+  [
+    'bully',
+    'never yields',
+    'The old leader returns',
+    'n4 leads',
+    edit(BULLY, ['from < node.id ||', "state.role === 'leader' || from < node.id ||"]),
+  ],
+  ['raft-election', 'a fixed leader', 'Initial election', 'n1', namingItself('node.all[0]')],
+  [
+    'raft-election',
+    'fixed election timeouts',
+    'Initial election',
+    'has no leader',
+    withTimeouts('200', 50),
+  ],
+  [
+    'raft-election',
+    'heartbeats that are too slow',
+    'Initial election',
+    'did not last',
+    withTimeouts('150, 300', 200),
+  ],
+  [
+    'raft-election',
+    'too many heartbeats',
+    'Message budget',
+    'messages',
+    withTimeouts('150, 300', 3),
+  ],
+  [
+    'raft-election',
+    'never changes the term',
+    'Re-election after a disconnect',
+    'term 0',
+    edit(RAFT, ['state.term + 1', 'state.term']),
+  ],
+  [
+    'raft-election',
+    'half is a majority',
+    'No leader without a quorum',
+    'could have voted',
+    edit(RAFT, ['* 2 <= node', '* 2 < node']),
+  ],
+  [
+    'raft-election',
+    'no step-down',
+    'Re-election after a disconnect',
+    'leads',
+    edit(
+      RAFT,
+      ['term <= state.term)', "term <= state.term || state.role === 'leader')"],
+      [
+        "state.role = 'follower';",
+        "if (state.role === 'leader') return;\nstate.role = 'follower';",
+      ],
+    ),
+  ],
+  [
+    'raft-election',
+    'accepts stale heartbeats',
+    SEARCH,
+    'had not won',
+    edit(RAFT, ['if (term < state.term) return', 'if (false) return']),
+  ],
+  [
+    'raft-election',
+    'persists nothing',
+    'Crashes and restarts',
+    'restarted in term 0',
+    edit(RAFT, ['...saved, ', '']),
+  ],
+  [
+    'raft-election',
+    'counts a duplicated vote twice',
+    'Duplicated messages',
+    'could have voted',
+    edit(RAFT, ['if (!state.votes.includes(voter)) ', '']),
+  ],
+  [
+    'raft-election',
+    'does not persist the vote',
+    SEARCH,
+    'both became the leader',
+    edit(RAFT, [', votedFor: state.votedFor }', ' }']),
+  ],
+  [
+    'raft-election',
+    'ticks and PreVote, without a persisted vote',
+    'Votes survive a restart',
+    'both became the leader',
+    edit(RAFT_WITH_TICKS, ['[s.term, s.vote]', '[s.term, null]']),
+  ],
+  [
+    'raft-election',
+    'votes twice',
+    SEARCH,
+    'both became the leader',
+    edit(RAFT, [' && (state.votedFor === null || state.votedFor === from)', '']),
+  ],
+  [
+    'raft-election',
+    'counts votes from old terms',
+    SEARCH,
+    'leader',
+    edit(RAFT, ['term === state.term && granted', 'granted']),
+  ],
+  [
+    'raft-election',
+    'counts refusals',
+    SEARCH,
+    'both became the leader',
+    edit(RAFT, ['term === state.term && granted', 'term === state.term']),
+  ],
+  [
+    'raft-election',
+    'does not vote for itself',
+    SEARCH,
+    'both became the leader',
+    edit(RAFT, ['votedFor: node.id', 'votedFor: null']),
+  ],
+];
