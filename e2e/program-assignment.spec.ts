@@ -41,6 +41,12 @@ test('a failed test opens its run, and passes after a fix', LONG, async ({ page 
   await expect(editor.panel.locator('.cm-handler').first()).toContainText('ELECTION(state');
   await expect(failed).toContainText('How did this happen?');
 
+  await write(createRing('state.missing.field;'));
+  await runTests.click();
+  await expect(summary).toContainText(/\d failed$/, { timeout: 30_000 });
+  await failed.getByRole('button', { name: 'Show the run' }).click();
+  await expect(editor.error).toContainText('Line 7');
+
   await write(createRing(''));
   await expect(summary).toContainText('outdated');
   await runTests.click();

@@ -1,5 +1,5 @@
 /** Loads a program under an assignment's rules, whatever the program declares, and measures its time scale. */
-import type { Algorithm, ElectionPropertyId } from '../engine/protocol';
+import type { Algorithm } from '../engine/protocol';
 import { loadProgram } from '../programs/loadProgram';
 import { loadProperties } from '../properties/registry';
 import { buildRunSpec } from '../scenario/buildRunSpec';
@@ -7,6 +7,7 @@ import { PROGRAM_ALGORITHM_ID } from '../scenario/programPolicy';
 import type { ProgramOptions, Result, Scenario } from '../scenario/types';
 import { validateScenario } from '../scenario/validateScenario';
 import { failWithProblem } from '../scenario/validationProblems';
+import { getProgramOptions } from './assignmentProgramOptions';
 import { createAssignmentProperty, isAssignmentProperty } from './assignmentProperties';
 import { playSteps } from './playSteps';
 import type { TestSubject } from './playSteps';
@@ -66,12 +67,7 @@ export async function prepareProgram(
     hasTerms: ids.includes('oneLeaderPerTerm'),
     highestIdWins: ids.includes('highestIdWins'),
   };
-  const generic = ids.filter((id): id is ElectionPropertyId => !isAssignmentProperty(id));
-  const options: ProgramOptions = {
-    properties: generic,
-    leadershipRule: rules.hasTerms ? 'majority' : 'component',
-    recovers: true,
-  };
+  const options: ProgramOptions = { ...getProgramOptions(assignment), recovers: true };
   const trial = await loadProgram(program, options);
   if (!trial.ok) return trial;
 
@@ -97,7 +93,9 @@ export async function prepareProgram(
   if (!loaded.ok) return loaded;
   const algorithm = withDetectionTime(loaded.value, timeoutMs);
   const properties = [
-    ...(await loadProperties(algorithm)).filter(({ id }) => generic.some((one) => one === id)),
+    ...(await loadProperties(algorithm)).filter(({ id }) =>
+      options.properties?.some((one) => one === id),
+    ),
     ...ids.filter(isAssignmentProperty).map((id) => createAssignmentProperty(id, timeoutMs * 1000)),
   ];
   const scenario = { ...checked.value, programOptions };

@@ -55,6 +55,11 @@ export async function openFailure(
   updateDraft({ ranSource: draft.source });
   const position = { event: view?.at ?? 0, us: Math.round((failure.atMs ?? 0) * 1000) };
   if (!(await runAccess.openAtPosition(scenario, position, 'push'))) return false;
+  if (failure.programError !== null) {
+    // The editor marks the error's line only once the run has reached it.
+    session.computeTo(position.us + 1, position.event + 1);
+    app.controls.changed('moved');
+  }
   const explanation = explainFailure(session, failure);
   openedFailureStore.setState({ opened: { failure, revision: session.revision, explanation } });
   return true;
