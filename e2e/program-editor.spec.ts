@@ -105,10 +105,10 @@ test.describe('with its own storage', SLOW, () => {
     for (const editor of [first, second]) {
       await new ConclavePage(editor.page).open();
       await editor.open();
-      if (editor === first) await editor.code.fill('// base');
+      if (editor === first) await editor.replaceCode('// base');
     }
-    await first.code.fill('// first tab');
-    await second.code.fill('// second tab');
+    await first.replaceCode('// first tab');
+    await second.replaceCode('// second tab');
     await first.chooseFromFileMenu('Example: Bully');
     await page.goto(`./${createLink('// shared')}`);
     await page.getByRole('button', { name: 'Edit without running' }).click();
@@ -133,7 +133,7 @@ test.describe('with its own storage', SLOW, () => {
     });
     const source = `// ${'long '.repeat(100)}end`;
     await editor.open();
-    await editor.code.fill(source);
+    await editor.replaceCode(source);
     await expect(editor.error).toContainText('cannot save your draft');
     page.on('dialog', (dialog) => void dialog.accept());
     await page.reload();

@@ -20,11 +20,16 @@ export class ProgramEditorPage {
     await expect(this.code).toBeVisible();
   }
 
+  /** Uses the keyboard, because `fill` selects the text behind CodeMirror's back. */
+  async replaceCode(source: string): Promise<void> {
+    await this.code.press('ControlOrMeta+a');
+    await this.page.keyboard.insertText(source);
+  }
+
   /** Replaces the code and runs it. */
   async run(source: string): Promise<void> {
     await expect(this.panel).not.toContainText('Starting…');
-    await this.code.press('ControlOrMeta+a');
-    await this.page.keyboard.insertText(source);
+    await this.replaceCode(source);
     await this.code.press('ControlOrMeta+Enter');
   }
 
