@@ -35,6 +35,8 @@ const APP_PACKAGES = [
   'zustand',
   'fflate',
   'd3',
+  '@codemirror',
+  '@lezer/highlight',
   'mediabunny',
   'gifenc',
   '@fontsource-variable',
@@ -63,6 +65,14 @@ const ALLOWED_IMPORTS = {
   scenario: {
     internal: [SHARED_TYPES, REGISTRY, ...modulePaths('engine', 'workloads', 'lib')],
     packages: ['zod', 'fflate', 'jsonc-parser'],
+  },
+  programs: {
+    internal: [SHARED_TYPES, ...modulePaths('engine', 'sdk', 'scenario', 'lib')],
+    packages: [
+      'quickjs-emscripten-core',
+      '@jitl/quickjs-singlefile-browser-release-sync',
+      'sucrase',
+    ],
   },
   session: {
     internal: [SHARED_TYPES, ...modulePaths('engine', 'scenario', 'properties', 'lib')],
@@ -114,12 +124,20 @@ const ALLOWED_IMPORTS = {
     internal: [SHARED_TYPES, REGISTRY, ...modulePaths('scenario', 'session', 'properties', 'lib')],
     packages: ['d3', 'htmlparser2'],
   },
+  assignments: {
+    internal: [
+      SHARED_TYPES,
+      ...modulePaths('programs', 'fuzz', 'lessons', 'session', 'scenario', 'properties', 'lib'),
+    ],
+    packages: [],
+  },
   ui: {
     internal: [
       SHARED_TYPES,
       REGISTRY,
       ...modulePaths('lib', 'workloads', 'properties', 'scenario', 'session', 'lab', 'narration'),
-      ...modulePaths('scene', 'render', 'export', 'lessons', 'i18n', 'styles'),
+      ...modulePaths('scene', 'render', 'export', 'lessons', 'i18n', 'styles', 'programs'),
+      ...modulePaths('assignments'),
       '^src/fuzz/search/',
     ],
     packages: null,
@@ -137,7 +155,8 @@ const ALLOWED_IMPORTS = {
         'properties',
         'workloads',
       ),
-      ...modulePaths('export', 'fuzz'),
+      ...modulePaths('export', 'fuzz', 'programs', 'assignments'),
+      '^src/lib/(programError|csvWriter)\\.ts$',
     ],
     packages: ['commander', 'uqr'],
   },
@@ -145,7 +164,7 @@ const ALLOWED_IMPORTS = {
 
 /** Tests of these modules set up complete runs, so they may import any module that does not need a DOM. */
 const HEADLESS_MODULES =
-  'sdk|algorithms|workloads|properties|scenario|session|lab|fuzz|narration|scene|lessons|cli|tests';
+  'sdk|algorithms|workloads|properties|scenario|programs|session|lab|fuzz|narration|scene|lessons|assignments|cli|tests';
 const HEADLESS_PATHS = [
   modulePath('lib'),
   modulePath('engine'),

@@ -13,6 +13,7 @@ export const LOOPBACK = '127.0.0.1';
 const APP_SOURCES = [
   'src',
   'public',
+  'docs/writing-an-algorithm.md',
   'index.html',
   'vite.config.ts',
   'scripts/lib/browserTargets.mjs',
@@ -27,6 +28,7 @@ const APP_SOURCES = [
 /** The inputs of the CLI and library bundles. */
 export const CLI_SOURCES = [
   'src',
+  'examples/programs',
   'package.json',
   'scripts/lib/bundle.mjs',
   'scripts/lib/licenses.mjs',

@@ -17,7 +17,7 @@ import { formatRunSummaryLines } from './formatRunSummaries';
 import { buildRunReport, formatAnswerLines } from './runReport';
 import type { RunReport } from './runReport';
 import { parseNumberOption } from './optionParsing';
-import { EXIT_CODES, createUsageError } from './exitCodesAndErrors';
+import { EXIT_CODES, createUsageError, formatProgramErrorLines } from './exitCodesAndErrors';
 import { verifyLinkReproducesRun } from './verifyLinkReproducesRun';
 import { loadScenarioInput } from './loadInput';
 import { writeLinesToFile } from './outputFiles';
@@ -53,6 +53,7 @@ function formatFindings(summary: RunReport, { deviations, ended }: Session): str
     lines.push(`Internal error at ${ended.us / 1000} ms: ${ended.detail}`);
   if (summary.bug !== undefined)
     lines.push(`Note: The bug ${summary.bug.id} is switched on, so violations are intended.`);
+  if (ended?.programError !== undefined) lines.push(...formatProgramErrorLines(ended.programError));
   for (const { id, verdict, why } of summary.properties) {
     if (verdict === 'bug' || verdict === 'stalled')
       lines.push(`Property ${id} was violated: ${why}`);
@@ -77,9 +78,9 @@ function* traceLines(session: Session): Generator<string> {
 export async function runScenarioCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const { given, options } = args;
   const [source = ''] = given;
-  const loaded = await loadScenarioInput(source, io);
+  const loaded = await loadScenarioInput(source, io, options);
   const scenario = applySeedAndEndTimeOptions(loaded, options);
-  await loadProperties(loaded.algorithm.id, loaded.algorithm.workload?.id);
+  await loadProperties(loaded.algorithm);
   const session = runToEnd(scenario, loaded.algorithm);
   if (options['trace'] !== undefined)
     await writeLinesToFile(options['trace'], traceLines(session), io);

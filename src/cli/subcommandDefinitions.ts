@@ -3,6 +3,9 @@ import { SEARCH_FAULTS } from '../fuzz/search/searchFaults';
 import { DEFAULT_SEARCH_RUNS } from '../fuzz/search/searchOptions';
 import { MAX_COMPARED_CLUSTERS } from '../scenario/limits';
 import type { CliArgs } from './optionParsing';
+import { ASSIGNMENT_IDS } from '../assignments/assignmentCatalog';
+import { runAssignmentCommand } from './assignmentSubcommand';
+import { runTestCommand } from './testSubcommand';
 import { runFuzzCheckCommand } from './fuzzCheckSubcommand';
 import { runFuzzCommand } from './fuzzSubcommand';
 import { runCompareCommand } from './compareSubcommand';
@@ -41,7 +44,7 @@ export interface Subcommand {
 
 const SCENARIO: CliParameterSpec = [
   '<scenario>',
-  'a scenario file, a library ID, a share link in quotes, or - for stdin',
+  'a scenario file, a program (.js, .mjs or .ts), a library ID, a share link in quotes, or - for stdin',
 ];
 const LESSON: CliParameterSpec = [
   '<lesson>',
@@ -51,6 +54,10 @@ const LESSON: CliParameterSpec = [
 export const REPORT_FORMAT_OPTION: CliParameterSpec = [
   '--format <format>',
   'json, or text for a readable summary (default: json)',
+];
+const NODES: CliParameterSpec = [
+  '--nodes <n>',
+  'for a program: the number of nodes, or their IDs, such as 3,17,5 (default: 5)',
 ];
 const SEED: CliParameterSpec = ['--seed <seed>', "use this seed instead of the scenario's seed"];
 const UNTIL: CliParameterSpec = [
@@ -90,6 +97,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       'Run a scenario once and report its leaders, elections, message counts and property checks.',
     arguments: [SCENARIO],
     options: [
+      NODES,
       SEED,
       UNTIL,
       ['--trace <file>', 'write every event to this file as newline-delimited JSON'],
@@ -99,6 +107,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       'run raft/split-vote --format text',
       'run examples/leader-crash.json --seed 7 --until 5000',
       'run examples/bully.json --trace trace.ndjson',
+      'run examples/programs/raft-election.js --nodes 5 --format text',
     ],
     perform: runScenarioCommand,
   },
@@ -110,6 +119,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       'Export the events of a run. By default, the text format covers the entire run, and the other formats cover one election.',
     arguments: [SCENARIO],
     options: [
+      NODES,
       [
         '--format <format>',
         'text (narrated log), mermaid (sequence diagram), shiviz (log with vector clocks) or ndjson (default: inferred from --out, or mermaid)',
@@ -137,6 +147,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       'Export the cluster view, the leader bar or the timeline as a standalone SVG image.',
     arguments: [SCENARIO],
     options: [
+      NODES,
       OUT,
       ['--what <view>', 'stage (cluster view), strip (leader bar) or timeline (default: stage)'],
       [
@@ -176,6 +187,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     description: 'Create a share link that replays a scenario in the browser.',
     arguments: [SCENARIO],
     options: [
+      NODES,
       ['--base <url>', 'the URL where Conclave is hosted (default: print only the #s= fragment)'],
       REPORT_FORMAT_OPTION,
     ],
@@ -192,7 +204,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     description:
       'Print the scenario for a share link or library ID as a file that you can edit. If the link points to an event, also verify that the run is reproduced up to that event.',
     arguments: [SCENARIO],
-    options: [REPORT_FORMAT_OPTION],
+    options: [NODES, REPORT_FORMAT_OPTION],
     examples: ['open raft/split-vote > split-vote.json', 'open raft/split-vote --format text'],
     perform: runDecodeLinkCommand,
   },
@@ -204,6 +216,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       'Run a scenario with many seeds and report percentiles for downtime, message counts and other metrics.',
     arguments: [SCENARIO],
     options: [
+      NODES,
       RUNS,
       FIRST_SEED,
       ELECTION,
@@ -233,7 +246,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
         `2 to ${MAX_COMPARED_CLUSTERS} scenario files, library IDs or share links`,
       ],
     ],
-    options: [RUNS, FIRST_SEED, VARY, JOBS, REPORT_FORMAT_OPTION],
+    options: [NODES, RUNS, FIRST_SEED, VARY, JOBS, REPORT_FORMAT_OPTION],
     examples: ['compare examples/leader-crash.json examples/bully.json --runs 50 --format text'],
     perform: runCompareCommand,
   },
@@ -244,6 +257,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     description: 'Run a scenario with many seeds for each value of one parameter.',
     arguments: [SCENARIO],
     options: [
+      NODES,
       [
         '--over <name=a,b,c>',
         'the parameter and its values: nodes, loss, an algorithm parameter, or workload.NAME (required)',
@@ -285,6 +299,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       "Search for a run that violates a property, using the scenario's algorithm and settings, and shrink that run to a few commands. The scenario's own faults are not used.",
     arguments: [SCENARIO],
     options: [
+      NODES,
       [
         '--property <id>',
         "the property to break, or any (default: the property that the scenario's bug breaks, or any)",
@@ -357,6 +372,36 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       'grade examples/lesson.json examples/answers.csv --out grades.csv',
     ],
     perform: runGradeAnswersCommand,
+  },
+  {
+    name: 'assignment',
+    group: TEACHING,
+    summary: "show a programming assignment's description or starter file",
+    description:
+      'Print an assignment as a file that you can edit. The text format shows its description and tests. Without an argument, list the built-in assignments.',
+    arguments: [['[assignment]', `${ASSIGNMENT_IDS.join(', ')}, or an assignment file`]],
+    options: [['--starter', 'print only the starter file'], REPORT_FORMAT_OPTION],
+    examples: ['assignment bully --format text', 'assignment bully --starter > bully.js'],
+    perform: runAssignmentCommand,
+  },
+  {
+    name: 'test',
+    group: TEACHING,
+    summary: 'test a program against an assignment, or grade a folder of them',
+    description:
+      "Run an assignment's tests on a program, and exit with 0 only if all pass. Given a folder with one file or subfolder per student, print one CSV row for each.",
+    arguments: [['<program>', 'a program, a folder of submissions, or - for stdin']],
+    options: [
+      ['--assignment <id>', `${ASSIGNMENT_IDS.join(', ')}, or an assignment file (required)`],
+      ['--base <url>', 'the URL where Conclave is hosted, which makes the links clickable'],
+      ['--out <file>', 'for a folder: write the grades to this CSV file'],
+      ['--file <name>', 'for a folder: the file to test if a subfolder has several programs'],
+      ['--shard <i/n>', 'for a folder: split the submissions into n ranges and grade only range i'],
+      JOBS,
+      REPORT_FORMAT_OPTION,
+    ],
+    examples: ['test examples/programs/chang-roberts.js --assignment ring --format text'],
+    perform: runTestCommand,
   },
   {
     name: 'list',

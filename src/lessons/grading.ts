@@ -197,7 +197,10 @@ function* gradeRun(
     ? MODIFIED_SCENARIO_MESSAGE
     : UNKNOWN_TASK_MESSAGE;
   const bug: unknown = Reflect.get(Object(link.document), 'bug');
-  const firstTask = sameAlgorithmTasks.find(({ scene }) => scene.algorithm.bug?.id === bug);
+  const firstTask = sameAlgorithmTasks.find(
+    ({ scene }) =>
+      scene.algorithm.bug?.id === bug && scene.algorithm.program === link.document['program'],
+  );
   if (firstTask === undefined) return createUngradedResult(mismatch);
   const { algorithm } = firstTask.scene;
   const isOtherVersion = hasDifferentVersions(made, algorithm);

@@ -1,7 +1,7 @@
 /** Loads what a counterexample search needs for a scenario. */
 import type { Algorithm } from '../../engine/protocol';
 import { loadProperties } from '../../properties/registry';
-import { loadAlgorithmWithWorkload } from '../../scenario/loadWorkload';
+import { loadAlgorithmWithWorkload, loadScenarioAlgorithm } from '../../scenario/loadWorkload';
 import type { Scenario } from '../../scenario/types';
 import type { SearchTarget } from './types';
 
@@ -11,10 +11,8 @@ export async function loadSearchTarget(
   loaded?: Algorithm,
 ): Promise<SearchTarget> {
   const kind = scenario.workload?.kind;
-  const algorithm =
-    loaded ?? (await loadAlgorithmWithWorkload(scenario.algorithm, kind, scenario.bug));
-  if (algorithm === null) throw new Error(`Unknown algorithm '${scenario.algorithm}'`);
-  const target = { scenario, algorithm, properties: await loadProperties(algorithm.id, kind) };
+  const algorithm = loaded ?? (await loadScenarioAlgorithm(scenario));
+  const target = { scenario, algorithm, properties: await loadProperties(algorithm) };
   if (algorithm.bug === undefined) return target;
   const correct = await loadAlgorithmWithWorkload(algorithm.id, kind);
   if (correct === null) throw new Error(`Unknown algorithm '${algorithm.id}'`);

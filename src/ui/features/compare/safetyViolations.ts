@@ -20,7 +20,7 @@ export function hasTwoEffectiveLeaders({ algorithm, world }: RunView): boolean {
  */
 export function findViolatedProperty(run: RunView): string | undefined {
   const { algorithm, playhead } = run;
-  const safety = getLoadedProperties(algorithm.id, algorithm.workload?.id)
+  const safety = getLoadedProperties(algorithm)
     .filter(({ kind, liveness }) => kind !== 'COUNT' && liveness !== true)
     .map(({ id }) => id)
     // A deliberate bug also trips internal checks, which are not announced.

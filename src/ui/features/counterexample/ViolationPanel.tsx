@@ -29,8 +29,8 @@ registerUiTranslations({ ...counterexampleTexts, ...whatIfTexts });
 
 const STEP_ICONS = { fault: Zap, bug: Bug } as const;
 
-interface Explanation {
-  readonly violation: FoundViolation;
+export interface Explanation<Violation = Pick<FoundViolation, 'event' | 'atMs' | 'explanation'>> {
+  readonly violation: Violation;
   readonly steps: readonly ViolationStep[];
 }
 
@@ -40,7 +40,10 @@ export function ViolationPanel(): ReactNode {
   const { session, stores } = app;
   useSessionTick();
   const property = useStore(stores.view, (state) => state.explained);
-  const [shown, setShown] = useState<{ revision: number; found: Explanation | null } | null>(null);
+  const [shown, setShown] = useState<{
+    revision: number;
+    found: Explanation<FoundViolation> | null;
+  } | null>(null);
   const { revision, scenario } = session;
   const firstScenario = useRef(scenario);
   useEffect(() => {
@@ -77,10 +80,10 @@ export function ViolationPanel(): ReactNode {
 /** Says what happened, and whether a bug or a broken assumption made it possible. */
 function Summary({ violation }: { readonly violation: FoundViolation }): ReactNode {
   const { t } = useTranslation();
-  const { id, workload, bug } = useApp().session.algorithm;
+  const { algorithm } = useApp().session;
+  const { bug } = algorithm;
   const { property, verdict, assumption, explanation } = violation;
-  const { assumes = '' } =
-    getLoadedProperties(id, workload?.id).find((one) => one.id === property) ?? {};
+  const { assumes = '' } = getLoadedProperties(algorithm).find((one) => one.id === property) ?? {};
   const cause = verdict === 'lesson' ? 'expected' : bug === undefined ? 'unexpected' : 'bug';
   const rules = bug?.rules ?? [];
   return (
@@ -97,7 +100,7 @@ function Summary({ violation }: { readonly violation: FoundViolation }): ReactNo
   );
 }
 
-function StepList({ violation, steps }: Explanation): ReactNode {
+export function StepList({ violation, steps }: Explanation): ReactNode {
   const { t, i18n } = useTranslation();
   const { session, controls } = useApp();
   const format = usePhraseFormatter(session.algorithm);

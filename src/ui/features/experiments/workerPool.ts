@@ -3,7 +3,9 @@
  * returned in job order. Stopping the pool returns the results so far.
  */
 import type { JobRunner } from '../../../lab/runBatchExperiment';
-import { getTrustedScriptUrl } from '../../lib/workers/trustedTypesPolicy';
+import { ProgramError } from '../../../lib/programError';
+import { startWatchedWorker as startWorker } from '../../lib/workers/watchedWorker';
+import type { JobWorker } from '../../lib/workers/watchedWorker';
 import type { WorkerResponse, WorkerRequest } from '../../lib/workers/worker';
 
 const WORKERS_MAX = 8;
@@ -18,10 +20,7 @@ export interface WorkerPool {
   stop(): void;
 }
 
-/** The subset of `Worker` that the pool uses, so that tests can supply a fake. */
-export type PoolWorker = Pick<Worker, 'postMessage' | 'terminate' | 'onmessage' | 'onerror'>;
-
-const startWorker = (): PoolWorker => new Worker(getTrustedScriptUrl('many'), { type: 'module' });
+export type PoolWorker = JobWorker;
 
 /** Leaves one core free for the page. */
 const getDefaultWorkerCount = (): number =>
@@ -104,7 +103,11 @@ export function createDedicatedWorkers(): DedicatedWorkers {
         const worker = (workers[index] ??= startWorker());
         worker.onerror = ({ message }) => reject(new Error(message || START_FAILURE));
         worker.onmessage = ({ data }: MessageEvent<WorkerResponse>) =>
-          'failed' in data ? reject(new Error(data.failed)) : resolve(data.answer as T);
+          'failed' in data
+            ? reject(
+                data.programError ? new ProgramError(data.programError) : new Error(data.failed),
+              )
+            : resolve(data.answer as T);
         worker.postMessage({ kind, job } satisfies WorkerRequest);
       }),
     stop: () => {

@@ -47,7 +47,7 @@ export function PropertyChecksPanel(): ReactNode {
   const isBugHidden = findings.some(({ id, breach }) => id === bug?.property && breach === null);
   const sections = buildPropertyResultSections(
     findings,
-    getLoadedProperties(algorithm.id, algorithm.workload?.id),
+    getLoadedProperties(algorithm),
     bug?.property,
   );
   const time = formatTime(session.frontier.us, i18n.language);

@@ -2,6 +2,7 @@
 import { loadAlgorithm } from '../../../algorithms/registry';
 import type { Algorithm } from '../../../engine/protocol';
 import { loadProperties } from '../../../properties/registry';
+import type { Scenario } from '../../../scenario/types';
 
 async function loadWithOptionalWorkload(
   id: string,
@@ -27,4 +28,9 @@ export async function loadAlgorithmWithProperties(
     loadProperties(id, workload),
   ]);
   return algorithm;
+}
+
+/** Rejects unless the page's program policy allows the scenario's program to run. */
+export async function loadProgramWithProperties(scenario: Scenario): Promise<Algorithm> {
+  return (await import('../programs/tryProgram')).loadAndTryScenario(scenario);
 }

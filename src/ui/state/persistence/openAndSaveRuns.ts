@@ -2,6 +2,7 @@
  * Opens runs from the default scenario, a URL, a file, the library or browser history, and writes
  * them to the URL or a file. The current run is never lost when opening another one fails.
  */
+import { loadProgramWithProperties } from './loadAlgorithm';
 import type { Algorithm } from '../../../engine/protocol';
 import type { ShareLinkContent, Problem, Result, Scenario } from '../../../scenario/types';
 import type { Session } from '../../../session/types';
@@ -142,6 +143,8 @@ export function createRunOpenSaveApi(ports: RunOpenSaveDependencies): RunOpenSav
     }
     if (historyMode !== 'again') showScenarioIntro(stores, scenario);
     if (beside !== undefined) void ports.compare?.(beside, false);
+    else if (scenario.program !== undefined && !isSmallPage())
+      pageStore.setState({ isEditorOpen: true });
   };
   const open = async (
     from: LoadError['from'],
@@ -234,16 +237,16 @@ function getLinkContent(
   };
 }
 
-async function load(
-  ports: RunOpenSaveDependencies,
-  { algorithm: id, workload, bug }: Scenario,
-): Promise<Algorithm | null> {
+async function load(ports: RunOpenSaveDependencies, scenario: Scenario): Promise<Algorithm | null> {
+  const { algorithm: id, workload, bug, program } = scenario;
   try {
+    if (program !== undefined) return await loadProgramWithProperties(scenario);
     const algorithm = await ports.loadAlgorithm(id, workload?.kind, bug);
     if (algorithm !== null) return algorithm;
     showNotice({ key: 'notice.runFailed', values: { why: id }, tone: 'alert', way: null });
-  } catch {
-    showNotice({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null });
+  } catch (error) {
+    const key = program === undefined ? 'notice.loadFailed' : 'notice.runFailed';
+    showNotice({ key, values: { why: (error as Error).message }, tone: 'alert', way: null });
   }
   return null;
 }
@@ -255,8 +258,10 @@ async function readAndLoadAlgorithm(
 ): Promise<Result<LoadedScenario>> {
   const result = await read();
   if (result.ok) {
-    const { id, workload } = result.value.algorithm;
-    await ports.loadAlgorithm(id, workload?.id);
+    const { algorithm } = result.value;
+    if (algorithm.program === undefined)
+      await ports.loadAlgorithm(algorithm.id, algorithm.workload?.id);
+    else await loadProgramWithProperties(result.value.scenario);
   }
   return result;
 }

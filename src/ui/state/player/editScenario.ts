@@ -124,6 +124,8 @@ export function editScenario(
   return {
     v,
     algorithm: algorithm ?? scenario.algorithm,
+    ...(algorithm === undefined &&
+      omitEmpty({ program: scenario.program, programOptions: scenario.programOptions })),
     nodes: nodes === undefined ? kept : resize(kept, nodes),
     ...others,
   };

@@ -1,0 +1,123 @@
+/** Runs the draft on the cluster, and keeps the editor on the draft that belongs to the open run. */
+import { createStore } from 'zustand/vanilla';
+import { ProgramError } from '../../../lib/programError';
+import type { ProgramErrorDetails } from '../../../lib/programError';
+import type { Result, Scenario } from '../../../scenario/types';
+import { loadProgramWithWorkload } from '../../../scenario/loadWorkload';
+import type { App } from '../../state/context/appContext';
+import { approveProgram } from '../../state/programs/approvedPrograms';
+import { tryProgram } from '../../state/programs/tryProgram';
+import { showNotice } from '../../state/stores/noticeStore';
+import { selectAssignment } from './assignmentStore';
+import { buildAssignmentScenario } from './buildAssignmentScenario';
+import { buildProgramScenario } from './buildProgramScenario';
+import { draftStore, listDrafts, openSource, selectDraft, updateDraft } from './draftStore';
+import { SHARED_NAME } from './programFiles';
+
+/** An error of the program, or of loading it, which has no `kind`. */
+export type RunError = Omit<ProgramErrorDetails, 'kind'>;
+
+interface RunState {
+  readonly isStarting: boolean;
+  /** Why the last run could not start. An error during a run is in `session.ended`. */
+  readonly failure: { readonly source: string; readonly error: RunError } | null;
+}
+
+export const runStore = createStore<RunState>(() => ({ isStarting: false, failure: null }));
+
+/** The programs that this editor has run, with their drafts' IDs. Undo can bring back any of them. */
+const draftIds = new Map<string, string>();
+let followedProgram: string | undefined;
+
+function unwrap<T>(result: Result<T>): T {
+  if (result.ok) return result.value;
+  const details = result.problems[0]?.programError;
+  if (details !== undefined) throw new ProgramError(details);
+  throw new Error(result.problems.map(({ problem, hint }) => `${problem} ${hint}`).join(' '));
+}
+
+async function openRun(
+  { session, runAccess, controls }: App,
+  source: string,
+  setup?: Scenario,
+): Promise<void> {
+  const shown = runAccess.content(false).scenario;
+  const given = setup ? { ...setup, program: source } : buildAssignmentScenario(shown, source);
+  const { programOptions, ...open } = given ?? shown;
+  // Options describe one program, so they apply only to later versions of it.
+  const options = findDraftId(open.program) === draftIds.get(source) ? programOptions : undefined;
+  approveProgram(source);
+  // Like any change of algorithm, the first run of a program removes the workload.
+  const workload = open.program === undefined ? undefined : open.workload?.kind;
+  const algorithm = unwrap(await loadProgramWithWorkload(source, options, workload));
+  const built = buildProgramScenario(
+    {
+      scenario: { ...open, ...(options && { programOptions: options }) },
+      algorithm: session.algorithm,
+    },
+    algorithm,
+  );
+  const scenario = unwrap(built.scenario);
+  const error = await tryProgram({ scenario });
+  if (error?.kind === 'timeout') throw new ProgramError(error);
+  await runAccess.openScenario(scenario, 'start');
+  if (built.dropped > 0)
+    showNotice({
+      key: 'editor.dropped',
+      values: { count: built.dropped },
+      tone: 'info',
+      way: null,
+    });
+  // Show the error now, instead of when playback gets there.
+  if (error?.event !== undefined && session.scenario.program === source) {
+    session.computeTo(Math.ceil((error.atMs ?? 0) * 1000) + 1, error.event + 1);
+    controls.changed('moved');
+  }
+}
+
+/** Returns false if the run could not start. Calling this is the user's consent. `setup` replaces the open scenario. */
+export async function runDraft(app: App, setup?: Scenario): Promise<boolean> {
+  if (runStore.getState().isStarting) return false;
+  const { source } = draftStore.getState().draft;
+  runStore.setState({ isStarting: true, failure: null });
+  const { id } = draftStore.getState().draft;
+  draftIds.set(source, id);
+  try {
+    await openRun(app, source, setup);
+    if (draftStore.getState().draft.id === id) updateDraft({ ranSource: source });
+    return true;
+  } catch (thrown) {
+    const error =
+      thrown instanceof ProgramError
+        ? thrown.details
+        : { message: (thrown as Error).message, hint: '' };
+    runStore.setState({ failure: { source, error } });
+    // The error report is not a live region, so screen readers need a notice.
+    showNotice({ key: 'editor.notStarted', values: {}, tone: 'info', way: null });
+    return false;
+  } finally {
+    runStore.setState({ isStarting: false });
+  }
+}
+
+/** Returns the ID of the draft from which a program was run, or which has the same source. */
+export function findDraftId(program: string | undefined): string | undefined {
+  return program === undefined ? undefined : draftIds.get(program);
+}
+
+/** Call when a run opens. If it has another program than the last one, the editor switches to that program's draft. */
+export function followProgram(program: string | undefined): void {
+  if (program === followedProgram) return;
+  followedProgram = program;
+  if (program === undefined || runStore.getState().isStarting) return;
+  const found = [draftStore.getState().draft, ...listDrafts()].find(
+    ({ id, source, ranSource }) =>
+      id === draftIds.get(program) || source === program || ranSource === program,
+  );
+  if (found === undefined) {
+    // Run must keep the scenario that came with this program.
+    selectAssignment(null);
+    openSource(SHARED_NAME, program);
+  } else if (found !== draftStore.getState().draft) selectDraft(found);
+  draftIds.set(program, draftStore.getState().draft.id);
+}
