@@ -15,13 +15,14 @@ import { loadProgramEditor } from '../features/program-editor/programEditorLaunc
 import { prefetchChunks } from '../lib/reloadOnStaleChunk';
 import { loadPlaybackDialog } from '../features/playback/PlaybackBar';
 import { loadPageMenu } from '../features/menus/MenuButton';
-import { loadActionMenu } from '../features/stage/Stage';
+import { loadActionMenu, loadNodeToolbar } from '../features/stage/Stage';
 import { loadTooltipBubble } from '../components/Tooltips';
 import { loadGlossaryCard } from '../features/glossary/GlossaryCardHost';
 
 const loaders = {
   tooltip: loadTooltipBubble,
   glossaryCard: loadGlossaryCard,
+  nodeToolbar: loadNodeToolbar,
   menu: loadActionMenu,
   pageMenu: loadPageMenu,
   panels: () => import('../features/inspector/InspectorPanels'),

@@ -16,7 +16,6 @@ import { SectionBoundary } from '../../components/ErrorBoundary';
 import { lazyLoadStore, createLazyComponent } from '../../components/createLazyComponent';
 import { HeldEventsBanner } from './HeldEventsBanner';
 import { MessageCard } from './MessageCard';
-import { NodeToolbar } from './NodeToolbar';
 import { findNodeElement, findNodeIdOfEventTarget } from './stageListeners';
 import { useStageGestures } from './useStageGestures';
 import type { StageHandles } from './useStageRendering';
@@ -29,6 +28,8 @@ import '../../../styles/nodes.css';
 import '../../../styles/nodeRings.css';
 import './overlays.css';
 
+export const loadNodeToolbar = () => import('./NodeToolbar');
+const NodeToolbar = createLazyComponent(async () => (await loadNodeToolbar()).NodeToolbar);
 export const loadActionMenu = () => import('../actions/ActionMenu');
 const ActMenu = createLazyComponent(async () => (await loadActionMenu()).ActionMenu);
 
@@ -186,17 +187,19 @@ function Overlays({ stage }: { readonly stage: StageHandles }): ReactNode {
       <ResetZoomButton />
       <SectionBoundary name="overlay" onClose={dismissOverlays}>
         {toolbar !== null && (
-          <NodeToolbar
-            key={toolbar.node}
-            node={toolbar.node}
-            scene={scene}
-            width={width}
-            focus={toolbar.byKey}
-            onClose={close}
-            onMore={() =>
-              openActionMenu(stores.acts, { of: 'node', node: toolbar.node }, toolbar.byKey)
-            }
-          />
+          <Suspense fallback={null}>
+            <NodeToolbar
+              key={toolbar.node}
+              node={toolbar.node}
+              scene={scene}
+              width={width}
+              focus={toolbar.byKey}
+              onClose={close}
+              onMore={() =>
+                openActionMenu(stores.acts, { of: 'node', node: toolbar.node }, toolbar.byKey)
+              }
+            />
+          </Suspense>
         )}
         {subject !== null && (
           <Suspense fallback={null}>
