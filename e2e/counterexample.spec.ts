@@ -17,7 +17,9 @@ test('finds the counterexample of a switch in one click, and explains it after a
     .click();
   const heading = page.getByRole('heading', { name: /were both elected leader in term/ });
   await expect(heading).toBeVisible({ timeout: 20_000 });
-  await expect(conclave.details).toContainText('Caused by the bug in rule RV3.');
+  await expect(conclave.details).toContainText('With the correct rule: A server votes once');
+  await page.getByText('Pseudocode of the changed rule (RV3)').click();
+  await expect(page.getByRole('insertion')).toContainText('unless this server is a follower');
   await conclave.expectPlaying(false);
   const violationEvent = await conclave.event();
 
@@ -28,6 +30,13 @@ test('finds the counterexample of a switch in one click, and explains it after a
   await page.reload();
   await expect(heading).toBeVisible();
   await expect(secondVote).toHaveAttribute('aria-current', 'step');
+
+  await conclave.button('Compare with the correct algorithm').last().click();
+  const [buggy, correct] = [0, 1].map((index) => page.locator('.compare__head').nth(index));
+  await expect(buggy!).toContainText(/R1 is violated.* were both elected/);
+  await expect(correct!).toContainText('R1 holds');
+  await page.getByRole('button', { name: /^Exit/ }).click();
+  await expect(heading).toBeVisible();
 });
 
 test(
@@ -70,6 +79,7 @@ test(
     await conclave.button('Find a counterexample').click();
     const status = conclave.dialog.getByRole('status').first();
     await expect(status).toContainText('No violation found in 3,000 runs.', { timeout: 40_000 });
+    await expect(status).toContainText('Number of nodes tried: 3.');
     await expect(status).toContainText('No faults were allowed.');
     await expect(status).toContainText('This is not a proof.');
 

@@ -43,8 +43,8 @@ test('switches a bug on, compares it with the correct algorithm and switches it 
   ]);
   // The duplicated message gives the bug two leaders, and is harmless in the correct algorithm.
   const [buggy, correct] = await page.locator('.compare__head').all();
-  await expect(buggy!).toContainText('Safety violated');
-  await expect(correct!).not.toContainText('Safety violated');
+  await expect(buggy!).toContainText('Property R1 is violated');
+  await expect(correct!).toContainText('Property R1 holds');
   await page.reload();
   await expect(page.getByRole('heading', { name: 'Raft (correct)', exact: true })).toBeVisible();
   await page.getByRole('button', { name: /^Exit/ }).click();

@@ -13,6 +13,7 @@ import {
   MAX_SEARCH_RUNS,
   listSearchableProperties,
 } from '../fuzz/search/searchOptions';
+import { listSearchedNodeCounts } from '../fuzz/search/searchSpace';
 import { loadSearchTarget } from '../fuzz/search/searchTarget';
 import type { Counterexample, SearchResult, SearchTarget } from '../fuzz/search/types';
 import { listViolationSteps } from '../narration/violationSteps';
@@ -62,12 +63,14 @@ export function formatShrinking({
   return `Shrunk from ${from} to ${to}.`;
 }
 
-function summarize(result: FuzzResult, { algorithm }: SearchTarget): readonly string[] {
+function summarize(result: FuzzResult, target: SearchTarget): readonly string[] {
+  const { algorithm } = target;
   const runs = formatCountWithNoun(result.runs, 'run');
   if (!result.found) {
     const { property, faults, incompleteRuns } = result;
     return [
       `No violation${property === null ? '' : ` of ${property}`} was found in ${runs}.`,
+      `Number of nodes tried: ${listSearchedNodeCounts(target, faults).join(', ')}.`,
       `Faults tried: ${faults.length === 0 ? 'none' : faults.join(', ')}.`,
       ...(incompleteRuns > 0
         ? [`${formatCountWithNoun(incompleteRuns, 'run')} ended early at an error or a limit.`]
@@ -99,7 +102,14 @@ function summarize(result: FuzzResult, { algorithm }: SearchTarget): readonly st
     `  At ${result.atMs} ms: ${result.explanation}.`,
     '',
     'How it happened:',
-    ...steps.map(({ us, phrase }, index) => `  ${index + 1}. ${instant(us)}: ${say(phrase)}`),
+    ...steps.map(
+      ({ us, phrase, note }, index) =>
+        `  ${index + 1}. ${instant(us)}: ${say(phrase)}${note === undefined ? '' : ` ${say(note)}`}`,
+    ),
+    `  ${steps.length + 1}. ${instant(Math.round(result.atMs * 1000))}: Violation: ${result.explanation}.`,
+    ...(algorithm.bug === undefined
+      ? []
+      : ['', `With the correct rule: ${algorithm.bug.prevention}`]),
     '',
     formatShrinking(result),
     link === null

@@ -9,6 +9,8 @@ export interface BugDescription {
   readonly question: string;
   /** One or two sentences on what the nodes do differently, and why that matters. */
   readonly explanation: string;
+  /** What the correct rule does instead, and why that prevents the violation. */
+  readonly prevention: string;
   /** The ID of the property that the bug visibly breaks. Internal checks may fail earlier. */
   readonly property: string;
   /** What goes wrong when `property` is violated, such as "Two leaders in one term". */

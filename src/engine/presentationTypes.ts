@@ -348,6 +348,17 @@ export interface LogPresentation {
   readonly loadVotePredictor?: () => Promise<{ readonly votePredictor: VotePredictor }>;
 }
 
+/** Marks a step that the explanation of a violation must list. */
+export interface StepAnnotation {
+  /** What the step means, where its caption cannot say so. */
+  readonly note: TranslatablePhrase;
+  /** Earlier events that the note relies on. */
+  readonly causes: readonly number[];
+}
+
+/** Is called with every step of a run, in order. */
+export type StepAnnotator = (step: Step) => StepAnnotation | null;
+
 /** Describes how an algorithm's nodes and messages are drawn and captioned. */
 export interface Presentation {
   readonly roles: {
@@ -495,6 +506,7 @@ export interface Presentation {
   /** The variables in the CLI's text summary of a run. Defaults to `keyVariables`. */
   readonly summaryVariables?: readonly string[];
   readonly logs?: LogPresentation;
+  readonly createStepAnnotator?: (candidates: readonly NodeId[]) => StepAnnotator;
   readonly decorations: (
     state: LayerState,
     world: WorldView,

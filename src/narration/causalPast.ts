@@ -8,6 +8,10 @@ function isNodeStep({ trace }: RunView, event: number): boolean {
   return kind !== 'drop' && kind !== 'arrive' && kind !== 'command';
 }
 
+export function getActor({ trace, world }: RunView, event: number): NodeId | null {
+  return world.ids[trace.actorOf(event)] ?? null;
+}
+
 /** Returns the event that sent the message which this event delivers or drops, if there is one. */
 export function findSendingEvent({ trace }: RunView, event: number): number | null {
   const message = trace.messageOf(event);

@@ -1,6 +1,7 @@
 /** Tests the steps that explain a violation, and the causal past that they are chosen from. */
 import { expect, it } from 'vitest';
 import { runScenarioDocument } from '../session/testing/runScenarioDocument';
+import { BUG_EXAMPLES } from '../tests/mutants/bugExamples';
 import { listCausalPast } from './causalPast';
 import { listClockDrifts } from './clockDriftAtViolation';
 import { formatPhrase } from './phraseFormat';
@@ -19,7 +20,10 @@ async function explain(document: object, property: string) {
   if (!violation) throw new Error(`${property} is not violated`);
   const translate = createTestTranslator(run.algorithm.presentation.texts.en);
   const steps = listViolationSteps(run, violation);
-  const lines = steps.map(({ kind, phrase }) => `${kind}: ${formatPhrase(phrase, translate)}`);
+  const lines = steps.map(
+    ({ kind, phrase, note }) =>
+      `${kind}: ${formatPhrase(phrase, translate)}${note ? ` ${formatPhrase(note, translate)}` : ''}`,
+  );
   return { run, violation, steps, lines };
 }
 
@@ -42,7 +46,7 @@ it('lists both elections, and the vote that a restart erased', async () => {
       matching(
         /^bug: n2 votes for n1 in term 1/,
         /^fault: n2 crashes/,
-        /^fault: n2 restarts .* remembers no vote/,
+        /^protocol: n2 restarts .* remembers no vote/,
         /^bug: n2 votes for n3 in term 1/,
         /^protocol: n1 is elected/,
         /^protocol: n3 is elected/,
@@ -73,6 +77,25 @@ it('lists the commit of an entry that is lost later', async () => {
   );
 });
 
+const explainExample = (bug: string, property: string) =>
+  explain({ ...BUG_EXAMPLES[bug]?.scenario, bug }, property);
+
+it('lists both entries of Figure 8, the commit, and why the last vote is allowed', async () => {
+  const { lines } = await explainExample('commits-old-term-entry', 'R4');
+  expect(lines.filter((line) => line.includes('appends the request'))).toHaveLength(2);
+  expect(lines).toEqual(
+    expect.arrayContaining(matching(/^bug: .* commits it, although/, /log check allows this vote/)),
+  );
+});
+
+it('says when each Paxos value is chosen, and tags only steps that the bug changes', async () => {
+  const { lines } = await explainExample('paxos-ignores-accepted-values', 'P1');
+  expect(lines.filter((line) => line.includes('no node knows this yet'))).toHaveLength(2);
+  const tagged = lines.filter((line) => line.startsWith('bug:'));
+  expect(tagged).not.toEqual([]);
+  expect(tagged.filter((line) => !line.includes('ignores the report'))).toEqual([]);
+});
+
 it('covers two leaders that never heard of each other, and leaves out routine traffic', async () => {
   const { run, violation, lines } = await explain(
     { algorithm: 'bully', commands: [split(0, 'n3')], untilMs: 1500 },
@@ -81,7 +104,9 @@ it('covers two leaders that never heard of each other, and leaves out routine tr
   expect(lines).toEqual(
     matching(
       /^fault: The network is partitioned/,
+      /n2 starts up and sends ELECTION/,
       /n3 .* declares itself coordinator/,
+      /ELECTION message from n2 does not reach n3/,
       /COORDINATOR message from n3 does not reach n2/,
       /n2 .* declares itself coordinator/,
     ),
@@ -123,7 +148,7 @@ it('stays short and in order in a long run with many faults', async () => {
   );
   const events = steps.map(({ event }) => event);
   expect(events).toEqual(events.toSorted((a, b) => a - b));
-  expect(lines.length).toBeLessThanOrEqual(10);
+  expect(lines.length).toBeLessThanOrEqual(14);
   expect(lines).toEqual(expect.arrayContaining(matching(/partitioned/, /n2 .* declares itself/)));
 });
 

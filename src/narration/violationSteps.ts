@@ -1,14 +1,16 @@
 /**
  * Explains a property violation by the few steps that led to it. The candidates are the faults, the
  * causal past of the violation and the messages that this past lost. Each gets a score, and the
- * best are listed with their usual captions. Nothing here depends on the algorithm.
+ * best are listed with their usual captions, along with the steps needed to understand them.
+ * Nothing here depends on the algorithm.
  */
-import type { Micros, NodeId, TranslatablePhrase } from '../engine/protocol';
+import type { Micros, NodeId, StepAnnotation, TranslatablePhrase } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { findSendingEvent, listCausalPast, listMessageChain } from './causalPast';
+import { findSendingEvent, getActor, listCausalPast, listMessageChain } from './causalPast';
 import { isNotableEvent } from './notableEvents';
 import { getRunHistory } from './runHistoryIndex';
 import { describeEvent } from './stepCaptions';
+import { listContextSteps } from './violationContext';
 
 /** What went wrong, such as a property's violation or a failed test. */
 export interface ExplainedViolation {
@@ -24,9 +26,11 @@ export interface ViolationStep {
   readonly us: Micros;
   /** The node that took the step or suffered the fault. Null for a fault of the whole network. */
   readonly node: NodeId | null;
-  /** `bug` marks a step in which an injected bug takes effect. */
+  /** `bug` marks a step in which an injected bug takes effect. A repair is not a `fault`. */
   readonly kind: 'fault' | 'bug' | 'protocol';
   readonly phrase: TranslatablePhrase;
+  /** What the step means, where its caption cannot say so. */
+  readonly note?: TranslatablePhrase;
 }
 
 const SCORES = {
@@ -58,6 +62,10 @@ const MIN_STEPS = 4;
 const MAX_STEPS = 8;
 /** A run with many faults needs more lines, or none would be left for the protocol. */
 const MAX_STEPS_WITH_MANY_FAULTS = 10;
+/** The steps without which the others cannot be understood may extend the list to this length. */
+const MAX_STEPS_WITH_CONTEXT = 22;
+/** An annotator must see the run from its start, so longer runs get no notes. */
+const MAX_EVENTS_ANNOTATED = 3000;
 const MAX_EVENTS_SCANNED = 50_000;
 /** Captions require a replay, so only the latest steps and the latest notable ones get one. */
 const MAX_CAPTIONED = 250;
@@ -70,9 +78,12 @@ const EFFECT_KINDS: { readonly [command: string]: string } = {
   act: 'act',
 };
 
+const REPAIRS: ReadonlySet<string> = new Set(['restart', 'heal', 'resume']);
+
 class StepScores {
   readonly byEvent = new Map<number, number>();
   readonly faults = new Set<number>();
+  readonly repairs = new Set<number>();
   readonly faultedNodes = new Set<NodeId>();
 
   raise(event: number, score: number): void {
@@ -82,10 +93,6 @@ class StepScores {
   add(event: number, bonus: number): void {
     this.byEvent.set(event, bonus + (this.byEvent.get(event) ?? 0));
   }
-}
-
-function getActor({ trace, world }: RunView, event: number): NodeId | null {
-  return world.ids[trace.actorOf(event)] ?? null;
 }
 
 /** Lists the steps of this kind that the targets of a command take at the command's instant. */
@@ -112,7 +119,7 @@ function scoreCommands(run: RunView, first: number, last: number, scores: StepSc
     for (const shown of effects.length > 0 ? effects : [event]) {
       if (shown > last) continue;
       scores.raise(shown, isFault ? score : score - SCORES.fault + SCORES.forcedStep);
-      if (isFault) scores.faults.add(shown);
+      if (isFault) (REPAIRS.has(deed.do) ? scores.repairs : scores.faults).add(shown);
     }
     if (isFault && targets.length === 1) scores.faultedNodes.add(targets[0] as NodeId);
     score -= SCORES.olderFaultPenalty;
@@ -255,7 +262,9 @@ function pickSteps(
   candidates: readonly ViolationStep[],
   scores: StepScores,
 ): ViolationStep[] {
-  const faults = candidates.filter(({ kind }) => kind === 'fault').length;
+  const faults = candidates.filter(
+    ({ event }) => scores.faults.has(event) || scores.repairs.has(event),
+  ).length;
   const limit = faults > 2 ? MAX_STEPS_WITH_MANY_FAULTS : MAX_STEPS;
   const remaining = new Set(candidates);
   const picked: ViolationStep[] = [];
@@ -282,6 +291,17 @@ function findAffectedNode(run: RunView, event: number): NodeId | null {
   const command = facts.find((fact) => fact.fact === 'command');
   if (command?.message !== undefined) return run.trace.sent(command.message).to;
   return getActor(run, event) ?? (command?.targets.length === 1 ? command.targets[0]! : null);
+}
+
+function annotateSteps(run: RunView, last: number): ReadonlyMap<number, StepAnnotation> {
+  const annotations = new Map<number, StepAnnotation>();
+  const annotate = run.algorithm.presentation.createStepAnnotator?.(run.world.candidates);
+  if (annotate === undefined || last >= MAX_EVENTS_ANNOTATED) return annotations;
+  for (let event = 0; event <= last; event++) {
+    const annotation = annotate(run.step(event));
+    if (annotation !== null) annotations.set(event, annotation);
+  }
+  return annotations;
 }
 
 /** Lists the steps that led to the violation, in order. The run must be computed up to it. */
@@ -328,11 +348,20 @@ export function listViolationSteps(
   scoreDrops(run, past, { ...violation, event: last }, scores);
   addCaptions(scores.byEvent.keys());
 
-  const candidates = [...phrases]
-    .sort(([a], [b]) => a - b)
-    .map(([event, phrase]): ViolationStep => {
-      const kind = isBug(phrase) ? 'bug' : scores.faults.has(event) ? 'fault' : 'protocol';
-      return { event, us: trace.timeUs(event), node: findAffectedNode(run, event), kind, phrase };
-    });
-  return pickSteps(run, candidates, scores);
+  const annotations = annotateSteps(run, last);
+  const createStep = (event: number): ViolationStep => {
+    const phrase = phrases.get(event) ?? describeEvent(run, event);
+    const kind = isBug(phrase) ? 'bug' : scores.faults.has(event) ? 'fault' : 'protocol';
+    const note = annotations.get(event)?.note;
+    const node = findAffectedNode(run, event);
+    return { event, us: trace.timeUs(event), node, kind, phrase, ...(note && { note }) };
+  };
+  const inOrder = (events: Iterable<number>) => [...events].sort((a, b) => a - b).map(createStep);
+  const picked = pickSteps(run, inOrder(phrases.keys()), scores);
+  const annotated = [...annotations].flatMap(([event, { causes }]) => [...causes, event]);
+  const bugSteps = picked.filter(({ kind }) => kind === 'bug').map(({ event }) => event);
+  const events = picked.map(({ event }) => event);
+  const context = listContextSteps(run, { ...violation, event: last }, { past, events, bugSteps });
+  const listed = new Set([...events, ...annotated.toReversed(), ...context]);
+  return inOrder([...listed].slice(0, MAX_STEPS_WITH_CONTEXT));
 }

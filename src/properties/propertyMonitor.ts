@@ -182,7 +182,7 @@ export class PropertyMonitor {
 /** Capitalizes the violation's reason, unless it begins with a node name. */
 function capitalizeReason(breach: Violation | null, { ids }: WorldView): Violation | null {
   if (breach === null) return null;
-  const [first = ''] = /^[^ ,:’]+/.exec(breach.why) ?? [];
+  const [first = ''] = /^[^ ,:’']+/.exec(breach.why) ?? [];
   if (ids.includes(first)) return breach;
   return { ...breach, why: breach.why.charAt(0).toUpperCase() + breach.why.slice(1) };
 }

@@ -242,12 +242,13 @@ function countSupport(
   if (leadershipRule !== 'majority' && seated.has(id) && reachable.length === up.length)
     return null;
   const believers = reachable.filter((one) => one.belief.leader === id).map((one) => one.id);
-  if (leadershipRule !== 'majority') return { have: believers.length, need: reachable.length };
+  if (leadershipRule !== 'majority')
+    return { unit: 'agreement', have: believers.length, need: reachable.length };
   const { have, need } = getQuorumProgress(
     believers,
     run.algorithm.voters?.(world, id) ?? [world.candidates],
   );
-  return have >= need ? null : { have, need };
+  return have >= need ? null : { unit: 'supporter', have, need };
 }
 
 /**
@@ -357,9 +358,9 @@ export function buildNodeDrawingData(
   const ring = buildNodeTimerOrVoteRing(context, node, decorations, named);
   const elected = node.up && isNewlyElected(context, node);
   const omitsTally = !node.up || elected;
-  const tally =
+  const tally: VoteTallyMark | null =
     ring?.kind === 'voters'
-      ? { have: ring.have, need: ring.need }
+      ? { unit: ring.word === '' ? 'vote' : 'reply', have: ring.have, need: ring.need }
       : omitsTally
         ? null
         : countSupport(context, node);

@@ -16,8 +16,11 @@ export function formatBelievedLeader({ leader }: BelievedLeaderMark, isShort: bo
 /**
  * Formats votes received and votes needed. A slash is avoided, because "2/3" reads as two thirds.
  */
-export function formatVoteTally({ have, need }: VoteTallyMark, isShort: boolean): string {
-  return isShort ? `${have} of ${need}` : `has ${have}, needs ${need}`;
+export function formatVoteTally({ unit, have, need }: VoteTallyMark, isShort: boolean): string {
+  if (isShort) return `${have} of ${need}`;
+  if (unit === 'agreement') return `${have} of ${need} agree`;
+  const plural = unit === 'reply' ? 'replies' : `${unit}s`;
+  return `${have} ${have === 1 ? unit : plural}, needs ${need}`;
 }
 
 /**

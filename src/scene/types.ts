@@ -249,6 +249,8 @@ export interface NodeLabelMark {
  * numbers count reachable supporters instead.
  */
 export interface VoteTallyMark {
+  /** What is counted. `agreement` is for algorithms without a quorum, where all must agree. */
+  readonly unit: 'vote' | 'reply' | 'supporter' | 'agreement';
   readonly have: number;
   readonly need: number;
 }

@@ -37,10 +37,17 @@ interface BugDefinition<S, P> extends Omit<BugDescription, 'rules' | 'variants'>
   readonly present?: (correct: Presentation) => Partial<Presentation>;
 }
 
+/** Notes for the steps that explain a violation, with their texts. */
+export interface BugAnnotations {
+  readonly texts: { readonly [key: string]: string };
+  readonly createAnnotator: NonNullable<Presentation['createStepAnnotator']>;
+}
+
 /** The rule table of the protocol that the bugs change. */
 interface BugTarget<S, P> {
   readonly table: TypedRuleTable<S, P>;
   readonly getCaptionValues?: CommonCaptionValuesGetter;
+  readonly annotations?: BugAnnotations;
   /** The variants that use this table. Omitted if all do. */
   readonly variants?: readonly string[];
 }
@@ -59,14 +66,16 @@ function listBugCaptionKeys(
   rules: readonly string[],
 ): readonly string[] {
   const correctTexts = buildCaptionTexts(correct);
+  const unchanged = new Set(Object.values(correctTexts));
   return Object.entries(buildCaptionTexts(buggy))
-    .filter(([key, text]) => text !== correctTexts[key] && !key.endsWith(UNAFFECTED_CASE))
+    .filter(([key, text]) => !unchanged.has(text) && !key.endsWith(UNAFFECTED_CASE))
     .filter(([key]) => !(key in correctTexts) || rules.includes(key.split('.')[1] ?? ''))
     .map(([key]) => key);
 }
 
 /** Returns a function that defines a bug in the protocol with this rule table. */
-export function createBugFactory<S, P>({ table, getCaptionValues, variants }: BugTarget<S, P>) {
+export function createBugFactory<S, P>(target: BugTarget<S, P>) {
+  const { table, getCaptionValues, annotations, variants } = target;
   return ({ mutate, changes, texts, present, ...facts }: BugDefinition<S, P>): MutantBug => {
     const changed = { ...table };
     const ids = Object.keys(table).filter((id) => Object.hasOwn(changes, id));
@@ -95,7 +104,15 @@ export function createBugFactory<S, P>({ table, getCaptionValues, variants }: Bu
             ...presentation.sentences,
             ...buildCaptionFunctions(buggyTable, getCaptionValues),
           },
-          texts: { en: { ...presentation.texts.en, ...buildCaptionTexts(buggyTable), ...texts } },
+          texts: {
+            en: {
+              ...presentation.texts.en,
+              ...buildCaptionTexts(buggyTable),
+              ...annotations?.texts,
+              ...texts,
+            },
+          },
+          ...(annotations && { createStepAnnotator: annotations.createAnnotator }),
           ...present?.(presentation),
         },
       };

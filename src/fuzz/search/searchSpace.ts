@@ -81,3 +81,11 @@ export function buildSearchSpace(
     })),
   };
 }
+
+/** Lists the cluster sizes that a search draws its runs from, smallest first. */
+export function listSearchedNodeCounts(
+  target: SearchTarget,
+  faults: readonly SearchFault[],
+): readonly number[] {
+  return buildSearchSpace(target, faults).clusters.map(({ candidates }) => candidates.length);
+}

@@ -15,7 +15,7 @@ export const legendTexts = {
   'legend.claims_component': 'claims leadership (not all agree)',
   'legend.stale': 'stale leader (replaced by a newer leader)',
   'legend.agreed': 'has 2 supporters, needs 3 (including itself)',
-  'legend.agreed_component': 'has 2 supporters, needs 3 (every reachable node)',
+  'legend.agreed_component': '2 of the 3 nodes that it can reach agree that it leads',
   'legend.tally': 'has 2 votes, needs 3',
   'legend.asking': 'candidate',
   'legend.electing': 'running an election',

@@ -124,6 +124,10 @@ function buildGroupIcons(members: readonly KeyEventMarker[]): readonly MarkerGro
     const sum = others.reduce((all, kind) => all + count(kind), 0);
     shown.push({ kind: others.length === 1 ? rest : 'other', count: sum });
   }
+  // The markers are in time order, and so are the icons and their labels.
+  const findFirst = (kind: EventSymbol): number =>
+    prominent.findIndex((one) => (kind === 'other' ? !isSevere(one.kind) : one.kind === kind));
+  shown.sort((a, b) => findFirst(a.kind) - findFirst(b.kind));
   const isShort = shown.length <= MAX_ICONS_WITH_COUNTS;
   let dx = 0;
   return shown.map((sign) => {

@@ -64,6 +64,8 @@ export interface MenuItemProps {
   readonly icon?: LucideIcon;
   /** The shortcut as displayed, such as "Ctrl K". The menu does not bind it. */
   readonly shortcut?: string;
+  /** A hint shown below the label. */
+  readonly description?: string;
   /** Why the item is disabled, shown below its label. Null if it is enabled. */
   readonly disabledReason?: string | null;
   /**
@@ -77,6 +79,7 @@ export interface MenuItemProps {
 export function MenuItem(props: MenuItemProps): ReactNode {
   const { label, icon: Icon, shortcut = '', disabledReason = null, opensMenu, onAction } = props;
   const isDisabled = disabledReason !== null;
+  const description = disabledReason ?? props.description;
   // React Aria does not call `onAction` on an item that has a popup.
   const action = opensMenu ? { 'aria-haspopup': 'menu', onClick: onAction } : { onAction };
   return (
@@ -84,7 +87,7 @@ export function MenuItem(props: MenuItemProps): ReactNode {
       {Icon !== undefined && <Icon size={18} aria-hidden />}
       <span className="menu__text">
         <Text slot="label">{label}</Text>
-        {isDisabled && <Text slot="description">{disabledReason}</Text>}
+        {description !== undefined && <Text slot="description">{description}</Text>}
       </span>
       {shortcut !== '' && <Keyboard>{shortcut}</Keyboard>}
       {opensMenu && <ChevronRight size={16} aria-hidden />}

@@ -31,6 +31,8 @@ export const coordinatorNotAnnounced = defineBug({
   question: 'What if the winner does not announce itself?',
   explanation:
     'A node that gets no OK becomes the coordinator without sending COORDINATOR. The lower nodes never learn who won, and keep starting elections.',
+  prevention:
+    'The winner sends COORDINATOR to all lower nodes. They stop waiting and follow it, which ends the election.',
   property: 'B2',
   consequence: 'The nodes never agree on a coordinator',
   omitsAnnouncement: true,
@@ -56,7 +58,9 @@ export const noCoordinatorTimeout = defineBug({
   id: 'no-coordinator-timeout',
   question: 'What if a node waits forever after an OK?',
   explanation:
-    'A node that receives an OK sets no timeout for the COORDINATOR message. If the higher node crashes before it wins, nobody restarts the election.',
+    'A node that receives an OK sets no timeout for the COORDINATOR message. If the higher node crashes or has already announced itself, nobody restarts the election.',
+  prevention:
+    'A node that receives an OK waits only a limited time for COORDINATOR, and then starts a new election. A missed announcement or a crashed winner therefore only delays the result.',
   property: 'B2',
   consequence: 'No coordinator is ever elected',
   mutate: wrapMessageHandler('OK', (handle) => (s, m, ctx) => {
@@ -80,6 +84,8 @@ export const noElectionOnRestart = defineBug({
   question: 'What if a restarted node tells nobody?',
   explanation:
     'A node sends neither ELECTION nor COORDINATOR when it restarts. The other nodes never learn that the highest node is back.',
+  prevention:
+    'A restarted node sends COORDINATOR if it has the highest ID, and otherwise starts an election. Either way, all nodes end up following the highest live node.',
   property: 'B1',
   consequence: 'Nodes follow the wrong coordinator',
   mutate: (part) => ({

@@ -65,8 +65,8 @@ function findLongestOverlap(leaders: readonly ActiveLeader[], step: Step): Overl
   return { pair: [first.node, second.node], us: us - second.since, event: number, atUs: us };
 }
 
-function describeOverlap({ pair, us }: Overlap, limitUs: Micros): string {
-  return `${pair[0]} and ${pair[1]} were both coordinators for ${us / 1000} ms, longer than the ${limitUs / 1000} ms bound on message delay`;
+function describeOverlap({ pair, us, atUs }: Overlap, limitUs: Micros): string {
+  return `${pair[0]} and ${pair[1]} were both coordinators for ${us / 1000} ms, starting at ${(atUs - us) / 1000} ms. One of them should have stepped down within one message delay (${limitUs / 1000} ms)`;
 }
 
 export const boundedLeaderOverlapProperty: Property = {

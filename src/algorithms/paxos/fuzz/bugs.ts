@@ -20,11 +20,13 @@ import type { LayerMutation, MessageHandler } from '../../../fuzz/mutation/mutat
 import { getPaxosCaptionValues } from '../presentation/captionValues';
 import { singleDecreeRuleTable } from '../presentation/single/rules';
 import type { AcceptMessage, SingleDecreeNodeState, SingleDecreeParams } from '../protocol/types';
+import { chosenValueAnnotations } from './chosenValueAnnotations';
 
 const defineBug = createBugFactory<SingleDecreeNodeState, SingleDecreeParams>({
   table: singleDecreeRuleTable,
   getCaptionValues: getPaxosCaptionValues,
   variants: ['single'],
+  annotations: chosenValueAnnotations,
 });
 
 const { AC1 } = singleDecreeRuleTable;
@@ -43,6 +45,8 @@ export const neverPersists = defineBug({
   question: 'What if an acceptor does not write to disk?',
   explanation:
     'An acceptor replies without writing its promise or its accepted value to disk. After a restart, it can help to choose a different value.',
+  prevention:
+    'An acceptor writes its promise and its accepted value to disk before replying. After a restart it still rejects lower ballots and reports the value, so a later proposer must adopt a value that was chosen.',
   ...TWO_VALUES,
   mutate: wrapMessageHandlers(['Prepare', 'Accept'], (handle) => (s, m, ctx) => {
     handle(s, m, createContextWithoutPersistence(ctx));
@@ -69,7 +73,7 @@ export const neverPersists = defineBug({
         '  send Accepted(b, v) to the proposer, or to all learners',
       ],
       caption:
-        '{{node}} accepts {{v}} in ballot {{b}} and sends Accepted without writing the value to disk.',
+        '{{node}} accepts the value {{v}} in ballot {{b}} and sends Accepted without writing the value to disk.',
     },
   },
   texts: {
@@ -85,6 +89,8 @@ export const ignoresAcceptedValues = defineBug({
   question: 'What if a proposer ignores the values already accepted?',
   explanation:
     'A proposer always proposes itself, even if a Promise reports an accepted value. That value may already have been chosen.',
+  prevention:
+    'A proposer must adopt the reported value with the highest ballot. Any majority of promises includes an acceptor of the chosen value, so every later ballot proposes that same value.',
   ...TWO_VALUES,
   mutate: wrapMessageHandler('Promise', (handle) => (s, m, ctx) => {
     const blank = 'slots' in m ? { slots: [] } : { vBal: 0, vVal: null };
@@ -100,7 +106,7 @@ export const ignoresAcceptedValues = defineBug({
         by: 'vVal',
         null: singleDecreeRuleTable.PM1.caption,
         other:
-          '{{node}} has {{yes}} of the {{needed}} promises it needs for ballot {{b}}. It ignores the report that {{vVal}} was accepted in ballot {{vBal}}.',
+          '{{node}} has {{yes}} of the {{needed}} promises it needs for ballot {{b}}. It ignores the report that the value {{vVal}} was accepted in ballot {{vBal}}.',
       },
     },
     PM2: {
@@ -109,11 +115,12 @@ export const ignoresAcceptedValues = defineBug({
         '    value := i; send Accept(b, value) to all',
       ],
       caption: {
-        by: 'vVal',
-        null: 'A majority has promised ballot {{b}}. {{node}} proposes itself without looking at the values reported.',
-        other:
-          'A majority has promised ballot {{b}}. {{node}} ignores the report that {{vVal}} was accepted in ballot {{vBal}}, and proposes itself.',
+        by: 'how',
+        unaffected: 'A majority has promised ballot {{b}}. {{node}} proposes itself as the value.',
+        ignored:
+          'A majority has promised ballot {{b}}. {{node}} ignores the report that the value {{vVal}} was accepted in ballot {{vBal}}, and proposes itself.',
       },
+      getValues: ({ message }) => ({ how: message['vVal'] === null ? 'unaffected' : 'ignored' }),
     },
     PM3: { lines: ['  never adopt a reported value'] },
   },
@@ -125,6 +132,8 @@ export const acceptsLowerBallot = defineBug({
   question: 'What if an acceptor breaks its promise?',
   explanation:
     'An acceptor accepts a value from any ballot, even one lower than it has promised. An old proposer and a new one can then both succeed.',
+  prevention:
+    'An acceptor rejects every ballot below the one it has promised. Once a majority has promised a new ballot, an older ballot cannot gain a majority without the new proposer hearing of its value.',
   ...TWO_VALUES,
   mutate: wrapMessageHandler('Accept', (handle) => (state, m, ctx) => {
     const { stable } = castLayerState<SingleDecreeNodeState>(state);
@@ -143,7 +152,7 @@ export const acceptsLowerBallot = defineBug({
       caption: {
         ...AC1.caption,
         broken:
-          '{{node}} accepts {{v}} in ballot {{b}}, although it has promised ballot {{promised}}.',
+          '{{node}} accepts the value {{v}} in ballot {{b}}, although it has promised ballot {{promised}}.',
       },
       getValues: (context) => {
         const promised = context.before.stable.maxBal;
@@ -165,6 +174,8 @@ export const majorityOffByOne = defineBug({
   question: 'What if half of the acceptors are enough?',
   explanation:
     'With an even number of nodes, exactly half counts as a quorum. The two halves do not overlap, so each can decide on its own.',
+  prevention:
+    'A quorum is more than half of the acceptors. Any two quorums then share an acceptor, which reports the accepted value to the later proposer. Half of the nodes cannot decide alone.',
   weakensQuorum: true,
   property: 'P3',
   consequence: 'A node learns a value that was not chosen',

@@ -57,7 +57,7 @@ export const paxosAgreementProperty: Property = {
         for (const { slot, ballot, value } of tracker.see(step)) {
           const first = tracker.chosen(slot);
           if (first === undefined || first === value) continue;
-          const why = `${formatProposalValue(value)} is chosen${formatSlotSuffix(slot)} in ballot ${ballot}, but ${formatProposalValue(first)} was already chosen`;
+          const why = `two values are chosen${formatSlotSuffix(slot)}: first ${formatProposalValue(first)}, and now ${formatProposalValue(value)} in ballot ${ballot}`;
           return createViolation(step, why, [node]);
         }
         return null;

@@ -23,10 +23,12 @@ import type {
   RequestVote,
   RequestVoteReply,
 } from '../protocol/types';
+import { voteAnnotations } from './voteAnnotations';
 
 const defineBug = createBugFactory<RaftState, RaftParams>({
   table: raftRuleTable,
   getCaptionValues: getCommonCaptionValues,
+  annotations: voteAnnotations,
 });
 
 const { C1, RV4, RVR2, RVR3, T1 } = raftRuleTable;
@@ -44,6 +46,8 @@ export const voteNotDurable = defineBug({
   question: 'What if a vote is not written to disk?',
   explanation:
     'A server grants its vote without writing it to disk. After a restart, it has forgotten the vote and can vote again in the same term.',
+  prevention:
+    'A server writes its vote to disk before replying, so after a restart it rejects a second candidate in that term. Any two majorities share a server, so only one candidate can win.',
   ...TWO_LEADERS,
   mutate: wrapMessageHandler('RequestVote', (handle) => (s, m, ctx) => {
     handle(s, m, createContextWithoutPersistence(ctx));
@@ -79,6 +83,8 @@ export const votesTwice = defineBug({
   question: 'What if a follower can vote twice in one term?',
   explanation:
     'A follower votes for every candidate that asks. Two candidates can then both collect a majority.',
+  prevention:
+    'A server votes once per term and rejects every other candidate. Any two majorities share a server, so only one candidate can win.',
   ...TWO_LEADERS,
   mutate: wrapMessageHandler('RequestVote', (handle) => (state, m, ctx) => {
     const s = castLayerState<RaftState>(state);
@@ -117,6 +123,8 @@ export const noUpToDateCheck = defineBug({
   question: "What if voters do not check the candidate's log?",
   explanation:
     'A server votes without comparing logs. A candidate that missed a committed entry can win, and then overwrites that entry.',
+  prevention:
+    'A server rejects a candidate whose log is less up-to-date than its own. A committed entry is on a majority, so a candidate without it cannot collect enough votes.',
   property: 'R4',
   consequence: 'A committed entry is lost',
   mutate: wrapMessageHandler('RequestVote', (handle) => (s, m, ctx) => {
@@ -149,6 +157,8 @@ export const majorityOffByOne = defineBug({
   question: 'What if one vote short of a majority is enough?',
   explanation:
     'In a cluster of four or more, a candidate wins with one vote fewer than a majority. Two such groups of voters need not overlap.',
+  prevention:
+    'A candidate needs votes from more than half of the servers. Any two such groups share a server, which votes only once per term, so only one candidate can win.',
   ...TWO_LEADERS,
   weakensQuorum: true,
   mutate: wrapMessageHandler('RequestVoteReply', (handle) => (s, m, ctx) => {
@@ -200,6 +210,8 @@ export const duplicateVoteCounted = defineBug({
   question: 'What if a duplicated vote counts twice?',
   explanation:
     'A candidate counts replies instead of voters. If the network duplicates a reply, the candidate can win without a majority.',
+  prevention:
+    'A candidate counts each voter once, so a duplicated reply changes nothing. It needs a real majority, and only one candidate per term can have one.',
   ...TWO_LEADERS,
   weakensQuorum: true,
   mutate: wrapMessageHandler('RequestVoteReply', (handle) => (state, m, ctx) => {
@@ -254,7 +266,9 @@ export const commitsOldTermEntry = defineBug({
   id: 'commits-old-term-entry',
   question: 'What if a leader commits an entry from an earlier term?',
   explanation:
-    'A leader commits any entry that a majority has stored. As Figure 8 of the paper shows, a later leader can still overwrite an entry from an earlier term.',
+    'A leader commits any entry that a majority has stored. As Figure 8 of the Raft paper shows, a later leader can still overwrite an entry from an earlier term.',
+  prevention:
+    'A leader commits an older entry only together with an entry from its own term. Once a majority has that newer entry, it rejects every candidate that lacks it. Until then the older entry is uncommitted, and may safely be overwritten.',
   property: 'R4',
   consequence: 'A committed entry is lost',
   mutate: wrapMessageHandler('AppendEntriesReply', (handle) => (s, m, ctx) => {
@@ -290,6 +304,8 @@ export const noStepDown = defineBug({
   question: 'What if a leader does not step down for a higher term?',
   explanation:
     "A leader that finds a higher term in a follower's reply adopts that term and keeps leading, although nobody elected it in that term.",
+  prevention:
+    'A leader that sees a higher term becomes a follower. It can lead in that term only by winning its election, and each election has at most one winner.',
   ...TWO_LEADERS,
   mutate: wrapMessageHandler('AppendEntriesReply', (handle) => (state, m, ctx) => {
     const s = castLayerState<RaftState>(state);

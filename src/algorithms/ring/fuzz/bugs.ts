@@ -35,6 +35,8 @@ export const forwardsEveryId = defineBug({
   question: 'What if a node forwards every ID?',
   explanation:
     'A node forwards an ID without comparing it with its own. Every ID then returns to its sender, so whoever starts an election wins it.',
+  prevention:
+    'A node forwards only IDs that beat its own, and replaces or discards the others. Only the best ID gets all the way around the ring, so only one node wins.',
   ...WRONG_WINNER,
   mutate: wrapMessageHandler('ELECTION', (handle) => (s, m, ctx) => {
     handle(s, m, overrideConditions(ctx, 'when', { CR2: applyUnconditionally(ctx, 'CR2') }));
@@ -64,6 +66,8 @@ export const winsOnAnyId = defineBug({
   question: 'What if a node does not wait for its own ID?',
   explanation:
     'A node treats any ELECTION message as its own ID coming back. It declares itself the winner before the other nodes have been compared.',
+  prevention:
+    'A node wins only when its own ID comes back. By then every other node has compared that ID with its own and let it pass, so it is the best ID in the ring.',
   ...WRONG_WINNER,
   mutate: wrapMessageHandler('ELECTION', (handle) => (s, m, ctx) => {
     handle(s, m, overrideConditions(ctx, 'when', { CR5: applyUnconditionally(ctx, 'CR5') }));
@@ -74,8 +78,14 @@ export const winsOnAnyId = defineBug({
     CR4: NEVER_REACHED,
     CR5: {
       lines: ['for any x: leader := i; send ELECTED(id) to successor'],
-      caption:
-        '{{node}} receives ELECTION({{id}}) and declares itself coordinator without checking the ID. It sends ELECTED({{own}}) to {{next}}.',
+      caption: {
+        by: 'how',
+        foreign:
+          '{{node}} receives ELECTION({{id}}) and declares itself coordinator without checking the ID. It sends ELECTED({{own}}) to {{next}}.',
+        unaffected:
+          '{{node}} receives its own ID and declares itself coordinator. It sends ELECTED({{own}}) to {{next}}.',
+      },
+      getValues: ({ values: { id, own } }) => ({ how: id === own ? 'unaffected' : 'foreign' }),
     },
   },
   texts: { 'why.ownId': 'it received an ELECTION message' },
@@ -87,6 +97,8 @@ export const electedNotForwarded = defineBug({
   question: 'What if the result is not passed around the ring?',
   explanation:
     "A node that receives ELECTED does not forward it. Only the winner's successor learns the result.",
+  prevention:
+    'Each node forwards ELECTED until the message returns to the winner, so every node in the ring learns the result.',
   property: 'G2',
   consequence: 'Some nodes never learn who won',
   mutate: wrapMessageHandler('ELECTED', () => (state, message, context) => {

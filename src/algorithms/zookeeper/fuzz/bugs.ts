@@ -54,6 +54,8 @@ export const noRecheckAfterWatch = defineBug({
   question: 'What if a candidate leads as soon as its watch fires?',
   explanation:
     'A candidate takes over when the znode ahead of it is deleted, without reading the queue again. That znode may have belonged to another waiting candidate, not to the leader.',
+  prevention:
+    'When its watch fires, a candidate reads the queue again and leads only if its znode is first. Otherwise it watches the znode that is now ahead of it.',
   ...SPLIT_BRAIN,
   mutate: (part) => stopsLeadingWhenQueued(leadsWhenWatchFires(part)),
   changes: {
@@ -82,6 +84,8 @@ export const ignoresDisconnect = defineBug({
   question: 'What if a disconnected leader keeps leading?',
   explanation:
     'A leader that loses its connection does not step down. Its session can expire and the next candidate can take over before it notices.',
+  prevention:
+    'A leader stops acting as soon as it is disconnected. The client times out sooner than its session does, so it stops before the next candidate can take over.',
   ...SPLIT_BRAIN,
   mutate: (part) => wrapHandlerContexts(Object.keys(part.on), keepLeading)(part),
   changes: {

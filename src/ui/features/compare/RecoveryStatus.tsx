@@ -8,12 +8,15 @@ import type { LucideIcon } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
+import { areBugTwins } from '../../../scenario/bugSettings';
+import type { RunView } from '../../../session/types';
 import { useSessionTick } from '../../state/context/appContext';
 import type { ComparedCluster } from '../../state/context/comparisonStore';
 import { comparisonStore } from '../../state/context/comparisonStore';
 import { chooseDurationUnit, formatDuration } from '../../../i18n/formatDuration';
 import type { LeaderRecoveryStatus } from './leaderRecoveryStatus';
 import { getFastestRecoveryFlags, computeLeaderRecoveries } from './leaderRecoveryStatus';
+import { findViolationSoFar } from './safetyViolations';
 
 const ICONS = {
   first: Award,
@@ -74,6 +77,21 @@ function formatVerdict(
   return { how, text, why: explainRecovery(recovery, t, language) };
 }
 
+/** Once a bug has broken its property, says how the run and its correct twin differ. */
+function formatBugVerdicts(runs: readonly RunView[], t: TFunction): readonly VerdictText[] | null {
+  const [buggy, correct] = runs;
+  const id = buggy?.algorithm.bug?.property;
+  if (buggy === undefined || correct === undefined || id === undefined) return null;
+  if (runs.length > 2 || correct.algorithm.bug !== undefined) return null;
+  if (!areBugTwins(buggy.scenario, correct.scenario)) return null;
+  const violation = findViolationSoFar(buggy, id);
+  if (violation === null || findViolationSoFar(correct, id) !== null) return null;
+  return [
+    { how: 'unsafe', text: t('compare.bug.violated', { id }), why: `${violation.why}.` },
+    { how: 'again', text: t('compare.bug.holds', { id }), why: t('compare.bug.holdsWhy') },
+  ];
+}
+
 function useVerdicts(): readonly {
   readonly side: ComparedCluster;
   readonly said: VerdictText | null;
@@ -88,14 +106,15 @@ function useVerdicts(): readonly {
     ledUs,
   );
   const first = getFastestRecoveryFlags(all);
+  const bugVerdicts = formatBugVerdicts(
+    sides.map(({ app }) => app.session),
+    t,
+  );
   return sides.map((side, index) => ({
     side,
-    said: formatVerdict(
-      all[index] as LeaderRecoveryStatus,
-      first[index] === true,
-      t,
-      i18n.language,
-    ),
+    said:
+      bugVerdicts?.[index] ??
+      formatVerdict(all[index] as LeaderRecoveryStatus, first[index] === true, t, i18n.language),
   }));
 }
 

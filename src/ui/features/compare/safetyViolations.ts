@@ -3,6 +3,7 @@
  * marked as the best.
  */
 import { getLoadedProperties } from '../../../properties/registry';
+import type { Violation } from '../../../properties/types';
 import { getMetricAt } from '../../../session/runMetrics';
 import type { RunView } from '../../../session/types';
 
@@ -36,6 +37,13 @@ export function findViolatedProperty(run: RunView): string | undefined {
         describesCurrentState !== true &&
         breach.event < playhead.event,
     )?.id;
+}
+
+/** Returns the violation of this safety or liveness property, if the playhead has reached it. */
+export function findViolationSoFar(run: RunView, property: string): Violation | null {
+  const breach = run.findings().find(({ id }) => id === property)?.breach ?? null;
+  const { event, us } = run.playhead;
+  return breach !== null && breach.event < event && breach.us <= us ? breach : null;
 }
 
 export function hasViolatedSafety(run: RunView): boolean {

@@ -88,8 +88,10 @@ function showComparison(
     onSettled: () => front.controls.changed('moved'),
     paceAt: (_, us) => getSharedAutoPlaybackSpeed(together.runs, us),
   });
+  const wasExplaining = own.stores.view.getState().panel === 'violation';
   const leave = (): void => {
     comparisonStore.setState({ now: null });
+    if (wasExplaining) own.stores.view.setState({ panel: 'violation' });
     own.controls.changed('edited');
   };
   const getControls = createComparisonControls({

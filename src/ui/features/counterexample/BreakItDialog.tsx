@@ -186,6 +186,7 @@ function SearchStatusText({ status }: { readonly status: SearchStatus }): ReactN
           <>
             <p>
               <b>{t('breakIt.notFound', { runs: format(runs) })}</b>{' '}
+              {t('breakIt.nodes', { counts: status.nodeCounts.join(', ') })}{' '}
               {t(names.length > 0 ? 'breakIt.tried' : 'breakIt.triedNoFaults', {
                 faults: names.join(', '),
               })}{' '}

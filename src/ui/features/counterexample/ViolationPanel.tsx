@@ -7,25 +7,32 @@ import type { ReactNode } from 'react';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
+import type { BugDescription } from '../../../engine/protocol';
 import type { FoundViolation } from '../../../fuzz/search/types';
 import { counterexampleTexts } from '../../../i18n/en/counterexample';
+import { logGridTexts } from '../../../i18n/en/logGrid';
 import { whatIfTexts } from '../../../i18n/en/whatIf';
 import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { listClockDrifts } from '../../../narration/clockDriftAtViolation';
+import { isAboutLogs } from '../../../narration/logChangeSteps';
 import type { ViolationStep } from '../../../narration/violationSteps';
 import { listViolationSteps } from '../../../narration/violationSteps';
 import { getLoadedProperties } from '../../../properties/registry';
+import { readLogGrid } from '../../../session/logGrid';
 import { Button } from '../../components/Button';
 import { usePhraseFormatter } from '../../lib/translateCaptions';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { GlossaryText } from '../glossary/GlossaryText';
+import { LogGridTable } from '../inspector/LogGridTable';
+import { RuleChange } from '../inspector/RuleChange';
 import { compareWithCorrectAlgorithm } from '../what-if/bugActions';
 import { findExplainedViolation } from './findExplainedViolation';
 import { showStepsInTimeline } from './showStepsInTimeline';
+import '../inspector/logGrid.css';
 import './violationPanel.css';
 
-registerUiTranslations({ ...counterexampleTexts, ...whatIfTexts });
+registerUiTranslations({ ...counterexampleTexts, ...logGridTexts, ...whatIfTexts });
 
 const STEP_ICONS = { fault: Zap, bug: Bug } as const;
 
@@ -65,6 +72,7 @@ export function ViolationPanel(): ReactNode {
   return (
     <div className="violation">
       <Summary violation={shown.found.violation} />
+      {isAboutLogs(session, shown.found.violation.explanation) && <Logs />}
       <StepList {...shown.found} />
       <ClockDrifts violation={shown.found.violation} />
       <Actions />
@@ -85,18 +93,59 @@ function Summary({ violation }: { readonly violation: FoundViolation }): ReactNo
   const { property, verdict, assumption, explanation } = violation;
   const { assumes = '' } = getLoadedProperties(algorithm).find((one) => one.id === property) ?? {};
   const cause = verdict === 'lesson' ? 'expected' : bug === undefined ? 'unexpected' : 'bug';
-  const rules = bug?.rules ?? [];
   return (
     <>
       <h3>{t('checks.happened', { what: explanation })}</h3>
       <p>
-        <b>{t(`violation.${cause}`, { count: rules.length, rules: rules.join(', ') })}</b>{' '}
+        <b>{t(`violation.${cause}`)}</b>{' '}
         <GlossaryText
           text={t(`violation.${cause}Why`, { assumption, explanation: bug?.explanation })}
         />
         {cause === 'expected' && assumes !== '' && ` ${t('violation.assumes', { assumes })}`}
       </p>
+      {cause === 'bug' && bug !== undefined && <CorrectRule bug={bug} />}
     </>
+  );
+}
+
+/** Says how the correct algorithm prevents the violation, and shows the changed pseudocode. */
+function CorrectRule({ bug }: { readonly bug: BugDescription }): ReactNode {
+  const { t } = useTranslation();
+  const { rules } = useApp().session.algorithm;
+  return (
+    <>
+      <p>
+        <b>{t('violation.prevention')}</b> <GlossaryText text={bug.prevention} />
+      </p>
+      <details className="violation__rules">
+        <summary>
+          {t('violation.rules', { count: bug.rules.length, rules: bug.rules.join(', ') })}
+        </summary>
+        {rules.map(
+          ({ id, lines, correctLines }) =>
+            correctLines !== undefined && (
+              <div key={id} className="rule">
+                <span className="rule__id">{id}</span>
+                <RuleChange correctLines={correctLines} lines={lines} />
+              </div>
+            ),
+        )}
+      </details>
+    </>
+  );
+}
+
+/** The logs at the playhead, so that clicking through the steps shows how they diverged. */
+function Logs(): ReactNode {
+  const { t } = useTranslation();
+  const grid = readLogGrid(useApp().session);
+  return (
+    grid !== null && (
+      <section className="logs violation__logs" aria-label={t('violation.logs')}>
+        <b>{t('violation.logs')}</b>
+        <LogGridTable grid={grid} />
+      </section>
+    )
   );
 }
 
@@ -107,55 +156,49 @@ export function StepList({ violation, steps }: Explanation): ReactNode {
   const violationUs = Math.round(violation.atMs * 1000);
   const { playhead } = session;
   const current = steps.findLast(({ event }) => event < playhead.event);
-  // A violation of a time limit happens after the last step, and gets a line of its own.
-  const isSeparate = steps.at(-1)?.event !== violation.event || steps.at(-1)?.us !== violationUs;
   const isReached = playhead.event > violation.event && playhead.us >= violationUs;
   const renderTag = (Icon: typeof Bug, label: string, kind: string): ReactNode => (
     <span className={`violation__tag violation__tag--${kind}`}>
       <Icon size={14} aria-hidden /> {label}
     </span>
   );
-  const violationTag = renderTag(CircleAlert, t('violation.tag.violation'), 'violation');
   return (
     <ol className="violation__steps" aria-label={t('violation.steps')}>
       {steps.map((step, index) => (
         <li key={step.event}>
           <button
             type="button"
-            aria-current={step === current && !(isSeparate && isReached) && 'step'}
+            aria-current={step === current && !isReached && 'step'}
             onClick={() => controls.seekEvent(step.event + 1)}
           >
             <span className="violation__number">{index + 1}</span>
             <span>
-              {format(step.phrase)}{' '}
+              {format(step.phrase)} {step.note && <b>{format(step.note)} </b>}
               <span className="violation__time">{formatTime(step.us, i18n.language)}</span>{' '}
               {step.kind !== 'protocol' &&
-                renderTag(STEP_ICONS[step.kind], t(`violation.tag.${step.kind}`), step.kind)}{' '}
-              {!isSeparate && step === steps.at(-1) && violationTag}
+                renderTag(STEP_ICONS[step.kind], t(`violation.tag.${step.kind}`), step.kind)}
             </span>
           </button>
         </li>
       ))}
-      {isSeparate && (
-        <li>
-          <button
-            type="button"
-            aria-current={isReached && 'step'}
-            onClick={() =>
-              violationUs > session.trace.timeUs(violation.event)
-                ? controls.seekUs(violationUs)
-                : controls.seekEvent(violation.event + 1)
-            }
-          >
-            <span className="violation__number">{steps.length + 1}</span>
-            <span>
-              {t('checks.happened', { what: violation.explanation })}{' '}
-              <span className="violation__time">{formatTime(violationUs, i18n.language)}</span>{' '}
-              {violationTag}
-            </span>
-          </button>
-        </li>
-      )}
+      <li>
+        <button
+          type="button"
+          aria-current={isReached && 'step'}
+          onClick={() =>
+            violationUs > session.trace.timeUs(violation.event)
+              ? controls.seekUs(violationUs)
+              : controls.seekEvent(violation.event + 1)
+          }
+        >
+          <span className="violation__number">{steps.length + 1}</span>
+          <span>
+            {t('checks.happened', { what: violation.explanation })}{' '}
+            <span className="violation__time">{formatTime(violationUs, i18n.language)}</span>{' '}
+            {renderTag(CircleAlert, t('violation.tag.violation'), 'violation')}
+          </span>
+        </button>
+      </li>
     </ol>
   );
 }

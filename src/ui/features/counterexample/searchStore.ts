@@ -2,6 +2,7 @@
 import { createStore } from 'zustand/vanilla';
 import type { BugDescription } from '../../../engine/protocol';
 import { findCounterexample } from '../../../fuzz/search/findCounterexample';
+import { listSearchedNodeCounts } from '../../../fuzz/search/searchSpace';
 import { loadSearchTarget } from '../../../fuzz/search/searchTarget';
 import type {
   Counterexample,
@@ -21,7 +22,11 @@ export type SearchStatus =
   | { readonly is: 'idle' }
   | { readonly is: 'running'; readonly progress: SearchProgress | null }
   | { readonly is: 'canceled'; readonly runs: number }
-  | { readonly is: 'notFound'; readonly result: Extract<SearchResult, { found: false }> }
+  | {
+      readonly is: 'notFound';
+      readonly result: Extract<SearchResult, { found: false }>;
+      readonly nodeCounts: readonly number[];
+    }
   | { readonly is: 'failed'; readonly why: string };
 
 interface SearchState {
@@ -77,8 +82,10 @@ export async function startSearch(app: App, options: SearchOptions): Promise<voi
       onProgress: (progress) => report({ is: 'running', progress }),
       signal,
     });
-    if (!result.found) report({ is: 'notFound', result });
-    else if (!signal.aborted) await openCounterexample(app, result);
+    if (!result.found) {
+      const nodeCounts = listSearchedNodeCounts(target, result.faults);
+      report({ is: 'notFound', result, nodeCounts });
+    } else if (!signal.aborted) await openCounterexample(app, result);
   } catch (error) {
     report({ is: 'failed', why: error instanceof Error ? error.message : String(error) });
   } finally {

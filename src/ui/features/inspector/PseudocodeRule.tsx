@@ -8,6 +8,7 @@ import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { RuleCondition, PseudocodeRule as RuleText } from '../../../engine/protocol';
 import { PseudocodeLines } from './PseudocodeLines';
+import { RuleChange } from './RuleChange';
 
 export interface PseudocodeRuleProps {
   readonly rule: RuleText;
@@ -52,16 +53,7 @@ export function PseudocodeRule({
       {rule.correctLines === undefined ? (
         <PseudocodeLines lines={rule.lines} />
       ) : (
-        <div className="rule__change">
-          <p className="rule__change-label">{t('why.correctRule')}</p>
-          <del>
-            <PseudocodeLines lines={rule.correctLines} />
-          </del>
-          <p className="rule__change-label">{t('why.buggyRule')}</p>
-          <ins>
-            <PseudocodeLines lines={rule.lines} />
-          </ins>
-        </div>
+        <RuleChange correctLines={rule.correctLines} lines={rule.lines} />
       )}
       {visibleConditions.length > 0 && (
         <ul className="rule__guards" aria-label={t('why.guards', { rule: rule.id })}>

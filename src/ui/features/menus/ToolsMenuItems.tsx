@@ -31,7 +31,7 @@ export function ToolsMenuItems(): ReactNode {
         <PageActionMenuItem action="compare" />
         <PageActionMenuItem action="many" />
         <PageActionMenuItem action="breakIt" icon={Hammer} />
-        <PageActionMenuItem action="whatIf" icon={Bug} />
+        <PageActionMenuItem action="whatIf" icon={Bug} description={t('menus.whatIfHint')} />
         <PageActionMenuItem action="stops" />
         <PageActionMenuItem action="export" />
       </MenuSection>

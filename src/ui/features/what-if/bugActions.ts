@@ -26,12 +26,28 @@ export async function reopenWithBug(app: App, bug: BugDescription | null): Promi
 
 /**
  * Shows the correct algorithm beside the open run. Unlike other comparisons, this one neither delays
- * nor retargets the commands, so both clusters get exactly the same ones.
+ * nor retargets the commands, so both clusters get exactly the same ones. From an explanation, it
+ * opens paused at the violation.
  */
 export async function compareWithCorrectAlgorithm(app: App): Promise<void> {
   const scenario = switchBugOff(omitDescriptions(app.session.toScenario()));
   const algorithm = await app.runAccess.load(scenario);
   if (algorithm === null) return;
+  const { session, stores, controls } = app;
+  const { panel, explained } = stores.view.getState();
+  const violation =
+    panel === 'violation'
+      ? (await import('../counterexample/findExplainedViolation')).findExplainedViolation(
+          session,
+          explained,
+        )
+      : null;
+  if (violation !== null) {
+    controls.pause();
+    session.seekEvent(violation.event + 1);
+    const us = Math.round(violation.atMs * 1000);
+    if (us > session.playhead.us) session.seekUs(us);
+  }
   await launchComparison(app, [{ scenario, algorithm }], true);
   app.controls.changed('edited');
 }

@@ -223,10 +223,11 @@ export const singleDecreeRuleTable = {
     if: 'b >= maxBal',
     caption: {
       by: 'reply',
-      distinguished: '{{node}} accepts {{v}} in ballot {{b}} and sends Accepted to {{from}}.',
-      all: '{{node}} accepts {{v}} in ballot {{b}} and sends Accepted to all learners.',
+      distinguished:
+        '{{node}} accepts the value {{v}} in ballot {{b}} and sends Accepted to {{from}}.',
+      all: '{{node}} accepts the value {{v}} in ballot {{b}} and sends Accepted to all learners.',
       writes:
-        '{{node}} accepts {{v}} in ballot {{b}} and writes the value to disk before replying.',
+        '{{node}} accepts the value {{v}} in ballot {{b}} and writes the value to disk before replying.',
     },
     getValues: ({ step, params }) => ({
       reply: isWaitingForDisk(step) ? 'writes' : params.learners,
@@ -294,12 +295,12 @@ export const singleDecreeRuleTable = {
     if: 'acceptances in b >= majority',
     caption: {
       by: 'outcome',
-      self: 'A majority has accepted {{node}} in ballot {{b}}, so {{node}} is chosen.',
+      self: 'A majority has accepted the value {{node}} in ballot {{b}}, so {{node}} is chosen.',
       selfAnnounced:
-        'A majority has accepted {{node}} in ballot {{b}}, so {{node}} is chosen. It sends Chosen to the other nodes.',
-      peer: 'A majority has accepted {{v}} in ballot {{b}}, so {{node}} learns that {{v}} is chosen.',
+        'A majority has accepted the value {{node}} in ballot {{b}}, so {{node}} is chosen. It sends Chosen to the other nodes.',
+      peer: 'A majority has accepted the value {{v}} in ballot {{b}}, so {{node}} learns that {{v}} is chosen.',
       peerAnnounced:
-        'A majority has accepted {{v}} in ballot {{b}}, so {{v}} is chosen. {{node}} sends Chosen to the other nodes.',
+        'A majority has accepted the value {{v}} in ballot {{b}}, so {{v}} is chosen. {{node}} sends Chosen to the other nodes.',
     },
     getValues: ({ step, after, params }) => {
       const chosen = after.chosen === step.node ? 'self' : 'peer';

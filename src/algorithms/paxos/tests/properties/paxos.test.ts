@@ -119,7 +119,7 @@ describe('the correct implementation', () => {
     );
     expect(findings.get('P1')).toMatchObject({ verdict: 'lesson' });
     expect(findings.get('P1')?.breach?.why).toBe(
-      'n3 is chosen in ballot 3, but n1 was already chosen',
+      'Two values are chosen: first n1, and now n3 in ballot 3',
     );
   });
 });

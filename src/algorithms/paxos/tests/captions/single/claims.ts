@@ -281,7 +281,7 @@ const singleDecreeClaims: readonly CaptionStatementCheck[] = [
   },
   {
     words: createGlobalRegex(
-      `^${NODE_ID_PATTERN} accepts ${NODE_ID_PATTERN} in ballot ${NUMBER_PATTERN}`,
+      `^${NODE_ID_PATTERN} accepts the value ${NODE_ID_PATTERN} in ballot ${NUMBER_PATTERN}`,
     ),
     holds: (context, _node, value = '', b = '') =>
       messageFieldEquals(context, 'v', value) &&
@@ -328,7 +328,7 @@ const singleDecreeClaims: readonly CaptionStatementCheck[] = [
   },
   {
     words: createGlobalRegex(
-      `^A majority has accepted ${NODE_ID_PATTERN} in ballot ${NUMBER_PATTERN}`,
+      `^A majority has accepted the value ${NODE_ID_PATTERN} in ballot ${NUMBER_PATTERN}`,
     ),
     holds: (context, value, b) =>
       before(context).chosen === null &&
