@@ -64,7 +64,7 @@ describe('fuzz', () => {
     );
     expect(code).toBe(0);
     expect(stdout).toMatch(
-      /of B4 was found in 5 runs\.\nNumber of nodes tried: 3, 4, 5\.\nFaults tried: crash, loss\.\nThis is not a proof/,
+      /of B4 was found in 5 runs\.\nNumber of nodes tried: 3\.\nFaults tried: crash, loss\.\nThis is not a proof/,
     );
   });
 

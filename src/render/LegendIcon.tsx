@@ -156,7 +156,7 @@ function renderTally(): ReactNode {
     <g>
       <rect className="tally" x={-width / 2} y={-9} width={width} height={18} />
       <text className="tally-word" y={4.5}>
-        {formatVoteTally({ unit: 'vote', have: 2, need: 3 }, true)}
+        {formatVoteTally({ unit: 'votes', have: 2, need: 3 }, true)}
       </text>
     </g>
   );

@@ -243,12 +243,12 @@ function countSupport(
     return null;
   const believers = reachable.filter((one) => one.belief.leader === id).map((one) => one.id);
   if (leadershipRule !== 'majority')
-    return { unit: 'agreement', have: believers.length, need: reachable.length };
+    return { unit: 'agree', have: believers.length, need: reachable.length };
   const { have, need } = getQuorumProgress(
     believers,
     run.algorithm.voters?.(world, id) ?? [world.candidates],
   );
-  return have >= need ? null : { unit: 'supporter', have, need };
+  return have >= need ? null : { unit: 'nodes', have, need };
 }
 
 /**
@@ -360,7 +360,7 @@ export function buildNodeDrawingData(
   const omitsTally = !node.up || elected;
   const tally: VoteTallyMark | null =
     ring?.kind === 'voters'
-      ? { unit: ring.word === '' ? 'vote' : 'reply', have: ring.have, need: ring.need }
+      ? { unit: ring.word === '' ? 'votes' : 'replies', have: ring.have, need: ring.need }
       : omitsTally
         ? null
         : countSupport(context, node);

@@ -18,9 +18,8 @@ export function formatBelievedLeader({ leader }: BelievedLeaderMark, isShort: bo
  */
 export function formatVoteTally({ unit, have, need }: VoteTallyMark, isShort: boolean): string {
   if (isShort) return `${have} of ${need}`;
-  if (unit === 'agreement') return `${have} of ${need} agree`;
-  const plural = unit === 'reply' ? 'replies' : `${unit}s`;
-  return `${have} ${have === 1 ? unit : plural}, needs ${need}`;
+  if (unit === 'nodes') return `${have} ${have === 1 ? 'node' : 'nodes'}, needs ${need}`;
+  return `${have} of ${need} ${unit}`;
 }
 
 /**

@@ -249,8 +249,8 @@ export interface NodeLabelMark {
  * numbers count reachable supporters instead.
  */
 export interface VoteTallyMark {
-  /** What is counted. `agreement` is for algorithms without a quorum, where all must agree. */
-  readonly unit: 'vote' | 'reply' | 'supporter' | 'agreement';
+  /** What is counted. `agree` is for algorithms without a quorum, where all must agree. */
+  readonly unit: 'votes' | 'replies' | 'nodes' | 'agree';
   readonly have: number;
   readonly need: number;
 }

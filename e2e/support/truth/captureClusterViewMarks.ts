@@ -20,7 +20,7 @@ export interface VoteRingSnapshot {
 
 export interface StageMarksSnapshot {
   readonly votes: { readonly [node: string]: VoteRingSnapshot };
-  /** The count shown next to each node, such as `1 of 3` or `1 vote, needs 3`. */
+  /** The count shown next to each node, such as `1 of 3` or `1 of 3 votes`. */
   readonly tallies: { readonly [node: string]: string };
   /**
    * Each node's label about its leader, such as `follows n1`. `full` is true if the label is

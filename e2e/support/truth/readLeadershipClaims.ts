@@ -23,7 +23,7 @@ export function readStageLeadershipClaims(snapshot: PageSnapshot): readonly UiCl
     ),
     ...Object.entries(votes).flatMap(([node, ring]) => readVotes(node, ring)),
     ...Object.entries(tallies).map(([node, text]): UiClaim => {
-      const is = text.replace(/^(\d+) \w+, needs /, '$1 of ').replace(/ agree$/, '');
+      const is = text.replace(/^(\d+) \w+, needs /, '$1 of ').replace(/ [a-z]+$/, '');
       return { by, on: node in votes ? 'votes' : 'backers', node, is };
     }),
     ...Object.entries(flags).flatMap(([node, { word, full }]): readonly UiClaim[] => [

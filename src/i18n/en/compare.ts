@@ -36,7 +36,7 @@ export const compareTexts = {
   'compare.why.outages': 'There were {{outages}} outages. The latest lasted {{last}}.',
   'compare.bug.violated': 'Property {{id}} is violated',
   'compare.bug.holds': 'Property {{id}} holds',
-  'compare.bug.holdsWhy': 'The same seed and faults cause no violation with the correct rule.',
+  'compare.bug.holdsWhy': 'No violation with the same seed and faults.',
   'compare.why.split': 'Not ranked because there were two leaders at once.',
   'compare.why.unsafe': 'Not ranked because safety property {{id}} was violated.',
   'compare.ongoing': 'Not recovered yet, so this time is still increasing',

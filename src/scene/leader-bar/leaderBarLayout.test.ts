@@ -308,8 +308,8 @@ describe('key event markers', () => {
     expect(at('lost', 'mend', 'mend')).toEqual([['other', 3]]);
     // A crash grouped with two other events must not be shown as three crashes.
     expect(at('lost', 'crash', 'mend')).toEqual([
-      ['crash', 1],
       ['other', 2],
+      ['crash', 1],
     ]);
   });
 
@@ -325,10 +325,10 @@ describe('key event markers', () => {
       400,
     );
     expect(getIconCounts(mark)).toEqual([
-      ['violation', 1],
-      ['fault', 1],
-      ['election', 1],
       ['leader', 1],
+      ['election', 1],
+      ['fault', 1],
+      ['violation', 1],
     ]);
   });
 

@@ -114,7 +114,7 @@ export const BUG_EXAMPLES: { readonly [bug: string]: BugExample } = {
     split(41, 'n1'),
     timeout(42, 'n3'),
   ]),
-  'paxos-ignores-accepted-values': paxos(/ignores the report that n1 was accepted/, 3, [
+  'paxos-ignores-accepted-values': paxos(/ignores the report that the value n1 was accepted/, 3, [
     split(0, 'n3'),
     timeout(1, 'n1'),
     split(41, 'n1'),

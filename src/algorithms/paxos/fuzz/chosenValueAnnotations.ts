@@ -19,7 +19,7 @@ export const chosenValueAnnotations: BugAnnotations = {
       const { node, event } = step;
       if (node === null) return null;
       for (const message of getSentMessages(step, 'Accept'))
-        proposals.set((message as AcceptMessage).b, event.number);
+        proposals.set((message as unknown as AcceptMessage).b, event.number);
       for (const { ballot } of getAcceptedProposals(step))
         acceptances.push({ ballot, node, event: event.number });
       const [proposal] = tracker.see(step);

@@ -15,7 +15,7 @@ export const voteAnnotations: BugAnnotations = {
       const isGranted = effects.some((effect) => effect.do === 'rule' && effect.id === 'RV4');
       if (!isGranted || node === null || before === null || message?.type !== 'RequestVote')
         return null;
-      const { candidate, lastLogIndex, lastLogTerm: theirs } = message as RequestVote;
+      const { candidate, lastLogIndex, lastLogTerm: theirs } = message as unknown as RequestVote;
       const { log } = castLayerState<RaftState>(before).stable;
       const own = getLastLogTerm(log);
       if (theirs <= own || lastLogIndex > getLastLogIndex(log)) return null;
