@@ -8,6 +8,7 @@ import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { BugDescription } from '../../../engine/protocol';
+import { findExplainedViolation } from '../../../fuzz/search/findExplainedViolation';
 import type { FoundViolation } from '../../../fuzz/search/types';
 import { counterexampleTexts } from '../../../i18n/en/counterexample';
 import { logGridTexts } from '../../../i18n/en/logGrid';
@@ -27,7 +28,6 @@ import { GlossaryText } from '../glossary/GlossaryText';
 import { LogGridTable } from '../inspector/LogGridTable';
 import { RuleChange } from '../inspector/RuleChange';
 import { compareWithCorrectAlgorithm } from '../what-if/bugActions';
-import { findExplainedViolation } from './findExplainedViolation';
 import { showStepsInTimeline } from './showStepsInTimeline';
 import '../inspector/logGrid.css';
 import './violationPanel.css';
@@ -138,12 +138,13 @@ function CorrectRule({ bug }: { readonly bug: BugDescription }): ReactNode {
 /** The logs at the playhead, so that clicking through the steps shows how they diverged. */
 function Logs(): ReactNode {
   const { t } = useTranslation();
-  const grid = readLogGrid(useApp().session);
+  const { session } = useApp();
+  const grid = readLogGrid(session);
   return (
     grid !== null && (
       <section className="logs violation__logs" aria-label={t('violation.logs')}>
         <b>{t('violation.logs')}</b>
-        <LogGridTable grid={grid} />
+        <LogGridTable grid={grid} run={session} />
       </section>
     )
   );

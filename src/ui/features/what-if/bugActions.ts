@@ -37,7 +37,7 @@ export async function compareWithCorrectAlgorithm(app: App): Promise<void> {
   const { panel, explained } = stores.view.getState();
   const violation =
     panel === 'violation'
-      ? (await import('../counterexample/findExplainedViolation')).findExplainedViolation(
+      ? (await import('../../../fuzz/search/findExplainedViolation')).findExplainedViolation(
           session,
           explained,
         )

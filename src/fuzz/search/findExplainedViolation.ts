@@ -1,8 +1,8 @@
 /** Finds the violation that the explanation panel is about, simulating further if necessary. */
-import { ERROR_PROPERTY, describeViolation, replayScenario } from '../../../fuzz/search/judgedRun';
-import { RECOVERY_PROPERTY } from '../../../fuzz/search/recoveryCheck';
-import type { FoundViolation } from '../../../fuzz/search/types';
-import type { Session } from '../../../session/types';
+import { ERROR_PROPERTY, describeViolation, replayScenario } from './judgedRun';
+import { RECOVERY_PROPERTY } from './recoveryCheck';
+import type { FoundViolation } from './types';
+import type { Session } from '../../session/types';
 
 /** A link can open before its violation. The run is then simulated this much further, at most. */
 const MAX_EVENTS_AHEAD = 20_000;
