@@ -1,4 +1,5 @@
 /** Opens the run of a failed test, and finds the steps that led to the failure. */
+import { findExplainedViolation } from '../../../fuzz/search/findExplainedViolation';
 import { createStore } from 'zustand/vanilla';
 import { isAssignmentProperty } from '../../../assignments/assignmentProperties';
 import type { TestFailure } from '../../../assignments/types';
@@ -6,7 +7,6 @@ import { listViolationSteps } from '../../../narration/violationSteps';
 import type { Session } from '../../../session/types';
 import type { App } from '../../state/context/appContext';
 import { approveProgram } from '../../state/programs/approvedPrograms';
-import { findExplainedViolation } from '../counterexample/findExplainedViolation';
 import type { Explanation } from '../counterexample/ViolationPanel';
 import { draftStore, listDrafts, selectDraft, updateDraft } from './draftStore';
 import { runDraft } from './runDraft';
