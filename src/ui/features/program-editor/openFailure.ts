@@ -1,8 +1,8 @@
 /** Opens the run of a failed test, and finds the steps that led to the failure. */
-import { findExplainedViolation } from '../../../fuzz/search/findExplainedViolation';
 import { createStore } from 'zustand/vanilla';
 import { isAssignmentProperty } from '../../../assignments/assignmentProperties';
 import type { TestFailure } from '../../../assignments/types';
+import { findExplainedViolation } from '../../../fuzz/search/findExplainedViolation';
 import { listViolationSteps } from '../../../narration/violationSteps';
 import type { Session } from '../../../session/types';
 import type { App } from '../../state/context/appContext';
