@@ -1,4 +1,5 @@
 /** Tests the Overview's log grid and its vote prediction. */
+import { createFigure7Logs } from '../src/algorithms/raft/scenarios/figure7Logs';
 import type { Scenario } from '../src/scenario/types';
 import { ConclavePage } from './support/conclavePageObject';
 import { expect, LONG, test } from './support/playwrightFixtures';
@@ -10,17 +11,7 @@ const FIGURE_7: Scenario = {
   nodes: 7,
   seed: '1',
   params: { noop: true },
-  initial: {
-    logs: {
-      n1: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6],
-      n2: [1, 1, 1, 4, 4, 5, 5, 6, 6],
-      n3: [1, 1, 1, 4],
-      n4: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6],
-      n5: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7],
-      n6: [1, 1, 1, 4, 4, 4, 4],
-      n7: [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
-    },
-  },
+  initial: { logs: createFigure7Logs() },
   commands: [{ atMs: 100, do: 'timeout', node: 'n1' }],
 };
 

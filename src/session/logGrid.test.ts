@@ -1,22 +1,18 @@
 /** Tests the log grid and the vote predictions against real runs. */
 import { describe, expect, it } from 'vitest';
+import { createFigure7Logs } from '../algorithms/raft/scenarios/figure7Logs';
 import type { VotePrediction } from '../engine/protocol';
 import type { LogGrid } from './logGrid';
 import { haveLogsDiverged, listLogCells, readLogGrid } from './logGrid';
 import { openScenarioDocument, runScenarioDocument } from './testing/runScenarioDocument';
 import type { Session } from './types';
 
-const FIGURE_7_LOGS = {
-  L: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6],
-  a: [1, 1, 1, 4, 4, 5, 5, 6, 6],
-  b: [1, 1, 1, 4],
-  c: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6],
-  d: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7],
-  e: [1, 1, 1, 4, 4, 4, 4],
-  f: [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
+const SERVERS = ['L', 'a', 'b', 'c', 'd', 'e', 'f'];
+const FIGURE_7 = {
+  algorithm: 'raft',
+  nodes: SERVERS,
+  initial: { logs: createFigure7Logs(SERVERS) },
 };
-const SERVERS = Object.keys(FIGURE_7_LOGS);
-const FIGURE_7 = { algorithm: 'raft', nodes: SERVERS, initial: { logs: FIGURE_7_LOGS } };
 
 function getGrid(session: Session): LogGrid {
   const grid = readLogGrid(session);

@@ -6,6 +6,7 @@ import { buildPresetTexts, buildPresets } from '../../sdk/presetTable';
 import type { PresetTable } from '../../sdk/presetTable';
 import { checkQuorumScenarios } from './scenarios/checkQuorum';
 import { diskFaultScenarios } from './scenarios/diskFaults';
+import { createFigure7Logs } from './scenarios/figure7Logs';
 import { membershipScenarios } from './scenarios/membership';
 import { preVoteScenarios } from './scenarios/preVote';
 import { staleReadScenarios } from './scenarios/staleReads';
@@ -133,17 +134,7 @@ const coreScenarios: PresetTable = {
       nodes: 7,
       seed: '1',
       params: { noop: true },
-      initial: {
-        logs: {
-          n1: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6],
-          n2: [1, 1, 1, 4, 4, 5, 5, 6, 6],
-          n3: [1, 1, 1, 4],
-          n4: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6],
-          n5: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7],
-          n6: [1, 1, 1, 4, 4, 4, 4],
-          n7: [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
-        },
-      },
+      initial: { logs: createFigure7Logs() },
       commands: [{ atMs: 100, do: 'timeout', node: 'n1' }],
     },
   },

@@ -1,6 +1,7 @@
 /** The Raft exercises of the Textbook collection: Figures 7 and 8 of the Raft paper. */
 import type { Citation } from '../../../engine/protocol';
 import type { PresetDefinition, PresetTable } from '../../../sdk/presetTable';
+import { createFigure7Logs } from './figure7Logs';
 
 type Logs = { readonly [node: string]: readonly number[] };
 
@@ -22,22 +23,14 @@ function createExercise(nodes: readonly string[], logs: Logs, candidate: string)
   };
 }
 
-const FIGURE_7_LOGS: Logs = {
-  Top: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6],
-  a: [1, 1, 1, 4, 4, 5, 5, 6, 6],
-  b: [1, 1, 1, 4],
-  c: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6],
-  d: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7],
-  e: [1, 1, 1, 4, 4, 4, 4],
-  f: [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
-};
+const FIGURE_7_NODES = ['Top', 'a', 'b', 'c', 'd', 'e', 'f'];
 
 function createFigure7Exercise(candidate: string): PresetDefinition {
   return {
     title: `Raft Figure 7: can server ${candidate} win?`,
     watch: `The leader of term 8, in the top row of the figure, has crashed. Server ${candidate} times out first and needs four of the seven votes. Which servers vote for it?`,
     citation: citeFigure(7),
-    scenario: createExercise(['Top', 'a', 'b', 'c', 'd', 'e', 'f'], FIGURE_7_LOGS, candidate),
+    scenario: createExercise(FIGURE_7_NODES, createFigure7Logs(FIGURE_7_NODES), candidate),
   };
 }
 
