@@ -1,4 +1,4 @@
-/** Tests that Bully's inclusive deadlines are told from its timeouts. */
+/** Tests that Bully's inclusive deadlines are distinguished from its timeouts. */
 import { expect, it } from 'vitest';
 import { isDeadlineEvent } from './isDeadlineEvent';
 import { runScenarioDocument } from './testing/runScenarioDocument';

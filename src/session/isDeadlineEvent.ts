@@ -1,4 +1,4 @@
-/** Tells an inclusive deadline from a timeout. The trace records both as timer events. */
+/** Distinguishes an inclusive deadline from a timeout. The trace records both as timer events. */
 import type { RunView } from './types';
 
 /** True if the timer only yields to the messages that arrive at this instant, and has not expired. */

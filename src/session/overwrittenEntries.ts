@@ -1,4 +1,4 @@
-/** Says in words which entries of an exercise's initial logs have not survived. */
+/** Describes which entries of an exercise's initial logs have not survived. */
 import { groupBy } from '../lib/groupBy';
 import type { LogRow } from './logGrid';
 import { readLogGrid } from './logGrid';

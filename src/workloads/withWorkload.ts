@@ -33,7 +33,7 @@ function isWorkloadNode({ node, world }: Step, workloadKinds: Workload['kinds'])
   return node !== null && Object.hasOwn(workloadKinds, world.node(node).kind);
 }
 
-/** Lists the pseudocode of both layers. Rules that share an ID are told apart by the acting node. */
+/** Lists the pseudocode of both layers. Rules that share an ID are distinguished by the acting node. */
 function mergePseudocode(algorithm: Algorithm, workload: Workload): Algorithm['rules'] {
   const markShared = (own: Algorithm['rules'], other: Algorithm['rules'], isWorkload: boolean) =>
     own.map((rule) =>

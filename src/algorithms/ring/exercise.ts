@@ -87,7 +87,7 @@ export const exercises: ExerciseDefinitions = {
   },
   passive: {
     ...CHANG_ROBERTS,
-    variantLabel: 'Chang-Roberts, only starters compete',
+    variantLabel: 'Chang-Roberts, only initiators compete',
     getFormulas: ({ winner }) => getAllStartFormulas(winner),
   },
   list: {

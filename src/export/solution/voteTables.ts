@@ -18,7 +18,7 @@ export interface VoteTable {
 }
 
 /**
- * The votes are the ones cast in the run. The predictor only words the reasons, from the state in
+ * The votes are the ones cast in the run. The predictor only supplies the reasons, from the state in
  * which each server got the request. Moves the playhead.
  */
 export function listVoteTables(

@@ -1,4 +1,4 @@
-/** Tells the events of an election or a request from routine traffic, without knowing the algorithm. */
+/** Distinguishes the events of an election or a request from routine traffic, without knowing the algorithm. */
 import type { NodeId, Step } from '../../engine/protocol';
 
 /** This many messages of each type on each link are notable. Later ones are probably routine. */

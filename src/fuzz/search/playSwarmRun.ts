@@ -62,7 +62,7 @@ export function playSwarmRun(options: PlayOptions): PlayedRun {
     untilMs,
     on: pickRandomFaultClasses([...classes], random),
   });
-  // Firing any other timer early is no scheduling choice: it breaks the algorithm's own timing.
+  // Firing any other timer early is not a scheduling choice: it breaks the algorithm's own timing.
   const isAllowed = (command: Command): boolean =>
     command.do === 'timeout'
       ? command.timer === undefined

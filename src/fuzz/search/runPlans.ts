@@ -137,7 +137,7 @@ export function createFlakyNodePlan(space: SearchSpace, random: FuzzTrialRandom)
     start.commands?.flatMap((command) => ('node' in command ? command.node : [])) ?? [];
   const voters = cluster.allNodes.filter((id) => !rivals.includes(id));
   const victim = random.pick(voters.length > 0 ? voters : cluster.allNodes);
-  // Duplicates take nothing away, so an election still finishes if every node suffers them.
+  // Duplication loses no message, so an election still finishes if it affects every node.
   const isEverywhere = move === duplicate && random.chance(3, 4);
   const planned: PlannedMove = {
     move,

@@ -37,7 +37,7 @@ export function rankViolation(
   const property = properties.find((one) => one.id === id);
   if (property === undefined) return RANKS.internalBug;
   const category = getPropertyCategory(property);
-  // No algorithm makes progress or keeps to its message counts during faults, so that is not news.
+  // No algorithm makes progress or keeps to its message counts during faults, so such violations do not count.
   if (isExpected) return category === 'safety' && !property.isInternal ? RANKS.expected : null;
   const isVisible = !property.isInternal && (category === 'safety' || category === 'liveness');
   return isVisible ? RANKS.visibleBug : RANKS.internalBug;

@@ -71,7 +71,7 @@ export function* listSimplerForms<T extends object>(value: T): Generator<T> {
 export function* listRestoredSettings(scenario: Scenario, baseline: Scenario): Generator<Scenario> {
   for (const key of ['workload', 'params', 'network', 'disk', 'clocks', 'initial'] as const) {
     const current: object | undefined = scenario[key];
-    // A starting state is no setting: the simplest one is none.
+    // The initial state is not a setting, so it is removed instead of restored.
     const usual: object | undefined = key === 'initial' ? undefined : baseline[key];
     if (current === undefined || isSameJson(current, usual)) continue;
     yield usual === undefined ? omitKey(scenario, key) : { ...scenario, [key]: usual };

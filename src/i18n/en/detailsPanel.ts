@@ -149,7 +149,7 @@ export const detailsPanelTexts = {
   'event.drop.byHand': '{{type}} {{from}} → {{to}}: dropped manually',
   'event.arrive': '{{type}} {{from}} → {{to}}: queued',
   'event.own': '{{node}} receives its own message',
-  'event.deadline': '{{node}}: deadline; arrivals now still count',
+  'event.deadline': '{{node}}: deadline reached, not yet timed out',
   'event.timer': '{{node}}: timer fires ({{timer}})',
   'event.written': '{{node}}: disk write completes',
   'event.start': '{{node}} starts',

@@ -3,7 +3,7 @@ export const exerciseFormTexts = {
   'exercise.intro': 'Enter a textbook question, and Conclave solves it.',
   'exercise.loadFailed': 'The algorithm could not be loaded. Check your connection.',
   'exercise.unsupported':
-    'The open exercise has settings or commands that this form lacks, so it was not copied here.',
+    'The open exercise has settings or commands that this form does not support, so it was not copied here.',
   'exercise.restore': 'Restore the previous input',
   'exercise.reset': 'Reset',
   'exercise.algorithm': 'Algorithm',

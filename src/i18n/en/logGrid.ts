@@ -17,7 +17,7 @@ export const logGridTexts = {
   'logs.uncommitted.epoch': 'not known to be committed',
   'logs.note.term': 'Each cell shows the term of an entry.',
   'logs.note.ballot':
-    'Each cell shows a ballot. Logs do not decide who leads: a new leader learns the accepted values from the promises.',
+    'Each cell shows a ballot. Logs do not decide the election: a new leader learns the accepted values from the promises.',
   'logs.note.epoch': 'Each cell shows a zxid as epoch.counter.',
   'logs.leader': 'leader',
   'logs.staleLeader': 'stale leader',

@@ -77,7 +77,7 @@ export function placeTimelineMessageLabels(
   const createObstacles = (): LabelObstacleMap =>
     buildObstacleMap(lines.length > MAX_OBSTACLE_LINES ? significant : lines, plot);
   if (significant.length > MAX_LABELED_LINES) return { words: [], room: createObstacles() };
-  // A line's shape and color tell its type, but only a label can tell the value that it carries.
+  // A line's shape and color show its type, but only a label can show the value that it carries.
   const labeled = plot.rowPx >= MIN_ROW_HEIGHT_PX ? significant : significant.filter(carriesValue);
   const full = placeSingleAndGroupLabels(labeled, plot, view, labelOf, createObstacles);
   if (view.initials || !full.failed.some((request) => request.lines.some(carriesValue)))

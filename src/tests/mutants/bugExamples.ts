@@ -92,14 +92,14 @@ export const BUG_EXAMPLES: { readonly [bug: string]: BugExample } = {
     LED_BY_N1,
   ),
   'no-step-down': raft(/does not step down/, 3, [cut(1, 'n1', 'n3'), timeout(10, 'n3')], LED_BY_N1),
-  'coordinator-not-announced': bully(/tells no other node/, 3, [crash(500, 'n3')]),
+  'coordinator-not-announced': bully(/notifies no other node/, 3, [crash(500, 'n3')]),
   'no-coordinator-timeout': bully(
     /with no timeout/,
     3,
     [crash(1, 'n3'), timeout(2, 'n1'), crash(13, 'n2')],
     { initial: { leader: 'n3' } },
   ),
-  'no-election-on-restart': bully(/restarts.* tells no other node/, 3, [
+  'no-election-on-restart': bully(/restarts.* notifies no other node/, 3, [
     crash(500, 'n3'),
     restart(3000, 'n3'),
   ]),

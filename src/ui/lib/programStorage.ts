@@ -1,4 +1,4 @@
-/** The storage access that only users' programs need. It is apart from `browserStorage.ts` to keep it out of the first load. */
+/** The storage access that only users' programs need. It is separate from `browserStorage.ts` to keep it out of the first load. */
 import { toPrefixedKey } from './browserStorage';
 import type { StorageKey } from './browserStorage';
 

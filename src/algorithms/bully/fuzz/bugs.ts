@@ -45,9 +45,9 @@ export const coordinatorNotAnnounced = defineBug({
       caption: {
         by: 'case',
         expiredAlone:
-          '{{node}} receives no OK within {{okMs}} ms and declares itself coordinator, but tells no other node.',
+          '{{node}} receives no OK within {{okMs}} ms and declares itself coordinator, but notifies no other node.',
         forcedAlone:
-          '{{node}} is forced to stop waiting for an OK and declares itself coordinator, but tells no other node.',
+          '{{node}} is forced to stop waiting for an OK and declares itself coordinator, but notifies no other node.',
       },
     },
     ER3: UNANNOUNCED_ER3,
@@ -58,7 +58,7 @@ export const noCoordinatorTimeout = defineBug({
   id: 'no-coordinator-timeout',
   question: 'What if a node waits forever after an OK?',
   explanation:
-    'A node that receives an OK sets no timeout for the COORDINATOR message. If the higher node crashes or has already announced itself, nobody restarts the election.',
+    'A node that receives an OK sets no timeout for the COORDINATOR message. If the higher node crashes or has already announced itself, no node restarts the election.',
   prevention:
     'A node that receives an OK waits only a limited time for COORDINATOR, and then starts a new election. A missed announcement or a crashed winner therefore only delays the result.',
   property: 'B2',
@@ -81,7 +81,7 @@ export const noCoordinatorTimeout = defineBug({
 
 export const noElectionOnRestart = defineBug({
   id: 'no-election-on-restart',
-  question: 'What if a restarted node tells nobody?',
+  question: 'What if a restarted node does not announce itself?',
   explanation:
     'A node sends neither ELECTION nor COORDINATOR when it restarts. The other nodes never learn that the highest node is back.',
   prevention:
@@ -103,7 +103,7 @@ export const noElectionOnRestart = defineBug({
       caption: {
         ...getCaptions('ST1'),
         restartAlone:
-          '{{node}} restarts. It has the highest ID, so it declares itself coordinator, but tells no other node.',
+          '{{node}} restarts. It has the highest ID, so it declares itself coordinator, but notifies no other node.',
       },
     },
     ST2: {

@@ -111,7 +111,7 @@ export const ignoresAcceptedValues = defineBug({
     },
     PM2: {
       lines: [
-        '  if a majority has promised, whatever values are reported:',
+        '  if a majority has promised, regardless of reported values:',
         '    value := i; send Accept(b, value) to all',
       ],
       caption: {

@@ -281,7 +281,7 @@ export const commitsOldTermEntry = defineBug({
     C1: {
       lines: [
         'N := the highest index stored on a majority',
-        'if N > commitIndex, whatever the term of log[N]:',
+        'if N > commitIndex, regardless of the term of log[N]:',
         '  commitIndex := N; apply the entries; notify all followers immediately',
       ],
       caption: {
@@ -303,7 +303,7 @@ export const noStepDown = defineBug({
   id: 'no-step-down',
   question: 'What if a leader does not step down for a higher term?',
   explanation:
-    "A leader that finds a higher term in a follower's reply adopts that term and keeps leading, although nobody elected it in that term.",
+    "A leader that finds a higher term in a follower's reply adopts that term and keeps leading, although it was not elected in that term.",
   prevention:
     'A leader that sees a higher term becomes a follower. It can lead in that term only by winning its election, and each election has at most one winner.',
   ...TWO_LEADERS,

@@ -26,9 +26,9 @@ const texts = {
   'raftVote.refused': 'Has refused its vote in term {{term}}',
   'raftVote.down': 'Is down',
   'raftVote.paused': 'Is paused',
-  'raftVote.unreachable': 'Is cut off from {{candidate}}',
+  'raftVote.unreachable': 'Is partitioned from {{candidate}}',
   'raftVote.hasLeader': 'Still hears from leader {{leader}}',
-  'raftVote.isLeader': 'Is the leader, and rejects challengers',
+  'raftVote.isLeader': 'Is the leader, and rejects other candidates',
   'raftVote.laterTerm': 'Is already in term {{own}}',
   'raftVote.votedForOther': 'Already voted for {{other}} in term {{term}}',
   'raftVote.termHadLeader': 'Term {{term}} already had a leader, {{other}}',
@@ -50,7 +50,7 @@ function getState(world: WorldView, node: NodeId): RaftState {
   return world.part(node, 'raft') as RaftState;
 }
 
-/** The election restriction (Raft §5.4.1). The protocol decides, and this only words the reason. */
+/** The election restriction (Raft §5.4.1). The protocol decides, and this only explains the decision. */
 function compareLogs(own: RaftLog, asked: RaftLog): Answer {
   const isGranted = isLogUpToDate(getLastLogIndex(asked), getLastLogTerm(asked), own);
   const terms = { own: getLastLogTerm(own), asked: getLastLogTerm(asked) };

@@ -21,7 +21,7 @@ const texts = {
   'fleVote.self': 'Votes for itself',
   'fleVote.down': 'Is down',
   'fleVote.paused': 'Is paused',
-  'fleVote.unreachable': 'Is cut off from {{candidate}}',
+  'fleVote.unreachable': 'Is partitioned from {{candidate}}',
   'fleVote.epoch.lower': 'Its currentEpoch is lower ({{own}} < {{asked}})',
   'fleVote.epoch.higher': 'Its currentEpoch is higher ({{own}} > {{asked}})',
   'fleVote.zxid.lower': 'Same epoch, lower zxid ({{own}} < {{asked}})',
@@ -87,7 +87,7 @@ function predict(world: WorldView, servers: readonly NodeId[], candidate: NodeId
 
 export const votePredictor: VotePredictor = {
   predict,
-  // Every looking server is a candidate, so none stands out until one is elected.
+  // Every LOOKING server is a candidate, so only an elected server counts as one here.
   isCandidate: (state) => {
     const { state: peerState, zab } = state as FleServerState;
     return peerState === 'LEADING' && zab !== 'BROADCAST';

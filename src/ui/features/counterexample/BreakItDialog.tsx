@@ -72,7 +72,7 @@ function SearchForm(props: { readonly app: App; readonly target: SearchTarget })
     const runs = Math.min(MAX_SEARCH_RUNS, result.runs * LONGER_FACTOR);
     void startSearch(app, { property, faults, runs });
   };
-  // The last outcome describes other choices than the new ones.
+  // The previous result does not apply to the new choices.
   const clearStatus = (): void => searchStore.setState({ status: { is: 'idle' } });
   const canSearchLonger = status.is === 'notFound' && status.result.runs < MAX_SEARCH_RUNS;
   // One button keeps the keyboard focus through all states of the search.

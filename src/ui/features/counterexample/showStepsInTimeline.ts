@@ -5,7 +5,7 @@ import { getTextScale, isSmallPage } from '../../lib/pageWidth';
 import type { App } from '../../state/context/appContext';
 import { requestTimelineWindow } from '../../state/stores/timeNavigationStore';
 
-/** On lower pages the timeline would leave too little room for the cluster view. */
+/** On shorter pages the timeline would leave too little room for the cluster view. */
 const MIN_PAGE_HEIGHT_PX = 720;
 /** The margin on each side of the steps, as a share of their time span. */
 const MARGIN = 0.08;

@@ -15,7 +15,7 @@ interface DraftState {
   readonly source: string | null;
   /** Unsubmitted changes that were replaced, which the user can restore. */
   readonly replaced: ExerciseDraft | null;
-  /** True if the open run is an exercise with settings or commands that the form lacks. */
+  /** True if the open run is an exercise with settings or commands that the form does not support. */
   readonly isRunUnsupported: boolean;
 }
 
