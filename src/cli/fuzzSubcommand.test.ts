@@ -1,5 +1,7 @@
 /** Tests the `fuzz` subcommand in the current thread: its report, its exit codes and its errors. */
 import { describe, expect, it } from 'vitest';
+import { withOnStart } from '../programs/testing/runProgram';
+import { withProgramsAllowed } from '../programs/testing/withProgramsAllowed';
 import { fuzz } from './library';
 import type { FuzzResult } from './library';
 import { runCli } from './testing/runCli';
@@ -33,6 +35,15 @@ describe('fuzz', () => {
     expect(code).toBe(12);
     expect(JSON.parse(stdout)).toMatchObject({ recoveryViolation: { verdict: 'stalled' } });
     expect(stderr).toContain('The recovery check (liveness) failed: The live nodes did not agree');
+  });
+
+  it('exits 16 for an error in a program', async () => {
+    const program = withOnStart("node.send(99, 'PING');");
+    const files = { 'a.json': { v: 2, algorithm: 'custom', program, nodes: 3 } };
+    const { code } = await withProgramsAllowed(() =>
+      runCli(['fuzz', 'a.json', '--jobs', '1'], files),
+    );
+    expect(code).toBe(16);
   });
 
   it('exits 0 for an expected violation, and names the assumption', async () => {

@@ -119,9 +119,12 @@ function summarize(result: FuzzResult, target: SearchTarget): readonly string[] 
 }
 
 /** As in `run` and `check`, an expected violation is not a failure. */
-function getExitCode(result: SearchResult): ExitCode {
+function getExitCode(result: SearchResult, { algorithm }: SearchTarget): ExitCode {
   if (!result.found || result.verdict === 'lesson') return EXIT_CODES.fine;
-  if (result.property === ERROR_PROPERTY) return EXIT_CODES.crash;
+  if (result.property === ERROR_PROPERTY) {
+    const { ended } = runToEnd(result.scenario, algorithm);
+    return ended?.reason === 'programError' ? EXIT_CODES.program : EXIT_CODES.crash;
+  }
   return result.verdict === 'bug' ? EXIT_CODES.safety : EXIT_CODES.liveness;
 }
 
@@ -166,5 +169,5 @@ export async function runFuzzCommand(args: CliArgs, io: CliIo): Promise<ExitCode
   }
   const result = addLinkToResult(found, target.algorithm);
   printSubcommandOutput(args, io, { json: result, summarize: () => summarize(result, target) });
-  return getExitCode(result);
+  return getExitCode(result, target);
 }
