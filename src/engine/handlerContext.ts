@@ -31,6 +31,7 @@ const NO_VALUES: RuleConditionValues = {};
  */
 export interface KernelHandlerApi {
   readonly us: Micros;
+  readonly messagesInFlight: number;
   send(actor: Actor, part: number, to: NodeId, message: AnyMessage): void;
   setTimer(actor: Actor, part: number, name: string, us: Micros, key: string): void;
   cancelTimer(actor: Actor, part: number, name: string, key: string): void;
@@ -86,6 +87,9 @@ export class LayerHandlerContext implements MessageContext {
   }
   get wallTime(): Micros {
     return getNodeLocalTime(this.actor, this.host.us) + this.actor.clock.aheadUs;
+  }
+  countMessagesInFlight(): number {
+    return this.host.messagesInFlight;
   }
   /** The node's parameters, which a `set` command may have changed since the last step. */
   get params(): object {

@@ -116,6 +116,10 @@ export class EffectExecutor implements KernelHandlerApi {
     );
   }
 
+  get messagesInFlight(): number {
+    return this.world.inFlight;
+  }
+
   get us(): Micros {
     return this.world.us;
   }

@@ -179,6 +179,8 @@ export interface Context<
   readonly now: Micros;
   /** This node's wall clock, which can jump. Use it for timestamps that other nodes read. */
   readonly wallTime: Micros;
+  /** For resource limits only: a real node cannot know this. Absent outside a run. */
+  countMessagesInFlight?(): number;
   /**
    * Sends a message. A message to the node itself is delivered as the next event and is left out of
    * message counts.

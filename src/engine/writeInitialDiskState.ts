@@ -39,6 +39,7 @@ export function writeInitialDiskState(world: World, actor: Actor): void {
     down: ignore,
     up: ignore,
     spawn: ignore,
+    messagesInFlight: 0,
   };
   const state = runtime.part.init(runtime.env);
   onInitialState(state, initialState, new LayerHandlerContext(host, actor, 0, runtime));

@@ -12,10 +12,12 @@ const isSyntaxError = (error: unknown): boolean =>
  * does not parse, the source has types, imports, other exports or a syntax error, and the transpiler is loaded.
  */
 export async function compileProgram<T>(source: string, load: (script: string) => T): Promise<T> {
+  // A shebang is valid only at the very start of a script, and the sandbox wraps the script in a function.
+  const text = source.replace(/^#!/, '//');
   try {
-    return load(source.replace(new RegExp(`(?<=^[ \\t]*)${EXPORT_DEFAULT}\\b`, 'm'), ASSIGNMENT));
+    return load(text.replace(new RegExp(`(?<=^[ \\t]*)${EXPORT_DEFAULT}\\b`, 'm'), ASSIGNMENT));
   } catch (error) {
     if (!isSyntaxError(error)) throw error;
   }
-  return load((await import('./transpileProgram')).transpileProgram(source));
+  return load((await import('./transpileProgram')).transpileProgram(text));
 }

@@ -35,7 +35,7 @@ export const RESOURCE_ERRORS = {
   },
   async: {
     kind: 'async',
-    message: 'The program uses a promise, which would never continue.',
+    message: 'The program uses a promise or import(), which would never continue.',
     hint: 'Remove async, await and then(). To wait, call node.setTimer() and continue in onTimer.',
   },
 } as const satisfies Record<string, ProgramErrorDetails>;
@@ -45,6 +45,8 @@ export const SYNTAX_HINT =
 
 const EXCEPTION_HINTS: readonly (readonly [RegExp, string])[] = [
   [/^'?module'? is not defined/, 'Write export default { ... } instead of module.exports.'],
+  [/^'?require'? is not defined/, 'A program cannot load modules. Keep it in one file.'],
+  [/^'?clear(Timeout|Interval)'? is not defined/, 'Call node.cancelTimer() instead.'],
   [
     /^'?(fetch|window|self|document|process|localStorage|XMLHttpRequest|WebSocket)'? is not defined/,
     'A program has no access to the network, the page or files. Use the methods of `node`.',
@@ -59,7 +61,7 @@ const EXCEPTION_HINTS: readonly (readonly [RegExp, string])[] = [
   ],
   [
     /^not a function/,
-    'Check the name of the function. Handlers receive (state, node, message, from), in that order.',
+    'Check the name of the function. Handlers receive (state, node, message, from), in that order. Define helpers at the top level, and call them without `this`.',
   ],
   [
     /of (undefined|null)$/,

@@ -14,7 +14,9 @@ function createRuntime(limits, readClock, drawSeed) {
   'use strict';
   const NAME = /^[A-Za-z][\w .-]{0,39}$/;
   const PROPERTIES = ['oneLeaderPerTerm', 'highestIdWins'];
+  const CONSOLE_METHODS = ['log', 'info', 'warn', 'error', 'debug', 'dir', 'table', 'trace'];
   const JSON_HINT = 'Use only numbers, strings, booleans, null, arrays and plain objects.';
+  const TOO_DEEP = 'circular or nested too deeply';
   const ASYNC_HINT =
     'Remove async and await. To wait, call node.setTimer() and continue in onTimer.';
 
@@ -71,7 +73,7 @@ function createRuntime(limits, readClock, drawSeed) {
     if (type === 'string' || type === 'boolean' || type === 'undefined' || value === null)
       return null;
     if (type !== 'object') return { path: '', what: `a ${type}` };
-    if (depth === limits.jsonDepth) return { path: '', what: 'circular or nested too deeply' };
+    if (depth === limits.jsonDepth) return { path: '', what: TOO_DEEP };
     const prototype = Object.getPrototypeOf(value);
     if (prototype !== Object.prototype && prototype !== Array.prototype && prototype !== null)
       return { path: '', what: `an instance of ${quote(prototype.constructor?.name)}` };
@@ -86,7 +88,9 @@ function createRuntime(limits, readClock, drawSeed) {
   const serialize = (value, name, maxLength) => {
     const found = findNonJson(value, 0);
     if (found !== null) {
-      const path = `${name}${found.path}`.slice(0, 50);
+      // The path of a cycle repeats itself, so its first key says enough.
+      const keys = found.what === TOO_DEEP ? found.path.split('.', 2).join('.') : found.path;
+      const path = `${name}${keys}`.slice(0, 50);
       fail('notJson', `\`${path}\` is ${found.what}, which JSON cannot represent.`, JSON_HINT);
     }
     const text = JSON.stringify(value) ?? 'null';
@@ -201,7 +205,7 @@ function createRuntime(limits, readClock, drawSeed) {
   });
 
   /** @param {unknown} name */
-  const require = (name) => {
+  const importModule = (name) => {
     if (name === 'conclave') return {};
     const hint = "Keep the program in one file. Only types can be imported, from 'conclave'.";
     return fail('import', `A program cannot import ${quote(name)}.`, hint);
@@ -210,7 +214,7 @@ function createRuntime(limits, readClock, drawSeed) {
   const instantiate = () => {
     /** @type {{ default?: any, value?: any }} */
     const exports = {};
-    evaluateModule(exports, require);
+    evaluateModule(exports, importModule);
     return exports.default ?? exports.value;
   };
 
@@ -266,6 +270,10 @@ function createRuntime(limits, readClock, drawSeed) {
     call = createCall();
     evaluateModule = compiled;
     const program = instantiate();
+    if (typeof program === 'function') {
+      const hint = 'Export an object, as in export default { init, onStart, onMessage }.';
+      fail('definition', 'The default export is a class or a function.', hint, program.lineNumber);
+    }
     if (!isObject(program)) {
       const problem = program === undefined ? 'has no default export' : 'does not export an object';
       fail(
@@ -324,6 +332,18 @@ function createRuntime(limits, readClock, drawSeed) {
       ? fail('async', 'The handler returned a promise.', ASYNC_HINT)
       : result;
 
+  /**
+   * Ignoring a changed copy of the state would lose the change without any sign.
+   * @type {(result: any, state: object) => void}
+   */
+  const checkHandlerResult = (result, state) => {
+    rejectPromise(result);
+    if (!isObject(result) || !Object.keys(state).every((key) => key in result)) return;
+    if (format(result) === format(state)) return;
+    const hint = 'Change `state` in place, as in state.leader = from, and return nothing.';
+    fail('invalidState', 'The handler returned a new state, which would be ignored.', hint);
+  };
+
   /** @param {string} input Runs one event, and returns a `GuestResult` as JSON. */
   const step = (input) => {
     call = createCall();
@@ -345,14 +365,13 @@ function createRuntime(limits, readClock, drawSeed) {
       serialize(state, 'state', limits.stateCharacters);
       if (state.leader === undefined) state.leader = null;
       call.handler = 'onStart';
-      rejectPromise(program.onStart(state, node));
+      checkHandlerResult(program.onStart(state, node), state);
     } else if (kind === 'timer') {
-      rejectPromise(program.onTimer[name](state, node));
+      checkHandlerResult(program.onTimer[name](state, node), state);
     } else {
       const { type: _, ...fields } = message;
-      rejectPromise(
-        program.onMessage[name](state, node, 'body' in fields ? fields.body : fields, from),
-      );
+      const body = 'body' in fields ? fields.body : fields;
+      checkHandlerResult(program.onMessage[name](state, node, body, from), state);
     }
     const json = serialize(state, 'state', limits.stateCharacters);
     const status = readStatus(state);
@@ -444,7 +463,11 @@ function createRuntime(limits, readClock, drawSeed) {
   Object.assign(globalThis, {
     Date: createVirtualDate(),
     performance: { now: getTime },
-    console: { log, info: log, warn: log, error: log, debug: log },
+    console: {
+      ...Object.fromEntries(CONSOLE_METHODS.map((name) => [name, log])),
+      assert: (/** @type {unknown} */ holds, /** @type {unknown[]} */ ...values) =>
+        holds ? undefined : log('Assertion failed:', ...values),
+    },
     structuredClone: (/** @type {unknown} */ value) =>
       JSON.parse(serialize(value, 'value', limits.stateCharacters)),
     setTimeout: rejectTimeout,

@@ -14,6 +14,8 @@ export const PROGRAM_LIMITS = {
   /** Output beyond these two limits is cut off, which is not an error. */
   logLines: 100,
   logCharacters: 1000,
+  /** The output of one node since it started. A run keeps all output in memory. */
+  nodeLogCharacters: 5_000_000,
   /** The number of message types, and the number of timers. */
   handlers: 50,
   timerMs: 14_400_000,
@@ -24,6 +26,11 @@ export const PROGRAM_LIMITS = {
   stormWindowMs: 100,
   stormEvents: 1000,
   stormEventsPerNode: 100,
+  /**
+   * While this many messages are in flight, answering a message with several is a storm. On a large cluster, the engine's
+   * own limit of 50,000 would otherwise end the run before any one node reached its limit.
+   */
+  stormMessagesInFlight: 40_000,
   /** The real time after which a watchdog stops a handler. */
   watchdogMs: 5000,
 } as const;

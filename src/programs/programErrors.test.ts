@@ -20,6 +20,7 @@ describe('errors in a handler', () => {
     ['async', 'setTimeout(() => {}, 1);', /setTimeout/],
     ['exception', 'state.votes.push(1);', /TypeError.*push/],
     ['exception', "fetch('/');", /fetch. is not defined/],
+    ['exception', 'require;', /require. is not defined/],
     ['exception', 'Math.counter = 1;', /not extensible/],
   ])('%s: %s', async (kind, body, message) => {
     const error = await findProgramError(withOnStart(body));
@@ -31,7 +32,8 @@ describe('errors in a handler', () => {
 
   it.each([
     ['notJson', 'state.votes = new Set();', /`state.votes` is an instance of "Set"/],
-    ['notJson', 'state.self = state;', /circular/],
+    ['notJson', 'state.self = state;', /`state.self` is circular/],
+    ['invalidState', 'return { ...state, leader: 1 };', /returned a new state/],
     ['invalidState', "state.leader = 'n1';", /not the ID of a node/],
     ['async', '(async () => { await 0; })();', /promise/],
     ['exception', "throw 'no';", /threw "no"/],
@@ -55,6 +57,28 @@ describe('errors in a handler', () => {
       kind: 'messageStorm',
       handler: 'onMessage.PING',
     });
+  });
+
+  it("stops a storm on 50 nodes before the engine's limit", async () => {
+    const storm = withOnStart("node.broadcast('PING');").replace(
+      'state.received = message;',
+      "node.broadcast('PING');",
+    );
+    const { ended } = await runProgram(storm, { nodes: 50 });
+    expect(ended?.programError).toMatchObject({ kind: 'messageStorm', line: 6 });
+  });
+
+  it('stops output that keeps growing', async () => {
+    const source = withOnStart("if (node.id === 1) node.setTimer('tick', 1);").replace(
+      'tick() {}',
+      "tick(state, node) { for (let i = 0; i < 100; i++) node.log('x'.repeat(1000)); node.setTimer('tick', 1); }",
+    );
+    expect(await findProgramError(source)).toMatchObject({ kind: 'tooLarge', atMs: 51 });
+  });
+
+  it('accepts a shebang, and a handler that returns its state or an equal copy', async () => {
+    const source = withOnStart('return node.id === 1 ? state : { ...state };', '#!/bin/node');
+    expect(await findProgramError(source)).toBeUndefined();
   });
 
   it('keeps the events before the error, and blames the program', async () => {
@@ -112,6 +136,7 @@ describe('errors in the definition', () => {
       withOnStart('').replace('({ leader: null })', '{}'),
       { line: 2, handler: 'init' },
     ],
+    ['definition', '\nexport default class {}', { line: 2 }],
     ['stepLimit', 'for (;;);', {}],
     ['hiddenState', withOnStart('', 'const delay = Math.random();'), { line: 1 }],
     [

@@ -19,6 +19,7 @@ export interface ProgramNodeState {
   /** The end of the current window for detecting message storms, and the events that the node has caused in it. */
   windowEndUs: Micros;
   causedEvents: number;
+  loggedCharacters: number;
 }
 
 export function createInitialState(hasTerms: boolean): ProgramNodeState {
@@ -31,6 +32,7 @@ export function createInitialState(hasTerms: boolean): ProgramNodeState {
     stable: { saved: '' },
     windowEndUs: 0,
     causedEvents: 0,
+    loggedCharacters: 0,
   };
 }
 
@@ -84,6 +86,37 @@ function checkForStorm(
     kind: 'messageStorm',
     message: `The node caused more than ${limit} messages and timeouts within ${stormWindowMs} ms.`,
     hint: 'Look for a handler that answers each message with several more, or a timer that is set to almost 0 ms.',
+    ...site,
+  });
+}
+
+function checkMessagesInFlight(ctx: Context, site: CallSite): void {
+  const limit = PROGRAM_LIMITS.stormMessagesInFlight;
+  if ((ctx.countMessagesInFlight?.() ?? 0) <= limit) return;
+  throw new ProgramError({
+    kind: 'messageStorm',
+    message: `More than ${limit} messages are in flight, and this handler answers one with several more.`,
+    hint: 'Send only when something has changed, so that the messages die down.',
+    ...site,
+  });
+}
+
+function recordOutput(
+  { logs }: StepResult,
+  state: ProgramNodeState,
+  ctx: Context,
+  site: CallSite,
+): void {
+  for (const line of logs) {
+    ctx.note(line);
+    state.loggedCharacters += line.length;
+  }
+  const limit = PROGRAM_LIMITS.nodeLogCharacters;
+  if (state.loggedCharacters <= limit) return;
+  throw new ProgramError({
+    kind: 'tooLarge',
+    message: `The node has logged more than ${limit / 1_000_000} million characters.`,
+    hint: 'Remove console.log() from loops and from handlers that run often.',
     ...site,
   });
 }
@@ -161,10 +194,11 @@ export function createProgramHandlers(
       }
       ctx.rule(handler);
       // Before the effects, because anything after a disk write belongs to the event that completes the write.
-      for (const line of result.logs) ctx.note(line);
+      recordOutput(result, state, ctx, site);
       const [toOthers, toSelf] = applyEffects(result, state, ctx, cluster);
       const caused = Math.max(0, toOthers - freeSends) + toSelf + (1 - freeSends);
       if (caused > 0) checkForStorm(state, ctx, caused, site);
+      if (freeSends === 1 && toOthers > 1) checkMessagesInFlight(ctx, site);
       state.json = result.json;
       state.leader = result.leader === null ? null : (cluster.names.get(result.leader) as NodeId);
       state.term = result.term ?? undefined;

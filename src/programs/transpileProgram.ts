@@ -5,12 +5,14 @@ import { SYNTAX_HINT } from './describeFailure';
 
 export function transpileProgram(source: string): string {
   try {
-    return transform(source, {
+    const { code } = transform(source, {
       transforms: ['typescript', 'imports'],
       disableESTransforms: true,
       keepUnusedImports: true,
       preserveDynamicImport: true,
-    }).code;
+    });
+    // Imports have become calls of `require`, which otherwise does not exist in the sandbox.
+    return /\brequire\(['"]/.test(code) ? `var require=__importModule;${code}` : code;
   } catch (error) {
     const { message, loc } = error as Error & { loc?: { line: number; column: number } };
     throw new ProgramError({

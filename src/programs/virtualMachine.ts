@@ -41,7 +41,7 @@ interface Guest {
 
 /** Wraps a script in a function without moving its lines. */
 const wrapScript = (script: string): string =>
-  `function(exports,require){'use strict';${script}\n}`;
+  `function(exports,__importModule){'use strict';${script}\n}`;
 const FIRST_LINE_OFFSET = `(${wrapScript('')}`.indexOf('\n');
 
 export class VirtualMachine {
