@@ -3,6 +3,8 @@ import { expect, it } from 'vitest';
 import type { CliIo } from './stdioAndFileAccess';
 import { encodeLessonLink } from '../lessons/index';
 import type { Lesson } from '../lessons/index';
+import { withOnStart } from '../programs/testing/runProgram';
+import { withProgramsAllowed } from '../programs/testing/withProgramsAllowed';
 import { runCommandLine } from './commandLineProgram';
 
 const LESSON = {
@@ -115,4 +117,14 @@ it('opens a lesson from a share link and explains a truncated one', async () => 
   const broken = await runLesson([link.slice(0, -9)], {});
   expect(broken).toMatchObject({ code: 2, out: '' });
   expect(broken.said).toContain('Copy the entire link again, or ask for the lesson as a file.');
+});
+
+it('fails a scene whose program has an error', async () => {
+  const program = withOnStart("node.send(99, 'PING');");
+  const scenario = { v: 2, algorithm: 'custom', program, nodes: 3 };
+  const scene = { title: 'Broken', scenario, task: LESSON.scenes[1]?.task };
+  const files = { 'lesson.json': { ...LESSON, scenes: [scene] } };
+  const { code, said } = await withProgramsAllowed(() => runLesson(['lesson.json'], files));
+  expect(code).toBe(14);
+  expect(said).toContain('The program has an error. Line 4');
 });

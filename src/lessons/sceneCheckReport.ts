@@ -2,6 +2,7 @@
  * Checks lesson scenes without a browser. Reports where each scene starts and ends, which answer is
  * correct and why, and whether its task can be solved and needs any action at all.
  */
+import { formatProgramError } from '../lib/programError';
 import { msToUs } from '../scenario/buildRunSpec';
 import type { Command, Goal } from '../scenario/types';
 import { createSession } from '../session/createSession';
@@ -156,6 +157,9 @@ export function createLessonSceneCheckReport(
   while (!dryRun.advance());
   const { from, until, missing } = dryRun;
   const problems: string[] = [];
+  const programError = run.ended?.programError;
+  if (programError !== undefined)
+    problems.push(`The program has an error. ${formatProgramError(programError)}`);
   // A task's `until` condition may depend on a learner's action, so not reaching it is not a
   // problem.
   if (missing !== null && !(missing.of === 'until' && task !== undefined)) {
