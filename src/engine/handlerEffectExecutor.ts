@@ -400,13 +400,18 @@ export class EffectExecutor implements KernelHandlerApi {
     const due = clock.ppm === 0 ? world.us + us : toSimulationDueTime(clock, localDue, world.us);
     const index = this.slotOf(actor, part, name, key);
     const slot = actor.slots[index] as TimerSlot;
+    const wasRunning = slot.armed && world.spec.algorithm.program !== undefined;
     slot.setUs = world.us;
     this.arm(actor, index, due, localDue);
     world.hash.word(EFFECT_HASH_TAGS.timer);
     world.hash.word(slot.word);
     if (key !== '') world.hash.word(hashStringCached(key));
     world.hash.number(us);
-    world.effects?.push({ do: 'setTimer', name, key, us });
+    world.effects?.push(
+      wasRunning
+        ? { do: 'setTimer', name, key, us, wasRunning }
+        : { do: 'setTimer', name, key, us },
+    );
   }
 
   /**

@@ -119,7 +119,14 @@ export type StepEffect =
       readonly to: NodeId;
       readonly message: AnyMessage;
     }
-  | { readonly do: 'setTimer'; readonly name: string; readonly key: string; readonly us: Micros }
+  | {
+      readonly do: 'setTimer';
+      readonly name: string;
+      readonly key: string;
+      readonly us: Micros;
+      /** The timer was restarted. Recorded only for programs, which have no captions of their own. */
+      readonly wasRunning?: true;
+    }
   | { readonly do: 'cancelTimer'; readonly name: string; readonly key: string }
   | { readonly do: 'persist'; readonly writeUs: Micros }
   | { readonly do: 'becomes'; readonly role: string; readonly why: string }

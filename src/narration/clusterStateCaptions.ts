@@ -171,6 +171,8 @@ function describeLeaderlessCluster(
   if (leader === undefined) {
     if (hasElectionAttempt(run, history, us))
       return createNarrationPhrase('stateChoosing', { how: getWinCondition(run) });
+    // A program need not say when it starts an election.
+    if (run.algorithm.program !== undefined) return createNarrationPhrase('stateLeaderless');
     // Clients of a coordination service open a session or read its state long before they request
     // leadership, so avoid saying that nothing has started.
     return createNarrationPhrase(

@@ -33,6 +33,7 @@ const messageTexts = {
 const CAUSES: { readonly [cause: string]: string | readonly [string, string] } = {
   start: '{{node}} starts',
   restart: '{{node}} restarts with its saved state',
+  restartUnsaved: '{{node}} restarts with no saved state',
   restartWiped: '{{node}} restarts with an empty disk',
   deliver: '{{node}} receives {{message}} from {{from}}',
   own: '{{node}} receives its own {{message}} message',
@@ -52,6 +53,12 @@ const CHANGES = {
   leadsIn: 'becomes the leader for {{word}} {{attempt}}',
   follows: 'follows {{leader}}',
   followsIn: 'follows {{leader}} in {{word}} {{attempt}}',
+  yields: 'steps down to follow {{leader}}',
+  yieldsIn: 'steps down to follow {{leader}} in {{word}} {{attempt}}',
+  resignsIn: 'steps down in {{word}} {{attempt}}',
+  entersIn: 'enters {{word}} {{attempt}}',
+  keepsIn: 'enters {{word}} {{attempt}} with {{leader}} still as its leader',
+  staysIn: 'enters {{word}} {{attempt}} while it still names itself as the leader',
   forgets: 'no longer has a leader',
   opens: 'starts an election',
   opensIn: 'starts an election for {{word}} {{attempt}}',
@@ -67,6 +74,7 @@ const SENDS = {
   self: 'sends {{sent}} to itself',
   writes: 'starts writing to disk',
   waits: 'sets its {{wait}}',
+  restarts: 'restarts its {{wait}}',
 } as const;
 
 /** Joins the nonempty clauses as "a, b and c". */

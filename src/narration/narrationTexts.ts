@@ -110,6 +110,7 @@ const stateTexts = {
   stateOneBelievesDown:
     'There is no leader because {{leader}} is down, but {{node}} has not noticed yet.',
   stateStale: 'There is no leader, but some nodes still follow {{leaders}}.',
+  stateLeaderless: 'There is no leader.',
   stateNobody: 'There is no leader, and no node has started an election yet.',
   held: "There is no leader, and {{node}}'s {{what}} blocks all other candidates for another {{left}}.",
   heldDown:

@@ -4,7 +4,7 @@
  */
 import type { Fact, NodeId, TranslatablePhrase, SentMessageRecord, Step } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { createPhraseWithTerm } from './electionRoundLabels';
+import { createPhraseWithTerm, getTermLabelKey } from './electionRoundLabels';
 import { getRunHistory } from './runHistoryIndex';
 import { describeCommand } from './commandCaptions';
 import { summarizeSimultaneousFacts } from './summarizeLeadershipChanges';
@@ -150,15 +150,18 @@ function describeHandledEvent(step: Step, run: RunView): TranslatablePhrase {
   const node = step.node ?? event.actor ?? '';
   const facts = getRunHistory(run).factsIn(event.number, event.number + 1);
   const cause = getCauseClause(step, run, node);
-  const clauses = [getChangeClause(run, node, facts), getSendClause(step, run)];
+  const clauses = [
+    getProgramChangeClause(step, run, facts) ?? getChangeClause(run, node, facts),
+    getSendClause(step, run),
+  ];
   // Omit the obvious: a starting node always takes a role and sets timers, and a timer is often set
   // again when it fires.
   const isStart = event.kind === 'start' || event.kind === 'restart';
   const [change = EMPTY_CLAUSE, sends = EMPTY_CLAUSE] = clauses.map((one) =>
     (isStart && ['becomes', 'waits'].includes(one.key)) ||
     // A new term also counts as a new belief, even if the node had no leader before.
-    (one.key === 'forgets' && hadNoLeader(step, run)) ||
-    (one.key === 'waits' && one.values['wait'] === cause.values['timer'])
+    (one.key === 'forgets' && readProgramStatus(run, step.before)?.leader === null) ||
+    (['waits', 'restarts'].includes(one.key) && one.values['wait'] === cause.values['timer'])
       ? EMPTY_CLAUSE
       : one,
   );
@@ -170,11 +173,33 @@ function describeHandledEvent(step: Step, run: RunView): TranslatablePhrase {
   });
 }
 
-/** Only a program's state is known to have a `leader` field. */
-function hadNoLeader({ before }: Step, { algorithm }: RunView): boolean {
-  return (
-    algorithm.program !== undefined && before !== null && Reflect.get(before, 'leader') === null
-  );
+interface ProgramStatus {
+  readonly leader: NodeId | null;
+  readonly term?: number;
+  readonly stable: { readonly saved: string };
+}
+
+/** Only a program's state is known to have these fields. */
+function readProgramStatus({ algorithm }: RunView, state: Step['before']): ProgramStatus | null {
+  return algorithm.program === undefined ? null : (state as ProgramStatus | null);
+}
+
+/** Describes a program's node that steps down or adopts a term, where most bugs in an election are. */
+function getProgramChangeClause(step: Step, run: RunView, facts: readonly Fact[]): Clause | null {
+  const [before, after] = [readProgramStatus(run, step.before), readProgramStatus(run, step.after)];
+  if (before === null || after === null || ['start', 'restart'].includes(step.event.kind))
+    return null;
+  const { leader, term = null } = after;
+  const wasLeader = before.leader === step.node;
+  if (wasLeader && leader !== null && leader !== step.node)
+    return createAttemptClause(run, 'yields', term, { leader });
+  if (term === null || term === before.term || getTermLabelKey(run) === null) return null;
+  if (leader !== null)
+    return leader === before.leader
+      ? createAttemptClause(run, wasLeader ? 'stays' : 'keeps', term, { leader })
+      : null;
+  if (facts.some(({ fact }) => fact === 'attempt')) return null;
+  return createAttemptClause(run, wasLeader ? 'resigns' : 'enters', term, {});
 }
 
 function getCauseClause(step: Step, run: RunView, node: NodeId): Clause {
@@ -196,6 +221,13 @@ function getCauseClause(step: Step, run: RunView, node: NodeId): Clause {
   }
   if (kind === 'restart' && getRunHistory(run).node(node).wiped.after(number)) {
     return { key: 'restartWiped', values: {} };
+  }
+  // The disk as it was before this event, because `onStart` may itself persist something.
+  if (
+    kind === 'restart' &&
+    readProgramStatus(run, step.before ?? step.after)?.stable.saved === ''
+  ) {
+    return { key: 'restartUnsaved', values: {} };
   }
   return { key: kind, values: {} };
 }
@@ -251,7 +283,7 @@ function getSendClause(step: Step, run: RunView): Clause {
   if (timer === undefined) return EMPTY_CLAUSE;
   const wait = run.algorithm.presentation.waits[timer.name];
   return {
-    key: 'waits',
+    key: timer.wasRunning === true ? 'restarts' : 'waits',
     values: { wait: wait === undefined ? timer.name : markAsTranslationKey(wait.word) },
   };
 }

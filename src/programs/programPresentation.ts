@@ -8,6 +8,7 @@ import type { ProgramProfile } from './profileProgram';
 const NEGATIVE = /refus|reject|den(y|ied)|declin|nack|^no$/i;
 const POSITIVE = /grant|accept|success|agree|approv|^(ok|yes|vote)$/i;
 const MAX_LABEL_LENGTH = 4;
+const STANDARD_ROLES: readonly string[] = ['leader', 'candidate', 'waiting', 'follower'];
 
 /**
  * Returns whether a message says yes or no, judging by a boolean field or else by its type. `isNamed` is true if the
@@ -80,6 +81,13 @@ export function createProgramPresentation(
       ]),
     ),
     variables: listVariables,
+    // The standard roles have their own icons. Any other role is shown by its name.
+    decorations: (state) => {
+      const { role = 'follower' } = state as Partial<ProgramNodeState>;
+      return STANDARD_ROLES.includes(role)
+        ? []
+        : [{ kind: 'count', word: names.includes(role) ? `role.${role}` : role }];
+    },
     periods: () => periods,
     layout: isRing ? 'ring' : 'circle',
     // `node.next` does not skip crashed nodes.

@@ -26,6 +26,8 @@ export const detailsPanelTexts = {
   'overview.isLatest': 'This is the latest election.',
   'overview.winner': 'Winner',
   'overview.undecided': 'undecided',
+  'overview.status': 'Status',
+  'overview.inProgress': 'in progress',
   'overview.started': 'Started at',
   'overview.duration': 'Duration',
   'overview.elapsed': 'Time so far',

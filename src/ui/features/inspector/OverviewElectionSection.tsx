@@ -58,11 +58,14 @@ export function OverviewElection(): ReactNode {
 
 function Outcome({ election }: { readonly election: Election }): ReactNode {
   const { t, i18n } = useTranslation();
-  const { playhead } = useApp().session;
+  const { playhead, world } = useApp().session;
   const { startUs, endEvent, endUs, winner } = election;
   const hasEnded = endEvent !== null && endUs !== null && endEvent < playhead.event;
   const facts = [
-    { label: t('overview.winner'), value: hasEnded ? winner : t('overview.undecided') },
+    // An election can be open while a leader is shown above, which "undecided" would contradict.
+    !hasEnded && world.leaderships.length > 0
+      ? { label: t('overview.status'), value: t('overview.inProgress') }
+      : { label: t('overview.winner'), value: hasEnded ? winner : t('overview.undecided') },
     { label: t('overview.started'), value: formatTime(startUs, i18n.language) },
     {
       label: t(hasEnded ? 'overview.duration' : 'overview.elapsed'),
