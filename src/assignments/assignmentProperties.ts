@@ -3,6 +3,7 @@
  * `term` and who sends to whom, but never a message's type or contents, so they apply to any solution.
  */
 import type { Micros, NodeId, Step } from '../engine/protocol';
+import { formatNameList } from '../narration/phraseFormat';
 import type { ProgramNodeState } from '../programs/programHandlers';
 import {
   createRewindableMap,
@@ -107,19 +108,27 @@ const DEFINITIONS: Readonly<Record<AssignmentPropertyId, Definition>> = {
   },
   electedByMajority: {
     claim:
-      'A node becomes the leader only after it has heard from a majority of the nodes in its term.',
+      'A node names itself as the leader only after a majority of the nodes has elected it in its current term.',
     start: ({ candidates, createMap }) => {
       /** For each node, the highest term that it has had. For each link, that of its sender at the last delivery. */
       const terms = createMap<string, number>();
-      return ({ node, term, leader, from, isNewLeader }) => {
+      return ({ step, node, term, leader, from, isNewLeader }) => {
         terms.set(node, Math.max(term, terms.get(node) ?? term));
         if (from !== null) terms.set(`${from}>${node}`, terms.get(from) ?? 0);
         if (!isNewLeader || leader !== node) return null;
+        if (
+          candidates.length > 1 &&
+          !isStart(step) &&
+          (step.before as ProgramNodeState).leader === node
+        )
+          return `${node} entered term ${term} and still names itself as the leader, although it has not won that term`;
         const voters = candidates.filter(
           (id) => id === node || (terms.get(`${id}>${node}`) ?? -Infinity) >= term,
         );
         if (voters.length * 2 > candidates.length) return null;
-        return `${node} named itself the leader in term ${term}, but only ${voters.join(' and ')} of the ${candidates.length} nodes could have voted for it`;
+        const others = voters.filter((id) => id !== node);
+        const heard = others.length === 0 ? 'from none' : `only from ${formatNameList(others)}`;
+        return `${node} named itself the leader in term ${term}, but of the other nodes in that term, it had heard ${heard}. A majority is ${Math.floor(candidates.length / 2) + 1} of the ${candidates.length} nodes`;
       };
     },
   },

@@ -1,5 +1,6 @@
 /** Decides whether the nodes that can elect a leader currently agree on one. */
-import type { NodeView, WorldView } from '../engine/protocol';
+import type { NodeId, NodeView, WorldView } from '../engine/protocol';
+import { formatNameList } from '../narration/phraseFormat';
 
 export interface AgreementRules {
   /** True if only a majority can elect a leader, and its members must also agree on the term. */
@@ -51,21 +52,39 @@ export function findAgreement(world: WorldView, rules: AgreementRules): Agreemen
   return { isAgreed, groups };
 }
 
-/** Returns, for example, `n1, n2 agree on one leader among them and on the term`. */
-export function describeExpectedAgreement({ groups }: Agreement, rules: AgreementRules): string {
+/** Returns, for example, `nodes n1 and n2 agree on one of them as the leader and on the term`. */
+export function describeExpectedAgreement(
+  { groups }: Agreement,
+  rules: AgreementRules,
+  clusterSize: number,
+): string {
   const parts = groups.map((group) => {
     const leader = rules.highestIdWins
-      ? `${findHighest(group).id} (the highest ID among them) as the leader`
+      ? `node ${findHighest(group).id} (the highest ID among them) as the leader`
       : 'one of them as the leader';
-    return `${group.map(({ id }) => id).join(', ')} agree on ${leader}${rules.hasTerms ? ' and on the term' : ''}`;
+    if (group.length === 1) return `node ${findHighest(group).id} names itself as the leader`;
+    const nodes =
+      group.length === clusterSize
+        ? 'all nodes'
+        : `nodes ${formatNameList(group.map(({ id }) => id))}`;
+    return `${nodes} agree on ${leader}${rules.hasTerms ? ' and on the term' : ''}`;
   });
   return parts.join(', and ');
+}
+
+/** Returns a node that has to be the leader because of its ID, but does not name itself. */
+export function findAwaitedLeader(
+  { groups }: Agreement,
+  rules: AgreementRules,
+): NodeId | undefined {
+  if (!rules.highestIdWins) return undefined;
+  return groups.map(findHighest).find(({ id, belief }) => belief.leader !== id)?.id;
 }
 
 export function describeBeliefs({ groups }: Agreement, rules: AgreementRules): string {
   const parts = groups.flat().map(({ id, belief: { leader, attempt } }) => {
     const named = leader === null ? 'has no leader' : leader === id ? 'leads' : `follows ${leader}`;
-    return `${id} ${named}${rules.hasTerms ? ` in term ${attempt ?? 0}` : ''}`;
+    return `${/^\d/.test(id) ? 'node ' : ''}${id} ${named}${rules.hasTerms ? ` in term ${attempt ?? 0}` : ''}`;
   });
   return parts.join(', ');
 }

@@ -5,6 +5,7 @@
 import type { Algorithm, Micros } from '../engine/protocol';
 import { PropertyCheckedRun } from '../fuzz/propertyCheckedRun';
 import { ERROR_PROPERTY } from '../fuzz/search/judgedRun';
+import type { ScenarioSize } from '../fuzz/search/types';
 import { ProgramError } from '../lib/programError';
 import type { Property } from '../properties/types';
 import { buildCommandSpec, buildRunSpec } from '../scenario/buildRunSpec';
@@ -13,7 +14,14 @@ import { evaluateGoal } from '../session/goalEvaluation';
 import { RUN_METRICS, getMetricOverRange } from '../session/runMetrics';
 import type { RunMetricName } from '../session/runMetrics';
 import { runToEnd } from '../session/runToEnd';
-import { describeBeliefs, describeExpectedAgreement, findAgreement } from './findAgreement';
+import { describeRepetition, formatMostFrequent, recordActivity } from './describeActivity';
+import type { Activity } from './describeActivity';
+import {
+  describeBeliefs,
+  describeExpectedAgreement,
+  findAgreement,
+  findAwaitedLeader,
+} from './findAgreement';
 import type { AgreementRules } from './findAgreement';
 import { isCommandStep } from './testSteps';
 import type { GoalStep, LeaderStep, StepDuration, TestStep } from './types';
@@ -40,6 +48,8 @@ export interface RunFailure {
   readonly event: number;
   readonly atMs: number;
   readonly scenario: Scenario;
+  /** The size of the run in which the failure was found, if `scenario` was shrunk from it. */
+  readonly shrunkFrom?: ScenarioSize;
 }
 
 export interface PlayedSteps {
@@ -135,6 +145,17 @@ class StepPlayer {
     while (this.handleNextEvent(untilUs));
   }
 
+  /** Replays the run, so that only a failed test pays for the recording. */
+  private listActivity(fromUs: Micros): readonly Activity[] {
+    const log: Activity[] = [];
+    const spec = buildRunSpec(this.scenario, this.subject.algorithm);
+    const { kernel } = new PropertyCheckedRun(spec, [], (step) => {
+      if (step.event.us > fromUs) recordActivity(log, step);
+    });
+    while (kernel.events < this.run.kernel.events && kernel.step(this.us));
+    return log;
+  }
+
   private playStep(step: TestStep): void {
     if (isCommandStep(step)) {
       // Commands before the first event run before the nodes start.
@@ -181,11 +202,18 @@ class StepPlayer {
     }
     if (this.failure !== null) return;
     if (since === null) {
-      const expected = `Within ${timeLimitMs} ms, ${describeExpectedAgreement(agreement, rules)}, and nothing changes for ${formatMs(holdUs)}.`;
-      const stuck = `After ${timeLimitMs} ms: ${describeBeliefs(agreement, rules)}.`;
+      const expected = `Within ${timeLimitMs} ms, ${describeExpectedAgreement(agreement, rules, kernel.view.candidates.length)}. The agreement then lasts for ${formatMs(holdUs)}${holdUs > (step.forMs ?? 0) * 1000 ? ', a time that depends on the timeouts of the program' : ''}.`;
       const isFlapping = firstBreak !== null && lastChange.us > (fromUs + deadlineUs) / 2;
-      if (isFlapping && firstBreak !== null) this.fail(expected, firstBreak.text, firstBreak);
-      else this.fail(expected, stuck, lastChange);
+      if (isFlapping && firstBreak !== null)
+        return this.fail(expected, firstBreak.text, firstBreak);
+      const periodUs = (timeLimitMs * 1000) / 2;
+      const repetition = describeRepetition(
+        this.listActivity(this.us - periodUs),
+        formatMs(periodUs),
+        findAwaitedLeader(agreement, rules),
+      );
+      const stuck = `At the deadline (${formatMs(this.us)} into the run), ${describeBeliefs(agreement, rules)}. ${repetition}`;
+      this.fail(expected, stuck, { ...this.now, us: this.us });
       return;
     }
     this.electionsMs.push((since.us - fromUs) / 1000);
@@ -205,7 +233,9 @@ class StepPlayer {
     // Goals read a session's records, which the lightweight run does not keep.
     const session = runToEnd(this.scenario, this.subject.algorithm, () => []);
     if (evaluateGoal(session, goal, from, to).met) return;
-    const range = `Between ${formatMs(from.us)} and ${formatMs(to.us)}`;
+    const range = `The test checked the ${formatMs(to.us - from.us)} from ${formatMs(from.us)} to ${formatMs(to.us)}. In that time`;
+    const isAboutMessages = 'figure' in goal && goal.figure === 'messages';
+    const types = isAboutMessages ? formatMostFrequent(this.listActivity(from.us), 'send') : '';
     const measured =
       'figure' in goal
         ? `the run had ${getMetricOverRange(session, goal.figure, from, to)} ${RUN_METRICS[goal.figure as RunMetricName].amount}`
@@ -218,7 +248,10 @@ class StepPlayer {
           ? { figure: goal.figure, atLeast: goal.atMost + 1 }
           : null;
     const at = (forbidden && evaluateGoal(session, forbidden, from, to).at) ?? to;
-    this.fail(text, `${range}, ${measured}.`, { event: Math.max(0, at.event - 1), us: at.us });
+    this.fail(text, `${range}, ${measured}${types === '' ? '' : `, mostly ${types}`}.`, {
+      event: Math.max(0, at.event - 1),
+      us: at.us,
+    });
   }
 }
 

@@ -4,6 +4,7 @@
  */
 import { createScenarioLink } from '../fuzz/search/counterexampleLink';
 import { ERROR_PROPERTY } from '../fuzz/search/judgedRun';
+import { measureScenario } from '../fuzz/shrink/shrinkCounterexample';
 import type { Problem, Result, Scenario } from '../scenario/types';
 import { validateScenario } from '../scenario/validateScenario';
 import { runToEnd } from '../session/runToEnd';
@@ -23,6 +24,18 @@ import type {
   TestProgress,
   TestResult,
 } from './types';
+
+function describeShrinking({ scenario, event, shrunkFrom }: RunFailure): string | null {
+  if (shrunkFrom === undefined) return null;
+  const size = measureScenario(scenario, event + 1);
+  const changes = [
+    size.nodes < shrunkFrom.nodes && `from ${shrunkFrom.nodes} nodes to ${size.nodes}`,
+    size.commands < shrunkFrom.commands &&
+      `from ${shrunkFrom.commands} ${shrunkFrom.commands === 1 ? 'fault or repair' : 'faults and repairs'} to ${size.commands}`,
+  ].filter(Boolean);
+  if (changes.length === 0) return null;
+  return `This run was shrunk ${changes.join(' and ')}, and still fails in the same way.`;
+}
 
 function describeFailure(
   { algorithm }: PreparedProgram,
@@ -47,7 +60,8 @@ function describeFailure(
     programError === null
       ? { expected, actual, property, programError }
       : describeProgramError(programError);
-  return { ...reason, event, atMs, link, scenario };
+  const shrinking = describeShrinking(failure);
+  return { ...reason, event, atMs, link, scenario, ...(shrinking !== null && { shrinking }) };
 }
 
 function failWithProblem(name: string, [first]: readonly Problem[]): TestResult {

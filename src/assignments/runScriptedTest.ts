@@ -2,7 +2,7 @@
 import { confirmViolation } from '../fuzz/search/searchGoal';
 import { minimizeList } from '../fuzz/shrink/deltaDebugging';
 import { cutAtViolation } from '../fuzz/shrink/reductions';
-import { shrinkCounterexample } from '../fuzz/shrink/shrinkCounterexample';
+import { measureScenario, shrinkCounterexample } from '../fuzz/shrink/shrinkCounterexample';
 import { playSteps } from './playSteps';
 import type { RunFailure } from './playSteps';
 import type { PreparedProgram } from './prepareProgram';
@@ -35,7 +35,10 @@ function shrinkSteps(
       .flat();
     const played = playSteps(subject, subject.scenario, fewer);
     if (played.failure?.property !== null || played.steps < fewer.length) return false;
-    smallest = played.failure;
+    smallest = {
+      ...played.failure,
+      shrunkFrom: measureScenario(failure.scenario, failure.event + 1),
+    };
     return true;
   });
   return smallest;

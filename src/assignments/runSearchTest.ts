@@ -13,8 +13,16 @@ export interface TestOutcome {
 }
 
 export function convertCounterexample(found: Counterexample): RunFailure {
-  const { claim, explanation, property, event, atMs, scenario } = found;
-  return { expected: claim, actual: `${explanation}.`, property, event, atMs, scenario };
+  const { claim, explanation, property, event, atMs, scenario, before } = found;
+  return {
+    expected: claim,
+    actual: `${explanation}.`,
+    property,
+    event,
+    atMs,
+    scenario,
+    shrunkFrom: before,
+  };
 }
 
 export async function runSearchTest(

@@ -90,6 +90,8 @@ export interface TestFailure {
   readonly programError: ProgramErrorDetails | null;
   /** The shrunk run, whose `view.at` is the position just after `event`. Null if there is no run to show. */
   readonly scenario: Scenario | null;
+  /** A sentence that says how `scenario` differs from the test's own run. Absent if it has as many nodes and commands. */
+  readonly shrinking?: string;
   /** The `#s=` fragment. Null without a scenario, or if the program is too long for a link. */
   readonly link: string | null;
   /** The event at which the run went wrong, counting from 0. */

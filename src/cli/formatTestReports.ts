@@ -17,7 +17,7 @@ export function formatTestReport(report: AssignmentReport, width: number): strin
   const explained = new Map<string, string>();
   const lines = report.tests.flatMap((test) => {
     if (test.passed) return [`PASS  ${test.name}`];
-    const { name, expected, actual, event, atMs, link, scenario } = test;
+    const { name, expected, actual, event, atMs, link, scenario, shrinking } = test;
     const same = explained.get(actual);
     if (same !== undefined) return [`FAIL  ${name} (same failure as "${same}")`];
     explained.set(actual, name);
@@ -27,6 +27,7 @@ export function formatTestReport(report: AssignmentReport, width: number): strin
       `FAIL  ${name}`,
       ...wrapText(expected, width, '      Expected: '),
       ...wrapText(actual, width, '      Actual:   '),
+      ...(shrinking === undefined ? [] : wrapText(shrinking, width, '      Note:     ')),
       ...(scenario === null
         ? []
         : [

@@ -47,7 +47,8 @@ export function formatProgramError(details: ProgramErrorDetails): string {
   const where = [
     line !== undefined && `line ${line}`,
     column !== undefined && `column ${column}`,
-    handler !== undefined && `in ${handler}${node === undefined ? '' : ` on ${node}`}`,
+    handler !== undefined &&
+      `in ${handler}${node === undefined ? '' : ` on ${/^\d/.test(node) ? 'node ' : ''}${node}`}`,
   ]
     .filter(Boolean)
     .join(', ');

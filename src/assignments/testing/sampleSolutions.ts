@@ -287,7 +287,7 @@ export const PLANTED_BUGS: readonly (readonly [
     'raft-election',
     'half is a majority',
     'No leader without a quorum',
-    'could have voted',
+    'A majority is',
     edit(RAFT, ['* 2 <= node', '* 2 < node']),
   ],
   [
@@ -322,7 +322,7 @@ export const PLANTED_BUGS: readonly (readonly [
     'raft-election',
     'counts a duplicated vote twice',
     'Duplicated messages',
-    'could have voted',
+    'A majority is',
     edit(RAFT, ['if (!state.votes.includes(voter)) ', '']),
   ],
   [

@@ -172,7 +172,8 @@ export function createHighestIdWinsProperty(options: LivenessPropertyOptions): P
     const highest = live.reduce((best, node) => (node.priority > best.priority ? node : best));
     const wrong = live.find((node) => (node.belief.leader === node.id) !== (node === highest));
     if (wrong === undefined) return null;
-    const why = `${highest.id} has the highest ID of all live nodes, but ${formatBelief(wrong)}`;
+    const problem = wrong === highest ? 'does not consider itself the leader' : formatBelief(wrong);
+    const why = `${highest.id} has the highest ID of all live nodes, but ${problem}`;
     return { why, nodes: [...new Set([highest.id, wrong.id])] };
   };
   const claim =

@@ -56,7 +56,9 @@ function FailureDetails({ failure, run, onShowCluster }: FailureProps): ReactNod
           <Markdown text={failure.expected} />
         </dd>
         <dt>{t('assignment.actual')}</dt>
-        <dd>{failure.actual}</dd>
+        <dd>
+          {failure.actual} {failure.shrinking}
+        </dd>
       </dl>
       {failure.scenario !== null && (
         <div className="assignment__row">

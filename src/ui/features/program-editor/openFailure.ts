@@ -23,10 +23,20 @@ export const openedFailureStore = createStore<{ readonly opened: OpenedFailure |
   opened: null,
 }));
 
-/** Only a violated property has steps. A missed deadline or a program error has none. */
+/** A program error has no steps. */
 function explainFailure(session: Session, failure: TestFailure): Explanation | null {
   const { property, event, atMs, actual } = failure;
-  if (property === null || event === null || atMs === null) return null;
+  if (failure.programError !== null || event === null || atMs === null) return null;
+  if (property === null) {
+    // A failed expectation, such as a missed deadline, concerns the whole cluster.
+    const violation = {
+      event,
+      atMs,
+      explanation: actual.replace(/\.$/, ''),
+      nodes: session.world.candidates,
+    };
+    return { violation, steps: listViolationSteps(session, { ...violation, why: '' }) };
+  }
   // The page's run does not check an assignment's own properties. Each is violated by one node's step.
   const node = isAssignmentProperty(property) ? session.step(event).node : null;
   const violation =
