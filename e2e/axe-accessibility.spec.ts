@@ -125,6 +125,13 @@ for (const theme of ['paper', 'night'] as const) {
         await other.goto(page.url());
         await expect(other.getByRole('dialog')).toBeVisible();
         expect(await getAxeViolations(other), 'consent').toEqual([]);
+        await other.close();
+        await editor.panel.getByRole('tab', { name: 'Assignment' }).click();
+        await editor.panel.getByRole('combobox', { name: 'Assignment' }).selectOption('ring');
+        expect(await getAxeViolations(page), 'Assignment').toEqual([]);
+        await editor.panel.getByRole('button', { name: 'Run tests' }).click();
+        await expect(editor.panel).toContainText(/passed, \d failed/, { timeout: 30_000 });
+        expect(await getAxeViolations(page), 'Tests').toEqual([]);
       },
     );
 

@@ -49,8 +49,33 @@ test('a failed test opens its run, and passes after a fix', LONG, async ({ page 
 
   await write(createRing(''));
   await expect(summary).toContainText('outdated');
-  await runTests.click();
+  await editor.code.press('ControlOrMeta+Shift+Enter');
   await expect(summary).toContainText(/all \d+ tests passed$/, { timeout: 30_000 });
-  await editor.code.press('ControlOrMeta+Enter');
+  await expect(editor.error).toBeHidden();
   await new ConclavePage(page).expectLeader('24');
+});
+
+test('a share link has the latest code and its assignment', LONG, async ({ page, context }) => {
+  const [conclave, editor] = [new ConclavePage(page), new ProgramEditorPage(page)];
+  await page.goto('./#assignment=ring');
+  await expect(editor.panel).toContainText('The cluster is running this code.');
+  const source = createRing('/* latest */');
+  await editor.replaceCode(source);
+  await conclave.button('Share').click();
+  const link = conclave.dialog.locator('.share__link input').first();
+  const outdated = await link.inputValue();
+  await conclave.button('Run my code and update the link').click();
+  await expect(conclave.dialog).not.toContainText('does not contain the code');
+  await expect(link).not.toHaveValue(outdated);
+  const url = await link.inputValue();
+
+  await page.evaluate(() => localStorage.clear());
+  const recipient = new ProgramEditorPage(await context.newPage());
+  await recipient.page.goto(url);
+  await recipient.page.getByRole('button', { name: 'Run program' }).click();
+  await expect(recipient.panel).toContainText('Ring election: not tested yet');
+  await recipient.panel.getByRole('tab', { name: 'Assignment' }).click();
+  await recipient.panel.getByRole('combobox', { name: 'Assignment' }).selectOption('bully');
+  await expect(recipient.panel).toContainText('The editor kept shared-program.js');
+  await expect(recipient.code).toContainText('/* latest */');
 });

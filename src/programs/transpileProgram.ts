@@ -23,3 +23,16 @@ export function transpileProgram(source: string): string {
     });
   }
 }
+
+/** True if the source is valid TypeScript, but not valid JavaScript. */
+export function needsTypeScript(source: string): boolean {
+  const parses = (transforms: 'typescript'[]): boolean => {
+    try {
+      transform(source, { transforms, disableESTransforms: true });
+      return true;
+    } catch {
+      return false;
+    }
+  };
+  return !parses([]) && parses(['typescript']);
+}

@@ -6,7 +6,7 @@ export const assignmentTexts = {
   'editor.example.raft-with-bug': 'Example: Raft with a bug',
   'assignment.none': 'No assignment',
   'assignment.intro':
-    'An assignment has a description, starter code and tests. Each one gets its own draft, and your current code stays in the File menu.',
+    'An assignment has a description, starter code and tests. If the editor has your own or a shared program, it stays there so that you can test it.',
   'assignment.fromFile': '{{title}} (file)',
   'assignment.open': 'Open an assignment file…',
   'assignment.fileFailed': 'The assignment could not be opened.',
@@ -15,6 +15,12 @@ export const assignmentTexts = {
   'assignment.restart': 'Start again from the starter code',
   'assignment.isStarter': 'The editor already shows the starter code.',
   'assignment.restarted': 'Opened the starter code as a new draft. {{name}} is in the File menu.',
+  'assignment.keptCode':
+    'The editor kept {{name}}. Press Run tests to test it against this assignment.',
+  'assignment.openStarter': 'Open the starter code instead',
+  'assignment.openDraft': 'Open {{name}} instead',
+  'assignment.noTopology':
+    "To draw the nodes as a ring, add `topology: 'ring',` after `export default {`.",
   'assignment.runTests': 'Run tests',
   'assignment.cancel': 'Cancel',
   'assignment.progress': 'Finished tests',

@@ -17,6 +17,7 @@ export const initialPageTexts = {
 
   'title.algorithm': 'Algorithm',
   'title.program': 'Program',
+  'editor.showCode': 'Edit code',
   'title.nodes': 'Nodes',
   'title.nodesCount_one': '{{count}} node',
   'title.nodesCount_other': '{{count}} nodes',

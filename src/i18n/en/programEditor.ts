@@ -2,12 +2,16 @@
 export const programEditorTexts = {
   'editor.title': 'Program editor',
   'editor.code': 'Source code. To leave the editor, press Escape and then Tab.',
+  'editor.keys':
+    'Escape, then Tab: leave the editor · Ctrl+Enter: run · Ctrl+Shift+Enter: run tests',
+  'editor.share.unapplied': 'This link does not contain the code in the editor.',
+  'editor.share.unappliedHint': 'It contains what the cluster is running.',
+  'editor.share.apply': 'Run my code and update the link',
   'editor.run': 'Run',
   'editor.runTip': 'Run the program with the current nodes, seed and faults',
   'editor.running': 'Starting…',
   'editor.notStarted': 'The program did not start. The editor shows the error.',
   'editor.close': 'Close the editor',
-  'editor.showCode': 'Edit code',
   'editor.showCluster': 'Cluster',
   'editor.name': 'File name',
   'editor.file': 'File',
@@ -16,6 +20,8 @@ export const programEditorTexts = {
   'editor.example.chang-roberts': 'Example: Chang-Roberts',
   'editor.example.bully': 'Example: Bully',
   'editor.example.raft-election': 'Example: Raft election',
+  'editor.solutions': 'Examples (complete solutions)',
+  'editor.debugging': 'Debugging exercise',
   'editor.thisProgram': 'This program',
   'editor.open': 'Open a file…',
   'editor.download': 'Download',
@@ -51,5 +57,5 @@ export const programEditorTexts = {
   'editor.api.intro':
     'Write JavaScript or TypeScript. Every node runs the same program. Keep all variables in state, because top-level variables are reset for every event.',
   'editor.api.keys':
-    'Ctrl+Enter runs, Ctrl+Space completes and Ctrl+F searches. Escape and then Tab leaves the editor.',
+    'Ctrl+Enter runs, Ctrl+Shift+Enter runs the tests, Ctrl+Space completes and Ctrl+F searches. Escape and then Tab leaves the editor.',
 } as const;

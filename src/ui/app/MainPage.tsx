@@ -151,7 +151,21 @@ function PresentationControls(): ReactNode {
 
 function ProgramEditorSlot(): ReactNode {
   useStore(lazyLoadStore);
-  if (!useStore(pageStore, (state) => state.isEditorOpen)) return null;
+  const { t } = useTranslation();
+  const { session, stores } = useApp();
+  useStore(stores.player, (state) => state.opened);
+  if (!useStore(pageStore, (state) => state.isEditorOpen))
+    return (
+      session.scenario.program !== undefined && (
+        <button
+          type="button"
+          className="button button--outlined page__edit-code"
+          onClick={() => pageStore.setState({ isEditorOpen: true })}
+        >
+          {t('editor.showCode')}
+        </button>
+      )
+    );
   return (
     <SectionBoundary name="panel" onClose={() => pageStore.setState({ isEditorOpen: false })}>
       <Suspense fallback={null}>

@@ -8,18 +8,23 @@ import { ASSIGNMENT_IDS } from '../../../assignments/assignmentCatalog';
 import { assignmentTexts } from '../../../i18n/en/assignment';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { Button } from '../../components/Button';
+import { formatShortcut } from '../../lib/keyboardShortcuts';
 import { useApp } from '../../state/context/appContext';
 import { linkedAssignmentStore } from '../../state/programs/assignmentLink';
 import { showNotice } from '../../state/stores/noticeStore';
 import { assignmentStore, resolveAssignment } from './assignmentStore';
 import { chooseAssignment } from './AssignmentTab';
+import { draftStore } from './draftStore';
 import { selectEditorTab } from './editorTabStore';
-import type { EditorTab } from './editorTabStore';
-import { runTests, stopTests } from './testRunStore';
+import { startTests } from './startTests';
+import { stopTests } from './testRunStore';
+import { TextWithCode } from './TextWithCode';
 import { useTestRun } from './useTestRun';
 import './assignment.css';
 
 registerUiTranslations(assignmentTexts);
+
+const TEST_SHORTCUT = formatShortcut({ keys: ['$mod+Shift+Enter'] });
 
 function useAssignmentLink(): void {
   const app = useApp();
@@ -40,41 +45,58 @@ function useAssignmentLink(): void {
 /** `onExpand` shows the code and the tabs on a phone. */
 export function AssignmentBar({ onExpand }: { readonly onExpand: () => void }): ReactNode {
   const { t } = useTranslation();
-  const { stores, controls } = useApp();
+  const app = useApp();
+  const { session, stores } = app;
+  const isCurrent = useStore(draftStore).draft.source === session.scenario.program;
   const { choice } = useStore(assignmentStore);
   const { run, finished, summary } = useTestRun();
   useAssignmentLink();
   if (choice === null) return null;
-  const show = (tab: EditorTab): void => {
+  const showTests = (): void => {
     // The inspector takes the place of the tabs.
     stores.view.setState({ panel: null });
-    selectEditorTab(tab);
+    selectEditorTab('tests');
     onExpand();
   };
   const start = (): void => {
-    controls.pause();
-    runTests(choice);
-    show('tests');
+    startTests(app);
+    onExpand();
   };
+  const lacksTopology =
+    isCurrent &&
+    choice.assignment.properties.includes('neighborsOnly') &&
+    session.algorithm.presentation.layout !== 'ring';
   const isRunning = run?.isRunning === true;
   const label = t(isRunning ? 'assignment.cancel' : 'assignment.runTests');
   return (
-    <div className="assignment-bar">
-      <Button
-        className="button--outlined"
-        label={label}
-        icon={isRunning ? Square : ListChecks}
-        iconSize={16}
-        onPress={isRunning ? stopTests : start}
-      >
-        {label}
-      </Button>
-      <button type="button" className="assignment-bar__summary" onClick={() => show('tests')}>
-        <b>{choice.assignment.title}:</b> {summary}
-      </button>
-      {isRunning && (
-        <progress aria-label={t('assignment.progress')} value={finished} max={run.results.length} />
+    <>
+      <div className="assignment-bar">
+        <Button
+          className="button--outlined"
+          label={label}
+          icon={isRunning ? Square : ListChecks}
+          iconSize={16}
+          {...(!isRunning && { shortcut: TEST_SHORTCUT })}
+          onPress={isRunning ? stopTests : start}
+        >
+          {label}
+        </Button>
+        <button type="button" className="assignment-bar__summary" onClick={showTests}>
+          <b>{choice.assignment.title}:</b> {summary}
+        </button>
+        {isRunning && (
+          <progress
+            aria-label={t('assignment.progress')}
+            value={finished}
+            max={run.results.length}
+          />
+        )}
+      </div>
+      {lacksTopology && (
+        <p className="editor__warning">
+          <TextWithCode text={t('assignment.noTopology')} />
+        </p>
       )}
-    </div>
+    </>
   );
 }

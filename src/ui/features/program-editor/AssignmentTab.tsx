@@ -1,5 +1,5 @@
 /** The editor's Assignment tab: choose an assignment or open one from a file, and read its description. */
-import type { ReactNode } from 'react';
+import type { KeyboardEvent, ReactNode } from 'react';
 import { useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
@@ -15,6 +15,8 @@ import { readUploadedFile } from '../../state/persistence/readUploadedFile';
 import { showNotice } from '../../state/stores/noticeStore';
 import {
   assignmentStore,
+  findAssignmentDraft,
+  hasUnassignedCode,
   listAssignments,
   openAssignment,
   resolveAssignment,
@@ -23,6 +25,7 @@ import {
 } from './assignmentStore';
 import type { AssignmentChoice } from './assignmentStore';
 import { draftStore } from './draftStore';
+import { selectEditorTab } from './editorTabStore';
 import { runDraft } from './runDraft';
 
 const MAX_PROBLEMS = 5;
@@ -41,8 +44,40 @@ async function openAssignmentFile(file: File): Promise<readonly Problem[]> {
   const read = readAssignmentText(text.value);
   if (!read.ok) return read.problems;
   const choice = resolveAssignment(text.value);
-  if (choice !== null) openAssignment(choice);
+  if (choice !== null) (hasUnassignedCode() ? selectAssignment : openAssignment)(choice);
   return [];
+}
+
+export async function openDroppedAssignment(file: File): Promise<void> {
+  selectEditorTab('assignment');
+  const [first] = await openAssignmentFile(file);
+  if (first === undefined) return;
+  const why = `${first.path === '' ? '' : `${first.path}: `}${first.problem} ${first.hint}`;
+  const values = { name: file.name, why };
+  showNotice({ key: 'editor.fileFailed', values, tone: 'alert', way: null });
+}
+
+/** Says that choosing the assignment kept the code in the editor, and offers the assignment's own draft. */
+function KeptCodeNote({ choice }: { readonly choice: AssignmentChoice }): ReactNode {
+  const { t } = useTranslation();
+  const app = useApp();
+  const { name } = useStore(draftStore).draft;
+  const own = useMemo(() => findAssignmentDraft(choice), [choice]);
+  if (!hasUnassignedCode()) return null;
+  const label =
+    own === undefined ? t('assignment.openStarter') : t('assignment.openDraft', { name: own.name });
+  return (
+    <div className="editor__warning">
+      <p>{t('assignment.keptCode', { name })}</p>
+      <Button
+        className="button--outlined"
+        label={label}
+        onPress={() => chooseAssignment(app, choice)}
+      >
+        {label}
+      </Button>
+    </div>
+  );
 }
 
 function Description({ choice }: { readonly choice: AssignmentChoice }): ReactNode {
@@ -54,6 +89,7 @@ function Description({ choice }: { readonly choice: AssignmentChoice }): ReactNo
   };
   return (
     <>
+      <KeptCodeNote choice={choice} />
       <Markdown text={choice.assignment.description} />
       {ASSIGNMENT_IDS.includes(choice.key) && (
         <p>
@@ -84,18 +120,32 @@ export function AssignmentTab(): ReactNode {
   }, [choice]);
   const [problems, setProblems] = useState<readonly Problem[]>([]);
   const picker = useRef<HTMLInputElement>(null);
+  const content = useRef<HTMLDivElement>(null);
+  /** The arrow keys change a closed list's value at each step, so they must keep the focus. */
+  const isBrowsing = useRef(false);
+  const focusContent = (): void => content.current?.focus({ preventScroll: true });
+  const handleListKey = (event: KeyboardEvent): void => {
+    isBrowsing.current = event.key.startsWith('Arrow') && !event.altKey;
+    if (!event.key.startsWith('Page')) return;
+    event.preventDefault();
+    focusContent();
+  };
   return (
-    <div className="assignment">
+    <div ref={content} className="assignment" tabIndex={-1} data-scrolls>
       <div className="assignment__row">
         <select
           className="field"
           aria-label={t('editor.tab.assignment')}
           value={choice?.key ?? ''}
+          onKeyDown={handleListKey}
+          onKeyUp={() => (isBrowsing.current = false)}
           onChange={({ target }) => {
             const chosen = choices.find(({ key }) => key === target.value);
             setProblems([]);
             if (chosen === undefined) selectAssignment(null);
+            else if (hasUnassignedCode()) selectAssignment(chosen);
             else chooseAssignment(app, chosen);
+            if (!isBrowsing.current) focusContent();
           }}
         >
           <option value="">{t('assignment.none')}</option>

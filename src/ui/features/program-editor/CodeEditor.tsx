@@ -40,7 +40,7 @@ function restoreOrCreateState(label: string): EditorState {
 interface Props {
   readonly ref: Ref<CodeEditorHandle>;
   readonly marks: readonly LineMark[];
-  /** Scrolls to the last mark, unless the user is typing. */
+  /** Scrolls to the last handler, unless the user is typing. */
   readonly revealsMarks: boolean;
 }
 
@@ -76,11 +76,21 @@ export function CodeEditor({ ref, marks, revealsMarks }: Props): ReactNode {
     const next = JSON.parse(marksJson) as readonly LineMark[];
     current.dispatch({ effects: setLineMarks.of(next) });
     const last = next.at(-1);
-    if (last === undefined || !revealsMarks || current.hasFocus) return;
+    if (last?.kind !== 'handler' || !revealsMarks || current.hasFocus) return;
     const { doc } = current.state;
     const range = EditorSelection.range(getLine(doc, last.to).to, getLine(doc, last.from).from);
     current.dispatch({ effects: EditorView.scrollIntoView(range, { yMargin: 24 }) });
   }, [marksJson, revealsMarks, draftId]);
+
+  const errorLine = marks.find(({ kind }) => kind === 'error')?.from;
+  useEffect(() => {
+    const { current } = view;
+    if (current === null || errorLine === undefined) return;
+    // A syntax error that appears while the user types must not scroll the cursor away.
+    if (current.hasFocus && syntaxStore.getState().error !== null) return;
+    const { from } = getLine(current.state.doc, errorLine);
+    current.dispatch({ effects: EditorView.scrollIntoView(from, { y: 'center' }) });
+  }, [errorLine, draftId]);
 
   useImperativeHandle(ref, () => ({
     focus(line, column = 1) {

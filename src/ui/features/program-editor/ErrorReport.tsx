@@ -6,6 +6,7 @@ import { formatProgramError } from '../../../lib/programError';
 import { Button } from '../../components/Button';
 import { useApp } from '../../state/context/appContext';
 import type { RunError } from './runDraft';
+import { TextWithCode } from './TextWithCode';
 
 interface Props {
   readonly error: RunError;
@@ -27,7 +28,10 @@ export function ErrorReport({ error, onGoToLine }: Props): ReactNode {
   return (
     <div className="editor__error" tabIndex={0} data-scrolls>
       <p>
-        <strong>{formatProgramError({ ...error, kind: 'exception' })}</strong> {hint}
+        <strong>
+          <TextWithCode text={formatProgramError({ ...error, kind: 'exception' })} />
+        </strong>{' '}
+        <TextWithCode text={hint} />
       </p>
       {logs.length > 0 && <pre>{logs.join('\n')}</pre>}
       {line !== undefined &&

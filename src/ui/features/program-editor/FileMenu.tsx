@@ -7,6 +7,7 @@ import { PROGRAM_EXAMPLES } from '../../../programs/examples';
 import { Button } from '../../components/Button';
 import { MenuChoices, MenuItem, MenuPopover, MenuSection } from '../../components/Menu';
 import { useApp } from '../../state/context/appContext';
+import { assignmentStore } from './assignmentStore';
 import {
   DEFAULT_NAME,
   deleteDraft,
@@ -17,22 +18,35 @@ import {
 } from './draftStore';
 import { SHARED_NAME, downloadDraft, openProgram } from './programFiles';
 
+/** The examples that pass a built-in assignment, with its ID. */
+const SOLUTIONS = [
+  ['chang-roberts', 'ring'],
+  ['bully', 'bully'],
+  ['raft-election', 'raft-election'],
+] as const;
+
+function ExampleItem({ id }: { readonly id: keyof typeof PROGRAM_EXAMPLES }): ReactNode {
+  const { t } = useTranslation();
+  const name = id === 'template' ? DEFAULT_NAME : `${id}.js`;
+  return (
+    <MenuItem
+      label={t(`editor.example.${id}`)}
+      onAction={() => openSource(name, PROGRAM_EXAMPLES[id])}
+    />
+  );
+}
+
 function FileMenuItems({ onOpenFile }: { readonly onOpenFile: () => void }): ReactNode {
   const { t, i18n } = useTranslation();
   const { program } = useApp().session.scenario;
   const { draft: current } = draftStore.getState();
+  const { choice } = assignmentStore.getState();
   const drafts = listDrafts();
   const dates = new Intl.DateTimeFormat(i18n.language, { dateStyle: 'medium', timeStyle: 'short' });
   return (
     <>
       <MenuSection label={t('editor.new')}>
-        {Object.entries(PROGRAM_EXAMPLES).map(([id, source]) => (
-          <MenuItem
-            key={id}
-            label={t(`editor.example.${id}`)}
-            onAction={() => openSource(id === 'template' ? DEFAULT_NAME : `${id}.js`, source)}
-          />
-        ))}
+        <ExampleItem id="template" />
         <MenuItem label={t('editor.open')} icon={FolderOpen} onAction={onOpenFile} />
         {program !== undefined && program !== current.source && (
           <MenuItem
@@ -56,6 +70,14 @@ function FileMenuItems({ onOpenFile }: { readonly onOpenFile: () => void }): Rea
           onSelect={(id) => selectDraft(drafts.find((draft) => draft.id === id) ?? current)}
         />
       )}
+      <MenuSection label={t('editor.solutions')}>
+        {SOLUTIONS.map(
+          ([id, solves]) => solves !== choice?.key && <ExampleItem key={id} id={id} />,
+        )}
+      </MenuSection>
+      <MenuSection label={t('editor.debugging')}>
+        <ExampleItem id="raft-with-bug" />
+      </MenuSection>
     </>
   );
 }

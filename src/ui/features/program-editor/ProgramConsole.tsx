@@ -66,7 +66,7 @@ export function ProgramConsole(): ReactNode {
               onClick={() => controls.seekEvent(event + 1)}
             >
               <span>{formatTime(session.trace.timeUs(event), i18n.language)}</span>{' '}
-              <span>{node}</span> <span>{text}</span>
+              <span className="editor__node">{node}</span> <span>{text}</span>
             </button>
           </li>
         ))}

@@ -20,7 +20,7 @@ import { isLessonPanelOpen } from '../../state/stores/lessonStore';
 import { showNotice } from '../../state/stores/noticeStore';
 import { ApiReference } from './ApiReference';
 import { AssignmentBar } from './AssignmentBar';
-import { AssignmentTab } from './AssignmentTab';
+import { AssignmentTab, openDroppedAssignment } from './AssignmentTab';
 import { CodeEditor, syntaxStore } from './CodeEditor';
 import type { CodeEditorHandle } from './CodeEditor';
 import { draftStore, updateDraft } from './draftStore';
@@ -29,16 +29,23 @@ import { editorTabStore, selectEditorTab } from './editorTabStore';
 import { ErrorReport } from './ErrorReport';
 import { FileMenu } from './FileMenu';
 import { ProgramConsole } from './ProgramConsole';
-import { downloadDraft } from './programFiles';
+import { downloadDraft, openProgram } from './programFiles';
 import { findDraftId, followProgram, runDraft, runStore } from './runDraft';
 import type { RunError } from './runDraft';
+import { startTests } from './startTests';
 import { TestsTab } from './TestsTab';
 import { TutorialTab } from './TutorialTab';
 import './programEditor.css';
 
-export { openProgram } from './programFiles';
+export { UnappliedCodeWarning } from './UnappliedCodeWarning';
 
 registerUiTranslations(programEditorTexts);
+
+/** Opens source text, a program file or an assignment file, and runs nothing. */
+export const openInEditor = (content: File | string): Promise<void> =>
+  typeof content === 'string' || /\.[cm]?[jt]s$/i.test(content.name)
+    ? openProgram(content)
+    : openDroppedAssignment(content);
 
 /** The tabs below the code. Each needs the text `editor.tab.<id>`. */
 const TABS = {
@@ -92,7 +99,7 @@ export function ProgramEditor(): ReactNode {
   const app = useApp();
   const { session, stores } = app;
   useSessionTick();
-  const { program } = session.scenario;
+  const { program, name } = session.scenario;
   const { draft, isSaved } = useStore(draftStore);
   const isStarting = useStore(runStore, (state) => state.isStarting);
   const isPlaying = useStore(stores.player, (state) => state.playing);
@@ -101,7 +108,7 @@ export function ProgramEditor(): ReactNode {
   const [isCollapsed, setCollapsed] = useState(false);
   const code = useRef<CodeEditorHandle>(null);
 
-  useEffect(() => followProgram(program), [program]);
+  useEffect(() => followProgram(program, name), [program, name]);
   useEffect(() => {
     preloadSandbox();
     // A phone has no room for the inspector, and focusing the code would open its keyboard.
@@ -121,7 +128,10 @@ export function ProgramEditor(): ReactNode {
   const handleKey = (event: KeyboardEvent): void => {
     if (!(event.ctrlKey || event.metaKey) || !['Enter', 's'].includes(event.key)) return;
     event.preventDefault();
-    if (event.key === 'Enter') void run();
+    if (event.key === 'Enter' && event.shiftKey) {
+      startTests(app);
+      setCollapsed(false);
+    } else if (event.key === 'Enter') void run();
     else if (isSaved) showNotice({ key: 'editor.autosaved', values: {}, tone: 'info', way: null });
     else downloadDraft();
   };
@@ -190,6 +200,7 @@ export function ProgramEditor(): ReactNode {
         </div>
       )}
       <CodeEditor ref={code} marks={marks} revealsMarks={!isPlaying} />
+      <p className="editor__keys">{t('editor.keys')}</p>
       {error !== null && <ErrorReport error={error} onGoToLine={goToLine} />}
       <EditorTabs onShowCluster={() => setCollapsed(true)} />
     </aside>

@@ -13,6 +13,7 @@ import { StepList } from '../counterexample/ViolationPanel';
 import { assignmentStore } from './assignmentStore';
 import { openFailure, openedFailureStore, replayFailure } from './openFailure';
 import type { TestRun } from './testRunStore';
+import { TextWithCode } from './TextWithCode';
 import { useTestRun } from './useTestRun';
 
 const ICONS = { passed: Check, failed: X, running: Hourglass, waiting: Circle } as const;
@@ -57,7 +58,7 @@ function FailureDetails({ failure, run, onShowCluster }: FailureProps): ReactNod
         </dd>
         <dt>{t('assignment.actual')}</dt>
         <dd>
-          {failure.actual} {failure.shrinking}
+          <TextWithCode text={failure.actual} /> {failure.shrinking}
         </dd>
       </dl>
       {failure.scenario !== null && (
@@ -114,10 +115,7 @@ export function TestsTab({ onShowCluster }: TabProps): ReactNode {
   // Scrolls to the open failure, or else to the first failure.
   useEffect(() => {
     const find = (selector: string) => list.current?.querySelector(selector);
-    const target =
-      find('[data-open="true"]:has(.violation)') ??
-      find('li:has([data-open="true"])') ??
-      find('[data-status="failed"]');
+    const target = find('li:has([data-open="true"])') ?? find('[data-status="failed"]');
     const panel = target?.closest('.editor__tab');
     if (!target || !panel || (!isFinished && opened === null)) return;
     panel.scrollTop += target.getBoundingClientRect().top - panel.getBoundingClientRect().top;
@@ -129,7 +127,7 @@ export function TestsTab({ onShowCluster }: TabProps): ReactNode {
       <p className="visually-hidden" role="status">
         {isFinished && !isOutdated && summary}
       </p>
-      {isOutdated && <p className="tests__outdated">{t('assignment.outdated')}</p>}
+      {isOutdated && <p className="editor__warning">{t('assignment.outdated')}</p>}
       {run !== null && run.error !== null && (
         <p className="assignment__problems">{t('assignment.error', { why: run.error })}</p>
       )}

@@ -8,6 +8,7 @@ import { readAssignmentText } from '../../../assignments/readAssignment';
 import type { Assignment } from '../../../assignments/types';
 import { PROGRAM_EXAMPLES } from '../../../programs/examples';
 import { readSessionStorage, writeSessionStorage } from '../../lib/programStorage';
+import type { Draft } from './draftStorage';
 import { createDraft, draftStore, listDrafts, selectDraft, updateDraft } from './draftStore';
 
 export interface AssignmentChoice {
@@ -61,9 +62,18 @@ export function startFromStarter(choice: AssignmentChoice): void {
   selectAssignment(choice);
 }
 
+/** True if the editor shows a user's code that was not started for an assignment, such as a file or a shared program. */
+export function hasUnassignedCode(): boolean {
+  const { assignment, source } = draftStore.getState().draft;
+  return assignment === undefined && !Object.values<string>(PROGRAM_EXAMPLES).includes(source);
+}
+
+export const findAssignmentDraft = ({ key }: AssignmentChoice): Draft | undefined =>
+  listDrafts().find((draft) => resolveAssignment(draft.assignment)?.key === key);
+
 /** Continues the assignment's latest draft, if it has one. */
 export function openAssignment(choice: AssignmentChoice): void {
-  const draft = listDrafts().find((one) => resolveAssignment(one.assignment)?.key === choice.key);
+  const draft = findAssignmentDraft(choice);
   if (draft === undefined) return startFromStarter(choice);
   selectDraft(draft);
   if (draft.assignment !== choice.reference) updateDraft({ assignment: choice.reference });

@@ -1,4 +1,4 @@
-/** Completion and hover help for the program API. It relies on the usual parameter names, `node` and `state`. */
+/** Completion and hover help for the program API. It recognizes `node` and `state` by the names that the handlers give them. */
 import type { Completion, CompletionContext, CompletionResult } from '@codemirror/autocomplete';
 import { syntaxTree } from '@codemirror/language';
 import type { EditorState } from '@codemirror/state';
@@ -6,10 +6,32 @@ import { hoverTooltip } from '@codemirror/view';
 import { API } from './apiMembers';
 import type { ApiMember } from './apiMembers';
 
-const MEMBERS: Readonly<Record<string, readonly ApiMember[] | undefined>> = {
-  node: API.Node,
-  state: API.State,
-};
+type ApiType = 'Node' | 'State';
+
+/** Returns the type of a variable, if it has the usual name or a handler has a parameter with this name. */
+function findApiType(state: EditorState, variable: string | undefined): ApiType | undefined {
+  if (variable === 'node') return 'Node';
+  if (variable === 'state') return 'State';
+  const getText = (part?: { from: number; to: number } | null): string =>
+    part ? state.sliceDoc(part.from, part.to) : '';
+  let found: ApiType | undefined;
+  syntaxTree(state).iterate({
+    enter({ name, node }) {
+      if (name !== 'ParamList') return;
+      const property = node.parent?.name === 'Property' ? node.parent : node.parent?.parent;
+      const key = getText(property?.getChild('PropertyDefinition'));
+      const group = getText(property?.parent?.parent?.getChild('PropertyDefinition'));
+      const isHandler = key === 'onStart' || group === 'onMessage' || group === 'onTimer';
+      const types: ApiType[] = isHandler ? ['State', 'Node'] : key === 'init' ? ['Node'] : [];
+      const parameters = node.getChildren('VariableDefinition');
+      const parameter = parameters.find((one) => getText(one) === variable);
+      if (parameter === undefined) return;
+      // Counts commas, because an earlier parameter may be a pattern.
+      found ??= types[node.getChildren(',').filter(({ from }) => from < parameter.from).length];
+    },
+  });
+  return found;
+}
 
 const toCompletion = ({ name, signature, doc, isMethod }: ApiMember): Completion => ({
   label: name,
@@ -43,10 +65,11 @@ function listOptions({ state, pos }: CompletionContext, before: string): readonl
   const syntax = syntaxTree(state).resolveInner(pos, -1);
   if (/Comment|String/.test(syntax.name)) return [];
   const owner = /\b(\w+)\.$/.exec(before)?.[1];
-  if (owner === 'node') return API.Node.map(toCompletion);
+  const type = findApiType(state, owner);
+  if (type === 'Node') return API.Node.map(toCompletion);
   if (owner === 'console') return toOptions(['log'], 'method');
-  if (owner === 'state') {
-    const used = [...state.doc.toString().matchAll(/\bstate\.(\w+)/g)]
+  if (type === 'State') {
+    const used = [...state.doc.toString().matchAll(new RegExp(`\\b${owner}\\.(\\w+)`, 'g'))]
       .filter(({ index, 0: text }) => index + text.length !== pos)
       .map(([, name = '']) => name)
       .filter((name) => !API.State.some((member) => member.name === name));
@@ -68,9 +91,10 @@ export function completeApi(context: CompletionContext): CompletionResult | null
 export const apiHoverHelp = hoverTooltip(({ state }, pos) => {
   const word = state.wordAt(pos);
   if (word === null) return null;
-  const owner = /\b(node|state)\.$/.exec(state.sliceDoc(Math.max(0, word.from - 7), word.from));
+  const owner = /\b(\w+)\.$/.exec(state.sliceDoc(state.doc.lineAt(pos).from, word.from));
+  const type = findApiType(state, owner?.[1]);
   const name = state.sliceDoc(word.from, word.to);
-  const member = MEMBERS[owner?.[1] ?? '']?.find((one) => one.name === name);
+  const member = type && API[type].find((one) => one.name === name);
   if (member === undefined) return null;
   const dom = document.createElement('div');
   dom.className = 'cm-api-help';

@@ -106,7 +106,7 @@ export function createExtensions({ label, onChange, onSyntaxCheck }: EditorHandl
     EditorView.lineWrapping,
     EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
     // The panel handles Ctrl+Enter, and the page opens dropped files.
-    Prec.highest(keymap.of([{ key: 'Mod-Enter', run: () => true }])),
+    Prec.highest(keymap.of([{ key: 'Mod-Enter', run: () => true, shift: () => true }])),
     EditorView.domEventHandlers({
       drop: ({ dataTransfer }) => Boolean(dataTransfer?.files.length),
     }),

@@ -4,10 +4,10 @@ import { showNotice } from '../../state/stores/noticeStore';
 
 export const loadProgramEditor = () => import('./ProgramEditor');
 
-/** Shows a file or source text in the editor, without running it. */
+/** Shows source text, a program file or an assignment file in the editor, without running it. */
 export function openInProgramEditor(program: File | string): void {
   loadProgramEditor()
-    .then(({ openProgram }) => openProgram(program))
+    .then(({ openInEditor }) => openInEditor(program))
     .then(() => pageStore.setState({ isEditorOpen: true }))
     .catch(() => showNotice({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null }));
 }

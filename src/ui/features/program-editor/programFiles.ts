@@ -1,5 +1,6 @@
 /** Opens and downloads programs as files. */
 import i18next from 'i18next';
+import { needsTypeScript } from '../../../programs/transpileProgram';
 import { MAX_PROGRAM_CODE_POINTS } from '../../../scenario/limits';
 import { downloadText } from '../../lib/download';
 import { readUploadedFile } from '../../state/persistence/readUploadedFile';
@@ -30,5 +31,6 @@ export async function openProgram(program: File | string): Promise<void> {
 export function downloadDraft(): void {
   const { name, source } = draftStore.getState().draft;
   const base = name.trim() || DEFAULT_NAME;
-  downloadText(/\.[cm]?[jt]s$/.test(base) ? base : `${base}.js`, source, 'text/plain');
+  const file = /\.[cm]?[jt]s$/.test(base) ? base : `${base}.js`;
+  downloadText(needsTypeScript(source) ? file.replace(/js$/, 'ts') : file, source, 'text/plain');
 }

@@ -8,7 +8,7 @@ import type { App } from '../../state/context/appContext';
 import { approveProgram } from '../../state/programs/approvedPrograms';
 import { tryProgram } from '../../state/programs/tryProgram';
 import { showNotice } from '../../state/stores/noticeStore';
-import { selectAssignment } from './assignmentStore';
+import { listAssignments, selectAssignment } from './assignmentStore';
 import { buildAssignmentScenario } from './buildAssignmentScenario';
 import { buildProgramScenario } from './buildProgramScenario';
 import { draftStore, listDrafts, openSource, selectDraft, updateDraft } from './draftStore';
@@ -53,7 +53,8 @@ async function openRun(
   const built = buildProgramScenario(
     {
       scenario: { ...open, ...(options && { programOptions: options }) },
-      algorithm: session.algorithm,
+      // A given setup keeps its own network, even if the program's topology has changed.
+      algorithm: given === null ? session.algorithm : algorithm,
     },
     algorithm,
   );
@@ -105,8 +106,11 @@ export function findDraftId(program: string | undefined): string | undefined {
   return program === undefined ? undefined : draftIds.get(program);
 }
 
-/** Call when a run opens. If it has another program than the last one, the editor switches to that program's draft. */
-export function followProgram(program: string | undefined): void {
+/**
+ * Call when a run opens. If it has another program than the last one, the editor switches to that program's draft. A run
+ * on an assignment's cluster has the assignment's title as its name, which is how a share link selects the assignment.
+ */
+export function followProgram(program: string | undefined, runName: string | undefined): void {
   if (program === followedProgram) return;
   followedProgram = program;
   if (program === undefined || runStore.getState().isStarting) return;
@@ -119,5 +123,9 @@ export function followProgram(program: string | undefined): void {
     selectAssignment(null);
     openSource(SHARED_NAME, program);
   } else if (found !== draftStore.getState().draft) selectDraft(found);
+  if (!draftIds.has(program) && found?.assignment === undefined) {
+    const named = listAssignments().find(({ assignment }) => assignment.title === runName);
+    if (named !== undefined) selectAssignment(named);
+  }
   draftIds.set(program, draftStore.getState().draft.id);
 }

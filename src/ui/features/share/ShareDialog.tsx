@@ -4,7 +4,7 @@
  */
 import { Check, Copy, Download, FolderOpen } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useEffect, useRef, useState } from 'react';
+import { Suspense, lazy, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { Result } from '../../../scenario/types';
@@ -14,13 +14,26 @@ import { ActionButton } from '../actions/ActionButton';
 import { getUrlWithFragment, copyFieldToClipboard } from '../../lib/clipboard';
 import { Button } from '../../components/Button';
 import { formatTime } from '../../../i18n/formatNumbersAndTimes';
+import { ErrorBoundary } from '../../components/ErrorBoundary';
+import { pageStore } from '../../state/stores/globalUiStore';
+import { loadProgramEditor } from '../program-editor/programEditorLauncher';
 import { EmbedSection } from './EmbedSection';
 import { openScenarioOrLessonFile } from './openScenarioOrLessonFile';
+
+const UnappliedCodeWarning = lazy(async () => ({
+  default: (await loadProgramEditor()).UnappliedCodeWarning,
+}));
 
 export function ShareDialog(): ReactNode {
   const { t, i18n } = useTranslation();
   const { session, runAccess, controls, stores } = useApp();
   const [link, setLink] = useState<Result<string> | null>(null);
+  const [linkVersion, setLinkVersion] = useState(0);
+  const isEditorOpen = useStore(pageStore, (state) => state.isEditorOpen);
+  const renewLink = (): void => {
+    setLink(null);
+    setLinkVersion(linkVersion + 1);
+  };
   useEffect(() => {
     // A share link points to one event, so pause while the dialog is open and resume afterward.
     const { playing } = stores.player.getState();
@@ -34,13 +47,21 @@ export function ShareDialog(): ReactNode {
       const isSame = session.scenario === scenario && session.playhead.event === playhead.event;
       if (playing && isSame) controls.play();
     };
-  }, [session, stores, runAccess, controls]);
+  }, [session, stores, runAccess, controls, linkVersion]);
   useStore(stores.player, (state) => state.tick);
   const { event } = session.playhead;
   // The link opens at the event's own timestamp, which may be earlier than the playhead.
   const us = event === 0 ? 0 : session.trace.timeUs(event - 1);
   return (
     <div className="share">
+      {(isEditorOpen || session.scenario.program !== undefined) && (
+        // If the editor cannot be loaded, it has no changes to warn about.
+        <ErrorBoundary fallback={() => null}>
+          <Suspense fallback={null}>
+            <UnappliedCodeWarning onApplied={renewLink} />
+          </Suspense>
+        </ErrorBoundary>
+      )}
       <p className="dialog__intro">{t('share.intro')}</p>
       <p className="share__place">
         {t('share.place', { event, time: formatTime(us, i18n.language) })}

@@ -11,9 +11,11 @@ export async function openScenarioOrLessonFile(app: App, file: File): Promise<vo
   if (/\.[cm]?[jt]s$/i.test(file.name)) return openInProgramEditor(file);
   let problems: LoadError['problems'];
   try {
-    const { looksLikeLessonDocument, readUploadedFile } = await loadLinkCodec();
+    const { looksLikeAssignment, looksLikeLessonDocument, readUploadedFile } =
+      await loadLinkCodec();
     const text = await readUploadedFile(file);
     if (text.ok) {
+      if (looksLikeAssignment(text.value)) return openInProgramEditor(file);
       if (!looksLikeLessonDocument(text.value)) await app.runAccess.openFile(text.value);
       else await (await loadLessonPlayer()).openLessonFromJsonText(app, text.value);
       return;

@@ -23,3 +23,8 @@ export function looksLikeLessonDocument(text: string): boolean {
   const document = parseJsonFile(text);
   return document.ok && isJsonObject(document.value) && Object.hasOwn(document.value, 'scenes');
 }
+
+export function looksLikeAssignment(text: string): boolean {
+  const document = parseJsonFile(text);
+  return document.ok && isJsonObject(document.value) && Object.hasOwn(document.value, 'starter');
+}

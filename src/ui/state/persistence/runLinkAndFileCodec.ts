@@ -12,7 +12,7 @@ import { followAssignmentLink } from '../programs/assignmentLink';
 import { DEFAULT_SCENARIO } from './defaultScenario';
 import { isStoredRunFragment, storeOversizedRun, loadStoredRun } from './oversizedRunStorage';
 
-export { looksLikeLessonDocument, readUploadedFile } from './readUploadedFile';
+export { looksLikeAssignment, looksLikeLessonDocument, readUploadedFile } from './readUploadedFile';
 export { encodeShareLink };
 export { showRunOpenedNotices } from './runOpenedNotices';
 
