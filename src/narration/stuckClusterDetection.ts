@@ -69,7 +69,9 @@ function findRunEnd(run: RunView): StuckClusterDiagnosis | null {
       return { phrase: createNarrationPhrase('endGuardMessages'), remedy: 'newSeed' };
     case 'programError':
       return {
-        phrase: createNarrationPhrase('endedProgramError', { detail: ended.detail }),
+        phrase: createNarrationPhrase('endedProgramError', {
+          detail: ended.detail.replaceAll('`', ''),
+        }),
         remedy: 'replay',
       };
     case 'error':

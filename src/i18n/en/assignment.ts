@@ -20,7 +20,7 @@ export const assignmentTexts = {
   'assignment.openStarter': 'Open the starter code instead',
   'assignment.openDraft': 'Open {{name}} instead',
   'assignment.noTopology':
-    "To draw the nodes as a ring, add `topology: 'ring',` after `export default {`.",
+    "To draw the nodes as a ring, add `topology: 'ring'` to the exported object.",
   'assignment.runTests': 'Run tests',
   'assignment.cancel': 'Cancel',
   'assignment.progress': 'Finished tests',

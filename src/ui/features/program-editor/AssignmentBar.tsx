@@ -16,6 +16,7 @@ import { assignmentStore, resolveAssignment } from './assignmentStore';
 import { chooseAssignment } from './AssignmentTab';
 import { draftStore } from './draftStore';
 import { selectEditorTab } from './editorTabStore';
+import { findDraftId } from './runDraft';
 import { startTests } from './startTests';
 import { stopTests } from './testRunStore';
 import { TextWithCode } from './TextWithCode';
@@ -47,7 +48,7 @@ export function AssignmentBar({ onExpand }: { readonly onExpand: () => void }): 
   const { t } = useTranslation();
   const app = useApp();
   const { session, stores } = app;
-  const isCurrent = useStore(draftStore).draft.source === session.scenario.program;
+  const isOwnRun = useStore(draftStore).draft.id === findDraftId(session.scenario.program);
   const { choice } = useStore(assignmentStore);
   const { run, finished, summary } = useTestRun();
   useAssignmentLink();
@@ -63,7 +64,7 @@ export function AssignmentBar({ onExpand }: { readonly onExpand: () => void }): 
     onExpand();
   };
   const lacksTopology =
-    isCurrent &&
+    isOwnRun &&
     choice.assignment.properties.includes('neighborsOnly') &&
     session.algorithm.presentation.layout !== 'ring';
   const isRunning = run?.isRunning === true;

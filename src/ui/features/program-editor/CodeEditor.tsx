@@ -10,6 +10,7 @@ import type { ProgramErrorDetails } from '../../../lib/programError';
 import { draftStore, updateDraft } from './draftStore';
 import { createExtensions, getLine, setLineMarks } from './editorExtensions';
 import type { LineMark } from './editorExtensions';
+import { openedFailureStore } from './openFailure';
 
 export interface CodeEditorHandle {
   /** Focuses the editor, at a position if one is given. */
@@ -68,6 +69,8 @@ export function CodeEditor({ ref, marks, revealsMarks }: Props): ReactNode {
     };
   }, [label]);
 
+  // An open failure takes space from the code, so the handler has to be revealed again.
+  const { opened } = useStore(openedFailureStore);
   // The marks are compared by value, because they are recomputed on every tick of the run.
   const marksJson = JSON.stringify(marks);
   useEffect(() => {
@@ -80,7 +83,7 @@ export function CodeEditor({ ref, marks, revealsMarks }: Props): ReactNode {
     const { doc } = current.state;
     const range = EditorSelection.range(getLine(doc, last.to).to, getLine(doc, last.from).from);
     current.dispatch({ effects: EditorView.scrollIntoView(range, { yMargin: 24 }) });
-  }, [marksJson, revealsMarks, draftId]);
+  }, [marksJson, revealsMarks, draftId, opened]);
 
   const errorLine = marks.find(({ kind }) => kind === 'error')?.from;
   useEffect(() => {
