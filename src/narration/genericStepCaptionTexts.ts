@@ -74,7 +74,7 @@ const SENDS = {
   self: 'sends {{sent}} to itself',
   writes: 'starts writing to disk',
   waits: 'sets its {{wait}}',
-  restarts: 'restarts its {{wait}}',
+  resets: 'resets its {{wait}}',
 } as const;
 
 /** Joins the nonempty clauses as "a, b and c". */

@@ -161,7 +161,7 @@ function describeHandledEvent(step: Step, run: RunView): TranslatablePhrase {
     (isStart && ['becomes', 'waits'].includes(one.key)) ||
     // A new term also counts as a new belief, even if the node had no leader before.
     (one.key === 'forgets' && readProgramStatus(run, step.before)?.leader === null) ||
-    (['waits', 'restarts'].includes(one.key) && one.values['wait'] === cause.values['timer'])
+    (['waits', 'resets'].includes(one.key) && one.values['wait'] === cause.values['timer'])
       ? EMPTY_CLAUSE
       : one,
   );
@@ -283,7 +283,7 @@ function getSendClause(step: Step, run: RunView): Clause {
   if (timer === undefined) return EMPTY_CLAUSE;
   const wait = run.algorithm.presentation.waits[timer.name];
   return {
-    key: timer.wasRunning === true ? 'restarts' : 'waits',
+    key: timer.wasRunning === true ? 'resets' : 'waits',
     values: { wait: wait === undefined ? timer.name : markAsTranslationKey(wait.word) },
   };
 }

@@ -50,6 +50,7 @@ export const counterexampleTexts = {
     'At the violation, {{node}}’s clock has gained {{time}} since {{since}}, so its timers and leases expire early.',
   'violation.unexpected': 'This indicates a bug.',
   'violation.unexpectedWhy': 'The run met all assumptions of the property.',
+  'violation.happened': '{{what}}.',
   'violation.steps': 'Steps that led to the violation',
   'violation.tag.fault': 'Fault',
   'violation.tag.bug': 'Changed rule',

@@ -95,7 +95,7 @@ function Summary({ violation }: { readonly violation: FoundViolation }): ReactNo
   const cause = verdict === 'lesson' ? 'expected' : bug === undefined ? 'unexpected' : 'bug';
   return (
     <>
-      <h3>{t('checks.happened', { what: explanation })}</h3>
+      <h3>{t('violation.happened', { what: explanation })}</h3>
       <p>
         <b>{t(`violation.${cause}`)}</b>{' '}
         <GlossaryText
@@ -194,7 +194,7 @@ export function StepList({ violation, steps }: Explanation): ReactNode {
         >
           <span className="violation__number">{steps.length + 1}</span>
           <span>
-            {t('checks.happened', { what: violation.explanation })}{' '}
+            {t('violation.happened', { what: violation.explanation })}{' '}
             <span className="violation__time">{formatTime(violationUs, i18n.language)}</span>{' '}
             {renderTag(CircleAlert, t('violation.tag.violation'), 'violation')}
           </span>

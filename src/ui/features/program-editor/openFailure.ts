@@ -12,6 +12,9 @@ import { draftStore, listDrafts, selectDraft, updateDraft } from './draftStore';
 import { runDraft } from './runDraft';
 import type { TestRun } from './testRunStore';
 
+/** The earlier steps mostly belong to parts of the test that passed. */
+const MAX_EXPECTATION_STEPS = 10;
+
 interface OpenedFailure {
   readonly failure: TestFailure;
   /** The steps apply only until the user changes the run. */
@@ -35,7 +38,8 @@ function explainFailure(session: Session, failure: TestFailure): Explanation | n
       explanation: actual.replace(/\.$/, ''),
       nodes: session.world.candidates,
     };
-    return { violation, steps: listViolationSteps(session, { ...violation, why: '' }) };
+    const steps = listViolationSteps(session, { ...violation, why: '' });
+    return { violation, steps: steps.slice(-MAX_EXPECTATION_STEPS) };
   }
   // The page's run does not check an assignment's own properties. Each is violated by one node's step.
   const node = isAssignmentProperty(property) ? session.step(event).node : null;
