@@ -195,14 +195,15 @@ export function createProgramHandlers(
       ctx.rule(handler);
       // Before the effects, because anything after a disk write belongs to the event that completes the write.
       recordOutput(result, state, ctx, site);
-      const [toOthers, toSelf] = applyEffects(result, state, ctx, cluster);
-      const caused = Math.max(0, toOthers - freeSends) + toSelf + (1 - freeSends);
-      if (caused > 0) checkForStorm(state, ctx, caused, site);
-      if (freeSends === 1 && toOthers > 1) checkMessagesInFlight(ctx, site);
+      // A disk write shows the state as it is at that point, which must match the messages already sent.
       state.json = result.json;
       state.leader = result.leader === null ? null : (cluster.names.get(result.leader) as NodeId);
       state.term = result.term ?? undefined;
       state.role = result.role ?? undefined;
+      const [toOthers, toSelf] = applyEffects(result, state, ctx, cluster);
+      const caused = Math.max(0, toOthers - freeSends) + toSelf + (1 - freeSends);
+      if (caused > 0) checkForStorm(state, ctx, caused, site);
+      if (freeSends === 1 && toOthers > 1) checkMessagesInFlight(ctx, site);
     };
   };
 
