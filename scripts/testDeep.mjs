@@ -35,7 +35,10 @@ const rounds = [
     [createFuzzStage({ firstSeed: FIRST_SEED, runs: WORKLOAD_RUNS, workload })],
   ]),
   [
-    [createVitestStage('mutants', 'src/tests/mutants', { CONCLAVE_DEEP: '1' })],
+    [
+      createVitestStage('mutants', 'src/tests/mutants', { CONCLAVE_DEEP: '1' }),
+      createVitestStage('assignments', 'src/assignments', { CONCLAVE_DEEP: '1' }),
+    ],
     [
       createVitestStage('faults', 'src/tests/fault-table', { CONCLAVE_DEEP: '1' }),
       createVitestStage('links', 'src/scenario', { CONCLAVE_DEEP_RUNS: LINK_RUNS }),

@@ -1,4 +1,7 @@
-/** Tests that the built-in assignments accept correct solutions and catch planted bugs. */
+/**
+ * Tests that the built-in assignments accept correct solutions and catch planted bugs. CI runs a fixed sample, and
+ * CONCLAVE_DEEP=1 (`npm run test:deep`) runs every program in full.
+ */
 import { expect, it } from 'vitest';
 import { PROGRAM_EXAMPLES } from '../programs/examples';
 import { runProgram } from '../programs/testing/runProgram';
@@ -7,7 +10,11 @@ import { runAssignment, runAssignmentTest } from './runAssignment';
 import { CORRECT_SOLUTIONS, PLANTED_BUGS } from './testing/sampleSolutions';
 import type { Assignment, TestResult } from './types';
 
-const TIMEOUT_MS = 60_000;
+const TIMEOUT_MS = 120_000;
+const IS_DEEP = process.env['CONCLAVE_DEEP'] === '1';
+
+const sample = <T>(all: readonly T[], stride: number): readonly T[] =>
+  all.filter((_, index) => IS_DEEP || index % stride === 0);
 
 function runTest(id: string, name: string, program: string): Promise<TestResult> {
   const assignment = findAssignment(id) as Assignment;
@@ -15,21 +22,23 @@ function runTest(id: string, name: string, program: string): Promise<TestResult>
   return runAssignmentTest({ assignment, program, test });
 }
 
-it.each(CORRECT_SOLUTIONS)(
+it.each(sample(CORRECT_SOLUTIONS, 4))(
   '%s accepts %s',
   async (id, _name, program) => {
     const assignment = findAssignment(id) as Assignment;
-    // Fewer runs keep this fast. `npm run bench assignments` runs the examples in full.
-    const tests = assignment.tests.map((test) =>
+    const shortened = assignment.tests.map((test) =>
       'search' in test ? { ...test, search: { runs: 12 } } : { ...test, seeds: 1 },
     );
-    const report = await runAssignment({ ...assignment, tests }, program);
+    const report = await runAssignment(
+      IS_DEEP ? assignment : { ...assignment, tests: shortened },
+      program,
+    );
     expect(report.tests.filter(({ passed }) => !passed)).toEqual([]);
   },
   TIMEOUT_MS,
 );
 
-it.each(PLANTED_BUGS)(
+it.each(sample(PLANTED_BUGS, 5))(
   '%s catches: %s',
   async (id, _name, test, text, program) => {
     expect(await runTest(id, test, program)).toMatchObject({
@@ -41,6 +50,20 @@ it.each(PLANTED_BUGS)(
   },
   TIMEOUT_MS,
 );
+
+it('accepts a leader that sends heartbeats and then waits for a redundant disk write', async () => {
+  const program = PROGRAM_EXAMPLES['raft-election'].replace(
+    'countVote(state, node, from);',
+    '$& save(state, node);',
+  );
+  expect(program).not.toBe(PROGRAM_EXAMPLES['raft-election']);
+  const assignment: Assignment = {
+    ...(findAssignment('raft-election') as Assignment),
+    scenario: { nodes: 3, disk: { writeMs: 30 } },
+    tests: [{ name: 'Slow disks', steps: [{ expect: 'leader' }] }],
+  };
+  expect(await runAssignmentTest({ assignment, program, test: 0 })).toMatchObject({ passed: true });
+});
 
 it(
   'gives the same failure every time, with a shrunk scenario that replays it',

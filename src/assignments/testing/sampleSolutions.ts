@@ -1,5 +1,11 @@
-/** Correct solutions that differ from the examples, and programs with one planted bug each. */
+/**
+ * Correct solutions that differ from the examples, and programs with one planted bug each. A model wrote those in
+ * `solutions/` and `solutionBugs.json` separately from the assignments. They are text, so that tools leave their styles alone.
+ */
+import { readdirSync, readFileSync } from 'node:fs';
 import { PROGRAM_EXAMPLES } from '../../programs/examples';
+import { ASSIGNMENT_IDS } from '../assignmentCatalog';
+import SOLUTION_BUGS from './solutionBugs.json';
 
 const { 'chang-roberts': RING, bully: BULLY, 'raft-election': RAFT } = PROGRAM_EXAMPLES;
 
@@ -10,18 +16,6 @@ function edit(source: string, ...changes: (readonly [from: string, to: string])[
     return text.replaceAll(from, to);
   }, source);
 }
-
-const LE_LANN = `export default {
-  init: (node) => ({ leader: null, best: node.id }),
-  onStart: (s, node) => node.send(node.next, 'token', node.id),
-  onMessage: {
-    token(s, node, id) {
-      s.best = Math.max(s.best, id);
-      if (id === node.id) s.leader = s.best;
-      else node.send(node.next, 'token', id);
-    },
-  },
-};`;
 
 /** Its first timer does not mean "suspect the leader". */
 const BULLY_WITH_PINGS = `function elect(s, node) {
@@ -125,24 +119,6 @@ export default {
   },
 };`;
 
-/** Like a solution to MIT's lab: a timer polls a deadline. */
-const RAFT_WITH_DEADLINE = edit(
-  RAFT,
-  [
-    "node.setTimer('election', 150, 300);",
-    '{ state.deadline = node.now + node.random(400, 800); };',
-  ],
-  [
-    'onStart: resetElectionTimer',
-    "onStart(state, node) { resetElectionTimer(state, node); node.setTimer('election', 1, 40); }",
-  ],
-  ["node.cancelTimer('election');", ''],
-  [
-    'election(state, node) {',
-    "election(state, node) {\nnode.setTimer('election', 40);\nif (state.role === 'leader' || node.now < state.deadline) return;",
-  ],
-);
-
 const withTimeouts = (election: string, heartbeat: number): string =>
   edit(RAFT, ['150, 300', election], ["'heartbeat', 50", `'heartbeat', ${heartbeat}`]);
 
@@ -152,20 +128,26 @@ const namingItself = (leader: string): string => `export default {
   onMessage: {},
 };`;
 
+const FOLDER = new URL('solutions/', import.meta.url);
+const readSolution = (file: string): string => readFileSync(new URL(file, FOLDER), 'utf8');
+const getAssignmentId = (file: string): string =>
+  ASSIGNMENT_IDS.find((id) => file.startsWith(id)) as string;
+
 export const CORRECT_SOLUTIONS: readonly (readonly [
   assignment: string,
   name: string,
   program: string,
 ])[] = [
   ['ring', 'the example', RING],
-  ['ring', "LeLann's algorithm", LE_LANN],
   ['bully', 'the example', BULLY],
   ['bully', 'pings', BULLY_WITH_PINGS],
   ['raft-election', 'the example', RAFT],
   ['raft-election', 'slow timeouts', withTimeouts('2000, 4000', 500)],
   ['raft-election', 'fast timeouts', withTimeouts('50, 100', 10)],
-  ['raft-election', 'a polled deadline', RAFT_WITH_DEADLINE],
   ['raft-election', 'ticks and PreVote', RAFT_WITH_TICKS],
+  ...readdirSync(FOLDER)
+    .sort()
+    .map((file) => [getAssignmentId(file), file, readSolution(file)] as const),
 ];
 
 const SEARCH = 'Counterexample search';
@@ -197,31 +179,10 @@ export const PLANTED_BUGS: readonly (readonly [
   ],
   [
     'ring',
-    'elects the lowest ID',
-    'Three nodes',
-    'n3 follows n1',
-    edit(RING, ['id > node.id', 'id < node.id']),
-  ],
-  [
-    'ring',
-    'compares IDs as text',
-    'IDs in any order',
-    '24 follows 9',
-    edit(RING, ['id > node.id', 'String(id) > String(node.id)']),
-  ],
-  [
-    'ring',
     'forwards every ID',
     'Three nodes',
     'changed its leader',
     edit(RING, ['id > node.id', 'id !== node.id']),
-  ],
-  [
-    'ring',
-    'announces forever',
-    'The election ends',
-    'messages',
-    edit(RING, ['if (id === node.id) return;', '']),
   ],
   [
     'bully',
@@ -237,31 +198,7 @@ export const PLANTED_BUGS: readonly (readonly [
     'although',
     edit(BULLY, ["node.send(from, 'OK');", '']),
   ],
-  [
-    'bully',
-    'waits forever after an answer',
-    'A crash during the election',
-    'has no leader',
-    edit(BULLY, [
-      "node.setTimer('leaderTimeout', 400);\n    },\n    COORDINATOR",
-      '},\n    COORDINATOR',
-    ]),
-  ],
-  [
-    'bully',
-    'never yields',
-    'The old leader returns',
-    'n4 leads',
-    edit(BULLY, ['from < node.id ||', "state.role === 'leader' || from < node.id ||"]),
-  ],
   ['raft-election', 'a fixed leader', 'Initial election', 'n1', namingItself('node.all[0]')],
-  [
-    'raft-election',
-    'fixed election timeouts',
-    'Initial election',
-    'has no leader',
-    withTimeouts('200', 50),
-  ],
   [
     'raft-election',
     'heartbeats that are too slow',
@@ -271,24 +208,10 @@ export const PLANTED_BUGS: readonly (readonly [
   ],
   [
     'raft-election',
-    'too many heartbeats',
-    'Message budget',
-    'messages',
-    withTimeouts('150, 300', 3),
-  ],
-  [
-    'raft-election',
     'never changes the term',
     'Re-election after a disconnect',
     'term 0',
     edit(RAFT, ['state.term + 1', 'state.term']),
-  ],
-  [
-    'raft-election',
-    'half is a majority',
-    'No leader without a quorum',
-    'A majority is',
-    edit(RAFT, ['* 2 <= node', '* 2 < node']),
   ],
   [
     'raft-election',
@@ -306,34 +229,6 @@ export const PLANTED_BUGS: readonly (readonly [
   ],
   [
     'raft-election',
-    'accepts stale heartbeats',
-    SEARCH,
-    'had not won',
-    edit(RAFT, ['if (term < state.term) return', 'if (false) return']),
-  ],
-  [
-    'raft-election',
-    'persists nothing',
-    'Crashes and restarts',
-    'restarted in term 0',
-    edit(RAFT, ['...saved, ', '']),
-  ],
-  [
-    'raft-election',
-    'counts a duplicated vote twice',
-    'Duplicated messages',
-    'A majority is',
-    edit(RAFT, ['if (!state.votes.includes(voter)) ', '']),
-  ],
-  [
-    'raft-election',
-    'does not persist the vote',
-    SEARCH,
-    'both became the leader',
-    edit(RAFT, [', votedFor: state.votedFor }', ' }']),
-  ],
-  [
-    'raft-election',
     'ticks and PreVote, without a persisted vote',
     'Votes survive a restart',
     'both became the leader',
@@ -348,23 +243,24 @@ export const PLANTED_BUGS: readonly (readonly [
   ],
   [
     'raft-election',
-    'counts votes from old terms',
-    SEARCH,
-    'leader',
-    edit(RAFT, ['term === state.term && granted', 'granted']),
-  ],
-  [
-    'raft-election',
-    'counts refusals',
-    SEARCH,
-    'both became the leader',
-    edit(RAFT, ['term === state.term && granted', 'term === state.term']),
-  ],
-  [
-    'raft-election',
     'does not vote for itself',
     SEARCH,
     'both became the leader',
     edit(RAFT, ['votedFor: node.id', 'votedFor: null']),
   ],
+  [
+    'raft-election',
+    'requests votes before it persists the term',
+    'Crashes during disk writes',
+    'restarted in term',
+    edit(
+      RAFT,
+      ['votes: [] });\n      save(state, node);', 'votes: [] });'],
+      ['countVote(state, node, node.id);', 'save(state, node); countVote(state, node, node.id);'],
+    ),
+  ],
+  ...SOLUTION_BUGS.map(({ file, mistake, test, text, replace }) => {
+    const program = edit(readSolution(file), ...(replace as [string, string][]));
+    return [getAssignmentId(file), mistake, test, text, program] as const;
+  }),
 ];
