@@ -1,5 +1,5 @@
 /** Shows the draft in CodeMirror. It lives in a shadow root, where it uses adopted style sheets, which the Content Security Policy allows. */
-import { EditorSelection, EditorState } from '@codemirror/state';
+import { EditorState } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import type { ReactNode, Ref } from 'react';
 import { useEffect, useImperativeHandle, useRef } from 'react';
@@ -10,7 +10,6 @@ import type { ProgramErrorDetails } from '../../../lib/programError';
 import { draftStore, updateDraft } from './draftStore';
 import { createExtensions, getLine, setLineMarks } from './editorExtensions';
 import type { LineMark } from './editorExtensions';
-import { openedFailureStore } from './openFailure';
 
 export interface CodeEditorHandle {
   /** Focuses the editor, at a position if one is given. */
@@ -69,8 +68,6 @@ export function CodeEditor({ ref, marks, revealsMarks }: Props): ReactNode {
     };
   }, [label]);
 
-  // An open failure takes space from the code, so the handler has to be revealed again.
-  const { opened } = useStore(openedFailureStore);
   // The marks are compared by value, because they are recomputed on every tick of the run.
   const marksJson = JSON.stringify(marks);
   useEffect(() => {
@@ -80,10 +77,9 @@ export function CodeEditor({ ref, marks, revealsMarks }: Props): ReactNode {
     current.dispatch({ effects: setLineMarks.of(next) });
     const last = next.at(-1);
     if (last?.kind !== 'handler' || !revealsMarks || current.hasFocus) return;
-    const { doc } = current.state;
-    const range = EditorSelection.range(getLine(doc, last.to).to, getLine(doc, last.from).from);
-    current.dispatch({ effects: EditorView.scrollIntoView(range, { yMargin: 24 }) });
-  }, [marksJson, revealsMarks, draftId, opened]);
+    const { from } = getLine(current.state.doc, last.from);
+    current.dispatch({ effects: EditorView.scrollIntoView(from, { y: 'start', yMargin: 24 }) });
+  }, [marksJson, revealsMarks, draftId]);
 
   const errorLine = marks.find(({ kind }) => kind === 'error')?.from;
   useEffect(() => {
