@@ -7,7 +7,7 @@ import { PROGRAM_EXAMPLES } from '../programs/examples';
 import { runProgram } from '../programs/testing/runProgram';
 import { findAssignment } from './assignmentCatalog';
 import { runAssignment, runAssignmentTest } from './runAssignment';
-import { CORRECT_SOLUTIONS, PLANTED_BUGS } from './testing/sampleSolutions';
+import { CORRECT_SOLUTIONS, FIRST_ATTEMPTS, PLANTED_BUGS } from './testing/sampleSolutions';
 import type { Assignment, TestResult } from './types';
 
 const TIMEOUT_MS = 120_000;
@@ -38,7 +38,7 @@ it.each(sample(CORRECT_SOLUTIONS, 4))(
   TIMEOUT_MS,
 );
 
-it.each(sample(PLANTED_BUGS, 5))(
+it.each([...sample(PLANTED_BUGS, 5), ...FIRST_ATTEMPTS])(
   '%s catches: %s',
   async (id, _name, test, text, program) => {
     expect(await runTest(id, test, program)).toMatchObject({
@@ -80,6 +80,15 @@ it(
   },
   TIMEOUT_MS,
 );
+
+it('opens a missed deadline at the deadline', async () => {
+  const program = 'export default { init: () => ({ leader: null }), onStart() {}, onMessage: {} };';
+  expect(await runTest('bully', 'Initial election', program)).toMatchObject({
+    expected: expect.stringContaining('all nodes agree'),
+    actual: expect.stringContaining('no messages were sent, and no timer fired'),
+    atMs: 5001,
+  });
+});
 
 it(
   'reports errors in a program as failed tests, with their lines',

@@ -5,6 +5,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { PROGRAM_EXAMPLES } from '../../programs/examples';
 import { ASSIGNMENT_IDS } from '../assignmentCatalog';
+import FIRST_ATTEMPT_BUGS from './firstAttemptBugs.json';
 import SOLUTION_BUGS from './solutionBugs.json';
 
 const { 'chang-roberts': RING, bully: BULLY, 'raft-election': RAFT } = PROGRAM_EXAMPLES;
@@ -133,6 +134,11 @@ const readSolution = (file: string): string => readFileSync(new URL(file, FOLDER
 const getAssignmentId = (file: string): string =>
   ASSIGNMENT_IDS.find((id) => file.startsWith(id)) as string;
 
+function applyMistake({ file, mistake, test, text, replace }: (typeof SOLUTION_BUGS)[number]) {
+  const program = edit(readSolution(file), ...(replace as [string, string][]));
+  return [getAssignmentId(file), mistake, test, text, program] as const;
+}
+
 export const CORRECT_SOLUTIONS: readonly (readonly [
   assignment: string,
   name: string,
@@ -259,8 +265,8 @@ export const PLANTED_BUGS: readonly (readonly [
       ['countVote(state, node, node.id);', 'save(state, node); countVote(state, node, node.id);'],
     ),
   ],
-  ...SOLUTION_BUGS.map(({ file, mistake, test, text, replace }) => {
-    const program = edit(readSolution(file), ...(replace as [string, string][]));
-    return [getAssignmentId(file), mistake, test, text, program] as const;
-  }),
+  ...SOLUTION_BUGS.map(applyMistake),
 ];
+
+/** Mistakes that were not planted: models made them while solving the assignments with only the tutorial. */
+export const FIRST_ATTEMPTS = FIRST_ATTEMPT_BUGS.map(applyMistake);
