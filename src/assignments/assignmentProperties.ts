@@ -3,7 +3,7 @@
  * `term` and who sends to whom, but never a message's type or contents, so they apply to any solution.
  */
 import type { Micros, NodeId, Step } from '../engine/protocol';
-import { formatNameList } from '../narration/phraseFormat';
+import { formatNameList } from '../lib/formatNameList';
 import type { ProgramNodeState } from '../programs/programHandlers';
 import {
   createRewindableMap,

@@ -1,6 +1,6 @@
 /** Summarizes what a program kept doing in a part of a run. */
 import type { Micros, NodeId, Step } from '../engine/protocol';
-import { formatNameList } from '../narration/phraseFormat';
+import { formatNameList } from '../lib/formatNameList';
 
 /** A message that a node sent, or a timer that it set or that fired. */
 export interface Activity {

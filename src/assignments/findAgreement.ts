@@ -1,6 +1,6 @@
 /** Decides whether the nodes that can elect a leader currently agree on one. */
 import type { NodeId, NodeView, WorldView } from '../engine/protocol';
-import { formatNameList } from '../narration/phraseFormat';
+import { formatNameList } from '../lib/formatNameList';
 
 export interface AgreementRules {
   /** True if only a majority can elect a leader, and its members must also agree on the term. */
