@@ -1,5 +1,5 @@
 /**
- * Safety properties that tell an election from a program that only reaches the expected result. They read `leader`,
+ * Safety properties that distinguish an election from a program that only reaches the expected result. They read `leader`,
  * `term` and who sends to whom, but never a message's type or contents, so they apply to any solution.
  */
 import type { Micros, NodeId, Step } from '../engine/protocol';

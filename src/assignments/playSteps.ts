@@ -23,6 +23,7 @@ import {
   findAwaitedLeader,
 } from './findAgreement';
 import type { AgreementRules } from './findAgreement';
+import { isResourceLimit } from './testLimits';
 import { isCommandStep } from './testSteps';
 import type { GoalStep, LeaderStep, StepDuration, TestStep } from './types';
 
@@ -50,6 +51,8 @@ export interface RunFailure {
   readonly scenario: Scenario;
   /** The size of the run in which the failure was found, if `scenario` was shrunk from it. */
   readonly shrunkFrom?: ScenarioSize;
+  /** True if the program exceeded a resource limit, which makes the run expensive to replay. */
+  readonly isOverLimit?: boolean;
 }
 
 export interface PlayedSteps {
@@ -93,6 +96,8 @@ class StepPlayer {
         if (!(error instanceof ProgramError)) throw error;
         this.us = this.run.kernel.us;
         this.fail('The program runs without an error.', error.message, this.now, ERROR_PROPERTY);
+        if (this.failure !== null && isResourceLimit(error.details))
+          this.failure = { ...this.failure, isOverLimit: true };
       }
       // A violation comes first, because it usually explains why the step failed.
       for (const { id, claim, verdict, breach } of this.run.findings(this.us)) {

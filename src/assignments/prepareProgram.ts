@@ -1,5 +1,6 @@
 /** Loads a program under an assignment's rules, whatever the program declares, and measures its time scale. */
 import type { Algorithm } from '../engine/protocol';
+import { ProgramError } from '../lib/programError';
 import { loadProgram } from '../programs/loadProgram';
 import { loadProperties } from '../properties/registry';
 import { buildRunSpec } from '../scenario/buildRunSpec';
@@ -11,6 +12,7 @@ import { getProgramOptions } from './assignmentProgramOptions';
 import { createAssignmentProperty, isAssignmentProperty } from './assignmentProperties';
 import { playSteps } from './playSteps';
 import type { TestSubject } from './playSteps';
+import { createRunBudget } from './testLimits';
 import { DEFAULT_MAX_TIMEOUT_MS, DEFAULT_NODES, DEFAULT_TIME_LIMIT_MS } from './testSteps';
 import type { Assignment, TestStep } from './types';
 
@@ -30,10 +32,20 @@ function measureElectionMs(subject: TestSubject, scenario: Scenario, hasCrashes:
   const elect: TestStep = { expect: 'leader' };
   const steps: TestStep[] = hasCrashes ? [elect, { do: 'crash', node: 'leader' }, elect] : [elect];
   let fastestMs = Infinity;
-  for (const seed of TRIAL_SEEDS) {
-    const { failure, electionsMs } = playSteps(subject, { ...scenario, seed }, steps);
-    fastestMs = Math.min(fastestMs, Math.max(0, ...electionsMs));
-    if (failure !== null) break;
+  const budget = createRunBudget(scenario, subject.timeoutMs);
+  try {
+    for (const seed of TRIAL_SEEDS) {
+      budget.renew();
+      const { failure, electionsMs } = budget.apply(() =>
+        playSteps(subject, { ...scenario, seed }, steps),
+      );
+      fastestMs = Math.min(fastestMs, Math.max(0, ...electionsMs));
+      if (failure !== null) break;
+    }
+  } catch (error) {
+    // As with any other failure in a trial, the tests report it.
+    if (error instanceof ProgramError && error.details.kind === 'workLimit') return 0;
+    throw error;
   }
   return Math.ceil(fastestMs);
 }

@@ -5,6 +5,7 @@
 import { createScenarioLink } from '../fuzz/search/counterexampleLink';
 import { ERROR_PROPERTY } from '../fuzz/search/judgedRun';
 import { measureScenario } from '../fuzz/shrink/shrinkCounterexample';
+import { ProgramError } from '../lib/programError';
 import type { Problem, Result, Scenario } from '../scenario/types';
 import { validateScenario } from '../scenario/validateScenario';
 import { runToEnd } from '../session/runToEnd';
@@ -13,6 +14,7 @@ import { prepareProgram } from './prepareProgram';
 import type { PreparedProgram } from './prepareProgram';
 import { runScriptedTest } from './runScriptedTest';
 import { runSearchTest } from './runSearchTest';
+import { skipTest, stopsLaterTests } from './testLimits';
 import { buildReport, describeProgramError, failWithoutRun } from './testResults';
 import { isCommandStep } from './testSteps';
 import type {
@@ -86,12 +88,17 @@ async function runTest(
   const normalized = commands.map(({ atMs: _atMs, ...action }) => action);
   const script = steps.map((step) => (isCommandStep(step) ? (normalized.shift() ?? step) : step));
   const subject = { ...prepared.value, scenario };
-  const { runs, failure } =
-    'search' in test
-      ? await runSearchTest(subject, assignment, test, onProgress)
-      : runScriptedTest(subject, { ...test, steps: script }, onProgress);
-  if (failure === null) return { name, passed: true, runs };
-  return { name, passed: false, runs, ...describeFailure(subject, name, failure) };
+  try {
+    const { runs, failure } =
+      'search' in test
+        ? await runSearchTest(subject, assignment, test, onProgress)
+        : runScriptedTest(subject, { ...test, steps: script }, onProgress);
+    if (failure === null) return { name, passed: true, runs };
+    return { name, passed: false, runs, ...describeFailure(subject, name, failure) };
+  } catch (error) {
+    if (error instanceof ProgramError) return failWithoutRun(name, error.details);
+    throw error;
+  }
 }
 
 /** Runs one test. Its result does not depend on which tests ran before it. */
@@ -104,7 +111,7 @@ export async function runAssignmentTest(
   return runTest(assignment, test, await prepareProgram(assignment, program), onProgress);
 }
 
-/** Runs all tests in order, and reports each result as soon as it is known. */
+/** Runs all tests in order, and reports each result as soon as it is known. A resource limit skips the remaining tests. */
 export async function runAssignment(
   assignment: Assignment,
   program: string,
@@ -113,7 +120,11 @@ export async function runAssignment(
   const prepared = await prepareProgram(assignment, program);
   const results: TestResult[] = [];
   for (const test of assignment.tests) {
-    const result = await runTest(assignment, test, prepared, () => undefined);
+    const stopped = results.find(stopsLaterTests);
+    const result =
+      stopped === undefined
+        ? await runTest(assignment, test, prepared, () => undefined)
+        : skipTest(test.name, stopped);
     results.push(result);
     onResult?.(result);
   }

@@ -3,11 +3,13 @@ import { confirmViolation } from '../fuzz/search/searchGoal';
 import { minimizeList } from '../fuzz/shrink/deltaDebugging';
 import { cutAtViolation } from '../fuzz/shrink/reductions';
 import { measureScenario, shrinkCounterexample } from '../fuzz/shrink/shrinkCounterexample';
+import { ProgramError } from '../lib/programError';
 import { playSteps } from './playSteps';
 import type { RunFailure } from './playSteps';
 import type { PreparedProgram } from './prepareProgram';
 import { convertCounterexample } from './runSearchTest';
 import type { TestOutcome } from './runSearchTest';
+import { createRunBudget } from './testLimits';
 import { DEFAULT_SEEDS, isCommandStep, splitIntoPhases } from './testSteps';
 import type { ScriptedTest, TestProgress, TestStep } from './types';
 
@@ -58,6 +60,7 @@ function shrinkViolation(
   );
 }
 
+/** Throws `ProgramError` if a run uses up its work budget. */
 export function runScriptedTest(
   prepared: PreparedProgram,
   { steps: once, repeat = 1, seeds = DEFAULT_SEEDS }: ScriptedTest,
@@ -66,16 +69,29 @@ export function runScriptedTest(
   const steps = Array.from({ length: repeat }, () => once).flat();
   // Commands take effect only in the time that passes after them.
   if (isCommandStep(steps.at(-1) as TestStep)) steps.push({ do: 'wait', forTimeouts: 1 });
+  const budget = createRunBudget(prepared.scenario, prepared.timeoutMs, repeat);
   for (let runs = 1; runs <= seeds; runs++) {
     const subject = { ...prepared, scenario: { ...prepared.scenario, seed: String(runs) } };
-    const { failure, steps: started } = playSteps(subject, subject.scenario, steps);
+    budget.renew();
+    const { failure, steps: started } = budget.apply(() =>
+      playSteps(subject, subject.scenario, steps),
+    );
     onProgress({ phase: failure === null ? 'running' : 'shrinking', done: runs / seeds });
     if (failure === null) continue;
-    const shrunk =
+    if (failure.isOverLimit === true) return { runs, failure };
+    const shrink = (): RunFailure =>
       failure.property === null
         ? shrinkSteps(subject, steps.slice(0, started), failure)
         : shrinkViolation(subject, failure, failure.property);
-    return { runs, failure: shrunk };
+    budget.renew();
+    try {
+      return { runs, failure: budget.apply(shrink) };
+    } catch (error) {
+      // Shrinking is optional: if it takes too much work, the original run shows the failure.
+      if (error instanceof ProgramError && error.details.kind === 'workLimit')
+        return { runs, failure };
+      throw error;
+    }
   }
   return { runs: seeds, failure: null };
 }

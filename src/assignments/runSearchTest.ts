@@ -2,8 +2,10 @@
 import { findCounterexample } from '../fuzz/search/findCounterexample';
 import { runSearchJob } from '../fuzz/search/searchJobs';
 import type { Counterexample, SearchJob, SearchJobResult } from '../fuzz/search/types';
+import { WorkBudget } from '../programs/workBudget';
 import type { RunFailure } from './playSteps';
 import type { PreparedProgram } from './prepareProgram';
+import { RUN_WORK, SEARCH_WORK_PER_EVENT } from './testLimits';
 import { DEFAULT_SEARCH } from './testSteps';
 import type { Assignment, SearchTest, TestProgress } from './types';
 
@@ -25,6 +27,7 @@ export function convertCounterexample(found: Counterexample): RunFailure {
   };
 }
 
+/** Rejects with `ProgramError` if the program uses up its work budget. */
 export async function runSearchTest(
   prepared: PreparedProgram,
   { faults, earlyTimeouts = false }: Assignment,
@@ -35,11 +38,12 @@ export async function runSearchTest(
   const target = { ...prepared, forcesTimeouts: earlyTimeouts };
   // The budget counts events, because a limit on real time would make results depend on the machine.
   const signal = { aborted: false };
+  const budget = new WorkBudget(RUN_WORK + maxEvents * SEARCH_WORK_PER_EVENT);
   let events = 0;
   let hasFinding = false;
   const runJob = (job: SearchJob): Promise<SearchJobResult> => {
     if (job.task === 'shrink') onProgress({ phase: 'shrinking', done: 1 });
-    const result = runSearchJob(target, job);
+    const result = budget.apply(() => runSearchJob(target, job));
     if (job.task === 'search' && 'findings' in result) {
       events += result.events;
       hasFinding ||= result.findings.length > 0;

@@ -18,6 +18,7 @@ export type ProgramErrorKind =
   | 'unknownTimer'
   | 'async'
   | 'hiddenState'
+  | 'workLimit'
   | 'timeout';
 
 /** Plain data, so that it can be printed as JSON or passed between threads. */

@@ -8,6 +8,8 @@ import type { Id, Program } from './api';
 import type { CallSite } from './callMonitor';
 import { compileProgram } from './compileProgram';
 import { VirtualMachine } from './virtualMachine';
+import { WORK_UNITS, getActiveBudget } from './workBudget';
+import type { WorkBudget } from './workBudget';
 
 /** What a program declares. */
 export interface ProgramManifest {
@@ -91,6 +93,7 @@ class LazyInputs {
 export class Sandbox {
   private readonly cache = new Map<string, Outcome>();
   private cachedCharacters = 0;
+  private budget: WorkBudget | null = null;
 
   private constructor(
     private readonly machine: VirtualMachine,
@@ -105,6 +108,11 @@ export class Sandbox {
   }
 
   readonly step: StepRunner = (input, ctx, site) => {
+    const budget = getActiveBudget();
+    // Cached events cost less, so a budget must not profit from what ran before it.
+    if (budget !== null && budget !== this.budget) this.clearCache();
+    this.budget = budget;
+    budget?.charge(WORK_UNITS.event, site);
     const outcome = this.cache.get(input) ?? this.compute(input, ctx, site);
     if (outcome instanceof ProgramError) throw outcome;
     return outcome;
@@ -134,6 +142,11 @@ export class Sandbox {
     return { result: kept, isSame };
   }
 
+  private clearCache(): void {
+    this.cache.clear();
+    this.cachedCharacters = 0;
+  }
+
   private compute(input: string, ctx: Context, site: CallSite): Outcome {
     const inputs = new LazyInputs(ctx);
     let outcome: Outcome;
@@ -145,12 +158,14 @@ export class Sandbox {
       if (!(error instanceof ProgramError)) throw error;
       outcome = error;
     }
+    const { computedEvent, character, tick } = WORK_UNITS;
+    this.budget?.charge(
+      computedEvent + (input.length + text.length) * character + this.machine.lastTicks * tick,
+      site,
+    );
     if (inputs.isUsed) return outcome;
     this.cachedCharacters += input.length + text.length;
-    if (this.cachedCharacters > MAX_CACHED_CHARACTERS) {
-      this.cache.clear();
-      this.cachedCharacters = 0;
-    }
+    if (this.cachedCharacters > MAX_CACHED_CHARACTERS) this.clearCache();
     this.cache.set(input, outcome);
     return outcome;
   }

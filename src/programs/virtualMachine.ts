@@ -45,6 +45,8 @@ const wrapScript = (script: string): string =>
 const FIRST_LINE_OFFSET = `(${wrapScript('')}`.indexOf('\n');
 
 export class VirtualMachine {
+  /** The ticks that the last event took, or 0 if it took only a few, because a small count depends on earlier events. */
+  lastTicks = 0;
   private guest: Guest | null = null;
   private script: string | null = null;
   private inputs = NO_INPUTS;
@@ -76,6 +78,7 @@ export class VirtualMachine {
 
   /** Runs one event. The input and the result are JSON. */
   step(input: string, inputs: EventInputs, site: CallSite): string {
+    this.lastTicks = 0;
     return this.guard(site, (guest) => {
       this.inputs = inputs;
       return guest.context.newString(input).consume((text) => this.call(guest, 'step', text, site));
@@ -179,6 +182,8 @@ export class VirtualMachine {
       result.dispose();
       attempt(functions.spin, 1).dispose();
       result = attempt(functions[name], MAX_TICKS);
+      const ticks = MAX_TICKS - this.ticksLeft;
+      if (ticks > FIRST_ATTEMPT_TICKS) this.lastTicks = ticks;
     }
     if (result.error !== undefined) throw this.explain(guest, result.error, site);
     const text = result.value.consume((value) => context.getString(value));

@@ -1,5 +1,6 @@
 /** Runs an assignment's tests in web workers under the watchdog, and holds their results. */
 import { createStore } from 'zustand/vanilla';
+import { skipTest, stopsLaterTests } from '../../../assignments/testLimits';
 import { failWithoutRun } from '../../../assignments/testResults';
 import type { TestJob, TestResult } from '../../../assignments/types';
 import { ProgramError } from '../../../lib/programError';
@@ -52,13 +53,24 @@ export function runTests(choice: AssignmentChoice): void {
     updateRun((run) => ({ results: run.results.with(test, result) }));
 
   const queue = [...assignment.tests.entries()];
+  let lastTest = Infinity;
+  // Includes tests that other workers have started, so that the results match the CLI's.
+  const skipTestsAfter = (test: number, stopped: TestResult): void => {
+    lastTest = test;
+    queue.length = 0;
+    for (const [later, { name }] of assignment.tests.entries())
+      if (later > test) report(later, skipTest(name, stopped));
+  };
   const work = async (worker: number): Promise<void> => {
     for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
       const [test, { name }] = next;
       report(test, 'running');
       const job: TestJob = { assignment, program: draft.source, test };
       try {
-        report(test, await workers.run<TestResult>(worker, 'assignmentTest', job));
+        const result = await workers.run<TestResult>(worker, 'assignmentTest', job);
+        if (test > lastTest) continue;
+        report(test, result);
+        if (stopsLaterTests(result)) skipTestsAfter(test, result);
       } catch (error) {
         if (error instanceof ProgramError) report(test, failWithoutRun(name, error.details));
         else updateRun(() => ({ error: (error as Error).message }));
