@@ -201,7 +201,7 @@ export const highlights: PresetHighlights = {
   'figure-7-a': {
     when: 'seated',
     node: 'a',
-    say: 'b, e and f vote for a. With its own vote, a has four of seven, although c and d refuse.',
+    say: 'b, e and f vote for a. With its own vote, a has four of seven, and does not need c or d.',
   },
   'figure-7-d': {
     when: 'seated',

@@ -92,6 +92,20 @@ function createInterruptedChangeScenario(seed: string): Scenario {
   };
 }
 
+/** n3 is in a later term than the one that n1 asks about. Random trials never enable this defect. */
+function createStalePreVoteScenario(seed: string): Scenario {
+  return {
+    v: 2,
+    algorithm: 'raft',
+    nodes: 3,
+    seed,
+    initial: { terms: { n3: 5 } },
+    untilMs: 100,
+    params: { preVote: true, ignoreStalePreVote: true },
+    commands: [{ atMs: 0, do: 'timeout', node: 'n1' }],
+  };
+}
+
 export const coverageGoals: AlgorithmCoverageGoals = {
   observers: [twoLeadersCoverageObserver, raftObserver],
   goals: [
@@ -113,6 +127,7 @@ export const coverageGoals: AlgorithmCoverageGoals = {
   scenarioOverrides: {
     'rule:CR3': createRequestDuringTransferScenario,
     'rule:TL4': createRequestDuringTransferScenario,
+    'rule:PV7': createStalePreVoteScenario,
     'rule:TN1': createDuplicateTimeoutNowScenario,
     // This rule needs a dedicated scenario, because random membership changes rarely pick the right
     // node at the right time.
