@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import AxeBuilder from '@axe-core/playwright';
 import type { Page } from 'playwright/test';
-import { expect, SLOW, test } from './support/playwrightFixtures';
+import { LONG, expect, SLOW, test } from './support/playwrightFixtures';
 import { ConclavePage } from './support/conclavePageObject';
 import { createShareLink } from './support/runMomentShareLinks';
 import { findMomentInClusterState } from './support/findMomentInClusterState';
@@ -17,7 +17,7 @@ async function openBatchRunDialog(page: Page): Promise<ConclavePage> {
   return conclave;
 }
 
-test('100 runs plot 100 dots, and the slowest run opens by keyboard', async ({ page }) => {
+test('100 runs plot 100 dots, and the slowest run opens by keyboard', LONG, async ({ page }) => {
   const conclave = await openBatchRunDialog(page);
   const { dialog } = conclave;
   await dialog.getByRole('button', { name: 'Run', exact: true }).click();

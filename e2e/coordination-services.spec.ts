@@ -3,7 +3,7 @@
  * etcd's own leader and the elected candidate.
  */
 import type { Locator } from 'playwright/test';
-import { expect, SLOW, test } from './support/playwrightFixtures';
+import { LONG, expect, SLOW, test } from './support/playwrightFixtures';
 import { ConclavePage } from './support/conclavePageObject';
 import { findFirstMatchingMoment } from './support/runMomentShareLinks';
 import { getCoordinationServiceTestSettings } from './support/serviceTestSettings';
@@ -14,62 +14,66 @@ function getNodeLabel(conclave: ConclavePage, id: string): Locator {
   return conclave.stage.locator('[data-mark=label]').filter({ hasText: id });
 }
 
-test('an invoice is charged twice without fencing, and once with fencing at the bank', async ({
-  page,
-}) => {
-  const conclave = new ConclavePage(page);
-  const { dialog } = conclave;
-  await conclave.open();
-  await conclave.button('Scenarios').click();
-  await dialog.getByRole('searchbox').fill('double charge');
-  await dialog.getByRole('button', { name: /^Double charge after a pause/ }).click();
-  await expect(dialog).toHaveCount(0);
-  for (const id of ['u1', 'b1', 'd1']) await expect(conclave.node(id)).toBeVisible();
-  const workload = (): unknown => conclave.getLinkInUrl()?.document['workload'];
-  await expect.poll(workload).toEqual({ kind: 'payments', customers: 1 });
-  /** Seeks to the end and returns the bank's `doubleCharges` row in the Node panel. */
-  const getFinalDoubleChargesRow = async (): Promise<Locator> => {
-    // The first press of End seeks as far as the run has been simulated. The second press seeks to
-    // the end of the run.
-    await expect
-      .poll(async () => {
-        await page.keyboard.press('End');
-        return conclave.caption.textContent();
-      })
-      .toContain('The scenario has ended');
-    await conclave.node('b1').click();
-    await conclave.openPanel('Node');
-    return page.getByRole('tabpanel').getByRole('row', { name: /^doubleCharges/ });
-  };
-  await expect(await getFinalDoubleChargesRow()).toContainText('1');
-  await expect(getNodeLabel(conclave, 'b1')).toContainText('charges');
+test(
+  'an invoice is charged twice without fencing, and once with fencing at the bank',
+  LONG,
+  async ({ page }) => {
+    const conclave = new ConclavePage(page);
+    const { dialog } = conclave;
+    await conclave.open();
+    await conclave.button('Scenarios').click();
+    await dialog.getByRole('searchbox').fill('double charge');
+    await dialog.getByRole('button', { name: /^Double charge after a pause/ }).click();
+    await expect(dialog).toHaveCount(0);
+    for (const id of ['u1', 'b1', 'd1']) await expect(conclave.node(id)).toBeVisible();
+    const workload = (): unknown => conclave.getLinkInUrl()?.document['workload'];
+    await expect.poll(workload).toEqual({ kind: 'payments', customers: 1 });
+    /** Seeks to the end and returns the bank's `doubleCharges` row in the Node panel. */
+    const getFinalDoubleChargesRow = async (): Promise<Locator> => {
+      // The first press of End seeks as far as the run has been simulated. The second press seeks to
+      // the end of the run.
+      await expect
+        .poll(async () => {
+          await page.keyboard.press('End');
+          return conclave.caption.textContent();
+        })
+        .toContain('The scenario has ended');
+      await conclave.node('b1').click();
+      await conclave.openPanel('Node');
+      return page.getByRole('tabpanel').getByRole('row', { name: /^doubleCharges/ });
+    };
+    await expect(await getFinalDoubleChargesRow()).toContainText('1');
+    await expect(getNodeLabel(conclave, 'b1')).toContainText('charges');
 
-  await conclave.button('Settings').click();
-  const section = dialog.getByRole('region', { name: 'What the leader does' });
-  await expect(section.getByRole('combobox', { name: 'Workload' })).toHaveValue('payments');
-  await expect(section).toContainText('u1, b1, d1');
-  const fence = section.getByRole('combobox', { name: 'Fencing tokens checked by' });
-  await expect(fence).toHaveAccessibleDescription(/Which service checks fencing tokens/);
-  await fence.selectOption({ label: 'the bank' });
-  await section.getByRole('textbox', { name: 'Number of customers' }).fill('99');
-  await expect(dialog.getByRole('status').last()).toHaveText('Fix this first: Number of customers');
-  await section.getByRole('textbox', { name: 'Number of customers' }).fill('1');
-  await dialog.getByRole('button', { name: 'Apply and restart' }).click();
-  await expect(dialog).toHaveCount(0);
-  const fenced = { kind: 'payments', customers: 1, fence: 'bank' };
-  await expect.poll(workload).toEqual(fenced);
-  await expect(await getFinalDoubleChargesRow()).toContainText('0');
-  await page.keyboard.press('Escape');
+    await conclave.button('Settings').click();
+    const section = dialog.getByRole('region', { name: 'What the leader does' });
+    await expect(section.getByRole('combobox', { name: 'Workload' })).toHaveValue('payments');
+    await expect(section).toContainText('u1, b1, d1');
+    const fence = section.getByRole('combobox', { name: 'Fencing tokens checked by' });
+    await expect(fence).toHaveAccessibleDescription(/Which service checks fencing tokens/);
+    await fence.selectOption({ label: 'the bank' });
+    await section.getByRole('textbox', { name: 'Number of customers' }).fill('99');
+    await expect(dialog.getByRole('status').last()).toHaveText(
+      'Fix this first: Number of customers',
+    );
+    await section.getByRole('textbox', { name: 'Number of customers' }).fill('1');
+    await dialog.getByRole('button', { name: 'Apply and restart' }).click();
+    await expect(dialog).toHaveCount(0);
+    const fenced = { kind: 'payments', customers: 1, fence: 'bank' };
+    await expect.poll(workload).toEqual(fenced);
+    await expect(await getFinalDoubleChargesRow()).toContainText('0');
+    await page.keyboard.press('Escape');
 
-  await conclave.button('Settings').click();
-  await section.getByRole('combobox', { name: 'Workload' }).selectOption({ label: 'None' });
-  await dialog.getByRole('button', { name: 'Apply and restart' }).click();
-  await expect(conclave.nodes).toHaveCount(3);
-  await expect.poll(workload).toBeUndefined();
-  await page.keyboard.press('u');
-  await expect.poll(workload).toEqual(fenced);
-  await expect(conclave.nodes).toHaveCount(6);
-});
+    await conclave.button('Settings').click();
+    await section.getByRole('combobox', { name: 'Workload' }).selectOption({ label: 'None' });
+    await dialog.getByRole('button', { name: 'Apply and restart' }).click();
+    await expect(conclave.nodes).toHaveCount(3);
+    await expect.poll(workload).toBeUndefined();
+    await page.keyboard.press('u');
+    await expect.poll(workload).toEqual(fenced);
+    await expect(conclave.nodes).toHaveCount(6);
+  },
+);
 
 test(
   "the elected leader survives a crash of the service's leader, and is replaced when it crashes itself",

@@ -1,6 +1,6 @@
 /** Tests keyboard-only use of nodes, menus, dialogs and panels. */
 import type { Page } from 'playwright/test';
-import { expect, SLOW, tagSlowUnless, test } from './support/playwrightFixtures';
+import { LONG, expect, SLOW, tagSlowUnless, test } from './support/playwrightFixtures';
 import { ConclavePage, parseNodeIdFromAriaLabel } from './support/conclavePageObject';
 import { createShareLink } from './support/runMomentShareLinks';
 import { findMomentInClusterState } from './support/findMomentInClusterState';
@@ -21,32 +21,36 @@ async function tabTo(page: Page, name: RegExp): Promise<void> {
   throw new Error(`Tab never comes to ${name}`);
 }
 
-test('crashes the leader and reaches a new one with Tab, arrows and Enter', async ({ page }) => {
-  const conclave = new ConclavePage(page);
-  await conclave.open();
-  const old = await conclave.leader();
-  await tabTo(page, /^n\d: /);
-  for (let presses = 0; presses < 5; presses += 1) {
-    const at = parseNodeIdFromAriaLabel(await page.locator(FOCUSED).getAttribute('aria-label'));
-    if (at === old) break;
+test(
+  'crashes the leader and reaches a new one with Tab, arrows and Enter',
+  LONG,
+  async ({ page }) => {
+    const conclave = new ConclavePage(page);
+    await conclave.open();
+    const old = await conclave.leader();
+    await tabTo(page, /^n\d: /);
+    for (let presses = 0; presses < 5; presses += 1) {
+      const at = parseNodeIdFromAriaLabel(await page.locator(FOCUSED).getAttribute('aria-label'));
+      if (at === old) break;
+      await page.keyboard.press('ArrowRight');
+    }
+    await expect(conclave.node(old)).toBeFocused();
+    await page.keyboard.press('Enter');
+    await expect(conclave.toolbar(old).getByRole('button', { name: 'Crash' })).toBeFocused();
+    await page.keyboard.press('Enter');
+    await expect(conclave.node(old)).toHaveAccessibleName(`${old}: crashed`);
+    await expect(conclave.node(old), 'the focus returns to the node').toBeFocused();
+    await tabTo(page, /^More options$/);
+    await page.keyboard.press('Enter');
+    await expect(conclave.menuItem('Undo')).toBeFocused();
+    await page.keyboard.type('play');
     await page.keyboard.press('ArrowRight');
-  }
-  await expect(conclave.node(old)).toBeFocused();
-  await page.keyboard.press('Enter');
-  await expect(conclave.toolbar(old).getByRole('button', { name: 'Crash' })).toBeFocused();
-  await page.keyboard.press('Enter');
-  await expect(conclave.node(old)).toHaveAccessibleName(`${old}: crashed`);
-  await expect(conclave.node(old), 'the focus returns to the node').toBeFocused();
-  await tabTo(page, /^More options$/);
-  await page.keyboard.press('Enter');
-  await expect(conclave.menuItem('Undo')).toBeFocused();
-  await page.keyboard.type('play');
-  await page.keyboard.press('ArrowRight');
-  await expect(conclave.menuItem('Skip to the next leader')).toBeFocused();
-  await page.keyboard.press('Enter');
-  await expect(conclave.button('More options')).toBeFocused();
-  expect(await conclave.leader()).not.toBe(old);
-});
+    await expect(conclave.menuItem('Skip to the next leader')).toBeFocused();
+    await page.keyboard.press('Enter');
+    await expect(conclave.button('More options')).toBeFocused();
+    expect(await conclave.leader()).not.toBe(old);
+  },
+);
 
 for (const nodes of [1, 5, 9, 25]) {
   test(

@@ -1,5 +1,5 @@
 /** Tests the main workflows on a phone, using only touch. */
-import { expect, SLOW, test } from './support/playwrightFixtures';
+import { LONG, expect, SLOW, test } from './support/playwrightFixtures';
 import { ConclavePage } from './support/conclavePageObject';
 import { findMomentInClusterState } from './support/findMomentInClusterState';
 
@@ -72,7 +72,7 @@ test('the half-open panel leaves the cluster visible, with no horizontal scrolli
   expect(scrolls).toBe(false);
 });
 
-test('the More button gives access to settings and scenarios', async ({ page }) => {
+test('the More button gives access to settings and scenarios', LONG, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   await conclave.button('More options').tap();

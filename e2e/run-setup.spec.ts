@@ -1,5 +1,5 @@
 /** Tests choosing the algorithm, node count, seed and library scenarios. */
-import { expect, SLOW, test } from './support/playwrightFixtures';
+import { LONG, expect, SLOW, test } from './support/playwrightFixtures';
 import { ConclavePage } from './support/conclavePageObject';
 import { findMomentInClusterState } from './support/findMomentInClusterState';
 
@@ -23,27 +23,31 @@ test('selecting Bully elects the highest-ranked node', async ({ page }) => {
   await expect.poll(() => conclave.getLinkInUrl()?.algorithm).toBe('bully');
 });
 
-test('resizing the worst-case ring keeps its order and says what changed', async ({ page }) => {
-  const conclave = new ConclavePage(page);
-  await conclave.open();
-  await conclave.button('Scenarios').click();
-  await conclave.dialog.getByRole('searchbox').fill('Worst case: n(n + 1)');
-  await conclave.dialog.getByRole('button', { name: 'Worst case: n(n + 1)' }).click();
-  await expect.poll(() => conclave.getLinkInUrl()?.algorithm).toBe('ring');
-  await page.getByRole('combobox', { name: 'Nodes' }).selectOption('8');
-  await expect(conclave.notices).toContainText('You left the scenario “Worst case: n(n + 1)');
-  await expect(conclave.notices).toContainText('FIFO channels');
-  await expect
-    .poll(() => conclave.getLinkInUrl()?.document)
-    .toMatchObject({
-      nodes: [8, 7, 6, 5, 4, 3, 2, 1].map((priority) => ({ id: `${priority}`, priority })),
-      network: { fifo: true },
-    });
-  // A digit key selects the node with that number, not the node at that position.
-  await page.getByRole('combobox', { name: 'Nodes' }).blur();
-  await page.keyboard.press('3');
-  await expect(conclave.node('3')).toHaveAttribute('aria-pressed', 'true');
-});
+test(
+  'resizing the worst-case ring keeps its order and says what changed',
+  LONG,
+  async ({ page }) => {
+    const conclave = new ConclavePage(page);
+    await conclave.open();
+    await conclave.button('Scenarios').click();
+    await conclave.dialog.getByRole('searchbox').fill('Worst case: n(n + 1)');
+    await conclave.dialog.getByRole('button', { name: 'Worst case: n(n + 1)' }).click();
+    await expect.poll(() => conclave.getLinkInUrl()?.algorithm).toBe('ring');
+    await page.getByRole('combobox', { name: 'Nodes' }).selectOption('8');
+    await expect(conclave.notices).toContainText('You left the scenario “Worst case: n(n + 1)');
+    await expect(conclave.notices).toContainText('FIFO channels');
+    await expect
+      .poll(() => conclave.getLinkInUrl()?.document)
+      .toMatchObject({
+        nodes: [8, 7, 6, 5, 4, 3, 2, 1].map((priority) => ({ id: `${priority}`, priority })),
+        network: { fifo: true },
+      });
+    // A digit key selects the node with that number, not the node at that position.
+    await page.getByRole('combobox', { name: 'Nodes' }).blur();
+    await page.keyboard.press('3');
+    await expect(conclave.node('3')).toHaveAttribute('aria-pressed', 'true');
+  },
+);
 
 test('elects a leader with 1 to 25 nodes', SLOW, async ({ page }) => {
   const conclave = new ConclavePage(page);
@@ -169,7 +173,7 @@ test('library scenarios open, run and show their description', SLOW, async ({ pa
   }
 });
 
-test('the theme follows the system, can be chosen and is remembered', async ({ page }) => {
+test('the theme follows the system, can be chosen and is remembered', LONG, async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'dark' });
   const conclave = new ConclavePage(page);
   await conclave.open();

@@ -4,7 +4,7 @@
  */
 import type { Locator, Page } from 'playwright/test';
 import { ConclavePage, parseNodeIdFromAriaLabel } from './support/conclavePageObject';
-import { expect, SLOW, test } from './support/playwrightFixtures';
+import { LONG, expect, SLOW, test } from './support/playwrightFixtures';
 
 test.use({ speedFactor: 6, contextOptions: { reducedMotion: 'reduce' } });
 
@@ -32,68 +32,70 @@ async function readMetrics(page: Page, name: string): Promise<{ readonly [of: st
 
 const parseNumber = (text = ''): number => Number(text.replaceAll(/[^\d]/g, ''));
 
-test('one crash hits both leaders, the faster recovery is marked, and the link restores the comparison', async ({
-  page,
-}) => {
-  const conclave = new ConclavePage(page);
-  await conclave.open();
-  await compareWithBully(page);
-  const [raft, bully] = await Promise.all(
-    ['Raft', 'Bully'].map(async (name) =>
-      parseNodeIdFromAriaLabel((await getLeader(page, name).getAttribute('aria-label')) ?? ''),
-    ),
-  );
-  await page.keyboard.press('c');
-  await expect(
-    getCluster(page, 'Raft').getByRole('button', { name: `${raft}: crashed` }),
-  ).toBeVisible();
-  await expect(
-    getCluster(page, 'Bully').getByRole('button', { name: `${bully}: crashed` }),
-  ).toBeVisible();
+test(
+  'one crash hits both leaders, the faster recovery is marked, and the link restores the comparison',
+  LONG,
+  async ({ page }) => {
+    const conclave = new ConclavePage(page);
+    await conclave.open();
+    await compareWithBully(page);
+    const [raft, bully] = await Promise.all(
+      ['Raft', 'Bully'].map(async (name) =>
+        parseNodeIdFromAriaLabel((await getLeader(page, name).getAttribute('aria-label')) ?? ''),
+      ),
+    );
+    await page.keyboard.press('c');
+    await expect(
+      getCluster(page, 'Raft').getByRole('button', { name: `${raft}: crashed` }),
+    ).toBeVisible();
+    await expect(
+      getCluster(page, 'Bully').getByRole('button', { name: `${bully}: crashed` }),
+    ).toBeVisible();
 
-  // Raft elects its next leader before Bully does.
-  await page.keyboard.press('n');
-  await expect(getCluster(page, 'Raft')).toContainText(/First to recover: \d+ ms/);
-  await expect(getCluster(page, 'Bully')).toContainText(/No leader for \d+ ms/);
-  await expect(getLeader(page, 'Raft')).toHaveCount(1);
-  await expect(getLeader(page, 'Bully')).toHaveCount(0);
-  await page.keyboard.press('n');
-  await expect(getLeader(page, 'Bully')).toHaveCount(1);
-  await expect(async () => {
-    const [ofRaft, ofBully] = [await readMetrics(page, 'Raft'), await readMetrics(page, 'Bully')];
-    const without = 'Time without a leader';
-    expect(parseNumber(ofRaft[without])).toBeLessThan(parseNumber(ofBully[without]));
-    expect(ofRaft[without]).toContain('Best');
-    expect(ofBully[without]).not.toContain('Best');
-  }).toPass();
+    // Raft elects its next leader before Bully does.
+    await page.keyboard.press('n');
+    await expect(getCluster(page, 'Raft')).toContainText(/First to recover: \d+ ms/);
+    await expect(getCluster(page, 'Bully')).toContainText(/No leader for \d+ ms/);
+    await expect(getLeader(page, 'Raft')).toHaveCount(1);
+    await expect(getLeader(page, 'Bully')).toHaveCount(0);
+    await page.keyboard.press('n');
+    await expect(getLeader(page, 'Bully')).toHaveCount(1);
+    await expect(async () => {
+      const [ofRaft, ofBully] = [await readMetrics(page, 'Raft'), await readMetrics(page, 'Bully')];
+      const without = 'Time without a leader';
+      expect(parseNumber(ofRaft[without])).toBeLessThan(parseNumber(ofBully[without]));
+      expect(ofRaft[without]).toContain('Best');
+      expect(ofBully[without]).not.toContain('Best');
+    }).toPass();
 
-  // An action on a node in one cluster also applies to its counterpart in the other.
-  await getLeader(page, 'Bully').click();
-  await getCluster(page, 'Bully').getByRole('button', { name: 'Pause', exact: true }).click();
-  const paused = (name: string) =>
-    getCluster(page, name).getByRole('button', { name: /^n\d: .*paused/ });
-  await expect(paused('Raft')).toHaveCount(1);
-  await expect(paused('Bully')).toHaveCount(1);
-  await page.keyboard.press('u');
-  await expect(paused('Raft')).toHaveCount(0);
-  await expect(paused('Bully')).toHaveCount(0);
+    // An action on a node in one cluster also applies to its counterpart in the other.
+    await getLeader(page, 'Bully').click();
+    await getCluster(page, 'Bully').getByRole('button', { name: 'Pause', exact: true }).click();
+    const paused = (name: string) =>
+      getCluster(page, name).getByRole('button', { name: /^n\d: .*paused/ });
+    await expect(paused('Raft')).toHaveCount(1);
+    await expect(paused('Bully')).toHaveCount(1);
+    await page.keyboard.press('u');
+    await expect(paused('Raft')).toHaveCount(0);
+    await expect(paused('Bully')).toHaveCount(0);
 
-  const before = [await readMetrics(page, 'Raft'), await readMetrics(page, 'Bully')];
-  await conclave.waitForUrlPosition();
-  expect(conclave.getLinkInUrl()?.beside).toHaveLength(1);
-  const url = page.url();
-  await page.goto('about:blank');
-  await page.goto(url);
-  await expect(getLeader(page, 'Bully')).toHaveCount(1);
-  await expect(async () => {
-    expect([await readMetrics(page, 'Raft'), await readMetrics(page, 'Bully')]).toEqual(before);
-  }).toPass();
+    const before = [await readMetrics(page, 'Raft'), await readMetrics(page, 'Bully')];
+    await conclave.waitForUrlPosition();
+    expect(conclave.getLinkInUrl()?.beside).toHaveLength(1);
+    const url = page.url();
+    await page.goto('about:blank');
+    await page.goto(url);
+    await expect(getLeader(page, 'Bully')).toHaveCount(1);
+    await expect(async () => {
+      expect([await readMetrics(page, 'Raft'), await readMetrics(page, 'Bully')]).toEqual(before);
+    }).toPass();
 
-  await page.getByRole('button', { name: 'Exit comparison' }).click();
-  await expect(conclave.nodes).toHaveCount(5);
-  await expect(conclave.node(raft ?? ''), 'what was done stays').toHaveAccessibleName(/crashed/);
-  await expect.poll(() => conclave.getLinkInUrl()?.beside).toBeUndefined();
-});
+    await page.getByRole('button', { name: 'Exit comparison' }).click();
+    await expect(conclave.nodes).toHaveCount(5);
+    await expect(conclave.node(raft ?? ''), 'what was done stays').toHaveAccessibleName(/crashed/);
+    await expect.poll(() => conclave.getLinkInUrl()?.beside).toBeUndefined();
+  },
+);
 
 test(
   'playback pauses and announces the result once every cluster has recovered',
