@@ -303,5 +303,10 @@ export default defineConfig({
       ],
       rules: { ...restrictSyntax(NO_MARKUP), 'typescript/consistent-type-imports': 'off' },
     },
+    {
+      // A program is a default export, and the template names the parameters that students will need.
+      files: ['examples/programs/*.js'],
+      rules: { ...restrictSyntax(NO_MARKUP), 'no-unused-vars': ['error', { args: 'none' }] },
+    },
   ].map(anchorAtRoot),
 });
