@@ -159,16 +159,18 @@ test('library scenarios open, run and show their description', SLOW, async ({ pa
     await expect(conclave.dialog).toHaveCount(0);
     // The title and description appear once the run has opened.
     await expect(page.getByRole('heading', { level: 1 })).toContainText(title);
-    await expect(conclave.notices.getByText(/\w/).last()).toBeVisible();
+    // An exercise shows its question in the Overview instead of a notice.
+    const question = conclave.details.getByRole('button', { name: 'Show the answer' });
+    await expect(conclave.notices.getByText(/\w/).or(question).last()).toBeVisible();
     await conclave.pause();
     // Repeat the key press until the time advances, because the first events may all be at time
     // zero.
     await expect
       .poll(async () => {
         await page.keyboard.press('Shift+ArrowRight');
-        return conclave.ms();
+        return conclave.clock.textContent();
       })
-      .toBeGreaterThan(0);
+      .toMatch(/[1-9][\d,.]* (ms|s|delay)/);
     await expect(page.getByRole('alert')).toHaveCount(0);
   }
 });
