@@ -1,0 +1,68 @@
+/** Tests playback under textbook timing: steps by round, clicker stops and times in message delays. */
+import type { Scenario } from '../../src/scenario/types';
+import { ConclavePage } from '../support/conclavePageObject';
+import { expect, LONG, test } from '../support/playwrightFixtures';
+import { createShareLink } from '../support/runMomentShareLinks';
+
+const createNodes = (ids: readonly number[]) => ids.map((id) => ({ id: String(id), priority: id }));
+
+const BULLY: Scenario = {
+  v: 2,
+  algorithm: 'bully',
+  timing: 'textbook',
+  nodes: createNodes([0, 1, 2, 3, 4, 5, 6, 7]),
+  initial: { leader: '7' },
+  commands: [
+    { atMs: 0, do: 'crash', node: '7', how: 'power' },
+    { atMs: 0, do: 'timeout', node: '4' },
+  ],
+};
+const RING: Scenario = {
+  v: 2,
+  algorithm: 'ring',
+  timing: 'textbook',
+  nodes: createNodes([3, 17, 24, 1, 28, 15, 9, 4]),
+  params: { initiators: ['17'] },
+};
+
+async function openAtStart(conclave: ConclavePage, scenario: Scenario): Promise<void> {
+  await conclave.open(await createShareLink(scenario));
+  await conclave.page.keyboard.press('Home');
+  await expect(conclave.clock).toContainText(/(?<![.\d])0 delays/);
+}
+
+test('Step moves by one round, and Play ends with the result', async ({ page }) => {
+  const conclave = new ConclavePage(page);
+  await openAtStart(conclave, BULLY);
+  await conclave.button('Next round').click();
+  await page.keyboard.press('ArrowRight');
+  await expect(conclave.clock).toContainText(/(?<![.\d])2 delays/);
+  await expect(conclave.caption).toContainText('Round 2: 5 and 6 reply OK to 4');
+  await conclave.button('Previous round').click();
+  await expect(conclave.clock).toContainText('1 delay');
+  await expect(conclave.caption).toContainText('waits 2 message delays for an OK');
+  await page.keyboard.press('.');
+  await expect(conclave.caption).toContainText('5 replies OK to 4 and takes over');
+  await conclave.button('Play').click();
+  await expect(conclave.caption).toContainText('6 is the leader');
+  await conclave.expectPlaying(false);
+  await page.keyboard.press('ArrowRight');
+  await expect(conclave.clock).toContainText(/4(\.\d)? delays/);
+  await expect(page.locator('body')).not.toContainText(/\d ms\b/);
+});
+
+test('a clicker stops at every hop of a ring election', LONG, async ({ page }) => {
+  const conclave = new ConclavePage(page);
+  await openAtStart(conclave, RING);
+  for (const caption of [
+    'Round 1: 17 starts',
+    '24 replaces ID 17',
+    '1 forwards ID 24',
+    '28 replaces ID 24',
+  ]) {
+    await page.keyboard.press('PageDown');
+    await expect(conclave.caption).toContainText(caption);
+  }
+  await page.keyboard.press('PageUp');
+  await expect(conclave.caption).toContainText('1 forwards ID 24');
+});

@@ -1,0 +1,188 @@
+/**
+ * Tests that the page works offline after one visit, that an update waits until the user accepts
+ * it, and that a page never mixes files from two versions.
+ */
+import { readFileSync, readdirSync, renameSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Page } from 'playwright/test';
+import { ConclavePage } from '../support/conclavePageObject';
+import { chooseAlgorithm } from '../support/algorithmPicker';
+import type { TestSite } from '../support/testServers';
+import { serveBuiltApp } from '../support/testServers';
+import { expect, LONG, SLOW, test } from '../support/playwrightFixtures';
+
+/** These tests use their own origin, and update checks fail once its server has stopped. */
+const TOLERATED = [
+  /^request left: http:\/\/site\.localhost|^console: .*(ERR_CONNECTION_REFUSED|ERR_FAILED|404|410|503)/,
+];
+
+// Each test needs its own browser context, because service worker caches belong to the context.
+test.use({ isolatedContext: true, tolerated: TOLERATED, speedFactor: 6 });
+
+/** Uses a subdomain, because the page does not cache itself on plain localhost. */
+const getSiteUrl = ({ port }: TestSite): string => `http://site.localhost:${port}/`;
+
+/** Caching starts once the page is idle and fetches every file, which is slow on a busy machine. */
+const CACHING_TIMEOUT_MS = 40_000;
+test.beforeEach(() => test.slow());
+
+/** Opens the page and waits until the service worker has cached it. */
+async function visit(page: Page, site: TestSite, query = ''): Promise<ConclavePage> {
+  const conclave = new ConclavePage(page);
+  await page.goto(getSiteUrl(site) + query);
+  await expect(conclave.nodes.first()).toBeVisible();
+  await expect
+    .poll(() => page.evaluate(() => navigator.serviceWorker.controller?.state), {
+      timeout: CACHING_TIMEOUT_MS,
+    })
+    .toBe('activated');
+  return conclave;
+}
+
+/** Simulates a new build by renaming every asset and all references to it. */
+function deployNewVersion({ folder }: TestSite): void {
+  const assets = readdirSync(join(folder, 'assets'));
+  const renamed = (name: string): string => name.replace(/\.(?=\w+$)/, '-new.');
+  for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' })) {
+    if (!/\.(js|css|html)$/.test(name)) continue;
+    const file = join(folder, name);
+    const text = readFileSync(file, 'utf8').replaceAll(/[\w.-]+\.(?:js|css|woff2)\b/g, (word) =>
+      assets.includes(word) ? renamed(word) : word,
+    );
+    writeFileSync(
+      file,
+      text.replace(/^self\.VERSION = \{"name":"\w+"/, 'self.VERSION = {"name":"new"'),
+    );
+  }
+  for (const name of assets) {
+    renameSync(join(folder, 'assets', name), join(folder, 'assets', renamed(name)));
+  }
+}
+
+/** Fetches a hosted lesson in the same way as the page does. */
+const fetchCourse = (page: Page): Promise<string> =>
+  page.evaluate(async () => (await fetch('course.json', { mode: 'same-origin' })).text());
+
+test(
+  'an update waits until accepted, and both versions keep working offline',
+  LONG,
+  async ({ page, context }) => {
+    const site = await serveBuiltApp();
+    writeFileSync(join(site.folder, 'course.json'), '"a lesson"');
+    const isNew = async (one: Page): Promise<boolean> =>
+      (await one.locator('script[type=module]').getAttribute('src'))?.endsWith('-new.js') === true;
+    const old = await visit(page, site);
+    await old.pause();
+    expect(await fetchCourse(page)).toBe('"a lesson"');
+    deployNewVersion(site);
+
+    const second = await context.newPage();
+    const conclave = new ConclavePage(second);
+    await second.goto(getSiteUrl(site));
+    await conclave.leader();
+    await second.keyboard.press('c');
+    await conclave.expectNoLeader();
+    await expect(conclave.notices).toContainText('A new version of Conclave is available', {
+      timeout: CACHING_TIMEOUT_MS,
+    });
+    expect(await isNew(second)).toBe(false);
+    await expect.poll(() => conclave.getUserCommands().length).toBe(1);
+    await conclave.notices.getByRole('button', { name: 'Update now' }).click();
+    await expect.poll(() => isNew(second)).toBe(true);
+    await expect(conclave.nodes.first()).toBeVisible();
+    expect(conclave.getUserCommands()).toHaveLength(1);
+    await site.close();
+
+    // The first browser tab has not accepted the update, so it must still be able to load the old
+    // version's chunks.
+    expect(await isNew(page)).toBe(false);
+    await chooseAlgorithm(page, 'Chubby');
+    await expect(old.node('c1')).toBeVisible();
+    // Close the first tab, because its playback would compete for the same thread.
+    await page.close();
+
+    await second.goto('about:blank');
+    await second.goto(getSiteUrl(site));
+    await conclave.leader();
+    expect(await fetchCourse(second)).toBe('"a lesson"');
+    await chooseAlgorithm(second, 'Chubby');
+    await expect(conclave.node('c1')).toBeVisible();
+    await conclave.chooseFromMenu('Start or continue the course');
+    await expect(second.getByRole('complementary', { name: 'Lesson' })).toContainText('leader');
+  },
+);
+
+const countCaches = (page: Page): Promise<number> =>
+  page.evaluate(async () => (await caches.keys()).length);
+
+const ALL_BUT_NEW_HOME = /^(?!\/moved\.html)/;
+
+for (const [status, what, paths] of [
+  [301, 'every path', ALL_BUT_NEW_HOME],
+  [302, 'every path', ALL_BUT_NEW_HOME],
+  [308, 'the page only', /^\/(index\.html)?$/],
+  [404, 'every path', ALL_BUT_NEW_HOME],
+  [410, 'every path', ALL_BUT_NEW_HOME],
+  [200, 'every path, with another page', ALL_BUT_NEW_HOME],
+] as const) {
+  test(
+    `the offline copy is deleted when the host returns ${status} for ${what}`,
+    SLOW,
+    async ({ page }) => {
+      const site = await serveBuiltApp();
+      const conclave = await visit(page, site);
+      const isRedirect = status >= 300 && status < 400;
+      writeFileSync(join(site.folder, 'moved.html'), 'New home');
+      site.override(paths, status, isRedirect ? '/moved.html' : undefined);
+      await page.reload();
+      await expect(conclave.notices).toContainText('This is an offline copy', {
+        timeout: CACHING_TIMEOUT_MS,
+      });
+      expect(await countCaches(page)).toBe(0);
+      await conclave.notices.getByRole('button', { name: 'Reload' }).click();
+      await expect(page.locator('body')).toHaveText(isRedirect ? 'New home' : `Status ${status}`);
+      await site.close();
+    },
+  );
+}
+
+test(
+  'a hosted lesson survives outages after one visit, until the host removes it',
+  LONG,
+  async ({ page }) => {
+    const site = await serveBuiltApp();
+    const writeLesson = (name: string, say: string): void => {
+      const scenario = { v: 2, algorithm: 'raft', nodes: 3, untilMs: 500 };
+      const lesson = { v: 1, title: 'Week 1', scenes: [{ title: 'Election', scenario, say }] };
+      writeFileSync(join(site.folder, name), JSON.stringify(lesson));
+    };
+    const expectText = async (name: string, text: string): Promise<void> => {
+      await page.goto('about:blank');
+      await page.goto(`${getSiteUrl(site)}?lesson=${name}`);
+      await expect(page.locator('body')).toContainText(text);
+    };
+    writeLesson('week1.json', 'First edition');
+    writeLesson('week2.json', 'Withdrawn later');
+    await visit(page, site, '?lesson=week1.json');
+
+    site.override(/^/, 503);
+    const probed = page.waitForResponse(
+      (response) => response.request().method() === 'HEAD' && response.url() === getSiteUrl(site),
+    );
+    await expectText('week1.json', 'First edition');
+    await probed;
+    await expectText('week2.json', 'the server returned HTTP 503');
+    site.override(/^\/week1/, 302, '/embed.html');
+    await expectText('week1.json', 'First edition');
+
+    await expectText('week2.json', 'Withdrawn later');
+    site.override(/^\/week2/, 410);
+    await expectText('week2.json', 'No lesson was found at week2.json.');
+    writeLesson('week1.json', 'Second edition');
+    await expectText('week1.json', 'Second edition');
+
+    await site.close();
+    await expectText('week1.json', 'Second edition');
+    await expectText('week2.json', 'could not be loaded');
+  },
+);
