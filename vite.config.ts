@@ -114,6 +114,7 @@ const createSiteConfig = (): ViteUserConfig => ({
     isolate: false,
     maxWorkers: 2,
     testTimeout: 60_000,
+    tags: [{ name: 'full', description: 'Run by `npm run test:full` instead of `npm test`.' }],
     coverage: {
       provider: 'v8',
       include: ['src/**/*.{ts,tsx}'],

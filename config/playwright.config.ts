@@ -1,6 +1,6 @@
 /**
  * Runs Playwright in Chromium against the production build, with its Content Security Policy.
- * E2E_DEEP selects the browser tests, the screenshots or the page benchmarks; the npm scripts set it.
+ * E2E_MODE selects the browser tests, the screenshots or the page benchmarks; the npm scripts set it.
  */
 import { join } from 'node:path';
 import { defineConfig } from 'playwright/test';
@@ -11,7 +11,7 @@ import { ROOT } from '../scripts/lib/project.mjs';
 
 type Config = PlaywrightTestConfig<ConclaveFixtures>;
 
-const mode = process.env['E2E_DEEP'] ?? 'quick';
+const mode = process.env['E2E_MODE'] ?? 'tests';
 const port = Number(process.env['E2E_PORT'] ?? 4174);
 const executablePath = findBrowser();
 if (executablePath === null) throw new Error(CHROMIUM_MISSING_MESSAGE);
@@ -22,15 +22,15 @@ const SHORT_LIVED_PAGE_ARGS = ['--js-flags=--no-opt --no-maglev', '--process-per
 const TESTS: Config = {
   testDir: join(ROOT, 'e2e'),
   testIgnore: ['shots/**', 'bench/**'],
-  globalTimeout: 1_500_000,
+  timeout: 120_000,
   reporter: [
     ['line'],
-    ['json', { outputFile: join(ROOT, `test-results/page-${mode}.json`) }],
+    ['json', { outputFile: join(ROOT, 'test-results/page.json') }],
     ['html', { open: 'never', outputFolder: join(ROOT, 'playwright-report') }],
   ],
   use: {
     speedFactor: 6,
-    runsIdleCallbacks: mode !== 'quick',
+    runsIdleCallbacks: false,
     trace: { mode: 'on-first-retry', screenshots: false, sources: false },
     launchOptions: { executablePath, args: [...LAUNCH_ARGS, ...SHORT_LIVED_PAGE_ARGS] },
   },
@@ -53,17 +53,8 @@ const SCREENSHOTS: Config = {
   globalTimeout: 1_800_000,
 };
 
-/**
- * Tags: `@slow` marks further variations of a quick test, `@deep` exhaustive tests (every viewport and theme, every
- * export format), and `@long` tests that are too long for `npm test` but always run in CI.
- */
 const MODES: Record<string, Config> = {
-  quick: { ...TESTS, grepInvert: /@slow|@deep|@long/, globalTimeout: 840_000 },
-  long: { ...TESTS, grep: /@long/ },
-  slow: { ...TESTS, grep: /@slow/, grepInvert: /@deep/ },
-  matrix: { ...TESTS, grep: /@deep/, timeout: 120_000, globalTimeout: 7_200_000 },
-  // `npm run test:slice` runs a fixed sample of these.
-  left: { ...TESTS, grep: /@slow|@deep/, timeout: 120_000 },
+  tests: TESTS,
   shots: {
     ...SCREENSHOTS,
     projects: [

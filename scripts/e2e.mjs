@@ -2,4 +2,4 @@
 import './lib/checkNodeVersion.mjs';
 
 const { runPlaywrightScript } = await import('./lib/playwright.mjs');
-await runPlaywrightScript(process.env['E2E_DEEP'] ?? 'quick');
+await runPlaywrightScript('tests');

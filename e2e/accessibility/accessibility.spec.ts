@@ -6,7 +6,7 @@ import type { Page } from 'playwright/test';
 import { ConclavePage } from '../support/conclavePageObject';
 import { PHONE_MIN_SIZES, findPageLayoutProblems } from '../support/layoutChecks';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
-import { expect, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 
 /** Doubles the root font size before the first render, like the browser's text size setting. */
 async function enableLargeText(page: Page): Promise<void> {
@@ -57,7 +57,7 @@ test('the text alternative describes a leader crash and the new election', async
 
 test(
   'the text alternative is not a live region, reports partitions and holds, and matches the node labels',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open((await findMomentInClusterState('two-leaders', 'raft', 5)).fragment);
@@ -97,7 +97,7 @@ for (const [how, prepare] of [
 ] as const) {
   test(
     `with ${how}, nothing is clipped or covered, and the leader can be crashed and replaced`,
-    SLOW,
+    FULL,
     async ({ page }) => {
       await page.emulateMedia({ reducedMotion: 'reduce' });
       await prepare(page);
@@ -131,7 +131,7 @@ for (const [how, prepare] of [
   );
 }
 
-test('200% text size also enlarges the text in the cluster view', SLOW, async ({ page }) => {
+test('200% text size also enlarges the text in the cluster view', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   const sizes = async (): Promise<readonly number[]> => {
     const name = conclave.stage.getByText('n1', { exact: true }).first();
@@ -204,7 +204,7 @@ test('selection, focus and marks are distinguishable in forced colors', async ({
 test.describe('reduced motion', () => {
   test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-  test('starts paused and moves nodes without animation', SLOW, async ({ page }) => {
+  test('starts paused and moves nodes without animation', FULL, async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open();
     await conclave.expectPlaying(false);
@@ -240,7 +240,7 @@ test.describe('reduced motion', () => {
 
 test(
   'the theme follows the system until the user chooses one, and can follow it again',
-  SLOW,
+  FULL,
   async ({ page }) => {
     await page.emulateMedia({ colorScheme: 'light' });
     const conclave = new ConclavePage(page);

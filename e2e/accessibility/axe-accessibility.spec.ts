@@ -1,7 +1,7 @@
 /** Runs axe accessibility checks on every screen of the app, in both themes. */
 import AxeBuilder from '@axe-core/playwright';
 import type { Page } from 'playwright/test';
-import { expect, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 import {
   INJECTED_ERROR_PATTERN,
   injectRenderError,
@@ -32,7 +32,7 @@ test.use({ tolerated: [INJECTED_ERROR_PATTERN] });
 
 for (const theme of ['paper', 'night'] as const) {
   // A unit test already checks color contrast, so the dark theme runs only with the deep tests.
-  test.describe(theme, { tag: theme === 'night' ? ['@deep'] : [] }, () => {
+  test.describe(theme, { tag: theme === 'night' ? ['@full'] : [] }, () => {
     // An axe scan takes one or two seconds per screen.
     test.slow();
     test.use({ colorScheme: theme === 'night' ? 'dark' : 'light' });
@@ -50,7 +50,7 @@ for (const theme of ['paper', 'night'] as const) {
 
     test(
       `the comparison view and the Guarantees dialog have no violations, ${theme}`,
-      SLOW,
+      FULL,
       async ({ page }) => {
         const conclave = new ConclavePage(page);
         await conclave.open();
@@ -71,7 +71,7 @@ for (const theme of ['paper', 'night'] as const) {
 
     test(
       `the embed form and the embedded view have no violations, ${theme}`,
-      SLOW,
+      FULL,
       async ({ page }) => {
         const conclave = new ConclavePage(page);
         await conclave.open((await findMomentInClusterState('election', 'raft', 5)).fragment);
@@ -88,7 +88,7 @@ for (const theme of ['paper', 'night'] as const) {
 
     test(
       `an election, a crash and 25 nodes have no violations, ${theme}`,
-      SLOW,
+      FULL,
       async ({ page }) => {
         const conclave = new ConclavePage(page);
         for (const state of ['election', 'crashed'] as const) {
@@ -106,7 +106,7 @@ for (const theme of ['paper', 'night'] as const) {
 
     test(
       `the program editor and its consent dialog have no violations, ${theme}`,
-      SLOW,
+      FULL,
       async ({ page, context }) => {
         const [conclave, editor] = [new ConclavePage(page), new ProgramEditorPage(page)];
         await conclave.open();
@@ -135,7 +135,7 @@ for (const theme of ['paper', 'night'] as const) {
       },
     );
 
-    test(`the ring and two-tier layouts have no violations, ${theme}`, SLOW, async ({ page }) => {
+    test(`the ring and two-tier layouts have no violations, ${theme}`, FULL, async ({ page }) => {
       const conclave = new ConclavePage(page);
       for (const algorithm of ['ring', 'chubby']) {
         await conclave.openWithFullLoad(
@@ -145,7 +145,7 @@ for (const theme of ['paper', 'night'] as const) {
       }
     });
 
-    test(`services and workloads have no violations, ${theme}`, SLOW, async ({ page }) => {
+    test(`services and workloads have no violations, ${theme}`, FULL, async ({ page }) => {
       const conclave = new ConclavePage(page);
       for (const algorithm of COORDINATION_SERVICE_ALGORITHMS) {
         await conclave.openWithFullLoad(
@@ -165,7 +165,7 @@ for (const theme of ['paper', 'night'] as const) {
       expect(await getAxeViolations(page), 'set-up').toEqual([]);
     });
 
-    test(`the panels and the node toolbar have no violations, ${theme}`, SLOW, async ({ page }) => {
+    test(`the panels and the node toolbar have no violations, ${theme}`, FULL, async ({ page }) => {
       const conclave = new ConclavePage(page);
       await conclave.open((await findMomentInClusterState('election', 'raft', 5)).fragment);
       await conclave.node('n2').click();
@@ -179,7 +179,7 @@ for (const theme of ['paper', 'night'] as const) {
       }
     });
 
-    test(`the main dialogs have no violations, ${theme}`, SLOW, async ({ page }) => {
+    test(`the main dialogs have no violations, ${theme}`, FULL, async ({ page }) => {
       const conclave = new ConclavePage(page);
       await conclave.open();
       for (const name of ['Scenarios', 'Share', 'Shortcuts', 'Nodes and seed', 'About Conclave']) {
@@ -193,7 +193,7 @@ for (const theme of ['paper', 'night'] as const) {
       }
     });
 
-    test(`the exercise form has no violations, ${theme}`, SLOW, async ({ page }) => {
+    test(`the exercise form has no violations, ${theme}`, FULL, async ({ page }) => {
       const conclave = new ConclavePage(page);
       await conclave.open();
       await page.getByRole('combobox', { name: 'Nodes' }).selectOption('New exercise…');
@@ -206,7 +206,7 @@ for (const theme of ['paper', 'night'] as const) {
       expect(await getAxeViolations(page), 'the conventions').toEqual([]);
     });
 
-    test(`the search and its explanation have no violations, ${theme}`, SLOW, async ({ page }) => {
+    test(`the search and its explanation have no violations, ${theme}`, FULL, async ({ page }) => {
       const conclave = new ConclavePage(page);
       await conclave.open();
       await conclave.chooseFromMenu('Try to break it');
@@ -220,7 +220,7 @@ for (const theme of ['paper', 'night'] as const) {
       expect(await getAxeViolations(page), 'explanation').toEqual([]);
     });
 
-    test(`the grading dialog has no violations, ${theme}`, SLOW, async ({ page }) => {
+    test(`the grading dialog has no violations, ${theme}`, FULL, async ({ page }) => {
       const conclave = new ConclavePage(page);
       await conclave.open();
       await page.keyboard.press('Control+k');
@@ -236,7 +236,7 @@ for (const theme of ['paper', 'night'] as const) {
 
     test(
       `pending events, menus, the command palette and settings have no violations, ${theme}`,
-      SLOW,
+      FULL,
       async ({ page }) => {
         const conclave = new ConclavePage(page);
         await conclave.open((await findMomentInClusterState('election', 'raft', 5)).fragment);
@@ -276,7 +276,7 @@ for (const theme of ['paper', 'night'] as const) {
       },
     );
 
-    test(`the lesson editor has no violations, ${theme}`, SLOW, async ({ page }) => {
+    test(`the lesson editor has no violations, ${theme}`, FULL, async ({ page }) => {
       const conclave = new ConclavePage(page);
       await conclave.open((await findMomentInClusterState('election', 'raft', 5)).fragment);
       await page.keyboard.press('Shift+L');
@@ -293,7 +293,7 @@ for (const theme of ['paper', 'night'] as const) {
       expect(await getAxeViolations(page), 'save and share').toEqual([]);
     });
 
-    test(`the error page for a broken link has no violations, ${theme}`, SLOW, async ({ page }) => {
+    test(`the error page for a broken link has no violations, ${theme}`, FULL, async ({ page }) => {
       const conclave = new ConclavePage(page);
       const [broken] = await createBrokenLinks();
       await page.goto(`./${broken?.fragment}`);
@@ -303,7 +303,7 @@ for (const theme of ['paper', 'night'] as const) {
 
     test(
       `presentation mode, the timeline and the glossary have no violations, ${theme}`,
-      SLOW,
+      FULL,
       async ({ page }) => {
         const conclave = new ConclavePage(page);
         await conclave.open((await findMomentInClusterState('election', 'raft', 5)).fragment);
@@ -325,7 +325,7 @@ for (const theme of ['paper', 'night'] as const) {
 
     test(
       `a presented lesson and its speaker notes have no violations, ${theme}`,
-      SLOW,
+      FULL,
       async ({ page, context }) => {
         await openLesson(page, 'ring election chang-roberts');
         const notes = await openSpeakerNotes(page, context);
@@ -339,7 +339,7 @@ for (const theme of ['paper', 'night'] as const) {
       },
     );
 
-    test(`the error fallbacks have no violations, ${theme}`, SLOW, async ({ page }) => {
+    test(`the error fallbacks have no violations, ${theme}`, FULL, async ({ page }) => {
       await installErrorInjection(page);
       await injectRenderErrorOnLoad(page, { name: 'data-node', value: /./ });
       await page.goto('./');
@@ -354,7 +354,7 @@ for (const theme of ['paper', 'night'] as const) {
 
     test(
       `the 320 px and landscape phone layouts have no violations, ${theme}`,
-      SLOW,
+      FULL,
       async ({ page }) => {
         const conclave = new ConclavePage(page);
         for (const [width, height] of [
@@ -375,7 +375,7 @@ for (const theme of ['paper', 'night'] as const) {
 
     test(
       `the phone layout, its settings and its bottom sheet have no violations, ${theme}`,
-      SLOW,
+      FULL,
       async ({ page }) => {
         await page.setViewportSize({ width: 390, height: 844 });
         const conclave = new ConclavePage(page);

@@ -1,6 +1,6 @@
 /** Tests keyboard-only use of nodes, menus, dialogs and panels. */
 import type { Page } from 'playwright/test';
-import { LONG, expect, SLOW, tagSlowUnless, test } from '../support/playwrightFixtures';
+import { FULL, expect, tagFullUnless, test } from '../support/playwrightFixtures';
 import { ConclavePage, parseNodeIdFromAriaLabel } from '../support/conclavePageObject';
 import { createShareLink } from '../support/runMomentShareLinks';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
@@ -23,7 +23,7 @@ async function tabTo(page: Page, name: RegExp): Promise<void> {
 
 test(
   'crashes the leader and reaches a new one with Tab, arrows and Enter',
-  LONG,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open();
@@ -55,7 +55,7 @@ test(
 for (const nodes of [1, 5, 9, 25]) {
   test(
     `arrow keys reach all ${nodes} nodes, which share one tab stop`,
-    tagSlowUnless(nodes === 5),
+    tagFullUnless(nodes === 5),
     async ({ page }) => {
       const conclave = new ConclavePage(page);
       await conclave.open(await createShareLink({ v: 2, algorithm: 'raft', nodes, seed: '3' }));
@@ -96,7 +96,7 @@ test('digits select a node, letters act on it and Esc deselects it', async ({ pa
 
 test(
   'shortcuts are ignored in fields, and single-key shortcuts can be disabled',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
@@ -134,7 +134,7 @@ test('a dialog traps focus and restores it on close', async ({ page }) => {
   await expect(conclave.button('Scenarios')).toBeFocused();
 });
 
-test('arrow keys switch between the tabs of the details panel', SLOW, async ({ page }) => {
+test('arrow keys switch between the tabs of the details panel', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findMomentInClusterState('election', 'raft', 5)).fragment);
   await conclave.closePanel();

@@ -1,14 +1,14 @@
 /**
  * Tests node animation with and without reduced motion, and which regions screen readers announce.
  */
-import { expect, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 import { ConclavePage } from '../support/conclavePageObject';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
 
 test.describe('with reduced motion', () => {
   test.use({ reducedMotion: 'reduce' });
 
-  test('the page starts paused with a leader, and shortcuts still work', SLOW, async ({ page }) => {
+  test('the page starts paused with a leader, and shortcuts still work', FULL, async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open();
     await conclave.expectPlaying(false);
@@ -21,7 +21,7 @@ test.describe('with reduced motion', () => {
     expect(await conclave.ms()).toBeGreaterThan(at);
   });
 
-  test('a partition moves nodes without animation', SLOW, async ({ page }) => {
+  test('a partition moves nodes without animation', FULL, async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
     const before = await conclave.getNodeCenter('n2');

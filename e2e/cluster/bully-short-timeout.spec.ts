@@ -4,7 +4,7 @@
  */
 import { scenarios } from '../../src/algorithms/bully/scenarios';
 import type { Scenario } from '../../src/scenario/types';
-import { expect, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 import { ConclavePage } from '../support/conclavePageObject';
 import { findFirstMatchingMoment } from '../support/runMomentShareLinks';
 
@@ -12,7 +12,7 @@ const PRESET = scenarios.find(({ id }) => id === 'short-wait');
 const scenario = PRESET?.scenario as unknown as Scenario;
 const TITLE = 'Timeout shorter than a round trip';
 
-test('the scenario is in the library and shows its description', SLOW, async ({ page }) => {
+test('the scenario is in the library and shows its description', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   await conclave.button('Scenarios').click();
@@ -40,7 +40,7 @@ test('two nodes lead briefly, and the Checks panel blames the short timeout', as
 
 test(
   'the caption says how late the reply was and why two nodes announce themselves',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     const first = await findFirstMatchingMoment(scenario, ({ us, world }) => {

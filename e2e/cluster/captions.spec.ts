@@ -5,7 +5,7 @@
 import type { Locator, Page } from 'playwright/test';
 import { scenarios } from '../../src/algorithms/bully/scenarios';
 import type { Command, Scenario } from '../../src/scenario/types';
-import { expect, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 import { ConclavePage } from '../support/conclavePageObject';
 import {
   getSelfDeclaredLeaders,
@@ -56,7 +56,7 @@ test('names the leader and the stale leader during a partition', async ({ page }
 test.describe('at normal speed', () => {
   test.use({ speedFactor: 1 });
 
-  test('names the leader and the stale leader during playback', SLOW, async ({ page }) => {
+  test('names the leader and the stale leader during playback', FULL, async ({ page }) => {
     test.slow();
     const conclave = new ConclavePage(page);
     const { fragment } = await findFirstMatchingMoment(PARTITIONED, ({ us }) => us > 990_000);
@@ -162,7 +162,7 @@ test.describe('a stuck run is explained and offers a remedy', () => {
     });
   }
 
-  test('repeated split votes offer a new seed', SLOW, async ({ page }) => {
+  test('repeated split votes offer a new seed', FULL, async ({ page }) => {
     const conclave = new ConclavePage(page);
     const even = createRaftScenario([], {
       nodes: 4,
@@ -177,7 +177,7 @@ test.describe('a stuck run is explained and offers a remedy', () => {
     await expect(conclave.button('New seed').last()).toBeVisible();
   });
 
-  test('an ended scenario offers a replay', SLOW, async ({ page }) => {
+  test('an ended scenario offers a replay', FULL, async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open(await createShareLink(createRaftScenario([], { untilMs: 700 })));
     await page.keyboard.press('End');
@@ -193,7 +193,7 @@ for (const [width, height, lines] of [
   [390, 844, 3],
   [320, 640, 4],
 ] as const) {
-  test(`is never clipped at ${width}x${height}`, SLOW, async ({ page }) => {
+  test(`is never clipped at ${width}x${height}`, FULL, async ({ page }) => {
     test.slow();
     await page.setViewportSize({ width, height });
     const conclave = new ConclavePage(page);
@@ -228,7 +228,7 @@ for (const [width, height, lines] of [
 test.describe('screen reader announcements at normal speed', () => {
   test.use({ speedFactor: 1 });
 
-  test('each key event is announced once, at least 4 s apart', SLOW, async ({ page }) => {
+  test('each key event is announced once, at least 4 s apart', FULL, async ({ page }) => {
     test.slow();
     const conclave = new ConclavePage(page);
     const { fragment } = await findFirstMatchingMoment(PARTITIONED, ({ us }) => us > 990_000);

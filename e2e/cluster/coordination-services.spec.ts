@@ -3,7 +3,7 @@
  * etcd's own leader and the elected candidate.
  */
 import type { Locator } from 'playwright/test';
-import { LONG, expect, SLOW, test } from '../support/playwrightFixtures';
+import { FULL, expect, test } from '../support/playwrightFixtures';
 import { ConclavePage } from '../support/conclavePageObject';
 import { findFirstMatchingMoment } from '../support/runMomentShareLinks';
 import { getCoordinationServiceTestSettings } from '../support/serviceTestSettings';
@@ -16,7 +16,7 @@ function getNodeLabel(conclave: ConclavePage, id: string): Locator {
 
 test(
   'an invoice is charged twice without fencing, and once with fencing at the bank',
-  LONG,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     const { dialog } = conclave;
@@ -77,7 +77,7 @@ test(
 
 test(
   "the elected leader survives a crash of the service's leader, and is replaced when it crashes itself",
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     const scenario = {

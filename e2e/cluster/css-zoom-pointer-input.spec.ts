@@ -5,7 +5,7 @@
 import type { Locator, Page } from 'playwright/test';
 import { ConclavePage } from '../support/conclavePageObject';
 import { findFirstMatchingMoment } from '../support/runMomentShareLinks';
-import { expect, SLOW, tagSlowUnless, test } from '../support/playwrightFixtures';
+import { expect, FULL, tagFullUnless, test } from '../support/playwrightFixtures';
 
 test.use({ viewport: { width: 1024, height: 768 } });
 
@@ -56,7 +56,7 @@ for (const engine of ['standard', 'WebKit']) {
 
   test(
     `the leader bar seeks to the clicked time in presentation mode (${engine} geometry)`,
-    tagSlowUnless(isWebKit),
+    tagFullUnless(isWebKit),
     async ({ page }) => {
       const { leaderBar } = await openPresenting(page, isWebKit);
       const readMs = async (): Promise<number> =>
@@ -72,7 +72,7 @@ for (const engine of ['standard', 'WebKit']) {
 
   test(
     `a tooltip appears above its zoomed trigger (${engine} geometry)`,
-    SLOW,
+    FULL,
     async ({ page }) => {
       const { leaderBar } = await openPresenting(page, isWebKit);
       const trigger = leaderBar.locator('[data-tip]').first();
@@ -84,7 +84,7 @@ for (const engine of ['standard', 'WebKit']) {
 
   test(
     `the timeline divider and glossary follow the pointer in presentation mode (${engine} geometry)`,
-    SLOW,
+    FULL,
     async ({ page }) => {
       await openPresenting(page, isWebKit);
       const term = page.locator('[data-caption] .term').last();

@@ -4,7 +4,7 @@ import { extname, join } from 'node:path';
 import type { Locator, Page } from 'playwright/test';
 import { build } from 'vite';
 import { parseNodeIdFromAriaLabel } from '../support/conclavePageObject';
-import { expect, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 
 const ROOT = join(import.meta.dirname, '../..');
 const BUILT = join(ROOT, 'node_modules/.cache/conclave-stages');
@@ -130,7 +130,7 @@ async function expectOwnLeaders(page: Page): Promise<void> {
   }).toPass();
 }
 
-test('interacting with one cluster view does not affect the other', SLOW, async ({ page }) => {
+test('interacting with one cluster view does not affect the other', FULL, async ({ page }) => {
   await open(page);
   await expect(getNodes(getSide(page, 'raft'))).toHaveCount(5);
   await expect(getNodes(getSide(page, 'bully'))).toHaveCount(4);

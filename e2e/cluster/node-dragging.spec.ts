@@ -2,7 +2,7 @@
  * Tests moving nodes by drag and keyboard, undoing moves and keeping positions in the share link.
  */
 import type { Page } from 'playwright/test';
-import { expect, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 import { ConclavePage } from '../support/conclavePageObject';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
 
@@ -50,7 +50,7 @@ test('a dragged node keeps its position, and the move can be undone and redone',
 
 test(
   'undo reverts actions and moves in reverse order, and restores the playhead',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = await openSteadyRun(page);
     const home = await conclave.getNodeCenter('n2');
@@ -74,7 +74,7 @@ test(
   },
 );
 
-test('Esc cancels a drag and leaves nothing to undo', SLOW, async ({ page }) => {
+test('Esc cancels a drag and leaves nothing to undo', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   await conclave.pause();
@@ -88,7 +88,7 @@ test('Esc cancels a drag and leaves nothing to undo', SLOW, async ({ page }) => 
 
 test(
   'moves a node by keyboard, cancels with Esc and resets its position',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = await openSteadyRun(page);
     const home = await conclave.getNodeCenter('n3');
@@ -130,7 +130,7 @@ test(
   },
 );
 
-test('the share link keeps node positions', SLOW, async ({ page }) => {
+test('the share link keeps node positions', FULL, async ({ page }) => {
   const conclave = await openSteadyRun(page);
   const home = await conclave.getNodeCenter('n5');
   await drag(page, home, 40, 50);

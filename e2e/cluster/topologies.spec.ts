@@ -1,7 +1,7 @@
 /** Tests a graph on the page: typed as an edge list, drawn with its spanning tree, and changed in Settings. */
 import { ConclavePage } from '../support/conclavePageObject';
 import { chooseAlgorithm, getAlgorithmPicker } from '../support/algorithmPicker';
-import { expect, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 
 test('an edge list becomes a graph that can be inspected and changed', async ({ page }) => {
   const conclave = new ConclavePage(page);
@@ -45,7 +45,7 @@ test('an edge list becomes a graph that can be inspected and changed', async ({ 
 
 test(
   'an exercise states its initiators, and can be reused with another algorithm',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     const answer = page.getByRole('region', { name: 'Answer', exact: true });

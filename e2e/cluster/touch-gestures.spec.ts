@@ -2,7 +2,7 @@
  * Tests touch gestures in the cluster view: tap, long press, pinch, two-finger pan and tap to zoom.
  */
 import type { CDPSession, Page } from 'playwright/test';
-import { expect, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 import { ConclavePage } from '../support/conclavePageObject';
 import { createShareLink } from '../support/runMomentShareLinks';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
@@ -71,7 +71,7 @@ test('a tap opens the toolbar, and a long press opens a working menu', async ({ 
   await expect(conclave.node('n4')).toHaveAccessibleName('n4: crashed');
 });
 
-test('two fingers zoom and pan without selecting or dragging a node', SLOW, async ({ page }) => {
+test('two fingers zoom and pan without selecting or dragging a node', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   const [a, b] = [await conclave.getNodeCenter('n1'), await conclave.getNodeCenter('n3')];
@@ -106,7 +106,7 @@ test('two fingers zoom and pan without selecting or dragging a node', SLOW, asyn
 
 test(
   'in a large cluster, the first tap zooms in and the second selects',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open(
@@ -129,7 +129,7 @@ test(
   },
 );
 
-test('a one-finger drag moves a node', SLOW, async ({ page }) => {
+test('a one-finger drag moves a node', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   const home = await conclave.getNodeCenter('n3');

@@ -8,7 +8,7 @@ import type { Scenario } from '../../src/scenario/types';
 import { ConclavePage } from '../support/conclavePageObject';
 import type { MomentPredicateInput } from '../support/runMomentShareLinks';
 import { getSelfDeclaredLeaders, findFirstMatchingMoment } from '../support/runMomentShareLinks';
-import { expect, tagSlowUnless, test } from '../support/playwrightFixtures';
+import { expect, tagFullUnless, test } from '../support/playwrightFixtures';
 import { TimelinePage } from '../support/timelinePageObject';
 import { recordCanvasCalls } from '../support/truth/canvasRecorder';
 import type { InjectedSnapshotError } from '../support/truth/injectSnapshotErrors';
@@ -137,7 +137,7 @@ function told(
 }
 
 for (let share = 0; share < SHARDS; share += 1) {
-  const deep = { tag: share === 0 && DEFAULT_SAMPLES < 200 ? ['@long'] : ['@deep'] };
+  const deep = { tag: share === 0 && DEFAULT_SAMPLES < 200 ? ['@full'] : ['@full'] };
   const name = `the page matches the simulation in random runs (${share + 1} of ${SHARDS})`;
   test(name, deep, async ({ page }) => {
     test.setTimeout(400_000);
@@ -227,7 +227,7 @@ const INJECTION_CASES: { readonly [what: string]: InjectionCase } = {
 for (const [what, injection] of Object.entries(INJECTION_CASES)) {
   test(
     `detects an error injected into any one part of the page: ${what}`,
-    tagSlowUnless(what === 'two leaders'),
+    tagFullUnless(what === 'two leaders'),
     async ({ page }) => {
       test.setTimeout(120_000);
       const conclave = await openAll(page);

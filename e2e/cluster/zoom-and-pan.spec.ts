@@ -1,6 +1,6 @@
 /** Tests zooming and panning by wheel, keyboard and drag, and that they do not affect the run. */
 import type { Page } from 'playwright/test';
-import { expect, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 import { ConclavePage } from '../support/conclavePageObject';
 import { createShareLink } from '../support/runMomentShareLinks';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
@@ -55,7 +55,7 @@ test('the wheel zooms around the pointer within its limits', async ({ page }) =>
 
 test(
   'dragging the background pans without cutting links, and the button resets the zoom',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
@@ -88,7 +88,7 @@ test(
 
 test(
   'Z zooms to the selection, keeps the focused node visible and resets on a second press',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open(await createShareLink({ v: 2, algorithm: 'raft', nodes: 25, seed: '3' }));
@@ -121,7 +121,7 @@ test(
 
 test(
   'zooming in shows node names in a large cluster, and is not stored in the link',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open(

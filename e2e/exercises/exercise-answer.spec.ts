@@ -1,6 +1,6 @@
 /** Tests the Textbook collection and the answer in the Overview. */
 import { ConclavePage } from '../support/conclavePageObject';
-import { expect, LONG, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 import { createShareLink } from '../support/runMomentShareLinks';
 
 async function openFromLibrary(conclave: ConclavePage, query: string): Promise<void> {
@@ -46,7 +46,7 @@ test('an exercise hides its answer until asked, and a convention can be switched
 
 test(
   'Figure 8 keeps its initial logs when stepping back, and is answered in words',
-  LONG,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     const answer = page.getByRole('region', { name: 'Answer' });
@@ -69,7 +69,7 @@ test(
 
 test(
   'a Raft exercise opens with its logs, and the answer explains each vote',
-  LONG,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     const votes = conclave.details.locator('.votes');
@@ -88,7 +88,7 @@ test(
   },
 );
 
-test('an embedded exercise opens with its initial state', LONG, async ({ page }) => {
+test('an embedded exercise opens with its initial state', FULL, async ({ page }) => {
   const link = await createShareLink({
     v: 2,
     algorithm: 'raft',

@@ -3,7 +3,7 @@ import type { Locator, Page } from 'playwright/test';
 import { ConclavePage } from '../support/conclavePageObject';
 import { chooseAlgorithm, getAlgorithmPicker } from '../support/algorithmPicker';
 import { countUserActions } from '../support/countUserActions';
-import { expect, LONG, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 
 const MAX_ACTIONS = 8;
 const CS425_IDS = '3, 32, 5, 80, 6, 12';
@@ -68,7 +68,7 @@ for (const { device, menu, options } of DEVICES) {
   test.describe(device, () => {
     test.use(options);
     for (const [row, { name, algorithm, ids, starter, winner, counts }] of EXERCISES.entries()) {
-      const tag = row === 0 && device === 'phone' ? {} : LONG;
+      const tag = row === 0 && device === 'phone' ? {} : FULL;
       test(`${name} takes at most ${MAX_ACTIONS} actions`, tag, async ({ page }) => {
         const conclave = new ConclavePage(page);
         const getActionCount = await countUserActions(page);
@@ -97,7 +97,7 @@ for (const { device, menu, options } of DEVICES) {
   });
 }
 
-test('an error is linked to its field, and nothing typed is lost', LONG, async ({ page }) => {
+test('an error is linked to its field, and nothing typed is lost', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   await openForm(page);
@@ -128,7 +128,7 @@ test('an error is linked to its field, and nothing typed is lost', LONG, async (
   await expect(starters).toHaveValue('P2');
 });
 
-test('logs can be pasted, typed and edited with the arrow keys', LONG, async ({ page }) => {
+test('logs can be pasted, typed and edited with the arrow keys', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   await openForm(page);
@@ -156,7 +156,7 @@ test('logs can be pasted, typed and edited with the arrow keys', LONG, async ({ 
 
 test(
   'every algorithm elects a leader with the defaults, under both timings',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open();

@@ -1,7 +1,7 @@
 /** Tests playback under textbook timing: steps by round, clicker stops and times in message delays. */
 import type { Scenario } from '../../src/scenario/types';
 import { ConclavePage } from '../support/conclavePageObject';
-import { expect, LONG, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 import { createShareLink } from '../support/runMomentShareLinks';
 
 const createNodes = (ids: readonly number[]) => ids.map((id) => ({ id: String(id), priority: id }));
@@ -51,7 +51,7 @@ test('Step moves by one round, and Play ends with the result', async ({ page }) 
   await expect(page.locator('body')).not.toContainText(/\d ms\b/);
 });
 
-test('a clicker stops at every hop of a ring election', LONG, async ({ page }) => {
+test('a clicker stops at every hop of a ring election', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await openAtStart(conclave, RING);
   for (const caption of [

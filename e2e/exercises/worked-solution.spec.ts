@@ -1,7 +1,7 @@
 /** Tests the Worked solution dialog: its preview, printing, downloads, and runs that have no solution. */
 import { readFileSync } from 'node:fs';
 import { ConclavePage } from '../support/conclavePageObject';
-import { expect, LONG, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 import { findFirstMatchingMoment } from '../support/runMomentShareLinks';
 
 test('previews, prints and downloads the worked solution of an exercise', async ({ page }) => {
@@ -44,7 +44,7 @@ test('previews, prints and downloads the worked solution of an exercise', async 
   await expect(page.locator('.print-sheet')).toHaveCount(0);
 });
 
-test('explains that a worked solution needs textbook timing', LONG, async ({ page }) => {
+test('explains that a worked solution needs textbook timing', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   await conclave.chooseFromMenu('Export');

@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import AxeBuilder from '@axe-core/playwright';
 import type { Page } from 'playwright/test';
-import { LONG, expect, SLOW, test } from '../support/playwrightFixtures';
+import { FULL, expect, test } from '../support/playwrightFixtures';
 import { ConclavePage } from '../support/conclavePageObject';
 import { createShareLink } from '../support/runMomentShareLinks';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
@@ -17,7 +17,7 @@ async function openBatchRunDialog(page: Page): Promise<ConclavePage> {
   return conclave;
 }
 
-test('100 runs plot 100 dots, and the slowest run opens by keyboard', LONG, async ({ page }) => {
+test('100 runs plot 100 dots, and the slowest run opens by keyboard', FULL, async ({ page }) => {
   const conclave = await openBatchRunDialog(page);
   const { dialog } = conclave;
   await dialog.getByRole('button', { name: 'Run', exact: true }).click();
@@ -40,7 +40,7 @@ test('100 runs plot 100 dots, and the slowest run opens by keyboard', LONG, asyn
   await expect(dots).toHaveAttribute('aria-valuemax', '100');
 });
 
-test('a parameter sweep is plotted next to the published curve', SLOW, async ({ page }) => {
+test('a parameter sweep is plotted next to the published curve', FULL, async ({ page }) => {
   test.slow();
   const { dialog } = await openBatchRunDialog(page);
   await dialog.getByLabel('Parameter sweep').selectOption('electionTimeoutMs');
@@ -63,7 +63,7 @@ test('a parameter sweep is plotted next to the published curve', SLOW, async ({ 
 
 test(
   'stopping early keeps the results so far, which can be saved as CSV',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const { dialog } = await openBatchRunDialog(page);
     await dialog.getByLabel('Runs').selectOption('10000');
@@ -82,7 +82,7 @@ test(
   },
 );
 
-test('split brain that never ends is shown as never recovered', SLOW, async ({ page }) => {
+test('split brain that never ends is shown as never recovered', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   const { dialog } = conclave;
   await conclave.open(

@@ -1,10 +1,10 @@
 /** The algorithm picker, and the plot of measured messages against an algorithm's formulas. */
 import { readFileSync } from 'node:fs';
-import { expect, LONG, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 import { chooseAlgorithm, getAlgorithmPicker } from '../support/algorithmPicker';
 import { ConclavePage } from '../support/conclavePageObject';
 
-test('picks an algorithm by keyboard, and plots its formulas against n', LONG, async ({ page }) => {
+test('picks an algorithm by keyboard, and plots its formulas against n', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   await getAlgorithmPicker(page).press('Enter');

@@ -4,7 +4,7 @@
  */
 import type { Locator, Page } from 'playwright/test';
 import { ConclavePage, parseNodeIdFromAriaLabel } from '../support/conclavePageObject';
-import { LONG, expect, SLOW, test } from '../support/playwrightFixtures';
+import { FULL, expect, test } from '../support/playwrightFixtures';
 
 test.use({ speedFactor: 6, contextOptions: { reducedMotion: 'reduce' } });
 
@@ -34,7 +34,7 @@ const parseNumber = (text = ''): number => Number(text.replaceAll(/[^\d]/g, ''))
 
 test(
   'one crash hits both leaders, the faster recovery is marked, and the link restores the comparison',
-  LONG,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open();
@@ -99,7 +99,7 @@ test(
 
 test(
   'playback pauses and announces the result once every cluster has recovered',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open();
@@ -124,7 +124,7 @@ test(
 
 test(
   'a comparison can be added to a lesson, previewed, presented and restored',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open();
@@ -164,7 +164,7 @@ for (const [name, viewport] of [
 
     test(
       `the recovery status is not covered and does not shift the layout on ${name}`,
-      SLOW,
+      FULL,
       async ({ page }) => {
         const conclave = new ConclavePage(page);
         await conclave.open();

@@ -9,7 +9,7 @@ import { MAX_PLAYBACK_SPEED } from '../../src/scenario/limits';
 import { ConclavePage } from '../support/conclavePageObject';
 import { createShareLink } from '../support/runMomentShareLinks';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
-import { expect, LONG, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 
 async function openAt(page: Page, state: 'election' | 'crashed'): Promise<ConclavePage> {
   const conclave = new ConclavePage(page);
@@ -141,7 +141,7 @@ async function readVideoMetadata(page: Page, type: string, bytes: Buffer) {
   }
 }
 
-test('exports the loop range as a GIF and a video', LONG, async ({ page }) => {
+test('exports the loop range as a GIF and a video', FULL, async ({ page }) => {
   const conclave = await openAt(page, 'election');
   // A higher speed keeps the animation short.
   for (let step = 0; step < 4; step++) await page.keyboard.press('+');
@@ -171,7 +171,7 @@ test('exports the loop range as a GIF and a video', LONG, async ({ page }) => {
 
 test(
   'exports comparisons and charts as images, and cancels an animation export',
-  SLOW,
+  FULL,
   async ({ page }) => {
     test.slow();
     const conclave = await openAt(page, 'crashed');
@@ -213,7 +213,7 @@ test(
   },
 );
 
-test('the Export dialog opens from the phone menu and the context menu', SLOW, async ({ page }) => {
+test('the Export dialog opens from the phone menu and the context menu', FULL, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const conclave = await openAt(page, 'crashed');
   await conclave.chooseFromMenu('Export');
@@ -229,7 +229,7 @@ test('the Export dialog opens from the phone menu and the context menu', SLOW, a
   await expect(conclave.dialog.getByRole('heading', { name: 'Export' })).toBeVisible();
 });
 
-test('a failed export shows an error in its dialog', SLOW, async ({ page }) => {
+test('a failed export shows an error in its dialog', FULL, async ({ page }) => {
   const conclave = await openAt(page, 'crashed');
   await conclave.button('Share').click();
   await conclave.dialog.getByRole('button', { name: 'Export' }).click();
@@ -270,7 +270,7 @@ async function loadLibrary(): Promise<readonly ScenarioLibraryEntry[]> {
 const LIBRARY_ENTRIES = process.env['E2E_DEEP'] === 'matrix' ? await loadLibrary() : [];
 
 for (const entry of LIBRARY_ENTRIES) {
-  test(`${entry.id} exports as PNG, GIF and video`, { tag: '@deep' }, async ({ page }) => {
+  test(`${entry.id} exports as PNG, GIF and video`, { tag: '@full' }, async ({ page }) => {
     const loaded = entry.load();
     if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
     const { untilMs = 10_000 } = loaded.value.scenario;

@@ -1,11 +1,11 @@
 /** Tests printing: the cluster, caption, title and link fit on one page in the light theme. */
 import { decodeShareLink } from '../../src/scenario/shareLink';
 import { ConclavePage } from '../support/conclavePageObject';
-import { expect, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 
 test.use({ colorScheme: 'dark', runsIdleCallbacks: true });
 
-test('prints the cluster, caption and link on one page', SLOW, async ({ page }) => {
+test('prints the cluster, caption and link on one page', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   await conclave.pause();

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import AxeBuilder from '@axe-core/playwright';
 import { ConclavePage } from '../support/conclavePageObject';
 import { dropFile } from '../support/dropFile';
-import { expect, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 
 const HOMEWORK = 'examples/homework.json';
 
@@ -21,7 +21,7 @@ async function download(conclave: ConclavePage, button: string): Promise<string>
   return readFileSync(await (await saved).path(), 'utf8');
 }
 
-test('prints worksheets for a count and for a roster', SLOW, async ({ page }) => {
+test('prints worksheets for a count and for a roster', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   await conclave.chooseFromMenu('Print worksheets');
@@ -40,7 +40,7 @@ test('prints worksheets for a count and for a roster', SLOW, async ({ page }) =>
   expect(await download(conclave, 'Download HTML')).toContain('Ada Lovelace · ID ada');
 });
 
-test('exports the open lesson, and prints it', SLOW, async ({ page }) => {
+test('exports the open lesson, and prints it', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   // Homework mode would turn off the palette.

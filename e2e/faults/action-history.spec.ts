@@ -1,9 +1,9 @@
 /** Tests the "Your actions" panel, where actions can be rescheduled, removed and added. */
-import { LONG, expect, test } from '../support/playwrightFixtures';
+import { FULL, expect, test } from '../support/playwrightFixtures';
 import { ConclavePage } from '../support/conclavePageObject';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
 
-test('reschedules, adds and removes actions, and undoes a removal', LONG, async ({ page }) => {
+test('reschedules, adds and removes actions, and undoes a removal', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   const rest = await findMomentInClusterState('rest', 'raft', 5);
   await conclave.open(rest.fragment);

@@ -2,7 +2,7 @@
  * Tests that an action at an earlier time changes the rest of the run, and that undo and redo
  * switch between the old and the new version.
  */
-import { expect, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 import { ConclavePage } from '../support/conclavePageObject';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
 
@@ -63,7 +63,7 @@ test('acting in the past drops later actions with a notification, and undo resto
   await expect.poll(() => getCommandNames(conclave)).toEqual(['crash', 'crash']);
 });
 
-test('rewinding and playing again gives the same run', SLOW, async ({ page }) => {
+test('rewinding and playing again gives the same run', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   const crashed = await findMomentInClusterState('election', 'raft', 5);
   await conclave.open(crashed.fragment);
@@ -80,7 +80,7 @@ test('rewinding and playing again gives the same run', SLOW, async ({ page }) =>
 
 test(
   'pauses, resumes, restarts and sends a request through the node toolbar',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);

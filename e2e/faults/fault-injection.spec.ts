@@ -3,7 +3,7 @@
  * share link replays it exactly.
  */
 import type { Locator, Page } from 'playwright/test';
-import { expect, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 import { ConclavePage } from '../support/conclavePageObject';
 import type { MenuItemName } from '../support/menuHelpers';
 import {
@@ -167,12 +167,12 @@ for (const way of INPUT_METHODS) {
       ? [openNodeMenuByMouse, openLinkMenuByMouse, selectMenuPathByMouse]
       : [openNodeMenuByKeyboard, openLinkMenuByKeyboard, selectMenuPathByKeyboard];
 
-  test(`applies every node fault by ${way}`, SLOW, async ({ page }) => {
+  test(`applies every node fault by ${way}`, FULL, async ({ page }) => {
     const conclave = await openSteadyRun(page);
     await applyFaults(conclave, NODE_FAULTS, () => node(conclave, NODE), selectPath);
   });
 
-  test(`applies every link fault by ${way}`, SLOW, async ({ page }) => {
+  test(`applies every link fault by ${way}`, FULL, async ({ page }) => {
     const conclave = await openSteadyRun(page);
     await applyFaults(conclave, LINK_FAULTS, () => link(conclave, NODE, OTHER), selectPath);
   });
@@ -193,7 +193,7 @@ function getMessageCard(page: Page): Locator {
   return page.getByRole('region', { name: /^Message n\d>n\d#\d+/ });
 }
 
-test('applies every message fault by mouse', SLOW, async ({ page }) => {
+test('applies every message fault by mouse', FULL, async ({ page }) => {
   const conclave = await openSteadyRun(page);
   for (const [index, { button, says }] of MESSAGE_FAULTS.entries()) {
     const word = conclave.stage.getByText(/^(AppendEntries(Reply)?|AER?)$/).locator('visible=true');
@@ -210,7 +210,7 @@ test('applies every message fault by mouse', SLOW, async ({ page }) => {
   );
 });
 
-test('applies every message fault by keyboard', SLOW, async ({ page }) => {
+test('applies every message fault by keyboard', FULL, async ({ page }) => {
   const conclave = await openSteadyRun(page);
   for (const { button, says } of MESSAGE_FAULTS) {
     await page.keyboard.press('e');
@@ -244,7 +244,7 @@ async function fillNetworkSettings(conclave: ConclavePage): Promise<void> {
 
 const ALL_LINKS = { do: 'set', network: { loss: 0.2, delayMs: [20, 40] } };
 
-test('changes the settings of all links by mouse', SLOW, async ({ page }) => {
+test('changes the settings of all links by mouse', FULL, async ({ page }) => {
   const conclave = await openSteadyRun(page);
   await openLinkMenuByMouse(conclave, NODE, OTHER);
   await page.getByRole('menuitem', { name: /^Network settings/ }).click();
@@ -255,7 +255,7 @@ test('changes the settings of all links by mouse', SLOW, async ({ page }) => {
 
 test(
   'changes the settings of all links by keyboard, and rejects an invalid value',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = await openSteadyRun(page);
     await page.keyboard.press('a');
@@ -276,7 +276,7 @@ test('T forces a timeout, and a paused run shows it immediately', async ({ page 
   await expectUrlReplaysRun(conclave, [{ do: 'timeout', node: NODE }]);
 });
 
-test('changes the disk, clock and crashed inbox settings', SLOW, async ({ page }) => {
+test('changes the disk, clock and crashed inbox settings', FULL, async ({ page }) => {
   // Reduced motion disables autoplay, so the new run stays paused at its first leader.
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const conclave = await openSteadyRun(page);

@@ -1,6 +1,6 @@
 /** Tests creating a partition with the Partition tool by mouse and keyboard, and healing it. */
 import type { Page } from 'playwright/test';
-import { expect, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 import { ConclavePage } from '../support/conclavePageObject';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
 
@@ -51,7 +51,7 @@ test('a drag previews the cut and isolates the leader, which becomes stale', asy
   );
 });
 
-test('Esc cancels a drag and the Partition tool without cutting', SLOW, async ({ page }) => {
+test('Esc cancels a drag and the Partition tool without cutting', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   const old = await conclave.leader();
@@ -91,7 +91,7 @@ test('Shift+digits select a group, K and Enter partition it, and H heals', async
     .toMatchObject([{ do: 'partition' }, { do: 'heal' }]);
 });
 
-test('Alt-drag cuts links without selecting the Partition tool', SLOW, async ({ page }) => {
+test('Alt-drag cuts links without selecting the Partition tool', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   const old = await conclave.leader();
@@ -118,7 +118,7 @@ test('dragging a node moves it and cuts nothing', async ({ page }) => {
   await expect(conclave.leaders).toHaveCount(1);
 });
 
-test('K and Enter isolate the selected node and close its toolbar', SLOW, async ({ page }) => {
+test('K and Enter isolate the selected node and close its toolbar', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   const old = await conclave.leader();

@@ -2,7 +2,7 @@
  * Tests the list of pending events, in which the user chooses the next event by mouse or keyboard.
  */
 import type { Locator, Page } from 'playwright/test';
-import { expect, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 import { ConclavePage } from '../support/conclavePageObject';
 import { DESKTOP_MIN_SIZES, findPageLayoutProblems } from '../support/layoutChecks';
 import { expectUrlReplaysRun } from '../support/expectUrlReplaysRun';
@@ -28,7 +28,7 @@ async function getItemLabel(line: Locator): Promise<string> {
   return line.evaluate((one) => one.querySelector('.choosing__what')?.textContent ?? '');
 }
 
-test('holds, chooses and releases events by mouse', SLOW, async ({ page }) => {
+test('holds, chooses and releases events by mouse', FULL, async ({ page }) => {
   const conclave = await openMidElection(page);
   await conclave.chooseFromMenu('Choose what happens next');
   await expect(page.getByRole('heading', { name: 'What happens next?' })).toBeVisible();
@@ -71,7 +71,7 @@ test('holds, chooses and releases events by mouse', SLOW, async ({ page }) => {
   ]);
 });
 
-test('holds, chooses and releases events by keyboard', SLOW, async ({ page }) => {
+test('holds, chooses and releases events by keyboard', FULL, async ({ page }) => {
   const conclave = await openMidElection(page);
   await page.keyboard.press('w');
   const lines = getPendingItems(page);
@@ -97,7 +97,7 @@ test('holds, chooses and releases events by keyboard', SLOW, async ({ page }) =>
   ]);
 });
 
-test('a link created during a hold opens with events still on hold', SLOW, async ({ page }) => {
+test('a link created during a hold opens with events still on hold', FULL, async ({ page }) => {
   const conclave = await openMidElection(page);
   await page.keyboard.press('w');
   await expect(getPendingItems(page).first()).toBeFocused();
@@ -115,7 +115,7 @@ test('a link created during a hold opens with events still on hold', SLOW, async
   await expect.poll(() => conclave.getUserCommands()).toMatchObject([]);
 });
 
-test('on a phone, the list is a bottom sheet below the cluster view', SLOW, async ({ page }) => {
+test('on a phone, the list is a bottom sheet below the cluster view', FULL, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const conclave = await openMidElection(page);
   await conclave.chooseFromMenu('Choose what happens next');

@@ -9,7 +9,7 @@ import { promisify } from 'node:util';
 import type * as Fixtures from '../../src/lessons/testing/sampleAnswers';
 import { ConclavePage } from '../support/conclavePageObject';
 import { importBundled } from '../support/importBundled';
-import { expect, LONG, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 
 const execFileAsync = promisify(execFile);
 
@@ -35,7 +35,7 @@ async function gradeWithCli(
 
 test(
   "copies an answer, grades a class and opens a student's run",
-  LONG,
+  FULL,
   async ({ page, context }) => {
     const { GRADING_TEST_LESSON, createSampleClassSubmissions } = await importBundled<
       typeof Fixtures

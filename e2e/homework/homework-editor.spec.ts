@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from 'playwright/test';
 import type { Lesson } from '../../src/lessons';
-import { expect, LONG, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 import { dropFile } from '../support/dropFile';
 import { ConclavePage } from '../support/conclavePageObject';
 
@@ -11,7 +11,7 @@ const getEditor = (page: Page): Locator =>
 
 test(
   'a lecturer creates three questions with variants and prints 120 sheets in 10 clicks',
-  LONG,
+  FULL,
   async ({ page }) => {
     test.slow();
     const conclave = new ConclavePage(page);
@@ -46,7 +46,7 @@ test(
   },
 );
 
-test('own questions get variants, parts, a pool and a ticked answer', SLOW, async ({ page }) => {
+test('own questions get variants, parts, a pool and a ticked answer', FULL, async ({ page }) => {
   test.slow();
   const conclave = new ConclavePage(page);
   await conclave.open();
@@ -115,7 +115,7 @@ test('own questions get variants, parts, a pool and a ticked answer', SLOW, asyn
 
 test(
   'only its author is offered the key of a homework with a text-only alternative',
-  SLOW,
+  FULL,
   async ({ page }) => {
     test.slow();
     const conclave = new ConclavePage(page);

@@ -6,13 +6,13 @@ import { promisify } from 'node:util';
 import type * as Fixtures from '../../src/lessons/testing/sampleHomework';
 import { ConclavePage } from '../support/conclavePageObject';
 import { importBundled } from '../support/importBundled';
-import { expect, LONG, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 
 const LESSON = 'examples/homework.json';
 const runNode = (...args: string[]): Promise<unknown> =>
   promisify(execFile)(process.execPath, args);
 
-test('grades a homework, and saves the same CSV file as the CLI', LONG, async ({ page }, info) => {
+test('grades a homework, and saves the same CSV file as the CLI', FULL, async ({ page }, info) => {
   test.setTimeout(180_000);
   const folder = info.outputPath();
   const [inbox, roster] = [join(folder, 'inbox'), join(folder, 'roster.csv')];

@@ -5,7 +5,7 @@ import type { Page } from 'playwright/test';
 import { decodeSubmission } from '../../src/lessons/homework/submission';
 import { ConclavePage } from '../support/conclavePageObject';
 import { dropFile } from '../support/dropFile';
-import { expect, LONG, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 
 const BULLY = {
   title: 'Messages',
@@ -86,7 +86,7 @@ function findBullyWinner(givens: string): string {
 
 test(
   'does homework across a reload, and opens its submission as a receipt',
-  LONG,
+  FULL,
   async ({ page, context }) => {
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);
     const conclave = new ConclavePage(page);
@@ -183,7 +183,7 @@ test(
 
 test(
   'gives feedback on typed answers in a lesson, and draws another instance',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     const { lesson, givens, press, number } = locate(page);
@@ -216,7 +216,7 @@ test(
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
-  test('practices a topic, and reproduces an instance from its URL', LONG, async ({ page }) => {
+  test('practices a topic, and reproduces an instance from its URL', FULL, async ({ page }) => {
     const conclave = new ConclavePage(page);
     const { lesson, givens, press, number } = locate(page);
     await conclave.open();
@@ -262,7 +262,7 @@ test.describe('on a phone', () => {
     await expect(page).not.toHaveURL(url);
   });
 
-  test('the screens of homework and practice have no axe violations', SLOW, async ({ page }) => {
+  test('the screens of homework and practice have no axe violations', FULL, async ({ page }) => {
     test.slow();
     const { lesson, press } = locate(page);
     await new ConclavePage(page).open();

@@ -70,7 +70,7 @@ function isQuick(nodes: number, width: number): boolean {
 
 for (const [width, height] of [...SIZES, ...SMALL]) {
   for (const nodes of width === 320 || height === 390 ? ([5] as const) : NODES) {
-    const deep = isQuick(nodes, width) ? [] : ['@deep'];
+    const deep = isQuick(nodes, width) ? [] : ['@full'];
     test(
       `${nodes} nodes have no layout problems at ${width}x${height}`,
       { tag: deep },
@@ -102,7 +102,7 @@ for (const [width, height] of [...SIZES, ...SMALL]) {
   }
   test(
     `toolbars and panels have no layout problems at ${width}x${height}`,
-    { tag: '@deep' },
+    { tag: '@full' },
     async ({ page }) => {
       const sizes =
         height < 480 ? LANDSCAPE : width < 380 ? TINY : width < 600 ? UPRIGHT : DESKTOP_MIN_SIZES;
@@ -153,7 +153,7 @@ const LAYOUTS = [
 for (const [width, height] of [...SIZES, ...SMALL]) {
   test(
     `the ring and two-tier layouts have no problems at ${width}x${height}`,
-    { tag: '@deep' },
+    { tag: '@full' },
     async ({ page }) => {
       await page.setViewportSize({ width, height });
       await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -180,7 +180,7 @@ for (const [width, height] of [...SIZES, ...SMALL]) {
 for (const [width, height] of [...SIZES, ...SMALL]) {
   test(
     `services and workloads have no layout problems at ${width}x${height}`,
-    { tag: '@deep' },
+    { tag: '@full' },
     async ({ page }) => {
       await page.setViewportSize({ width, height });
       await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -246,7 +246,7 @@ test('the layout check detects injected problems', async ({ page }) => {
 for (const [width, height] of [...SIZES, ...SMALL]) {
   test(
     `the menu, timeline and a dialog have no layout problems at ${width}x${height}`,
-    { tag: '@deep' },
+    { tag: '@full' },
     async ({ page }) => {
       await page.setViewportSize({ width, height });
       await page.emulateMedia({ reducedMotion: 'reduce' });

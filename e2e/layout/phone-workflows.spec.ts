@@ -1,5 +1,5 @@
 /** Tests the main workflows on a phone, using only touch. */
-import { LONG, expect, SLOW, test } from '../support/playwrightFixtures';
+import { FULL, expect, test } from '../support/playwrightFixtures';
 import { ConclavePage } from '../support/conclavePageObject';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
 
@@ -72,7 +72,7 @@ test('the half-open panel leaves the cluster visible, with no horizontal scrolli
   expect(scrolls).toBe(false);
 });
 
-test('the More button gives access to settings and scenarios', LONG, async ({ page }) => {
+test('the More button gives access to settings and scenarios', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   await conclave.button('More options').tap();
@@ -86,7 +86,7 @@ test('the More button gives access to settings and scenarios', LONG, async ({ pa
   await expect(conclave.nodes.first()).toBeVisible();
 });
 
-test('the legend is never clipped, and a tap opens the full legend', SLOW, async ({ page }) => {
+test('the legend is never clipped, and a tap opens the full legend', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findMomentInClusterState('election', 'raft', 5)).fragment);
   const legend = page.getByRole('list', { name: 'Legend', exact: true });
@@ -106,7 +106,7 @@ test('the legend is never clipped, and a tap opens the full legend', SLOW, async
 
 test(
   'the header, cluster view, caption, leader bar and playback row have the expected sizes',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open((await findMomentInClusterState('election', 'raft', 5)).fragment);
@@ -128,7 +128,7 @@ test(
   },
 );
 
-test('a longer caption does not shift the layout', SLOW, async ({ page }) => {
+test('a longer caption does not shift the layout', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   const before = await conclave.getNodeCenter('n1');
@@ -141,7 +141,7 @@ test('a longer caption does not shift the layout', SLOW, async ({ page }) => {
 
 test(
   'the panel has three heights, and leaves 240 px for the cluster view when half open',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
@@ -161,7 +161,7 @@ test(
   },
 );
 
-test('the cluster stays readable while choosing the next event', SLOW, async ({ page }) => {
+test('the cluster stays readable while choosing the next event', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   await conclave.chooseFromMenu('Choose what happens next');
@@ -185,7 +185,7 @@ test('the cluster stays readable while choosing the next event', SLOW, async ({ 
   }
 });
 
-test('a notification covers no label, tab or button', SLOW, async ({ page }) => {
+test('a notification covers no label, tab or button', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   // Pressing H (heal) when the network has no partition shows a notification.
@@ -211,7 +211,7 @@ test.describe('in landscape', () => {
 
   test(
     'the panel is on the right and covers neither the cluster nor the playback controls',
-    SLOW,
+    FULL,
     async ({ page }) => {
       const conclave = new ConclavePage(page);
       await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);

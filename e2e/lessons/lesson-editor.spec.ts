@@ -1,7 +1,7 @@
 /** Tests the lesson editor: autosave, preview, saving as a file and opening hosted lessons. */
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from 'playwright/test';
-import { expect, LONG, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 import { ConclavePage } from '../support/conclavePageObject';
 
 const getEditorPanel = (page: Page): Locator =>
@@ -9,7 +9,7 @@ const getEditorPanel = (page: Page): Locator =>
 
 test(
   'a draft survives a closed tab, syncs between tabs and can be saved when storage is full',
-  LONG,
+  FULL,
   async ({ page, context }) => {
     const conclave = new ConclavePage(page);
     await conclave.open();
@@ -65,7 +65,7 @@ test(
   },
 );
 
-test('scenes can be copied, reordered, trimmed, previewed and deleted', SLOW, async ({ page }) => {
+test('scenes can be copied, reordered, trimmed, previewed and deleted', FULL, async ({ page }) => {
   test.setTimeout(90_000);
   const conclave = new ConclavePage(page);
   await conclave.open();
@@ -115,7 +115,7 @@ test('scenes can be copied, reordered, trimmed, previewed and deleted', SLOW, as
 test.describe('hosted lessons', () => {
   test.use({ tolerated: [/404/] });
 
-  test('a hosted lesson opens by URL and keeps that URL while it plays', SLOW, async ({ page }) => {
+  test('a hosted lesson opens by URL and keeps that URL while it plays', FULL, async ({ page }) => {
     const scene = { title: 'One', scenario: 'raft/old-leader', say: 'Look at n1.' };
     await page.route('**/class/week.json', (route) =>
       route.fulfill({
@@ -144,7 +144,7 @@ test.describe('hosted lessons', () => {
 
 test(
   'the editor reports truncated text, lays out Arabic right to left, and prompts to save a file',
-  LONG,
+  FULL,
   async ({ page, context }) => {
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);
     await page.addInitScript(() => {

@@ -4,7 +4,7 @@ import { getReadingTimeMs } from '../../src/narration/captionReadingTime';
 import { getAlgorithmPicker } from '../support/algorithmPicker';
 import { ConclavePage } from '../support/conclavePageObject';
 import { dropFile } from '../support/dropFile';
-import { expect, LONG, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 
 const PARTITION = {
   v: 2,
@@ -49,7 +49,7 @@ function measureWait(page: Page): Promise<{ ms: number; caption: string }> {
 
 test(
   'a scene shows only the controls it needs, and waits while its caption is read',
-  LONG,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open();
@@ -83,7 +83,7 @@ test(
 
 test(
   'a built-in task asks for a name only when the answer is submitted',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await page.addInitScript(() => {
@@ -118,7 +118,7 @@ test('playback says so when it pauses at a highlight', async ({ page }) => {
 
 test(
   'answering on a phone keeps the header in place and says that the answer follows',
-  SLOW,
+  FULL,
   async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 844 });
     const conclave = new ConclavePage(page);

@@ -3,7 +3,7 @@
  * the end of each lesson step, and the user's previous run is restored afterward.
  */
 import type { Page } from 'playwright/test';
-import { expect, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 import { ConclavePage } from '../support/conclavePageObject';
 import { dropFile } from '../support/dropFile';
 
@@ -126,7 +126,7 @@ test.describe('on a phone', () => {
 
   test(
     'the lesson sheet leaves the cluster visible, and links back to the question',
-    SLOW,
+    FULL,
     async ({ page }) => {
       const conclave = new ConclavePage(page);
       await conclave.open();
@@ -154,7 +154,7 @@ test.describe('on a phone', () => {
   );
 });
 
-test('offers to continue an unfinished built-in lesson', SLOW, async ({ page }) => {
+test('offers to continue an unfinished built-in lesson', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   await conclave.chooseFromMenu('Start or continue the course');

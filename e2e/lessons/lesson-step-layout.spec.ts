@@ -7,7 +7,7 @@ import type { Page } from 'playwright/test';
 import type { Lesson, LessonScene } from '../../src/lessons/types';
 import { ConclavePage } from '../support/conclavePageObject';
 import { dropFile } from '../support/dropFile';
-import { expect, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 import type { MinTextAndTargetSizes } from '../support/layoutChecks';
 import { findPageLayoutProblems, DESKTOP_MIN_SIZES } from '../support/layoutChecks';
 
@@ -151,7 +151,7 @@ for (const [name, device] of Object.entries({ phone: PHONE, laptop: LAPTOP })) {
     });
 
     for (const file of LESSON_FILES) {
-      test(`every scene of ${file} keeps a large, steady picture`, SLOW, async ({ page }) => {
+      test(`every scene of ${file} keeps a large, steady picture`, FULL, async ({ page }) => {
         test.slow();
         await checkLesson(page, readLesson(file), mustFit);
       });

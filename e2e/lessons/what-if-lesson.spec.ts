@@ -1,8 +1,8 @@
 /** Tests that the "What if?" dialog opens its lesson, whose scenes run with a bug switched on. */
 import { ConclavePage } from '../support/conclavePageObject';
-import { expect, LONG, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 
-test('the What if? dialog opens the lesson on its switches', LONG, async ({ page }) => {
+test('the What if? dialog opens the lesson on its switches', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open('');
   await conclave.button('Tools').click();

@@ -1,14 +1,14 @@
 /** Tests "Try to break it" and the panel that explains a violation. */
 import type { Scenario } from '../../src/scenario/types';
 import { ConclavePage } from '../support/conclavePageObject';
-import { expect, LONG, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 import { createShareLink } from '../support/runMomentShareLinks';
 
 const RAFT: Scenario = { v: 2, algorithm: 'raft', nodes: 3, seed: '1' };
 
 test(
   'finds the counterexample of a switch in one click, and explains it after a reload',
-  LONG,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open(await createShareLink(RAFT));
@@ -43,7 +43,7 @@ test(
 
 test(
   'names the broken assumption, numbers the steps in the timeline and undoes',
-  LONG,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await page.setViewportSize({ width: 1366, height: 768 });
@@ -68,7 +68,7 @@ test(
 
 test(
   'says that finding nothing is not a proof, searches longer and cancels',
-  LONG,
+  FULL,
   async ({ page }) => {
     test.slow();
     const conclave = new ConclavePage(page);

@@ -2,7 +2,7 @@
  * Tests that an invalid link shows a clear error, offers a way to continue and does not lose the
  * user's work.
  */
-import { expect, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 import { ConclavePage } from '../support/conclavePageObject';
 import { createBrokenLinks } from '../support/createBrokenLinks';
 
@@ -29,7 +29,7 @@ const KINDS = [
 ] as const;
 
 for (const kind of KINDS) {
-  test(`shows an error for a broken link: ${kind}`, SLOW, async ({ page }) => {
+  test(`shows an error for a broken link: ${kind}`, FULL, async ({ page }) => {
     const conclave = new ConclavePage(page);
     const broken = (await createBrokenLinks()).find((one) => one.kind === kind);
     if (broken === undefined) throw new Error(`no broken link is called ${kind}`);

@@ -1,11 +1,11 @@
 /** Tests the "What if?" dialog, the marks on a run with a bug, and the comparison with the correct algorithm. */
 import { ConclavePage } from '../support/conclavePageObject';
-import { LONG, expect, test } from '../support/playwrightFixtures';
+import { FULL, expect, test } from '../support/playwrightFixtures';
 import { findFirstMatchingMoment } from '../support/runMomentShareLinks';
 
 test(
   'switches a bug on, compares it with the correct algorithm and switches it off',
-  LONG,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     const { fragment } = await findFirstMatchingMoment(

@@ -1,6 +1,6 @@
 /** Tests the command palette by keyboard and by mouse. */
 import type { Locator } from 'playwright/test';
-import { expect, LONG, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 import { ConclavePage } from '../support/conclavePageObject';
 import { expectUrlReplaysRun } from '../support/expectUrlReplaysRun';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
@@ -9,7 +9,7 @@ function getSearchField({ dialog }: ConclavePage): Locator {
   return dialog.getByRole('combobox', { name: 'Command' });
 }
 
-test('runs typed commands by keyboard', LONG, async ({ page }) => {
+test('runs typed commands by keyboard', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   const leader = await conclave.leader();
@@ -64,7 +64,7 @@ test('Enter runs the highlighted option, even while the list is being replaced',
   await expect(conclave.node(node)).toHaveAccessibleName(/, paused$/);
 });
 
-test('runs commands by mouse and finds page actions', SLOW, async ({ page }) => {
+test('runs commands by mouse and finds page actions', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   const open = async (text: string): Promise<void> => {

@@ -16,7 +16,7 @@ import {
 } from '../support/renderErrorInjection';
 import { ConclavePage } from '../support/conclavePageObject';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
-import { expect, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 
 test.use({ tolerated: [INJECTED_ERROR_PATTERN] });
 
@@ -176,7 +176,7 @@ async function expectPageStillWorks(page: Page): Promise<void> {
 for (const part of SECTIONS) {
   test(
     `${part.called} fails in isolation and recovers on retry`,
-    { tag: '@deep' },
+    { tag: '@full' },
     async ({ page }) => {
       await installErrorInjection(page);
       const conclave = new ConclavePage(page);
@@ -205,7 +205,7 @@ for (const part of SECTIONS) {
   );
 }
 
-test('shows the text alternative when the cluster view cannot be drawn', SLOW, async ({ page }) => {
+test('shows the text alternative when the cluster view cannot be drawn', FULL, async ({ page }) => {
   await installErrorInjection(page);
   await injectRenderErrorOnLoad(page, { name: 'data-node', value: /./ });
   await page.goto('./');
@@ -259,7 +259,7 @@ test('after a full crash, the run can be saved and a retry restores the page', a
   await expect(conclave.node(old)).toHaveAccessibleName(`${old}: crashed`);
 });
 
-test('starting over after a crash opens the default scenario', SLOW, async ({ page }) => {
+test('starting over after a crash opens the default scenario', FULL, async ({ page }) => {
   await installErrorInjection(page);
   const conclave = new ConclavePage(page);
   await conclave.open((await findMomentInClusterState('crashed', 'bully', 5)).fragment);
@@ -320,7 +320,7 @@ test('a chunk missing after a deployment causes one reload that keeps the run', 
 
 test(
   'a chunk that stays missing shows an error without a second reload',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     const loads = await simulateMissingChunk(page, /assets\/InspectorPanels-[\w-]+\.js/, 99);

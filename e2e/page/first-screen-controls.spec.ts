@@ -3,7 +3,7 @@ import type { Page } from 'playwright/test';
 import { pageActionList, pageActionTexts } from '../../src/ui/state/actions/pageActions';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
 import { ConclavePage } from '../support/conclavePageObject';
-import { expect, SLOW, tagSlowUnless, test } from '../support/playwrightFixtures';
+import { expect, FULL, tagFullUnless, test } from '../support/playwrightFixtures';
 import { createShareLink } from '../support/runMomentShareLinks';
 
 const LAPTOP = { width: 1366, height: 768 };
@@ -73,7 +73,7 @@ for (const { device, viewport, limit, menus } of [
 
   test(
     `every action of the command palette has a button or menu item on a ${device}`,
-    tagSlowUnless(device === 'laptop'),
+    tagFullUnless(device === 'laptop'),
     async ({ page }) => {
       await page.setViewportSize(viewport);
       const conclave = new ConclavePage(page);
@@ -131,7 +131,7 @@ test('the fault buttons crash, restart, partition and heal, and say why they are
 
 test(
   'Partition works with two nodes and with a service, but not with one node',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     for (const [algorithm, nodes] of [
@@ -150,7 +150,7 @@ test(
   },
 );
 
-test('the Breakpoints dialog is not cut off at 1280x800', SLOW, async ({ page }) => {
+test('the Breakpoints dialog is not cut off at 1280x800', FULL, async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 800 });
   const conclave = new ConclavePage(page);
   await conclave.open();

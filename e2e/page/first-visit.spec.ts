@@ -2,7 +2,7 @@
  * Tests the first ten seconds of a visit: the initial view, crashing the leader and electing a new
  * one.
  */
-import { expect, SLOW, tagSlowUnless, test } from '../support/playwrightFixtures';
+import { expect, FULL, tagFullUnless, test } from '../support/playwrightFixtures';
 import { getAlgorithmPicker } from '../support/algorithmPicker';
 import { ConclavePage } from '../support/conclavePageObject';
 
@@ -29,7 +29,7 @@ for (const [width, height] of [
 ] as const) {
   test(
     `the cluster view takes 60% of the height at ${width}x${height}, without scrolling`,
-    tagSlowUnless(width === 1280),
+    tagFullUnless(width === 1280),
     async ({ page }) => {
       await page.setViewportSize({ width, height });
       const conclave = new ConclavePage(page);
@@ -61,7 +61,7 @@ test('one key crashes the leader and another skips to the next leader', async ({
 
 test(
   'two clicks crash the leader and a menu item skips to the next leader',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open();

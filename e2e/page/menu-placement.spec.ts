@@ -3,7 +3,7 @@
  * the window, and that the node menu is complete.
  */
 import type { Locator, Page } from 'playwright/test';
-import { expect, SLOW, tagSlowUnless, test } from '../support/playwrightFixtures';
+import { expect, FULL, tagFullUnless, test } from '../support/playwrightFixtures';
 import { ConclavePage } from '../support/conclavePageObject';
 import { createShareLink } from '../support/runMomentShareLinks';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
@@ -79,7 +79,7 @@ for (const size of SIZES) {
   for (const nodes of [5, 9]) {
     test(
       `toolbars and menus are placed correctly for ${nodes} nodes at ${size.width}x${size.height}`,
-      tagSlowUnless(nodes === 5 && size.width === 1280),
+      tagFullUnless(nodes === 5 && size.width === 1280),
       async ({ page }) => {
         await page.setViewportSize(size);
         const conclave = new ConclavePage(page);
@@ -113,7 +113,7 @@ for (const size of SIZES) {
 
 test(
   'opening a submenu and going back moves neither the menu nor the nodes',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
@@ -171,7 +171,7 @@ test('the node menu lists every applicable action', async ({ page }) => {
   expect(down).not.toContain('Crash');
 });
 
-test("the node menu can hold that node's events", SLOW, async ({ page }) => {
+test("the node menu can hold that node's events", FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findMomentInClusterState('election', 'raft', 5)).fragment);
   await conclave.node('n2').click({ button: 'right' });
@@ -183,7 +183,7 @@ test("the node menu can hold that node's events", SLOW, async ({ page }) => {
 
 test(
   "the link menu opens near the pointer and does not cover the link's nodes",
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open(await createShareLink({ v: 2, algorithm: 'raft', nodes: 5, seed: '3' }));
@@ -213,7 +213,7 @@ test(
 
 test(
   'the message card stays in place and does not cover the sender or receiver',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open((await findMomentInClusterState('election', 'raft', 5)).fragment);

@@ -9,7 +9,7 @@ import { ConclavePage } from '../support/conclavePageObject';
 import { chooseAlgorithm } from '../support/algorithmPicker';
 import type { TestSite } from '../support/testServers';
 import { serveBuiltApp } from '../support/testServers';
-import { expect, LONG, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 
 /** These tests use their own origin, and update checks fail once its server has stopped. */
 const TOLERATED = [
@@ -65,7 +65,7 @@ const fetchCourse = (page: Page): Promise<string> =>
 
 test(
   'an update waits until accepted, and both versions keep working offline',
-  LONG,
+  FULL,
   async ({ page, context }) => {
     const site = await serveBuiltApp();
     writeFileSync(join(site.folder, 'course.json'), '"a lesson"');
@@ -127,7 +127,7 @@ for (const [status, what, paths] of [
 ] as const) {
   test(
     `the offline copy is deleted when the host returns ${status} for ${what}`,
-    SLOW,
+    FULL,
     async ({ page }) => {
       const site = await serveBuiltApp();
       const conclave = await visit(page, site);
@@ -148,7 +148,7 @@ for (const [status, what, paths] of [
 
 test(
   'a hosted lesson survives outages after one visit, until the host removes it',
-  LONG,
+  FULL,
   async ({ page }) => {
     const site = await serveBuiltApp();
     const writeLesson = (name: string, say: string): void => {

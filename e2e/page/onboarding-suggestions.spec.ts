@@ -3,7 +3,7 @@
  * disappear once followed or dismissed. Also tests the fix that is suggested when a run is stuck.
  */
 import type { Page } from 'playwright/test';
-import { expect, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 import { ConclavePage } from '../support/conclavePageObject';
 
 const SEE_WHY = /^See why n\d won\.$/;
@@ -52,11 +52,11 @@ async function followAllSuggestions(
 // Allow extra time, because each test plays a whole election at Auto speed.
 test.describe.configure({ timeout: 90_000 });
 
-test('follows all suggestions by mouse', SLOW, async ({ page }) => {
+test('follows all suggestions by mouse', FULL, async ({ page }) => {
   await followAllSuggestions(page, (name) => page.getByRole('button', { name }).first().click());
 });
 
-test('follows all suggestions by keyboard', SLOW, async ({ page }) => {
+test('follows all suggestions by keyboard', FULL, async ({ page }) => {
   await followAllSuggestions(page, async (name) => {
     const button = page.getByRole('button', { name }).first();
     for (let presses = 0; presses < 80; presses += 1) {
@@ -71,14 +71,14 @@ test('follows all suggestions by keyboard', SLOW, async ({ page }) => {
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('follows all suggestions by touch', SLOW, async ({ page }) => {
+  test('follows all suggestions by touch', FULL, async ({ page }) => {
     await followAllSuggestions(page, (name) => page.getByRole('button', { name }).first().tap());
   });
 });
 
 test(
   'dismissing a suggestion shows the next one, and a reload resets them',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open();
@@ -97,7 +97,7 @@ test(
 
 test(
   'when all nodes are down, the caption says so and a button restarts one',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open();

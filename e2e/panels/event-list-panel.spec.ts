@@ -5,7 +5,7 @@ import type { Locator, Page } from 'playwright/test';
 import { ConclavePage } from '../support/conclavePageObject';
 import { createOneHourRunLink, seekToEndOfHour } from '../support/oneHourRunHelpers';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
-import { expect, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 
 async function openEvents(page: Page, fragment: string): Promise<ConclavePage> {
   const conclave = new ConclavePage(page);
@@ -73,7 +73,7 @@ test('arrows, Home and End move the selection, and only Enter seeks', async ({ p
 
 test(
   'filters by node, kind, message type and text, and shows the count',
-  SLOW,
+  FULL,
   async ({ page }) => {
     await openMidElection(page);
     const body = page.getByRole('tabpanel');
@@ -97,7 +97,7 @@ test(
   },
 );
 
-test('playback does not scroll the list after the user has scrolled it', SLOW, async ({ page }) => {
+test('playback does not scroll the list after the user has scrolled it', FULL, async ({ page }) => {
   const { conclave } = await openMidElection(page);
   await expect(getCurrentRow(page)).toBeInViewport();
   await getList(page).hover();
@@ -112,7 +112,7 @@ test('playback does not scroll the list after the user has scrolled it', SLOW, a
   await expect(conclave.button('Jump to current event')).toHaveCount(0);
 });
 
-test('searching a long run keeps the page responsive', SLOW, async ({ page }) => {
+test('searching a long run keeps the page responsive', FULL, async ({ page }) => {
   test.setTimeout(300_000);
   const conclave = new ConclavePage(page);
   await conclave.open(await createOneHourRunLink());

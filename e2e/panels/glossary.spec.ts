@@ -4,7 +4,7 @@
  */
 import AxeBuilder from '@axe-core/playwright';
 import type { Locator, Page } from 'playwright/test';
-import { expect, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 import { ConclavePage } from '../support/conclavePageObject';
 import { getSelfDeclaredLeaders, findFirstMatchingMoment } from '../support/runMomentShareLinks';
 
@@ -30,7 +30,7 @@ async function openPartitionedRun(
   return { conclave, term, entry: page.getByRole('dialog', { name: 'term', exact: true }) };
 }
 
-test('hovering over a term opens its definition, and leaving closes it', SLOW, async ({ page }) => {
+test('hovering over a term opens its definition, and leaving closes it', FULL, async ({ page }) => {
   const { term, entry } = await openPartitionedRun(page);
   await expect(term).toHaveCount(1);
   await term.hover();
@@ -45,7 +45,7 @@ test('hovering over a term opens its definition, and leaving closes it', SLOW, a
 
 test(
   'focus shows the definition, Enter moves into it and Escape returns',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const { conclave, term, entry } = await openPartitionedRun(page);
     await term.focus();
@@ -68,7 +68,7 @@ test(
   },
 );
 
-test('a clicked definition stays open while the caption changes', SLOW, async ({ page }) => {
+test('a clicked definition stays open while the caption changes', FULL, async ({ page }) => {
   const { term, entry } = await openPartitionedRun(page);
   await term.click();
   await expect(entry).toBeVisible();
@@ -85,7 +85,7 @@ test('a clicked definition stays open while the caption changes', SLOW, async ({
   await expect(entry).toHaveCount(0);
 });
 
-test('terms are also linked in the details panel', SLOW, async ({ page }) => {
+test('terms are also linked in the details panel', FULL, async ({ page }) => {
   const { conclave } = await openPartitionedRun(page);
   await conclave.openPanel('Why');
   const panel = page.getByRole('tabpanel', { name: 'Why' });
@@ -113,7 +113,7 @@ test('Shift+G opens the searchable glossary', async ({ page }) => {
 for (const theme of ['light', 'dark'] as const) {
   test(
     `an open definition and the glossary have no axe violations, ${theme}`,
-    SLOW,
+    FULL,
     async ({ page }) => {
       test.slow();
       await page.emulateMedia({ colorScheme: theme });
@@ -137,7 +137,7 @@ test.describe('on a phone', () => {
 
   test(
     'a tap opens a definition within the screen, and a tap outside closes it',
-    SLOW,
+    FULL,
     async ({ page }) => {
       const { term, entry } = await openPartitionedRun(page);
       await term.tap();

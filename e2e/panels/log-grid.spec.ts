@@ -2,7 +2,7 @@
 import { createFigure7Logs } from '../../src/algorithms/raft/scenarios/figure7Logs';
 import type { Scenario } from '../../src/scenario/types';
 import { ConclavePage } from '../support/conclavePageObject';
-import { expect, LONG, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 import { findFirstMatchingMoment } from '../support/runMomentShareLinks';
 
 const FIGURE_7: Scenario = {
@@ -41,7 +41,7 @@ test("shows Figure 7's logs and who would vote for each server", async ({ page }
 
 test(
   'opens when the logs diverge, and shows a long log through a window',
-  LONG,
+  FULL,
   async ({ page }) => {
     const scenario: Scenario = {
       v: 2,

@@ -3,7 +3,7 @@ import type { Locator, Page } from 'playwright/test';
 import type { Scenario } from '../../src/scenario/types';
 import { ConclavePage } from '../support/conclavePageObject';
 import { hasStepAppliedRule, findFirstMatchingStep } from '../support/shareLinkToMatchingStep';
-import { expect, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 
 const CRASH: Scenario = {
   v: 2,
@@ -60,7 +60,7 @@ test('shows and announces the old and new values that an event changed', async (
   await expect(body).toContainText(/This event did not change|Changed in this event/);
 });
 
-test("a variable's description toggles by keyboard", SLOW, async ({ page }) => {
+test("a variable's description toggles by keyboard", FULL, async ({ page }) => {
   const candidacy = await findFirstMatchingStep(CRASH, (step) => hasStepAppliedRule(step, 'E1'));
   await openNode(page, candidacy.fragment);
   const name = getVariableRow(page, 'votedFor').getByRole('button');
@@ -96,7 +96,7 @@ test("correctly predicts the node's next step", async ({ page }) => {
 
 test(
   "shows timers on the node's local clock, and lists queued messages",
-  SLOW,
+  FULL,
   async ({ page }) => {
     const slow: Scenario = {
       ...CRASH,
@@ -123,7 +123,7 @@ test(
   },
 );
 
-test('a crashed node shows its persistent state', SLOW, async ({ page }) => {
+test('a crashed node shows its persistent state', FULL, async ({ page }) => {
   const down = await findFirstMatchingStep(CRASH, ({ event }) => event.us > 1_300_000);
   await openNode(page, down.fragment);
   await page.getByRole('combobox', { name: 'Node', exact: true }).selectOption('n3');

@@ -6,7 +6,7 @@ import { buildRunSummary } from '../../src/session/runSummary';
 import { runToEnd } from '../../src/session/runToEnd';
 import type { Scenario } from '../../src/scenario/types';
 import { ConclavePage } from '../support/conclavePageObject';
-import { expect, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 import { findFirstMatchingMoment } from '../support/runMomentShareLinks';
 import { TimelinePage } from '../support/timelinePageObject';
 
@@ -61,7 +61,7 @@ test('shows the leader, each election and the nodes at the playhead', async ({ p
 
 test(
   'is open by default, gives way to other modes, and stays closed once closed',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     const overview = page.getByRole('tabpanel', { name: 'Overview' });

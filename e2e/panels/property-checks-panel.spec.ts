@@ -8,7 +8,7 @@ import type { Scenario } from '../../src/scenario/types';
 import { ConclavePage } from '../support/conclavePageObject';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
 import { findFirstMatchingStep } from '../support/shareLinkToMatchingStep';
-import { expect, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 
 async function openChecks(page: Page, fragment: string): Promise<ConclavePage> {
   const conclave = new ConclavePage(page);
@@ -25,7 +25,7 @@ function getSection(page: Page, title: string | RegExp) {
 
 test(
   'lists every property as holding, with its assumptions, in a steady run',
-  SLOW,
+  FULL,
   async ({ page }) => {
     await openChecks(page, (await findMomentInClusterState('rest', 'raft', 5)).fragment);
     const holds = getSection(page, 'Safety');
@@ -69,7 +69,7 @@ test('lists violations first, with the reason and a link to the event', async ({
   await conclave.expectMs(ms * 1000);
 });
 
-test('a difference from the real system is announced and listed', SLOW, async ({ page }) => {
+test('a difference from the real system is announced and listed', FULL, async ({ page }) => {
   const scenario: Scenario = {
     v: 2,
     algorithm: 'consul',

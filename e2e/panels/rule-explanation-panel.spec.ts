@@ -6,7 +6,7 @@ import type { Page } from 'playwright/test';
 import type { Scenario } from '../../src/scenario/types';
 import { ConclavePage } from '../support/conclavePageObject';
 import { hasStepAppliedRule, findFirstMatchingStep } from '../support/shareLinkToMatchingStep';
-import { expect, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 
 const CRASH: Scenario = {
   v: 2,
@@ -61,7 +61,7 @@ test('highlights the rule that granted a vote, and shows which other conditions 
   expect(await countFontSizes(page)).toBeLessThanOrEqual(3);
 });
 
-test('a rejected vote shows which node already has the vote', SLOW, async ({ page }) => {
+test('a rejected vote shows which node already has the vote', FULL, async ({ page }) => {
   const rejection = await findFirstMatchingStep(
     SPLIT,
     (step) => hasStepAppliedRule(step, 'RV3') && step.node !== 'n1',
@@ -102,7 +102,7 @@ test('steps through rules and across events by keyboard', async ({ page }) => {
 
 test(
   'links from a message to its send, and from a timer to where it was set',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const vote = await findFirstMatchingStep(
       CRASH,
@@ -120,7 +120,7 @@ test(
   },
 );
 
-test('updates at most four times per second during playback', SLOW, async ({ page }) => {
+test('updates at most four times per second during playback', FULL, async ({ page }) => {
   const conclave = await openWhy(page, '');
   const play = conclave.button('Play');
   if (await play.isVisible()) await play.click();
@@ -136,7 +136,7 @@ test('updates at most four times per second during playback', SLOW, async ({ pag
   expect(changes).toBeLessThanOrEqual(9);
 });
 
-test('says that nothing has happened before the first event', SLOW, async ({ page }) => {
+test('says that nothing has happened before the first event', FULL, async ({ page }) => {
   const conclave = await openWhy(page, '');
   await conclave.pause();
   const back = conclave.button('Previous event');

@@ -4,7 +4,7 @@
  */
 import AxeBuilder from '@axe-core/playwright';
 import type { Locator } from 'playwright/test';
-import { expect, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 import { ConclavePage } from '../support/conclavePageObject';
 import { createShareLink, findFirstMatchingMoment } from '../support/runMomentShareLinks';
 import type { Scenario } from '../../src/scenario/types';
@@ -65,7 +65,7 @@ test('pauses each time a leader is established, at the highest speed', async ({ 
 
 test(
   'pauses on a vote and on a message delivery, until the breakpoints are removed',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await openAtStart(conclave, CRASH);
@@ -111,7 +111,7 @@ test(
 
 test(
   'pauses on a property violation, and offers no vote breakpoint for Bully',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await openAtStart(conclave, {

@@ -7,11 +7,11 @@ import {
   timeLeaderBarSeeks,
   seekToEndOfHour,
 } from '../support/oneHourRunHelpers';
-import { expect, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 
 test(
   'simulates and seeks through one hour of five nodes within the heap budget',
-  SLOW,
+  FULL,
   async ({ page }) => {
     test.setTimeout(240_000);
     const conclave = new ConclavePage(page);

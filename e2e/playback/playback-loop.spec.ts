@@ -1,7 +1,7 @@
 /**
  * Tests setting the loop by keyboard, mouse and buttons, and that looping does not change the run.
  */
-import { expect, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 import { ConclavePage } from '../support/conclavePageObject';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
 import { TimelinePage } from '../support/timelinePageObject';
@@ -28,7 +28,7 @@ async function watchLoop(
 
 test(
   'keys set the loop, playback repeats it, and Esc clears it without changing the run',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     const { fragment, us } = await findMomentInClusterState('two-leaders', 'raft', 5);
@@ -59,7 +59,7 @@ test(
 
 test(
   'Shift-drag sets the loop, its handles move it and the dialog clears it',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open((await findMomentInClusterState('two-leaders', 'raft', 5)).fragment);
@@ -103,7 +103,7 @@ test(
   },
 );
 
-test('the timeline shows the loop, and a new run clears it', SLOW, async ({ page }) => {
+test('the timeline shows the loop, and a new run clears it', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   await page.keyboard.press('b');

@@ -1,6 +1,6 @@
 /** Tests playback: play and pause, stepping, key events and scrubbing the leader bar. */
 import AxeBuilder from '@axe-core/playwright';
-import { expect, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 import { ConclavePage } from '../support/conclavePageObject';
 import { findFirstMatchingMoment } from '../support/runMomentShareLinks';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
@@ -116,7 +116,7 @@ test('the speed can be set manually and reset to Auto', async ({ page }) => {
 
 test(
   'shows the Auto speed while paused, and its reason only during playback',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     const pace = page.getByRole('group', { name: 'Speed' });
@@ -134,7 +134,7 @@ test(
   },
 );
 
-test('labels the de-emphasized heartbeats on request', SLOW, async ({ page }) => {
+test('labels the de-emphasized heartbeats on request', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   const rest = await findMomentInClusterState('rest', 'raft', 5);
   await conclave.open(rest.fragment);
@@ -176,7 +176,7 @@ test('shows the time and event count, and jumps to a typed event or time', async
 
 test(
   'the full legend explains the leader bar’s markers and restores focus on close',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open();

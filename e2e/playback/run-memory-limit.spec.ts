@@ -1,9 +1,9 @@
 /** Tests that a run that would exhaust memory stops at a limit, and that the page reports this. */
 import { ConclavePage } from '../support/conclavePageObject';
 import { createShareLink } from '../support/runMomentShareLinks';
-import { expect, LONG, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 
-test('a message storm stops at the limit of messages in flight', LONG, async ({ page }) => {
+test('a message storm stops at the limit of messages in flight', FULL, async ({ page }) => {
   test.setTimeout(180_000);
   const conclave = new ConclavePage(page);
   const network = { duplicate: 1 };

@@ -5,7 +5,7 @@
  */
 import type { Page } from 'playwright/test';
 import { ConclavePage } from '../support/conclavePageObject';
-import { expect, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 import { TimelinePage } from '../support/timelinePageObject';
 import { recordCanvasCalls } from '../support/truth/canvasRecorder';
 import type { SerializedRenderedFrame } from '../support/truth/captureRenderedFrame';
@@ -48,7 +48,7 @@ async function jumpTo(page: Page, event: number): Promise<void> {
 
 test(
   'stepping forward, stepping back and jumping render the same frame',
-  SLOW,
+  FULL,
   async ({ page }) => {
     test.setTimeout(240_000);
     await page.clock.install();

@@ -3,7 +3,7 @@
  * output.
  */
 import AxeBuilder from '@axe-core/playwright';
-import { expect, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 import { ConclavePage } from '../support/conclavePageObject';
 import {
   DESKTOP_MIN_SIZES,
@@ -57,7 +57,7 @@ test('opens from its tab, changes its time range and closes', async ({ page }) =
 
 test(
   'the bracket on the leader bar moves and resizes the range, and the link keeps it',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open((await findMomentInClusterState('two-leaders', 'raft', 5)).fragment);
@@ -152,7 +152,7 @@ test('navigates events and nodes, selects a message and filters by keyboard', as
   await expect(heartbeat).toHaveCount(0);
 });
 
-test('selects an event, pans, zooms and resizes by mouse', SLOW, async ({ page }) => {
+test('selects an event, pans, zooms and resizes by mouse', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findMomentInClusterState('two-leaders', 'raft', 5)).fragment);
   const timeline = new TimelinePage(conclave);
@@ -205,7 +205,7 @@ test('selects an event, pans, zooms and resizes by mouse', SLOW, async ({ page }
 
 test(
   'clears the selection when an action in the past removes the event',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open((await findMomentInClusterState('crashed', 'raft', 5)).fragment);
@@ -228,7 +228,7 @@ test(
 
 test(
   'lists the events in the range, and follows the playhead during playback',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open((await findMomentInClusterState('rest', 'bully', 5)).fragment);
@@ -263,7 +263,7 @@ test(
 for (const theme of ['light', 'dark'] as const) {
   test(
     `has no axe violations in the ${theme} theme, and draws in forced colors`,
-    SLOW,
+    FULL,
     async ({ page }) => {
       await page.emulateMedia({ colorScheme: theme, reducedMotion: 'reduce' });
       const conclave = new ConclavePage(page);
@@ -288,7 +288,7 @@ test.describe('a phone', () => {
 
   test(
     'opens by touch without horizontal scrolling, and only one sheet is open at a time',
-    SLOW,
+    FULL,
     async ({ page }) => {
       const conclave = new ConclavePage(page);
       await conclave.open((await findMomentInClusterState('two-leaders', 'raft', 5)).fragment);

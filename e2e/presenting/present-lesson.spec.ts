@@ -11,11 +11,11 @@ import {
   MAX_LESSON_KEY_PRESSES,
   presentLessonToEnd,
 } from '../support/presentLessonHelpers';
-import { expect, LONG, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 
 test(
   'Page Down and Page Up drive a lesson, and the speaker notes stay in sync',
-  LONG,
+  FULL,
   async ({ page, context }) => {
     await openLesson(page, 'ring election chang-roberts');
     const notes = await openSpeakerNotes(page, context);
@@ -63,7 +63,7 @@ for (const [width, height, colorScheme] of [
   [1280, 720, 'light'],
   [1920, 1080, 'light'],
 ] as const) {
-  test(`no lesson text is clipped at ${width}x${height}`, SLOW, async ({ page, context }) => {
+  test(`no lesson text is clipped at ${width}x${height}`, FULL, async ({ page, context }) => {
     test.setTimeout(120_000);
     await page.setViewportSize({ width, height });
     await page.emulateMedia({ colorScheme });

@@ -2,7 +2,7 @@
  * Tests presentation mode: what is shown, how it is controlled and that it does not affect the run.
  */
 import type { Page } from 'playwright/test';
-import { expect, SLOW, tagSlowUnless, test } from '../support/playwrightFixtures';
+import { expect, FULL, tagFullUnless, test } from '../support/playwrightFixtures';
 import { getAlgorithmPicker } from '../support/algorithmPicker';
 import { ConclavePage } from '../support/conclavePageObject';
 import { DESKTOP_MIN_SIZES, findPageLayoutProblems } from '../support/layoutChecks';
@@ -22,7 +22,7 @@ for (const [width, height] of [
   for (const colorScheme of ['light', 'dark'] as const) {
     test(
       `text is large enough for a classroom at ${width}x${height}, ${colorScheme}`,
-      SLOW,
+      FULL,
       async ({ page }) => {
         await page.setViewportSize({ width, height });
         await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
@@ -66,7 +66,7 @@ for (const [width, height, nodes, minShare] of [
 ] as const) {
   test(
     `messages have full labels at ${width}x${height} with ${nodes} nodes`,
-    tagSlowUnless(width === 1280),
+    tagFullUnless(width === 1280),
     async ({ page }) => {
       await page.setViewportSize({ width, height });
       await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -86,7 +86,7 @@ for (const [width, height, nodes, minShare] of [
 
 test(
   'with 9 nodes, all messages use the same label style and none is a dot',
-  SLOW,
+  FULL,
   async ({ page }) => {
     await page.setViewportSize({ width: 1920, height: 1080 });
     await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -129,7 +129,7 @@ test('shows only the cluster view, legend, caption and leader bar until Esc or F
   expect(conclave.getUserCommands(), 'the run knows nothing of it').toEqual([]);
 });
 
-test('uses fullscreen if available, and works without it', SLOW, async ({ page }) => {
+test('uses fullscreen if available, and works without it', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
   await enterPresentationMode(page);
@@ -178,7 +178,7 @@ test('works with a presentation remote, and keeps the other shortcuts', async ({
 
 test(
   'hides the cursor and toolbar when idle, and shows them on pointer movement',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
@@ -195,7 +195,7 @@ test(
 
 test(
   'a node is clickable where it is drawn, and its toolbar opens next to it',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);

@@ -11,7 +11,7 @@ import {
   openSpeakerNotes,
   presentLessonToEnd,
 } from '../support/presentLessonHelpers';
-import { expect, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 
 interface SceneSpec {
   /** The search query that finds the scenario in the library. */
@@ -167,7 +167,7 @@ async function prepareLesson(page: Page): Promise<string> {
 
 test(
   `a lecture on seven topics takes ${EXPECTED_ACTIONS} actions to prepare and one key to present`,
-  SLOW,
+  FULL,
   async ({ page, context }) => {
     test.setTimeout(240_000);
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);

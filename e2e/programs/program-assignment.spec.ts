@@ -1,6 +1,6 @@
 /** Solving an assignment in the editor. */
 import { ConclavePage } from '../support/conclavePageObject';
-import { expect, LONG, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 import { ProgramEditorPage } from '../support/programEditorPageObject';
 
 /** Chang-Roberts, in which a node runs `onForward` when it forwards a higher ID. */
@@ -20,7 +20,7 @@ const createRing = (onForward: string): string => `export default {
   },
 };`;
 
-test('a failed test opens its run, and passes after a fix', LONG, async ({ page }) => {
+test('a failed test opens its run, and passes after a fix', FULL, async ({ page }) => {
   const editor = new ProgramEditorPage(page);
   const write = async (source: string): Promise<void> => {
     await editor.code.press('ControlOrMeta+a');
@@ -82,7 +82,7 @@ export default {
   },
 };`;
 
-test('the echo election runs on a graph, and passes its tests', SLOW, async ({ page }) => {
+test('the echo election runs on a graph, and passes its tests', FULL, async ({ page }) => {
   test.slow();
   const editor = new ProgramEditorPage(page);
   await page.goto('./#assignment=echo-election');
@@ -98,7 +98,7 @@ test('the echo election runs on a graph, and passes its tests', SLOW, async ({ p
   await new ConclavePage(page).expectLeader('17');
 });
 
-test('a share link has the latest code and its assignment', LONG, async ({ page, context }) => {
+test('a share link has the latest code and its assignment', FULL, async ({ page, context }) => {
   const [conclave, editor] = [new ConclavePage(page), new ProgramEditorPage(page)];
   await page.goto('./#assignment=ring');
   await expect(editor.panel).toContainText('The cluster is running this code.');

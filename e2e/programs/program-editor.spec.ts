@@ -3,7 +3,7 @@ import type { Page } from 'playwright/test';
 import { ENGINE_VERSION } from '../../src/engine/runSpec';
 import { encodeShareLink } from '../../src/scenario/shareLink';
 import { ConclavePage } from '../support/conclavePageObject';
-import { expect, LONG, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 import { ProgramEditorPage } from '../support/programEditorPageObject';
 
 const HANG = 'Array.prototype.indexOf.call({ length: 2 ** 50 }, 1);';
@@ -36,7 +36,7 @@ function recordDownloads(page: Page): readonly string[] {
 
 test(
   'a program elects a leader, and its link replays after consent',
-  LONG,
+  FULL,
   async ({ page, context }) => {
     const [conclave, editor] = [new ConclavePage(page), new ProgramEditorPage(page)];
     await conclave.open();
@@ -70,7 +70,7 @@ test('the embed links to the full page, where a program can be declined', async 
   expect(downloads).toEqual([]);
 });
 
-test('each bad program gives a clear error, and its text stays', LONG, async ({ page }) => {
+test('each bad program gives a clear error, and its text stays', FULL, async ({ page }) => {
   test.slow();
   const editor = new ProgramEditorPage(page);
   await new ConclavePage(page).open();
@@ -98,7 +98,7 @@ test('each bad program gives a clear error, and its text stays', LONG, async ({ 
   await editor.expectSource(createProgram(HANG));
 });
 
-test.describe('with its own storage', SLOW, () => {
+test.describe('with its own storage', FULL, () => {
   test.use({ isolatedContext: true });
 
   test('a draft survives an example, a link and another tab', async ({ page, context }) => {

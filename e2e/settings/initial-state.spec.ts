@@ -1,7 +1,7 @@
 /** Tests how the page shows nodes that start down, and a node's own parameters. */
 import type { Scenario } from '../../src/scenario/types';
 import { ConclavePage } from '../support/conclavePageObject';
-import { expect, LONG, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 import { findFirstMatchingMoment } from '../support/runMomentShareLinks';
 
 const SCENARIO: Scenario = {
@@ -13,7 +13,7 @@ const SCENARIO: Scenario = {
 
 test(
   "names the crashed leader at the start, and lists a node's parameters",
-  LONG,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open(

@@ -4,7 +4,7 @@ import { algorithmRegistry } from '../../src/algorithms/registry';
 import { chooseAlgorithm } from '../support/algorithmPicker';
 import { ConclavePage } from '../support/conclavePageObject';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
-import { expect, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 
 async function openSettings(
   page: Page,
@@ -95,7 +95,7 @@ test('an invalid value shows an error at its field and can be reset', async ({ p
 });
 
 for (const { id, name } of algorithmRegistry) {
-  test(`${name}: every variant has a form and can be started`, SLOW, async ({ page }) => {
+  test(`${name}: every variant has a form and can be started`, FULL, async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     const conclave = new ConclavePage(page);
     await conclave.open();
@@ -124,7 +124,7 @@ for (const { id, name } of algorithmRegistry) {
   });
 }
 
-test('nothing is clipped or too small to tap at 390 px and 320 px', SLOW, async ({ page }) => {
+test('nothing is clipped or too small to tap at 390 px and 320 px', FULL, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const conclave = new ConclavePage(page);
   await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
@@ -150,7 +150,7 @@ test('nothing is clipped or too small to tap at 390 px and 320 px', SLOW, async 
   }
 });
 
-test('an invalid field gets an outline in forced colors', SLOW, async ({ page }) => {
+test('an invalid field gets an outline in forced colors', FULL, async ({ page }) => {
   await page.emulateMedia({ forcedColors: 'active' });
   const { dialog } = await openSettings(page);
   const heartbeat = dialog.getByRole('textbox', { name: 'Heartbeat interval' });
@@ -165,7 +165,7 @@ test('an invalid field gets an outline in forced colors', SLOW, async ({ page })
 
 test(
   'delay fields accept thousands separators and report an ambiguous comma',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open((await findMomentInClusterState('election', 'raft', 5)).fragment);

@@ -1,5 +1,5 @@
 /** Tests choosing the algorithm, node count, seed and library scenarios. */
-import { LONG, expect, SLOW, test } from '../support/playwrightFixtures';
+import { FULL, expect, test } from '../support/playwrightFixtures';
 import { chooseAlgorithm } from '../support/algorithmPicker';
 import { ConclavePage } from '../support/conclavePageObject';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
@@ -26,7 +26,7 @@ test('selecting Bully elects the highest-ranked node', async ({ page }) => {
 
 test(
   'resizing the worst-case ring keeps its order and says what changed',
-  LONG,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open();
@@ -50,7 +50,7 @@ test(
   },
 );
 
-test('elects a leader with 1 to 25 nodes', SLOW, async ({ page }) => {
+test('elects a leader with 1 to 25 nodes', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   const picker = page.getByRole('combobox', { name: 'Nodes' });
@@ -73,7 +73,7 @@ test('elects a leader with 1 to 25 nodes', SLOW, async ({ page }) => {
 
 test(
   'Bully with 25 nodes elects a leader and replaces it after a crash',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open();
@@ -89,7 +89,7 @@ test(
   },
 );
 
-test('the legend never shows raw i18n keys while switching algorithms', SLOW, async ({ page }) => {
+test('the legend never shows raw i18n keys while switching algorithms', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   const legend = page.getByRole('list', { name: 'Legend', exact: true });
@@ -131,7 +131,7 @@ test('sets a custom seed, generates a new one and undoes both', async ({ page })
   await expect(await conclave.openSeedField()).toHaveValue(first);
 });
 
-test('library scenarios open, run and show their description', SLOW, async ({ page }) => {
+test('library scenarios open, run and show their description', FULL, async ({ page }) => {
   test.setTimeout(600_000);
   const conclave = new ConclavePage(page);
   await conclave.open();
@@ -176,7 +176,7 @@ test('library scenarios open, run and show their description', SLOW, async ({ pa
   }
 });
 
-test('the theme follows the system, can be chosen and is remembered', LONG, async ({ page }) => {
+test('the theme follows the system, can be chosen and is remembered', FULL, async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'dark' });
   const conclave = new ConclavePage(page);
   await conclave.open();
@@ -193,7 +193,7 @@ test('the theme follows the system, can be chosen and is remembered', LONG, asyn
 
 test(
   'the details panel covers no node, and switching its tabs moves none',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open((await findMomentInClusterState('two-leaders', 'raft', 5)).fragment);
@@ -218,7 +218,7 @@ test(
   },
 );
 
-test('the details panel describes the current event', SLOW, async ({ page }) => {
+test('the details panel describes the current event', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   const election = await findMomentInClusterState('election', 'raft', 5);
   await conclave.open(election.fragment);

@@ -4,13 +4,13 @@
  */
 import type { Scenario } from '../../src/scenario/types';
 import { chooseAlgorithm, getAlgorithmPicker } from '../support/algorithmPicker';
-import { LONG, expect, test } from '../support/playwrightFixtures';
+import { FULL, expect, test } from '../support/playwrightFixtures';
 import { ConclavePage } from '../support/conclavePageObject';
 import { createShareLink } from '../support/runMomentShareLinks';
 
 test(
   'finds a scenario by browsing, search and command palette, and shows its name in the header and tab',
-  LONG,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     const { dialog } = conclave;
@@ -49,7 +49,7 @@ test(
   },
 );
 
-test('shortcuts work again after choosing from a dialog or a dropdown', LONG, async ({ page }) => {
+test('shortcuts work again after choosing from a dialog or a dropdown', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   await conclave.button('Scenarios').click();

@@ -9,7 +9,7 @@ import { workloadKinds } from '../../src/workloads/registry';
 import { ConclavePage } from '../support/conclavePageObject';
 import { createShareLink, findFirstMatchingMoment } from '../support/runMomentShareLinks';
 import { serveHtmlPage, serveBuiltApp } from '../support/testServers';
-import { expect, LONG, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 
 /** These tests start two more local servers on other ports. */
 test.use({ tolerated: [/^request left: http:\/\/127\.0\.0\.1:/] });
@@ -43,7 +43,7 @@ async function readEventText(of: FrameLocator | Page): Promise<string> {
 
 test(
   'the embed code shows the run on another site at any width, and links back to the app',
-  LONG,
+  FULL,
   async ({ page, context }) => {
     const site = await serveBuiltApp();
     const conclave = new ConclavePage(page);
@@ -92,7 +92,7 @@ test(
 
 test(
   'the embed URL sets the time range and options, and invalid values show an error',
-  LONG,
+  FULL,
   async ({ page }) => {
     const link = await createShareLink({ v: 2, algorithm: 'raft', nodes: 5, seed: '7' });
     const open = async (fragment: string): Promise<void> => {
@@ -128,7 +128,7 @@ test(
   },
 );
 
-test('every algorithm and workload runs in the embedded view', SLOW, async ({ page }) => {
+test('every algorithm and workload runs in the embedded view', FULL, async ({ page }) => {
   const site = await serveBuiltApp();
   const plain = algorithmRegistry.map(({ id }): Scenario => ({
     v: 2,

@@ -10,7 +10,7 @@ import { promisify } from 'node:util';
 import { algorithm as raft } from '../../src/algorithms/raft/index';
 import { loadAlgorithm } from '../../src/algorithms/registry';
 import { getCurrentVersions } from '../../src/scenario/simulatorVersions';
-import { expect, SLOW, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 import { ConclavePage } from '../support/conclavePageObject';
 import { createShareLink, findFirstMatchingMoment } from '../support/runMomentShareLinks';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
@@ -94,7 +94,7 @@ test('a link whose run diverges shows a warning and stays usable', async ({ page
 
 test(
   'a link from another version reports whether the run was reproduced',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     const { scenario, event, hash } = await findMomentInClusterState('rest', 'raft', 5);
@@ -115,7 +115,7 @@ test(
 
 test(
   'older links and files warn, and a saved file records the versions',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     const scenario = { v: 2, algorithm: 'raft', nodes: 3 } as const;
@@ -151,7 +151,7 @@ test(
 );
 
 for (const algorithm of ['raft', 'bully', 'ring']) {
-  test(`the browser and the CLI compute the same ${algorithm} run`, SLOW, async ({ page }) => {
+  test(`the browser and the CLI compute the same ${algorithm} run`, FULL, async ({ page }) => {
     const scenario = {
       v: 2,
       algorithm,
@@ -288,7 +288,7 @@ test('a run saved as a file opens again from the file', async ({ page }) => {
   expect(conclave.getCommands()).toMatchObject([{ do: 'crash', node: 'leader' }]);
 });
 
-test('node states in the browser match the simulation in Node', SLOW, async ({ page }) => {
+test('node states in the browser match the simulation in Node', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   for (const state of ['election', 'two-leaders'] as const) {
     const { fragment, us, event, scenario } = await findMomentInClusterState(state, 'bully', 5);
@@ -318,7 +318,7 @@ test('node states in the browser match the simulation in Node', SLOW, async ({ p
   }
 });
 
-test('a run too large for a share link survives a reload and Back', SLOW, async ({ page }) => {
+test('a run too large for a share link survives a reload and Back', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   const { fragment } = await findMomentInClusterState('rest', 'raft', 9);
   await conclave.open(fragment);
@@ -352,7 +352,7 @@ test('a run too large for a share link survives a reload and Back', SLOW, async 
 
 test(
   'reads UTF-16, code fences and lenient JSON, and explains an invalid encoding',
-  SLOW,
+  FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
     await conclave.open((await findMomentInClusterState('rest', 'raft', 9)).fragment);

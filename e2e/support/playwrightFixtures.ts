@@ -17,20 +17,11 @@ export const expect = Object.assign(slowly.configure({}), {
     })) satisfies typeof slowly.poll as typeof slowly.poll,
 });
 
-/** Tags a slow test, which only `npm run test:deep` includes. */
-export const SLOW = { tag: '@slow' };
+/** Tags a test that `npm run test:full` runs instead of `npm test`. */
+export const FULL = { tag: '@full' };
 
-/**
- * Tags a test that takes too long for `npm test` and has no quicker equivalent. `test:slice` always
- * runs tests with this tag.
- */
-export const LONG = { tag: '@long' };
-
-/**
- * Returns the `@slow` tag unless `isQuick` is true. Use it to keep only one variant of a
- * parameterized test in the quick suite.
- */
-export const tagSlowUnless = (isQuick: boolean): { readonly tag?: string } => (isQuick ? {} : SLOW);
+/** Keeps one variation of a parameterized test in `npm test`, and tags the others `FULL`. */
+export const tagFullUnless = (isQuick: boolean): { readonly tag?: string } => (isQuick ? {} : FULL);
 
 export interface ConclaveFixtures {
   /**

@@ -19,7 +19,7 @@ export async function runPlaywright(mode, args, options = {}) {
     [resolveTool('playwright/cli.js'), 'test', '-c', 'config/playwright.config.ts', ...args],
     {
       ...options,
-      env: { ...options.env, E2E_DEEP: mode, E2E_PORT: port, E2E_CHROMIUM: browser },
+      env: { ...options.env, E2E_MODE: mode, E2E_PORT: port, E2E_CHROMIUM: browser },
     },
   );
 }

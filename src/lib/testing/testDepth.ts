@@ -10,3 +10,12 @@ export const isFullTestRun = isDeepTestRun || process.env['CONCLAVE_WHOLE'] === 
 export function sampleTestCases<T>(all: readonly T[]): readonly T[] {
   return isFullTestRun ? all : all.filter((_, at) => at % 3 === 0);
 }
+
+/** `npm run test:deep` sets CONCLAVE_SEED to a new number each time. */
+const deepSeed = process.env['CONCLAVE_SEED'];
+
+/** Returns the seeds 1 to `count`, or `deepCount` fresh seeds in `npm run test:deep`. */
+export function listSeeds(count: number, deepCount = count * 5): number[] {
+  const [first, length] = deepSeed === undefined ? [1, count] : [Number(deepSeed), deepCount];
+  return Array.from({ length }, (_, index) => first + index);
+}
