@@ -114,7 +114,13 @@ const createSiteConfig = (): ViteUserConfig => ({
     isolate: false,
     maxWorkers: 2,
     testTimeout: 60_000,
-    tags: [{ name: 'full', description: 'Run by `npm run test:full` instead of `npm test`.' }],
+    tags: [
+      {
+        name: 'full',
+        description: 'Run by `npm run test:full` instead of `npm test`.',
+        timeout: 1_200_000,
+      },
+    ],
     coverage: {
       provider: 'v8',
       include: ['src/**/*.{ts,tsx}'],

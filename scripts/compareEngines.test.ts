@@ -1,4 +1,8 @@
-/** The engine comparison fails, and names the scenario, if a hash differs from the recorded one. */
+/**
+ * The engine comparison fails, and names the scenario, if a hash differs from the recorded one.
+ *
+ * @module-tag full
+ */
 import { execFile } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

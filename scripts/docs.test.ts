@@ -1,4 +1,8 @@
-/** Checks the docs: their commands run, and their links and example files exist. */
+/**
+ * Checks the docs: their commands run, and their links and example files exist.
+ *
+ * @module-tag full
+ */
 import { execFile } from 'node:child_process';
 import { cpSync, existsSync, mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

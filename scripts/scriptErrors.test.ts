@@ -1,6 +1,8 @@
 /**
  * Error handling in the npm scripts: a clear message and an exit code, without a stack trace. `npm test` covers their
  * successful paths by running them.
+ *
+ * @module-tag full
  */
 import { spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
@@ -114,16 +116,6 @@ describe('script errors', () => {
     expect(code).toBe(0);
     expect(output).toContain("unknown option '--prot'. Did you mean '--port'?");
     expect(output).toContain('Usage: npm start -- [--port <n>]');
-  });
-
-  it('test:slice rejects an invalid duration', async () => {
-    for (const minutes of ['0', 'soon']) {
-      const { code, output } = await runScript('scripts/testSlice.mjs', [minutes], {});
-      expect([code, output]).toEqual([
-        1,
-        'The duration must be a positive number of minutes, for example `npm run test:slice -- 8`.',
-      ]);
-    }
   });
 
   it('e2e reports a missing browser', async () => {

@@ -1,23 +1,26 @@
 /**
- * `npm test`: runs all checks except the long ones, including tests in a real browser. Every stage runs even if an
- * earlier one failed, and failed stages print their output. The totals on the last line count tests and stages.
+ * The three test commands. Every stage runs even if an earlier one failed, and failed stages print their output. The
+ * totals on the last line count tests and stages.
+ *
+ * - `npm test`: the static checks, and the tests without the tag `full`.
+ * - `npm run test:full`: the tests with that tag, the package, the JavaScript engines and fuzzing, with fixed seeds.
+ * - `npm run test:deep [-- NAME...]`: the tests of both, with more seeds and fresh ones. A name selects a stage, or
+ *   else the unit test files whose path contains it.
  */
 import './lib/checkNodeVersion.mjs';
-import { readFileSync, rmSync } from 'node:fs';
+import { randomInt } from 'node:crypto';
 import { join } from 'node:path';
 
-const { ROOT, runNode, resolveTool } = await import('./lib/project.mjs');
-const { LONG_TESTS } = await import('./lib/longTests.mjs');
-const { ensureParallel } = await import('./lib/gnuParallel.mjs');
+const { ROOT, resolveTool } = await import('./lib/project.mjs');
+const { WORKLOADS, createFuzzStage } = await import('./lib/fuzzStage.mjs');
 const { runBrowserTests } = await import('./lib/playwright.mjs');
 const { runStages, createNodeStage } = await import('./lib/testStages.mjs');
+const { runUnitTests } = await import('./lib/vitest.mjs');
 
-/** @typedef {import('./lib/testStages.mjs').Outcome} Outcome */
-
-const UNIT_RESULTS = join(ROOT, 'test-results/unit.json');
+/** @typedef {import('./lib/testStages.mjs').Stage} Stage */
 
 /** Static checks are independent of each other, so they run in two parallel lanes. */
-const staticChecks = [
+const STATIC_CHECKS = [
   [
     createNodeStage('format', resolveTool('oxfmt/bin/oxfmt'), '--check'),
     createNodeStage('lint', resolveTool('oxlint/bin/oxlint'), '-c', 'config/oxlint.config.js'),
@@ -34,45 +37,68 @@ const staticChecks = [
   ],
 ];
 
-/** These stages run in sequence, because each uses both cores. */
-const tests = [
-  { name: 'unit tests', run: runUnitTests },
-  createNodeStage('build', resolveTool('vite/bin/vite.js'), 'build', '--logLevel', 'warn'),
-  createNodeStage('bundle size', join(ROOT, 'scripts/checkBundleSize.mjs')),
-  { name: 'browser tests', run: () => runBrowserTests('quick') },
-];
-
-/** @returns {Promise<Outcome>} */
-async function runUnitTests() {
-  await ensureParallel();
-  rmSync(UNIT_RESULTS, { force: true });
-  const result = await runNode([
-    resolveTool('vitest/vitest.mjs'),
-    'run',
-    '--allowOnly=false',
-    '--reporter=dot',
-    '--reporter=json',
-    `--outputFile.json=${UNIT_RESULTS}`,
-    ...LONG_TESTS.map((file) => `--exclude=${file}`),
-  ]);
-  const report = readJson(UNIT_RESULTS);
-  if (!report) return { ...result, code: result.code || 1 };
-  const skipped = report.numPendingTests + report.numTodoTests;
-  const counts = { passed: report.numPassedTests, failed: report.numFailedTests, skipped };
-  return { ...result, counts };
+/** @returns {Stage[]} */
+function listQuickStages() {
+  return [
+    { name: 'unit', run: () => runUnitTests('quick') },
+    createNodeStage('build', resolveTool('vite/bin/vite.js'), 'build', '--logLevel', 'warn'),
+    createNodeStage('bundle size', join(ROOT, 'scripts/checkBundleSize.mjs')),
+    { name: 'browser', run: () => runBrowserTests('quick') },
+  ];
 }
 
-/** @param {string} file */
-function readJson(file) {
-  try {
-    return JSON.parse(readFileSync(file, 'utf8'));
-  } catch {
-    return null;
-  }
+/**
+ * @param {import('./lib/testStages.mjs').TestSet} set
+ * @param {{ firstSeed: number, runs: number, workloadRuns: number }} fuzzing trials per algorithm
+ * @returns {Stage[]}
+ */
+function listLongStages(set, { firstSeed, runs, workloadRuns }) {
+  return [
+    { ...createNodeStage('engines', join(ROOT, 'scripts/compareEngines.mjs')), showsOutput: true },
+    createNodeStage('package', join(ROOT, 'scripts/testPackage.mjs')),
+    { name: 'unit', run: () => runUnitTests(set) },
+    { name: 'browser', run: () => runBrowserTests(set) },
+    ...WORKLOADS.map((workload) => createFuzzStage({ firstSeed, runs: workloadRuns, workload })),
+    createFuzzStage({ firstSeed, runs }),
+  ];
 }
 
-const staticCounts = await runStages(staticChecks);
-const testCounts = await runStages([tests]);
-const failed = staticCounts.failed + testCounts.failed;
-console.log(`\n${staticCounts.passed + testCounts.passed} passed, ${failed} failed`);
-process.exitCode = failed === 0 ? 0 : 1;
+/**
+ * @param {string[]} names of stages or unit test files; none selects all stages
+ * @returns {Stage[]}
+ */
+function listDeepStages(names) {
+  // Above the seeds that CI uses, and below the largest seed that `check` accepts.
+  const seed = (process.env['CONCLAVE_SEED'] ??= String(randomInt(1_000_000, 900_000_000)));
+  console.log(`Seeds start at ${seed}. To repeat this run, set CONCLAVE_SEED=${seed}.`);
+  const stages = listLongStages('all', { firstSeed: Number(seed), runs: 2000, workloadRuns: 30 });
+  if (names.length === 0) return stages;
+  return names.map(
+    (name) =>
+      stages.find((stage) => stage.name === name) ?? {
+        name,
+        run: () => runUnitTests('all', [name]),
+      },
+  );
+}
+
+/**
+ * Rounds run in sequence, and the lanes of a round in parallel. A test stage uses both cores, so it has no other lane.
+ * @param {string[]} args
+ * @returns {Stage[][][]}
+ */
+function listRounds([command, ...names]) {
+  if (command === '--deep') return [[listDeepStages(names)]];
+  if (command === '--full')
+    return [[listLongStages('full', { firstSeed: 1, runs: 48, workloadRuns: 3 })]];
+  return [STATIC_CHECKS, [listQuickStages()]];
+}
+
+const total = { passed: 0, failed: 0 };
+for (const round of listRounds(process.argv.slice(2))) {
+  const { passed, failed } = await runStages(round);
+  total.passed += passed;
+  total.failed += failed;
+}
+console.log(`\n${total.passed} passed, ${total.failed} failed`);
+process.exitCode = total.failed === 0 ? 0 : 1;

@@ -1,4 +1,8 @@
-/** Runs `conclave test` as a process, because its worker threads start from the built CLI. */
+/**
+ * Runs `conclave test` as a process, because its worker threads start from the built CLI.
+ *
+ * @module-tag full
+ */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';

@@ -24,16 +24,19 @@ export async function runPlaywright(mode, args, options = {}) {
   );
 }
 
+const SET_ARGS = { quick: ['--grep-invert=@full'], full: ['--grep=@full'], all: [] };
+
 /**
  * Runs one set of browser tests. A test that passes only on its retry is listed in `warnings`.
- * @param {string} set `quick`, `long`, `slow`, `matrix` or `left`: see playwright.config.ts
- * @param {string[]} args passed on to Playwright
+ * @param {import('./testStages.mjs').TestSet} set
  * @returns {Promise<import('./testStages.mjs').Outcome>}
  */
-export async function runBrowserTests(set, args = []) {
+export async function runBrowserTests(set) {
   const report = join(ROOT, `test-results/page-${set}.json`);
   rmSync(report, { force: true });
-  const result = await runPlaywright(set, args);
+  const result = await runPlaywright('tests', SET_ARGS[set], {
+    env: { PLAYWRIGHT_JSON_OUTPUT_FILE: report },
+  });
   const tests = readTestReport(report);
   if (tests === null) return { ...result, code: result.code || 1 };
   const select = (/** @type {string[]} */ ...statuses) =>
@@ -76,7 +79,7 @@ export async function runPlaywrightScript(mode) {
  * @param {string} file
  * @returns {BrowserTest[] | null}
  */
-export function readTestReport(file) {
+function readTestReport(file) {
   try {
     return JSON.parse(readFileSync(file, 'utf8')).suites.flatMap((/** @type {any} */ suite) =>
       flattenSuite(suite, []),

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { ROOT, runNode } from './project.mjs';
 
 /**
+ * @typedef {'quick' | 'full' | 'all'} TestSet the tests without the tag `full`, those with it, or both
  * @typedef {{ passed: number, failed: number, skipped: number }} Counts
  * @typedef {{ code: number, output: string, counts?: Counts, warnings?: string[] }} Outcome `warnings`: printed even
  *   if the stage passed

@@ -1,10 +1,11 @@
 /**
  * Conformance tests for rules: every documented rule is applied in some run, and its conditions all
  * hold exactly when it is applied.
+ *
+ * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
 import type { RuleCondition, RuleConditionTable, Step } from '../engine/protocol';
-import { sampleTestCases } from '../lib/testing/testDepth';
 import { doesRuleApply } from '../sdk/ruleConditionHelpers';
 import { isRequiredToHaveAllDocsAndTests } from './testing/completeAlgorithms';
 import type { VariantUnderTest } from './testing/conformanceRuns';
@@ -87,41 +88,42 @@ function measureRuleCoverage(variant: VariantUnderTest): RuleCoverage {
   return { applied, tally, wrong };
 }
 
-describe.each(
-  sampleTestCases(allAlgorithmVariants).map((variant) => [variant.name, variant] as const),
-)('%s', (_, variant) => {
-  const { whole: baseAlgorithm, algorithm, guards } = variant;
-  let coverage: RuleCoverage | null = null;
-  const getCoverage = (): RuleCoverage => (coverage ??= measureRuleCoverage(variant));
+describe.each(allAlgorithmVariants.map((variant) => [variant.name, variant] as const))(
+  '%s',
+  (_, variant) => {
+    const { whole: baseAlgorithm, algorithm, guards } = variant;
+    let coverage: RuleCoverage | null = null;
+    const getCoverage = (): RuleCoverage => (coverage ??= measureRuleCoverage(variant));
 
-  it('applies every documented rule in some run, and no undocumented rule', () => {
-    const { applied } = getCoverage();
-    const written = algorithm.rules.map((rule) => rule.id);
-    expect(new Set(written).size).toBe(written.length);
-    for (const id of applied)
-      expect(written, `rule ${id} is applied but not documented`).toContain(id);
-    for (const id of written) expect([...applied], `rule ${id} is never applied`).toContain(id);
-  }, 60_000);
+    it('applies every documented rule in some run, and no undocumented rule', () => {
+      const { applied } = getCoverage();
+      const written = algorithm.rules.map((rule) => rule.id);
+      expect(new Set(written).size).toBe(written.length);
+      for (const id of applied)
+        expect(written, `rule ${id} is applied but not documented`).toContain(id);
+      for (const id of written) expect([...applied], `rule ${id} is never applied`).toContain(id);
+    }, 60_000);
 
-  it('has conditions for every rule, which all hold exactly when the rule is applied', () => {
-    // Include the rules of every variant that defines its own.
-    const all = [baseAlgorithm, algorithm, ...Object.values(baseAlgorithm.variants ?? {})];
-    const ids = new Set(all.flatMap(({ rules = [] }) => rules.map(({ id }) => id)));
-    expect(Object.keys(guards).sort()).toEqual([...ids].sort());
-    const { tally, wrong } = getCoverage();
-    if (wrong !== null) throw wrong;
-    const asked = Object.entries(guards);
-    const see = (step: Step): void => assertGuardsMatchStep(asked, step, tally);
-    const slow = { disk: { loUs: 0, hiUs: 4000 } };
-    for (const seed of ['g1', 'g2', 'g3'])
-      runToCompletion(createFaultyRunSpec(variant, 5, seed, slow), see);
-    runToCompletion(createFaultyRunSpec(variant, 1, 'g1', slow), see);
-    expect(tally.steps).toBeGreaterThan(isRequiredToHaveAllDocsAndTests(algorithm.id) ? 1500 : 0);
-    for (const { id } of algorithm.rules)
-      expect([...tally.held], `${id} never holds`).toContain(id);
-    if (!isRequiredToHaveAllDocsAndTests(algorithm.id)) return;
-    // Conditions that are always true explain nothing, so require that many rules also had a false
-    // condition at some point.
-    expect(tally.failed.size).toBeGreaterThan(tally.held.size / 3);
-  }, 60_000);
-});
+    it('has conditions for every rule, which all hold exactly when the rule is applied', () => {
+      // Include the rules of every variant that defines its own.
+      const all = [baseAlgorithm, algorithm, ...Object.values(baseAlgorithm.variants ?? {})];
+      const ids = new Set(all.flatMap(({ rules = [] }) => rules.map(({ id }) => id)));
+      expect(Object.keys(guards).sort()).toEqual([...ids].sort());
+      const { tally, wrong } = getCoverage();
+      if (wrong !== null) throw wrong;
+      const asked = Object.entries(guards);
+      const see = (step: Step): void => assertGuardsMatchStep(asked, step, tally);
+      const slow = { disk: { loUs: 0, hiUs: 4000 } };
+      for (const seed of ['g1', 'g2', 'g3'])
+        runToCompletion(createFaultyRunSpec(variant, 5, seed, slow), see);
+      runToCompletion(createFaultyRunSpec(variant, 1, 'g1', slow), see);
+      expect(tally.steps).toBeGreaterThan(isRequiredToHaveAllDocsAndTests(algorithm.id) ? 1500 : 0);
+      for (const { id } of algorithm.rules)
+        expect([...tally.held], `${id} never holds`).toContain(id);
+      if (!isRequiredToHaveAllDocsAndTests(algorithm.id)) return;
+      // Conditions that are always true explain nothing, so require that many rules also had a false
+      // condition at some point.
+      expect(tally.failed.size).toBeGreaterThan(tally.held.size / 3);
+    }, 60_000);
+  },
+);

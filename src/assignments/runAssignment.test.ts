@@ -1,6 +1,8 @@
 /**
- * Tests that the built-in assignments accept correct solutions and catch planted bugs. CI runs a fixed sample, and
- * CONCLAVE_DEEP=1 (`npm run test:deep`) runs every program in full.
+ * Tests that the built-in assignments accept correct solutions and catch planted bugs. A correct solution gets fewer seeds
+ * than a student's, except in a deep run.
+ *
+ * @module-tag full
  */
 import { expect, it } from 'vitest';
 import { PROGRAM_EXAMPLES } from '../programs/examples';
@@ -9,14 +11,10 @@ import { findAssignment } from './assignmentCatalog';
 import { runAssignment, runAssignmentTest } from './runAssignment';
 import { CORRECT_SOLUTIONS, FIRST_ATTEMPTS, PLANTED_BUGS } from './testing/sampleSolutions';
 import type { Assignment, TestResult } from './types';
+import { isDeepTestRun } from '../lib/testing/testDepth';
 
-const TIMEOUT_MS = 120_000;
-const IS_DEEP = process.env['CONCLAVE_DEEP'] === '1';
 const IDLE_PROGRAM =
   'export default { init: () => ({ leader: null }), onStart() {}, onMessage: {} };';
-
-const sample = <T>(all: readonly T[], stride: number): readonly T[] =>
-  all.filter((_, index) => IS_DEEP || index % stride === 0);
 
 function runTest(id: string, name: string, program: string): Promise<TestResult> {
   const assignment = findAssignment(id) as Assignment;
@@ -24,23 +22,19 @@ function runTest(id: string, name: string, program: string): Promise<TestResult>
   return runAssignmentTest({ assignment, program, test });
 }
 
-it.each(sample(CORRECT_SOLUTIONS, 4))(
-  '%s accepts %s',
-  async (id, _name, program) => {
-    const assignment = findAssignment(id) as Assignment;
-    const shortened = assignment.tests.map((test) =>
-      'search' in test ? { ...test, search: { runs: 12 } } : { ...test, seeds: 1 },
-    );
-    const report = await runAssignment(
-      IS_DEEP ? assignment : { ...assignment, tests: shortened },
-      program,
-    );
-    expect(report.tests.filter(({ passed }) => !passed)).toEqual([]);
-  },
-  TIMEOUT_MS,
-);
+it.each(CORRECT_SOLUTIONS)('%s accepts %s', async (id, _name, program) => {
+  const assignment = findAssignment(id) as Assignment;
+  const shortened = assignment.tests.map((test) =>
+    'search' in test ? { ...test, search: { runs: 12 } } : { ...test, seeds: 1 },
+  );
+  const report = await runAssignment(
+    isDeepTestRun ? assignment : { ...assignment, tests: shortened },
+    program,
+  );
+  expect(report.tests.filter(({ passed }) => !passed)).toEqual([]);
+});
 
-it.each([...sample(PLANTED_BUGS, 5), ...FIRST_ATTEMPTS])(
+it.each([...PLANTED_BUGS, ...FIRST_ATTEMPTS])(
   '%s catches: %s',
   async (id, _name, test, text, program) => {
     expect(await runTest(id, test, program)).toMatchObject({
@@ -50,7 +44,6 @@ it.each([...sample(PLANTED_BUGS, 5), ...FIRST_ATTEMPTS])(
       programError: null,
     });
   },
-  TIMEOUT_MS,
 );
 
 it('accepts a leader that sends heartbeats and then waits for a redundant disk write', async () => {
@@ -67,33 +60,25 @@ it('accepts a leader that sends heartbeats and then waits for a redundant disk w
   expect(await runAssignmentTest({ assignment, program, test: 0 })).toMatchObject({ passed: true });
 });
 
-it(
-  'gives the same failure every time, with a shrunk scenario that replays it',
-  async () => {
-    const program = PROGRAM_EXAMPLES['raft-election'].replace(', votedFor: state.votedFor }', ' }');
-    const result = await runTest('raft-election', 'Votes survive a restart', program);
-    expect(await runTest('raft-election', 'Votes survive a restart', program)).toEqual(result);
-    if (result.passed || result.scenario === null)
-      throw new Error('Expected a failure with a scenario');
-    expect(result.scenario.commands?.length).toBeLessThanOrEqual(4);
-    const { facts } = await runProgram(program, result.scenario);
-    const wins = facts.filter((fact) => fact.fact === 'belief' && fact.leader === fact.node);
-    expect(wins[1]).toMatchObject({ event: result.event, attempt: 1 });
-  },
-  TIMEOUT_MS,
-);
+it('gives the same failure every time, with a shrunk scenario that replays it', async () => {
+  const program = PROGRAM_EXAMPLES['raft-election'].replace(', votedFor: state.votedFor }', ' }');
+  const result = await runTest('raft-election', 'Votes survive a restart', program);
+  expect(await runTest('raft-election', 'Votes survive a restart', program)).toEqual(result);
+  if (result.passed || result.scenario === null)
+    throw new Error('Expected a failure with a scenario');
+  expect(result.scenario.commands?.length).toBeLessThanOrEqual(4);
+  const { facts } = await runProgram(program, result.scenario);
+  const wins = facts.filter((fact) => fact.fact === 'belief' && fact.leader === fact.node);
+  expect(wins[1]).toMatchObject({ event: result.event, attempt: 1 });
+});
 
-it(
-  'passes no test of the echo election with the starter, or with a program that does nothing',
-  async () => {
-    const assignment = findAssignment('echo-election') as Assignment;
-    for (const program of [IDLE_PROGRAM, assignment.starter]) {
-      const { tests } = await runAssignment(assignment, program);
-      expect(tests.filter((test) => test.passed || test.programError !== null)).toEqual([]);
-    }
-  },
-  TIMEOUT_MS,
-);
+it('passes no test of the echo election with the starter, or with a program that does nothing', async () => {
+  const assignment = findAssignment('echo-election') as Assignment;
+  for (const program of [IDLE_PROGRAM, assignment.starter]) {
+    const { tests } = await runAssignment(assignment, program);
+    expect(tests.filter((test) => test.passed || test.programError !== null)).toEqual([]);
+  }
+});
 
 it('expects one leader in each part of a graph that a crash has disconnected', async () => {
   const assignment: Assignment = {
@@ -114,18 +99,14 @@ it('opens a missed deadline at the deadline', async () => {
   });
 });
 
-it(
-  'reports errors in a program as failed tests, with their lines',
-  async () => {
-    const program = PROGRAM_EXAMPLES.bully.replace("node.send(from, 'OK');", 'state.a.b = 1;');
-    expect(await runTest('bully', 'Initial election', program)).toMatchObject({
-      programError: { kind: 'exception', line: 25, handler: 'onMessage.ELECTION' },
-      link: expect.stringMatching(/^#s=/),
-    });
-    expect(await runTest('bully', 'Initial election', '\nexport default {{')).toMatchObject({
-      programError: { kind: 'syntax', line: 2 },
-      scenario: null,
-    });
-  },
-  TIMEOUT_MS,
-);
+it('reports errors in a program as failed tests, with their lines', async () => {
+  const program = PROGRAM_EXAMPLES.bully.replace("node.send(from, 'OK');", 'state.a.b = 1;');
+  expect(await runTest('bully', 'Initial election', program)).toMatchObject({
+    programError: { kind: 'exception', line: 25, handler: 'onMessage.ELECTION' },
+    link: expect.stringMatching(/^#s=/),
+  });
+  expect(await runTest('bully', 'Initial election', '\nexport default {{')).toMatchObject({
+    programError: { kind: 'syntax', line: 2 },
+    scenario: null,
+  });
+});

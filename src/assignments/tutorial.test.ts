@@ -1,4 +1,8 @@
-/** Follows docs/writing-an-algorithm.md: puts its code into the starters, and checks the results that it promises. */
+/**
+ * Follows docs/writing-an-algorithm.md: puts its code into the starters, and checks the results that it promises.
+ *
+ * @module-tag full
+ */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { PROGRAM_EXAMPLES } from '../programs/examples';

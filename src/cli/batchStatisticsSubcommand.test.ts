@@ -1,6 +1,8 @@
 /**
  * Tests the `lab` subcommand. Each row must be reproducible with `run --seed`, and the report must
  * be byte-identical across thread counts and shards.
+ *
+ * @module-tag full
  */
 import { execFile } from 'node:child_process';
 import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

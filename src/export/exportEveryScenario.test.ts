@@ -1,4 +1,8 @@
-/** Runs every library scenario through every subcommand that takes a scenario, and every format that the CLI exports. */
+/**
+ * Runs every library scenario through every subcommand that takes a scenario, and every format that the CLI exports.
+ *
+ * @module-tag full
+ */
 import { DomUtils, parseDocument } from 'htmlparser2';
 import mermaid from 'mermaid';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';

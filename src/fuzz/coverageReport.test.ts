@@ -1,6 +1,6 @@
 /**
  * Every coverage goal must be reached, and every fault experiment must show its effect only with
- * the fault. Uses 50 seeds in `npm run test:slice` and 500 in `npm run test:deep`. Each failing
+ * the fault. Each failing
  * verdict is also provoked, to show that the checks can fail.
  */
 import { beforeAll, describe, expect, it } from 'vitest';
@@ -12,7 +12,7 @@ import type { FaultExperiment, CoverageReportRow } from './coverage/types';
 import { measureFuzzCoverageGoals } from './measureCoverage';
 import { MIN_COVERAGE_SEEDS, buildCoverageReport } from './coverageReport';
 import { getFaultExperiments, runFaultExperiment } from './runFaultExperiment';
-import { isDeepTestRun, isFullTestRun } from '../lib/testing/testDepth';
+import { isDeepTestRun } from '../lib/testing/testDepth';
 
 const SEEDS = isDeepTestRun ? 500 : MIN_COVERAGE_SEEDS;
 const known = new Map<string, { algorithm: Algorithm; properties: readonly Property[] }>();
@@ -36,12 +36,9 @@ beforeAll(async () => {
 });
 
 describe('coverage report', () => {
-  // Full test runs check Raft, which has the most fault experiments. The other algorithms are just
-  // as slow to check, so only the deep tests include them.
-  it.each(
-    isDeepTestRun ? ['raft', 'bully', 'ring', 'zookeeper-fle'] : isFullTestRun ? ['raft'] : [],
-  )(
+  it.each(['raft', 'bully', 'ring', 'zookeeper-fle'])(
     'passes every coverage goal and fault experiment of %s',
+    { tags: ['full'] },
     (id) => {
       const { algorithm, properties } = getLoaded(id);
       const streamed: CoverageReportRow[] = [];
@@ -51,7 +48,6 @@ describe('coverage report', () => {
         SEEDS,
         (row) => void streamed.push(row),
       );
-      if (isDeepTestRun) process.stdout.write(`${report.rows.map(formatRow).join('\n')}\n`);
       expect(report.rows.filter(({ verdict }) => verdict !== 'ok').map(formatRow)).toEqual([]);
       expect(report.ok).toBe(true);
       expect(streamed).toEqual(report.rows);
@@ -61,7 +57,6 @@ describe('coverage report', () => {
       const split = report.rows.find((row) => id === 'raft' && row.id === 'two-leaders');
       if (split !== undefined) expect(split.with).toBeGreaterThanOrEqual(0.3 * SEEDS);
     },
-    isDeepTestRun ? 900_000 : 60_000,
   );
 
   const getFirstExperiment = (id: string): FaultExperiment => {

@@ -1,6 +1,8 @@
 /**
  * Generated trials must be valid, fit in a share link, be deterministic and replay in a session.
  * Each fault class must generate its own commands and no others.
+ *
+ * @module-tag full
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { bullyLayer } from '../algorithms/bully/protocol/handlerTable';

@@ -1,6 +1,8 @@
 /**
  * Runs a few fuzz trials of every algorithm, checking safety and liveness. `npm run test:deep` runs
  * 2,000 trials and also requires full coverage. Add any failing run to the regression list.
+ *
+ * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
 import { loadAlgorithm, algorithmRegistry } from '../algorithms/registry';
@@ -20,7 +22,6 @@ import {
 import { alignTrialToTimeGrid } from './testing/alignFaultsToTimeGrid';
 import { FAILED_SEEDS, REGRESSION_LINKS } from './testing/knownRegressionCases';
 import { runFuzzTrial } from './runTrial';
-import { sampleTestCases } from '../lib/testing/testDepth';
 
 const RUNS = 3;
 const GRID_RUNS = 4;
@@ -48,21 +49,17 @@ describe.each(algorithmRegistry.map(({ id }) => id))('fuzzing %s', (id) => {
 describe.each(algorithmRegistry.map(({ id }) => id))(
   'trials of %s with faults aligned to a time grid',
   (id) => {
-    it.each(sampleTestCases([60, 5, 250]))(
-      'pass with a grid of %d ms',
-      { timeout: 60_000 },
-      async (gridMs) => {
-        const algorithm = await requireAlgorithm(id);
-        const properties = await loadProperties(id);
-        const found: string[] = [];
-        for (let seed = 1; seed <= GRID_RUNS; seed++) {
-          const trial = alignTrialToTimeGrid(generateFuzzTrial(algorithm, `grid ${seed}`), gridMs);
-          const { verdict, why } = runFuzzTrial(trial, algorithm, properties);
-          if (verdict !== 'fine') found.push(`${seed} ${verdict} ${why}`);
-        }
-        expect(found).toEqual([]);
-      },
-    );
+    it.each([60, 5, 250])('pass with a grid of %d ms', { timeout: 60_000 }, async (gridMs) => {
+      const algorithm = await requireAlgorithm(id);
+      const properties = await loadProperties(id);
+      const found: string[] = [];
+      for (let seed = 1; seed <= GRID_RUNS; seed++) {
+        const trial = alignTrialToTimeGrid(generateFuzzTrial(algorithm, `grid ${seed}`), gridMs);
+        const { verdict, why } = runFuzzTrial(trial, algorithm, properties);
+        if (verdict !== 'fine') found.push(`${seed} ${verdict} ${why}`);
+      }
+      expect(found).toEqual([]);
+    });
   },
 );
 

@@ -2,7 +2,6 @@
 import { describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../algorithms/registry';
 import type { Algorithm } from '../engine/protocol';
-import { isFullTestRun } from '../lib/testing/testDepth';
 import { buildRunSpec } from '../scenario/buildRunSpec';
 import { applyConvention } from '../scenario/exercise/conventions';
 import { findExerciseDefinition, listExerciseAlgorithms } from '../scenario/exercise/definitions';
@@ -11,7 +10,7 @@ import { BATCH_JOB_HANDLERS } from './batchJobHandlers';
 import type { FormulaJob } from './formulaSweep';
 import { listPlottedFormulas, planFormulaSweep, runFormulaSweep } from './formulaSweep';
 
-const NODE_COUNTS = isFullTestRun ? [2, 3, 4, 7, 8, 16] : [2, 3, 9];
+const NODE_COUNTS = [2, 3, 4, 7, 8, 9, 16];
 
 const createScenario = (algorithm: string, more: Partial<Scenario> = {}): Scenario => ({
   v: 2,
@@ -41,7 +40,7 @@ const CASES = listExerciseAlgorithms()
   )
   .filter((scenario) => listPlottedFormulas(scenario).length > 0);
 
-describe('a sweep against the formulas', () => {
+describe('a sweep against the formulas', { tags: ['full'] }, () => {
   it.each(CASES)('agrees for $algorithm $params $counting', async (scenario) => {
     const series = await sweep(scenario, NODE_COUNTS);
     expect(series).toHaveLength(listPlottedFormulas(scenario).length);

@@ -1,6 +1,8 @@
 /**
  * Checks every built-in lesson: each scene starts and ends, exactly one answer is correct, and each
  * task is solvable but not without an action. Also checks that a broken condition is detected.
+ *
+ * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
 import { decodeShareLink, encodeShareLink, validateDecodedLink } from '../scenario/shareLink';

@@ -2,6 +2,8 @@
  * Verifies every caption of many random runs with faults against an independent record: names,
  * terms, counts, timeouts, leaders and who has heard from whom. Covers half of the algorithms, and
  * a second test file covers the rest.
+ *
+ * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../algorithms/bully/index';
@@ -13,7 +15,6 @@ import type { Command } from '../scenario/types';
 import {
   defineCaptionAccuracyTests,
   defineCaptionAccuracyTest,
-  createCaptionTestSeeds,
   verifyCaptionsOfRandomRuns,
 } from './testing/captionAccuracySuite';
 import { verifyCaptionClaims } from './testing/captionClaimHelpers';
@@ -98,7 +99,7 @@ describe('the caption verifier', () => {
     expect(other.length).toBeGreaterThan(5);
     // Start at the 34th seed. It is the first with a stale leader that has not yet been notified,
     // which is rare.
-    const runs = [...createCaptionTestSeeds(60).slice(33), ...createCaptionTestSeeds(33)];
+    const runs = Array.from({ length: 60 }, (_, index) => `words-${((index + 33) % 60) + 1}`);
     const blamePartition: CaptionTransform = (_sentence, text) =>
       text.replace('yet.', 'because of the partition.');
     const isFound = runs.some(

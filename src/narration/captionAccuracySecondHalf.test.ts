@@ -1,6 +1,8 @@
 /**
  * Runs the caption accuracy tests for the other half of the algorithms, so that two threads share
  * the work.
+ *
+ * @module-tag full
  */
 import { describe } from 'vitest';
 import { algorithmRegistry } from '../algorithms/registry';

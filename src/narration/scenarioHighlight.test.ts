@@ -1,9 +1,10 @@
 /**
  * Tests the event that each library scenario is meant to demonstrate. The event must happen, get a
  * caption that matches the cluster's state, and be a stop when navigating between key events.
+ *
+ * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
-import { sampleTestCases } from '../lib/testing/testDepth';
 import { loadProperties } from '../properties/registry';
 import { algorithmRegistry } from '../algorithms/registry';
 import { isRequiredToHaveAllDocsAndTests } from '../algorithms/testing/completeAlgorithms';
@@ -225,7 +226,7 @@ describe('highlights of library scenarios', () => {
     expect(new Set(highlightIds)).toEqual(new Set(ids));
   });
 
-  it.each(sampleTestCases(all).map(({ id }) => id))('%s', async (id) => {
+  it.each(all.map(({ id }) => id))('%s', async (id) => {
     const session = await openScenario(id);
     const event = playToHighlight(session);
     expect(event).toBeGreaterThanOrEqual(0);

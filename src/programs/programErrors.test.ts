@@ -1,4 +1,8 @@
-/** Each kind of bad program gives a structured error at its line. */
+/**
+ * Each kind of bad program gives a structured error at its line.
+ *
+ * @module-tag full
+ */
 import { describe, expect, it } from 'vitest';
 import { buildRunSummary, getSummaryExitCode } from '../session/runSummary';
 import { findProgramError, runProgram, withOnStart } from './testing/runProgram';

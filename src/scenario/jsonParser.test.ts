@@ -2,9 +2,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseJsonText } from './jsonParser';
-import { getPropertyTestRuns, getPropertyTestTimeoutMs } from './testing/arbitraryScenarios';
+import { getPropertyTestTimeoutMs } from './testing/arbitraryScenarios';
+import { chooseRuns } from '../lib/testing/testDepth';
 
-const RUNS = { seed: 3, numRuns: getPropertyTestRuns(1000), markInterruptAsFailure: true };
+const RUNS = { ...chooseRuns(3, 1000, 100_000), markInterruptAsFailure: true };
 
 function parses(text: string): boolean {
   try {

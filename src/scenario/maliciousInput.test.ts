@@ -2,6 +2,8 @@
  * Fuzzes the loader with 18 classes of malicious input (a sample by default, 100,000 inputs in the
  * deep tests). Each input must yield either a valid, runnable scenario or problems of at most 300
  * characters, without throwing or polluting a prototype.
+ *
+ * @module-tag full
  */
 import fc from 'fast-check';
 import { afterEach, describe, expect, it } from 'vitest';
@@ -14,10 +16,11 @@ import { decodeShareLink, validateDecodedLink } from './shareLink';
 import { validateScenario } from './validateScenario';
 import type { MaliciousInput } from './testing/maliciousInputs';
 import { MALICIOUS_INPUT_CLASSES, createDeflateBomb } from './testing/maliciousInputs';
-import { getPropertyTestRuns, getPropertyTestTimeoutMs } from './testing/arbitraryScenarios';
+import { getPropertyTestTimeoutMs } from './testing/arbitraryScenarios';
 import { fullStubAlgorithm } from './testing/stubAlgorithms';
+import { chooseRuns } from '../lib/testing/testDepth';
 
-const INPUTS = getPropertyTestRuns(1_000);
+const { seed, numRuns: INPUTS } = chooseRuns(100, 1000, 100_000);
 const PER_CLASS = Math.ceil(INPUTS / MALICIOUS_INPUT_CLASSES.length);
 
 const prototypeKeys = Reflect.ownKeys(Object.prototype);
@@ -70,7 +73,7 @@ describe(
           if (one.refused) expect(result.ok).toBe(false);
           checkResult(result);
         }),
-        { seed: 100 + one.index, numRuns: PER_CLASS, markInterruptAsFailure: true },
+        { seed: seed + one.index, numRuns: PER_CLASS, markInterruptAsFailure: true },
       );
     });
 

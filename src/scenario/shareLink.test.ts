@@ -12,16 +12,13 @@ import {
   encodeShareLink,
   validateDecodedLink,
 } from './shareLink';
-import {
-  arbitraryLinkContent,
-  getPropertyTestRuns,
-  getPropertyTestTimeoutMs,
-} from './testing/arbitraryScenarios';
+import { arbitraryLinkContent, getPropertyTestTimeoutMs } from './testing/arbitraryScenarios';
 import { fullStubAlgorithm } from './testing/stubAlgorithms';
+import { chooseRuns } from '../lib/testing/testDepth';
 
 const KNOWN = ['toy', 'bare'];
 /** A small sample by default. The deep tests run 100,000 cases. */
-const RUNS = { seed: 2, numRuns: getPropertyTestRuns(200), markInterruptAsFailure: true };
+const RUNS = { ...chooseRuns(2, 200, 100_000), markInterruptAsFailure: true };
 
 /** Encodes arbitrary data as a link, bypassing validation. */
 function createRawLink(text: string | Uint8Array): string {

@@ -9,12 +9,9 @@ import type { Problem, Scenario } from './types';
 import { loadAlgorithm } from '../algorithms/registry';
 import { loadAlgorithmWithWorkload } from './loadWorkload';
 import { parseAlgorithmId, validateScenario } from './validateScenario';
-import {
-  arbitraryLinkContent,
-  getPropertyTestRuns,
-  getPropertyTestTimeoutMs,
-} from './testing/arbitraryScenarios';
+import { arbitraryLinkContent, getPropertyTestTimeoutMs } from './testing/arbitraryScenarios';
 import { minimalStubAlgorithm, fullStubAlgorithm } from './testing/stubAlgorithms';
+import { chooseRuns } from '../lib/testing/testDepth';
 
 const SMALL = { v: 2, algorithm: 'toy', nodes: 3 };
 
@@ -36,10 +33,9 @@ function validateOrThrow(document: unknown): Scenario {
 const network = (fields: object) => ({ ...SMALL, network: fields });
 const params = (fields: object) => ({ ...SMALL, params: fields });
 
-/** Number of random scenarios: a small sample by default, 100,000 in the deep tests. */
-const RUNS = getPropertyTestRuns(150);
+const RUNS = chooseRuns(5, 150, 100_000);
 
-describe('valid scenarios', { timeout: getPropertyTestTimeoutMs(RUNS) }, () => {
+describe('valid scenarios', { timeout: getPropertyTestTimeoutMs(RUNS.numRuns) }, () => {
   it('accepts a minimal scenario', () => {
     expect(validateOrThrow(SMALL)).toStrictEqual(SMALL);
   });
@@ -52,7 +48,7 @@ describe('valid scenarios', { timeout: getPropertyTestTimeoutMs(RUNS) }, () => {
           value: scenario,
         });
       }),
-      { seed: 5, numRuns: RUNS, markInterruptAsFailure: true },
+      { ...RUNS, markInterruptAsFailure: true },
     );
   });
 

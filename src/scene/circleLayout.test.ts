@@ -1,6 +1,8 @@
 /**
  * Tests the circle layout across stage sizes and node counts: no label is covered, clipped or too
  * small, every node can be clicked, and partition groups are separated.
+ *
+ * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
 import { buildStageLegend } from './buildLegend';

@@ -1,6 +1,8 @@
 /**
  * Tests that each drawn message points toward its receiver, overlaps nothing, and keeps its
  * appearance in flight.
+ *
+ * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
 import { isNotableMessage } from '../narration/notableEvents';
@@ -10,7 +12,6 @@ import { getSceneBoundingBoxes } from './boundingBoxes';
 import { distanceToBox, getOverlapArea } from './geometry';
 import { createTestSession, createTestViewOptions } from './testing/fixtures';
 import type { MessageDrawingData, NodeDrawingData, StageScene, StageViewOptions } from './types';
-import { sampleTestCases } from '../lib/testing/testDepth';
 
 /** All tests share one cache, just as consecutive frames do in the app. */
 const cache = createStageSceneCache();
@@ -176,7 +177,7 @@ function findOverlaps(scene: StageScene): readonly string[] {
 }
 
 describe('message overlaps', () => {
-  it.each(sampleTestCases([2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15]))(
+  it.each([2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15])(
     'covers no node, label or other message with %i nodes',
     async (nodes) => {
       let pills = 0;
@@ -211,14 +212,12 @@ describe('message overlaps', () => {
 const RANK = { pill: 0, dot: 1, tick: 2 } as const;
 
 describe('message display form', () => {
-  it.each(
-    sampleTestCases([
-      ['raft', 5],
-      ['bully', 5],
-      ['bully', 9],
-      ['raft', 12],
-    ] as const),
-  )(
+  it.each([
+    ['raft', 5],
+    ['bully', 5],
+    ['bully', 9],
+    ['raft', 12],
+  ] as const)(
     'stays the same in flight unless more messages are sent: %s, %i nodes',
     async (algorithm, nodes) => {
       const { session, instants } = await runElection(algorithm, nodes, '3');

@@ -1,10 +1,11 @@
 /**
  * Tests that the legend and the counters on nodes describe what is drawn, for every algorithm and
  * workload.
+ *
+ * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
 import { algorithmRegistry } from '../algorithms/registry';
-import { isFullTestRun, sampleTestCases } from '../lib/testing/testDepth';
 import type { Scenario } from '../scenario/types';
 import type { Session } from '../session/types';
 import { buildStageScene } from './buildScene';
@@ -39,27 +40,24 @@ const meshAlgorithms = (await Promise.all(algorithmRegistry.map(({ load }) => lo
   .map(({ algorithm }) => algorithm)
   .filter(({ topology }) => topology?.default === undefined);
 
-describe.each(sampleTestCases(['payments', 'register', 'orchestrator']))(
-  'with the %s workload',
-  (kind) => {
-    it.each(meshAlgorithms)('$id labels ticks by message type', async ({ id }) => {
-      const session = await createTestSession({ algorithm: id, nodes: 3, workload: { kind } });
-      let ticks = 0;
-      for (let us = 0; us < 2_500_000; us += isFullTestRun ? 11_000 : 33_000) {
-        const scene = buildSceneAt(session, us);
-        const types = new Set<string>();
-        for (const { sent } of scene.messages.filter(({ form }) => form === 'tick')) {
-          types.add(session.message(sent).type);
-        }
-        if (types.size === 0) continue;
-        ticks++;
-        const expected = types.size > 3 ? 'legend.tick' : [...types].join(' or ');
-        expect(formatTickEntry(session, scene)).toBe(expected);
+describe.each(['payments', 'register', 'orchestrator'])('with the %s workload', (kind) => {
+  it.each(meshAlgorithms)('$id labels ticks by message type', async ({ id }) => {
+    const session = await createTestSession({ algorithm: id, nodes: 3, workload: { kind } });
+    let ticks = 0;
+    for (let us = 0; us < 2_500_000; us += 11_000) {
+      const scene = buildSceneAt(session, us);
+      const types = new Set<string>();
+      for (const { sent } of scene.messages.filter(({ form }) => form === 'tick')) {
+        types.add(session.message(sent).type);
       }
-      expect(ticks).toBeGreaterThan(0);
-    });
-  },
-);
+      if (types.size === 0) continue;
+      ticks++;
+      const expected = types.size > 3 ? 'legend.tick' : [...types].join(' or ');
+      expect(formatTickEntry(session, scene)).toBe(expected);
+    }
+    expect(ticks).toBeGreaterThan(0);
+  });
+});
 
 describe('payments without a leader', () => {
   const createScenario = (customers: number): Partial<Scenario> => ({

@@ -1,6 +1,8 @@
 /**
  * Tests every node layout with 1 to 50 nodes at many screen sizes. Nodes must not touch, labels
  * must not be covered or clipped, and clusters of up to 15 nodes must be fully labeled.
+ *
+ * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
 import type { Presentation } from '../engine/protocol';

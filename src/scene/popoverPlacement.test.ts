@@ -1,6 +1,8 @@
 /**
  * Tests that popovers appear next to their anchor and within bounds, without covering the anchor,
  * its label or a message's path, at every stage size.
+ *
+ * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
 import { buildStageScene } from './buildScene';

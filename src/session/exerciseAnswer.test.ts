@@ -4,7 +4,6 @@ import { describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../algorithms/registry';
 import type { Algorithm } from '../engine/protocol';
 import { RandomStream } from '../lib/seededRandomStream';
-import { isFullTestRun } from '../lib/testing/testDepth';
 import { loadProperties } from '../properties/registry';
 import { applyConvention } from '../scenario/exercise/conventions';
 import { findExerciseDefinition, listExerciseAlgorithms } from '../scenario/exercise/definitions';
@@ -21,6 +20,7 @@ import { computeExerciseAnswer, countUpToPlayhead } from './exerciseAnswer';
 import type { ExerciseAnswer } from './exerciseAnswer';
 import { describeOverwrittenEntries } from './overwrittenEntries';
 import { runToEnd } from './runToEnd';
+import { chooseRuns } from '../lib/testing/testDepth';
 
 /** Also checks that the run ends by itself and violates no property. */
 async function solve(scenario: Scenario, algorithm: Algorithm): Promise<ExerciseAnswer> {
@@ -117,7 +117,7 @@ describe('conventions', () => {
   });
 });
 
-describe.each(isFullTestRun ? [3, 4, 5, 8, 13] : [5])('the formulas for n = %i', (n) => {
+describe.each([3, 4, 5, 8, 13])('the formulas for n = %i', (n) => {
   const [ids, reversed, highest] = [`1-${n}`, `${n}-1`, `${n}`];
 
   it('match Bully under every combination of conventions', async () => {
@@ -206,42 +206,49 @@ const VARIANTS = listExerciseAlgorithms().flatMap(({ id, variants }) =>
   (variants.length > 0 ? variants : [null]).map((variant) => ({ id, variant })),
 );
 
-describe.each(VARIANTS)('random exercises for $id $variant', ({ id, variant }) => {
-  it('end by themselves, violate nothing and stay within the upper bounds', async () => {
-    const definition = findExerciseDefinition(id, variant)!;
-    const random = new RandomStream(`${id} ${variant}`);
-    for (let trial = 0; trial < (isFullTestRun ? 100 : 4); trial++) {
-      const sorted = Array.from({ length: random.between(1, 12) }, (_, priority) => ({
-        id: `${priority}`,
-        priority,
-      }));
-      const nodes = orderNodes(sorted, 'random', `${trial}`);
-      const down = nodes.slice(1).filter(() => random.between(0, 3) === 0);
-      const starters = nodes.filter(
-        (node, at) =>
-          at === 0 || (!down.includes(node) && (trial % 4 === 0 || random.between(0, 3) === 0)),
-      );
-      const answer = await solveExercise(id, {
-        variant,
-        ids: formatIds(nodes),
-        leader: trial % 3 === 0 ? '' : `${nodes.length - 1}`,
-        down: formatIds(down),
-        starters: formatIds(starters),
-        logs: Object.fromEntries(nodes.map((node) => [node.id, '1 '.repeat(random.between(0, 3))])),
-        zxids: Object.fromEntries(
-          nodes.map((node) => [node.id, `${random.between(1, 2)}.${random.between(1, 3)}`]),
-        ),
-      });
-      expect(answer.winner === null).toBe(answer.noWinnerReason !== '');
-      for (const formula of definition.getFormulas?.({}) ?? []) {
-        if (formula.case !== 'upperBound' || nodes.length < 2) continue;
-        expect(countTypes(answer, formula.types ?? [])).toBeLessThanOrEqual(
-          formula.evaluate(nodes.length, getGraphSize(nodes.length, null)),
+describe.each(VARIANTS)(
+  'random exercises for $id $variant',
+  { tags: ['full'] },
+  ({ id, variant }) => {
+    it('end by themselves, violate nothing and stay within the upper bounds', async () => {
+      const definition = findExerciseDefinition(id, variant)!;
+      const { seed, numRuns } = chooseRuns(1, 100);
+      const random = new RandomStream(`${id} ${variant} ${seed}`);
+      for (let trial = 0; trial < numRuns; trial++) {
+        const sorted = Array.from({ length: random.between(1, 12) }, (_, priority) => ({
+          id: `${priority}`,
+          priority,
+        }));
+        const nodes = orderNodes(sorted, 'random', `${trial}`);
+        const down = nodes.slice(1).filter(() => random.between(0, 3) === 0);
+        const starters = nodes.filter(
+          (node, at) =>
+            at === 0 || (!down.includes(node) && (trial % 4 === 0 || random.between(0, 3) === 0)),
         );
+        const answer = await solveExercise(id, {
+          variant,
+          ids: formatIds(nodes),
+          leader: trial % 3 === 0 ? '' : `${nodes.length - 1}`,
+          down: formatIds(down),
+          starters: formatIds(starters),
+          logs: Object.fromEntries(
+            nodes.map((node) => [node.id, '1 '.repeat(random.between(0, 3))]),
+          ),
+          zxids: Object.fromEntries(
+            nodes.map((node) => [node.id, `${random.between(1, 2)}.${random.between(1, 3)}`]),
+          ),
+        });
+        expect(answer.winner === null).toBe(answer.noWinnerReason !== '');
+        for (const formula of definition.getFormulas?.({}) ?? []) {
+          if (formula.case !== 'upperBound' || nodes.length < 2) continue;
+          expect(countTypes(answer, formula.types ?? [])).toBeLessThanOrEqual(
+            formula.evaluate(nodes.length, getGraphSize(nodes.length, null)),
+          );
+        }
       }
-    }
-  });
-});
+    });
+  },
+);
 
 describe('the counts so far', () => {
   it.each([

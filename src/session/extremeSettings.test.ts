@@ -1,6 +1,8 @@
 /**
  * Tests extreme but valid settings: every run must end, or stop at a documented limit, after a
  * bounded number of events.
+ *
+ * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
 import { getNonCandidateNodeIds } from '../scenario/buildRunSpec';

@@ -1,6 +1,8 @@
 /**
  * Model-based tests of acting in the past, undo and redo. After each random sequence of actions,
  * the session must match a fresh run of the same commands.
+ *
+ * @module-tag full
  */
 import fc from 'fast-check';
 import { afterEach, describe, expect, it, vi } from 'vitest';
@@ -19,10 +21,10 @@ import { KeyframeStore } from './keyframeStore';
 import { ReplayKernel } from './replayKernel';
 import { ReferenceSessionModel } from './testing/referenceSessionModel';
 import type { Session } from './types';
-import { isFullTestRun } from '../lib/testing/testDepth';
+import { chooseRuns } from '../lib/testing/testDepth';
 
 /** Total number of sequences across both algorithms. */
-const SEQUENCES = isFullTestRun ? 1500 : 500;
+const { seed, numRuns: SEQUENCES } = chooseRuns(20, 1500);
 const UNTIL_MS = 240;
 const MAX_MOVES = 12;
 
@@ -266,7 +268,7 @@ function checkSequences(algorithm: Algorithm, numRuns: number): { made: number; 
       compareRecords(model, real);
       made += model.done.length + model.undone.length;
     }),
-    { seed: 20, numRuns, markInterruptAsFailure: true, endOnFailure: numRuns < SEQUENCES / 2 },
+    { seed, numRuns, markInterruptAsFailure: true, endOnFailure: numRuns < SEQUENCES / 2 },
   );
   return { made, failed: fc.defaultReportMessage(details) ?? '' };
 }

@@ -1,9 +1,10 @@
 /**
  * Tests that user-chosen names such as `toString` never resolve to members of `Object.prototype`.
+ *
+ * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
 import { GOLDEN_SCENARIOS } from '../tests/golden/scenarios';
-import { sampleTestCases } from '../lib/testing/testDepth';
 import { getKeyEvents } from '../narration/keyEventList';
 import { describeClusterState } from '../narration/clusterStateCaptions';
 import { describeEvent } from '../narration/stepCaptions';
@@ -89,9 +90,7 @@ describe('a node name', () => {
     { timeout: 120_000 },
     async () => {
       const sessions = await withProgramsAllowed(() =>
-        Promise.all(
-          sampleTestCases(GOLDEN_SCENARIOS).map(({ scenario }) => openScenarioDocument(scenario)),
-        ),
+        Promise.all(GOLDEN_SCENARIOS.map(({ scenario }) => openScenarioDocument(scenario))),
       );
       const names = new Set(sessions.flatMap(({ world }) => world.candidates));
       const reads = findInheritedReads([...names], () => {

@@ -1,6 +1,8 @@
 /**
  * Tests random sequences of user actions against a fresh run with the same commands. The world,
  * in-flight messages, trace, facts, records, property results and hash must all match.
+ *
+ * @module-tag full
  */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -18,6 +20,7 @@ import {
   serializeKernelWorld,
 } from './testing/freshRunOracle';
 import type { Session } from './types';
+import { chooseRuns } from '../lib/testing/testDepth';
 
 const FAULTY_SCENARIO: Omit<Scenario, 'algorithm'> = {
   v: 2,
@@ -144,7 +147,7 @@ describe.each(ALGORITHMS)('random user actions on $id', ({ algorithm, numRuns })
         }
         compareRecords(session);
       }),
-      { seed: 11, numRuns, markInterruptAsFailure: true },
+      { ...chooseRuns(11, numRuns), markInterruptAsFailure: true },
     );
   });
 });

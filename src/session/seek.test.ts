@@ -1,6 +1,8 @@
 /**
  * Tests that seeking to a time gives the same state as playing up to that time, for random times
  * visited in any order.
+ *
+ * @module-tag full
  */
 import { expect, it } from 'vitest';
 import { Kernel } from '../engine/kernel';
@@ -16,9 +18,8 @@ import { loadScenarioDocument } from '../scenario/loadScenario';
 import { createSession } from './createSession';
 import { serializeWorld } from './testing/freshRunOracle';
 import type { Session } from './types';
-import { isFullTestRun } from '../lib/testing/testDepth';
 
-const PAIRS = isFullTestRun ? 1000 : 200;
+const PAIRS = 1000;
 const TIMES_EACH = Math.ceil(PAIRS / GOLDEN_SCENARIOS.length);
 
 /** Everything observable at one time. */

@@ -1,6 +1,8 @@
 /**
  * Conformance tests for every workload on every algorithm: observing a run does not change it,
  * everything displayed has text, and no names collide.
+ *
+ * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
 import { algorithmRegistry } from '../algorithms/registry';

@@ -1,6 +1,8 @@
 /**
  * Tests that a workload's pseudocode rule is applied if and only if all its displayed conditions
  * hold. Covers faults, slow disks, and every fencing and read mode.
+ *
+ * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
 import type { RuleConditionTable, Step } from '../engine/protocol';

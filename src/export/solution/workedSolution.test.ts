@@ -1,4 +1,8 @@
-/** Worked solutions and bare figures, compared with the traces that they describe. */
+/**
+ * Worked solutions and bare figures, compared with the traces that they describe.
+ *
+ * @module-tag full
+ */
 import { describe, expect, it } from 'vitest';
 import { getRoundNumber } from '../../narration/rounds';
 import { loadScenarioDocument } from '../../scenario/loadScenario';

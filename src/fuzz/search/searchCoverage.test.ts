@@ -1,4 +1,8 @@
-/** Runs the search on every "What if?" switch, on known expected violations, and on the correct algorithms. */
+/**
+ * Runs the search on every "What if?" switch, on known expected violations, and on the correct algorithms.
+ *
+ * @module-tag full
+ */
 import { describe, expect, it } from 'vitest';
 import { algorithmRegistry } from '../../algorithms/registry';
 import { switchBugOn } from '../../scenario/bugSettings';

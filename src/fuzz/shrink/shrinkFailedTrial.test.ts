@@ -1,4 +1,8 @@
-/** Tests that failed trials of the swarm fuzzer shrink to scenarios that still fail. */
+/**
+ * Tests that failed trials of the swarm fuzzer shrink to scenarios that still fail.
+ *
+ * @module-tag full
+ */
 import { describe, expect, it } from 'vitest';
 import { runToEnd } from '../../session/runToEnd';
 import { generateFuzzTrial } from '../generateTrial';

@@ -1,4 +1,8 @@
-/** Tests the rules for points, attribution and flags, and the CSV files. */
+/**
+ * Tests the rules for points, attribution and flags, and the CSV files.
+ *
+ * @module-tag full
+ */
 import { strToU8, zipSync } from 'fflate';
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { LoadedLesson } from '../readLesson';

@@ -1,4 +1,8 @@
-/** Grades 120 simulated students, who submit through Moodle, Canvas, email and a form. */
+/**
+ * Grades 120 simulated students, who submit through Moodle, Canvas, email and a form.
+ *
+ * @module-tag full
+ */
 import { expect, it } from 'vitest';
 import { createSampleClass, gradeAtOnce, loadSampleHomework } from '../testing/sampleHomework';
 

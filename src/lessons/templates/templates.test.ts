@@ -1,4 +1,8 @@
-/** Tests how instances are drawn, rejected and put together into a student's lesson. */
+/**
+ * Tests how instances are drawn, rejected and put together into a student's lesson.
+ *
+ * @module-tag full
+ */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { RandomStream } from '../../lib/seededRandomStream';

@@ -10,10 +10,7 @@ import type { Algorithm } from '../../engine/protocol';
 import { countProtocolVariants, doCaptionClaimsCoverEmbeddedLayers } from './loadCaptionClaims';
 import type { CaptionTransform } from './verifyTrialCaptions';
 import { verifyTrialCaptions } from './verifyTrialCaptions';
-import { isDeepTestRun, isFullTestRun } from '../../lib/testing/testDepth';
-
-export const createCaptionTestSeeds = (runs: number): readonly string[] =>
-  Array.from({ length: runs }, (_, index) => `words-${index + 1}`);
+import { isDeepTestRun, listSeeds } from '../../lib/testing/testDepth';
 
 export function verifyCaptionsOfRandomRuns(
   algorithm: Algorithm,
@@ -26,8 +23,8 @@ export function verifyCaptionsOfRandomRuns(
   claims: number;
 } {
   const all = { wrong: [] as string[], unchecked: new Set<string>(), sentences: 0, claims: 0 };
-  for (const seed of createCaptionTestSeeds(runs)) {
-    const verified = verifyTrialCaptions(algorithm, seed, transform);
+  for (const seed of listSeeds(runs, runs)) {
+    const verified = verifyTrialCaptions(algorithm, `words-${seed}`, transform);
     all.wrong.push(...verified.wrong);
     for (const one of verified.unchecked) all.unchecked.add(one);
     all.sentences += verified.sentences;
@@ -46,7 +43,7 @@ export function defineCaptionAccuracyTest(
   algorithm: Algorithm,
   transform?: CaptionTransform,
 ): void {
-  it(`${name}, in ${runs} random runs`, { timeout: 240_000 }, () => {
+  it(`${name}, in ${runs} random runs`, { tags: ['full'] }, () => {
     const { wrong, unchecked, sentences, claims } = verifyCaptionsOfRandomRuns(
       algorithm,
       runs,
@@ -61,10 +58,10 @@ export function defineCaptionAccuracyTest(
 
 /**
  * Number of random runs per protocol. Algorithms that embed another protocol get fewer, because
- * their runs are long. CONCLAVE_DEEP=1 (`npm run test:deep`) runs many more.
+ * their runs are long.
  */
-const RUNS = isDeepTestRun ? 200 : isFullTestRun ? 15 : 3;
-const RUNS_WITH_LAYERS = isDeepTestRun ? 80 : isFullTestRun ? 12 : 2;
+const RUNS = isDeepTestRun ? 200 : 15;
+const RUNS_WITH_LAYERS = isDeepTestRun ? 80 : 12;
 
 /** Removes the captions of embedded protocols, which are verified in those protocols' own tests. */
 function withoutEmbeddedSentences(algorithm: Algorithm): Algorithm {
@@ -88,9 +85,7 @@ export async function defineCaptionAccuracyTests(
       continue;
     }
     const hasLayers = algorithm.rules.some((rule) => rule.id.includes(':'));
-    // A single election among a few nodes has very few captions.
-    const runsEach = electsOnlyOnce(algorithm) ? Math.max(RUNS, 8) : RUNS;
-    const runs = hasLayers ? RUNS_WITH_LAYERS : runsEach * countProtocolVariants(id);
+    const runs = hasLayers ? RUNS_WITH_LAYERS : RUNS * countProtocolVariants(id);
     const verified = doCaptionClaimsCoverEmbeddedLayers(id)
       ? algorithm
       : withoutEmbeddedSentences(algorithm);

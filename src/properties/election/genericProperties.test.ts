@@ -15,12 +15,12 @@ import {
 import type { LayerMutation } from '../../fuzz/mutation/mutationHelpers';
 import { generateFuzzTrial } from '../../fuzz/generateTrial';
 import { runFuzzTrial } from '../../fuzz/runTrial';
-import { isFullTestRun } from '../../lib/testing/testDepth';
 import type { Scenario } from '../../scenario/types';
 import { algorithm as heartbeat } from '../../sdk/testing/heartbeatAlgorithm';
 import { listGenericProperties, listViolations, runScenario } from '../../sdk/testing/runScenario';
 import { algorithm as voting } from '../../sdk/testing/votingAlgorithm';
 import { createLeaderAgreementProperty } from './createLivenessProperty';
+import { listSeeds } from '../../lib/testing/testDepth';
 
 const fuzz = (algorithm: Algorithm, seed: number) =>
   runFuzzTrial(
@@ -28,9 +28,6 @@ const fuzz = (algorithm: Algorithm, seed: number) =>
     algorithm,
     listGenericProperties(algorithm),
   );
-
-const listSeeds = (count: number): number[] =>
-  Array.from({ length: count }, (_, index) => index + 1);
 
 const ignore = () => () => undefined;
 
@@ -61,8 +58,9 @@ const votesTwice: LayerMutation = wrapMessageHandler(
 describe('the fuzzer', () => {
   it.each([heartbeat, voting])(
     'finds no bug in $id, and meets the assumptions of every property',
+    { tags: ['full'] },
     (algorithm) => {
-      const outcomes = listSeeds(isFullTestRun ? 100 : 6).map((seed) => fuzz(algorithm, seed));
+      const outcomes = listSeeds(100).map((seed) => fuzz(algorithm, seed));
       expect(
         outcomes
           .filter(({ verdict }) => verdict !== 'fine')

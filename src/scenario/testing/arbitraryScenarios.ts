@@ -7,15 +7,6 @@ import fc from 'fast-check';
 import type { Command, ShareLinkContent, Scenario } from '../types';
 import { MAX_CLOCK_DRIFT_PPM, MAX_TIME_MS } from '../limits';
 
-/**
- * Returns the number of runs for a property test: `defaultRuns`, or more if the deep tests set the
- * CONCLAVE_DEEP_RUNS environment variable.
- */
-export function getPropertyTestRuns(defaultRuns: number): number {
-  const deep = Number(process.env['CONCLAVE_DEEP_RUNS'] ?? '0');
-  return Math.max(defaultRuns, Number.isInteger(deep) ? deep : 0);
-}
-
 /** The timeout is generous so that tests pass on busy machines. */
 export function getPropertyTestTimeoutMs(runs: number): number {
   return Math.max(60_000, runs * 20);

@@ -1,10 +1,9 @@
 /**
- * Checks the table in docs/faults.md against real runs. By default, one cell per column is
- * measured. CONCLAVE_DEEP=1 (`npm run test:deep`) measures all cells. UPDATE_FAULTS=1 adds missing
- * cells or, with CONCLAVE_DEEP=1, rewrites the whole table.
+ * Checks the table in docs/faults.md against real runs.
+ * `-u` rewrites the columns that it measures.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { isRequiredToHaveAllDocsAndTests } from '../../algorithms/testing/completeAlgorithms';
 import {
   matchesExpectedFaultResultCode,
@@ -21,15 +20,13 @@ import {
   parseFaultTable,
   getFaultTableCellKey,
 } from '../../lab/parseFaultTableMarkdown';
-import type { FaultTableCells } from '../../lab/parseFaultTableMarkdown';
 import { formatFaultTable } from './markdownTable';
 import { loadFaultTableColumns } from './loadFaultTableColumns';
-import { isDeepTestRun, sampleTestCases } from '../../lib/testing/testDepth';
+import { isUpdating } from '../../lib/testing/isUpdating';
 
-const isUpdate = process.env['UPDATE_FAULTS'] === '1';
 const PAGE = new URL('../../../docs/faults.md', import.meta.url);
 let written = readFileSync(PAGE, 'utf8');
-let shown = parseFaultTable(written);
+const shown = new Map(parseFaultTable(written));
 const registered = await loadFaultTableColumns();
 /** The table includes only the algorithms that declare their expected results. */
 const all = registered.filter(
@@ -38,6 +35,9 @@ const all = registered.filter(
     FAULT_TABLE_ROWS.some((row) => getExpectedFaultResultCode(id, row.id) !== null),
 );
 const names = all.map(({ id }) => id);
+
+const formatPage = (): string =>
+  written.slice(0, written.indexOf(GENERATED_TABLE_MARKER)) + formatFaultTable(names, shown);
 
 /** Returns the properties that were violated although their assumptions held. */
 function listBugs(measured: FaultMeasurement): readonly string[] {
@@ -51,24 +51,31 @@ function letters(column: FaultTableColumn, row: FaultTableRow): string {
   return formatFaultResultCode(measured);
 }
 
-/** Measures every cell that is not in `known`. */
-function measureAllCells(known: FaultTableCells = new Map()): FaultTableCells {
-  const found = new Map<string, string>();
-  for (const column of all) {
-    for (const row of FAULT_TABLE_ROWS) {
-      const key = getFaultTableCellKey(column.id, row.id);
-      found.set(key, known.get(key) ?? letters(column, row));
-    }
-  }
-  return found;
-}
+describe('measured cells', { tags: ['full'] }, () => {
+  it.each(all.map((column) => [column.id, column] as const))(
+    '%s matches the docs',
+    (id, column) => {
+      const measured = FAULT_TABLE_ROWS.map(
+        (row) => [getFaultTableCellKey(id, row.id), letters(column, row)] as const,
+      );
+      if (isUpdating()) {
+        for (const [key, code] of measured) shown.set(key, code);
+        written = formatPage();
+        writeFileSync(PAGE, written);
+      }
+      expect(measured).toEqual(measured.map(([key]) => [key, shown.get(key)]));
+    },
+  );
 
-beforeAll(() => {
-  if (!isUpdate) return;
-  shown = measureAllCells(isDeepTestRun ? undefined : shown);
-  written = `${written.slice(0, written.indexOf(GENERATED_TABLE_MARKER))}${formatFaultTable(names, shown)}`;
-  writeFileSync(PAGE, written);
-}, 600_000);
+  for (const column of registered.filter((one) => !all.includes(one))) {
+    it.each(FAULT_TABLE_ROWS)(
+      `${column.id}, which is not in the table, has no bug under $id`,
+      (row) => {
+        expect(listBugs(measureFaultTableCell(column, row))).toEqual([]);
+      },
+    );
+  }
+});
 
 describe('fault table', () => {
   it('has a row for every class and a column for every variant of every algorithm', () => {
@@ -99,40 +106,8 @@ describe('fault table', () => {
       }
     }
     expect(allUnexpectedResultExplanations.filter((reason) => !needed.has(reason))).toEqual([]);
-    expect(written).toBe(
-      `${written.slice(0, written.indexOf(GENERATED_TABLE_MARKER))}${formatFaultTable(names, shown)}`,
-    );
+    expect(written).toBe(formatPage());
   });
-
-  it.each(sampleTestCases(all.map((column, index) => [column.id, index] as const)))(
-    '%s: a sampled cell matches the docs',
-    (_id, index) => {
-      const column = all[index];
-      // Sample a different row for each column. Skip the last row, which only tests validation.
-      const row = FAULT_TABLE_ROWS[(index * 5 + 3) % (FAULT_TABLE_ROWS.length - 1)];
-      if (column === undefined || row === undefined) throw new Error('Unknown fault experiment');
-      expect(letters(column, row)).toBe(shown.get(getFaultTableCellKey(column.id, row.id)));
-    },
-    60_000,
-  );
-
-  for (const column of registered.filter((one) => !all.includes(one))) {
-    it.each(sampleTestCases(FAULT_TABLE_ROWS))(
-      `${column.id}, which is not in the table, has no bug under $id`,
-      (row) => {
-        expect(listBugs(measureFaultTableCell(column, row))).toEqual([]);
-      },
-    );
-  }
-
-  it.runIf(isDeepTestRun && !isUpdate)(
-    'matches the docs in every cell',
-    () => {
-      const measured = measureAllCells();
-      expect([...measured]).toEqual([...measured.keys()].map((key) => [key, shown.get(key)]));
-    },
-    600_000,
-  );
 });
 
 describe('result codes', () => {

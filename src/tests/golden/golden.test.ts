@@ -1,6 +1,6 @@
 /**
  * A scenario must always produce the same trace. Every golden run must match its stored hashes, be
- * repeatable, and be independent of observers and clock offsets. UPDATE_GOLDEN=1 rewrites the
+ * repeatable, and be independent of observers and clock offsets. `-u` rewrites the
  * hashes: use it only for an intended behavior change, together with a version bump.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -36,7 +36,7 @@ import {
   computeHashCheckpoints,
 } from './hashCheckpoints';
 import { GOLDEN_SCENARIOS } from './scenarios';
-import { sampleTestCases } from '../../lib/testing/testDepth';
+import { isUpdating } from '../../lib/testing/isUpdating';
 
 const FILE = new URL('./golden-hashes.json', import.meta.url);
 
@@ -73,13 +73,6 @@ function getCurrentVersions(): GoldenFile['made'] {
 
 beforeAll(async () => {
   for (const golden of GOLDEN_SCENARIOS) specs.set(golden.name, await loadGoldenRunSpec(golden));
-  if (process.env['UPDATE_GOLDEN'] === '1') {
-    const all = GOLDEN_SCENARIOS.map(
-      ({ name }) => [name, computeHashCheckpoints(getSpec(name))] as const,
-    );
-    const file: GoldenFile = { made: getCurrentVersions(), runs: Object.fromEntries(all) };
-    writeFileSync(FILE, `${JSON.stringify(file, null, 2)}\n`);
-  }
   ({ made, runs: stored } = JSON.parse(readFileSync(FILE, 'utf8')) as GoldenFile);
 }, 60_000);
 
@@ -120,8 +113,18 @@ function describeDivergence(name: string, run: RecordedRun): string {
   return `${name}: ${divergence === null ? 'differs intermittently' : formatRunDivergence(divergence)}`;
 }
 
+/** Replaces the stored hashes with those of the current code. */
+function writeGoldenFile(): void {
+  made = getCurrentVersions();
+  stored = Object.fromEntries(
+    GOLDEN_SCENARIOS.map(({ name }) => [name, computeHashCheckpoints(getSpec(name))]),
+  );
+  writeFileSync(FILE, `${JSON.stringify({ made, runs: stored }, null, 2)}\n`);
+}
+
 describe('the golden scenarios', () => {
   it('have unique names and stored hashes, and cover every algorithm and workload', () => {
+    if (isUpdating()) writeGoldenFile();
     const names = GOLDEN_SCENARIOS.map(({ name }) => name);
     expect(new Set(names).size).toBe(names.length);
     expect(Object.keys(stored)).toEqual(names);
@@ -180,9 +183,9 @@ describe('the golden scenarios', () => {
   });
 });
 
-describe('a golden run depends only on its scenario', () => {
+describe('a golden run depends only on its scenario', { tags: ['full'] }, () => {
   it('is the same with any observer', () => {
-    for (const { name } of sampleTestCases(GOLDEN_SCENARIOS)) {
+    for (const { name } of GOLDEN_SCENARIOS) {
       const spec = getSpec(name);
       const golden = stored[name];
       for (const [how, observer] of createObservers(spec)) {
@@ -198,10 +201,10 @@ describe('a golden run depends only on its scenario', () => {
     { timeout: 120_000 },
     async () => {
       const random = new RandomStream('reader');
-      for (const { name } of sampleTestCases(GOLDEN_SCENARIOS)) {
+      for (const { name } of GOLDEN_SCENARIOS) {
         await loadProperties(getSpec(name).algorithm);
       }
-      for (const { name, scenario } of sampleTestCases(GOLDEN_SCENARIOS)) {
+      for (const { name, scenario } of GOLDEN_SCENARIOS) {
         const { events = 0, hashes = [] } = stored[name] ?? {};
         const session = createSession(scenario, getSpec(name).algorithm);
         const endUs = Math.round((scenario.untilMs ?? 0) * 1000);
@@ -215,7 +218,7 @@ describe('a golden run depends only on its scenario', () => {
   );
 
   it('is the same when loaded from a share link', async () => {
-    for (const { name, scenario } of sampleTestCases(GOLDEN_SCENARIOS)) {
+    for (const { name, scenario } of GOLDEN_SCENARIOS) {
       const { algorithm } = getSpec(name);
       const link = encodeShareLink({ scenario, made: versionsNow(algorithm) });
       if (!link.ok) throw new Error(`${name} is too large for a share link`);
@@ -228,7 +231,7 @@ describe('a golden run depends only on its scenario', () => {
 
   it('is the same with any initial clock offsets', () => {
     const random = new RandomStream('offsets');
-    for (const { name } of sampleTestCases(GOLDEN_SCENARIOS)) {
+    for (const { name } of GOLDEN_SCENARIOS) {
       const spec = getSpec(name);
       for (let round = 0; round < 3; round++) {
         const clocks = new Map(spec.clocks);

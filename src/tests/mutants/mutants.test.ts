@@ -1,9 +1,9 @@
 /**
  * Fuzzing must detect every mutant within its seed budget, and no mutant may leak into later runs.
- * Each search starts at the seed listed in README.md and stops at the first detection. `npm run
- * unit` checks every third mutant. CONCLAVE_DEEP=1 (`npm run test:deep`) runs all seeds, prints the
- * table and compares it with README.md. UPDATE_MUTANTS=1 adds missing rows or, with
- * CONCLAVE_DEEP=1, rewrites the table.
+ * Each search starts at the seed listed in README.md and stops at the first detection.
+ * A deep run tries all seeds and compares the counts with the table, and `-u` rewrites the rows.
+ *
+ * @module-tag full
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
@@ -24,12 +24,11 @@ import {
 import { engineMutants } from './engineMutants';
 import { FuzzTrialCache, runFuzzTrialsOnMutant } from './fuzzMutant';
 import type { Mutant } from '../../fuzz/mutation/types';
-import { isDeepTestRun, sampleTestCases } from '../../lib/testing/testDepth';
+import { isDeepTestRun } from '../../lib/testing/testDepth';
+import { isUpdating } from '../../lib/testing/isUpdating';
 
-const isUpdate = process.env['UPDATE_MUTANTS'] === '1';
 const README = new URL('./README.md', import.meta.url);
 const trials = new Map<string, FuzzTrialCache>();
-const rows: string[] = [];
 
 /** Engine mutants run with Raft, which uses every engine feature. */
 const getHostAlgorithmId = (of: string): string => (of === 'engine' ? 'raft' : of);
@@ -62,7 +61,9 @@ function readDocumentedRows(): readonly string[] {
  * Returns the mutant's row in the README.md table, or undefined if the row is missing or outdated.
  */
 function findDocumentedRow(mutant: Mutant): string | undefined {
-  return documented.find((one) => one.startsWith(`${formatMutantDescriptionCells(mutant)} seed `));
+  return readDocumentedRows().find((one) =>
+    one.startsWith(`${formatMutantDescriptionCells(mutant)} seed `),
+  );
 }
 
 /** Returns the first detecting seed listed in the table, or 1 if none is listed. */
@@ -70,39 +71,31 @@ function getDocumentedSeed(mutant: Mutant): number {
   return Number(/\| seed (\d+), /.exec(findDocumentedRow(mutant) ?? '')?.[1] ?? 1);
 }
 
-/** Rewrites the table in README.md. */
-function writeRows(): void {
+/** Writes the mutant's row to README.md, and drops the rows of mutants that no longer exist. */
+function writeRow(mutant: Mutant, row: string): void {
   const text = readFileSync(README, 'utf8');
-  const start = text.indexOf(MUTANT_TABLE_HEADER);
-  const kept = start < 0 ? text : text.slice(0, start);
-  writeFileSync(README, `${kept}${MUTANT_TABLE_HEADER}\n${rows.join('\n')}\n`);
+  const rows = ALL_MUTANTS.flatMap((one) =>
+    one === mutant ? row : (findDocumentedRow(one) ?? []),
+  );
+  const intro = text.slice(0, text.indexOf(MUTANT_TABLE_HEADER));
+  writeFileSync(README, `${intro}${MUTANT_TABLE_HEADER}\n${rows.join('\n')}\n`);
 }
 
-const documented = readDocumentedRows();
-
 describe('fuzzing detects', () => {
-  it.each(
-    (isUpdate ? ALL_MUTANTS : sampleTestCases(ALL_MUTANTS)).map(
-      (mutant) => [mutant.of, mutant.id, mutant] as const,
-    ),
-  )(
+  it.each(ALL_MUTANTS.map((mutant) => [mutant.of, mutant.id, mutant] as const))(
     '%s: %s',
     (_of, _id, mutant) => {
-      const known = isUpdate && !isDeepTestRun ? findDocumentedRow(mutant) : undefined;
-      if (known !== undefined) {
-        rows.push(known);
-        return;
-      }
       const swarm = trials.get(getHostAlgorithmId(mutant.of));
       if (swarm === undefined) throw new Error(`No trials for ${mutant.of}`);
-      const untilFound = isDeepTestRun || isUpdate ? null : getDocumentedSeed(mutant);
+      const triesAllSeeds = isDeepTestRun || isUpdating();
       const result = runFuzzTrialsOnMutant(mutant, swarm, getMutantSeedBudget(mutant), {
-        untilFound,
+        untilFound: triesAllSeeds ? null : getDocumentedSeed(mutant),
       });
-      rows.push(formatMutantTableRow(result));
-      expect(result.firstSeed, formatMutantTableRow(result)).not.toBeNull();
+      const row = formatMutantTableRow(result);
+      expect(result.firstSeed, row).not.toBeNull();
+      if (isUpdating()) writeRow(mutant, row);
+      if (triesAllSeeds) expect(findDocumentedRow(mutant)).toBe(row);
     },
-    isDeepTestRun || isUpdate ? 600_000 : 60_000,
   );
 });
 
@@ -116,14 +109,11 @@ describe('the mutant list', () => {
   });
 
   it('matches the table in README.md', () => {
-    if (isDeepTestRun) process.stdout.write(`\n${MUTANT_TABLE_HEADER}\n${rows.join('\n')}\n\n`);
-    if (isUpdate) writeRows();
     const now = readDocumentedRows();
     expect(now.map((row) => row.split(' |').slice(0, 4).join(' |') + ' |')).toEqual(
       ALL_MUTANTS.map(formatMutantDescriptionCells),
     );
     for (const row of now) expect(row).not.toMatch(/never \||\b0 of/);
-    if (isDeepTestRun) expect(now).toEqual(rows);
   });
 });
 

@@ -1,12 +1,13 @@
 /**
  * Every published result and test case must be reproduced by a test that names its ID, or have a
- * reason why not. docs/figures.md lists them, and UPDATE_ORACLES=1 regenerates that list.
+ * reason why not. docs/figures.md lists them, and `-u` regenerates that list.
  */
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import type { PublishedResult } from './allPublishedResults';
 import { ALL_PUBLISHED_RESULTS } from './allPublishedResults';
+import { isUpdating } from '../../lib/testing/isUpdating';
 
 const SRC = fileURLToPath(new URL('../../', import.meta.url));
 const PAGE = new URL('../../../docs/figures.md', import.meta.url);
@@ -72,7 +73,7 @@ describe('published results and test cases', () => {
     const text = readFileSync(PAGE, 'utf8');
     const kept = text.slice(0, text.indexOf(TABLE_HEAD));
     const wanted = `${kept}${TABLE_HEAD}\n${ALL_PUBLISHED_RESULTS.map(formatRow).join('\n')}\n`;
-    if (process.env['UPDATE_ORACLES'] === '1') writeFileSync(PAGE, wanted);
+    if (isUpdating()) writeFileSync(PAGE, wanted);
     else expect(text).toBe(wanted);
   });
 });

@@ -2,6 +2,8 @@
  * Reproduces published results, and checks the numbers that library scenarios quote. Seeds are
  * fixed, so the tests are deterministic. Tolerances are three standard deviations for this number
  * of runs.
+ *
+ * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
 import type { Algorithm } from '../../engine/protocol';

@@ -1,6 +1,8 @@
 /**
  * Tests Raft's presentation: each step has one caption, every key has a text, every placeholder has
  * a value, and decorations match the state.
+ *
+ * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
 import type { TranslatablePhrase, Step } from '../../../engine/protocol';

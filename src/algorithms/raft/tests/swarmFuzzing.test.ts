@@ -3,6 +3,8 @@
  * and partitions generated from a seed. No safety property may be violated, and after the last
  * fault the cluster must elect a leader and commit unless messages are still being lost. Add any
  * failing seed to `REGRESSIONS`.
+ *
+ * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
 import { RandomStream } from '../../../lib/seededRandomStream';

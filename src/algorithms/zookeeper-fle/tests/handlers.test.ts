@@ -1,6 +1,8 @@
 /**
  * Tests rules that a fault-free election never reaches: broken connections, stale messages and
  * crashed peers. Message delays are a constant 10 ms, so all timings are exact.
+ *
+ * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
 import type { Algorithm, ProtocolLayer } from '../../../engine/protocol';

@@ -1,10 +1,12 @@
 /**
  * The ranking in docs/experiments.md must not depend on the time of the crash, so it is checked
- * with fewer seeds at several times. UPDATE_COMPARED=1 regenerates the table and the chart from
+ * with fewer seeds at several times. `-u` regenerates the table and the chart from
  * 1,000 seeds.
+ *
+ * @module-tag full
  */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { beforeAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import type { Algorithm } from '../../../engine/protocol';
 import { loadAlgorithm } from '../../../algorithms/registry';
 import type { ClusterComparisonJob, ClusterComparisonReport } from '../../../lab/clusterComparison';
@@ -19,7 +21,7 @@ import {
   renderComparisonChart,
   formatComparisonMarkdownTable,
 } from './renderComparisonTableAndChart';
-import { sampleTestCases } from '../../../lib/testing/testDepth';
+import { isUpdating } from '../../../lib/testing/isUpdating';
 
 const PAGE = new URL('../../../../docs/experiments.md', import.meta.url);
 const CHART = new URL('../../../../docs/compared.svg', import.meta.url);
@@ -55,8 +57,7 @@ function runFaultComparison(
   );
 }
 
-beforeAll(async () => {
-  if (process.env['UPDATE_COMPARED'] !== '1') return;
+async function writeTableAndChart(): Promise<void> {
   const all: ClusterComparisonReport[] = [];
   for (const fault of COMPARED_FAULTS) all.push(await runFaultComparison(fault, 1000, RUNS));
   const page = readFileSync(PAGE, 'utf8');
@@ -65,7 +66,7 @@ beforeAll(async () => {
     page.replace(/^\| Fault \|.*\n(\|.*\n)*/m, () => formatComparisonMarkdownTable(all)),
   );
   writeFileSync(CHART, renderComparisonChart(all));
-}, 600_000);
+}
 
 /** Returns the cluster IDs for a table row, lowest value first. */
 function readRanking(page: string, fault: string, metric: string): readonly string[] {
@@ -83,15 +84,15 @@ function readRanking(page: string, fault: string, metric: string): readonly stri
   return order.map((index) => COMPARED_CLUSTERS[index]?.id ?? '');
 }
 
-it.each(sampleTestCases([1300, 1000, 1700]))(
-  'keeps the documented ranking with a crash at %i ms',
-  async (atMs) => {
-    const [crash] = COMPARED_FAULTS as readonly [ComparedFault];
+it('keeps the documented ranking whenever the crash happens', async () => {
+  if (isUpdating()) await writeTableAndChart();
+  const page = readFileSync(PAGE, 'utf8');
+  const [crash] = COMPARED_FAULTS as readonly [ComparedFault];
+  for (const atMs of [1000, 1300, 1700]) {
     const few = formatComparisonMarkdownTable([await runFaultComparison(crash, atMs, FEWER_RUNS)]);
-    const page = readFileSync(PAGE, 'utf8');
     for (const metric of ['Election messages', 'Time without a leader']) {
       const order = readRanking(page, crash.name, metric);
-      expect(readRanking(few, crash.name, metric)).toEqual(order);
+      expect(readRanking(few, crash.name, metric), `${metric} at ${atMs} ms`).toEqual(order);
     }
-  },
-);
+  }
+});

@@ -1,9 +1,11 @@
 /**
  * Checks the response times in docs/cost.md: with many clients the leader is a bottleneck, and
- * local reads relieve it. UPDATE_COST=1 regenerates the chart and the table from 100 seeds.
+ * local reads relieve it. `-u` regenerates the chart and the table from 100 seeds.
+ *
+ * @module-tag full
  */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { beforeAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { loadScenarioDocument } from '../../../scenario/loadScenario';
 import type { BatchRunJob } from '../../../lab/batchRunner';
 import { BATCH_JOB_HANDLERS } from '../../../lab/batchJobHandlers';
@@ -13,6 +15,7 @@ import { REGISTER_READ_MODES, createLeaderBottleneckScenario } from './bottlenec
 import type { ReadMode } from './bottleneckScenario';
 import { renderResponseTimeChart } from './responseTimeChart';
 import type { ResponseTimePoint } from './responseTimeChart';
+import { isUpdating } from '../../../lib/testing/isUpdating';
 
 const PAGE = new URL('../../../../docs/cost.md', import.meta.url);
 const CHART = new URL('../../../../docs/cost.svg', import.meta.url);
@@ -40,8 +43,7 @@ async function measureMeanWait(
   return { users, ms: Math.round(report.measures.workload?.['waitMs']?.mean ?? NaN) };
 }
 
-beforeAll(async () => {
-  if (process.env['UPDATE_COST'] !== '1') return;
+async function writeTableAndChart(): Promise<void> {
   const lines: ResponseTimePoint[][] = [];
   for (const readMode of REGISTER_READ_MODES) {
     const line = [];
@@ -54,9 +56,10 @@ beforeAll(async () => {
   const page = readFileSync(PAGE, 'utf8');
   writeFileSync(PAGE, `${page.slice(0, page.indexOf(TABLE_HEAD))}${table.join('')}`);
   writeFileSync(CHART, renderResponseTimeChart(lines));
-}, 1_200_000);
+}
 
 it('reproduces the documented response times for few and for many clients', async () => {
+  if (isUpdating()) await writeTableAndChart();
   const lines = readFileSync(PAGE, 'utf8').split('\n');
   for (const users of [4, 20]) {
     const cells = lines.find((line) => line.startsWith(`| ${users} |`))?.split('|') ?? [];

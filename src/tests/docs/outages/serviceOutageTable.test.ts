@@ -1,7 +1,8 @@
 /**
- * Checks the table of service outages in docs/figures.md against real runs. By default, only the
- * fastest column is measured. CONCLAVE_DEEP=1 measures all, and UPDATE_OUTAGES=1 rewrites the
- * table.
+ * Checks the table of service outages in docs/figures.md against real runs.
+ * `-u` rewrites the table.
+ *
+ * @module-tag full
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
@@ -12,11 +13,9 @@ import {
   COORDINATION_SERVICE_DEFAULTS,
   formatOutageTableCell,
 } from './measureServiceOutages';
-import { isDeepTestRun } from '../../../lib/testing/testDepth';
+import { isUpdating } from '../../../lib/testing/isUpdating';
 
 const PAGE = new URL('../../../../docs/figures.md', import.meta.url);
-const isUpdate = process.env['UPDATE_OUTAGES'] === '1';
-const isFullRun = isUpdate || isDeepTestRun;
 const HEAD = '| fault |';
 
 /** Returns the table's rows as arrays of cells. */
@@ -36,11 +35,8 @@ async function measureColumn(service: CoordinationServiceDefaults): Promise<read
 it('reproduces the service outage table in docs/figures.md', async () => {
   const text = readFileSync(PAGE, 'utf8');
   const documented = parseTable(text);
-  const services = isFullRun
-    ? COORDINATION_SERVICE_DEFAULTS
-    : COORDINATION_SERVICE_DEFAULTS.slice(-1);
-  const columns = await Promise.all(services.map(measureColumn));
-  if (isUpdate) {
+  const columns = await Promise.all(COORDINATION_SERVICE_DEFAULTS.map(measureColumn));
+  if (isUpdating()) {
     const names = [
       'fault',
       '---',
@@ -57,7 +53,6 @@ it('reproduces the service outage table in docs/figures.md', async () => {
     return;
   }
   for (const [at, cells] of columns.entries()) {
-    const columnIndex = 2 + COORDINATION_SERVICE_DEFAULTS.length - services.length + at;
-    expect(documented.map((row) => row[columnIndex])).toEqual(cells);
+    expect(documented.map((row) => row[2 + at])).toEqual(cells);
   }
-}, 120_000);
+});

@@ -1,4 +1,8 @@
-/** Tests experiments with fake workers that run the same jobs on the main thread. */
+/**
+ * Tests experiments with fake workers that run the same jobs on the main thread.
+ *
+ * @module-tag full
+ */
 import { beforeEach, expect, it } from 'vitest';
 import { algorithm as bully } from '../../../algorithms/bully/index';
 import { algorithm as raft } from '../../../algorithms/raft/index';

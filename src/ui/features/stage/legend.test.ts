@@ -1,4 +1,8 @@
-/** Tests that the full legend explains every unlabeled symbol drawn in common cluster states. */
+/**
+ * Tests that the full legend explains every unlabeled symbol drawn in common cluster states.
+ *
+ * @module-tag full
+ */
 import { describe, expect, it } from 'vitest';
 import { buildStageLegend } from '../../../scene/buildLegend';
 import { buildStageScene } from '../../../scene/buildScene';
@@ -11,7 +15,6 @@ import { fillTemplate } from '../../../narration/testing/testTranslator';
 import type { StageScene, StageViewOptions } from '../../../scene/types';
 import type { Command } from '../../../scenario/types';
 import { legendTexts } from '../../../i18n/en/legend';
-import { isFullTestRun } from '../../../lib/testing/testDepth';
 
 const CRASH: Command = { atMs: 2000, do: 'crash', node: 'leader' };
 const PARTITION: Command = { atMs: 2000, do: 'partition', groups: [['leader', 'any'], ['rest']] };
@@ -80,7 +83,7 @@ describe.each(['raft', 'bully', 'ring'])('the legend of %s', (algorithm) => {
     ['paused', 5, [PAUSE]],
   ] as const)('explains every mark %s with %i nodes', async (_, nodes, commands) => {
     const session = await createTestSession({ algorithm, nodes, seed: '3', commands });
-    for (let us = 1_990_000; us < 2_600_000; us += isFullTestRun ? 7000 : 21_000) {
+    for (let us = 1_990_000; us < 2_600_000; us += 7000) {
       session.seekUs(us);
       const scene = buildStageScene(session, createTestViewOptions());
       const marks = getDrawnMarks(scene);

@@ -2,6 +2,8 @@
  * Tests Bully's properties. They hold on hundreds of random schedules that meet the assumptions,
  * and report expected violations on schedules that do not. Each checker is also shown to catch a
  * buggy implementation.
+ *
+ * @module-tag full
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../../index';

@@ -1,0 +1,44 @@
+/** Runs the unit tests as a stage of the test scripts. */
+import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { ensureParallel } from './gnuParallel.mjs';
+import { ROOT, runNode, resolveTool } from './project.mjs';
+
+/** A deep run multiplies the work of the quick tests too. */
+const SET_ARGS = {
+  quick: ['--tags-filter=!full'],
+  full: ['--tags-filter=full'],
+  all: ['--testTimeout=1200000'],
+};
+
+/**
+ * @param {import('./testStages.mjs').TestSet} set
+ * @param {string[]} files parts of the paths of the test files to run; none selects all
+ * @returns {Promise<import('./testStages.mjs').Outcome>}
+ */
+export async function runUnitTests(set, files = []) {
+  await ensureParallel();
+  const report = join(ROOT, `test-results/unit-${set}.json`);
+  rmSync(report, { force: true });
+  const result = await runNode([
+    resolveTool('vitest/vitest.mjs'),
+    'run',
+    '--allowOnly=false',
+    '--reporter=dot',
+    '--reporter=json',
+    `--outputFile.json=${report}`,
+    ...SET_ARGS[set],
+    ...files,
+  ]);
+  if (!existsSync(report)) return { ...result, code: result.code || 1 };
+  /** @type {{ testResults: { assertionResults: { status: string, tags: string[] }[] }[] }} */
+  const { testResults } = JSON.parse(readFileSync(report, 'utf8'));
+  // Vitest reports the tests of the other set as skipped.
+  const tests = testResults
+    .flatMap(({ assertionResults }) => assertionResults)
+    .filter(({ tags }) => set === 'all' || tags.includes('full') === (set === 'full'));
+  const count = (/** @type {string} */ status) =>
+    tests.filter((test) => test.status === status).length;
+  const [passed, failed] = [count('passed'), count('failed')];
+  return { ...result, counts: { passed, failed, skipped: tests.length - passed - failed } };
+}
