@@ -1,0 +1,152 @@
+/** The page object for the lesson player, in the normal layout and in presentation mode. */
+import type { Locator } from 'playwright/test';
+import type { LessonScene } from '../../src/lessons/types';
+import { CommandPalettePage } from './commandPalettePageObject';
+import type { ConclavePage } from './conclavePageObject';
+import { expect } from './playwrightFixtures';
+
+export const LESSON_END_HEADING = 'Lesson complete';
+
+export class LessonPage {
+  readonly panel: Locator;
+  /** The scene's title, or `LESSON_END_HEADING`. */
+  readonly title: Locator;
+  /** The scene's text for students. */
+  readonly text: Locator;
+  /** The scrolling area with the text and the question or task. */
+  readonly body: Locator;
+  readonly verdict: Locator;
+  /** The answers of a presented question. */
+  readonly presentedAnswers: Locator;
+  /** The correct answer of a presented question, once it has been revealed. */
+  readonly revealedAnswer: Locator;
+  /** The banner above a scene that runs with a What if? switch. */
+  readonly bugBanner: Locator;
+  readonly nameField: Locator;
+  /** The button that opens the list of lessons. */
+  readonly learn: Locator;
+  /** The Lessons section of the scenario library. */
+  readonly librarySection: Locator;
+  readonly next: Locator;
+  readonly skip: Locator;
+  readonly retry: Locator;
+  readonly jumpToResult: Locator;
+  readonly seeWhy: Locator;
+  readonly backToQuestion: Locator;
+  readonly submit: Locator;
+  readonly explore: Locator;
+  readonly backToLesson: Locator;
+  readonly backToMyRun: Locator;
+  readonly exit: Locator;
+
+  constructor(readonly conclave: ConclavePage) {
+    const { page } = conclave;
+    this.panel = page.getByRole('complementary', { name: 'Lesson', exact: true });
+    this.title = this.panel.getByRole('heading').first();
+    this.text = page.locator('#lesson-say');
+    this.body = page.locator('.lesson__body');
+    this.verdict = this.panel.getByRole('status').first();
+    this.presentedAnswers = this.panel.getByRole('list');
+    this.revealedAnswer = this.panel.getByRole('listitem').filter({ hasText: 'Correct.' });
+    this.bugBanner = page.getByRole('note');
+    this.nameField = this.panel.getByRole('textbox', { name: 'Your name (optional)' });
+    this.learn = conclave.button('Learn');
+    this.librarySection = conclave.dialog.getByRole('region', { name: 'Lessons', exact: true });
+    this.next = conclave.button('Next');
+    this.skip = this.panel.getByRole('button', { name: 'Skip' });
+    this.retry = conclave.button('Retry');
+    this.jumpToResult = conclave.button('Jump to the result');
+    this.seeWhy = this.panel.getByRole('button', { name: /^See why/ });
+    this.backToQuestion = conclave.button('Back to the question');
+    this.submit = conclave.button('Submit my answer');
+    this.explore = conclave.button('Explore this run');
+    this.backToLesson = conclave.button('Back to the lesson');
+    this.backToMyRun = conclave.button('Back to my run');
+    this.exit = this.panel.getByRole('button', { name: /^Exit the lesson/ });
+  }
+
+  /** Finds an answer of the question, or a scene in the summary at the end. */
+  option(name: string | RegExp): Locator {
+    return this.panel.getByRole('button', { name });
+  }
+
+  /** Finds the list of answers to a question. */
+  question(name: RegExp): Locator {
+    return this.panel.getByRole('list', { name });
+  }
+
+  async startCourse(): Promise<void> {
+    await this.conclave.chooseFromMenu('Start or continue the course');
+  }
+
+  async openFromList(name: RegExp): Promise<void> {
+    await this.learn.click();
+    await this.conclave.dialog.getByRole('button', { name }).first().click();
+  }
+
+  /** Opens a built-in lesson by searching the command palette for words from its title. */
+  async openBySearch(words: string): Promise<void> {
+    await new CommandPalettePage(this.conclave).run(`lesson ${words}`, /^Lesson: /);
+    await expect(this.panel).toBeVisible();
+  }
+
+  async openFromWhatIfDialog(): Promise<void> {
+    await this.conclave.chooseFromMenu('What if?');
+    await this.conclave.button('Lesson: Why every rule matters').click();
+  }
+
+  /** Waits until the scene's text and picture have loaded. */
+  async expectScene({ title, scenario }: LessonScene): Promise<void> {
+    await expect(this.title).toHaveText(title);
+    await expect(this.body.locator('#lesson-say, .lesson__ask').first()).toBeVisible();
+    // The banner loads on first use.
+    if (typeof scenario !== 'string' && scenario.bug !== undefined)
+      await expect(this.bugBanner).toBeVisible();
+  }
+
+  /** Gives any answer to the scene's question, if it has one, and skips to the scene's end. */
+  async finishScene({ ask }: LessonScene): Promise<void> {
+    const { page } = this.conclave;
+    if (ask?.answer?.type === 'number') {
+      await this.panel.locator('input[inputmode=decimal]').fill('1');
+      await page.keyboard.press('Enter');
+    } else if (ask !== undefined) await page.keyboard.press('a');
+    await expect
+      .poll(async () => {
+        // Focus the panel itself, because End scrolls while the focus is inside the lesson text.
+        await page.locator('.lesson').focus();
+        await page.keyboard.press('End');
+        return page.locator('.lesson__on .button--strong').count();
+      })
+      .toBe(1);
+  }
+
+  /** Goes to the next scene with Next or Skip, whichever is shown. */
+  async leaveScene(): Promise<void> {
+    await this.conclave.page.locator('.lesson__on .button').click();
+  }
+
+  /** Returns the event counter's text, even in a scene that hides the playback controls. */
+  async readEventCounter(): Promise<string> {
+    return (await this.conclave.page.locator('.transport__event').textContent()) ?? '';
+  }
+
+  /**
+   * Returns how long playback next pauses for reading, and the caption that is shown meanwhile. The
+   * duration is measured with the page's animation frame timestamps.
+   */
+  measureReadingPause(): Promise<{ readonly ms: number; readonly caption: string }> {
+    return this.conclave.page.evaluate(async () => {
+      const nextFrame = (): Promise<number> => new Promise(requestAnimationFrame);
+      const read = (selector: string): string =>
+        document.querySelector(selector)?.textContent ?? '';
+      let startMs = await nextFrame();
+      while (document.querySelector('.caption__wait') === null) startMs = await nextFrame();
+      const clock = read('[data-clock]');
+      const caption = read('[data-caption]').slice(read('.caption__when').length);
+      let endMs = startMs;
+      while (read('[data-clock]') === clock) endMs = await nextFrame();
+      return { ms: endMs - startMs, caption };
+    });
+  }
+}

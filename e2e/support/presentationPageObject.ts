@@ -1,0 +1,97 @@
+/** The page objects for presentation mode and the speaker notes window. */
+import type { Locator, Page } from 'playwright/test';
+import type { ConclavePage } from './conclavePageObject';
+import { expect } from './playwrightFixtures';
+
+export class PresentationPage {
+  readonly toolbar: Locator;
+  /** The element around the toolbar, which fades out when the pointer rests. */
+  readonly toolbarFrame: Locator;
+  readonly why: Locator;
+  readonly timeline: Locator;
+  readonly crashLeader: Locator;
+  readonly partition: Locator;
+  readonly heal: Locator;
+  readonly exit: Locator;
+  readonly blackout: Locator;
+
+  constructor(readonly conclave: ConclavePage) {
+    const { page } = conclave;
+    this.toolbar = page.getByRole('toolbar', { name: 'Presentation mode' });
+    this.toolbarFrame = this.toolbar.locator('xpath=..');
+    this.why = conclave.button('Why');
+    this.timeline = conclave.button('Timeline');
+    this.crashLeader = conclave.button('Crash the leader');
+    this.partition = conclave.button('Partition the network');
+    this.heal = conclave.button('Heal the network');
+    this.exit = conclave.button('Exit presentation mode');
+    this.blackout = page.getByRole('status', { name: /^The screen is blacked out/ });
+  }
+
+  async enter(): Promise<void> {
+    await this.conclave.page.keyboard.press('f');
+    await expect(this.toolbar).toBeVisible();
+  }
+
+  async enterFromMenu(): Promise<void> {
+    await this.conclave.chooseFromMenu('Present');
+    await expect(this.toolbar).toBeVisible();
+  }
+
+  async leave(): Promise<void> {
+    await this.conclave.page.keyboard.press('f');
+    await expect(this.toolbar).toHaveCount(0);
+  }
+
+  isFullscreen(): Promise<boolean> {
+    return this.conclave.page.evaluate(() => document.fullscreenElement !== null);
+  }
+
+  async expectCursorHidden(): Promise<void> {
+    await expect(this.conclave.page.locator('body')).toHaveCSS('cursor', 'none');
+  }
+
+  /** Returns the lesson texts and captions that do not fit their boxes. */
+  findClippedTexts(): Promise<readonly string[]> {
+    return this.conclave.page
+      .locator('.room__text, .caption__text')
+      .evaluateAll((all) =>
+        all.filter((one) => one.scrollHeight > one.clientHeight + 1).map((one) => one.textContent),
+      );
+  }
+
+  async openSpeakerNotes(): Promise<SpeakerNotesPage> {
+    const { page } = this.conclave;
+    const [window] = await Promise.all([
+      page.context().waitForEvent('page'),
+      page.keyboard.press('o'),
+    ]);
+    const notes = new SpeakerNotesPage(window);
+    await expect(notes.next).toBeVisible();
+    return notes;
+  }
+}
+
+export class SpeakerNotesPage {
+  readonly content: Locator;
+  readonly next: Locator;
+  /** One button for each scene of the lesson. */
+  readonly scenes: Locator;
+
+  constructor(readonly page: Page) {
+    this.content = page.getByRole('main');
+    this.next = page.getByRole('button', { name: 'Next', exact: true });
+    this.scenes = page.getByRole('navigation', { name: 'Scenes' }).getByRole('button');
+  }
+
+  position(scene: number, of: number): Locator {
+    return this.page.getByText(`Scene ${scene} of ${of}`);
+  }
+
+  /** Returns the "Up next" text, once the current scene has loaded. */
+  async readUpNext(): Promise<string> {
+    const upNext = this.page.getByRole('status').filter({ hasText: 'Up next' });
+    await expect(upNext).not.toContainText('is loading');
+    return (await upNext.textContent()) ?? '';
+  }
+}
