@@ -5,6 +5,8 @@
 import type { Locator, Page } from 'playwright/test';
 import type { DecodedShareLink } from '../../src/scenario/shareLink';
 import { decodeShareLink } from '../../src/scenario/shareLink';
+import type { Point } from './geometry';
+import { getBox, getCenter } from './geometry';
 import { parseFirstDisplayedTimeMs, DISPLAYED_TIME_PATTERN } from './parseDisplayedTime';
 import { expect } from './playwrightFixtures';
 
@@ -66,6 +68,12 @@ export class ConclavePage {
   readonly details: Locator;
   readonly notices: Locator;
   readonly dialog: Locator;
+  /** The page's heading, which shows the scenario's name. */
+  readonly title: Locator;
+  readonly alerts: Locator;
+  readonly undo: Locator;
+  readonly redo: Locator;
+  readonly moreOptions: Locator;
 
   constructor(readonly page: Page) {
     this.stage = page.getByRole('group', { name: 'Cluster view' });
@@ -80,6 +88,11 @@ export class ConclavePage {
     this.details = page.getByRole('complementary', { name: 'Details' });
     this.notices = page.getByRole('log', { name: 'Notifications' });
     this.dialog = page.getByRole('dialog');
+    this.title = page.getByRole('heading', { level: 1 });
+    this.alerts = page.getByRole('alert');
+    this.undo = this.button('Undo').first();
+    this.redo = this.button('Redo');
+    this.moreOptions = this.button('More options');
   }
 
   /** Opens the page with an optional URL fragment, and waits until the cluster is drawn. */
@@ -96,6 +109,11 @@ export class ConclavePage {
     await this.open(fragment);
   }
 
+  /** Loads the page again from its URL alone, as the recipient of a share link would. */
+  async reopenFromUrl(): Promise<void> {
+    await this.openWithFullLoad(new URL(this.page.url()).hash);
+  }
+
   /** Finds a button by its exact name. */
   button(name: string): Locator {
     return this.page.getByRole('button', { name, exact: true });
@@ -103,8 +121,18 @@ export class ConclavePage {
 
   /** Shows a tab of the details panel, opening the panel first if it is closed. */
   async openPanel(name: 'Overview' | 'Why' | 'Node' | 'Events' | 'Checks'): Promise<void> {
-    if (!(await this.details.isVisible())) await this.button('Details').click();
+    if (!(await this.details.isVisible())) await this.openDetails();
     await this.details.getByRole('tab', { name }).click();
+  }
+
+  async closeDialog(): Promise<void> {
+    await this.dialog.getByRole('button', { name: 'Close' }).click();
+    await expect(this.dialog).toHaveCount(0);
+  }
+
+  /** Opens the details panel at the tab that it showed last. */
+  async openDetails(): Promise<void> {
+    await this.button('Details').click();
   }
 
   /** Closes the details panel. On a wide screen, the panel stays closed after a reload. */
@@ -126,7 +154,7 @@ export class ConclavePage {
    * window size.
    */
   async revealMenuItem(name: string): Promise<Locator> {
-    const [tools, more] = [this.button('Tools'), this.button('More options')];
+    const [tools, more] = [this.button('Tools'), this.moreOptions];
     await expect(more).toBeVisible();
     await (TOOLS_ITEMS.includes(name) && (await tools.isVisible()) ? tools : more).click();
     await expect(this.page.getByRole('menuitem').first()).toBeVisible();
@@ -168,6 +196,15 @@ export class ConclavePage {
     return this.page.getByRole('toolbar', { name: `Actions for ${id}` });
   }
 
+  async expectSelected(id: string): Promise<void> {
+    await expect(this.node(id)).toHaveAttribute('aria-pressed', 'true');
+  }
+
+  async expectCrashed(id: string, isCrashed = true): Promise<void> {
+    const node = expect(this.node(id));
+    await (isCrashed ? node : node.not).toHaveAccessibleName(`${id}: crashed`);
+  }
+
   /** Waits for exactly one leader and returns its ID. */
   async leader(): Promise<string> {
     await expect(this.leaders).toHaveCount(1);
@@ -206,6 +243,10 @@ export class ConclavePage {
 
   async expectPlaying(playing: boolean): Promise<void> {
     await expect(this.button(playing ? 'Pause' : 'Play')).toBeVisible();
+  }
+
+  async play(): Promise<void> {
+    await this.button('Play').click();
   }
 
   /** Pauses playback, unless it is already paused. */
@@ -253,6 +294,11 @@ export class ConclavePage {
     return link.ok ? link.value : null;
   }
 
+  /** Waits until the URL refers to this event. */
+  async expectEventInUrl(event: number): Promise<void> {
+    await expect.poll(() => this.getLinkInUrl()?.at?.event).toBe(event);
+  }
+
   /** Waits until the URL refers to the event shown on the page, and returns that position. */
   async waitForUrlPosition(): Promise<{ readonly event: number; readonly hash: string }> {
     await expect
@@ -261,15 +307,13 @@ export class ConclavePage {
       })
       .toBe(true);
     const position = this.getLinkInUrl()?.at;
-    if (position === undefined) throw new Error('the address lost its place');
+    if (position === undefined) throw new Error('the URL lost its position');
     return position;
   }
 
   /** Returns the node's center in viewport coordinates. */
-  async getNodeCenter(id: string): Promise<{ readonly x: number; readonly y: number }> {
-    const box = await this.node(id).boundingBox();
-    if (box === null) throw new Error(`${id} is not drawn`);
-    return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+  async getNodeCenter(id: string): Promise<Point> {
+    return getCenter(await getBox(this.node(id)));
   }
 
   async chooseTheme(theme: 'paper' | 'night'): Promise<void> {

@@ -44,7 +44,7 @@ async function stepAndExpectPosition(
   conclave: ConclavePage,
   { event, hash, us }: RunPosition,
 ): Promise<void> {
-  await conclave.page.getByRole('heading', { level: 1 }).click();
+  await conclave.title.click();
   for (let step = 0; step < EXTRA_EVENTS; step += 1) await conclave.page.keyboard.press('.');
   await expect
     .poll(() => conclave.getLinkInUrl()?.at, { message: 'the same future as in Node' })
@@ -61,7 +61,7 @@ export async function expectUrlReplaysRun(
   commands: readonly Readonly<Record<string, unknown>>[],
 ): Promise<void> {
   await expect
-    .poll(() => conclave.getUserCommands(), { message: 'the address holds what was done' })
+    .poll(() => conclave.getUserCommands(), { message: 'the URL contains the actions' })
     .toMatchObject([...commands]);
   await expect.poll(() => conclave.getUserCommands().length).toBe(commands.length);
   const position = await conclave.waitForUrlPosition();
@@ -69,7 +69,7 @@ export async function expectUrlReplaysRun(
   const { hash: fragment } = new URL(conclave.page.url());
   const decoded = conclave.getLinkInUrl();
   const algorithm = decoded === null ? null : await loadAlgorithm(decoded.algorithm);
-  if (decoded === null || algorithm === null) throw new Error('the address holds no run');
+  if (decoded === null || algorithm === null) throw new Error('the URL contains no run');
   const content = validateDecodedLink(decoded, algorithm);
   if (!content.ok) throw new Error(JSON.stringify(content.problems));
   const [here, later] = await computePositionsInNode(content.value, [

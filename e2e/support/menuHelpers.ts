@@ -1,12 +1,17 @@
 /** Helpers for using action menus by mouse and by keyboard. */
 import type { Locator, Page } from 'playwright/test';
 import type { ConclavePage } from './conclavePageObject';
+import { moveFocusTo } from './gestures';
 import { expect } from './playwrightFixtures';
 
 /** An exact name, or a pattern for an item whose name contains varying numbers. */
 export type MenuItemName = string | RegExp;
 
-function getMenuItem(page: Page, name: MenuItemName): Locator {
+export function getNodeMenu(page: Page, id: string): Locator {
+  return page.getByRole('menu', { name: id, exact: true });
+}
+
+export function getMenuItem(page: Page, name: MenuItemName): Locator {
   return page.getByRole('menuitem', typeof name === 'string' ? { name, exact: true } : { name });
 }
 
@@ -29,12 +34,7 @@ export async function selectMenuPathByKeyboard(
     await expect(target).toBeVisible();
     const items = page.getByRole('menuitem');
     await expect(items.first(), 'the menu takes the focus').toBeFocused();
-    const count = await items.count();
-    for (let presses = 0; presses < count; presses += 1) {
-      if (await target.evaluate((item) => item === document.activeElement)) break;
-      await page.keyboard.press('ArrowDown');
-    }
-    await expect(target).toBeFocused();
+    await moveFocusTo(target, 'ArrowDown', await items.count());
     await page.keyboard.press('Enter');
   }
   await expect(page.getByRole('menu')).toHaveCount(0);
@@ -44,15 +44,15 @@ export async function selectMenuPathByKeyboard(
 export async function openNodeMenuByMouse(conclave: ConclavePage, id: string): Promise<void> {
   await conclave.node(id).click();
   await conclave.toolbar(id).getByRole('button', { name: 'More' }).click();
-  await expect(conclave.page.getByRole('menu', { name: id, exact: true })).toBeVisible();
+  await expect(getNodeMenu(conclave.page, id)).toBeVisible();
 }
 
 /** Opens a node's menu by pressing the node's digit and then M. */
 export async function openNodeMenuByKeyboard(conclave: ConclavePage, id: string): Promise<void> {
   await conclave.page.keyboard.press(id.slice(1));
-  await expect(conclave.node(id)).toHaveAttribute('aria-pressed', 'true');
+  await conclave.expectSelected(id);
   await conclave.page.keyboard.press('m');
-  await expect(conclave.page.getByRole('menu', { name: id, exact: true })).toBeVisible();
+  await expect(getNodeMenu(conclave.page, id)).toBeVisible();
 }
 
 /** Opens a network link's menu by clicking 40% of the way from node `from` to node `to`. */
@@ -76,7 +76,7 @@ export async function openLinkMenuByKeyboard(
   to: string,
 ): Promise<void> {
   await conclave.page.keyboard.press(from.slice(1));
-  await expect(conclave.node(from)).toHaveAttribute('aria-pressed', 'true');
+  await conclave.expectSelected(from);
   await conclave.page.keyboard.press('l');
   const target = getMenuItem(conclave.page, to);
   await expect(target).toBeVisible();

@@ -6,6 +6,8 @@ import {
   timelineLaneToY,
 } from '../../src/scene/timeline/buildTimelineScene';
 import type { TimelineViewOptions } from '../../src/scene/timeline/types';
+import { getBox } from './geometry';
+import { drag } from './gestures';
 import { parseFirstDisplayedTimeMs } from './parseDisplayedTime';
 import type { ConclavePage } from './conclavePageObject';
 import { expect } from './playwrightFixtures';
@@ -16,6 +18,19 @@ export class TimelinePage {
   readonly grid: Locator;
   readonly divider: Locator;
   readonly list: Locator;
+  readonly listItems: Locator;
+  readonly opener: Locator;
+  readonly closeButton: Locator;
+  readonly zoomIn: Locator;
+  readonly listToggle: Locator;
+  readonly filterToggle: Locator;
+  readonly heartbeatFilter: Locator;
+  /** The note that is shown while an event is selected. */
+  readonly selectionNote: Locator;
+  /** The card of the selected message. */
+  readonly message: Locator;
+  readonly goToSend: Locator;
+  readonly followMessage: Locator;
 
   constructor(readonly conclave: ConclavePage) {
     const { page } = conclave;
@@ -23,6 +38,17 @@ export class TimelinePage {
     this.grid = this.region.getByRole('grid');
     this.divider = this.region.getByRole('separator');
     this.list = this.region.getByRole('list', { name: 'Events in this time range' });
+    this.listItems = this.list.getByRole('button');
+    this.opener = conclave.button('Timeline');
+    this.closeButton = this.button('Close the timeline');
+    this.zoomIn = this.button('Zoom in');
+    this.listToggle = this.button('Event list');
+    this.filterToggle = this.button('Filter and legend');
+    this.heartbeatFilter = this.region.getByRole('checkbox', { name: /heartbeat/ });
+    this.selectionNote = this.region.getByText('Causes and effects are highlighted.');
+    this.message = this.region.getByRole('group', { name: /^n\d>n\d#\d+/ });
+    this.goToSend = this.button('Go to send');
+    this.followMessage = this.button('Follow');
   }
 
   /** Opens the timeline and waits until it is drawn. */
@@ -33,6 +59,32 @@ export class TimelinePage {
 
   button(name: string): Locator {
     return this.region.getByRole('button', { name, exact: true });
+  }
+
+  /** The button that selects a preset time range. */
+  range(name: 'Detail' | 'Election' | 'Run'): Locator {
+    return this.button(name);
+  }
+
+  /** Drags the bracket that marks the time range on the leader bar, or one of its ends. */
+  async dragBracket(part: 'whole' | 'from' | 'to', px: number): Promise<void> {
+    const { page } = this.conclave;
+    const { x, y, width } = await getBox(page.locator(`.timeline-bracket__grip--${part}`));
+    await drag(page, { x: x + width / 2, y: y + 8 }, px, 0);
+  }
+
+  async getHeight(): Promise<number> {
+    return Number(await this.divider.getAttribute('aria-valuenow'));
+  }
+
+  async getMaxHeight(): Promise<number> {
+    return Number(await this.divider.getAttribute('aria-valuemax'));
+  }
+
+  /** Returns the length of the visible time range. */
+  async getSpanMs(): Promise<number> {
+    const { fromMs, toMs } = await this.window();
+    return toMs - fromMs;
   }
 
   /** Returns the number of messages drawn as lines. */
@@ -68,8 +120,7 @@ export class TimelinePage {
 
   /** Returns the viewport coordinates of time `ms` in the given row of the timeline. */
   async getPointOnLane(ms: number, lane: number, lanes: number): Promise<{ x: number; y: number }> {
-    const box = await this.grid.locator('canvas').boundingBox();
-    if (box === null) throw new Error('no timeline');
+    const box = await getBox(this.grid.locator('canvas'));
     const { fromMs, toMs } = await this.window();
     const window = { fromUs: fromMs * 1000, spanUs: (toMs - fromMs) * 1000 };
     const view = { width: box.width, height: box.height, window } as TimelineViewOptions;

@@ -1,0 +1,111 @@
+/** The page objects for injecting faults, editing them and choosing the next event. */
+import type { Locator } from 'playwright/test';
+import type { ConclavePage } from './conclavePageObject';
+import { getMenuItem, openLinkMenuByMouse } from './menuHelpers';
+
+export class MessageCard {
+  readonly card: Locator;
+  readonly delay: Locator;
+
+  constructor({ page }: ConclavePage) {
+    this.card = page.getByRole('region', { name: /^Message n\d>n\d#\d+/ });
+    this.delay = this.card.getByRole('textbox', { name: 'Delay in ms' });
+  }
+
+  action(name: string): Locator {
+    return this.card.getByRole('button', { name, exact: true });
+  }
+}
+
+export class NetworkDialog {
+  readonly links: Locator;
+  readonly loss: Locator;
+  readonly minDelay: Locator;
+  readonly maxDelay: Locator;
+  readonly status: Locator;
+  readonly apply: Locator;
+
+  constructor(private readonly conclave: ConclavePage) {
+    const { dialog } = conclave;
+    this.links = dialog.getByRole('combobox', { name: 'Links' });
+    this.loss = dialog.getByRole('textbox', { name: 'Message loss in percent' });
+    this.minDelay = dialog.getByRole('textbox', { name: 'Minimum delay in ms' });
+    this.maxDelay = dialog.getByRole('textbox', { name: 'Maximum delay in ms' });
+    this.status = dialog.getByRole('status');
+    this.apply = dialog.getByRole('button', { name: 'Apply', exact: true });
+  }
+
+  async openFromLink(from: string, to: string): Promise<void> {
+    await openLinkMenuByMouse(this.conclave, from, to);
+    await getMenuItem(this.conclave.page, /^Network settings/).click();
+  }
+}
+
+/** The "Your actions" panel. */
+export class ActionHistory {
+  readonly actions: Locator;
+  readonly error: Locator;
+  readonly undo: Locator;
+  readonly reapply: Locator;
+  private readonly panel: Locator;
+
+  constructor({ details }: ConclavePage) {
+    this.panel = details;
+    this.actions = details.getByRole('listitem');
+    this.error = this.actions.getByRole('alert');
+    this.undo = details.getByRole('button', { name: 'Undo' });
+    this.reapply = details.getByRole('button', { name: 'Reapply' });
+  }
+
+  time(action: string): Locator {
+    return this.panel.getByRole('textbox', { name: `Scheduled time for ${action}` });
+  }
+
+  async scheduleCrash(node: string, time: string): Promise<void> {
+    const form = this.panel.getByRole('region', { name: 'Schedule an action' });
+    await form.getByRole('combobox', { name: 'Target' }).selectOption(node);
+    await form.getByRole('textbox', { name: 'Scheduled time' }).fill(time);
+    await form.getByRole('button', { name: 'Add' }).click();
+  }
+
+  async remove(action: string): Promise<void> {
+    await this.panel.getByRole('button', { name: `Remove: ${action}`, exact: true }).click();
+  }
+}
+
+/** The list from which the user chooses the next event. */
+export class PendingEvents {
+  readonly heading: Locator;
+  readonly list: Locator;
+  readonly items: Locator;
+  readonly messages: Locator;
+  /** The note above the cluster view while events are on hold. */
+  readonly banner: Locator;
+  /** The banner's button that opens the list. */
+  readonly choose: Locator;
+  readonly holdDiskWrites: Locator;
+  readonly heldKinds: Locator;
+  readonly releaseAll: Locator;
+
+  constructor(private readonly conclave: ConclavePage) {
+    const { page } = conclave;
+    this.heading = page.getByRole('heading', { name: 'What happens next?' });
+    this.list = page.getByRole('list', { name: 'Pending events, earliest first' });
+    this.items = this.list.getByRole('button');
+    this.messages = this.items.filter({ hasText: '→' });
+    this.banner = conclave.stage.locator('xpath=..').getByText('Events on hold');
+    this.choose = conclave.button('Choose');
+    this.holdDiskWrites = conclave.button('Disk writes');
+    this.heldKinds = page.getByText(/On hold: /);
+    this.releaseAll = conclave.details.getByRole('button', { name: 'Release all events' });
+  }
+
+  async open(): Promise<void> {
+    await this.conclave.chooseFromMenu('Choose what happens next');
+  }
+
+  /** Returns an item's text without its shortcut digit and due time. */
+  async getLabel(index: number): Promise<string> {
+    return (await this.items.nth(index).locator('.choosing__what').textContent()) ?? '';
+  }
+}

@@ -1,0 +1,74 @@
+/** The page object for the library of scenarios and lessons, and for a scenario's description. */
+import type { Locator } from 'playwright/test';
+import type { ConclavePage } from './conclavePageObject';
+import { expect } from './playwrightFixtures';
+
+export class Library {
+  readonly search: Locator;
+  readonly cards: Locator;
+  /** The cards outside the Lessons section. */
+  readonly scenarioCards: Locator;
+  readonly essentialsHeading: Locator;
+  readonly essentialCards: Locator;
+  readonly goToLessons: Locator;
+  /** The texts and tab stops inside thumbnails. */
+  readonly thumbnailTextsAndTabStops: Locator;
+
+  constructor(private readonly conclave: ConclavePage) {
+    const { dialog, page } = conclave;
+    const essentials = dialog.getByRole('region', { name: 'Essential scenarios' });
+    this.search = dialog.getByRole('searchbox', { name: 'Search the library' });
+    this.cards = dialog.getByRole('listitem');
+    this.scenarioCards = dialog
+      .getByRole('region')
+      .filter({ hasNot: page.getByRole('heading', { name: 'Lessons' }) })
+      .getByRole('listitem');
+    this.essentialsHeading = essentials.getByRole('heading');
+    this.essentialCards = essentials.getByRole('listitem');
+    this.goToLessons = dialog.getByRole('button', { name: 'Lessons', exact: true });
+    this.thumbnailTextsAndTabStops = dialog.locator('.thumbnail').locator('text, [tabindex]');
+  }
+
+  async open(): Promise<this> {
+    await this.conclave.button('Scenarios').click();
+    await expect(this.cards.first()).toBeVisible();
+    return this;
+  }
+
+  /** The card whose title starts with this text. */
+  card(title: string): Locator {
+    const name = new RegExp(`^${title.replaceAll(/[^\w ]/g, '\\$&')}`);
+    return this.cards.filter({ has: this.conclave.page.getByRole('button', { name }) });
+  }
+
+  async choose(card: Locator): Promise<void> {
+    await card.getByRole('button').click();
+    await expect(this.conclave.dialog).toHaveCount(0);
+  }
+
+  /** Opens the library, searches it and opens the scenario whose title starts with `title`. */
+  async openScenario(title: string, query = title): Promise<void> {
+    await this.open();
+    await this.search.fill(query);
+    await this.choose(this.card(title));
+  }
+
+  thumbnailNodes(card: Locator): Locator {
+    return card.locator('.thumbnail .node');
+  }
+
+  async expectLastThumbnailNotDrawn(): Promise<void> {
+    const thumbnail = this.conclave.dialog.locator('.thumbnail').last();
+    await expect(thumbnail).toHaveAttribute('data-state', 'pending');
+  }
+
+  /** Opens the dialog that describes the current scenario. */
+  async openDescription(name: string): Promise<void> {
+    await this.conclave.title.getByRole('button', { name }).click();
+  }
+
+  /** Follows the description's link to a key event. */
+  async goToKeyEvent(number: number): Promise<void> {
+    await this.conclave.dialog.getByRole('button', { name: `Key event ${number}` }).click();
+  }
+}

@@ -1,0 +1,191 @@
+/** The page objects for the five tabs of the details panel. */
+import type { JSHandle, Locator } from 'playwright/test';
+import type { ConclavePage } from './conclavePageObject';
+import { expect } from './playwrightFixtures';
+
+type PanelName = Parameters<ConclavePage['openPanel']>[0];
+
+class Panel {
+  readonly body: Locator;
+
+  constructor(
+    protected readonly conclave: ConclavePage,
+    private readonly name: PanelName,
+  ) {
+    this.body = conclave.page.getByRole('tabpanel', { name });
+  }
+
+  async open(): Promise<this> {
+    await this.conclave.openPanel(this.name);
+    await expect(this.body).toBeVisible();
+    return this;
+  }
+
+  section(name: string | RegExp): Locator {
+    const heading = this.conclave.page.getByRole('heading', { name, exact: true });
+    return this.body.locator('section', { has: heading });
+  }
+}
+
+export class OverviewPanel extends Panel {
+  readonly leader = this.body.locator('.overview__leader');
+  readonly previousElection = this.conclave.button('Previous election');
+  /** The rows of the table of nodes. The first is its header. */
+  readonly nodeRows = this.body.getByRole('grid', { name: 'Nodes' }).getByRole('row');
+  readonly crashedNodes = this.nodeRows.filter({ hasText: 'crashed' }).getByRole('rowheader');
+  /** Reveals the answer to an exercise. */
+  readonly showAnswer = this.conclave.details.getByRole('button', { name: 'Show the answer' });
+
+  readonly logs = this.body.getByRole('table', { name: /^Logs/ });
+  readonly logsToggle = this.body.locator('summary', { hasText: 'Logs' });
+  /** The rows of the log grid. The first is its header. */
+  readonly logRows = this.logs.getByRole('row');
+  readonly logIndexes = this.logs.getByRole('columnheader');
+  readonly earlierEntries = this.conclave.button('Earlier entries');
+  readonly visibleEntries = this.body.getByRole('slider', { name: 'Visible entries' });
+  readonly candidate = this.body.getByLabel('Who would vote for');
+
+  constructor(conclave: ConclavePage) {
+    super(conclave, 'Overview');
+  }
+
+  logOwner(row: number): Locator {
+    return this.logRows.nth(row).getByRole('rowheader');
+  }
+
+  logEntries(row: number): Locator {
+    return this.logRows.nth(row).getByRole('cell');
+  }
+
+  votesFor(id: string): Locator {
+    return this.body.getByRole('table', { name: `Votes for ${id}` });
+  }
+
+  /** Returns the number of election messages by type. */
+  async getMessageCounts(): Promise<Record<string, number>> {
+    const rows = this.body.getByRole('table', { name: 'Election messages' }).getByRole('row');
+    const [, ...types] = await rows.allInnerTexts();
+    return Object.fromEntries(
+      types.map((row) => row.split('\t')).map(([type = '', count]) => [type, Number(count)]),
+    );
+  }
+}
+
+export class WhyPanel extends Panel {
+  readonly currentRule = this.body.locator('[aria-current=step]');
+  /** Shows the current event and rule, between the two buttons. */
+  readonly stepper = this.body.getByRole('group', { name: 'Step through the rules' });
+  readonly previousRule = this.stepper.getByRole('button', { name: 'Previous rule' });
+  readonly nextRule = this.stepper.getByRole('button', { name: 'Next rule' });
+  /** The link to the event that sent the message or set the timer. */
+  readonly cause = this.body.getByRole('button', { name: /^(sent|set) at / });
+
+  constructor(conclave: ConclavePage) {
+    super(conclave, 'Why');
+  }
+
+  conditions(rule: string): Locator {
+    return this.body.getByRole('list', { name: `Conditions for ${rule}` });
+  }
+
+  countFontSizes(): Promise<number> {
+    return this.body.evaluate((body) => {
+      const withText = [...body.querySelectorAll('*')].filter((element) =>
+        [...element.childNodes].some(
+          (node) => node.nodeType === Node.TEXT_NODE && node.textContent?.trim() !== '',
+        ),
+      );
+      return new Set(withText.map((element) => getComputedStyle(element).fontSize)).size;
+    });
+  }
+
+  /** Counts how often the current event or rule changes from now on. */
+  countUpdates(): Promise<JSHandle<{ count: number }>> {
+    return this.stepper.evaluateHandle((stepper) => {
+      const updates = { count: 0 };
+      new MutationObserver(() => (updates.count += 1)).observe(stepper, {
+        subtree: true,
+        characterData: true,
+        childList: true,
+      });
+      return updates;
+    });
+  }
+}
+
+export class NodePanel extends Panel {
+  readonly node = this.conclave.details.getByRole('combobox', { name: 'Node', exact: true });
+  /** What screen readers announce about the changed variables. */
+  readonly announcement = this.conclave.page.getByRole('status').filter({ hasText: 'changed:' });
+  /** The link to the last event that the node handled. */
+  readonly lastEvent = this.body.getByRole('button', { name: /^Event \d+ at / });
+  readonly variableGroups = this.body.getByRole('rowheader');
+  readonly prediction = this.section('What happens next');
+  readonly localTimers = this.section('Timers (local clock)');
+  readonly inbox = this.body.getByRole('listitem');
+
+  constructor(conclave: ConclavePage) {
+    super(conclave, 'Node');
+  }
+
+  variable(name: string): Locator {
+    return this.body
+      .getByRole('table', { name: 'Variables' })
+      .getByRole('row')
+      .filter({ has: this.conclave.button(name) });
+  }
+
+  /** The button that shows a variable's description. */
+  variableName(name: string): Locator {
+    return this.variable(name).getByRole('button');
+  }
+}
+
+export class EventsPanel extends Panel {
+  readonly list = this.body.getByRole('listbox', { name: 'Events' });
+  readonly rows = this.list.getByRole('option');
+  readonly currentRow = this.list.locator('[aria-current=true]');
+  /** Such as "120 events" or "3 of 120 events". */
+  readonly count = this.body.getByText(/^(\d+ of )?[\d,]+ events$/);
+  readonly type = this.conclave.details.getByRole('combobox', { name: 'Type' });
+  readonly node = this.conclave.details.getByRole('combobox', { name: 'Node', exact: true });
+  readonly search = this.conclave.details.getByRole('searchbox', { name: 'Search events' });
+  readonly jumpToCurrent = this.conclave.button('Jump to current event');
+
+  constructor(conclave: ConclavePage) {
+    super(conclave, 'Events');
+  }
+
+  rowsWith(text: string | RegExp): Locator {
+    return this.rows.filter({ hasText: text });
+  }
+
+  /** Waits until the keyboard cursor is on the row with this position in the list, from 1. */
+  async expectCursorAt(position: number): Promise<void> {
+    const row = this.list.getByRole('option', { selected: true });
+    await expect(row).toHaveAttribute('aria-posinset', String(position));
+    await expect(this.list).toHaveAttribute(
+      'aria-activedescendant',
+      String(await row.getAttribute('id')),
+    );
+  }
+
+  getScrollTop(): Promise<number> {
+    return this.list.evaluate((list) => list.scrollTop);
+  }
+}
+
+export class ChecksPanel extends Panel {
+  readonly headings = this.body.getByRole('heading');
+  /** The IDs of the simulator's checks on itself. */
+  readonly selfChecks = this.body.getByText(/^E\d+$/);
+  readonly violationLinks = this.body.getByRole('button', { name: /^Go to the violation at / });
+
+  constructor(conclave: ConclavePage) {
+    super(conclave, 'Checks');
+  }
+
+  property(id: string): Locator {
+    return this.body.getByRole('listitem').filter({ hasText: id });
+  }
+}
