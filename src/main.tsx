@@ -40,9 +40,6 @@ async function boot(): Promise<void> {
   initTheme();
   initPreferences();
   initPageTranslations(narrationTexts);
-  setProgramPolicy(async (...program) =>
-    (await import('./ui/features/program-consent/pageProgramPolicy')).pageProgramPolicy(...program),
-  );
   const root = document.getElementById('root');
   if (root === null) throw new Error('the page has no #root');
   if (window.location.search.startsWith('?notes=')) {
@@ -53,12 +50,18 @@ async function boot(): Promise<void> {
   if (algorithm === null) throw new Error(`no algorithm ${DEFAULT_SCENARIO.algorithm}`);
   const session = createSession(DEFAULT_SCENARIO, algorithm);
   const { app, start } = composeApp(session);
+  setProgramPolicy(async (...program) =>
+    (await import('./ui/features/program-consent/pageProgramPolicy')).pageProgramPolicy(
+      app,
+      ...program,
+    ),
+  );
   await start();
   bindShortcuts(app);
   bindFileDropAndPaste(app);
   warnOnInputTruncation();
   await restorePresentationIfSaved(app);
-  initDefaultPanel(app.stores);
+  initDefaultPanel(app);
   createRoot(root).render(
     <StrictMode>
       <AppContext value={app}>

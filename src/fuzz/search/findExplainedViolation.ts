@@ -21,11 +21,15 @@ function findByReplay(session: Session, property: string): FoundViolation | null
 export function findExplainedViolation(session: Session, property: string): FoundViolation | null {
   if (property === RECOVERY_PROPERTY.id || property === ERROR_PROPERTY)
     return findByReplay(session, property);
-  const { untilMs = Number.MAX_SAFE_INTEGER / 1000 } = session.scenario;
-  for (let ahead = 0, isOver = false; ; ahead += EVENTS_PER_LOOK) {
+  const { untilMs } = session.scenario;
+  const lastEvent = session.frontier.event + MAX_EVENTS_AHEAD;
+  for (let isOver = false; ;) {
     const result = session.findings().find(({ id }) => id === property);
     const found = result === undefined ? null : describeViolation(result);
-    if (found !== null || isOver || ahead >= MAX_EVENTS_AHEAD) return found;
-    isOver = session.computeTo(untilMs * 1000, EVENTS_PER_LOOK);
+    if (found !== null || isOver || session.frontier.event >= lastEvent) return found;
+    // A run that goes quiet jumps to the time that was asked for, and the time axis grows with it.
+    const goalUs = untilMs === undefined ? 2 * session.frontier.us + 1 : untilMs * 1000;
+    const isReached = session.computeTo(goalUs, EVENTS_PER_LOOK);
+    isOver = isReached && (untilMs !== undefined || session.ended !== null);
   }
 }

@@ -20,7 +20,8 @@ import {
 } from './lazyComponents';
 
 export function DetailsPanelTab(): ReactNode {
-  const { stores } = useApp();
+  const app = useApp();
+  const { stores } = app;
   const { t } = useTranslation();
   const open = useStore(stores.view, ({ panel }) => panel !== null);
   if (open) return null;
@@ -29,7 +30,7 @@ export function DetailsPanelTab(): ReactNode {
       type="button"
       className="edge-tab"
       aria-expanded={false}
-      onClick={() => setInspectorOpen(stores, true)}
+      onClick={() => setInspectorOpen(app, true)}
     >
       <ChevronLeft size={16} aria-hidden />
       <span>{t('app.panels')}</span>
@@ -59,12 +60,13 @@ function useHasPainted(): boolean {
 }
 
 export function DetailsPanelDock(): ReactNode {
-  const { stores } = useApp();
+  const app = useApp();
+  const { stores } = app;
   const { t } = useTranslation();
   const panel = useStore(stores.view, (state) => state.panel);
   const hasPainted = useHasPainted();
   useStore(lazyLoadStore);
-  const close = (): void => setInspectorOpen(stores, false);
+  const close = (): void => setInspectorOpen(app, false);
   if (panel === null) return null;
   return (
     <aside className="panel" aria-label={t('app.panels')}>
@@ -84,14 +86,15 @@ export function DetailsPanelDock(): ReactNode {
  * hidden while that panel is open.
  */
 export function LessonPanelSlot(): ReactNode {
-  const { stores } = useApp();
+  const app = useApp();
+  const { stores } = app;
   const { t } = useTranslation();
   const isCovered = useStore(stores.view, ({ panel }) => panel !== null);
   const isShown = useStore(stores.lesson, isLessonPanelOpen);
   const isEditing = useStore(stores.lesson, isEditingLesson);
   if (!isShown) return null;
   const close = (): void =>
-    stores.lesson.setState(isEditing ? { writing: false } : { active: null });
+    isEditing ? stores.lesson.setState({ writing: false }) : app.mode.send({ type: 'closeLesson' });
   return (
     <aside
       className={isEditing ? 'panel panel--writing' : 'panel panel--lesson'}

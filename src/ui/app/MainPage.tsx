@@ -10,7 +10,7 @@ import { useStore } from 'zustand';
 import type { LoadError } from '../state/stores/globalUiStore';
 import { pageStore } from '../state/stores/globalUiStore';
 import { AppContext, useApp } from '../state/context/appContext';
-import { comparisonStore } from '../state/context/comparisonStore';
+import { useComparison, useIsEditorOpen } from '../state/context/currentMode';
 import { ClusterStage } from '../features/stage/Stage';
 import { StageTextAlternative } from '../features/stage/StageTextAlternative';
 import { LeaderBar } from '../features/leader-bar/LeaderBar';
@@ -39,10 +39,11 @@ import { LessonPanelSlot, DetailsPanelDock, DetailsPanelTab } from './DetailsPan
 import { Button } from '../components/Button';
 import { PageHeader } from './PageHeader';
 import { PlaybackBar } from '../features/playback/PlaybackBar';
+import { closeProgramEditor, openProgramEditor } from '../state/actions/editorActions';
 
 export function MainPage(): ReactNode {
   const app = useApp();
-  const comparison = useStore(comparisonStore, ({ now }) => now);
+  const comparison = useComparison();
   const loadError = useStore(pageStore, (state) => state.loadError);
   const isCompared = comparison !== null && loadError === null;
   return (
@@ -152,22 +153,23 @@ function PresentationControls(): ReactNode {
 function ProgramEditorSlot(): ReactNode {
   useStore(lazyLoadStore);
   const { t } = useTranslation();
-  const { session, stores } = useApp();
+  const app = useApp();
+  const { session, stores } = app;
   useStore(stores.player, (state) => state.opened);
-  if (!useStore(pageStore, (state) => state.isEditorOpen))
+  if (!useIsEditorOpen())
     return (
       session.scenario.program !== undefined && (
         <button
           type="button"
           className="button button--outlined page__edit-code"
-          onClick={() => pageStore.setState({ isEditorOpen: true })}
+          onClick={() => openProgramEditor(app)}
         >
           {t('editor.showCode')}
         </button>
       )
     );
   return (
-    <SectionBoundary name="panel" onClose={() => pageStore.setState({ isEditorOpen: false })}>
+    <SectionBoundary name="panel" onClose={() => closeProgramEditor(app)}>
       <Suspense fallback={null}>
         <LazyProgramEditor />
       </Suspense>

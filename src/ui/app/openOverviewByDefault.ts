@@ -4,28 +4,29 @@
  */
 import { getPageWidthAdjustedForTextSize, isSmallPage } from '../lib/pageWidth';
 import { readLocalStorage, writeLocalStorage } from '../lib/browserStorage';
-import { comparisonStore } from '../state/context/comparisonStore';
 import { isLessonPanelOpen } from '../state/stores/lessonStore';
 import { pageStore } from '../state/stores/globalUiStore';
-import type { RunStores } from '../state/stores/createRunStores';
+import type { App } from '../state/context/appContext';
 
 /** On narrower pages the inspector would leave too little room for the cluster view. */
 const MIN_PAGE_WIDTH_PX = 1000;
 
-function hasRoomForInspector({ lesson }: RunStores): boolean {
+function hasRoomForInspector({ stores, mode }: App): boolean {
+  const { kind } = mode.getState();
   return (
     getPageWidthAdjustedForTextSize() >= MIN_PAGE_WIDTH_PX &&
     !isSmallPage() &&
     !pageStore.getState().present &&
-    !pageStore.getState().isEditorOpen &&
-    comparisonStore.getState().now === null &&
-    !isLessonPanelOpen(lesson.getState())
+    kind !== 'program' &&
+    kind !== 'comparison' &&
+    !isLessonPanelOpen(stores.lesson.getState())
   );
 }
 
 /** Opens or closes the default panel, unless the user has chosen a panel. */
-function updateDefaultPanel(stores: RunStores): void {
-  const isWanted = hasRoomForInspector(stores) && readLocalStorage('inspector') !== 'closed';
+function updateDefaultPanel(app: App): void {
+  const { stores } = app;
+  const isWanted = hasRoomForInspector(app) && readLocalStorage('inspector') !== 'closed';
   const next = isWanted ? 'overview' : null;
   const { panel, defaultPanel } = stores.view.getState();
   if (next === defaultPanel) return;
@@ -33,12 +34,12 @@ function updateDefaultPanel(stores: RunStores): void {
 }
 
 /** Call before the first render, so that the inspector's column never shifts the layout. */
-export function initDefaultPanel(stores: RunStores): void {
-  const update = (): void => updateDefaultPanel(stores);
+export function initDefaultPanel(app: App): void {
+  const update = (): void => updateDefaultPanel(app);
   update();
   pageStore.subscribe(update);
-  comparisonStore.subscribe(update);
-  stores.lesson.subscribe(update);
+  app.mode.subscribe(update);
+  app.stores.lesson.subscribe(update);
   window.addEventListener('resize', update);
 }
 
@@ -46,8 +47,8 @@ export function initDefaultPanel(stores: RunStores): void {
  * Opens or closes the inspector. On pages wide enough to open it by default, the choice is saved
  * for later visits.
  */
-export function setInspectorOpen(stores: RunStores, isOpen: boolean): void {
-  if (hasRoomForInspector(stores)) writeLocalStorage('inspector', isOpen ? 'open' : 'closed');
-  updateDefaultPanel(stores);
-  stores.view.setState({ panel: isOpen ? 'overview' : null });
+export function setInspectorOpen(app: App, isOpen: boolean): void {
+  if (hasRoomForInspector(app)) writeLocalStorage('inspector', isOpen ? 'open' : 'closed');
+  updateDefaultPanel(app);
+  app.stores.view.setState({ panel: isOpen ? 'overview' : null });
 }

@@ -1,10 +1,5 @@
 /** Helpers for copying share links, with a fallback for browsers that block the Clipboard API. */
 
-/** Returns the page's absolute URL with the given fragment. */
-export function getUrlWithFragment(fragment: string): string {
-  return window.location.href.split('#')[0] + fragment;
-}
-
 /**
  * Returns false if the browser blocks copying. The text is then left selected for the user to copy.
  */

@@ -24,6 +24,7 @@ import type { RunStores } from '../../state/stores/createRunStores';
 import { skipStartupEvents } from '../../state/player/seekToStart';
 import { createRunStores } from '../../state/stores/createRunStores';
 import { applyScenarioViewSettings } from '../../state/stores/scenarioViewSettings';
+import { createModeStore } from '../../state/modes/modeStore';
 
 export interface EmbeddedApp {
   readonly app: App;
@@ -57,11 +58,12 @@ const DISABLED_RUN_ACCESS: RunOpenSaveApi = {
   load: throwUnsupported,
   openLink: throwUnsupported,
   openFile: throwUnsupported,
+  cancelOpen: throwUnsupported,
   keepWork: throwUnsupported,
   hasWork: () => false,
   content: throwUnsupported,
   link: throwUnsupported,
-  getUrlFragment: throwUnsupported,
+  prepareLinks: throwUnsupported,
   getUrlFragmentSync: () => null,
   saveFile: throwUnsupported,
 };
@@ -138,6 +140,7 @@ export function createEmbeddedApp(
     controls,
     gestures: createGestureState(),
     runAccess: DISABLED_RUN_ACCESS,
+    mode: createModeStore(session, stores),
     modes: DISABLED_MODES,
     algorithms: algorithmRegistry,
   };

@@ -12,8 +12,8 @@ import { groupAlgorithms } from '../../../scenario/algorithmCatalog';
 import { MAX_COMPARED_CLUSTERS } from '../../../scenario/limits';
 import type { Problem, Scenario } from '../../../scenario/types';
 import { showNotice } from '../../state/stores/noticeStore';
-import { useApp } from '../../state/context/appContext';
-import { comparisonStore } from '../../state/context/comparisonStore';
+import type { App } from '../../state/context/appContext';
+import { useMainApp } from '../../state/context/currentMode';
 import { loadComparisonPage } from './comparisonLauncher';
 import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
 import { Button } from '../../components/Button';
@@ -33,8 +33,7 @@ import './compare.css';
 
 export function CompareDialog(): ReactNode {
   const { t } = useTranslation();
-  const app = useApp();
-  const own = useStore(comparisonStore, ({ now }) => now?.own) ?? app;
+  const own = useMainApp();
   const offered = useSettingsOptions(own.session.scenario);
   const isLesson = useStore(own.stores.lesson, ({ active }) => active !== null);
   if (isLesson) return <p>{t('compare.inLesson')}</p>;
@@ -44,7 +43,7 @@ export function CompareDialog(): ReactNode {
 }
 
 interface FormProps {
-  readonly own: ReturnType<typeof useApp>;
+  readonly own: App;
   /** The current algorithm, with all its variants. */
   readonly whole: Algorithm;
 }

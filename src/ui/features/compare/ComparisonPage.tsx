@@ -12,8 +12,8 @@ import type { NodeId } from '../../../engine/protocol';
 import type { RunView } from '../../../session/types';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { AppContext, useApp, useSessionTick } from '../../state/context/appContext';
-import type { ActiveComparison, ComparedCluster } from '../../state/context/comparisonStore';
-import { comparisonStore } from '../../state/context/comparisonStore';
+import type { ActiveComparison, ComparedCluster } from '../../state/context/appContext';
+import { useComparison } from '../../state/context/currentMode';
 import { ActionButton } from '../actions/ActionButton';
 import { Caption } from '../caption/Caption';
 import { useCaption } from '../caption/useCaption';
@@ -75,7 +75,7 @@ export function ComparisonPage({
   lessonPanel,
   presentationControls,
 }: ComparisonPageProps): ReactNode {
-  const now = useStore(comparisonStore, (state) => state.now);
+  const now = useComparison();
   const present = useStore(pageStore, (state) => state.present);
   const { stores } = useApp();
   const hasLesson = useStore(stores.lesson, isLessonPanelOpen);

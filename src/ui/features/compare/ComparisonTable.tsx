@@ -6,7 +6,7 @@ import { Award } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { AppContext, useSessionTick } from '../../state/context/appContext';
-import type { ActiveComparison, ComparedCluster } from '../../state/context/comparisonStore';
+import type { ActiveComparison, ComparedCluster } from '../../state/context/appContext';
 import { SectionBoundary } from '../../components/ErrorBoundary';
 import { Button } from '../../components/Button';
 import { openDialog } from '../settings/RunSetupPickers';

@@ -6,14 +6,13 @@ import { Check, ChevronDown, ChevronRight, Minus, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Fragment, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useStore } from 'zustand';
 import measured from '../../../../docs/faults.md?raw';
 import { FAULT_TABLE_ROWS } from '../../../lab/faultToleranceTableCases';
 import { parseFaultTable, getFaultTableCellKey } from '../../../lab/parseFaultTableMarkdown';
 import { getLoadedProperties } from '../../../properties/registry';
 import type { RunView } from '../../../session/types';
-import type { ComparedCluster } from '../../state/context/comparisonStore';
-import { comparisonStore } from '../../state/context/comparisonStore';
+import type { ComparedCluster } from '../../state/context/appContext';
+import { useComparison } from '../../state/context/currentMode';
 import { groupPropertyResultsByCategory } from '../inspector/groupPropertyResults';
 
 const FAULT_OUTCOMES = parseFaultTable(measured);
@@ -44,7 +43,7 @@ function getMark(outcome: string, aspect: (typeof ASPECTS)[number]): keyof typeo
 
 export function GuaranteesDialog(): ReactNode {
   const { t } = useTranslation();
-  const sides = useStore(comparisonStore, ({ now }) => now?.sides) ?? [];
+  const sides = useComparison()?.sides ?? [];
   const columns = sides.map(({ app }) => getColumnName(app.session));
   const rows = FAULT_TABLE_ROWS.flatMap(({ id, name, description }) => {
     const outcomes = columns.map(

@@ -7,12 +7,11 @@ import { Award, Check, Hourglass, OctagonX, TriangleAlert } from 'lucide-react';
 import type { LucideIcon } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useStore } from 'zustand';
 import { areBugTwins } from '../../../scenario/bugSettings';
 import type { RunView } from '../../../session/types';
 import { useSessionTick } from '../../state/context/appContext';
-import type { ComparedCluster } from '../../state/context/comparisonStore';
-import { comparisonStore } from '../../state/context/comparisonStore';
+import type { ComparedCluster } from '../../state/context/appContext';
+import { useComparison } from '../../state/context/currentMode';
 import { chooseDurationUnit, formatDuration } from '../../../i18n/formatDuration';
 import type { LeaderRecoveryStatus } from './leaderRecoveryStatus';
 import { getFastestRecoveryFlags, computeLeaderRecoveries } from './leaderRecoveryStatus';
@@ -97,7 +96,7 @@ function useVerdicts(): readonly {
   readonly said: VerdictText | null;
 }[] {
   const { t, i18n } = useTranslation();
-  const now = useStore(comparisonStore, (state) => state.now);
+  const now = useComparison();
   useSessionTick();
   if (now === null) return [];
   const { sides, ledUs } = now;

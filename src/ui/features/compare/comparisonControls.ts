@@ -123,6 +123,7 @@ export function createComparisonControls(
     redo: () => applyHistoryChange(() => together.redo()),
     canUndo: () => together.canUndo,
     canRedo: () => together.canRedo,
+    rewindTo: own.controls.rewindTo,
     newSeed: () => edit({ seed: drawSeed() }),
     edit,
   };

@@ -2,17 +2,25 @@
 import { showNotice } from '../../state/stores/noticeStore';
 import type { App } from '../../state/context/appContext';
 import type { ComparedRun } from '../../state/stores/comparedRunType';
+import { watchOpenRun } from '../../state/context/currentMode';
+import type { OpenCause } from '../../state/modes/modeTransitions';
 
 export const loadComparisonPage = () => import('./ComparisonPage');
 
-/** Opens `runs` beside the current run. `keepPosition` leaves the playhead where it is. */
+/**
+ * Opens `runs` beside the current run. `keepPosition` leaves the playhead where it is. By default,
+ * the comparison completes a run that has just opened, and keeps that run's notices.
+ */
 export async function launchComparison(
   app: App,
   runs: readonly ComparedRun[],
   keepPosition: boolean,
+  cause: OpenCause = 'revise',
 ): Promise<void> {
+  const isStillOpen = watchOpenRun(app);
   try {
-    await (await loadComparisonPage()).openRunsSideBySide(app, runs, keepPosition);
+    const { openRunsSideBySide } = await loadComparisonPage();
+    if (isStillOpen()) await openRunsSideBySide(app, runs, keepPosition, cause);
   } catch {
     showNotice({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null });
   }

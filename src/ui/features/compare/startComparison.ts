@@ -15,9 +15,7 @@ import type { Session } from '../../../session/types';
 import { showNotice } from '../../state/stores/noticeStore';
 import { createPlayerStore } from '../../state/stores/playerStore';
 import { clearSelection } from '../../state/stores/selectionStore';
-import type { App } from '../../state/context/appContext';
-import type { ActiveComparison, ComparedCluster } from '../../state/context/comparisonStore';
-import { comparisonStore } from '../../state/context/comparisonStore';
+import type { App, ActiveComparison, ComparedCluster } from '../../state/context/appContext';
 import { prefersReducedMotion } from '../../lib/reducedMotion';
 import type { ComparedRun } from '../../state/stores/comparedRunType';
 import { generateSeed } from '../../lib/randomSeed';
@@ -34,6 +32,8 @@ import { haveAllClustersSettled } from './leaderRecoveryStatus';
 import type { ComparisonSetup } from './applySameFaults';
 import { applySameFaultsToComparedRuns } from './applySameFaults';
 import { CombinedSession } from './combinedSession';
+import { watchOpenRun } from '../../state/context/currentMode';
+import type { OpenCause } from '../../state/modes/modeTransitions';
 
 /**
  * Playback starts this long after every cluster has a leader, so that the user sees the leaders
@@ -58,6 +58,7 @@ export function getSharedAutoPlaybackSpeed(
 
 interface ShowOptions {
   readonly playing: boolean;
+  readonly cause: OpenCause;
   /** The additional runs, as originally passed in. */
   readonly others?: readonly ComparedRun[];
 }
@@ -68,8 +69,8 @@ function showComparison(
   { together, ledUs }: Omit<ComparisonSetup, 'leftOut'>,
   options: ShowOptions,
 ): void {
-  const { playing, others } = options;
-  const { frames, algorithms, runAccess, modes } = own;
+  const { playing, cause, others } = options;
+  const { frames, algorithms, mode } = own;
   const names = getComparedClusterNames(together.runs, algorithms);
   const { time, span } = createRunStores();
   const common = { player: createPlayerStore(), time, span, lesson: own.stores.lesson };
@@ -88,10 +89,8 @@ function showComparison(
     onSettled: () => front.controls.changed('moved'),
     paceAt: (_, us) => getSharedAutoPlaybackSpeed(together.runs, us),
   });
-  const wasExplaining = own.stores.view.getState().panel === 'violation';
   const leave = (): void => {
-    comparisonStore.setState({ now: null });
-    if (wasExplaining) own.stores.view.setState({ panel: 'violation' });
+    mode.send({ type: 'closeComparison' });
     own.controls.changed('edited');
   };
   const getControls = createComparisonControls({
@@ -108,16 +107,7 @@ function showComparison(
   const sides = together.runs.map((session, index): ComparedCluster => {
     const controls = getControls(session);
     const hands = index === 0 ? own.gestures : createGestureState();
-    const app: App = {
-      session,
-      stores: stores[index] ?? first,
-      gestures: hands,
-      frames,
-      controls,
-      runAccess,
-      algorithms,
-      modes,
-    };
+    const app: App = { ...own, session, stores: stores[index] ?? first, gestures: hands, controls };
     return { ...(names[index] ?? { name: '', short: '' }), app };
   });
   const front: App = {
@@ -130,12 +120,16 @@ function showComparison(
     const { node, message } = app.stores.selection.getState();
     return node !== null || message !== null;
   };
+  const cleanups = [...syncStages(sides), pauseWhenSettled(front, together), () => player.close()];
   const now: ActiveComparison = {
     own,
     sides,
     ledUs,
     combinedApp: front,
     leave,
+    close: () => {
+      for (const cleanUp of cleanups) cleanUp();
+    },
     restart: (scenario, place, given) => {
       if (given === undefined || given !== others) return false;
       player.cancelSeek();
@@ -154,14 +148,7 @@ function showComparison(
         return { ...rest, ...(withPlace && at !== undefined && { at }) };
       }),
   };
-  own.stores.view.setState({ panel: null, timeline: false });
-  const cleanups = [...syncStages(sides), pauseWhenSettled(front, together), () => player.close()];
-  comparisonStore.setState({ now });
-  const stop = comparisonStore.subscribe((state) => {
-    if (state.now === now) return;
-    stop();
-    for (const end of cleanups) end();
-  });
+  mode.send({ type: 'compare', comparison: now, cause });
   frames.invalidate();
 }
 
@@ -221,20 +208,26 @@ async function editAllScenarios(
   notifyOfScenarioEdit(own.session.scenario, first);
   const [twin] = others;
   const areTwins = others.length === 1 && twin !== undefined && areBugTwins(first, twin);
-  await own.runAccess.openScenario(first, areTwins ? 'start' : 'firstReign');
-  if (!areTwins) return startComparison(own, others);
+  await own.runAccess.openScenario(first, areTwins ? 'start' : 'firstReign', { cause: 'revise' });
+  if (!areTwins) return startComparison(own, others, 'revise');
   // Twins keep their commands as written, because a bug may depend on the exact timing.
   const algorithm = await own.runAccess.load(twin);
-  if (algorithm !== null) await openRunsSideBySide(own, [{ scenario: twin, algorithm }], true);
+  if (algorithm !== null)
+    await openRunsSideBySide(own, [{ scenario: twin, algorithm }], true, 'revise');
   return own.controls.changed('edited');
 }
 
 /** Runs `scenarios` beside the open run, under the same faults. */
-export async function startComparison(own: App, scenarios: readonly Scenario[]): Promise<void> {
+export async function startComparison(
+  own: App,
+  scenarios: readonly Scenario[],
+  cause: OpenCause = 'open',
+): Promise<void> {
   const { session, runAccess } = own;
+  const isStillOpen = watchOpenRun(own);
   const loaded = await Promise.all([session.scenario, ...scenarios].map(runAccess.load));
   const [algorithm, ...others] = loaded.filter((one) => one !== null);
-  if (algorithm === undefined || others.length < scenarios.length) return;
+  if (algorithm === undefined || others.length < scenarios.length || !isStillOpen()) return;
   own.controls.pause();
   const compared = applySameFaultsToComparedRuns(
     session,
@@ -251,9 +244,9 @@ export async function startComparison(own: App, scenarios: readonly Scenario[]):
     return;
   }
   const { leftOut, together, ledUs } = compared.value;
-  if (session.scenario.timing !== 'textbook')
-    together.seekUs(Math.max(together.playhead.us, ledUs + SETTLED_US));
-  showComparison(own, compared.value, { playing: !prefersReducedMotion() });
+  const isExercise = session.scenario.timing === 'textbook';
+  if (!isExercise) together.seekUs(Math.max(together.playhead.us, ledUs + SETTLED_US));
+  showComparison(own, compared.value, { playing: !isExercise && !prefersReducedMotion(), cause });
   if (leftOut > 0) {
     showNotice({ key: 'compare.leftOut', values: { count: leftOut }, tone: 'info', way: null });
   }
@@ -268,9 +261,12 @@ export async function openRunsSideBySide(
   own: App,
   others: readonly ComparedRun[],
   keepPosition: boolean,
+  cause: OpenCause,
 ): Promise<void> {
+  const isStillOpen = watchOpenRun(own);
   // Loading a scenario also loads its property checkers.
   await Promise.all(others.map(({ scenario }) => own.runAccess.load(scenario)));
+  if (!isStillOpen()) return;
   const sessions = others.map(({ scenario, algorithm, at }) =>
     createSession(scenario, algorithm, at?.event ?? 0),
   );
@@ -284,7 +280,9 @@ export async function openRunsSideBySide(
     [own.session, ...others].map(({ algorithm }) => algorithm),
   );
   const together = new CombinedSession([own.session, ...sessions]);
-  if (!keepPosition && own.session.playhead.event === 0) together.seekUs(ledUs + SETTLED_US);
-  showComparison(own, { together, ledUs }, { playing, others });
+  const isExercise = own.session.scenario.timing === 'textbook';
+  if (!keepPosition && !isExercise && own.session.playhead.event === 0)
+    together.seekUs(ledUs + SETTLED_US);
+  showComparison(own, { together, ledUs }, { playing, cause, others });
   if (differs) showNotice({ key: 'compare.diverged', values: {}, tone: 'alert', way: null });
 }

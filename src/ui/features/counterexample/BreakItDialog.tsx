@@ -18,8 +18,7 @@ import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { Button } from '../../components/Button';
 import { Checkbox } from '../../components/Checkbox';
 import type { App } from '../../state/context/appContext';
-import { useApp } from '../../state/context/appContext';
-import { comparisonStore } from '../../state/context/comparisonStore';
+import { useMainApp } from '../../state/context/currentMode';
 import { getAlgorithmName } from '../../state/context/algorithmName';
 import type { SearchStatus } from './searchStore';
 import { cancelSearch, getSearchedScenario, searchStore, startSearch } from './searchStore';
@@ -34,8 +33,7 @@ const LONGER_FACTOR = 10;
 
 export function BreakItDialog(): ReactNode {
   const { t } = useTranslation();
-  const shown = useApp();
-  const app = useStore(comparisonStore, ({ now }) => now?.own) ?? shown;
+  const app = useMainApp();
   const isLesson = useStore(app.stores.lesson, ({ active }) => active !== null);
   const bug = useStore(searchStore, (state) => state.bug);
   const [target, setTarget] = useState<SearchTarget | Error | null>(null);

@@ -4,7 +4,7 @@
  */
 import { Bug, CircleAlert, Columns2, RotateCcw, Zap } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { BugDescription } from '../../../engine/protocol';
@@ -52,13 +52,7 @@ export function ViolationPanel(): ReactNode {
     found: Explanation<FoundViolation> | null;
   } | null>(null);
   const { revision, scenario } = session;
-  const firstScenario = useRef(scenario);
   useEffect(() => {
-    // Undo or a change of settings has replaced the run that the panel was opened for.
-    if (scenario !== firstScenario.current && scenario.view?.explain === undefined) {
-      stores.view.setState(({ defaultPanel }) => ({ panel: defaultPanel }));
-      return undefined;
-    }
     const violation = findExplainedViolation(session, property);
     const found = violation && {
       violation,
@@ -66,7 +60,7 @@ export function ViolationPanel(): ReactNode {
     };
     setShown({ revision, found });
     return found === null ? undefined : showStepsInTimeline(app, found.steps, found.violation);
-  }, [app, session, stores, property, revision, scenario]);
+  }, [app, session, property, revision, scenario]);
   if (shown?.revision !== revision) return null;
   if (shown.found === null) return <p>{t('violation.none', { property })}</p>;
   return (

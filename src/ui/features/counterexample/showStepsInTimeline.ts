@@ -24,12 +24,15 @@ export function showStepsInTimeline(
   const toMs = atMs - lastMs > MAX_WAIT_SHOWN * (lastMs - fromMs) ? lastMs : atMs;
   const marginMs = Math.max(1, MARGIN * (toMs - fromMs));
   requestTimelineWindow(stores.time, [Math.max(0, fromMs - marginMs), toMs + marginMs]);
+  const { requestedTimelineWindow: request } = stores.time.getState();
   if (!isSmallPage() && window.innerHeight / getTextScale() >= MIN_PAGE_HEIGHT_PX)
     stores.view.setState({ timeline: true, timelineByKey: false });
   return () => {
     // On a phone, opening the timeline closes the panel, and the numbers must outlast it.
     if (isSmallPage()) return;
     stores.timeline.setState({ explanation: null });
-    stores.time.setState({ requestedTimelineWindow: null });
+    // The next run may already have requested a range of its own.
+    if (stores.time.getState().requestedTimelineWindow === request)
+      stores.time.setState({ requestedTimelineWindow: null });
   };
 }

@@ -19,8 +19,7 @@ import type { ExerciseResult } from '../../../scenario/exercise/exerciseScenario
 import { buildExerciseScenario } from '../../../scenario/exercise/exerciseScenario';
 import { Button } from '../../components/Button';
 import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
-import { useApp } from '../../state/context/appContext';
-import { comparisonStore } from '../../state/context/comparisonStore';
+import { useMainApp } from '../../state/context/currentMode';
 import { loadAlgorithmWithProperties } from '../../state/persistence/loadAlgorithm';
 import {
   clearDraft,
@@ -80,8 +79,7 @@ function buildScenario(draft: ExerciseDraft, algorithm: Algorithm, t: TFunction)
 
 export function ExerciseDialog(): ReactNode {
   const { t } = useTranslation();
-  const shown = useApp();
-  const app = useStore(comparisonStore, ({ now }) => now?.own) ?? shown;
+  const app = useMainApp();
   useLayoutEffect(() => startDraftFromRun(app.session.scenario, app.session.algorithm), [app]);
   useLayoutEffect(startDraftFromRequest, []);
   const { draft, replaced, isRunUnsupported } = useStore(draftStore);

@@ -12,7 +12,7 @@ import { MAX_NODES } from '../../../scenario/limits';
 import { Button } from '../../components/Button';
 import { getAlgorithmName } from '../../state/context/algorithmName';
 import { useApp } from '../../state/context/appContext';
-import { comparisonStore } from '../../state/context/comparisonStore';
+import { useComparison } from '../../state/context/currentMode';
 import { getSweepLabel } from './experimentLabels';
 import type { ExperimentCluster } from './experimentStore';
 import { experimentStore, runExperiment, stopExperiment } from './experimentStore';
@@ -32,7 +32,7 @@ const FORMULA_NODE_COUNTS: readonly Json[] = [3, 5, 8, 12, 16, 20, 25];
 /** Returns the open run and, in a comparison, the other clusters, which get the same faults. */
 function useClusters(): readonly ExperimentCluster[] {
   const { session, algorithms } = useApp();
-  const sides = useStore(comparisonStore, ({ now }) => now?.sides);
+  const sides = useComparison()?.sides;
   if (sides === undefined) {
     const { algorithm } = session;
     const name = getAlgorithmName(algorithms, algorithm.id);

@@ -3,13 +3,12 @@ import { Download } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useEffect, useId, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useStore } from 'zustand';
 import type { ExportTheme } from '../../../export/inlineSvgStyles';
 import type { ExportableView } from '../../../export/renderRunSvg';
 import { EXPORTABLE_VIEWS, renderComparisonSvg, renderRunSvg } from '../../../export/renderRunSvg';
 import type { App } from '../../state/context/appContext';
 import { useApp } from '../../state/context/appContext';
-import { comparisonStore } from '../../state/context/comparisonStore';
+import { getComparison, useComparison } from '../../state/context/currentMode';
 import { Button } from '../../components/Button';
 import { downloadBlob, downloadText } from '../../lib/download';
 import { runExportAndReportErrors } from '../../state/actions/runExportAndReportErrors';
@@ -28,7 +27,7 @@ function renderSvg(
   subject: ExportableView | 'comparison',
   style: { readonly look: ExportTheme; readonly transparent: boolean; readonly wide: boolean },
 ): string {
-  const sides = comparisonStore.getState().now?.sides ?? [];
+  const sides = getComparison(app)?.sides ?? [];
   if (subject === 'comparison') {
     const runs = sides.map((side) => ({
       name: side.short,
@@ -54,7 +53,7 @@ export function ImageExportSection({ look, onThemeChange }: Props): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
   const id = useId();
-  const isCompared = useStore(comparisonStore, ({ now }) => now !== null);
+  const isCompared = useComparison() !== null;
   const subjects = isCompared ? (['comparison', ...EXPORTABLE_VIEWS] as const) : EXPORTABLE_VIEWS;
   const [subject, setSubject] = useState<ExportableView | 'comparison'>(subjects[0]);
   const [wide, setWide] = useState(true);

@@ -13,7 +13,7 @@ import {
   listGradebookStudents,
 } from '../../../lessons/homework/gradesCsv';
 import { Button } from '../../components/Button';
-import { getUrlWithFragment } from '../../lib/clipboard';
+import { getUrlWithFragment } from '../../lib/pageUrl';
 import { downloadText } from '../../lib/download';
 import { runExportAndReportErrors } from '../../state/actions/runExportAndReportErrors';
 import { HomeworkGradesTable } from './HomeworkGradesTable';

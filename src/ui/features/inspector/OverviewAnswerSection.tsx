@@ -24,7 +24,7 @@ import {
   switchConvention,
 } from '../../state/actions/exerciseActions';
 import { useApp, useSessionTick } from '../../state/context/appContext';
-import { comparisonStore } from '../../state/context/comparisonStore';
+import { useComparison } from '../../state/context/currentMode';
 import { ActionButton } from '../actions/ActionButton';
 import { hasInitialLogs, PossibleWinners } from './ExerciseVotes';
 import './overviewAnswer.css';
@@ -200,7 +200,7 @@ function Conventions(props: { readonly conventions: readonly ConventionInForce[]
   const { t } = useTranslation();
   const app = useApp();
   // Switching reopens the run, which would leave a lesson's scene or end a comparison.
-  const isComparing = useStore(comparisonStore, ({ now }) => now !== null);
+  const isComparing = useComparison() !== null;
   const isInLesson = useStore(app.stores.lesson, ({ active }) => active !== null);
   if (props.conventions.length === 0) return null;
   return (

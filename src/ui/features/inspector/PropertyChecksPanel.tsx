@@ -205,10 +205,10 @@ function ViolationDetails(props: {
 }): ReactNode {
   const { finding: result, breach: violation, claim: statement } = props;
   const { t, i18n } = useTranslation();
-  const { controls, stores } = useApp();
+  const { controls, mode } = useApp();
   const explain = (): void => {
     controls.seekEvent(violation.event + 1);
-    stores.view.setState({ panel: 'violation', explained: result.id });
+    mode.send({ type: 'explain', property: result.id });
   };
   const jumpLabel = t('checks.go', { time: formatTime(violation.us, i18n.language) });
   return (

@@ -9,7 +9,8 @@ import { useTranslation } from 'react-i18next';
 import type { Lesson } from '../../../lessons';
 import { encodeLessonLink } from '../../../lessons';
 import type { Result } from '../../../scenario/types';
-import { getUrlWithFragment, copyFieldToClipboard } from '../../lib/clipboard';
+import { copyFieldToClipboard } from '../../lib/clipboard';
+import { getUrlWithFragment } from '../../lib/pageUrl';
 import { Button } from '../../components/Button';
 
 interface Props {

@@ -3,7 +3,7 @@ import type { LessonScene } from '../../../lessons';
 import type { Scenario } from '../../../scenario/types';
 import { showNotice } from '../../state/stores/noticeStore';
 import type { App } from '../../state/context/appContext';
-import { comparisonStore } from '../../state/context/comparisonStore';
+import { getComparison } from '../../state/context/currentMode';
 import { leaveLesson } from '../lesson/lessonController';
 import { createLessonSceneSession } from './simulateScenePreview';
 import {
@@ -20,6 +20,7 @@ import { associateScenarioWithDraftScene } from './openSceneOnStage';
 import { draftStore, getLessonDisplayTitle } from './draftStoreInstance';
 import { chooseSceneTimeRange, chooseSceneTimeRangeFromStart } from './chooseSceneTimeRange';
 import { suggestSceneTitle } from './suggestSceneTitle';
+import { openLessonEditorPanel } from '../../state/actions/editorActions';
 
 async function captureCurrentScene(app: App): Promise<LessonScene> {
   const other = getUnmodifiedLessonScene(app);
@@ -32,7 +33,7 @@ async function captureCurrentScene(app: App): Promise<LessonScene> {
   ];
   const { scenario: given, playhead, commands } = app.session;
   const from = playheadToSceneBoundary(playhead);
-  const beside = captureComparedScenarios();
+  const beside = captureComparedScenarios(app);
   const scenario = await captureSceneScenario(app);
   const range = isWholeExercise(given)
     ? {}
@@ -126,7 +127,7 @@ async function captureAndAppend(app: App): Promise<void> {
   associateScenarioWithDraftScene(scenario, scene.key);
   appendScene(scene);
   draftStore.openScene(scene.key);
-  stores.lesson.setState({ writing: true });
+  openLessonEditorPanel(app);
   // While a lesson is playing, the editor is hidden, so show a notification to confirm that the
   // scene was added.
   if (stores.lesson.getState().active === null) return;
@@ -138,4 +139,4 @@ async function captureAndAppend(app: App): Promise<void> {
 
 /** Adds the open run to the draft lesson as a new scene. */
 export const addCurrentRunToLesson = (app: App): Promise<void> =>
-  enqueue(() => captureAndAppend(comparisonStore.getState().now?.combinedApp ?? app));
+  enqueue(() => captureAndAppend(getComparison(app)?.combinedApp ?? app));

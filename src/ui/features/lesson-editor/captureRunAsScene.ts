@@ -9,7 +9,7 @@ import type { RunInShareLink, Scenario } from '../../../scenario/types';
 import { addVersionsToScenario } from '../../../scenario/simulatorVersions';
 import type { Playhead } from '../../../session/types';
 import type { App } from '../../state/context/appContext';
-import { comparisonStore } from '../../state/context/comparisonStore';
+import { getComparison } from '../../state/context/currentMode';
 
 /** Strips the scenario's descriptive fields and folds the user's commands into its script. */
 function toSceneScenario({ scenario, made }: RunInShareLink): Scenario {
@@ -27,8 +27,8 @@ export async function captureSceneScenario({ runAccess }: App): Promise<LessonSc
   return (await findEquivalentLibraryEntry(content.scenario))?.id ?? toSceneScenario(content);
 }
 
-export const captureComparedScenarios = (): readonly Scenario[] | undefined =>
-  comparisonStore.getState().now?.runs(false).map(toSceneScenario);
+export const captureComparedScenarios = (app: App): readonly Scenario[] | undefined =>
+  getComparison(app)?.runs(false).map(toSceneScenario);
 
 /**
  * Returns the current selection, message filter and playback speed, for storing in a lesson scene.

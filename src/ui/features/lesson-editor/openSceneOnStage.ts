@@ -56,7 +56,7 @@ export async function moveSceneBoundaryToPlayhead(
   const isStart = edge === 'from' && 'atMs' in place && place.atMs === 0;
   updateDraftScene(key, {
     scenario,
-    beside: captureComparedScenarios(),
+    beside: captureComparedScenarios(app),
     [edge]: isStart ? undefined : place,
     // The author has now chosen the end time, so removing the question must not restore the old
     // one.

@@ -8,24 +8,28 @@ import { isEditingLesson } from '../../state/stores/lessonStore';
 import { getDefaultLessonTitle } from './buildLesson';
 import { createHomeworkDraft, lessonToDraft } from './lessonDraft';
 import { draftStore, getDraftProgressId } from './draftStoreInstance';
+import { openLessonEditorPanel } from '../../state/actions/editorActions';
 
 /** Opens or closes the lesson editor. Also closes any lesson that is playing. */
 export function toggleLessonEditor(app: App): void {
   const { lesson, view } = app.stores;
   const isOpen = isEditingLesson(lesson.getState()) && view.getState().panel === null;
   markSuggestionDone('lesson');
-  view.setState({ panel: null });
   const { active } = lesson.getState();
   if (active !== null) {
     leaveLesson(app);
     offerCopy(active);
   }
-  lesson.setState({ writing: !isOpen });
+  view.setState({ panel: null });
+  if (isOpen) lesson.setState({ writing: false });
+  else openLessonEditorPanel(app);
 }
 
 /** Opens the editor with the homework that the author was working on, or else with a new one. */
 export function openHomeworkEditor(app: App): void {
   const { lesson, view } = app.stores;
+  if (!isEditingLesson(lesson.getState()) || view.getState().panel !== null)
+    toggleLessonEditor(app);
   const { draft } = draftStore.store.getState();
   const { mode, title, scenes } = draft;
   const startNew = (): void => draftStore.begin(createHomeworkDraft());
@@ -35,8 +39,6 @@ export function openHomeworkEditor(app: App): void {
     const way = { key: 'writing.newHomework', go: startNew };
     showNotice({ key: 'writing.resumed', values, tone: 'info', way });
   }
-  if (!isEditingLesson(lesson.getState()) || view.getState().panel !== null)
-    toggleLessonEditor(app);
 }
 
 /** A user who opens the editor from a lesson may want to edit a copy of that lesson. */

@@ -1,6 +1,6 @@
 /**
- * Plays a lesson: opens each scene's run at the scene's start, stops it at the scene's end, and
- * restores the previous run afterward. Does not use React, and keeps its state in the lesson store.
+ * Plays a lesson: opens each scene's run at the scene's start, and stops it at the scene's end. Does
+ * not use React, and keeps its state in the lesson store.
  */
 import type { LoadedLesson, QuestionResponse, SceneDryRun } from '../../../lessons';
 import { computeCorrectResponse, isCorrectResponse, startSceneDryRun } from '../../../lessons';
@@ -8,15 +8,13 @@ import type { Command, Scenario } from '../../../scenario/types';
 import { chooseLessonNodeLayout } from '../../../scene/chooseLessonNodeLayout';
 import type { Playhead } from '../../../session/types';
 import { markSuggestionDone } from '../../state/stores/completedSuggestionsStore';
-import { showNotice } from '../../state/stores/noticeStore';
 import { pageStore } from '../../state/stores/globalUiStore';
 import type { App } from '../../state/context/appContext';
-import { comparisonStore } from '../../state/context/comparisonStore';
-import { launchComparison } from '../compare/comparisonLauncher';
+import { getMainApp } from '../../state/context/currentMode';
 import { runInTimeSlices } from '../../lib/timeSlicing';
 import { findSavedWork } from '../../state/stores/homeworkStore';
 import type { ActiveLesson, LessonInstance } from '../../state/stores/lessonStore';
-import { isAwaitingAnswer } from '../../state/stores/lessonStore';
+import { getLessonAsWritten, isAwaitingAnswer } from '../../state/stores/lessonStore';
 import type { FirstAnswerCorrectness } from '../../state/stores/lessonProgress';
 import { saveLessonProgress } from '../../state/stores/lessonProgress';
 import {
@@ -26,38 +24,36 @@ import {
   usesExerciseSheet,
 } from './sceneDisplayRules';
 import { updateLessonProgress } from './sceneProgress';
+import { enterLessonMode } from './lessonMode';
 
 /**
  * Opens a lesson at scene `at`, and remembers the current run so that leaving the lesson restores
  * it.
  */
 export function openLesson(
-  app: App,
+  shown: App,
   loaded: LoadedLesson,
   id: string,
   at: number,
   tried: FirstAnswerCorrectness = {},
   instance: LessonInstance | null = null,
 ): void {
-  const { session, stores, runAccess } = app;
-  const isFirst = stores.lesson.getState().active === null;
-  if (isFirst) {
-    const { scenario, playhead: place } = session;
-    const beside = comparisonStore.getState().now?.sides.slice(1) ?? [];
-    const others = beside.map(({ app: { session: other } }) => ({
-      scenario: other.toScenario(),
-      algorithm: other.algorithm,
-    }));
-    const whole = runAccess.content().scenario;
-    const { pace } = stores.player.getState();
-    stores.lesson.setState({
-      before: { scenario, withCommands: whole, place, pace, beside: others },
-    });
+  const app = getMainApp(shown);
+  const { active } = app.stores.lesson.getState();
+  const template = instance?.template ?? loaded;
+  // Another instance or another student continues the same lesson.
+  if (active === null || getLessonAsWritten(active) !== template) {
+    const kind = instance?.purpose === 'homework' ? 'homework' : 'lesson';
+    enterLessonMode(app, kind, template, (left) =>
+      openLesson(app, left.loaded, left.id, left.at, left.tried, left.instance),
+    );
   }
-  stores.lesson.setState({ isExploring: false });
-  stores.view.setState({ panel: null, timeline: false });
+  app.stores.lesson.setState({ isExploring: false });
+  app.stores.view.setState({ panel: null, timeline: false });
   pageStore.setState({ dialog: null, loadError: null });
-  void openScene(app, { loaded, instance, id, tried }, at, { entry: isFirst ? 'push' : 'keep' });
+  void openScene(app, { loaded, instance, id, tried }, at, {
+    entry: active === null ? 'push' : 'keep',
+  });
 }
 
 /**
@@ -199,7 +195,7 @@ function loadSceneRun(
   const onStage = buildLessonSceneScenario(attempt, scene.show, end);
   stores.lesson.setState({ active: { ...standing, onStage } });
   stores.view.setState({ messages: 'focus' });
-  return runAccess.openAtPosition(onStage, place, entry, beside);
+  return runAccess.openAtPosition(onStage, place, entry, beside, 'scene');
 }
 
 /**
@@ -262,37 +258,5 @@ export function setAnswerRevealed({ stores }: App, revealed: boolean): void {
   if (active !== null) stores.lesson.setState({ active: { ...active, revealed } });
 }
 
-/** Closes the lesson if the user has opened another run, and offers to resume the lesson. */
-export function closeLessonIfRunReplaced(app: App): void {
-  const { session, stores } = app;
-  const { active } = stores.lesson.getState();
-  const { onStage = null } = active ?? {};
-  if (active === null || onStage === null || session.scenario === onStage) return;
-  // The lesson's own run is still loading, so the open run does not mean that the user has left.
-  if (active.phase === 'opens') return;
-  stores.lesson.setState({ active: null, before: null });
-  const { loaded, id, at, tried, instance } = active;
-  const way = { key: 'lesson.return', go: () => openLesson(app, loaded, id, at, tried, instance) };
-  showNotice({ key: 'lesson.madeRoom', values: {}, tone: 'info', way });
-}
-
-/**
- * Closes the lesson and restores the previous run, including its undo history and any side-by-side
- * comparison.
- */
-export function leaveLesson(app: App): void {
-  const own = comparisonStore.getState().now?.own ?? app;
-  const { stores, session, controls, runAccess } = own;
-  comparisonStore.setState({ now: null });
-  const { before } = stores.lesson.getState();
-  stores.lesson.setState({ active: null, before: null });
-  if (before === null) return;
-  const { scenario, withCommands, place, pace, beside } = before;
-  while (session.scenario !== scenario && controls.canUndo()) controls.undo();
-  controls.setPace(pace);
-  // The undo history no longer reaches back to the run from before the lesson, so reopen that run
-  // from its saved copy.
-  if (session.scenario !== scenario)
-    void runAccess.openAtPosition(withCommands, place, 'keep', beside);
-  else if (beside.length > 0) void launchComparison(own, beside, true);
-}
+/** Closes the lesson, and restores the run that was open before it. */
+export const leaveLesson = ({ mode }: App): void => mode.send({ type: 'closeLesson' });

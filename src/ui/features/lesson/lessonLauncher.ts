@@ -29,14 +29,8 @@ export function launchLesson(app: App, lesson: LessonCatalogEntry, at?: number):
   );
 }
 
-/**
- * True if the URL names a lesson, a homework submission or a practice topic. If the URL also
- * contains a run, the run takes precedence.
- */
-export const isLessonUrl = ({ hash, search }: Location): boolean =>
-  /^#(l=|h=|practice)/.test(hash) || (hash.length <= 1 && /[?&]lesson=/.test(search));
-
 export async function launchLessonFromUrl(app: App): Promise<void> {
-  const opened = loadLessonPlayer().then((part) => part.openLessonFromUrl(app, window.location));
+  const url = new URL(window.location.href);
+  const opened = loadLessonPlayer().then((part) => part.openLessonFromUrl(app, url));
   await reservePanelWhileLoading(app.stores.lesson, opened).catch(notifyLoadFailed);
 }

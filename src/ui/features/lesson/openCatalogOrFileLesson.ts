@@ -3,12 +3,13 @@ import { useEffect, useState } from 'react';
 import type { LoadedLesson, LessonCatalogEntry } from '../../../lessons';
 import { encodeLessonLink, readLessonText, loadLessonCatalog } from '../../../lessons';
 import type { Result } from '../../../scenario/types';
-import { replaceUrlFragment } from '../../lib/replaceUrlFragment';
+import { getUrlWithFragment } from '../../lib/pageUrl';
 import { showNotice } from '../../state/stores/noticeStore';
 import type { LoadError } from '../../state/stores/globalUiStore';
 import { pageStore } from '../../state/stores/globalUiStore';
 import type { App } from '../../state/context/appContext';
 import { showDocumentWarnings } from '../../state/persistence/runOpenedNotices';
+import { setLessonUrl } from './lessonMode';
 import { startLesson } from './openLessonInstance';
 import {
   saveLessonProgress,
@@ -91,7 +92,7 @@ export async function resumeLatestLesson(app: App): Promise<void> {
 /** Parses and opens the contents of a lesson file. */
 export async function openLessonFromJsonText(app: App, text: string): Promise<void> {
   const read = await readLessonText(text);
-  if (read.ok && read.value.lesson.mode === 'homework') keepLessonInUrl(app, read.value);
+  if (read.ok && read.value.lesson.mode === 'homework') keepLessonInUrl(read.value);
   await openParsedLesson(app, read, 'file');
 }
 
@@ -99,10 +100,9 @@ export async function openLessonFromJsonText(app: App, text: string): Promise<vo
  * Lets a reload return to the lesson. Otherwise the URL would hold the scene's run, and a reload
  * would play it. A lesson that is too long for a link leaves the URL as it is.
  */
-function keepLessonInUrl({ stores }: App, loaded: LoadedLesson): void {
-  stores.lesson.setState({ lessonInUrl: loaded });
+function keepLessonInUrl(loaded: LoadedLesson): void {
   const link = encodeLessonLink(loaded.lesson);
-  if (link.ok) replaceUrlFragment(link.value);
+  setLessonUrl(loaded, link.ok ? getUrlWithFragment(link.value) : window.location.href);
 }
 
 /** Opens a parsed lesson. If parsing failed, shows the error page and keeps the current run. */

@@ -15,8 +15,12 @@ import { isNotFoundResponse } from '../offline/hostedFileCache';
 import { openParsedLesson } from './openCatalogOrFileLesson';
 import { openLessonInstance } from './openLessonInstance';
 import { parsePracticeFragment, PRACTICE_PREFIX, readPracticeProgress } from './practiceUrl';
+import { setLessonUrl } from './lessonMode';
 
 const ERROR_PATH = 'address';
+
+/** True if the user has gone on to another URL while this one was loading. */
+const hasNavigatedFrom = ({ href }: URL): boolean => href !== window.location.href;
 
 /**
  * Resolves a relative path against the page. Returns null if the path is absolute or leads to
@@ -69,18 +73,19 @@ export function openReceipt({ stores }: App, text: string): void {
   pageStore.setState({ dialog: 'receipt', loadError: null });
 }
 
-async function openPractice(app: App, fragment: string): Promise<void> {
-  const { topicId: id, key } = parsePracticeFragment(fragment);
-  if (id === '') return pageStore.setState({ dialog: 'practice' });
+async function openPractice(app: App, url: URL): Promise<void> {
+  const { topicId: id, key } = parsePracticeFragment(url.hash);
+  if (id === '') return pageStore.setState({ dialog: 'practice', loadError: null });
   const { at, tried, ...answers } = readPracticeProgress();
   const topics = await loadPracticeCatalog();
   const template = await topics.find((topic) => topic.id === id)?.load();
+  if (hasNavigatedFrom(url)) return;
   if (template === undefined) {
     const hint = `The topics are ${topics.map((topic) => topic.id).join(', ')}.`;
     const problem = `There is no practice topic named ${id}.`;
     return openParsedLesson(app, failWithProblem(ERROR_PATH, problem, hint), 'link');
   }
-  app.stores.lesson.setState({ lessonInUrl: template });
+  setLessonUrl(template, url.href);
   const instance = { template, key: key ?? generateSeed(), purpose: 'practice' } as const;
   await openLessonInstance(app, { ...instance, ...answers }, { id, at, tried });
 }
@@ -89,11 +94,14 @@ async function openPractice(app: App, fragment: string): Promise<void> {
  * Resumes the lesson in this URL at its saved position. The URL stays unchanged while the lesson is
  * open.
  */
-export async function openLessonFromUrl(app: App, { hash, search }: Location): Promise<void> {
+export async function openLessonFromUrl(app: App, url: URL): Promise<void> {
+  const { hash, search } = url;
+  if (hasNavigatedFrom(url)) return;
   if (hash.startsWith('#h=')) return openReceipt(app, hash);
-  if (hash.startsWith(PRACTICE_PREFIX)) return openPractice(app, hash);
+  if (hash.startsWith(PRACTICE_PREFIX)) return openPractice(app, url);
   const path = new URLSearchParams(search).get('lesson') ?? '';
   const read = hash.length > 1 ? await readLessonLink(hash) : await fetchHostedLesson(path);
-  if (read.ok) app.stores.lesson.setState({ lessonInUrl: read.value });
+  if (hasNavigatedFrom(url)) return;
+  if (read.ok) setLessonUrl(read.value, url.href);
   await openParsedLesson(app, read, 'link');
 }

@@ -7,7 +7,7 @@ import { pageStore } from '../../state/stores/globalUiStore';
 import { startPreviewWork } from '../../state/stores/homeworkStore';
 import type { FirstAnswerCorrectness } from '../../state/stores/lessonProgress';
 import type { ActiveLesson, LessonInstance } from '../../state/stores/lessonStore';
-import { openLesson } from './lessonController';
+import { leaveLesson, openLesson } from './lessonController';
 import { findSourceScene, isPractice } from './sceneDisplayRules';
 
 export interface LessonStart {
@@ -27,7 +27,7 @@ export async function openLessonInstance(
     openLesson(app, drawn.value, id, Math.min(at, drawn.value.scenes.length), tried, instance);
     return;
   }
-  app.stores.lesson.setState({ active: null, before: null });
+  leaveLesson(app);
   pageStore.setState({ loadError: { from: 'file', problems: drawn.problems }, dialog: null });
 }
 

@@ -1,5 +1,5 @@
 /** The URL of practice: `#practice` lists the topics, `#practice=ID` opens one, and `&instance=KEY` fixes the instance. */
-import { replaceUrlFragment } from '../../lib/replaceUrlFragment';
+import { getUrlWithFragment, writePageUrl } from '../../lib/pageUrl';
 import type { ActiveLesson, LessonInstance } from '../../state/stores/lessonStore';
 
 export const PRACTICE_PREFIX = '#practice';
@@ -27,7 +27,8 @@ type PracticeProgress = Pick<ActiveLesson, 'at' | 'tried'> &
 export function savePracticeProgress({ id, instance, at, tried }: ActiveLesson): void {
   const { key, earlierResults = [], responses = {} } = instance ?? {};
   const practice: PracticeProgress = { at, tried, earlierResults, responses };
-  replaceUrlFragment(formatPracticeFragment(id, key ?? undefined), { practice });
+  const url = getUrlWithFragment(formatPracticeFragment(id, key ?? undefined));
+  writePageUrl('replace', url, { practice });
 }
 
 export function readPracticeProgress(): PracticeProgress {

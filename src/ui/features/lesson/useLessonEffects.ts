@@ -4,7 +4,6 @@ import { useStore } from 'zustand';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { useLessonLayout } from '../../state/context/lessonLayout';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
-import { closeLessonIfRunReplaced } from './lessonController';
 import { updateLessonProgress } from './sceneProgress';
 
 /** Notifies the lesson controller of every change to the run. */
@@ -12,8 +11,6 @@ export function useLessonProgress(): void {
   const app = useApp();
   const tick = useSessionTick();
   const playing = useStore(app.stores.player, (state) => state.playing);
-  const opened = useStore(app.stores.player, (state) => state.opened);
-  useEffect(() => closeLessonIfRunReplaced(app), [app, opened]);
   useEffect(() => updateLessonProgress(app), [app, tick, playing]);
 }
 

@@ -68,7 +68,7 @@ function formatCitation({ author, work, section }: Citation): string {
  * include them.
  */
 export function openExampleScenario(
-  { runAccess, stores }: App,
+  { runAccess }: App,
   { load, title, watch, citation }: ExampleScenario,
 ): void {
   const loaded = load();
@@ -79,7 +79,7 @@ export function openExampleScenario(
     const about = [watch, scenario.about, source].filter(Boolean).join('\n\n');
     const described: Scenario = { ...scenario, name: scenario.name ?? title, about };
     // The Overview has an exercise's question and its answer.
-    if (citation && !pageStore.getState().present) stores.view.setState({ panel: 'overview' });
-    void runAccess.openScenario(described, 'start');
+    const showsOverview = citation && !pageStore.getState().present;
+    void runAccess.openScenario(described, 'start', showsOverview ? { panel: 'overview' } : {});
   } else pageStore.setState({ loadError: { from: 'file', problems: loaded.problems } });
 }

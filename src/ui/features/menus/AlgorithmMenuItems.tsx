@@ -6,11 +6,13 @@ import { MenuSection } from '../../components/Menu';
 import { useApp } from '../../state/context/appContext';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { PageMenuChoices, PageMenuItem } from './pageMenuItems';
+import { openProgramEditor } from '../../state/actions/editorActions';
 import './algorithmMenu.css';
 
 export function AlgorithmMenuItems(): ReactNode {
   const { t } = useTranslation();
-  const { session, controls, algorithms } = useApp();
+  const app = useApp();
+  const { session, controls, algorithms } = app;
   const selected = session.scenario.algorithm;
   // Choosing the current algorithm again must not discard the run.
   const select = (algorithm: string): void => {
@@ -32,10 +34,7 @@ export function AlgorithmMenuItems(): ReactNode {
         />
       ))}
       <MenuSection label={t('algorithms.own')}>
-        <PageMenuItem
-          label={`${t('key.program')}…`}
-          onAction={() => pageStore.setState({ isEditorOpen: true, dialog: null })}
-        />
+        <PageMenuItem label={`${t('key.program')}…`} onAction={() => openProgramEditor(app)} />
         <PageMenuItem
           label={t('title.newExercise')}
           onAction={() => pageStore.setState({ dialog: 'exercise' })}

@@ -20,7 +20,7 @@ import { useStore } from 'zustand';
 import { MenuSection, Submenu } from '../../components/Menu';
 import { getPageWidthAdjustedForTextSize } from '../../lib/pageWidth';
 import { useApp, useSessionTick } from '../../state/context/appContext';
-import { comparisonStore } from '../../state/context/comparisonStore';
+import { useComparison } from '../../state/context/currentMode';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { PageActionMenuItem, PageMenuChoices, PageMenuItem } from './pageMenuItems';
 import { SpeedMenuItems } from './SpeedMenuItems';
@@ -33,7 +33,7 @@ const COLLAPSED_HEADER_PX = 980;
 export function MoreMenuItems(): ReactNode {
   const { t } = useTranslation();
   const { stores } = useApp();
-  const isCompared = useStore(comparisonStore, ({ now }) => now !== null);
+  const isCompared = useComparison() !== null;
   const isCollapsed = isCompared || getPageWidthAdjustedForTextSize() < COLLAPSED_HEADER_PX;
   return (
     <>

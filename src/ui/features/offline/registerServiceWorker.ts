@@ -48,7 +48,7 @@ async function deleteOfflineCopy(serviceWorker: ServiceWorkerContainer): Promise
   await Promise.all(names.map((name) => caches.delete(name)));
   if (!wasCached || pageStore.getState().present) return;
   const way = { key: 'offline.reload', go: () => window.location.reload() };
-  showNotice({ key: 'offline.gone', values: {}, tone: 'info', way });
+  showNotice({ key: 'offline.gone', values: {}, tone: 'info', way, isPageWide: true });
 }
 
 export async function enableOfflineCaching(): Promise<void> {
@@ -65,7 +65,7 @@ export async function enableOfflineCaching(): Promise<void> {
     // Do not interrupt a presentation. The update is offered again on the next page load.
     else if (!pageStore.getState().present) {
       const way = { key: 'offline.take', go: () => postToWorker('take') };
-      showNotice({ key: 'offline.newer', values: {}, tone: 'info', way });
+      showNotice({ key: 'offline.newer', values: {}, tone: 'info', way, isPageWide: true });
     }
   });
   const script = getTrustedScriptUrl('offline');

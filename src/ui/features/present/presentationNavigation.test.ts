@@ -19,6 +19,7 @@ import {
   advancePresentation,
   getPendingPresentationStep,
 } from './presentationNavigation';
+import { createModeStore } from '../../state/modes/modeStore';
 
 const noop = (): void => undefined;
 
@@ -50,16 +51,18 @@ async function createTestApp(): Promise<App> {
     edit: async () => undefined,
     drawSeed: () => '1',
   });
+  const mode: App['mode'] = createModeStore(session, stores);
   const runAccess = createRunOpenSaveApi({
     session,
     stores,
+    mode,
     restoreAddress: noop,
     isOpen: () => true,
     mayPlay: () => false,
     loadAlgorithm: loadAlgorithmWithProperties,
     onOpened: () => controls.changed('entered'),
   });
-  return { session, stores, frames, controls, runAccess, algorithms: [] } as unknown as App;
+  return { session, stores, frames, controls, runAccess, mode, algorithms: [] } as unknown as App;
 }
 
 /** Returns the scene, the event, whether the answer is revealed, and what Next will do. */

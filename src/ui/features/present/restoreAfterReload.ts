@@ -12,6 +12,8 @@ import { savePresentationState, readPresentationState } from '../../lib/browserS
 import type { PresenterConnection } from './presenterWindowConnection';
 import { startBroadcastingNotes, getPresenterConnection } from './presenterWindowConnection';
 import { enterFullscreenOnNextInput } from './fullscreen';
+import { isLessonUrl } from '../../lib/pageUrl';
+import { setLessonUrl } from '../lesson/lessonMode';
 
 interface SavedPresentation {
   readonly present: boolean;
@@ -91,6 +93,7 @@ export async function restorePresentation(app: App): Promise<void> {
   if (lesson !== null) {
     const read = await readLessonText(lesson.text);
     if (read.ok) {
+      if (isLessonUrl(window.location)) setLessonUrl(read.value, window.location.href);
       if (lesson.instance)
         await openLessonInstance(app, { ...lesson.instance, template: read.value }, lesson);
       else openLesson(app, read.value, lesson.id, lesson.at, lesson.tried);

@@ -6,7 +6,7 @@ import i18next from 'i18next';
 import type { App } from '../../state/context/appContext';
 import { printTexts } from '../../../i18n/en/print';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
-import { getUrlWithFragment } from '../../lib/clipboard';
+import { getUrlWithFragment } from '../../lib/pageUrl';
 import { getAlgorithmName } from '../../state/context/algorithmName';
 import './print.css';
 

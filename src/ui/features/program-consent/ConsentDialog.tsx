@@ -10,6 +10,7 @@ import { programConsentTexts } from '../../../i18n/en/programConsent';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { Button } from '../../components/Button';
 import { openInProgramEditor } from '../program-editor/programEditorLauncher';
+import type { App } from '../../state/context/appContext';
 import './consentDialog.css';
 
 registerUiTranslations(programConsentTexts);
@@ -45,7 +46,7 @@ function ConsentForm({ source, onAnswer }: Props): ReactNode {
 }
 
 /** Resolves to true if the user chooses to run the program. */
-export function askForConsent(source: string): Promise<boolean> {
+export function askForConsent(app: App, source: string): Promise<boolean> {
   const dialog = document.body.appendChild(document.createElement('dialog'));
   dialog.className = 'consent';
   dialog.setAttribute('aria-labelledby', 'consent-title');
@@ -65,7 +66,7 @@ export function askForConsent(source: string): Promise<boolean> {
       window.removeEventListener('hashchange', cancelOnNavigation);
       root.unmount();
       dialog.remove();
-      if (dialog.returnValue === 'edit') openInProgramEditor(source);
+      if (dialog.returnValue === 'edit') openInProgramEditor(app, source);
       resolve(dialog.returnValue === 'run');
     });
   });

@@ -6,16 +6,17 @@ import { failWithProblem } from '../../../scenario/validationProblems';
 import { approveProgram, isProgramApproved } from '../../state/programs/approvedPrograms';
 import { tryProgram } from '../../state/programs/tryProgram';
 import { askForConsent } from './ConsentDialog';
+import type { App } from '../../state/context/appContext';
 
 /** A comparison or a lesson loads several runs at once, often of the same program, so questions are queued. */
 let lastQuestion: Promise<unknown> = Promise.resolve();
 const openQuestions = new Map<string, Promise<boolean>>();
 
-function getConsent(source: string): Promise<boolean> {
+function getConsent(app: App, source: string): Promise<boolean> {
   let question = openQuestions.get(source);
   if (question === undefined) {
     question = lastQuestion
-      .then(() => askForConsent(source))
+      .then(() => askForConsent(app, source))
       .finally(() => openQuestions.delete(source));
     openQuestions.set(source, question);
     lastQuestion = question;
@@ -32,8 +33,11 @@ function showProgressOnBlankPage(): void {
   progress.textContent = i18next.t('consent.starting');
 }
 
-export const pageProgramPolicy: ProgramPolicy = async (source, options) => {
-  if (!isProgramApproved(source) && !(await getConsent(source)))
+export async function pageProgramPolicy(
+  app: App,
+  ...[source, options]: Parameters<ProgramPolicy>
+): ReturnType<ProgramPolicy> {
+  if (!isProgramApproved(source) && !(await getConsent(app, source)))
     return failWithProblem(
       'program',
       i18next.t('consent.declined'),
@@ -46,4 +50,4 @@ export const pageProgramPolicy: ProgramPolicy = async (source, options) => {
     import('../../../programs/loadProgram'),
   ]);
   return error === null ? loadProgram(source, options) : failWithProgramError(error);
-};
+}

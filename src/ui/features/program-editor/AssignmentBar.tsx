@@ -35,9 +35,9 @@ function useAssignmentLink(): void {
     if (id === null) return;
     linkedAssignmentStore.setState({ id: null });
     selectEditorTab('assignment');
-    app.stores.view.setState({ panel: null });
     const choice = ASSIGNMENT_IDS.includes(id) ? resolveAssignment(id) : null;
-    if (choice !== null) return chooseAssignment(app, choice);
+    // The starter's run is not the user's work, so the URL keeps naming the assignment.
+    if (choice !== null) return chooseAssignment(app, choice, 'keep');
     const values = { id: id.slice(0, 40), ids: ASSIGNMENT_IDS.join(', ') };
     showNotice({ key: 'assignment.unknown', values, tone: 'alert', way: null });
   }, [app, linked]);

@@ -8,7 +8,7 @@ import { readAssignmentText } from '../../../assignments/readAssignment';
 import type { Problem } from '../../../scenario/types';
 import { Button } from '../../components/Button';
 import { Markdown } from '../../components/Markdown';
-import { getUrlWithFragment } from '../../lib/clipboard';
+import { getUrlWithFragment } from '../../lib/pageUrl';
 import { useApp } from '../../state/context/appContext';
 import type { App } from '../../state/context/appContext';
 import { readUploadedFile } from '../../state/persistence/readUploadedFile';
@@ -27,14 +27,19 @@ import type { AssignmentChoice } from './assignmentStore';
 import { draftStore } from './draftStore';
 import { selectEditorTab } from './editorTabStore';
 import { runDraft } from './runDraft';
+import type { BrowserHistoryMode } from '../../state/context/runOpenSaveApiTypes';
 
 const MAX_PROBLEMS = 5;
 
-export function chooseAssignment(app: App, choice: AssignmentChoice): void {
+export function chooseAssignment(
+  app: App,
+  choice: AssignmentChoice,
+  historyMode: BrowserHistoryMode = 'push',
+): void {
   openAssignment(choice);
   // Only Conclave's own code runs without a click on Run. It shows the assignment's cluster.
   const isStarter = draftStore.getState().draft.source === choice.assignment.starter;
-  if (isStarter && ASSIGNMENT_IDS.includes(choice.key)) void runDraft(app);
+  if (isStarter && ASSIGNMENT_IDS.includes(choice.key)) void runDraft(app, { historyMode });
 }
 
 /** Returns the file's problems, if any. */

@@ -15,8 +15,6 @@ import { isSmallPage } from '../../lib/pageWidth';
 import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { preloadSandbox } from '../../state/programs/tryProgram';
-import { pageStore } from '../../state/stores/globalUiStore';
-import { isLessonPanelOpen } from '../../state/stores/lessonStore';
 import { showNotice } from '../../state/stores/noticeStore';
 import { ApiReference } from './ApiReference';
 import { AssignmentBar } from './AssignmentBar';
@@ -35,6 +33,7 @@ import type { RunError } from './runDraft';
 import { startTests } from './startTests';
 import { TestsTab } from './TestsTab';
 import { TutorialTab } from './TutorialTab';
+import { closeProgramEditor } from '../../state/actions/editorActions';
 import './programEditor.css';
 
 export { UnappliedCodeWarning } from './UnappliedCodeWarning';
@@ -89,11 +88,6 @@ function useError(source: string): { error: RunError | null; isStale: boolean } 
   return { error: (isOwn && session.ended?.programError) || null, isStale: program !== source };
 }
 
-function closeEditor(): void {
-  pageStore.setState({ isEditorOpen: false });
-  closeDialogAndFocusCaption();
-}
-
 export function ProgramEditor(): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
@@ -111,16 +105,14 @@ export function ProgramEditor(): ReactNode {
   useEffect(() => followProgram(program, name), [program, name]);
   useEffect(() => {
     preloadSandbox();
-    // A phone has no room for the inspector, and focusing the code would open its keyboard.
-    if (isSmallPage()) stores.view.setState({ panel: null });
-    else code.current?.focus();
-    // A lesson needs this column.
-    return stores.lesson.subscribe((now, before) => {
-      if (isLessonPanelOpen(now) && !isLessonPanelOpen(before))
-        pageStore.setState({ isEditorOpen: false });
-    });
-  }, [stores]);
+    // On a phone, focusing the code would open the keyboard.
+    if (!isSmallPage()) code.current?.focus();
+  }, []);
 
+  const closeEditor = (): void => {
+    closeProgramEditor(app);
+    closeDialogAndFocusCaption();
+  };
   const run = async (): Promise<void> => {
     const hasStarted = await runDraft(app);
     if (hasStarted && session.ended?.programError === undefined) setCollapsed(true);

@@ -7,6 +7,8 @@ import { useApp, useSessionTick } from '../../state/context/appContext';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { draftStore } from './draftStore';
 import { runDraft, runStore } from './runDraft';
+import { openProgramEditor } from '../../state/actions/editorActions';
+import { useIsEditorOpen } from '../../state/context/currentMode';
 
 export function UnappliedCodeWarning({ onApplied }: { readonly onApplied: () => void }): ReactNode {
   const { t } = useTranslation();
@@ -14,12 +16,12 @@ export function UnappliedCodeWarning({ onApplied }: { readonly onApplied: () => 
   useSessionTick();
   const { program } = app.session.scenario;
   const { draft } = useStore(draftStore);
-  const isEditorOpen = useStore(pageStore, (state) => state.isEditorOpen);
+  const isEditorOpen = useIsEditorOpen();
   const isStarting = useStore(runStore, (state) => state.isStarting);
   // A closed editor's draft matters only if the running program came from it.
   if (draft.source === program || (!isEditorOpen && draft.ranSource !== program)) return null;
   const apply = async (): Promise<void> => {
-    if (!(await runDraft(app))) return pageStore.setState({ dialog: null, isEditorOpen: true });
+    if (!(await runDraft(app))) return openProgramEditor(app);
     pageStore.setState({ dialog: 'share' });
     onApplied();
   };

@@ -83,5 +83,5 @@ export async function openFailure(
 export async function replayFailure(app: App, failure: TestFailure): Promise<boolean> {
   if (failure.scenario === null) return false;
   const { view: _view, ...scenario } = failure.scenario;
-  return runDraft(app, scenario);
+  return runDraft(app, { setup: scenario });
 }

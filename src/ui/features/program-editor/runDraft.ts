@@ -13,6 +13,8 @@ import { buildAssignmentScenario } from './buildAssignmentScenario';
 import { buildProgramScenario } from './buildProgramScenario';
 import { draftStore, listDrafts, openSource, selectDraft, updateDraft } from './draftStore';
 import { SHARED_NAME } from './programFiles';
+import type { BrowserHistoryMode } from '../../state/context/runOpenSaveApiTypes';
+import { watchOpenRun } from '../../state/context/currentMode';
 
 /** An error of the program, or of loading it, which has no `kind`. */
 export type RunError = Omit<ProgramErrorDetails, 'kind'>;
@@ -29,6 +31,12 @@ export const runStore = createStore<RunState>(() => ({ isStarting: false, failur
 const draftIds = new Map<string, string>();
 let followedProgram: string | undefined;
 
+interface RunDraftOptions {
+  /** Replaces the open scenario. */
+  readonly setup?: Scenario;
+  readonly historyMode?: BrowserHistoryMode;
+}
+
 function unwrap<T>(result: Result<T>): T {
   if (result.ok) return result.value;
   const details = result.problems[0]?.programError;
@@ -37,10 +45,12 @@ function unwrap<T>(result: Result<T>): T {
 }
 
 async function openRun(
-  { session, runAccess, controls }: App,
+  app: App,
   source: string,
-  setup?: Scenario,
+  { setup, historyMode = 'push' }: RunDraftOptions,
 ): Promise<void> {
+  const { session, runAccess, controls } = app;
+  const isStillOpen = watchOpenRun(app);
   const shown = runAccess.content(false).scenario;
   const given = setup ? { ...setup, program: source } : buildAssignmentScenario(shown, source);
   const { programOptions, ...open } = given ?? shown;
@@ -61,7 +71,8 @@ async function openRun(
   const scenario = unwrap(built.scenario);
   const error = await tryProgram({ scenario });
   if (error?.kind === 'timeout') throw new ProgramError(error);
-  await runAccess.openScenario(scenario, 'start');
+  if (!isStillOpen()) return;
+  await runAccess.openScenario(scenario, 'start', { cause: 'revise', historyMode });
   if (built.dropped > 0)
     showNotice({
       key: 'editor.dropped',
@@ -76,15 +87,15 @@ async function openRun(
   }
 }
 
-/** Returns false if the run could not start. Calling this is the user's consent. `setup` replaces the open scenario. */
-export async function runDraft(app: App, setup?: Scenario): Promise<boolean> {
+/** Returns false if the run could not start. Calling this is the user's consent. */
+export async function runDraft(app: App, options: RunDraftOptions = {}): Promise<boolean> {
   if (runStore.getState().isStarting) return false;
   const { source } = draftStore.getState().draft;
   runStore.setState({ isStarting: true, failure: null });
   const { id } = draftStore.getState().draft;
   draftIds.set(source, id);
   try {
-    await openRun(app, source, setup);
+    await openRun(app, source, options);
     if (draftStore.getState().draft.id === id) updateDraft({ ranSource: source });
     return true;
   } catch (thrown) {

@@ -4,7 +4,7 @@ import { assignmentStore } from './assignmentStore';
 import { draftStore } from './draftStore';
 import { selectEditorTab } from './editorTabStore';
 import { runDraft } from './runDraft';
-import { runTests } from './testRunStore';
+import { runTests, stopTests } from './testRunStore';
 
 /** Also applies changed code to the cluster, so that the cluster, its errors and share links match the results. */
 export function startTests(app: App): void {
@@ -15,5 +15,6 @@ export function startTests(app: App): void {
   if (choice === null) return;
   app.controls.pause();
   runTests(choice);
+  app.mode.onLeave(stopTests);
   if (app.session.scenario.program !== draftStore.getState().draft.source) void runDraft(app);
 }

@@ -11,14 +11,15 @@ import type { Result } from '../../../scenario/types';
 import { markSuggestionDone } from '../../state/stores/completedSuggestionsStore';
 import { useApp } from '../../state/context/appContext';
 import { ActionButton } from '../actions/ActionButton';
-import { getUrlWithFragment, copyFieldToClipboard } from '../../lib/clipboard';
+import { copyFieldToClipboard } from '../../lib/clipboard';
+import { getUrlWithFragment } from '../../lib/pageUrl';
 import { Button } from '../../components/Button';
 import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { ErrorBoundary } from '../../components/ErrorBoundary';
-import { pageStore } from '../../state/stores/globalUiStore';
 import { loadProgramEditor } from '../program-editor/programEditorLauncher';
 import { EmbedSection } from './EmbedSection';
 import { openScenarioOrLessonFile } from './openScenarioOrLessonFile';
+import { useIsEditorOpen } from '../../state/context/currentMode';
 
 const UnappliedCodeWarning = lazy(async () => ({
   default: (await loadProgramEditor()).UnappliedCodeWarning,
@@ -29,7 +30,7 @@ export function ShareDialog(): ReactNode {
   const { session, runAccess, controls, stores } = useApp();
   const [link, setLink] = useState<Result<string> | null>(null);
   const [linkVersion, setLinkVersion] = useState(0);
-  const isEditorOpen = useStore(pageStore, (state) => state.isEditorOpen);
+  const isEditorOpen = useIsEditorOpen();
   const renewLink = (): void => {
     setLink(null);
     setLinkVersion(linkVersion + 1);

@@ -8,14 +8,14 @@ import { loadLinkCodec } from '../../state/persistence/openAndSaveRuns';
 
 /** Opens a file that was picked or dropped onto the page. */
 export async function openScenarioOrLessonFile(app: App, file: File): Promise<void> {
-  if (/\.[cm]?[jt]s$/i.test(file.name)) return openInProgramEditor(file);
+  if (/\.[cm]?[jt]s$/i.test(file.name)) return openInProgramEditor(app, file);
   let problems: LoadError['problems'];
   try {
     const { looksLikeAssignment, looksLikeLessonDocument, readUploadedFile } =
       await loadLinkCodec();
     const text = await readUploadedFile(file);
     if (text.ok) {
-      if (looksLikeAssignment(text.value)) return openInProgramEditor(file);
+      if (looksLikeAssignment(text.value)) return openInProgramEditor(app, file);
       if (looksLikeLessonDocument(text.value))
         await (await loadLessonPlayer()).openLessonFromJsonText(app, text.value);
       else if (/^#h=/m.test(text.value)) (await loadLessonPlayer()).openReceipt(app, text.value);

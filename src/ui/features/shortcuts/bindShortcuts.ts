@@ -3,7 +3,7 @@ import { tinykeys } from 'tinykeys';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { pageActionList } from '../../state/actions/pageActions';
 import type { App } from '../../state/context/appContext';
-import { comparisonStore } from '../../state/context/comparisonStore';
+import { getComparison } from '../../state/context/currentMode';
 import { createKeyBindingMap, shouldIgnoreShortcut } from '../../lib/keyboardShortcuts';
 
 /**
@@ -47,8 +47,12 @@ export function bindShortcuts(app: App): () => void {
     window,
     createKeyBindingMap(
       pageActionList,
-      (action, binding) =>
-        action.go(comparisonStore.getState().now?.getShortcutTarget() ?? app, binding),
+      (action, binding) => {
+        // The error page hides the run, and says that the run has not been changed.
+        const actsOnRun = action.group !== 'page' || action.id === 'undo' || action.id === 'redo';
+        if (actsOnRun && pageStore.getState().loadError !== null) return;
+        action.go(getComparison(app)?.getShortcutTarget() ?? app, binding);
+      },
       shouldIgnore,
       areSingleKeysEnabled,
     ),

@@ -170,25 +170,17 @@ function getStageSize({
   return { width, height };
 }
 
-/**
- * Resets the zoom when another run opens, and keeps the selected node in view. Returns a function
- * that stops tracking.
- */
+/** Keeps the selected node in view while zoomed in. Returns a function that stops tracking. */
 function startZoomTracking(app: App, port: StageHandle): () => void {
   const { stores, gestures } = app;
   gestures.port = port;
-  const cleanups = [
-    stores.player.subscribe(({ opened }, before) => {
-      if (opened !== before.opened) stores.view.setState({ zoom: null });
-    }),
-    stores.selection.subscribe(({ node }, before) => {
-      const isZoomed = stores.view.getState().zoom !== null;
-      if (isZoomed && node !== null && node !== before.node) panNodeIntoView(app, node);
-    }),
-  ];
+  const unsubscribe = stores.selection.subscribe(({ node }, before) => {
+    const isZoomed = stores.view.getState().zoom !== null;
+    if (isZoomed && node !== null && node !== before.node) panNodeIntoView(app, node);
+  });
   return () => {
     gestures.port = null;
-    for (const stop of cleanups) stop();
+    unsubscribe();
   };
 }
 

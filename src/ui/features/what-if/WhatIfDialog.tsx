@@ -11,8 +11,7 @@ import { hasBugs, loadBugs } from '../../../scenario/loadBugs';
 import { Button } from '../../components/Button';
 import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
 import type { App } from '../../state/context/appContext';
-import { useApp } from '../../state/context/appContext';
-import { comparisonStore } from '../../state/context/comparisonStore';
+import { useMainApp } from '../../state/context/currentMode';
 import { getAlgorithmName } from '../../state/context/algorithmName';
 import { compareWithCorrectAlgorithm, reopenWithBug } from './bugActions';
 import { openWhatIfLesson } from './openWhatIfLesson';
@@ -26,8 +25,7 @@ interface DialogProps {
 
 export function WhatIfDialog(props: DialogProps): ReactNode {
   const { t } = useTranslation();
-  const shown = useApp();
-  const app = useStore(comparisonStore, ({ now }) => now?.own) ?? shown;
+  const app = useMainApp();
   useStore(app.stores.player, (state) => state.opened);
   const isLesson = useStore(app.stores.lesson, ({ active }) => active !== null);
   if (isLesson) return <p>{t('whatIf.inLesson')}</p>;

@@ -19,6 +19,7 @@ export async function reopenWithBug(app: App, bug: BugDescription | null): Promi
   await app.runAccess.openScenario(
     bug === null ? switchBugOff(scenario) : switchBugOn(scenario, bug),
     'start',
+    { cause: 'revise' },
   );
   if (bug === null || app.session.algorithm.bug?.id !== bug.id) return;
   showNotice({ key: 'notice.watch', values: { watch: bug.explanation }, tone: 'watch', way: null });
@@ -48,6 +49,6 @@ export async function compareWithCorrectAlgorithm(app: App): Promise<void> {
     const us = Math.round(violation.atMs * 1000);
     if (us > session.playhead.us) session.seekUs(us);
   }
-  await launchComparison(app, [{ scenario, algorithm }], true);
+  await launchComparison(app, [{ scenario, algorithm }], true, 'open');
   app.controls.changed('edited');
 }

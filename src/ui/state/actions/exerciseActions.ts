@@ -31,7 +31,7 @@ export async function switchConvention(
   const switched = applyConvention(runAccess.content(false).scenario, convention, value);
   const keepsRun = convention.storedIn === 'counting';
   const position = keepsRun ? playhead : { event: 0, us: 0 };
-  if (!(await runAccess.openAtPosition(switched, position, 'push'))) return;
+  if (!(await runAccess.openAtPosition(switched, position, 'push', [], 'revise'))) return;
   if (wasAtAnswer) seekToAnswer(app);
   else if (!keepsRun && playhead.us > 0) controls.seekUs(playhead.us);
   else if (!keepsRun) controls.toStart();

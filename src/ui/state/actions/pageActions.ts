@@ -37,7 +37,6 @@ import {
 } from 'lucide-react';
 import { pageStore } from '../stores/globalUiStore';
 import { toggleInPartitionGroup } from '../stores/selectionStore';
-import { comparisonStore } from '../context/comparisonStore';
 import type { App } from '../context/appContext';
 import type { KeyBindings, Shortcut } from '../../lib/keyboardShortcuts';
 import { formatShortcut } from '../../lib/keyboardShortcuts';
@@ -62,6 +61,7 @@ import {
   toggleNodeFault,
   withNthNode,
 } from './clusterShortcutHandlers';
+import { openProgramEditor } from './editorActions';
 
 /** The sections of the Shortcuts dialog. */
 export type ShortcutGroup = 'time' | 'nodes' | 'network' | 'timeline' | 'page';
@@ -572,10 +572,7 @@ export const PAGE_ACTIONS = {
     group: 'page',
     words: 'Write your own algorithm',
     keys: [],
-    go: () => {
-      comparisonStore.getState().now?.leave();
-      pageStore.setState({ isEditorOpen: true });
-    },
+    go: openProgramEditor,
   },
   lessons: {
     group: 'page',

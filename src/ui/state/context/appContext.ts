@@ -4,7 +4,11 @@
  */
 import { createContext, use } from 'react';
 import { useStore } from 'zustand';
-import type { Session } from '../../../session/types';
+import type { RunInShareLink, Scenario } from '../../../scenario/types';
+import type { Playhead, Session } from '../../../session/types';
+import type { ModeStore } from '../modes/modeStore';
+import type { ClosableComparison } from '../modes/modeTransitions';
+import type { ComparedRun } from '../stores/comparedRunType';
 import type { RunControls } from '../player/runControls';
 import type { FrameLoop } from '../../lib/frameLoop';
 import type { RunOpenSaveApi } from './runOpenSaveApiTypes';
@@ -33,11 +37,51 @@ export interface App {
   /** State shared by the zoom and keyboard move gestures. */
   readonly gestures: GestureState;
   readonly runAccess: RunOpenSaveApi;
+  /** What the page has open. The clusters of a comparison share it. */
+  readonly mode: ModeStore<ActiveComparison>;
   readonly modes: AppModeHandlers;
   /** The available algorithms, in registry order. */
   readonly algorithms: readonly { readonly id: string; readonly name: string }[];
   readonly frames: FrameLoop;
   readonly controls: RunControls;
+}
+
+/** One cluster in a comparison, with its display name. */
+export interface ComparedCluster {
+  readonly name: string;
+  /** A shorter name for narrow layouts. */
+  readonly short: string;
+  readonly app: App;
+}
+
+export interface ActiveComparison extends ClosableComparison {
+  /** The `App` of the main run. Unlike `combinedApp`, it acts on that run only. */
+  readonly own: App;
+  /** The compared clusters. The first one is the main run. */
+  readonly sides: readonly ComparedCluster[];
+  /** The time by which every cluster has had a leader. */
+  readonly ledUs: number;
+  /** The app that buttons and dialogs use. It acts on all clusters at once. */
+  readonly combinedApp: App;
+  /**
+   * Returns the `App` that keyboard shortcuts act on: the cluster with a selection, or all clusters
+   * if none has one.
+   */
+  readonly getShortcutTarget: () => App;
+  /** Returns the other runs in share link format. */
+  readonly runs: (withPosition: boolean) => readonly RunInShareLink[];
+  /**
+   * Replaces the main run, restarts the compared runs and seeks all of them to `position`, without
+   * remounting the page. Lessons use this. Returns false if `others` are not the runs being
+   * compared.
+   */
+  readonly restart: (
+    scenario: Scenario,
+    position: Playhead,
+    others: readonly ComparedRun[] | undefined,
+  ) => boolean;
+  /** Ends the comparison and keeps the main run, including its actions. */
+  readonly leave: () => void;
 }
 
 export const AppContext = createContext<App | null>(null);

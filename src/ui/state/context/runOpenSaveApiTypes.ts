@@ -3,6 +3,8 @@ import type { Algorithm } from '../../../engine/protocol';
 import type { ShareLinkContent, Result, Scenario } from '../../../scenario/types';
 import type { Playhead } from '../../../session/types';
 import type { ComparedRun } from '../stores/comparedRunType';
+import type { OpenCause } from '../modes/modeTransitions';
+import type { PanelId } from '../stores/runViewSettingsStore';
 
 /**
  * How opening a run affects browser history: `push` adds an entry, `keep` reuses the current one,
@@ -10,11 +12,24 @@ import type { ComparedRun } from '../stores/comparedRunType';
  */
 export type BrowserHistoryMode = 'push' | 'keep' | 'again';
 
+export interface OpenScenarioOptions {
+  /** Defaults to `open`. */
+  readonly cause?: OpenCause;
+  /** Defaults to `push`. */
+  readonly historyMode?: BrowserHistoryMode;
+  /** The inspector's tab to show with the run. */
+  readonly panel?: PanelId;
+}
+
 export interface RunOpenSaveApi {
   /** Opens and plays the default scenario. */
-  openStart(): Promise<void>;
+  openStart(historyMode?: BrowserHistoryMode): Promise<void>;
   /** Opens a built-in or form-generated scenario without validating it again. */
-  openScenario(scenario: Scenario, from: 'start' | 'firstReign'): Promise<void>;
+  openScenario(
+    scenario: Scenario,
+    from: 'start' | 'firstReign',
+    options?: OpenScenarioOptions,
+  ): Promise<void>;
   /**
    * Opens a scenario paused at `position`, without notifications. Returns false if it could not be
    * loaded.
@@ -24,6 +39,7 @@ export interface RunOpenSaveApi {
     position: Playhead,
     historyMode: BrowserHistoryMode,
     beside?: readonly ComparedRun[],
+    cause?: OpenCause,
   ): Promise<boolean>;
   /** Loads the code that the scenario needs. On failure, shows a notification and returns null. */
   load(scenario: Scenario): Promise<Algorithm | null>;
@@ -31,22 +47,21 @@ export interface RunOpenSaveApi {
   openLink(fragment: string, historyMode: BrowserHistoryMode): Promise<void>;
   /** Opens a file that contains a scenario, or any text that contains a share link. */
   openFile(text: string): Promise<void>;
+  /** Discards the run that is loading, if there is one. */
+  cancelOpen(): void;
   /** Returns to the previous run after a link or file failed to open. */
   keepWork(): Promise<void>;
   hasWork(): boolean;
   /** Returns the run in share link format, including the playhead position by default. */
   content(withPosition?: boolean): ShareLinkContent;
   link(withPosition?: boolean): Promise<Result<string>>;
+  /** Loads the code that encodes links. Resolves to false if that fails. */
+  prepareLinks(): Promise<boolean>;
   /**
    * Returns the URL fragment for the run: a share link, or a reference to local storage if the run
-   * is too large. Set `isNew` when creating a browser history entry.
+   * is too large. Returns null before `prepareLinks`. Set `isNew` when creating a browser history entry.
    */
-  getUrlFragment(withPosition: boolean, isNew: boolean): Promise<string>;
-  /**
-   * A synchronous version of `getUrlFragment` for use during page unload. It always includes the
-   * playback position, and returns null if the link encoder has not loaded.
-   */
-  getUrlFragmentSync(): string | null;
+  getUrlFragmentSync(withPosition?: boolean, isNew?: boolean): string | null;
   /** Downloads the run as a JSON file. */
   saveFile(): void;
 }

@@ -10,14 +10,10 @@ import type { LoadedScenario } from '../../../scenario/loadScenario';
 import { getParamWarnings } from '../../../scenario/paramWarnings';
 import { shortenNumberedNodes } from '../../../scenario/numberedNodes';
 import { addVersionsToScenario } from '../../../scenario/simulatorVersions';
-import { closeActionMenu } from '../stores/actionMenuStore';
-import { clearRunNotices, showNotice } from '../stores/noticeStore';
+import { showNotice } from '../stores/noticeStore';
 import type { LoadError } from '../stores/globalUiStore';
 import { pageStore } from '../stores/globalUiStore';
-import { clearSelection } from '../stores/selectionStore';
-import { selectPointerTool } from '../stores/pointerToolStore';
 import type { ComparedRun } from '../stores/comparedRunType';
-import { comparisonStore } from '../context/comparisonStore';
 import { downloadText } from '../../lib/download';
 import { runExportAndReportErrors } from '../actions/runExportAndReportErrors';
 import { restoreScenarioEndTime } from '../stores/lessonStore';
@@ -25,11 +21,15 @@ import { isSmallPage } from '../../lib/pageWidth';
 import type { BrowserHistoryMode, RunOpenSaveApi } from '../context/runOpenSaveApiTypes';
 import { seekToStart, skipStartupEvents } from '../player/seekToStart';
 import { DEFAULT_SCENARIO } from './defaultScenario';
+import type { App } from '../context/appContext';
+import type { ModeEvent, OpenCause } from '../modes/modeTransitions';
+import { getModeComparison } from '../modes/modeTransitions';
 import type { RunStores } from '../stores/createRunStores';
-import { readLocalStorage, writeLocalStorage } from '../../lib/browserStorage';
+import { readLocalStorage } from '../../lib/browserStorage';
 import {
   getNonDefaultViewSettings,
   applyScenarioViewSettings,
+  revertScenarioViewSettings,
 } from '../stores/scenarioViewSettings';
 
 /**
@@ -41,6 +41,7 @@ export const loadLinkCodec = () => import('./runLinkAndFileCodec');
 export interface RunOpenSaveDependencies {
   readonly session: Session;
   readonly stores: RunStores;
+  readonly mode: App['mode'];
   /** Loads an algorithm with its workload and properties. */
   readonly loadAlgorithm: (
     id: string,
@@ -62,6 +63,8 @@ export interface RunOpenSaveDependencies {
   readonly mayPlay: () => boolean;
 }
 
+type RunToShow = Omit<Extract<ModeEvent, { type: 'openRun' }>, 'type'>;
+
 /** How far to search for a run's first leader, in simulated time. */
 const FIRST_LEADER_SEARCH_US = 20_000_000;
 const FIRST_LEADER_SEARCH_EVENTS = 40_000;
@@ -69,7 +72,7 @@ const FIRST_LEADER_SEARCH_EVENTS = 40_000;
 const MIN_TIME_AFTER_ELECTION_US = 1_000_000;
 
 export function createRunOpenSaveApi(ports: RunOpenSaveDependencies): RunOpenSaveApi {
-  const { session, stores } = ports;
+  const { session, stores, mode } = ports;
   /** Incremented each time a run is requested, so that only the latest request takes effect. */
   let latestRequestId = 0;
   /** Null until the link codec has loaded. */
@@ -80,15 +83,27 @@ export function createRunOpenSaveApi(ports: RunOpenSaveDependencies): RunOpenSav
 
   /** An exercise opens paused, so that it does not give its answer away. */
   const shouldPlay = ({ timing }: Scenario): boolean => timing !== 'textbook' && ports.mayPlay();
-  const showRun = (scenario: Scenario, algorithm: Algorithm, at?: number): void => {
-    // Opening a different run ends any comparison.
-    comparisonStore.setState({ now: null });
+  /** Resolves to null if loading fails, or if the request is out of date by then. */
+  const loadForRequest = async (
+    scenario: Scenario,
+    cause: OpenCause,
+  ): Promise<Algorithm | null> => {
+    const requestId = ++latestRequestId;
+    let hasModeEnded = false;
+    const stopWatching = mode.onLeave(() => (hasModeEnded = true));
+    const algorithm = await load(ports, scenario);
+    stopWatching();
+    // A revision or a scene belongs to the mode in which it was requested.
+    return requestId !== latestRequestId || (hasModeEnded && cause !== 'open') ? null : algorithm;
+  };
+  const showRun = (run: RunToShow, algorithm: Algorithm, at?: number): void => {
+    const { scenario, cause } = run;
+    if (cause === 'open') revertScenarioViewSettings(stores, session.scenario.view);
+    mode.send({ type: 'openRun', ...run });
     session.open(scenario, algorithm, at);
     if (at === undefined) seekToStart(session);
     else skipStartupEvents(session);
     currentFragment = '';
-    clearRunUiState(stores);
-    selectPointerTool(stores.tool, 'hand');
     pageStore.setState({ loadError: null });
     stores.view.setState({ positions: {} });
     for (const doubt of getParamWarnings(scenario, algorithm)) {
@@ -96,14 +111,18 @@ export function createRunOpenSaveApi(ports: RunOpenSaveDependencies): RunOpenSav
     }
     applyScenarioViewSettings(stores, scenario.view);
   };
-  const openScenario: RunOpenSaveApi['openScenario'] = async (scenario, from) => {
-    const requestId = ++latestRequestId;
-    const algorithm = await load(ports, scenario);
-    if (algorithm === null || requestId !== latestRequestId) return;
-    showRun(scenario, algorithm);
+  const openScenario: RunOpenSaveApi['openScenario'] = async (given, from, options = {}) => {
+    const { cause = 'open', historyMode = 'push', panel } = options;
+    // A revision of a lesson's scene leaves the lesson, and must not end where the scene ends.
+    const hasSameEnd = cause === 'revise' && given.untilMs === session.scenario.untilMs;
+    const scenario = hasSameEnd ? restoreScenarioEndTime(stores.lesson, given) : given;
+    const algorithm = await loadForRequest(scenario, cause);
+    if (algorithm === null) return;
+    showRun({ scenario, cause }, algorithm);
+    if (panel !== undefined) stores.view.setState({ panel });
     if (from === 'firstReign') seekToEndOfFirstElection(session);
     stores.player.setState({ playing: shouldPlay(scenario) });
-    ports.onOpened('push');
+    ports.onOpened(historyMode);
     if (from === 'start') showScenarioIntro(stores, scenario);
   };
   const openPlace: RunOpenSaveApi['openAtPosition'] = async (
@@ -111,13 +130,14 @@ export function createRunOpenSaveApi(ports: RunOpenSaveDependencies): RunOpenSav
     position,
     historyMode,
     beside,
+    cause = 'open',
   ) => {
     const { event, us } = position;
-    const requestId = ++latestRequestId;
-    const algorithm = await load(ports, scenario);
-    if (algorithm === null || requestId !== latestRequestId) return false;
-    if (comparisonStore.getState().now?.restart(scenario, position, beside) === true) return true;
-    showRun(scenario, algorithm, event);
+    const algorithm = await loadForRequest(scenario, cause);
+    if (algorithm === null) return false;
+    const comparison = cause === 'scene' ? getModeComparison(mode.getState()) : null;
+    if (comparison?.restart(scenario, position, beside) === true) return true;
+    showRun({ scenario, cause }, algorithm, event);
     // The position is between two events, so advance the time without running the next event.
     if (session.playhead.us < us) session.advanceTo(us, 0);
     stores.player.setState({ playing: false });
@@ -132,8 +152,9 @@ export function createRunOpenSaveApi(ports: RunOpenSaveDependencies): RunOpenSav
   ): void => {
     const { scenario, algorithm, at, answer, beside } = loaded;
     pageStore.setState({ dialog: null });
+    const showsCode = beside === undefined && !isSmallPage() && !stores.lesson.getState().writing;
     const position = at?.event ?? scenario.view?.at;
-    showRun(scenario, algorithm, position);
+    showRun({ scenario, cause: 'open', showsCode }, algorithm, position);
     // A link to a specific event opens paused.
     stores.player.setState({ playing: position === undefined && shouldPlay(scenario) });
     ports.onOpened(historyMode);
@@ -143,8 +164,6 @@ export function createRunOpenSaveApi(ports: RunOpenSaveDependencies): RunOpenSav
     }
     if (historyMode !== 'again') showScenarioIntro(stores, scenario);
     if (beside !== undefined) void ports.compare?.(beside, false);
-    else if (scenario.program !== undefined && !isSmallPage())
-      pageStore.setState({ isEditorOpen: true });
   };
   const open = async (
     from: LoadError['from'],
@@ -164,32 +183,30 @@ export function createRunOpenSaveApi(ports: RunOpenSaveDependencies): RunOpenSav
     }
   };
   const runAccess: RunOpenSaveApi = {
-    openStart: () => openScenario(DEFAULT_SCENARIO, 'firstReign'),
+    openStart: (historyMode = 'push') =>
+      openScenario(DEFAULT_SCENARIO, 'firstReign', { historyMode }),
     openScenario,
     openAtPosition: openPlace,
     load: (scenario) => load(ports, scenario),
     openLink: (fragment, historyMode) =>
       open('link', historyMode, async () => (await getCodec()).loadRunFromLink(fragment), fragment),
     openFile: (text) => open('file', 'push', async () => (await getCodec()).loadRunFromText(text)),
+    cancelOpen: () => void ++latestRequestId,
     hasWork: () => ports.isOpen() || readLocalStorage('work') !== null,
     keepWork: () => keepWork(ports, runAccess),
-    content: (withPosition) => getLinkContent(stores, session, withPosition),
+    content: (withPosition) => getLinkContent(ports, withPosition),
     link: async (withPosition) =>
-      (await getCodec()).encodeShareLink(getLinkContent(stores, session, withPosition)),
-    getUrlFragment: async (withPosition, isNew) => {
-      const { getUrlFragmentForRun } = await getCodec();
-      currentFragment = getUrlFragmentForRun(
-        getLinkContent(stores, session, withPosition),
-        isNew ? '' : currentFragment,
-      );
-      writeLocalStorage('work', currentFragment);
+      (await getCodec()).encodeShareLink(getLinkContent(ports, withPosition)),
+    prepareLinks: async () => (codec ?? (await getCodec().catch(() => null))) !== null,
+    getUrlFragmentSync: (withPosition = true, isNew = false) => {
+      if (codec === null) return null;
+      const content = getLinkContent(ports, withPosition);
+      currentFragment = codec.getUrlFragmentForRun(content, isNew ? '' : currentFragment);
       return currentFragment;
     },
-    getUrlFragmentSync: () =>
-      codec && codec.getUrlFragmentForRun(getLinkContent(stores, session), currentFragment),
     saveFile: () =>
       void runExportAndReportErrors(() => {
-        const { scenario, made } = getLinkContent(stores, session, false);
+        const { scenario, made } = getLinkContent(ports, false);
         downloadText(
           `${getRunFileName(session)}.json`,
           JSON.stringify(addVersionsToScenario(scenario, made), shortenNumberedNodes, 2),
@@ -199,33 +216,25 @@ export function createRunOpenSaveApi(ports: RunOpenSaveDependencies): RunOpenSav
   return runAccess;
 }
 
-/** Clears the selection, menu and notifications that belong to the previous run. */
-function clearRunUiState(stores: RunStores): void {
-  clearSelection(stores.selection);
-  closeActionMenu(stores.acts);
-  clearRunNotices();
-}
-
 /** Returns to the current run, or to the last run saved in this browser. */
 async function keepWork(ports: RunOpenSaveDependencies, runAccess: RunOpenSaveApi): Promise<void> {
   if (ports.isOpen()) {
-    pageStore.setState({ loadError: null });
     ports.restoreAddress();
+    pageStore.setState({ loadError: null });
     return;
   }
   const work = readLocalStorage('work');
-  if (work !== null) await runAccess.openLink(work, 'keep');
+  if (work !== null) await runAccess.openLink(work, 'push');
 }
 
 /** Returns the run in share link format, including its view settings. */
 function getLinkContent(
-  stores: RunStores,
-  session: Session,
+  { session, stores, mode }: RunOpenSaveDependencies,
   withPosition = true,
 ): ShareLinkContent {
   const { at, scenario, made } = session.toLink();
   const view = getNonDefaultViewSettings(stores);
-  const beside = comparisonStore.getState().now?.runs(withPosition);
+  const beside = getModeComparison(mode.getState())?.runs(withPosition);
   return {
     scenario: {
       ...restoreScenarioEndTime(stores.lesson, scenario),

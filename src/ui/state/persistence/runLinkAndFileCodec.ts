@@ -8,8 +8,6 @@ import { encodeShareLink } from '../../../scenario/shareLink';
 import * as load from '../../../scenario/loadScenario';
 import { showNotice } from '../stores/noticeStore';
 import { pageStore } from '../stores/globalUiStore';
-import { followAssignmentLink } from '../programs/assignmentLink';
-import { DEFAULT_SCENARIO } from './defaultScenario';
 import { isStoredRunFragment, storeOversizedRun, loadStoredRun } from './oversizedRunStorage';
 
 export { looksLikeAssignment, looksLikeLessonDocument, readUploadedFile } from './readUploadedFile';
@@ -17,8 +15,6 @@ export { encodeShareLink };
 export { showRunOpenedNotices } from './runOpenedNotices';
 
 export function loadRunFromLink(fragment: string): Promise<Result<LoadedScenario>> {
-  if (followAssignmentLink(fragment))
-    return load.loadScenarioText(JSON.stringify(DEFAULT_SCENARIO));
   return isStoredRunFragment(fragment) ? loadStoredRun(fragment) : load.loadScenarioLink(fragment);
 }
 

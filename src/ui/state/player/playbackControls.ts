@@ -7,7 +7,7 @@ import { getKeyEvents } from '../../../narration/keyEventList';
 import { findNextNotableEvent, findPreviousNotableEvent } from '../../../narration/notableEvents';
 import { getRunEndUs } from '../../../scenario/commandTimeShift';
 import { showNotice } from '../stores/noticeStore';
-import { clearPlaybackLoop, getPlaybackLoopRange } from '../stores/timeNavigationStore';
+import { getPlaybackLoopRange } from '../stores/timeNavigationStore';
 import type { RunControls, RunControlsDependencies } from './runControls';
 import { getFasterSpeed, getNearestSpeed, getSlowerSpeed } from './playbackSpeed';
 import { seekToStart, skipStartupEvents } from './seekToStart';
@@ -34,6 +34,7 @@ export type PlaybackControls = Omit<
   | 'redo'
   | 'canUndo'
   | 'canRedo'
+  | 'rewindTo'
   | 'newSeed'
   | 'edit'
 >;
@@ -58,8 +59,6 @@ export function createPlaybackControls({
     applyTimeUnit(session.scenario);
     const isNewRun = what === 'opened' || what === 'entered';
     stores.player.setState({ tick: tick + 1, opened: isNewRun ? opened + 1 : opened });
-    // The loop belonged to the previous run.
-    if (isNewRun) clearPlaybackLoop(stores.time);
     if (what === 'opened') address.opened();
     if (what === 'edited') address.edited();
     if (playing) address.moving();

@@ -10,7 +10,7 @@ import { getQuickAction } from './quickNodeActions';
 import type { ActiveLesson } from '../stores/lessonStore';
 import { createRunStores } from '../stores/createRunStores';
 import { createBreakpointChecker } from './stopAtBreakpoints';
-import { setLoopMarker } from '../stores/timeNavigationStore';
+import { clearPlaybackLoop, setLoopMarker } from '../stores/timeNavigationStore';
 import type { UrlSync } from './urlSync';
 import { createRunControls } from './runControls';
 import type { ScenarioEdit } from './editScenario';
@@ -301,7 +301,7 @@ describe('the loop', () => {
     expect(session.canUndo).toBe(false);
   });
 
-  it('is cleared when another run is opened', async () => {
+  it('lets playback continue once it is cleared', async () => {
     const { session, controls, paint } = await setUp();
     setLoopMarker(stores.time, 'fromUs', 100_000);
     setLoopMarker(stores.time, 'toUs', 200_000);
@@ -309,7 +309,7 @@ describe('the loop', () => {
     controls.play();
     for (let frame = 0; frame < 60; frame++) paint(16);
     expect(session.playhead.us).toBeLessThanOrEqual(200_000);
-    controls.changed('opened');
+    clearPlaybackLoop(stores.time);
     for (let frame = 0; frame < 60; frame++) paint(16);
     expect(session.playhead.us).toBeGreaterThan(300_000);
   });

@@ -3,7 +3,7 @@
  * so that panels re-render, a frame is drawn and the URL is updated. Does not use React.
  */
 import type { NodeId, Micros } from '../../../engine/protocol';
-import type { Command, CommandAction, HeldEventKind } from '../../../scenario/types';
+import type { Command, CommandAction, HeldEventKind, Scenario } from '../../../scenario/types';
 import { NARRATION_NAMESPACE } from '../../../narration/phraseFormat';
 import type { UserActionResult, Session } from '../../../session/types';
 import { showNotice } from '../stores/noticeStore';
@@ -70,6 +70,11 @@ export interface RunControls {
   redo(): void;
   canUndo(): boolean;
   canRedo(): boolean;
+  /**
+   * Undoes everything since `scenario` was open, for good and without notifying the page. Returns
+   * false if the undo history does not reach back that far.
+   */
+  rewindTo(scenario: Scenario): boolean;
   /** Plays the run from the start. */
   replay(): void;
   /** Reopens the scenario with a new random seed. */
@@ -93,6 +98,8 @@ export interface RunControlsDependencies {
   readonly edit: (change: ScenarioEdit) => Promise<void>;
   /** Returns a random seed. */
   readonly drawSeed: () => string;
+  /** Called when undo or redo has brought back another scenario. */
+  readonly onRunRestored?: () => void;
 }
 
 export function createRunControls(ports: RunControlsDependencies): RunControls {
@@ -104,6 +111,7 @@ export function createRunControls(ports: RunControlsDependencies): RunControls {
     stores,
     player: ports.player,
     onChange: notifyEdited,
+    onRunRestored: () => ports.onRunRestored?.(),
   });
 
   const notifyOfSideEffects = (acted: UserActionResult): void => {
@@ -166,6 +174,7 @@ export function createRunControls(ports: RunControlsDependencies): RunControls {
     redo: undoManager.redo,
     canUndo: undoManager.canUndo,
     canRedo: undoManager.canRedo,
+    rewindTo: undoManager.rewindTo,
     changed: (what) => {
       if (what === 'opened' || what === 'entered') undoManager.recordOpen();
       time.changed(what);

@@ -2,6 +2,7 @@
  * Undo and redo for changes to the run, which the session stores, and for node moves, which are
  * view state. Each step pauses playback and returns the playhead to just before the change.
  */
+import type { Scenario } from '../../../scenario/types';
 import type { UndoableChange, Session } from '../../../session/types';
 import type { RunStores } from '../stores/createRunStores';
 import type { PlaybackDriver } from './playbackDriver';
@@ -14,6 +15,7 @@ export interface UndoDependencies {
   readonly player: PlaybackDriver;
   /** Called after an undo, a redo or a node move, so that the page can update. */
   readonly onChange: () => void;
+  readonly onRunRestored: () => void;
 }
 
 export interface UndoManager {
@@ -24,6 +26,7 @@ export interface UndoManager {
   redo(): void;
   canUndo(): boolean;
   canRedo(): boolean;
+  rewindTo(scenario: Scenario): boolean;
 }
 
 export function createUndoManager({
@@ -31,6 +34,7 @@ export function createUndoManager({
   stores,
   player,
   onChange,
+  onRunRestored,
 }: UndoDependencies): UndoManager {
   const history = new NodeMoveUndoHistory();
   const applyPositions = (positions: NodePositions | null): void => {
@@ -42,6 +46,9 @@ export function createUndoManager({
     session.seekEvent(at.event);
     if (session.trace.countAt(at.us) === at.event) session.seekUs(at.us);
   };
+  /** Components that show the scenario's settings must update. */
+  const notifyOfOtherScenario = (): void =>
+    stores.player.setState(({ opened }) => ({ opened: opened + 1 }));
   const applyStep = (step: UndoStep | null, direction: -1 | 1): void => {
     if (step === null) return;
     if (step.of === 'move')
@@ -50,8 +57,10 @@ export function createUndoManager({
       const change: UndoableChange | null = direction < 0 ? session.undo() : session.redo();
       if (change === null) return;
       applyPositions(history.stepRunHistory(direction));
-      // The scenario changed, so components that show its settings must update.
-      if (change.kind === 'edit') stores.player.setState(({ opened }) => ({ opened: opened + 1 }));
+      if (change.kind === 'edit') {
+        onRunRestored();
+        notifyOfOtherScenario();
+      }
     }
     player.cancelSeek();
     stores.player.setState({ playing: false });
@@ -76,6 +85,14 @@ export function createUndoManager({
       if (canUndo()) applyStep(history.undo(session.canUndo), -1);
     },
     redo: () => applyStep(history.redo(session.canRedo), 1),
+    rewindTo: (scenario) => {
+      player.cancelSeek();
+      while (session.scenario !== scenario && session.undo() !== null)
+        applyPositions(history.stepRunHistory(-1));
+      history.discardLaterSteps();
+      notifyOfOtherScenario();
+      return session.scenario === scenario;
+    },
     canUndo,
     canRedo: () => history.canRedo(session.canRedo),
   };

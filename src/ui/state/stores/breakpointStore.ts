@@ -1,6 +1,6 @@
 /**
- * The breakpoints of a cluster view. They persist across runs while the page is open. A breakpoint
- * that refers to something missing from the current run is ignored.
+ * The breakpoints of a cluster view. They last until the mode ends. A breakpoint that
+ * refers to something missing from the current run is ignored.
  */
 import type { StoreApi } from 'zustand/vanilla';
 import { createStore } from 'zustand/vanilla';
@@ -48,6 +48,13 @@ export function setBreakpointEnabled(
 ): void {
   store.setState(({ list }) => ({
     list: list.map((one) => (one.stop === stop ? { ...one, on } : one)),
+  }));
+}
+
+/** Removes the user's breakpoints, and disables the default ones. */
+export function resetBreakpoints(store: BreakpointStore): void {
+  store.setState(({ list }) => ({
+    list: list.filter(({ isCustom }) => !isCustom).map((one) => ({ ...one, on: false })),
   }));
 }
 

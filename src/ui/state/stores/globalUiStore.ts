@@ -55,8 +55,6 @@ export interface PageState {
   readonly loadError: LoadError | null;
   /** Presentation mode shows only the cluster view, legend, caption and leader bar, enlarged. */
   readonly present: boolean;
-  /** Whether the program editor is open. */
-  readonly isEditorOpen: boolean;
   /** True in the read-only embedded view, which has no panels. */
   readonly isEmbedded: boolean;
 }
@@ -68,6 +66,5 @@ export const pageStore = createStore<PageState>(() => ({
   plainLabels: false,
   loadError: null,
   present: false,
-  isEditorOpen: false,
   isEmbedded: false,
 }));

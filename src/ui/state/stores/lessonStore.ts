@@ -8,9 +8,7 @@ import type { LoadedLesson, QuestionResponse, SceneDryRun } from '../../../lesso
 import type { CommandAction, Scenario } from '../../../scenario/types';
 import type { NodeLayoutChooser } from '../../../scene/nodeLayout';
 import type { Playhead } from '../../../session/types';
-import type { ComparedRun } from './comparedRunType';
 import type { FirstAnswerCorrectness } from './lessonProgress';
-import type { PlaybackSpeed } from './playerStore';
 
 /**
  * `opens`: the scene is loading. `stands`: it is waiting for the user. `plays`: it is playing to
@@ -79,26 +77,12 @@ export interface ActiveLesson {
   readonly questionIndex: number | null;
 }
 
-/** The run that was open before the lesson, restored when the lesson is closed. */
-export interface RunBeforeLesson {
-  readonly scenario: Scenario;
-  /** The scenario including all of the user's commands. */
-  readonly withCommands: Scenario;
-  readonly place: Playhead;
-  readonly pace: PlaybackSpeed;
-  /** The runs that were being compared with this run before the lesson opened. */
-  readonly beside: readonly ComparedRun[];
-}
-
 export interface LessonState {
   /** Reserves space for the panel while a lesson loads. */
   readonly isLoading: boolean;
   readonly active: ActiveLesson | null;
   /** True if the learner has switched from the simplified lesson layout to the full page. */
   readonly isExploring: boolean;
-  readonly before: RunBeforeLesson | null;
-  /** The lesson that the URL refers to, or null if the URL refers to a run. */
-  readonly lessonInUrl: LoadedLesson | null;
   /** Whether the lesson editor is open. An active lesson is shown in front of the editor. */
   readonly writing: boolean;
 }
@@ -110,8 +94,6 @@ export function createLessonStore(): LessonStore {
     isLoading: false,
     active: null,
     isExploring: false,
-    before: null,
-    lessonInUrl: null,
     writing: false,
   }));
 }
@@ -123,10 +105,6 @@ export const isLessonPanelOpen = ({ isLoading, active, writing }: LessonState): 
 /** Returns the lesson with its variants and pools, rather than the instance that is playing. */
 export const getLessonAsWritten = ({ instance, loaded }: ActiveLesson): LoadedLesson =>
   instance?.template ?? loaded;
-
-/** True while the URL refers to the active lesson rather than to a run. */
-export const isLessonInUrl = ({ active, lessonInUrl }: LessonState): boolean =>
-  active !== null && getLessonAsWritten(active) === lessonInUrl;
 
 /** True while the lesson editor is open and no lesson is playing. */
 export const isEditingLesson = ({ active, writing }: LessonState): boolean =>

@@ -12,6 +12,8 @@ export interface Notice {
   readonly tone: 'info' | 'done' | 'alert' | 'watch';
   /** An optional action button: the i18n key of its label, and its handler. */
   readonly way: { readonly key: string; readonly go: () => void } | null;
+  /** True if the notification is not about what is open, so that it outlasts the current mode. */
+  readonly isPageWide?: true;
 }
 
 export interface NoticeState {
@@ -45,6 +47,11 @@ export function clearRunNotices(): void {
   noticeStore.setState(({ notices }) => ({
     notices: notices.filter(({ key, tone }) => tone !== 'watch' && key !== VERSION_WARNING_KEY),
   }));
+}
+
+/** Removes the notifications about a mode that has ended. */
+export function clearModeNotices(): void {
+  noticeStore.setState(({ notices }) => ({ notices: notices.filter((one) => one.isPageWide) }));
 }
 
 export function closeNotice(id: number): void {

@@ -23,6 +23,15 @@ export function applyScenarioViewSettings(
   }
 }
 
+/** Takes back the layout that a scenario brought with it, so that the next scenario does not inherit it. */
+export function revertScenarioViewSettings(
+  stores: RunStores,
+  view: SavedViewSettings | undefined,
+): void {
+  if (view?.messages !== undefined) stores.view.setState({ messages: 'focus' });
+  if (view?.windowMs !== undefined) stores.view.setState({ timeline: false });
+}
+
 /** Returns the view settings that differ from the defaults, or null if none do. */
 export function getNonDefaultViewSettings(stores: RunStores): SavedViewSettings | null {
   const { messages, positions, panel, explained } = stores.view.getState();

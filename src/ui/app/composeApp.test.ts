@@ -1,0 +1,377 @@
+/** Tests what a page keeps and drops when its mode or its URL changes, with a fake browser. */
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { encodeLessonLink, readLessonText } from '../../lessons';
+import { decodeShareLink, encodeShareLink } from '../../scenario/shareLink';
+import type { Scenario } from '../../scenario/types';
+import { createSession } from '../../session/createSession';
+import { openRunsSideBySide } from '../features/compare/startComparison';
+import { leaveLesson, openLesson } from '../features/lesson/lessonController';
+import '../features/lesson/LessonPlayerPanel';
+import { openProgramEditor } from '../state/actions/editorActions';
+import type { App } from '../state/context/appContext';
+import { getComparison } from '../state/context/currentMode';
+import { DEFAULT_SCENARIO } from '../state/persistence/defaultScenario';
+import { loadAlgorithmWithProperties } from '../state/persistence/loadAlgorithm';
+import '../state/persistence/runLinkAndFileCodec';
+import { addBreakpoint } from '../state/stores/breakpointStore';
+import { pageStore } from '../state/stores/globalUiStore';
+import { lessonProgressStore } from '../state/stores/lessonProgress';
+import { noticeStore, showNotice } from '../state/stores/noticeStore';
+import { requestTimelineWindow, setLoopMarker } from '../state/stores/timeNavigationStore';
+import { composeApp } from './composeApp';
+
+const SITE = 'https://example.org/conclave/';
+const BULLY: Scenario = { v: 2, algorithm: 'bully', nodes: 3 };
+const LESSON = JSON.stringify({
+  v: 1,
+  title: 'Week 1',
+  scenes: [{ title: 'One', scenario: BULLY, until: { atMs: 20 } }],
+});
+
+let stored: Map<string, string>;
+
+interface Tab {
+  readonly app: App;
+  /** The history entries, without the site. The last one is the current URL. */
+  readonly urls: () => readonly string[];
+  readonly goTo: (url: string) => Promise<void>;
+  readonly close: () => void;
+}
+
+/** Lets pending loads finish, and then lets every postponed URL write happen. */
+async function settle(): Promise<void> {
+  for (let round = 0; round < 3; round++) {
+    await vi.dynamicImportSettled();
+    await vi.advanceTimersByTimeAsync(1500);
+  }
+}
+
+/** Opens a page with reduced motion, which pauses and so writes its URL without being asked. */
+async function openTab(url = ''): Promise<Tab> {
+  const location = new URL(SITE + url);
+  const entries = [location.href];
+  const setUrl = (next: string, isNew: boolean): void => {
+    location.href = new URL(next, location).href;
+    entries.splice(entries.length - (isNew ? 0 : 1), 1, location.href);
+  };
+  const events = new EventTarget();
+  const globals = {
+    location,
+    history: {
+      pushState: (_state: unknown, _title: string, next: string) => setUrl(next, true),
+      replaceState: (_state: unknown, _title: string, next: string) => setUrl(next, false),
+    },
+    localStorage: {
+      getItem: (key: string) => stored.get(key) ?? null,
+      setItem: (key: string, value: string) => stored.set(key, value),
+    },
+    matchMedia: () => ({ matches: true }),
+    addEventListener: events.addEventListener.bind(events),
+    requestAnimationFrame: (draw: (ms: number) => void) => setTimeout(draw, 16, performance.now()),
+    cancelAnimationFrame: clearTimeout,
+    getComputedStyle: () => ({ fontSize: '16px' }),
+    document: { documentElement: { dataset: {} }, baseURI: SITE, addEventListener: vi.fn() },
+    fetch: async ({ url: path }: Request) =>
+      new Response(path.endsWith('week.json') ? LESSON : '<html>'),
+  };
+  vi.stubGlobal('window', {
+    ...globals,
+    setTimeout,
+    clearTimeout,
+    innerWidth: 1280,
+    innerHeight: 800,
+  });
+  for (const [name, value] of Object.entries(globals)) vi.stubGlobal(name, value);
+  pageStore.setState(pageStore.getInitialState());
+  const algorithm = (await loadAlgorithmWithProperties('raft'))!;
+  const { app, start } = composeApp(createSession(DEFAULT_SCENARIO, algorithm));
+  await start();
+  await settle();
+  return {
+    app,
+    urls: () => entries.map((entry) => entry.slice(SITE.length)),
+    goTo: (next) => {
+      setUrl(next, true);
+      events.dispatchEvent(new Event('popstate'));
+      return settle();
+    },
+    close: () => {
+      events.dispatchEvent(new Event('pagehide'));
+      vi.clearAllTimers();
+    },
+  };
+}
+
+const crash = ({ controls }: App, node = 'n1'): unknown => controls.act({ do: 'crash', node });
+
+function readWork(): unknown {
+  const link = decodeShareLink(stored.get('conclave.work') ?? '');
+  return link.ok ? link.value.document['commands'] : null;
+}
+
+/** Leaves a run with one crash in storage. */
+async function storeWork(): Promise<string | undefined> {
+  const tab = await openTab();
+  crash(tab.app);
+  tab.close();
+  expect(readWork()).toMatchObject([{ do: 'crash', node: 'n1' }]);
+  return stored.get('conclave.work');
+}
+
+async function loadLesson(text = LESSON) {
+  const read = await readLessonText(text);
+  if (!read.ok) throw new Error(JSON.stringify(read.problems));
+  return read.value;
+}
+
+async function createLessonLink(text = LESSON): Promise<string> {
+  const link = encodeLessonLink((await loadLesson(text)).lesson);
+  return link.ok ? link.value : '';
+}
+
+async function createRunLink(scenario: Scenario): Promise<string> {
+  const algorithm = (await loadAlgorithmWithProperties(scenario.algorithm))!;
+  const link = encodeShareLink({ ...createSession(scenario, algorithm).toLink(), scenario });
+  return link.ok ? link.value : '';
+}
+
+beforeEach(() => {
+  stored = new Map();
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+});
+
+afterEach(() => {
+  vi.useRealTimers();
+  vi.unstubAllGlobals();
+  pageStore.setState(pageStore.getInitialState());
+  noticeStore.setState(noticeStore.getInitialState());
+  lessonProgressStore.setState(lessonProgressStore.getInitialState());
+});
+
+describe('the stored run', () => {
+  it.each(['#l=abc', '#s=abc', '#kept=gone', '#practice=nothing', '?lesson=missing.json'])(
+    'survives the failure of %s, and can be reopened',
+    async (url) => {
+      const work = await storeWork();
+      const { app, urls } = await openTab(url);
+      expect(pageStore.getState().loadError).not.toBeNull();
+      crash(app, 'n2');
+      await settle();
+      expect(stored.get('conclave.work')).toBe(work);
+      expect(urls()).toEqual([url]);
+      await app.runAccess.keepWork();
+      await settle();
+      expect(app.session.toScenario().commands).toMatchObject([{ node: 'n1' }]);
+      expect(urls()).toEqual([url, expect.stringMatching(/^#s=/)]);
+    },
+  );
+
+  it('survives tabs in which the user changes nothing', async () => {
+    const work = await storeWork();
+    for (const url of ['', await createRunLink(BULLY), await createLessonLink(), '#assignment=x']) {
+      const tab = await openTab(url);
+      tab.app.controls.eventForward();
+      await settle();
+      tab.close();
+      expect(stored.get('conclave.work'), url).toBe(work);
+    }
+  });
+
+  it('survives a lesson and a return to the default run', async () => {
+    const work = await storeWork();
+    const { app } = await openTab();
+    openLesson(app, await loadLesson(), 'week', 0);
+    await settle();
+    crash(app, 'n2');
+    await settle();
+    await app.runAccess.openStart();
+    await settle();
+    expect(stored.get('conclave.work')).toBe(work);
+  });
+
+  it('is replaced by a change, but not when an older tab only moves its playhead', async () => {
+    await storeWork();
+    const { app } = await openTab();
+    crash(app, 'n2');
+    await settle();
+    expect(readWork()).toMatchObject([{ node: 'n2' }]);
+    stored.set('conclave.work', 'from another tab');
+    app.controls.eventForward();
+    await settle();
+    expect(stored.get('conclave.work')).toBe('from another tab');
+  });
+});
+
+describe('the URL', () => {
+  it.each(['?lesson=week.json', '#assignment=bully', '#practice', '#h=abc'])(
+    'still is %s after the page has opened and the playhead has moved',
+    async (url) => {
+      const { app, urls } = await openTab(url);
+      app.controls.eventForward();
+      await settle();
+      expect(pageStore.getState().loadError).toBeNull();
+      expect(urls()).toEqual([url]);
+    },
+  );
+
+  it('drops only the lesson when the lesson closes, and keeps it in the history', async () => {
+    const { app, urls } = await openTab('?course=7&lesson=week.json');
+    leaveLesson(app);
+    await settle();
+    expect(urls()).toEqual(['?course=7&lesson=week.json', expect.stringMatching(/^\?course=7#s=/)]);
+  });
+
+  it('names the lesson again when the user continues it', async () => {
+    const link = await createLessonLink();
+    const { app, urls } = await openTab(link);
+    await app.runAccess.openScenario(BULLY, 'start');
+    await settle();
+    noticeStore
+      .getState()
+      .notices.find(({ key }) => key === 'lesson.madeRoom')!
+      .way!.go();
+    await settle();
+    expect(urls()).toEqual([link, expect.stringMatching(/^#s=/), link]);
+  });
+
+  it('is restored after a broken link, and going back to it ends the error', async () => {
+    const link = await createLessonLink();
+    const { app, goTo, urls } = await openTab(link);
+    await goTo('#s=abc');
+    await goTo('#l=abc');
+    await app.runAccess.keepWork();
+    expect([urls().at(-1), app.mode.getState().kind]).toEqual([link, 'lesson']);
+    await goTo('#s=abc');
+    await goTo(link);
+    expect(pageStore.getState().loadError).toBeNull();
+  });
+});
+
+describe('leaving a mode', () => {
+  const compare = (app: App): Promise<void> =>
+    openRunsSideBySide(
+      app,
+      [{ scenario: app.session.scenario, algorithm: app.session.algorithm }],
+      true,
+      'open',
+    );
+  const OPENERS: { readonly [kind: string]: (app: App) => unknown } = {
+    run: (app) => app.runAccess.openScenario(BULLY, 'start'),
+    exercise: (app) => app.runAccess.openScenario({ ...BULLY, timing: 'textbook' }, 'start'),
+    counterexample: (app) =>
+      app.runAccess.openScenario({ ...BULLY, view: { explain: 'G1' } }, 'start'),
+    program: openProgramEditor,
+    comparison: compare,
+    lesson: async (app) => openLesson(app, await loadLesson(), 'week', 0),
+  };
+  const pairs = Object.keys(OPENERS)
+    .flatMap((from) => Object.keys(OPENERS).map((to) => [from, to] as const))
+    // A lesson's scene may compare clusters, and so may not be left by comparing.
+    .filter(([from, to]) => from !== to && !(from === 'lesson' && to === 'comparison'));
+
+  it.each(pairs)('leaves nothing of the %s mode behind in the %s mode', async (from, to) => {
+    const { app } = await openTab();
+    const { stores, mode, session } = app;
+    await OPENERS[from]!(app);
+    await settle();
+    expect(mode.getState().kind).toBe(from);
+    const dispose = vi.fn();
+    mode.onLeave(dispose);
+    stores.view.setState({ panel: 'events', timeline: true });
+    stores.selection.setState({ node: 'n1' });
+    addBreakpoint(stores.stops, { when: 'seated' });
+    setLoopMarker(stores.time, 'fromUs', 5);
+    requestTimelineWindow(stores.time, [1, 2]);
+    pageStore.setState({ dialog: 'breakIt' });
+    showNotice({ key: 'old', values: {}, tone: 'alert', way: null });
+    showNotice({ key: 'update', values: {}, tone: 'info', way: null, isPageWide: true });
+
+    await OPENERS[to]!(app);
+    await settle();
+    expect(mode.getState().kind).toBe(to);
+    expect(dispose).toHaveBeenCalledTimes(1);
+    expect(stores.view.getState()).toMatchObject({
+      panel: to === 'counterexample' ? 'violation' : null,
+      timeline: false,
+    });
+    expect(stores.time.getState()).toEqual(stores.time.getInitialState());
+    expect(stores.stops.getState().list).toEqual([]);
+    expect(stores.selection.getState().node).toBeNull();
+    expect(pageStore.getState().dialog).toBeNull();
+    expect(noticeStore.getState().notices.map(({ key }) => key)).toEqual(
+      from === 'lesson' ? ['update', 'lesson.madeRoom'] : ['update'],
+    );
+    expect(getComparison(app) !== null).toBe(to === 'comparison');
+    expect(stores.lesson.getState().active !== null).toBe(to === 'lesson');
+    expect(session.scenario.untilMs).toBe(to === 'lesson' ? 20 : undefined);
+  });
+
+  it('keeps the layout and the breakpoints when the run is only revised', async () => {
+    const { app } = await openTab();
+    app.stores.view.setState({ panel: 'events', timeline: true });
+    addBreakpoint(app.stores.stops, { when: 'seated' });
+    app.controls.newSeed();
+    await settle();
+    expect(app.session.scenario.seed).not.toBe(DEFAULT_SCENARIO.seed);
+    expect(app.stores.view.getState()).toMatchObject({ panel: 'events', timeline: true });
+    expect(app.stores.stops.getState().list).toHaveLength(1);
+  });
+
+  it('does not pass the layout that came with one scenario on to the next', async () => {
+    const { app } = await openTab();
+    await app.runAccess.openScenario(
+      { ...BULLY, view: { messages: 'all', windowMs: [0, 9] } },
+      'start',
+    );
+    await app.runAccess.openScenario(BULLY, 'start');
+    expect(app.runAccess.content().scenario.view).toBeUndefined();
+    expect(app.stores.view.getState().timeline).toBe(false);
+  });
+
+  it('follows undo and redo, which never lead into a closed lesson', async () => {
+    const { app } = await openTab();
+    const { controls, mode, session } = app;
+    await OPENERS['lesson']!(app);
+    await settle();
+    leaveLesson(app);
+    expect([session.scenario, controls.canRedo()]).toEqual([DEFAULT_SCENARIO, false]);
+    await OPENERS['lesson']!(app);
+    await settle();
+    await OPENERS['counterexample']!(app);
+    controls.undo();
+    expect([session.scenario, mode.getState().kind]).toEqual([DEFAULT_SCENARIO, 'run']);
+    expect(app.stores.view.getState().panel).toBeNull();
+    controls.redo();
+    expect(app.stores.view.getState().panel).toBe('violation');
+  });
+
+  it("drops a scene's end time when new settings leave the lesson", async () => {
+    const { app } = await openTab(await createLessonLink());
+    await app.runAccess.openScenario({ ...app.session.scenario, seed: '9' }, 'start', {
+      cause: 'revise',
+    });
+    expect(app.session.scenario).toMatchObject({ algorithm: 'bully', seed: '9' });
+    expect(app.session.scenario.untilMs).toBeUndefined();
+  });
+
+  it('discards a scene or a comparison that is still loading', async () => {
+    const { app } = await openTab(await createLessonLink());
+    const opening = app.runAccess.openAtPosition(BULLY, { event: 0, us: 0 }, 'keep', [], 'scene');
+    leaveLesson(app);
+    expect(await opening).toBe(false);
+    const comparing = compare(app);
+    openProgramEditor(app);
+    await comparing;
+    expect([app.session.scenario, app.mode.getState().kind]).toEqual([DEFAULT_SCENARIO, 'program']);
+  });
+
+  it('leaves the mode of another page alone', async () => {
+    const [first, second] = [await openTab(), await openTab()];
+    await compare(first.app);
+    openProgramEditor(second.app);
+    expect([first, second].map(({ app }) => app.mode.getState().kind)).toEqual([
+      'comparison',
+      'program',
+    ]);
+  });
+});

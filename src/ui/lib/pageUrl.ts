@@ -1,0 +1,49 @@
+/** Reads and writes the page's URL, and tells the user's navigation from the page's own writes. */
+
+const LESSON_PARAMETER = /^lesson=/;
+
+/** The URL that the page last wrote or was told about. */
+let knownUrl: string | null = null;
+
+/** Returns the page's absolute URL with the given fragment, and without the name of a hosted lesson. */
+export function getUrlWithFragment(fragment: string): string {
+  const url = new URL(window.location.href);
+  const parameters = url.search.slice(1).split('&');
+  url.search = parameters.filter((parameter) => !LESSON_PARAMETER.test(parameter)).join('&');
+  url.hash = '';
+  return url.href + fragment;
+}
+
+/**
+ * True if the URL names a lesson, a homework submission or a practice topic. If the URL also
+ * contains a run, the run takes precedence.
+ */
+export const isLessonUrl = ({ hash, search }: Pick<Location, 'hash' | 'search'>): boolean =>
+  /^#(l=|h=|practice)/.test(hash) || (hash.length <= 1 && /[?&]lesson=/.test(search));
+
+/** Returns the ID in a link such as `#assignment=bully`, or null for any other link. */
+export const findAssignmentId = ({ hash }: Pick<Location, 'hash'>): string | null =>
+  /^#assignment=([^&]*)/.exec(hash)?.[1] ?? null;
+
+/** Changes the URL without opening anything. `push` adds a history entry. */
+export function writePageUrl(how: 'push' | 'replace', url: string, state: unknown = null): void {
+  try {
+    if (how === 'push') window.history.pushState(state, '', url);
+    else window.history.replaceState(state, '', url);
+    knownUrl = window.location.href;
+  } catch {
+    // Browsers throw if history is updated too often. The next write corrects the URL.
+  }
+}
+
+/** Calls `listener` with the previous URL, once each time the user goes to another URL of this page. */
+export function listenForNavigation(listener: (previousUrl: string) => void): void {
+  knownUrl = window.location.href;
+  const handleChange = (): void => {
+    const previousUrl = knownUrl ?? '';
+    knownUrl = window.location.href;
+    if (knownUrl !== previousUrl) listener(previousUrl);
+  };
+  window.addEventListener('hashchange', handleChange);
+  window.addEventListener('popstate', handleChange);
+}

@@ -1,0 +1,29 @@
+/** Reads the page's current mode. */
+import { useStore } from 'zustand';
+import { getModeComparison } from '../modes/modeTransitions';
+import type { ActiveComparison, App } from './appContext';
+import { useApp } from './appContext';
+
+/** Returns the comparison that is shown, on its own or as a lesson's scene. */
+export const getComparison = ({ mode }: App): ActiveComparison | null =>
+  getModeComparison(mode.getState());
+
+export const useComparison = (): ActiveComparison | null =>
+  useStore(useApp().mode, getModeComparison);
+
+/** Returns the `App` that acts on the main run only, even during a comparison. */
+export const getMainApp = (app: App): App => getComparison(app)?.own ?? app;
+
+export function useMainApp(): App {
+  const app = useApp();
+  return useComparison()?.own ?? app;
+}
+
+export const useIsEditorOpen = (): boolean =>
+  useStore(useApp().mode, ({ kind }) => kind === 'program');
+
+/** Returns a check that the same run is still open in the same mode, for use after loading something. */
+export function watchOpenRun({ session, mode }: App): () => boolean {
+  const [scenario, modeAtStart] = [session.scenario, mode.getState()];
+  return () => session.scenario === scenario && mode.getState() === modeAtStart;
+}

@@ -1,0 +1,107 @@
+/** Tests which event leads from which mode to which. */
+import { describe, expect, it } from 'vitest';
+import type { Scenario } from '../../../scenario/types';
+import type { Mode, ModeEvent, OpenCause } from './modeTransitions';
+import { getModeTransition } from './modeTransitions';
+
+const RUN: Scenario = { v: 2, algorithm: 'bully', nodes: 3 };
+const EXERCISE: Scenario = { ...RUN, timing: 'textbook' };
+const COUNTEREXAMPLE: Scenario = { ...RUN, view: { explain: 'G1' } };
+const PROGRAM: Scenario = { ...RUN, algorithm: 'custom', program: '' };
+
+const counterexample = { kind: 'counterexample', property: 'G1' } as const;
+const lesson = { url: null, comparison: null, previous: { kind: 'exercise' } } as const;
+
+const MODES: readonly Mode<string>[] = [
+  { kind: 'run' },
+  { kind: 'exercise' },
+  counterexample,
+  { kind: 'program' },
+  { kind: 'comparison', comparison: 'old', previous: counterexample },
+  { kind: 'lesson', ...lesson },
+  { kind: 'homework', ...lesson },
+];
+
+const open = (scenario: Scenario, cause: OpenCause = 'open'): ModeEvent<string> => ({
+  type: 'openRun',
+  scenario,
+  cause,
+});
+
+/** Lists the next mode's kind for each of `MODES`. A star marks a mode that is not left. */
+const describeEvent = (event: ModeEvent<string>): string =>
+  MODES.map((mode) => getModeTransition(mode, event, RUN))
+    .map(({ next, isLeaving }) => next.kind + (isLeaving ? '' : '*'))
+    .join(' ');
+
+describe('from run, exercise, counterexample, program, comparison, lesson and homework', () => {
+  it.each<readonly [string, ModeEvent<string>, string]>([
+    ['opening a run', open(RUN), 'run run run run run run run'],
+    ['opening an exercise', open(EXERCISE), Array(7).fill('exercise').join(' ')],
+    ['opening a counterexample', open(COUNTEREXAMPLE), Array(7).fill('counterexample').join(' ')],
+    ['opening a program without its code', open(PROGRAM), 'run run run program* run run run'],
+    [
+      'opening a program with its code',
+      { type: 'openRun', scenario: PROGRAM, cause: 'open', showsCode: true },
+      'program program program program* program program program',
+    ],
+    ['revising the run', open(RUN, 'revise'), 'run* run* run program* run run run'],
+    ['showing a scene', open(RUN, 'scene'), 'run run run run run lesson* homework*'],
+    [
+      'explaining a violation',
+      { type: 'explain', property: 'G2' },
+      'counterexample* counterexample* counterexample* program* comparison* lesson* homework*',
+    ],
+    [
+      'comparing',
+      { type: 'compare', comparison: 'new', cause: 'open' },
+      'comparison comparison comparison comparison comparison lesson* homework*',
+    ],
+    [
+      'closing the comparison',
+      { type: 'closeComparison' },
+      'run* exercise* counterexample* program* counterexample lesson* homework*',
+    ],
+    [
+      'opening the editor',
+      { type: 'openEditor' },
+      'program program program program* program program program',
+    ],
+    [
+      'closing the editor',
+      { type: 'closeEditor' },
+      'run* exercise* counterexample* run comparison* lesson* homework*',
+    ],
+    [
+      'opening homework',
+      { type: 'openLesson', kind: 'homework', url: '#l=1' },
+      Array(7).fill('homework').join(' '),
+    ],
+    [
+      'closing the lesson',
+      { type: 'closeLesson' },
+      'run* exercise* counterexample* program* comparison* exercise exercise',
+    ],
+  ])('%s', (_, event, expected) => {
+    expect(describeEvent(event)).toBe(expected);
+  });
+});
+
+describe('the mode to return to', () => {
+  const follow = (mode: Mode<string>, ...events: readonly ModeEvent<string>[]): Mode<string> =>
+    events.reduce((now, event) => getModeTransition(now, event, RUN).next, mode);
+
+  it('outlasts a second comparison', () => {
+    const compare = { type: 'compare', comparison: 'new', cause: 'open' } as const;
+    const events = [compare, compare, { type: 'closeComparison' }] as const;
+    expect(follow(counterexample, ...events)).toEqual(counterexample);
+  });
+
+  it('outlasts a second lesson', () => {
+    const events = [
+      { type: 'openLesson', kind: 'lesson', url: null },
+      { type: 'closeLesson' },
+    ] as const;
+    expect(follow({ kind: 'lesson', ...lesson }, ...events)).toEqual({ kind: 'exercise' });
+  });
+});

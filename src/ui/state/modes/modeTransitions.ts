@@ -1,0 +1,129 @@
+/** What a page can have open, and which event leads from one mode to which. Has no side effects. */
+import type { Scenario } from '../../../scenario/types';
+
+/** The part of a comparison that the modes need. */
+export interface ClosableComparison {
+  /** Stops the comparison's playback and subscriptions. */
+  readonly close: () => void;
+}
+
+/** The modes that show one run, and that a comparison can return to. */
+export type SingleRunMode =
+  | { readonly kind: 'run' | 'exercise' | 'program' }
+  | { readonly kind: 'counterexample'; readonly property: string };
+
+export interface LessonMode<Comparison> {
+  /** Practice, and an author's preview of homework, are lessons. */
+  readonly kind: 'lesson' | 'homework';
+  /** The URL that names the lesson. Null if the page's URL holds the run of the current scene. */
+  readonly url: string | null;
+  /** The clusters that the current scene compares. */
+  readonly comparison: Comparison | null;
+  /** The mode of the run that closing the lesson restores. */
+  readonly previous: SingleRunMode;
+}
+
+export type Mode<Comparison = ClosableComparison> =
+  | SingleRunMode
+  | LessonMode<Comparison>
+  | {
+      readonly kind: 'comparison';
+      readonly comparison: Comparison;
+      readonly previous: SingleRunMode;
+    };
+
+/**
+ * `open`: the user chose something else. `revise`: the user changed what is open, for example its
+ * seed or its code, or undid such a change. `scene`: the lesson shows one of its own runs.
+ */
+export type OpenCause = 'open' | 'revise' | 'scene';
+
+export type ModeEvent<Comparison = ClosableComparison> =
+  | {
+      readonly type: 'openRun';
+      readonly scenario: Scenario;
+      readonly cause: OpenCause;
+      /** Opens the editor if the scenario has a program. */
+      readonly showsCode?: boolean;
+    }
+  | { readonly type: 'explain'; readonly property: string }
+  | { readonly type: 'compare'; readonly comparison: Comparison; readonly cause: OpenCause }
+  | { readonly type: 'closeComparison' | 'openEditor' | 'closeEditor' | 'closeLesson' }
+  | ({ readonly type: 'openLesson' } & Pick<LessonMode<Comparison>, 'kind' | 'url'>);
+
+export interface ModeTransition<Comparison> {
+  readonly next: Mode<Comparison>;
+  /** True if what the current mode owns must be disposed of, even if `next` is of the same kind. */
+  readonly isLeaving: boolean;
+}
+
+export const isLessonMode = <C>(mode: Mode<C>): mode is LessonMode<C> =>
+  mode.kind === 'lesson' || mode.kind === 'homework';
+
+/** True for the modes that add nothing to the page's usual layout. */
+export const isPlainMode = ({ kind }: Mode<unknown>): boolean =>
+  kind === 'run' || kind === 'exercise';
+
+export const getModeComparison = <C>(mode: Mode<C>): C | null =>
+  'comparison' in mode ? mode.comparison : null;
+
+const getPlainMode = ({ timing }: Scenario): SingleRunMode => ({
+  kind: timing === 'textbook' ? 'exercise' : 'run',
+});
+
+/** Returns the mode in which a scenario opens, unless an editor or a lesson shows it. */
+export function getScenarioMode(scenario: Scenario): SingleRunMode {
+  const property = scenario.view?.explain;
+  return property === undefined ? getPlainMode(scenario) : { kind: 'counterexample', property };
+}
+
+const stayIn = <C>(next: Mode<C>): ModeTransition<C> => ({ next, isLeaving: false });
+const leaveFor = <C>(next: Mode<C>): ModeTransition<C> => ({ next, isLeaving: true });
+
+function openRun<C>(
+  mode: Mode<C>,
+  { scenario, cause, showsCode = false }: Extract<ModeEvent<C>, { type: 'openRun' }>,
+): ModeTransition<C> {
+  if (cause === 'scene' && isLessonMode(mode)) return stayIn<C>({ ...mode, comparison: null });
+  const hasProgram = scenario.program !== undefined;
+  if (mode.kind === 'program' && (hasProgram || cause === 'revise')) return stayIn(mode);
+  if (hasProgram && showsCode) return leaveFor({ kind: 'program' });
+  const next = getScenarioMode(scenario);
+  return cause === 'revise' && isPlainMode(mode) ? stayIn(next) : leaveFor(next);
+}
+
+/** `scenario` is the run that is open before the event. An event that does not apply changes nothing. */
+export function getModeTransition<C>(
+  mode: Mode<C>,
+  event: ModeEvent<C>,
+  scenario: Scenario,
+): ModeTransition<C> {
+  switch (event.type) {
+    case 'openRun':
+      return openRun(mode, event);
+    case 'explain':
+      // The editor and lessons show an explanation without giving up their place.
+      return isPlainMode(mode) || mode.kind === 'counterexample'
+        ? stayIn({ kind: 'counterexample', property: event.property })
+        : stayIn(mode);
+    case 'compare': {
+      const { comparison } = event;
+      if (isLessonMode(mode)) return stayIn({ ...mode, comparison });
+      const previous = mode.kind === 'comparison' ? mode.previous : mode;
+      return leaveFor({ kind: 'comparison', comparison, previous });
+    }
+    case 'closeComparison':
+      if (isLessonMode(mode)) return stayIn<C>({ ...mode, comparison: null });
+      return mode.kind === 'comparison' ? leaveFor(mode.previous) : stayIn(mode);
+    case 'openEditor':
+      return mode.kind === 'program' ? stayIn(mode) : leaveFor({ kind: 'program' });
+    case 'closeEditor':
+      return mode.kind === 'program' ? leaveFor(getPlainMode(scenario)) : stayIn(mode);
+    case 'openLesson': {
+      const previous = isLessonMode(mode) ? mode.previous : getPlainMode(scenario);
+      return leaveFor<C>({ kind: event.kind, url: event.url, comparison: null, previous });
+    }
+    case 'closeLesson':
+      return isLessonMode(mode) ? leaveFor(mode.previous) : stayIn(mode);
+  }
+}

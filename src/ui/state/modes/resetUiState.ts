@@ -1,0 +1,36 @@
+/** The UI state that ends with a run, and the UI state that ends with a mode. */
+import { closeActionMenu } from '../stores/actionMenuStore';
+import { resetBreakpoints } from '../stores/breakpointStore';
+import type { RunStores } from '../stores/createRunStores';
+import { clearSelection } from '../stores/selectionStore';
+import { clearPlaybackLoop } from '../stores/timeNavigationStore';
+import { clearTimelineEventReferences } from '../stores/timelineStore';
+
+/** Clears everything that refers to the nodes, messages, events or times of the open run. */
+export function resetRunState({ selection, acts, tool, time, timeline, view }: RunStores): void {
+  clearSelection(selection);
+  closeActionMenu(acts);
+  tool.setState(tool.getInitialState());
+  clearPlaybackLoop(time);
+  time.setState({ stopped: null, requestedTimelineWindow: null });
+  clearTimelineEventReferences(timeline);
+  timeline.setState({ explanation: null });
+  view.setState(({ panel, defaultPanel }) => ({
+    zoom: null,
+    panel: panel === 'violation' ? defaultPanel : panel,
+  }));
+}
+
+/** With `keepsLayout`, the inspector stays on its tab, and an open timeline stays open. */
+export function resetModeState(stores: RunStores, keepsLayout: boolean): void {
+  const { stops, time, timeline, view } = stores;
+  resetBreakpoints(stops);
+  time.setState({ sheet: null });
+  const { hidden, preset } = timeline.getInitialState();
+  timeline.setState({ hidden, ...(!keepsLayout && { preset }) });
+  const { panel, defaultPanel } = view.getState();
+  if (!keepsLayout || panel === 'choosing') view.setState({ panel: defaultPanel });
+  if (keepsLayout) return;
+  view.setState({ timeline: false });
+  time.setState({ timelineWindow: null });
+}
