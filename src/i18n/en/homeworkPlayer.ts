@@ -7,6 +7,8 @@ export const homeworkPlayerTexts = {
   'student.whySame':
     'Enter your student ID exactly as your course uses it. It identifies your submission.',
   'student.private': 'Your work stays in this browser until you submit it.',
+  'student.returnNote':
+    'If you have already started in this browser, the same ID brings back your answers.',
   'student.changeNote':
     'Answers are kept separately for each ID. Your answers for {{id}} come back if you enter that ID again.',
   'student.missingId': 'Enter your student ID.',

@@ -105,7 +105,6 @@ export const lessonEditorTexts = {
   'writing.scenesOf_other': '{{count}} scenes',
   'writing.throwAway': 'Delete “{{title}}”',
   'writing.thrownAway': '“{{title}}” was deleted.',
-  'writing.unkept': '“{{title}}” was not added to your lessons because browser storage is full.',
   'writing.bringBack': 'Restore',
   'writing.damaged_one':
     '{{count}} lesson on this device could not be read and was left unchanged.',

@@ -28,6 +28,8 @@ export const programEditorTexts = {
   'editor.download': 'Download',
   'editor.delete': 'Delete this draft',
   'editor.deleted': 'Deleted {{name}}.',
+  'editor.deletedOwnVersion':
+    'Deleted this tab’s version of {{name}}. Another tab has changed the draft, and its version is now open.',
   'editor.drafts': 'Drafts in this browser',
   'editor.draft': '{{name}} ({{time}})',
   'editor.showRunning': 'Show the code that is running',

@@ -1,9 +1,9 @@
 /**
- * Browser storage for the theme, shortcut settings, the last run, runs too long for a link, and the
- * learner's name. Apart from lesson drafts and programs, all storage access goes through this module, because
- * any access can throw (private windows, blocked sites, embedded frames).
+ * All access to browser storage. Any access can throw (private windows, blocked sites, embedded
+ * frames), which callers see as empty or full storage.
  */
 
+/** Local storage is shared by all tabs. */
 export type StorageKey =
   | 'theme'
   | 'singleKeys'
@@ -15,38 +15,88 @@ export type StorageKey =
   | 'name'
   | 'ownHomework'
   | `homework.${string}`
+  | `lesson.${string}`
   | `program.${string}`;
 
-export const toPrefixedKey = (key: string): string => `conclave.${key}`;
+/** Session storage belongs to one tab, and lasts until the tab closes. */
+type SessionKey =
+  | 'approvedPrograms'
+  | 'assignment'
+  | 'desk'
+  | 'draft'
+  | 'leaving'
+  | 'presenting'
+  | 'reloaded'
+  | 'unsavedDrafts'
+  | `unsaved.${string}`;
 
-/** Returns null if the value is missing or storage is unavailable. */
-export function readLocalStorage(key: StorageKey): string | null {
-  try {
-    return window.localStorage.getItem(toPrefixedKey(key));
-  } catch {
-    return null;
+const PREFIX = 'conclave.';
+
+function accessStorage<Key extends string>(area: 'localStorage' | 'sessionStorage') {
+  function attempt<T>(access: (storage: Storage) => T, fallback: T): T {
+    try {
+      return access(window[area]);
+    } catch {
+      return fallback;
+    }
   }
+  return {
+    /** Returns null if the value is missing or storage is unavailable. */
+    read: (key: Key): string | null => attempt((storage) => storage.getItem(PREFIX + key), null),
+    /** Returns false if storage is full or unavailable. */
+    write: (key: Key, value: string): boolean =>
+      attempt((storage) => {
+        storage.setItem(PREFIX + key, value);
+        return true;
+      }, false),
+    remove: (key: Key): void => attempt((storage) => storage.removeItem(PREFIX + key), undefined),
+    /** Returns what follows `start` in each key that begins with it. */
+    list: (start: string): readonly string[] =>
+      attempt((storage) => Object.keys(storage), [])
+        .filter((key) => key.startsWith(PREFIX + start))
+        .map((key) => key.slice(PREFIX.length + start.length)),
+  };
 }
 
-/** Returns false if storage is full or unavailable. */
-export function writeLocalStorage(key: StorageKey, value: string): boolean {
-  try {
-    window.localStorage.setItem(toPrefixedKey(key), value);
-    return true;
-  } catch {
-    return false;
-  }
+export const {
+  read: readLocalStorage,
+  write: writeLocalStorage,
+  remove: removeLocalStorage,
+  list: listLocalStorage,
+} = accessStorage<StorageKey>('localStorage');
+
+export const {
+  read: readSessionStorage,
+  write: writeSessionStorage,
+  remove: removeSessionStorage,
+  list: listSessionStorage,
+} = accessStorage<SessionKey>('sessionStorage');
+
+/** Returns the value and removes it. */
+export function takeSessionStorage(key: SessionKey): string | null {
+  const value = readSessionStorage(key);
+  removeSessionStorage(key);
+  return value;
 }
 
-const RESUME_KEY = 'conclave.leaving';
+/**
+ * Calls `listener` when another tab changes a key that begins with `start`. Returns a function that
+ * stops listening.
+ */
+export function watchOtherTabs(start: StorageKey, listener: () => void): () => void {
+  const handleChange = ({ key }: StorageEvent): void => {
+    if (key === null || key.startsWith(PREFIX + start)) listener();
+  };
+  window.addEventListener('storage', handleChange);
+  return () => window.removeEventListener('storage', handleChange);
+}
 
-/** Saves a link to the current position as the page unloads. Applies to this tab only. */
+/**
+ * Saves a link to the current position as the page unloads. If saving fails, a reload plays the run
+ * in the URL from the start.
+ */
 export function saveUrlFragmentForReload(address: string, fragment: string): void {
-  try {
-    window.sessionStorage.setItem(RESUME_KEY, JSON.stringify([address, fragment]));
-  } catch {
-    // If saving fails, a reload plays from the start. The run itself is still in the URL.
-  }
+  writeSessionStorage('leaving', JSON.stringify([address, fragment]));
 }
 
 /**
@@ -54,8 +104,7 @@ export function saveUrlFragmentForReload(address: string, fragment: string): voi
  */
 export function takeUrlFragmentForReload(address: string): string | null {
   try {
-    const saved: unknown = JSON.parse(window.sessionStorage.getItem(RESUME_KEY) ?? 'null');
-    window.sessionStorage.removeItem(RESUME_KEY);
+    const saved: unknown = JSON.parse(takeSessionStorage('leaving') ?? 'null');
     if (!Array.isArray(saved) || saved[0] !== address) return null;
     return typeof saved[1] === 'string' ? saved[1] : null;
   } catch {
@@ -63,45 +112,14 @@ export function takeUrlFragmentForReload(address: string): string | null {
   }
 }
 
-const RELOADED_KEY = 'conclave.reloaded';
-
-/** True if this tab has already reloaded because of a missing chunk. */
-export function hasReloadedForMissingChunk(): boolean {
-  try {
-    return window.sessionStorage.getItem(RELOADED_KEY) !== null;
-  } catch {
-    return true;
-  }
-}
-
-/** Sets or clears the reload flag. Returns false if storage is unavailable. */
-export function setReloadedForMissingChunk(tried: boolean): boolean {
-  try {
-    if (tried) window.sessionStorage.setItem(RELOADED_KEY, 'yes');
-    else window.sessionStorage.removeItem(RELOADED_KEY);
-    return true;
-  } catch {
-    return false;
-  }
-}
-
-const PRESENTING_KEY = 'conclave.presenting';
-
-/** Saves what this tab is presenting as the page unloads. Null clears it. */
+/**
+ * Saves what this tab is presenting as the page unloads. Null clears it. If saving fails, a reload
+ * shows the normal page.
+ */
 export function savePresentationState(state: string | null): void {
-  try {
-    if (state === null) window.sessionStorage.removeItem(PRESENTING_KEY);
-    else window.sessionStorage.setItem(PRESENTING_KEY, state);
-  } catch {
-    // If saving fails, a reload shows the normal page, and the user has to reopen the lesson.
-  }
+  if (state === null) removeSessionStorage('presenting');
+  else writeSessionStorage('presenting', state);
 }
 
 /** Returns what this tab was presenting when the page unloaded, or null. */
-export function readPresentationState(): string | null {
-  try {
-    return window.sessionStorage.getItem(PRESENTING_KEY);
-  } catch {
-    return null;
-  }
-}
+export const readPresentationState = (): string | null => readSessionStorage('presenting');

@@ -2,7 +2,7 @@
  * Handles chunks that are missing because a new version was deployed after the page loaded. The
  * page reloads once and keeps the run's position. If that does not help, it only shows an error.
  */
-import { hasReloadedForMissingChunk, setReloadedForMissingChunk } from './browserStorage';
+import { readSessionStorage, removeSessionStorage, writeSessionStorage } from './browserStorage';
 
 let isPrefetching = false;
 
@@ -12,14 +12,14 @@ export async function prefetchChunks(loaders: readonly (() => Promise<unknown>)[
   const results = await Promise.allSettled(loaders.map((load) => load()));
   isPrefetching = false;
   // All chunks loaded, so allow one more reload for a future deployment.
-  if (results.every(({ status }) => status === 'fulfilled')) setReloadedForMissingChunk(false);
+  if (results.every(({ status }) => status === 'fulfilled')) removeSessionStorage('reloaded');
 }
 
 /** Reloads the page at most once. Does nothing offline, where the reload would fail. */
 export function reloadPageOnce(): void {
-  if (!navigator.onLine || hasReloadedForMissingChunk()) return;
+  if (!navigator.onLine || readSessionStorage('reloaded') !== null) return;
   // Reload only if the attempt could be recorded. Otherwise the page could reload forever.
-  if (setReloadedForMissingChunk(true)) window.location.reload();
+  if (writeSessionStorage('reloaded', 'yes')) window.location.reload();
 }
 
 /** Reloads the page when a chunk fails to load, unless the chunk was only being prefetched. */

@@ -1,20 +1,14 @@
 /** Plays homework: the student's ID, the scenes without feedback, and the submission. */
 import { ArrowLeft, RotateCcw } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { homeworkPlayerTexts } from '../../../i18n/en/homeworkPlayer';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { Button } from '../../components/Button';
 import { useApp } from '../../state/context/appContext';
-import {
-  findLastStudent,
-  findSavedWork,
-  homeworkStore,
-  saveWork,
-} from '../../state/stores/homeworkStore';
-import { lessonProgressStore } from '../../state/stores/lessonProgress';
+import { findSavedWork, homeworkStore, saveWork } from '../../state/stores/homeworkStore';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { AnswerField } from '../lesson/AnswerField';
 import { goToLessonScene, leaveLesson } from '../lesson/lessonController';
@@ -25,10 +19,16 @@ import type { QuestionProps } from '../lesson/SceneBody';
 import { SceneBody } from '../lesson/SceneBody';
 import { isRunWithheld, isSheetShown, isStudentHomework } from '../lesson/sceneDisplayRules';
 import { useFocusOnNext, useLessonProgress } from '../lesson/useLessonEffects';
-import { openHomeworkFor, StudentIdScreen } from './StudentIdScreen';
+import { StudentIdScreen } from './StudentIdScreen';
 import { InstructorTools } from './InstructorTools';
 import { SubmissionScreen } from './SubmissionScreen';
-import { useNoPresentation, useSavedWork, useWithheldRun } from './useHomeworkEffects';
+import {
+  useIdOnReturn,
+  useNoPresentation,
+  useSavedPosition,
+  useSavedWork,
+  useWithheldRun,
+} from './useHomeworkEffects';
 import './homework.css';
 
 registerUiTranslations(homeworkPlayerTexts);
@@ -41,9 +41,8 @@ export function HomeworkPlayer({ standing }: Props): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
   const [isChangingId, setChangingId] = useState(false);
-  const { loaded, at, id, instance } = standing;
+  const { loaded, at, instance } = standing;
   const needsId = instance?.key === null;
-  const lastStudent = needsId ? findLastStudent(loaded.lesson) : null;
   const scene = loaded.lesson.scenes[at];
   const asksForId = needsId || isChangingId;
   const isFullPage = asksForId || scene === undefined || isSheetShown(standing);
@@ -51,13 +50,10 @@ export function HomeworkPlayer({ standing }: Props): ReactNode {
   const root = useFocusOnNext(standing);
   useLessonProgress();
   useSavedWork(standing);
+  useSavedPosition(standing);
+  useIdOnReturn();
   useWithheldRun(isWithheld);
   useNoPresentation(isStudentHomework(standing));
-  useEffect(() => {
-    const student = needsId ? findLastStudent(loaded.lesson) : null;
-    const progress = lessonProgressStore.getState().places.find((place) => place.id === id);
-    if (student !== null) void openHomeworkFor(app, student, progress?.at ?? 0);
-  }, [app, needsId, loaded, id]);
   return (
     <div
       ref={root}
@@ -72,9 +68,11 @@ export function HomeworkPlayer({ standing }: Props): ReactNode {
     >
       <InstructorTools standing={standing} asksForId={asksForId} />
       {asksForId ? (
-        lastStudent === null && (
-          <StudentIdScreen standing={standing} onDone={() => setChangingId(false)} />
-        )
+        <StudentIdScreen
+          key={instance?.key}
+          standing={standing}
+          onDone={() => setChangingId(false)}
+        />
       ) : (
         <>
           <LessonHeader standing={standing} endTitle={t('student.review')}>

@@ -1,28 +1,24 @@
-/** Asks for the student's ID and name, at the start of homework or to correct them. */
+/**
+ * Asks for the student's ID and name, on every visit to a homework or to correct them. It shows
+ * nothing about earlier students, because several may share a browser.
+ */
 import type { ReactNode } from 'react';
 import { useEffect, useId, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { hasVariants, normalizeStudentId } from '../../../lessons';
 import { Button } from '../../components/Button';
-import { readLocalStorage, writeLocalStorage } from '../../lib/browserStorage';
-import type { App } from '../../state/context/appContext';
 import { useApp } from '../../state/context/appContext';
-import type { Student } from '../../state/stores/homeworkStore';
-import { homeworkStore, loadStudentWork } from '../../state/stores/homeworkStore';
+import {
+  findStudentProfile,
+  homeworkStore,
+  loadStudentWork,
+} from '../../state/stores/homeworkStore';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { leaveLesson } from '../lesson/lessonController';
 import { LessonText } from '../lesson/LessonText';
 import { openLessonInstance } from '../lesson/openLessonInstance';
 
 const MAX_FIELD_LENGTH = 80;
-
-/** Opens the student's instance of the active homework at scene `at`, with the student's saved work. */
-export async function openHomeworkFor(app: App, student: Student, at: number): Promise<void> {
-  const { id, instance } = app.stores.lesson.getState().active ?? {};
-  if (id === undefined || !instance) return;
-  loadStudentWork(instance.template.lesson, student);
-  await openLessonInstance(app, { ...instance, key: student.id }, { id, at });
-}
 
 const cleanUp = (text: string): string => text.replace(/\p{Cc}/gu, ' ').trim();
 
@@ -31,7 +27,8 @@ interface Props {
   readonly onDone: () => void;
 }
 
-export function StudentIdScreen({ standing: { loaded, instance, at }, onDone }: Props): ReactNode {
+export function StudentIdScreen({ standing, onDone }: Props): ReactNode {
+  const { loaded, instance, at } = standing;
   const app = useApp();
   const { t } = useTranslation();
   const fieldId = useId();
@@ -39,17 +36,20 @@ export function StudentIdScreen({ standing: { loaded, instance, at }, onDone }: 
   const { lesson } = instance?.template ?? loaded;
   const current = instance?.key === null ? null : homeworkStore.getState().student;
   const [id, setId] = useState(current?.id ?? '');
-  const [name, setName] = useState(() => current?.name ?? readLocalStorage('name') ?? '');
+  const [typedName, setTypedName] = useState<string | null>(null);
+  const isSameStudent =
+    current !== null && normalizeStudentId(current.id) === normalizeStudentId(id);
   const [isMissing, setMissing] = useState(false);
   useEffect(() => idField.current?.focus(), []);
   const start = async (): Promise<void> => {
-    const student = { id: cleanUp(id), name: cleanUp(name) };
-    const normalized = normalizeStudentId(student.id);
-    setMissing(normalized === '');
-    if (normalized === '') return idField.current?.focus();
-    writeLocalStorage('name', student.name);
-    const isSameStudent = current !== null && normalizeStudentId(current.id) === normalized;
-    await openHomeworkFor(app, student, isSameStudent ? at : 0);
+    const key = cleanUp(id);
+    const isEmpty = normalizeStudentId(key) === '';
+    setMissing(isEmpty);
+    if (isEmpty || instance === null) return idField.current?.focus();
+    const profile = findStudentProfile(lesson, key);
+    loadStudentWork(lesson, { id: key, name: cleanUp(typedName ?? profile.name ?? '') });
+    const place = { id: standing.id, at: isSameStudent ? at : (profile.at ?? 0) };
+    await openLessonInstance(app, { ...instance, key }, place);
     onDone();
   };
   const startLabel = t(current === null ? 'student.start' : 'student.continue');
@@ -92,7 +92,7 @@ export function StudentIdScreen({ standing: { loaded, instance, at }, onDone }: 
         </p>
         <p id={`${fieldId}-why`}>
           {t(hasVariants(lesson) ? 'student.why' : 'student.whySame')}{' '}
-          {current !== null && t('student.changeNote', { id: current.id })}
+          {current === null ? t('student.returnNote') : t('student.changeNote', { id: current.id })}
         </p>
       </div>
       <div className="answer-field">
@@ -103,8 +103,8 @@ export function StudentIdScreen({ standing: { loaded, instance, at }, onDone }: 
           className="field"
           autoComplete="name"
           maxLength={MAX_FIELD_LENGTH}
-          value={name}
-          onChange={({ target }) => setName(target.value)}
+          value={typedName ?? (isSameStudent ? current.name : '')}
+          onChange={({ target }) => setTypedName(target.value)}
         />
       </div>
       <div className="lesson__row">

@@ -16,7 +16,11 @@ import { Button } from '../../components/Button';
 import { copyFieldToClipboard } from '../../lib/clipboard';
 import { downloadText } from '../../lib/download';
 import { useApp } from '../../state/context/appContext';
-import { findSavedWork, homeworkStore } from '../../state/stores/homeworkStore';
+import {
+  findSavedWork,
+  homeworkStore,
+  markSubmissionExported,
+} from '../../state/stores/homeworkStore';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { goToLessonScene } from '../lesson/lessonController';
 import { LessonText } from '../lesson/LessonText';
@@ -138,14 +142,15 @@ function SubmissionButtons({ loaded }: { readonly loaded: LoadedLesson }): React
     // Leave out `?lesson=`, which only makes the link longer.
     field.current.value = window.location.href.split(/[?#]/, 1)[0] + link.value;
     setHasLink(true);
-    setStatus(
-      t((await copyFieldToClipboard(field.current)) ? 'student.copied' : 'student.copyByHand'),
-    );
+    const isCopied = await copyFieldToClipboard(field.current);
+    if (isCopied) markSubmissionExported();
+    setStatus(t(isCopied ? 'student.copied' : 'student.copyByHand'));
   };
   const download = (): void => {
     const submission = buildSubmission(loaded);
     const file = getSubmissionFileName(submission);
     downloadText(file, formatSubmissionFile(submission), 'text/plain');
+    markSubmissionExported();
     setStatus(t('student.downloaded', { file }));
   };
   return (

@@ -1,20 +1,42 @@
-/** React hooks that save a student's task attempts, and keep a question's run from being inspected. */
+/** React hooks that save a student's work, and keep it and a question's run from being inspected. */
 import { useEffect } from 'react';
 import { getUserCommands } from '../../../lessons/homework/submission';
+import type { Command, Scenario } from '../../../scenario/types';
+import { watchOtherTabs } from '../../lib/browserStorage';
+import type { App } from '../../state/context/appContext';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { pageStore } from '../../state/stores/globalUiStore';
-import { findSavedWork, reloadWork, saveWork } from '../../state/stores/homeworkStore';
+import {
+  findSavedWork,
+  hasSameCommands,
+  reloadWork,
+  saveAttempt,
+  saveStudentPosition,
+} from '../../state/stores/homeworkStore';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
+import { goToLessonScene } from '../lesson/lessonController';
+import { startLesson } from '../lesson/openLessonInstance';
 import { isTaskSolvedByRun } from '../lesson/sceneProgress';
 
-/** Saves the task's actions whenever they or their outcome change. */
+/** The actions that each run of a task had when this tab last saved it. */
+const savedCommands = new WeakMap<Scenario, readonly Command[]>();
+
+/** Shows what the student did in another tab. A task reopens, so that new actions add to those. */
+function followOtherTab(app: App): void {
+  const { active } = app.stores.lesson.getState();
+  const scene = active?.loaded.scenes[active.at];
+  const before = scene && findSavedWork(scene).attempt;
+  reloadWork();
+  const after = scene && findSavedWork(scene).attempt;
+  if (active !== null && !hasSameCommands(before?.commands, after?.commands))
+    goToLessonScene(app, active.at);
+}
+
+/** Saves the task's actions whenever they or their outcome change in this tab. */
 export function useSavedWork(standing: ActiveLesson): void {
   const app = useApp();
   const tick = useSessionTick();
-  useEffect(() => {
-    window.addEventListener('storage', reloadWork);
-    return () => window.removeEventListener('storage', reloadWork);
-  }, []);
+  useEffect(() => watchOtherTabs('homework.', () => followOtherTab(app)), [app]);
   useEffect(() => {
     const { session, stores } = app;
     const { loaded, at, phase, onStage } = stores.lesson.getState().active ?? standing;
@@ -22,15 +44,32 @@ export function useSavedWork(standing: ActiveLesson): void {
     if (scene?.scene.task === undefined || phase === 'opens' || session.scenario !== onStage)
       return;
     const commands = getUserCommands(session.toScenario());
-    const { attempt: saved } = findSavedWork(scene);
-    const isSame = JSON.stringify(commands) === JSON.stringify(saved?.commands ?? []);
-    const isSolved = isTaskSolvedByRun(app);
-    // The same actions always have the same outcome, even if this run has not reached it yet.
-    if (isSame && (!isSolved || saved?.isSolved === true)) return;
-    const isUntried = commands.length === 0 && !isSolved;
-    const attempt = isUntried ? undefined : { commands, playhead: session.playhead, isSolved };
-    saveWork(scene, { attempt });
+    const attempt = { commands, playhead: session.playhead, isSolved: isTaskSolvedByRun(app) };
+    saveAttempt(scene, attempt, savedCommands.get(onStage) ?? getUserCommands(onStage));
+    savedCommands.set(onStage, commands);
   }, [app, tick, standing]);
+}
+
+/** Saves the scene at which the student continues on the next visit. */
+export function useSavedPosition({ instance, at }: ActiveLesson): void {
+  useEffect(() => {
+    if (instance?.purpose === 'homework' && instance.key !== null)
+      saveStudentPosition(instance.template.lesson, instance.key, at);
+  }, [instance, at]);
+}
+
+/** Asks for the ID again when Back restores the page from the browser's cache, answers included. */
+export function useIdOnReturn(): void {
+  const app = useApp();
+  useEffect(() => {
+    const askForId = ({ persisted }: PageTransitionEvent): void => {
+      const { id = '', instance } = app.stores.lesson.getState().active ?? {};
+      if (persisted && instance?.purpose === 'homework')
+        void startLesson(app, instance.template, { id, at: 0 });
+    };
+    window.addEventListener('pageshow', askForId);
+    return () => window.removeEventListener('pageshow', askForId);
+  }, [app]);
 }
 
 /** Keeps a student out of presentation mode, which reveals answers. */

@@ -25,12 +25,9 @@ export function DraftLessonList({ onOpened }: { readonly onOpened: () => void })
   const { covers, damaged } = useStoredDrafts();
   const open = useStore(draftStore.store, (state) => state.id);
   const discard = (id: string): void => {
-    // Take the open draft from memory, because the browser may have failed to store its latest
-    // changes.
-    const draft =
-      id === open ? draftStore.store.getState().draft : loadDraft(browserDraftStorage, id)?.draft;
+    const draft = loadDraft(browserDraftStorage, id)?.draft;
     draftStore.throwAway(id);
-    if (draft !== undefined) offerToRestoreDraft('writing.thrownAway', draft);
+    if (draft !== undefined) offerToRestoreDraft(draft);
   };
   return (
     <>

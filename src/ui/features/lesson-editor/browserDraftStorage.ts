@@ -1,35 +1,24 @@
-/**
- * Draft storage backed by `localStorage`. Even accessing browser storage can throw, so every call
- * is guarded.
- */
+/** Draft storage backed by the browser. */
+import type { StorageKey } from '../../lib/browserStorage';
+import { listLocalStorage, readLocalStorage, removeLocalStorage } from '../../lib/browserStorage';
+import {
+  discardUnsavedWork,
+  listUnsavedWork,
+  readUnsavedWork,
+  saveOrHoldWork,
+} from '../../lib/unsavedWork';
 import type { DraftStorage } from './draftStorage';
 
-function tryOr<T>(operation: () => T, fallback: T): T {
-  try {
-    return operation();
-  } catch {
-    return fallback;
-  }
-}
+export const DRAFT_KEY_PREFIX = 'lesson.';
+const getKey = (id: string): StorageKey => `${DRAFT_KEY_PREFIX}${id}`;
 
 export const browserDraftStorage: DraftStorage = {
-  get: (name) => tryOr(() => window.localStorage.getItem(name), null),
-  set: (name, text) =>
-    tryOr(() => {
-      window.localStorage.setItem(name, text);
-      return true;
-    }, false),
-  remove: (name) => tryOr(() => window.localStorage.removeItem(name), undefined),
-  names: () => tryOr(() => Object.keys(window.localStorage), []),
+  get: (id) => readLocalStorage(getKey(id)),
+  set: (id, text, isOnlyCopy) => saveOrHoldWork(getKey(id), text, isOnlyCopy),
+  remove: (id) => removeLocalStorage(getKey(id)),
+  getUnsaved: (id) => readUnsavedWork(getKey(id)),
+  discardUnsaved: (id) => discardUnsavedWork(getKey(id)),
+  ids: () => [
+    ...new Set([...listLocalStorage(DRAFT_KEY_PREFIX), ...listUnsavedWork(DRAFT_KEY_PREFIX)]),
+  ],
 };
-
-const OPEN_DRAFT_KEY = 'conclave.desk';
-
-/** Remembers which draft this tab is editing, so that it reopens after a reload. */
-export function saveOpenDraftId(id: string): void {
-  tryOr(() => window.sessionStorage.setItem(OPEN_DRAFT_KEY, id), undefined);
-}
-
-export function loadOpenDraftId(): string | null {
-  return tryOr(() => window.sessionStorage.getItem(OPEN_DRAFT_KEY), null);
-}

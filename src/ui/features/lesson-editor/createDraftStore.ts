@@ -43,8 +43,6 @@ export interface DraftStoreDependencies {
   readonly tab: string;
   /** Returns the title for a conflicting copy of a lesson. */
   readonly formatCopyTitle: (draft: LessonDraft) => string;
-  /** Called when a draft that could not be stored is replaced, and would otherwise be lost. */
-  readonly onUnsavedDraft: (draft: LessonDraft) => void;
 }
 
 export type DraftStore = ReturnType<typeof createDraftStore>;
@@ -56,13 +54,7 @@ const createEmptyDraft = (): StoredDraft => ({
   hasFile: false,
 });
 
-export function createDraftStore({
-  storage,
-  now,
-  tab,
-  formatCopyTitle,
-  onUnsavedDraft,
-}: DraftStoreDependencies) {
+export function createDraftStore({ storage, now, tab, formatCopyTitle }: DraftStoreDependencies) {
   const store = createStore<DraftStoreState>(() => ({
     ...createEmptyDraft(),
     open: null,
@@ -90,6 +82,7 @@ export function createDraftStore({
       seen: incrementVersionVector(tab, seen),
       hasFile: get().hasFile && draft === get().draft,
     };
+    if (hasConflict) storage.discardUnsaved(id);
     const isSaved = saveDraft(storage, local, now());
     const told = hasConflict ? 'apart' : get().told;
     set({ ...change, ...local, isSaved, told, revision: revision + 1 });
@@ -109,14 +102,8 @@ export function createDraftStore({
 
   const load = (stored: StoredDraft): void => {
     typing = { field: '', atMs: -Infinity };
-    set({ ...stored, open: null, past: [], future: [], isSaved: true, told: null });
-  };
-
-  /** Switches to another draft. If the current draft could not be stored, offers to restore it. */
-  const switchDraft = (stored: StoredDraft): void => {
-    const { isSaved, draft } = get();
-    load(stored);
-    if (!isSaved) onUnsavedDraft(draft);
+    const isSaved = storage.getUnsaved(stored.id) === null;
+    set({ ...stored, open: null, past: [], future: [], isSaved, told: null });
   };
 
   /** Picks up changes from other tabs, and retries a failed save. */
@@ -125,9 +112,11 @@ export function createDraftStore({
     set({ revision: revision + 1 });
     const storedVersion = compareWithStoredVersion(storage, { id, seen });
     if (storedVersion === 'newer') {
+      storage.discardUnsaved(id);
       const theirs = loadDraft(storage, id);
       if (theirs === null) return;
-      set({ ...theirs, past: [...past, draft].slice(-UNDO_MAX), future: [], told: 'takenOver' });
+      const undoSteps = [...past, draft].slice(-UNDO_MAX);
+      set({ ...theirs, past: undoSteps, future: [], isSaved: true, told: 'takenOver' });
     } else if (storedVersion === 'apart' || storedVersion === 'older' || !isSaved)
       persist(draft, {});
   };
@@ -153,12 +142,12 @@ export function createDraftStore({
     /** Opens a stored draft. Returns false if it cannot be read. */
     open(id: string): boolean {
       const stored = loadDraft(storage, id);
-      if (stored !== null) switchDraft(stored);
+      if (stored !== null) load(stored);
       return stored !== null;
     },
     /** Starts a new lesson with `draft` as its content. */
     begin(draft: LessonDraft = EMPTY_LESSON_DRAFT): void {
-      switchDraft(createEmptyDraft());
+      load(createEmptyDraft());
       if (draft !== EMPTY_LESSON_DRAFT) change(() => draft);
     },
     /** Resumes the draft with this ID, or else the latest draft if it is recent. */
@@ -174,7 +163,9 @@ export function createDraftStore({
      */
     markSavedAsFile(): void {
       set({ hasFile: true });
-      if (compareWithStoredVersion(storage, get()) === 'same') saveDraft(storage, get(), now());
+      if (!get().isSaved) persist(get().draft, {});
+      else if (compareWithStoredVersion(storage, get()) === 'same')
+        saveDraft(storage, get(), now());
       set({ revision: get().revision + 1 });
     },
     throwAway(id: string): void {

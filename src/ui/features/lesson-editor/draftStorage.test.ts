@@ -6,42 +6,21 @@ import { describe, expect, it } from 'vitest';
 import { RandomStream } from '../../../lib/seededRandomStream';
 import type { DraftStore } from './createDraftStore';
 import { createDraftStore } from './createDraftStore';
-import type { LessonDraft, DraftScene } from './lessonDraft';
-import type { DraftStorage } from './draftStorage';
+import type { DraftScene } from './lessonDraft';
+import { installFakeBrowser } from '../../lib/testing/fakeBrowser';
+import { browserDraftStorage as storage } from './browserDraftStorage';
 import { listStoredDrafts, loadDraft } from './draftStorage';
 
-interface FakeStorage extends DraftStorage {
-  readonly entries: Map<string, string>;
-  /** Maximum length of an entry, in characters. */
-  capacity: number;
-}
-
-function createFakeStorage(): FakeStorage {
-  const entries = new Map<string, string>();
-  return {
-    entries,
-    capacity: Infinity,
-    get: (name) => entries.get(name) ?? null,
-    set(name, text) {
-      if (text.length > this.capacity) return false;
-      entries.set(name, text);
-      return true;
-    },
-    remove: (name) => void entries.delete(name),
-    names: () => [...entries.keys()],
-  };
-}
+const browser = installFakeBrowser();
 
 let tabs = 0;
-/** The drafts that could not be stored, which the app offered to restore. */
-const unsavedDrafts: LessonDraft[] = [];
-const openTab = (storage: DraftStorage, now = (): number => 0): DraftStore =>
+/** Stands for a new tab or a reload. */
+const openEditor = (now = (): number => 0): DraftStore =>
   createDraftStore({
     storage,
     now,
     tab: `t${++tabs}`,
     formatCopyTitle: ({ title }) => `${title} (2)`,
-    onUnsavedDraft: (draft) => unsavedDrafts.push(draft),
   });
 
 const scene = (key: string, say = ''): DraftScene => ({
@@ -59,24 +38,23 @@ const type = (store: DraftStore, say: string): void =>
   );
 
 /** Serializes all stored drafts. */
-const dumpDrafts = (storage: DraftStorage): string =>
+const dumpDrafts = (): string =>
   JSON.stringify(listStoredDrafts(storage).covers.map(({ id }) => loadDraft(storage, id)?.draft));
 
 describe('a stored draft', () => {
   it('survives a killed tab, including the last keystroke', () => {
-    const storage = createFakeStorage();
-    const store = openTab(storage);
+    const store = openEditor();
     store.change((draft) => ({ ...draft, title: 'Week 3' }));
     add(store, 'a');
     for (const say of ['W', 'Wh', 'Who']) type(store, say);
-    const later = openTab(storage);
+    const later = openEditor();
     later.resume(null);
     expect(later.store.getState().draft).toEqual({ title: 'Week 3', scenes: [scene('a', 'Who')] });
   });
 
   it('undoes and redoes whole edits, not single keystrokes', () => {
     let ms = 0;
-    const store = openTab(createFakeStorage(), () => ms);
+    const store = openEditor(() => ms);
     const getText = (): unknown => store.store.getState().draft.scenes[0]?.say;
     add(store, 'a');
     for (const say of ['W', 'Wh', 'Who']) type(store, say);
@@ -93,48 +71,93 @@ describe('a stored draft', () => {
     expect(getText(), 'what was taken back is gone once something else is written').toBe('Else');
   });
 
-  it('stays in memory when storage is full, reports it, and is saved once there is space', () => {
-    const storage = createFakeStorage();
-    const store = openTab(storage);
+  it('stays in the tab when storage is full, with a prompt until there is space', () => {
+    const store = openEditor();
     add(store, 'a');
-    storage.capacity = 10;
+    const { id } = store.store.getState();
+    browser.local.capacity = 10;
     type(store, 'not kept');
-    expect(store.store.getState()).toMatchObject({ isSaved: false });
-    expect(store.store.getState().draft.scenes[0]?.say).toBe('not kept');
-    expect(dumpDrafts(storage), 'the last good version is still there').toContain('Scene a');
-    const { draft } = store.store.getState();
+    expect(store.store.getState().isSaved).toBe(false);
+    expect(storage.get(id), 'the last good version is still there').toContain('Scene a');
     store.begin();
-    expect(unsavedDrafts, 'another one does not push it out').toEqual([draft]);
-    store.begin(draft);
-    storage.capacity = Infinity;
-    store.look();
-    expect(store.store.getState().isSaved).toBe(true);
-    expect(dumpDrafts(storage)).toContain('not kept');
+    expect(browser.asksBeforeClosing(), 'another lesson does not push it out').toBe(true);
+    const reloaded = openEditor();
+    reloaded.resume(id);
+    expect(reloaded.store.getState()).toMatchObject({
+      isSaved: false,
+      draft: { scenes: [{ say: 'not kept' }] },
+    });
+    browser.local.capacity = Infinity;
+    reloaded.look();
+    expect(storage.get(id)).toContain('not kept');
+    expect(browser.asksBeforeClosing()).toBe(false);
+  });
+
+  it('needs no prompt while it is in a file or after it is deleted, if storage is blocked', () => {
+    browser.blockStorage();
+    const store = openEditor();
+    add(store, 'a');
+    expect(browser.asksBeforeClosing()).toBe(true);
+    store.markSavedAsFile();
+    expect(browser.asksBeforeClosing()).toBe(false);
+    type(store, 'More text');
+    expect(browser.asksBeforeClosing()).toBe(true);
+    store.throwAway(store.store.getState().id);
+    expect(browser.asksBeforeClosing()).toBe(false);
+  });
+
+  it('keeps both versions if another tab changes it while this tab cannot save', () => {
+    const [one, two] = [openEditor(), openEditor()];
+    add(one, 'a');
+    const secondTab = browser.openTab();
+    two.resume(null);
+    browser.local.capacity = 10;
+    type(two, 'from two');
+    browser.local.capacity = Infinity;
+    browser.openTab();
+    type(one, 'from one');
+    secondTab.focus();
+    two.look();
+    expect(browser.asksBeforeClosing()).toBe(false);
+    expect(dumpDrafts()).toContain('from one');
+    expect(dumpDrafts()).toContain('from two');
+  });
+
+  it('opens as the released version stored it', () => {
+    const summary =
+      '{"form":1,"title":"Week 3","scenes":1,"atMs":0,"seen":{"x":4},"hasFile":false}';
+    const text =
+      '{"keys":["a"],"lesson":{"v":1,"title":"Week 3","scenes":[{"title":"Crash","scenario":"bully/leader-crashes"}]}}';
+    browser.local.setItem('conclave.lesson.old', `${summary}\n${text}`);
+    const store = openEditor();
+    store.resume(null);
+    expect(store.store.getState()).toMatchObject({
+      id: 'old',
+      draft: { scenes: [{ title: 'Crash' }] },
+    });
   });
 
   it('is saved once deleting another draft frees space', () => {
-    const storage = createFakeStorage();
-    const old = openTab(storage);
+    const old = openEditor();
     add(old, 'old');
-    storage.capacity = 10;
-    const store = openTab(storage);
+    browser.local.capacity = 10;
+    const store = openEditor();
     add(store, 'new');
     expect(store.store.getState().isSaved).toBe(false);
-    storage.capacity = Infinity;
+    browser.local.capacity = Infinity;
     store.throwAway(old.store.getState().id);
     expect(store.store.getState().isSaved).toBe(true);
-    expect(dumpDrafts(storage)).toContain('Scene new');
-    expect(dumpDrafts(storage)).not.toContain('Scene old');
+    expect(dumpDrafts()).toContain('Scene new');
+    expect(dumpDrafts()).not.toContain('Scene old');
   });
 
   it('never overwrites an unreadable entry', () => {
-    const storage = createFakeStorage();
-    const store = openTab(storage);
+    const store = openEditor();
     add(store, 'a');
-    const [name = ''] = storage.names();
+    const [name = ''] = storage.ids();
     for (const text of ['', 'x', '{"form":2}\n{}', storage.get(name)?.slice(0, 90) ?? '']) {
-      storage.entries.set(name, text);
-      const other = openTab(storage);
+      storage.set(name, text, true);
+      const other = openEditor();
       other.resume(null);
       add(other, 'b');
       add(store, 'c');
@@ -143,10 +166,9 @@ describe('a stored draft', () => {
   });
 
   it('picks up changes from another tab and reports them', () => {
-    const storage = createFakeStorage();
-    const one = openTab(storage);
+    const one = openEditor();
     add(one, 'a');
-    const two = openTab(storage);
+    const two = openEditor();
     two.resume(null);
     type(one, 'from one');
     two.look();
@@ -161,8 +183,8 @@ describe('a stored draft', () => {
     const random = new RandomStream('two tabs');
     let copies = 0;
     for (let run = 0; run < 200; run++) {
-      const storage = createFakeStorage();
-      const stores = [openTab(storage), openTab(storage)] as const;
+      browser.local.clear();
+      const stores = [openEditor(), openEditor()] as const;
       add(stores[0], 'a');
       stores[1].resume(null);
       const written: string[] = [];
@@ -175,7 +197,7 @@ describe('a stored draft', () => {
           add(store, key);
         }
       }
-      const all = dumpDrafts(storage);
+      const all = dumpDrafts();
       expect(written.filter((key) => !all.includes(key))).toEqual([]);
       if (listStoredDrafts(storage).covers.length > 1) copies++;
     }
@@ -184,16 +206,15 @@ describe('a stored draft', () => {
 });
 
 it('remembers that a draft was saved as a file, until the next edit', () => {
-  const storage = createFakeStorage();
-  const store = openTab(storage);
+  const store = openEditor();
   add(store, 'a');
-  const other = openTab(storage);
+  const other = openEditor();
   other.resume(null);
   expect(other.store.getState().hasFile).toBe(false);
   store.markSavedAsFile();
   other.look();
   expect(other.store.getState().told).toBeNull();
-  const reloaded = openTab(storage);
+  const reloaded = openEditor();
   reloaded.resume(null);
   expect(reloaded.store.getState().hasFile).toBe(true);
   type(reloaded, 'More text');

@@ -6,14 +6,20 @@
 import type { LessonDraft } from './lessonDraft';
 import { serializeLessonDraft, parseLessonDraft } from './lessonDraft';
 
-/** The key-value storage that drafts need. Failures are reported through return values. */
+/** The storage that drafts need, by draft ID. Failures are reported through return values. */
 export interface DraftStorage {
-  /** Returns null if the entry is missing or storage is blocked. */
-  get(name: string): string | null;
-  /** Returns false if storage is full or blocked. The previous value is then unchanged. */
-  set(name: string, text: string): boolean;
-  remove(name: string): void;
-  names(): readonly string[];
+  /** Returns the entry that all tabs share, or null if it is missing or storage is blocked. */
+  get(id: string): string | null;
+  /**
+   * Returns false if storage is full or blocked. The shared entry is then unchanged, and this tab
+   * holds the text as unsaved work.
+   */
+  set(id: string, text: string, isOnlyCopy: boolean): boolean;
+  remove(id: string): void;
+  getUnsaved(id: string): string | null;
+  discardUnsaved(id: string): void;
+  /** Includes the drafts that are only held as unsaved work. */
+  ids(): readonly string[];
 }
 
 /** The number of changes that each tab has contributed to a version. */
@@ -42,17 +48,12 @@ export interface DraftSummary {
   readonly hasFile: boolean;
 }
 
-const PREFIX = 'conclave.lesson.';
 const FORMAT_VERSION = 1;
 /** Maximum number of tabs in a version vector. The most recent are kept. */
 const TABS_MAX = 40;
 
-const toStorageKey = (id: string): string => PREFIX + id;
-
-/** Returns null if the storage key does not belong to a draft. */
-export function storageKeyToDraftId(name: string): string | null {
-  return name.startsWith(PREFIX) ? name.slice(PREFIX.length) : null;
-}
+const readOwnVersion = (storage: DraftStorage, id: string): string | null =>
+  storage.getUnsaved(id) ?? storage.get(id);
 
 /** True if `seen` includes every change in `other`. */
 export function dominatesVersionVector(seen: VersionVector, other: VersionVector): boolean {
@@ -100,18 +101,16 @@ function parseSummary(id: string, text: string): DraftSummary | null {
   };
 }
 
-/** Returns summaries of all stored drafts, newest first, and the keys of unreadable entries. */
+/** Returns summaries of all stored drafts, newest first, and the IDs of unreadable entries. */
 export function listStoredDrafts(storage: DraftStorage): {
   readonly covers: readonly DraftSummary[];
   readonly damaged: readonly string[];
 } {
   const found: DraftSummary[] = [];
   const damaged: string[] = [];
-  for (const name of storage.names()) {
-    const id = storageKeyToDraftId(name);
-    if (id === null) continue;
-    const summary = parseSummary(id, storage.get(name) ?? '');
-    if (summary === null) damaged.push(name);
+  for (const id of storage.ids()) {
+    const summary = parseSummary(id, readOwnVersion(storage, id) ?? '');
+    if (summary === null) damaged.push(id);
     else found.push(summary);
   }
   return { covers: found.sort((a, b) => b.atMs - a.atMs), damaged };
@@ -119,7 +118,7 @@ export function listStoredDrafts(storage: DraftStorage): {
 
 /** Returns null if the draft is missing or unreadable. Unreadable entries stay in storage. */
 export function loadDraft(storage: DraftStorage, id: string): StoredDraft | null {
-  const text = storage.get(toStorageKey(id));
+  const text = readOwnVersion(storage, id);
   const summary = text === null ? null : parseSummary(id, text);
   if (text === null || summary === null) return null;
   const draft = parseLessonDraft(text.slice(text.indexOf('\n') + 1));
@@ -142,11 +141,12 @@ export function saveDraft(
     seen,
     hasFile,
   });
-  return storage.set(toStorageKey(id), `${summary}\n${serializeLessonDraft(draft)}`);
+  return storage.set(id, `${summary}\n${serializeLessonDraft(draft)}`, !hasFile);
 }
 
 export function deleteDraft(storage: DraftStorage, id: string): void {
-  storage.remove(toStorageKey(id));
+  storage.remove(id);
+  storage.discardUnsaved(id);
 }
 
 /**
@@ -159,7 +159,7 @@ export function compareWithStoredVersion(
   storage: DraftStorage,
   { id, seen }: Pick<StoredDraft, 'id' | 'seen'>,
 ): VersionComparison {
-  const text = storage.get(toStorageKey(id));
+  const text = storage.get(id);
   const stored = text === null ? null : parseSummary(id, text);
   if (text === null) return 'gone';
   // Treat an unreadable entry as a conflict, so that it is never overwritten.

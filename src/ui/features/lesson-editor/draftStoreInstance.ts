@@ -6,10 +6,10 @@ import { MAX_LABEL_CODE_POINTS } from '../../../scenario/limits';
 import { getDefaultLessonTitle } from './buildLesson';
 import { sanitizeSingleLineText } from './lessonDraft';
 import { createDraftStore } from './createDraftStore';
-import { browserDraftStorage, saveOpenDraftId, loadOpenDraftId } from './browserDraftStorage';
+import { readSessionStorage, watchOtherTabs, writeSessionStorage } from '../../lib/browserStorage';
+import { browserDraftStorage, DRAFT_KEY_PREFIX } from './browserDraftStorage';
 import type { DraftScene, LessonDraft } from './lessonDraft';
 import { generateRandomId } from '../../lib/randomId';
-import { storageKeyToDraftId } from './draftStorage';
 import type { DraftSceneChange } from './draftEdits';
 import { editDraftScene, renameDraft } from './draftEdits';
 
@@ -18,7 +18,6 @@ export const draftStore = createDraftStore({
   now: () => Date.now(),
   tab: generateRandomId(),
   formatCopyTitle: (draft) => i18next.t('writing.second', { title: getLessonDisplayTitle(draft) }),
-  onUnsavedDraft: (draft) => offerToRestoreDraft('writing.unkept', draft, 'alert'),
 });
 
 export const getLessonDisplayTitle = (draft: Pick<LessonDraft, 'title' | 'mode'>): string =>
@@ -30,21 +29,16 @@ export function getSceneDisplayTitle({ key, title }: DraftScene): string {
   return title.trim() || i18next.t('writing.sceneNumber', { number, context: mode ?? '' });
 }
 
-/**
- * Shows a notification that a draft was deleted or lost, with a button to restore it. With the
- * `alert` tone, the notification stays until dismissed.
- */
-export function offerToRestoreDraft(
-  key: string,
-  draft: LessonDraft,
-  tone: 'info' | 'alert' = 'info',
-): void {
+/** Shows a notification that a draft was deleted, with a button to restore it. */
+export function offerToRestoreDraft(draft: LessonDraft): void {
   const way = { key: 'writing.bringBack', go: () => draftStore.begin(draft) };
-  showNotice({ key, values: { title: getLessonDisplayTitle(draft) }, tone, way });
+  const values = { title: getLessonDisplayTitle(draft) };
+  showNotice({ key: 'writing.thrownAway', values, tone: 'info', way });
 }
 
-draftStore.resume(loadOpenDraftId());
-draftStore.store.subscribe(({ id }) => saveOpenDraftId(id));
+// A reload reopens the draft that this tab was editing.
+draftStore.resume(readSessionStorage('desk'));
+draftStore.store.subscribe(({ id }) => writeSessionStorage('desk', id));
 
 // Request persistent storage once, and only after the author has written something, because Firefox
 // shows a permission prompt.
@@ -58,14 +52,9 @@ const stopWaitingForEdit = draftStore.store.subscribe(({ past }) => {
 
 // Other tabs' writes trigger a sync immediately. A suspended tab syncs when it becomes visible
 // again.
-window.addEventListener('storage', ({ key }) => {
-  if (key === null || storageKeyToDraftId(key) !== null) draftStore.look();
-});
+watchOtherTabs(DRAFT_KEY_PREFIX, draftStore.look);
 document.addEventListener('visibilitychange', () => {
   if (document.visibilityState === 'visible') draftStore.look();
-});
-window.addEventListener('beforeunload', (event) => {
-  if (!draftStore.store.getState().isSaved) event.preventDefault();
 });
 
 /**

@@ -29,6 +29,13 @@ function NumberField({ run, value, onChange }: Props): ReactNode {
   const id = useId();
   const [text, setText] = useState(value?.type === 'number' ? String(value.value) : '');
   const parsed = parseResponse(text, run.scene);
+  // The answer can also change in another tab.
+  const number = value?.type === 'number' ? value.value : null;
+  const [lastNumber, setLastNumber] = useState(number);
+  if (number !== lastNumber) {
+    setLastNumber(number);
+    if (number !== (parsed.ok ? parsed.value.value : null)) setText(String(number ?? ''));
+  }
   // A half-typed decimal such as "2," is not an error yet.
   const problem = parsed.ok || /^\s*(\d*[.,])?$/.test(text) ? undefined : parsed.problems[0];
   return (

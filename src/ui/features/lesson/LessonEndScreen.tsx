@@ -4,7 +4,6 @@
  */
 import { ArrowLeft } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { useApp } from '../../state/context/appContext';
@@ -12,7 +11,7 @@ import { Button } from '../../components/Button';
 import { leaveLesson, restartLesson, goToLessonScene } from './lessonController';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { LessonText } from './LessonText';
-import { markLessonStarted, openCatalogLesson, useLessonCatalog } from './openCatalogOrFileLesson';
+import { openCatalogLesson, useLessonCatalog } from './openCatalogOrFileLesson';
 
 export function LessonEndScreen({ standing }: { readonly standing: ActiveLesson }): ReactNode {
   const app = useApp();
@@ -22,11 +21,6 @@ export function LessonEndScreen({ standing }: { readonly standing: ActiveLesson 
   const all = Array.isArray(catalog) ? catalog : [];
   const position = all.findIndex((one) => one.id === id);
   const next = position < 0 ? undefined : all[position + 1];
-  useEffect(() => {
-    // Mark the next lesson as started, so that a learner who returns later continues with that
-    // lesson.
-    if (next?.algorithm === null) void markLessonStarted(next);
-  }, [next]);
   return (
     <>
       <div className="lesson__body" data-scrolls>

@@ -22,6 +22,12 @@ registerUiTranslations(answerGradingTexts);
 /** The longest name that a share link accepts. */
 const NAME_CHARACTERS_MAX = 80;
 
+/**
+ * The name typed during this visit. The stored name is only suggested, because it may belong to
+ * someone else who used this browser.
+ */
+let typedName = '';
+
 type Encode = (content: ShareLinkContent) => Result<string>;
 
 /**
@@ -58,7 +64,8 @@ export function TaskSubmission({ task, lesson }: Props): ReactNode {
   useSessionTick();
   const field = useRef<HTMLInputElement>(null);
   const encode = useEncoder();
-  const [name, setName] = useState(() => readLocalStorage('name') ?? '');
+  const [name, setName] = useState(typedName);
+  const [storedName] = useState(() => (typedName === '' && readLocalStorage('name')) || '');
   /** Result of the last copy attempt, shown only while the answer is unchanged. */
   const [last, setLast] = useState({ of: '', did: '' });
   const { revision, playhead } = app.session;
@@ -89,14 +96,19 @@ export function TaskSubmission({ task, lesson }: Props): ReactNode {
           id={id}
           className="field"
           autoComplete="name"
+          {...(storedName !== '' && { list: `${id}-stored` })}
           maxLength={NAME_CHARACTERS_MAX}
           value={name}
           onChange={({ target }) => {
             const typed = target.value.replace(/\p{Cc}/gu, ' ');
             setName(typed);
+            typedName = typed;
             writeLocalStorage('name', typed);
           }}
         />
+        <datalist id={`${id}-stored`}>
+          <option>{storedName}</option>
+        </datalist>
         <Button
           className="button--outlined"
           label={t('answer.copy')}

@@ -77,8 +77,8 @@ describe('saved lesson progress', () => {
     saveLessonProgress({ id: 'b', at: 0, of: 2 });
     saveLessonProgress({ id: 'a', at: 2, of: 3 });
     expect(lessonProgressStore.getState().places).toEqual([
-      { id: 'b', at: 0, of: 2 },
-      { id: 'a', at: 2, of: 3 },
+      { id: 'b', at: 0, of: 2, tried: {} },
+      { id: 'a', at: 2, of: 3, tried: {} },
     ]);
     lessonProgressStore.setState(before);
   });

@@ -11,11 +11,7 @@ import type { App } from '../../state/context/appContext';
 import { showDocumentWarnings } from '../../state/persistence/runOpenedNotices';
 import { setLessonUrl } from './lessonMode';
 import { startLesson } from './openLessonInstance';
-import {
-  saveLessonProgress,
-  lessonProgressStore,
-  findUnfinishedLesson,
-} from '../../state/stores/lessonProgress';
+import { findLessonToContinue, lessonProgressStore } from '../../state/stores/lessonProgress';
 
 let catalogPromise: Promise<readonly LessonCatalogEntry[]> | null = null;
 
@@ -54,14 +50,6 @@ function resumeLesson(app: App, loaded: LoadedLesson, id: string): Promise<void>
   return startLesson(app, loaded, progress, progress.key);
 }
 
-/** Records a lesson as the one to resume, unless it was already started. */
-export async function markLessonStarted({ id, load }: LessonCatalogEntry): Promise<void> {
-  if (lessonProgressStore.getState().places.some((place) => place.id === id)) return;
-  const loaded = await load().catch(() => null);
-  // Skip a lesson that fails to load. The error is reported if the user opens it.
-  if (loaded !== null) saveLessonProgress({ id, at: 0, of: loaded.scenes.length });
-}
-
 /** Opens a built-in lesson at scene `at`, or else at its saved position. */
 export async function openCatalogLesson(
   app: App,
@@ -77,14 +65,15 @@ export async function openCatalogLesson(
   }
 }
 
-/** Resumes the most recent unfinished lesson, or opens the first one. */
+/** Resumes the most recent unfinished lesson, or opens the next lesson of the course. */
 export async function resumeLatestLesson(app: App): Promise<void> {
   pageStore.setState({ dialog: null });
   app.stores.view.setState({ panel: null });
   if (app.stores.lesson.getState().active !== null) return;
-  const latest = findUnfinishedLesson(lessonProgressStore.getState().places);
   const all = await loadCatalog().catch(() => []);
-  const lesson = all.find(({ id }) => id === latest?.id) ?? all[0];
+  const course = all.filter(({ algorithm }) => algorithm === null).map(({ id }) => id);
+  const next = findLessonToContinue(lessonProgressStore.getState().places, course);
+  const lesson = all.find(({ id }) => id === next) ?? all[0];
   if (lesson !== undefined) await openCatalogLesson(app, lesson);
   else showNotice({ key: 'lesson.loadFailed', values: {}, tone: 'alert', way: null });
 }

@@ -7,7 +7,7 @@ import { ASSIGNMENT_IDS, findAssignment } from '../../../assignments/assignmentC
 import { readAssignmentText } from '../../../assignments/readAssignment';
 import type { Assignment } from '../../../assignments/types';
 import { PROGRAM_EXAMPLES } from '../../../programs/examples';
-import { readSessionStorage, writeSessionStorage } from '../../lib/programStorage';
+import { readSessionStorage, writeSessionStorage } from '../../lib/browserStorage';
 import type { Draft } from './draftStorage';
 import { createDraft, draftStore, listDrafts, selectDraft, updateDraft } from './draftStore';
 

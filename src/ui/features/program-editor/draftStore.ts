@@ -4,30 +4,23 @@
  */
 import { createStore } from 'zustand/vanilla';
 import { PROGRAM_EXAMPLES } from '../../../programs/examples';
-import { readSessionStorage, writeSessionStorage } from '../../lib/programStorage';
+import { readSessionStorage, writeSessionStorage } from '../../lib/browserStorage';
 import { generateRandomId } from '../../lib/randomId';
 import { showNotice } from '../../state/stores/noticeStore';
-import { readAllDrafts, readDraft, removeDraft, writeDraft } from './draftStorage';
-import type { Draft } from './draftStorage';
+import {
+  findOtherTabsVersion,
+  isDraftAtRisk,
+  isDraftUnsaved,
+  listDrafts,
+  migrateUnsavedDrafts,
+  removeDraft,
+  writeDraft,
+} from './draftStorage';
+import type { Draft, DraftChange } from './draftStorage';
+
+export { listDrafts };
 
 export const DEFAULT_NAME = 'my-algorithm.js';
-
-/** Drafts that local storage refused. Session storage has its own quota, and keeps them across a reload. */
-const unsaved = new Map<string, Draft>(readUnsavedDrafts().map((draft) => [draft.id, draft]));
-
-function readUnsavedDrafts(): readonly Draft[] {
-  try {
-    return JSON.parse(readSessionStorage('unsavedDrafts') ?? '[]') as Draft[];
-  } catch {
-    return [];
-  }
-}
-
-/** Most recently edited first. */
-export function listDrafts(): readonly Draft[] {
-  const stored = readAllDrafts().filter(({ id }) => !unsaved.has(id));
-  return [...unsaved.values(), ...stored].toSorted((a, b) => b.editedAt - a.editedAt);
-}
 
 export function createDraft(wantedName: string, source: string): Draft {
   const taken = new Set(listDrafts().map(({ name }) => name));
@@ -44,48 +37,38 @@ function findInitialDraft(): Draft {
   return found ?? createDraft(DEFAULT_NAME, PROGRAM_EXAMPLES.template);
 }
 
+migrateUnsavedDrafts();
 const initial = findInitialDraft();
 
 export const draftStore = createStore<{ readonly draft: Draft; readonly isSaved: boolean }>(() => ({
   draft: initial,
-  isSaved: !unsaved.has(initial.id),
+  isSaved: !isDraftUnsaved(initial.id),
 }));
 
-/** The stored source of the open draft, when this tab last read or wrote it. */
-let knownSource = readDraft(initial.id)?.source;
-
 export function selectDraft(draft: Draft): void {
-  knownSource = readDraft(draft.id)?.source;
   writeSessionStorage('draft', draft.id);
-  draftStore.setState({ draft, isSaved: !unsaved.has(draft.id) });
+  draftStore.setState({ draft, isSaved: !isDraftUnsaved(draft.id) });
 }
 
-function warnBeforeUnload(event: BeforeUnloadEvent): void {
-  event.preventDefault();
-}
-
-function setUnsaved(id: string, draft: Draft | null): void {
-  if (draft !== null) unsaved.set(id, draft);
-  else if (!unsaved.delete(id)) return;
-  writeSessionStorage('unsavedDrafts', JSON.stringify([...unsaved.values()]));
-  if (unsaved.size > 0) window.addEventListener('beforeunload', warnBeforeUnload);
-  else window.removeEventListener('beforeunload', warnBeforeUnload);
-}
-
-function saveAndSelect(draft: Draft): void {
-  setUnsaved(draft.id, writeDraft(draft) ? null : draft);
-  selectDraft(draft);
-}
-
-export function updateDraft(
-  change: Partial<Pick<Draft, 'name' | 'source' | 'ranSource' | 'assignment'>>,
-): void {
-  const draft = { ...draftStore.getState().draft, ...change, editedAt: Date.now() };
-  const stored = readDraft(draft.id);
-  if (stored === null || stored.source === knownSource) return saveAndSelect(draft);
-  const copy = { ...draft, ...createDraft(draft.name, draft.source) };
-  saveAndSelect(copy);
+/** Saves this tab's version with a change. If another tab has changed the source, saves a copy instead. */
+function saveAndSelect(draft: Draft, change: DraftChange, isOnlyCopy: boolean): void {
+  if (findOtherTabsVersion(draft) === null)
+    return selectDraft(writeDraft(draft, change, isOnlyCopy));
+  removeDraft(draft);
+  const { name, source } = { ...draft, ...change };
+  const copy = writeDraft({ ...draft, ...change, ...createDraft(name, source) }, {}, isOnlyCopy);
+  selectDraft(copy);
   showNotice({ key: 'editor.forked', values: { name: copy.name }, tone: 'info', way: null });
+}
+
+export function updateDraft(change: DraftChange): void {
+  const { draft } = draftStore.getState();
+  const theirs = findOtherTabsVersion(draft);
+  if (theirs === null || change.source !== undefined || draft.baseSource !== undefined)
+    return saveAndSelect(draft, change, change.source !== undefined || isDraftAtRisk(draft.id));
+  // A copy of the outdated source would become the latest draft, and hide the other tab's work.
+  writeDraft(theirs, change, false);
+  selectDraft({ ...draft, ...change });
 }
 
 /** Opens the draft that has this source, or else a new one, which is saved once the user changes or runs it. */
@@ -97,9 +80,10 @@ export function openSource(name: string, text: string): void {
 
 export function deleteDraft(): void {
   const { draft } = draftStore.getState();
-  removeDraft(draft.id);
-  setUnsaved(draft.id, null);
-  selectDraft(findInitialDraft());
-  const way = { key: 'notice.undo', go: () => saveAndSelect(draft) };
-  showNotice({ key: 'editor.deleted', values: { name: draft.name }, tone: 'watch', way });
+  const theirs = findOtherTabsVersion(draft);
+  removeDraft(draft);
+  selectDraft(theirs ?? findInitialDraft());
+  const way = { key: 'notice.undo', go: () => saveAndSelect(draft, {}, true) };
+  const key = theirs === null ? 'editor.deleted' : 'editor.deletedOwnVersion';
+  showNotice({ key, values: { name: draft.name }, tone: 'watch', way });
 }

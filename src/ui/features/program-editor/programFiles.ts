@@ -5,6 +5,7 @@ import { MAX_PROGRAM_CODE_POINTS } from '../../../scenario/limits';
 import { downloadText } from '../../lib/download';
 import { readUploadedFile } from '../../state/persistence/readUploadedFile';
 import { showNotice } from '../../state/stores/noticeStore';
+import { markDraftDownloaded } from './draftStorage';
 import { DEFAULT_NAME, draftStore, openSource } from './draftStore';
 
 /** The name of a program that came without one. */
@@ -29,8 +30,9 @@ export async function openProgram(program: File | string): Promise<void> {
 }
 
 export function downloadDraft(): void {
-  const { name, source } = draftStore.getState().draft;
+  const { id, name, source } = draftStore.getState().draft;
   const base = name.trim() || DEFAULT_NAME;
   const file = /\.[cm]?[jt]s$/.test(base) ? base : `${base}.js`;
   downloadText(needsTypeScript(source) ? file.replace(/js$/, 'ts') : file, source, 'text/plain');
+  markDraftDownloaded(id);
 }

@@ -2,9 +2,10 @@
  * Tests storing runs that are too large for a share link, and the warnings shown for opened files.
  */
 import i18next from 'i18next';
-import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { narrationTexts } from '../../../narration/narrationTexts';
 import type { ShareLinkContent } from '../../../scenario/types';
+import { installFakeBrowser } from '../../lib/testing/fakeBrowser';
 import { noticeStore } from '../stores/noticeStore';
 import { linkNoticeTexts } from '../../../i18n/en/shareLinkNotices';
 import { noticeTexts } from '../../../i18n/en/notices';
@@ -12,16 +13,7 @@ import { registerUiTranslations, initTranslations } from '../../../i18n/initTran
 import { storeOversizedRun, loadStoredRun } from './oversizedRunStorage';
 import type * as Codec from './runLinkAndFileCodec';
 
-/** A fake `localStorage` that holds at most `capacity` characters per item. */
-const stored = new Map<string, string>();
-let capacity = Infinity;
-const localStorage = {
-  getItem: (name: string) => stored.get(name) ?? null,
-  setItem: (name: string, text: string) => {
-    if (text.length > capacity) throw new Error('full');
-    stored.set(name, text);
-  },
-};
+const browser = installFakeBrowser();
 
 let codec: typeof Codec;
 beforeAll(async () => {
@@ -29,12 +21,8 @@ beforeAll(async () => {
   codec = await import('./runLinkAndFileCodec');
   // Another test may have reinitialized i18next after this module was loaded.
   registerUiTranslations(linkNoticeTexts);
-  vi.stubGlobal('window', { localStorage });
 });
-afterAll(() => void vi.unstubAllGlobals());
 beforeEach(() => {
-  stored.clear();
-  capacity = Infinity;
   noticeStore.setState({ notices: [] });
 });
 
@@ -73,7 +61,7 @@ describe('a run that is too large for a share link', () => {
 
   it('evicts the oldest stored run when storage is full', async () => {
     const first = storeOversizedRun(LONG, '').fragment;
-    capacity = 2.5 * (stored.get('conclave.kept') ?? '').length;
+    browser.local.capacity = 2.5 * (browser.local.getItem('conclave.kept') ?? '').length;
     const [second, third] = [
       storeOversizedRun(LONG, '').fragment,
       storeOversizedRun(LONG, '').fragment,
@@ -89,17 +77,52 @@ describe('a run that is too large for a share link', () => {
   it('stays within the storage budget', async () => {
     const long = createRun(9000);
     const all = Array.from({ length: 11 }, () => storeOversizedRun(long, '').fragment);
-    expect((stored.get('conclave.kept') ?? '').length).toBeLessThan(600_000);
+    expect((browser.local.getItem('conclave.kept') ?? '').length).toBeLessThan(600_000);
     expect(await loadStoredRun(all[0] ?? '')).toMatchObject({ ok: false });
     expect(await loadStoredRun(all.at(-1) ?? '')).toMatchObject({ ok: true });
   });
 
-  it('gets a URL that opens no other run, and a warning, if storage is unavailable', async () => {
-    capacity = 0;
+  it('is not overwritten by a second tab that opens its URL', async () => {
+    const { fragment } = storeOversizedRun(LONG, '');
+    // This page did not generate the new ID, so the run counts as another tab's.
+    const kept = browser.local.getItem('conclave.kept') ?? '';
+    browser.local.setItem('conclave.kept', kept.replace(fragment.slice('#kept='.length), 'theirs'));
+    const moved = { ...LONG, at: { event: 5, hash: '0'.repeat(8) } };
+    expect(codec.getUrlFragmentForRun(moved, '#kept=theirs')).toBe('#kept=theirs');
+    const edited = createRun(3001);
+    const own = codec.getUrlFragmentForRun(edited, '#kept=theirs');
+    expect(await loadStoredRun('#kept=theirs')).toMatchObject({
+      value: { scenario: LONG.scenario },
+    });
+    expect(await loadStoredRun(own)).toMatchObject({ value: { scenario: edited.scenario } });
+  });
+
+  it('stays in the tab if storage is full, with a prompt even after another run opens', async () => {
+    browser.local.capacity = 0;
     const address = codec.getUrlFragmentForRun(LONG, '#s=another');
-    expect(address).toMatch(/^#kept=/);
     expect(noticeStore.getState().notices).toMatchObject([{ key: 'opened.notKept' }]);
+    codec.getUrlFragmentForRun(createRun(1), '');
+    expect(browser.asksBeforeClosing()).toBe(true);
+    const loaded = await codec.loadRunFromLink(address);
+    expect(loaded).toMatchObject({ value: { scenario: LONG.scenario } });
+    browser.openTab();
     expect(await codec.loadRunFromLink(address)).toMatchObject({ ok: false });
+  });
+
+  it('needs no prompt while it is in a file, or once it fits in the URL', async () => {
+    browser.local.capacity = 0;
+    const [opened, edited] = [createRun(3000, 'opened'), createRun(3001, 'opened')];
+    await codec.loadRunFromText(JSON.stringify(opened.scenario));
+    const address = codec.getUrlFragmentForRun(opened, '');
+    expect(browser.asksBeforeClosing()).toBe(false);
+    codec.getUrlFragmentForRun(edited, address);
+    expect(browser.asksBeforeClosing()).toBe(true);
+    codec.markRunInFile(edited.scenario);
+    expect(browser.asksBeforeClosing()).toBe(false);
+    codec.getUrlFragmentForRun(createRun(3002, 'opened'), address);
+    expect(browser.asksBeforeClosing()).toBe(true);
+    codec.getUrlFragmentForRun(createRun(1), address);
+    expect(browser.asksBeforeClosing()).toBe(false);
   });
 });
 

@@ -1,14 +1,23 @@
 /**
  * Stores runs that are too large for a share link in local storage. The URL then refers to the
- * stored run by ID. Only the most recent runs are kept, as space allows.
+ * stored run by ID. Only the most recent runs are kept, as space allows. A run that does not fit is held
+ * as unsaved work, so its URL still works in this tab.
  */
 import { compressToUrlFragment, decompressUrlFragment } from '../../../scenario/urlFragmentCodec';
 import type { ShareLinkKind } from '../../../scenario/urlFragmentCodec';
 import { LOCAL_RUN_LINK_PREFIX } from '../../../scenario/shareLink';
 import { loadLinkContentJson, failWithRunNotStoredLocally } from '../../../scenario/loadScenario';
 import type { LoadedScenario } from '../../../scenario/loadScenario';
-import type { ShareLinkContent, Result } from '../../../scenario/types';
+import type { ShareLinkContent, Result, Scenario } from '../../../scenario/types';
 import { readLocalStorage, writeLocalStorage } from '../../lib/browserStorage';
+import {
+  discardUnsavedWork,
+  holdUnsavedWork,
+  isWorkAtRisk,
+  listUnsavedWork,
+  markWorkExported,
+  readUnsavedWork,
+} from '../../lib/unsavedWork';
 
 const PACKED: ShareLinkKind = { prefix: '', of: 'scenario' };
 /** The number of stored runs to keep, which is enough for the browser's Back button in practice. */
@@ -50,17 +59,73 @@ function generateRunId(): string {
   return [...words].map((word) => word.toString(36)).join('');
 }
 
+const getRunId = (fragment: string): string => fragment.slice(LOCAL_RUN_LINK_PREFIX.length);
+
+/** Returns the JSON of a run, or null if neither this tab nor storage has it. */
+function readRun(name: string): Result<string> | null {
+  const packed =
+    readUnsavedWork(`run.${name}`) ?? readStoredRuns().find(([one]) => one === name)?.[1];
+  return packed === undefined ? null : decompressUrlFragment(PACKED, packed, MAX_UNPACKED_BYTES);
+}
+
+type Run = Pick<ShareLinkContent, 'scenario' | 'beside'>;
+
+/** Identifies a run by what determines it, whatever its position, its view and the order of its keys. */
+const identifyRun = ({ scenario, beside = [] }: Run): string =>
+  JSON.stringify(
+    [scenario, ...beside.map((other) => other.scenario)].map(({ view: _, ...run }) =>
+      Object.entries(run).toSorted(([a], [b]) => (a < b ? -1 : 1)),
+    ),
+  );
+
+function isRunStoredAs(name: string, run: Run): boolean {
+  const text = readRun(name);
+  if (text?.ok !== true) return false;
+  try {
+    return identifyRun(JSON.parse(text.value) as Run) === identifyRun(run);
+  } catch {
+    return false;
+  }
+}
+
+/** The IDs that this page generated. Another tab may be showing the run behind any other ID. */
+const ownRunIds = new Set<string>();
+
+function chooseRunId(run: Run, address: string): string {
+  const current = isStoredRunFragment(address) ? getRunId(address) : null;
+  if (current !== null && (ownRunIds.has(current) || isRunStoredAs(current, run))) return current;
+  const name = generateRunId();
+  ownRunIds.add(name);
+  return name;
+}
+
+/** The run that was last opened from a file or saved as one. */
+let runInFile = '';
+
+/** Call when the user has the run as a file, so that closing the tab would not lose it. */
+export function markRunInFile(scenario: Scenario): void {
+  runInFile = identifyRun({ scenario });
+  for (const name of listUnsavedWork('run.'))
+    if (isRunStoredAs(name, { scenario })) markWorkExported(`run.${name}`);
+}
+
+/** Call when `address` is replaced with a later version of its run. */
+export function discardUnsavedRun(address: string): void {
+  if (isStoredRunFragment(address)) discardUnsavedWork(`run.${getRunId(address)}`);
+}
+
 /**
- * Stores a run, reusing the ID in `address` if it has one. Returns the run's URL fragment and
- * whether it could be stored.
+ * Stores a run, reusing the ID in `address` unless that could overwrite another tab's run. Returns
+ * the run's URL fragment and whether it could be stored.
  */
 export function storeOversizedRun(
   content: ShareLinkContent,
   address: string,
 ): { readonly fragment: string; readonly isKept: boolean } {
-  const name = isStoredRunFragment(address)
-    ? address.slice(LOCAL_RUN_LINK_PREFIX.length)
-    : generateRunId();
+  const name = chooseRunId(content, address);
+  const isUnchanged = isRunStoredAs(name, content);
+  const isOnlyCopy = isUnchanged ? isWorkAtRisk(`run.${name}`) : identifyRun(content) !== runInFile;
+  discardUnsavedRun(address);
   const others = readStoredRuns().filter(([one]) => one !== name);
   const run: StoredRun = [name, compressToUrlFragment(PACKED, JSON.stringify(content))];
   const fragment = LOCAL_RUN_LINK_PREFIX + name;
@@ -69,13 +134,12 @@ export function storeOversizedRun(
     const fits = kept.length <= MAX_TOTAL_CHARACTERS || first === others.length;
     if (fits && writeLocalStorage('kept', kept)) return { fragment, isKept: true };
   }
+  holdUnsavedWork(`run.${name}`, run[1], isOnlyCopy);
   return { fragment, isKept: false };
 }
 
 export async function loadStoredRun(fragment: string): Promise<Result<LoadedScenario>> {
-  const name = fragment.slice(LOCAL_RUN_LINK_PREFIX.length);
-  const run = readStoredRuns().find(([one]) => one === name);
-  if (run === undefined) return failWithRunNotStoredLocally();
-  const text = decompressUrlFragment(PACKED, run[1], MAX_UNPACKED_BYTES);
+  const text = readRun(getRunId(fragment));
+  if (text === null) return failWithRunNotStoredLocally();
   return text.ok ? loadLinkContentJson(text.value) : text;
 }

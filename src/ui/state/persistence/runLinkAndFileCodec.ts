@@ -8,17 +8,27 @@ import { encodeShareLink } from '../../../scenario/shareLink';
 import * as load from '../../../scenario/loadScenario';
 import { showNotice } from '../stores/noticeStore';
 import { pageStore } from '../stores/globalUiStore';
-import { isStoredRunFragment, storeOversizedRun, loadStoredRun } from './oversizedRunStorage';
+import {
+  discardUnsavedRun,
+  isStoredRunFragment,
+  markRunInFile,
+  storeOversizedRun,
+  loadStoredRun,
+} from './oversizedRunStorage';
 
 export { looksLikeAssignment, looksLikeLessonDocument, readUploadedFile } from './readUploadedFile';
-export { encodeShareLink };
+export { encodeShareLink, markRunInFile };
 export { showRunOpenedNotices } from './runOpenedNotices';
 
 export function loadRunFromLink(fragment: string): Promise<Result<LoadedScenario>> {
   return isStoredRunFragment(fragment) ? loadStoredRun(fragment) : load.loadScenarioLink(fragment);
 }
 
-export const loadRunFromText = load.loadScenarioText;
+export async function loadRunFromText(text: string): Promise<Result<LoadedScenario>> {
+  const loaded = await load.loadScenarioText(text);
+  if (loaded.ok) markRunInFile(loaded.value.scenario);
+  return loaded;
+}
 
 /**
  * Returns the run's share link. If the link would be too long, stores the run locally and returns a
@@ -26,7 +36,10 @@ export const loadRunFromText = load.loadScenarioText;
  */
 export function getUrlFragmentForRun(content: ShareLinkContent, currentFragment: string): string {
   const link = encodeShareLink(content);
-  if (link.ok) return link.value;
+  if (link.ok) {
+    discardUnsavedRun(currentFragment);
+    return link.value;
+  }
   const { fragment, isKept } = storeOversizedRun(content, currentFragment);
   if (fragment !== currentFragment || !isKept) {
     const way = { key: 'opened.share', go: () => pageStore.setState({ dialog: 'share' }) };

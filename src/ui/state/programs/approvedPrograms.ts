@@ -2,7 +2,7 @@
  * The programs that the user has agreed to run in this tab. They are saved only when the page unloads normally. A page
  * that hangs never gets that far, so after a hang every program needs a click again.
  */
-import { takeSessionStorage, writeSessionStorage } from '../../lib/programStorage';
+import { takeSessionStorage, writeSessionStorage } from '../../lib/browserStorage';
 
 /** The number of programs that stay approved after a reload, which is enough for a comparison or a lesson. */
 const MAX_SAVED = 8;

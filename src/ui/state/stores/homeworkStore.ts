@@ -1,6 +1,6 @@
 /**
  * The open homework's student and answers. They are stored on this device, separately for each
- * lesson and student.
+ * lesson and student. A tab writes only what its user changed.
  */
 import { createStore } from 'zustand/vanilla';
 import type { Lesson, LoadedLessonScene, QuestionResponse } from '../../../lessons';
@@ -8,7 +8,9 @@ import { normalizeStudentId } from '../../../lessons';
 import type { Command } from '../../../scenario/types';
 import type { Playhead } from '../../../session/types';
 import type { StorageKey } from '../../lib/browserStorage';
-import { readLocalStorage, writeLocalStorage } from '../../lib/browserStorage';
+import { readLocalStorage } from '../../lib/browserStorage';
+import { markWorkExported, readUnsavedWork, saveOrHoldWork } from '../../lib/unsavedWork';
+import { lessonProgressStore } from './lessonProgress';
 
 export interface Student {
   /** The ID as typed. */
@@ -30,12 +32,19 @@ export interface SceneWork {
 
 type WorkByScene = { readonly [scene: string]: SceneWork };
 
+/** What a returning student gets back besides the answers. */
+interface StudentProfile {
+  readonly name?: string;
+  /** The index of the scene that the student last opened. */
+  readonly at?: number;
+}
+
 interface HomeworkState {
   readonly student: Student;
   readonly work: WorkByScene;
   /** Null in a preview, which stores nothing. */
   readonly storageKey: StorageKey | null;
-  /** True if storage is full or blocked, so the work lasts only until the page closes. */
+  /** True if storage is full or blocked, so the work lasts only until the tab closes. */
   readonly isUnsaved: boolean;
 }
 
@@ -46,37 +55,67 @@ export const homeworkStore = createStore<HomeworkState>(() => ({
   isUnsaved: false,
 }));
 
-/** Work that could not be stored, so that correcting the ID and changing back loses nothing. */
-const unsavedWork = new Map<StorageKey, WorkByScene>();
-
 const getLessonKey = ({ seed, title }: Lesson): StorageKey => `homework.${seed ?? title}`;
+
+const getWorkKey = (lesson: Lesson, id: string): StorageKey =>
+  `${getLessonKey(lesson)}\n${normalizeStudentId(id)}` as StorageKey;
+
+const getProfileKey = (workKey: StorageKey): StorageKey => `${workKey}\nprofile` as StorageKey;
 
 /** Includes the instance, so that an answer is not kept for a question that has since changed. */
 const getSceneKey = ({ questionId, instanceHash }: LoadedLessonScene): string =>
   `${instanceHash} ${questionId}`;
 
-/** Returns an empty object if the value is missing or malformed. */
-function readStoredObject(key: StorageKey): { readonly [key: string]: unknown } {
+/** Returns an empty object if the text is missing or malformed. */
+function parseObject(text: string | null): { readonly [key: string]: unknown } {
   try {
-    return { ...JSON.parse(readLocalStorage(key) ?? '{}') };
+    return { ...JSON.parse(text ?? '{}') };
   } catch {
     return {};
   }
 }
 
-const readWork = (key: StorageKey): WorkByScene =>
-  unsavedWork.get(key) ?? (readStoredObject(key) as WorkByScene);
+/** Combines the stored work with this tab's unsaved work. For each scene, the later change wins. */
+function readWork(key: StorageKey): WorkByScene {
+  const stored = parseObject(readLocalStorage(key)) as WorkByScene;
+  const unsaved = Object.entries(parseObject(readUnsavedWork(key)) as WorkByScene).filter(
+    ([scene, { changedAtMs = 0 }]) => changedAtMs >= (stored[scene]?.changedAtMs ?? 0),
+  );
+  return { ...stored, ...Object.fromEntries(unsaved) };
+}
 
-/** Returns the student who last worked on this lesson on this device. */
-export function findLastStudent(lesson: Lesson): Student | null {
-  const { id, name } = readStoredObject(getLessonKey(lesson));
-  return typeof id === 'string' && typeof name === 'string' ? { id, name } : null;
+/** Earlier versions stored the name and position of the lesson's last student only. */
+function findLegacyProfile(lesson: Lesson, id: string): { readonly [key: string]: unknown } {
+  const last = parseObject(readLocalStorage(getLessonKey(lesson)));
+  if (normalizeStudentId(String(last['id'] ?? '')) !== normalizeStudentId(id)) return {};
+  const { places } = lessonProgressStore.getState();
+  return { ...last, at: places.find((place) => place.id === `file ${lesson.title}`)?.at };
+}
+
+export function findStudentProfile(lesson: Lesson, id: string): StudentProfile {
+  const key = getProfileKey(getWorkKey(lesson, id));
+  const text = readUnsavedWork(key) ?? readLocalStorage(key);
+  const { name, at } = text === null ? findLegacyProfile(lesson, id) : parseObject(text);
+  return {
+    ...(typeof name === 'string' && { name }),
+    ...(typeof at === 'number' && Number.isInteger(at) && at >= 0 && { at }),
+  };
+}
+
+function saveProfile(lesson: Lesson, id: string, change: StudentProfile): boolean {
+  const profile = JSON.stringify({ ...findStudentProfile(lesson, id), ...change });
+  return saveOrHoldWork(getProfileKey(getWorkKey(lesson, id)), profile, false);
+}
+
+export function saveStudentPosition(lesson: Lesson, id: string, at: number): void {
+  saveProfile(lesson, id, { at });
 }
 
 export function loadStudentWork(lesson: Lesson, student: Student): void {
-  const lessonKey = getLessonKey(lesson);
-  const storageKey = `${lessonKey}\n${normalizeStudentId(student.id)}` as StorageKey;
-  const isUnsaved = !writeLocalStorage(lessonKey, JSON.stringify(student));
+  const storageKey = getWorkKey(lesson, student.id);
+  const isUnsaved =
+    !saveProfile(lesson, student.id, { name: student.name }) ||
+    readUnsavedWork(storageKey) !== null;
   homeworkStore.setState({ student, storageKey, work: readWork(storageKey), isUnsaved });
 }
 
@@ -109,8 +148,34 @@ export function saveWork(scene: LoadedLessonScene, change: SceneWork): void {
     ...before,
     [getSceneKey(scene)]: { ...findSavedWork(scene), ...change, changedAtMs: Date.now() },
   };
-  const isUnsaved = storageKey !== null && !writeLocalStorage(storageKey, JSON.stringify(work));
-  if (isUnsaved) unsavedWork.set(storageKey, work);
-  else if (storageKey !== null) unsavedWork.delete(storageKey);
+  const isUnsaved = storageKey !== null && !saveOrHoldWork(storageKey, JSON.stringify(work), true);
   homeworkStore.setState({ work, isUnsaved });
+}
+
+export const hasSameCommands = (a: readonly Command[] = [], b: readonly Command[] = []): boolean =>
+  JSON.stringify(a) === JSON.stringify(b);
+
+/**
+ * Saves a task's attempt if this tab changed it. `before` holds the actions that this tab's run had
+ * when it was opened or last saved. The stored actions may be another tab's.
+ */
+export function saveAttempt(
+  scene: LoadedLessonScene,
+  attempt: TaskAttempt,
+  before: readonly Command[],
+): void {
+  const { commands, isSolved } = attempt;
+  if (hasSameCommands(commands, before)) {
+    // The same actions always have the same outcome, even if this run has not reached it yet.
+    if (!isSolved) return;
+    const saved = findSavedWork(scene).attempt;
+    if (saved?.isSolved === true || !hasSameCommands(commands, saved?.commands)) return;
+  }
+  saveWork(scene, { attempt: commands.length === 0 && !isSolved ? undefined : attempt });
+}
+
+/** Call when the student has copied or downloaded the submission. */
+export function markSubmissionExported(): void {
+  const { storageKey } = homeworkStore.getState();
+  if (storageKey !== null) markWorkExported(storageKey);
 }

@@ -3,7 +3,7 @@
  * blocked, progress lasts only until the page closes.
  */
 import { createStore } from 'zustand/vanilla';
-import { readLocalStorage, writeLocalStorage } from '../../lib/browserStorage';
+import { readLocalStorage, watchOtherTabs, writeLocalStorage } from '../../lib/browserStorage';
 
 /** Whether the first answer to each question was correct, keyed by scene index. */
 export type FirstAnswerCorrectness = { readonly [scene: number]: boolean };
@@ -32,7 +32,10 @@ export const lessonProgressStore = createStore<{ readonly places: readonly Lesso
   }),
 );
 
-/** Skips malformed entries. */
+/**
+ * Skips malformed entries. Earlier versions also stored an entry without `tried` for the next lesson
+ * of the course, which the user had not opened.
+ */
 export function parseLessonProgress(text: string | null): readonly LessonProgress[] {
   let parsed: unknown;
   try {
@@ -40,7 +43,8 @@ export function parseLessonProgress(text: string | null): readonly LessonProgres
   } catch {
     return [];
   }
-  return Array.isArray(parsed) ? parsed.filter(isLessonProgress) : [];
+  if (!Array.isArray(parsed)) return [];
+  return parsed.filter(isLessonProgress).filter(({ at, tried }) => at > 0 || tried !== undefined);
 }
 
 function isLessonProgress(value: unknown): value is LessonProgress {
@@ -65,13 +69,39 @@ function isCount(value: unknown): value is number {
   return Number.isInteger(value) && Number(value) >= 0;
 }
 
-/** Rereads storage first, because another tab may have written to it. */
+/** The lessons whose latest progress storage refused. */
+const unsavedIds = new Set<string>();
+
+/** The answers that this tab last saved for each lesson, without those of other tabs. */
+const ownAnswers = new Map<string, FirstAnswerCorrectness>();
+
+/** Returns the stored progress, which other tabs write too, and this tab's unsaved progress. */
+function readProgress(): readonly LessonProgress[] {
+  return [
+    ...parseLessonProgress(readLocalStorage('lessons')).filter(({ id }) => !unsavedIds.has(id)),
+    ...lessonProgressStore.getState().places.filter(({ id }) => unsavedIds.has(id)),
+  ];
+}
+
+/** Keeps the store up to date, so that a lesson resumes where another tab left it. */
+export function followLessonProgress(): void {
+  watchOtherTabs('lessons', () => lessonProgressStore.setState({ places: readProgress() }));
+}
+
+/** Saves this tab's position and answers. Answers that another tab gave first are kept. */
 export function saveLessonProgress(progress: LessonProgress): void {
-  const stored = parseLessonProgress(readLocalStorage('lessons'));
-  const known = stored.length > 0 ? stored : lessonProgressStore.getState().places;
-  const places = [...known.filter(({ id }) => id !== progress.id), progress].slice(-MAX_LESSONS);
+  const { id, tried: own = {} } = progress;
+  const known = readProgress();
+  const stored = known.find((place) => place.id === id)?.tried ?? {};
+  // An answer is missing from `own` only if this tab has started the lesson again.
+  const isRestarted = Object.keys(ownAnswers.get(id) ?? stored).some((scene) => !(scene in own));
+  const tried = isRestarted ? own : { ...own, ...stored };
+  ownAnswers.set(id, own);
+  const others = known.filter((place) => place.id !== id);
+  const places = [...others, { ...progress, tried }].slice(-MAX_LESSONS);
+  if (writeLocalStorage('lessons', JSON.stringify(places))) unsavedIds.clear();
+  else unsavedIds.add(id);
   lessonProgressStore.setState({ places });
-  writeLocalStorage('lessons', JSON.stringify(places));
 }
 
 export const isBuiltInLesson = (id: string): boolean => !id.startsWith('file ');
@@ -79,4 +109,17 @@ export const isBuiltInLesson = (id: string): boolean => !id.startsWith('file ');
 /** Returns the most recent built-in lesson that was left unfinished, or null. */
 export function findUnfinishedLesson(places: readonly LessonProgress[]): LessonProgress | null {
   return places.findLast(({ id, at, of }) => isBuiltInLesson(id) && at < of) ?? null;
+}
+
+/**
+ * Returns the lesson to continue with: the latest unfinished one, or else the first lesson of the
+ * course that is not complete.
+ */
+export function findLessonToContinue(
+  places: readonly LessonProgress[],
+  course: readonly string[],
+): string | undefined {
+  return (
+    findUnfinishedLesson(places)?.id ?? course.find((id) => !places.some((one) => one.id === id))
+  );
 }
