@@ -1,20 +1,19 @@
 /** Tests creating homework in the editor: ready-made questions, own questions, variants and pools. */
-import { readFile } from 'node:fs/promises';
-import type { Locator, Page } from 'playwright/test';
 import type { Lesson } from '../../src/lessons';
-import { expect, FULL, test } from '../support/playwrightFixtures';
-import { dropFile } from '../support/dropFile';
 import { ConclavePage } from '../support/conclavePageObject';
-
-const getEditor = (page: Page): Locator =>
-  page.getByRole('complementary', { name: 'Create a lesson' });
+import { dropFile } from '../support/dropFile';
+import { GradingPage } from '../support/gradingPageObject';
+import { HomeworkEditorPage } from '../support/homeworkEditorPageObject';
+import { HomeworkPage } from '../support/homeworkPageObject';
+import { expect, FULL, test } from '../support/playwrightFixtures';
+import { clearStorage } from '../support/storageHelpers';
 
 test(
   'a lecturer creates three questions with variants and prints 120 sheets in 10 clicks',
   FULL,
   async ({ page }) => {
-    test.slow();
     const conclave = new ConclavePage(page);
+    const editor = new HomeworkEditorPage(conclave);
     await conclave.open();
     const counts = await page.evaluateHandle(() => {
       const seen = { clicks: 0, prints: 0 };
@@ -22,86 +21,61 @@ test(
       window.print = () => void seen.prints++;
       return seen;
     });
-    await conclave.chooseFromMenu('Create homework or exam');
-    const editor = getEditor(page);
-    for (const [topic, question] of [
-      ['Bully', /^OK messages/],
-      ['Chang-Roberts', /^ELECTION messages/],
-      ['Raft votes', /^Votes/],
-    ] as const) {
-      const details = editor
-        .locator('details')
-        .filter({ has: page.locator('summary', { hasText: new RegExp(`^${topic}`) }) });
-      await details.locator('summary').click();
-      await details.getByRole('checkbox', { name: question }).check();
-    }
-    await editor.getByRole('button', { name: 'Print' }).click();
-    const dialog = page.getByRole('dialog');
-    await expect(dialog.getByRole('textbox')).toBeFocused();
-    await page.keyboard.type('120');
-    await expect(dialog.getByRole('status')).toContainText('120', { timeout: 30_000 });
-    await expect(dialog).toContainText('How many OK messages are sent?');
-    await dialog.getByRole('button', { name: 'Print', exact: true }).click();
+    await editor.open();
+    await editor.addReadyMadeQuestion('Bully', /^OK messages/);
+    await editor.addReadyMadeQuestion('Chang-Roberts', /^ELECTION messages/);
+    await editor.addReadyMadeQuestion('Raft votes', /^Votes/);
+    await editor.printSheets(120, 'How many OK messages are sent?');
     expect(await counts.jsonValue()).toEqual({ clicks: 10, prints: 1 });
   },
 );
 
 test('own questions get variants, parts, a pool and a ticked answer', FULL, async ({ page }) => {
-  test.slow();
   const conclave = new ConclavePage(page);
+  const editor = new HomeworkEditorPage(conclave);
+  const { panel, variantAnswer } = editor;
   await conclave.open();
-  await conclave.chooseFromMenu('Create homework or exam');
-  const editor = getEditor(page);
-  const press = (name: string): Promise<void> => editor.getByRole('button', { name }).click();
-  await editor.getByText('Bully', { exact: true }).click();
-  await editor.getByRole('checkbox', { name: /^OK messages/ }).check();
-  await expect(page.locator('header').first()).toContainText('Bully');
-  await press('About this run');
-  await editor.getByRole('textbox', { name: 'Question title' }).fill('Mine');
-  await press('Which node is the leader at the end');
-  await expect(editor).toContainText(/Correct answer: \d+/);
+  await editor.open();
+  await editor.addReadyMadeQuestion('Bully', /^OK messages/);
+  await expect(editor.pageHeader).toContainText('Bully');
+  await editor.addAboutRun.click();
+  await editor.questionTitle.fill('Mine');
+  await editor.suggestion('Which node is the leader at the end').click();
+  await expect(panel).toContainText(/Correct answer: \d+/);
 
-  await editor.getByRole('checkbox', { name: 'Give each student a different variant' }).check();
-  const answer = editor.getByText(/^Answer for student/);
-  await expect(answer).toHaveText(/student 1: \d+$/);
-  const first = await answer.innerText();
-  await press('Next variant');
-  await expect(answer).toHaveText(/student 2: \d+$/);
-  await editor.getByRole('textbox', { name: 'Variant for student ID' }).fill('1');
-  await expect(answer).toHaveText(first);
-  await expect(
-    editor.getByRole('table', { name: /answers in 100 sampled variants/ }),
-  ).toBeVisible();
-  await expect(editor).not.toContainText('guessing or copying');
+  await editor.hasVariants.check();
+  await expect(variantAnswer).toHaveText(/student 1: \d+$/);
+  const first = await variantAnswer.innerText();
+  await editor.nextVariant.click();
+  await expect(variantAnswer).toHaveText(/student 2: \d+$/);
+  await editor.variantId.fill('1');
+  await expect(variantAnswer).toHaveText(first);
+  await expect(editor.answerSpread).toBeVisible();
+  await expect(panel).not.toContainText('guessing or copying');
 
-  const fewestDown = editor.getByRole('spinbutton', { name: 'Down, besides the leader: minimum' });
-  await fewestDown.fill('30');
-  await expect(editor.getByRole('alert')).toContainText('fewer than two are up');
+  await editor.fewestDown.fill('30');
+  await expect(editor.error).toContainText('fewer than two are up');
   await page.keyboard.press('Control+z');
-  await expect(answer).toHaveText(first);
+  await expect(variantAnswer).toHaveText(first);
 
-  await editor.getByRole('combobox', { name: 'Alternative of' }).selectOption({ index: 1 });
-  await expect(editor.getByText(/Alternative \d of 2/)).toHaveCount(2);
-  await editor.getByRole('combobox', { name: 'Alternative of' }).selectOption({ index: 0 });
-  await press('Add another question about this run');
-  await press('Custom question');
-  await editor.getByRole('textbox', { name: 'Question', exact: true }).fill('Is this a ring?');
-  await editor.getByRole('textbox', { name: 'Answer 1' }).fill('Yes');
-  await editor.getByRole('textbox', { name: 'Answer 2' }).fill('No');
-  await editor.getByRole('radio', { name: 'Answer 2 is correct' }).check();
-  await editor.getByRole('spinbutton', { name: 'Points' }).fill('2');
-  await expect(editor).toContainText('“No” is correct in 100% of the variants');
+  await editor.alternativeOf.selectOption({ index: 1 });
+  await expect(editor.alternativeLabels).toHaveText([/1 of 2/, /2 of 2/]);
+  await editor.alternativeOf.selectOption({ index: 0 });
+  await editor.addAboutSameRun.click();
+  await editor.customQuestion.click();
+  await editor.writeQuestion('Is this a ring?', ['Yes', 'No']);
+  await editor.markCorrect(2);
+  await editor.points.fill('2');
+  await expect(panel).toContainText('“No” is correct in 100% of the variants');
 
-  await press('Preview');
-  const player = page.getByRole('complementary', { name: 'Lesson', exact: true });
-  await expect(player).toContainText('Is this a ring?');
-  await player.getByRole('button', { name: 'End preview' }).click();
+  await editor.preview.click();
+  const player = new HomeworkPage(page);
+  await expect(player.panel).toContainText('Is this a ring?');
+  await player.endPreview.click();
 
-  await press('Save and share');
-  await editor.getByRole('textbox', { name: 'Title (shown to students)' }).fill('Week 3');
-  const [download] = await Promise.all([page.waitForEvent('download'), press('Save as a file')]);
-  const saved = JSON.parse(await readFile(await download.path(), 'utf8')) as Lesson;
-  expect(saved).toMatchObject({
+  await editor.saveAndShare.click();
+  await editor.title.fill('Week 3');
+  expect(JSON.parse((await editor.saveFile()).text) as Lesson).toMatchObject({
     mode: 'homework',
     scenes: [
       { title: 'Bully: OK messages', vary: { ids: true } },
@@ -109,7 +83,7 @@ test('own questions get variants, parts, a pool and a ticked answer', FULL, asyn
       { sameRunAs: 'Mine', ask: { points: 2, options: [{ right: false }, { right: true }] } },
     ],
   });
-  await press('Grade submissions');
+  await editor.grade.click();
   await expect(conclave.dialog).toContainText('Week 3');
 });
 
@@ -117,42 +91,32 @@ test(
   'only its author is offered the key of a homework with a text-only alternative',
   FULL,
   async ({ page }) => {
-    test.slow();
-    const conclave = new ConclavePage(page);
+    const homework = new HomeworkPage(page);
+    const { conclave } = homework;
+    const editor = new HomeworkEditorPage(conclave);
     await conclave.open();
-    await conclave.chooseFromMenu('Create homework or exam');
-    const editor = getEditor(page);
-    const press = (name: string | RegExp): Promise<void> =>
-      editor.getByRole('button', { name }).click();
+    await editor.open();
     for (const [text, next] of [
-      ['Why?', 'Add an alternative'],
-      ['How?', 'Save and share'],
+      ['Why?', editor.addAlternative],
+      ['How?', editor.saveAndShare],
     ] as const) {
-      await press(/^Multiple choice$/);
-      await editor.getByRole('textbox', { name: 'Question', exact: true }).fill(text);
-      await editor.getByRole('textbox', { name: 'Answer 1' }).fill('Yes');
-      await editor.getByRole('textbox', { name: 'Answer 2' }).fill('No');
-      await press(next);
+      await editor.addMultipleChoice.click();
+      await editor.writeQuestion(text, ['Yes', 'No']);
+      await next.click();
     }
-    await expect(editor).toContainText('Total: 1 point.');
-    await expect(editor.getByRole('button', { name: /^Untitled homework/ })).toBeVisible();
-    const [download] = await Promise.all([page.waitForEvent('download'), press('Save as a file')]);
-    const file = await download.path();
-    await dropFile(page, JSON.parse(await readFile(file, 'utf8')) as object);
-    const tools = page.getByRole('group', { name: 'For instructors' });
-    const print = tools.getByRole('button', { name: 'Print' });
-    await print.click();
+    await expect(editor.panel).toContainText('Total: 1 point.');
+    await expect(editor.draft('Untitled homework')).toBeVisible();
+    const file = await editor.saveFile();
+    await dropFile(page, JSON.parse(file.text));
+    await homework.print.click();
     await expect(conclave.dialog).toContainText('30 sheets are ready, on 30 pages.');
 
-    await page.evaluate(() => localStorage.clear());
+    await clearStorage(page);
     await page.reload();
-    await expect(page.getByRole('textbox', { name: 'Student ID' })).toBeVisible();
-    await expect(print).toHaveCount(0);
-    await page.getByText('For instructors').click();
-    await page.locator('input[name="Choose homework file"]').setInputFiles(file);
-    await tools.getByRole('button', { name: 'Grade' }).click();
-    await expect(conclave.dialog.getByRole('combobox', { name: 'Homework' })).toContainText(
-      'Untitled homework',
-    );
+    await expect(homework.idField).toBeVisible();
+    await expect(homework.print).toHaveCount(0);
+    await homework.proveAuthorship(file.bytes);
+    await homework.grade.click();
+    await expect(new GradingPage(conclave).homework).toContainText('Untitled homework');
   },
 );

@@ -1,11 +1,10 @@
 /** Tests the student's side of lessons with variants: homework from the ID to the receipt, and practice. */
-import AxeBuilder from '@axe-core/playwright';
-import { readFileSync } from 'node:fs';
-import type { Page } from 'playwright/test';
 import { decodeSubmission } from '../../src/lessons/homework/submission';
-import { ConclavePage } from '../support/conclavePageObject';
-import { dropFile } from '../support/dropFile';
+import { findAxeViolations } from '../support/axeChecks';
+import { GradingPage } from '../support/gradingPageObject';
+import { ExercisePage, HomeworkPage } from '../support/homeworkPageObject';
 import { expect, FULL, test } from '../support/playwrightFixtures';
+import { PHONE } from '../support/screens';
 
 const BULLY = {
   title: 'Messages',
@@ -56,26 +55,6 @@ const HOMEWORK = {
   scenes: [BULLY, WINNER, CANDIDATES, TICKED, TASK],
 };
 
-function locate(page: Page) {
-  const lesson = page.getByRole('complementary', { name: 'Lesson' });
-  const givens = lesson.getByRole('list', { name: 'Givens' });
-  const press = (name: string) => lesson.getByRole('button', { name, exact: true }).click();
-  return { lesson, givens, press, number: lesson.getByLabel('Your answer (a number)') };
-}
-
-async function expectNoAxeViolations(page: Page): Promise<void> {
-  const { violations } = await new AxeBuilder({ page }).analyze();
-  expect(violations.flatMap(({ id, nodes }) => nodes.map(({ html }) => `${id}: ${html}`))).toEqual(
-    [],
-  );
-}
-
-async function enterStudentId(page: Page, id: string): Promise<void> {
-  await page.getByRole('textbox', { name: 'Student ID' }).fill(id);
-  await page.keyboard.press('Enter');
-  await expect(page.getByText(`Student ID: ${id}`)).toBeVisible();
-}
-
 /** The highest ID has crashed, so the next highest that is not down wins. */
 function findBullyWinner(givens: string): string {
   const ids = /Nodes (.*?) run /.exec(givens)?.[1]?.match(/\d+/g) ?? [];
@@ -89,57 +68,56 @@ test(
   FULL,
   async ({ page, context }) => {
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-    const conclave = new ConclavePage(page);
-    const { lesson, givens, press, number } = locate(page);
-    await conclave.open();
-    await dropFile(page, HOMEWORK);
-    await expect(lesson).toContainText('Your questions depend on your student ID.');
-    await enterStudentId(page, 's1234576');
+    const homework = new HomeworkPage(page);
+    const { conclave, panel, givens, number, next } = homework;
+    await homework.openFile(HOMEWORK);
+    await expect(panel).toContainText('Your questions depend on your student ID.');
+    await homework.enter('s1234576');
     const mistyped = await givens.innerText();
     await number.fill('99');
-    await press('Change');
-    await enterStudentId(page, 's1234567');
+    await homework.changeId.click();
+    await homework.enter('s1234567');
     await expect(givens).not.toHaveText(mistyped, { useInnerText: true });
     await expect(number).toHaveValue('');
 
     // Neither the run nor a shortcut shows the answer.
-    for (const key of ['End', 'i', 'f'])
-      await lesson.getByRole('button', { name: 'Next' }).press(key);
+    for (const key of ['End', 'i', 'f']) await next.press(key);
     for (const hidden of [conclave.stage, conclave.leaderBar, conclave.details])
       await expect(hidden).toBeHidden();
     await number.fill('twelve');
-    await expect(lesson).toContainText('is not a number');
+    await expect(panel).toContainText('is not a number');
     await number.fill('12');
     await number.press('Enter');
     const winner = findBullyWinner(await givens.innerText());
-    await lesson.getByRole('radio', { name: winner, exact: true }).check();
-    await expect(lesson).not.toContainText(/correct/i);
-    await press('Next');
-    await expect(lesson).toContainText('Who starts an election?');
-    await press('Next');
-    await lesson.getByRole('radio', { name: 'The majority' }).check();
+    await homework.choice(winner).check();
+    await expect(panel).not.toContainText(/correct/i);
+    await next.click();
+    await expect(panel).toContainText('Who starts an election?');
+    await next.click();
+    await homework.choice(/The majority/).check();
     // In a lesson, "leader" would open its definition.
-    await expect(lesson.locator('#lesson-ask')).toContainText('leader');
-    await expect(lesson.locator('#lesson-ask').getByRole('button')).toHaveCount(0);
+    await expect(homework.question).toContainText('leader');
+    await expect(homework.glossaryTerms).toHaveCount(0);
     await expect(conclave.stage).toBeVisible();
     await expect(conclave.leaderBar).toBeHidden();
-    await press('Next');
-    await expect(lesson).toContainText('Get a new leader elected.');
+    await next.click();
+    await expect(panel).toContainText('Get a new leader elected.');
     await page.keyboard.press('c');
-    await expect(lesson).toContainText('Done.');
+    await expect(panel).toContainText('Done.');
 
     await page.reload();
-    await expect(lesson).toContainText('Done.');
-    await press('Review and submit');
-    await expect(lesson).toContainText('Not answered: 1 of 5.');
-    await expect(lesson).toContainText('Option B: The majority');
-    await press('Messages');
+    await homework.enter('s1234567');
+    await expect(panel).toContainText('Done.');
+    await homework.review.click();
+    await expect(panel).toContainText('Not answered: 1 of 5.');
+    await expect(panel).toContainText('Option B: The majority');
+    await homework.editAnswer('Messages');
     await expect(number).toHaveValue('12');
     await number.fill('1400');
-    await press('Review');
-    await press('Copy submission link');
-    await expect(lesson).toContainText('Link copied.');
-    const link = await page.evaluate(() => navigator.clipboard.readText());
+    await homework.review.click();
+    const link = await homework.copySubmissionLink();
+    await expect(panel).toContainText('Link copied.');
+    expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(link);
     expect(decodeSubmission(link)).toMatchObject({
       value: {
         studentId: 's1234567',
@@ -152,14 +130,12 @@ test(
         ],
       },
     });
-    const downloading = page.waitForEvent('download');
-    await press('Download submission file');
-    const file = readFileSync(await (await downloading).path(), 'utf8');
-    expect(decodeSubmission(file)).toEqual(decodeSubmission(link));
+    const file = await homework.downloadSubmission();
+    expect(decodeSubmission(file.text)).toEqual(decodeSubmission(link));
 
     await page.goto(link);
     await page.reload();
-    await expect(conclave.dialog.getByRole('row')).toHaveText([
+    await expect(homework.receiptRows).toHaveText([
       'QuestionAnswer',
       'Messages1400',
       `Winner${winner}`,
@@ -167,17 +143,14 @@ test(
       'SidesOption B',
       'Failover1 action',
     ]);
-    await conclave.button('For lecturers: grade this submission').click();
-    await expect(conclave.dialog).toContainText('open the file that you handed out');
-    const buffer = Buffer.from(JSON.stringify(HOMEWORK));
-    await conclave.dialog
-      .locator('input[type=file]')
-      .first()
-      .setInputFiles({ name: 'week3.json', mimeType: 'application/json', buffer });
-    await expect(conclave.dialog.getByPlaceholder('Or paste links here')).toHaveValue(/#h=/);
-    await conclave.dialog.getByRole('button', { name: 'Grade', exact: true }).click();
+    await homework.gradeReceipt.click();
+    const grading = new GradingPage(conclave);
+    await expect(grading.dialog).toContainText('open the file that you handed out');
+    await grading.openLesson(Buffer.from(JSON.stringify(HOMEWORK)));
+    await expect(grading.pastedLinks).toHaveValue(/#h=/);
+    await grading.grade.click();
     // The winner, the ticked option and the task are correct.
-    await expect(conclave.dialog.locator('td.homework-grading__total')).toHaveText('3');
+    await expect(grading.totals).toHaveText('3');
   },
 );
 
@@ -185,110 +158,95 @@ test(
   'gives feedback on typed answers in a lesson, and draws another instance',
   FULL,
   async ({ page }) => {
-    const conclave = new ConclavePage(page);
-    const { lesson, givens, press, number } = locate(page);
-    await conclave.open();
-    await dropFile(page, { v: 1, title: 'Bully', scenes: [BULLY, WINNER, CANDIDATES] });
+    const lesson = new ExercisePage(page);
+    const { panel, givens, number, verdict, check } = lesson;
+    await lesson.openFile({ v: 1, title: 'Bully', scenes: [BULLY, WINNER, CANDIDATES] });
     await number.fill('0');
     await number.press('Enter');
-    await expect(lesson.getByRole('status')).toContainText(
-      /Incorrect\..*Correct answer: (\d+).* = \1\./,
-    );
+    await expect(verdict).toContainText(/Incorrect\..*Correct answer: (\d+).* = \1\./);
     const first = await givens.innerText();
-    await press('Another one');
+    await lesson.anotherOne.click();
     await expect(givens).not.toHaveText(first, { useInnerText: true });
-    await press('Skip');
-    await expect(lesson).toContainText('Who wins?');
-    await lesson
-      .getByRole('radio', { name: findBullyWinner(await givens.innerText()), exact: true })
-      .check();
-    await press('Check answer');
-    await expect(lesson.getByRole('status')).toContainText('Correct.');
-    await press('Next');
-    for (const name of ['4', '5', '6']) await lesson.getByRole('checkbox', { name }).check();
-    await press('Check answer');
-    await expect(lesson.getByRole('status')).toContainText('Correct.', { timeout: 20_000 });
-    await press('Finish');
-    await expect(lesson).toContainText('Correct on the first try: 2 of 3.');
+    await lesson.skip.click();
+    await expect(panel).toContainText('Who wins?');
+    await lesson.choice(findBullyWinner(await givens.innerText())).check();
+    await check.click();
+    await expect(verdict).toContainText('Correct.');
+    await lesson.next.click();
+    await lesson.tickNodes('4', '5', '6');
+    await check.click();
+    await expect(verdict).toContainText('Correct.', { timeout: 20_000 });
+    await lesson.finish.click();
+    await expect(panel).toContainText('Correct on the first try: 2 of 3.');
   },
 );
 
 test.describe('on a phone', () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
+  test.use({ viewport: PHONE, hasTouch: true });
 
-  test('practices a topic, and reproduces an instance from its URL', FULL, async ({ page }) => {
-    const conclave = new ConclavePage(page);
-    const { lesson, givens, press, number } = locate(page);
-    await conclave.open();
-    await conclave.button('Learn').click();
-    await conclave.dialog.getByRole('searchbox').fill('practice');
-    await conclave.button('Practice exercises').click();
-    await conclave.dialog
-      .getByRole('button', { name: /^Bully/ })
-      .first()
-      .click();
-    await expect(lesson.getByRole('img').first()).toBeVisible();
-    await expectNoAxeViolations(page);
-    const first = await givens.innerText();
-    await page.reload();
-    await expect(givens).toHaveText(first, { useInnerText: true });
-    await expect(lesson.getByText('Practice', { exact: true })).toBeVisible();
-    await expect(conclave.button('Check answer')).toBeInViewport({ ratio: 1 });
-    await lesson.getByRole('radio', { name: findBullyWinner(first), exact: true }).check();
-    await press('Check answer');
-    await expect(lesson).toContainText('1 of 1 correct');
-    await press('Next');
-    await number.fill('0');
-    await press('Check answer');
-    await expect(lesson).toContainText('1 of 2 correct');
-    await page.reload();
-    await expect(lesson).toContainText('1 of 2 correct');
-    await expect(lesson).toContainText('Your answer: 0');
-    await expect(lesson).toContainText('Same cluster as in the previous question.');
-    await press('Back');
-    await expect(lesson.getByRole('status')).toContainText('Correct.');
-    await press('Next');
-    await expect(lesson).toContainText('Your answer: 0');
-    await press('Worked solution');
-    await expect(page.getByRole('dialog')).toContainText('How many ELECTION messages are sent?');
-    await expect(page.getByRole('dialog').getByRole('heading', { name: 'Round 1' })).toBeVisible();
-    await page.keyboard.press('Escape');
-    await press('Watch the run');
-    await expect(conclave.leaders).toHaveCount(1);
-    const url = page.url();
-    await press('Another one');
-    await expect(lesson.getByRole('radio', { name: 'None' })).toBeVisible();
-    await expect(lesson).toContainText('1 of 2 correct');
-    await expect(page).not.toHaveURL(url);
-  });
+  test(
+    'practices a topic without axe violations, and reproduces an instance from its URL',
+    FULL,
+    async ({ page }) => {
+      const practice = new ExercisePage(page);
+      const { conclave, panel, givens, check } = practice;
+      await conclave.open();
+      await practice.openPracticeTopics();
+      expect(await findAxeViolations(page)).toEqual([]);
+      await practice.practiceTopic(/^Bully/).click();
+      await expect(practice.figure).toBeVisible();
+      expect(await findAxeViolations(page)).toEqual([]);
+      const first = await givens.innerText();
+      await expect(practice.practiceLabel).toBeVisible();
+      await expect(check).toBeInViewport({ ratio: 1 });
+      await practice.choice(findBullyWinner(first)).check();
+      await check.click();
+      await expect(panel).toContainText('1 of 1 correct');
+      await practice.next.click();
+      await practice.number.fill('0');
+      await check.click();
+      await expect(panel).toContainText('1 of 2 correct');
+      await page.reload();
+      await expect(panel).toContainText('1 of 2 correct');
+      await expect(panel).toContainText('Your answer: 0');
+      await expect(panel).toContainText('Same cluster as in the previous question.');
+      await practice.back.click();
+      await expect(practice.verdict).toContainText('Correct.');
+      await expect(givens).toHaveText(first, { useInnerText: true });
+      await practice.next.click();
+      await expect(panel).toContainText('Your answer: 0');
+      await practice.openWorkedSolution();
+      await expect(conclave.dialog).toContainText('How many ELECTION messages are sent?');
+      expect(await findAxeViolations(page)).toEqual([]);
+      await page.keyboard.press('Escape');
+      await practice.watchRun.click();
+      await expect(conclave.leaders).toHaveCount(1);
+      const url = page.url();
+      await practice.anotherOne.click();
+      await expect(practice.choice('None')).toBeVisible();
+      await expect(panel).toContainText('1 of 2 correct');
+      await expect(page).not.toHaveURL(url);
+      await page.goto('#practice');
+      await expect(practice.practiceTopic(/^Bully/)).toBeVisible();
+    },
+  );
 
-  test('the screens of homework and practice have no axe violations', FULL, async ({ page }) => {
-    test.slow();
-    const { lesson, press } = locate(page);
-    await new ConclavePage(page).open();
-    await dropFile(page, HOMEWORK);
-    await expect(lesson).toContainText('Student ID');
-    await expectNoAxeViolations(page);
-    await enterStudentId(page, '42');
+  test('the screens of homework have no axe violations', FULL, async ({ page }) => {
+    const homework = new HomeworkPage(page);
+    await homework.openFile(HOMEWORK);
+    await expect(homework.idField).toBeVisible();
+    expect(await findAxeViolations(page)).toEqual([]);
+    await homework.enter('42');
     for (const { ask } of [BULLY, WINNER, CANDIDATES, TICKED]) {
-      await expect(lesson).toContainText(ask.text);
-      await expectNoAxeViolations(page);
-      await press('Next');
+      await expect(homework.panel).toContainText(ask.text);
+      expect(await findAxeViolations(page)).toEqual([]);
+      await homework.next.click();
     }
-    await press('Review and submit');
-    await press('Copy submission link');
-    await expectNoAxeViolations(page);
-    await page.goto(await lesson.getByRole('textbox', { name: 'Submission link' }).inputValue());
-    await expect(page.getByRole('dialog')).toContainText('Week 3');
-    await expectNoAxeViolations(page);
-    await page.goto('#practice');
-    await expect(page.getByRole('dialog')).toContainText('Bully');
-    await expectNoAxeViolations(page);
-    await page.goto('#practice=bully');
-    await lesson.getByRole('radio', { name: 'None' }).check();
-    await press('Check answer');
-    await press('Worked solution');
-    await expect(page.getByRole('dialog').getByRole('heading', { name: 'Round 1' })).toBeVisible();
-    await expectNoAxeViolations(page);
+    await homework.review.click();
+    const link = await homework.copySubmissionLink();
+    expect(await findAxeViolations(page)).toEqual([]);
+    await page.goto(link);
+    await expect(homework.conclave.dialog).toContainText('Week 3');
+    expect(await findAxeViolations(page)).toEqual([]);
   });
 });

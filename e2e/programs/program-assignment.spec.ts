@@ -2,6 +2,8 @@
 import { ConclavePage } from '../support/conclavePageObject';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { ProgramEditorPage } from '../support/programEditorPageObject';
+import { SharePage } from '../support/sharePageObject';
+import { clearStorage } from '../support/storageHelpers';
 
 /** Chang-Roberts, in which a node runs `onForward` when it forwards a higher ID. */
 const createRing = (onForward: string): string => `export default {
@@ -20,40 +22,56 @@ const createRing = (onForward: string): string => `export default {
   },
 };`;
 
-test('a failed test opens its run, and passes after a fix', FULL, async ({ page }) => {
-  const editor = new ProgramEditorPage(page);
-  const write = async (source: string): Promise<void> => {
-    await editor.code.press('ControlOrMeta+a');
-    await page.keyboard.insertText(source);
-  };
-  const runTests = editor.panel.getByRole('button', { name: 'Run tests' });
-  const summary = editor.panel.getByRole('button', { name: 'Ring election:' });
-  await page.goto('./#assignment=ring');
-  await expect(editor.panel).toContainText('Every node learns the result');
-  await expect(editor.panel).toContainText('The cluster is running this code.');
+test(
+  'a failed test opens its run and passes after a fix, and a link has the latest code',
+  FULL,
+  async ({ page, context }) => {
+    const [conclave, editor] = [new ConclavePage(page), new ProgramEditorPage(page)];
+    const summary = editor.testSummary('Ring election');
+    await editor.openAssignment('ring');
+    await expect(editor.panel).toContainText('Every node learns the result');
 
-  await write(createRing('state.leader = id;'));
-  await runTests.click();
-  await expect(summary).toContainText(/\d failed/, { timeout: 30_000 });
-  const failed = editor.panel.getByRole('listitem').filter({ hasText: 'Failed Three nodes' });
-  await expect(failed).toContainText('before it could have heard from');
-  await failed.getByRole('button', { name: 'Show the run' }).click();
-  await expect(editor.panel.locator('.cm-handler').first()).toContainText('ELECTION(state');
-  await expect(failed).toContainText('How did this happen?');
+    await editor.replaceCode(createRing('state.leader = id;'));
+    await editor.runTests.click();
+    await expect(summary).toContainText(/\d failed/, { timeout: 30_000 });
+    const failed = editor.failedTest('Three nodes');
+    await expect(failed).toContainText('before it could have heard from');
+    await editor.showFailedRun('Three nodes');
+    await expect(editor.handlerLines.first()).toContainText('ELECTION(state');
+    await expect(failed).toContainText('How did this happen?');
 
-  await write(createRing('state.missing.field;'));
-  await runTests.click();
-  await expect(summary).toContainText(/\d failed$/, { timeout: 30_000 });
-  await failed.getByRole('button', { name: 'Show the run' }).click();
-  await expect(editor.error).toContainText('Line 7');
+    await editor.replaceCode(createRing('state.missing.field;'));
+    await editor.runTests.click();
+    await expect(summary).toContainText(/\d failed$/, { timeout: 30_000 });
+    await editor.showFailedRun('Three nodes');
+    await expect(editor.error).toContainText('Line 7');
 
-  await write(createRing(''));
-  await expect(summary).toContainText('outdated');
-  await editor.code.press('ControlOrMeta+Shift+Enter');
-  await expect(summary).toContainText(/all \d+ tests passed$/, { timeout: 30_000 });
-  await expect(editor.error).toBeHidden();
-  await new ConclavePage(page).expectLeader('24');
-});
+    await editor.replaceCode(createRing(''));
+    await expect(summary).toContainText('outdated');
+    await editor.runTestsByKeyboard();
+    await expect(summary).toContainText(/all \d+ tests passed$/, { timeout: 30_000 });
+    await expect(editor.error).toBeHidden();
+    await conclave.expectLeader('24');
+
+    await editor.replaceCode(createRing('/* latest */'));
+    const share = new SharePage(conclave);
+    await share.open();
+    const outdated = await share.link.inputValue();
+    await editor.updateShareLink.click();
+    await expect(conclave.dialog).not.toContainText('does not contain the code');
+    await expect(share.link).not.toHaveValue(outdated);
+    const url = await share.link.inputValue();
+
+    await clearStorage(page);
+    const recipient = new ProgramEditorPage(await context.newPage());
+    await recipient.page.goto(url);
+    await recipient.consent.run.click();
+    await expect(recipient.panel).toContainText('Ring election: not tested yet');
+    await recipient.chooseAssignment('bully');
+    await expect(recipient.panel).toContainText('The editor kept shared-program.js');
+    await expect(recipient.code).toContainText('/* latest */');
+  },
+);
 
 /** Unlike the example, it keeps a list of the neighbors that it waits for, and floods the result. */
 const ECHO = `function hear(state, node, from) {
@@ -83,42 +101,12 @@ export default {
 };`;
 
 test('the echo election runs on a graph, and passes its tests', FULL, async ({ page }) => {
-  test.slow();
   const editor = new ProgramEditorPage(page);
-  await page.goto('./#assignment=echo-election');
-  await expect(editor.panel).toContainText('The cluster is running this code.', {
-    timeout: 30_000,
-  });
+  await editor.openAssignment('echo-election');
   await editor.replaceCode(ECHO);
-  await editor.code.press('ControlOrMeta+Shift+Enter');
-  await expect(editor.panel.getByRole('button', { name: 'Echo election:' })).toContainText(
-    /all \d+ tests passed$/,
-    { timeout: 60_000 },
-  );
+  await editor.runTestsByKeyboard();
+  await expect(editor.testSummary('Echo election')).toContainText(/all \d+ tests passed$/, {
+    timeout: 60_000,
+  });
   await new ConclavePage(page).expectLeader('17');
-});
-
-test('a share link has the latest code and its assignment', FULL, async ({ page, context }) => {
-  const [conclave, editor] = [new ConclavePage(page), new ProgramEditorPage(page)];
-  await page.goto('./#assignment=ring');
-  await expect(editor.panel).toContainText('The cluster is running this code.');
-  const source = createRing('/* latest */');
-  await editor.replaceCode(source);
-  await conclave.button('Share').click();
-  const link = conclave.dialog.locator('.share__link input').first();
-  const outdated = await link.inputValue();
-  await conclave.button('Run my code and update the link').click();
-  await expect(conclave.dialog).not.toContainText('does not contain the code');
-  await expect(link).not.toHaveValue(outdated);
-  const url = await link.inputValue();
-
-  await page.evaluate(() => localStorage.clear());
-  const recipient = new ProgramEditorPage(await context.newPage());
-  await recipient.page.goto(url);
-  await recipient.page.getByRole('button', { name: 'Run program' }).click();
-  await expect(recipient.panel).toContainText('Ring election: not tested yet');
-  await recipient.panel.getByRole('tab', { name: 'Assignment' }).click();
-  await recipient.panel.getByRole('combobox', { name: 'Assignment' }).selectOption('bully');
-  await expect(recipient.panel).toContainText('The editor kept shared-program.js');
-  await expect(recipient.code).toContainText('/* latest */');
 });

@@ -5,15 +5,16 @@ import { encodeShareLink } from '../../src/scenario/shareLink';
 import { ConclavePage } from '../support/conclavePageObject';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { ProgramEditorPage } from '../support/programEditorPageObject';
+import { fillStorage, reloadWithPrompt } from '../support/storageHelpers';
 
 const HANG = 'Array.prototype.indexOf.call({ length: 2 ** 50 }, 1);';
 
 /** Returns a program whose third line is `onStart`'s body. */
-const createProgram = (onStart: string, onPing = ''): string => `export default {
+const createProgram = (onStart: string): string => `export default {
   init: () => ({ leader: null }), onStart(state, node) {
     ${onStart}
   },
-  onMessage: { Ping(state, node) { ${onPing} } },
+  onMessage: {},
 };`;
 
 function createLink(program: string): string {
@@ -35,55 +36,59 @@ function recordDownloads(page: Page): readonly string[] {
 }
 
 test(
-  'a program elects a leader, and its link replays after consent',
+  'a program elects a leader, and runs after consent or a normal reload',
   FULL,
   async ({ page, context }) => {
     const [conclave, editor] = [new ConclavePage(page), new ProgramEditorPage(page)];
     await conclave.open();
     await editor.open();
-    const source = createProgram(
-      "state.leader = Math.max(...node.all); console.log('I am', node.id);",
+    await editor.run(
+      createProgram("state.leader = Math.max(...node.all); console.log('I am', node.id);"),
     );
-    await editor.run(source);
     await conclave.expectLeader('n5');
-    await editor.panel.getByRole('button', { name: 'I am 5' }).click();
-    await expect(editor.panel.locator('.cm-handler').nth(1)).toContainText('state.leader');
+    await editor.consoleLine('I am 5').click();
+    await expect(editor.handlerLines.nth(1)).toContainText('state.leader');
     const { event } = await conclave.waitForUrlPosition();
 
     const recipient = new ConclavePage(await context.newPage());
+    const { consent } = new ProgramEditorPage(recipient.page);
     const downloads = recordDownloads(recipient.page);
     await recipient.page.goto(page.url());
     await expect(recipient.dialog).toContainText('Math.max(...node.all)');
     expect(downloads).toEqual([]);
-    await recipient.button('Run program').click();
+    await consent.run.click();
     await expect(recipient.notices).toContainText(`reproduced exactly, up to event ${event}.`);
+
+    // Like a page that hangs, the next page never handles `pagehide`.
+    await recipient.page.addInitScript(() =>
+      addEventListener('pagehide', (hide) => hide.stopImmediatePropagation()),
+    );
+    await recipient.page.reload();
+    await recipient.expectLeader('n5');
+    await recipient.page.reload();
+    await expect(consent.run).toBeVisible();
   },
 );
 
 test('the embed links to the full page, where a program can be declined', async ({ page }) => {
+  const editor = new ProgramEditorPage(page);
   const downloads = recordDownloads(page);
   await page.goto(`./embed.html${createLink('for (;;);')}`);
-  const link = page.getByRole('link', { name: 'Open in Conclave' });
-  await page.goto((await link.getAttribute('href')) ?? '');
-  await page.getByRole('button', { name: 'Cancel' }).click();
-  await expect(page.getByText('contains a program, which was not run')).toBeVisible();
+  await editor.leaveEmbed();
+  await editor.consent.cancel.click();
+  await expect(editor.declinedNotice).toBeVisible();
   expect(downloads).toEqual([]);
 });
 
+// The sandbox's unit tests cover the other errors. These depend on the browser's stack, memory and threads.
 test('each bad program gives a clear error, and its text stays', FULL, async ({ page }) => {
-  test.slow();
-  const editor = new ProgramEditorPage(page);
-  await new ConclavePage(page).open();
+  const [conclave, editor] = [new ConclavePage(page), new ProgramEditorPage(page)];
+  await conclave.open();
   await editor.open();
-  const ping = "node.broadcast('Ping');";
   const cases: readonly (readonly [string, RegExp])[] = [
     [createProgram('for (;;);'), /^Line [23]\b.*endless loop/],
     [createProgram('const f = () => 1 + f(); f();'), /^Line 3\b.*call stack overflowed/],
     [createProgram('for (const a = []; ; ) a.push(new ArrayBuffer(1e6));'), /^Line [23]\b.*memory/],
-    [createProgram(ping, ping), /^Line 5\b.*messages and timeouts within/],
-    [createProgram('state.votes = new Set();'), /^Line 2\b.*state\.votes.*Set/],
-    [createProgram("node.send(9, 'Ping');"), /^Line 3\b.*no node with the ID 9/],
-    [createProgram("node.broadcast('Pong');"), /^Line 3\b.*Pong/],
     [createProgram('state.leader = ;'), /^Line 3\b.*SyntaxError/],
     [createProgram(HANG), /^Line 2, in onStart on n1: .*more than 5 seconds/],
   ];
@@ -92,86 +97,53 @@ test('each bad program gives a clear error, and its text stays', FULL, async ({ 
     await expect(editor.error).toHaveText(message, { timeout: 30_000 });
     await editor.expectSource(source);
   }
-  await page.reload();
-  await page.getByRole('heading', { level: 1 }).waitFor();
-  await editor.open();
-  await editor.expectSource(createProgram(HANG));
+
+  // Only a later seed reaches this hang.
+  await editor.run(createProgram(`state.leader = 2; if (node.random(1, 50) === 7) ${HANG}`));
+  await conclave.expectLeader('n2');
+  await editor.runManyTimes();
+  await expect(conclave.dialog).toContainText('more than 5 seconds', { timeout: 30_000 });
 });
 
-test.describe('with its own storage', FULL, () => {
-  test.use({ isolatedContext: true });
-
-  test('a draft survives an example, a link and another tab', async ({ page, context }) => {
-    const [first, second] = [page, await context.newPage()].map(
-      (tab) => new ProgramEditorPage(tab),
-    );
-    if (first === undefined || second === undefined) throw new Error('unreachable');
-    for (const editor of [first, second]) {
-      await new ConclavePage(editor.page).open();
-      await editor.open();
-      if (editor === first) await editor.replaceCode('// base');
-    }
-    await first.replaceCode('// first tab');
-    await second.replaceCode('// second tab');
-    await first.chooseFromFileMenu('Example: Bully');
-    await page.goto(`./${createLink('// shared')}`);
-    await page.getByRole('button', { name: 'Edit without running' }).click();
-    await first.expectSource('// shared');
-    await first.chooseFromFileMenu('my-algorithm.js');
-    await first.expectSource('// first tab');
-    await first.chooseFromFileMenu('my-algorithm-2.js');
-    await first.expectSource('// second tab');
-  });
-
-  test('a draft survives a reload when storage is full, with a warning', async ({ page }) => {
-    const editor = new ProgramEditorPage(page);
-    await new ConclavePage(page).open();
-    await page.evaluate(() => {
-      for (let size = 1 << 22; size >= 1; size >>= 1) {
-        try {
-          localStorage.setItem(`${size}`, 'x'.repeat(size));
-        } catch {
-          // This size no longer fits, but a smaller one may.
-        }
-      }
-    });
-    const source = `// ${'long '.repeat(100)}end`;
+test('a draft survives an example, a link and another tab', async ({ page, context }) => {
+  const [first, second] = [
+    new ProgramEditorPage(page),
+    new ProgramEditorPage(await context.newPage()),
+  ];
+  for (const editor of [first, second]) {
+    await new ConclavePage(editor.page).open();
     await editor.open();
-    await editor.replaceCode(source);
-    await expect(editor.error).toContainText('cannot save your draft');
-    page.on('dialog', (dialog) => void dialog.accept());
-    await page.reload();
-    await editor.open();
-    await editor.expectSource(source);
-  });
+    if (editor === first) await editor.replaceCode('// base');
+  }
+  await first.replaceCode('// first tab');
+  await second.replaceCode('// second tab');
+  await first.chooseFromFileMenu('Example: Bully');
+  await page.goto(`./${createLink('// shared')}`);
+  await first.consent.edit.click();
+  await first.expectSource('// shared');
+  await first.chooseFromFileMenu('my-algorithm.js');
+  await first.expectSource('// first tab');
+  await first.chooseFromFileMenu('my-algorithm-2.js');
+  await first.expectSource('// second tab');
+  expect(await reloadWithPrompt(page), 'everything is saved').toBe(false);
+});
 
-  test('a program runs again after a reload, unless the page did not unload', async ({ page }) => {
-    const [conclave, editor] = [new ConclavePage(page), new ProgramEditorPage(page)];
-    await conclave.open();
-    await editor.open();
-    await editor.run(createProgram('state.leader = 2;'));
-    await expect.poll(() => conclave.getLinkInUrl()?.algorithm).toBe('custom');
-    await page.reload();
-    await conclave.expectLeader('n2');
-    // Like a page that hangs, this one never handles `pagehide`.
-    await page.addInitScript(() =>
-      addEventListener('pagehide', (event) => event.stopImmediatePropagation()),
-    );
-    await page.reload();
-    await conclave.expectLeader('n2');
-    await page.reload();
-    await expect(conclave.button('Run program')).toBeVisible();
-  });
-
-  test('many runs report a hang that only a later seed reaches', async ({ page }) => {
-    test.slow();
-    const [conclave, editor] = [new ConclavePage(page), new ProgramEditorPage(page)];
-    await conclave.open();
-    await editor.open();
-    await editor.run(createProgram(`state.leader = 2; if (node.random(1, 50) === 7) ${HANG}`));
-    await conclave.expectLeader('n2');
-    await conclave.chooseFromMenu('Run many times');
-    await conclave.dialog.getByRole('button', { name: /^Run/ }).first().click();
-    await expect(conclave.dialog).toContainText('more than 5 seconds', { timeout: 30_000 });
-  });
+test('with storage full, a draft survives reloads and prompts until it is downloaded', async ({
+  page,
+}) => {
+  const [conclave, editor] = [new ConclavePage(page), new ProgramEditorPage(page)];
+  await conclave.open();
+  await fillStorage(page);
+  const source = `// ${'long '.repeat(100)}end`;
+  await editor.open();
+  await editor.replaceCode(source);
+  await expect(editor.error).toContainText('cannot save your draft');
+  expect(await reloadWithPrompt(page)).toBe(true);
+  await expect(conclave.stage).toBeVisible();
+  await expect(editor.panel).toBeHidden();
+  expect(await reloadWithPrompt(page), 'although the editor has not loaded').toBe(true);
+  await editor.open();
+  await editor.expectSource(source);
+  await editor.chooseFromFileMenu('Download');
+  expect(await reloadWithPrompt(page)).toBe(false);
 });

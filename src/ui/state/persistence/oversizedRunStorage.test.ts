@@ -87,7 +87,7 @@ describe('a run that is too large for a share link', () => {
     // This page did not generate the new ID, so the run counts as another tab's.
     const kept = browser.local.getItem('conclave.kept') ?? '';
     browser.local.setItem('conclave.kept', kept.replace(fragment.slice('#kept='.length), 'theirs'));
-    const moved = { ...LONG, at: { event: 5, hash: '0'.repeat(8) } };
+    const moved = { ...LONG, at: { event: 5, hash: '0'.repeat(32) } };
     expect(codec.getUrlFragmentForRun(moved, '#kept=theirs')).toBe('#kept=theirs');
     const edited = createRun(3001);
     const own = codec.getUrlFragmentForRun(edited, '#kept=theirs');
