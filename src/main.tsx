@@ -25,6 +25,8 @@ import { initDefaultPanel } from './ui/app/openOverviewByDefault';
 import { MainPage } from './ui/app/MainPage';
 import { restorePresentationIfSaved } from './ui/features/present/presentationLauncher';
 import { reloadOnStaleChunk } from './ui/lib/reloadOnStaleChunk';
+import { promptBeforeLosingWork } from './ui/lib/unsavedWork';
+import { followLessonProgress } from './ui/state/stores/lessonProgress';
 import { initTheme } from './ui/state/persistence/theme';
 import { composeApp } from './ui/app/composeApp';
 import { loadAlgorithmWithProperties } from './ui/state/persistence/loadAlgorithm';
@@ -39,6 +41,8 @@ async function boot(): Promise<void> {
   reloadOnStaleChunk();
   initTheme();
   initPreferences();
+  promptBeforeLosingWork();
+  followLessonProgress();
   initPageTranslations(narrationTexts);
   const root = document.getElementById('root');
   if (root === null) throw new Error('the page has no #root');

@@ -211,6 +211,7 @@ export function createRunOpenSaveApi(ports: RunOpenSaveDependencies): RunOpenSav
           `${getRunFileName(session)}.json`,
           JSON.stringify(addVersionsToScenario(scenario, made), shortenNumberedNodes, 2),
         );
+        codec?.markRunInFile(scenario);
       }),
   };
   return runAccess;

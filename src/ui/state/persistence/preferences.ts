@@ -1,13 +1,9 @@
 /** Persists the single-key shortcut and plain label settings across reloads. The theme is persisted separately. */
 import { pageStore } from '../stores/globalUiStore';
 import { readLocalStorage, writeLocalStorage } from '../../lib/browserStorage';
-import { promptBeforeLosingWork } from '../../lib/unsavedWork';
-import { followLessonProgress } from '../stores/lessonProgress';
 
 /** Restores the saved preferences and saves later changes. */
 export function initPreferences(): void {
-  promptBeforeLosingWork();
-  followLessonProgress();
   if (readLocalStorage('singleKeys') === 'off') pageStore.setState({ singleKeys: false });
   if (readLocalStorage('plainLabels') === 'on') pageStore.setState({ plainLabels: true });
   pageStore.subscribe(({ singleKeys, plainLabels }, before) => {
