@@ -2,14 +2,13 @@
 import type { Dirent } from 'node:fs';
 import { readdir, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
+import { isSystemFile } from '../lessons/homework/systemFiles';
 import { decodeTextFile } from '../scenario/decodeTextFile';
 import { MAX_PROGRAM_CODE_POINTS } from '../scenario/limits';
 import { readInputBytes } from './loadInput';
 import type { CliIo } from './stdioAndFileAccess';
 
 const PROGRAM_FILE = /(?<!\.d)\.(js|mjs|ts)$/i;
-/** Created by an operating system or a tool, not by a student. */
-const IGNORED = /^(\..*|__MACOSX|node_modules|Thumbs\.db|desktop\.ini)$/i;
 /** The lecturer's own files, such as the assignment and earlier grades. */
 const COURSE_FILE = /\.(csv|json|md)$/i;
 const MAX_FOLDER_DEPTH = 5;
@@ -33,7 +32,7 @@ export async function isFolder(path: string): Promise<boolean> {
 async function listEntries(folder: string): Promise<readonly Dirent[]> {
   const entries = await readdir(folder, { withFileTypes: true });
   return entries
-    .filter(({ name }) => !IGNORED.test(name))
+    .filter(({ name }) => !isSystemFile(name))
     .sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
@@ -85,7 +84,10 @@ async function readStudentFolder(
 ): Promise<Submission> {
   const all = await listProgramFiles(folder, name, MAX_FOLDER_DEPTH);
   const named = all.filter((file) => basename(file).toLowerCase() === wanted?.toLowerCase());
-  const files = named.length > 0 ? named : all;
+  // Hidden files are usually a tool's, so they count only if there is nothing else.
+  const isVisible = (file: string): boolean => !file.slice(name.length).includes('/.');
+  const preferred = [named.filter(isVisible), named, all.filter(isVisible)];
+  const files = preferred.find(({ length }) => length > 0) ?? all;
   const read: Submission[] = [];
   for (const file of files) read.push(await readProgramFile(join(folder, file), io, file));
   const [only, another] =

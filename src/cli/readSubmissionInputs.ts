@@ -2,7 +2,7 @@
 import { readdir } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
 import type { InputFile } from '../lessons/homework/submissionFiles';
-import { isSystemFile } from '../lessons/homework/submissionFiles';
+import { isSystemFile } from '../lessons/homework/systemFiles';
 import { MAX_HOMEWORK_INPUT_BYTES } from '../lessons/limits';
 import { createUsageError } from './exitCodesAndErrors';
 import { isFolder } from './findSubmissions';
@@ -10,11 +10,18 @@ import { readInputBytes } from './loadInput';
 import type { CliIo } from './stdioAndFileAccess';
 
 /** Does not follow symbolic links, which could point to another student's work. */
-async function* listFiles(location: string, path: string): AsyncGenerator<[string, string]> {
+async function* listFiles(
+  location: string,
+  path: string,
+  io: CliIo,
+): AsyncGenerator<[string, string]> {
   if (!(await isFolder(location))) return yield [location, path];
   for (const entry of await readdir(location, { withFileTypes: true })) {
-    if (isSystemFile(entry.name) || !(entry.isFile() || entry.isDirectory())) continue;
-    yield* listFiles(join(location, entry.name), `${path}/${entry.name}`);
+    if (isSystemFile(entry.name)) continue;
+    const inner = `${path}/${entry.name}`;
+    if (entry.isFile() || entry.isDirectory())
+      yield* listFiles(join(location, entry.name), inner, io);
+    else io.log(`Skipped: ${inner}: This is a symbolic link or a special file.`);
   }
 }
 
@@ -32,7 +39,7 @@ export async function readSubmissionInputs(
   let bytesLeft = MAX_HOMEWORK_INPUT_BYTES;
   for (const source of sources) {
     const name = source === '-' ? '' : basename(resolve(source));
-    for await (const [location, path] of listFiles(source, name)) {
+    for await (const [location, path] of listFiles(source, name, io)) {
       if (location !== source && skipped.has(resolve(location))) continue;
       const content = await readInputBytes(location, bytesLeft + 1, io);
       bytesLeft -= content.length;

@@ -3,6 +3,7 @@ import { unzipSync } from 'fflate';
 import { fromUtf8 } from '../../lib/utf8';
 import { MAX_ANSWERS_FILE_BYTES, MAX_HOMEWORK_INPUT_BYTES } from '../limits';
 import { decodeAnswersFile } from '../submissions/decodeAnswersFile';
+import { isSystemFile } from './systemFiles';
 
 /** `path` is the file's name, after its folders if a folder was given. It uses `/` on every system. */
 export interface InputFile {
@@ -14,10 +15,6 @@ export type InputText = { readonly path: string } & (
   | { readonly text: string }
   | { readonly problem: string }
 );
-
-/** Matches files that an operating system or a tool created. */
-export const isSystemFile = (path: string): boolean =>
-  /(?:^|\/)(?:\.[^./]|__MACOSX(?:\/|$)|Thumbs\.db$|desktop\.ini$)/i.test(path);
 
 /** A student may zip their file before the LMS zips it again. */
 const MAX_ZIP_DEPTH = 2;

@@ -1,0 +1,32 @@
+/** Tests which files in a folder count as submissions. */
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { afterAll, expect, it, vi } from 'vitest';
+import { readInputFiles } from '../lessons/homework/submissionFiles';
+import { listSubmissions, readSubmission } from './findSubmissions';
+import { readSubmissionInputs } from './readSubmissionInputs';
+import { createProcessIo } from './stdioAndFileAccess';
+
+const folder = mkdtempSync(join(tmpdir(), 'conclave-submissions-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+const OWN = ['.ada.js', 'bob/.ring.js', 'cy/.cache/old.js', 'cy/ring.js'];
+for (const path of [...OWN, '.DS_Store', '._bob', '.git/config']) {
+  mkdirSync(dirname(join(folder, path)), { recursive: true });
+  writeFileSync(join(folder, path), 'function onMessage() {}');
+}
+symlinkSync('ring.js', join(folder, 'cy/copy.js'));
+
+it('finds programs whose names start with a dot, but not the files of tools', async () => {
+  const { names } = await listSubmissions(folder);
+  const read = names.map((name) => readSubmission(folder, name, createProcessIo(folder)));
+  const files = (await Promise.all(read)).map(({ file }) => file);
+  expect(files).toEqual(['.ada.js', 'bob/.ring.js', 'cy/ring.js']);
+});
+
+it('reads such files as homework too, and names a symbolic link that it skips', async () => {
+  const log = vi.fn<(line: string) => void>();
+  const files = await readSubmissionInputs([folder], [], { ...createProcessIo(folder), log });
+  expect([...readInputFiles(files)].map(({ path }) => path.replace(/^[^/]+\//, ''))).toEqual(OWN);
+  expect(log.mock.calls).toEqual([[expect.stringMatching(/^Skipped: .*cy\/copy\.js/)]]);
+});
