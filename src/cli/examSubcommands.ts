@@ -5,18 +5,11 @@ import { buildQuestionBank } from '../export/exam/questionBank';
 import type { QuizFormat } from '../export/exam/quizFile';
 import { QUIZ_FORMATS, renderQuizFile } from '../export/exam/quizFile';
 import { renderWorksheetHtml } from '../export/exam/worksheetDocument';
-import type { WorksheetStudent } from '../export/exam/worksheets';
 import { buildWorksheets } from '../export/exam/worksheets';
-import { readRoster } from '../lessons/homework/roster';
-import { MAX_ANSWERS_FILE_BYTES } from '../lessons/limits';
 import type { ExitCode } from './exitCodesAndErrors';
-import {
-  EXIT_CODES,
-  createInvalidInputError,
-  createUsageError,
-  formatValidationProblem,
-} from './exitCodesAndErrors';
-import { loadLessonInput, readInputBytes } from './loadInput';
+import { EXIT_CODES, createUsageError } from './exitCodesAndErrors';
+import { loadLessonInput } from './loadInput';
+import { loadRoster } from './loadRoster';
 import type { CliArgs } from './optionParsing';
 import { parseChoiceOption, parseIntegerOption } from './optionParsing';
 import { openOutputFile, requireHtmlOutput, writeDocument } from './outputFiles';
@@ -40,37 +33,20 @@ function trackProgress(io: CliIo, total: number, unit: string): ReportProgress {
   };
 }
 
-async function loadRoster(
-  path: string,
-  idColumn: string | undefined,
-  io: CliIo,
-): Promise<readonly WorksheetStudent[]> {
-  const roster = readRoster(await readInputBytes(path, MAX_ANSWERS_FILE_BYTES + 1, io), idColumn);
-  if (!roster.ok) throw createInvalidInputError(path, roster.problems);
-  for (const note of roster.notes ?? []) io.log(`Note: ${formatValidationProblem(note)}`);
-  return roster.value.students;
-}
-
 export async function runWorksheetCommand(
-  {
-    given: [source = ''],
-    options: { count, roster, 'id-column': idColumn, only, out },
-    flags,
-  }: CliArgs,
+  { given: [source = ''], options, flags }: CliArgs,
   io: CliIo,
 ): Promise<ExitCode> {
+  const { count, roster, only, out } = options;
   if ((count === undefined) === (roster === undefined))
     throw createUsageError('Give either --count <n> or --roster <file>.');
-  if (idColumn !== undefined && roster === undefined)
-    throw createUsageError('--id-column needs --roster.');
   if (source === '-' && roster === '-')
     throw createUsageError('The lesson and the roster cannot both come from stdin.');
   const contents = only === undefined ? 'both' : parseChoiceOption('only', only, ['sheets', 'key']);
   requireHtmlOutput(out, 'a worksheet');
   const students =
-    roster === undefined
-      ? parseIntegerOption('count', count ?? '', 1, MAX_WORKSHEETS)
-      : await loadRoster(roster, idColumn, io);
+    (await loadRoster(options, io))?.students ??
+    parseIntegerOption('count', count ?? '', 1, MAX_WORKSHEETS);
   const loaded = await loadLessonInput(source, io);
   const total = typeof students === 'number' ? students : students.length;
   const set = await buildWorksheets(loaded, students, trackProgress(io, total, 'sheets'));

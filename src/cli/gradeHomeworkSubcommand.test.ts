@@ -40,7 +40,7 @@ it('grades several inputs, and lists who is missing', async () => {
     students: [{ total: 6 }, { total: 6 }, { total: null }],
   });
   expect(log).toBe(
-    'Skipped: note.txt: No submission link was found.\nMissing: c3003\nGraded: 2, flagged: 0, unreadable: 0, missing: 1.\n',
+    'roster.txt: 3 students, with IDs from the entries in the list.\nSkipped: note.txt: No submission link was found.\nMissing: c3003\nGraded: 2, flagged: 0, unreadable: 0, missing: 1.\n',
   );
 });
 

@@ -8,19 +8,11 @@ import {
   listGradebookStudents,
   listReasons,
 } from '../lessons/homework/gradesCsv';
-import type { Roster } from '../lessons/homework/roster';
-import { readRoster } from '../lessons/homework/roster';
-import { MAX_ANSWERS_FILE_BYTES } from '../lessons/limits';
 import type { LoadedLesson } from '../lessons/readLesson';
 import { truncateWithEllipsis } from '../scenario/validationProblems';
 import type { ExitCode } from './exitCodesAndErrors';
-import {
-  EXIT_CODES,
-  createInvalidInputError,
-  createUsageError,
-  formatValidationProblem,
-} from './exitCodesAndErrors';
-import { readInputBytes } from './loadInput';
+import { EXIT_CODES, createInvalidInputError, createUsageError } from './exitCodesAndErrors';
+import { loadRoster } from './loadRoster';
 import type { CliArgs } from './optionParsing';
 import { parseChoiceOption } from './optionParsing';
 import { writeLinesToFile } from './outputFiles';
@@ -31,17 +23,6 @@ import type { CliIo } from './stdioAndFileAccess';
 import { formatCountWithNoun, formatTable } from './terminalFormatting';
 
 export const HOMEWORK_OPTIONS = ['roster', 'id-column', 'gradebook'];
-
-async function loadRoster({ options }: CliArgs, io: CliIo): Promise<Roster | null> {
-  const { roster: path, 'id-column': idColumn } = options;
-  if (path === undefined && idColumn !== undefined)
-    throw createUsageError('--id-column needs --roster.');
-  if (path === undefined) return null;
-  const roster = readRoster(await readInputBytes(path, MAX_ANSWERS_FILE_BYTES + 1, io), idColumn);
-  if (!roster.ok) throw createInvalidInputError(path, roster.problems);
-  for (const note of roster.notes ?? []) io.log(`Note: ${path}: ${formatValidationProblem(note)}`);
-  return roster.value;
-}
 
 const getLabel = ({ id, name }: StudentGrade): string =>
   [...new Set([id, name])].filter(Boolean).join(' ');
@@ -96,7 +77,7 @@ export async function runGradeHomeworkCommand(
       : parseChoiceOption('gradebook', options['gradebook'], GRADEBOOKS);
   if (gradebook !== undefined && out === undefined && options['format'] !== undefined)
     throw createUsageError('--gradebook and --format can be used together only with --out.');
-  const roster = await loadRoster(args, io);
+  const roster = await loadRoster(options, io);
   const ownFiles = [lessonSource, options['roster'] ?? ''];
   const grading = gradeHomework(lesson, await readSubmissionInputs(sources, ownFiles, io), roster);
 

@@ -10,8 +10,8 @@ export const worksheetTexts = {
   'worksheet.chooseRoster': 'Use a roster',
   'worksheet.rosterTip':
     'Print names and IDs from a CSV export of Moodle or Canvas, or from a list of IDs',
-  'worksheet.roster_one': '{{count}} student from {{file}}',
-  'worksheet.roster_other': '{{count}} students from {{file}}',
+  'worksheet.roster_one': '{{count}} student from {{file}}, with the ID from {{source}}',
+  'worksheet.roster_other': '{{count}} students from {{file}}, with IDs from {{source}}',
   'worksheet.idColumn': 'IDs from',
   'worksheet.removeRoster': 'Remove roster',
   'worksheet.contents': 'Include',

@@ -26,6 +26,8 @@ describe('readRoster', () => {
     ['German headers', 'Matrikelnummer;Name;Vorname\n="007";Lovelace;Ada\n12;Müller;Zoë', NAMED],
     ['a table without a header', '1,Ada Lovelace,007\n2,Zoë Müller,12', NAMED],
     ['IDs and names', '007 Ada Lovelace\r\n12 Zoë Müller\r\n', NAMED],
+    ['a column of remarks', '007,Ada Lovelace,late\n12,Zoë Müller,away', NAMED],
+    ['color codes', '\u001b[32m007\u001b[0m\n12', IDS],
     ['a list of IDs', '007\n\n12\n12\n', IDS],
     ['a list under an unknown heading', 'Opiskelijanumero\n007\n12\n', IDS],
     ['one line of IDs', '007, 12', IDS],
@@ -44,8 +46,103 @@ describe('readRoster', () => {
     ['ID,Name\n7,Ada\n7,Zoë', /^row 3: .* have the same ID/],
     ['Name,ID\nLovelace, Ada,7', /^row 2: The row has more cells/],
     ['Name,Team\nAda,Red', /no column of student IDs/],
+    ['Student ID\nu2001, u2002\nu2003', /^row 2: .* several values/],
     ['', /lists no students/],
   ])('rejects %j', (input, problem) => {
     expect(read(input)[0]).toMatch(problem);
+  });
+});
+
+describe('the students of a roster', () => {
+  function summarize(text: string): { ids: string; source: string; notes: string } {
+    const roster = readRoster(text);
+    if (!roster.ok) throw new Error(roster.problems[0]?.problem);
+    return {
+      ids: roster.value.students.map(({ id }) => id).join(' '),
+      source: roster.value.idSource,
+      notes: (roster.notes ?? []).map(({ problem }) => problem).join(' '),
+    };
+  }
+  const MAILS = 'a@x.org b@x.org c@y.org';
+  const CODES = 'u2001 u2002 u2003';
+
+  it.each([
+    ['Ada L <a@x.org>; Bob M <b@x.org>; Cy N <c@y.org>', MAILS],
+    ['To: "L, Ada" <a@x.org>, "M, Bob" <b@x.org>,\n c@y.org', MAILS],
+    ['Ada L (a@x.org), Bob M (b@x.org), Cy N (c@y.org)', MAILS],
+    ['a@x.org; c@y.org\nb@x.org;', MAILS],
+    ['u2001 Ada L; u2002 Bob M; u2003 Cy N', CODES],
+    ['u2001, u2003\nu2002', CODES],
+    ['u2001 u2003\nu2002', CODES],
+    ['ada, bob, cy', 'ada bob cy'],
+    ['Ada L; Bob M; Cy N', 'Ada L Bob M Cy N'],
+    ['Student ID,Name,,Student ID,Name\nu2001,Ada,,u2003,Cy\nu2002,Bob,,,', CODES],
+    ['Team;ID;Name;ID;Name\nRed;u2001;Ada;u2003;Cy\nBlue;u2002;Bob', CODES],
+    ['u2001,Ada,,u2003,Cy\nu2002,Bob', CODES],
+    ['ID 1,Name 1,ID 2,Name 2\nu2001,Ada,u2003,Cy\nu2002,Bob', CODES],
+    ['1,u2001,Ada\n2,u2002,Bob\n5,u2003,Cy', CODES],
+    ['33;Ada;u2001\n31;Bob;u2002\n32;Cy;u2003', CODES],
+    ['1 u2001 Ada\n2 u2002 Bob\n4 u2003 Cy', CODES],
+    ['0,Ada,a@x.org\n1,Bob,b@x.org\n3,Cy,c@y.org', MAILS],
+    ['1,ada,Ada L\n2,bob,Bob M\n3,cy,Cy N', 'ada bob cy'],
+    ['2026-01-05,u2001\n2026-01-06,u2002\n2026-01-07,u2003', CODES],
+    ['alove\nbmill2\ncnash14', 'alove bmill2 cnash14'],
+    ['bmill2\nalove\ncnash14', 'bmill2 alove cnash14'],
+    ['alove\nbmill\ncnash14', 'alove bmill cnash14'],
+    ['alove,Ada L\nbmill2,Bob M\ncnash14,Cy N', 'alove bmill2 cnash14'],
+    ['ada, bob2, cy\ndi, ed', 'ada bob2 cy di ed'],
+    ['Group 1\nu2001 Ada L\nu2002 Bob M\nGroup 2\nu2003 Cy N', CODES],
+    ['ID,Name\nu2001,Ada\n\nName,ID\nBob,u2002\nCy,u2003', CODES],
+    ['ada\nsid\nzoe', 'ada sid zoe'],
+    ['CS 425, fall\nu2001\nu2002\nu2003\nTotal: 3', CODES],
+    ['ID,Name\nSection A\nu2001,Ada\nu2002,Bob\nu2003,Cy\nTotal,3', CODES],
+  ])('are all read from %j', (text, ids) => {
+    expect(summarize(text).ids).toBe(ids);
+  });
+
+  // A student's variant depends on the ID.
+  it.each([
+    ['1,Ada\n2,Bob', '1 2'],
+    ['12,Ada,87.5\n57,Bob,90.0', '12 57'],
+    ['12,Ada,a@x.org\n57,Bob,b@x.org', '12 57'],
+    ['101,Ada,5550100\n102,Bob,5550199', '101 102'],
+    ['u2001,Ada,7001\nu2002,Bob,7002', 'u2001 u2002'],
+    ['ada,Ada L,a@x.org\nbob,Bob M,b@x.org', 'a@x.org b@x.org'],
+    ['u2001,,\nu2002,,', 'u2001 u2002'],
+    ['1001,2024\n1002,2024', '1001 1002'],
+    ['kennung\nabc123\ndef456', 'abc123 def456'],
+    ['Lovelace, Ada\nHopper, Grace', 'Lovelace, Ada Hopper, Grace'],
+    ['Ada van Dam\nCher\nBono', 'Ada van Dam Cher Bono'],
+    ['u2001\nu2002\n77 Cy N', 'u2001 u2002 77'],
+    ['Email,Name,Email\na@x.org,Ada,ada@z.org', 'a@x.org'],
+    ['Student ID\n"410,740"\n410 741', '410,740 410 741'],
+  ])('keep the IDs that earlier versions read from %j', (text, ids) => {
+    expect(summarize(text).ids).toBe(ids);
+  });
+
+  it.each([
+    ['u2001,Ada\nStudent ID,Name\nu2002,Bob', 'Not read as a student: "u2001, Ada" (row 1).'],
+    ['Kennung\n2001\n2002', 'Not read as a student: "Kennung" (row 1).'],
+    ['Ada L\nBob M\nAda L', 'Listed again, and counted once: "Ada L" (row 3).'],
+    [
+      'Student ID,Partner\nu2001,u2002',
+      'Not read, although in the format of the IDs: "u2002" (row 2).',
+    ],
+    ['1,Ada\n2,Bob', 'The IDs (1, 2) look like row numbers.'],
+    ['ID,Email\n1,a@x.org\n2,b@x.org', 'The IDs (1, 2) look like row numbers.'],
+    ['1,u2001\n3,u2002', 'The numbers in column 1 (1, 3) were not read as IDs.'],
+    [MOODLE, ''],
+  ])('come with a note about anything doubtful in %j', (text, notes) => {
+    expect(summarize(text).notes).toBe(notes);
+  });
+
+  it.each([
+    [MOODLE, 'the column "ID number"'],
+    ['First name,Last name\nAda,L', 'the columns "First name" and "Last name"'],
+    ['Ada,u2001\nBob,u2002', 'column 2'],
+    ['a@x.org\nb@x.org', 'the email addresses in the list'],
+    ['u2001\nu2002', 'the entries in the list'],
+  ])('name the source of their IDs in %j', (text, source) => {
+    expect(summarize(text).source).toBe(source);
   });
 });

@@ -9,13 +9,15 @@ import { MAX_GRADED_ANSWERS } from '../limits';
 import { decodeAnswersFile } from '../submissions/decodeAnswersFile';
 import { startsWithHtml } from '../submissions/htmlToText';
 import { normalizeStudentId } from '../templates/instanceIdentity';
+import type { RosterRow, RosterTable } from './rosterCells';
+import { isIdOrEmail, isMostly } from './rosterCells';
 import {
   findIdentifierColumns,
   findNameColumns,
   getIdentifierKind,
   isEmailAddress,
 } from './rosterColumns';
-import type { RosterRow, RosterTable } from './rosterTable';
+import { describeIdSource, noteRowNumbers, noteRows, noteUnreadIds } from './rosterNotes';
 import { parseRosterTable } from './rosterTable';
 
 export interface RosterStudent {
@@ -35,17 +37,55 @@ export interface Roster {
   readonly header: readonly string[];
   /** The header of the column from which the IDs were taken. */
   readonly idColumn: string;
+  /** Where the file has the IDs, to follow "from": `the column "Email"`, or `column 2`. */
+  readonly idSource: string;
 }
 
-/** Canvas puts points and posting policies below the header, and its test student in the last row. */
-function isCanvasFillerRow(header: readonly string[], { cells }: RosterRow): boolean {
-  if (!header.some((label) => /^section$/i.test(label))) return false;
-  const isTestStudent = /(?:^|\t)(?:Student(?:, |\t)Test|Test Student)(?:\t|$)/.test(
-    cells.join('\t'),
-  );
-  const isPolicyRow = cells.every((cell) => /^(?:Muted|Manual Posting.*)?$/.test(cell));
-  return isTestStudent || isPolicyRow || cells.includes('Points Possible');
+/** Canvas puts points and posting policies below the header. */
+const isCanvasSettingsRow = ({ cells }: RosterRow): boolean =>
+  cells.every((cell) => /^(?:Muted|Manual Posting.*)?$/.test(cell)) ||
+  cells.includes('Points Possible');
+
+const isCanvasTestStudent = ({ cells }: RosterRow): boolean =>
+  /(?:^|\t)(?:Student(?:, |\t)Test|Test Student)(?:\t|$)/.test(cells.join('\t'));
+
+function removeCanvasRows(table: RosterTable): RosterTable {
+  if (!table.header.some((label) => /^section$/i.test(label))) return table;
+  const rows = table.rows.filter((row) => !isCanvasSettingsRow(row));
+  return {
+    ...table,
+    rows: rows.filter((row) => !isCanvasTestStudent(row)),
+    skipped: [...table.skipped, ...rows.filter(isCanvasTestStudent)],
+  };
 }
+
+/** Removes rows such as "Section B", "Total: 30" and the header of a second table. */
+function removeRemarks(table: RosterTable, idAt: number): RosterTable {
+  const { rows } = table;
+  const getId = ({ cells }: RosterRow): string => cells[idAt] ?? '';
+  const countFilled = ({ cells }: RosterRow): number => cells.filter(Boolean).length;
+  const areCodes = isMostly(rows, (row) => isIdOrEmail(getId(row)));
+  const areWords = areCodes && isMostly(rows, (row) => !getId(row).includes(' '));
+  const isWide = isMostly(rows, (row) => countFilled(row) > 2);
+  const isRemark = (row: RosterRow): boolean =>
+    (areCodes && /^(?:total|sum|count|average|mean):?$/i.test(row.cells.find(Boolean) ?? '')) ||
+    (areCodes && getIdentifierKind(getId(row)) !== null) ||
+    (areWords &&
+      countFilled(row) <= (isWide ? 2 : 1) &&
+      /^[^@]*\p{L}{3}:? [^@]*$/u.test(getId(row)));
+  return {
+    ...table,
+    rows: rows.filter((row) => !isRemark(row)),
+    skipped: [...table.skipped, ...rows.filter(isRemark)],
+  };
+}
+
+/** A spreadsheet may group the digits of one ID, as in `410,740`. */
+const hasSeveralValues = (id: string): boolean =>
+  !/^\d{1,3}(?:,\d{3})+$|^\d+,0+$/.test(id) &&
+  ((/[\d@]/.test(id) && /[,;|] ?\w/.test(id)) ||
+    id.split('@').length > 2 ||
+    /^([a-z]+)\d{3,}[ /&]+\1\d{3,}/i.test(id));
 
 function chooseIdColumn({ header, rows }: RosterTable, wanted?: string): Result<number> {
   const hint = `The columns are ${header.join(', ')}.`;
@@ -72,6 +112,7 @@ function readStudents(table: RosterTable, idAt: number, notes: Problem[]): Resul
   const nameColumns = findNameColumns(header);
   const emailAt = header.findIndex((label) => getIdentifierKind(label) === 'email');
   const students = new Map<string, RosterStudent>();
+  const repeated: RosterRow[] = [];
   for (const { number, cells } of rows) {
     const path = `row ${number}`;
     if (header.length > 1 && cells.slice(header.length).some(Boolean)) {
@@ -82,13 +123,17 @@ function readStudents(table: RosterTable, idAt: number, notes: Problem[]): Resul
     const name = pick(nameColumns).join(' ');
     const [id, ...otherIds] = new Set(idAt < 0 ? [name] : pick([idAt, ...identifiers]));
     if (!id) {
-      const problem = `${quote(cells.filter(Boolean).join(', '))} has no ID, so it was skipped.`;
+      const problem = `${quote(cells.filter(Boolean).join(', '))} has no ${idAt < 0 ? 'name' : 'ID'}, so it was skipped.`;
       notes.push(createValidationProblem(path, problem, 'Add an ID if this is a student.'));
       continue;
     }
     if (/^\d[.,]\d+E\+\d+$/i.test(id)) {
       const hint = 'Export the roster again, or format the column as text before saving it.';
       return failWithProblem(path, `A spreadsheet has rounded the ID to ${id}.`, hint);
+    }
+    if (idAt >= 0 && hasSeveralValues(id)) {
+      const hint = 'Put each student in a row, and give each column a header.';
+      return failWithProblem(path, `The ID ${quote(id)} seems to hold several values.`, hint);
     }
     if (idAt >= 0 && !cells[idAt]) {
       const problem = `${name || 'The student'} has no ${header[idAt]}, so ${quote(id)} is used as the ID.`;
@@ -100,11 +145,16 @@ function readStudents(table: RosterTable, idAt: number, notes: Problem[]): Resul
       return failWithProblem(path, problem, 'Give each student a different ID.');
     }
     // A student in two sections or groups is listed twice.
-    if (earlier !== undefined) continue;
+    if (earlier !== undefined) {
+      repeated.push({ number, cells: [id] });
+      continue;
+    }
     const email = cells[emailAt] || (otherIds.concat(id).find(isEmailAddress) ?? '');
     const columns = Object.fromEntries(header.map((label, x) => [label, cells[x] ?? '']));
     students.set(normalizeStudentId(id), { id, name, email, otherIds, columns });
   }
+  const hint = 'Different students need different IDs.';
+  notes.push(...noteRows(repeated, 'Listed again, and counted once', hint));
   return { ok: true, value: [...students.values()] };
 }
 
@@ -115,8 +165,7 @@ export function readRoster(input: string | Uint8Array, idColumn?: string): Resul
   if (!text.ok) return text;
   if (startsWithHtml(text.value) || /^\s*(?:[[{]|%PDF)/.test(text.value))
     return failWithProblem('', 'The roster is not a table or a list.', 'Export it as CSV.');
-  const { header, rows, unknownHeader } = parseRosterTable(text.value, idColumn);
-  const table = { header, rows: rows.filter((row) => !isCanvasFillerRow(header, row)) };
+  const table = removeCanvasRows(parseRosterTable(text.value, idColumn));
   const hint = 'Use a CSV export from your LMS, or a list with one student ID per line.';
   if (table.rows.length === 0) return failWithProblem('', 'The roster lists no students.', hint);
   if (table.rows.length > MAX_GRADED_ANSWERS) {
@@ -125,13 +174,25 @@ export function readRoster(input: string | Uint8Array, idColumn?: string): Resul
   }
   const idAt = chooseIdColumn(table, idColumn);
   if (!idAt.ok) return idAt;
-  const notes = [...(text.notes ?? [])];
-  if (unknownHeader !== undefined) {
-    const problem = `${quote(unknownHeader)} was read as a heading.`;
-    notes.push(createValidationProblem('', problem, 'If it is a student, add a header row.'));
-  }
-  const students = readStudents(table, idAt.value, notes);
+  const read = removeRemarks(table, idAt.value);
+  const guessHint = 'If that is wrong, add a header row with a column "Student ID".';
+  const guesses = idColumn === undefined ? table.guesses : [];
+  const skipHint = 'If a student is among these, give the student a row with an ID below a header.';
+  const notes = [
+    ...(text.notes ?? []),
+    ...guesses.map((guess) => createValidationProblem('', guess, guessHint)),
+    ...noteRows(read.skipped, 'Not read as a student', skipHint),
+  ];
+  const students = readStudents(read, idAt.value, notes);
   if (!students.ok) return students;
-  const value = { students: students.value, header, idColumn: header[idAt.value] ?? 'Name' };
+  if (students.value.length === 0) return failWithProblem('', 'No row has an ID.', hint);
+  notes.push(...noteRowNumbers(students.value), ...noteUnreadIds(read, students.value));
+  const { header } = table;
+  const value = {
+    students: students.value,
+    header,
+    idColumn: header[idAt.value] ?? 'Name',
+    idSource: describeIdSource(table, idAt.value),
+  };
   return { ok: true, value, ...(notes.length > 0 && { notes }) };
 }

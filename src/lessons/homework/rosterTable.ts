@@ -1,31 +1,24 @@
-/** Splits a roster into a header and rows. A list without a header gets one, based on its cells. */
+/** Splits a roster into a header and one row per student. */
+import { groupBy } from '../../lib/groupBy';
+import { normalizeColumnHeader } from '../submissions/findHeaderAndNameColumns';
 import { hasAlphanumeric, collapseSpaces } from '../submissions/findLinks';
 import { DELIMITERS, SEP_LINE, parseRows } from '../submissions/parseDelimitedTable';
 import { nameColumns } from '../submissions/tableSubmissions';
+import { readHeaderlessRoster } from './headerlessRoster';
+import type { RosterRow, RosterTable } from './rosterCells';
+import { looksLikeUsername, stackBlocks } from './rosterCells';
 import { findIdentifierColumns, findNameColumns, isEmailAddress } from './rosterColumns';
-
-export interface RosterRow {
-  /** Counted from 1, as in a spreadsheet. */
-  readonly number: number;
-  readonly cells: readonly string[];
-}
-
-export interface RosterTable {
-  readonly header: readonly string[];
-  readonly rows: readonly RosterRow[];
-  /** A first row that was taken for a header although none of its labels is known. */
-  readonly unknownHeader?: string;
-}
 
 /** Title rows may precede the header. */
 const MAX_HEADER_ROW = 12;
+
+/** Byte order marks, and the color codes in text that was saved from a terminal. */
+const INVISIBLE_CODES = /\ufeff|[^\P{Cc}\s]\[[\d;]*[mK]/gu;
 
 const countKnownHeaders = ({ cells }: RosterRow): number =>
   cells.some(isEmailAddress)
     ? 0
     : findIdentifierColumns(cells).length + findNameColumns(cells).length;
-
-const looksLikeId = (cell: string): boolean => /^[^\s@]*\d[^\s@]*$/.test(cell);
 
 /** Removes what spreadsheets add to keep a cell as text: `="007"` and `'007`. */
 const cleanCell = (cell: string): string =>
@@ -36,93 +29,80 @@ const cleanCell = (cell: string): string =>
 const splitRows = (text: string, delimiter: string): RosterRow[] =>
   parseRows(text, delimiter)
     .map((cells, y) => ({ number: y + 1, cells: cells.map(cleanCell) }))
-    .filter(({ cells }) => cells.some(hasAlphanumeric) && !cells[0]?.startsWith('# '));
+    .filter(({ cells }) => cells.some(hasAlphanumeric));
 
-/** Splits lines such as `s123 Ada Lovelace` and `Ada Lovelace <ada@example.org>` into cells. */
-function splitWords({ number, cells }: RosterRow): RosterRow {
-  const words = cells
-    .join(' ')
-    .replace(/^(?:[-*•]|\d{1,3}[.)]) /, '')
-    .split(/[\s<>()]+/);
-  const id = words.find(looksLikeId)?.replace(/[:,]$/, '') ?? '';
-  const email = words.find(isEmailAddress) ?? '';
-  const rest = words.filter((word) => hasAlphanumeric(word) && word !== email);
-  const name = rest.filter((word) => word !== words.find(looksLikeId)).join(' ');
-  return { number, cells: [id, name.replace(/,$/, ''), email] };
+const isComment = ({ cells }: RosterRow): boolean => cells[0]?.startsWith('# ') === true;
+
+/** A student whose name happens to be a label, such as "Sid", is not a header. */
+function isStudentRow({ cells }: RosterRow, above: readonly RosterRow[]): boolean {
+  const isUsernames = [cells, ...above.map((row) => row.cells)].every(([first = '']) =>
+    looksLikeUsername(first),
+  );
+  return cells.some((cell) => /^\w?\d+$/.test(cell)) || (above.length > 0 && isUsernames);
 }
 
-function inferHeader(rows: readonly RosterRow[]): string[] {
-  const width = rows.reduce((max, { cells }) => Math.max(max, cells.length), 0);
-  const columns = Array.from({ length: width }, (_, x) => rows.map(({ cells }) => cells[x] ?? ''));
-  const isMostly = (cells: readonly string[], test: (cell: string) => boolean): boolean =>
-    2 * cells.filter(test).length > cells.length;
-  const isRowNumber = (cells: readonly string[]): boolean =>
-    cells.every((cell, y) => cell === String(y + 1));
-  const idColumns = columns.filter(
-    (cells) => isMostly(cells, looksLikeId) && 2 * new Set(cells).size > cells.length,
+/**
+ * Finds lists that stand side by side, as in `ID,Name,,ID,Name`. A column that occurs once, such as
+ * a team's name, belongs to every block. Returns null if a row is one student.
+ */
+function findBlocks(header: readonly string[]): number[][] | null {
+  // Some programs make labels unique by appending a number.
+  const labels = header.map((label) => normalizeColumnHeader(label).replace(/\d+$/, ''));
+  const groups = groupBy(
+    [...labels.keys()].filter((x) => labels[x]),
+    (x) => labels[x],
   );
-  const id = idColumns.find((cells) => !isRowNumber(cells)) ?? idColumns[0];
-  const email = columns.find((cells) => isMostly(cells, isEmailAddress));
-  const [first, last] = columns.filter((cells) =>
-    isMostly(cells, (cell) => /^[^\d@]+$/.test(cell)),
-  );
-  const labels = new Map([
-    [last, 'Last name'],
-    [first, last === undefined ? 'Name' : 'First name'],
-    [email, 'Email'],
-    [id, 'Student ID'],
-  ]);
-  return nameColumns(
-    columns.map((cells) => labels.get(cells) ?? ''),
-    width,
+  const keys = [findIdentifierColumns(header)[0], findNameColumns(header)[0]];
+  const counts = keys.flatMap((x) => (x === undefined ? [] : (groups.get(labels[x])?.length ?? 1)));
+  if (counts.length === 0 || counts.includes(1)) return null;
+  return Array.from({ length: Math.max(...counts) }, (_, at) =>
+    [...groups.values()].map((columns) => columns[columns.length > 1 ? at : 0] ?? -1),
   );
 }
 
-function readHeaderlessTable(tables: readonly RosterRow[][]): RosterTable {
-  const isCode = (cell: string): boolean => looksLikeId(cell) || isEmailAddress(cell);
-  const countSplit = (rows: readonly RosterRow[]): number =>
-    rows.filter(({ cells }) => cells.length > 1 && cells.some(isCode)).length;
-  const best = tables.reduce((a, b) => (countSplit(b) > countSplit(a) ? b : a));
-  const [first, ...others] = best;
-  // One line of IDs, such as "s1, s2, s3".
-  const words = first?.cells.flatMap((cell) => cell.split(' ')).filter(hasAlphanumeric) ?? [];
-  if (others.length === 0 && (words.every(looksLikeId) || words.every(isEmailAddress))) {
-    const rows = words.map((word) => ({ number: 1, cells: [word] }));
-    return { header: inferHeader(rows), rows };
-  }
-  const all = 2 * countSplit(best) > best.length ? best : (tables[0] ?? []).map(splitWords);
-  // Words above a column of IDs are a title, or a header in an unknown language.
-  const hasCode = ({ cells }: RosterRow): boolean => cells.some(isCode);
-  const start = 2 * all.filter(hasCode).length > all.length ? all.findIndex(hasCode) : 0;
-  const rows = all.slice(start);
-  const unknownHeader = all.slice(0, start).flatMap(({ cells }) => cells.filter(Boolean));
+/** Removes repeated headers, and reorders the rows below one that has the columns in another order. */
+function alignWithHeader(rows: readonly RosterRow[], header: readonly string[]): RosterRow[] {
+  let order: readonly number[] | null = null;
+  return rows.flatMap((row) => {
+    const { number, cells } = row;
+    const isSame = cells.join() === header.join();
+    if (!isSame && !(cells.every((cell) => header.includes(cell)) && countKnownHeaders(row) > 1))
+      return { number, cells: order?.map((x) => cells[x] ?? '') ?? cells };
+    order = isSame ? null : header.map((label) => cells.indexOf(label));
+    return [];
+  });
+}
+
+function readBelowHeader(all: readonly RosterRow[], y: number): RosterTable {
+  const labels = all[y]?.cells ?? [];
+  const below = alignWithHeader(all.slice(y + 1), labels);
+  const blocks = findBlocks(labels);
+  const header = blocks?.[0]?.map((x) => labels[x] ?? '') ?? labels;
   return {
-    header: inferHeader(rows),
-    rows,
-    ...(start > 0 && { unknownHeader: unknownHeader.join(', ') }),
+    header: nameColumns(header, header.length),
+    rows: blocks ? stackBlocks(below, blocks) : below,
+    skipped: all.slice(0, y),
+    layout: 'table',
+    guesses: [],
   };
 }
 
 /** `idColumn` is a label that marks the header row even if it is not a known one. */
 export function parseRosterTable(input: string, idColumn?: string): RosterTable {
-  const text = input.replaceAll('\ufeff', '').replace(/\r\n?/g, '\n');
+  const text = input.replace(INVISIBLE_CODES, '').replace(/\r\n?/g, '\n');
   const [sepLine = '', declared] = SEP_LINE.exec(text) ?? [];
   const body = sepLine.replace(/.+/, '') + text.slice(sepLine.length);
-  const tables = (declared ? [declared] : DELIMITERS).map((one) => splitRows(body, one));
-  let best: { score: number; table?: RosterTable } = { score: 0 };
+  const splits = (declared ? [declared] : DELIMITERS).map((one) => splitRows(body, one));
+  const tables = splits.map((rows) => rows.filter((row) => !isComment(row)));
+  let best: { score: number; rows?: RosterRow[]; y: number } = { score: 0, y: 0 };
   for (const rows of tables) {
     for (const [y, row] of rows.slice(0, MAX_HEADER_ROW).entries()) {
       const isNamed = row.cells.some((cell) => cell.toLowerCase() === idColumn?.toLowerCase());
-      const known = countKnownHeaders(row) + (isNamed ? 2 : 0);
-      // A student whose name happens to be a label, such as "Sid", is not a header.
-      const isData = known < 2 && row.cells.some((cell) => /^\w?\d+$/.test(cell));
-      if (known <= best.score || isData) continue;
-      const below = rows.slice(y + 1).filter(({ cells }) => cells.join() !== row.cells.join());
-      best = {
-        score: known,
-        table: { header: nameColumns(row.cells, row.cells.length), rows: below },
-      };
+      const score = countKnownHeaders(row) + (isNamed ? 2 : 0);
+      if (score <= best.score || (score < 2 && isStudentRow(row, rows.slice(0, y)))) continue;
+      best = { score, rows, y };
     }
   }
-  return best.table ?? readHeaderlessTable(tables);
+  const table = best.rows ? readBelowHeader(best.rows, best.y) : readHeaderlessRoster(body, tables);
+  return { ...table, skipped: [...table.skipped, ...(splits[0] ?? []).filter(isComment)] };
 }

@@ -121,6 +121,7 @@ export function HomeworkGradingForm({ lesson }: { readonly lesson: LoadedLesson 
                   ? t('answers.rosterCount', {
                       name: roster.file.path,
                       count: roster.read.value.students.length,
+                      source: roster.read.value.idSource,
                     })
                   : roster.file.path}
                 <Button label={t('answers.removeRoster')} icon={X} onPress={() => setRoster()} />

@@ -39,7 +39,11 @@ export function ChosenRoster({ file: { name, roster, source }, onChange }: Props
     <>
       <b>
         {roster.ok
-          ? t('worksheet.roster', { count: roster.value.students.length, file: name })
+          ? t('worksheet.roster', {
+              count: roster.value.students.length,
+              file: name,
+              source: roster.value.idSource,
+            })
           : name}
       </b>
       <Button label={t('worksheet.removeRoster')} icon={X} onPress={() => onChange(null)} />
