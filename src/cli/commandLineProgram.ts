@@ -11,6 +11,7 @@ import { INSTALLED_PROGRAM_NAME, getProgramName } from './programName';
 import type { ExitCode } from './exitCodesAndErrors';
 import {
   EXIT_CODES,
+  EXIT_CODE_MEANINGS,
   CliError,
   createUsageError,
   formatProgramErrorLines,
@@ -34,11 +35,9 @@ Reports are printed to stdout as JSON. On a terminal, a summary follows on
 stderr. Use --format text to print only the summary.
 
 Exit codes:
-   0  success                            12  liveness violation
-   1  usage error                        13  run is not reproducible
-   2  invalid scenario, lesson or link   14  coverage gap or faulty lesson scene
-  10  internal error                     15  run stopped at a resource limit
-  11  safety violation                   16  error in a program`;
+${Object.entries(EXIT_CODE_MEANINGS)
+  .map(([code, meaning]) => `${code.padStart(4)}  ${meaning}`)
+  .join('\n')}`;
 
 function formatExamples(examples: readonly string[]): string {
   return ['', 'Examples:', ...examples.map((example) => `  ${getProgramName()} ${example}`)].join(

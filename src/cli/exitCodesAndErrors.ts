@@ -10,27 +10,33 @@ import { stripControlCharacters } from './terminalFormatting';
 export const EXIT_CODES = {
   fine: 0,
   usage: 1,
-  /** The scenario, share link or file is invalid. */
   refused: 2,
-  /** An internal error occurred in the simulator. */
   crash: 10,
-  /** A safety property was violated. */
   safety: 11,
-  /** A liveness property was violated. */
   liveness: 12,
-  /** The same scenario gave two different runs. */
   nondeterminism: 13,
-  /** Fuzzing never reached a required situation, or a lesson step failed its checks. */
   weak: 14,
-  /** A run reached the limit on events or messages. */
   budget: 15,
-  /** A user's program has an error. */
   program: 16,
-  /** A program failed a test of an assignment. */
   failedTest: 17,
 } as const;
 
 export type ExitCode = (typeof EXIT_CODES)[keyof typeof EXIT_CODES];
+
+/** What `--help` lists. The type requires an entry for every code. */
+export const EXIT_CODE_MEANINGS: Readonly<Record<ExitCode, string>> = {
+  [EXIT_CODES.fine]: 'success',
+  [EXIT_CODES.usage]: 'usage error',
+  [EXIT_CODES.refused]: 'invalid scenario, lesson, link or other input',
+  [EXIT_CODES.crash]: 'internal error',
+  [EXIT_CODES.safety]: 'safety violation',
+  [EXIT_CODES.liveness]: 'liveness violation',
+  [EXIT_CODES.nondeterminism]: 'run is not reproducible',
+  [EXIT_CODES.weak]: 'coverage gap or faulty lesson scene',
+  [EXIT_CODES.budget]: 'run stopped at a resource limit',
+  [EXIT_CODES.program]: 'error in a program',
+  [EXIT_CODES.failedTest]: 'program failed a test',
+};
 
 /**
  * Ends a subcommand early with an exit code and a message. `runCommandLine` prints the message and

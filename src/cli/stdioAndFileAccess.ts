@@ -40,6 +40,13 @@ export interface CliIo {
 const STDIN = 0;
 const STDOUT = 1;
 
+/**
+ * Keeps text from users' files, such as a student's name, from sending escape sequences to the
+ * terminal. Tabs and line ends stay.
+ */
+const makeSafeForTerminal = (text: string): string =>
+  text.replaceAll(/\r(?!\n)|[^\P{Cc}\t\r\n]/gu, ' ');
+
 async function readStdin(bytesMax: number, guard: OutputConflictGuard): Promise<Uint8Array> {
   guard.addInput(STDIN, 'on stdin');
   const chunks: Uint8Array[] = [];
@@ -123,11 +130,12 @@ export function createProcessIo(
   return {
     out: (text) => {
       setStatus('');
-      process.stdout.write(text);
+      // Redirected output is data, and stays exact.
+      process.stdout.write(process.stdout.isTTY ? makeSafeForTerminal(text) : text);
     },
     log: (line) => {
       setStatus('');
-      process.stderr.write(`${line}\n`);
+      process.stderr.write(`${makeSafeForTerminal(line)}\n`);
     },
     ...(!process.stdout.isTTY && { outBytes: (bytes) => void process.stdout.write(bytes) }),
     ...(process.stderr.isTTY && { terminal: { columns, setStatus } }),
