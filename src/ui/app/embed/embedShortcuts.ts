@@ -2,6 +2,7 @@
  * Keyboard shortcuts for the embedded view, limited to playback. Keys that the focused element
  * handles are ignored.
  */
+import { passSpaceToPageAfterClick } from '../../lib/spaceAfterClick';
 import type { RunControls } from '../../state/player/runControls';
 
 type PlaybackAction = keyof Pick<
@@ -20,6 +21,7 @@ const KEYS: { readonly [key: string]: PlaybackAction } = {
 };
 
 export function bindEmbedShortcuts(controls: RunControls): void {
+  passSpaceToPageAfterClick();
   window.addEventListener('keydown', (event) => {
     if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
     const action = KEYS[event.shiftKey ? `Shift+${event.key}` : event.key];
