@@ -24,6 +24,12 @@ export function formatRoundedDuration(ms: number): string {
 
 type RunDataForText = RunDataForGoals & Pick<RunView, 'scenario' | 'commands'>;
 
+function formatRunDuration({ scenario }: RunDataForText, ms: number): string {
+  if (scenario.timing !== 'textbook') return formatRoundedDuration(ms);
+  const delays = Math.round(ms * 10) / 10;
+  return `${delays} message ${delays === 1 ? 'delay' : 'delays'}`;
+}
+
 const formatNodes = (nodes: readonly NodeId[]): string => formatFullList(nodes) || 'nobody';
 
 const sortByPriority = ({ world }: RunDataForText): readonly NodeId[] =>
@@ -57,12 +63,13 @@ const BUILT_IN_PLACEHOLDERS: Readonly<Record<string, PlaceholderFormatter>> = {
       ({ endUs }) => endUs !== null && endUs > from.us && endUs <= to.us,
     );
     const spans = findLeaderlessSpans(run.reigns, to.us);
-    return formatRoundedDuration(
+    return formatRunDuration(
+      run,
       last ? sumSpansInRange(spans, last.startUs, last.endUs ?? to.us) / 1000 : 0,
     );
   },
   /** The duration of the time range. */
-  lengthMs: (_run, from, to) => formatRoundedDuration((to.us - from.us) / 1000),
+  lengthMs: (run, from, to) => formatRunDuration(run, (to.us - from.us) / 1000),
   // The remaining placeholders state the givens, which differ between a template's instances.
   starters: (run) => formatNodes(listStarters(run)),
   candidate: (run, from, to) => findFirstCandidate(run, from, to) ?? 'nobody',
@@ -94,7 +101,9 @@ function formatPlaceholder(
     return BUILT_IN_PLACEHOLDERS[name]?.(run, from, to) ?? null;
   const value = getMetricOverRange(run, name, from, to);
   if (value === null) return null;
-  return name.endsWith('Ms') ? formatRoundedDuration(value) : String(Math.round(value * 100) / 100);
+  return name.endsWith('Ms')
+    ? formatRunDuration(run, value)
+    : String(Math.round(value * 100) / 100);
 }
 
 /**

@@ -85,7 +85,11 @@ export {
   parseResponse,
 } from './questions/responses';
 export type { AnswerSpread } from './reportTypes';
-export { sampleAnswerSpread, startSamplingAnswerSpread } from './templates/answerSpread';
+export {
+  hasDominantAnswer,
+  sampleAnswerSpread,
+  startSamplingAnswerSpread,
+} from './templates/answerSpread';
 export { describeInstance } from './templates/describeInstance';
 export { getInstanceKey, normalizeStudentId } from './templates/instanceIdentity';
 export { hasVariants, instantiateLesson, instantiateScene } from './templates/instantiate';

@@ -4,16 +4,21 @@ import type { LoadedLesson, LoadedLessonScene } from './readLesson';
 import type { TaskSolutions } from './readTaskSolutions';
 import { createLessonSceneCheckReport } from './sceneCheckReport';
 import type { AnswerSpread, LessonReport, LessonSceneReport } from './reportTypes';
-import { sampleAnswerSpread } from './templates/answerSpread';
+import { hasDominantAnswer, sampleAnswerSpread } from './templates/answerSpread';
 import { describeInstance } from './templates/describeInstance';
 import { instantiateScene } from './templates/instantiate';
 
 /** With more rejected draws per instance than this, the search may fail for some student. */
 const MAX_REJECTED_PER_INSTANCE = 9;
 
-function listWarnings({ instances, distinctInstances, answers: [first] }: AnswerSpread): string[] {
+function listWarnings(spread: AnswerSpread): string[] {
+  const {
+    instances,
+    distinctInstances,
+    answers: [first],
+  } = spread;
   const warnings: string[] = [];
-  if (first !== undefined && 2 * first.count > instances)
+  if (first !== undefined && hasDominantAnswer(spread))
     warnings.push(
       `The answer is ${first.answer} in ${first.count} of ${instances} instances, so it is easy to guess or copy.`,
     );

@@ -12,6 +12,12 @@ const tally = (texts: readonly string[]): (readonly [string, number])[] =>
     .map(([text, { length }]) => [text, length] as const)
     .sort(([, a], [, b]) => b - a);
 
+/** Above this share, guessing the most common answer usually works. A fair yes or no stays below it. */
+const DOMINANT_SHARE = 0.6;
+
+export const hasDominantAnswer = ({ answers: [top], instances }: AnswerSpread): boolean =>
+  top !== undefined && top.count > DOMINANT_SHARE * instances;
+
 /** Draws `count` instances, with the keys "1", "2" and so on. Fails if the template has none. */
 export function sampleAnswerSpread(scene: TemplateScene, count = 100): Result<AnswerSpread> {
   const sampling = startSamplingAnswerSpread(scene, count);

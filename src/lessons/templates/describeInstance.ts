@@ -35,7 +35,7 @@ function findAskedTopics(run: RunView, parts: readonly LessonScene[]): AskedTopi
     // A restart or a timeout can start another election later.
     starters: hasLaterFaults ? 'some' : length === 1 ? 'one' : length === live ? 'all' : 'some',
     asksWinner: asks(...OUTCOME_ANSWERS),
-    asksRounds: asks('rounds', 'time'),
+    asksRounds: asks('rounds', 'time', 'duration'),
     counts,
     asksCost:
       asks() ||

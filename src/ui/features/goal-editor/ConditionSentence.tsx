@@ -3,6 +3,7 @@
  */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import { appendTimeUnit, usesMessageDelays } from '../../../i18n/timeUnit';
 import { MAX_GOAL_METRIC_BOUND } from '../../../lessons/limits';
 import { getSupportedEventConditionKeys } from '../../../scenario/eventConditionSchema';
 import type { EventCondition, MetricGoal } from '../../../scenario/types';
@@ -110,14 +111,18 @@ function DurationField({
   isValid = () => true,
   onChange,
 }: DurationFieldProps): ReactNode {
-  const { t } = useTranslation();
+  const { t, i18n } = useTranslation();
+  const format = (value: number): string =>
+    usesMessageDelays(i18n.language)
+      ? appendTimeUnit(String(value), i18n.language)
+      : formatTimeInput(value);
   return (
     <>
       <span>{label}</span>
       <InlineNumberField
         label={label}
         value={ms}
-        format={formatTimeInput}
+        format={format}
         parse={(text) => {
           const typed = parseMs(text);
           return typed === null || !isValid(typed) ? null : typed;

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { useCallback } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { LoadedLessonScene } from '../../../lessons';
-import { formatResponse, startSamplingAnswerSpread } from '../../../lessons';
+import { formatResponse, hasDominantAnswer, startSamplingAnswerSpread } from '../../../lessons';
 import { runInTimeSlices } from '../../lib/timeSlicing';
 import { getTemplateSignature } from './checkDraft';
 import { ProblemList } from './ProblemList';
@@ -11,8 +11,6 @@ import { useAsyncValue } from './useAsyncValue';
 
 const SAMPLE_SIZE = 100;
 const MAX_ROWS = 5;
-/** Above this share, guessing the most common answer usually works. A fair yes or no stays below it. */
-const DOMINANT_SHARE = 0.6;
 
 export function AnswerSpreadTable({ scene }: { readonly scene: LoadedLessonScene }): ReactNode {
   const { t } = useTranslation();
@@ -79,7 +77,7 @@ export function AnswerSpreadTable({ scene }: { readonly scene: LoadedLessonScene
           ))}
         </tbody>
       </table>
-      {top !== undefined && top.count > DOMINANT_SHARE * instances && (
+      {top !== undefined && hasDominantAnswer(spread.value) && (
         <p className="writing__wrong">
           {t('writing.dominant', { answer: top.answer, percent: toPercent(top.count) })}
         </p>

@@ -21,6 +21,7 @@ import { ExerciseSuggestions } from './ExerciseSuggestions';
 import { updateDraftScene, draftStore, getSceneDisplayTitle } from './draftStoreInstance';
 import type { DraftScene } from './lessonDraft';
 import { sanitizeSingleLineText } from './lessonDraft';
+import { GivensPreview } from './GivensPreview';
 import { LessonTextField } from './LessonTextField';
 import { PlaceholderPreview } from './PlaceholderPreview';
 import { buildLessonDocument, omitTeacherNotes } from './buildLesson';
@@ -75,6 +76,9 @@ export function LessonSceneForm({ scene, check }: Props): ReactNode {
         onType={(text) => updateDraftScene(key, { say: text }, 'say')}
       />
       <PlaceholderPreview text={say} preview={preview} instance={played} />
+      {isPreviewReady(preview) && preview.scenario.timing === 'textbook' && !varies && (
+        <GivensPreview scene={scene} preview={preview} />
+      )}
       <LessonTextField
         label={t('writing.notes')}
         value={notes}

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
 import { formatTime } from '../../../i18n/formatNumbersAndTimes';
+import { getRunLanguage } from '../../../i18n/timeUnit';
 import { isDraftSceneOnStage, moveSceneBoundaryToPlayhead } from './openSceneOnStage';
 import type { DraftScene } from './lessonDraft';
 import type { ScenePreviewResult } from './useScenePreview';
@@ -33,7 +34,7 @@ export function SceneRangeSection({ scene, preview }: Props): ReactNode {
   const tooLateReason = until !== null && us >= until.us ? t('writing.tooLate') : null;
   const tooEarlyReason = us <= from.us ? t('writing.tooEarly') : null;
   const formatPosition = (place: { readonly us: number }): string =>
-    formatTime(place.us, i18n.language);
+    formatTime(place.us, getRunLanguage(preview.scenario, i18n.language));
   return (
     <div className="writing__stretch">
       <p>{t('writing.opens', { time: formatPosition(from) })}</p>

@@ -234,7 +234,9 @@ export function suggestQuestions(
     });
   }
   if (elected !== null) {
-    add('length', createDurationOptions(translate), newLeader);
+    // The options are in milliseconds, which an exercise does not have.
+    if (preview.scenario.timing !== 'textbook')
+      add('length', createDurationOptions(translate), newLeader);
     addElected();
   }
   return suggestions;
@@ -259,14 +261,18 @@ export function suggestTasks(
   { run, from }: LessonScenePreview,
   translate: TranslateFn,
 ): readonly SuggestedTask[] {
-  return TASKS.filter(({ goal }) => !evaluateGoal(run, goal, from, run.frontier).met).map(
-    ({ id, ...task }) => ({
+  // The durations are in milliseconds, which an exercise does not have.
+  const tasks = TASKS.filter(
+    ({ goal }) => run.scenario.timing !== 'textbook' || !('forMs' in goal),
+  );
+  return tasks
+    .filter(({ goal }) => !evaluateGoal(run, goal, from, run.frontier).met)
+    .map(({ id, ...task }) => ({
       id,
       task: {
         ...task,
         text: translate(`ready.task.${id}`),
         hint: translate(`ready.task.${id}.hint`),
       },
-    }),
-  );
+    }));
 }

@@ -9,5 +9,6 @@ type Translate = (key: string, values?: { readonly [name: string]: unknown }) =>
 export function useEditorTexts(): { readonly t: Translate; readonly i18n: I18n } {
   const { t, i18n } = useTranslation();
   const context = useStore(draftStore.store, ({ draft }) => draft.mode ?? '');
-  return { i18n, t: (key, values) => t(key, { ...values, context }) };
+  // Post-processing would convert times to the unit of the open run, which may be another scene's.
+  return { i18n, t: (key, values) => t(key, { ...values, context, postProcess: [] }) };
 }

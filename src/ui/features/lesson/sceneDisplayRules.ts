@@ -40,13 +40,18 @@ export function compareWithPreviousScene({ loaded, at }: Position): 'same' | 'ne
 export const isTextOnly = ({ loaded, at }: Position): boolean =>
   loaded.lesson.scenes[at]?.textOnly === true;
 
-/** True if the author's text cannot be relied on to state the setup. */
-export function needsGivens(active: Position): boolean {
-  if (isTextOnly(active)) return false;
-  const isExercise = active.loaded.scenes[active.at]?.scenario.timing === 'textbook';
+const isExercise = ({ loaded, at }: Position): boolean =>
+  loaded.scenes[at]?.scenario.timing === 'textbook';
+
+/** True if the scene is meant to be solved on paper, before its run plays. */
+function isPaperExercise(active: Position): boolean {
   const isDrawn = findSourceScene(active)?.vary !== undefined;
-  return isDrawn || (isExercise && (isHomework(active) || isPractice(active)));
+  return isDrawn || (isExercise(active) && (isHomework(active) || isPractice(active)));
 }
+
+/** True if the author's text cannot be relied on to state the setup. */
+export const needsGivens = (active: Position): boolean =>
+  !isTextOnly(active) && (isExercise(active) || isPaperExercise(active));
 
 /** True if the homework scene's run must not be played, because it would answer a question. */
 export function isRunWithheld(active: Position): boolean {
@@ -68,7 +73,7 @@ export function usesExerciseSheet(active: Position): boolean {
   const scene = active.loaded.scenes[active.at];
   if (scene === undefined || scene.scene.task !== undefined) return false;
   const isAsked = scene.scene.ask !== undefined || isRunWithheld(active);
-  return isTextOnly(active) || (isAsked && needsGivens(active) && opensOnInitialState(scene));
+  return isTextOnly(active) || (isAsked && isPaperExercise(active) && opensOnInitialState(scene));
 }
 
 export const isSheetShown = (active: ActiveLesson): boolean =>
