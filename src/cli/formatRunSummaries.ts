@@ -7,6 +7,7 @@ import { DEFAULT_SEED } from '../scenario/defaultSettings';
 import type { Scenario } from '../scenario/types';
 import type { Summary } from '../session/runSummary';
 import { formatFinalState } from './formatFinalState';
+import { formatBatchVerdicts, formatVerdictReasons, formatVerdicts } from './formatPropertyResults';
 import {
   formatCountWithNoun,
   formatMs,
@@ -28,6 +29,17 @@ function limitRows(rows: readonly string[][]): readonly string[][] {
   ];
 }
 
+/** Under textbook timing, a millisecond stands for one message delay. */
+const isExercise = ({ timing }: Scenario): boolean => timing === 'textbook';
+
+const getTimeUnit = (scenario: Scenario): string => (isExercise(scenario) ? 'delays' : 'ms');
+
+const formatInstant = (ms: number, scenario: Scenario): string =>
+  isExercise(scenario) ? `time ${formatNumber(ms)}` : formatMs(ms);
+
+const formatDuration = (ms: number, scenario: Scenario): string =>
+  isExercise(scenario) ? formatCountWithNoun(ms, 'message delay') : formatMs(ms);
+
 function formatTitle({ name, algorithm, workload, bug }: Scenario): string {
   const extras = [workload?.kind, bug && `the bug ${bug}`].filter((one) => one !== undefined);
   const setup = extras.length === 0 ? algorithm : `${algorithm} with ${extras.join(' and ')}`;
@@ -39,11 +51,14 @@ export function formatScenarioSummary(scenario: Scenario, width: number): string
   const settings = [
     ['Nodes', `${typeof nodes === 'number' ? nodes : nodes.length}`],
     ['Seed', seed],
-    ...(untilMs === undefined ? [] : [['Duration', formatMs(untilMs)]]),
+    ...(untilMs === undefined ? [] : [['Duration', formatDuration(untilMs, scenario)]]),
     ...Object.entries(params).map(([name, value]) => [name, JSON.stringify(value)]),
   ];
   const rows = commands.map(({ atMs, do: commandName, ...fields }) => [
-    [atMs].flat().map(formatMs).join(' to '),
+    [atMs]
+      .flat()
+      .map((ms) => formatInstant(ms, scenario))
+      .join(' to '),
     [
       commandName,
       ...Object.entries(fields).map(([key, value]) => `${key}=${JSON.stringify(value)}`),
@@ -58,20 +73,6 @@ export function formatScenarioSummary(scenario: Scenario, width: number): string
   ];
 }
 
-function formatVerdicts({ properties }: Summary): string {
-  const labels = {
-    bug: 'violated',
-    stalled: 'stalled',
-    lesson: 'violated as expected (assumptions not met)',
-  };
-  const failed = Object.entries(labels).flatMap(([verdict, label]) => {
-    const ids = properties.filter((one) => one.verdict === verdict).map(({ id }) => id);
-    return ids.length === 0 ? [] : [`${ids.join(', ')} ${label}`];
-  });
-  const holding = properties.filter(({ verdict }) => verdict === 'holds').length;
-  return [`${holding} of ${properties.length} hold`, ...failed].join('; ');
-}
-
 export function formatRunSummaryLines(
   summary: Summary,
   algorithm: Algorithm,
@@ -81,25 +82,34 @@ export function formatRunSummaryLines(
   const open = elections.filter((election) => election.endMs === null).length;
   const totals = [
     ...(summary.bug ? [['Bug switched on', summary.bug.question]] : []),
-    ['Elections', `${formatNumber(elections.length)}${open > 0 ? ` (${open} unfinished)` : ''}`],
-    ['Time without a leader', formatMs(summary.leaderlessMs)],
-    ['Split-brain time', formatMs(summary.splitBrainMs)],
+    // The answer lists an exercise's elections.
+    ...(isExercise(scenario)
+      ? []
+      : [
+          [
+            'Elections',
+            `${formatNumber(elections.length)}${open > 0 ? ` (${open} unfinished)` : ''}`,
+          ],
+        ]),
+    ['Time without a leader', formatDuration(summary.leaderlessMs, scenario)],
+    ['Split-brain time', formatDuration(summary.splitBrainMs, scenario)],
     ['Messages', `${formatNumber(messages.sent)} sent, ${formatNumber(messages.dropped)} dropped`],
     ['Properties', formatVerdicts(summary)],
     ['Trace hash', summary.traceHash],
   ];
   const periods = reigns.map(({ leader, fromMs, toMs }) => [
     leader,
-    `from ${formatMs(fromMs)} to ${toMs === null ? 'the end of the run' : formatMs(toMs)}`,
+    `from ${formatInstant(fromMs, scenario)} to ${toMs === null ? 'the end of the run' : formatInstant(toMs, scenario)}`,
   ]);
   const skipped = summary.commands
     .filter(({ effect }) => effect === 'missed')
     .map(({ index, why }) => [`commands[${index}]`, why]);
   const metrics = Object.entries(workload).map(([name, value]) => [name, formatNumber(value)]);
   return [
-    `${formatTitle(scenario)}, seed ${seed}: ${formatCountWithNoun(events, 'event')} in ${formatMs(endMs)} of simulated time`,
+    `${formatTitle(scenario)}, seed ${seed}: ${formatCountWithNoun(events, 'event')}${isExercise(scenario) ? '' : ` in ${formatMs(endMs)} of simulated time`}`,
     '',
     ...formatTable(totals, width),
+    ...formatVerdictReasons(summary, width),
     ...(periods.length === 0
       ? ['', 'No leader was established.']
       : formatTableSection('Leaders', limitRows(periods), width)),
@@ -113,15 +123,16 @@ type Measures = BatchStatisticsReport['measures'];
 
 function listMetrics(
   measures: Measures,
+  unit = 'ms',
 ): (readonly [label: string, measure: MetricDistribution])[] {
   const { leaderlessMs, splitBrainMs } = measures.compared ?? measures;
   return [
-    ['Downtime (ms)', measures.downtimeMs],
-    ['Election duration (ms)', measures.doubtMs],
+    [`Downtime (${unit})`, measures.downtimeMs],
+    [`Election duration (${unit})`, measures.doubtMs],
     ['Rounds', measures.rounds],
     ['Messages', measures.messages],
-    ['Time without a leader (ms)', leaderlessMs],
-    ['Split-brain time (ms)', splitBrainMs],
+    [`Time without a leader (${unit})`, leaderlessMs],
+    [`Split-brain time (${unit})`, splitBrainMs],
     ...Object.entries(measures.workload ?? {}),
   ];
 }
@@ -151,16 +162,10 @@ export function formatBatchReportSummary(
   width: number,
 ): string[] {
   const keys = ['min', 'p50', 'p95', 'p99', 'max'] as const;
-  const rows = listMetrics(measures).map(([label, measure]) => [
+  const rows = listMetrics(measures, getTimeUnit(scenario)).map(([label, measure]) => [
     label,
     ...keys.map((key) => formatStatistic(measure, key)),
   ]);
-  const violations = (claims ?? [])
-    .filter(({ broken }) => broken > 0)
-    .map(({ id, broken, lessons, firstSeed }) => [
-      id,
-      `${formatCountWithNoun(broken, 'run')} (${formatNumber(lessons)} expected), first with seed ${firstSeed}`,
-    ]);
   return [
     ...wrapText(
       `${formatTitle(scenario)}: ${formatCountWithNoun(runs, 'run')}, measuring ${formatSelection(election)}`,
@@ -168,8 +173,7 @@ export function formatBatchReportSummary(
     ),
     '',
     ...formatStatistics([['', 'Minimum', 'Median', '95th pct', '99th pct', 'Maximum'], ...rows]),
-    ...formatTableSection('Property violations', violations, width),
-    ...(claims !== undefined && violations.length === 0 ? ['', 'No property was violated.'] : []),
+    ...(claims === undefined ? [] : formatBatchVerdicts(claims, width)),
   ];
 }
 
@@ -204,7 +208,9 @@ export function formatParameterSweepTable(
   name: string,
   points: readonly Series[],
   runs: number,
+  scenario: Scenario,
 ): string[] {
+  const unit = getTimeUnit(scenario);
   const rows = points.map(({ label, measures: { downtimeMs, rounds, messages, splitBrainMs } }) => [
     label,
     ...[downtimeMs, rounds, messages, splitBrainMs].map(formatSpread),
@@ -213,7 +219,7 @@ export function formatParameterSweepTable(
     `${formatCountWithNoun(runs, 'run')} per value (median / 95th percentile)`,
     '',
     ...formatStatistics([
-      [name, 'Downtime (ms)', 'Rounds', 'Messages', 'Split-brain time (ms)'],
+      [name, `Downtime (${unit})`, 'Rounds', 'Messages', `Split-brain time (${unit})`],
       ...rows,
     ]),
   ];

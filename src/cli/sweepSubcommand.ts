@@ -9,6 +9,7 @@ import { planFormulaSweep, runFormulaSweep } from '../lab/formulaSweep';
 import { runBatchExperiment } from '../lab/runBatchExperiment';
 import { getDefaultElectionToMeasure } from '../lab/selectElectionsToMeasure';
 import { applySweepValueToScenario, parseSweepValues } from '../lab/parseAndApplySweepValues';
+import { findSweepHint } from '../lab/sweepHints';
 import { getHeartbeatAndDetectionMs, withRandomFaultOffset } from '../lab/randomFaultOffset';
 import { MAX_TIME_MS, MIN_TIME_MS } from '../scenario/limits';
 import { validateScenario } from '../scenario/validateScenario';
@@ -109,6 +110,9 @@ export async function runParameterSweepCommand(args: CliArgs, io: CliIo): Promis
   const formulas = await runFormulaSweep(formulaJobs, algorithm, pool);
   const made = getCurrentVersions(loaded.algorithm);
   const series = points.map(({ value, measures }) => ({ label: JSON.stringify(value), measures }));
+  const distinct = new Map(series.map((one) => [one.label, one]));
+  const hint = findSweepHint(name, loaded.scenario, [...distinct.values()]);
+  if (hint !== null) findings.push(`Note: ${hint}`);
   printSubcommandOutput(args, io, {
     json: {
       over: name,
@@ -119,7 +123,7 @@ export async function runParameterSweepCommand(args: CliArgs, io: CliIo): Promis
       ...(formulas.length > 0 && { formulas }),
     },
     summarize: (width) => [
-      ...formatParameterSweepTable(name, series, seeds.runs),
+      ...formatParameterSweepTable(name, series, seeds.runs, loaded.scenario),
       ...formatFormulaSweep(formulas, width),
     ],
     findings: [...findings, ...formatRunsStoppedAtLimit(stopped)],

@@ -11,11 +11,16 @@ import { isPropertyCheckedPerRun } from '../properties/propertyMonitor';
 import type { Property, PropertyVerdict } from '../properties/types';
 import { createPropertyMonitorForRun } from '../session/runRecorder';
 
-/** A property that was violated in the run with this seed. Must be serializable. */
+/**
+ * A property that was violated in the run with this seed or, if the verdict is `holds`, that the run
+ * did not confirm. Must be serializable.
+ */
 export interface PropertyViolationWithSeed {
   readonly seed: string;
   readonly id: string;
   readonly verdict: PropertyVerdict;
+  /** The unmet assumption, or why the property was not checked. */
+  readonly reason: string;
 }
 
 /** The results of one property across all runs. */
@@ -35,6 +40,10 @@ export interface BatchPropertyReport {
   readonly lessons: number;
   /** The seed of the first violating run, or null if there is none. */
   readonly firstSeed: string | null;
+  /** The assumption that failed in the first run with an expected violation. Absent if there is none. */
+  readonly unmet?: string;
+  /** The runs that neither violated nor confirmed the property, and the first one's reason. */
+  readonly inconclusive?: { readonly runs: number; readonly why: string };
 }
 
 /** Observes one run and evaluates its properties at the end. */
@@ -53,12 +62,12 @@ export class PropertyEvaluator {
 
   readonly see = (step: Step): void => this.monitor.see(step, this.facts);
 
-  /** Returns the properties violated up to time `us`, in declaration order. */
+  /** Returns the properties that are violated or inconclusive at time `us`, in declaration order. */
   broken(kernel: Kernel, us: Micros, seed: string): readonly PropertyViolationWithSeed[] {
     return this.monitor
       .findings(kernel.view, us, kernel.oldestFlightUs())
-      .filter(({ verdict }) => verdict !== 'holds')
-      .map(({ id, verdict }) => ({ seed, id, verdict }));
+      .filter(({ verdict, inconclusive }) => verdict !== 'holds' || inconclusive !== undefined)
+      .map(({ id, verdict, unmet, why }) => ({ seed, id, verdict, reason: unmet || why }));
   }
 }
 
@@ -71,9 +80,12 @@ export function buildPropertyReports(
   broken: readonly PropertyViolationWithSeed[],
 ): readonly BatchPropertyReport[] {
   return properties.filter(isPropertyCheckedPerRun).map(({ id, claim }) => {
-    const violations = broken.filter((one) => one.id === id);
+    const own = broken.filter((one) => one.id === id);
+    const violations = own.filter(({ verdict }) => verdict !== 'holds');
+    const unmet = own.find(({ verdict }) => verdict === 'lesson')?.reason;
+    const why = own.find(({ verdict }) => verdict === 'holds')?.reason;
     const count = (verdict: PropertyVerdict): number =>
-      violations.filter((one) => one.verdict === verdict).length;
+      own.filter((one) => one.verdict === verdict).length;
     return {
       id,
       claim,
@@ -82,6 +94,8 @@ export function buildPropertyReports(
       stalled: count('stalled'),
       lessons: count('lesson'),
       firstSeed: violations[0]?.seed ?? null,
+      ...(unmet !== undefined && { unmet }),
+      ...(why !== undefined && { inconclusive: { runs: count('holds'), why } }),
     };
   });
 }

@@ -54,17 +54,23 @@ function findShardMismatch(before: ReportShard, after: ReportShard): string | nu
 function mergePropertyReports(
   files: readonly BatchReportFile[],
 ): readonly BatchPropertyReport[] | undefined {
-  return files[0]?.claims?.map((first, index) => {
+  return files[0]?.claims?.map(({ id, claim: statement }, index) => {
     const same = files.flatMap(({ claims = [] }) => claims[index] ?? []);
     const sum = (select: (claim: BatchPropertyReport) => number): number =>
       same.reduce((total, claim) => total + select(claim), 0);
+    const unmet = same.find((claim) => claim.unmet !== undefined)?.unmet;
+    const why = same.find((claim) => claim.inconclusive)?.inconclusive?.why;
+    const runs = sum(({ inconclusive }) => inconclusive?.runs ?? 0);
     return {
-      ...first,
+      id,
+      claim: statement,
       broken: sum(({ broken }) => broken),
       bugs: sum(({ bugs }) => bugs),
       stalled: sum(({ stalled }) => stalled),
       lessons: sum(({ lessons }) => lessons),
       firstSeed: same.find((claim) => claim.firstSeed !== null)?.firstSeed ?? null,
+      ...(unmet !== undefined && { unmet }),
+      ...(why !== undefined && { inconclusive: { runs, why } }),
     };
   });
 }

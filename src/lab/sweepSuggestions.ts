@@ -54,6 +54,20 @@ export function listSweepSuggestions(
   ];
 }
 
+/** Returns the kind of value that a setting takes, or undefined if the scenario has no such setting. */
+export function findSweptValueType(
+  scenario: Scenario,
+  baseAlgorithm: Algorithm,
+  name: string,
+): string | undefined {
+  if (name === 'nodes' || name === 'loss') return 'number';
+  const algorithm = selectAlgorithmVariant(baseAlgorithm, scenario.params);
+  const value =
+    getParamsWithDefaults(scenario, algorithm)[name] ??
+    algorithm.workload?.params.find((one) => `workload.${one.name}` === name)?.default;
+  return value === undefined ? undefined : typeof value;
+}
+
 /** Formats values as users type them: `3, 5, 7` or `[150,155], [150,300]`. */
 export const formatSweepValues = (values: readonly Json[]): string =>
   values.map((value) => JSON.stringify(value)).join(', ');

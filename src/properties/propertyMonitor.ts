@@ -16,7 +16,7 @@ import type {
   CheckerRunInfo,
   StepFilter,
 } from './types';
-import { getPropertyVerdict } from './classifyViolation';
+import { getInconclusiveKind, getPropertyVerdict } from './classifyViolation';
 
 interface RunningChecker {
   readonly property: Property;
@@ -136,6 +136,7 @@ export class PropertyMonitor {
             )
           : (checker.assumed?.(faultStats, world, us) ?? toAssumptionStatus(''));
       const remark = checker.remark?.(world, faultStats, us) ?? '';
+      const inconclusive = breach === null ? getInconclusiveKind(property, assumed, remark) : null;
       results.push({
         id: property.id,
         kind: property.kind,
@@ -145,6 +146,7 @@ export class PropertyMonitor {
         assumes: property.assumes,
         breach,
         ...(recorded === null && breach !== null && { describesCurrentState: true as const }),
+        ...(inconclusive !== null && { inconclusive }),
         unmet: assumed.why,
         why: formatVerdictReason(breach, assumed, remark),
       });

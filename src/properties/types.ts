@@ -158,6 +158,8 @@ export interface Property {
  */
 export type PropertyVerdict = 'holds' | 'lesson' | 'bug' | 'stalled';
 
+export type InconclusiveKind = 'unchecked' | 'unguaranteed';
+
 /** The result of evaluating one property on a run. */
 export interface PropertyResult {
   readonly id: string;
@@ -173,6 +175,12 @@ export interface PropertyResult {
    * than an event.
    */
   readonly describesCurrentState?: true;
+  /**
+   * Set if the verdict is `holds` only for lack of a violation, so that it must not be shown as
+   * holding. `why` has the reason. An `unchecked` property did not apply to the run, or not yet. An
+   * `unguaranteed` one is a safety property whose assumptions failed.
+   */
+  readonly inconclusive?: InconclusiveKind;
   /** The first assumption that failed; empty if all held. */
   readonly unmet: string;
   /** The violation and the unmet assumption, combined in one line. */

@@ -4,7 +4,7 @@
  */
 import type { ProgramErrorDetails } from '../lib/programError';
 import type { LeadershipRule, NodeId, Micros } from '../engine/protocol';
-import type { PropertyVerdict } from '../properties/types';
+import type { InconclusiveKind, PropertyVerdict } from '../properties/types';
 import type { Scenario, SimulatorVersions } from '../scenario/types';
 import { getCurrentVersions } from '../scenario/simulatorVersions';
 import type {
@@ -100,6 +100,8 @@ export interface Summary {
     readonly kind: string;
     readonly verdict: PropertyVerdict;
     readonly assumed: boolean;
+    /** Set if the verdict is `holds`, but the run does not confirm the property. */
+    readonly inconclusive?: InconclusiveKind;
     readonly atMs?: number;
     readonly why: string;
   }[];
@@ -286,11 +288,12 @@ export function buildRunSummary(session: Session): Summary {
     }),
     properties: session
       .findings()
-      .map(({ id, kind, verdict, assumed, breach: violation, why }) => ({
+      .map(({ id, kind, verdict, assumed, inconclusive, breach: violation, why }) => ({
         id,
         kind,
         verdict,
         assumed,
+        ...(inconclusive && { inconclusive }),
         ...(violation === null ? {} : { atMs: ms(violation.us) }),
         why,
       })),

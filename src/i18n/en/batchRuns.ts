@@ -18,6 +18,9 @@ export const batchRunTexts = {
   'many.judged': 'Check properties in every run (several times slower)',
   'many.promises': 'Violated properties',
   'many.promises.held': 'All properties held in every run.',
+  'many.promises.none': 'No property was violated.',
+  'many.inconclusive': 'Properties that were not checked or not guaranteed',
+  'many.inconclusive.why': 'Reason in the first such run',
   'many.promises.where': 'Configuration',
   'many.promises.what': 'Property',
   'many.promises.broken': 'Violated in',
@@ -26,7 +29,7 @@ export const batchRunTexts = {
   'many.promises.count_one': '{{count}} run',
   'many.promises.count_other': '{{count}} runs',
   'many.promises.yes': 'yes',
-  'many.promises.no': 'no (assumptions not met)',
+  'many.promises.no': 'no, because {{why}}',
   'many.promises.open': 'Open seed {{seed}}',
   'many.start': 'Run',
   'many.stop': 'Stop',
@@ -78,6 +81,10 @@ export const batchRunTexts = {
   'many.bands': '{{figure}} by {{over}}',
   'many.bands.how':
     'The line shows the median. The dark band contains the middle 50% of runs, and the light band the middle 90%.',
+  'many.bands.compared':
+    'Each line shows the median of one cluster. Its band contains the middle 50% of runs.',
+  'many.notSwept':
+    '{{name}} does not take these values of {{over}}, so it runs with its own settings.',
   'many.curve.raftFigure16':
     'The dashed line shows the median from Figure 16 of the extended Raft paper (five servers on a local network).',
   'many.over.formulas': 'Number of nodes, against formulas',

@@ -26,14 +26,14 @@ import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { SweepChart } from './SweepChart';
 import { ChartExportButtons } from './ChartExportButtons';
 import { DotPlot } from './DotPlot';
-import { describeFaults, getSweepLabel } from './experimentLabels';
+import { describeFaults, getSweepLabel, listSweepHints } from './experimentLabels';
 import type { ExperimentMetric } from './experimentMetrics';
 import { getExperimentMetrics } from './experimentMetrics';
 import type { ExperimentState, ExperimentResultGroup } from './experimentStore';
-import { experimentStore } from './experimentStore';
+import { experimentStore, hasSeveralClusters } from './experimentStore';
 import { ExperimentForm } from './ExperimentForm';
 import { FormulaResults } from './FormulaResults';
-import { ViolationsTable } from './ViolationsTable';
+import { PropertyResults } from './PropertyResults';
 import { PercentileCells, PercentileHeaders } from './PercentileColumns';
 import { useMetricNameFormatter } from './useMetricFormatters';
 import '../../../styles/batchRuns.css';
@@ -72,7 +72,7 @@ export function BatchRunDialog(): ReactNode {
 type TranslateFn = ReturnType<typeof useTranslation>['t'];
 
 function ExperimentResults(): ReactNode {
-  const { t } = useTranslation();
+  const { t, i18n } = useTranslation();
   const app = useApp();
   const getMetricName = useMetricNameFormatter();
   const state = useStore(experimentStore);
@@ -112,7 +112,7 @@ function ExperimentResults(): ReactNode {
       </p>
       <ResultChart state={state} metric={metric} metrics={metrics} />
       <Notes state={state} notes={notes} />
-      <ViolationsTable points={points} onOpen={(point, row) => void openRun(app, point, row)} />
+      <PropertyResults points={points} onOpen={(point, row) => void openRun(app, point, row)} />
       <div className="many__saves">
         <Button
           className="button--outlined"
@@ -132,7 +132,7 @@ function ExperimentResults(): ReactNode {
           name="runs"
           notes={notes}
           faults={faults}
-          {...getChartTexts(t, state, getMetricName(metric), about)}
+          {...getChartTexts(t, state, getMetricName(metric), about, i18n.language)}
         />
       </div>
     </section>
@@ -145,6 +145,7 @@ function getChartTexts(
   { over, points }: ExperimentState,
   title: string,
   about: string,
+  language: string,
 ) {
   const [first] = points;
   const count = first?.report.perRun.length ?? 0;
@@ -155,8 +156,8 @@ function getChartTexts(
       }
     : {
         title: t('many.bands', {
-          figure: `${first.name}: ${title}`,
-          over: getSweepLabel(t, first.algorithm, over),
+          figure: hasSeveralClusters(points) ? title : `${first.name}: ${title}`,
+          over: getSweepLabel(t, points, over, language),
         }),
         how: null,
       };
@@ -170,7 +171,7 @@ interface ResultChartProps {
 
 function ResultChart({ state: { over, points }, metric, metrics }: ResultChartProps): ReactNode {
   const app = useApp();
-  const { t } = useTranslation();
+  const { t, i18n } = useTranslation();
   const getMetricName = useMetricNameFormatter();
   const [first] = points;
   if (first === undefined) return null;
@@ -179,7 +180,7 @@ function ResultChart({ state: { over, points }, metric, metrics }: ResultChartPr
       <SweepChart
         points={points}
         over={over}
-        sweepLabel={getSweepLabel(t, first.algorithm, over)}
+        sweepLabel={getSweepLabel(t, points, over, i18n.language)}
         metric={metric}
       />
     );
@@ -249,15 +250,16 @@ function Summary({ lines }: { readonly lines: readonly SummaryRow[] }): ReactNod
   );
 }
 
-/** Explains the runs that have no finite value, on the page and in an exported chart. */
+/** Explains a sweep without effect and the runs that have no finite value, on the page and in an exported chart. */
 function listNotes(
   t: TranslateFn,
-  { points }: ExperimentState,
+  { points, over, progress }: ExperimentState,
   metric: ExperimentMetric,
 ): readonly string[] {
   const values = points.flatMap(({ report }) => report.perRun.map(metric.getValue));
   const count = values.filter((value) => value === null).length;
   return [
+    ...(over !== null && progress === null ? listSweepHints(t, over, points) : []),
     ...(values.includes(Infinity) ? [t('many.never.note')] : []),
     ...(count > 0 ? [t('many.survived', { count })] : []),
   ];
@@ -286,7 +288,7 @@ function Notes({
 
 /**
  * One CSV row per run. With several clusters or sweep values, the first column holds the name or
- * value.
+ * value. A sweep of several clusters has the name in the last column.
  */
 function buildCsv({ over, points }: ExperimentState): string {
   const rows = formatBatchResultsCsv(points.flatMap(({ report }) => report.perRun));
@@ -297,5 +299,8 @@ function buildCsv({ over, points }: ExperimentState): string {
     ),
   );
   const quoted = [over ?? 'cluster', ...names].map((name) => formatCsvRow([name]));
-  return rows.map((row, at) => `${quoted[at]},${row}`).join('\r\n');
+  const clusters = points.flatMap(({ name, report }) => report.perRun.map(() => name));
+  const isBoth = over !== null && hasSeveralClusters(points);
+  const last = isBoth ? ['cluster', ...clusters].map((name) => `,${formatCsvRow([name])}`) : [];
+  return rows.map((row, at) => `${quoted[at]},${row}${last[at] ?? ''}`).join('\r\n');
 }

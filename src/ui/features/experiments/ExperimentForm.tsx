@@ -14,9 +14,9 @@ import { getAlgorithmName } from '../../state/context/algorithmName';
 import { useApp } from '../../state/context/appContext';
 import { useComparison } from '../../state/context/currentMode';
 import { getSweepLabel } from './experimentLabels';
-import type { ExperimentCluster } from './experimentStore';
 import { experimentStore, runExperiment, stopExperiment } from './experimentStore';
 import { formulaPlotRequestStore } from './formulaPlotRequest';
+import type { ExperimentCluster } from './planExperiment';
 import { buildSeedIndependentScript } from './seedIndependentScript';
 
 const RUN_COUNT_OPTIONS = [100, 1000, 10_000];
@@ -60,7 +60,7 @@ function useClusters(): readonly ExperimentCluster[] {
 export function ExperimentForm(): ReactNode {
   const { t, i18n } = useTranslation();
   const id = useId();
-  const { controls, session } = useApp();
+  const { controls } = useApp();
   const progress = useStore(experimentStore, (state) => state.progress);
   const clusters = useClusters();
   const [runs, setRuns] = useState(1000);
@@ -73,12 +73,12 @@ export function ExperimentForm(): ReactNode {
   const [judged, setJudged] = useState(false);
   const [first] = clusters;
   const isFormulasOnly = over === FORMULAS_ONLY;
-  const suggestions =
-    first === undefined ? [] : listSweepSuggestions(first.scenario, first.algorithm);
-  const sweepOptions =
-    first !== undefined && listPlottedFormulas(first.scenario).length > 0
-      ? suggestions.toSpliced(1, 0, { name: FORMULAS_ONLY, values: FORMULA_NODE_COUNTS })
-      : suggestions;
+  const suggestions = clusters
+    .flatMap(({ scenario, algorithm }) => listSweepSuggestions(scenario, algorithm))
+    .filter(({ name }, at, all) => all.findIndex((one) => one.name === name) === at);
+  const sweepOptions = clusters.some(({ scenario }) => listPlottedFormulas(scenario).length > 0)
+    ? suggestions.toSpliced(1, 0, { name: FORMULAS_ONLY, values: FORMULA_NODE_COUNTS })
+    : suggestions;
   const choose = (name: string): void => {
     setOver(name);
     setValues(formatSweepValues(sweepOptions.find((one) => one.name === name)?.values ?? []));
@@ -150,7 +150,7 @@ export function ExperimentForm(): ReactNode {
           <option key={name} value={name}>
             {name === FORMULAS_ONLY
               ? t('many.over.formulas')
-              : getSweepLabel(t, first?.algorithm ?? session.algorithm, name)}
+              : getSweepLabel(t, clusters, name, i18n.language)}
           </option>
         ))}
       </select>

@@ -6,27 +6,17 @@ import { useTranslation } from 'react-i18next';
 import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import type { FormulaPoint, FormulaSeries } from '../../../lab/formulaSweep';
 import { useElementWidth } from '../leader-bar/leaderBarHooks';
+import { SeriesLegend, getLegendHeightPx, getSeriesStyle } from './SeriesLegend';
 import { Y_AXIS_WIDTH_PX, YAxis } from './YAxis';
 
 const HEIGHT_PX = 220;
 const AXIS_PX = 44;
-const LEGEND_ROW_PX = 22;
 const TICKS = 5;
 const MIN_TICK_GAP_PX = 20;
 const LABEL_HEIGHT_PX = 16;
 const LABEL_CHARACTER_PX = 7.5;
 /** A narrower chart has no room for labels at the ends of the lines. */
 const MIN_WIDTH_FOR_LABELS_PX = 480;
-
-/** Each series has its own dash pattern and marker shape as well as its own color. */
-const STYLES = [
-  { color: 'blue', dash: 'none', marker: 'm-4.5 0a4.5 4.5 0 1 0 9 0a4.5 4.5 0 1 0 -9 0' },
-  { color: 'orange', dash: '8 4', marker: 'm-4 -4h8v8h-8Z' },
-  { color: 'green', dash: '2 4', marker: 'm0 -5.5l5.5 9.5h-11Z' },
-  { color: 'ink', dash: '10 3 2 3', marker: 'm0 -6l6 6l-6 6l-6 -6Z' },
-] as const;
-
-const getStyle = (index: number) => STYLES[index % STYLES.length] ?? STYLES[0];
 
 /**
  * Runs that all equal the formula differ only because their graphs do. A bar would cross the line,
@@ -62,7 +52,7 @@ export function FormulaChart({ series, label }: Props): ReactNode {
     ? Math.max(...series.map(({ text }) => text.length + 1)) * LABEL_CHARACTER_PX
     : 0;
   const widthPx = Math.max(0, fullWidthPx - Y_AXIS_WIDTH_PX - labelsPx - 14);
-  const legendPx = series.length * LEGEND_ROW_PX + 12;
+  const legendPx = getLegendHeightPx(series.length);
   const all = series.flatMap(({ points }) => points);
   const counts = [...new Set(all.map(({ n }) => n))].toSorted((a, b) => a - b);
   const max = Math.max(
@@ -87,23 +77,9 @@ export function FormulaChart({ series, label }: Props): ReactNode {
         role="img"
         aria-label={label}
       >
-        {series.map((one, index) => {
-          const { color, dash, marker } = getStyle(index);
-          const top = (index + 0.5) * LEGEND_ROW_PX;
-          return (
-            <g key={one.case}>
-              <path
-                className={`many__formula many__stroke--${color}`}
-                strokeDasharray={dash}
-                d={`M0 ${top}h44`}
-              />
-              <path className={`many__fill--${color}`} d={`M22 ${top}${marker}`} />
-              <text className="many__label" x={52} y={top + 4}>
-                {`${t(`many.formulas.${one.case}`)}: ${one.text}`}
-              </text>
-            </g>
-          );
-        })}
+        <SeriesLegend
+          labels={series.map((one) => `${t(`many.formulas.${one.case}`)}: ${one.text}`)}
+        />
         <g transform={`translate(${Y_AXIS_WIDTH_PX} ${legendPx})`}>
           <YAxis
             title={t('many.formulas.axis')}
@@ -115,7 +91,7 @@ export function FormulaChart({ series, label }: Props): ReactNode {
             heightPx={HEIGHT_PX}
           />
           {series.map(({ case: kind, text, points }, index) => {
-            const { color, dash, marker } = getStyle(index);
+            const { color, dash, marker } = getSeriesStyle(index);
             const line = points.map(({ n, expected }) => `${x(n)} ${y(expected)}`).join('L');
             return (
               <g key={kind}>

@@ -12,6 +12,7 @@ import { Button } from '../../components/Button';
 import { downloadText } from '../../lib/download';
 import { runExportAndReportErrors } from '../../state/actions/runExportAndReportErrors';
 import { ChartExportButtons } from './ChartExportButtons';
+import type { ClusterFormulas } from './experimentStore';
 import { experimentStore } from './experimentStore';
 import { FormulaChart } from './FormulaChart';
 
@@ -89,11 +90,13 @@ function FormulaTable({ series }: { readonly series: FormulaSeries }): ReactNode
 }
 
 export function FormulaResults(): ReactNode {
+  const formulas = useStore(experimentStore, (state) => state.formulas);
+  return formulas.map((one) => <ClusterFormulaResults key={one.name} {...one} />);
+}
+
+function ClusterFormulaResults({ name, series }: ClusterFormulas): ReactNode {
   const { t } = useTranslation();
   const outcome = useRef<HTMLDivElement>(null);
-  const formulas = useStore(experimentStore, (state) => state.formulas);
-  if (formulas === null) return null;
-  const { name, series } = formulas;
   if (series.length === 0) return <p role="status">{t('many.formulas.none')}</p>;
   const title = t('many.formulas.title', { name });
   const method = describeMethod(t, series);

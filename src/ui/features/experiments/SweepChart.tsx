@@ -1,18 +1,21 @@
 /**
- * Plots a metric over a parameter sweep: the median as a line, percentiles as bands, and a
- * published curve for reference.
+ * Plots a metric over a parameter sweep: each cluster's median as a line, percentiles as bands,
+ * and a published curve for reference.
  */
 import { scaleLinear } from 'd3';
 import type { ReactNode } from 'react';
 import { useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { findPublishedReferenceCurves } from '../../../lab/publishedReferenceCurves';
+import { groupBy } from '../../../lib/groupBy';
 import { useElementWidth } from '../leader-bar/leaderBarHooks';
 import { formatSweepValue } from './experimentLabels';
 import type { ExperimentMetric } from './experimentMetrics';
 import { getDistributionStatistic } from './experimentMetrics';
 import type { ExperimentResultGroup } from './experimentStore';
 import { PercentileCells, PercentileHeaders } from './PercentileColumns';
+import { SeriesLegend, getLegendHeightPx, getSeriesStyle } from './SeriesLegend';
+import { layOutSweepAxis } from './sweepAxisLayout';
 import {
   useMetricAxis,
   useMetricValueFormatter,
@@ -26,6 +29,8 @@ const TICKS = 5;
 /** The height of the area above the axis for runs that never recovered. */
 const NEVER_PX = 52;
 
+type Percentile = 'p5' | 'p25' | 'p50' | 'p75' | 'p95';
+type Reports = readonly (ExperimentResultGroup['report'] | undefined)[];
 type Coordinates = readonly [x: number, y: number];
 
 const toSvgPath = (toCoordinates: readonly Coordinates[]): string =>
@@ -46,13 +51,23 @@ export function SweepChart({ points, over, sweepLabel, metric }: Props): ReactNo
   const container = useRef<HTMLDivElement>(null);
   const widthPx = Math.max(0, useElementWidth(container) - Y_AXIS_WIDTH_PX);
   const spreads = points.map(({ report }) => metric.measure(report));
-  const [first] = points;
+  const clusters = [...groupBy(points, ({ name }) => name)];
+  const isComparison = clusters.length > 1;
+  const xTicks = layOutSweepAxis(
+    (clusters[0]?.[1] ?? []).map(({ value }) => ({ value, label: formatSweepValue(t, value) })),
+    widthPx,
+  );
+  // Each cluster's results, in the order of the ticks.
+  const lines = clusters.map(([name, own]) => ({
+    name,
+    reports: xTicks.map((tick) => own.find(({ value }) => value === tick.value)?.report),
+  }));
+  // A published curve describes one algorithm, and would look like another cluster in a comparison.
+  const scenario = isComparison ? undefined : points[0]?.report.scenario;
   const curve =
-    first &&
-    findPublishedReferenceCurves(first.report.scenario, over).find(
-      (one) => one.measure === metric.id,
-    );
-  const published = points.map(({ value }) => curve?.at(value) ?? null);
+    scenario &&
+    findPublishedReferenceCurves(scenario, over).find((one) => one.measure === metric.id);
+  const published = xTicks.map(({ value }) => curve?.at(value) ?? null);
   const max = Math.max(
     1,
     ...spreads.map(({ p5, p25, p50, p75, p95 }) => p95 ?? p75 ?? p50 ?? p25 ?? p5 ?? 0),
@@ -62,32 +77,53 @@ export function SweepChart({ points, over, sweepLabel, metric }: Props): ReactNo
   const ticks = hasCensored ? TICKS - 2 : TICKS;
   const scale = scaleLinear([0, max], [HEIGHT_PX, hasCensored ? NEVER_PX + 16 : 8]).nice(ticks);
   const y = (value: number): number => (value === Infinity ? NEVER_PX - 9 : scale(value));
-  const stepPx = widthPx / Math.max(1, points.length);
-  const x = (at: number): number => (at + 0.5) * stepPx;
   const toCoordinates = (values: readonly (number | null)[]): readonly Coordinates[] =>
-    values.flatMap((value, at) => (value === null ? [] : [[x(at), y(value)] as const]));
-  const band = (low: 'p5' | 'p25', high: 'p75' | 'p95'): string => {
-    const below = toCoordinates(spreads.map((one) => getDistributionStatistic(one, low)));
-    const above = toCoordinates(spreads.map((one) => getDistributionStatistic(one, high)));
-    return below.length === 0 ? '' : `${toSvgPath([...below, ...[...above].reverse()])}Z`;
+    xTicks.flatMap(({ x }, at) => {
+      const value = values[at] ?? null;
+      return value === null ? [] : [[x, y(value)] as const];
+    });
+  const trace = (reports: Reports, name: Percentile): readonly Coordinates[] =>
+    toCoordinates(
+      reports.map((report) =>
+        report ? getDistributionStatistic(metric.measure(report), name) : null,
+      ),
+    );
+  const band = (reports: Reports, low: Percentile, high: Percentile): string => {
+    const below = trace(reports, low);
+    return below.length === 0
+      ? ''
+      : `${toSvgPath([...below, ...trace(reports, high).toReversed()])}Z`;
   };
-  const medians = toCoordinates(spreads.map((one) => getDistributionStatistic(one, 'p50')));
+  const legendPx = isComparison ? getLegendHeightPx(lines.length) : 0;
   const label = t('many.bands', { figure: getMetricName(metric), over: sweepLabel });
   return (
     <div className="many__chart" ref={container}>
-      <svg className="many__plot" height={HEIGHT_PX + AXIS_PX} role="img" aria-label={label}>
-        <g transform={`translate(${Y_AXIS_WIDTH_PX} 0)`}>
+      <svg
+        className="many__plot"
+        height={legendPx + HEIGHT_PX + AXIS_PX}
+        role="img"
+        aria-label={label}
+      >
+        {isComparison && <SeriesLegend labels={lines.map(({ name }) => name)} />}
+        <g transform={`translate(${Y_AXIS_WIDTH_PX} ${legendPx})`}>
           {hasCensored && (
             <g className="many__never">
               <rect width={widthPx} height={NEVER_PX} />
               <text x={widthPx / 2} y={15}>
                 {t('many.never.column')}
               </text>
-              {points.map(({ value }, at) => (
-                <text key={formatSweepValue(t, value)} x={x(at)} y={32}>
-                  {spreads[at]?.neverRecovered}
-                </text>
-              ))}
+              {xTicks.map(
+                (tick, at) =>
+                  tick.hasRoom && (
+                    <text key={tick.label} x={tick.x} y={32}>
+                      {lines.reduce(
+                        (sum, { reports: { [at]: report } }) =>
+                          sum + (report ? metric.measure(report).neverRecovered : 0),
+                        0,
+                      )}
+                    </text>
+                  ),
+              )}
             </g>
           )}
           <YAxis
@@ -96,25 +132,48 @@ export function SweepChart({ points, over, sweepLabel, metric }: Props): ReactNo
             widthPx={widthPx}
             heightPx={HEIGHT_PX}
           />
-          <path className="many__band" d={band('p5', 'p95')} />
-          <path className="many__band many__band--half" d={band('p25', 'p75')} />
-          <path className="many__middle" d={toSvgPath(medians)} />
-          {medians.map(([cx, cy]) => (
-            <circle key={cx} className="many__point" cx={cx} cy={cy} r={4} />
-          ))}
+          {lines.map(({ name, reports }, index) => {
+            const medians = trace(reports, 'p50');
+            const { color, dash, marker } = getSeriesStyle(index);
+            return isComparison ? (
+              <g key={name}>
+                <path
+                  className={`many__band many__fill--${color}`}
+                  d={band(reports, 'p25', 'p75')}
+                />
+                <path
+                  className={`many__formula many__stroke--${color}`}
+                  strokeDasharray={dash}
+                  d={toSvgPath(medians)}
+                />
+                {medians.map(([cx, cy]) => (
+                  <path key={cx} className={`many__fill--${color}`} d={`M${cx} ${cy}${marker}`} />
+                ))}
+              </g>
+            ) : (
+              <g key={name}>
+                <path className="many__band" d={band(reports, 'p5', 'p95')} />
+                <path className="many__band many__band--half" d={band(reports, 'p25', 'p75')} />
+                <path className="many__middle" d={toSvgPath(medians)} />
+                {medians.map(([cx, cy]) => (
+                  <circle key={cx} className="many__point" cx={cx} cy={cy} r={4} />
+                ))}
+              </g>
+            );
+          })}
           <path className="many__curve" d={toSvgPath(toCoordinates(published))} />
           {toCoordinates(published).map(([cx, cy]) => (
             <path key={cx} className="many__curve-point" d={`M${cx} ${cy - 5}l5 5l-5 5l-5 -5Z`} />
           ))}
-          {points.map(({ value }, at) => (
-            <text
-              key={formatSweepValue(t, value)}
-              className="many__tick"
-              x={x(at)}
-              y={HEIGHT_PX + 18}
-            >
-              {formatSweepValue(t, value)}
-            </text>
+          {xTicks.map(({ label: text, x, hasRoom }) => (
+            <g key={text}>
+              <line className="many__axis" x1={x} x2={x} y1={HEIGHT_PX} y2={HEIGHT_PX + 4} />
+              {hasRoom && (
+                <text className="many__tick" x={x} y={HEIGHT_PX + 18}>
+                  {text}
+                </text>
+              )}
+            </g>
           ))}
           <text className="many__axis-title" x={widthPx / 2} y={HEIGHT_PX + 38}>
             {sweepLabel}
@@ -122,29 +181,35 @@ export function SweepChart({ points, over, sweepLabel, metric }: Props): ReactNo
         </g>
       </svg>
       <p className="many__told">
-        {t('many.bands.how')} {curve && t(`many.curve.${curve.id}`)}
+        {t(isComparison ? 'many.bands.compared' : 'many.bands.how')}{' '}
+        {curve && t(`many.curve.${curve.id}`)}
       </p>
-      <table className="many__table">
-        <thead>
-          <tr>
-            <th scope="col">{sweepLabel}</th>
-            <PercentileHeaders hasCensored={hasCensored} />
-            {curve && <th scope="col">{t('many.published')}</th>}
-          </tr>
-        </thead>
-        <tbody>
-          {points.map(({ value, report }, at) => {
-            const expected = published[at] ?? null;
-            return (
-              <tr key={formatSweepValue(t, value)}>
-                <th scope="row">{formatSweepValue(t, value)}</th>
-                <PercentileCells metric={metric} report={report} hasCensored={hasCensored} />
-                {curve && <td>{expected === null ? '–' : formatValue(expected)}</td>}
-              </tr>
-            );
-          })}
-        </tbody>
-      </table>
+      {lines.map(({ name, reports }) => (
+        <table key={name} className="many__table">
+          {isComparison && <caption>{name}</caption>}
+          <thead>
+            <tr>
+              <th scope="col">{sweepLabel}</th>
+              <PercentileHeaders hasCensored={hasCensored} />
+              {curve && <th scope="col">{t('many.published')}</th>}
+            </tr>
+          </thead>
+          <tbody>
+            {xTicks.map((tick, at) => {
+              const [report, expected = null] = [reports[at], published[at]];
+              return (
+                report && (
+                  <tr key={tick.label}>
+                    <th scope="row">{tick.label}</th>
+                    <PercentileCells metric={metric} report={report} hasCensored={hasCensored} />
+                    {curve && <td>{expected === null ? '–' : formatValue(expected)}</td>}
+                  </tr>
+                )
+              );
+            })}
+          </tbody>
+        </table>
+      ))}
     </div>
   );
 }

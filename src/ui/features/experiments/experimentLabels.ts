@@ -1,10 +1,15 @@
 /** Names what an experiment varies and which faults it injects. */
 import type { TFunction } from 'i18next';
 import type { Algorithm, Json } from '../../../engine/protocol';
+import type { DurationUnit } from '../../../i18n/formatDuration';
+import { usesMessageDelays } from '../../../i18n/timeUnit';
 import { FAULT_COMMANDS } from '../../../lab/selectElectionsToMeasure';
+import { findSweepHint } from '../../../lab/sweepHints';
+import { groupBy } from '../../../lib/groupBy';
 import type { Scenario } from '../../../scenario/types';
 import { formatCommand } from '../history/formatCommand';
 import { getParamLabel } from '../settings/paramLabel';
+import type { ExperimentResultGroup } from './experimentStore';
 
 /** Commands that are not faults but still affect how a cluster recovers. */
 const RELATED_COMMANDS: readonly string[] = [
@@ -33,14 +38,54 @@ export function describeFaults(t: TFunction, { commands = [] }: Scenario): strin
  * Returns the label of the swept setting. `name` is `nodes`, `loss`, an algorithm parameter or
  * `workload.<parameter>`.
  */
-export function getSweepLabel(t: TFunction, algorithm: Algorithm, name: string): string {
+export function getSweepLabel(
+  t: TFunction,
+  clusters: readonly { readonly algorithm: Algorithm }[],
+  name: string,
+  language: string,
+): string {
   if (name === 'nodes' || name === 'loss') return t(`many.over.${name}`);
-  const spec =
-    algorithm.params.find((one) => one.name === name) ??
-    algorithm.workload?.params.find((one) => `workload.${one.name}` === name);
-  if (spec === undefined) return name;
-  const label = getParamLabel(spec, algorithm.presentation.texts.en);
-  return spec.unit === 'ms' ? t('many.withUnit', { name: label, unit: 'ms' }) : label;
+  for (const { algorithm } of clusters) {
+    const spec =
+      algorithm.params.find((one) => one.name === name) ??
+      algorithm.workload?.params.find((one) => `workload.${one.name}` === name);
+    if (spec === undefined) continue;
+    const label = getParamLabel(spec, algorithm.presentation.texts.en);
+    return spec.unit === 'ms' ? appendUnitToTitle(t, label, 'ms', language) : label;
+  }
+  return name;
+}
+
+/** In an exercise, tables show milliseconds as message delays, so titles must do the same. */
+export const appendUnitToTitle = (
+  t: TFunction,
+  name: string,
+  unit: DurationUnit,
+  language: string,
+): string =>
+  t('many.withUnit', {
+    name,
+    unit: unit === 'ms' && usesMessageDelays(language) ? 'delays' : unit,
+  });
+
+/** Explains each cluster whose results do not depend on the swept value. */
+export function listSweepHints(
+  t: TFunction,
+  over: string,
+  points: readonly ExperimentResultGroup[],
+): readonly string[] {
+  const clusters = groupBy(points, ({ name }) => name);
+  return [...clusters].flatMap(([name, own]) => {
+    const [first] = own;
+    if (first === undefined) return [];
+    if (!first.isSwept) return t('many.notSwept', { name, over });
+    const hint = findSweepHint(
+      over,
+      first.report.scenario,
+      own.map(({ report }) => report),
+    );
+    return hint === null ? [] : clusters.size > 1 ? `${name}: ${hint}` : hint;
+  });
 }
 
 export function formatSweepValue(t: TFunction, value: Json): string {

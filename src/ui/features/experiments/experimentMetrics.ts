@@ -8,6 +8,7 @@ import type {
   BatchMetricName,
 } from '../../../lab/statistics';
 import { computeDistribution, readRowMetric, readWorkloadMetric } from '../../../lab/statistics';
+import type { Scenario } from '../../../scenario/types';
 
 interface MetricDefinition {
   readonly id: string;
@@ -48,7 +49,7 @@ const BUILT_IN_METRICS: readonly MetricDefinition[] = [
 
 /** Returns the built-in metrics followed by the workload's. */
 export function getExperimentMetrics(
-  reports: readonly BatchStatisticsReport[],
+  reports: readonly (BatchStatisticsReport & { readonly scenario: Scenario })[],
 ): readonly ExperimentMetric[] {
   const workloadMetrics = Object.keys(reports[0]?.measures.workload ?? {}).map(
     (name): MetricDefinition => ({
@@ -63,7 +64,9 @@ export function getExperimentMetrics(
     const longest = reports
       .map(metric.measure)
       .map(({ max, p95, p75, p50, p25, p5 }) => max ?? p95 ?? p75 ?? p50 ?? p25 ?? p5);
-    return { ...metric, unit: metric.id.endsWith('Ms') ? chooseDurationUnit(longest) : null };
+    // Message delays have no larger unit.
+    const unit = reports[0]?.scenario.timing === 'textbook' ? 'ms' : chooseDurationUnit(longest);
+    return { ...metric, unit: metric.id.endsWith('Ms') ? unit : null };
   });
 }
 

@@ -3,6 +3,7 @@
  *
  * @module-tag full
  */
+import type { TFunction } from 'i18next';
 import { beforeEach, expect, it } from 'vitest';
 import { algorithm as bully } from '../../../algorithms/bully/index';
 import { algorithm as raft } from '../../../algorithms/raft/index';
@@ -12,8 +13,9 @@ import type { Scenario } from '../../../scenario/types';
 import { loadAlgorithmWithWorkload } from '../../../scenario/loadWorkload';
 import type { PoolWorker } from './workerPool';
 import { createWorkerPool } from './workerPool';
+import { listSweepHints } from './experimentLabels';
 import { getExperimentMetrics } from './experimentMetrics';
-import type { ExperimentRequest } from './experimentStore';
+import type { ExperimentRequest } from './planExperiment';
 import { runExperiment, experimentStore, stopExperiment } from './experimentStore';
 
 const CRASH: Scenario = {
@@ -97,6 +99,37 @@ it('sweeps a parameter, and applies the same faults to compared clusters', async
   expect(one?.report.perRun.map(({ shiftMs }) => shiftMs)).toEqual(
     other?.report.perRun.map(({ shiftMs }) => shiftMs),
   );
+});
+
+it('sweeps every cluster of a comparison, and says which one lacks the parameter', async () => {
+  const second = { name: 'Bully', scenario: { ...CRASH, algorithm: 'bully' }, algorithm: bully };
+  const sweep = async (over: ExperimentRequest['over']) => {
+    const request = { ...REQUEST, runs: 2, clusters: [...REQUEST.clusters, second], over };
+    const answer = (job: never): Promise<unknown> =>
+      'scenarios' in job ? BATCH_JOB_HANDLERS.compare(job) : BATCH_JOB_HANDLERS.formula(job);
+    await runExperiment(
+      request,
+      createPoolFactory(() => createFakeWorker(answer)),
+    );
+    return experimentStore.getState();
+  };
+  const { points, formulas } = await sweep({ name: 'nodes', values: [3, 4, 3] });
+  expect(points.map(({ name, report }) => `${name} ${String(report.scenario.nodes)}`)).toEqual([
+    'Raft 3',
+    'Bully 3',
+    'Raft 4',
+    'Bully 4',
+  ]);
+  expect(formulas.map(({ name }) => name)).toEqual(['Raft', 'Bully (textbook)']);
+  const timeouts = await sweep({
+    name: 'electionTimeoutMs',
+    values: [
+      [150, 200],
+      [300, 400],
+    ],
+  });
+  const t = ((key: string, { name }: { name: string }) => `${key} ${name}`) as TFunction;
+  expect(listSweepHints(t, 'electionTimeoutMs', timeouts.points)).toEqual(['many.notSwept Bully']);
 });
 
 it('measures workload metrics and counts the runs that violate a property', async () => {

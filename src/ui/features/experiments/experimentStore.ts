@@ -3,53 +3,31 @@
  * lifetime of the page, so that the user can inspect a run and return.
  */
 import { createStore } from 'zustand/vanilla';
-import type { Algorithm, Json } from '../../../engine/protocol';
 import type { RunStoppedAtLimit } from '../../../lab/batchRunner';
 import type { ComparedClusterReport } from '../../../lab/clusterComparison';
-import { runClusterComparison, copyFaultsFromFirstScenario } from '../../../lab/clusterComparison';
+import { runClusterComparison } from '../../../lab/clusterComparison';
 import type { FormulaSeries } from '../../../lab/formulaSweep';
-import { planFormulaSweep, runFormulaSweep } from '../../../lab/formulaSweep';
+import { listPlottedFormulas, planFormulaSweep, runFormulaSweep } from '../../../lab/formulaSweep';
 import { splitSeedRange } from '../../../lab/runBatchExperiment';
-import { applySweepValueToScenario } from '../../../lab/parseAndApplySweepValues';
 import { loadProperties } from '../../../properties/registry';
-import { adaptScenarioToAlgorithm } from '../../../scenario/adaptToAlgorithm';
 import { getNamedVariant } from '../../../scenario/exercise/definitions';
-import { validateScenario } from '../../../scenario/validateScenario';
-import type { Problem, Scenario } from '../../../scenario/types';
-import { withElectableInitialLeader } from '../../../session/alignComparedClusterLeaders';
+import type { Problem } from '../../../scenario/types';
+import type { ExperimentCluster, ExperimentRequest, PlannedCluster } from './planExperiment';
+import { planExperiment } from './planExperiment';
 import type { WorkerPool } from './workerPool';
 import { createWorkerPool } from './workerPool';
 
-export interface ExperimentCluster {
-  readonly name: string;
-  readonly scenario: Scenario;
-  readonly algorithm: Algorithm;
-}
-
-export interface ExperimentRequest {
-  /** At least one cluster. The first cluster's faults are applied to all. */
-  readonly clusters: readonly ExperimentCluster[];
-  readonly runs: number;
-  /**
-   * If true, each run delays its faults by a random offset of up to one period of the cluster's
-   * routine traffic.
-   */
-  readonly randomizeFaultTimes: boolean;
-  /** Checks the algorithm's properties in every run. */
-  readonly checkProperties: boolean;
-  /** The parameter of the first cluster to sweep and its values, or null for no sweep. */
-  readonly over: { readonly name: string; readonly values: readonly Json[] } | null;
-  /** In a sweep over `nodes`, measures only the formulas and not the first cluster's own scenario. */
-  readonly isFormulasOnly?: boolean;
-}
-
-/** The results of all runs for one cluster or one sweep value. */
-export interface ExperimentResultGroup {
-  /** The sweep value, or null without a sweep. */
-  readonly value: Json;
-  readonly name: string;
-  readonly algorithm: Algorithm;
+/** The results of all runs for one cluster and one sweep value, which is null without a sweep. */
+export interface ExperimentResultGroup extends Omit<PlannedCluster, 'scenario'> {
   readonly report: ComparedClusterReport;
+}
+
+export const hasSeveralClusters = (points: readonly ExperimentResultGroup[]): boolean =>
+  points.some(({ name }) => name !== points[0]?.name);
+
+export interface ClusterFormulas {
+  readonly name: string;
+  readonly series: readonly FormulaSeries[];
 }
 
 export interface ExperimentState {
@@ -57,8 +35,8 @@ export interface ExperimentState {
   readonly progress: number | null;
   readonly points: readonly ExperimentResultGroup[];
   readonly over: string | null;
-  /** The measurements against the algorithm's formulas, in a sweep over `nodes`. */
-  readonly formulas: { readonly name: string; readonly series: readonly FormulaSeries[] } | null;
+  /** The measurements against each algorithm's formulas, in a sweep over `nodes`. */
+  readonly formulas: readonly ClusterFormulas[];
   /** True if the user stopped the experiment early. */
   readonly isStopped: boolean;
   /** Runs that the simulator stopped at one of its limits. */
@@ -72,7 +50,7 @@ const EMPTY_STATE: ExperimentState = {
   progress: null,
   points: [],
   over: null,
-  formulas: null,
+  formulas: [],
   isStopped: false,
   limited: [],
   problems: [],
@@ -80,61 +58,6 @@ const EMPTY_STATE: ExperimentState = {
 };
 
 export const experimentStore = createStore<ExperimentState>(() => EMPTY_STATE);
-
-/**
- * Sets each parameter that the scenario leaves unset to `random`, if the algorithm supports that
- * value (such as a ring's node order).
- */
-function randomizeUnsetParams({ scenario, algorithm }: ExperimentCluster): Scenario {
-  // Do not randomize a scenario with an initial leader, because shuffling could give that leader an
-  // ID that cannot win.
-  if (scenario.initial?.leader !== undefined) return scenario;
-  const unset = algorithm.params.filter(
-    ({ name, choices }) =>
-      choices?.includes('random') === true && scenario.params?.[name] === undefined,
-  );
-  const randomized = Object.fromEntries(unset.map(({ name }) => [name, 'random']));
-  return unset.length === 0
-    ? scenario
-    : { ...scenario, params: { ...scenario.params, ...randomized } };
-}
-
-interface PlannedCluster extends ExperimentCluster {
-  readonly value: Json;
-}
-
-/** Returns the scenarios to run, all under the same faults, or the validation errors. */
-export function planExperiment({ clusters, randomizeFaultTimes, over }: ExperimentRequest): {
-  readonly planned: readonly PlannedCluster[];
-  readonly problems: readonly Problem[];
-} {
-  const [first] = clusters;
-  if (first === undefined) return { planned: [], problems: [] };
-  const planned: PlannedCluster[] = [];
-  const wanted = over === null ? clusters : over.values.map(() => first);
-  for (const [index, cluster] of wanted.entries()) {
-    const scenario =
-      cluster === first ? first.scenario : withElectableInitialLeader(cluster, first);
-    const given = randomizeFaultTimes ? randomizeUnsetParams({ ...cluster, scenario }) : scenario;
-    const value = over?.values[index] ?? null;
-    const document = over === null ? given : applySweepValueToScenario(given, over.name, value);
-    const result = validateScenario(document, cluster.algorithm, 'link');
-    if (!result.ok) return { planned: [], problems: result.problems };
-    planned.push({ ...cluster, value, scenario: result.value });
-  }
-  const scripts = copyFaultsFromFirstScenario(
-    planned.map(({ scenario }) => scenario),
-    planned.map(({ algorithm }) => algorithm),
-    randomizeFaultTimes,
-  );
-  const fits: PlannedCluster[] = [];
-  for (const [index, one] of planned.entries()) {
-    const fit = adaptScenarioToAlgorithm(scripts[index] ?? one.scenario, one.algorithm);
-    if (!fit.ok) return { planned: [], problems: fit.problems };
-    fits.push({ ...one, scenario: fit.value.scenario });
-  }
-  return { planned: fits, problems: [] };
-}
 
 function formatNameWithVariant({ name, scenario, algorithm }: ExperimentCluster): string {
   const variant = getNamedVariant(scenario) ?? algorithm.variantNames[0];
@@ -150,21 +73,31 @@ export async function runExperiment(
 ): Promise<void> {
   activePool?.stop();
   activePool = null;
-  const { planned, problems } = planExperiment(
-    request.isFormulasOnly ? { ...request, clusters: [] } : request,
+  const plan = planExperiment(
+    request.isFormulasOnly ? { ...request, over: { name: 'nodes', values: [] } } : request,
   );
-  if (problems.length > 0) return experimentStore.setState({ ...EMPTY_STATE, problems });
+  if (!plan.ok) return experimentStore.setState({ ...EMPTY_STATE, problems: plan.problems });
   const seeds = { runs: request.runs, firstSeed: 1 };
   // Compared clusters run as one batch, because their faults are delayed until all have a leader.
-  // Each sweep value runs on its own.
-  const groups = request.over === null ? [planned] : planned.map((one) => [one]);
-  const [first] = request.clusters;
+  const groups = plan.value;
   const values = request.over?.name === 'nodes' ? request.over.values : [];
   const nodeCounts = values.filter((value) => typeof value === 'number');
-  const formulaJobs = first
-    ? planFormulaSweep({ scenario: first.scenario, nodeCounts, ...seeds }, first.algorithm)
-    : [];
-  const jobs = splitSeedRange(seeds).length * groups.length + formulaJobs.length;
+  const formulaPlans = request.clusters
+    .map((cluster) => ({
+      cluster,
+      jobs: planFormulaSweep(
+        { scenario: cluster.scenario, nodeCounts, ...seeds },
+        cluster.algorithm,
+      ),
+    }))
+    // A request for only the formulas needs an answer even if none applies.
+    .filter(
+      ({ cluster, jobs }) =>
+        jobs.length > 0 ||
+        (request.isFormulasOnly && listPlottedFormulas(cluster.scenario).length > 0),
+    );
+  const jobs =
+    splitSeedRange(seeds).length * groups.length + formulaPlans.flatMap((one) => one.jobs).length;
   let done = 0;
   const pool = start(() => {
     done++;
@@ -185,8 +118,8 @@ export async function runExperiment(
       );
       if (activePool !== pool) return;
       const found = clusters.flatMap((report, index): readonly ExperimentResultGroup[] => {
-        const { value, name, algorithm } = group[index] as PlannedCluster;
-        return report.perRun.length > 0 ? [{ value, name, algorithm, report }] : [];
+        const { scenario: _, ...cluster } = group[index] as PlannedCluster;
+        return report.perRun.length > 0 ? [{ ...cluster, report }] : [];
       });
       experimentStore.setState(({ points, limited }) => ({
         points: [...points, ...found],
@@ -194,12 +127,12 @@ export async function runExperiment(
       }));
       if (experimentStore.getState().isStopped) break;
     }
-    if (first !== undefined && (formulaJobs.length > 0 || request.isFormulasOnly)) {
-      const series = await runFormulaSweep(formulaJobs, first.algorithm, pool.runJobs);
+    for (const { cluster, jobs: own } of formulaPlans) {
+      const series = await runFormulaSweep(own, cluster.algorithm, pool.runJobs);
       if (activePool !== pool) return;
-      const name = formatNameWithVariant(first);
-      if (!experimentStore.getState().isStopped)
-        experimentStore.setState({ formulas: { name, series } });
+      if (experimentStore.getState().isStopped) break;
+      const found = { name: formatNameWithVariant(cluster), series };
+      experimentStore.setState(({ formulas }) => ({ formulas: [...formulas, found] }));
     }
   } catch (error) {
     if (activePool !== pool) return;

@@ -7,6 +7,7 @@ import { useApp } from '../../state/context/appContext';
 import { formatDuration, MS_PER_UNIT } from '../../../i18n/formatDuration';
 import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
+import { appendUnitToTitle } from './experimentLabels';
 import type { ExperimentMetric } from './experimentMetrics';
 
 export function useMetricValueFormatter({ unit }: ExperimentMetric): (value: number) => string {
@@ -30,7 +31,7 @@ export function useMetricAxis(metric: ExperimentMetric): {
   const name = useMetricNameFormatter()(metric);
   const { unit } = metric;
   return {
-    title: unit === null ? name : t('many.withUnit', { name, unit }),
+    title: unit === null ? name : appendUnitToTitle(t, name, unit, i18n.language),
     formatTick: (value) => formatNumber(value / MS_PER_UNIT[unit ?? 'ms'], 3, i18n.language),
   };
 }

@@ -168,18 +168,18 @@ function Group({ group }: { readonly group: PropertyResultGroup }): ReactNode {
 
 function CheckLine({ finding: result }: { readonly finding: PropertyResult }): ReactNode {
   const { t } = useTranslation();
-  const { id, breach: violation, why, assumed } = result;
+  const { id, breach: violation, why, inconclusive } = result;
   const statement = t(result.claim, { defaultValue: result.claim });
-  const Icon = assumed ? Check : CircleDashed;
+  const Icon = inconclusive ? CircleDashed : Check;
   return (
     <li className="check">
       <p>
         {violation === null && (
           <Icon
-            className={assumed ? 'check__icon check__icon--holds' : 'check__icon'}
+            className={inconclusive ? 'check__icon' : 'check__icon check__icon--holds'}
             size={16}
             role="img"
-            aria-label={t(assumed ? 'checks.holds' : 'checks.notViolated')}
+            aria-label={t(`checks.${inconclusive ?? 'holds'}`)}
           />
         )}
         <GlossaryText
@@ -190,8 +190,10 @@ function CheckLine({ finding: result }: { readonly finding: PropertyResult }): R
       {violation !== null && (
         <ViolationDetails finding={result} breach={violation} claim={statement} />
       )}
-      {violation === null && why !== '' && (
-        <p className="check__why">{t(assumed ? 'checks.remark' : 'checks.unmet', { why })}</p>
+      {inconclusive && (
+        <p className="check__why">
+          {t(inconclusive === 'unchecked' ? 'checks.uncheckedWhy' : 'checks.unmet', { why })}
+        </p>
       )}
     </li>
   );

@@ -1,0 +1,127 @@
+/**
+ * Lists the properties that were violated in some runs, with a button that opens the first such
+ * run, and the properties that some runs did not confirm.
+ */
+import type { TFunction } from 'i18next';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { ClusterComparisonRow } from '../../../lab/clusterComparison';
+import { Button } from '../../components/Button';
+import type { ExperimentResultGroup } from './experimentStore';
+import { hasSeveralClusters } from './experimentStore';
+import { formatSweepValue } from './experimentLabels';
+
+interface Props {
+  readonly points: readonly ExperimentResultGroup[];
+  readonly onOpen: (point: ExperimentResultGroup, row: ClusterComparisonRow) => void;
+}
+
+function formatPlace(
+  t: TFunction,
+  { name, value }: ExperimentResultGroup,
+  points: Props['points'],
+): string {
+  if (value === null) return name;
+  return `${hasSeveralClusters(points) ? `${name}, ` : ''}${formatSweepValue(t, value)}`;
+}
+
+export function PropertyResults({ points, onOpen }: Props): ReactNode {
+  const checked = points.filter(({ report }) => report.claims !== undefined);
+  if (checked.length === 0) return null;
+  return (
+    <>
+      <ViolationsTable points={checked} onOpen={onOpen} />
+      <InconclusiveTable points={checked} />
+    </>
+  );
+}
+
+function InconclusiveTable({ points }: Pick<Props, 'points'>): ReactNode {
+  const { t } = useTranslation();
+  const rows = points.flatMap((point) =>
+    (point.report.claims ?? []).flatMap(({ id, claim, inconclusive }) =>
+      inconclusive ? [{ where: formatPlace(t, point, points), id, claim, ...inconclusive }] : [],
+    ),
+  );
+  if (rows.length === 0) return null;
+  return (
+    <table className="many__table many__table--promises">
+      <caption>{t('many.inconclusive')}</caption>
+      <thead>
+        <tr>
+          {points.length > 1 && <th scope="col">{t('many.promises.where')}</th>}
+          <th scope="col">{t('many.promises.what')}</th>
+          <th scope="col">{t('many.runs')}</th>
+          <th scope="col">{t('many.inconclusive.why')}</th>
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map(({ where, id, claim, runs, why }) => (
+          <tr key={`${where} ${id}`}>
+            {points.length > 1 && <td>{where}</td>}
+            <th scope="row">{claim}</th>
+            <td>{t('many.promises.count', { count: runs })}</td>
+            <td>{why}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+function ViolationsTable({ points, onOpen }: Props): ReactNode {
+  const { t } = useTranslation();
+  const rows = points.flatMap((point) =>
+    (point.report.claims ?? [])
+      .filter(({ broken }) => broken > 0)
+      .map((claim) => ({ point, claim })),
+  );
+  if (rows.length === 0) {
+    const isOpen = points.some(({ report }) => report.claims?.some((one) => one.inconclusive));
+    return <p>{t(isOpen ? 'many.promises.none' : 'many.promises.held')}</p>;
+  }
+  const isSinglePoint = points.length === 1;
+  return (
+    <table className="many__table many__table--promises">
+      <caption>{t('many.promises')}</caption>
+      <thead>
+        <tr>
+          {!isSinglePoint && <th scope="col">{t('many.promises.where')}</th>}
+          <th scope="col">{t('many.promises.what')}</th>
+          <th scope="col">{t('many.promises.broken')}</th>
+          <th scope="col">{t('many.promises.here')}</th>
+          <th scope="col">{t('many.promises.run')}</th>
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map(({ point, claim }) => {
+          const row = point.report.perRun.find(({ seed }) => seed === claim.firstSeed);
+          const where = formatPlace(t, point, points);
+          return (
+            <tr key={`${where} ${claim.id}`}>
+              {!isSinglePoint && <td>{where}</td>}
+              <th scope="row">{claim.claim}</th>
+              <td>{t('many.promises.count', { count: claim.broken })}</td>
+              <td>
+                {t(claim.bugs + claim.stalled > 0 ? 'many.promises.yes' : 'many.promises.no', {
+                  why: claim.unmet,
+                })}
+              </td>
+              <td>
+                {row !== undefined && (
+                  <Button
+                    className="button--outlined"
+                    label={t('many.promises.open', { seed: row.seed })}
+                    onPress={() => onOpen(point, row)}
+                  >
+                    {t('many.promises.open', { seed: row.seed })}
+                  </Button>
+                )}
+              </td>
+            </tr>
+          );
+        })}
+      </tbody>
+    </table>
+  );
+}

@@ -1,0 +1,130 @@
+/** Turns the request of the "Run many times" dialog into validated scenarios. */
+import type { Algorithm, Json } from '../../../engine/protocol';
+import { copyFaultsFromFirstScenario } from '../../../lab/clusterComparison';
+import { applySweepValueToScenario } from '../../../lab/parseAndApplySweepValues';
+import { findSweptValueType } from '../../../lab/sweepSuggestions';
+import { adaptScenarioToAlgorithm } from '../../../scenario/adaptToAlgorithm';
+import type { Problem, Result, Scenario } from '../../../scenario/types';
+import { validateScenario } from '../../../scenario/validateScenario';
+import { withElectableInitialLeader } from '../../../session/alignComparedClusterLeaders';
+
+export interface ExperimentCluster {
+  readonly name: string;
+  readonly scenario: Scenario;
+  readonly algorithm: Algorithm;
+}
+
+export interface ExperimentRequest {
+  /** At least one cluster. The first cluster's faults are applied to all. */
+  readonly clusters: readonly ExperimentCluster[];
+  readonly runs: number;
+  /**
+   * If true, each run delays its faults by a random offset of up to one period of the cluster's
+   * routine traffic.
+   */
+  readonly randomizeFaultTimes: boolean;
+  /** Checks the algorithm's properties in every run. */
+  readonly checkProperties: boolean;
+  /** The parameter to sweep and its values, or null for no sweep. */
+  readonly over: { readonly name: string; readonly values: readonly Json[] } | null;
+  /** In a sweep over `nodes`, measures only the formulas and not the clusters' own scenarios. */
+  readonly isFormulasOnly?: boolean;
+}
+
+/**
+ * Sets each parameter that the scenario leaves unset to `random`, if the algorithm supports that
+ * value (such as a ring's node order).
+ */
+function randomizeUnsetParams({ scenario, algorithm }: ExperimentCluster): Scenario {
+  // Do not randomize a scenario with an initial leader, because shuffling could give that leader an
+  // ID that cannot win.
+  if (scenario.initial?.leader !== undefined) return scenario;
+  const unset = algorithm.params.filter(
+    ({ name, choices }) =>
+      choices?.includes('random') === true && scenario.params?.[name] === undefined,
+  );
+  const randomized = Object.fromEntries(unset.map(({ name }) => [name, 'random']));
+  return unset.length === 0
+    ? scenario
+    : { ...scenario, params: { ...scenario.params, ...randomized } };
+}
+
+export interface PlannedCluster extends ExperimentCluster {
+  readonly value: Json;
+  /** False if there is no sweep, or if this cluster's algorithm lacks the swept parameter. */
+  readonly isSwept: boolean;
+}
+
+/** Two algorithms may use one name for a range and for a single number. The first one decides. */
+function listSweptClusters({ clusters, over }: ExperimentRequest): readonly ExperimentCluster[] {
+  if (over === null) return [];
+  const kinds = clusters.map(({ scenario, algorithm }) =>
+    findSweptValueType(scenario, algorithm, over.name),
+  );
+  const wanted = kinds.find((kind) => kind !== undefined);
+  return clusters.filter((_, index) => kinds[index] === wanted);
+}
+
+function planValue(request: ExperimentRequest, value: Json): Result<readonly PlannedCluster[]> {
+  const { clusters, randomizeFaultTimes, over } = request;
+  const swept = listSweptClusters(request);
+  const planned: PlannedCluster[] = [];
+  for (const cluster of clusters) {
+    const isSwept = over !== null && swept.includes(cluster);
+    const document = isSwept
+      ? applySweepValueToScenario(cluster.scenario, over.name, value)
+      : cluster.scenario;
+    const result = validateScenario(document, cluster.algorithm, 'link');
+    if (!result.ok) return { ok: false, problems: nameCluster(request, cluster, result.problems) };
+    const own = { ...cluster, scenario: result.value };
+    const [first] = planned;
+    const led = first === undefined ? own.scenario : withElectableInitialLeader(own, first);
+    const scenario = randomizeFaultTimes ? randomizeUnsetParams({ ...own, scenario: led }) : led;
+    planned.push({ ...cluster, scenario, value, isSwept });
+  }
+  return { ok: true, value: planned };
+}
+
+const nameCluster = (
+  { clusters }: ExperimentRequest,
+  { name }: ExperimentCluster,
+  problems: readonly Problem[],
+): readonly Problem[] =>
+  problems.map((one) =>
+    clusters.length > 1 ? { ...one, problem: `${name}: ${one.problem}` } : one,
+  );
+
+const copyFaults = (group: readonly ExperimentCluster[], vary: boolean): readonly Scenario[] =>
+  copyFaultsFromFirstScenario(
+    group.map(({ scenario }) => scenario),
+    group.map(({ algorithm }) => algorithm),
+    vary,
+  );
+
+/** Returns one group of clusters per sweep value, all under the same faults. */
+export function planExperiment(
+  request: ExperimentRequest,
+): Result<readonly (readonly PlannedCluster[])[]> {
+  const values = new Map(request.over?.values.map((value) => [JSON.stringify(value), value]));
+  const groups: (readonly PlannedCluster[])[] = [];
+  for (const value of request.over === null ? [null] : values.values()) {
+    const group = planValue(request, value);
+    if (!group.ok) return group;
+    groups.push(group.value);
+  }
+  // All values share one range of fault times, so that the runs differ only in the value.
+  const shiftMs = copyFaults(groups.flat(), request.randomizeFaultTimes)[0]?.shiftMs ?? 0;
+  const fitted: PlannedCluster[][] = [];
+  for (const group of groups) {
+    const scripts = copyFaults(group, false);
+    const fits: PlannedCluster[] = [];
+    for (const [index, one] of group.entries()) {
+      const script = { ...(scripts[index] ?? one.scenario), shiftMs };
+      const fit = adaptScenarioToAlgorithm(script, one.algorithm);
+      if (!fit.ok) return { ok: false, problems: nameCluster(request, one, fit.problems) };
+      fits.push({ ...one, scenario: fit.value.scenario });
+    }
+    fitted.push(fits);
+  }
+  return { ok: true, value: fitted };
+}
