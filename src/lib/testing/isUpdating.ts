@@ -1,3 +1,4 @@
+/** The one flag that regenerates files. */
 import { expect } from 'vitest';
 
 /** True if Vitest runs with `-u`, which makes tests rewrite the generated files that they check. */
