@@ -27,6 +27,7 @@ import { restorePresentationIfSaved } from './ui/features/present/presentationLa
 import { reloadOnStaleChunk } from './ui/lib/reloadOnStaleChunk';
 import { promptBeforeLosingWork } from './ui/lib/unsavedWork';
 import { followLessonProgress } from './ui/state/stores/lessonProgress';
+import { passSpaceToPageAfterClick } from './ui/lib/spaceAfterClick';
 import { initTheme } from './ui/state/persistence/theme';
 import { composeApp } from './ui/app/composeApp';
 import { loadAlgorithmWithProperties } from './ui/state/persistence/loadAlgorithm';
@@ -43,6 +44,7 @@ async function boot(): Promise<void> {
   initPreferences();
   promptBeforeLosingWork();
   followLessonProgress();
+  passSpaceToPageAfterClick();
   initPageTranslations(narrationTexts);
   const root = document.getElementById('root');
   if (root === null) throw new Error('the page has no #root');
