@@ -4,6 +4,7 @@
  */
 import type { Micros, NodeId, Step } from '../engine/protocol';
 import { formatNameList } from '../lib/formatNameList';
+import { formatClause } from '../lib/nodeNames';
 import { listInitiators } from '../programs/listInitiators';
 import type { ProgramNodeState } from '../programs/programHandlers';
 import {
@@ -55,7 +56,7 @@ const DEFINITIONS: Readonly<Record<AssignmentPropertyId, Definition>> = {
           return distance > 1 && distance < candidates.length - 1;
         });
         return far
-          ? `${node} sent ${far.message.type} to ${far.to}, which is not its neighbor`
+          ? formatClause`${node} sent ${far.message.type} to ${far.to}, which is not its neighbor`
           : null;
       },
   },
@@ -73,7 +74,7 @@ const DEFINITIONS: Readonly<Record<AssignmentPropertyId, Definition>> = {
         for (const { sent } of listSends(step)) pasts.set(sent, past);
         if (!isNewLeader || leader === null || past.length === candidates.length) return null;
         const unheard = candidates.filter((id) => !past.includes(id)).join(', ');
-        return `${node} named ${leader} as the leader before it could have heard from ${unheard}`;
+        return formatClause`${node} named ${leader === node ? 'itself' : leader} as the leader before it could have heard from ${unheard}`;
       };
     },
   },
@@ -85,7 +86,7 @@ const DEFINITIONS: Readonly<Record<AssignmentPropertyId, Definition>> = {
         const before = isStart(step) ? null : (decisions.get(node) ?? null);
         decisions.set(node, leader);
         if (before === null || before === leader) return null;
-        return `${node} changed its leader from ${before} to ${leader ?? 'null'}`;
+        return formatClause`${node} changed its leader from ${before} to ${leader ?? 'null'}`;
       };
     },
   },
@@ -99,7 +100,7 @@ const DEFINITIONS: Readonly<Record<AssignmentPropertyId, Definition>> = {
         if (from !== null) woken.set(node, true);
         const [first] = from === null ? listSends(step) : [];
         return first
-          ? `${node} sent ${first.message.type} before it had received a message, although it is not an initiator`
+          ? formatClause`${node} sent ${first.message.type} before it had received a message, although it is not an initiator`
           : null;
       };
     },
@@ -111,7 +112,7 @@ const DEFINITIONS: Readonly<Record<AssignmentPropertyId, Definition>> = {
       return ({ node, leader }) =>
         leader === null || leader === winner
           ? null
-          : `${node} named ${leader} as the leader, but the highest initiator is ${winner}`;
+          : formatClause`${node} named ${leader === node ? 'itself' : leader} as the leader, but the highest initiator is ${winner}`;
     },
   },
   defersToHigherId: {
@@ -128,7 +129,7 @@ const DEFINITIONS: Readonly<Record<AssignmentPropertyId, Definition>> = {
             world.node(id).up &&
             event.us - (restartsUs.get(id) ?? -Infinity) > RESTART_GRACE_TIMEOUTS * timeoutUs,
         );
-        return higher ? `${node} became the leader although ${higher} was up` : null;
+        return higher ? formatClause`${node} became the leader although ${higher} was up` : null;
       };
     },
   },
@@ -147,14 +148,15 @@ const DEFINITIONS: Readonly<Record<AssignmentPropertyId, Definition>> = {
           !isStart(step) &&
           (step.before as ProgramNodeState).leader === node
         )
-          return `${node} entered term ${term} and still names itself as the leader, although it has not won that term`;
+          return formatClause`${node} entered term ${term} and still names itself as the leader, although it has not won that term`;
         const voters = candidates.filter(
           (id) => id === node || (terms.get(`${id}>${node}`) ?? -Infinity) >= term,
         );
         if (voters.length * 2 > candidates.length) return null;
         const others = voters.filter((id) => id !== node);
-        const heard = others.length === 0 ? 'from none' : `only from ${formatNameList(others)}`;
-        return `${node} named itself the leader in term ${term}, but of the other nodes in that term, it had heard ${heard}. A majority is ${Math.floor(candidates.length / 2) + 1} of the ${candidates.length} nodes`;
+        const heard =
+          others.length === 0 ? 'from none' : formatClause`only from ${formatNameList(others)}`;
+        return formatClause`${node} named itself the leader in term ${term}, but of the other nodes in that term, it had heard ${heard}. A majority is ${Math.floor(candidates.length / 2) + 1} of the ${candidates.length} nodes`;
       };
     },
   },
@@ -167,7 +169,7 @@ const DEFINITIONS: Readonly<Record<AssignmentPropertyId, Definition>> = {
         if (!isNewLeader || leader === null) return null;
         if (leader === node) wins.set(`${node} ${term}`, true);
         if (isStart(step) || wins.get(`${leader} ${term}`)) return null;
-        return `${node} named ${leader} as its leader in term ${term}, which ${leader} had not won`;
+        return formatClause`${node} named ${leader} as its leader in term ${term}, which ${leader} had not won`;
       };
     },
   },
@@ -183,8 +185,8 @@ const DEFINITIONS: Readonly<Record<AssignmentPropertyId, Definition>> = {
         if (listSends(step).length > 0) revealed.set(node, term);
         if (term >= before) return null;
         return isStart(step)
-          ? `${node} had sent messages in term ${before}, but restarted in term ${term}`
-          : `${node} went from term ${before} back to term ${term}`;
+          ? formatClause`${node} had sent messages in term ${before}, but restarted in term ${term}`
+          : formatClause`${node} went from term ${before} back to term ${term}`;
       };
     },
   },

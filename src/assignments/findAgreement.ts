@@ -2,6 +2,7 @@
 import type { NodeId, NodeView, WorldView } from '../engine/protocol';
 import { formatNameList } from '../lib/formatNameList';
 import { listReachableNodes } from '../lib/graphSearch';
+import { formatClause } from '../lib/nodeNames';
 
 export interface AgreementRules {
   /** True if only a majority can elect a leader, and its members must also agree on the term. */
@@ -99,8 +100,9 @@ export function findAwaitedLeader(
 
 export function describeBeliefs({ groups }: Agreement, rules: AgreementRules): string {
   const parts = groups.flat().map(({ id, belief: { leader, attempt } }) => {
-    const named = leader === null ? 'has no leader' : leader === id ? 'leads' : `follows ${leader}`;
-    return `${/^\d/.test(id) ? 'node ' : ''}${id} ${named}${rules.hasTerms ? ` in term ${attempt ?? 0}` : ''}`;
+    const named =
+      leader === null ? 'has no leader' : leader === id ? 'leads' : formatClause`follows ${leader}`;
+    return formatClause`${id} ${named}${rules.hasTerms ? ` in term ${attempt ?? 0}` : ''}`;
   });
   return parts.join(', ');
 }

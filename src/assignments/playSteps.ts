@@ -238,13 +238,9 @@ class StepPlayer {
     // Goals read a session's records, which the lightweight run does not keep.
     const session = runToEnd(this.scenario, this.subject.algorithm, () => []);
     if (evaluateGoal(session, goal, from, to).met) return;
-    const range = `The test checked the ${formatMs(to.us - from.us)} from ${formatMs(from.us)} to ${formatMs(to.us)}. In that time`;
+    const range = `The test checked the ${formatMs(to.us - from.us)} from ${formatMs(from.us)} to ${formatMs(to.us)}`;
     const isAboutMessages = 'figure' in goal && goal.figure === 'messages';
     const types = isAboutMessages ? formatMostFrequent(this.listActivity(from.us), 'send') : '';
-    const measured =
-      'figure' in goal
-        ? `the run had ${getMetricOverRange(session, goal.figure, from, to)} ${RUN_METRICS[goal.figure as RunMetricName].amount}`
-        : 'this was not the case';
     // A goal that forbids something fails at the moment when that thing happens.
     const forbidden =
       'not' in goal
@@ -253,7 +249,13 @@ class StepPlayer {
           ? { figure: goal.figure, atLeast: goal.atMost + 1 }
           : null;
     const at = (forbidden && evaluateGoal(session, forbidden, from, to).at) ?? to;
-    this.fail(text, `${range}, ${measured}${types === '' ? '' : `, mostly ${types}`}.`, {
+    const measured =
+      'figure' in goal
+        ? `In that time, the run had ${getMetricOverRange(session, goal.figure, from, to)} ${RUN_METRICS[goal.figure as RunMetricName].amount}`
+        : 'not' in goal
+          ? `What must not happen happened at ${formatMs(at.us)}`
+          : 'What was expected did not happen in that time';
+    this.fail(text, `${range}. ${measured}${types === '' ? '' : `, mostly ${types}`}.`, {
       event: Math.max(0, at.event - 1),
       us: at.us,
     });

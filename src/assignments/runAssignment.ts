@@ -33,7 +33,9 @@ function describeShrinking({ scenario, event, shrunkFrom }: RunFailure): string 
   const changes = [
     size.nodes < shrunkFrom.nodes && `from ${shrunkFrom.nodes} nodes to ${size.nodes}`,
     size.commands < shrunkFrom.commands &&
-      `from ${shrunkFrom.commands} ${shrunkFrom.commands === 1 ? 'fault or repair' : 'faults and repairs'} to ${size.commands}`,
+      (size.commands === 0
+        ? 'by removing all faults'
+        : `from ${shrunkFrom.commands} faults and repairs to ${size.commands}`),
   ].filter(Boolean);
   if (changes.length === 0) return null;
   return `This run was shrunk ${changes.join(' and ')}, and still fails in the same way.`;

@@ -15,7 +15,7 @@ export function failWithoutRun(name: string, cause: ProgramErrorDetails | string
   const reason =
     typeof cause === 'string'
       ? {
-          expected: 'The program can be tested.',
+          expected: 'The program loads and runs to the end of the test.',
           actual: cause,
           property: null,
           programError: null,

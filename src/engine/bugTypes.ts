@@ -19,8 +19,6 @@ export interface BugDescription {
   readonly rules: readonly string[];
   /** The keys of the captions that describe the bug taking effect. Set once the bug is injected. */
   readonly captionKeys?: readonly string[];
-  /** True if a winner sends no announcement, so captions must not say that it notifies the others. */
-  readonly omitsAnnouncement?: true;
   /** True if nodes can win without a majority, so captions must not say that they need one. */
   readonly weakensQuorum?: true;
   /** The variants that the bug applies to. If omitted, it applies to all. */

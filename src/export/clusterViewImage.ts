@@ -16,6 +16,7 @@ import { renderReactToSvgTree } from './reactToSvg';
 import type { SvgDrawing } from './svgDocument';
 import type { ExportTextFormatter } from './exportTextFormatter';
 import { SvgNode, appendSvgNode, castToDomSvgElement, createHeadlessSvgElement } from './svgTree';
+import { formatTimedSentence } from '../narration/phraseFormat';
 
 const MARGIN = 24;
 const CAPTION_PX = 22;
@@ -121,13 +122,13 @@ function addCaption(
   width: number,
   y: number,
 ): number {
-  const whenPx = when === '' ? 0 : estimateTextWidth(when, CAPTION_PX) * 0.82 + 12;
+  const whenPx = when === '' ? 0 : estimateTextWidth(when, CAPTION_PX) * 0.82 + 14;
   const lines = wrapBalancedLines(text, CAPTION_PX, width - 2 * MARGIN, whenPx);
   const at = (line: number): number => y + line * CAPTION_LINE + 21;
   const look = { 'font-size': CAPTION_PX, fill: 'var(--ink)' };
   if (when !== '') {
     const small = { 'font-size': CAPTION_PX * 0.82, fill: 'var(--muted)' };
-    appendSvgNode(parent, 'text', { x: MARGIN, y: at(0), ...small }, when);
+    appendSvgNode(parent, 'text', { x: MARGIN, y: at(0), ...small }, `${when}:`);
   }
   lines.forEach((line, index) => {
     appendSvgNode(
@@ -197,6 +198,6 @@ export function drawStageWithLegendAndCaption(
     width,
     height: height ?? captionY + captionPx + MARGIN,
     title: run.scenario.name ?? '',
-    text: `${caption.when} ${caption.text}`.trim(),
+    text: formatTimedSentence(caption.when, caption.text),
   };
 }

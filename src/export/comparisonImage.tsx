@@ -14,6 +14,7 @@ import type { StageExportOptions } from './clusterViewImage';
 import { paintStageToSvg, createStaticSceneOptions } from './clusterViewImage';
 import { drawLeaderBar, drawLeaderBarLegend } from './leaderBarImage';
 import { SvgNode, appendSvgNode } from './svgTree';
+import { formatTimedSentence } from '../narration/phraseFormat';
 
 export interface ComparedRun {
   readonly name: string;
@@ -47,7 +48,7 @@ function addCluster(
   side.appendChild(shape);
   const { when, text } = buildImageCaption(run, formatter, null);
   const captionLines = wrapBalancedLines(
-    `${when} ${text}`.trim(),
+    formatTimedSentence(when, text),
     CAPTION_PX,
     width - 2 * MARGIN,
   ).slice(0, CAPTION_LINES);

@@ -10,6 +10,7 @@ import { formatMessageLabel } from '../narration/formatMessageName';
 import type { RunView } from '../session/types';
 import { formatBugLabel } from './bugLabel';
 import type { ExportTextFormatter } from './exportTextFormatter';
+import { formatTimedSentence } from '../narration/phraseFormat';
 
 /** `from` is inclusive and `to` is exclusive. */
 export interface EventIndexRange {
@@ -90,7 +91,7 @@ export function formatMermaidDiagram(
       keyEvent = keyEvents[++nextKeyEvent]
     ) {
       lines.push(
-        `Note over ${ends.join(',')}: ${formatNote(`${instant(keyEvent.us)}: ${say(keyEvent.phrase)}`)}`,
+        `Note over ${ends.join(',')}: ${formatNote(formatTimedSentence(instant(keyEvent.us), say(keyEvent.phrase)))}`,
       );
     }
   }

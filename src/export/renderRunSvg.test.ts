@@ -85,5 +85,10 @@ it('tells apart logs that end with the same terms', async () => {
   run.seekUs(50_000);
   const texts = extractTexts(renderRunSvg(run, DEFAULT_OPTIONS));
   // An outlined text is exported twice: its outline, then its fill.
-  expect(texts.filter((text) => /^#\d+$/.test(text))).toEqual(['#5', '#5', '#6', '#6']);
+  expect(texts.filter((text) => text.endsWith('total)'))).toEqual([
+    '(5 total)',
+    '(5 total)',
+    '(6 total)',
+    '(6 total)',
+  ]);
 });

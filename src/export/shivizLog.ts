@@ -6,6 +6,7 @@ import { describeEvent } from '../narration/stepCaptions';
 import type { CommandRecord, RunView } from '../session/types';
 import type { EventIndexRange } from './mermaidSequenceDiagram';
 import type { ExportTextFormatter } from './exportTextFormatter';
+import { formatTimedSentence } from '../narration/phraseFormat';
 
 const PARSER_REGEX = String.raw`(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`;
 
@@ -51,7 +52,10 @@ export function formatShivizLog(
       clock.set(other, Math.max(time, clock.get(other) ?? 0));
     clock.set(host, (clock.get(host) ?? 0) + 1);
     clocks.set(host, clock);
-    const description = `${instant(trace.timeUs(event))} ${say(describeEvent(run, event))}`;
+    const description = formatTimedSentence(
+      instant(trace.timeUs(event)),
+      say(describeEvent(run, event)),
+    );
     lines.push(
       description.replace(/\s+/g, ' '),
       `${host} ${JSON.stringify(Object.fromEntries(clock))}`,

@@ -44,11 +44,11 @@ describe('round summaries', () => {
     const { run, say } = await simulateTextbook(BULLY);
     const rounds = summarizeRounds(run, say);
     expect(rounds.map(({ summary }) => summary)).toEqual([
-      '7 crashes. 4 suspects that 7 has crashed. It sends ELECTION to every higher node (5, 6, 7) and waits 2 message delays for an OK.',
-      '5 and 6 reply OK to 4 and start their own elections; 7 is down and does not receive ELECTION.',
-      '6 replies OK to 5; 4 receives OK from 5 and 6; 7 is down and does not receive ELECTION.',
-      '6 declares itself the leader and sends COORDINATOR to 0, 1, 2, 3, 4 and 5; 5 receives OK from 6.',
-      '0, 1, 2, 3, 4 and 5 receive COORDINATOR from 6 and accept 6 as the leader.',
+      'Node 7 crashes. Node 4 suspects that node 7 has crashed. It sends ELECTION to every higher node (5, 6, 7) and waits 2 message delays for an OK.',
+      'Nodes 5 and 6 reply OK to node 4 and start their own elections; node 7 is down and does not receive ELECTION.',
+      'Node 6 replies OK to node 5; node 4 receives OK from nodes 5 and 6; node 7 is down and does not receive ELECTION.',
+      'Node 6 declares itself the leader and sends COORDINATOR to nodes 0, 1, 2, 3, 4 and 5; node 5 receives OK from node 6.',
+      'Nodes 0, 1, 2, 3, 4 and 5 receive COORDINATOR from node 6 and accept node 6 as the leader.',
     ]);
     expect(rounds.map(({ sent }) => sent.length)).toEqual([3, 5, 1, 6, 0]);
     expect(rounds.map(({ delivered }) => delivered.length)).toEqual([0, 2, 3, 1, 6]);
@@ -63,10 +63,10 @@ describe('round summaries', () => {
       params: { initiators: 'all' },
     });
     expect(summarizeRound(run, 2, say).summary).toBe(
-      '1 forwards ID 3; 5 discards ID 1; 2 forwards ID 5; 3 discards ID 2.',
+      'Node 1 forwards ID 3; node 5 discards ID 1; node 2 forwards ID 5; node 3 discards ID 2.',
     );
-    expect(summarizeRound(run, 2, say, { maxLength: 55 }).summary).toBe(
-      '1 forwards ID 3; 5 discards ID 1; 2 more nodes act.',
+    expect(summarizeRound(run, 2, say, { maxLength: 80 }).summary).toBe(
+      'Node 1 forwards ID 3; node 5 discards ID 1; another node sends a message.',
     );
   });
 
@@ -74,11 +74,11 @@ describe('round summaries', () => {
     const { run, say } = await simulateTextbook(BULLY);
     const getCaption = () => getRoundCaption(run, say, false, 176);
     run.seekUs(getRoundEndUs(2));
-    expect(getCaption()).toMatch(/^Round 2: 5 and 6 reply OK/);
+    expect(getCaption()).toMatch(/^Round 2: Nodes 5 and 6 reply OK/);
     run.stepForward();
     expect(getCaption()).toBeNull();
     run.seekUs(getRoundEndUs(5));
-    expect(getCaption()).toMatch(/accept 6 as the leader\..* 6 is the leader because/);
+    expect(getCaption()).toMatch(/accept node 6 as the leader\..* Node 6 is the leader because/);
   });
 });
 
@@ -94,7 +94,7 @@ describe('round summaries of the Textbook collection', () => {
     [
       'ring/tanenbaum',
       4,
-      '6 gets no ACK from 7 and tries 0 instead, then adds itself to the list started by 3 and sends it to 7.',
+      'Node 6 gets no ACK from node 7 and tries node 0 instead, then adds itself to the list started by node 3 and sends it to node 7.',
     ],
     [
       'raft/figure-8-e',
@@ -105,7 +105,7 @@ describe('round summaries of the Textbook collection', () => {
     [
       'zookeeper-fle/by-zxid',
       2,
-      '1, 2 and 4 compare the votes by epoch, zxid and ID, end up voting for 3, and broadcast each change; 5 is down and does not receive NOTIFICATION.',
+      'Nodes 1, 2 and 4 compare the votes by epoch, zxid and ID, end up voting for node 3, and broadcast each change; node 5 is down and does not receive NOTIFICATION.',
     ],
   ])('%s, round %i', async (id, round, summary) => {
     const { run, say } = await simulateEntry(id);
@@ -126,12 +126,12 @@ describe('a ring election with one initiator', () => {
     const keyEvents = getKeyEvents(run).all.slice(0, 3);
     expect(keyEvents.map(({ kind }) => kind)).toEqual(['attempt', 'joined', 'joined']);
     expect(keyEvents.map(({ phrase }) => say(phrase))[1]).toMatch(
-      /^24 replaces ID 17 with its own/,
+      /^Node 24 replaces ID 17 with its own/,
     );
     const diagram = formatMermaidDiagram(run, formatter, { from: 0, to: run.trace.length }, false);
     expect(diagram).toContain('    p3->>p4: ELECTION(24)');
     const log = formatNarratedLog(run, { fromUs: 0, toUs: run.frontier.us }, true);
-    expect(log.join('\n')).toContain(' 2 delays  1 forwards ID 24 to 28');
+    expect(log.join('\n')).toContain(' 2 delays  Node 1 forwards ID 24 to node 28');
     expect([...diagram, ...log].filter((line) => /\bms\b/.test(line))).toEqual([]);
   });
 

@@ -88,12 +88,12 @@ describe('command captions', () => {
       "n2's clock is unchanged.",
       'n3 crashes and its disk is wiped, so all of its persistent state is lost.',
       "n3's disk is wiped while the node is down.",
-      'n3 restarts with an empty disk and no record of its earlier state.',
+      'n3 restarts with an empty disk.',
       'n1, the leader for term 1, crashes and its disk is wiped.',
       'n4 and n5 are now down and their disks are wiped, so all of their persistent state is lost.',
       'n4 and n5 restart, at least one of them with an empty disk.',
       'n4 crashes.',
-      'n4 restarts with the state saved on its disk.',
+      'n4 restarts.',
       'n4 loses power.',
       'n2 and n5 lose power.',
     ]);
@@ -140,13 +140,13 @@ describe('command captions', () => {
       'From now on, messages and timers at n2 and n4 are held until you release them.',
       'The AppendEntries message from n1 to n4 is released.',
       'The election timer is no longer on hold at n2 and n4.',
-      'The action had no effect because the selected event is not pending.',
+      'The scenario’s “choose” command is skipped because no such event is pending.',
       'All held events are released.',
       'From now on, disk writes are held until you release them.',
-      'n3 is forced to suspect its leader and starts an election for term 2.',
+      'n3 times out and starts an election for term 2.',
       "n3's disk write is no longer on hold.",
       'All held events are released.',
-      'There is nothing to release because no events are on hold.',
+      'The scenario’s “unhold” command is skipped because no events are on hold.',
     ]);
   });
 });

@@ -42,8 +42,8 @@ function formatSpanMs(ms: number): string {
 }
 
 /** Formats a ratio as a percentage, rounding away floating-point noise. */
-function formatPercent(ratio: number): string {
-  return String(Math.round(ratio * 1e6) / 1e4);
+function formatPercent(ratio: number): number {
+  return Math.round(ratio * 1e6) / 1e4;
 }
 
 /** Returns the name, sender and receiver of the message that the command targeted. */
@@ -60,7 +60,7 @@ export function describeClockCommand(
   const rate = ppm === undefined ? '' : ppm > 0 ? 'Fast' : ppm < 0 ? 'Slow' : 'True';
   const jump = jumpMs > 0 ? 'Ahead' : jumpMs < 0 ? 'Back' : '';
   return createPhraseForNodes(`clock${rate}${jump}`, targets, {
-    ...(ppm !== undefined && ppm !== 0 && { rate: String(Math.abs(ppm) / 10_000) }),
+    ...(ppm !== undefined && ppm !== 0 && { rate: Math.abs(ppm) / 10_000 }),
     ...(jumpMs !== 0 && { span: formatSpanMs(Math.abs(jumpMs)) }),
   });
 }

@@ -19,6 +19,9 @@ import {
   markAsTranslationKey,
 } from './phraseFormat';
 
+/** A longer chain of messages is no longer the announcement of a win. */
+const MAX_ANNOUNCEMENT_STEPS = 200;
+
 /** Returns the candidates that are up at `us`. Nonmembers are included only if no member is up. */
 function getLiveCandidates(run: RunView, history: RunHistory, us: Micros): readonly NodeId[] {
   const live = run.world.candidates.filter((id) => history.node(id).up.at(us));
@@ -90,6 +93,20 @@ export function hasBeenLeaderInTerm(
   );
 }
 
+/** True if a message that `event` sent, or one sent in response to it, is in flight after `events` events. */
+function isNewsInFlight({ trace }: RunView, event: number, events: number): boolean {
+  const senders = [event];
+  for (const sender of senders) {
+    const [first, end] = trace.event(sender).sends;
+    for (let index = first; index < end; index++) {
+      const { endedBy } = trace.sent(index);
+      if (endedBy < 0 || endedBy >= events) return true;
+      if (senders.length < MAX_ANNOUNCEMENT_STEPS) senders.push(endedBy);
+    }
+  }
+  return false;
+}
+
 /**
  * Describes a node that believes it is the leader but lacks the support that the algorithm
  * requires, such as a majority.
@@ -99,7 +116,7 @@ function describeUnestablishedLeader(
   history: RunHistory,
   us: Micros,
   live: readonly NodeId[],
-  { node, attempt }: SelfDeclaredLeader,
+  { node, attempt, since }: SelfDeclaredLeader,
 ): TranslatablePhrase {
   const total = run.world.candidates.length;
   const needed = Math.floor(total / 2) + 1;
@@ -116,13 +133,13 @@ function describeUnestablishedLeader(
       { node },
     );
   }
-  // If no other live node knows of this term or ballot or a newer one, this node has just won and
-  // its announcement is still in flight.
+  // A node has just won if no other live node knows of this term or ballot, or of a newer one.
   const isNewlyElected = live.every((id) => {
     const other = history.node(id).belief.at(us);
     return other.leader === node || (other.attempt ?? -1) < (attempt ?? 0);
   });
-  if (isNewlyElected) return createPhraseWithTerm(run, 'stateElected', attempt, { node });
+  if (isNewlyElected && isNewsInFlight(run, since, run.trace.countAt(us)))
+    return createPhraseWithTerm(run, 'stateElected', attempt, { node });
   const count = live.filter((id) => history.node(id).belief.at(us).leader === node).length;
   if (count === 1) return createPhraseWithTerm(run, 'stateUnheardByAll', attempt, { node });
   return createPhraseWithTerm(run, 'stateUnheard', attempt, { node, count, total });
@@ -236,7 +253,7 @@ function describeNodeImpairments(node: NodeView): readonly TranslatablePhrase[] 
   if (node.paused) phrases.push(createNarrationPhrase('nodePaused'));
   else if (node.writingUntilUs !== null) phrases.push(createNarrationPhrase('nodeWriting'));
   const { ppm } = node.clock;
-  const rate = String(Math.abs(ppm) / 10_000);
+  const rate = Math.abs(ppm) / 10_000;
   if (ppm !== 0)
     phrases.push(createNarrationPhrase(ppm > 0 ? 'nodeClockFast' : 'nodeClockSlow', { rate }));
   return phrases;

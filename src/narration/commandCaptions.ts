@@ -39,7 +39,7 @@ export function describeCommand(
 ): KeyEventDescription {
   const { deed, targets } = command;
   if (command.effect === 'missed')
-    return createKeyEventDescription('missed', [], createNarrationPhrase(`missed.${command.why}`));
+    return createKeyEventDescription('missed', [], describeSkippedCommand(run, command));
   const refusals = summary.refusals.filter(({ index }) => index === command.index);
   const [refusal] = refusals;
   if (refusal !== undefined && refusals.length === targets.length) {
@@ -97,6 +97,19 @@ export function describeCommand(
     default:
       return describeManualCommand(run, deed, command);
   }
+}
+
+/** Only a command that the user gave is called an action. */
+function describeSkippedCommand(
+  run: RunView,
+  { index, deed, why }: CommandFact,
+): TranslatablePhrase {
+  if (why === '' || run.commands[index]?.origin !== 'script')
+    return createNarrationPhrase(`missed.${why}`);
+  return createNarrationPhrase('missedScripted', {
+    command: deed.do,
+    why: COMMAND_SKIP_REASONS[why].brief,
+  });
 }
 
 /**

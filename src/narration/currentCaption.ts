@@ -12,8 +12,7 @@ import { getPlaybackCaption } from './playbackCaption';
 import { describeLeaderConflict, describeLeaderConflictBriefly } from './leaderConflictCaptions';
 import { describeInitialLeader, explainLeadershipStatus } from './explainLeadershipStatus';
 import { describeEvent } from './stepCaptions';
-import { isNotableEvent, isNotableMessage } from './notableEvents';
-import { createNarrationPhrase as plain } from './phraseFormat';
+import { isNotableEvent } from './notableEvents';
 
 /**
  * The caption at the playhead: a sentence and its time. The time is null if the sentence describes
@@ -114,11 +113,7 @@ export function formatCaptionText(
   const brief = getFirstSentence(state);
   if (isNotable())
     return join(text, state) ?? join(text, brief) ?? join(text, getMainClause(brief)) ?? text;
-  const isIdle =
-    run.world.leaderships.length > 0 &&
-    !run.flights().some((flight) => isNotableMessage(run, flight));
-  const alone = (isIdle ? join(state, formatText(plain('nothingNew'))) : undefined) ?? state;
-  return join(state, text) ?? (alone.length < maxLength ? alone : (join(brief, text) ?? state));
+  return join(state, text) ?? (state.length < maxLength ? state : (join(brief, text) ?? state));
 }
 
 const MAX_SENTENCES = 2;
@@ -127,7 +122,7 @@ const MAX_SENTENCES = 2;
  * Detects a vote count, so that a caption does not give it in both the event sentence and the
  * cluster state.
  */
-const VOTE_COUNT = /\d+ of the \d+ votes/;
+const VOTE_COUNT = /needs \d+ votes/;
 
 export function splitSentences(text: string): readonly string[] {
   return text.split(/(?<=\.) /);
@@ -140,7 +135,7 @@ function getFirstSentence(text: string): string {
 /** Reduces a sentence about the cluster's state to who the leader is. */
 function getMainClause(state: string): string {
   return state.replace(
-    /^(There is no (?:leader|master)(?: yet)?|\S+ (?:is the leader|has been elected|believes it is still the leader))[ ,].*/,
+    /^(There is no (?:leader|master)(?: yet)?|(?:Node )?\S+ (?:is the leader|has been elected|believes it is still the leader))[ ,].*/,
     '$1.',
   );
 }

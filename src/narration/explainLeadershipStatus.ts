@@ -22,14 +22,8 @@ export function explainLeadershipStatus(run: RunView): TranslatablePhrase {
 /** Adds the reason why a node won to a phrase that announces its election. */
 function withWinReason(run: RunView, state: TranslatablePhrase): TranslatablePhrase {
   const isElected = state.key.startsWith(`${NARRATION_NAMESPACE}:stateElected`);
-  if (isElected && run.algorithm.bug?.omitsAnnouncement === true)
-    return createNarrationPhrase('hasWonSilently', state.values);
-  const sentence = isElected
-    ? explainWhyNodeLeads(run, 'hasWon', String(state.values?.['node']))
-    : state;
-  return sentence.values?.['why'] === markAsTranslationKey(`${NARRATION_NAMESPACE}:whyFromStart`)
-    ? state
-    : sentence;
+  if (!isElected) return state;
+  return explainWhyNodeLeads(run, 'hasWon', String(state.values?.['node'])) ?? state;
 }
 
 /**
@@ -42,7 +36,10 @@ export function describeInitialLeader(run: RunView): TranslatablePhrase | null {
   if (seat === undefined || run.trace.timeUs(event - 1) > 0) return null;
   const facts = getRunHistory(run).factsIn(event - 1, event);
   if (!facts.some(({ fact }) => fact === 'seated')) return null;
-  return explainWhyNodeLeads(run, 'leadsFromStart', seat.node, 'whyGiven');
+  return (
+    explainWhyNodeLeads(run, 'leadsFromStart', seat.node) ??
+    createNarrationPhrase('startsLed', { node: seat.node })
+  );
 }
 
 /**
@@ -65,15 +62,14 @@ function explainSoleLeader(run: RunView): TranslatablePhrase | null {
 }
 
 /**
- * Creates a caption from the template `key` that explains why `node` is the leader.
- * `fallbackReason` is used if the node began the run as the leader.
+ * Creates a caption from the template `key` that explains why `node` is the leader. Returns null if
+ * the run shows no reason. A leader that the run starts with may have won in a lesson's previous scene.
  */
 export function explainWhyNodeLeads(
   run: RunView,
   key: string,
   node: NodeId,
-  fallbackReason = 'whyFromStart',
-): TranslatablePhrase {
+): TranslatablePhrase | null {
   const { world, params, algorithm, playhead } = run;
   const { leadsBy: reason, electedBy } = algorithm.presentation;
   if (reason !== undefined)
@@ -83,11 +79,7 @@ export function explainWhyNodeLeads(
     .find((one) => one.node === node);
   const began = claim !== undefined && run.trace.kind(claim.since) === 'start';
   const why = electedBy?.({ node, world, params, began }) ?? null;
-  if (why === null)
-    return createNarrationPhrase(key, {
-      node,
-      why: markAsTranslationKey(`${NARRATION_NAMESPACE}:${fallbackReason}`),
-    });
+  if (why === null) return null;
   return createPhraseWithTerm(run, key, claim?.attempt ?? null, {
     node,
     why: markAsTranslationKey(why),

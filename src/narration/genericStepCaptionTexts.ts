@@ -40,7 +40,7 @@ const CAUSES: { readonly [cause: string]: string | readonly [string, string] } =
   timer: ['When its {{timer}} expires, {{node}}', "{{node}}'s {{timer}} expires"],
   written: ['When its disk write completes, {{node}}', "{{node}}'s disk write completes"],
   request: '{{node}} receives a client request',
-  act: '{{node}} receives a manual command',
+  act: '{{node}} receives a command',
 };
 
 /**
@@ -89,6 +89,8 @@ function buildCombinations(): { readonly [key: string]: string } {
       for (const [send, sent] of Object.entries(SENDS)) {
         const effects = joinClauses([changed, sent]);
         let text = joinClauses([String(opening), changed, sent]);
+        // "n1 starts, starts an election" would stutter.
+        if (cause === 'start' && effects !== '') text = `At startup, {{node}} ${effects}`;
         if (typeof opening !== 'string')
           text = effects === '' ? opening[1] : `${opening[0]} ${effects}`;
         all[`step_${cause}_${change}_${send}`] = `${text}.`;

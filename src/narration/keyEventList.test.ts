@@ -116,7 +116,9 @@ describe('key events', () => {
     const run = createRun([{ atMs: 10, do: 'crash', node: 'leader' }]).runUntil(2e4);
     const keyEvent = getKeyEvents(run).all.at(-1) ?? null;
     expect(keyEvent?.kind).toBe('missed');
-    expect(formatKeyEvent(keyEvent)).toBe('The action had no effect because there is no leader.');
+    expect(formatKeyEvent(keyEvent)).toBe(
+      'The scenario’s “crash” command is skipped because there is no leader.',
+    );
   });
 
   it('reports the end of a timed pause', () => {

@@ -135,7 +135,7 @@ describe('explains what an election is waiting for', () => {
       'raft',
       'one-way-link',
       2970,
-      /n2 has only 1 of the 3 .* reach n1, n3, n4 and n5, but the replies cannot/,
+      /n2 needs 3 votes and has only 1\. .* reach n1, n3, n4 and n5, but the replies cannot/,
     ],
     [
       'etcd',

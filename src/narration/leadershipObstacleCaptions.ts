@@ -12,6 +12,7 @@ import {
   describeUnclaimedLeadership,
 } from './coordinationServiceCaptions';
 import { formatNameList, createNarrationPhrase, markAsTranslationKey } from './phraseFormat';
+import { formatClause } from '../lib/nodeNames';
 
 /**
  * Describes what blocks an election or the current leader. Returns null if there is no specific
@@ -184,11 +185,14 @@ function votes(run: RunView): TranslatablePhrase | null {
     // During a membership change, candidates may need different numbers of votes.
     if (all.some((one) => one.needed !== needed)) {
       const counts = formatNameList(
-        all.map((one) => `${one.node} has ${one.yes} of ${one.needed}`),
+        all.map(
+          (one) =>
+            formatClause`${one.node} has ${one.yes} ${one.yes === 1 ? 'vote' : 'votes'} (needs ${one.needed})`,
+        ),
       );
       return createNarrationPhrase('votesOfEach', { counts });
     }
-    const counts = formatNameList(all.map((one) => `${one.node} has ${one.yes}`));
+    const counts = formatNameList(all.map((one) => formatClause`${one.node} has ${one.yes}`));
     return createNarrationPhrase('votesOfMany', { needed, counts });
   }
   const values = { node, count: yes, needed };

@@ -59,8 +59,7 @@ const stateTexts = {
     '{{node}} is the leader for {{word}} {{attempt}} because {{why}}, but it is paused.',
   leadsFromStart: '{{node}} is the initial leader because {{why}}.',
   leadsFromStartIn: '{{node}} is the initial leader for {{word}} {{attempt}} because {{why}}.',
-  whyGiven: 'the scenario specifies it',
-  whyFromStart: 'it was given that role at the start',
+  startsLed: '{{node}} is the initial leader.',
   stateMinority:
     '{{node}} believes it is still the leader, but it can reach only {{reached}} of {{total}} nodes (a majority is {{needed}}).',
   stateMinorityIn:
@@ -87,11 +86,9 @@ const stateTexts = {
   stateElected: '{{node}} has been elected and is notifying the other nodes.',
   stateElectedIn:
     '{{node}} has been elected for {{word}} {{attempt}} and is notifying the other nodes.',
-  hasWonSilently: '{{node}} has been elected, but has not told the other nodes.',
   hasWon: '{{node}} has been elected because {{why}}. It is now notifying the other nodes.',
   hasWonIn:
     '{{node}} has been elected for {{word}} {{attempt}} because {{why}}. It is now notifying the other nodes.',
-  nothingNew: 'Nothing new is happening.',
   stateChoosing: 'There is no leader yet, but an election is in progress. {{how}}',
   stateUnheard: '{{node}} believes it is the leader, and {{count}} of {{total}} nodes agree.',
   stateUnheardIn:
@@ -136,15 +133,15 @@ const stateTexts = {
     'There is no leader because the server, {{node}}, has just started and will not be ready for another {{left}}.',
   firstToAsk: 'There is no leader yet, and {{node}} is due to time out first, in {{left}}.',
   votes:
-    'There is no leader yet because {{node}} has only {{count}} of the {{needed}} votes it needs.',
+    'There is no leader yet because {{node}} needs {{needed}} votes and has only {{count}} so far.',
   votesDown:
-    'There is no leader yet because {{node}} has only {{count}} of the {{needed}} votes it needs, with {{others}} down.',
+    'There is no leader yet because {{node}} needs {{needed}} votes and has only {{count}}, with {{others}} down.',
   votesApart:
-    'There is no leader yet because {{node}} has only {{count}} of the {{needed}} votes it needs. Its requests do not reach {{others}}.',
+    'There is no leader yet because {{node}} needs {{needed}} votes and has only {{count}}. Its requests do not reach {{others}}.',
   votesDeaf:
-    'There is no leader yet because {{node}} has only {{count}} of the {{needed}} votes it needs. Its requests reach {{others}}, but the replies cannot get back.',
+    'There is no leader yet because {{node}} needs {{needed}} votes and has only {{count}}. Its requests reach {{others}}, but the replies cannot get back.',
   votesOfEach:
-    'There is no leader yet, and the candidates disagree about the membership. So far, {{counts}} required votes.',
+    'There is no leader yet, and the candidates disagree about the membership. So far, {{counts}}.',
   votesOfMany:
     'There is no leader yet because a candidate needs {{needed}} votes, and so far {{counts}}.',
   stateVacant: 'There is no leader because the service has not granted leadership to any node yet.',
@@ -181,6 +178,7 @@ export const narrationTexts: { readonly [key: string]: string } = {
   ...speedReasonTexts,
   ...commandCaptionTexts,
   ...skippedCommandTexts,
+  missedScripted: 'The scenario’s “{{command}}” command is skipped because {{why}}.',
   refused: 'The request to {{node}} has no effect because {{why}}.',
   ...leaderConflictCaptionTexts,
   ...stuckClusterCaptionTexts,

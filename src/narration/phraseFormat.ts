@@ -3,6 +3,7 @@
  * the CLI and tests. The caller supplies the translation function.
  */
 import type { TranslatablePhrase, Micros } from '../engine/protocol';
+import { markNodes, resolveNodeMarks } from '../lib/nodeNames';
 
 /** The i18next namespace under which the narration templates are registered. */
 export const NARRATION_NAMESPACE = 'narration';
@@ -37,14 +38,26 @@ export function markAsTranslationKey(key: string): string {
   return TRANSLATION_KEY_PREFIX + key;
 }
 
-/** Formats a phrase as text, first translating any values created by `markAsTranslationKey`. */
+/** Placeholders for text that the user or the scenario's author wrote. */
+const USER_TEXT_NAMES: ReadonlySet<string> = new Set(['key', 'item', 'value', 'say', 'detail']);
+
+/**
+ * Formats a phrase as text. Values created by `markAsTranslationKey` are translated first, and nodes
+ * with numeric IDs are named as in "node 5".
+ */
 export function formatPhrase(source: TranslatablePhrase, translate: TranslateFn): string {
   const values: { [name: string]: string | number } = {};
   for (const [name, value] of Object.entries(source.values ?? {})) {
-    const isKey = typeof value === 'string' && value.startsWith(TRANSLATION_KEY_PREFIX);
-    values[name] = isKey ? translate(value.slice(1), {}) : value;
+    if (typeof value !== 'string') values[name] = value;
+    else if (value.startsWith(TRANSLATION_KEY_PREFIX)) values[name] = translate(value.slice(1), {});
+    else values[name] = USER_TEXT_NAMES.has(name) ? value : markNodes(value);
   }
-  return translate(source.key, values);
+  return resolveNodeMarks(translate(source.key, values), true);
+}
+
+/** Puts a time before a sentence. The colon keeps it apart from a number that follows. */
+export function formatTimedSentence(time: string, sentence: string): string {
+  return time === '' ? sentence : `${time}: ${sentence}`;
 }
 
 /** Formats a time or duration given in microseconds: "7.5 ms", "212 ms", "1.250 s". */

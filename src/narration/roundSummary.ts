@@ -12,11 +12,12 @@ import type {
 import { groupBy } from '../lib/groupBy';
 import type { RunView } from '../session/types';
 import { formatMessageLabel } from './formatMessageName';
-import { createNarrationPhrase, formatNameList } from './phraseFormat';
+import { createNarrationPhrase } from './phraseFormat';
 import { getRoundEndUs, getRoundNumber } from './rounds';
 import { getRunHistory } from './runHistoryIndex';
 import { describeStep } from './stepCaptions';
 import { findWhyRunIsStuck } from './stuckClusterDetection';
+import { capitalizeNodeName, formatNodeNames } from '../lib/nodeNames';
 
 type PhraseFormatter = (phrase: TranslatablePhrase) => string;
 
@@ -53,11 +54,13 @@ interface NodeAction {
   readonly sentence: string;
   readonly node: NodeId;
   readonly clauses: readonly Clause[];
+  /** The number of messages that the node sends to other nodes. */
+  readonly sent: number;
+  readonly isDelivery: boolean;
 }
 
-/** Longer lists of nodes name the first few and count the others. */
-const MAX_NAMED_NODES = 7;
-const FIRST_NAMED_NODES = 3;
+/** Fewer nodes are named even if they are the whole cluster. */
+const MIN_NODES_CALLED_ALL = 8;
 
 export function isReplyShape(shape: MessageShape): boolean {
   return ['answer', 'grant', 'refusal'].includes(shape);
@@ -113,8 +116,10 @@ function getClauses(run: RunView, step: Step): readonly Clause[] | null {
     if (effect.do !== 'send' || effect.to === node) continue;
     const shape = messages[effect.message.type]?.(effect.message).shape;
     const values = { message: getLabel(effect.message) };
+    // "replies REPLY" would stutter.
+    const reply = /reply/i.test(effect.message.type) ? 'roundSends' : 'roundReplies';
     if (effect.to === from && shape !== undefined && isReplyShape(shape))
-      replies.push(createClause('roundReplies', values, [effect.to]));
+      replies.push(createClause(reply, values, [effect.to]));
     else sends.push(createClause('roundSends', values, [effect.to]));
   }
   const facts = getRunHistory(run).factsIn(event.number, event.number + 1);
@@ -145,11 +150,9 @@ function getClauses(run: RunView, step: Step): readonly Clause[] | null {
 /** Names nodes in the scenario's order, in a form that can be read aloud. */
 function formatNodes(run: RunView, nodes: readonly NodeId[], say: PhraseFormatter): string {
   const names = run.world.ids.filter((id) => nodes.includes(id));
-  if (names.length <= MAX_NAMED_NODES) return formatNameList(names);
-  if (names.length === run.world.ids.length)
-    return say(createNarrationPhrase('roundAll', { total: names.length }));
-  const first = names.slice(0, FIRST_NAMED_NODES).join(', ');
-  return say(createNarrationPhrase('roundSome', { first, rest: names.length - FIRST_NAMED_NODES }));
+  return names.length >= MIN_NODES_CALLED_ALL && names.length === run.world.ids.length
+    ? say(createNarrationPhrase('roundAll', { total: names.length }))
+    : formatNodeNames(...names);
 }
 
 /** Formats what one node does, for `count` nodes that all do the same. */
@@ -186,6 +189,20 @@ const isPassive = (clause: Clause): boolean =>
   isMissed(clause) || clause.phrase.key.endsWith(':roundReceives');
 const isMinor = ({ clauses }: NodeAction): boolean => clauses.every((clause) => clause.isMinor);
 
+/** Counts what the nodes that do not fit into a summary send, or else what they receive. */
+function describeOmitted(omitted: readonly NodeAction[]): TranslatablePhrase | null {
+  const senders = omitted.filter(({ sent }) => sent > 0);
+  const counted = senders.length > 0 ? senders : omitted.filter(({ isDelivery }) => isDelivery);
+  const messages = counted.reduce((sum, { sent }) => sum + Math.max(1, sent), 0);
+  if (messages === 0) return null;
+  const count = new Set(counted.map(({ node }) => node)).size;
+  const verb = senders.length > 0 ? 'Send' : 'Receive';
+  return createNarrationPhrase(`roundRest${verb}${messages === 1 ? 'One' : ''}`, {
+    count,
+    messages,
+  });
+}
+
 /** Joins what the nodes do into one sentence. Nodes that do not fit are only counted. */
 function formatNodeActions(
   run: RunView,
@@ -202,15 +219,15 @@ function formatNodeActions(
   const parts = [...groups.values()]
     .sort((a, b) => Number(a.clauses.every(isPassive)) - Number(b.clauses.every(isPassive)))
     .map(({ nodes, clauses }) => ({
-      // A node that is down does not act.
-      count: clauses.every(isMissed) ? 0 : nodes.length,
+      nodes,
       text: `${formatNodes(run, nodes, say)} ${formatClauses(run, nodes[0] ?? '', clauses, nodes.length, say)}`,
     }));
   for (let shown = parts.length; ; shown--) {
     const texts = parts.slice(0, shown).map(({ text }) => text);
-    const count = parts.slice(shown).reduce((sum, part) => sum + part.count, 0);
-    if (count > 0) texts.push(say(createNarrationPhrase('roundMore', { count })));
-    const sentence = `${texts.join('; ')}.`;
+    const omitted = parts.slice(shown).flatMap(({ nodes }) => nodes);
+    const rest = describeOmitted(actions.filter(({ node }) => omitted.includes(node)));
+    if (rest !== null) texts.push(say(rest));
+    const sentence = capitalizeNodeName(`${texts.join('; ')}.`);
     if (sentence.length <= maxLength || shown <= 1) return sentence;
   }
 }
@@ -273,7 +290,10 @@ export function summarizeRound(
     sentences.push(sentence);
     const node = kind === 'drop' && message !== null ? trace.sent(message).to : actor;
     if (clauses === null || node === null) standalone.push(sentence);
-    else actions.push({ sentence, node, clauses });
+    else {
+      const isDelivery = kind === 'deliver' && message !== null;
+      actions.push({ sentence, node, clauses, sent: sends[1] - sends[0], isDelivery });
+    }
   }
   const isClosing =
     ended?.reason === 'quiet' && end === trace.length && sent.length === 0 && number > 1;
@@ -292,6 +312,7 @@ export function summarizeRounds(run: RunView, say: PhraseFormatter): readonly Ro
 const RESULT_KEYS = new Map(
   Object.entries({
     endQuiet: 'roundEndNoLeader',
+    endQuietLeader: 'roundEndLeader',
     endQuietLed: 'roundEndLed',
     endQuietLedIn: 'roundEndLedIn',
   }).map(([general, own]) => [createNarrationPhrase(general).key, createNarrationPhrase(own).key]),

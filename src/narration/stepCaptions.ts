@@ -222,14 +222,17 @@ function getCauseClause(step: Step, run: RunView, node: NodeId): Clause {
   if (kind === 'restart' && getRunHistory(run).node(node).wiped.after(number)) {
     return { key: 'restartWiped', values: {} };
   }
-  // The disk as it was before this event, because `onStart` may itself persist something.
-  if (
-    kind === 'restart' &&
-    readProgramStatus(run, step.before ?? step.after)?.stable.saved === ''
-  ) {
-    return { key: 'restartUnsaved', values: {} };
-  }
+  if (kind === 'restart' && !hasSavedState(run, step)) return { key: 'restartUnsaved', values: {} };
   return { key: kind, values: {} };
+}
+
+/** Reads the disk as it was before a restart, because `onStart` may itself persist something. */
+function hasSavedState(run: RunView, { before, after }: Step): boolean {
+  const state = before ?? after;
+  const program = readProgramStatus(run, state);
+  return program === null
+    ? Object.keys(state?.stable ?? {}).length > 0
+    : program.stable.saved !== '';
 }
 
 /** Returns the caption clause for the most important change to the node's state in this event. */

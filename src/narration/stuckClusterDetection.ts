@@ -140,7 +140,8 @@ function describeFinalState(run: RunView): TranslatablePhrase {
   if (other !== undefined) return createNarrationPhrase('endQuietTwo', { node, other });
   const isEstablished = leaderships.some((seat) => seat.node === node);
   return isEstablished
-    ? explainWhyNodeLeads(run, 'endQuietLed', node)
+    ? (explainWhyNodeLeads(run, 'endQuietLed', node) ??
+        createNarrationPhrase('endQuietLeader', { node }))
     : createNarrationPhrase('endQuietBelieved', { node });
 }
 

@@ -76,6 +76,7 @@ const deadEndTemplates = {
   endQuietLed: 'No events remain. {{node}} is the leader because {{why}}.',
   endQuietLedIn:
     'No events remain. {{node}} is the leader for {{word}} {{attempt}} because {{why}}.',
+  endQuietLeader: 'No events remain. {{node}} is the leader.',
   endQuietBelieved: 'No events remain. {{node}} believes it is the leader.',
   endQuietTwo: 'No events remain. {{node}} and {{other}} both believe they are the leader.',
   endQuietMany: 'No events remain. {{nodes}} all believe they are the leader.',

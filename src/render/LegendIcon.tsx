@@ -5,7 +5,7 @@
 import type { ReactNode } from 'react';
 import type { NodeKindGlyph, MessageShape } from '../engine/protocol';
 import type { LegendKey } from '../scene/legendSymbolIds';
-import { formatVoteTally } from '../scene/formatNodeLabelTexts';
+import { formatBelievedLeader, formatVoteTally } from '../scene/formatNodeLabelTexts';
 import { buildMessageDotPath } from './messageDotPaths';
 import {
   NODE_KIND_ICON_PATHS,
@@ -26,10 +26,12 @@ const TOP_ANGLE = -Math.PI / 2;
 /** Width of a legend icon that has no label, in px. */
 const ICON_WIDTH = 28;
 const LABELED_ICON_WIDTH = 36;
-const TALLY_ICON_WIDTH = 44;
+const TALLY_EXAMPLE = formatVoteTally({ unit: 'votes', have: 2, need: 3 }, true);
+const NO_LEADER_TEXT = formatBelievedLeader({ leader: null }, true);
 
 export function getLegendIconWidth(key: LegendKey, initial = ''): number {
-  if (key === 'tally' || key === 'agreed') return TALLY_ICON_WIDTH;
+  if (key === 'tally' || key === 'agreed') return 6.5 * (initial || TALLY_EXAMPLE).length + 5;
+  if (key === 'unknown') return getLegendIconWidth('belief', NO_LEADER_TEXT);
   if (key === 'belief' || key === 'different') return Math.max(ICON_WIDTH, 8 * initial.length + 12);
   if (key === 'queue') return LABELED_ICON_WIDTH;
   return initial === '' ? ICON_WIDTH : Math.max(LABELED_ICON_WIDTH, 9 * initial.length + 20);
@@ -150,13 +152,13 @@ function renderStatusSymbol(what: keyof typeof STATUS_ICON_PATHS): ReactNode {
   );
 }
 
-function renderTally(): ReactNode {
-  const width = TALLY_ICON_WIDTH - 2;
+function renderTally(example = ''): ReactNode {
+  const width = getLegendIconWidth('tally', example) - 2;
   return (
     <g>
       <rect className="tally" x={-width / 2} y={-9} width={width} height={18} />
       <text className="tally-word" y={4.5}>
-        {formatVoteTally({ unit: 'votes', have: 2, need: 3 }, true)}
+        {example || TALLY_EXAMPLE}
       </text>
     </g>
   );
@@ -256,7 +258,7 @@ const ICON_RENDERERS: { readonly [K in LegendKey]: (initial?: string) => ReactNo
     </g>
   ),
   different: (leader = '') => renderBelief(leader, 'is-different'),
-  unknown: () => renderBelief('?'),
+  unknown: () => renderBelief(NO_LEADER_TEXT),
   belief: (leader = '') => renderBelief(leader),
   request: (initial) => renderPill('request', 'ask', initial),
   grant: (initial) => renderPill('grant', 'yes', initial),

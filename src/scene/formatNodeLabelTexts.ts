@@ -8,18 +8,25 @@ import type { BelievedLeaderMark, NodeLogEntriesMark, VoteTallyMark } from './ty
  * Formats the leader that a node follows. The short form is only the leader's name, which is drawn
  * after an arrow.
  */
-export function formatBelievedLeader({ leader }: BelievedLeaderMark, isShort: boolean): string {
-  if (isShort) return leader ?? '?';
+export function formatBelievedLeader(
+  { leader }: Pick<BelievedLeaderMark, 'leader'>,
+  isShort: boolean,
+): string {
+  if (isShort) return leader ?? 'none';
   return leader === null ? 'no leader' : `follows ${leader}`;
 }
 
+const SINGULAR_UNITS = { votes: 'vote', replies: 'reply', nodes: 'node' } as const;
+
 /**
- * Formats votes received and votes needed. A slash is avoided, because "2/3" reads as two thirds.
+ * Formats the support that a node has and needs, as in "1 vote, needs 2". "2 of 3" is reserved for a
+ * share of all nodes, which is what it means in captions and lessons.
  */
 export function formatVoteTally({ unit, have, need }: VoteTallyMark, isShort: boolean): string {
-  if (isShort) return `${have} of ${need}`;
-  if (unit === 'nodes') return `${have} ${have === 1 ? 'node' : 'nodes'}, needs ${need}`;
-  return `${have} of ${need} ${unit}`;
+  if (unit === 'agree')
+    return need === 1 ? 'alone' : `${have} of ${need}${isShort ? '' : ' agree'}`;
+  if (isShort) return `${have}, needs ${need}`;
+  return `${have} ${have === 1 ? SINGULAR_UNITS[unit] : unit}, needs ${need}`;
 }
 
 /**
@@ -27,5 +34,5 @@ export function formatVoteTally({ unit, have, need }: VoteTallyMark, isShort: bo
  * with the last term, it identifies a Raft log (the Log Matching property).
  */
 export function formatLastLogIndex({ terms, before }: NodeLogEntriesMark): string {
-  return before === 0 ? '' : `#${before + terms.length}`;
+  return before === 0 ? '' : `(${before + terms.length} total)`;
 }

@@ -47,10 +47,10 @@ const NODES: readonly (readonly [TimedCommand, string])[] = [
     'clock of n4, n5 now runs at the normal rate',
   ],
   [{ atMs: 330, do: 'clock', node: 'n5', jumpMs: -1.5 }, 'clock of n5 jumped 1.5 ms backward'],
-  [{ atMs: 340, do: 'timeout', node: 'n4' }, 'failure detection timer on n4 fired manually'],
+  [{ atMs: 340, do: 'timeout', node: 'n4' }, 'n4 timed out'],
   [
     { atMs: 350, do: 'timeout', node: 'n5', timer: 'heartbeat' },
-    'heartbeat timer on n5 fired manually',
+    'heartbeat timer on n5 expired early',
   ],
 ];
 

@@ -11,6 +11,7 @@ import type {
 } from '../scenario/types';
 import { getPartitionSides } from '../lib/partitionSides';
 import type { CommandRecord, Session } from './types';
+import { formatClause } from '../lib/nodeNames';
 
 type CommandOf<W extends CommandAction['do']> = Extract<CommandAction, { do: W }>;
 
@@ -20,7 +21,7 @@ const formatRange = (value: number | readonly number[]): string =>
   typeof value === 'number' ? String(value) : value.join(' to ');
 const formatPercent = (ratio: number): string => `${Math.round(ratio * 1e6) / 1e4}%`;
 const formatTargets = (targets: CommandTargets): string =>
-  typeof targets === 'string' ? targets : formatList(targets);
+  formatClause`${typeof targets === 'string' ? targets : formatList(targets)}`;
 
 /** Formats a message as in `n1>n2#14 (RequestVote)`. */
 function formatMessage(session: Session, message: string, sent: number | undefined): string {
@@ -108,10 +109,10 @@ function formatPartition(session: Session, event: number): string {
     (one): one is Fact & { readonly fact: 'links' } => one.fact === 'links' && one.event === event,
   );
   const { sides, between } = getPartitionSides(fact?.groups ?? []);
-  const groups = sides.map(formatList).join(' | ');
+  const groups = sides.map(formatTargets).join(' | ');
   return between.length === 0
     ? groups
-    : `${groups} (every side can still reach ${formatList(between)})`;
+    : `${groups} (every side can still reach ${formatTargets(between)})`;
 }
 
 /** Formats an action's arguments if they are a string, a number or a list of those. */
@@ -125,7 +126,7 @@ function describeEffect(
   deed: Command,
   { event, targets, message: sent }: NonNullable<CommandRecord['outcome']>,
 ): string {
-  const nodes = formatList(targets);
+  const nodes = formatTargets(targets);
   const message = 'message' in deed ? formatMessage(session, deed.message, sent) : '';
   switch (deed.do) {
     case 'crash':
@@ -152,7 +153,9 @@ function describeEffect(
     case 'unblock':
       return describeBlock(deed);
     case 'timeout':
-      return `${deed.timer ?? 'failure detection'} timer on ${nodes} fired manually`;
+      return deed.timer === undefined
+        ? `${nodes} timed out`
+        : `${deed.timer} timer on ${nodes} expired early`;
     case 'request':
       return `${nodes} asked to ${'put' in deed.op ? `put ${deed.op.put.join(' = ')}` : `get ${deed.op.get}`}`;
     case 'act':

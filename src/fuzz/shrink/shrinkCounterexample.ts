@@ -26,6 +26,7 @@ import {
   resolveRoles,
 } from './reductions';
 import { MIN_SHRUNK_NODES, removeNode } from './removeNode';
+import { MAX_LABEL_CODE_POINTS } from '../../scenario/limits';
 
 /** Other seeds often reach the same violation sooner, or with one command fewer. */
 const OTHER_SEEDS = ['1', '2', '3', '4', '5', '6', '7', '8'];
@@ -220,6 +221,13 @@ class Shrinker {
   }
 }
 
+/** Names a counterexample by what goes wrong. A property's ID means nothing to a reader. */
+function nameCounterexample({ algorithm: { bug } }: SearchTarget, found: FoundViolation): string {
+  if (bug?.property === found.property) return `Counterexample: ${bug.consequence}`;
+  const name = `Counterexample to “${found.claim.replace(/\.$/, '')}”`;
+  return name.length > MAX_LABEL_CODE_POINTS ? 'Counterexample' : name;
+}
+
 /**
  * `scenario` must have an end time and show `violation`. Settings that differ from those of
  * `baseline` are restored where the violation does not depend on them.
@@ -242,7 +250,7 @@ export function shrinkCounterexample(
     found.event < run.trace.length ? run.trace.timeUs(found.event) / 1000 : found.atMs;
   const shown: Scenario = {
     ...shrinker.scenario,
-    name: `Counterexample: ${found.property}`,
+    name: nameCounterexample(target, found),
     ...(isProperty && { point: { when: 'broken', afterMs: eventMs } }),
     view: { at: found.event + 1, explain: found.property },
   };

@@ -72,5 +72,5 @@ export const legendTexts = {
   'legend.wiped': 'disk wiped',
   'legend.diskStuck': 'stalled disk',
   'legend.altered': 'modified link',
-  'legend.cells': 'log entries by term (solid: committed, #: last index)',
+  'legend.cells': 'log entries by term (solid: committed)',
 } as const;

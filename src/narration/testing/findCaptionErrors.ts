@@ -116,7 +116,10 @@ function findKeyErrors(
   const [, cause = '', change = '', send = ''] = /^step_(\w*?)_(\w*?)_(\w*)$/.exec(name) ?? [];
   if (cause === '') return errors;
   const { kind } = step.event;
-  const causes = { own: 'deliver', restartWiped: 'restart' } as Record<string, string>;
+  const causes = { own: 'deliver', restartWiped: 'restart', restartUnsaved: 'restart' } as Record<
+    string,
+    string
+  >;
   check((causes[cause] ?? cause) === kind, `the event is a ${kind}`);
   const fact = (what: Fact['fact']): Fact | undefined => facts.find((one) => one.fact === what);
   const belief = facts.findLast((one) => one.fact === 'belief');

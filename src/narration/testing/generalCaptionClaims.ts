@@ -368,10 +368,8 @@ const stateClaims: readonly CaptionStatementCheck[] = [
     holds: ({ now }, node = '') => isEstablishedLeader(now, node),
   },
   {
-    words: globalRegex(`${N} is the leader because it was given that role at the start`),
-    holds: ({ record, now }, node = '') =>
-      isEstablishedLeader(now, node) &&
-      record.after[(record.claimedAt.get(node)?.at(-1) ?? -2) + 1]?.us === 0,
+    words: globalRegex(`^No events remain\\. ${N} is the leader\\.`),
+    holds: ({ now }, node = '') => isEstablishedLeader(now, node),
   },
   {
     words: globalRegex(
@@ -381,7 +379,7 @@ const stateClaims: readonly CaptionStatementCheck[] = [
       ids.every((id) => (end === 'highest' ? rank(id) <= rank(node) : rank(id) >= rank(node))),
   },
   {
-    words: globalRegex(`^${N} is the initial leader${FOR} because`),
+    words: globalRegex(`^${N} is the initial leader${FOR}(?: because|\\.)`),
     holds: ({ now }, node = '', term) => isEstablishedLeader(now, node, term) && now.us === 0,
   },
   {
@@ -453,9 +451,10 @@ const stateClaims: readonly CaptionStatementCheck[] = [
   },
   {
     words: globalRegex(
-      `${N} has (?:only )?(\\d+)(?: of (?:the )?(\\d+))?(?: votes it needs| required votes| and|[,.])`,
+      `${N} (?:needs (\\d+) votes and )?has (?:only )?(\\d+)(?: votes? \\(needs (\\d+)\\)| so far| and|[,.])`,
     ),
-    holds: (context, node = '', yes, needed) => {
+    holds: (context, node = '', neededFirst, yes, neededLast) => {
+      const needed = neededFirst || neededLast;
       const { term } = getNodeSnapshot(context.now, node);
       const ballot = context.record.ballots.get(`${node} ${String(term)}`);
       const groups = getNodeSnapshot(context.now, node).voters ?? [context.ids];
@@ -845,7 +844,7 @@ const commandClaims: readonly CaptionStatementCheck[] = [
       getNodeSnapshot(was, node).leader !== getNodeSnapshot(now, node).leader,
   },
   {
-    words: globalRegex(`^${L} (?:is|are) forced to suspect`),
+    words: globalRegex(`^${L} times? out`),
     holds: ({ now }, list = '') =>
       holdsForEveryListedNode(list, (id) => getNodeSnapshot(now, id).up),
   },
@@ -880,8 +879,11 @@ const commandClaims: readonly CaptionStatementCheck[] = [
         '^(?:A client|From now on|The parameters (?:of .+ )?change|All held events|An election begins|The run begins)',
         "^(?:The (?:clocks|disks|disk writes) of|[ncs]\\d+'s (?:clock|disk))",
         '^The .* message from [ncs]\\d+ to [ncs]\\d+ (?:is (?:dropped|delayed|duplicated|released)|arrives)',
-        'no longer (?:on hold|blocked)|is forced to expire|receives? the command|(?:is|are) now down',
-        ...Object.values(COMMAND_SKIP_REASONS).map(({ sentence }) => `^${sentence}$`),
+        'no longer (?:on hold|blocked)|expires early|receives? the command|(?:is|are) now down',
+        ...Object.values(COMMAND_SKIP_REASONS).map(
+          ({ sentence, brief }) =>
+            `^${sentence}$|^The scenario’s “\\w+” command is skipped because ${brief}\\.$`,
+        ),
       ].join('|'),
     ),
     holds: ({ step }) =>

@@ -86,11 +86,11 @@ export function createGenericStepCaptionChecks(
       holds: (context) => isEventKind(context, 'request'),
     },
     {
-      words: globalRegex('^[ncs]\\d+ receives a manual command'),
+      words: globalRegex('^[ncs]\\d+ receives a command'),
       holds: (context) => isEventKind(context, 'act'),
     },
     {
-      words: globalRegex('^[ncs]\\d+ starts'),
+      words: globalRegex('^[ncs]\\d+ starts|^At startup, [ncs]\\d+ '),
       holds: (context) => isEventKind(context, 'start') || isEventKind(context, 'restart'),
     },
     {
@@ -102,7 +102,7 @@ export function createGenericStepCaptionChecks(
       holds: ({ step, now }, term) => believesItIsLeader(now, step?.node ?? '', term),
     },
     {
-      words: globalRegex(`(?:and|,) follows ${N}(?: in \\w+ (\\d+))?`),
+      words: globalRegex(`(?:and|,|^At startup, [ncs]\\d+) follows ${N}(?: in \\w+ (\\d+))?`),
       holds: ({ step, now }, leader = '', term = '') => {
         const nodeState = getNodeSnapshot(now, step?.node ?? '');
         return nodeState.leader === leader && (term === '' || nodeState.attempt === Number(term));

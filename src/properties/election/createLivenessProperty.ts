@@ -6,6 +6,7 @@
  */
 import type { Fact, Micros, NodeView, Step, WorldView } from '../../engine/protocol';
 import { getGraphSize } from '../../lib/graphSearch';
+import { formatClause } from '../../lib/nodeNames';
 import { createRewindableValue, createStatefulChecker } from '../rewindableState';
 import type { Violation, Checker, FaultStats, Property, CheckerRunInfo } from '../types';
 import { FaultFreePeriodTracker } from './faultFreePeriodTracker';
@@ -105,7 +106,7 @@ function createChecker(
     remark: ({ params, us: lastUs }, _faultStats, us = lastUs) =>
       period.isPastLimit(us, params)
         ? ''
-        : `the time limit of ${options.timeLimitUs(params, graph) / 1000} ms has not passed since the start or the last fault`,
+        : formatClause`the time limit of ${options.timeLimitUs(params, graph) / 1000} ms has not passed since the start or the last fault`,
   });
 }
 
@@ -136,8 +137,10 @@ export function createLivenessProperty(
 }
 
 const formatBelief = ({ id, belief: { leader } }: NodeView): string => {
-  if (leader === null) return `${id} has no leader`;
-  return leader === id ? `${id} considers itself the leader` : `${id} follows ${leader}`;
+  if (leader === null) return formatClause`${id} has no leader`;
+  return leader === id
+    ? formatClause`${id} considers itself the leader`
+    : formatClause`${id} follows ${leader}`;
 };
 
 export function createEventualLeaderProperty(options: LivenessPropertyOptions): Property {
@@ -175,7 +178,7 @@ export function createHighestIdWinsProperty(options: LivenessPropertyOptions): P
     const wrong = live.find((node) => (node.belief.leader === node.id) !== (node === highest));
     if (wrong === undefined) return null;
     const problem = wrong === highest ? 'does not consider itself the leader' : formatBelief(wrong);
-    const why = `${highest.id} has the highest ID of all live nodes, but ${problem}`;
+    const why = formatClause`${highest.id} has the highest ID of all live nodes, but ${problem}`;
     return { why, nodes: [...new Set([highest.id, wrong.id])] };
   };
   const claim =
@@ -186,7 +189,10 @@ export function createHighestIdWinsProperty(options: LivenessPropertyOptions): P
 export function createLeaderStabilityProperty(options: LivenessPropertyOptions): Property {
   const forbid: Requirement['forbid'] = (fact, live) =>
     fact.fact === 'belief' && live.includes(fact.node)
-      ? { why: `${fact.node} changed its leader or term after the time limit`, nodes: [fact.node] }
+      ? {
+          why: formatClause`${fact.node} changed its leader or term after the time limit`,
+          nodes: [fact.node],
+        }
       : null;
   const claim =
     'Once faults stop and the time limit has passed, no node changes its leader or term.';

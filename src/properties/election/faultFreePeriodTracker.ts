@@ -12,6 +12,7 @@ import type {
   WorldView,
 } from '../../engine/protocol';
 import { hasEdge, listReachableNodes } from '../../lib/graphSearch';
+import { formatClause } from '../../lib/nodeNames';
 import { createRewindableValue, createRewindableMap } from '../rewindableState';
 import type { Rewindable } from '../rewindableState';
 
@@ -73,9 +74,9 @@ function findOngoingFault(
   }
   if (world.holding.length > 0) return 'events are on hold';
   for (const { id, paused, diskStuck, clock } of live) {
-    if (paused) return `${id} is paused`;
-    if (diskStuck) return `the disk of ${id} is stalled`;
-    if (clock.ppm !== 0) return `the clock of ${id} drifts`;
+    if (paused) return formatClause`${id} is paused`;
+    if (diskStuck) return formatClause`the disk of ${id} is stalled`;
+    if (clock.ppm !== 0) return formatClause`the clock of ${id} drifts`;
   }
   return '';
 }
@@ -172,7 +173,7 @@ export class FaultFreePeriodTracker {
     } else if (sentUs === undefined) {
       this.glitch.now = { us, why: 'a message from before the last fault arrived' };
     } else if (us - sentUs > this.model.maxDelayUs(params)) {
-      this.glitch.now = { us, why: `a message took ${(us - sentUs) / 1000} ms` };
+      this.glitch.now = { us, why: formatClause`a message took ${(us - sentUs) / 1000} ms` };
     }
   }
 
@@ -184,7 +185,7 @@ export class FaultFreePeriodTracker {
       } else if (effect.do === 'persist' && effect.writeUs > this.model.maxDelayUs(params)) {
         this.glitch.now = {
           us: us + effect.writeUs,
-          why: `a disk write took ${effect.writeUs / 1000} ms`,
+          why: formatClause`a disk write took ${effect.writeUs / 1000} ms`,
         };
       }
     }

@@ -1,5 +1,6 @@
 /** The generic safety property for algorithms with terms. */
 import type { NodeId } from '../../engine/protocol';
+import { formatClause } from '../../lib/nodeNames';
 import { createViolation, createRewindableMap, createStatefulChecker } from '../rewindableState';
 import type { Property } from '../types';
 import type { PropertyTextOverrides } from './createLivenessProperty';
@@ -30,7 +31,7 @@ export function createOneLeaderPerTermProperty({
               continue;
             const first = leaders.get(fact.attempt) ?? fact.node;
             if (first !== fact.node) {
-              const why = `${first} and ${fact.node} both became the leader in ${termName} ${fact.attempt}`;
+              const why = formatClause`${first} and ${fact.node} both became the leader in ${termName} ${fact.attempt}`;
               return createViolation(step, why, [first, fact.node]);
             }
             leaders.set(fact.attempt, first);

@@ -5,6 +5,7 @@
  */
 import type { GraphSize, LayerState, NodeId, Step, WorldView } from '../../engine/protocol';
 import { getGraphSize } from '../../lib/graphSearch';
+import { formatClause } from '../../lib/nodeNames';
 import {
   createRewindableList,
   createRewindableValue,
@@ -45,16 +46,25 @@ export function createRightWinnerProperty({
     const initiators = createRewindableList<NodeId>();
     const winner = createRewindableValue<NodeId | null>(null);
     const check = (step: Step, node: NodeId, leader: NodeId): Violation | null => {
-      const belief = node === leader ? `${node} became the leader` : `${node} follows ${leader}`;
+      const belief =
+        node === leader
+          ? formatClause`${node} became the leader`
+          : formatClause`${node} follows ${leader}`;
       const best = (among === 'all' ? candidates : initiators.items).reduce(
         (a, b) => (getScore(step.world, b) > getScore(step.world, a) ? b : a),
         leader,
       );
       winner.now ??= leader;
       if (best !== leader)
-        return createViolation(step, `${belief}, although ${best} should win`, [node, best]);
+        return createViolation(step, formatClause`${belief}, although ${best} should win`, [
+          node,
+          best,
+        ]);
       if (winner.now === leader) return null;
-      return createViolation(step, `${belief}, although ${winner.now} had won`, [node, winner.now]);
+      return createViolation(step, formatClause`${belief}, although ${winner.now} had won`, [
+        node,
+        winner.now,
+      ]);
     };
     return createStatefulChecker([initiators, winner], {
       see: (step, facts) => {
@@ -81,8 +91,8 @@ function findTreeDefect(
   // A crashed node's state is gone, so its part of the tree cannot be checked.
   for (let node = start; node !== root && world.node(node).up;) {
     const parent = getParent(world.node(node).state);
-    if (parent === null) return `${node} has no parent`;
-    if (visited.has(node)) return `the parents of ${start} form a cycle`;
+    if (parent === null) return formatClause`${node} has no parent`;
+    if (visited.has(node)) return formatClause`the parents of ${start} form a cycle`;
     visited.add(node);
     node = parent;
   }
@@ -105,10 +115,11 @@ export function createSpanningTreeProperty({
     for (const node of world.candidates) {
       const defect = findTreeDefect(world, node, root, getParent);
       if (defect !== '')
-        return createViolation(step, `${root} considers its tree complete, but ${defect}`, [
-          root,
-          node,
-        ]);
+        return createViolation(
+          step,
+          formatClause`${root} considers its tree complete, but ${defect}`,
+          [root, node],
+        );
     }
     return null;
   };
@@ -173,7 +184,7 @@ export function createTerminationProperty(description: PropertyDescription): Pro
     const { candidates, node } = step.world;
     const undecided = candidates.filter((id) => node(id).up && node(id).belief.leader === null);
     if (undecided.length === 0) return null;
-    const why = `no messages remain, but ${undecided[0]} knows no leader`;
+    const why = formatClause`no messages remain, but ${undecided[0]} knows no leader`;
     return createViolation(step, why, undecided);
   };
   const start = (): Checker => createEndChecker(check);

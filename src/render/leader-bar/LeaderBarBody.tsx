@@ -10,6 +10,7 @@ import type { SimultaneousLeadersRegion } from '../../scene/leader-bar/leaderBar
 import { MARKER_ICON_WIDTH_PX, getMarkerLabelKey } from '../../scene/leader-bar/leaderBarLayout';
 import type { LeaderBarLayout } from '../../scene/leader-bar/leaderBarTypes';
 import { KeyEventIcon } from './KeyEventIcon';
+import { formatPhrase } from '../../narration/phraseFormat';
 
 /**
  * Vertical positions within the leader bar, in px from the top. Two 4 px rows above the main band
@@ -87,8 +88,8 @@ export function LeaderBarBody({ picture, rows, words, countedUs }: LeaderBarBody
   }: LeaderBarLayout['bands'][number]): string => {
     const from = words.instant(fromUs);
     return toUs === null
-      ? t('strip.reignOn', { node, from })
-      : t('strip.reign', { node, from, to: words.instant(toUs) });
+      ? formatPhrase({ key: 'strip.reignOn', values: { node, from } }, t)
+      : formatPhrase({ key: 'strip.reign', values: { node, from, to: words.instant(toUs) } }, t);
   };
   return (
     <>
@@ -130,7 +131,7 @@ export function LeaderBarBody({ picture, rows, words, countedUs }: LeaderBarBody
           y={row * 4}
           width={width}
           height={3}
-          data-tip={t('strip.believes', { node })}
+          data-tip={formatPhrase({ key: 'strip.believes', values: { node } }, t)}
         />
       ))}
     </>
@@ -156,10 +157,19 @@ export function LeaderBarBandLabels({ picture, rows, words, atUs }: TimedLayerPr
     const [node = '', ...old] = nodes.toReversed();
     if (outdated)
       return said
-        ? t(`strip.leadsOver${getTenseSuffix(toUs)}`, { node, old: old.join(', ') })
+        ? formatPhrase(
+            {
+              key: `strip.leadsOver${getTenseSuffix(toUs)}`,
+              values: { node, old: old.join(', ') },
+            },
+            t,
+          )
         : node;
     return said
-      ? t(`strip.lead${getTenseSuffix(toUs)}`, { nodes: nodes.join(', ') })
+      ? formatPhrase(
+          { key: `strip.lead${getTenseSuffix(toUs)}`, values: { nodes: nodes.join(', ') } },
+          t,
+        )
       : nodes.join(', ');
   };
   const y = rows.band + rows.bandHeight / 2 + 4.5;
@@ -178,7 +188,7 @@ export function LeaderBarBandLabels({ picture, rows, words, atUs }: TimedLayerPr
         const measure = (text: string): number => estimateTextWidth(text, BAND_LABEL_FONT_PX);
         const freePx = winner.endX - x - measure(t('strip.nobody')) - 24;
         const label = ['strip.won', 'strip.wonShort']
-          .map((key) => t(key, { node: winner.node }))
+          .map((key) => formatPhrase({ key: key, values: { node: winner.node } }, t))
           .find((text) => measure(text) <= freePx);
         return (
           <text
@@ -196,7 +206,12 @@ export function LeaderBarBandLabels({ picture, rows, words, atUs }: TimedLayerPr
           label !== null &&
           shared === 1 && (
             <text key={index} className="strip__name" data-band={index} x={x + 6} y={y}>
-              {said ? t(`strip.leads${getTenseSuffix(toUs)}`, { node: label }) : label}
+              {said
+                ? formatPhrase(
+                    { key: `strip.leads${getTenseSuffix(toUs)}`, values: { node: label } },
+                    t,
+                  )
+                : label}
             </text>
           ),
       )}
@@ -305,7 +320,10 @@ export function SelfDeclaredLeaderLabels({
         y={middle + 4.5}
         opacity={x > headX ? 0.45 : 1}
       >
-        {words.t(endX <= headX ? 'strip.believesThen' : 'strip.believes', { node })}
+        {formatPhrase(
+          { key: endX <= headX ? 'strip.believesThen' : 'strip.believes', values: { node } },
+          words.t,
+        )}
       </text>
     ),
   );

@@ -12,6 +12,7 @@ import type {
   SimultaneousLeadersRegion,
   LeaderBarInput,
 } from './leaderBarTypes';
+import { isNumericNodeId } from '../../lib/numericNodeId';
 
 /**
  * Minimum drawn width of a leadership period. If three or more periods start within this width,
@@ -29,6 +30,8 @@ export const LEADER_PATTERN_COUNT = 4;
 
 /** Estimates the width that a node name needs in a band at a 13 px font size. */
 const estimateLabelWidth = (name: string): number => 8 + name.length * 8;
+/** The width of the word "node", which a sentence puts before a numeric ID. */
+export const estimateNounWidth = (id: string): number => (isNumericNodeId(id) ? 44 : 0);
 /** Width needed for the text that says a node leads, excluding the node's name. */
 const LEADS_LABEL_PX = 104;
 const NO_LEADER_LABEL_PX = 76;
@@ -172,7 +175,7 @@ export function buildLeadershipBands(
     return {
       ...band,
       label: named && freePx >= 0 ? band.node : null,
-      said: freePx >= LEADS_LABEL_PX,
+      said: freePx >= LEADS_LABEL_PX + estimateNounWidth(band.node),
     };
   });
 }
@@ -196,7 +199,9 @@ export function buildSimultaneousLeadersRegions(
         x(Math.min(toUs, frontierUs)) - x(fromUs) - estimateLabelWidth(nodes.join(', '));
       if (freePx < 0) return [];
       const ends = toUs < spanUs ? toUs : null;
-      const said = freePx >= (outdated ? STALE_LEADER_LABEL_PX : SPLIT_BRAIN_LABEL_PX);
+      const nounPx = estimateNounWidth(nodes[0] ?? '');
+      const said =
+        freePx >= (outdated ? STALE_LEADER_LABEL_PX + nounPx : SPLIT_BRAIN_LABEL_PX) + nounPx;
       return [{ nodes, outdated, x: x(fromUs), width: x(toUs) - x(fromUs), toUs: ends, said }];
     });
 }

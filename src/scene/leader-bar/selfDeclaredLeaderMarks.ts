@@ -10,6 +10,7 @@ import type {
   TimeToPixelScale,
   LeaderBarInput,
 } from './leaderBarTypes';
+import { estimateNounWidth } from './leadershipBands';
 
 /**
  * A node's unconfirmed claim to leadership is drawn only if its line is at least this wide. Every
@@ -110,9 +111,10 @@ export function placeSelfDeclaredLeaderLabels(
   return lines.flatMap(({ node, x: fromX, width }): readonly SelfDeclaredLeaderLabel[] => {
     const endX = fromX + width;
     for (const band of bands) {
-      const x = Math.max(fromX + 6, band.x + LEADER_LABEL_PX);
+      const x = Math.max(fromX + 6, band.x + LEADER_LABEL_PX + estimateNounWidth(band.node));
       const freePx = Math.min(endX, knownX, band.x + band.width) - x;
-      if (band.rows === 1 && freePx >= BELIEF_LABEL_PX) return [{ node, x, endX }];
+      if (band.rows === 1 && freePx >= BELIEF_LABEL_PX + estimateNounWidth(node))
+        return [{ node, x, endX }];
     }
     return [];
   });

@@ -35,7 +35,6 @@ export const coordinatorNotAnnounced = defineBug({
     'The winner sends COORDINATOR to all lower nodes. They stop waiting and follow it, which ends the election.',
   property: 'B2',
   consequence: 'The nodes never agree on a coordinator',
-  omitsAnnouncement: true,
   mutate: wrapTimerHandler('okWait', (handle) => (s, ctx, key) => {
     handle(s, overrideHandlerContext<Context>(ctx, { send: () => undefined }), key);
   }),
@@ -47,7 +46,7 @@ export const coordinatorNotAnnounced = defineBug({
         expiredAlone:
           '{{node}} receives no OK within {{okMs}} ms and declares itself coordinator, but notifies no other node.',
         forcedAlone:
-          '{{node}} is forced to stop waiting for an OK and declares itself coordinator, but notifies no other node.',
+          '{{node}} times out early while waiting for an OK and declares itself coordinator, but notifies no other node.',
       },
     },
     ER3: UNANNOUNCED_ER3,

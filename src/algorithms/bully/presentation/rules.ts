@@ -337,9 +337,9 @@ export const bullyRules: TypedRuleTable<BullyState, BullyParams> = {
       expiredAlone:
         '{{node}} receives no OK within {{okMs}} ms, so it declares itself coordinator. There is no node with a lower ID to notify.',
       forced:
-        '{{node}} is forced to stop waiting for an OK. It declares itself coordinator and sends COORDINATOR to {{told}}.',
+        '{{node}} times out early while waiting for an OK. It declares itself coordinator and sends COORDINATOR to {{told}}.',
       forcedAlone:
-        '{{node}} is forced to stop waiting for an OK and declares itself coordinator. There is no node with a lower ID to notify.',
+        '{{node}} times out early while waiting for an OK and declares itself coordinator. There is no node with a lower ID to notify.',
     },
     getValues: (ruleStep) => ({
       case: markIfAlone(ruleStep.step.byHand ? 'forced' : 'expired', ruleStep.step),
@@ -356,7 +356,7 @@ export const bullyRules: TypedRuleTable<BullyState, BullyParams> = {
       expired:
         '{{node}} received an OK but no COORDINATOR message within {{coordMs}} ms. It resends ELECTION to every higher node ({{higher}}).',
       forced:
-        '{{node}} is forced to stop waiting for a COORDINATOR message. It resends ELECTION to every higher node ({{higher}}).',
+        '{{node}} times out early while waiting for a COORDINATOR message. It resends ELECTION to every higher node ({{higher}}).',
     },
     getValues: (ruleStep) => ({
       case: ruleStep.step.byHand ? 'forced' : 'expired',

@@ -4,6 +4,7 @@
  */
 import type { BullyParams, GarciaMolinaState } from '../protocol/types';
 import type { NodeId, Step, Micros } from '../../../engine/protocol';
+import { formatClause } from '../../../lib/nodeNames';
 import { createRewindableValue, createRewindableMap } from '../../../properties/rewindableState';
 import type { Rewindable } from '../../../properties/rewindableState';
 import type { PropertyAssumptionStatus, FaultStats } from '../../../properties/types';
@@ -116,7 +117,7 @@ export function createBullyAssumptionTracker(params: AnyBullyParams): BullyAssum
     const isOpen = stage !== null && stage !== 'asking';
     if (event.kind === 'timer' && event.timer?.name === 'callWait' && isOpen) {
       if (event.us < (deadlines.get(node) ?? 0))
-        earlyTimeoutReason.set('why', `${node} was forced to time out a call early`);
+        earlyTimeoutReason.set('why', formatClause`${node} gave up on a call early`);
     }
     for (const effect of step.effects) {
       if (effect.do !== 'setTimer' || effect.name !== 'callWait') continue;
@@ -131,7 +132,10 @@ export function createBullyAssumptionTracker(params: AnyBullyParams): BullyAssum
     if (event.kind === 'timer' && event.timer?.name === 'okWait') {
       const isEarly = event.us < (deadlines.get(node) ?? 0);
       if (isEarly && transition.before.status === 'electing') {
-        earlyTimeoutReason.set('why', `${node} was forced to stop waiting for an OK early`);
+        earlyTimeoutReason.set(
+          'why',
+          formatClause`${node} timed out early while waiting for an OK`,
+        );
       }
     }
     if (event.kind === 'timer' && event.timer?.name === 'pingWait') {
@@ -143,7 +147,7 @@ export function createBullyAssumptionTracker(params: AnyBullyParams): BullyAssum
       if (shortcut && isWrong && (!awaitingPong || step.byHand)) {
         earlyTimeoutReason.set(
           'why',
-          `${node} was forced to suspect a coordinator that was still alive`,
+          formatClause`${node} suspected a coordinator that was still alive`,
         );
       }
     }
@@ -197,7 +201,7 @@ function describeTimingViolation(params: AnyBullyParams, faultStats: FaultStats)
   }
   // A paused node replies late, however fast the network is.
   if (pauseUsMax > 0 && !fits(Math.min(okWaitUs, pingWaitUs), 2 * delayUs + pauseUsMax)) {
-    return `a node was paused for ${pauseUsMax / 1000} ms`;
+    return formatClause`a node was paused for ${pauseUsMax / 1000} ms`;
   }
   return '';
 }

@@ -5,6 +5,7 @@
  */
 import type { GarciaMolinaParams, GarciaMolinaState } from '../protocol/types';
 import type { Fact, NodeId, Step, WorldView } from '../../../engine/protocol';
+import { formatClause } from '../../../lib/nodeNames';
 import {
   createViolation,
   createRewindableMap,
@@ -57,7 +58,7 @@ export const sameCoordinatorProperty: Property = restrictToBullyVariant('origina
         });
         if (other === undefined) return null;
         const otherCoordinator = getState(step.world, other).c ?? 'no node';
-        const why = `${node} recognizes ${after.c ?? 'no node'} as coordinator, but ${other} recognizes ${otherCoordinator}`;
+        const why = formatClause`${node} recognizes ${after.c === node ? 'itself' : (after.c ?? 'no node')} as coordinator, but ${other} recognizes ${otherCoordinator === other ? 'itself' : otherCoordinator}`;
         return createViolation(step, why, [node, other]);
       },
       assumed: (faultStats) => checkBullyAssumptions(faultStats, tracker),

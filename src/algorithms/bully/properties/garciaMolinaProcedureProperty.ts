@@ -10,6 +10,7 @@ import type {
   GarciaMolinaState,
 } from '../protocol/types';
 import type { Fact, NodeId, Step, Micros } from '../../../engine/protocol';
+import { formatClause } from '../../../lib/nodeNames';
 import {
   createViolation,
   createRewindableMap,
@@ -63,16 +64,17 @@ function checkCalledAllNodes(
   if (after.h !== node)
     return createViolation(
       step,
-      `${node} became the coordinator without halting itself (h = ${after.h ?? 'none'})`,
+      formatClause`${node} became the coordinator without halting itself (h = ${after.h ?? 'none'})`,
       [node],
     );
   const calledNodes = called.get(node) ?? [];
   const uncalledNode = step.world.candidates.find((id) => id !== node && !calledNodes.includes(id));
   if (uncalledNode === undefined) return null;
-  return createViolation(step, `${node} became the coordinator without calling ${uncalledNode}`, [
-    node,
-    uncalledNode,
-  ]);
+  return createViolation(
+    step,
+    formatClause`${node} became the coordinator without calling ${uncalledNode}`,
+    [node, uncalledNode],
+  );
 }
 
 /** A candidate must abandon its election when a higher node replies. */
@@ -85,7 +87,7 @@ function checkYieldsToHigherNode(
   if (!hasHigherReply || (after.stage === null && after.s === before.s)) return null;
   return createViolation(
     step,
-    `${node} continued its election even though ${step.from ?? ''} replied to AreYouThere`,
+    formatClause`${node} continued its election even though ${step.from ?? ''} replied to AreYouThere`,
     [node],
   );
 }
@@ -103,7 +105,7 @@ function checkObeysHaltingNode(step: Step, { node, before, after }: Transition):
   if (isNew && !(mayAccept && after.c === from)) {
     return createViolation(
       step,
-      `${node} accepted ${after.c ?? ''} as coordinator without having been halted by that node`,
+      formatClause`${node} accepted ${after.c ?? ''} as coordinator without having been halted by that node`,
       [node],
     );
   }
@@ -113,14 +115,18 @@ function checkObeysHaltingNode(step: Step, { node, before, after }: Transition):
   if (becomesNormal && !mayBecomeNormal)
     return createViolation(
       step,
-      `${node} entered the NORMAL state without a task from its coordinator`,
+      formatClause`${node} entered the NORMAL state without a task from its coordinator`,
       [node],
     );
   if (!isDeliveryOf(step, 'Halt')) return null;
   const yields = after.s === 'ELECTION' && after.h === from && after.c === null;
   return yields
     ? null
-    : createViolation(step, `${node} received Halt from ${from ?? ''} but did not stop`, [node]);
+    : createViolation(
+        step,
+        formatClause`${node} received Halt from ${from ?? ''} but did not stop`,
+        [node],
+      );
 }
 
 /** The type of a reply is the type of its call followed by `Reply`. */
@@ -132,7 +138,7 @@ function checkRepliesCorrectly(step: Step, { node, before }: Transition): Violat
   const { from } = step;
   if (type === undefined || from === null) return null;
   if (!getMessageRecipients(step, `${type}Reply`).includes(from)) {
-    return createViolation(step, `${node} did not reply to ${from}`, [node, from]);
+    return createViolation(step, formatClause`${node} did not reply to ${from}`, [node, from]);
   }
   if (type !== 'AreYouNormal') return null;
   const isMisreported = step.effects.some((effect) => {
@@ -141,7 +147,9 @@ function checkRepliesCorrectly(step: Step, { node, before }: Transition): Violat
     return normal !== (before.s === 'NORMAL');
   });
   return isMisreported
-    ? createViolation(step, `${node} misreported its state in reply to AreYouNormal`, [node])
+    ? createViolation(step, formatClause`${node} misreported its state in reply to AreYouNormal`, [
+        node,
+      ])
     : null;
 }
 
@@ -152,7 +160,10 @@ function checkRepliesCorrectly(step: Step, { node, before }: Transition): Violat
 function checkRecipients(step: Step, { node, after }: Transition, rank: Rank): Violation | null {
   const up = getMessageRecipients(step, 'Halt').find((to) => rank(to) > rank(node));
   if (up !== undefined)
-    return createViolation(step, `${node} sent Halt to ${up}, which has a higher ID`, [node, up]);
+    return createViolation(step, formatClause`${node} sent Halt to ${up}, which has a higher ID`, [
+      node,
+      up,
+    ]);
   const notified = [
     ...getMessageRecipients(step, 'NewCoordinator'),
     ...getMessageRecipients(step, 'Ready'),
@@ -161,7 +172,7 @@ function checkRecipients(step: Step, { node, after }: Transition, rank: Rank): V
   if (unhaltedNode === undefined) return null;
   return createViolation(
     step,
-    `${node} acted as coordinator of ${unhaltedNode} without halting it first`,
+    formatClause`${node} acted as coordinator of ${unhaltedNode} without halting it first`,
     [node, unhaltedNode],
   );
 }
@@ -173,7 +184,7 @@ function checkElectsIfNotNormal(step: Step, { node, before }: Transition): Viola
   if (normal || step.effects.some((effect) => effect.do === 'attempt')) return null;
   return createViolation(
     step,
-    `${node} learned that ${step.from ?? ''} is not in the NORMAL state but did not start an election`,
+    formatClause`${node} learned that ${step.from ?? ''} is not in the NORMAL state but did not start an election`,
     [node],
   );
 }
@@ -193,7 +204,7 @@ function checkTimerIsRunning(step: Step, { node, after }: Transition): Violation
   if (step.world.node(node).timers.some(({ name }) => name === expectedTimer)) return null;
   return createViolation(
     step,
-    `${node} will wait forever because its ${expectedTimer} timer is not running`,
+    formatClause`${node} will wait forever because its ${expectedTimer} timer is not running`,
     [node],
   );
 }
@@ -219,7 +230,7 @@ function checkFullTimeoutElapsed(
   if (!isEnd || !isOpen || step.byHand || pending === undefined) return null;
   const waitedUs = step.world.node(node).clock.localUs - pending.localUs;
   if (waitedUs >= pending.waitUs) return null;
-  const why = `${node} gave up on a call after only ${waitedUs / 1000} ms instead of ${pending.waitUs / 1000} ms`;
+  const why = formatClause`${node} gave up on a call after only ${waitedUs / 1000} ms instead of ${pending.waitUs / 1000} ms`;
   return createViolation(step, why, [node]);
 }
 

@@ -4,6 +4,7 @@
  * highest node (B5).
  */
 import type { Fact, NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
+import { formatClause } from '../../../lib/nodeNames';
 import {
   createViolation,
   createRewindableMap,
@@ -89,7 +90,7 @@ function isLeader(world: WorldView, id: NodeId): boolean {
 }
 
 function describeLeaderBelief(believedLeader: NodeId | null): string {
-  return believedLeader === null ? 'has no coordinator' : `follows ${believedLeader}`;
+  return believedLeader === null ? 'has no coordinator' : formatClause`follows ${believedLeader}`;
 }
 
 /**
@@ -121,9 +122,9 @@ export const stableLeaderAgreementProperty: Property = {
       if (found === null || found.believedLeader === null) return '';
       const leaders = run.candidates.filter((id) => isLeader(world, id));
       if (leaders.length === 2) {
-        return `${leaders.join(' and ')} both remain coordinators, and neither is aware of the other`;
+        return formatClause`${leaders.join(' and ')} both remain coordinators, and neither is aware of the other`;
       }
-      return `${found.node} follows ${found.believedLeader}, even though ${found.highest} is up and has a higher ID`;
+      return formatClause`${found.node} follows ${found.believedLeader}, even though ${found.highest} is up and has a higher ID`;
     };
     return createStatefulChecker([...tracker.memory, lastChange, lastChecked], {
       see: (step, facts) => {
@@ -188,7 +189,7 @@ export function createLeaderConvergenceChecker(
     const found = findFirstDisagreement(world);
     if (found === null) return '';
     const { node, believedLeader, highest } = found;
-    return `${node} still ${describeLeaderBelief(believedLeader)} after ${Math.round(waitedUs / 1000)} ms without a fault, even though ${highest} is up and has the highest ID`;
+    return formatClause`${node} still ${describeLeaderBelief(believedLeader)} after ${Math.round(waitedUs / 1000)} ms without a fault, even though ${highest} is up and has the highest ID`;
   };
   const see = (step: Step, facts: readonly Fact[]): Violation | null => {
     tracker.see(step);

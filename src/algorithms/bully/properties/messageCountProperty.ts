@@ -5,6 +5,7 @@
  */
 import type { BullyParams } from '../protocol/types';
 import type { Fact, NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
+import { formatClause } from '../../../lib/nodeNames';
 import {
   createViolation,
   createRewindableMap,
@@ -81,7 +82,7 @@ function checkCounts(step: Step, count: ElectionCounts, run: CheckerRunInfo): Vi
   const expected = getExpectedCounts(run, count.lowest);
   for (const type of ['ELECTION', 'OK', 'COORDINATOR'] as const) {
     if (count[type] === expected[type]) continue;
-    const why = `the election took ${count[type]} ${type} messages instead of ${expected[type]} (elections were held by ${count.began.join(', ')})`;
+    const why = formatClause`the election took ${count[type]} ${type} messages instead of ${expected[type]} (elections were held by ${count.began.join(', ')})`;
     return createViolation(step, why, count.began);
   }
   return null;

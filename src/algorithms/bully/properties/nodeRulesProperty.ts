@@ -4,6 +4,7 @@
  */
 import type { BullyParams } from '../protocol/types';
 import type { Fact, NodeId, Step, Micros } from '../../../engine/protocol';
+import { formatClause } from '../../../lib/nodeNames';
 import {
   createViolation,
   createRewindableMap,
@@ -31,7 +32,7 @@ function checkNoWinAfterOk(
   if (!isNew || from === undefined) return null;
   return createViolation(
     step,
-    `${node} declared itself coordinator even though ${from}, which has a higher ID, had replied OK`,
+    formatClause`${node} declared itself coordinator even though ${from}, which has a higher ID, had replied OK`,
     [node, from],
   );
 }
@@ -71,7 +72,7 @@ function checkFullTimeoutElapsed(
   if (!isNew || step.byHand || pending === undefined) return null;
   const waitedUs = step.world.node(node).clock.localUs - pending.localUs;
   if (waitedUs >= pending.waitUs) return null;
-  const why = `${node} declared itself coordinator after waiting only ${waitedUs / 1000} ms instead of ${pending.waitUs / 1000} ms`;
+  const why = formatClause`${node} declared itself coordinator after waiting only ${waitedUs / 1000} ms instead of ${pending.waitUs / 1000} ms`;
   return createViolation(step, why, [node]);
 }
 
@@ -110,7 +111,9 @@ function checkTimerIsRunning(step: Step, transition: BullyNodeTransition): Viola
   const { node } = transition;
   if (wait === null) return null;
   if (step.world.node(node).timers.some(({ name }) => name === wait.timer)) return null;
-  return createViolation(step, `${node} is waiting for ${wait.what} with no timeout`, [node]);
+  return createViolation(step, formatClause`${node} is waiting for ${wait.what} with no timeout`, [
+    node,
+  ]);
 }
 
 /** A node that replies OK must start its own election, unless a leader has just been announced. */
@@ -132,26 +135,35 @@ function checkTakesOverElection(
   const sinceUs = step.world.node(node).clock.localUs - (before.announcedUs ?? 0);
   const isSettled = before.announcedUs !== null && sinceUs >= 0 && sinceUs <= okWaitUs;
   if (isSettled) return null;
-  return createViolation(step, `${node} replied OK to ${from} but did not take over the election`, [
-    node,
-    from,
-  ]);
+  return createViolation(
+    step,
+    formatClause`${node} replied OK to ${from} but did not take over the election`,
+    [node, from],
+  );
 }
 
 /** ELECTION may be sent only to higher nodes, and OK only to a lower node in reply to ELECTION. */
 function checkRecipients(step: Step, { node }: BullyNodeTransition, rank: Rank): Violation | null {
   const asked = getMessageRecipients(step, 'ELECTION').find((to) => rank(to) < rank(node));
   if (asked !== undefined)
-    return createViolation(step, `${node} sent ELECTION to ${asked}, which has a lower ID`, [node]);
+    return createViolation(
+      step,
+      formatClause`${node} sent ELECTION to ${asked}, which has a lower ID`,
+      [node],
+    );
   const answered = getMessageRecipients(step, 'OK');
   const wrong = answered.find((to) => rank(to) > rank(node));
   if (wrong !== undefined) {
-    return createViolation(step, `${node} replied OK to ${wrong}, which has a higher ID`, [node]);
+    return createViolation(
+      step,
+      formatClause`${node} replied OK to ${wrong}, which has a higher ID`,
+      [node],
+    );
   }
   if (answered.length > 0 && !isDeliveryOf(step, 'ELECTION')) {
     return createViolation(
       step,
-      `${node} sent OK to ${answered.join(', ')} without having received ELECTION`,
+      formatClause`${node} sent OK to ${answered.join(', ')} without having received ELECTION`,
       [node],
     );
   }
@@ -173,7 +185,7 @@ function checkRejectsLowerCoordinator(
   if (after.leader === from) {
     return createViolation(
       step,
-      `${node} accepted ${from} as coordinator even though ${from} has a lower ID`,
+      formatClause`${node} accepted ${from} as coordinator even though ${from} has a lower ID`,
       [node, from],
     );
   }
@@ -184,7 +196,7 @@ function checkRejectsLowerCoordinator(
   const state = before.status === 'normal' ? 'did not start an election' : 'abandoned its election';
   return createViolation(
     step,
-    `${node} received COORDINATOR from ${from}, which has a lower ID, but ${state}`,
+    formatClause`${node} received COORDINATOR from ${from}, which has a lower ID, but ${state}`,
     [node, from],
   );
 }

@@ -182,7 +182,7 @@ export const chubbyRuleTable: RuleTable = {
     source: LEASE_SOURCE,
     if: ['role = candidate', MY_BALLOT, 'granted = true'],
     lines: ['if granted: count the vote; keep the newest database'],
-    caption: '{{node}} has {{votes}} of the {{needed}} votes it needs.',
+    caption: '{{node}} needs {{needed}} votes and has {{votes}} so far.',
     getValues: readVotes,
   },
   VO2: {

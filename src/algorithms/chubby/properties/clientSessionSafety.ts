@@ -1,5 +1,6 @@
 /** Chubby's client property: a client that cannot trust its session makes no calls (C5). */
 import type { Step } from '../../../engine/protocol';
+import { formatClause } from '../../../lib/nodeNames';
 import { createViolation, createStatefulChecker } from '../../../properties/rewindableState';
 import type { Property } from '../../../properties/types';
 import { getChubbyClientTransition, getLocalTime } from './stateAccessors';
@@ -32,7 +33,7 @@ export const noCallsInJeopardyProperty: Property = {
         const { status, leaseEnd } = after;
         if (status === 'safe' && leaseEnd !== null && getLocalTime(step, node) < leaseEnd)
           return null;
-        const why = `${node} sends ${call} ${status === 'safe' ? 'after its session lease expired' : `while its session status is ${status}`}`;
+        const why = formatClause`${node} sends ${call} ${status === 'safe' ? 'after its session lease expired' : `while its session status is ${status}`}`;
         return createViolation(step, why, [node]);
       },
     }),

@@ -4,6 +4,7 @@
  */
 import type { ChubbyParams, CallWithLockSequencer } from '../protocol/types';
 import type { NodeId, Step, Micros } from '../../../engine/protocol';
+import { formatClause } from '../../../lib/nodeNames';
 import {
   createViolation,
   createRewindableValue,
@@ -76,11 +77,11 @@ export const increasingLockGenerationsProperty: Property = {
       if (!isOwn || transition.after.role !== 'master' || is.holder === null) return null;
       if (was.holder === is.holder) return null;
       if (was.holder !== null) {
-        const why = `${transition.node} grants the lock to session ${is.holder} while session ${was.holder} holds it`;
+        const why = formatClause`${transition.node} grants the lock to session ${is.holder} while session ${was.holder} holds it`;
         return createViolation(step, why, [transition.node]);
       }
       if (is.generation > was.generation) return null;
-      const why = `${transition.node} reuses generation ${is.generation} for a new lock grant`;
+      const why = formatClause`${transition.node} reuses generation ${is.generation} for a new lock grant`;
       return createViolation(step, why, [transition.node]);
     };
     return createStatefulChecker([clientOf, spans], {
@@ -97,7 +98,7 @@ export const increasingLockGenerationsProperty: Property = {
           if (first !== undefined && first !== to) {
             return createViolation(
               step,
-              `generation ${generation} is granted to ${to} after it was granted to ${first}`,
+              formatClause`generation ${generation} is granted to ${to} after it was granted to ${first}`,
               nodes,
             );
           }
@@ -177,7 +178,7 @@ export const lockDelayRespectedProperty: Property = {
           return null;
         const waitedUs = maxNow - (began ?? maxNow);
         if (waitedUs >= getChubbyParams(step).lockDelayUs) return null;
-        const why = `${node} grants the lock only ${waitedUs / 1000} ms after the previous holder’s session expired`;
+        const why = formatClause`${node} grants the lock only ${waitedUs / 1000} ms after the previous holder’s session expired`;
         return createViolation(step, why, [node]);
       },
     });
@@ -221,7 +222,7 @@ export const noLateWritesProperty: Property = {
         // By then the original session and its lock-delay may have ended, and the client may have a
         // new session.
         mistaken.now ??= session !== sessionOf.get(generation);
-        const why = `a write from ${step.from ?? 'a client'} arrived after the lock had been granted again`;
+        const why = formatClause`a write from ${step.from ?? 'a client'} arrived after the lock had been granted again`;
         return createViolation(step, why, [
           transition.node,
           ...(step.from === null ? [] : [step.from]),

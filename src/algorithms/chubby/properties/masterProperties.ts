@@ -4,6 +4,7 @@
  */
 import type { ChubbyParams, ChubbyReplicaState } from '../protocol/types';
 import type { NodeId, Step, WorldView } from '../../../engine/protocol';
+import { formatClause } from '../../../lib/nodeNames';
 import {
   createViolation,
   createRewindableValue,
@@ -37,13 +38,13 @@ export const oneMasterPerEpochProperty: Property = {
         const transition = getChubbyReplicaTransition(step);
         if (transition === null || !isActiveMaster(transition.after)) return null;
         const { epoch } = transition.after.stable.database;
-        const name = `${transition.node} (ballot ${transition.after.ballot})`;
+        const name = formatClause`${transition.node} (ballot ${transition.after.ballot})`;
         const first = masterOf.get(epoch);
         if (first === undefined) masterOf.set(epoch, name);
         if (first === undefined || first === name) return null;
         return createViolation(
           step,
-          `${name} is the master in epoch ${epoch}, which already belonged to ${first}`,
+          formatClause`${name} is the master in epoch ${epoch}, which already belonged to ${first}`,
           [transition.node],
         );
       },
@@ -81,7 +82,7 @@ export const oneValidLeaseProperty: Property = {
         if (valid.length < 2) return null;
         return createViolation(
           step,
-          `${valid.join(' and ')} both hold a valid master lease`,
+          formatClause`${valid.join(' and ')} both hold a valid master lease`,
           valid,
         );
       },
@@ -115,7 +116,7 @@ export const noServiceAfterLeaseProperty: Property = {
           return null;
         for (const effect of step.effects) {
           if (effect.do !== 'send' || !CLIENT_REPLY_TYPES.includes(effect.message.type)) continue;
-          const why = `${transition.node} sends ${effect.message.type} without a valid lease`;
+          const why = formatClause`${transition.node} sends ${effect.message.type} without a valid lease`;
           return createViolation(step, why, [transition.node]);
         }
         return null;
@@ -163,7 +164,7 @@ export const masterEventuallyElectedProperty: Property = createFailoverProperty<
   findTimingProblem: explainTimingFailure,
   getTimeLimitUs: ({ leaseUs, backoffUs }) => LEASES_TO_ELECT * (leaseUs + backoffUs[1]),
   formatViolation: (ms) =>
-    `there has been no master for ${ms} ms, even though a majority is running and connected`,
+    formatClause`there has been no master for ${ms} ms, even though a majority is running and connected`,
   manualControlTexts: {
     holding: 'messages or timers are being held manually',
     scheduled: 'messages or timers were scheduled manually',

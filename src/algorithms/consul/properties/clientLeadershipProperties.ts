@@ -4,6 +4,7 @@
  */
 import type { ConsulParams } from '../protocol/types';
 import type { NodeId, Micros, WorldView } from '../../../engine/protocol';
+import { formatClause } from '../../../lib/nodeNames';
 import {
   createViolation,
   createRewindableMap,
@@ -55,9 +56,13 @@ export const leaderHasValidSessionProperty: Property = {
         if (after.role !== 'leader' || !getConsulParams(step).careful) return null;
         const last = granted.get(node);
         if (last === undefined)
-          return createViolation(step, `${node} is acting as leader without a session`, [node]);
+          return createViolation(
+            step,
+            formatClause`${node} is acting as leader without a session`,
+            [node],
+          );
         if (now - last < getConsulParams(step).ttlUs) return null;
-        const why = `${node} is still acting as leader ${(now - last) / 1000} ms after sending its last successful session request`;
+        const why = formatClause`${node} is still acting as leader ${(now - last) / 1000} ms after sending its last successful session request`;
         return createViolation(step, why, [node]);
       },
     });
@@ -131,7 +136,11 @@ export const consulSingleLeaderProperty: Property = {
         if (transition === null || transition.after.role !== 'leader') return null;
         const all = findSelfBelievedLeaders(step.world, run.candidates);
         if (all.length < 2) return null;
-        return createViolation(step, `${all.join(' and ')} both believe they are the leader`, all);
+        return createViolation(
+          step,
+          formatClause`${all.join(' and ')} both believe they are the leader`,
+          all,
+        );
       },
       assumed: (faultStats, world): PropertyAssumptionStatus => {
         const why = explainForAnyParams(listParamSets<ConsulParams>(world), (params) =>
@@ -211,5 +220,6 @@ export const consulEventualLeaderProperty: Property = createFailoverProperty<Con
     const failoverUs = 3 * (2 * ttlUs + lockDelayUs + retryUs);
     return failoverUs + TIMEOUTS_TO_ELECT * electionTimeoutUsMax;
   },
-  formatViolation: (ms) => `there was no leader for ${ms} ms although the service was available`,
+  formatViolation: (ms) =>
+    formatClause`there was no leader for ${ms} ms although the service was available`,
 });

@@ -4,6 +4,7 @@
  */
 import type { ConsulServerState } from '../protocol/types';
 import type { NodeId, LayerState, Step, Micros } from '../../../engine/protocol';
+import { formatClause } from '../../../lib/nodeNames';
 import {
   createViolation,
   createRewindableMap,
@@ -41,7 +42,7 @@ export const consistentDatabasesProperty: Property = {
         const known = databases.get(applied);
         if (known === undefined) databases.set(applied, text);
         if (known === undefined || known === text) return null;
-        const why = `${transition.node}’s database after ${applied} entries differs from the one previously seen at that point`;
+        const why = formatClause`${transition.node}’s database after ${applied} entries differs from the one previously seen at that point`;
         return createViolation(step, why, [transition.node]);
       },
     });
@@ -104,7 +105,7 @@ export const noEarlySessionExpiryProperty: Property = {
             continue;
           const waitedUs = now - (since.get(`${node} ${session}`) ?? now);
           if (waitedUs >= 2 * getConsulParams(step).ttlUs) continue;
-          const why = `${node} invalidated session ${session} after only ${waitedUs / 1000} ms`;
+          const why = formatClause`${node} invalidated session ${session} after only ${waitedUs / 1000} ms`;
           return createViolation(step, why, [node]);
         }
         return null;
@@ -159,7 +160,7 @@ export const lockDelayProperty: Property = {
           return null;
         const { lockDelayUs } = getConsulParams(step);
         if (since === undefined || now - since >= lockDelayUs) return null;
-        const why = `${node} accepted an Acquire from ${step.from ?? ''} only ${(now - since) / 1000} ms into the lock-delay`;
+        const why = formatClause`${node} accepted an Acquire from ${step.from ?? ''} only ${(now - since) / 1000} ms into the lock-delay`;
         return createViolation(step, why, [node]);
       },
     });
@@ -193,7 +194,7 @@ export const increasingFencingTokenProperty: Property = {
           if (first === undefined) sessionOf.set(token, session);
           const nodes = [transition.node, to];
           if (first !== undefined && first !== session) {
-            const why = `token ${token} was issued to both session ${first} and session ${session}`;
+            const why = formatClause`token ${token} was issued to both session ${first} and session ${session}`;
             return createViolation(step, why, nodes);
           }
           const newest = tokens.get('newest') ?? 0;

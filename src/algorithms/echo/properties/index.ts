@@ -1,5 +1,6 @@
 /** The properties of the echo algorithm with extinction. */
 import { hasEdge } from '../../../lib/graphSearch';
+import { formatClause } from '../../../lib/nodeNames';
 import {
   createMessageCountProperty,
   createRightWinnerProperty,
@@ -37,7 +38,7 @@ function createEchoChecker(): Checker {
         (id) => hasEdge(world.topology, id, node) && !received.get(`${id}>${node}#${wave}`),
       );
       if (silent === undefined) return null;
-      const why = `${node} echoed wave ${wave} without a message of that wave from ${silent}`;
+      const why = formatClause`${node} echoed wave ${wave} without a message of that wave from ${silent}`;
       return createViolation(step, why, [node, silent]);
     },
   });

@@ -9,6 +9,7 @@ import type {
   RangeReply,
 } from '../protocol/types';
 import type { NodeId, Step, WorldView } from '../../../engine/protocol';
+import { formatClause } from '../../../lib/nodeNames';
 import {
   createViolation,
   createRewindableValue,
@@ -62,13 +63,15 @@ export const leaderIsFirstInQueueProperty: Property = {
       if (found === null) return null;
       const { node, reply } = found;
       if (reply === null)
-        return createViolation(step, `${node} became the leader without checking the queue`, [
-          node,
-        ]);
+        return createViolation(
+          step,
+          formatClause`${node} became the leader without checking the queue`,
+          [node],
+        );
       if (reply.before === 0) return null;
       return createViolation(
         step,
-        `${node} became the leader although key ${reply.before} precedes its own`,
+        formatClause`${node} became the leader although key ${reply.before} precedes its own`,
         [node],
       );
     }),
@@ -92,13 +95,13 @@ export const leaderKeyExistsProperty: Property = {
         if (reply?.mine === true) return null;
         return createViolation(
           step,
-          `${node} became the leader although its key had been deleted`,
+          formatClause`${node} became the leader although its key had been deleted`,
           [node],
         );
       },
       assumed: () => ({
         held: unchecked.now === null,
-        why: unchecked.now === null ? '' : `${unchecked.now} did not check its own key`,
+        why: unchecked.now === null ? '' : formatClause`${unchecked.now} did not check its own key`,
       }),
     });
   },
@@ -136,7 +139,9 @@ function trackIgnoredSessionEnd(): {
       if (transition?.after.isDone === true) who.now ??= transition.node;
     },
     why: () =>
-      who.now === null ? '' : `the application on ${who.now} did not watch session.Done()`,
+      who.now === null
+        ? ''
+        : formatClause`the application on ${who.now} did not watch session.Done()`,
   };
 }
 
@@ -156,7 +161,7 @@ export const stepsDownOnSessionEndProperty: Property = {
         if (transition === null || transition.after.role !== 'leader') return null;
         return createViolation(
           step,
-          `${transition.node} is still acting as leader although its session has ended`,
+          formatClause`${transition.node} is still acting as leader although its session has ended`,
           [transition.node],
         );
       },
@@ -196,7 +201,11 @@ export const etcdSingleLeaderProperty: Property = {
         if (all.length < 2) return null;
         // A client's session may have ended before this checker started.
         lost.who.now ??= all.find((id) => getEtcdClientState(step.world, id).isDone) ?? null;
-        return createViolation(step, `${all.join(' and ')} both believe they are the leader`, all);
+        return createViolation(
+          step,
+          formatClause`${all.join(' and ')} both believe they are the leader`,
+          all,
+        );
       },
       assumed: (faultStats, world): PropertyAssumptionStatus => {
         // A pause that began before this checker started is missing from the fault statistics.
@@ -295,5 +304,6 @@ export const etcdEventualLeaderProperty: Property = createFailoverProperty<EtcdP
     const leasesUs = 3 * (Math.max(ttlUs, ttlLeastUs) + checkUs);
     return leasesUs + TIMEOUTS_TO_ELECT * electionTimeoutUsMax;
   },
-  formatViolation: (ms) => `there was no leader for ${ms} ms although the service was available`,
+  formatViolation: (ms) =>
+    formatClause`there was no leader for ${ms} ms although the service was available`,
 });

@@ -6,6 +6,7 @@ import type { EtcdLogCommand, EtcdDatabase } from '../protocol/types';
 import type { RaftState } from '../../raft/protocol/types';
 import type { NodeId, Step, Micros } from '../../../engine/protocol';
 import { getListItem } from '../../../lib/persistentList';
+import { formatClause } from '../../../lib/nodeNames';
 import {
   createViolation,
   createRewindableValue,
@@ -64,7 +65,7 @@ export const consistentDatabasesProperty: Property = {
         const { node, before, after } = transition;
         if (after.applied === before.applied) return null;
         if (after.applied > before.applied && after.database.revision < before.database.revision) {
-          const why = `${node} went back to revision ${after.database.revision}`;
+          const why = formatClause`${node} went back to revision ${after.database.revision}`;
           return createViolation(step, why, [node]);
         }
         const problem = findDatabaseInconsistency(after.database);
@@ -73,7 +74,7 @@ export const consistentDatabasesProperty: Property = {
         const first = known.get(after.applied);
         if (first === undefined) known.set(after.applied, line);
         if (first === undefined || first === line) return null;
-        const why = `${node}’s database after entry ${after.applied} differs from the one previously seen at that entry`;
+        const why = formatClause`${node}’s database after entry ${after.applied} differs from the one previously seen at that entry`;
         return createViolation(step, why, [node]);
       },
     });
@@ -134,7 +135,7 @@ export const noEarlyLeaseExpiryProperty: Property = {
           // be the last log entry.
           const isOpen = before.expiries.find((one) => one.lease === lease)?.revoking === false;
           if (!isOpen || fromUs === undefined || now - fromUs >= ttlUs) continue;
-          const why = `${node} revoked lease ${lease} only ${(now - fromUs) / 1000} ms after renewing it for ${ttlUs / 1000} ms`;
+          const why = formatClause`${node} revoked lease ${lease} only ${(now - fromUs) / 1000} ms after renewing it for ${ttlUs / 1000} ms`;
           return createViolation(step, why, [node]);
         }
         recordRenewals(transition, step, now);
@@ -192,7 +193,7 @@ export const guardedWritesProperty: Property = {
             hasKeyWithCreateRevision(before.database, rev) ||
             hasKeyWithCreateRevision(after.database, rev);
           if (!done || isKnown || rev > before.database.revision) continue;
-          const why = `${node} accepted a write from ${to} although the key with create revision ${rev} had been deleted`;
+          const why = formatClause`${node} accepted a write from ${to} although the key with create revision ${rev} had been deleted`;
           return createViolation(step, why, [node, to]);
         }
       }

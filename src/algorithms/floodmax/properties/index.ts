@@ -1,6 +1,7 @@
 /** The properties of FloodMax. */
 import type { WorldView } from '../../../engine/protocol';
 import { findDistances, getGraphSize } from '../../../lib/graphSearch';
+import { formatClause } from '../../../lib/nodeNames';
 import {
   createMessageCountProperty,
   createRightWinnerProperty,
@@ -48,7 +49,7 @@ const checkRoundInvariant: Checker['see'] = (step) => {
   const nearby = [...distances].filter(([, hops]) => hops <= after.rounds);
   const highest = Math.max(...nearby.map(([id]) => world.node(id).priority));
   if (after.maxId === highest) return null;
-  const why = `${node} has maximum ${after.maxId} after round ${after.rounds}, but the highest ID within that many hops is ${highest}`;
+  const why = formatClause`${node} has maximum ${after.maxId} after round ${after.rounds}, but the highest ID within that many hops is ${highest}`;
   return createViolation(step, why, [node]);
 };
 

@@ -1,5 +1,6 @@
 /** The properties of the Itai-Rodeh election. */
 import type { WorldView } from '../../../engine/protocol';
+import { formatClause } from '../../../lib/nodeNames';
 import {
   createTerminationProperty,
   describeCrashOrLoss,
@@ -23,7 +24,7 @@ const checkWinnerIsAlone: Checker['see'] = (step, facts) => {
     .map(world.node)
     .find(({ id, up, role }) => id !== winner && up && role !== 'passive');
   if (rival === undefined) return null;
-  const why = `${winner} became the leader although ${rival.id} had not dropped out`;
+  const why = formatClause`${winner} became the leader although ${rival.id} had not dropped out`;
   return createViolation(step, why, [winner, rival.id]);
 };
 

@@ -196,7 +196,12 @@ const serverRules = {
     group: 'On API server start',
     source: API_SERVER_SOURCE,
     do: 'load the stored Lease, if any',
-    caption: 'The API server {{node}} starts with its stored data intact.',
+    caption: {
+      by: 'hasLease',
+      true: 'The API server {{node}} starts and loads the Lease object from its disk.',
+      false: 'The API server {{node}} starts with no Lease object on its disk.',
+    },
+    getValues: ({ after }) => ({ hasLease: after.stable.record !== null }),
   },
   AS1: {
     group: 'On Get',

@@ -4,6 +4,7 @@
  */
 import type { GetLeaseReply, KubernetesParams, LeaseWriteReply } from '../protocol/types';
 import type { NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
+import { formatClause } from '../../../lib/nodeNames';
 import {
   createViolation,
   createRewindableValue,
@@ -73,7 +74,7 @@ export const waitsForLeaseExpiryProperty: Property = {
         if (!sendsUpdate || read.holder === null || read.holder === after.identity) return null;
         const waitedUs = now - first.us;
         if (waitedUs >= getKubernetesParams(step).leaseUs) return null;
-        const why = `${node} took over the lease from ${read.holder} after only ${waitedUs / 1000} ms`;
+        const why = formatClause`${node} took over the lease from ${read.holder} after only ${waitedUs / 1000} ms`;
         return createViolation(step, why, [node]);
       },
     });
@@ -114,12 +115,12 @@ export const stepsDownByDeadlineProperty: Property = {
         if (last === undefined)
           return createViolation(
             step,
-            `${node} is acting as leader without having written to the Lease object`,
+            formatClause`${node} is acting as leader without having written to the Lease object`,
             [node],
           );
         const { retryUs, deadlineUs } = getKubernetesParams(step);
         if (now - last < retryUs + deadlineUs) return null;
-        const why = `${node} is still acting as leader ${(now - last) / 1000} ms after its last renewal`;
+        const why = formatClause`${node} is still acting as leader ${(now - last) / 1000} ms after its last renewal`;
         return createViolation(step, why, [node]);
       },
     });
@@ -173,7 +174,7 @@ export const kubernetesSingleLeaderProperty: Property = {
         if (!transition.after.leading || others.length === 0) return null;
         return createViolation(
           step,
-          `${leaders.now.join(' and ')} both believe they are the leader`,
+          formatClause`${leaders.now.join(' and ')} both believe they are the leader`,
           leaders.now,
         );
       },
@@ -233,5 +234,6 @@ export const kubernetesEventualLeaderProperty: Property = createFailoverProperty
     return 3 * roundTripUs >= callUs ? 'replies are too slow for the configured deadlines' : '';
   },
   getTimeLimitUs: computeElectionTimeLimit,
-  formatViolation: (ms) => `there was no leader for ${ms} ms although the API server was reachable`,
+  formatViolation: (ms) =>
+    formatClause`there was no leader for ${ms} ms although the API server was reachable`,
 });

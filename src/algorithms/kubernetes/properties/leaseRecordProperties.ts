@@ -4,6 +4,7 @@
  */
 import type { UpdateLeaseRequest } from '../protocol/types';
 import type { Step } from '../../../engine/protocol';
+import { formatClause } from '../../../lib/nodeNames';
 import {
   createViolation,
   createRewindableValue,
@@ -92,7 +93,7 @@ export const leaderTransitionCountProperty: Property = {
       const expected = previous === null ? 0 : previous.leaderTransitions + (same ? 0 : 1);
       const nodes = [transition.node, ...(step.from === null ? [] : [step.from])];
       if (count !== expected) {
-        const why = `${String(current.holder)} was stored with leaderTransitions ${count} instead of ${expected}`;
+        const why = formatClause`${String(current.holder)} was stored with leaderTransitions ${count} instead of ${expected}`;
         return createViolation(step, why, nodes);
       }
       if (count < minCount.now)
@@ -103,7 +104,7 @@ export const leaderTransitionCountProperty: Property = {
       if (first === undefined) holderByCount.set(count, current.holder);
       if (count >= firstUnusedCount.now) firstUnusedCount.now = count + 1;
       if (first === undefined || first === current.holder) return null;
-      const why = `${current.holder} and ${first} both held the lease with leaderTransitions ${count}`;
+      const why = formatClause`${current.holder} and ${first} both held the lease with leaderTransitions ${count}`;
       return createViolation(step, why, nodes);
     };
     return createStatefulChecker([holderByCount, minCount, firstUnusedCount], { see: checkStep });

@@ -1,5 +1,6 @@
 /** The properties of Ω: eventual leadership, and the timeout rule that leads to it. */
 import type { Micros, NodeId } from '../../../engine/protocol';
+import { formatClause } from '../../../lib/nodeNames';
 import { createLivenessProperty } from '../../../properties/election/createLivenessProperty';
 import { createStatelessChecker, createViolation } from '../../../properties/rewindableState';
 import type { Property } from '../../../properties/types';
@@ -29,7 +30,7 @@ const eventualLeadership = createLivenessProperty(
       const { id } = live.reduce((best, node) => (node.priority > best.priority ? node : best));
       const other = live.find(({ belief }) => belief.leader !== id);
       if (other === undefined) return null;
-      const why = `${id} is the live node with the highest ID, but ${other.id} trusts ${other.belief.leader ?? 'no node'}`;
+      const why = formatClause`${id} is the live node with the highest ID, but ${other.id} trusts ${other.belief.leader ?? 'no node'}`;
       return { why, nodes: [...new Set([id, other.id])] };
     },
   },
@@ -43,7 +44,9 @@ const eventualLeadership = createLivenessProperty(
       const slow = candidates.find(
         (id) => (node(id).state as never as State).timeoutUs > MAX_TIMEOUT_FACTOR * timeoutUs,
       );
-      return slow === undefined ? '' : `the timeout of ${slow} is too long for the time limit`;
+      return slow === undefined
+        ? ''
+        : formatClause`the timeout of ${slow} is too long for the time limit`;
     },
   },
 );
@@ -64,8 +67,8 @@ const timeoutGrows: Property = {
       const wasWrong = before.suspected.some((id) => !after.suspected.includes(id));
       if (Math.sign(after.timeoutUs - before.timeoutUs) === (wasWrong ? 1 : 0)) return null;
       const why = wasWrong
-        ? `${node} withdrew a suspicion without increasing its timeout`
-        : `${node} changed its timeout without withdrawing a suspicion`;
+        ? formatClause`${node} withdrew a suspicion without increasing its timeout`
+        : formatClause`${node} changed its timeout without withdrawing a suspicion`;
       return createViolation(step, why, [node]);
     }),
 };

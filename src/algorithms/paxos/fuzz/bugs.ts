@@ -106,7 +106,7 @@ export const ignoresAcceptedValues = defineBug({
         by: 'vVal',
         null: singleDecreeRuleTable.PM1.caption,
         other:
-          '{{node}} has {{yes}} of the {{needed}} promises it needs for ballot {{b}}. It ignores the report that the value {{vVal}} was accepted in ballot {{vBal}}.',
+          '{{node}} needs {{needed}} promises for ballot {{b}} and has {{yes}} so far. It ignores the report that the value {{vVal}} was accepted in ballot {{vBal}}.',
       },
     },
     PM2: {
@@ -197,7 +197,7 @@ export const majorityOffByOne = defineBug({
         ...singleDecreeRuleTable.PM2.lines.slice(1),
       ],
       caption:
-        '{{node}} has {{promises}} of the {{needed}} promises it needs for ballot {{b}}, and none reported a value. It sends Accept with itself as the value.',
+        '{{node}} has the {{needed}} promises it needs for ballot {{b}}, and none reported a value. It sends Accept with itself as the value.',
     },
     PM3: {
       if: ['promises >= half', 'a value is reported'],
@@ -206,7 +206,7 @@ export const majorityOffByOne = defineBug({
         ...singleDecreeRuleTable.PM3.lines.slice(1),
       ],
       caption:
-        '{{node}} has {{promises}} of the {{needed}} promises it needs for ballot {{b}}. The latest value reported is {{v}}, so it must propose {{v}}.',
+        '{{node}} has the {{needed}} promises it needs for ballot {{b}}. The latest value reported is {{v}}, so it must propose {{v}}.',
     },
     AD1: {
       getValues: (context) => ({

@@ -4,6 +4,7 @@
  */
 import type { SingleDecreeNodeState, MultiPaxosNodeState } from '../protocol/types';
 import type { NodeId, Step } from '../../../engine/protocol';
+import { formatClause } from '../../../lib/nodeNames';
 import {
   createViolation,
   createRewindableMap,
@@ -30,14 +31,18 @@ function checkPromises(step: Step, node: NodeId, announced: AnnouncedBallots): V
     const ballot = Number(message['b']);
     const before = announced.get(node) ?? 0;
     if (ballot <= before) {
-      return createViolation(step, `${node} promises ballot ${ballot} after ballot ${before}`, [
-        node,
-      ]);
+      return createViolation(
+        step,
+        formatClause`${node} promises ballot ${ballot} after ballot ${before}`,
+        [node],
+      );
     }
     if (getPersistedPromisedBallot(step, node) < ballot) {
-      return createViolation(step, `${node} promises ballot ${ballot} before writing it to disk`, [
-        node,
-      ]);
+      return createViolation(
+        step,
+        formatClause`${node} promises ballot ${ballot} before writing it to disk`,
+        [node],
+      );
     }
     announced.set(node, ballot);
   }
@@ -50,7 +55,7 @@ function checkAcceptances(step: Step, node: NodeId, announced: AnnouncedBallots)
     if (ballot < before) {
       return createViolation(
         step,
-        `${node} accepts ballot ${ballot} after promising ballot ${before}`,
+        formatClause`${node} accepts ballot ${ballot} after promising ballot ${before}`,
         [node],
       );
     }
@@ -58,9 +63,11 @@ function checkAcceptances(step: Step, node: NodeId, announced: AnnouncedBallots)
       getPersistedAcceptedBallot(step, node, slot) < ballot ||
       getPersistedPromisedBallot(step, node) < ballot
     ) {
-      return createViolation(step, `${node} accepts ballot ${ballot} before writing it to disk`, [
-        node,
-      ]);
+      return createViolation(
+        step,
+        formatClause`${node} accepts ballot ${ballot} before writing it to disk`,
+        [node],
+      );
     }
     announced.set(node, ballot);
   }
@@ -85,7 +92,7 @@ export const promisesKeptProperty: Property = {
         const { maxBal } = (after as SingleDecreeNodeState | MultiPaxosNodeState).stable;
         const minBallot = announced.get(node) ?? 0;
         if (maxBal < minBallot) {
-          const why = `${node}’s promised ballot has dropped from ${minBallot} to ${maxBal}`;
+          const why = formatClause`${node}’s promised ballot has dropped from ${minBallot} to ${maxBal}`;
           return createViolation(step, why, [node]);
         }
         return checkPromises(step, node, announced) ?? checkAcceptances(step, node, announced);

@@ -3,6 +3,7 @@
  * ballot below an accepted one.
  */
 import type { NodeId, Step } from '../../../engine/protocol';
+import { formatClause } from '../../../lib/nodeNames';
 import {
   createViolation,
   createRewindableMap,
@@ -42,7 +43,7 @@ export const oneValuePerBallotProperty: Property = {
         if (first !== undefined) {
           return createViolation(
             step,
-            `${node} starts ballot ${ballot}, which ${first} has already started`,
+            formatClause`${node} starts ballot ${ballot}, which ${first} has already started`,
             [node],
           );
         }
@@ -60,7 +61,7 @@ export const oneValuePerBallotProperty: Property = {
           const first = proposedValues.get(key);
           if (first === undefined) proposedValues.set(key, { value });
           else if (first.value !== value) {
-            const why = `${node} proposes ${formatProposalValue(value)} in ballot ${ballot}, which was already used to propose ${formatProposalValue(first.value)}`;
+            const why = formatClause`${node} proposes ${formatProposalValue(value)} in ballot ${ballot}, which was already used to propose ${formatProposalValue(first.value)}`;
             return createViolation(step, why, [node]);
           }
         }
@@ -119,7 +120,7 @@ export const noConflictingAcceptProperty: Property = {
             if (countPossibleAcceptors(step, run, now) < getMajoritySize(run.candidates)) continue;
             left.push(now);
             if (other.ballot >= ballot || other.value === value) continue;
-            const why = `${node} accepts ${formatProposalValue(value)} in ballot ${ballot} while ${formatProposalValue(other.value)} can still be chosen in ballot ${other.ballot}`;
+            const why = formatClause`${node} accepts ${formatProposalValue(value)} in ballot ${ballot} while ${formatProposalValue(other.value)} can still be chosen in ballot ${other.ballot}`;
             return createViolation(step, why, [node]);
           }
           open.set(slot, left);

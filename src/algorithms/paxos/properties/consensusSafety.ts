@@ -3,6 +3,7 @@
  * chosen values.
  */
 import type { NodeId, Step } from '../../../engine/protocol';
+import { formatClause } from '../../../lib/nodeNames';
 import {
   createViolation,
   createRewindableMap,
@@ -51,13 +52,13 @@ export const paxosAgreementProperty: Property = {
           const first = known.get(slot);
           if (first === undefined) known.set(slot, { node, value });
           if (first === undefined || first.value === value) continue;
-          const why = `${node} learns ${formatProposalValue(value)}${formatSlotSuffix(slot)}, but ${first.node} learned ${formatProposalValue(first.value)}`;
+          const why = formatClause`${node} learns ${formatProposalValue(value)}${formatSlotSuffix(slot)}, but ${first.node} learned ${formatProposalValue(first.value)}`;
           return createViolation(step, why, [node, first.node]);
         }
         for (const { slot, ballot, value } of tracker.see(step)) {
           const first = tracker.chosen(slot);
           if (first === undefined || first === value) continue;
-          const why = `two values are chosen${formatSlotSuffix(slot)}: first ${formatProposalValue(first)}, and now ${formatProposalValue(value)} in ballot ${ballot}`;
+          const why = formatClause`two values are chosen${formatSlotSuffix(slot)}: first ${formatProposalValue(first)}, and now ${formatProposalValue(value)} in ballot ${ballot}`;
           return createViolation(step, why, [node]);
         }
         return null;
@@ -101,7 +102,7 @@ export const paxosValidityProperty: Property = {
           if (isNoop || (value !== null && requested.get(value) === true)) continue;
           return createViolation(
             step,
-            `${formatProposalValue(value)} is chosen${formatSlotSuffix(slot)}, but no node proposed it`,
+            formatClause`${formatProposalValue(value)} is chosen${formatSlotSuffix(slot)}, but no node proposed it`,
             [],
           );
         }
@@ -128,8 +129,10 @@ export const learnsOnlyChosenValuesProperty: Property = {
           const chosen = tracker.chosen(slot);
           if (chosen === value) continue;
           const actual =
-            chosen === undefined ? 'no value has been' : `${formatProposalValue(chosen)} was`;
-          const why = `${step.node} learns ${formatProposalValue(value)}${formatSlotSuffix(slot)}, but ${actual} chosen`;
+            chosen === undefined
+              ? 'no value has been'
+              : formatClause`${formatProposalValue(chosen)} was`;
+          const why = formatClause`${step.node} learns ${formatProposalValue(value)}${formatSlotSuffix(slot)}, but ${actual} chosen`;
           return createViolation(step, why, step.node === null ? [] : [step.node]);
         }
         return null;

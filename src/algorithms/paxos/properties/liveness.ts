@@ -10,6 +10,7 @@ import type {
   SingleDecreeNodeState,
 } from '../protocol/types';
 import type { Fact, NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
+import { formatClause } from '../../../lib/nodeNames';
 import {
   createRewindableValue,
   createRewindableMap,
@@ -108,7 +109,7 @@ function checkLoneProposerDecides(
   const ms = (world.us - fromUs) / 1000;
   return createViolation(
     world,
-    `${node} has been the only proposer for ${ms} ms without reaching a decision`,
+    formatClause`${node} has been the only proposer for ${ms} ms without reaching a decision`,
     [node],
   );
 }
@@ -138,7 +139,7 @@ function checkLeaderElected(memory: ProgressState, world: WorldView): Violation 
     return null;
   return createViolation(
     world,
-    `there has been no leader for ${waitedUs / 1000} ms, even though a majority is running and connected`,
+    formatClause`there has been no leader for ${waitedUs / 1000} ms, even though a majority is running and connected`,
     [],
   );
 }
@@ -159,7 +160,7 @@ function checkRequestChosen(
     return null;
   return createViolation(
     world,
-    `${now.node}’s proposal for slot ${now.slot} has been pending for ${waitedUs / 1000} ms`,
+    formatClause`${now.node}’s proposal for slot ${now.slot} has been pending for ${waitedUs / 1000} ms`,
     [now.node],
   );
 }

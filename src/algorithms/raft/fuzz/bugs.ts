@@ -241,7 +241,7 @@ export const duplicateVoteCounted = defineBug({
       caption: {
         ...RVR2.caption,
         repeat:
-          "{{node}} counts {{from}}'s vote again and now has {{yes}} of the {{majority}} votes it needs.",
+          "{{node}} counts {{from}}'s vote again, but it needs {{majority}} votes and has only {{yes}} so far.",
       },
       getValues: (context) =>
         countRepeatedVotes(context.after) > countRepeatedVotes(context.before)

@@ -73,7 +73,7 @@ export const checkQuorumAndLeaseRules = {
     do: 'when the lease expires: become follower in the same term',
     caption: {
       by: 'byHand',
-      true: "{{node}}'s lease timer is fired manually, so it steps down.",
+      true: "{{node}}'s lease timer expires early, so it steps down.",
       false: "{{node}}'s lease expires before a majority renews it, so {{node}} steps down.",
     },
     getValues: ({ step }) => ({ byHand: step.byHand }),

@@ -86,12 +86,13 @@ const startupRules = {
       vote_other:
         '{{node}} restarts and recovers term {{term}}, its vote for {{votedFor}} and {{count}} log entries from disk. It does not know the leader yet.',
     },
-    getValues: ({ after }) => {
+    getValues: ({ after, step }) => {
       const { log, currentTerm, votedFor, snapshot } = after.stable;
       if (snapshot !== null) return { kept: 'snapshot', first: snapshot.index };
       const count = getLastLogIndex(log);
       if (count === 0 && currentTerm === 0) return { kept: 'nothing' };
-      return { kept: votedFor === null ? 'term' : 'vote', votedFor, count };
+      if (votedFor === null) return { kept: 'term', count };
+      return { kept: 'vote', votedFor: votedFor === step.node ? 'itself' : votedFor, count };
     },
   },
   T1: {
@@ -165,7 +166,7 @@ const candidacyRules = {
       'again, late':
         '{{node}} has not won a majority after {{waitedMs}} ms on its own clock, so it starts a new election for term {{term}}.',
       early:
-        "{{node}}'s election timer is fired manually after {{waitedMs}} ms, so it starts an election for term {{term}}.",
+        "{{node}}'s election timer expires early, after {{waitedMs}} ms, so it starts an election for term {{term}}.",
       'by its clock':
         '{{node}} times out without hearing from a leader and starts an election for term {{term}}.',
     },
@@ -313,9 +314,9 @@ const voteCountingRules = {
     do: 'count the first reply from each voter in this term',
     caption: {
       by: 'how',
-      true: "{{node}} receives {{from}}'s vote and now has {{yes}} of the {{majority}} votes it needs.",
+      true: "{{node}} receives {{from}}'s vote, but it needs {{majority}} votes and has only {{yes}} so far.",
       false:
-        '{{from}} has denied the vote request, so {{node}} still has {{yes}} of the {{majority}} votes it needs.',
+        '{{from}} has denied the vote request. {{node}} needs {{majority}} votes and has only {{yes}} so far.',
       joint:
         "After {{from}}'s reply, {{node}} has votes from {{oldYes}} of {{oldVoters}} old voters and {{newYes}} of {{newVoters}} new voters. It needs a majority of each group.",
     },

@@ -100,9 +100,9 @@ export const preVoteRules = {
     do: 'count the first reply from each voter',
     caption: {
       by: 'how',
-      true: "{{node}} receives {{from}}'s pre-vote and now has {{yes}} of the {{majority}} pre-votes it needs.",
+      true: "{{node}} receives {{from}}'s pre-vote, but it needs {{majority}} pre-votes and has only {{yes}} so far.",
       false:
-        '{{from}} has denied the pre-vote request, so {{node}} still has {{yes}} of the {{majority}} pre-votes it needs.',
+        '{{from}} has denied the pre-vote request. {{node}} needs {{majority}} pre-votes and has only {{yes}} so far.',
       joint:
         "After {{from}}'s reply, {{node}} has pre-votes from {{oldYes}} of {{oldVoters}} old voters and {{newYes}} of {{newVoters}} new voters. It needs a majority of each group.",
     },

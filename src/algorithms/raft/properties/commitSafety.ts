@@ -4,6 +4,7 @@
  * durability (R9).
  */
 import type { NodeId, Step } from '../../../engine/protocol';
+import { formatClause } from '../../../lib/nodeNames';
 import type { LogEntry, RaftLog, RaftState } from '../protocol/types';
 import {
   createViolation,
@@ -97,7 +98,7 @@ export const leaderCompletenessProperty: Property = {
     ): Violation | null => {
       if (hasLogEntryOrCompactedIt(leadership.log, committed.index, committed.entry)) return null;
       const what = `entry ${committed.index} from term ${committed.entry.term}`;
-      const why = `${leadership.node} became the leader of term ${leadership.term} without ${what}, which was committed in term ${committed.by.term}`;
+      const why = formatClause`${leadership.node} became the leader of term ${leadership.term} without ${what}, which was committed in term ${committed.by.term}`;
       return createViolation(step, why, [leadership.node]);
     };
 
@@ -200,7 +201,7 @@ export const stateMachineSafetyProperty: Property = {
         const { node, before, after } = transition;
         const key = findMisappliedKey(transition);
         if (key !== null) {
-          const why = `${node}'s value for ${key} does not match its log`;
+          const why = formatClause`${node}'s value for ${key} does not match its log`;
           return createViolation(step, why, [node]);
         }
         for (let index = before.lastApplied + 1; index <= after.lastApplied; index++) {
@@ -212,7 +213,7 @@ export const stateMachineSafetyProperty: Property = {
           const first = applied.get(index);
           if (first === undefined) applied.set(index, { entry, node });
           else if (!isSameLogEntry(first.entry, entry)) {
-            const why = `${node} and ${first.node} applied different commands at index ${index}`;
+            const why = formatClause`${node} and ${first.node} applied different commands at index ${index}`;
             return createViolation(step, why, [first.node, node]);
           }
         }
@@ -238,11 +239,11 @@ export const appliesOnlyCommittedProperty: Property = {
       const { node, before, after } = transition;
       const { commitIndex, lastApplied, stable } = after;
       if (commitIndex < before.commitIndex) {
-        const why = `${node} decreased its commitIndex from ${before.commitIndex} to ${commitIndex}`;
+        const why = formatClause`${node} decreased its commitIndex from ${before.commitIndex} to ${commitIndex}`;
         return createViolation(step, why, [node]);
       }
       if (lastApplied <= commitIndex && commitIndex <= stable.log.length) return null;
-      const why = `${node} has inconsistent indexes: lastApplied ${lastApplied}, commitIndex ${commitIndex}, log length ${stable.log.length}`;
+      const why = formatClause`${node} has inconsistent indexes: lastApplied ${lastApplied}, commitIndex ${commitIndex}, log length ${stable.log.length}`;
       return createViolation(step, why, [node]);
     }),
 };
@@ -262,7 +263,7 @@ export const commitsOnlyOwnTermProperty: Property = {
       const { commitIndex, stable } = transition.after;
       const term = getLogEntry(stable.log, commitIndex)?.term;
       if (term === undefined || term === stable.currentTerm) return null;
-      const why = `${transition.node}, the leader of term ${stable.currentTerm}, committed entry ${commitIndex} from term ${term} by counting replicas`;
+      const why = formatClause`${transition.node}, the leader of term ${stable.currentTerm}, committed entry ${commitIndex} from term ${term} by counting replicas`;
       return createViolation(step, why, [transition.node]);
     }),
 };
@@ -286,7 +287,7 @@ export const durableCommitProperty: Property = {
         hasLogEntryOrCompactedIt(getDurableState(step, node).log, index, entry),
       );
       if (!holders.includes(transition.node)) {
-        const why = `${transition.node} committed entry ${index} before writing it to its own disk`;
+        const why = formatClause`${transition.node} committed entry ${index} before writing it to its own disk`;
         return createViolation(step, why, [transition.node]);
       }
       const quorum = countQuorumProgress(transition.after.members, holders);
@@ -294,7 +295,7 @@ export const durableCommitProperty: Property = {
       // make the leader append a new one.
       if (isMajority(quorum) || isMajority(countQuorumProgress(transition.before.members, holders)))
         return null;
-      const why = `${transition.node} committed entry ${index}, which is on only ${quorum.have} of ${quorum.voters} disks`;
+      const why = formatClause`${transition.node} committed entry ${index}, which is on only ${quorum.have} of ${quorum.voters} disks`;
       return createViolation(step, why, [transition.node]);
     }),
 };

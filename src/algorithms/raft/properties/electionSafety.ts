@@ -3,6 +3,7 @@
  * only for up-to-date logs (R10).
  */
 import type { NodeId, Step } from '../../../engine/protocol';
+import { formatClause } from '../../../lib/nodeNames';
 import {
   createViolation,
   createRewindableMap,
@@ -40,7 +41,7 @@ export const electionSafetyProperty: Property = {
         const first = leaderOf.get(term);
         if (first === undefined) leaderOf.set(term, leader.node);
         if (first === undefined || first === leader.node) return null;
-        const why = `${first} and ${leader.node} were both elected leader in term ${term}`;
+        const why = formatClause`${first} and ${leader.node} were both elected leader in term ${term}`;
         return createViolation(step, why, [first, leader.node]);
       },
     });
@@ -72,7 +73,11 @@ export const oneVotePerTermProperty: Property = {
       const durableTerm = durableTerms.get(node) ?? 0;
       const minTerm = Math.max(durableTerm, before.stable.currentTerm);
       if (term < minTerm)
-        return createViolation(step, `${node}'s term decreased from ${minTerm} to ${term}`, [node]);
+        return createViolation(
+          step,
+          formatClause`${node}'s term decreased from ${minTerm} to ${term}`,
+          [node],
+        );
       // A crash may roll back a term that was neither persisted nor used in a reply.
       let now = Math.max(durableTerm, getDurableState(step, node).currentTerm);
       for (const reply of getSentMessages(step, 'RequestVoteReply'))
@@ -91,7 +96,7 @@ export const oneVotePerTermProperty: Property = {
       const first = votes.get(key);
       if (first === undefined) votes.set(key, candidate);
       if (first === undefined || first === candidate) return null;
-      const why = `${voter} voted for both ${first} and ${candidate} in term ${term}`;
+      const why = formatClause`${voter} voted for both ${first} and ${candidate} in term ${term}`;
       return createViolation(step, why, [voter, first, candidate]);
     };
 
@@ -154,7 +159,7 @@ export const electionRestrictionProperty: Property = {
       const ownTerm = last?.[last.length - 1]?.term ?? 0;
       if (isAtLeastAsUpToDate(request, ownTerm, log.length)) return null;
       const candidateLog = `term ${request.lastLogTerm}, index ${request.lastLogIndex}`;
-      const why = `${node} voted for ${request.candidate} (${candidateLog}) although its own log is more up-to-date (term ${ownTerm}, index ${log.length})`;
+      const why = formatClause`${node} voted for ${request.candidate} (${candidateLog}) although its own log is more up-to-date (term ${ownTerm}, index ${log.length})`;
       return createViolation(step, why, [node, request.candidate]);
     };
 
@@ -169,7 +174,7 @@ export const electionRestrictionProperty: Property = {
       );
       const quorum = countQuorumProgress(leader.after.members, yes);
       if (isMajority(quorum)) return null;
-      const why = `${leader.node} became the leader of term ${term} with only ${quorum.have} of ${quorum.voters} votes`;
+      const why = formatClause`${leader.node} became the leader of term ${term} with only ${quorum.have} of ${quorum.voters} votes`;
       return createViolation(step, why, [leader.node]);
     };
 

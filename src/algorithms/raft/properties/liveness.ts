@@ -22,6 +22,7 @@ import type {
   Property,
 } from '../../../properties/types';
 import { getOwnProperty } from '../../../lib/getOwnProperty';
+import { formatClause } from '../../../lib/nodeNames';
 import { isMoreThanIdleHeartbeat } from './skipIdleHeartbeats';
 import { getNewLeaderTransition, getRaftNodeTransition } from './stateAccessors';
 import { getMajoritySize } from '../../../properties/stepAccessors';
@@ -127,7 +128,7 @@ function describeLostLog(world: WorldView, ids: readonly NodeId[], { wiped }: Fa
         (getOwnProperty(matchIndex, id) ?? 0) > getState(id).stable.log.length,
     );
     if (voter !== undefined) {
-      return `${voter} lost entries that it had acknowledged, and was not removed and added again`;
+      return formatClause`${voter} lost entries that it had acknowledged, and was not removed and added again`;
     }
   }
   return '';
@@ -261,7 +262,7 @@ function findOverdueRequest(
   const waitedUs = world.us - Math.max(us, since);
   const { electionTimeoutUsMax } = world.node(node).params as RaftParams;
   if (!isEstablished || isDone || waitedUs <= electionTimeoutUsMax) return null;
-  const why = `${node} has still not committed entry ${index} after ${waitedUs / 1000} ms`;
+  const why = formatClause`${node} has still not committed entry ${index} after ${waitedUs / 1000} ms`;
   return { event: world.events - 1, us: world.us, why, nodes: [node] };
 }
 
@@ -285,7 +286,7 @@ function trackLeaderships(
     if (!isSettled || (quietSince.get('us') ?? 0) >= from) continue;
     if (deposed.get('first') !== undefined || !canKeepLeader(step.world)) continue;
     const ms = (us - from) / 1000;
-    const why = `${fact.node} was deposed after ${ms} ms as the leader of term ${fact.attempt}, although no fault occurred in that time`;
+    const why = formatClause`${fact.node} was deposed after ${ms} ms as the leader of term ${fact.attempt}, although no fault occurred in that time`;
     deposed.set('first', createViolation(step, why, [fact.node]));
   }
 }
@@ -345,7 +346,7 @@ export const raftLivenessProperty: Property = {
         );
         const timeLimitUs = TIMEOUTS_TO_ELECT * longest;
         if (world.leaderships.length === 0 && waitedUs > timeLimitUs) {
-          const why = `there has been no leader for ${waitedUs / 1000} ms, although a majority is up and connected`;
+          const why = formatClause`there has been no leader for ${waitedUs / 1000} ms, although a majority is up and connected`;
           return { event: world.events - 1, us: world.us, why, nodes: [] };
         }
         return findOverdueRequest(checkerState, world, since);

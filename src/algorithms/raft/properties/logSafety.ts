@@ -18,6 +18,7 @@ import {
   getCommonLogPrefixLength,
   getRaftNodeTransition,
 } from './stateAccessors';
+import { formatClause } from '../../../lib/nodeNames';
 
 export const leaderAppendOnlyProperty: Property = {
   id: 'R2',
@@ -39,7 +40,7 @@ export const leaderAppendOnlyProperty: Property = {
       const term = after.stable.currentTerm;
       return createViolation(
         step,
-        `${node} overwrote or deleted its entry ${kept + 1} while it was the leader of term ${term}`,
+        formatClause`${node} overwrote or deleted its entry ${kept + 1} while it was the leader of term ${term}`,
         [node],
       );
     }),
@@ -85,7 +86,9 @@ export const logMatchingProperty: Property = {
           const entry = getLogEntry(log, index);
           if (entry === undefined) {
             if (!isLogEntryCompacted(log, index))
-              return createViolation(step, `${node} has no entry at index ${index}`, [node]);
+              return createViolation(step, formatClause`${node} has no entry at index ${index}`, [
+                node,
+              ]);
             prevTerm = null;
             continue;
           }
@@ -97,7 +100,7 @@ export const logMatchingProperty: Property = {
               (prevTerm !== null && first.prevTerm !== null && first.prevTerm !== prevTerm));
           if (first === undefined) known.set(key, { command: entry.command, prevTerm, node });
           if (first !== undefined && isMismatch) {
-            const why = `${node} and ${first.node} both have entry ${index} from term ${entry.term}, but their logs are not identical up to that entry`;
+            const why = formatClause`${node} and ${first.node} both have entry ${index} from term ${entry.term}, but their logs are not identical up to that entry`;
             return createViolation(step, why, [node, first.node]);
           }
           prevTerm = entry.term;

@@ -3,6 +3,7 @@
  * the majorities of consecutive configurations overlap (R18).
  */
 import type { NodeId, Step } from '../../../engine/protocol';
+import { formatClause } from '../../../lib/nodeNames';
 import type {
   ClusterConfiguration,
   RaftLog,
@@ -107,7 +108,7 @@ export const usesLatestConfigurationProperty: Property = {
         const expected = getExpectedMembers(log, index, all, members ?? null);
         if (after.members.index === index && serializeConfiguration(after.members) === expected)
           return null;
-        const why = `${node} is not using the latest configuration in its log (entry ${index})`;
+        const why = formatClause`${node} is not using the latest configuration in its log (entry ${index})`;
         return createViolation(step, why, [node]);
       },
     });
@@ -167,17 +168,17 @@ export const safeMembershipChangeProperty: Property = {
       if (before.members.index > after.commitIndex) {
         return createViolation(
           step,
-          `${node} changed the membership before the previous change was committed`,
+          formatClause`${node} changed the membership before the previous change was committed`,
           [node],
         );
       }
       if (getLogEntry(log, after.commitIndex)?.term !== currentTerm) {
-        const why = `${node} changed the membership before committing an entry in term ${currentTerm}`;
+        const why = formatClause`${node} changed the membership before committing an entry in term ${currentTerm}`;
         return createViolation(step, why, [node]);
       }
       const how = explainUnsafeChange(before.members, members);
       return how === ''
         ? null
-        : createViolation(step, `${node} changed the membership ${how}`, [node]);
+        : createViolation(step, formatClause`${node} changed the membership ${how}`, [node]);
     }),
 };

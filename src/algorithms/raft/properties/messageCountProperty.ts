@@ -3,6 +3,7 @@
  * stops at the run's first fault.
  */
 import type { Fact, NodeId, Step } from '../../../engine/protocol';
+import { formatClause } from '../../../lib/nodeNames';
 import type { RaftParams } from '../protocol/types';
 import {
   createViolation,
@@ -77,7 +78,7 @@ function checkElectionMessages(
     if (voteRequests.length !== others) {
       return createViolation(
         step,
-        `${step.node} sent RequestVote to ${voteRequests.length} of the ${others} other servers`,
+        formatClause`${step.node} sent RequestVote to ${voteRequests.length} of the ${others} other servers`,
         [],
       );
     }
@@ -93,7 +94,11 @@ function checkElectionMessages(
   const replies = getSentMessages(step, 'RequestVoteReply').length;
   if (replies === 0 && mayIgnoreVoteRequests(step)) return null;
   if (replies !== 1 && !isWriting) {
-    return createViolation(step, `${step.node} replied ${replies} times to one RequestVote`, []);
+    return createViolation(
+      step,
+      formatClause`${step.node} replied ${replies} times to one RequestVote`,
+      [],
+    );
   }
   return recordElectionMessages(checkerState, step, request.term, {
     requests: 0,
@@ -112,7 +117,11 @@ function checkHeartbeatRound(
   if (round === 0) return null; // The timer was fired manually on a server that is not the leader.
   counted.set('rounds', true);
   if (round === others) return null;
-  return createViolation(step, `${step.node} sent ${round} heartbeats to ${others} followers`, []);
+  return createViolation(
+    step,
+    formatClause`${step.node} sent ${round} heartbeats to ${others} followers`,
+    [],
+  );
 }
 
 function checkAppendEntriesReplies(step: Step): Violation | null {
@@ -120,7 +129,11 @@ function checkAppendEntriesReplies(step: Step): Violation | null {
   if (step.effects.some((effect) => effect.do === 'persist' && effect.writeUs > 0)) return null;
   const replies = getSentMessages(step, 'AppendEntriesReply').length;
   if (replies === 1) return null;
-  return createViolation(step, `${step.node} replied ${replies} times to one AppendEntries`, []);
+  return createViolation(
+    step,
+    formatClause`${step.node} replied ${replies} times to one AppendEntries`,
+    [],
+  );
 }
 
 function isFault(step: Step, facts: readonly Fact[]): boolean {

@@ -3,6 +3,7 @@
  * or gets no reply.
  */
 import type { NodeId, WorldView } from '../../../engine/protocol';
+import { formatClause } from '../../../lib/nodeNames';
 import type { RaftParams } from '../protocol/types';
 import {
   createViolation,
@@ -86,7 +87,7 @@ export const noStaleReadsProperty: Property = {
           const minIndex = commitIndexAtRequest.get(keyOf(node, id)) ?? 0;
           commitIndexAtRequest.delete(keyOf(node, id));
           if (index >= minIndex) continue;
-          const why = `${node} served a stale read of ${key}: it had applied only ${index} of ${minIndex} committed entries`;
+          const why = formatClause`${node} served a stale read of ${key}: it had applied only ${index} of ${minIndex} committed entries`;
           return createViolation(step, why, [node]);
         }
         return null;

@@ -1,5 +1,6 @@
 /** Raft properties of the optional election features: PreVote (R15) and CheckQuorum (R16). */
 import type { NodeId, Step, Micros } from '../../../engine/protocol';
+import { formatClause } from '../../../lib/nodeNames';
 import type { RaftParams } from '../protocol/types';
 import {
   createViolation,
@@ -44,7 +45,9 @@ export const preVoteProperty: Property = {
         before.electionTimeoutUs === after.electionTimeoutUs;
       return isSame
         ? null
-        : createViolation(step, `${node} changed its state in response to a PreVote`, [node]);
+        : createViolation(step, formatClause`${node} changed its state in response to a PreVote`, [
+            node,
+          ]);
     };
 
     const checkWonPreVote = (
@@ -60,7 +63,7 @@ export const preVoteProperty: Property = {
       );
       const quorum = countQuorumProgress(before.members, yes);
       if (isMajority(quorum)) return null;
-      const why = `${node} started term ${term} with only ${quorum.have} of ${quorum.voters} pre-votes`;
+      const why = formatClause`${node} started term ${term} with only ${quorum.have} of ${quorum.voters} pre-votes`;
       return createViolation(step, why, [node]);
     };
 
@@ -146,7 +149,7 @@ export const checkQuorumProperty: Property = {
         const { electionTimeoutUsMin, tickUs } = step.params as RaftParams;
         const timeLimitUs = 2 * (electionTimeoutUsMin + (tickUs ?? 0)) + run.writeUsMax;
         if (nowUs - known.sinceUs <= timeLimitUs) return null;
-        const why = `${node} is still the leader although it has not heard from a majority for ${Math.round((nowUs - known.sinceUs) / 1000)} ms`;
+        const why = formatClause`${node} is still the leader although it has not heard from a majority for ${Math.round((nowUs - known.sinceUs) / 1000)} ms`;
         return createViolation(step, why, [node]);
       },
       assumed: (faultStats, world): PropertyAssumptionStatus => {

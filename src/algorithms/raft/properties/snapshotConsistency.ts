@@ -12,6 +12,7 @@ import type { Property } from '../../../properties/types';
 import { RAFT_SAFETY_ASSUMPTIONS_TEXT, explainBrokenSafetyAssumption } from './safetyAssumptions';
 import { isMoreThanIdleHeartbeat } from './skipIdleHeartbeats';
 import { getLogEntry, getRaftNodeTransition } from './stateAccessors';
+import { formatClause } from '../../../lib/nodeNames';
 
 const serializeSorted = (value: { readonly [key: string]: unknown }): string =>
   Object.keys(value)
@@ -71,7 +72,7 @@ export const snapshotConsistencyProperty: Property = {
           serializeSorted(snapshot.machine) === serializeSorted(expected.machine) &&
           snapshot.members.voters.join() === voters.join();
         if (isConsistent) return null;
-        const why = `${node}'s snapshot does not match the state after applying the log up to index ${snapshot.index}`;
+        const why = formatClause`${node}'s snapshot does not match the state after applying the log up to index ${snapshot.index}`;
         return createViolation(step, why, [node]);
       },
     });

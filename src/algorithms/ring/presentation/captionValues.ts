@@ -2,6 +2,7 @@
 import type { NodeId, RuleConditionValues } from '../../../engine/protocol';
 import type { RuleCaptionContext } from '../../../sdk/ruleTable';
 import type { RingParams, RingNodeState } from '../protocol/types';
+import { formatClause } from '../../../lib/nodeNames';
 
 type RingStep = RuleCaptionContext<RingNodeState, RingParams>;
 
@@ -46,7 +47,10 @@ export function describeAcknowledgedMessage({ message, before }: RingStep): Rule
   )?.token;
   if (token?.type !== 'ELECTION') return { what: 'the election result' };
   return {
-    what: 'id' in token ? `ELECTION(${token.id})` : `the list started by ${token.initiator}`,
+    what:
+      'id' in token
+        ? `ELECTION(${token.id})`
+        : formatClause`the list started by ${token.initiator}`,
   };
 }
 

@@ -19,6 +19,7 @@ import {
   describeLeaderSuspicionCause,
   findFirstSentRingMessage,
   formatCirculatingNodeList,
+  getRingCaptionValues,
 } from './captionValues';
 
 type RingRules = TypedRuleTable<RingNodeState, RingParams>;
@@ -372,9 +373,13 @@ export const circulatingListRules = addRecoveryRules(
       source: LIST,
       else: { of: 'LI6', if: withInitiator('i is not the initiator') },
       lines: ['leader := announced leader; members := list; forward the message'],
-      caption:
-        '{{node}} learns that {{leader}} is the coordinator and forwards COORDINATOR to {{next}}.',
-      getValues: ({ after }) => ({ leader: after.leader }),
+      caption: {
+        by: 'isWinner',
+        true: '{{node}} learns that it is the coordinator and forwards COORDINATOR to {{next}}.',
+        other:
+          '{{node}} learns that {{leader}} is the coordinator and forwards COORDINATOR to {{next}}.',
+      },
+      getValues: ({ after: { leader }, step }) => ({ leader, isWinner: leader === step.node }),
     },
     LI6: {
       group: 'On COORDINATOR',
@@ -404,14 +409,14 @@ export const hirschbergSinclairRules: RingRules = {
     if: 'hops > 1',
     lines: ['if x outranks id and hops > 1: forward the PROBE with hops - 1'],
     caption:
-      '{{node}} forwards PROBE({{id}}) to {{next}}, because {{id}} is {{better}} than its own ID, {{own}}.',
+      '{{node}} forwards PROBE({{id}}) to {{next}}, because ID {{id}} is {{better}} than its own ID, {{own}}.',
   },
   HS3: {
     ...ON_PROBE,
     else: { of: 'HS2', if: 'hops <= 1' },
     lines: ['if x outranks id and hops = 1: send REPLY back'],
     caption:
-      'PROBE({{id}}) reaches its hop limit at {{node}}. Since {{id}} is {{better}} than {{own}}, a REPLY is sent back toward {{holder}}.',
+      'PROBE({{id}}) reaches its hop limit at {{node}}. Since ID {{id}} is {{better}} than ID {{own}}, a REPLY is sent back toward {{holder}}.',
   },
   HS4: {
     ...ON_PROBE,
@@ -429,7 +434,15 @@ export const hirschbergSinclairRules: RingRules = {
     ...ON_REPLY,
     if: IS_NOT_OWN,
     lines: ['if x ≠ id: forward the REPLY'],
-    caption: '{{node}} forwards the REPLY for {{holder}} to {{next}}.',
+    caption: {
+      by: 'isLastHop',
+      true: '{{node}} forwards the REPLY to {{next}}, which sent the PROBE.',
+      other: '{{node}} forwards the REPLY for {{holder}} to {{next}}.',
+    },
+    getValues: (ruleStep) => {
+      const { holder, next } = getRingCaptionValues(ruleStep);
+      return { isLastHop: holder === next };
+    },
   },
   HS6: {
     ...ON_REPLY,

@@ -5,6 +5,7 @@
  */
 import type { RingParams, RingNodeState } from '../protocol/types';
 import type { NodeId, NodeView, Step, Micros, WorldView } from '../../../engine/protocol';
+import { formatClause } from '../../../lib/nodeNames';
 import { createRewindableValue, createRewindableMap } from '../../../properties/rewindableState';
 import type { Rewindable } from '../../../properties/rewindableState';
 import type {
@@ -98,7 +99,7 @@ export function createRingElectionTracker(candidates: readonly NodeId[]): RingEl
     unfinishedElection.now =
       participant === undefined
         ? ''
-        : `${participant} was still a participant in an earlier election`;
+        : formatClause`${participant} was still a participant in an earlier election`;
   };
   return {
     memory: [
@@ -114,7 +115,7 @@ export function createRingElectionTracker(candidates: readonly NodeId[]): RingEl
     see: (step) => {
       checkInitialState(step);
       if (isShortAckTimeout(step) && shortAckTimeout.now === '')
-        shortAckTimeout.now = `the first ACK timeout of ${step.node} expired early`;
+        shortAckTimeout.now = formatClause`the first ACK timeout of ${step.node} expired early`;
       const { kind, message: index } = step.event;
       const isEnd =
         (kind === 'deliver' || kind === 'drop') && index !== null && isRingMessage(step.message);
@@ -131,7 +132,7 @@ export function createRingElectionTracker(candidates: readonly NodeId[]): RingEl
           const isAnnounced = counted.now.announced > 0;
           if (isAnnounced || isElectionParticipant(transition.before)) overlap.now = true;
           if (isAnnounced && lateStart.now === '') {
-            lateStart.now = `${transition.node} started an election while an announcement was circulating`;
+            lateStart.now = formatClause`${transition.node} started an election while an announcement was circulating`;
           }
         }
       }
@@ -194,7 +195,7 @@ export function checkRingAssumptions(
   const params = run.params as RingParams;
   const why =
     findUnmetAssumption(faultStats, params) ||
-    (down === undefined ? '' : `${down} is down, so the ring is broken`) ||
+    (down === undefined ? '' : formatClause`${down} is down, so the ring is broken`) ||
     (areAllLinksUp ? '' : 'a network link is down') ||
     (world.holding.length > 0 ? 'messages or timers are being held manually' : '') ||
     unfinishedElection() ||

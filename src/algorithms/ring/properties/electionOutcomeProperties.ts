@@ -1,6 +1,7 @@
 /** Properties G2 and G3: a fault-free ring election has the right winner and finishes in time. */
 import type { RingParams, RingNodeState } from '../protocol/types';
 import type { Fact, NodeId, Step, WorldView } from '../../../engine/protocol';
+import { formatClause } from '../../../lib/nodeNames';
 import {
   createViolation,
   createRewindableValue,
@@ -38,16 +39,18 @@ function describeViolation(
   const leaderless = live.find((id) => getLeader(id) === null);
   const leader = getLeader(first);
   if (leader === null || leaderless !== undefined) {
-    return `${prefix}the election stalled, leaving ${leaderless} without a coordinator`;
+    return formatClause`${prefix}the election stalled, leaving ${leaderless} without a coordinator`;
   }
   const dissenter = live.find((id) => getLeader(id) !== leader);
   if (dissenter !== undefined) {
-    return `${prefix}the election ended without agreement: ${first} recognizes ${leader} as coordinator, but ${dissenter} recognizes ${getLeader(dissenter)}`;
+    return formatClause`${prefix}the election ended without agreement: ${first} recognizes ${leader} as coordinator, but ${dissenter} recognizes ${getLeader(dissenter)}`;
   }
   // A winner that crashes while it is being announced has still won.
   const eligible = contenders.filter((id) => isUp(id) || id === leader);
   const expected = findBest(run, eligible);
-  return expected === leader ? '' : `${leader} was elected instead of ${expected ?? 'a candidate'}`;
+  return expected === leader
+    ? ''
+    : formatClause`${leader} was elected instead of ${expected ?? 'a candidate'}`;
 }
 
 export const singleWinnerProperty: Property = {
@@ -127,7 +130,7 @@ export const ringElectionTerminatesProperty: Property = {
           return up && state !== null && isElectionParticipant(state as RingNodeState);
         });
         if (busy === undefined) return null;
-        const why = `${busy} still has no coordinator ${(world.us - since) / 1000} ms after the last election started`;
+        const why = formatClause`${busy} still has no coordinator ${(world.us - since) / 1000} ms after the last election started`;
         return { event: world.events - 1, us: world.us, why, nodes: [busy] };
       },
       assumed: (faultStats, world) => checkRingAssumptions(run, faultStats, world, tracker),

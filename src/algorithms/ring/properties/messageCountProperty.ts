@@ -25,7 +25,8 @@ function checkBounds(
 ): Violation | null {
   if (count >= min && count <= max) return null;
   const expected = min === max ? `${min}` : `${min} to ${max}`;
-  return createViolation(step, `the election took ${count} ${what} instead of ${expected}`, []);
+  const unit = count === 1 ? what.replace('messages', 'message') : what;
+  return createViolation(step, `the election took ${count} ${unit} instead of ${expected}`, []);
 }
 
 function checkCounts(

@@ -3,6 +3,7 @@
  * checks inspect states and messages, and do not trust the rule IDs that handlers report.
  */
 import type { NodeId, Step } from '../../../engine/protocol';
+import { formatClause } from '../../../lib/nodeNames';
 import { createViolation, createStatelessChecker } from '../../../properties/rewindableState';
 import type { Violation, Property, CheckerRunInfo } from '../../../properties/types';
 import {
@@ -63,7 +64,7 @@ function checkAnnouncement(
     return null;
   return createViolation(
     step,
-    `${transition.node} announced a coordinator before its own message had returned`,
+    formatClause`${transition.node} announced a coordinator before its own message had returned`,
     [transition.node],
   );
 }
@@ -82,7 +83,7 @@ function checkListWinner(step: Step, { node }: RingNodeTransition, rank: Rank): 
   if (better === undefined) return null;
   return createViolation(
     step,
-    `${node} announced ${leader} as coordinator even though ${better} is on the list and outranks it`,
+    formatClause`${node} announced ${leader} as coordinator even though ${better} is on the list and outranks it`,
     [node],
   );
 }
@@ -107,7 +108,11 @@ function checkBecomesLeader(
   if (isNamed || isAlone || hasOwnMessageReturned(step, transition, rank)) return null;
   // Skip a timeout that the user fired manually. It appears as a command without a message.
   if (step.event.kind === 'command' && message === null) return null;
-  return createViolation(step, `${node} became the coordinator before its ID had returned`, [node]);
+  return createViolation(
+    step,
+    formatClause`${node} became the coordinator before its ID had returned`,
+    [node],
+  );
 }
 
 export const winRequiresFullLapProperty: Property = {
@@ -148,7 +153,7 @@ function checkDiscardsWorseId(
     if (message.type !== type || !isWorse) continue;
     return createViolation(
       step,
-      `${node} forwarded ID ${id} even though its own ID, ${own}, outranks it`,
+      formatClause`${node} forwarded ID ${id} even though its own ID, ${own}, outranks it`,
       [node],
     );
   }
@@ -170,7 +175,7 @@ function checkNoExtraMessages(
   if (sentCount <= receivedCount) return null;
   return createViolation(
     step,
-    `${node} sent more ring messages (${sentCount}) than it received (${receivedCount})`,
+    formatClause`${node} sent more ring messages (${sentCount}) than it received (${receivedCount})`,
     [node],
   );
 }

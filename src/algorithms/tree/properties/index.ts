@@ -1,6 +1,7 @@
 /** The properties of the election in a tree. */
 import type { LayerState, NodeId, Step } from '../../../engine/protocol';
 import { hasEdge } from '../../../lib/graphSearch';
+import { formatClause } from '../../../lib/nodeNames';
 import {
   createMessageCountProperty,
   createRightWinnerProperty,
@@ -43,7 +44,7 @@ function createWakeupChecker(): Checker {
         (id) => hasEdge(world.topology, id, node) && !received.get(`${id}>${node}`),
       );
       if (silent === undefined) return null;
-      const why = `${node} sent a token without a WAKEUP from ${silent}`;
+      const why = formatClause`${node} sent a token without a WAKEUP from ${silent}`;
       return createViolation(step, why, [node, silent]);
     },
   });

@@ -249,9 +249,9 @@ const deciding = {
         'No better vote arrived in time, so {{node}} settles on {{leader}} and sends it FOLLOWERINFO.',
       self: 'No better vote arrived in time, so {{node}} is elected, but becomes the leader only after a quorum joins it.',
       'other, by hand':
-        '{{node}} is forced to decide early. It settles on {{leader}} and sends it FOLLOWERINFO.',
+        '{{node}} stops waiting for better votes early. It settles on {{leader}} and sends it FOLLOWERINFO.',
       'self, by hand':
-        '{{node}} is forced to decide early. It is elected, but becomes the leader only after a quorum joins it.',
+        '{{node}} stops waiting for better votes early. It is elected, but becomes the leader only after a quorum joins it.',
     },
     getValues: (ruleStep) => {
       const { whom = '' } = classifyDecision(ruleStep);

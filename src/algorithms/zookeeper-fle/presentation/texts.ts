@@ -22,7 +22,7 @@ const roles = {
   'mark.elected': 'elected, waiting for a quorum to join',
   'until.syncLimit': 'leader timeout (syncLimit)',
   'until.finalize': 'quorum reached, waiting for better votes',
-  'mark.cells': 'log entries by epoch (solid: committed, #: log length)',
+  'mark.cells': 'log entries by epoch (solid: committed)',
 };
 
 const messages = {

@@ -1,5 +1,6 @@
 /** Properties F1 to F4: epochs and their leaders, checked over the whole run history. */
 import type { NodeId } from '../../../engine/protocol';
+import { formatClause } from '../../../lib/nodeNames';
 import {
   createViolation,
   createRewindableMap,
@@ -33,7 +34,7 @@ export const oneLeaderPerEpochProperty: Property = {
         const first = leaders.get(after.epoch);
         if (first === undefined) leaders.set(after.epoch, node);
         if (first === undefined || first === node) return null;
-        const why = `${node} became the leader in epoch ${after.epoch}, in which ${first} was already the leader`;
+        const why = formatClause`${node} became the leader in epoch ${after.epoch}, in which ${first} was already the leader`;
         return createViolation(step, why, [first, node]);
       },
     });
@@ -67,8 +68,8 @@ export const epochsNeverDecreaseProperty: Property = {
           before !== undefined && (accepted < before.accepted || current < before.current);
         if (!hasDecreased && current <= accepted) return null;
         const why = hasDecreased
-          ? `${step.node} has gone back to epoch ${Math.min(accepted, current)}`
-          : `${step.node} is in epoch ${current}, but has only accepted epoch ${accepted}`;
+          ? formatClause`${step.node} has gone back to epoch ${Math.min(accepted, current)}`
+          : formatClause`${step.node} is in epoch ${current}, but has only accepted epoch ${accepted}`;
         return createViolation(step, why, [step.node]);
       },
     });
@@ -98,11 +99,11 @@ export const oneAckPerEpochProperty: Property = {
           const first = acked.get(key);
           acked.set(key, effect.to);
           if (first !== undefined) {
-            const why = `${node} acknowledged epoch ${epoch} to ${effect.to} after already acknowledging it to ${first}`;
+            const why = formatClause`${node} acknowledged epoch ${epoch} to ${effect.to} after already acknowledging it to ${first}`;
             return createViolation(step, why, [node]);
           }
           if (getFleDurableState(step.world, node).acceptedEpoch < epoch) {
-            const why = `${node} acknowledged epoch ${epoch} before writing it to disk`;
+            const why = formatClause`${node} acknowledged epoch ${epoch} before writing it to disk`;
             return createViolation(step, why, [node]);
           }
         }
@@ -130,7 +131,7 @@ export const leaderActivatedByQuorumProperty: Property = {
         (id) => getFleDurableState(step.world, id).currentEpoch >= after.epoch,
       ).length;
       if (have >= getMajoritySize(candidates)) return null;
-      const why = `${node} started serving in epoch ${after.epoch}, which is on disk on only ${have} of ${candidates.length} servers`;
+      const why = formatClause`${node} started serving in epoch ${after.epoch}, which is on disk on only ${have} of ${candidates.length} servers`;
       return createViolation(step, why, [node]);
     }),
 };

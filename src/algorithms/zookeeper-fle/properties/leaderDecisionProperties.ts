@@ -9,6 +9,7 @@ import {
 } from '../../../properties/rewindableState';
 import type { Violation, Property, CheckerRunInfo } from '../../../properties/types';
 import { getOwnProperty } from '../../../lib/getOwnProperty';
+import { formatClause } from '../../../lib/nodeNames';
 import type { FleServerTransition } from './stateAccessors';
 import {
   isBetterVote,
@@ -63,19 +64,19 @@ function checkDecision(
   if (after.vote.leader !== vote.leader) {
     return createViolation(
       step,
-      `${node} voted for ${vote.leader} but decided on ${after.vote.leader}`,
+      formatClause`${node} voted for ${vote.leader} but decided on ${after.vote.leader}`,
       [node],
     );
   }
   if (count < getMajoritySize(all)) {
-    const why = `${node} decided on ${vote.leader} with only ${count} of ${all.length} votes`;
+    const why = formatClause`${node} decided on ${vote.leader} with only ${count} of ${all.length} votes`;
     return createViolation(step, why, [node]);
   }
   const better = [...known, getInitialVote(transition)].find((one) =>
     isBetterVote(one, vote, rank),
   );
   if (better === undefined) return null;
-  const why = `${node} decided on ${vote.leader} despite knowing of a better vote for ${better.leader}`;
+  const why = formatClause`${node} decided on ${vote.leader} despite knowing of a better vote for ${better.leader}`;
   return createViolation(step, why, [node]);
 }
 
@@ -96,7 +97,7 @@ export const bestVoteWithQuorumProperty: Property = {
           ({ round }) => round !== after.round,
         );
         if (old === undefined) return null;
-        const why = `${node} counted a vote from round ${old.round} in round ${after.round}`;
+        const why = formatClause`${node} counted a vote from round ${old.round} in round ${after.round}`;
         return createViolation(step, why, [node]);
       }
       const decided = getElectionDecisionTransition(step);
@@ -131,11 +132,11 @@ export const joinsOnlyConfirmedLeaderProperty: Property = {
       if (leader === node) {
         const round = getNotification(step)?.round ?? 0;
         if (round === before.round) return null;
-        const why = `${node} considers itself elected based on a vote from round ${round}`;
+        const why = formatClause`${node} considers itself elected based on a vote from round ${round}`;
         return createViolation(step, why, [node]);
       }
       if (received.get(key(node, `${leader} leads`)) !== true) {
-        const why = `${node} follows ${leader}, which has not confirmed that it is the leader`;
+        const why = formatClause`${node} follows ${leader}, which has not confirmed that it is the leader`;
         return createViolation(step, why, [node]);
       }
       const named = candidates.filter((id) =>
@@ -144,7 +145,7 @@ export const joinsOnlyConfirmedLeaderProperty: Property = {
       if (named >= getMajoritySize(candidates)) return null;
       return createViolation(
         step,
-        `${node} follows ${leader}, which was named by only ${named} of the servers`,
+        formatClause`${node} follows ${leader}, which was named by only ${named} of the servers`,
         [node],
       );
     };
@@ -189,15 +190,19 @@ export const waitsForBetterVotesProperty: Property = {
           (effect) => effect.do === 'setTimer' && effect.name === 'finalize' && effect.us >= waits,
         );
         if (isSet) return null;
-        return createViolation(step, `${node} did not wait ${waits / 1000} ms for better votes`, [
-          node,
-        ]);
+        return createViolation(
+          step,
+          formatClause`${node} did not wait ${waits / 1000} ms for better votes`,
+          [node],
+        );
       }
       if (getElectionDecisionTransition(step) === null || !isDecidedByOwnCount(step, transition))
         return null;
       const hasTimerFired = step.event.kind === 'timer' && step.event.timer?.name === 'finalize';
       if (before.finalizing && (hasTimerFired || step.byHand || step.event.kind === 'command'))
         return null;
-      return createViolation(step, `${node} decided without waiting for better votes`, [node]);
+      return createViolation(step, formatClause`${node} decided without waiting for better votes`, [
+        node,
+      ]);
     }),
 };

@@ -4,6 +4,7 @@
  */
 import type { FleParams, FleServerState } from '../protocol/types';
 import type { Fact, NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
+import { formatClause } from '../../../lib/nodeNames';
 import {
   createViolation,
   createRewindableValue,
@@ -116,7 +117,7 @@ export const eventualStableLeaderProperty: Property = {
             findConnectivityProblem(step.world, run.candidates) !== ''
           )
             continue;
-          const why = `${fact.node} stepped down in epoch ${fact.attempt} after ${(us - from) / 1000} ms without any fault`;
+          const why = formatClause`${fact.node} stepped down in epoch ${fact.attempt} after ${(us - from) / 1000} ms without any fault`;
           stepDownViolation.now = createViolation(step, why, [fact.node]);
         }
         return null;
@@ -132,7 +133,7 @@ export const eventualStableLeaderProperty: Property = {
           ),
         );
         if (waitedUs <= longest) return null;
-        const why = `there was no leader for ${waitedUs / 1000} ms although a majority was up and connected`;
+        const why = formatClause`there was no leader for ${waitedUs / 1000} ms although a majority was up and connected`;
         return { event: world.events - 1, us: world.us, why, nodes: [] };
       },
       assumed: (faultStats, world) => {

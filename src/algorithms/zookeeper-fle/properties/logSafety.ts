@@ -2,6 +2,7 @@
 import type { ZabLogEntry, FleServerState, TransactionLog, Zxid } from '../protocol/types';
 import type { NodeId, Step } from '../../../engine/protocol';
 import { getListItem } from '../../../lib/persistentList';
+import { formatClause } from '../../../lib/nodeNames';
 import {
   createViolation,
   createRewindableMap,
@@ -51,7 +52,7 @@ function checkLeaderHasCommit(
     countEntriesUpToZxid(leadership.log, zxid) >= 0
   )
     return null;
-  const why = `${leadership.node} became the leader in epoch ${leadership.term} without transaction ${formatZxid(zxid)}, which was committed in epoch ${by.term}`;
+  const why = formatClause`${leadership.node} became the leader in epoch ${leadership.term} without transaction ${formatZxid(zxid)}, which was committed in epoch ${by.term}`;
   return createViolation(step, why, [leadership.node]);
 }
 
@@ -159,7 +160,7 @@ export const transactionTotalOrderProperty: Property = {
         const first = records.get(zxid);
         if (first === undefined) records.set(zxid, { command, after, node });
         else if (first.command !== command || first.after !== after) {
-          const why = `transaction ${formatZxid(zxid)} differs between the logs of ${node} and ${first.node}`;
+          const why = formatClause`transaction ${formatZxid(zxid)} differs between the logs of ${node} and ${first.node}`;
           return createViolation(step, why, [first.node, node]);
         }
       }
@@ -203,7 +204,7 @@ export const commitsNeverRolledBackProperty: Property = {
         const length = countEntriesUpToZxid(log, after.committed);
         const hasDecreased = step.event.kind !== 'restart' && after.committed < before.committed;
         if (length < 0 || hasDecreased) {
-          const why = `${node} committed transaction ${formatZxid(Math.max(before.committed, after.committed))}, but it is missing from the log`;
+          const why = formatClause`${node} committed transaction ${formatZxid(Math.max(before.committed, after.committed))}, but it is missing from the log`;
           return createViolation(step, why, [node]);
         }
         const known = Math.max(0, countEntriesUpToZxid(log, before.committed));
@@ -212,7 +213,7 @@ export const commitsNeverRolledBackProperty: Property = {
           const first = committed.get(index);
           if (first === undefined) committed.set(index, { zxid, node });
           else if (first.zxid !== zxid) {
-            const why = `${node} committed transaction ${formatZxid(zxid)} at index ${index}, where ${first.node} committed ${formatZxid(first.zxid)}`;
+            const why = formatClause`${node} committed transaction ${formatZxid(zxid)} at index ${index}, where ${first.node} committed ${formatZxid(first.zxid)}`;
             return createViolation(step, why, [first.node, node]);
           }
         }
@@ -246,7 +247,7 @@ export const commitRequiresQuorumProperty: Property = {
         (id) => countEntriesUpToZxid(getFleDurableState(step.world, id).log, after.committed) >= 0,
       ).length;
       if (have >= getMajoritySize(candidates)) return null;
-      const why = `${node} committed transaction ${formatZxid(after.committed)}, which is on disk on only ${have} of ${candidates.length} servers`;
+      const why = formatClause`${node} committed transaction ${formatZxid(after.committed)}, which is on disk on only ${have} of ${candidates.length} servers`;
       return createViolation(step, why, [node]);
     }),
 };

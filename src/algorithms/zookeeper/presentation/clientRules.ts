@@ -93,7 +93,7 @@ const connecting = {
     priority: 1,
     caption: {
       by: 'byHand',
-      true: '{{node}} is forced to abandon its session and requests a new one.',
+      true: '{{node}} gives up on its session early and requests a new one.',
       false:
         '{{node}} has not heard from any server for {{expiryMs}} ms. It treats its session as expired and requests a new one.',
     },
@@ -109,7 +109,7 @@ const connecting = {
     caption: {
       by: 'how',
       silence: '{{node}} has not heard from its server for {{silentMs}} ms, so it disconnects.',
-      'by hand': '{{node}} is forced to disconnect from its server.',
+      'by hand': '{{node}} times out early and disconnects from its server.',
       'no answer': '{{node}}’s request times out, so it disconnects from its server.',
       closed: '{{from}} has closed its connection to {{node}}.',
       gone: '{{from}} has crashed, and {{node}} has lost its connection.',

@@ -5,6 +5,7 @@
  */
 import type { ZooKeeperParams } from '../protocol/types';
 import type { NodeId, Step, WorldView } from '../../../engine/protocol';
+import { formatClause } from '../../../lib/nodeNames';
 import {
   createViolation,
   createStatefulChecker,
@@ -45,7 +46,7 @@ export const readsQueueBeforeLeadingProperty: Property = {
       if (!begins || didReadOwnZnodeFirst(step, node)) return null;
       return createViolation(
         step,
-        `${node} became the leader without reading that its znode is first in the queue`,
+        formatClause`${node} became the leader without reading that its znode is first in the queue`,
         [node],
       );
     }),
@@ -69,9 +70,13 @@ export const stepsDownOnSessionLossProperty: Property = {
       const { node, after } = transition;
       if (!after.leads && !claimsLeadership(step, node)) return null;
       if (after.session === null)
-        return createViolation(step, `${node} is acting as leader without a session`, [node]);
+        return createViolation(step, formatClause`${node} is acting as leader without a session`, [
+          node,
+        ]);
       if (after.link === 'connected' || !getZooKeeperParams(step).careful) return null;
-      return createViolation(step, `${node} is acting as leader while disconnected`, [node]);
+      return createViolation(step, formatClause`${node} is acting as leader while disconnected`, [
+        node,
+      ]);
     }),
 };
 
@@ -128,7 +133,7 @@ export const noSplitBrainProperty: Property = {
         if (leaders.length < 2) return null;
         return createViolation(
           step,
-          `${leaders.join(' and ')} both believe they are the leader`,
+          formatClause`${leaders.join(' and ')} both believe they are the leader`,
           leaders,
         );
       },

@@ -3,6 +3,7 @@
  */
 import type { ZooKeeperParams } from '../protocol/types';
 import type { NodeId, WorldView } from '../../../engine/protocol';
+import { formatClause } from '../../../lib/nodeNames';
 import { createFailoverProperty } from '../../../properties/election/failoverProperty';
 import type { FaultStats, Property } from '../../../properties/types';
 import { getServerIds } from './stateAccessors';
@@ -68,5 +69,6 @@ export const zooKeeperEventualLeaderProperty: Property = createFailoverProperty<
     const electUs = replicas > 1 ? 20 * (syncLimitUs + initLimitUs) : 0;
     return MAX_SESSION_TIMEOUTS * (sessionTimeoutUs + tickUs) + electUs;
   },
-  formatViolation: (ms) => `there was no leader for ${ms} ms although ZooKeeper was available`,
+  formatViolation: (ms) =>
+    formatClause`there was no leader for ${ms} ms although ZooKeeper was available`,
 });

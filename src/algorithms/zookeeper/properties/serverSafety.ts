@@ -4,6 +4,7 @@
  */
 import type { DataTree } from '../protocol/types';
 import type { Step } from '../../../engine/protocol';
+import { formatClause } from '../../../lib/nodeNames';
 import {
   createViolation,
   createRewindableValue,
@@ -63,7 +64,7 @@ export const serversAgreeOnQueueProperty: Property = {
         const known = queues.get(zxid);
         if (known === undefined) queues.set(zxid, queue);
         if (known === undefined || known === queue) return null;
-        const why = `After ${zxid} transactions, ${node} has the queue (${queue}), but another server had (${known})`;
+        const why = formatClause`After ${zxid} transactions, ${node} has the queue (${queue}), but another server had (${known})`;
         return createViolation(step, why, [node]);
       },
     });
@@ -86,7 +87,7 @@ export const oneZnodePerSessionProperty: Property = {
         for (const [place, { session, node, owner }] of nodes.entries()) {
           const other = nodes.findIndex((one) => one.session === session);
           if (other === place) continue;
-          const why = `${owner}’s session ${session} owns both znode ${nodes[other]?.node ?? ''} and znode ${node}`;
+          const why = formatClause`${owner}’s session ${session} owns both znode ${nodes[other]?.node ?? ''} and znode ${node}`;
           return createViolation(step, why, [owner]);
         }
         return null;
@@ -114,7 +115,7 @@ export const fencingTokensIncreaseProperty: Property = {
         if (first === null || tree.zxid < zxid) return null;
         newest.now = [tree.zxid, Math.max(token, first.czxid)];
         if (first.czxid >= token) return null;
-        const why = `${first.owner} is first in the queue with token ${first.czxid}, which is lower than the earlier token ${token}`;
+        const why = formatClause`${first.owner} is first in the queue with token ${first.czxid}, which is lower than the earlier token ${token}`;
         return createViolation(step, why, [first.owner]);
       },
     });
@@ -165,7 +166,7 @@ export const notifiesOnlySuccessorProperty: Property = {
           if (isHerd || notified.length <= 1) continue;
           return createViolation(
             step,
-            `Deleting ${owner}’s znode ${node} notified several candidates (${notified.join(', ')})`,
+            formatClause`Deleting ${owner}’s znode ${node} notified several candidates (${notified.join(', ')})`,
             notified,
           );
         }

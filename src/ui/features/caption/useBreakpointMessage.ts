@@ -2,6 +2,7 @@
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useApp } from '../../state/context/appContext';
+import { formatPhrase } from '../../../narration/phraseFormat';
 
 /**
  * Returns the message about the breakpoint that paused playback. Empty during playback, or once the
@@ -15,5 +16,5 @@ export function useBreakpointMessage(): string {
   if (stopped === null || playing) return '';
   const { key, values, event, revision } = stopped;
   const isAtBreakpoint = session.playhead.event === event && session.revision === revision;
-  return isAtBreakpoint ? t('time.stopped', { what: t(key, values) }) : '';
+  return isAtBreakpoint ? t('time.stopped', { what: formatPhrase({ key, values }, t) }) : '';
 }

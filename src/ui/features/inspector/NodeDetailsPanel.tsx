@@ -26,6 +26,7 @@ import {
   findLastHandledEvent,
   diffVariables,
 } from './variableDiff';
+import { formatPhrase } from '../../../narration/phraseFormat';
 import './nodePanel.css';
 
 export function NodeDetailsPanel(): ReactNode {
@@ -83,7 +84,11 @@ function OverridesSection({ node }: { readonly node: NodeView }): ReactNode {
   const { t } = useTranslation();
   if (node.paramOverrides === null) return null;
   const values = formatParamAssignments({ params: node.paramOverrides });
-  return <p className="node__aside">{t('node.overrides', { node: node.id, values })}</p>;
+  return (
+    <p className="node__aside">
+      {formatPhrase({ key: 'node.overrides', values: { node: node.id, values } }, t)}
+    </p>
+  );
 }
 
 /** The node's variables, with the changes from its last event highlighted. */
@@ -155,7 +160,13 @@ function ChangeSummary(props: {
       )}
       <span className="visually-hidden" role="status">
         {!playing && isCurrentEvent && changes.length > 0
-          ? t('node.announced', { node: node.id, changes: announcements.join('; ') })
+          ? formatPhrase(
+              {
+                key: 'node.announced',
+                values: { node: node.id, changes: announcements.join('; ') },
+              },
+              t,
+            )
           : ''}
       </span>
     </p>

@@ -12,6 +12,7 @@ import { useMessageAndTimerNames } from './useMessageAndTimerNames';
 import type { PredictedNodeEvent } from './predictNextEvent';
 import { predictNextEvent } from './predictNextEvent';
 import { PseudocodeLines } from './PseudocodeLines';
+import { formatPhrase } from '../../../narration/phraseFormat';
 
 export function NodeNextEvent({ node }: { readonly node: NodeView }): ReactNode {
   const { t } = useTranslation();
@@ -52,7 +53,10 @@ function useNextEventText(next: PredictedNodeEvent): string {
     }
     case 'message': {
       const values = { message: names.message(next.message), from: next.from, time };
-      return t(isDue ? 'node.next.messageDue' : 'node.next.message', values);
+      return formatPhrase(
+        { key: isDue ? 'node.next.messageDue' : 'node.next.message', values: values },
+        t,
+      );
     }
   }
 }

@@ -8,6 +8,7 @@ import { formatNameList } from '../../../narration/phraseFormat';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import type { NodeClaimingLeadership } from './leaderStatus';
 import { getLeaderStatus } from './leaderStatus';
+import { capitalizeNodeName, formatNodeNames } from '../../../lib/nodeNames';
 
 const ICONS = { none: CircleDashed, one: Crown, split: TriangleAlert } as const;
 
@@ -21,13 +22,18 @@ export function OverviewLeader(props: {
   const { leaders, stale, unconfirmed } = getLeaderStatus(session);
   if (props.onlyIfDisputed && leaders.length + stale.length + unconfirmed.length < 2) return null;
   const attemptKey = getCaptionTermLabelKey(session);
-  const formatClaim = ({ node, attempt }: NodeClaimingLeadership): string => {
+  const formatClaim = (node: string, attempt: number | null): string => {
     if (attemptKey === null || attempt === null) return node;
     const word = t(attemptKey, { ns: getAlgorithmI18nNamespace(session.algorithm) });
     return t('overview.claim', { node, word, attempt });
   };
-  const describe = (claims: readonly NodeClaimingLeadership[]) => ({
-    nodes: formatNameList(claims.map(formatClaim)),
+  // After a label such as "Leader:", a number needs no "node".
+  const describe = (claims: readonly NodeClaimingLeadership[], isSentence = false) => ({
+    nodes: formatNameList(
+      claims.map(({ node, attempt }) =>
+        formatClaim(isSentence ? formatNodeNames(node) : node, attempt),
+      ),
+    ),
     count: claims.length,
   });
   const state = leaders.length === 0 ? 'none' : leaders.length === 1 ? 'one' : 'split';
@@ -41,14 +47,16 @@ export function OverviewLeader(props: {
     <div className="overview__leader" data-state={state}>
       <Icon size={22} aria-hidden />
       <div>
-        <h3>{t(`overview.leader.${state}`, describe(leaders))}</h3>
+        <h3>{t(`overview.leader.${state}`, describe(leaders, state === 'split'))}</h3>
         {/* This second line is always reserved in the usual states, so that the sections below do not move. */}
         {isUndisputed && state === 'none' && <p>{t('overview.noClaim')}</p>}
         {isUndisputed && state === 'one' && (
           <p>{t('overview.support', { known, count: candidates.length })}</p>
         )}
         {stale.length > 0 && <p>{t('overview.stale', describe(stale))}</p>}
-        {unconfirmed.length > 0 && <p>{t('overview.unconfirmed', describe(unconfirmed))}</p>}
+        {unconfirmed.length > 0 && (
+          <p>{capitalizeNodeName(t('overview.unconfirmed', describe(unconfirmed, true)))}</p>
+        )}
       </div>
     </div>
   );

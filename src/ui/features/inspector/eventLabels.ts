@@ -7,6 +7,8 @@ import { isDeadlineEvent } from '../../../session/isDeadlineEvent';
 import type { RunView } from '../../../session/types';
 import type { EventMatcher } from './filteredEventList';
 import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
+import type { PhrasePlaceholderValues } from '../../../narration/phraseFormat';
+import { formatPhrase } from '../../../narration/phraseFormat';
 
 export class EventLabels implements EventMatcher {
   private readonly cache = new Map<string, string>();
@@ -28,16 +30,17 @@ export class EventLabels implements EventMatcher {
     }
     const { kind, actor, timer, command } = run.trace.event(event);
     const node = actor ?? '';
-    if (kind === 'deliver') return this.memoize(`own ${node}`, () => this.t('event.own', { node }));
+    if (kind === 'deliver')
+      return this.memoize(`own ${node}`, () => this.format('event.own', { node }));
     if (timer !== null) {
       const key = isDeadlineEvent(run, event) ? 'event.deadline' : 'event.timer';
       return this.memoize(`${key} ${timer.name} ${timer.key} ${node}`, () => {
         const name = [this.timerName(timer.name), timer.key].join(' ').trim();
-        return this.t(key, { node, timer: name });
+        return this.format(key, { node, timer: name });
       });
     }
     if (command !== null) return this.command(command);
-    return this.memoize(`${kind} ${node}`, () => this.t(`event.${kind}`, { node }));
+    return this.memoize(`${kind} ${node}`, () => this.format(`event.${kind}`, { node }));
   }
 
   /** True if all the lowercase words occur in the event's label. */
@@ -68,6 +71,10 @@ export class EventLabels implements EventMatcher {
     return known;
   }
 
+  private format(key: string, values: PhrasePlaceholderValues): string {
+    return formatPhrase({ key, values }, this.t);
+  }
+
   private timerName(name: string): string {
     const { algorithm } = this.run;
     const wait = algorithm.presentation.waits[name];
@@ -80,6 +87,6 @@ export class EventLabels implements EventMatcher {
     const record = this.run.commands[index];
     const action = this.t(`deed.${record?.command.do ?? ''}`);
     const nodes = record?.outcome?.targets.join(', ') ?? '';
-    return this.t('event.command', { deed: action, nodes }).trim();
+    return this.format('event.command', { deed: action, nodes }).trim();
   }
 }

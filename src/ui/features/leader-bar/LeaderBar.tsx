@@ -35,6 +35,7 @@ import {
   useLeaderBarLayout,
   useElementWidth,
 } from './leaderBarHooks';
+import { formatPhrase } from '../../../narration/phraseFormat';
 
 /** Below this width the bar uses its compact layout, because phones are short of vertical space. */
 const COMPACT_BREAKPOINT_PX = 600;
@@ -159,12 +160,19 @@ function useLeaderDescription(): string {
   const { session } = useApp();
   const { leaderships } = session.world;
   const nodes = leaderships.map(({ node }) => node).join(', ');
-  if (isSplitBrain(session, leaderships)) return t('strip.lead', { nodes });
+  if (isSplitBrain(session, leaderships))
+    return formatPhrase({ key: 'strip.lead', values: { nodes } }, t);
   const [node, ...old] = leaderships
     .toSorted((a, b) => b.attempt - a.attempt)
     .map((seat) => seat.node);
   if (node === undefined) return t('strip.nobody');
-  return t(old.length === 0 ? 'strip.leads' : 'strip.leadsOver', { node, old: old.join(', ') });
+  return formatPhrase(
+    {
+      key: old.length === 0 ? 'strip.leads' : 'strip.leadsOver',
+      values: { node, old: old.join(', ') },
+    },
+    t,
+  );
 }
 
 /**

@@ -14,6 +14,8 @@ import { formatTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { getAlgorithmI18nNamespace } from '../../../i18n/initTranslations';
 import { usePhraseFormatter } from '../../lib/translateCaptions';
 import { appendTimeUnit } from '../../../i18n/timeUnit';
+import type { PhrasePlaceholderValues } from '../../../narration/phraseFormat';
+import { formatPhrase } from '../../../narration/phraseFormat';
 
 export interface TimelineTextContext {
   readonly t: TFunction;
@@ -31,17 +33,17 @@ export function getTimelineMessageLabel({ kinds }: TimelineTextContext, sent: nu
 export function describeTimelineEvent(context: TimelineTextContext, event: number): string {
   const { t, run } = context;
   const { kind, actor, message, timer, command } = run.trace.event(event);
+  const format = (key: string, values: PhrasePlaceholderValues): string =>
+    formatPhrase({ key: `timeline.event.${key}`, values }, t);
   if (message !== null) {
     const { from, to, fate } = run.trace.sent(message);
     const isOwn = kind === 'deliver' && from === to;
     const key = kind === 'drop' ? `drop.${fate}` : isOwn ? 'own' : kind;
-    return t(`timeline.event.${key}`, {
-      from,
-      to,
-      word: getTimelineMessageLabel(context, message),
-    });
+    const values = { from, to, word: getTimelineMessageLabel(context, message) };
+    // The arrow in a dropped message's label already shows that the numbers are nodes.
+    return kind === 'drop' ? t(`timeline.event.${key}`, values) : format(key, values);
   }
-  if (kind === 'deliver') return t('timeline.event.own', { to: actor ?? '' });
+  if (kind === 'deliver') return format('own', { to: actor ?? '' });
   if (timer !== null) {
     const wait = run.algorithm.presentation.waits[timer.name];
     const words =
@@ -49,16 +51,16 @@ export function describeTimelineEvent(context: TimelineTextContext, event: numbe
         ? timer.name
         : t(wait.word, { ns: getAlgorithmI18nNamespace(run.algorithm) });
     const key = isDeadlineEvent(run, event) ? 'deadline' : 'timer';
-    return t(`timeline.event.${key}`, { node: actor, timer: words });
+    return format(key, { node: actor ?? '', timer: words });
   }
   if (command !== null) {
     const keyEvent = getKeyEvents(run).all.find((one) => one.event === event);
     if (keyEvent !== undefined) return context.say(keyEvent.phrase).replace(/\.$/, '');
     const record = run.commands[command];
     const nodes = record?.outcome?.targets.join(', ') ?? '';
-    return t('timeline.event.command', { what: record?.command.do ?? '', nodes }).trim();
+    return format('command', { what: record?.command.do ?? '', nodes }).trim();
   }
-  return t(`timeline.event.${kind}`, { node: actor ?? '' });
+  return format(kind, { node: actor ?? '' });
 }
 
 export function describeEventWithTime(context: TimelineTextContext, event: number): string {

@@ -3,6 +3,7 @@
  * (ORC2), and an API server whose worker is up restarts within a bounded time (ORC3).
  */
 import type { NodeId, LayerState, Step, Micros, WorldView } from '../../../engine/protocol';
+import { formatClause } from '../../../lib/nodeNames';
 import type { OrchestratorParams, OrchestratorWorkerState } from '../protocol/types';
 import {
   createViolation,
@@ -42,14 +43,18 @@ export const noSpontaneousRestartProperty: Property = {
           if (fact.fact !== 'up' || isCommand) continue;
           const since = requestedAt.get(fact.node);
           if (since === undefined) {
-            return createViolation(step, `${fact.node} is running although nothing restarted it`, [
-              fact.node,
-            ]);
+            return createViolation(
+              step,
+              formatClause`${fact.node} is running although nothing restarted it`,
+              [fact.node],
+            );
           }
           if (fact.us - since < spawnUs) {
-            return createViolation(step, `${fact.node} came back sooner than a restart allows`, [
-              fact.node,
-            ]);
+            return createViolation(
+              step,
+              formatClause`${fact.node} came back sooner than a restart allows`,
+              [fact.node],
+            );
           }
         }
         for (const node of listRestartedNodes(step)) {
@@ -76,7 +81,7 @@ export const onlyLeaderRestartsWorkersProperty: Property = {
         ? world.node(node).belief.leader
         : candidates[0];
       if (leader === node) return null;
-      const why = `${node} restarted ${workers.join(', ')} although it believes ${leader ?? 'no worker'} is the leader`;
+      const why = formatClause`${node} restarted ${workers.join(', ')} although it believes ${leader ?? 'no worker'} is the leader`;
       return createViolation(step, why, [node, ...workers]);
     }),
 };
@@ -123,7 +128,7 @@ export const apiServerRestartsInTimeProperty: Property = {
           if (worker === undefined || !isWorking(worker, world)) continue;
           const fromUs = Math.max(since, worksSince.get(worker) ?? 0, getLastFaultUs(faultStats));
           if (world.us - fromUs <= boundUs + faultStats.writeUsMax) continue;
-          const why = `${api} is still down although ${worker} has had time to restart it`;
+          const why = formatClause`${api} is still down although ${worker} has had time to restart it`;
           return { event: world.events - 1, us: world.us, why, nodes: [api, worker] };
         }
         return null;

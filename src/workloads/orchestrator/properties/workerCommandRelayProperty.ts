@@ -4,6 +4,7 @@
  */
 import { createViolation, createStatelessChecker } from '../../../properties/rewindableState';
 import type { Property } from '../../../properties/types';
+import { formatClause } from '../../../lib/nodeNames';
 
 export const workersRelayLeaderCommandsProperty: Property = {
   id: 'ORC4',
@@ -21,6 +22,10 @@ export const workersRelayLeaderCommandsProperty: Property = {
       const obeys = effects.some((effect) => effect.do === 'rule' && effect.id === 'app:OR6');
       if (forwarded.every((serve) => serve === message['serve']) && obeys === forwarded.length > 0)
         return null;
-      return createViolation(step, `${node} did not carry out the order from ${step.from}`, [node]);
+      return createViolation(
+        step,
+        formatClause`${node} did not carry out the order from ${step.from}`,
+        [node],
+      );
     }),
 };

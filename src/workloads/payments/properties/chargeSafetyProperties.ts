@@ -3,6 +3,7 @@
  * without a charge (PAY5), and only a server that believes it leads accepts orders (PAY6).
  */
 import type { NodeId } from '../../../engine/protocol';
+import { formatClause } from '../../../lib/nodeNames';
 import type { BankNodeState } from '../protocol/types';
 import {
   createViolation,
@@ -125,7 +126,7 @@ export const noFalsePaymentConfirmationProperty: Property = {
       for (const message of getSentMessages(step, 'Paid')) {
         const invoice = Number(message['invoice']);
         if (getInvoiceChargeCountAcrossBanks(step.world, invoice) > 0) continue;
-        const why = `${step.node} reported invoice ${invoice} as paid, but the bank never charged it`;
+        const why = formatClause`${step.node} reported invoice ${invoice} as paid, but the bank never charged it`;
         return createViolation(step, why, step.node === null ? [] : [step.node]);
       }
       return null;
@@ -148,7 +149,7 @@ export const onlyLeaderAcceptsOrdersProperty: Property = {
         if (leader === node) return null;
         return createViolation(
           step,
-          `${node} accepted an order although it believes ${leader ?? 'no server'} is the leader`,
+          formatClause`${node} accepted an order although it believes ${leader ?? 'no server'} is the leader`,
           [node],
         );
       }),

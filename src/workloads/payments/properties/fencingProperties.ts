@@ -2,6 +2,7 @@
  * Fencing properties: a request with a token lower than one already accepted never takes effect.
  */
 import type { Step } from '../../../engine/protocol';
+import { formatClause } from '../../../lib/nodeNames';
 import type { BankNodeState, FencingMode } from '../protocol/types';
 import {
   createViolation,
@@ -71,7 +72,7 @@ function createFencingProperty(
           const previous = maxToken.now;
           maxToken.now = Math.max(previous ?? token, token);
           if (previous === null || token >= previous) return null;
-          const why = `${step.node} accepted token ${token} after it had accepted token ${previous}`;
+          const why = formatClause`${step.node} accepted token ${token} after it had accepted token ${previous}`;
           return createViolation(step, why, step.node === null ? [] : [step.node]);
         },
       });

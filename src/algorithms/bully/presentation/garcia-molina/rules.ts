@@ -81,7 +81,7 @@ export function getGarciaMolinaCaptionValues({
 const CAUSES = {
   first: '{{node}} starts up.',
   again: '{{node}} restarts with no saved state.',
-  made: '{{node}} is forced to start an election.',
+  made: '{{node}} times out early and starts an election.',
   silentCoordinator: '{{node}} gets no reply from {{c}} and suspects a crash.',
   doubts: '{{node}} suspects that {{c}} has crashed.',
   notNormal: '{{node}} learns that {{from}} is not in the NORMAL state.',

@@ -147,7 +147,7 @@ const coordinatorClaims: readonly CaptionStatementCheck[] = [
       before(context).status === 'waiting' && waitedExactly(context, Number(ms)),
   },
   {
-    words: globalRegex(`^${N} is forced to stop waiting`),
+    words: globalRegex(`^${N} times out early while waiting`),
     holds: ({ step }) => step?.byHand === true,
   },
   {

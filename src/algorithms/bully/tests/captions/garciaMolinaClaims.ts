@@ -152,7 +152,7 @@ const triggerClaims: readonly CaptionStatementCheck[] = [
       hasCallTimedOut(context, coordinator),
   },
   {
-    words: globalRegex('is forced to start an election'),
+    words: globalRegex('times out early and starts an election'),
     holds: ({ step }) => step?.event.kind === 'timer',
   },
   {

@@ -172,7 +172,7 @@ describe('when assumptions are not met', () => {
 
     expect(run.finding('B3')).toMatchObject({
       assumed: false,
-      why: 'n3 was forced to stop waiting for an OK early',
+      why: 'n3 timed out early while waiting for an OK',
     });
   });
 });

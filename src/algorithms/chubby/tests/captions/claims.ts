@@ -106,8 +106,8 @@ const votingClaims: readonly CaptionStatementCheck[] = [
       after(context).promiseUntil === now(context) + parseMsToUs(ms),
   },
   {
-    words: globalRegex(`^${N} has ${COUNT} of the ${COUNT} votes it needs`),
-    holds: (context, node = '', votes = '', needed = '') =>
+    words: globalRegex(`^${N} needs ${COUNT} votes and has ${COUNT} so far`),
+    holds: (context, node = '', needed = '', votes = '') =>
       isStepOf(context, node) &&
       equalsNumber(granted(context), votes) &&
       equalsNumber(getMajoritySize(context), needed),

@@ -214,8 +214,9 @@ const candidateClaims: readonly CaptionStatementCheck[] = [
 
 const serverClaims: readonly CaptionStatementCheck[] = [
   {
-    words: globalRegex(`^The API server ${S} starts with its stored data intact`),
-    holds: (context, node = '') => isStepOf(context, node),
+    words: globalRegex(`^The API server ${S} starts (and loads the|with no) Lease object`),
+    holds: (context, node = '', how) =>
+      isStepOf(context, node) && (stored(context).record === null) === (how === 'with no'),
   },
   {
     words: globalRegex(

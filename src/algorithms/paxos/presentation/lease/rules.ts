@@ -167,9 +167,9 @@ export const leaseRuleTable = {
     ],
     caption: {
       by: 'isEmpty',
-      true: '{{from}} reports to {{whom}} that the lease is free. The proposer has {{open}} of the {{needed}} replies it needs.',
+      true: '{{from}} reports to {{whom}} that the lease is free. The proposer needs {{needed}} replies and has {{open}} so far.',
       false:
-        '{{from}} reports to {{whom}} that there is no competing lease. The proposer has {{open}} of the {{needed}} replies it needs.',
+        '{{from}} reports to {{whom}} that there is no competing lease. The proposer needs {{needed}} replies and has {{open}} so far.',
     },
     getValues: ({ after, message }) => ({
       isEmpty: message['owner'] === null,
@@ -230,7 +230,7 @@ export const leaseRuleTable = {
       formatAcceptance,
     ),
     caption:
-      '{{from}} has accepted {{whom}} as the leaseholder. The proposer has {{accepts}} of the {{needed}} acceptances it needs.',
+      '{{from}} has accepted {{whom}} as the leaseholder. The proposer needs {{needed}} acceptances and has {{accepts}} so far.',
     getValues: ({ after }) => ({ accepts: after.accepts.length }),
   },
   LPP2: {

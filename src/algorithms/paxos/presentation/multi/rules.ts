@@ -70,11 +70,16 @@ export const multiPaxosRuleTable = {
     group: START,
     source: DESIGN_CHOICE,
     do: 'on restart: reload the persistent state, then do the same',
-    caption:
-      '{{node}} restarts and reloads its state from disk (promised ballot: {{maxBal}}, chosen slots: {{chosen}}).',
+    caption: {
+      by: 'isEmpty',
+      true: '{{node}} restarts and finds no promise or chosen value on its disk.',
+      other:
+        '{{node}} restarts and reloads its state from disk (promised ballot: {{maxBal}}, chosen slots: {{chosen}}).',
+    },
     getValues: ({ after }) => ({
       maxBal: after.stable.maxBal,
       chosen: after.stable.ledger.length,
+      isEmpty: after.stable.maxBal === 0 && after.stable.ledger.length === 0,
     }),
   },
   MST3: {
@@ -166,7 +171,7 @@ export const multiPaxosRuleTable = {
     source: LOG,
     lines: ['on Promise(b, slots) for the current phase 1: count it'],
     if: ['b = ballot', defineEqualityCondition('role', 'preparing')],
-    caption: '{{node}} has {{yes}} of the {{needed}} promises it needs for ballot {{b}}.',
+    caption: '{{node}} needs {{needed}} promises for ballot {{b}} and has {{yes}} so far.',
     getValues: ({ after }) => ({ yes: after.promises.length }),
   },
   MPM2: {
@@ -308,7 +313,7 @@ export const multiPaxosRuleTable = {
     source: LOG,
     lines: ['on Accepted(b, slot), if i is the leader of b and slot is pending: count it'],
     if: defineRuleCondition('i is the leader of b and slot is pending', formatPending),
-    caption: '{{node}} has {{yes}} of the {{needed}} acceptances it needs for slot {{slot}}.',
+    caption: '{{node}} needs {{needed}} acceptances for slot {{slot}} and has {{yes}} so far.',
     getValues: ({ after, message }) => ({
       yes: after.proposals.find(({ slot }) => slot === message['slot'])?.from.length ?? 0,
     }),

@@ -37,7 +37,11 @@ export const singleDecreeRuleTable = {
     source: DESIGN_CHOICE,
     lines: ['on start, if i is a proposer: propose after proposeAt'],
     if: 'i is a proposer',
-    caption: '{{node}} starts and will send its first Prepare in {{ms}} ms.',
+    caption: {
+      by: 'ms',
+      null: '{{node}} starts and waits for its turn to propose.',
+      other: '{{node}} starts and will send its first Prepare in {{ms}} ms.',
+    },
     getValues: ({ step }) => ({ ms: findTimerDurationMs(step, 'propose') }),
   },
   ST2: {
@@ -52,9 +56,16 @@ export const singleDecreeRuleTable = {
     source: DESIGN_CHOICE,
     lines: ['on restart, if i is a proposer: start the retry timer'],
     if: 'i is a proposer',
-    caption:
-      '{{node}} restarts without knowing the chosen value. Unless it learns the value within {{ms}} ms, it will start a ballot.',
-    getValues: ({ step }) => ({ ms: findTimerDurationMs(step, 'retry') }),
+    caption: {
+      by: 'ms',
+      null: '{{node}} restarts without knowing the chosen value.',
+      other:
+        '{{node}} restarts without knowing the chosen value. Unless it learns the value within {{ms}} ms, it will start a ballot.',
+    },
+    getValues: ({ step }) => {
+      const ms = findTimerDurationMs(step, 'retry');
+      return { ms: ms === null ? null : Math.ceil(ms) };
+    },
   },
   ST4: {
     group: START,
@@ -175,7 +186,7 @@ export const singleDecreeRuleTable = {
     source: SIMPLE,
     lines: ['on Promise(b, vBal, vVal) for the current phase 1: count it'],
     if: ['b = ballot', defineEqualityCondition('phase', 'preparing')],
-    caption: '{{node}} has {{yes}} of the {{needed}} promises it needs for ballot {{b}}.',
+    caption: '{{node}} needs {{needed}} promises for ballot {{b}} and has {{yes}} so far.',
     getValues: ({ after }) => ({ yes: after.promises.length }),
   },
   PM2: {
@@ -283,7 +294,7 @@ export const singleDecreeRuleTable = {
     lines: ['on Accepted(b, v), if no value is learned yet: count it for b'],
     if: DOES_NOT_KNOW,
     caption:
-      '{{node}} has counted {{yes}} of the {{needed}} acceptances needed to choose {{v}} in ballot {{b}}.',
+      '{{node}} needs {{needed}} acceptances to learn that {{v}} is chosen in ballot {{b}}, and has {{yes}} so far.',
     getValues: ({ after, message }) => ({
       yes: after.acceptances.find(({ ballot }) => ballot === message['b'])?.from.length ?? 0,
     }),

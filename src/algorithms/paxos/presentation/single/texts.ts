@@ -18,7 +18,7 @@ export const sharedPaxosTexts: { readonly [key: string]: string } = {
   'paxos.promises': 'promises received',
   'paxos.acceptances': 'acceptances received',
   'until.propose': 'time until the next Prepare',
-  'mark.cells': 'log entries by ballot (solid: chosen, #: last slot)',
+  'mark.cells': 'log entries by ballot (solid: chosen)',
   'param.proposers.label': 'Proposers',
   'param.proposers':
     'The nodes that propose automatically: all nodes, the highest-priority node, or a list. Every node is also an acceptor and a learner.',
@@ -58,7 +58,7 @@ const reasonTexts = {
   'awaits.down':
     'There is no leader because the chosen node, {{node}}, is down. Unlike Multi-Paxos, single-decree Paxos chooses only once.',
   'awaits.news':
-    'There is no leader yet. A majority has accepted {{value}}, but {{value}} has not learned that it was chosen.',
+    'There is no leader yet. A majority has accepted {{node}}, but {{node}} has not learned that it was chosen.',
   'awaits.accepted_one':
     'There is no leader yet, but {{askers}} is proposing. Ballot {{b}} needs {{needed}} acceptors, and only {{nodes}} accepted it so far.',
   'awaits.accepted_other':

@@ -134,7 +134,7 @@ function explainMissingLeader({ candidates, node }: WorldView): LeaderlessExplan
   const value = newest[0]?.is.stable.maxVal ?? null;
   if (value !== null && newest.length >= needed) {
     return node(value).up
-      ? { key: 'awaits.news', values: { value } }
+      ? { key: 'awaits.news', values: { node: value } }
       : { key: 'awaits.down', values: { node: value } };
   }
   const up = candidates.filter((id) => node(id).up).length;

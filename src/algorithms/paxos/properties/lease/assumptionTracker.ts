@@ -4,6 +4,7 @@
  */
 import type { LeaseParams } from '../../protocol/types';
 import type { Fact, Step } from '../../../../engine/protocol';
+import { formatClause } from '../../../../lib/nodeNames';
 import { createRewindableValue } from '../../../../properties/rewindableState';
 import type { Rewindable } from '../../../../properties/rewindableState';
 import type { PropertyAssumptionStatus, FaultStats } from '../../../../properties/types';
@@ -35,7 +36,7 @@ export function createLeaseAssumptionTracker(given: LeaseParams): LeaseAssumptio
       if (event.kind === 'restart') hasRestarted.now = true;
       const name = event.timer?.name ?? '';
       if (event.kind === 'timer' && byHand && ACCEPTOR_TIMERS.includes(name)) {
-        earlyTimerReason.now = `an acceptor timer on ${node ?? ''} was fired manually`;
+        earlyTimerReason.now = formatClause`an acceptor timer on ${node ?? ''} expired early`;
       }
       const params = getLeaseParams(step);
       leaseUs.now = Math.max(leaseUs.now, params.leaseUs);
@@ -52,8 +53,10 @@ export function createLeaseAssumptionTracker(given: LeaseParams): LeaseAssumptio
       const neededUs = leaseUs.now + retryUs.now;
       if (restartWaitUs !== null && restartWaitUs >= neededUs) return '';
       const found =
-        restartWaitUs === null ? 'does not wait' : `waits only ${usToMs(restartWaitUs)} ms`;
-      return `a restarted acceptor ${found}, but a lease plus the retry timeout can last ${usToMs(neededUs)} ms`;
+        restartWaitUs === null
+          ? 'does not wait'
+          : formatClause`waits only ${usToMs(restartWaitUs)} ms`;
+      return formatClause`a restarted acceptor ${found}, but a lease plus the retry timeout can last ${usToMs(neededUs)} ms`;
     },
   };
 }

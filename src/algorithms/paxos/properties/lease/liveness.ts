@@ -4,6 +4,7 @@
  */
 import type { LeaseParams, PaxosLeaseNodeState } from '../../protocol/types';
 import type { NodeId, Micros } from '../../../../engine/protocol';
+import { formatClause } from '../../../../lib/nodeNames';
 import {
   createRewindableValue,
   createStatefulChecker,
@@ -53,7 +54,7 @@ export const leaseLivenessProperty: Property = restrictToLeaseVariant({
         const since = first.now;
         if (held.now || since === null || world.us - since <= 4 * getMaxDelayUs(ledger))
           return null;
-        const why = `no node has acquired the lease ${usToMs(world.us - since)} ms after ${tried.now.join(', ')} first requested it`;
+        const why = formatClause`no node has acquired the lease ${usToMs(world.us - since)} ms after ${tried.now.join(', ')} first requested it`;
         return { event: world.events - 1, us: world.us, why, nodes: tried.now };
       },
       assumed: (ledger, world) => {
@@ -63,7 +64,9 @@ export const leaseLivenessProperty: Property = restrictToLeaseVariant({
         const why =
           findDisturbance(ledger) ||
           (world.holding.length > 0 ? 'messages or timers are being held manually' : '') ||
-          (tried.now.length > 1 ? `${tried.now.join(', ')} competed for the lease` : '') ||
+          (tried.now.length > 1
+            ? formatClause`${tried.now.join(', ')} competed for the lease`
+            : '') ||
           (2 * delayUs >= retryUsMin ? 'the proposer retries before any reply can arrive' : '') ||
           (3 * delayUs >= leaseParams.leaseUs ? 'the lease expires before it can be acquired' : '');
         return { held: why === '', why };

@@ -5,6 +5,7 @@
  */
 import type { LeaseParams } from '../../protocol/types';
 import type { Fact, NodeId } from '../../../../engine/protocol';
+import { formatClause } from '../../../../lib/nodeNames';
 import {
   createViolation,
   createRewindableValue,
@@ -44,7 +45,7 @@ export const singleLeaseholderProperty: Property = restrictToLeaseVariant({
             other === transition.node ? null : findRunningLeaseTimer(step.world, other);
           if (otherTimer === null) continue;
           const leftUs = Math.min(timer.dueUs, otherTimer.dueUs) - step.event.us;
-          const why = `${transition.node} and ${other} both hold the lease for another ${usToMs(leftUs)} ms`;
+          const why = formatClause`${transition.node} and ${other} both hold the lease for another ${usToMs(leftUs)} ms`;
           return createViolation(step, why, [transition.node, other]);
         }
         return null;
@@ -86,7 +87,7 @@ export const singleSelfBelievedHolderProperty: Property = restrictToLeaseVariant
         const names = believers.now.join(' and ');
         return createViolation(
           step,
-          `${names} both believe that they hold the lease`,
+          formatClause`${names} both believe that they hold the lease`,
           believers.now,
         );
       },

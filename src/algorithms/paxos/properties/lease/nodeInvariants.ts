@@ -3,6 +3,7 @@
  * inspect timers, states and messages, and do not trust the rule IDs that handlers report.
  */
 import type { NodeId, Step, Micros } from '../../../../engine/protocol';
+import { formatClause } from '../../../../lib/nodeNames';
 import {
   createViolation,
   createRewindableMap,
@@ -37,7 +38,11 @@ function checkTimerStartsBeforePropose(
     if (effect.do === 'setTimer' && effect.name === 'lease') startedUs = effect.us;
     if (effect.do !== 'send' || effect.message.type !== 'Propose') continue;
     if (startedUs === effect.message['forUs']) return null;
-    return createViolation(step, `${node} sends Propose before starting its lease timer`, [node]);
+    return createViolation(
+      step,
+      formatClause`${node} sends Propose before starting its lease timer`,
+      [node],
+    );
   }
   return null;
 }
@@ -59,14 +64,16 @@ function checkLeaseEndsWithTimer(
   if (isEnd && after.held === before.held) {
     return createViolation(
       step,
-      `${node} still holds the lease after its lease timer has expired`,
+      formatClause`${node} still holds the lease after its lease timer has expired`,
       [node],
     );
   }
   if (after.held === before.held || findRunningLeaseTimer(world, node) !== null) return null;
-  return createViolation(step, `${node} acquires the lease while its lease timer is not running`, [
-    node,
-  ]);
+  return createViolation(
+    step,
+    formatClause`${node} acquires the lease while its lease timer is not running`,
+    [node],
+  );
 }
 
 export const leaseEndsWithTimerProperty: Property = restrictToLeaseVariant({
@@ -114,7 +121,7 @@ export const acceptorWaitsAfterRestartProperty: Property = restrictToLeaseVarian
         const dueUs = until.get(node);
         const answer = REPLY_TYPES.find((type) => findSentMessage(step, type) !== null);
         if (dueUs === undefined || answer === undefined || localUs >= dueUs) return null;
-        const why = `${node} sends a ${answer} ${usToMs(dueUs - localUs)} ms before its restart wait ends`;
+        const why = formatClause`${node} sends a ${answer} ${usToMs(dueUs - localUs)} ms before its restart wait ends`;
         return createViolation(step, why, [node]);
       },
     });
@@ -131,24 +138,32 @@ function checkPromiseKept(
 ): Violation | null {
   if (step.event.kind === 'restart') return null;
   if (after.promised < before.promised) {
-    return createViolation(step, `${node} lowers its promised ballot`, [node]);
+    return createViolation(step, formatClause`${node} lowers its promised ballot`, [node]);
   }
   const asked = getHandledMessage(step, 'Prepare') ?? getHandledMessage(step, 'Propose');
   const answer = findSentMessage(step, 'PrepareReply') ?? findSentMessage(step, 'ProposeReply');
   if (asked !== null && answer !== null && Number(asked['b']) < before.promised) {
-    return createViolation(step, `${node} agrees to a ballot lower than the one it promised`, [
-      node,
-    ]);
+    return createViolation(
+      step,
+      formatClause`${node} agrees to a ballot lower than the one it promised`,
+      [node],
+    );
   }
   if (findSentMessage(step, 'ProposeReply') !== null && after.promised < Number(asked?.['b'])) {
-    return createViolation(step, `${node} accepts a ballot without promising it`, [node]);
+    return createViolation(step, formatClause`${node} accepts a ballot without promising it`, [
+      node,
+    ]);
   }
   if (before.accepted === null || after.accepted === before.accepted) return null;
   const isReplaced = getHandledMessage(step, 'Propose') !== null;
   const isReleased = getHandledMessage(step, 'Release')?.['b'] === before.accepted.ballot;
   const isOver = step.event.kind === 'timer' && step.event.timer?.name === 'accepted';
   if (isReplaced || isReleased || isOver) return null;
-  return createViolation(step, `${node} discards an accepted proposal before it expires`, [node]);
+  return createViolation(
+    step,
+    formatClause`${node} discards an accepted proposal before it expires`,
+    [node],
+  );
 }
 
 /** An acceptor must keep an accepted proposal for at least the proposed duration. */
@@ -161,7 +176,11 @@ function checkGrantDuration(step: Step, { node }: LeaseNodeTransition): Violatio
   );
   return isKept
     ? null
-    : createViolation(step, `${node} grants the lease for less time than was proposed`, [node]);
+    : createViolation(
+        step,
+        formatClause`${node} grants the lease for less time than was proposed`,
+        [node],
+      );
 }
 
 export const acceptorKeepsPromisesProperty: Property = restrictToLeaseVariant({
@@ -199,11 +218,13 @@ export const uniqueBallotsProperty: Property = restrictToLeaseVariant({
           const b = findSentMessage(step, type)?.['b'];
           if (typeof b !== 'number') continue;
           if (run.candidates[getBallotProposerPosition(b) - 1] !== node) {
-            return createViolation(step, `${node} uses another proposer’s ballot`, [node]);
+            return createViolation(step, formatClause`${node} uses another proposer’s ballot`, [
+              node,
+            ]);
           }
           const key = `${type} ${node} ${getBallotRestartCounter(b)}`;
           if (b <= (highest.get(key) ?? 0)) {
-            return createViolation(step, `${node} reuses one of its ballots`, [node]);
+            return createViolation(step, formatClause`${node} reuses one of its ballots`, [node]);
           }
           highest.set(key, b);
         }
@@ -250,7 +271,7 @@ export const leaseRequiresMajorityProperty: Property = restrictToLeaseVariant({
         recordReply('ProposeReply', step);
         const b = findSentMessage(step, 'Propose')?.['b'];
         if (typeof b === 'number' && count('PrepareReply', b) < needed) {
-          const why = `${node} sends Propose with only ${count('PrepareReply', b)} of the ${needed} positive replies it needs`;
+          const why = formatClause`${node} sends Propose although it needs ${needed} positive replies and has only ${count('PrepareReply', b)}`;
           return createViolation(step, why, [node]);
         }
         const { held } = after;
@@ -258,7 +279,7 @@ export const leaseRequiresMajorityProperty: Property = restrictToLeaseVariant({
         if (held !== null && held !== before.held && !isInitialState) {
           const accepted = count('ProposeReply', held.ballot);
           if (accepted < needed) {
-            const why = `${node} acquires the lease with only ${accepted} of the ${needed} acceptances it needs`;
+            const why = formatClause`${node} acquires the lease although it needs ${needed} acceptances and has only ${accepted}`;
             return createViolation(step, why, [node]);
           }
         }

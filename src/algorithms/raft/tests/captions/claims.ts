@@ -54,7 +54,7 @@ const electionStartClaims: readonly CaptionStatementCheck[] = [
     holds: (context, node, ms) => self(context) === node && waited(context, Number(ms)),
   },
   {
-    words: globalRegex('timer is fired manually after (\\d+) ms'),
+    words: globalRegex('timer expires early, after (\\d+) ms'),
     holds: (context, ms) => waited(context, Number(ms)) && context.step?.byHand === true,
   },
   {
@@ -181,16 +181,18 @@ const votingClaims: readonly CaptionStatementCheck[] = [
       term(context) === Number(inTerm),
   },
   {
-    words: globalRegex(`${N} receives ${N}'s vote and now has (\\d+) of the (\\d+) votes it needs`),
-    holds: (context, node, voter, yes, needed) =>
+    words: globalRegex(
+      `${N} receives ${N}'s vote, but it needs (\\d+) votes and has only (\\d+) so far`,
+    ),
+    holds: (context, node, voter, needed, yes) =>
       context.step?.from === voter &&
       self(context) === node &&
       countVotes(context, true) === Number(yes) &&
       majority(context) === Number(needed),
   },
   {
-    words: globalRegex('still has (\\d+) of the (\\d+) votes'),
-    holds: (context, yes, needed) =>
+    words: globalRegex('vote request\\. \\w+ needs (\\d+) votes and has only (\\d+) so far'),
+    holds: (context, needed, yes) =>
       countVotes(context, true) === Number(yes) && majority(context) === Number(needed),
   },
   {
@@ -276,11 +278,12 @@ const termClaims: readonly CaptionStatementCheck[] = [
   },
   {
     words: globalRegex(
-      'restarts and recovers term (\\d+)(?:, its vote for (n\\d+))? and (\\d+) log (entry|entries)',
+      'restarts and recovers term (\\d+)(?:, its vote for (n\\d+|itself))? and (\\d+) log (entry|entries)',
     ),
     holds: (context, kept, votedFor, entries, form) =>
       term(context) === Number(kept) &&
-      (votedFor === '' || after(context).stable.votedFor === votedFor) &&
+      (votedFor === '' ||
+        after(context).stable.votedFor === (votedFor === 'itself' ? self(context) : votedFor)) &&
       after(context).stable.log.length === Number(entries) &&
       (form === 'entry') === (Number(entries) === 1),
   },

@@ -108,15 +108,17 @@ const preVoteClaims: readonly CaptionStatementCheck[] = [
         context.step?.effects.every((effect) => effect.do !== 'persist') === true),
   },
   {
-    words: globalRegex(`${N} receives ${N}'s pre-vote and now has (\\d+) of the (\\d+) pre-votes`),
-    holds: (context, node, voter, yes, needed) =>
+    words: globalRegex(
+      `${N} receives ${N}'s pre-vote, but it needs (\\d+) pre-votes and has only (\\d+) so far`,
+    ),
+    holds: (context, node, voter, needed, yes) =>
       isPreVoteReply(context, true) && isTally(context, [node, voter, yes, needed]),
   },
   {
     words: globalRegex(
-      `${N} has denied the pre-vote request, so ${N} still has (\\d+) of the (\\d+) pre-votes`,
+      `${N} has denied the pre-vote request\\. ${N} needs (\\d+) pre-votes and has only (\\d+) so far`,
     ),
-    holds: (context, voter, node, yes, needed) =>
+    holds: (context, voter, node, needed, yes) =>
       isPreVoteReply(context, false) && isTally(context, [node, voter, yes, needed]),
   },
   {
@@ -189,7 +191,7 @@ const quorumCheckClaims: readonly CaptionStatementCheck[] = [
     },
   },
   {
-    words: globalRegex("n\\d+'s lease (?:expires before|timer is fired manually)"),
+    words: globalRegex("n\\d+'s lease (?:expires before|timer expires early)"),
     holds: (context) => context.step?.event.timer?.name === 'lease',
   },
 ];

@@ -202,7 +202,7 @@ const deliveryClaims: readonly CaptionStatementCheck[] = [
 /** Checks for the captions about comparing IDs and forwarding messages. */
 const comparisonClaims: readonly CaptionStatementCheck[] = [
   {
-    words: globalRegex(`^${N} forwards .* because ${ID} is ${BETTER} than its own ID, ${ID}`),
+    words: globalRegex(`^${N} forwards .* because ID ${ID} is ${BETTER} than its own ID, ${ID}`),
     holds: (context, node = '', other = '', word = '', id = '') =>
       context.rank(node) === Number(id) &&
       carriesId(context, other) &&
@@ -231,7 +231,7 @@ const comparisonClaims: readonly CaptionStatementCheck[] = [
       carriesId(context, other) && isBetter(context, String(ownId(context)), word, other),
   },
   {
-    words: globalRegex(`at ${N}\\. Since ${ID} is ${BETTER} than ${ID}`),
+    words: globalRegex(`at ${N}\\. Since ID ${ID} is ${BETTER} than ID ${ID}`),
     holds: (context, node = '', other = '', word = '', id = '') =>
       context.rank(node) === Number(id) &&
       carriesId(context, other) &&
@@ -260,7 +260,7 @@ const comparisonClaims: readonly CaptionStatementCheck[] = [
     holds: (context, id = '') => carriesId(context, id) && after(context).status !== 'running',
   },
   {
-    words: globalRegex(`(?:sends|forwards) (?:it|the REPLY for n\\d+) to ${N}`),
+    words: globalRegex(`(?:sends|forwards) (?:it|the REPLY(?: for n\\d+)?) to ${N}`),
     holds: (context, to = '') => forwardsTo(context, to),
   },
   {
@@ -273,8 +273,9 @@ const comparisonClaims: readonly CaptionStatementCheck[] = [
       ).includes(to),
   },
   {
-    words: globalRegex(`^${N} learns that ${N} is the coordinator`),
-    holds: (context, node = '', leader) => getNodeSnapshot(context.now, node).leader === leader,
+    words: globalRegex(`^${N} learns that (?:it|${N}) is the coordinator`),
+    holds: (context, node = '', leader) =>
+      getNodeSnapshot(context.now, node).leader === (leader || node),
   },
   {
     words: globalRegex(`^The (?:ELECTED|COORDINATOR) message returns to ${N}`),
@@ -332,8 +333,9 @@ const phaseClaims: readonly CaptionStatementCheck[] = [
       ),
   },
   {
-    words: globalRegex(`forwards the REPLY for ${N}`),
-    holds: (context, whom = '') => carriesId(context, String(context.rank(whom))),
+    words: globalRegex(`forwards the REPLY (?:for ${N}|to ${N}, which sent the PROBE)`),
+    holds: (context, whom = '', next = '') =>
+      carriesId(context, String(context.rank(whom || next))),
   },
   {
     words: globalRegex('from one direction and is waiting for the other'),

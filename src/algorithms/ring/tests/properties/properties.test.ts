@@ -201,7 +201,7 @@ describe('each checker detects a bug', () => {
     const silent = createMutant('ELECTED', () => () => undefined);
     const findings = getResultsById(createRingScenario({}), silent);
     expect(findings.get('G4')?.breach?.why).toBe(
-      'The election took 1 ELECTED messages instead of 5',
+      'The election took 1 ELECTED message instead of 5',
     );
     expect(findings.get('G2')?.breach?.why).toContain('without a coordinator');
   });

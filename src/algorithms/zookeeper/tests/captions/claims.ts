@@ -179,7 +179,7 @@ const connectionClaims: readonly CaptionStatementCheck[] = [
       clientAfter(context).link === 'apart',
   },
   {
-    words: globalRegex(`^${N} is forced to disconnect`),
+    words: globalRegex(`^${N} times out early and disconnects`),
     holds: (context, node = '') => isStepOf(context, node) && context.step?.byHand === true,
   },
   {
@@ -215,7 +215,7 @@ const connectionClaims: readonly CaptionStatementCheck[] = [
       recipientsOf(context, 'Connect', { session: null }).length === 1,
   },
   {
-    words: globalRegex(`^${N} is forced to abandon its session`),
+    words: globalRegex(`^${N} gives up on its session early`),
     holds: (context, node = '') =>
       isStepOf(context, node) &&
       context.step?.byHand === true &&

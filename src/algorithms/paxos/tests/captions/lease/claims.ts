@@ -97,9 +97,9 @@ const startClaims: readonly CaptionStatementCheck[] = [
 const proposerClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex(
-      `^${N} reports to ${N} that the lease is free\\. The proposer has ${COUNT} of the ${COUNT}`,
+      `^${N} reports to ${N} that the lease is free\\. The proposer needs ${COUNT} replies and has ${COUNT} so far`,
     ),
-    holds: (context, whom, node, open = '', needed = '') =>
+    holds: (context, whom, node, needed = '', open = '') =>
       from(context) === whom &&
       self(context) === node &&
       receivedMessage(context)?.['owner'] === null &&
@@ -108,9 +108,9 @@ const proposerClaims: readonly CaptionStatementCheck[] = [
   },
   {
     words: globalRegex(
-      `^${N} reports to ${N} that there is no competing lease\\. The proposer has ${COUNT} of the ${COUNT}`,
+      `^${N} reports to ${N} that there is no competing lease\\. The proposer needs ${COUNT} replies and has ${COUNT} so far`,
     ),
-    holds: (context, whom, node, open = '', needed = '') =>
+    holds: (context, whom, node, needed = '', open = '') =>
       from(context) === whom &&
       receivedMessage(context)?.['owner'] === node &&
       self(context) === node &&
@@ -177,9 +177,9 @@ const proposerClaims: readonly CaptionStatementCheck[] = [
   },
   {
     words: globalRegex(
-      `^${N} has accepted ${N} as the leaseholder\\. The proposer has ${COUNT} of the ${COUNT}`,
+      `^${N} has accepted ${N} as the leaseholder\\. The proposer needs ${COUNT} acceptances and has ${COUNT} so far`,
     ),
-    holds: (context, whom, node, accepts = '', needed = '') =>
+    holds: (context, whom, node, needed = '', accepts = '') =>
       from(context) === whom &&
       self(context) === node &&
       after(context).accepts.length === Number(accepts) &&

@@ -183,9 +183,9 @@ const multiPaxosClaims: readonly CaptionStatementCheck[] = [
   },
   {
     words: createGlobalRegex(
-      `has ${NUMBER_PATTERN} of the ${NUMBER_PATTERN} acceptances it needs for slot ${NUMBER_PATTERN}`,
+      `needs ${NUMBER_PATTERN} acceptances for slot ${NUMBER_PATTERN} and has ${NUMBER_PATTERN} so far`,
     ),
-    holds: (context, yes, needed, slot) =>
+    holds: (context, needed, slot, yes) =>
       getMajoritySize(context) === Number(needed) &&
       stateAfter(context).proposals.find((one) => one.slot === Number(slot))?.from.length ===
         Number(yes),

@@ -164,9 +164,9 @@ export const sharedBallotCaptionClaims: readonly CaptionStatementCheck[] = [
   },
   {
     words: createGlobalRegex(
-      `has ${NUMBER_PATTERN} of the ${NUMBER_PATTERN} promises it needs for ballot ${NUMBER_PATTERN}`,
+      `needs ${NUMBER_PATTERN} promises for ballot ${NUMBER_PATTERN} and has ${NUMBER_PATTERN} so far`,
     ),
-    holds: (context, yes, needed, b) =>
+    holds: (context, needed, b, yes) =>
       after(context).promises.length === Number(yes) &&
       Number(yes) < Number(needed) &&
       getMajoritySize(context) === Number(needed) &&
@@ -230,7 +230,14 @@ const singleDecreeClaims: readonly CaptionStatementCheck[] = [
     words: createGlobalRegex(
       `without knowing the chosen value\\. Unless it learns the value within ${MS}`,
     ),
-    holds: (context, ms = '') => after(context).chosen === null && setsTimer(context, 'retry', ms),
+    holds: (context, ms = '') =>
+      after(context).chosen === null &&
+      (context.step?.effects ?? []).some(
+        (effect) =>
+          effect.do === 'setTimer' &&
+          effect.name === 'retry' &&
+          Math.ceil(effect.us / 1000) === Number(ms),
+      ),
   },
   {
     words: createGlobalRegex(`^The run starts with ${NODE_ID_PATTERN} already chosen`),
@@ -318,9 +325,9 @@ const singleDecreeClaims: readonly CaptionStatementCheck[] = [
   },
   {
     words: createGlobalRegex(
-      `has counted ${NUMBER_PATTERN} of the ${NUMBER_PATTERN} acceptances needed to choose ${NODE_ID_PATTERN} in ballot ${NUMBER_PATTERN}`,
+      `needs ${NUMBER_PATTERN} acceptances to learn that ${NODE_ID_PATTERN} is chosen in ballot ${NUMBER_PATTERN}, and has ${NUMBER_PATTERN} so far`,
     ),
-    holds: (context, yes, needed, value = '', b = '') =>
+    holds: (context, needed, value = '', b = '', yes) =>
       messageFieldEquals(context, 'v', value) &&
       getMajoritySize(context) === Number(needed) &&
       after(context).acceptances.find(({ ballot }) => ballot === Number(b))?.from.length ===
