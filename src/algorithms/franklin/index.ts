@@ -79,7 +79,7 @@ export const algorithm = defineAlgorithm({
     ],
     differences: [
       'Books call a phase an election round. In Conclave, a round is one message delay.',
-      'The winner announces itself with an ELECTED message, which adds n messages.',
+      'The formulas leave out the n ELECTED messages with which the winner announces itself. Franklin’s worst case, 2n⌊log₂ n⌋ + 3n, includes them.',
       'A restarted node begins again in phase 1. The algorithm itself does not consider restarts.',
     ],
   },

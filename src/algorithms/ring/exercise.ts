@@ -25,6 +25,14 @@ const WINNER: Convention = {
   ],
 };
 
+/** In Peterson's algorithm, IDs move from node to node, so books differ on which node has won. */
+const PETERSON_LEADER: Convention = {
+  id: 'leaderIs',
+  storedIn: 'params',
+  label: 'The winner is',
+  options: [{ value: 'owner', label: 'the node with the winning ID, not the last active node' }],
+};
+
 /** The rules in which the books' versions of a variant differ. */
 function describeVariant(
   { variant, winner }: RingParams,
@@ -58,6 +66,9 @@ function describeRules(resolved: object, asked: AskedTopics): readonly (string |
   ];
   return [
     `The ${winner === 'min' ? 'lowest' : 'highest'} ID wins.`,
+    params.variant === 'peterson' &&
+      asked.asksWinner &&
+      'The node with that ID becomes the leader, not the last active node.',
     ...(asked.asksCost ? [...describeVariant(params, asked), ...(skipping || [])] : []),
   ];
 }
@@ -202,6 +213,7 @@ export const exercises: ExerciseDefinitions = {
     ...INTACT_RING,
     nameInSentence: 'Peterson’s algorithm',
     variantLabel: 'Peterson (Dolev-Klawe-Rodeh)',
+    conventions: [WINNER, PETERSON_LEADER],
     getFormulas: () => [
       {
         case: 'upperBound',

@@ -97,6 +97,8 @@ export const consulEnglishTexts: { readonly [key: string]: string } = {
     'In this simulation, a server that is waiting for its disk neither sends nor answers heartbeats, which can trigger an election. Consul (hashicorp/raft) handles heartbeats independently of the disk, so a Raft leader with a stalled disk keeps its leadership even though it cannot write.',
   'about.differs.wipe':
     'In this simulation, the current Raft leader never resends entries that a wiped server had acknowledged. In Consul, the Raft leader brings such a server up to date.',
+  'about.differs.backoff':
+    'Heartbeat back-off is not modeled. In Consul, the Raft leader waits longer after each failed heartbeat, which in early versions let a restarted server time out and start an election (Consul issue 1674).',
   'about.differs.1':
     'In this simulation, clients contact the Raft leader directly. In Consul, a local agent and the other servers forward their requests.',
   'about.differs.2':

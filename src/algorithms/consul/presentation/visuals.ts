@@ -287,6 +287,7 @@ export const presentation: Presentation = {
       'about.differs.4',
       'about.differs.disk',
       'about.differs.wipe',
+      'about.differs.backoff',
     ],
   },
   deviations: deviationsFromConsul,
