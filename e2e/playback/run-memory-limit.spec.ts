@@ -13,5 +13,5 @@ test('a message storm stops at the limit of messages in flight', FULL, async ({ 
   await conclave.leaderBar.focus();
   await page.keyboard.press('End');
   await page.keyboard.press('End');
-  await expect(conclave.caption).toContainText('50,000 messages in flight', { timeout: 120_000 });
+  await expect(conclave.caption).toContainText('100,000 messages in flight', { timeout: 120_000 });
 });

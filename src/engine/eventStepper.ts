@@ -245,6 +245,8 @@ export class EventStepper {
 
   private arrive(actor: Actor, flying: MessageEnvelope): void {
     const { world } = this;
+    if (flying.sentUs < world.us && world.spec.algorithm.runLimits?.countsEarlierMessages !== true)
+      world.instantBacklog++;
     if (flying.plannedFate !== 0) return this.drop(actor, flying, flying.plannedFate);
     if (world.links.isCut(flying.from, flying.to))
       return this.drop(actor, flying, MESSAGE_STATUS_CODES.cut);

@@ -310,6 +310,7 @@ export class EffectExecutor implements KernelHandlerApi {
   ): void {
     const { world } = this;
     const { us } = world;
+    world.steadyState?.noteSend(message);
     const link = actor.index * world.actors.length + target;
     const rules = world.links.rulesOf(link);
     // Always draw four numbers, so that a link's settings never shift the random numbers of later
@@ -394,7 +395,9 @@ export class EffectExecutor implements KernelHandlerApi {
         `${actor.id} set timer ${name} to ${duration}, which is not a valid duration`,
       );
     }
-    if (world.spec.backgroundTimers?.includes(name) === true) return;
+    const { backgroundTimers, actors } = world.spec;
+    if (backgroundTimers?.includes(name) && !actors[actor.index]?.startedTimers?.includes(name))
+      return;
     const first = world.starting && world.spec.initial.timers === 'random';
     const us = first ? world.init.between(0, duration) : duration;
     const { clock } = actor;

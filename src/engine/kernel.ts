@@ -12,6 +12,7 @@ import type { InFlightMessage, PendingEvent, Micros, WorldView } from './protoco
 import type { CommandSpec, RunSpec } from './runSpec';
 import { EventStepper } from './eventStepper';
 import { createCommandRandomStream } from './commandTargetResolver';
+import type { SteadyStateDetector } from './steadyState';
 import { World } from './simulationState';
 import type { EventQueueItem, RunObserver, WorldSnapshot } from './simulationState';
 
@@ -88,6 +89,7 @@ export class Kernel {
     if (command !== null) {
       if (command.us > limitUs) return false;
       this.moveTo(command.us);
+      this.leaveSteadyState(Infinity);
       this.fired++;
       this.commands.fire(command.spec, command.index);
     } else {
@@ -97,7 +99,32 @@ export class Kernel {
       this.stepper.handleItem(item);
     }
     if (this.world.earlyTimeouts.length > 0) this.world.fireEarlyTimeouts();
+    if (this.world.steadyState !== null) this.trackSteadyState(this.world.steadyState);
     return true;
+  }
+
+  private trackSteadyState(detector: SteadyStateDetector): void {
+    const { us, actors, leaderships } = this.world;
+    if (detector.takeChange() || leaderships.length === 0 || actors.some(({ paused }) => paused))
+      return this.leaveSteadyState(us);
+    const running = actors.flatMap(({ slots }) => slots.filter(({ armed }) => armed));
+    detector.advance(us, Math.min(...running.map(({ setUs }) => setUs)));
+  }
+
+  /** Resumes the suspended timers that were set before `setBeforeUs`, with the time they had left. */
+  private leaveSteadyState(setBeforeUs: Micros): void {
+    const { steadyState: detector, actors, us } = this.world;
+    if (detector === null) return;
+    const pauseUs = us - detector.progress.sinceUs;
+    for (const actor of detector.isSteady ? actors : []) {
+      for (const [index, slot] of actor.slots.entries()) {
+        if (!slot.armed || !detector.isSuspended(slot.name)) continue;
+        const shiftUs = slot.setUs < setBeforeUs ? pauseUs : 0;
+        slot.setUs = Math.min(us, slot.setUs + shiftUs);
+        this.stepper.effects.arm(actor, index, slot.dueUs + shiftUs, slot.localUs + shiftUs);
+      }
+    }
+    detector.restart(us);
   }
 
   /**
@@ -125,7 +152,8 @@ export class Kernel {
   }
 
   findExceededLimit(): RunLimitReason | null {
-    if (this.world.inFlight >= RUN_LIMITS.messagesInFlight) return 'guardMessages';
+    const { messagesInFlight } = this.spec.algorithm.runLimits ?? RUN_LIMITS;
+    if (this.world.inFlight >= messagesInFlight) return 'guardMessages';
     if (this.world.events >= RUN_LIMITS.runEvents) return 'guardEvents';
     const { instantCount, instantBacklog } = this.world;
     return instantCount - instantBacklog >= RUN_LIMITS.instantEvents ? 'guardInstant' : null;
@@ -153,7 +181,9 @@ export class Kernel {
     for (;;) {
       const item = immediate.length > 0 ? immediate[0] : queue.peek();
       if (item === undefined) return null;
-      if (item.time > this.world.us && this.isPast(item.time)) return item;
+      // A suspended timer is dropped even if it is due after the end, so that the run ends as idle.
+      const mayBeSuspended = item.due === 'timer' && this.world.steadyState?.isSteady === true;
+      if (item.time > this.world.us && this.isPast(item.time) && !mayBeSuspended) return item;
       if (this.commandBefore(item) !== null) return item;
       if (this.due.isLive(item)) return item;
       if (immediate.length > 0) immediate.shift();

@@ -6,6 +6,7 @@
  * UI.
  */
 
+import type { RunLimitOverrides } from './runLimits';
 import type { NullableFieldBrand } from '../lib/nullableMessageFields';
 import type { GraphLayoutFunction, GraphSize, Topology, TopologySpec } from '../lib/topologyTypes';
 import type { BugDescription } from './bugTypes';
@@ -457,11 +458,26 @@ export interface TextbookTiming {
   /** Replacements for parameter defaults. A time in ms is a number of message delays. */
   readonly params: { readonly [name: string]: Json };
   /**
-   * Timers that never start, such as heartbeats and election timeouts. The `timeout` command still
+   * Timers that do not start, such as heartbeats and election timeouts. The `timeout` command still
    * fires them.
    */
   readonly backgroundTimers: readonly string[];
+  /** The parameters that matter only if background timers run, by name. */
+  readonly timerParams?: { readonly [name: string]: TextbookTimerParam };
 }
+
+/** What it means under textbook timing if a scenario gives a value for a timeout or an interval. */
+export type TextbookTimerParam =
+  | {
+      /** The background timers that then start, on the nodes that the value applies to. */
+      readonly starts: readonly string[];
+      /** Defaults for other parameters, which then count as given for all nodes. */
+      readonly implies?: { readonly [name: string]: Json };
+    }
+  | {
+      /** The value has no effect unless this other parameter is given too. */
+      readonly needs: string;
+    };
 
 /** The topologies on which an algorithm runs. */
 export interface TopologySupport {
@@ -615,6 +631,8 @@ export interface Algorithm {
   readonly program?: string;
   /** Omitted if the algorithm cannot run under textbook timing. */
   readonly textbookTiming?: TextbookTiming;
+  /** Set only to repeat a run of an earlier release. */
+  readonly runLimits?: RunLimitOverrides;
   /** Omitted if the algorithm needs a full mesh. */
   readonly topology?: TopologySupport;
 }

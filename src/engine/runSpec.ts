@@ -39,6 +39,8 @@ export interface ActorSpec {
   readonly priority: number;
   /** The parameters in which this node differs from the others, as a scenario writes them. */
   readonly overrides?: { readonly [name: string]: Json };
+  /** The run's `backgroundTimers` that do start on this node, because their timeouts are given. */
+  readonly startedTimers?: readonly string[];
 }
 
 /**
@@ -95,7 +97,7 @@ export interface RunSpec {
    * step.
    */
   readonly manualTimers?: boolean;
-  /** Timers that handlers cannot start. Set only under textbook timing. */
+  /** Timers that handlers cannot start, except for `startedTimers`. Set only under textbook timing. */
   readonly backgroundTimers?: readonly string[] | undefined;
 }
 

@@ -27,6 +27,8 @@ import type { NetworkLinksState } from './networkLinks';
 import type { StepEffect, Fact, RuleConditionResult, Leadership, Step, Micros } from './protocol';
 import { createParamTable } from './nodeParams';
 import type { ParamTable } from './nodeParams';
+import { SteadyStateDetector } from './steadyState';
+import type { SteadyStateProgress } from './steadyState';
 import type { RunSpec } from './runSpec';
 import type { Trace } from './packedTrace';
 import { LiveWorldView } from './liveWorldView';
@@ -127,6 +129,7 @@ export interface WorldSnapshot {
   readonly queue: readonly EventQueueItem[];
   readonly immediate: readonly EventQueueItem[];
   readonly earlyTimeouts: readonly TimeoutBeforeNodeStart[];
+  readonly steadyState: SteadyStateProgress | undefined;
 }
 
 export class World {
@@ -136,8 +139,8 @@ export class World {
   /** Number of events handled at the current timestamp. */
   instantCount = 0;
   /**
-   * The number of held or queued events released at the current timestamp. They do not count toward
-   * the limit on events per timestamp.
+   * The number of events at the current timestamp that stem from earlier ones: arriving messages,
+   * and held or queued events that were released. They do not count toward the limit per timestamp.
    */
   instantBacklog = 0;
   sendCount = 0;
@@ -177,6 +180,8 @@ export class World {
   readonly links: NetworkLinks;
   readonly actors: readonly Actor[];
   readonly view: LiveWorldView;
+  /** Null unless background timers run under textbook timing. */
+  readonly steadyState: SteadyStateDetector | null;
   private seq = 0;
 
   constructor(readonly spec: RunSpec) {
@@ -191,6 +196,8 @@ export class World {
     );
     this.init = new RandomStream(`${spec.seed}/init`);
     this.view = new LiveWorldView(this);
+    const startsTimers = spec.actors.some(({ startedTimers }) => startedTimers !== undefined);
+    this.steadyState = startsTimers ? new SteadyStateDetector(spec) : null;
   }
 
   /** Gives each node its own reference to its parameters, which handlers read in every step. */
@@ -327,6 +334,7 @@ export class World {
     const fact = unstamped as FactWithoutTimestamp & { event: number; us: Micros };
     fact.event = this.events - 1;
     fact.us = this.us;
+    this.steadyState?.noteChange();
     this.observer?.facts?.push(fact);
   }
 
@@ -352,6 +360,7 @@ export class World {
       queue: this.queue.save(),
       immediate: this.immediate.slice(),
       earlyTimeouts: this.earlyTimeouts,
+      steadyState: this.steadyState?.progress,
     };
   }
 
@@ -378,5 +387,6 @@ export class World {
     this.queue.load(state.queue);
     this.immediate = state.immediate.slice();
     this.earlyTimeouts = state.earlyTimeouts;
+    if (this.steadyState && state.steadyState) this.steadyState.progress = state.steadyState;
   }
 }

@@ -56,7 +56,7 @@ export class StaleEventFilter {
   private timerIsLive(actor: Actor, item: EventQueueItem): boolean {
     const slot = actor.slots[item.slot];
     if (slot === undefined || slot.entrySeq !== item.seq) return false;
-    if (!slot.armed) {
+    if (!slot.armed || this.world.steadyState?.isSuspended(slot.name) === true) {
       slot.entrySeq = -1;
       return false;
     }

@@ -15,7 +15,7 @@ import {
   failWithProblem,
 } from '../scenario/validationProblems';
 import type { ValidationMode } from '../scenario/validateScenario';
-import type { Command, Problem, Result, Scenario } from '../scenario/types';
+import type { Command, Problem, Result, Scenario, SimulatorVersions } from '../scenario/types';
 import { getScenarioTimeShiftUs } from '../scenario/commandTimeShift';
 import { msToUs } from '../scenario/timeUnits';
 import { findVersionWarning } from '../scenario/versionWarning';
@@ -47,6 +47,8 @@ export interface LoadedLessonScene extends PlayableScene {
   readonly instanceHash: string;
   /** All scenes that share this scene's run through `sameRunAs`, starting with the one they name. */
   readonly sharedBy?: readonly LessonScene[];
+  /** The versions that saved the scene's scenario, if it records them. They decide how variants are drawn. */
+  readonly made?: SimulatorVersions;
 }
 
 export interface LoadedLesson {
@@ -55,7 +57,9 @@ export interface LoadedLesson {
   readonly scenes: readonly LoadedLessonScene[];
 }
 
-type Run = Pick<LoadedLessonScene, 'scenario' | 'algorithm'>;
+type Run = Pick<LoadedLessonScene, 'scenario' | 'algorithm'> & {
+  readonly made?: SimulatorVersions | null;
+};
 
 /**
  * Turns the commands that a lesson's author recorded into scripted commands, so that they do not
@@ -129,7 +133,7 @@ export async function readLesson(
       continue;
     }
     if (source === scene) notes.push(...prefixProblemPaths(path, run.notes ?? []));
-    const { algorithm } = run.value;
+    const { algorithm, made } = run.value;
     const scenario = convertUserCommandsToScript(run.value.scenario);
     await loadProperties(algorithm);
     validateLessonScene(shape.value, at, createSession(scenario, algorithm), found);
@@ -154,6 +158,7 @@ export async function readLesson(
         questionId: scene.pool ?? scene.title,
         instanceHash: hashInstance(scene, scenario),
         ...(sharedBy.length > 1 && { sharedBy }),
+        ...(made && { made }),
       });
     }
   }

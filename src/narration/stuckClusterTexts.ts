@@ -85,7 +85,7 @@ const deadEndTemplates = {
     'The run stopped because it reached the limit of 10,000 events at a single instant.',
   endGuardEvents: 'The run stopped because it reached the limit of 5,000,000 events.',
   endGuardMessages:
-    'The run stopped because it reached the limit of 50,000 messages in flight. Reduce duplication or delay, or resume paused nodes sooner.',
+    'The run stopped because it reached the limit of 100,000 messages in flight. Reduce duplication or delay, or resume paused nodes sooner.',
   endError: 'The run stopped because of a simulator error: {{detail}}',
 };
 
@@ -97,7 +97,7 @@ const runEndTemplates = {
   endedGuardInstant:
     'The run stopped because it reached the limit of 10,000 events at a single instant.',
   endedGuardEvents: 'The run stopped because it reached the limit of 5,000,000 events.',
-  endedGuardMessages: 'The run stopped because it reached the limit of 50,000 messages in flight.',
+  endedGuardMessages: 'The run stopped because it reached the limit of 100,000 messages in flight.',
   endedProgramError: 'The program has an error. {{detail}}',
   endedError: 'The run stopped because of a simulator error: {{detail}}',
 };

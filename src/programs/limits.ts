@@ -28,7 +28,7 @@ export const PROGRAM_LIMITS = {
   stormEventsPerNode: 100,
   /**
    * While this many messages are in flight, answering a message with several is a storm. On a large cluster, the engine's
-   * own limit of 50,000 would otherwise end the run before any one node reached its limit.
+   * own limit would otherwise end the run before any one node reached its limit.
    */
   stormMessagesInFlight: 40_000,
   /** The real time after which a watchdog stops a handler. */

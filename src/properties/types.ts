@@ -121,6 +121,8 @@ export interface Property {
   readonly kind: PropertyKind;
   /** True for a liveness property. A violation is then reported as `stalled` rather than `bug`. */
   readonly liveness?: boolean;
+  /** True for a time limit that relies on background timers. Like liveness, it is not checked under textbook timing. */
+  readonly needsTimers?: boolean;
   /**
    * True if the property checks one of the protocol's internal rules rather than an outcome that
    * users would notice. The counterexample search prefers violations of the other properties.

@@ -30,7 +30,12 @@ import { getNonCandidateIds, getNonCandidateNodeSpecs } from '../engine/nonCandi
 import { getCandidateIds, getCandidatePriorities } from './expandNodeList';
 import { getCommandTimeShiftUs, getScenarioTimeShiftUs, getRunEndUs } from './commandTimeShift';
 import { getTopologySpec, isRandomTopology } from './getTopologySpec';
-import { getTextbookTiming, TEXTBOOK_NETWORK } from './textbookTiming';
+import {
+  getImpliedParams,
+  getTextbookTiming,
+  listStartedTimers,
+  TEXTBOOK_NETWORK,
+} from './textbookTiming';
 import { rangeMsToUs, msToUs } from './timeUnits';
 
 export { msToUs };
@@ -100,13 +105,18 @@ function buildActorSpecs(
   const ids = listedIds.some(isNumericNodeId) ? applyPlacement(listedIds, scenario) : listedIds;
   const listed = typeof scenario.nodes === 'number' ? [] : scenario.nodes;
   const overrides = new Map(listed.map(({ id, params }) => [id, params && { overrides: params }]));
-  const candidates = ids.map((id, index) => ({
-    id,
-    kind: algorithm.candidates,
-    candidate: true,
-    priority: priorities[index] ?? index + 1,
-    ...overrides.get(id),
-  }));
+  const textbook = getTextbookTiming(scenario, algorithm);
+  const candidates = ids.map((id, index) => {
+    const startedTimers = textbook ? listStartedTimers(scenario, textbook, id) : [];
+    return {
+      id,
+      kind: algorithm.candidates,
+      candidate: true,
+      priority: priorities[index] ?? index + 1,
+      ...overrides.get(id),
+      ...(startedTimers.length > 0 && { startedTimers }),
+    };
+  });
   return [...candidates, ...getNonCandidateNodeSpecs(algorithm, given)];
 }
 
@@ -136,7 +146,11 @@ export function getParamsWithDefaults(
   algorithm: Algorithm,
 ): { readonly [name: string]: Json } {
   const textbook = getTextbookTiming(scenario, algorithm);
-  const given = { ...textbook?.params, ...scenario.params };
+  const given = {
+    ...textbook?.params,
+    ...(textbook && getImpliedParams(scenario, textbook)),
+    ...scenario.params,
+  };
   const filled: { [name: string]: Json } = {};
   for (const { name, shape, default: defaultValue } of algorithm.params) {
     const value = given[name] ?? (Object.hasOwn(given, name) ? null : defaultValue);

@@ -1,6 +1,6 @@
 /**
- * Warnings about parameter values that the real system would reject or that break its guarantees.
- * The scenario still runs, and the user sees the warnings on opening it.
+ * Warnings about parameter values that the real system would reject, that break its guarantees,
+ * or that cannot apply. The scenario still runs, and the user sees the warnings on opening it.
  */
 import { selectAlgorithmVariant } from '../engine/algorithmVariants';
 import { applyParamChanges } from '../engine/applyParamChanges';
@@ -8,6 +8,7 @@ import type { ScenarioParams } from '../engine/applyParamChanges';
 import type { Algorithm } from '../engine/protocol';
 import type { Scenario } from './types';
 import { getParamsWithDefaults } from './buildRunSpec';
+import { listUnusedTimeoutWarnings } from './textbookTiming';
 
 /** Returns one sentence per warning. The scenario must be valid for the algorithm. */
 export function getParamWarnings(scenario: Scenario, baseAlgorithm: Algorithm): readonly string[] {
@@ -26,5 +27,5 @@ export function getParamWarnings(scenario: Scenario, baseAlgorithm: Algorithm): 
       .filter((warning) => !common.includes(warning))
       .map((warning) => `${id}: ${warning}`),
   );
-  return [...common, ...ofNodes];
+  return [...common, ...ofNodes, ...listUnusedTimeoutWarnings(scenario, algorithm)];
 }

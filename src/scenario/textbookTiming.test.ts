@@ -1,7 +1,10 @@
 /** Textbook timing: runs end by themselves, at whole message delays, with no false violations. */
 import { describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../algorithms/registry';
+import { describeInstance } from '../lessons/templates/describeInstance';
+import { ask, loadScene } from '../lessons/testing/loadTestLesson';
 import { loadProperties } from '../properties/registry';
+import { computeExerciseAnswer } from '../session/exerciseAnswer';
 import { runToEnd } from '../session/runToEnd';
 import { adaptScenarioToAlgorithm } from './adaptToAlgorithm';
 import { buildRunSpec } from './buildRunSpec';
@@ -89,5 +92,142 @@ describe('the timing key', () => {
     const algorithm = (await loadAlgorithm('etcd'))!;
     const adapted = adaptScenarioToAlgorithm({ ...scenario, algorithm: 'etcd' }, algorithm);
     expect(adapted.ok && adapted.value.scenario.timing).toBe(undefined);
+  });
+});
+
+describe('timeouts that a textbook scenario gives', () => {
+  async function play(keys: object) {
+    const { scenario, algorithm } = await load({ untilMs: 400, ...keys });
+    await loadProperties(algorithm);
+    const run = runToEnd(scenario, algorithm);
+    expect(run.findings().filter(({ verdict }) => verdict === 'bug')).toEqual([]);
+    return run;
+  }
+  const listCandidacies = ({ facts }: Awaited<ReturnType<typeof play>>): readonly string[] =>
+    facts.flatMap((fact) => (fact.fact === 'attempt' ? `${fact.node} at ${fact.us / 1000}` : []));
+  const withTimeouts = (...timeouts: readonly (number | null)[]) =>
+    timeouts.map((ms, at) => ({
+      id: `n${at + 1}`,
+      ...(ms && { params: { electionTimeoutMs: ms } }),
+    }));
+  const raft = { algorithm: 'raft', nodes: withTimeouts(9, 5, 12) };
+
+  it('elect one leader with a shared range, and the run ends by itself', async () => {
+    const run = await play({ algorithm: 'raft', nodes: 3, params: { electionTimeoutMs: [6, 11] } });
+    expect(run.reigns).toHaveLength(1);
+    expect(computeExerciseAnswer(run)).toMatchObject({
+      isFinal: true,
+      winner: run.reigns[0]?.leader,
+    });
+  });
+
+  it.each([
+    [[9, 5, 12], 'n2 at 5'],
+    [[null, null, 3], 'n3 at 3'],
+    [[900, 150, 800], 'n2 at 150'],
+  ])('apply per node: %j', async (timeouts, candidacy) => {
+    const run = await play({ algorithm: 'raft', nodes: withTimeouts(...timeouts) });
+    expect(listCandidacies(run)).toEqual([candidacy]);
+    expect(computeExerciseAnswer(run)).toMatchObject({ isFinal: true, total: 4, delays: 2 });
+  });
+
+  it('are stated in the givens of a question', async () => {
+    const describeGivens = async (nodes: unknown): Promise<string> => {
+      const scenario = { v: 2, algorithm: 'raft', nodes, timing: 'textbook' };
+      return describeInstance(await loadScene({ scenario, ...ask('node', 'leader') })).join(' ');
+    };
+    expect(await describeGivens(3)).toContain('No other election starts');
+    const givens = await describeGivens(raft.nodes);
+    expect(givens).toContain('A leader sends a heartbeat every 2 rounds.');
+    expect(givens).not.toContain('No other election starts');
+  });
+
+  it('count from the last heartbeat before a scripted crash', async () => {
+    // n2 wins at 7, and sends its last heartbeat at 49. It reaches n1 at 50.
+    const run = await play({ ...raft, commands: [{ atMs: 50, do: 'crash', node: 'n2' }] });
+    expect(listCandidacies(run)).toEqual(['n2 at 5', 'n1 at 59']);
+    expect(run.ended?.reason).toBe('quiet');
+  });
+
+  it('keep deposing leaders whose heartbeats are too slow', async () => {
+    const run = await play({ ...raft, params: { heartbeatMs: 20 } });
+    expect(run.ended?.reason).toBe('until');
+    expect(run.reigns.length).toBeGreaterThan(10);
+  });
+
+  it.each([{}, { checkQuorum: true, preVote: true }, { leaderLease: true }])(
+    'resume when the user acts after the end, as a replay does: %j',
+    async (params) => {
+      const run = await play({ ...raft, nodes: withTimeouts(19, 15, 22), params });
+      expect(run.ended?.reason).toBe('quiet');
+      run.seekUs(200_000);
+      run.act({ do: 'crash', node: 'n3' });
+      run.seekUs(250_000);
+      expect(listCandidacies(run)).toHaveLength(1);
+      run.act({ do: 'restart', node: 'n3' });
+      run.act({ do: 'crash', node: 'leader' });
+      run.seekUs(400_000);
+      expect(run.reigns).toHaveLength(2);
+      expect(run.findings().filter(({ verdict }) => verdict === 'bug')).toEqual([]);
+      expect((await play(run.toScenario())).hashAt()).toBe(run.hashAt());
+    },
+  );
+
+  const failover = {
+    initial: { leader: 'n5' },
+    commands: [{ atMs: 10, do: 'crash', node: 'n5', how: 'power' }],
+  };
+  const outage = [
+    { atMs: 0, do: 'partition', groups: [['n1'], ['n2'], ['n3'], ['n4'], ['n5']] },
+    { atMs: 3, do: 'heal' },
+  ];
+  const retry = (node: string) => ({ commands: [...outage, { atMs: 0, do: 'timeout', node }] });
+
+  it.each([
+    ['bully', {}, { pingEveryMs: 6 }, failover],
+    ['bully', { variant: 'garcia-molina' }, { pingEveryMs: 12 }, failover],
+    [
+      'bully',
+      { variant: 'garcia-molina' },
+      { coordinatorWaitMs: 30 },
+      {
+        commands: [
+          { atMs: 0, do: 'timeout', node: 'n5' },
+          { atMs: 4, do: 'crash', node: 'n5' },
+        ],
+      },
+    ],
+    ['ring', { variant: 'list' }, { pingEveryMs: 6 }, failover],
+    ['ring', {}, { restartMs: 20 }, retry('n1')],
+    ['paxos', {}, { proposeAtMs: [4, 30] }, {}],
+    ['paxos', {}, { retryMs: 9 }, retry('n1')],
+    ['paxos', { variant: 'multi' }, { retryMs: [6, 16] }, failover],
+    ['raft', {}, { electionTimeoutMs: [6, 16] }, failover],
+    ['zookeeper-fle', {}, { resendMs: 5 }, { commands: outage }],
+    ['zookeeper-fle', {}, { syncLimitMs: 8 }, failover],
+  ])('let %s %j elect a leader only with %j', async (algorithm, params, timeouts, keys) => {
+    const without = await play({ algorithm, params, ...keys });
+    expect(without.world.leaderships).toEqual([]);
+    const run = await play({ algorithm, params: { ...params, ...timeouts }, ...keys });
+    expect(run.world.leaderships).toHaveLength(1);
+    expect(run.ended?.reason).toBe('quiet');
+  });
+
+  it.each([
+    [
+      { algorithm: 'bully', params: { pingWaitMs: 3 } },
+      'pingWaitMs has no effect unless pingEveryMs is given too',
+    ],
+    [
+      { algorithm: 'raft', commands: [{ atMs: 1, do: 'set', params: { electionTimeoutMs: 5 } }] },
+      'a set command cannot start a timer',
+    ],
+  ])('get a warning if they cannot apply: %j', async (keys, warning) => {
+    expect(await read(keys)).toMatchObject({
+      notes: [{ problem: expect.stringContaining(warning) }],
+    });
+    const params =
+      keys.algorithm === 'raft' ? { electionTimeoutMs: 9 } : { pingWaitMs: 3, pingEveryMs: 9 };
+    expect(await read({ ...keys, params })).not.toHaveProperty('notes');
   });
 });

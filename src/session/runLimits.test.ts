@@ -34,10 +34,10 @@ it('uses the limits stated in the UI and CLI texts', () => {
   expect(DEFAULT_LIMITS).toEqual({
     instantEvents: 10_000,
     runEvents: 5_000_000,
-    messagesInFlight: 50_000,
+    messagesInFlight: 100_000,
   });
   expect(narrationTexts.endGuardMessages).toContain(RUN_LIMIT_TEXT.guardMessages);
-  expect(RUN_LIMIT_TEXT.guardMessages).toBe('50,000 messages in flight');
+  expect(RUN_LIMIT_TEXT.guardMessages).toBe('100,000 messages in flight');
   expect(narrationTexts.endGuardEvents).toContain('5,000,000 events');
   expect(narrationTexts.endGuardInstant).toContain('10,000 events at a single instant');
 });
@@ -71,6 +71,21 @@ it.each([
     expect(session.ended?.reason).toBe('until');
   },
 );
+
+describe('the limit per timestamp', () => {
+  const ECHO = {
+    algorithm: 'echo',
+    nodes: 30,
+    topology: { kind: 'mesh' },
+    params: { initiators: 'all' },
+  };
+
+  it('does not count messages that were sent earlier', { tags: ['full'] }, async () => {
+    const { ended, trace } = await runScenarioDocument({ ...ECHO, timing: 'textbook' });
+    expect(trace.countAt(2000) - trace.countAt(1000)).toBeGreaterThan(RUN_LIMITS.instantEvents);
+    expect(ended?.reason).toBe('quiet');
+  });
+});
 
 describe('the event limit', () => {
   it('ends the run right after the last allowed event and reports the reason', async () => {

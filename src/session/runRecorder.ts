@@ -57,7 +57,9 @@ export function createPropertyMonitorForRun(
   const clockPpm = [...spec.clocks.values()].map((clock) => clock.ppm);
   // Liveness relies on failure detectors and retries, which textbook timing turns off.
   const checked =
-    spec.backgroundTimers === undefined ? properties : properties.filter((one) => !one.liveness);
+    spec.backgroundTimers === undefined
+      ? properties
+      : properties.filter((one) => !one.liveness && !one.needsTimers);
   return new PropertyMonitor(buildCheckerRunInfo(spec), clockPpm, checked, trace);
 }
 

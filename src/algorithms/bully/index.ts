@@ -23,7 +23,7 @@ import { bullyRules } from './presentation/rules';
 
 export const algorithm: Algorithm = {
   id: 'bully',
-  version: 2,
+  version: 3,
   idea: 'The live node with the highest ID becomes the coordinator (leader). A node that does not reply in time is assumed to have crashed.',
   leadershipRule: 'component',
   ranksNodes: true,
@@ -39,6 +39,11 @@ export const algorithm: Algorithm = {
       textbookTiming: {
         params: { okWaitMs: 2, pingWaitMs: 2 },
         backgroundTimers: ['silence', 'check', 'coordWait'],
+        timerParams: {
+          coordinatorWaitMs: { starts: ['coordWait'] },
+          pingEveryMs: { starts: ['silence', 'check'] },
+          pingWaitMs: { needs: 'pingEveryMs' },
+        },
       },
     },
   },
@@ -54,6 +59,7 @@ export const algorithm: Algorithm = {
     // A reply takes one round trip. COORDINATOR can take a round trip more.
     params: { okWaitMs: 2, coordinatorWaitMs: 4, pingWaitMs: 2 },
     backgroundTimers: ['ping'],
+    timerParams: { pingEveryMs: { starts: ['ping'] }, pingWaitMs: { needs: 'pingEveryMs' } },
   },
   guards: buildRuleConditionEvaluators({ ...bullyRules, ...originalTable }),
 };

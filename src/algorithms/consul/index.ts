@@ -24,7 +24,7 @@ import { consulPseudocodeRules, consulRuleTable } from './presentation/rules';
 
 export const algorithm: Algorithm = {
   id: 'consul',
-  version: 3,
+  version: 4,
   idea: 'The candidate whose session holds the lock is the leader. If that session expires, its successor must wait out a lock-delay. Based on Consul 1.20 and later, with raft_multiplier 5 and hashicorp/raft 1.7.',
   leadershipRule: 'granted',
   variantNames: [],

@@ -14,6 +14,7 @@ import { rules } from './rules';
 
 export const algorithm = defineAlgorithm({
   id: 'echo',
+  version: 2,
   description:
     'Each initiator floods the network with a wave that carries its ID. Higher waves extinguish lower ones, so only the highest wave echoes back to its initiator.',
   about: {

@@ -19,7 +19,7 @@ import { etcdPseudocodeRules, etcdRuleTable } from './presentation/rules';
 
 export const algorithm: Algorithm = {
   id: 'etcd',
-  version: 2,
+  version: 3,
   idea: 'Each candidate creates a key with a lease and watches its predecessor. The oldest key wins. Based on etcd 3.5 and later.',
   leadershipRule: 'granted',
   // An application that does not watch `session.Done()` gets a new session only by restarting.

@@ -1,21 +1,27 @@
 /** Paxos exercises. There is no worst-case formula, because proposers can duel indefinitely. */
-import type { ExerciseDefinitions } from '../../scenario/types';
+import type { AskedTopics, ExerciseDefinitions } from '../../scenario/types';
 import { TO_CRASHED_NODES } from '../shared/countingConventions';
+import { describeHeartbeats } from '../shared/derivations';
+import type { MultiPaxosParams } from './protocol/types';
 
 const ONE_PROPOSER = {
   case: 'best',
   when: 'all nodes are up and one node proposes',
   getSetup: () => ({ ids: 'ascending', starter: 1 }) as const,
 } as const;
-const NO_RETRY = 'A proposer that fails does not retry.';
+
+const describeRetries = ({ runsTimer }: AskedTopics): string =>
+  runsTimer('retry')
+    ? 'A proposer that has a retry timeout, given in rounds, starts a new ballot whenever it expires.'
+    : 'A proposer that fails does not retry.';
 
 export const exercises: ExerciseDefinitions = {
   single: {
     nameInSentence: 'single-decree Paxos',
     variantLabel: 'Single-decree Paxos',
-    describeRules: (params, { asksCost }) => [
-      NO_RETRY,
-      asksCost &&
+    describeRules: (params, asked) => [
+      describeRetries(asked),
+      asked.asksCost &&
         ((params as { learners: string }).learners === 'all'
           ? 'An acceptor sends Accepted to all nodes.'
           : 'An acceptor sends Accepted only to the proposer, which then sends Chosen.'),
@@ -43,7 +49,10 @@ export const exercises: ExerciseDefinitions = {
   multi: {
     nameInSentence: 'Multi-Paxos',
     variantLabel: 'Multi-Paxos',
-    describeRules: () => [NO_RETRY],
+    describeRules: (params, asked) => [
+      describeRetries(asked),
+      asked.runsTimer('heartbeat') && describeHeartbeats((params as MultiPaxosParams).heartbeatUs),
+    ],
     fields: ['leader', 'down', 'starters', 'logs'],
     majority: 'votes',
     conventions: [TO_CRASHED_NODES],

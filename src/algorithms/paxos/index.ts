@@ -17,7 +17,7 @@ const { recovers: _, textbookTiming: _timing, ...shared } = singleDecreeVariant;
 
 export const algorithm: Algorithm = {
   id: 'paxos',
-  version: 1,
+  version: 2,
   idea: 'A proposer collects promises from a majority, then asks a majority to accept a value.',
   variantNames: ['single', 'multi', 'lease'],
   variants: { single: singleDecreeVariant, multi: multiPaxosVariant, lease: paxosLeaseVariant },

@@ -1,12 +1,17 @@
 /** Raft exercises. There is no worst-case formula, because split votes can repeat indefinitely. */
 import type { ExerciseDefinitions } from '../../scenario/types';
 import { TO_CRASHED_NODES } from '../shared/countingConventions';
+import { describeHeartbeats } from '../shared/derivations';
+import type { RaftParams } from './protocol/types';
 
 export const exercises: ExerciseDefinitions = {
   default: {
     nodeNoun: 'server',
-    describeRules: (_params, { asksRounds, counts }) => [
-      'No other election starts, and a candidate that loses does not retry.',
+    describeRules: (params, { asksRounds, counts, runsTimer }) => [
+      runsTimer('election')
+        ? 'A server that has an election timeout, given in rounds, starts an election whenever it expires.'
+        : 'No other election starts, and a candidate that loses does not retry.',
+      runsTimer('heartbeat') && describeHeartbeats((params as RaftParams).heartbeatUs),
       (asksRounds || counts('AppendEntries')) && 'Log replication is not part of the election.',
     ],
     exampleIds: 'S1-S5',

@@ -14,7 +14,7 @@ import { raftPseudocodeRules, raftRuleTable } from './presentation/rules';
 
 export const algorithm: Algorithm = {
   id: 'raft',
-  version: 3,
+  version: 4,
   idea: 'A majority elects at most one leader per term, and only a candidate with an up-to-date log can win.',
   leadershipRule: 'majority',
   variantNames: [],
@@ -27,6 +27,15 @@ export const algorithm: Algorithm = {
   electionMessages: RAFT_ELECTION_MESSAGES,
   rules: raftPseudocodeRules,
   presentation: raftPresentation,
-  textbookTiming: { params: {}, backgroundTimers: ['election', 'heartbeat', 'quorum', 'lease'] },
+  textbookTiming: {
+    params: {},
+    backgroundTimers: ['election', 'heartbeat', 'quorum', 'lease'],
+    timerParams: {
+      // Without heartbeats, the followers would depose every leader.
+      electionTimeoutMs: { starts: ['election', 'quorum', 'lease'], implies: { heartbeatMs: 2 } },
+      heartbeatMs: { starts: ['heartbeat'] },
+      tickMs: { needs: 'electionTimeoutMs' },
+    },
+  },
   guards: buildRuleConditionEvaluators(raftRuleTable),
 };

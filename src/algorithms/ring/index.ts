@@ -45,6 +45,11 @@ function createVariant(
       // An ACK takes two delays, and must arrive before its timeout.
       params: { initiators: 'detector', ...(skipsCrashedNodes === 'always' && { ackWaitMs: 3 }) },
       backgroundTimers: ['ping', 'restart'],
+      timerParams: {
+        pingEveryMs: { starts: ['ping'], implies: { pingWaitMs: 3 } },
+        pingWaitMs: { needs: 'pingEveryMs' },
+        restartMs: { starts: ['restart'] },
+      },
     },
   };
 }
@@ -58,7 +63,7 @@ const changRoberts = createVariant(
 
 export const algorithm: Algorithm = {
   id: 'ring',
-  version: 1,
+  version: 2,
   idea: 'Nodes pass IDs around a ring. The node whose ID travels all the way around becomes the coordinator (leader).',
   leadershipRule: 'component',
   ranksNodes: true,

@@ -26,3 +26,7 @@ export function deriveFloodWithoutParents({ nodes, edges }: GraphSize): Derivati
   ];
   return { steps, result };
 }
+
+/** States the heartbeat interval of an exercise, in which a round is 1 ms. */
+export const describeHeartbeats = (heartbeatUs: number): string =>
+  `A leader sends a heartbeat every ${heartbeatUs === 1000 ? 'round' : `${heartbeatUs / 1000} rounds`}.`;

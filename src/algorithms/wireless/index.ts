@@ -15,6 +15,7 @@ import { rules } from './rules';
 
 export const algorithm = defineAlgorithm({
   id: 'wireless',
+  version: 2,
   description:
     'A source floods the network to build a spanning tree. Each node reports the best node in its subtree, and the source announces the node with the highest capacity.',
   about: {

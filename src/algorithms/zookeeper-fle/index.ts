@@ -15,7 +15,7 @@ import { formatFleRuleValue } from './protocol/zxid';
 
 export const algorithm: Algorithm = {
   id: 'zookeeper-fle',
-  version: 3,
+  version: 4,
   idea: 'Servers exchange votes until a quorum agrees on the server with the most recent log. Based on ZooKeeper 3.9.3 and later.',
   leadershipRule: 'majority',
   ranksNodes: true,
@@ -34,6 +34,12 @@ export const algorithm: Algorithm = {
   textbookTiming: {
     params: { finalizeWaitMs: 2, connectMs: 2 },
     backgroundTimers: ['resend', 'ping', 'initLimit', 'syncLimit'],
+    timerParams: {
+      resendMs: { starts: ['resend'] },
+      pingEveryMs: { starts: ['ping'] },
+      initLimitMs: { starts: ['initLimit'] },
+      syncLimitMs: { starts: ['syncLimit'], implies: { pingEveryMs: 2 } },
+    },
   },
   guards: buildRuleConditionEvaluators(fleRuleTable, formatFleRuleValue),
 };

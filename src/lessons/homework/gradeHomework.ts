@@ -108,6 +108,15 @@ function listWarnings(works: readonly StudentWork[], students: readonly StudentG
   ];
 }
 
+function listUnanswerableQuestions(works: readonly StudentWork[]): string[] {
+  const scenes = works.flatMap(({ counted }) => counted?.instance ?? []);
+  const titles = scenes.flatMap((one) => (one.hasOnlyFormerAnswer ? one.questionId : []));
+  return [...new Set(titles)].map(
+    (title) =>
+      `The simulator has been corrected, and some variants of "${title}" no longer have exactly one correct answer. They were graded with the answer that version 0.2.0 gave, so check this question.`,
+  );
+}
+
 /** Fails only if the lesson cannot be graded, or there are too many submissions. */
 export async function* gradeHomework(
   lesson: LoadedLesson,
@@ -190,7 +199,7 @@ export async function* gradeHomework(
     hasRoster: roster !== null,
     students,
     unassigned: (itemsByPerson.get(null) ?? []).map(describeUnassigned),
-    warnings: listWarnings(works, students),
+    warnings: [...listWarnings(works, students), ...listUnanswerableQuestions(works)],
   };
   return { ok: true, value };
 }

@@ -1,14 +1,16 @@
 /** Scores a submission against one student's instance. Answers are recomputed and tasks are replayed. */
 import type { Command } from '../../scenario/types';
 import { validateScenario } from '../../scenario/validateScenario';
+import { withFirstReleaseAlgorithm } from '../../scenario/firstRelease';
 import { isRunOfLessonScene } from '../isRunOfLessonScene';
 import { MAX_EVENTS_PER_ANSWER } from '../limits';
+import { computeCorrectResponse } from '../questions/computeCorrectResponse';
 import type { IncrementalWork } from '../taskAnswerReplayer';
 import { TaskReplayer } from '../taskAnswerReplayer';
-import type { LessonTask } from '../types';
+import type { LessonTask, QuestionResponse } from '../types';
 import type { Score } from './gradeTypes';
 import type { InstanceScene, StudentInstance } from './studentInstance';
-import { explainError } from './studentInstance';
+import { explainError, isCorrectFor } from './studentInstance';
 import type { HomeworkSubmission, SubmittedAnswer } from './submission';
 
 /** Finds the answer by its question, or by its instance if the scene has been renamed. */
@@ -48,7 +50,16 @@ function* replayTask(
     : `The goal was not reached after ${actions}.`;
 }
 
-/** Returns one score for each column. */
+/** True if the response was correct in the first release. */
+function wasCorrect(scene: InstanceScene, response: QuestionResponse): boolean {
+  const correct = computeCorrectResponse(withFirstReleaseAlgorithm(scene));
+  return isCorrectFor({ ...scene, correct }, response);
+}
+
+/**
+ * Returns one score for each column. Work that was done with the first release earns its points if it
+ * is right for the corrected run, or for the run as the student saw it.
+ */
 export function* scoreSubmission(
   submission: HomeworkSubmission,
   instance: StudentInstance,
@@ -62,11 +73,21 @@ export function* scoreSubmission(
     const alternative = title !== scene.questionId && { alternative: title };
     const toScore = (points: number, reason?: string): Score =>
       reason === undefined ? { points } : { points: 0, reason: reason + suffix, ...alternative };
-    if (ask) scores.push(toScore(ask.points ?? 1, explainError(scene, answer?.response)));
-    if (task)
-      scores.push(
-        toScore(task.points ?? 1, yield* replayTask(scene, task, answer?.commands ?? [])),
-      );
+    const { response, commands = [] } = answer ?? {};
+    const triesFirstRelease = submission.isFromFirstRelease === true && !isOtherInstance;
+    if (ask) {
+      const error = explainError(scene, response);
+      const wasRight = error && triesFirstRelease && response && wasCorrect(scene, response);
+      scores.push(toScore(ask.points ?? 1, wasRight ? undefined : error));
+    }
+    if (task) {
+      const error = yield* replayTask(scene, task, commands);
+      const wasSolved =
+        error &&
+        triesFirstRelease &&
+        (yield* replayTask(withFirstReleaseAlgorithm(scene), task, commands)) === undefined;
+      scores.push(toScore(task.points ?? 1, wasSolved ? undefined : error));
+    }
     yield;
   }
   return scores;

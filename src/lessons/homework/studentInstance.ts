@@ -1,6 +1,7 @@
 /** Recreates the questions and tasks that one student got, with their correct answers. */
 import type { Result } from '../../scenario/types';
 import { failWithProblem, truncateWithEllipsis } from '../../scenario/validationProblems';
+import { mayBeFromFirstRelease, withFirstReleaseAlgorithm } from '../../scenario/firstRelease';
 import { computeCorrectResponse } from '../questions/computeCorrectResponse';
 import { formatResponse, isCorrectResponse } from '../questions/responses';
 import type { LoadedLesson, LoadedLessonScene } from '../readLesson';
@@ -11,6 +12,8 @@ import type { GradeColumn } from './gradeTypes';
 export interface InstanceScene extends LoadedLessonScene {
   /** The correct answer. Null if the scene has only a task. */
   readonly correct: QuestionResponse | null;
+  /** True if the corrected run has no answer, so that `correct` is the first release's. */
+  readonly hasOnlyFormerAnswer?: boolean;
 }
 
 /** The scenes with a question or a task, in the order of the grade columns. */
@@ -33,6 +36,17 @@ export const listGradeColumns = (lesson: LoadedLesson): GradeColumn[] =>
       : []),
   ]);
 
+function addCorrectAnswer(scene: LoadedLessonScene): InstanceScene {
+  if (scene.scene.ask === undefined) return { ...scene, correct: null };
+  const correct = computeCorrectResponse(scene);
+  // A correction must not make a homework that was handed out impossible to grade.
+  const former =
+    correct === null && mayBeFromFirstRelease(scene.made ?? null, scene.algorithm)
+      ? computeCorrectResponse(withFirstReleaseAlgorithm(scene))
+      : null;
+  return { ...scene, correct: correct ?? former, hasOnlyFormerAnswer: former !== null };
+}
+
 export async function createStudentInstance(
   lesson: LoadedLesson,
   studentId: string,
@@ -43,7 +57,7 @@ export async function createStudentInstance(
     .flatMap(
       ({ questionId }) => own.value.scenes.find((one) => one.questionId === questionId) ?? [],
     )
-    .map((one) => ({ ...one, correct: one.scene.ask ? computeCorrectResponse(one) : null }));
+    .map(addCorrectAnswer);
   const broken = scenes.find(({ scene, correct }) => scene.ask !== undefined && correct === null);
   if (broken === undefined) return { ok: true, value: scenes };
   const problem = `The question in "${broken.scene.title}" does not have exactly one correct answer.`;

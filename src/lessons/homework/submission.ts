@@ -39,6 +39,8 @@ export interface HomeworkSubmission {
   /** `Date.now()` on the student's device. It orders one student's submissions. */
   readonly createdAtMs?: number;
   readonly answers: readonly SubmittedAnswer[];
+  /** True if the student worked with the first release, in which some runs had another outcome. */
+  readonly isFromFirstRelease?: true;
 }
 
 export const SUBMISSION_LINK_PREFIX = '#h=';
@@ -52,6 +54,9 @@ export const getUserCommands = ({ commands = [] }: Scenario): readonly Command[]
 const computeChecksum = (fields: readonly unknown[]): string =>
   hashText(JSON.stringify(fields)).toString(36);
 
+/** Follows the answers. The first release wrote no such field, and ignores it. */
+const SIMULATOR_REVISION = 2;
+
 /** Positional fields keep the link short. The checksum is the last field. */
 function pack(submission: HomeworkSubmission): readonly unknown[] {
   const { v, lesson, studentId, name = '', createdAtMs = null, answers } = submission;
@@ -61,7 +66,15 @@ function pack(submission: HomeworkSubmission): readonly unknown[] {
     response === undefined ? null : [response.type, response.value],
     ...(commands === undefined ? [] : [commands]),
   ]);
-  const fields = [v, lesson, studentId, name, createdAtMs, packedAnswers];
+  const fields = [
+    v,
+    lesson,
+    studentId,
+    name,
+    createdAtMs,
+    packedAnswers,
+    ...(submission.isFromFirstRelease ? [] : [SIMULATOR_REVISION]),
+  ];
   return [...fields, computeChecksum(fields)];
 }
 
@@ -92,7 +105,7 @@ function unpackAnswer(packed: Json): SubmittedAnswer | null {
 
 function unpack(packed: Json): Result<HomeworkSubmission> {
   const fields = toList(packed) ?? [];
-  const [v, lesson, studentId, name, createdAtMs, packedAnswers] = fields;
+  const [v, lesson, studentId, name, createdAtMs, packedAnswers, revision] = fields;
   if (typeof v === 'number' && v > 1 && fields.at(-1) === computeChecksum(fields.slice(0, -1))) {
     const problem = 'The submission was created with a newer version of Conclave.';
     return failWithProblem('link', problem, 'Update Conclave.');
@@ -113,6 +126,7 @@ function unpack(packed: Json): Result<HomeworkSubmission> {
   const optional = {
     ...(name !== '' && { name }),
     ...(typeof createdAtMs === 'number' && { createdAtMs }),
+    ...(typeof revision !== 'number' && { isFromFirstRelease: true as const }),
   };
   return { ok: true, value: { v, lesson, studentId, ...optional, answers } };
 }

@@ -1,7 +1,7 @@
 /** States the givens of a scene in sentences, so that its question can be solved on paper. */
 import { findExerciseDefinition, getNamedVariant } from '../../scenario/exercise/definitions';
 import { formatLastZxid } from '../../scenario/exercise/parseLogs';
-import { getTextbookTiming } from '../../scenario/textbookTiming';
+import { getTextbookTiming, listStartedTimers } from '../../scenario/textbookTiming';
 import { createSession } from '../../session/createSession';
 import { describeExercise, getExerciseNouns, listStarters } from '../../session/describeExercise';
 import type { AskedTopics, ExerciseDefinition } from '../../scenario/types';
@@ -31,7 +31,10 @@ function findAskedTopics(run: RunView, parts: readonly LessonScene[]): AskedTopi
   const { length } = listStarters(run);
   const live = run.world.candidates.length - (run.scenario.initial?.down?.length ?? 0);
   const hasLaterFaults = run.commands.some(({ us }) => us > 0);
+  const textbook = getTextbookTiming(run.scenario, run.algorithm);
+  const timers = textbook ? listStartedTimers(run.scenario, textbook) : [];
   return {
+    runsTimer: (name) => timers.includes(name),
     // A restart or a timeout can start another election later.
     starters: hasLaterFaults ? 'some' : length === 1 ? 'one' : length === live ? 'all' : 'some',
     asksWinner: asks(...OUTCOME_ANSWERS),

@@ -8,6 +8,7 @@ import {
   failWithProblems,
   formatValueForErrorMessage,
 } from '../../scenario/validationProblems';
+import { mayBeFromFirstRelease, withFirstReleaseAlgorithm } from '../../scenario/firstRelease';
 import { MAX_DRAWS_PER_INSTANCE } from '../limits';
 import type { LoadedLesson, LoadedLessonScene, PlayableScene } from '../readLesson';
 import type { Lesson, LessonQuestion, LessonScene, SceneBoundary, SceneTemplate } from '../types';
@@ -17,9 +18,12 @@ import { findRejectionReason } from './rejectInstance';
 import { chooseScenes, gatherPools } from './sceneGroups';
 
 /** A scene to draw from. Without `sharedBy`, only its own question decides which draws are rejected. */
-export type TemplateScene = PlayableScene & Partial<Pick<LoadedLessonScene, 'sharedBy'>>;
+export type TemplateScene = PlayableScene & Partial<Pick<LoadedLessonScene, 'sharedBy' | 'made'>>;
 
 type Rename = (id: NodeId) => NodeId;
+
+/** Returns why an instance is rejected, or null if it is usable. */
+type Judge = (instances: readonly PlayableScene[]) => string | null;
 
 /** True if students can get different scenes or instances. */
 export function hasVariants(lesson: Lesson | LoadedLesson): boolean {
@@ -78,7 +82,7 @@ function drawOnce(
   scenes: readonly LessonScene[],
   vary: SceneTemplate,
   key: string,
-  rejected: Map<string, string>,
+  judge: Judge,
 ): readonly PlayableScene[] | string {
   const { algorithm } = base;
   const drawn = drawScenario(base, vary, key);
@@ -94,11 +98,19 @@ function drawOnce(
     scenario,
     algorithm,
   }));
+  return judge(instances) ?? instances;
+}
+
+function createJudge(vary: SceneTemplate, isFirstRelease: boolean): Judge {
   // A template with few different draws would otherwise play the same ones over and over.
-  const text = JSON.stringify(scenario);
-  const reason = rejected.get(text) ?? findRejectionReason(instances, vary);
-  if (reason !== null) rejected.set(text, reason);
-  return reason ?? instances;
+  const rejected = new Map<string, string>();
+  return (instances) => {
+    const text = JSON.stringify(instances[0]?.scenario);
+    const played = isFirstRelease ? instances.map(withFirstReleaseAlgorithm) : instances;
+    const reason = rejected.get(text) ?? findRejectionReason(played, vary);
+    if (reason !== null) rejected.set(text, reason);
+    return reason;
+  };
 }
 
 function finishScene(instance: PlayableScene): LoadedLessonScene {
@@ -130,14 +142,22 @@ export function instantiateSharedScenes(
       ok: true,
       value: scenes.map((scene) => finishScene({ ...base, scene: { ...scene, scenario } })),
     };
-  const reasons: string[] = [];
-  const rejected = new Map<string, string>();
-  while (reasons.length < MAX_DRAWS_PER_INSTANCE) {
-    const drawn = drawOnce(base, scenes, vary, `${key}/${pool}/${reasons.length}`, rejected);
-    if (typeof drawn !== 'string') return { ok: true, value: drawn.map(finishScene) };
-    reasons.push(drawn);
-    onRejected?.(drawn);
-  }
+  const draw = (judge: Judge) => {
+    const reasons: string[] = [];
+    while (reasons.length < MAX_DRAWS_PER_INSTANCE) {
+      const drawn = drawOnce(base, scenes, vary, `${key}/${pool}/${reasons.length}`, judge);
+      if (typeof drawn !== 'string') return { drawn, reasons };
+      reasons.push(drawn);
+    }
+    return { drawn: null, reasons };
+  };
+  const handedOut = mayBeFromFirstRelease(base.made ?? null, base.algorithm)
+    ? draw(createJudge(vary, true))
+    : null;
+  // If the first release found no variant, the student never got one.
+  const { drawn, reasons } = handedOut?.drawn ? handedOut : draw(createJudge(vary, false));
+  for (const one of reasons) onRejected?.(one);
+  if (drawn !== null) return { ok: true, value: drawn.map(finishScene) };
   const [[reason, { length }] = ['', []]] = [...groupBy(reasons, (one) => one)].sort(
     ([, a], [, b]) => b.length - a.length,
   );

@@ -1,15 +1,22 @@
 /** Pins the instances that students get, for every key of `vary`. */
 import { readFileSync } from 'node:fs';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import { getCurrentVersions } from '../../scenario/simulatorVersions';
+import { decodeSubmission } from '../homework/submission';
 import {
   computeCorrectResponse,
   formatResponse,
+  getInstanceKey,
   instantiateLesson,
   instantiateScene,
   loadPracticeCatalog,
+  readLesson,
   readLessonText,
 } from '../index';
+import type { LoadedLessonScene } from '../index';
+import recorded from '../testing/firstReleaseHomework.json';
 import { loadScene, unwrap } from '../testing/loadTestLesson';
+import { gradeAtOnce, toSubmissionUrl } from '../testing/sampleHomework';
 
 const homework = unwrap(
   await readLessonText(
@@ -67,4 +74,132 @@ it('draws the same seed and order as in earlier releases', async () => {
   expect(unwrap(instantiateScene(template, 'key')).instanceHash).toMatchInlineSnapshot(
     `"1392ca4f"`,
   );
+});
+
+// Version 0.2.0 produced this fixture, for the students 1, 2, 3 and so on. Never update it.
+describe('homework that was handed out with the first release', () => {
+  const FULL = { tags: ['full'], timeout: 120_000 };
+
+  const drawHashes = (scene: LoadedLessonScene, count: number): readonly string[] =>
+    Array.from({ length: count }, (_, at) => {
+      const key = getInstanceKey(recorded.lesson, String(at + 1));
+      return unwrap(instantiateScene(scene, key)).instanceHash;
+    });
+
+  it.each(Object.entries(recorded.practice))(
+    'keeps the variants of the practice topic %s',
+    async (topic, expected) => {
+      const lesson = await (await loadPracticeCatalog()).find(({ id }) => id === topic)!.load();
+      for (const [at, hashes] of expected.entries()) {
+        const { scenes } = unwrap(await instantiateLesson(lesson, String(at + 1)));
+        expect(scenes.map(({ instanceHash }) => instanceHash).join(' ')).toBe(hashes);
+      }
+    },
+  );
+
+  it.each(Object.entries(recorded.variants))(
+    'keeps the variants of "%s", which the corrected runs would change',
+    FULL,
+    async (title, hashes) => {
+      const expected = hashes.split(' ');
+      const source = recorded.lesson.scenes.find((scene) => scene.title === title)!;
+      const scene = await loadScene(source);
+      expect(drawHashes(scene, expected.length)).toEqual(expected);
+
+      const made = getCurrentVersions(scene.algorithm);
+      const savedToday = await loadScene({ ...source, scenario: { ...source.scenario, made } });
+      expect(drawHashes(savedToday, expected.length)).not.toEqual(expected);
+    },
+  );
+
+  it(
+    'gives full points for the answers of that release, but only to its submissions',
+    FULL,
+    async () => {
+      const lesson = unwrap(await readLesson(recorded.lesson));
+      const grade = (links: readonly string[]) =>
+        gradeAtOnce(
+          lesson,
+          links.map((link, at) => ({ path: `${at}.txt`, content: new TextEncoder().encode(link) })),
+        );
+      const { students, maxTotal, warnings } = await grade(recorded.submissions);
+      expect(students.map(({ total, flags }) => [total, flags])).toEqual(
+        recorded.submissions.map(() => [maxTotal, []]),
+      );
+      expect(warnings).toEqual([]);
+
+      const { isFromFirstRelease: _, ...sentToday } = unwrap(
+        decodeSubmission(recorded.submissions[0]!),
+      );
+      expect((await grade([toSubmissionUrl(sentToday)])).students[0]?.total).toBeLessThan(maxTotal);
+    },
+  );
+});
+
+describe('a template whose runs were corrected', () => {
+  const scenario = {
+    v: 2,
+    algorithm: 'raft',
+    nodes: 3,
+    timing: 'textbook',
+    params: { electionTimeoutMs: [5, 9] },
+    untilMs: 60,
+  };
+  const grade = async (scene: object, work: object, isFromFirstRelease: boolean) => {
+    const lesson = unwrap(
+      await readLesson({
+        v: 1,
+        title: 'T',
+        mode: 'homework',
+        scenes: [{ title: 'Q', scenario, ...scene }],
+      }),
+    );
+    const { instanceHash } = unwrap(await instantiateLesson(lesson, '1')).scenes[0]!;
+    const answers = [{ questionId: 'Q', instanceHash, ...work }];
+    const url = toSubmissionUrl({
+      v: 1,
+      lesson: 'T',
+      studentId: '1',
+      answers,
+      ...(isFromFirstRelease && { isFromFirstRelease }),
+    });
+    return gradeAtOnce(lesson, [{ path: 'a.txt', content: new TextEncoder().encode(url) }]);
+  };
+
+  it('has variants even if the first release found none', async () => {
+    const ask = { text: 'Which term?', answer: { type: 'number', of: 'attempt' } };
+    const instance = unwrap(
+      instantiateScene(await loadScene({ scenario, vary: { seed: true }, ask }), 'key'),
+    );
+    expect(computeCorrectResponse(instance)?.value).toBeGreaterThanOrEqual(1);
+  });
+
+  it('is still graded, with a warning, if the corrected run has no answer', async () => {
+    const options = [
+      { text: 'Nothing', right: { not: { when: 'stands' } }, because: 'No timer runs.' },
+      { text: 'A crash', right: false, because: 'There is none.' },
+    ];
+    const scene = { vary: { seed: true }, ask: { text: 'What happens?', options } };
+    const { students, warnings } = await grade(
+      scene,
+      { response: { type: 'choice', value: 0 } },
+      true,
+    );
+    expect(students[0]?.total).toBe(1);
+    expect(warnings).toEqual([
+      expect.stringContaining('"Q" no longer have exactly one correct answer'),
+    ]);
+  });
+
+  it('replays a task as the student saw it', async () => {
+    const nodes = [{ id: 'n1', params: { electionTimeoutMs: 5 } }, { id: 'n2' }, { id: 'n3' }];
+    const commands = [{ atMs: 20, do: 'timeout', node: 'n2', origin: 'hand' }];
+    const goal = { all: [{ when: 'stands', node: 'n2' }, { not: { when: 'stands', node: 'n1' } }] };
+    const scene = {
+      scenario: { ...scenario, nodes, params: {} },
+      task: { text: 'Make n2 the only candidate.', goal },
+    };
+    expect((await grade(scene, { commands }, true)).students[0]?.total).toBe(1);
+    expect((await grade(scene, { commands }, false)).students[0]?.total).toBe(0);
+  });
 });

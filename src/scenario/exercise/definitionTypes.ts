@@ -22,7 +22,7 @@ export interface Convention {
   /** A convention in `params` changes the run. One in `counting` changes only the answer. */
   readonly storedIn: 'params' | 'counting';
   readonly label: string;
-  /** The first option is the default. */
+  /** The first option is the default. A convention with one option is only stated, and never stored. */
   readonly options: readonly { readonly value: string | boolean; readonly label: string }[];
 }
 
@@ -73,6 +73,8 @@ export interface AskedTopics {
   readonly counts: (type?: string) => boolean;
   /** True if the answer depends on the course of the run: on its messages or its rounds. */
   readonly asksCost: boolean;
+  /** True if this background timer runs on some node, because the scenario gives its timeout. */
+  readonly runsTimer: (name: string) => boolean;
 }
 
 /** An election message that counts toward the answer. */

@@ -146,6 +146,7 @@ export function getConsulParamWarnings(consulParamSpecs: object): readonly strin
 export function resolveConsulParams(rawParams: { readonly [name: string]: Json }): ConsulParams {
   const us = (name: string): Micros => Math.round(Number(rawParams[name]) * 1000);
   const raft = resolveRaftParams({
+    electionTimerReset: 'hashicorp',
     ...rawParams,
     noop: true,
     preVoteReading: 'etcd',

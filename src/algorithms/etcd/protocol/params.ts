@@ -155,6 +155,7 @@ function getMinTtlUs(electionTimeoutUsMin: Micros): Micros {
 export function resolveEtcdParams(rawParams: { readonly [name: string]: Json }): EtcdParams {
   const us = (name: string): Micros => Math.round(Number(rawParams[name]) * 1000);
   const raft = resolveRaftParams({
+    electionTimerReset: 'etcd',
     ...rawParams,
     noop: true,
     preVoteReading: 'etcd',

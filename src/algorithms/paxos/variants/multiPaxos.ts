@@ -16,5 +16,12 @@ export const multiPaxosVariant = {
   electionMessages: MULTI_PAXOS_ELECTION_MESSAGES,
   rules: multiPaxosRules,
   presentation: multiPaxosPresentation,
-  textbookTiming: { params: {}, backgroundTimers: ['retry', 'heartbeat'] },
+  textbookTiming: {
+    params: {},
+    backgroundTimers: ['retry', 'heartbeat'],
+    timerParams: {
+      retryMs: { starts: ['retry'], implies: { heartbeatMs: 2 } },
+      heartbeatMs: { starts: ['heartbeat'] },
+    },
+  },
 } as const satisfies VariantOverrides;

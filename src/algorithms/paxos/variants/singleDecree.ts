@@ -19,6 +19,10 @@ export const singleDecreeVariant = {
   electionMessages: SINGLE_DECREE_ELECTION_MESSAGES,
   rules: singleDecreeRules,
   presentation: singleDecreePresentation,
-  // A nonzero `proposeAtMs` makes each proposer wait for its `propose` timer, which never starts.
-  textbookTiming: { params: { proposeAtMs: [1] }, backgroundTimers: ['propose', 'retry'] },
+  // A nonzero `proposeAtMs` makes each proposer wait for its `propose` timer, which does not start.
+  textbookTiming: {
+    params: { proposeAtMs: [1] },
+    backgroundTimers: ['propose', 'retry'],
+    timerParams: { proposeAtMs: { starts: ['propose'] }, retryMs: { starts: ['retry'] } },
+  },
 } as const satisfies VariantOverrides;

@@ -99,7 +99,11 @@ const startupRules = {
     group: 'On any message',
     source: 'Raft §5.1',
     if: 'message.term > currentTerm',
-    do: ['currentTerm := message.term; votedFor := none', 'become follower'],
+    do: [
+      'currentTerm := message.term; votedFor := none',
+      'become follower',
+      'if electionTimerReset says so: reset the election timer',
+    ],
     priority: 4,
     caption: {
       by: 'news',
@@ -338,7 +342,11 @@ const voteCountingRules = {
     ...onReply,
     source: 'not in the paper; etcd does the same',
     if: 'voters that have not rejected < majority',
-    lines: ['if rejections have made a majority impossible:', '  become follower in the same term'],
+    lines: [
+      'if rejections have made a majority impossible:',
+      '  become follower in the same term',
+      '  if electionTimerReset = etcd: reset the election timer',
+    ],
     caption: {
       by: 'isJoint',
       true: '{{node}} can no longer win majorities of both the old and the new voters in term {{term}}, so it reverts to follower.',

@@ -124,7 +124,10 @@ export const preVoteRules = {
     ...onReply,
     source: ETCD,
     if: 'voters that have not rejected < majority',
-    lines: ['if rejections have made a majority impossible: become follower in the same term'],
+    lines: [
+      'if rejections have made a majority impossible: become follower in the same term',
+      '  if electionTimerReset = etcd: reset the election timer',
+    ],
     caption: {
       by: 'isJoint',
       true: '{{node}} can no longer get pre-votes from majorities of both the old and the new voters. It reverts to follower in term {{term}}.',
@@ -156,6 +159,9 @@ export const preVoteTexts = {
   'param.ignoreStalePreVote.label': 'Ignore PreVote from earlier terms',
   'param.ignoreStalePreVote':
     'Reproduces a bug that etcd has fixed. A voter does not reply to a PreVote from an earlier term, so the sender never learns the current term.',
+  'param.electionTimerReset.label': 'Election timer rules',
+  'param.electionTimerReset':
+    'What resets the election timer. With “paper”, granting a vote or hearing from the leader does. With “etcd”, so does any higher term or a lost election, which lets a node with a stale log delay the others. With “hashicorp”, a higher term resets only a candidate’s timer.',
   'param.preVoteReading.label': 'PreVote rules',
   'param.preVoteReading':
     "What a voter checks before granting a pre-vote. With “thesis”, it checks the candidate's log and whether it has recently heard from a leader. With “etcd”, it checks only the log.",

@@ -94,6 +94,7 @@ interface Contact {
 export const checkQuorumProperty: Property = {
   id: 'R16',
   kind: 'IF',
+  needsTimers: true,
   claim:
     'With CheckQuorum, a leader that loses contact with a majority steps down within twice the minimum election timeout.',
   assumes: 'No events are held manually, and the parameters do not change during the run.',

@@ -4,10 +4,11 @@ import { isLogUpToDate, getLastLogIndex, getLastLogTerm } from './log';
 import { getOtherVoters } from './clusterConfiguration';
 import { becomeLeader } from './leaderReplication';
 import {
-  becomeFollower,
+  abandonLostElection,
   setKnownLeader,
   resetElectionTimer,
   adoptHigherTerm,
+  doesHigherTermResetTimer,
 } from './termHandling';
 import { recordVoteReply, getVoteTallyCaptionValues } from './voteCounting';
 import type {
@@ -61,6 +62,7 @@ export function startRaftElection(
 
 export function onRequestVote(s: RaftState, m: RequestVote, ctx: RaftMessageContext): void {
   if (shouldIgnoreVoteRequest(s, m.term, m.transfer === true, ctx)) return;
+  const resetsOnNewTerm = doesHigherTermResetTimer(s, ctx.params);
   const termIsNew = adoptHigherTerm(s, m.term, null, ctx);
   const { currentTerm, votedFor } = s.stable;
   if (ctx.when('RV1', m.term < currentTerm, { asked: m.term, currentTerm })) {
@@ -75,7 +77,7 @@ export function onRequestVote(s: RaftState, m: RequestVote, ctx: RaftMessageCont
   if (granted) {
     ctx.rule('RV4');
     s.stable.votedFor = m.candidate;
-    resetElectionTimer(s, ctx); // Only granting a vote resets the election timer.
+    if (!(termIsNew && resetsOnNewTerm)) resetElectionTimer(s, ctx);
   }
   if (termIsNew || s.stable.votedFor !== votedFor) ctx.persist();
   ctx.reply({ type: 'RequestVoteReply', term: currentTerm, granted });
@@ -120,6 +122,6 @@ export function onRequestVoteReply(
   if (ctx.when('RVR3', yes >= needed, { yes, needed })) {
     becomeLeader(s, 'majority', ctx);
   } else if (ctx.when('RVR4', left < least, { left, least })) {
-    becomeFollower(s, s.stable.currentTerm, 'refused', ctx);
+    abandonLostElection(s, ctx);
   }
 }

@@ -3,12 +3,13 @@
  * read.
  */
 import type { Json, ParamSpec } from '../../../engine/protocol';
-import type { RaftParams, ReadMode } from './types';
+import type { RaftParams, ReadMode, TimerResetMode } from './types';
 
 /** Four hours, the longest time a scenario may ask for. */
 const MAX_DURATION_MS = 14_400_000;
 
 const READ_MODES: readonly ReadMode[] = ['log', 'local', 'leader', 'lease', 'readIndex'];
+const TIMER_RESET_MODES: readonly TimerResetMode[] = ['paper', 'etcd', 'hashicorp'];
 
 export const raftParamSpecs: readonly ParamSpec[] = [
   {
@@ -76,6 +77,18 @@ export const raftParamSpecs: readonly ParamSpec[] = [
     reproducesDefect: true,
     source: 'etcd issue 8501: the behavior of the Raft library before pull request 8525',
     help: 'param.ignoreStalePreVote',
+  },
+  {
+    name: 'electionTimerReset',
+    perNode: true,
+    advanced: true,
+    unit: 'choice',
+    shape: 'choice',
+    choices: TIMER_RESET_MODES,
+    default: 'paper',
+    reproducesDefect: true,
+    source: 'Raft, Figure 2; etcd-io/raft, becomeFollower; hashicorp/raft, runFollower',
+    help: 'param.electionTimerReset',
   },
   {
     name: 'checkQuorum',
@@ -157,6 +170,8 @@ export function resolveRaftScenarioParams(given: { readonly [name: string]: Json
     preVote: given['preVote'] === true,
     preVoteReading: given['preVoteReading'] === 'etcd' ? 'etcd' : 'thesis',
     ignoreStalePreVote: given['ignoreStalePreVote'] === true,
+    electionTimerReset:
+      TIMER_RESET_MODES.find((mode) => mode === given['electionTimerReset']) ?? 'paper',
     checkQuorum: given['checkQuorum'] === true,
     leaderLease: given['leaderLease'] === true,
     reads: READ_MODES.find((mode) => mode === given['reads']) ?? 'log',

@@ -9,7 +9,7 @@ import { getLastLogIndex, getLastLogTerm } from './log';
 import { shouldIgnoreVoteRequest } from './checkQuorumAndLease';
 import { getOtherVoters } from './clusterConfiguration';
 import {
-  becomeFollower,
+  abandonLostElection,
   setKnownLeader,
   resetElectionTimer,
   adoptHigherTerm,
@@ -89,6 +89,6 @@ export function onPreVoteReply(s: RaftState, m: PreVoteReply, ctx: RaftMessageCo
   if (ctx.when('PVR3', yes >= needed, { yes, needed })) {
     startRaftElection(s, 'preVoted', false, ctx);
   } else if (ctx.when('PVR4', left < least, { left, least })) {
-    becomeFollower(s, s.stable.currentTerm, 'refused', ctx);
+    abandonLostElection(s, ctx);
   }
 }

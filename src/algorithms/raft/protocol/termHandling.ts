@@ -14,7 +14,7 @@ import {
   EMPTY_VOTE_MAP,
 } from './state';
 import { pickRandomElectionTimeout } from './timers';
-import type { RaftHandlerContext, RaftState } from './types';
+import type { RaftHandlerContext, RaftParams, RaftState } from './types';
 
 /** Arms the election timer with a new random timeout (Raft §5.2). */
 export function resetElectionTimer(s: RaftState, ctx: RaftHandlerContext): void {
@@ -41,7 +41,7 @@ export function becomeFollower(
   s.role = 'follower';
   s.votes = EMPTY_VOTE_MAP;
   ctx.becomes(getFollowerDisplayRole(s.members, ctx.self), why);
-  if (!wasLeader) return; // A candidate's election timer is already running and is not reset.
+  if (!wasLeader) return; // A candidate's election timer is already running.
   const pendingCount = countPendingRequests(s, term);
   if (ctx.when('CR4', pendingCount > 0, { unanswered: pendingCount, none: 0 })) {
     ctx.note(
@@ -50,6 +50,12 @@ export function becomeFollower(
   }
   clearLeaderState(s, ctx);
   resetElectionTimer(s, ctx);
+}
+
+/** Reverts a candidate or pre-candidate that can no longer win to follower, in the same term. */
+export function abandonLostElection(s: RaftState, ctx: RaftHandlerContext): void {
+  becomeFollower(s, s.stable.currentTerm, 'refused', ctx);
+  if (ctx.params.electionTimerReset === 'etcd') resetElectionTimer(s, ctx);
 }
 
 /** Resets the state that only a leader keeps, and cancels the leader's timers. */
@@ -87,19 +93,21 @@ export function adoptHigherTerm(
 ): boolean {
   const { currentTerm } = s.stable;
   if (!ctx.when('T1', term > currentTerm, { asked: term, currentTerm })) return false;
-  adoptTerm(s, term, leader, ctx);
-  return true;
-}
-
-function adoptTerm(
-  s: RaftState,
-  term: number,
-  leader: NodeId | null,
-  ctx: RaftHandlerContext,
-): void {
-  const { currentTerm } = s.stable;
+  // A leader's message resets the timer in its own handler, and so does a leader that steps down.
+  const resetsTimer = leader === null && doesHigherTermResetTimer(s, ctx.params);
   s.stable.currentTerm = term;
   s.stable.votedFor = null;
   becomeFollower(s, currentTerm, 'newerTerm', ctx);
   if (leader !== null || s.leaderHint !== null) setKnownLeader(s, leader, ctx);
+  if (resetsTimer) resetElectionTimer(s, ctx);
+  return true;
+}
+
+/** True if a higher term resets the running election timer of this server, whatever the message. */
+export function doesHigherTermResetTimer(
+  { role }: RaftState,
+  { electionTimerReset }: RaftParams,
+): boolean {
+  if (role === 'leader' || electionTimerReset === 'paper') return false;
+  return electionTimerReset === 'etcd' || role !== 'follower';
 }

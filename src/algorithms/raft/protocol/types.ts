@@ -241,6 +241,12 @@ export type RaftTimerName = 'election' | 'heartbeat' | 'quorum' | 'lease' | 'tra
 /** Determines which servers can serve a read and what they must confirm first. */
 export type ReadMode = 'log' | 'local' | 'leader' | 'lease' | 'readIndex';
 
+/**
+ * What resets the election timer besides granting a vote and hearing from the leader. With `etcd`, a
+ * higher term and a lost election do. With `hashicorp`, a higher term does if it ends a candidacy.
+ */
+export type TimerResetMode = 'paper' | 'etcd' | 'hashicorp';
+
 /** Resolved parameters. Durations are in microseconds on the local clock. */
 export interface RaftParams {
   /** The number of initial members, taken from the start of the node list. Null means all nodes. */
@@ -268,6 +274,7 @@ export interface RaftParams {
   readonly preVoteReading: 'thesis' | 'etcd';
   /** True if a PreVote from an earlier term gets no reply, as in etcd issue 8501. */
   readonly ignoreStalePreVote?: boolean;
+  readonly electionTimerReset: TimerResetMode;
   /**
    * Enables CheckQuorum: a leader steps down when a majority stops replying. Servers that hear from
    * a leader also ignore vote requests.

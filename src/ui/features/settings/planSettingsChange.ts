@@ -13,6 +13,7 @@ import type {
 import { getNonCandidateNodeIds } from '../../../scenario/buildRunSpec';
 import { getCandidateIds, omitNodeParams } from '../../../scenario/expandNodeList';
 import { numberNodesByPriority } from '../../../scenario/numberNodesByPriority';
+import { isTimerParamOff } from '../../../scenario/textbookTiming';
 import { validateScenario } from '../../../scenario/validateScenario';
 import type { Problem, Scenario, WorkloadConfig } from '../../../scenario/types';
 import { fillWorkloadDefaults, addWorkloadToAlgorithm } from '../../../workloads/withWorkload';
@@ -180,7 +181,9 @@ export function planSettingsChange(
   const { next, unscripted } = buildScenario(scenario, baseAlgorithm, fullAlgorithm, requested);
   const checked = validateScenario(next, fullAlgorithm, 'link');
   const isNoop = isRestUnchanged && names.length === 0;
-  const isLive = isRestUnchanged && names.every((name) => live.has(name));
+  const isLive =
+    isRestUnchanged &&
+    names.every((name) => live.has(name) && !isTimerParamOff(scenario, baseAlgorithm, name));
   return {
     live: isLive && !isNoop && checked.ok ? changes : null,
     anew: checked.ok && !isNoop ? checked.value : null,

@@ -1,0 +1,67 @@
+/**
+ * Lets an exercise end although its heartbeats or pings are running. Once a leader is established
+ * and every timer has been restarted twice with only routine messages in between, the run would just
+ * repeat itself. The background timers are then suspended until something else happens.
+ */
+import type { AnyMessage, Micros } from './protocol';
+import type { RunSpec } from './runSpec';
+
+/** One period is not enough, because a timer can still be restarted by what happened before it. */
+const PERIODS_UNTIL_STEADY = 2;
+
+export interface SteadyStateProgress {
+  /** The start of the current period, or the time at which the timers were suspended. */
+  readonly sinceUs: Micros;
+  /** The number of periods completed since the last change. */
+  readonly periods: number;
+}
+
+export class SteadyStateDetector {
+  progress: SteadyStateProgress = { sinceUs: 0, periods: 0 };
+  /** True if the current event has done more than exchange routine messages. */
+  private hasChanged = false;
+  /**
+   * Timers keep running until the last scripted command, so that it meets them in the phase that a
+   * solution on paper gives. The user's commands cannot count, because they change with each fork.
+   */
+  private readonly scriptEndUs: Micros;
+
+  constructor(private readonly spec: RunSpec) {
+    const script = spec.commands.filter(({ command }) => command.origin !== 'hand');
+    this.scriptEndUs = Math.max(0, ...script.map(({ atHiUs }) => atHiUs));
+  }
+
+  get isSteady(): boolean {
+    return this.progress.periods >= PERIODS_UNTIL_STEADY;
+  }
+
+  isSuspended(timer: string): boolean {
+    return this.isSteady && this.spec.backgroundTimers?.includes(timer) === true;
+  }
+
+  noteChange(): void {
+    this.hasChanged = true;
+  }
+
+  noteSend(message: AnyMessage): void {
+    if (!this.spec.algorithm.presentation.routine(message)) this.noteChange();
+  }
+
+  /** Returns true if the event that has just been handled changed anything. */
+  takeChange(): boolean {
+    const { hasChanged } = this;
+    this.hasChanged = false;
+    return hasChanged;
+  }
+
+  restart(us: Micros): void {
+    this.progress = { sinceUs: us, periods: 0 };
+  }
+
+  /** `oldestTimerUs` is the time at which the longest-running timer was set. */
+  advance(us: Micros, oldestTimerUs: Micros): void {
+    const { sinceUs, periods } = this.progress;
+    if (!this.isSteady && us >= this.scriptEndUs && oldestTimerUs > sinceUs)
+      this.progress = { sinceUs: us, periods: periods + 1 };
+  }
+}

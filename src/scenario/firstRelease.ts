@@ -1,0 +1,43 @@
+/**
+ * The simulator as it ran in version 0.2.0, the first release with homework. Grading recreates each
+ * student's variant by playing and rejecting draws, so a lesson that may date from then is always
+ * drawn with that behavior. Every later correction that changes a run must be undone here.
+ */
+import { selectAlgorithmVariant } from '../engine/algorithmVariants';
+import type { Algorithm } from '../engine/protocol';
+import type { Scenario, SimulatorVersions } from './types';
+
+/** The versions of that release, for the algorithms that have been corrected since. */
+const FIRST_RELEASE_VERSIONS: ReadonlyMap<string, number> = new Map([
+  ['bully', 2],
+  ['consul', 3],
+  ['echo', 1],
+  ['etcd', 2],
+  ['paxos', 1],
+  ['raft', 3],
+  ['ring', 1],
+  ['wireless', 1],
+  ['zookeeper-fle', 3],
+]);
+
+/** True unless the recorded versions show that a document was saved after the corrections. */
+export function mayBeFromFirstRelease(made: SimulatorVersions | null, { id }: Algorithm): boolean {
+  return made === null || made.algorithm <= (FIRST_RELEASE_VERSIONS.get(id) ?? Infinity);
+}
+
+/** Returns the scene or run with an algorithm that behaves as it did in the first release. */
+export function withFirstReleaseAlgorithm<
+  T extends { readonly scenario: Scenario; readonly algorithm: Algorithm },
+>(run: T): T {
+  const current = selectAlgorithmVariant(run.algorithm, run.scenario.params);
+  const { textbookTiming, resolveParams } = current;
+  const algorithm: Algorithm = {
+    ...current,
+    // Given timeouts started no background timers.
+    ...(textbookTiming && { textbookTiming: { ...textbookTiming, timerParams: {} } }),
+    // An embedded Raft reset its election timer as in the paper.
+    resolveParams: (given) => resolveParams({ electionTimerReset: 'paper', ...given }),
+    runLimits: { messagesInFlight: 50_000, countsEarlierMessages: true },
+  };
+  return { ...run, algorithm };
+}
