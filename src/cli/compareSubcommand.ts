@@ -1,7 +1,7 @@
 /**
  * The `compare` subcommand: runs two or three clusters with the same seeds, applying the first
  * scenario's faults to all of them. Prints statistics for each cluster, with a share link for every
- * run.
+ * run. Exercises are compared by their answers.
  */
 import type { Algorithm } from '../engine/protocol';
 import type {
@@ -15,7 +15,8 @@ import {
   copyFaultsFromFirstScenario,
 } from '../lab/clusterComparison';
 import type { LoadedScenario } from '../scenario/loadScenario';
-import type { Scenario } from '../scenario/types';
+import { isStartCommand } from '../scenario/exercise/exerciseScenario';
+import type { Command, Scenario } from '../scenario/types';
 import { MAX_COMPARED_CLUSTERS } from '../scenario/limits';
 import { looksLikeScenarioLink } from '../scenario/loadScenario';
 import { encodeShareLink } from '../scenario/shareLink';
@@ -25,6 +26,9 @@ import {
   findElectableLeader,
   withElectableInitialLeader,
 } from '../session/alignComparedClusterLeaders';
+import type { ExerciseAnswer } from '../session/exerciseAnswer';
+import { computeExerciseAnswer, isExercise } from '../session/exerciseAnswer';
+import { runToEnd } from '../session/runToEnd';
 import type { CliArgs } from './optionParsing';
 import type { ExitCode } from './exitCodesAndErrors';
 import type { CliIo } from './stdioAndFileAccess';
@@ -40,6 +44,8 @@ import {
 } from './batchOptions';
 import { printJsonWithRows } from './printJsonRows';
 import { loadScenarioInput } from './loadInput';
+import { formatComparedAnswers } from './runReport';
+import { wrapText } from './terminalFormatting';
 
 /**
  * Throws if the faults of the first scenario refer to something that this cluster does not have.
@@ -95,16 +101,28 @@ function formatRecovery(cluster: ComparedClusterReport, name: string): string[] 
   return [...(neverRecovered > 0 ? [line] : []), ...formatBatchOutcomeNotes(cluster, `${name}: `)];
 }
 
+const SEED_NOTE =
+  'These answers are for each scenario’s own seed, and other seeds give other results. The statistics below count all messages until a leader is established, and 1 ms is one message delay.';
+
+function dependsOnSeed({ perRun }: ComparedClusterReport): boolean {
+  const results = perRun.map(({ winner, endMs, messages }) =>
+    JSON.stringify([winner, endMs, messages]),
+  );
+  return new Set(results).size > 1;
+}
+
 function printJson(
   { election, clusters }: ClusterComparisonReport,
   algorithms: readonly Algorithm[],
+  answers: readonly (ExerciseAnswer | null)[],
   runs: number,
   io: CliIo,
 ): void {
   io.out(`${JSON.stringify({ runs, election }, null, 2).slice(0, -2)},\n  "clusters": [\n`);
   for (const [index, { perRun, ...cluster }] of clusters.entries()) {
     const rows = perRun.map(withLink(cluster.scenario, algorithms[index] as Algorithm));
-    printJsonWithRows(cluster, 'perRun', rows, io, '    ');
+    const answer = answers[index];
+    printJsonWithRows({ ...cluster, ...(answer && { answer }) }, 'perRun', rows, io, '    ');
     io.out(index < clusters.length - 1 ? ',\n' : '\n');
   }
   io.out('  ]\n}\n');
@@ -132,9 +150,11 @@ export async function runCompareCommand(args: CliArgs, io: CliIo): Promise<ExitC
   ).map((scenario, index) =>
     validateWithSharedFaults(scenario, loaded[index] as LoadedScenario, names[index] ?? ''),
   );
-  if (loaded.slice(1).some(({ scenario: { commands = [] } }) => commands.length > 0)) {
+  const areExercises = scenarios.every(isExercise);
+  const isIgnored = (command: Command): boolean => !(areExercises && isStartCommand(command));
+  if (loaded.slice(1).some(({ scenario }) => scenario.commands?.some(isIgnored))) {
     io.log(
-      `Note: The commands in ${names[0]} are applied to every cluster. Commands in the other scenarios are ignored.`,
+      `Note: The commands in ${names[0]} are applied to every cluster. Commands in the other scenarios are ignored${areExercises ? ', except those that start the election' : ''}.`,
     );
   }
   const comparison = await runClusterComparison(
@@ -147,11 +167,32 @@ export async function runCompareCommand(args: CliArgs, io: CliIo): Promise<ExitC
     label: `${isDistinct ? scenario.algorithm : (names[index] ?? '')}${scenario.bug === undefined ? '' : ` (bug ${scenario.bug})`}`,
     measures,
   }));
+  const answers = scenarios.map((scenario, index) =>
+    isExercise(scenario)
+      ? computeExerciseAnswer(runToEnd(scenario, algorithms[index] as Algorithm, () => []))
+      : null,
+  );
+  const formatStatistics = (): string[] => formatClusterComparisonTable(series, seeds.runs);
+  const formatAnswers = (width: number): string[] => [
+    ...formatComparedAnswers(
+      series.map(({ label }, index) => ({
+        label,
+        scenario: scenarios[index] as Scenario,
+        answer: answers[index] as ExerciseAnswer,
+      })),
+      width,
+    ),
+    ...(clusters.some(dependsOnSeed)
+      ? ['', ...wrapText(SEED_NOTE, width), '', ...formatStatistics()]
+      : []),
+  ];
   printSubcommandOutput(args, io, {
-    json: () => printJson(comparison, algorithms, seeds.runs, io),
-    summarize: () => formatClusterComparisonTable(series, seeds.runs),
+    json: () => printJson(comparison, algorithms, answers, seeds.runs, io),
+    summarize: areExercises ? formatAnswers : formatStatistics,
     findings: [
-      ...clusters.flatMap((cluster, index) => formatRecovery(cluster, names[index] ?? '')),
+      ...(areExercises ? [] : clusters).flatMap((cluster, index) =>
+        formatRecovery(cluster, names[index] ?? ''),
+      ),
       ...formatRunsStoppedAtLimit(stopped),
     ],
   });

@@ -3,12 +3,19 @@ import { formatFormulaInputs } from '../session/exerciseAnswer';
 import { replayScenario } from '../fuzz/search/judgedRun';
 import { RECOVERY_PROPERTY } from '../fuzz/search/recoveryCheck';
 import type { FoundViolation } from '../fuzz/search/types';
+import { describeAnswerTime, describeElections } from '../session/describeAnswer';
+import { formatMessageDelays } from '../session/describeExercise';
 import { computeExerciseAnswer } from '../session/exerciseAnswer';
 import type { EvaluatedFormula, ExerciseAnswer, MessageTypeCount } from '../session/exerciseAnswer';
 import { buildRunSummary } from '../session/runSummary';
 import type { Summary } from '../session/runSummary';
 import type { Session } from '../session/types';
-import { formatCountWithNoun, formatTableSection } from './terminalFormatting';
+import {
+  formatNumber,
+  formatNumberTable,
+  formatTableSection,
+  wrapText,
+} from './terminalFormatting';
 
 export interface RunReport extends Summary {
   /** Present only under textbook timing. */
@@ -45,8 +52,15 @@ const CASE_LABELS: Readonly<Record<EvaluatedFormula['case'], string>> = {
 const formatCounts = (counts: readonly MessageTypeCount[]): string =>
   counts.map(({ type, count }) => `${count} ${type}`).join(', ');
 
-export function formatAnswerLines(answer: ExerciseAnswer, width: number): string[] {
-  const { winner, noWinnerReason, messages, total, otherMessages, delays } = answer;
+export function formatAnswerLines(
+  run: Pick<Session, 'scenario'>,
+  answer: ExerciseAnswer,
+  width: number,
+): string[] {
+  const { winner, noWinnerReason, messages, total, otherMessages, delays, duration } = answer;
+  const elections = describeElections(run, answer);
+  const timeNote =
+    duration > delays || elections.length > 0 ? `. ${describeAnswerTime(answer)}` : '';
   const rows = [
     ['Winner', winner ?? `None. ${noWinnerReason}`],
     ...answer.votes.map(({ candidate, voters }) => [
@@ -55,15 +69,44 @@ export function formatAnswerLines(answer: ExerciseAnswer, width: number): string
     ]),
     ['Messages', total === 0 ? '0' : `${total} (${formatCounts(messages)})`],
     ...(otherMessages.length === 0 ? [] : [['Other messages', formatCounts(otherMessages)]]),
-    ['Time', formatCountWithNoun(delays, 'message delay')],
+    ['Time', `${formatMessageDelays(duration)}${timeNote}`],
+    ...elections.map((text, at) => [at === 0 ? 'Elections' : '', text]),
     ...answer.formulas.map((one) => [
       CASE_LABELS[one.case],
       `${one.text} = ${one.value} ${one.counts} for ${formatFormulaInputs(one)}, if ${one.when}`,
     ]),
-    ...answer.conventions.map(({ label, valueLabel, storedIn, id }) => [
+    ...answer.conventions.map(({ label, valueLabel, storedIn, id, options }) => [
       'Convention',
-      `${label}: ${valueLabel} (${storedIn}.${id})`,
+      `${label}: ${valueLabel}${options.length > 1 ? ` (${storedIn}.${id})` : ''}`,
     ]),
   ];
   return formatTableSection(answer.isFinal ? 'Answer' : 'Answer so far', rows, width);
+}
+
+interface ComparedAnswer extends Pick<Session, 'scenario'> {
+  readonly label: string;
+  readonly answer: ExerciseAnswer;
+}
+
+/** Formats the answers of compared exercises as a table with one column per cluster. */
+export function formatComparedAnswers(
+  clusters: readonly ComparedAnswer[],
+  width: number,
+): string[] {
+  const notes = clusters.flatMap((cluster) =>
+    [
+      cluster.answer.noWinnerReason,
+      cluster.answer.isFinal ? '' : 'The run did not end by itself, so the counts are incomplete.',
+      ...describeElections(cluster, cluster.answer),
+    ].flatMap((text) => (text === '' ? [] : wrapText(`${cluster.label}: ${text}`, width))),
+  );
+  return [
+    ...formatNumberTable([
+      ['', ...clusters.map(({ label }) => label)],
+      ['Winner', ...clusters.map(({ answer }) => answer.winner ?? 'none')],
+      ['Messages', ...clusters.map(({ answer }) => formatNumber(answer.total))],
+      ['Time (message delays)', ...clusters.map(({ answer }) => formatNumber(answer.duration))],
+    ]),
+    ...(notes.length === 0 ? [] : ['', ...notes]),
+  ];
 }

@@ -90,7 +90,7 @@ export async function runScenarioCommand(args: CliArgs, io: CliIo): Promise<Exit
     json: summary,
     summarize: (width) => [
       ...formatRunSummaryLines(summary, session.algorithm, width),
-      ...(summary.answer ? formatAnswerLines(summary.answer, width) : []),
+      ...(summary.answer ? formatAnswerLines(session, summary.answer, width) : []),
     ],
     findings: formatFindings(summary, session),
   });

@@ -8,19 +8,19 @@ import { Kernel } from '../engine/kernel';
 import type { Algorithm, Fact, Micros } from '../engine/protocol';
 import { LeadershipHistory } from '../properties/leadershipHistory';
 import { buildRunSpec } from '../scenario/buildRunSpec';
-import { listStartersByParam } from '../scenario/exercise/definitions';
-import { getCandidateIds } from '../scenario/expandNodeList';
 import { MAX_TIME_MS } from '../scenario/limits';
 import { getScenarioTimeShiftUs } from '../scenario/commandTimeShift';
 import type { NodeSwap } from '../scenario/swapNodes';
 import { swapNodesInCommands } from '../scenario/swapNodes';
 import type { Command, Scenario } from '../scenario/types';
 import { findLeaderSwapBetweenClusters } from '../session/alignComparedClusterLeaders';
+import { DEFAULT_HEADLESS_UNTIL_MS } from '../session/runToEnd';
 import type { Property } from '../properties/types';
 import type { ElectionResultRow, RunStoppedAtLimit } from './batchRunner';
 import { BatchRunner } from './batchRunner';
 import { buildPropertyReports } from './batchPropertyChecks';
 import type { PropertyViolationWithSeed } from './batchPropertyChecks';
+import { getComparedExerciseCommands } from './exerciseComparison';
 import type { JobRunner } from './runBatchExperiment';
 import { splitSeedRange } from './runBatchExperiment';
 import type { BatchStatisticsReport } from './statistics';
@@ -125,11 +125,15 @@ class ProbeRun {
   };
 }
 
-/** Returns the first time at which all the clusters have a leader when run without commands. */
+/**
+ * Returns the first time at which all the clusters have a leader when run without commands. Returns
+ * 0 under textbook timing, where the first election is what is compared.
+ */
 export function findTimeWhenAllClustersHaveLeader(
   scenarios: readonly Scenario[],
   algorithms: readonly Algorithm[],
 ): Micros {
+  if (scenarios[0]?.timing === 'textbook') return 0;
   const probes = scenarios.map(
     (scenario, index) =>
       new ProbeRun({ ...scenario, commands: [] }, algorithms[index] as Algorithm),
@@ -192,15 +196,17 @@ function computeSeedTiming(
   const lastUs = Math.max(
     ...scenarios.map((one, index) => findLastCommandEndUs(one, getAlgorithm(index))),
   );
-  const limitUs = Math.min(
-    lastUs + MAX_RECOVERY_WAIT_IN_DETECTION_TIMES * detectionUs,
-    shiftUs + 1000 * MAX_TIME_MS,
-  );
+  const isExercise = given[0]?.timing === 'textbook';
+  const waitUs = isExercise
+    ? 1000 * DEFAULT_HEADLESS_UNTIL_MS
+    : MAX_RECOVERY_WAIT_IN_DETECTION_TIMES * detectionUs;
+  const limitUs = Math.min(lastUs + waitUs, shiftUs + 1000 * MAX_TIME_MS);
   // Run every cluster for at least the slowest failure detection time, because a cluster that has
-  // not yet detected a fault looks recovered.
+  // not yet detected a fault looks recovered. An exercise runs to its end.
+  const earliestUs = isExercise ? limitUs : Math.min(lastUs + detectionUs, limitUs);
   const ends = scenarios.map((one, index) => {
     const probe = new ProbeRun(one, getAlgorithm(index));
-    return probe.runUntil(probe.hasRecovered, Math.min(lastUs + detectionUs, limitUs), limitUs);
+    return probe.runUntil(probe.hasRecovered, earliestUs, limitUs);
   });
   return {
     fromUs,
@@ -254,7 +260,8 @@ export function buildScenarioForResultRow(scenario: Scenario, row: ClusterCompar
 
 /**
  * Copies the first scenario's commands and time offset to every scenario. If `vary` is set and
- * there is no offset, a random one is used, up to the longest heartbeat or ping interval.
+ * there is no offset, a random one is used, up to the longest heartbeat or ping interval. An
+ * exercise has no such interval.
  */
 export function copyFaultsFromFirstScenario(
   scenarios: readonly Scenario[],
@@ -266,25 +273,20 @@ export function copyFaultsFromFirstScenario(
   const periods = scenarios.map(
     (one, index) => getHeartbeatAndDetectionMs(one, algorithms[index] as Algorithm).routineMs,
   );
-  const { commands = [], shiftMs = 0 } = vary
-    ? withRandomFaultOffset(first, Math.max(...periods))
-    : first;
-  return scenarios.map(({ untilMs: _, ...one }) => {
-    const start = getStartCommands(first, one);
-    return { ...one, commands: start.length === 0 ? commands : [...start, ...commands], shiftMs };
+  const { commands = [], shiftMs = 0 } =
+    vary && first.timing !== 'textbook'
+      ? withRandomFaultOffset(first, Math.max(...periods))
+      : first;
+  const exercise = { scenario: first, algorithm: algorithms[0] as Algorithm };
+  return scenarios.map(({ untilMs: _, ...scenario }, index) => {
+    const areExercises = index > 0 && first.timing === 'textbook' && scenario.timing === 'textbook';
+    const cluster = { scenario, algorithm: algorithms[index] as Algorithm };
+    return {
+      ...scenario,
+      commands: areExercises ? getComparedExerciseCommands(exercise, cluster) : commands,
+      shiftMs,
+    };
   });
-}
-
-/**
- * Under textbook timing, no node starts an election by itself. If a parameter starts the first
- * cluster, another algorithm needs a command that starts the same nodes.
- */
-function getStartCommands(first: Scenario, other: Scenario): readonly Command[] {
-  const areTextbook = first.timing === 'textbook' && other.timing === 'textbook';
-  if (!areTextbook || other.algorithm === first.algorithm) return [];
-  const ids = getCandidateIds(other.nodes);
-  const starters = (listStartersByParam(first) ?? []).filter((id) => ids.includes(id));
-  return starters.length === 0 ? [] : [{ atMs: 0, do: 'timeout', node: starters }];
 }
 
 export interface ClusterComparisonRequest extends Omit<ClusterComparisonJob, 'claims'> {

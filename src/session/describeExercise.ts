@@ -1,9 +1,11 @@
 /** States an exercise in words, from its scenario. Nothing here gives away the answer. */
-import type { NodeId } from '../engine/protocol';
+import type { Micros, NodeId } from '../engine/protocol';
 import { formatFullList } from '../lib/formatNameList';
 import { findExerciseDefinition, getNamedVariant } from '../scenario/exercise/definitions';
 import { describeArrivalOrder } from '../scenario/exercise/describeArrivalOrder';
 import { TEXTBOOK_DELAY_US } from '../scenario/textbookTiming';
+import { getCandidateIds } from '../scenario/expandNodeList';
+import type { Command, Scenario } from '../scenario/types';
 import { describeCommandOutcome } from './describeCommand';
 import { getNodeCapacity } from './getNodeCapacity';
 import { countStartupEvents, readAtEvent } from './readAtEvent';
@@ -24,10 +26,17 @@ export function describeRunArrivalOrder({ scenario, world }: RunView): string | 
   return describeArrivalOrder(definition, world.ids);
 }
 
+/** Names nodes with their noun, such as "servers S1 and S2", because an ID may be a bare number. */
+export function formatNodesInSentence(
+  run: Pick<RunView, 'scenario'>,
+  names: readonly string[],
+): string {
+  return `${getExerciseNouns(run).node}${names.length > 1 ? 's' : ''} ${formatFullList(names)}`;
+}
+
 /** Formats the subject of a sentence, such as "Servers S1 and S2". */
 export function formatNodes(run: Pick<RunView, 'scenario'>, names: readonly string[]): string {
-  const noun = getExerciseNouns(run).node.replace(/^./, (letter) => letter.toUpperCase());
-  return `${noun}${names.length > 1 ? 's' : ''} ${formatFullList(names)}`;
+  return formatNodesInSentence(run, names).replace(/^./, (letter) => letter.toUpperCase());
 }
 
 const isInitialTimeout = ({ us, command }: CommandRecord): boolean =>
@@ -60,6 +69,8 @@ function formatValues(label: string, values: object | undefined): readonly strin
 function describeCommonTerm(run: Session): readonly string[] {
   const { logs, badge } = run.algorithm.presentation;
   if (logs?.unit !== 'term' || run.scenario.initial?.terms !== undefined) return [];
+  // In a coordination service, the logs belong to its servers and not to the candidates.
+  if (logs.kind !== run.algorithm.candidates) return [];
   const terms = readAtEvent(run, countStartupEvents(run), () =>
     run.world.candidates.map((id) => badge(run.world.part(id, logs.part))?.value),
   );
@@ -86,7 +97,9 @@ const listCapacities = (run: RunView): readonly (readonly [NodeId, number])[] =>
   });
 
 function describeCapacities(run: RunView, hasFigure: boolean): readonly string[] {
-  const pairs = listCapacities(run).map(([id, capacity]) => `${id} has ${capacity}`);
+  const pairs = listCapacities(run).map(
+    ([id, capacity]) => `${formatNodesInSentence(run, [id])} has ${capacity}`,
+  );
   if (pairs.length === 0) return [];
   return [hasFigure ? 'The figure shows their capacities.' : `Capacities: ${pairs.join(', ')}.`];
 }
@@ -102,11 +115,14 @@ function canIdsDecide(run: RunView): boolean {
 }
 
 /** States the numbers that a randomized algorithm's nodes draw, phase by phase. */
-function describeDraws({ scenario: { nodes } }: RunView): readonly string[] {
+function describeDraws(run: RunView): readonly string[] {
+  const { nodes } = run.scenario;
   const phases: string[][] = [];
   for (const { id, params } of typeof nodes === 'number' ? [] : nodes)
     for (const [phase, number] of [params?.['draws'] ?? []].flat().entries())
-      (phases[phase] ??= []).push(`${id} draws ${JSON.stringify(number)}`);
+      (phases[phase] ??= []).push(
+        `${formatNodesInSentence(run, [id])} draws ${JSON.stringify(number)}`,
+      );
   return phases.map(
     (draws, at) =>
       `In phase ${at + 1}, ${at > 0 ? 'if still active, ' : ''}${formatFullList(draws)}.`,
@@ -144,18 +160,78 @@ function describeStarters(run: RunView): readonly string[] {
   ];
 }
 
+export const formatMessageDelays = (count: number): string =>
+  `${count} message delay${count === 1 ? '' : 's'}`;
+
+/** Returns what the command makes its nodes do, for one node and for several. */
+function getNodeAction(command: Command): readonly [one: string, several: string] | null {
+  switch (command.do) {
+    case 'crash':
+      return command.how === 'power' ? ['loses power', 'lose power'] : ['crashes', 'crash'];
+    case 'wipe':
+      return command.keep ? null : ['crashes and loses its disk', 'crash and lose their disks'];
+    case 'restart':
+      return ['restarts', 'restart'];
+    case 'pause': {
+      const length =
+        command.forMs === undefined ? '' : ` for ${formatMessageDelays(command.forMs)}`;
+      return [`pauses${length}`, `pause${length}`];
+    }
+    case 'resume':
+      return ['resumes', 'resume'];
+    case 'timeout':
+      return command.timer === undefined ? ['starts an election', 'start an election'] : null;
+    default:
+      return null;
+  }
+}
+
+/** An action between two rounds takes place one microsecond before the next messages arrive. */
+function formatCommandTime(us: Micros): string {
+  return (us + 1) % TEXTBOOK_DELAY_US === 0
+    ? `Just before time ${(us + 1) / TEXTBOOK_DELAY_US}`
+    : `At time ${us / TEXTBOOK_DELAY_US}`;
+}
+
+function describeNodeAction(
+  run: Pick<RunView, 'scenario'>,
+  us: Micros,
+  command: Command,
+  targets: readonly NodeId[],
+): string | null {
+  const verb = getNodeAction(command)?.[targets.length === 1 ? 0 : 1];
+  if (verb === undefined || targets.length === 0) return null;
+  return `${formatCommandTime(us)}, ${formatNodesInSentence(run, targets)} ${verb}.`;
+}
+
+/** Describes a command of an exercise that may not have run yet. */
+export function describePlannedCommand(scenario: Scenario, command: Command): string {
+  const { atMs, after } = command;
+  if (typeof atMs !== 'number' || after !== undefined) return `The command “${command.do}”.`;
+  const us = Math.round(atMs * TEXTBOOK_DELAY_US);
+  const targets = ('node' in command ? [command.node ?? []] : []).flat();
+  const areIds = targets.every((id) => getCandidateIds(scenario.nodes).includes(id));
+  return (
+    describeNodeAction({ scenario }, us, command, areIds ? targets : []) ??
+    `${formatCommandTime(us)}: the command “${command.do}”.`
+  );
+}
+
 function describeCommand(run: Session, record: CommandRecord): readonly string[] {
   const effect = isInitialTimeout(record) ? '' : describeCommandOutcome(run, record);
   if (effect === '') return [];
-  const { us, command } = record;
-  const groups = us === 0 && command.do === 'partition' ? command.groups : [];
+  const { us, command, outcome } = record;
+  const sentence = describeNodeAction(run, us, command, outcome?.targets ?? []);
+  if (sentence !== null) return [sentence];
+  const groups = command.do === 'partition' ? command.groups : [];
   // Other partitions have overlapping sides, or name their nodes by role.
   const named = groups.flat();
   const { ids } = run.world;
   if (named.length !== ids.length || !ids.every((id) => named.includes(id)))
-    return [`At time ${us / TEXTBOOK_DELAY_US}: ${effect.replace(/\.$/, '')}.`];
+    return [`${formatCommandTime(us)}: ${effect.replace(/\.$/, '')}.`];
   const sides = formatFullList(groups.map((side) => `{${side.join(', ')}}`));
-  return [`The network is partitioned into ${sides}.`];
+  const subject = us === 0 ? 'The network' : `${formatCommandTime(us)}, the network`;
+  return [`${subject} is partitioned into ${sides}.`];
 }
 
 export interface ExerciseTextOptions {
@@ -214,7 +290,10 @@ export function describeExercise(
         omit(params, ['variant', 'initiators', 'capacity', ...describedParams]),
       ),
       ...(typeof given === 'number' ? [] : given).flatMap(({ id, params: own = {} }) =>
-        formatValues(`Parameters of ${id}`, omit(own, ['draws', 'capacity'])),
+        formatValues(
+          `Parameters of ${formatNodesInSentence(run, [id])}`,
+          omit(own, ['draws', 'capacity']),
+        ),
       ),
       ...formatValues('Network', network),
     ],

@@ -7,13 +7,11 @@ import { RandomStream } from '../lib/seededRandomStream';
 import { loadProperties } from '../properties/registry';
 import { applyConvention } from '../scenario/exercise/conventions';
 import { findExerciseDefinition, listExerciseAlgorithms } from '../scenario/exercise/definitions';
-import {
-  EMPTY_EXERCISE,
-  buildExerciseScenario,
-  readExerciseValues,
-} from '../scenario/exercise/exerciseScenario';
+import { EMPTY_EXERCISE, buildExerciseScenario } from '../scenario/exercise/exerciseScenario';
+import { openExerciseForEditing } from '../scenario/exercise/editExercise';
 import type { ExerciseValues } from '../scenario/exercise/exerciseScenario';
 import { formatIds, orderNodes } from '../scenario/exercise/parseIds';
+import { loadScenarioDocument } from '../scenario/loadScenario';
 import { findScenarioLibraryEntry } from '../scenario/scenarioLibrary';
 import type { Scenario } from '../scenario/types';
 import { computeExerciseAnswer, countUpToPlayhead } from './exerciseAnswer';
@@ -82,7 +80,7 @@ describe('the Textbook collection', () => {
     const { scenario, algorithm } = await loadEntry(id);
     const answer = await solve(scenario, algorithm);
     expect([answer.winner, formatCounts(answer), answer.delays]).toEqual([winner, counts, delays]);
-    expect(readExerciseValues(scenario, algorithm)).not.toBeNull();
+    expect(openExerciseForEditing(scenario, algorithm)?.hiddenParts).toEqual([]);
   });
 
   it.each([
@@ -96,7 +94,7 @@ describe('the Textbook collection', () => {
     const { scenario, algorithm } = await loadEntry(id);
     const answer = await solve(scenario, algorithm);
     expect([answer.winner, answer.votes[0]?.voters]).toEqual([winner, voters]);
-    expect(readExerciseValues(scenario, algorithm)).not.toBeNull();
+    expect(openExerciseForEditing(scenario, algorithm)?.hiddenParts).toEqual([]);
   });
 });
 
@@ -183,7 +181,7 @@ describe('without a winner, the answer says why', () => {
     [
       'raft',
       { ids: '1-5', down: '3-5', starters: '1' },
-      '1 gets votes only from 2, so it does not have a majority (3 of 5).',
+      'Server 1 gets votes only from server 2, so it does not have a majority (3 of 5).',
     ],
     [
       'zookeeper-fle',
@@ -199,6 +197,86 @@ describe('without a winner, the answer says why', () => {
     const { winner, noWinnerReason } = await solveExercise(id, values);
     expect(winner).toBeNull();
     expect(noWinnerReason).toContain(reason);
+  });
+});
+
+async function solveDocument(document: object): Promise<ExerciseAnswer> {
+  const loaded = await loadScenarioDocument({ v: 2, timing: 'textbook', ...document }, 'link');
+  if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
+  const { scenario, algorithm } = loaded.value;
+  return computeExerciseAnswer(runToEnd(scenario, algorithm, () => [])) as ExerciseAnswer;
+}
+
+const startAt = (atMs: number, node: number) => ({ atMs, do: 'timeout', node });
+
+describe('the time', () => {
+  const line = { algorithm: 'floodmax', nodes: [1, 2, 5, 3, 4], topology: { kind: 'line' } };
+  it.each<[string, object, readonly (number | null)[]]>([
+    // The highest ID reaches both ends after 2 rounds, but the nodes wait for D = 4.
+    ['OptFloodMax', { ...line, params: { optimized: true } }, [3, 4, 4]],
+    ['FloodMax', line, [4, 4, 4]],
+    // The nodes suspect node 3 only when their timeout of 3 delays expires.
+    ['Ω', { algorithm: 'omega', nodes: [1, 2, 3], initial: { down: [3] } }, [2, 3, 3]],
+    // AppendEntries tells the followers the result, but is not part of the election.
+    ['Raft', { algorithm: 'raft', nodes: [1, 2, 3], commands: [startAt(5, 1)] }, [2, 2, 2]],
+    [
+      'Raft without a majority',
+      { algorithm: 'raft', nodes: [1, 2, 3], initial: { down: [2, 3] }, commands: [startAt(0, 1)] },
+      [1, null, 1],
+    ],
+  ])('of %s is the later of the last arrival and the decision', async (_, document, times) => {
+    const { delays, decidedAt, duration } = await solveDocument(document);
+    expect([delays, decidedAt, duration]).toEqual(times);
+  });
+});
+
+describe('several elections', () => {
+  const bully = { algorithm: 'bully', nodes: [1, 2, 3, 4], initial: { leader: 4, down: [4] } };
+  const raft = { algorithm: 'raft', nodes: [1, 2, 3], initial: { logs: { 2: [1], 3: [1] } } };
+  const restartAt = (atMs: number) => ({ atMs, do: 'restart', node: 4 });
+  const first = [0, '3', 6, 4];
+  it.each<[string, object, readonly (readonly unknown[])[]]>([
+    [
+      'the old leader restarts',
+      { ...bully, commands: [startAt(0, 2), restartAt(9)] },
+      [first, [9, '4', 3, 1]],
+    ],
+    [
+      'a candidate starts just as the first one loses',
+      { ...raft, commands: [startAt(0, 1), startAt(2, 2)] },
+      [
+        [0, null, 4, 2],
+        [2, '2', 4, 2],
+      ],
+    ],
+    [
+      'it restarts while a candidate waits for an OK',
+      { ...bully, commands: [startAt(0, 2), restartAt(2.5)] },
+      [[0, '4', 9, 4]],
+    ],
+    [
+      'the winner crashes too',
+      { ...bully, commands: [startAt(0, 2), { atMs: 6, do: 'crash', node: 3 }, startAt(8, 2)] },
+      [first, [8, '2', 3, 3]],
+    ],
+    [
+      'a Raft candidate loses, and another one wins later',
+      { ...raft, commands: [startAt(0, 1), startAt(7, 2)] },
+      [
+        [0, null, 4, 2],
+        [7, '2', 4, 2],
+      ],
+    ],
+  ])('are counted separately unless they overlap: %s', async (_, document, expected) => {
+    const { elections } = await solveDocument(document);
+    expect(elections.map((one) => [one.startsAt, one.winner, one.total, one.duration])).toEqual(
+      expected,
+    );
+  });
+
+  it('still have one total and one time from the first message to the last', async () => {
+    const answer = await solveDocument({ ...bully, commands: [startAt(0, 2), restartAt(9)] });
+    expect(answer).toMatchObject({ winner: '4', total: 9, delays: 10 });
   });
 });
 
@@ -238,6 +316,7 @@ describe.each(VARIANTS)(
             nodes.map((node) => [node.id, `${random.between(1, 2)}.${random.between(1, 3)}`]),
           ),
         });
+        expect(answer.elections).toHaveLength(answer.total + answer.uncounted > 0 ? 1 : 0);
         expect(answer.winner === null).toBe(answer.noWinnerReason !== '');
         for (const formula of definition.getFormulas?.({}) ?? []) {
           if (formula.case !== 'upperBound' || nodes.length < 2) continue;
@@ -268,14 +347,14 @@ describe('the counts so far', () => {
 });
 
 it.each([
-  ['raft/figure-8-d', ['Entry 2 from term 2 was overwritten on S2, S3.']],
+  ['raft/figure-8-d', ['Entry 2 from term 2 was overwritten on servers S2 and S3.']],
   ['raft/figure-8-e', ['Every log entry survives: none was overwritten.']],
   [
     'raft/figure-7-a',
     [
-      'Entries 6 to 7 from term 4 were overwritten on e.',
-      'Entries 4 to 6 from term 2 were overwritten on f.',
-      'Entries 7 to 11 from term 3 were overwritten on f.',
+      'Entries 6 to 7 from term 4 were overwritten on server e.',
+      'Entries 4 to 6 from term 2 were overwritten on server f.',
+      'Entries 7 to 11 from term 3 were overwritten on server f.',
     ],
   ],
   ['bully/tanenbaum', []],

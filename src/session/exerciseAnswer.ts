@@ -15,6 +15,9 @@ import type {
   MessageFormula,
   Scenario,
 } from '../scenario/types';
+import { formatNodes, formatNodesInSentence } from './describeExercise';
+import type { ElectionTimes } from './exerciseElections';
+import { findEndOfElection, groupByElection, measureElection } from './exerciseElections';
 import { isVoteGrantMessage } from './isVoteGrantMessage';
 import { describeRunEndReason } from './runEndReasonAndTime';
 import type { Playhead, RunView } from './types';
@@ -43,16 +46,24 @@ export interface ConventionInForce extends Convention {
   readonly valueLabel: string;
 }
 
-export interface ExerciseCounts {
+export interface ElectionCounts extends ElectionTimes {
+  /** The established leader at the end. */
+  readonly winner: NodeId | null;
   /** The counted election messages, in the order in which their types first occur. */
   readonly messages: readonly MessageTypeCount[];
   readonly total: number;
+}
+
+export interface ExerciseElection extends ElectionCounts {
+  /** The time of the election's first message, in message delays since the run began. */
+  readonly startsAt: number;
+}
+
+export interface ExerciseCounts extends ElectionCounts {
   /** The number of election messages that the counting conventions leave out. */
   readonly uncounted: number;
   /** Messages that are not part of the election, such as acknowledgments and log replication. */
   readonly otherMessages: readonly MessageTypeCount[];
-  /** Message delays from the first election message until the last one arrives, timeouts included. */
-  readonly delays: number;
   /** Omits counting conventions that cannot matter, for example because no node has crashed. */
   readonly conventions: readonly ConventionInForce[];
 }
@@ -60,14 +71,16 @@ export interface ExerciseCounts {
 export interface ExerciseAnswer extends ExerciseCounts {
   /** False if events remain, so that the numbers may still change. */
   readonly isFinal: boolean;
-  /** The established leader at the end of the run. */
-  readonly winner: NodeId | null;
   /** Why there is no winner, in full sentences. Empty if there is one. */
   readonly noWinnerReason: string;
   /** For algorithms with majority votes: the other nodes that voted for each candidate. */
   readonly votes: readonly { readonly candidate: NodeId; readonly voters: readonly NodeId[] }[];
   readonly formulas: readonly EvaluatedFormula[];
+  /** The run's elections. Their messages add up to `total`. */
+  readonly elections: readonly ExerciseElection[];
 }
+
+type EventRange = readonly [from: number, to: number];
 
 function countByType(sends: readonly SentMessageRecord[]): readonly MessageTypeCount[] {
   const counts = new Map<string, number>();
@@ -147,13 +160,14 @@ function explainNoWinner(
   const last = sends.at(-1);
   if (last === undefined) return 'No node started an election.';
   const claimants = selfBeliefs.filter(({ toUs }) => toUs === null).map(({ node }) => node);
-  if (claimants.length > 1)
-    return `Several nodes consider themselves the leader: ${claimants.join(', ')}.`;
+  const subject = (...nodes: readonly NodeId[]): string => formatNodes(run, nodes);
+  const name = (...nodes: readonly NodeId[]): string => formatNodesInSentence(run, nodes);
+  if (claimants.length > 1) return `${subject(...claimants)} each claim to be the leader.`;
   if (claimants.length === 1)
-    return `${claimants.join('')} considers itself the leader, but too few nodes follow it.`;
+    return `${subject(...claimants)} considers itself the leader, but too few nodes follow it.`;
   const deposed = run.reigns.at(-1);
   if (deposed !== undefined && (deposed.toEvent ?? 0) > Math.max(last.sentBy, last.endedBy))
-    return `${deposed.leader} is no longer the leader, and no node has started a new election.`;
+    return `${subject(deposed.leader)} is no longer the leader, and no node has started a new election.`;
   if (needsMajority !== undefined) {
     const n = getCandidateIds(scenario.nodes).length;
     const only = votes.length === 1 ? votes[0] : undefined;
@@ -162,13 +176,13 @@ function explainNoWinner(
     const got =
       only.voters.length === 0
         ? 'no vote from another node'
-        : `votes only from ${only.voters.join(', ')}`;
-    return `${only.candidate} gets ${got}, so it does not have ${majority}.`;
+        : `votes only from ${name(...only.voters)}`;
+    return `${subject(only.candidate)} gets ${got}, so it does not have ${majority}.`;
   }
   if (last.fate === 'crashed')
-    return `${last.type} from ${last.from} is lost because ${last.to} is down, and the election stops.`;
+    return `${last.type} from ${name(last.from)} is lost because ${name(last.to)} is down, and the election stops.`;
   if (last.fate !== 'delivered')
-    return `${last.type} from ${last.from} to ${last.to} is lost, and the election stops.`;
+    return `${last.type} from ${name(last.from)} to ${name(last.to)} is lost, and the election stops.`;
   return noWinnerHint ?? 'No messages are left, and the nodes have not agreed on a leader.';
 }
 
@@ -232,28 +246,77 @@ function listConventions(
     );
 }
 
+/** `sends` are the election messages that were sent from event `fromEvent` up to event `toEvent`. */
+function countElection(
+  run: RunView,
+  definition: ExerciseDefinition,
+  sends: readonly SentMessageRecord[],
+  [fromEvent, toEvent]: EventRange,
+): ElectionCounts {
+  const conventions = getConventionValues(run.scenario, definition.conventions);
+  const counted = sends.filter((send) => isCounted(run, send, definition, conventions));
+  const { winner, ...times } = measureElection(run, sends, fromEvent, toEvent);
+  return { winner, messages: countByType(counted), total: counted.length, ...times };
+}
+
 function countMessages(
   run: RunView,
   definition: ExerciseDefinition,
   all: readonly SentMessageRecord[],
+  range: EventRange,
 ): ExerciseCounts {
   const { scenario, trace } = run;
-  const conventions = getConventionValues(scenario, definition.conventions);
   const sends = all.filter(({ index }) => trace.isElectionMessage(index));
-  const counted = sends.filter((send) => isCounted(run, send, definition, conventions));
-  const startUs = sends[0]?.sentUs ?? 0;
-  const endUs = sends.reduce(
-    (latest, { sentUs, endedUs }) => Math.max(latest, sentUs, endedUs),
-    startUs,
-  );
+  const counts = countElection(run, definition, sends, range);
+  const conventions = getConventionValues(scenario, definition.conventions);
   return {
-    messages: countByType(counted),
-    total: counted.length,
-    uncounted: sends.length - counted.length,
+    ...counts,
+    uncounted: sends.length - counts.total,
     otherMessages: countByType(all.filter(({ index }) => !trace.isElectionMessage(index))),
-    delays: (endUs - startUs) / TEXTBOOK_DELAY_US,
     conventions: listConventions(run, definition, conventions),
   };
+}
+
+function listElections(
+  run: RunView,
+  definition: ExerciseDefinition,
+  sends: readonly SentMessageRecord[],
+): readonly ExerciseElection[] {
+  return groupByElection(run, sends).map((group, at, groups) => {
+    const { sentBy, sentUs } = group[0] as SentMessageRecord;
+    const next = groups[at + 1]?.[0];
+    const end = next === undefined ? run.trace.length : findEndOfElection(run, sentBy, next);
+    return {
+      startsAt: sentUs / TEXTBOOK_DELAY_US,
+      ...countElection(run, definition, group, [sentBy, end]),
+    };
+  });
+}
+
+/** True if the run has an answer, which needs textbook timing. */
+export function isExercise(scenario: Scenario): boolean {
+  return scenario.timing === 'textbook' && findDefinition(scenario) !== null;
+}
+
+/** True once the playhead has passed the last event. Events on hold may still change the answer. */
+export function isAnswerReached({ ended, playhead, frontier }: RunView): boolean {
+  return ended !== null && ended.reason !== 'held' && playhead.event >= frontier.event;
+}
+
+/** What the page shows of an exercise at the playhead. */
+export interface ExerciseProgress {
+  /** Null until the playhead has reached the end. */
+  readonly answer: ExerciseAnswer | null;
+  readonly counts: ExerciseCounts;
+  /** The answer's duration, or the message delays so far. */
+  readonly time: number;
+}
+
+/** Returns null unless the run is an exercise. */
+export function getExerciseProgress(run: RunView): ExerciseProgress | null {
+  const answer = isAnswerReached(run) ? computeExerciseAnswer(run) : null;
+  const counts = answer ?? countUpToPlayhead(run);
+  return counts && { answer, counts, time: answer?.duration ?? counts.delays };
 }
 
 /**
@@ -286,7 +349,7 @@ export function countBetween(
         fate: (world ??= getWorld()).node(send.to).up ? 'flying' : 'crashed',
       };
     });
-  return countMessages(run, definition, sends);
+  return countMessages(run, definition, sends, [fromEvent, to.event]);
 }
 
 /**
@@ -299,13 +362,14 @@ export function computeExerciseAnswer(run: RunView): ExerciseAnswer | null {
   if (scenario.timing !== 'textbook' || definition === null) return null;
   const all = listSends(run);
   const sends = all.filter(({ index }) => trace.isElectionMessage(index));
-  const winner = run.reigns.findLast(({ toUs }) => toUs === null)?.leader ?? null;
+  const { winner, ...counts } = countMessages(run, definition, all, [0, trace.length]);
   const votes = definition.majority === 'votes' ? listVotes(run, sends) : [];
   return {
     isFinal: run.ended?.reason === 'quiet',
     winner,
     noWinnerReason: winner === null ? explainNoWinner(run, definition, sends, votes) : '',
-    ...countMessages(run, definition, all),
+    ...counts,
+    elections: listElections(run, definition, sends),
     votes,
     formulas: listFormulas(scenario, run.world.topology),
   };

@@ -1,5 +1,6 @@
 /** Describes which entries of an exercise's initial logs have not survived. */
 import { groupBy } from '../lib/groupBy';
+import { formatNodesInSentence } from './describeExercise';
 import type { LogRow } from './logGrid';
 import { readLogGrid } from './logGrid';
 import type { RunView } from './types';
@@ -37,6 +38,10 @@ export function describeOverwrittenEntries(run: RunView): readonly string[] {
   );
   if (losses.length === 0) return ['Every log entry survives: none was overwritten.'];
   return [...groupBy(losses, ({ text }) => text)].map(
-    ([text, group]) => `${text} on ${group.map(({ node }) => node).join(', ')}.`,
+    ([text, group]) =>
+      `${text} on ${formatNodesInSentence(
+        run,
+        group.map(({ node }) => node),
+      )}.`,
   );
 }

@@ -26,7 +26,7 @@ it('uses and states the entered capacities, and the default for an empty cell', 
     describeExercise(run, 'wireless')
       .join(' ')
       .match(/Capacit.*?\./gi),
-  ).toEqual(['Capacities: a has 0, b has 86, c has 90.']);
+  ).toEqual(['Capacities: node a has 0, node b has 86, node c has 90.']);
   expect(renderBareFigureSvg(run).match(/cap\. \d+/g)).toEqual(['cap. 0', 'cap. 86', 'cap. 90']);
 });
 

@@ -2,6 +2,12 @@
  * Turns a worked solution into an element tree, which the page shows and prints, and into a
  * self-contained HTML file. The tree has no inline styles, so it satisfies the page's CSP.
  */
+import { describeAnswerTime, describeElections } from '../../session/describeAnswer';
+import {
+  formatMessageDelays,
+  formatNodes,
+  formatNodesInSentence,
+} from '../../session/describeExercise';
 import { formatFormulaInputs } from '../../session/exerciseAnswer';
 import { exerciseAnswerTexts } from '../../i18n/en/exerciseAnswer';
 import { logGridTexts } from '../../i18n/en/logGrid';
@@ -150,32 +156,47 @@ function addSteps(parent: SvgNode, heading: string, steps: readonly Step[]): voi
   }
 }
 
-function addVotes(parent: SvgNode, { candidate, votes, needed }: VoteTable): void {
-  const section = addSection(parent, `Votes for ${candidate}`);
+function addVotes(
+  parent: SvgNode,
+  solution: WorkedSolution,
+  { candidate, votes, needed }: VoteTable,
+): void {
+  const section = addSection(parent, `Votes for ${formatNodesInSentence(solution, [candidate])}`);
   addTable(
     section,
     [logGridTexts['votes.server'], logGridTexts['votes.vote'], logGridTexts['votes.reason']],
     votes.map(({ node, isGranted, reason }) => [node, isGranted ? 'Yes' : 'No', reason]),
   );
   const granted = votes.filter(({ isGranted }) => isGranted).length;
-  add(section, 'p', {}, `${candidate} has ${formatCount(granted, 'vote')} and needs ${needed}.`);
+  add(
+    section,
+    'p',
+    {},
+    `${formatNodes(solution, [candidate])} has ${formatCount(granted, 'vote')} and needs ${needed}.`,
+  );
 }
 
-function addAnswer(
-  parent: SvgNode,
-  heading: string,
-  { answer, arrivalOrder }: WorkedSolution,
-): void {
-  const { winner, messages, total, delays, uncounted, otherMessages, formulas } = answer;
+function addAnswer(parent: SvgNode, heading: string, solution: WorkedSolution): void {
+  const { answer, arrivalOrder } = solution;
+  const { winner, messages, total, duration, uncounted, otherMessages, formulas } = answer;
   const section = addSection(parent, heading);
-  const outcome = winner === null ? `No node wins. ${answer.noWinnerReason}` : `${winner} wins.`;
+  const elections = describeElections(solution, answer);
+  const outcome =
+    winner === null
+      ? `No node wins. ${answer.noWinnerReason}`
+      : `${formatNodes(solution, [winner])} wins${elections.length > 0 ? ' in the end' : ''}.`;
+  const subject =
+    elections.length > 0
+      ? `Together, the ${elections.length} elections take`
+      : 'The election takes';
   const byType = messages.length === 0 ? '' : ` (${formatCounts(messages)})`;
   add(
     section,
     'p',
     { class: 'solution__result' },
-    `${outcome} The election takes ${formatCount(total, 'message')}${byType} and ${formatCount(delays, 'message delay')}.`,
+    `${outcome} ${subject} ${formatCount(total, 'message')}${byType} and ${formatMessageDelays(duration)}.`,
   );
+  for (const sentence of elections) add(section, 'p', {}, sentence);
   if (formulas[0] !== undefined) {
     addTable(
       section,
@@ -192,6 +213,7 @@ function addAnswer(
   const leftOut = otherMessages.map(({ type, count }) => `${count} ${type}`);
   const conventions = [
     'A round lasts one message delay. A node’s messages to itself are not counted.',
+    describeAnswerTime(answer),
     ...(arrivalOrder === null ? [] : [arrivalOrder]),
     ...answer.conventions.map(({ label, valueLabel }) => `${label}: ${valueLabel}.`),
     ...(uncounted > 0 ? [`These conventions leave out ${formatCount(uncounted, 'message')}.`] : []),
@@ -232,7 +254,7 @@ export function buildSolutionElement(solution: WorkedSolution): SvgNode {
   addDrawing(task, solution.questionFigure);
   if (asked) addAskedAnswer(article, asked);
   addSteps(article, asked ? 'The run, round by round' : 'Solution', solution.steps);
-  for (const table of solution.voteTables) addVotes(article, table);
+  for (const table of solution.voteTables) addVotes(article, solution, table);
   if (finalLogs !== null) {
     const { drawing, unit, changes } = finalLogs;
     const section = addSection(article, 'Logs at the end');

@@ -1,6 +1,5 @@
 /** Divides a run under textbook timing into the steps of a worked solution. */
 import type { NodeId, SentMessageRecord } from '../../engine/protocol';
-import { formatFullList } from '../../lib/formatNameList';
 import { groupBy } from '../../lib/groupBy';
 import { formatMessageLabel } from '../../narration/formatMessageName';
 import { getRoundNumber } from '../../narration/rounds';
@@ -8,6 +7,7 @@ import type { RoundSummary } from '../../narration/roundSummary';
 import { isReplyShape, summarizeRound } from '../../narration/roundSummary';
 import { getRunHistory } from '../../narration/runHistoryIndex';
 import { describeStep } from '../../narration/stepCaptions';
+import { formatNodesInSentence } from '../../session/describeExercise';
 import { createCountingTest } from '../../session/exerciseAnswer';
 import type { RunView, Session } from '../../session/types';
 import type { ExportTextFormatter } from '../exportTextFormatter';
@@ -109,16 +109,18 @@ function dropRepeatedRemarks(captions: readonly string[]): readonly string[] {
 }
 
 /** Joins three or more one-sentence captions that differ only in the node that they start with. */
-function mergeCaptions(captions: readonly string[], ids: readonly NodeId[]): readonly string[] {
-  const findNode = (caption: string): NodeId | undefined =>
-    caption.includes('. ') ? undefined : ids.find((id) => caption.startsWith(`${id} `));
-  const groups = groupBy(captions, (caption) => caption.slice(findNode(caption)?.length));
-  return captions.flatMap((caption) => {
-    const rest = caption.slice(findNode(caption)?.length);
-    const group = groups.get(rest) ?? [];
-    const nodes = [...new Set(group.flatMap((one) => findNode(one) ?? []))];
-    if (nodes.length < 3 || nodes.length < group.length) return caption;
-    return caption === group[0] ? `Each of ${formatFullList(nodes)}${rest}` : [];
+function mergeCaptions(captions: readonly string[], run: RunView): readonly string[] {
+  const parts = captions.map((caption) => {
+    const [, node = '', rest = ''] = /^(?:Node )?(\S+)( .*)$/.exec(caption) ?? [];
+    const canMerge = !caption.includes('. ') && run.world.ids.includes(node);
+    return canMerge ? { caption, node, rest } : { caption, node: null, rest: caption };
+  });
+  const groups = groupBy(parts, ({ rest }) => rest);
+  return parts.flatMap((part) => {
+    const group = groups.get(part.rest) ?? [];
+    const nodes = [...new Set(group.flatMap(({ node }) => node ?? []))];
+    if (nodes.length < 3 || nodes.length < group.length) return part.caption;
+    return part === group[0] ? `Each of ${formatNodesInSentence(run, nodes)}${part.rest}` : [];
   });
 }
 
@@ -133,7 +135,7 @@ function describeRound(
   );
   const describe = (event: number): string => say(describeStep(run.step(event), run));
   const describeAll = (list: readonly number[]): readonly string[] =>
-    mergeCaptions(dropRepeatedRemarks(list.map(describe)), run.world.ids);
+    mergeCaptions(dropRepeatedRemarks(list.map(describe)), run);
   if (events.length > 0 && events.length <= MAX_CAPTIONS) return describeAll(events);
   if (summary.length <= SHORT_SUMMARY_LENGTH) return [summary];
   const decisive = events.filter((event) => {

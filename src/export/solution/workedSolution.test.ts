@@ -117,7 +117,7 @@ describe('a worked solution', () => {
 
   it('says which log entries were overwritten', async () => {
     const { html } = await solve('raft/figure-8-d');
-    expect(html).toContain('Entry 2 from term 2 was overwritten on S2, S3.');
+    expect(html).toContain('Entry 2 from term 2 was overwritten on servers S2 and S3.');
   });
 
   it('escapes the scenario’s text', async () => {

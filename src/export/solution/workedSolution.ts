@@ -51,6 +51,8 @@ export interface WorkedSolution {
     readonly changes: readonly string[];
   } | null;
   readonly answer: ExerciseAnswer;
+  /** The exercise's scenario, which determines whether its nodes are called servers. */
+  readonly scenario: Scenario;
   /** The rule for simultaneous messages, if it can change the answer. */
   readonly arrivalOrder: string | null;
 }
@@ -117,6 +119,7 @@ export async function buildWorkedSolution(
       voteTables: predictor === undefined ? [] : listVoteTables(run, answer, predictor, say),
       finalLogs: finalLogs && logs ? { drawing: finalLogs, unit: logs.unit, changes } : null,
       answer,
+      scenario: run.scenario,
       arrivalOrder: describeRunArrivalOrder(run),
     };
   });

@@ -76,6 +76,21 @@ export const compareTexts = {
   'compare.tip.doubleCharges': 'Invoices that the bank charged more than once',
   'compare.tip.staleReads': 'Reads that returned an outdated value',
 
+  'compare.exercise.intro':
+    'Every cluster solves the same exercise, so you can compare the messages and the time that each needs.',
+  'compare.exercise.figures': 'The messages and the time of each cluster. Lower is better.',
+  'compare.exercise.leaders': 'Leader over time',
+  'compare.exercise.ongoing': 'The run has not ended, so this number may still increase',
+  'compare.exercise.winner': 'Winner: {{node}}',
+  'compare.exercise.noWinner': 'No winner',
+  'compare.exercise.none': 'No answer',
+  'compare.exercise.noneWhy': 'This algorithm does not support textbook timing.',
+  'compare.figure.electionMessages': 'Messages',
+  'compare.figure.duration': 'Time in message delays',
+  'compare.tip.electionMessages': 'The election messages, counted as in the exercise’s answer',
+  'compare.tip.duration':
+    'From the first election message until the last one has arrived and the nodes have decided',
+
   'compare.notLed':
     'The fault was not applied. Some clusters have no leader yet, so the comparison would be unfair.',
   'compare.toLed': 'Skip ahead until all have a leader',

@@ -17,8 +17,6 @@ export const exerciseAnswerTexts = {
   'exerciseAnswer.messages': 'Messages in total',
   'exerciseAnswer.messagesSoFar': 'Messages so far',
   'exerciseAnswer.time': 'Time in message delays',
-  'exerciseAnswer.timeNote':
-    'Time runs from the first election message until the last one arrives.',
   'exerciseAnswer.electedAt':
     'The leader bar shows {{node}} as elected at {{time}}, when enough nodes know the result.',
   'exerciseAnswer.timeSoFar': 'Message delays so far',

@@ -3,11 +3,17 @@
  * counts are those of the exercise's answer. Nothing after the stretch affects the result.
  */
 import type { NodeId, SentMessageRecord, WorldView } from '../../engine/protocol';
-import { countBetween, listSends, listVoters } from '../../session/exerciseAnswer';
+import {
+  computeExerciseAnswer,
+  countBetween,
+  listSends,
+  listVoters,
+} from '../../session/exerciseAnswer';
+import { findLeadership } from '../../session/exerciseElections';
 import { evaluateGoal } from '../../session/goalEvaluation';
 import { countStartupEvents } from '../../session/readAtEvent';
 import { getMetricOverRange } from '../../session/runMetrics';
-import type { LeadershipPeriod, Playhead, RunView } from '../../session/types';
+import type { Playhead, RunView } from '../../session/types';
 import type {
   AnswerSpec,
   NodeAnswerSpec,
@@ -22,6 +28,7 @@ export const COMPUTED_NUMBERS: readonly string[] = [
   'messages',
   'rounds',
   'time',
+  'duration',
   'attempt',
   'quorumSize',
 ];
@@ -42,12 +49,6 @@ export function listSendsBetween(
 ): readonly SentMessageRecord[] {
   return listSends(run).filter(
     ({ sentBy, type }) => isBetween(sentBy, from, to) && type === (messageType ?? type),
-  );
-}
-
-function findLeadership({ reigns }: RunView, { event }: Playhead): LeadershipPeriod | undefined {
-  return reigns.findLast(
-    ({ fromEvent, toEvent }) => fromEvent < event && (toEvent === null || toEvent >= event),
   );
 }
 
@@ -74,8 +75,14 @@ function computeNumber(
 ): number | null {
   if (!COMPUTED_NUMBERS.includes(of)) return getMetricOverRange(run, of, from, to);
   if (of === 'quorumSize') return getQuorumSize(run);
-  if (of === 'attempt') return findLeadership(run, to)?.attempt ?? null;
+  if (of === 'attempt') return findLeadership(run, to.event)?.attempt ?? null;
   const counts = countBetween(run, from.event, to, () => getWorldAfter(run, to.event));
+  if (of === 'duration') {
+    // Once the run is over, a message that waits for a paused node no longer adds to the time.
+    const isWholeRun =
+      from.event === 0 && run.ended?.reason === 'quiet' && to.event >= run.trace.length;
+    return (isWholeRun ? computeExerciseAnswer(run) : counts)?.duration ?? null;
+  }
   if (of === 'time') return counts?.delays ?? (to.us - from.us) / 1000;
   if (of === 'rounds')
     return counts?.delays ?? new Set(listAttempts(run, from, to).map(({ key }) => key)).size;
@@ -93,7 +100,7 @@ function computeNode(
   from: Playhead,
   to: Playhead,
 ): NodeId | null {
-  if (of === 'leader') return findLeadership(run, to)?.leader ?? null;
+  if (of === 'leader') return findLeadership(run, to.event)?.leader ?? null;
   // A leader that the scenario names is established during startup, without an election.
   const first =
     run.scenario.initial?.leader === undefined

@@ -18,9 +18,9 @@ const ELECTIONS = { type: 'number', of: 'messages', messageType: 'ELECTION' } as
 
 it('adds up the messages of one type by sender', async () => {
   expect(await explain('bully/tanenbaum', ELECTIONS)).toEqual([
-    'Node 4 sends 3 ELECTION, to 5, 6 and 7.',
-    'Node 5 sends 2 ELECTION, to 6 and 7.',
-    'Node 6 sends 1 ELECTION, to 7.',
+    'Node 4 sends 3 ELECTION, to nodes 5, 6 and 7.',
+    'Node 5 sends 2 ELECTION, to nodes 6 and 7.',
+    'Node 6 sends 1 ELECTION, to node 7.',
     'Total: 3 + 2 + 1 = 6.',
   ]);
 });
@@ -56,14 +56,14 @@ it('gives the reason for each vote', async () => {
   const commands = [{ atMs: 0, do: 'timeout', node: 'A' }];
   const scenario = { ...RAFT, initial: { logs, down: ['E'] }, commands };
   expect(await explain(scenario, { type: 'nodes', of: 'voters' })).toEqual([
-    'Server B votes for A. Same last term, shorter log (1 < 2).',
-    'Server C does not vote for A. Same last term, longer log (3 > 2).',
-    'Server D does not vote for A. Its last term is higher (2 > 1).',
-    'Server E does not vote for A. It is down.',
+    'Server B votes for server A. Same last term, shorter log (1 < 2).',
+    'Server C does not vote for server A. Same last term, longer log (3 > 2).',
+    'Server D does not vote for server A. Its last term is higher (2 > 1).',
+    'Server E does not vote for server A. It is down.',
   ]);
   expect(await explain(scenario, { type: 'node', of: 'leader' })).toEqual([
     QUORUM,
-    'Server A gets 2 votes, from itself and B, so it does not win.',
+    'Server A gets 2 votes, from itself and server B, so it does not win.',
   ]);
 });
 
@@ -91,9 +91,9 @@ it('lists the votes that each server would get', async () => {
   const scenario = { ...RAFT, initial: { logs, down: ['E'] } };
   expect(await explain(scenario, { type: 'nodes', of: 'possibleWinners' })).toEqual([
     QUORUM,
-    'Server A would get 4 votes, from itself, B, C and D, so it can win.',
-    'Server B would get 3 votes, from itself, C and D, so it can win.',
-    'Server C would get 3 votes, from itself, B and D, so it can win.',
+    'Server A would get 4 votes, from itself and servers B, C and D, so it can win.',
+    'Server B would get 3 votes, from itself and servers C and D, so it can win.',
+    'Server C would get 3 votes, from itself and servers B and D, so it can win.',
     'Server D would get only its own vote, so it cannot win.',
     'Server E is down.',
   ]);

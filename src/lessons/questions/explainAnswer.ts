@@ -1,6 +1,7 @@
 /** Derives a computed answer from the instance's own numbers, as a student would calculate it. */
 import type { NodeId } from '../../engine/protocol';
 import { findExerciseDefinition, getNamedVariant } from '../../scenario/exercise/definitions';
+import { formatMessageDelays } from '../../session/describeExercise';
 import type { Playhead, RunView } from '../../session/types';
 import type { SceneDryRun } from '../sceneDryRun';
 import { computeAnswer } from './computeAnswer';
@@ -33,6 +34,20 @@ function explainWinner(
   );
 }
 
+function explainDuration(
+  run: RunView,
+  from: Playhead,
+  to: Playhead,
+  duration: number,
+): readonly string[] {
+  const rounds = computeAnswer(run, { type: 'number', of: 'rounds' }, from, to);
+  if (rounds?.type !== 'number') return [];
+  const steps = explainRounds(run, from, to, rounds.value);
+  if (rounds.value === duration) return steps;
+  const wait = `No further election message is sent, but the nodes decide only after ${formatMessageDelays(duration)}.`;
+  return [...steps, wait];
+}
+
 /** Returns the steps that follow the author's explanation, or none. The dry run must be finished. */
 export function explainAnswer({ scene, run, from, until }: SceneDryRun): readonly string[] {
   const spec = scene.scene.ask?.answer;
@@ -51,6 +66,8 @@ export function explainAnswer({ scene, run, from, until }: SceneDryRun): readonl
     case 'rounds':
     case 'time':
       return explainRounds(run, from, until, answer.value);
+    case 'duration':
+      return explainDuration(run, from, until, answer.value);
     case 'attempt':
       return explainEpoch(
         run,

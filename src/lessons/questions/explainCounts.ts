@@ -1,6 +1,5 @@
 /** Derives message and round counts: with the algorithm's own calculation if it has one, or else by listing the messages. */
 import type { NodeId } from '../../engine/protocol';
-import { formatFullList } from '../../lib/formatNameList';
 import { getGraphSize } from '../../lib/graphSearch';
 import { groupBy } from '../../lib/groupBy';
 import { findExerciseDefinition, getNamedVariant } from '../../scenario/exercise/definitions';
@@ -11,7 +10,7 @@ import type {
   ExerciseDefinition,
   SolvedExercise,
 } from '../../scenario/types';
-import { formatNodes, listStarters } from '../../session/describeExercise';
+import { formatNodes, formatNodesInSentence, listStarters } from '../../session/describeExercise';
 import { computeExerciseAnswer, createCountingTest } from '../../session/exerciseAnswer';
 import type { Playhead, RunView } from '../../session/types';
 import { listSendsBetween } from './computeAnswer';
@@ -112,7 +111,8 @@ function countBySender(
     const receivers = new Set(
       messages.filter(({ from }) => from === senders[0]).map(({ to }) => to),
     );
-    const list = receivers.size === count ? `, to ${formatFullList([...receivers])}` : '';
+    const list =
+      receivers.size === count ? `, to ${formatNodesInSentence(run, [...receivers])}` : '';
     return `${formatNodes(run, senders)} sends ${count} ${type}${list}.`;
   });
   const terms = groups.map(([count, { length }]) => (length > 1 ? `${length} × ${count}` : count));

@@ -1,8 +1,7 @@
 /** Derives the answers that depend on a majority: quorums, votes, winners and epochs. */
 import type { NodeId, TranslatablePhrase, WorldView } from '../../engine/protocol';
-import { formatFullList } from '../../lib/formatNameList';
 import { groupBy } from '../../lib/groupBy';
-import { formatNodes } from '../../session/describeExercise';
+import { formatNodes, formatNodesInSentence } from '../../session/describeExercise';
 import { countStartupEvents } from '../../session/readAtEvent';
 import type { Playhead, RunView } from '../../session/types';
 import {
@@ -60,7 +59,7 @@ function explainEachVote(
       /^(Is|Has|Still|Already) /,
       (start) => `It ${start.toLowerCase()}`,
     );
-    return `${formatNodes(run, [node])} ${isGranted ? 'votes' : 'does not vote'} for ${candidate}. ${text}.`;
+    return `${formatNodes(run, [node])} ${isGranted ? 'votes' : 'does not vote'} for ${formatNodesInSentence(run, [candidate])}. ${text}.`;
   });
 }
 
@@ -114,7 +113,7 @@ export function explainTally(
     const votes =
       voters.length === 0
         ? 'only its own vote'
-        : `${voters.length + 1} votes, from ${formatFullList(['itself', ...voters])}`;
+        : `${voters.length + 1} votes, from itself and ${formatNodesInSentence(run, voters)}`;
     return `${formatNodes(run, [candidate])} gets ${votes}, so it ${wins ? 'wins' : 'does not win'}.`;
   });
   return [describeQuorum(run), ...sentences];
@@ -166,7 +165,7 @@ export function explainPossibleWinners(run: RunView, from: Playhead): readonly s
     const votes =
       voters.length === 0
         ? 'only its own vote'
-        : `${voters.length + 1} votes, from ${formatFullList(['itself', ...voters])}`;
+        : `${voters.length + 1} votes, from itself and ${formatNodesInSentence(run, voters)}`;
     return `${subject} would get ${votes}, so it ${prediction.canWin ? 'can' : 'cannot'} win.`;
   });
   return [describeQuorum(run), ...sentences];

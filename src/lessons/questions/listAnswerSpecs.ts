@@ -57,8 +57,13 @@ export function listAnswerSpecs(scene: PlayableScene): readonly AnswerSpecSugges
   );
   if (isTextbook) {
     add(
-      { type: 'number', of: 'rounds' },
+      { type: 'number', of: 'duration' },
       'Rounds (message delays)',
+      'How many rounds (message delays) pass from the first election message until the last one has arrived and the nodes have decided?',
+    );
+    add(
+      { type: 'number', of: 'rounds' },
+      'Rounds until the last message arrives',
       'How many rounds (message delays) pass from the first election message until the last one arrives?',
     );
   } else {

@@ -52,6 +52,12 @@ export function validateAnswerSpec(
       [...new Set([...COMPUTED_NUMBERS, ...listMetricNames(run)])],
       'This run has no number',
     );
+    if (spec.of === 'duration' && run.scenario.timing !== 'textbook')
+      report(
+        'of',
+        '"duration" counts message delays, which needs textbook timing.',
+        'Add "timing": "textbook" to the scenario, or ask for "time".',
+      );
     if (
       spec.of === 'time' &&
       run.scenario.timing !== 'textbook' &&

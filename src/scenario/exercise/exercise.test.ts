@@ -102,8 +102,6 @@ describe('buildExerciseScenario', () => {
     const { algorithm, built } = await build(id, values);
     if (!built.ok) throw new Error(JSON.stringify(built.problems));
     expect(readExerciseValues(built.scenario, algorithm)).toMatchObject(values);
-    const lossy = { ...built.scenario, network: { loss: 0.5 } };
-    expect(readExerciseValues(lossy, algorithm)).toBeNull();
   });
 
   it('finds a node by its number or in any case', async () => {

@@ -2,8 +2,10 @@
 import { assumesFifoChannels } from '../../algorithms/registry';
 import type { Algorithm, NodeId, TopologyKind, TopologySpec } from '../../engine/protocol';
 import { getOwnProperty } from '../../lib/getOwnProperty';
-import { getCandidateIds, getCandidatePriorities } from '../expandNodeList';
+import { getParamsWithDefaults } from '../buildRunSpec';
+import { getCandidateIds } from '../expandNodeList';
 import type {
+  Command,
   ConventionValues,
   ExerciseDefinition,
   OptionalExerciseField,
@@ -158,6 +160,7 @@ function assembleScenario(
   { fields, startersParam, paramsIfDown }: ExerciseDefinition,
   nodes: readonly ExerciseNode[],
   reader: FieldReader,
+  needsStarters: boolean,
 ): Scenario {
   const { algorithm, variant, timing } = values;
   const topology = reader.readTopology();
@@ -176,7 +179,12 @@ function assembleScenario(
       `${crashedStarter} is down, so it cannot start an election.`,
       'Choose a node that is up.',
     );
-  if (starters.length === 0 && fields.includes('starters') && timing === 'textbook')
+  if (
+    needsStarters &&
+    starters.length === 0 &&
+    fields.includes('starters') &&
+    timing === 'textbook'
+  )
     reader.report('starters', 'No node starts an election.', 'Enter one or more IDs, or "all".');
   const startsByParam = startersParam !== undefined && leader === undefined;
   const hasStarters = starters.length > 0;
@@ -232,10 +240,14 @@ function getFieldOfPath(
   return node === undefined ? field : `${field}.${node}`;
 }
 
-/** Builds a validated scenario. `algorithm` is the loaded algorithm that `values` names. */
+/**
+ * Builds a validated scenario. `algorithm` is the loaded algorithm that `values` names. No starter is
+ * needed if the caller adds commands that may start the election.
+ */
 export function buildExerciseScenario(
   values: ExerciseValues,
   algorithm: Algorithm,
+  { needsStarters = true }: { readonly needsStarters?: boolean } = {},
 ): ExerciseResult {
   const definition = findExerciseDefinition(values.algorithm, values.variant);
   if (definition === null) {
@@ -252,7 +264,13 @@ export function buildExerciseScenario(
   }
   const variant = values.variant === algorithm.variantNames[0] ? null : values.variant;
   const reader = new FieldReader(values, definition.fields, nodes.value);
-  let scenario = assembleScenario({ ...values, variant }, definition, nodes.value, reader);
+  let scenario = assembleScenario(
+    { ...values, variant },
+    definition,
+    nodes.value,
+    reader,
+    needsStarters,
+  );
   for (const convention of definition.conventions) {
     const option = convention.options.find(
       ({ value }) => value === values.conventions[convention.id],
@@ -267,48 +285,64 @@ export function buildExerciseScenario(
   return { ok: false, problems: reader.problems };
 }
 
-const getScript = ({ commands = [] }: Scenario) =>
-  commands.filter(({ origin }) => origin !== 'hand');
-
-/** Lists the nodes that the scenario tells to start the election. */
-export function listStarters(scenario: Scenario): readonly NodeId[] {
-  const listed = listStartersByParam(scenario);
-  if (listed !== null) return listed;
-  return getScript(scenario).flatMap((command) =>
-    command.do === 'timeout' && command.atMs === 0 && command.timer === undefined
-      ? command.node
-      : [],
+/** True for a scripted command that tells nodes to start the exercise's election. */
+export function isStartCommand(command: Command): command is Command & { readonly do: 'timeout' } {
+  return (
+    command.origin !== 'hand' &&
+    command.do === 'timeout' &&
+    command.atMs === 0 &&
+    command.timer === undefined
   );
 }
 
-/** Serializes what an exercise determines, so that equivalent spellings compare equal. */
-function serializeSetup(scenario: Scenario, definition: ExerciseDefinition): string {
-  const {
-    nodes,
-    topology,
-    timing,
-    params = {},
-    workload,
-    network,
-    disk,
-    clocks,
-    initial,
-  } = scenario;
-  const chosenInForm = new Set([
-    'variant',
-    definition.startersParam,
-    ...definition.conventions.map(({ id }) => id),
-  ]);
-  return JSON.stringify([
-    getCandidateIds(nodes),
-    getCandidatePriorities(nodes),
-    listStarters(scenario),
-    Object.entries(params).filter(([name]) => !chosenInForm.has(name)),
-    getScript(scenario).filter(
-      (command) => command.do !== 'timeout' || command.atMs !== 0 || command.timer !== undefined,
+/** Lists the nodes that the scenario tells to start the election. */
+export function listStarters(scenario: Scenario): readonly NodeId[] {
+  return (
+    listStartersByParam(scenario) ??
+    (scenario.commands ?? []).filter(isStartCommand).flatMap(({ node }) => node)
+  );
+}
+
+/** Like `listStarters`, but includes the nodes that start by default. */
+function resolveStarters(scenario: Scenario, algorithm: Algorithm): readonly NodeId[] {
+  const listed = listStarters(scenario);
+  const definition = findExerciseDefinition(scenario.algorithm, getNamedVariant(scenario));
+  const { leader, down = [] } = scenario.initial ?? {};
+  if (listed.length > 0 || leader !== undefined || definition === null) return listed;
+  const live = getCandidateIds(scenario.nodes).filter((id) => !down.includes(id));
+  const choice = getParamsWithDefaults(scenario, algorithm)[definition.startersParam ?? ''];
+  if (choice === 'all' || !definition.fields.includes('starters')) return live;
+  return choice === 'first' ? live.slice(0, 1) : [];
+}
+
+/**
+ * Returns the parameters with which another algorithm or variant solves the same exercise, as the
+ * form would set them. Returns none unless both support exercises and the timing is textbook.
+ */
+export function getExerciseParamsFor(
+  exercise: Scenario,
+  ownAlgorithm: Algorithm,
+  { algorithm, variant }: Pick<ExerciseValues, 'algorithm' | 'variant'>,
+): NonNullable<Scenario['params']> {
+  const definition = findExerciseDefinition(algorithm, variant);
+  if (exercise.timing !== 'textbook' || definition === null) return {};
+  const { startersParam, paramsIfDown, conventions } = definition;
+  const { leader, down = [] } = exercise.initial ?? {};
+  const ids = getCandidateIds(exercise.nodes);
+  // A command can also name its nodes by role, which a parameter cannot.
+  const starters = resolveStarters(exercise, ownAlgorithm).filter((id) => ids.includes(id));
+  const shared = Object.entries(exercise.params ?? {}).filter(([name, value]) =>
+    conventions.some(
+      ({ id, options }) => id === name && options.some((one) => one.value === value),
     ),
-    { topology, timing, workload, network, disk, clocks, initial },
-  ]);
+  );
+  return {
+    ...(startersParam !== undefined &&
+      leader === undefined &&
+      starters.length > 0 && { [startersParam]: starters }),
+    ...(down.length > 0 && paramsIfDown?.textbook),
+    ...Object.fromEntries(shared),
+  };
 }
 
 function mapValues<T>(byNode: ByNode<T> | undefined, format: (value: T) => string): ByNode<string> {
@@ -317,10 +351,7 @@ function mapValues<T>(byNode: ByNode<T> | undefined, format: (value: T) => strin
   );
 }
 
-/**
- * Returns the form values that recreate a validated scenario, apart from its seed, its descriptions
- * and the user's actions. Returns null if the scenario contains something that the form cannot express.
- */
+/** Returns what the form shows of a validated scenario, or null if its algorithm has no exercises. */
 export function readExerciseValues(
   scenario: Scenario,
   algorithm: Algorithm,
@@ -331,7 +362,7 @@ export function readExerciseValues(
   const { leader = '', down = [], logs, terms, votedFor } = scenario.initial ?? {};
   const { topology } = scenario;
   const hasZxids = definition.fields.includes('zxids');
-  const values: ExerciseValues = {
+  return {
     algorithm: scenario.algorithm,
     variant,
     ids: getCandidateIds(scenario.nodes).join(', '),
@@ -339,7 +370,7 @@ export function readExerciseValues(
     edges: topology !== undefined && 'edges' in topology ? formatEdges(topology.edges) : '',
     leader,
     down: down.join(', '),
-    starters: listStarters(scenario).join(', '),
+    starters: resolveStarters(scenario, algorithm).join(', '),
     logs: hasZxids ? {} : mapValues(logs, (log) => log.join(' ')),
     zxids: hasZxids ? mapValues(logs, formatLastZxid) : {},
     terms: mapValues(terms, String),
@@ -352,9 +383,4 @@ export function readExerciseValues(
     timing: scenario.timing ?? 'realistic',
     conventions: getConventionValues(scenario, definition.conventions),
   };
-  const rebuilt = buildExerciseScenario(values, algorithm);
-  const isSame =
-    rebuilt.ok &&
-    serializeSetup(rebuilt.scenario, definition) === serializeSetup(scenario, definition);
-  return isSame ? values : null;
 }

@@ -14,21 +14,26 @@ import { chooseDurationUnit, formatDuration } from '../../../i18n/formatDuration
 import { formatTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { LeaderBar } from '../leader-bar/LeaderBar';
 import type { ComparisonMetricColumn } from './comparisonMetrics';
-import { computeComparisonMetricColumns, getWorstCaseDetectionMs } from './comparisonMetrics';
+import {
+  computeComparisonMetricColumns,
+  getWorstCaseDetectionMs,
+  isExerciseComparison,
+} from './comparisonMetrics';
 
 export function ComparisonTable({ now }: { readonly now: ActiveComparison }): ReactNode {
   const { t, i18n } = useTranslation();
   useSessionTick();
   const { sides, ledUs } = now;
-  const columns = computeComparisonMetricColumns(
-    sides.map(({ app }) => app.session),
-    ledUs,
-  );
-  const detectionMs = sides.map(({ app }) => getWorstCaseDetectionMs(app.session));
+  const runs = sides.map(({ app }) => app.session);
+  const columns = computeComparisonMetricColumns(runs, ledUs);
+  const isExercise = isExerciseComparison(runs);
+  const detectionMs = isExercise ? null : runs.map(getWorstCaseDetectionMs);
   const since = formatTime(ledUs, i18n.language);
   return (
     <table className="compare-table">
-      <caption className="visually-hidden">{t('compare.figures', { since })}</caption>
+      <caption className="visually-hidden">
+        {isExercise ? t('compare.exercise.figures') : t('compare.figures', { since })}
+      </caption>
       <thead>
         <tr>
           <td>
@@ -41,10 +46,14 @@ export function ComparisonTable({ now }: { readonly now: ActiveComparison }): Re
               {t('compare.promises')}
             </Button>
           </td>
-          <th scope="col">{t('compare.since', { since })}</th>
-          <th scope="col" className="compare-table__why" data-tip={t('compare.tip.noticed')}>
-            {t('compare.figure.noticed')}
+          <th scope="col">
+            {isExercise ? t('compare.exercise.leaders') : t('compare.since', { since })}
           </th>
+          {detectionMs !== null && (
+            <th scope="col" className="compare-table__why" data-tip={t('compare.tip.noticed')}>
+              {t('compare.figure.noticed')}
+            </th>
+          )}
           {columns.map(({ metric }) => (
             <th key={metric} scope="col" data-tip={t(`compare.tip.${metric}`)}>
               {t(`compare.figure.${metric}`)}
@@ -71,7 +80,8 @@ interface RowProps {
   readonly side: ComparedCluster;
   readonly index: number;
   readonly columns: readonly ComparisonMetricColumn[];
-  readonly detectionMs: readonly number[];
+  /** Null in a comparison of exercises, which has no such column. */
+  readonly detectionMs: readonly (number | null)[] | null;
 }
 
 function Row({ side, index, columns, detectionMs }: RowProps): ReactNode {
@@ -88,9 +98,11 @@ function Row({ side, index, columns, detectionMs }: RowProps): ReactNode {
           </SectionBoundary>
         </AppContext>
       </td>
-      <td className="compare-table__why">
-        <MetricValue metric="noticedMs" values={detectionMs} index={index} />
-      </td>
+      {detectionMs !== null && (
+        <td className="compare-table__why">
+          <MetricValue metric="noticedMs" values={detectionMs} index={index} />
+        </td>
+      )}
       {columns.map(({ metric, values, ongoing, best }) => (
         <td
           key={metric}
@@ -100,7 +112,11 @@ function Row({ side, index, columns, detectionMs }: RowProps): ReactNode {
           })}
         >
           {ongoing[index] === true && values[index] !== null && (
-            <span data-tip={t('compare.ongoing')}>{'≥\u00a0'}</span>
+            <span
+              data-tip={t(detectionMs === null ? 'compare.exercise.ongoing' : 'compare.ongoing')}
+            >
+              {'≥\u00a0'}
+            </span>
           )}
           <MetricValue metric={metric} values={values} index={index} />
           {best[index] === true && (
@@ -128,5 +144,5 @@ function MetricValue({ metric, values, index }: MetricValueProps): ReactNode {
   if (value === null) return '–';
   return metric.endsWith('Ms')
     ? formatDuration(Math.round(value), chooseDurationUnit(values), i18n.language)
-    : formatNumber(value, 0, i18n.language);
+    : formatNumber(value, Number.isInteger(value) ? 0 : 1, i18n.language);
 }

@@ -1,21 +1,25 @@
 /**
- * Shows beside each cluster's name whether it has a leader again and how long it had none, and
- * announces this to screen readers.
+ * Shows beside each cluster's name whether it has a leader again and how long it had none, or an
+ * exercise's answer, and announces this to screen readers.
  */
 import type { TFunction } from 'i18next';
 import { Award, Check, Hourglass, OctagonX, TriangleAlert } from 'lucide-react';
 import type { LucideIcon } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { Micros } from '../../../engine/protocol';
 import { areBugTwins } from '../../../scenario/bugSettings';
+import { formatElectionCost } from '../../../session/describeAnswer';
+import { getExerciseProgress } from '../../../session/exerciseAnswer';
 import type { RunView } from '../../../session/types';
 import { useSessionTick } from '../../state/context/appContext';
 import type { ComparedCluster } from '../../state/context/appContext';
 import { useComparison } from '../../state/context/currentMode';
 import { chooseDurationUnit, formatDuration } from '../../../i18n/formatDuration';
+import { isExerciseComparison } from './comparisonMetrics';
 import type { LeaderRecoveryStatus } from './leaderRecoveryStatus';
 import { getFastestRecoveryFlags, computeLeaderRecoveries } from './leaderRecoveryStatus';
-import { findViolationSoFar } from './safetyViolations';
+import { findViolatedProperty, findViolationSoFar, hasViolatedSafety } from './safetyViolations';
 
 const ICONS = {
   first: Award,
@@ -33,6 +37,12 @@ interface VerdictText {
   readonly why: string;
 }
 
+function explainUnsafe(violated: string | undefined, t: TFunction): string {
+  return violated === undefined
+    ? t('compare.why.split')
+    : t('compare.why.unsafe', { id: violated });
+}
+
 function explainRecovery(
   { state, us, soughtUs, isServed, outages, isUnsafe, violated }: LeaderRecoveryStatus,
   t: TFunction,
@@ -40,11 +50,7 @@ function explainRecovery(
 ): string {
   const unit = chooseDurationUnit([us / 1000]);
   const ms = (time: number): string => formatDuration(Math.round(time / 1000), unit, language);
-  if (isUnsafe) {
-    return violated === undefined
-      ? t('compare.why.split')
-      : t('compare.why.unsafe', { id: violated });
-  }
+  if (isUnsafe) return explainUnsafe(violated, t);
   if (state === 'never') return '';
   if (outages > 1) return t('compare.why.outages', { outages, last: ms(us) });
   if (isServed) return t('compare.why.served');
@@ -76,6 +82,22 @@ function formatVerdict(
   return { how, text, why: explainRecovery(recovery, t, language) };
 }
 
+/** Like the Overview, this reveals nothing before the cluster's run has ended. */
+function formatExerciseVerdict(run: RunView, t: TFunction): VerdictText | null {
+  const progress = getExerciseProgress(run);
+  if (progress === null)
+    return { how: 'never', text: t('compare.exercise.none'), why: t('compare.exercise.noneWhy') };
+  const { answer } = progress;
+  if (answer === null) return null;
+  if (answer.winner === null)
+    return { how: 'never', text: t('compare.exercise.noWinner'), why: answer.noWinnerReason };
+  const costs = answer.elections.length > 1 ? answer.elections : [answer];
+  const cost = costs.map(formatElectionCost).join(', then ');
+  const text = t('compare.exercise.winner', { node: answer.winner });
+  if (!hasViolatedSafety(run)) return { how: 'again', text, why: `${cost}.` };
+  return { how: 'unsafe', text, why: `${cost}. ${explainUnsafe(findViolatedProperty(run), t)}` };
+}
+
 /** Once a bug has broken its property, says how the run and its correct twin differ. */
 function formatBugVerdicts(runs: readonly RunView[], t: TFunction): readonly VerdictText[] | null {
   const [buggy, correct] = runs;
@@ -91,6 +113,21 @@ function formatBugVerdicts(runs: readonly RunView[], t: TFunction): readonly Ver
   ];
 }
 
+/** Returns what is shown beside each cluster's name. */
+export function formatVerdicts(
+  runs: readonly RunView[],
+  ledUs: Micros,
+  t: TFunction,
+  language: string,
+): readonly (VerdictText | null)[] {
+  const bugVerdicts = formatBugVerdicts(runs, t);
+  if (bugVerdicts !== null) return bugVerdicts;
+  if (isExerciseComparison(runs)) return runs.map((run) => formatExerciseVerdict(run, t));
+  const all = computeLeaderRecoveries(runs, ledUs);
+  const first = getFastestRecoveryFlags(all);
+  return all.map((one, index) => formatVerdict(one, first[index] === true, t, language));
+}
+
 function useVerdicts(): readonly {
   readonly side: ComparedCluster;
   readonly said: VerdictText | null;
@@ -99,22 +136,9 @@ function useVerdicts(): readonly {
   const now = useComparison();
   useSessionTick();
   if (now === null) return [];
-  const { sides, ledUs } = now;
-  const all = computeLeaderRecoveries(
-    sides.map(({ app }) => app.session),
-    ledUs,
-  );
-  const first = getFastestRecoveryFlags(all);
-  const bugVerdicts = formatBugVerdicts(
-    sides.map(({ app }) => app.session),
-    t,
-  );
-  return sides.map((side, index) => ({
-    side,
-    said:
-      bugVerdicts?.[index] ??
-      formatVerdict(all[index] as LeaderRecoveryStatus, first[index] === true, t, i18n.language),
-  }));
+  const runs = now.sides.map(({ app }) => app.session);
+  const verdicts = formatVerdicts(runs, now.ledUs, t, i18n.language);
+  return now.sides.map((side, index) => ({ side, said: verdicts[index] ?? null }));
 }
 
 /** Shows whether the cluster at `index` has recovered from the last fault. */

@@ -114,14 +114,10 @@ export function applySameFaultsToComparedRuns(
       index === 0 ? cluster.scenario : withElectableInitialLeader(cluster, { scenario, algorithm });
     fits.push({ ...fit.value, scenario: start });
   }
-  // Under textbook timing, the commands start the election, so they cannot wait for a leader.
-  const ledUs =
-    scenario.timing === 'textbook'
-      ? 0
-      : findTimeWhenAllClustersHaveLeader(
-          fits.map((fit) => fit.scenario),
-          algorithms,
-        );
+  const ledUs = findTimeWhenAllClustersHaveLeader(
+    fits.map((fit) => fit.scenario),
+    algorithms,
+  );
   // If the scenario's faults were already delayed to wait for a leader, do not delay them again.
   const ownUs = getScenarioTimeShiftUs(scenario);
   const firstUs = script.length > 0 ? ownUs : (manualCommands[0]?.us ?? ledUs);

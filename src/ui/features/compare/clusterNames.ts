@@ -4,16 +4,28 @@
  */
 import type { Json, ParamSpec } from '../../../engine/protocol';
 import { getParamsWithDefaults } from '../../../scenario/buildRunSpec';
+import { getNamedVariant } from '../../../scenario/exercise/definitions';
 import type { RunView } from '../../../session/types';
 import type { App } from '../../state/context/appContext';
-import { getParamLabel } from '../settings/paramLabel';
+import { getParamLabel, getVariantLabel } from '../settings/paramLabel';
 import { getAlgorithmName } from '../../state/context/algorithmName';
 
-function formatParamValue(spec: ParamSpec | undefined, value: Json | undefined): string {
-  const text = Array.isArray(value) ? value.join('–') : String(value ?? 'off');
+type Texts = { readonly [key: string]: string };
+
+function formatParamValue(
+  spec: ParamSpec | undefined,
+  value: Json | undefined,
+  texts: Texts,
+): string {
   if (typeof value === 'boolean') return value ? 'on' : 'off';
+  if (typeof value === 'string') return texts[`${spec?.help}.${value}`] ?? value;
+  const separator = spec?.shape === 'range' ? '–' : ', ';
+  const text = Array.isArray(value) ? value.join(separator) : String(value ?? 'off');
   return spec?.unit === 'ms' && value !== null ? `${text} ms` : text;
 }
+
+const getVariant = ({ scenario, algorithm }: NamedRun): string =>
+  getNamedVariant(scenario) ?? algorithm.variantNames[0] ?? '';
 
 type NamedRun = Pick<RunView, 'scenario' | 'algorithm'>;
 
@@ -32,33 +44,42 @@ export function getComparedClusterNames(
   algorithms: App['algorithms'],
 ): readonly ComparedClusterName[] {
   const params = runs.map(({ scenario, algorithm }) => getParamsWithDefaults(scenario, algorithm));
-  return runs.map(({ scenario, algorithm }, index) => {
-    const { id } = algorithm;
-    const plainName = getAlgorithmName(algorithms, id);
-    const hasBuggyPeer = runs.some((run) => run.algorithm.id === id && run.algorithm.bug);
-    const mark = algorithm.bug ? ` with bug ${algorithm.bug.id}` : hasBuggyPeer ? ' (correct)' : '';
-    const name = `${plainName}${mark}`;
+  return runs.map((run, index) => {
+    const { algorithm } = run;
+    const texts = algorithm.presentation.texts.en;
+    const peers = runs.filter((other) => other.algorithm.id === algorithm.id);
+    const variant = getVariant(run);
+    const hasOtherVariant = peers.some((other) => getVariant(other) !== variant);
+    const algorithmName = getAlgorithmName(algorithms, algorithm.id);
+    const plainName = hasOtherVariant
+      ? `${algorithmName}: ${getVariantLabel(variant, texts)}`
+      : algorithmName;
+    const hasBuggyPeer = peers.some((other) => other.algorithm.bug);
+    const name = `${plainName}${algorithm.bug ? ' with bug' : hasBuggyPeer ? ' (correct)' : ''}`;
+    // Two different bugs are told apart by what they ask.
+    const hasOtherBug = peers.some(({ algorithm: { bug } }) => bug && bug.id !== algorithm.bug?.id);
+    const question = algorithm.bug && hasOtherBug ? ` “${algorithm.bug.question}”` : '';
     const own = params[index] ?? {};
-    const sameAlgorithm = params.filter((_, at) => at !== index && runs[at]?.algorithm.id === id);
+    const sameVariant = params.filter((_, at) => {
+      const other = runs[at] as NamedRun;
+      return peers.includes(other) && getVariant(other) === variant;
+    });
     const differs = (key: string): boolean =>
-      sameAlgorithm.some((other) => JSON.stringify(other[key]) !== JSON.stringify(own[key]));
-    const variant = scenario.params?.['variant'] ?? algorithm.variantNames[0];
-    if (differs('variant')) {
-      const named = `${name}: ${String(variant)}`;
-      return { name: named, short: named };
-    }
+      key !== 'variant' &&
+      sameVariant.some((other) => JSON.stringify(other[key]) !== JSON.stringify(own[key]));
     const differing = Object.keys(own)
       .filter(differs)
       .map((key) => {
         const spec = algorithm.params.find((one) => one.name === key);
-        const label =
-          spec === undefined ? key : getParamLabel(spec, algorithm.presentation.texts.en);
-        return { label, value: formatParamValue(spec, own[key]) };
+        const label = spec === undefined ? key : getParamLabel(spec, texts);
+        return { label, value: formatParamValue(spec, own[key], texts) };
       });
     const values = differing.map(({ value }) => value).join(', ');
     return {
-      name: [name, ...differing.map(({ label, value }) => `${label}: ${value}`)].join(', '),
-      short: `${algorithm.bug ? `${plainName} with bug` : name} ${values}`.trim(),
+      name: [name + question, ...differing.map(({ label, value }) => `${label}: ${value}`)].join(
+        ', ',
+      ),
+      short: `${name} ${values}`.trim(),
     };
   });
 }

@@ -1,8 +1,9 @@
 /**
  * Computes each compared cluster's metrics, from the time when all had a leader up to the playhead,
- * and finds the best. Lower is better for every metric.
+ * and finds the best. Exercises are compared by their answers instead. Lower is better for every metric.
  */
 import type { Micros } from '../../../engine/protocol';
+import { getExerciseProgress, isExercise } from '../../../session/exerciseAnswer';
 import type { RunMetricName } from '../../../session/runMetrics';
 import { listMetricNames, getMetricOverRange } from '../../../session/runMetrics';
 import type { RunView } from '../../../session/types';
@@ -37,10 +38,12 @@ export interface ComparisonMetricColumn {
 
 /**
  * The longest time that a crashed leader can go undetected, which explains differences in recovery
- * time.
+ * time. Null under textbook timing, where no node watches the leader.
  */
-export function getWorstCaseDetectionMs({ algorithm, params }: RunView): number {
-  return algorithm.presentation.periods(params).detectionUs / 1000;
+export function getWorstCaseDetectionMs({ scenario, algorithm, params }: RunView): number | null {
+  return scenario.timing === 'textbook'
+    ? null
+    : algorithm.presentation.periods(params).detectionUs / 1000;
 }
 
 /** False until the playhead has passed the events that give every cluster its first leader. */
@@ -60,10 +63,44 @@ function isOngoing(run: RunView, metric: string): boolean {
   return believers.length > 1;
 }
 
+/** The first cluster decides, because it determines the page's unit of time. */
+export function isExerciseComparison([first]: readonly RunView[]): boolean {
+  return first !== undefined && isExercise(first.scenario);
+}
+
+/** Ranks the values as they are displayed. Equal values tie, unless one of them is still growing. */
+function createColumn(
+  { metric, values, ongoing }: Omit<ComparisonMetricColumn, 'best'>,
+  isEligible: (cluster: number) => boolean,
+): ComparisonMetricColumn {
+  const displayed = values.map((value, at) =>
+    value === null ? null : Math.round(value) + (ongoing[at] === true ? 0.5 : 0),
+  );
+  const known = displayed.filter((value) => value !== null);
+  const [min, max] = [Math.min(...known), Math.max(...known)];
+  const best = displayed.map(
+    (value, at) => value === min && min < max && ongoing[at] === false && isEligible(at),
+  );
+  return { metric, values, ongoing, best };
+}
+
+function computeExerciseColumns(runs: readonly RunView[]): readonly ComparisonMetricColumn[] {
+  const all = runs.map(getExerciseProgress);
+  const ongoing = all.map((one) => one?.answer?.isFinal !== true);
+  const canBeBest = runs.map(
+    (run, at) => typeof all[at]?.answer?.winner === 'string' && !hasViolatedSafety(run),
+  );
+  return [
+    { metric: 'electionMessages', values: all.map((one) => one?.counts.total ?? null) },
+    { metric: 'duration', values: all.map((one) => one?.time ?? null) },
+  ].map((column) => createColumn({ ...column, ongoing }, (at) => canBeBest[at] === true));
+}
+
 export function computeComparisonMetricColumns(
   runs: readonly RunView[],
   ledUs: Micros,
 ): readonly ComparisonMetricColumn[] {
+  if (isExerciseComparison(runs)) return computeExerciseColumns(runs);
   const metrics = [
     ...COMMON_METRICS,
     ...WORKLOAD_ERROR_METRICS.filter((name) =>
@@ -78,23 +115,9 @@ export function computeComparisonMetricColumns(
       if (!haveAllClustersHadLeader(run, ledUs)) return null;
       return getMetricOverRange(run, metric, { event: trace.countAt(ledUs), us: ledUs }, playhead);
     });
-    // Rank the values as they are displayed. Equal values tie, unless one of them is a duration
-    // that is still growing.
-    const displayed = values.map((value, at) =>
-      value === null ? null : Math.round(value) + (ongoing[at] === true ? 0.5 : 0),
-    );
-    const known = displayed.filter((value) => value !== null);
-    const [min, max] = [Math.min(...known), Math.max(...known)];
     // A cluster that has no leader is not ranked best for sending few messages.
     const isEligible = (at: number): boolean =>
-      unsafe[at] === false &&
-      ongoing[at] === false &&
-      (metric !== 'messages' || runs[at]?.world.leaderships.length !== 0);
-    return {
-      metric: metric,
-      values,
-      ongoing,
-      best: displayed.map((value, at) => value === min && min < max && isEligible(at)),
-    };
+      unsafe[at] === false && (metric !== 'messages' || runs[at]?.world.leaderships.length !== 0);
+    return createColumn({ metric, values, ongoing }, isEligible);
   });
 }

@@ -4,6 +4,7 @@
  */
 import type { Algorithm, Json, ParamSpec } from '../../../engine/protocol';
 import { getParamsWithDefaults } from '../../../scenario/buildRunSpec';
+import { getExerciseParamsFor } from '../../../scenario/exercise/exerciseScenario';
 import { getTopologySpec } from '../../../scenario/getTopologySpec';
 import { validateScenario } from '../../../scenario/validateScenario';
 import type { Problem, Result, Scenario } from '../../../scenario/types';
@@ -114,19 +115,16 @@ export function buildComparisonScenario(
     case 'algorithm': {
       // Both clusters get the same graph, even if it is only the first algorithm's default.
       const topology = getTopologySpec(run, baseAlgorithm);
-      return { ok: true, value: { ...rest, ...(topology && { topology }), algorithm: choice.id } };
+      const own = getExerciseParamsFor(run, baseAlgorithm, { algorithm: choice.id, variant: null });
+      const value = { ...rest, ...(topology && { topology }), algorithm: choice.id };
+      return { ok: true, value: Object.keys(own).length > 0 ? { ...value, params: own } : value };
     }
     case 'variant': {
-      // Under textbook timing, nothing happens without the parameters that say which nodes start.
-      const starters = Object.entries(params ?? {}).filter(
-        ([name]) =>
-          run.timing !== undefined &&
-          baseAlgorithm.params.some((spec) => spec.name === name && spec.shape === 'choiceOrNodes'),
-      );
-      return {
-        ok: true,
-        value: { ...rest, params: { ...Object.fromEntries(starters), variant: choice.id } },
-      };
+      const own = getExerciseParamsFor(run, baseAlgorithm, {
+        algorithm: run.algorithm,
+        variant: choice.id,
+      });
+      return { ok: true, value: { ...rest, params: { ...own, variant: choice.id } } };
     }
     case 'param': {
       const spec = getScenarioVariantPresentation(baseAlgorithm, run).params.find(

@@ -15,6 +15,7 @@ import {
   listExerciseAlgorithms,
 } from '../../../scenario/exercise/definitions';
 import { describeArrivalOrder } from '../../../scenario/exercise/describeArrivalOrder';
+import { applyExerciseEdit } from '../../../scenario/exercise/editExercise';
 import type { ExerciseResult } from '../../../scenario/exercise/exerciseScenario';
 import { buildExerciseScenario } from '../../../scenario/exercise/exerciseScenario';
 import { Button } from '../../components/Button';
@@ -35,6 +36,7 @@ import { NODE_FIELDS, resolveDraft, setDraftAlgorithm } from './exerciseDraft';
 import type { FieldProps } from './fieldParts';
 import { ChoiceField, FieldProblem } from './fieldParts';
 import { IdsField } from './IdsField';
+import { KeptPartsField } from './KeptPartsField';
 import { NodeListField } from './NodeListField';
 import type { ExerciseStart } from './openExercise';
 import { openExercise } from './openExercise';
@@ -66,7 +68,11 @@ function useAlgorithm(id: string): Algorithm | null {
 /** Builds the scenario. Gaps in logs are found here, because only the grid can have them. */
 function buildScenario(draft: ExerciseDraft, algorithm: Algorithm, t: TFunction): ExerciseResult {
   const { values, nodes, definition } = resolveDraft(draft);
-  const built = buildExerciseScenario(values, algorithm);
+  const { exercise } = draftStore.getState();
+  const built =
+    exercise === null
+      ? buildExerciseScenario(values, algorithm)
+      : applyExerciseEdit(exercise, values, draft.dropped ?? [], algorithm);
   const gaps = nodes.flatMap(({ id }, row) => {
     const index = (draft.rows[row]?.logs.indexOf('') ?? -1) + 1;
     if (index === 0 || !definition.fields.includes('logs')) return [];
@@ -80,7 +86,10 @@ function buildScenario(draft: ExerciseDraft, algorithm: Algorithm, t: TFunction)
 export function ExerciseDialog(): ReactNode {
   const { t } = useTranslation();
   const app = useMainApp();
-  useLayoutEffect(() => startDraftFromRun(app.session.scenario, app.session.algorithm), [app]);
+  useLayoutEffect(
+    () => startDraftFromRun(app.runAccess.content(false).scenario, app.session.algorithm),
+    [app],
+  );
   useLayoutEffect(startDraftFromRequest, []);
   const { draft, replaced, isRunUnsupported } = useStore(draftStore);
   const algorithm = useAlgorithm(draft.algorithm);
@@ -163,6 +172,7 @@ export function ExerciseDialog(): ReactNode {
           <FieldProblem key={name} field={name} problems={problems} />
         ),
       )}
+      <KeptPartsField {...field} />
       <ChoiceField
         label={t('exercise.timing')}
         options={TIMINGS.map((value) => ({ value, label: t(`exercise.timing.${value}`) }))}
@@ -239,6 +249,7 @@ function AlgorithmFields({ draft }: FieldProps): ReactNode {
 function ConventionFields({ draft, definition }: FieldProps): ReactNode {
   const { t } = useTranslation();
   const conventions = definition.conventions
+    .filter(({ options }) => options.length > 1)
     // Only the answer under textbook timing uses the counting conventions.
     .filter(({ storedIn }) => storedIn === 'params' || draft.timing === 'textbook')
     .map((one) => {

@@ -6,7 +6,7 @@ import { Button } from '../../components/Button';
 import { Toolbar } from '../../components/Toolbar';
 import { editDraft } from './draftStore';
 import type { NodeField } from './exerciseDraft';
-import { listNamedNodes } from './exerciseDraft';
+import { listNamedNodes, setDraftNodes } from './exerciseDraft';
 import type { FieldProps } from './fieldParts';
 import { FieldProblem, getInputProps } from './fieldParts';
 
@@ -21,11 +21,11 @@ export function NodeListField(props: FieldProps & { readonly field: NodeField })
   const down = definition.fields.includes('down') ? listNamedNodes(values.down, nodes) : [];
   const live = field === 'starters' ? ids.filter((node) => !down.includes(node)) : undefined;
   // The default starter is only a placeholder, so that the first tap does not seem to deselect it.
-  const isDefault = field === 'starters' && draft.starters === undefined && values.starters !== '';
+  const isDefault = field === 'starters' && props.hasDefaultStarter && values.starters !== '';
   const text = isDefault ? '' : values[field];
   const selected = listNamedNodes(text, nodes, live);
   const isAll = live !== undefined && live.every((node) => selected.includes(node));
-  const setText = (next: string): void => editDraft({ ...draft, [field]: next });
+  const setText = (next: string): void => editDraft(setDraftNodes(draft, field, next));
   const toggle = (node: string): void => {
     if (selected.includes(node)) setText(selected.filter((other) => other !== node).join(', '));
     else setText(field === 'leader' ? node : [...selected, node].join(', '));

@@ -2,11 +2,13 @@
 import { createStore } from 'zustand/vanilla';
 import type { Algorithm } from '../../../engine/protocol';
 import { listExerciseAlgorithms } from '../../../scenario/exercise/definitions';
+import type { EditableExercise } from '../../../scenario/exercise/editExercise';
+import { openExerciseForEditing } from '../../../scenario/exercise/editExercise';
 import { readExerciseValues } from '../../../scenario/exercise/exerciseScenario';
 import type { Scenario } from '../../../scenario/types';
 import { exerciseRequestStore } from '../../state/stores/exerciseRequestStore';
 import type { ExerciseDraft } from './exerciseDraft';
-import { createDraft, createDraftFromValues } from './exerciseDraft';
+import { NODE_FIELDS, createDraft, createDraftFromValues, setDraftNodes } from './exerciseDraft';
 
 interface DraftState {
   readonly draft: ExerciseDraft;
@@ -16,7 +18,9 @@ interface DraftState {
   readonly source: string | null;
   /** Unsubmitted changes that were replaced, which the user can restore. */
   readonly replaced: ExerciseDraft | null;
-  /** True if the open run is an exercise with settings or commands that the form does not support. */
+  /** The exercise that the form edits. Submitting keeps what the form does not show of it. */
+  readonly exercise: EditableExercise | null;
+  /** True if the open run is an exercise that the form cannot show. */
   readonly isRunUnsupported: boolean;
 }
 
@@ -25,6 +29,7 @@ export const draftStore = createStore<DraftState>(() => ({
   isEdited: false,
   source: null,
   replaced: null,
+  exercise: null,
   isRunUnsupported: false,
 }));
 
@@ -42,8 +47,8 @@ function replaceDraft(draft: ExerciseDraft): void {
 
 /** Returns to the algorithm's defaults. The previous contents can be restored. */
 export function clearDraft(): void {
-  draftStore.setState(({ draft, isEdited, replaced }) => ({
-    draft: createDraft(draft.algorithm),
+  draftStore.setState(({ draft, isEdited, replaced, exercise }) => ({
+    draft: { ...createDraft(draft.algorithm), dropped: exercise?.hiddenParts ?? [] },
     isEdited: false,
     replaced: isEdited ? draft : (replaced ?? draft),
   }));
@@ -62,25 +67,38 @@ export function startDraftFromRequest(): void {
   const { request } = exerciseRequestStore.getState();
   if (request === null) return;
   exerciseRequestStore.setState({ request: null });
-  const { values, algorithm } = request;
-  if (values === undefined) {
+  const { algorithm } = request;
+  const exercise =
+    request.exercise &&
+    openExerciseForEditing(request.exercise.scenario, request.exercise.algorithm);
+  if (!exercise) {
     if (draftStore.getState().draft.algorithm !== algorithm) replaceDraft(createDraft(algorithm));
     return;
   }
-  const { leader, down, starters } = values;
+  const { values } = exercise;
   // The new algorithm has other defaults, which must not replace the nodes that the exercise names.
-  const draft = { ...createDraftFromValues(values), leader, down, ...(starters && { starters }) };
+  const draft = NODE_FIELDS.filter(
+    (field) => field !== 'starters' || values.starters !== '',
+  ).reduce((one, field) => setDraftNodes(one, field, values[field]), createDraftFromValues(values));
   // The graph stays the same. The form reports it if the new algorithm cannot run on it.
   replaceDraft(algorithm === values.algorithm ? draft : { ...draft, algorithm, variant: null });
-  draftStore.setState({ isEdited: true });
+  draftStore.setState({ exercise, isEdited: true });
 }
 
 /** Starts from the open run if it is an exercise that the form has not shown yet. */
 export function startDraftFromRun(scenario: Scenario, algorithm: Algorithm): void {
-  const { source, isEdited } = draftStore.getState();
+  const { source, isEdited, draft, exercise: before } = draftStore.getState();
   const isExercise = scenario.timing === 'textbook';
-  const values = isExercise ? readExerciseValues(scenario, algorithm) : null;
-  draftStore.setState({ isRunUnsupported: isExercise && values === null });
+  const exercise = isExercise ? openExerciseForEditing(scenario, algorithm) : null;
+  const values = exercise?.values ?? null;
+  // What was dropped from one exercise says nothing about the commands of another.
+  const { dropped: _, ...keepingAll } = draft;
+  const isSame = JSON.stringify(before?.scenario) === JSON.stringify(scenario);
+  draftStore.setState({
+    draft: isSame ? draft : keepingAll,
+    exercise,
+    isRunUnsupported: isExercise && exercise === null,
+  });
   if (values === null) {
     const isSupported = listExerciseAlgorithms().some(({ id }) => id === scenario.algorithm);
     if (isSupported && source === null && !isEdited) replaceDraft(createDraft(scenario.algorithm));

@@ -5,7 +5,14 @@ import type { Algorithm } from '../../../engine/protocol';
 import { buildExerciseScenario } from '../../../scenario/exercise/exerciseScenario';
 import { findScenarioLibraryEntry } from '../../../scenario/scenarioLibrary';
 import { draftStore, editDraft, restoreReplacedDraft, startDraftFromRun } from './draftStore';
-import { createDraft, resolveDraft, setDraftEdges, setDraftIds } from './exerciseDraft';
+import {
+  createDraft,
+  resolveDraft,
+  setDraftAlgorithm,
+  setDraftEdges,
+  setDraftIds,
+  setDraftNodes,
+} from './exerciseDraft';
 import type { GridColumn } from './gridEditing';
 import { pasteRows } from './gridEditing';
 
@@ -33,6 +40,16 @@ it('derives the leader, the crashed node and the starter from the IDs until they
     leader: '',
     down: '',
   });
+});
+
+it('forgets a chosen node while it does not exist, but reports one that never did', () => {
+  const bully = setDraftNodes(setDraftIds(createDraft('bully'), '0-7'), 'starters', '6');
+  const ring = setDraftIds(setDraftAlgorithm(bully, 'ring'), '3, 17, 24');
+  expect(resolveDraft(ring)).toMatchObject({ values: { starters: '3' }, hasDefaultStarter: true });
+  expect(resolveDraft(setDraftIds(ring, '1-9')).values.starters).toBe('6');
+  expect(resolveDraft(setDraftNodes(ring, 'starters', '6')).values.starters).toBe('6');
+  const crashed = setDraftNodes(bully, 'down', '3, 7');
+  expect(resolveDraft(setDraftIds(crashed, '1-4')).values.down).toBe('3');
 });
 
 describe('pasteRows', () => {

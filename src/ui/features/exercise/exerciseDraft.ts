@@ -32,12 +32,18 @@ export interface ExerciseDraft
   readonly validIds?: string;
   /** Rows are stored by position, so that renaming the servers keeps their logs. */
   readonly rows: readonly GridRow[];
+  /** The nodes that existed when each field was filled in. */
+  readonly enteredAmong?: { readonly [field in NodeField]?: readonly ExerciseNode[] };
+  /** The parts of the open exercise that have no field, and that the user does not want to keep. */
+  readonly dropped?: readonly string[];
 }
 
 export interface ResolvedDraft {
   readonly definition: ExerciseDefinition;
   readonly nodes: readonly ExerciseNode[];
   readonly values: ExerciseValues;
+  /** True if the user has not chosen a node that exists to start the election. */
+  readonly hasDefaultStarter: boolean;
 }
 
 export function createDraft(algorithm: string): ExerciseDraft {
@@ -79,6 +85,27 @@ export function listNamedNodes(...args: Parameters<typeof parseNodeField>): read
   return named.ok ? named.value : [];
 }
 
+export function setDraftNodes(draft: ExerciseDraft, field: NodeField, text: string): ExerciseDraft {
+  const enteredAmong = { ...draft.enteredAmong, [field]: resolveDraft(draft).nodes };
+  return { ...draft, [field]: text, enteredAmong };
+}
+
+/**
+ * Returns a field's text without the nodes that have been removed since it was filled in, or undefined
+ * if none is left. The draft keeps them, because a node also disappears while the IDs are being typed.
+ */
+function readNodeField(
+  draft: ExerciseDraft,
+  field: NodeField,
+  nodes: readonly ExerciseNode[],
+): string | undefined {
+  const text = draft[field];
+  if (text === undefined || parseNodeField(text, nodes).ok) return text;
+  const former = listNamedNodes(text, draft.enteredAmong?.[field] ?? []);
+  if (former.length === 0) return text;
+  return former.flatMap((id) => listNamedNodes(id, nodes)).join(', ') || undefined;
+}
+
 /** Fills in the defaults. The draft's algorithm must support exercises. */
 export function resolveDraft(draft: ExerciseDraft): ResolvedDraft {
   const { algorithm, variant, timing, conventions, rows } = draft;
@@ -88,12 +115,14 @@ export function resolveDraft(draft: ExerciseDraft): ResolvedDraft {
   const parsed = parseIds(draft.validIds ?? exampleIds);
   const nodes = parsed.ok ? parsed.value : [];
   const highest = startsWithCrashedLeader && orderNodes(nodes, 'descending')[0]?.id;
-  const leader = draft.leader ?? highest ?? '';
+  const leader = readNodeField(draft, 'leader', nodes) ?? highest ?? '';
   // An invalid leader is reported once, beside its own field.
   const down =
-    draft.down ?? (startsWithCrashedLeader ? (listNamedNodes(leader, nodes)[0] ?? '') : '');
+    readNodeField(draft, 'down', nodes) ??
+    (startsWithCrashedLeader ? (listNamedNodes(leader, nodes)[0] ?? '') : '');
   const crashed = fields.includes('down') ? listNamedNodes(down, nodes) : [];
-  const starters = draft.starters ?? nodes.find(({ id }) => !crashed.includes(id))?.id ?? '';
+  const chosen = readNodeField(draft, 'starters', nodes);
+  const starters = chosen ?? nodes.find(({ id }) => !crashed.includes(id))?.id ?? '';
   const readColumn = (field: PerNodeExerciseField) =>
     Object.fromEntries(nodes.map(({ id }, at) => [id, [rows[at]?.[field] ?? ''].flat().join(' ')]));
   const values: ExerciseValues = {
@@ -113,7 +142,7 @@ export function resolveDraft(draft: ExerciseDraft): ResolvedDraft {
     votes: readColumn('votes'),
     capacities: readColumn('capacities'),
   };
-  return { definition, nodes, values };
+  return { definition, nodes, values, hasDefaultStarter: chosen === undefined };
 }
 
 /** Creates the draft of an existing exercise. Fields that have their default keep following the IDs. */
@@ -140,7 +169,7 @@ export function createDraftFromValues(values: ExerciseValues): ExerciseDraft {
       resolveDraft(draft).values[field] === values[field] ||
       !resolveDraft(draft).definition.fields.includes(field)
         ? draft
-        : { ...draft, [field]: values[field] },
+        : setDraftNodes(draft, field, values[field]),
     { ...base, rows },
   );
 }

@@ -9,7 +9,7 @@ import { createSession } from '../../../session/createSession';
 import type { LogGrid } from '../../../session/logGrid';
 import { readLogGrid } from '../../../session/logGrid';
 import type { RunView } from '../../../session/types';
-import { isAnswerReached } from '../../state/actions/exerciseActions';
+import { isAnswerReached } from '../../../session/exerciseAnswer';
 import { useApp } from '../../state/context/appContext';
 import { seekToStart } from '../../state/player/seekToStart';
 import { LogGridTable } from './LogGridTable';

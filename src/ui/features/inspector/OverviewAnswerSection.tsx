@@ -7,22 +7,24 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { formatNumber, formatTime } from '../../../i18n/formatNumbersAndTimes';
-import { formatNameList } from '../../../narration/phraseFormat';
 import { ROUND_US } from '../../../narration/rounds';
-import { describeRunArrivalOrder, listStarters } from '../../../session/describeExercise';
+import { describeAnswerTime, describeElections } from '../../../session/describeAnswer';
+import {
+  describeRunArrivalOrder,
+  formatNodes,
+  formatNodesInSentence,
+  listStarters,
+} from '../../../session/describeExercise';
 import type {
   ConventionInForce,
   ExerciseAnswer,
-  ExerciseCounts,
+  ExerciseProgress,
 } from '../../../session/exerciseAnswer';
-import { computeExerciseAnswer, countUpToPlayhead } from '../../../session/exerciseAnswer';
+import { getExerciseProgress } from '../../../session/exerciseAnswer';
+import { findLeadership } from '../../../session/exerciseElections';
 import { describeOverwrittenEntries } from '../../../session/overwrittenEntries';
 import { Button } from '../../components/Button';
-import {
-  isAnswerReached,
-  seekToAnswer,
-  switchConvention,
-} from '../../state/actions/exerciseActions';
+import { seekToAnswer, switchConvention } from '../../state/actions/exerciseActions';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { useComparison } from '../../state/context/currentMode';
 import { ActionButton } from '../actions/ActionButton';
@@ -35,9 +37,9 @@ export function OverviewAnswer(): ReactNode {
   const { session, controls } = app;
   useSessionTick();
   const isInLesson = useStore(app.stores.lesson, ({ active }) => active !== null);
-  const answer = isAnswerReached(session) ? computeExerciseAnswer(session) : null;
-  const counts = answer ?? countUpToPlayhead(session);
-  if (counts === null) return null;
+  const progress = getExerciseProgress(session);
+  if (progress === null) return null;
+  const { answer, counts } = progress;
   const label = t(answer === null ? 'exerciseAnswer.show' : 'exerciseAnswer.restart');
   return (
     <section className="exercise-answer" aria-label={t('exerciseAnswer.region')}>
@@ -63,8 +65,9 @@ export function OverviewAnswer(): ReactNode {
           <ActionButton action="solution" showLabel className="button--outlined" />
         )}
       </div>
-      <Counts counts={counts} isFinal={answer !== null} />
-      {answer !== null && <TimeNote delays={answer.delays} />}
+      {answer !== null && <Elections answer={answer} />}
+      <Counts {...progress} />
+      {answer !== null && <TimeNote answer={answer} />}
       <ArrivalOrderNote />
       <Conventions conventions={counts.conventions} />
     </section>
@@ -104,8 +107,8 @@ function Outcome({ answer }: { readonly answer: ExerciseAnswer }): ReactNode {
         {shownVotes.map(({ candidate, voters }) => (
           <p key={candidate}>
             {t(voters.length === 0 ? 'exerciseAnswer.noVotes' : 'exerciseAnswer.votes', {
-              candidate,
-              voters: formatNameList(voters),
+              candidate: formatNodesInSentence(session, [candidate]),
+              voters: formatNodes(session, voters),
             })}
           </p>
         ))}
@@ -132,16 +135,21 @@ function Initiators(): ReactNode {
   );
 }
 
+function Elections({ answer }: { readonly answer: ExerciseAnswer }): ReactNode {
+  return describeElections(useApp().session, answer).map((text) => <p key={text}>{text}</p>);
+}
+
 function ArrivalOrderNote(): ReactNode {
   const rule = describeRunArrivalOrder(useApp().session);
   return rule && <p className="exercise-answer__note">{rule}</p>;
 }
 
-function Counts(props: { readonly counts: ExerciseCounts; readonly isFinal: boolean }): ReactNode {
-  const { messages, total, uncounted, otherMessages, delays } = props.counts;
+function Counts({ answer, counts, time }: ExerciseProgress): ReactNode {
+  const { messages, total, uncounted, otherMessages } = counts;
+  const isFinal = answer !== null;
   const { t, i18n } = useTranslation();
   const format = (count: number): string => formatNumber(count, 0, i18n.language);
-  const title = t(props.isFinal ? 'exerciseAnswer.messages' : 'exerciseAnswer.messagesSoFar');
+  const title = t(isFinal ? 'exerciseAnswer.messages' : 'exerciseAnswer.messagesSoFar');
   const leftOut = [
     ...(uncounted > 0 ? [t('exerciseAnswer.toCrashed', { count: uncounted })] : []),
     ...otherMessages.map(({ type, count }) => `${format(count)}\u00a0${type}`),
@@ -168,10 +176,8 @@ function Counts(props: { readonly counts: ExerciseCounts; readonly isFinal: bool
             </tr>
           )}
           <tr className="overview__total">
-            <th scope="row">
-              {t(props.isFinal ? 'exerciseAnswer.time' : 'exerciseAnswer.timeSoFar')}
-            </th>
-            <td>{formatNumber(delays, Number.isInteger(delays) ? 0 : 1, i18n.language)}</td>
+            <th scope="row">{t(isFinal ? 'exerciseAnswer.time' : 'exerciseAnswer.timeSoFar')}</th>
+            <td>{formatNumber(time, Number.isInteger(time) ? 0 : 1, i18n.language)}</td>
           </tr>
         </tbody>
       </table>
@@ -180,16 +186,18 @@ function Counts(props: { readonly counts: ExerciseCounts; readonly isFinal: bool
 }
 
 /** Says what the time measures, and explains a different time on the leader bar. */
-function TimeNote({ delays }: { readonly delays: number }): ReactNode {
+function TimeNote({ answer }: { readonly answer: ExerciseAnswer }): ReactNode {
   const { t, i18n } = useTranslation();
-  const period = useApp().session.reigns.findLast(({ toUs }) => toUs === null);
-  const differs = period !== undefined && period.fromUs > 0 && period.fromUs !== delays * ROUND_US;
+  const { session } = useApp();
+  const period = findLeadership(session, session.trace.length);
+  const differs =
+    period !== undefined && period.fromUs > 0 && period.fromUs !== answer.duration * ROUND_US;
   return (
     <p className="exercise-answer__note">
-      {t('exerciseAnswer.timeNote')}{' '}
+      {describeAnswerTime(answer)}{' '}
       {differs &&
         t('exerciseAnswer.electedAt', {
-          node: period.leader,
+          node: formatNodesInSentence(session, [period.leader]),
           time: formatTime(period.fromUs, i18n.language),
         })}
     </p>
@@ -206,25 +214,31 @@ function Conventions(props: { readonly conventions: readonly ConventionInForce[]
   return (
     <fieldset className="exercise-answer__conventions" disabled={isInLesson || isComparing}>
       <legend>{t('exerciseAnswer.conventions')}</legend>
-      {props.conventions.map((convention) => (
-        <label key={convention.id}>
-          <span>{convention.label}</span>
-          <select
-            className="field"
-            value={String(convention.value)}
-            onChange={({ target }) => {
-              const option = convention.options[target.selectedIndex];
-              if (option !== undefined) void switchConvention(app, convention, option.value);
-            }}
-          >
-            {convention.options.map(({ value, label }) => (
-              <option key={String(value)} value={String(value)}>
-                {label}
-              </option>
-            ))}
-          </select>
-        </label>
-      ))}
+      {props.conventions.map((convention) =>
+        convention.options.length === 1 ? (
+          <p key={convention.id}>
+            {convention.label}: {convention.valueLabel}
+          </p>
+        ) : (
+          <label key={convention.id}>
+            <span>{convention.label}</span>
+            <select
+              className="field"
+              value={String(convention.value)}
+              onChange={({ target }) => {
+                const option = convention.options[target.selectedIndex];
+                if (option !== undefined) void switchConvention(app, convention, option.value);
+              }}
+            >
+              {convention.options.map(({ value, label }) => (
+                <option key={String(value)} value={String(value)}>
+                  {label}
+                </option>
+              ))}
+            </select>
+          </label>
+        ),
+      )}
     </fieldset>
   );
 }

@@ -7,9 +7,12 @@ import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { hasRounds } from '../../../narration/rounds';
 import { listStarters } from '../../../scenario/exercise/exerciseScenario';
 import type { EvaluatedFormula } from '../../../session/exerciseAnswer';
-import { formatFormulaInputs, listFormulas } from '../../../session/exerciseAnswer';
+import {
+  formatFormulaInputs,
+  isAnswerReached,
+  listFormulas,
+} from '../../../session/exerciseAnswer';
 import { Button } from '../../components/Button';
-import { isAnswerReached } from '../../state/actions/exerciseActions';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { openFormulaPlot } from '../experiments/formulaPlotRequest';
 import './overviewAnswer.css';

@@ -1,4 +1,4 @@
-/** The readable name of an algorithm or workload parameter. */
+/** The readable name of an algorithm or workload parameter, or of a variant. */
 import type { ParamSpec } from '../../../engine/protocol';
 
 /** Without a label in `texts`, the name is spelled out: `ackWaitMs` becomes "Ack wait". */
@@ -11,4 +11,9 @@ export function getParamLabel(
     .replaceAll(/([a-z\d])([A-Z])/g, '$1 $2')
     .toLowerCase();
   return texts[`${help}.label`] ?? words.slice(0, 1).toUpperCase() + words.slice(1);
+}
+
+/** Without a label in `texts`, the ID is put in title case: `garcia-molina` becomes "Garcia-Molina". */
+export function getVariantLabel(id: string, texts: { readonly [key: string]: string }): string {
+  return texts[`variant.${id}`] ?? id.replaceAll(/\b[a-z]/g, (letter) => letter.toUpperCase());
 }

@@ -8,6 +8,7 @@ import { useTranslation } from 'react-i18next';
 import type { Json, ParamSpec } from '../../../engine/protocol';
 import { getParamBounds } from '../../../scenario/algorithmCompatibility';
 import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
+import { getVariantLabel } from './paramLabel';
 
 export interface ParamFormatter {
   unit(unit: ParamSpec['unit']): string;
@@ -21,12 +22,6 @@ export interface ParamFormatter {
 type Texts = { readonly [key: string]: string };
 
 const HOUR_MS = 3_600_000;
-
-/** Converts an ID to title case. For example, `chang-roberts` becomes "Chang-Roberts". */
-function toTitleCase(id: string): string {
-  const formatter = id.split('-').map((word) => word.slice(0, 1).toUpperCase() + word.slice(1));
-  return formatter.join('-');
-}
 
 export function useParamFormatter(texts: Texts): ParamFormatter {
   const { t, i18n } = useTranslation();
@@ -43,7 +38,7 @@ export function useParamFormatter(texts: Texts): ParamFormatter {
       unit: (unit) => (unit === 'ms' ? t('unit.ms') : ''),
       choice: ({ help }, choice) =>
         choice === '' ? t('params.nodes') : (texts[`${help}.${choice}`] ?? choice),
-      variant: (id) => texts[`variant.${id}`] ?? toTitleCase(id),
+      variant: (id) => getVariantLabel(id, texts),
       bounds: (spec) => {
         if (!['number', 'range', 'numberOrNull', 'numbers'].includes(spec.shape)) return null;
         const { min, max } = getParamBounds(spec);

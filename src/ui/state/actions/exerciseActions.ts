@@ -1,16 +1,11 @@
 /** What users can do with an exercise: skip to its answer and switch a convention. */
 import { applyConvention } from '../../../scenario/exercise/conventions';
 import type { Convention } from '../../../scenario/types';
-import type { RunView } from '../../../session/types';
+import { isAnswerReached } from '../../../session/exerciseAnswer';
 import type { App } from '../context/appContext';
 
 /** An exercise ends by itself long before this limit, which only bounds the work. */
 const MAX_EVENTS = 100_000;
-
-/** True once the playhead has passed the last event. Events on hold may still change the answer. */
-export function isAnswerReached({ ended, playhead, frontier }: RunView): boolean {
-  return ended !== null && ended.reason !== 'held' && playhead.event >= frontier.event;
-}
 
 export function seekToAnswer({ session, controls }: App): void {
   // Computing up to a time would stretch the leader bar far past the last event.

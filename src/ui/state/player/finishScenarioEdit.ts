@@ -3,7 +3,7 @@ import { loadAlgorithm } from '../../../algorithms/registry';
 import { topologyTexts } from '../../../i18n/en/topology';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { findExerciseDefinition } from '../../../scenario/exercise/definitions';
-import { readExerciseValues } from '../../../scenario/exercise/exerciseScenario';
+import { openExerciseForEditing } from '../../../scenario/exercise/editExercise';
 import type { Scenario } from '../../../scenario/types';
 import { exerciseRequestStore } from '../stores/exerciseRequestStore';
 import { pageStore } from '../stores/globalUiStore';
@@ -16,12 +16,14 @@ registerUiTranslations(topologyTexts);
 /** Offers the exercise in the form, with `algorithm` selected. Null if the form cannot express it. */
 async function createReuseAction(exercise: Scenario, algorithm: string): Promise<Notice['way']> {
   const own = await loadAlgorithm(exercise.algorithm);
-  const values = own && readExerciseValues(exercise, own);
-  if (!values || findExerciseDefinition(algorithm, null) === null) return null;
+  if (own === null || findExerciseDefinition(algorithm, null) === null) return null;
+  if (openExerciseForEditing(exercise, own) === null) return null;
   return {
     key: 'notice.reuseExercise',
     go: () => {
-      exerciseRequestStore.setState({ request: { values, algorithm } });
+      exerciseRequestStore.setState({
+        request: { exercise: { scenario: exercise, algorithm: own }, algorithm },
+      });
       pageStore.setState({ dialog: 'exercise' });
     },
   };

@@ -1,10 +1,11 @@
 /** Passes an exercise to the exercise form, which shows it the next time it opens. */
 import { createStore } from 'zustand/vanilla';
-import type { ExerciseValues } from '../../../scenario/exercise/exerciseScenario';
+import type { Algorithm } from '../../../engine/protocol';
+import type { Scenario } from '../../../scenario/types';
 
 interface ExerciseRequest {
   /** Omitted to select only the algorithm. */
-  readonly values?: ExerciseValues;
+  readonly exercise?: { readonly scenario: Scenario; readonly algorithm: Algorithm };
   /** The algorithm with which to solve the exercise, instead of its own. */
   readonly algorithm: string;
 }

@@ -1,0 +1,181 @@
+/**
+ * Applies the exercise form to an existing exercise, and keeps everything that the form does not
+ * show. This is a three-way merge of the exercise, the form as it opened and the form as it is now.
+ */
+import type { Algorithm } from '../../engine/protocol';
+import { getCandidateIds, getCandidatePriorities } from '../expandNodeList';
+import { getAlgorithmLibraryEntries } from '../scenarioLibrary';
+import type { Command, ExerciseDefinition, Problem, Scenario } from '../types';
+import { validateScenario } from '../validateScenario';
+import { findExerciseDefinition, getNamedVariant, listStartersByParam } from './definitions';
+import type { ExerciseResult, ExerciseValues } from './exerciseScenario';
+import { buildExerciseScenario, isStartCommand, readExerciseValues } from './exerciseScenario';
+
+/** A scenario's parts by path, such as `network`, `params.okWaitMs`, `nodes.3.draws` or `commands.1`. */
+type Parts = ReadonlyMap<string, unknown>;
+
+export interface EditableExercise {
+  readonly scenario: Scenario;
+  readonly values: ExerciseValues;
+  /** The paths of the parts that the form does not show. The user can choose to drop them. */
+  readonly hiddenParts: readonly string[];
+  readonly original: Parts;
+  /** The parts of the scenario that `values` alone produce. */
+  readonly shown: Parts;
+}
+
+const NESTED_KEYS = ['params', 'initial', 'counting'] as const;
+const DESCRIPTION_KEYS: readonly string[] = ['name', 'about', 'notes', 'point', 'watch'];
+
+const isEqual = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
+
+const getDefinition = (scenario: Scenario): ExerciseDefinition =>
+  findExerciseDefinition(scenario.algorithm, getNamedVariant(scenario)) as ExerciseDefinition;
+
+/** True for the commands that the field "Starts the election" stands for. */
+function isShownCommand(scenario: Scenario, command: Command): boolean {
+  const hasField = getDefinition(scenario).fields.includes('starters');
+  return hasField && isStartCommand(command) && listStartersByParam(scenario) === null;
+}
+
+function splitIntoParts(scenario: Scenario): Map<string, unknown> {
+  const { nodes, commands = [], ...rest } = scenario;
+  const parts = new Map<string, unknown>();
+  for (const [key, value] of Object.entries(rest)) {
+    if (DESCRIPTION_KEYS.includes(key))
+      parts.set('description', { ...(parts.get('description') as object), [key]: value });
+    else if (NESTED_KEYS.some((one) => one === key))
+      for (const [name, inner] of Object.entries(value)) parts.set(`${key}.${name}`, inner);
+    else parts.set(key, value);
+  }
+  const priorities = getCandidatePriorities(nodes);
+  for (const [at, id] of getCandidateIds(nodes).entries())
+    parts.set(`priority.${id}`, priorities[at]);
+  for (const { id, params = {} } of typeof nodes === 'number' ? [] : nodes)
+    for (const [name, value] of Object.entries(params)) parts.set(`nodes.${id}.${name}`, value);
+  for (const [at, command] of commands.entries())
+    if (!isShownCommand(scenario, command)) parts.set(`commands.${at}`, command);
+  return parts;
+}
+
+/** Takes the nodes and the start from `edited`. Returns the path of each command, for errors. */
+function joinParts(
+  parts: Parts,
+  edited: Scenario,
+  original: Scenario,
+): { readonly document: object; readonly commandPaths: readonly string[] } {
+  const listUnder = (prefix: string): (readonly [string, unknown])[] =>
+    [...parts].flatMap(([path, value]) =>
+      path.startsWith(`${prefix}.`) ? [[path.slice(prefix.length + 1), value] as const] : [],
+    );
+  const nest = (key: string, prefix = key): object =>
+    listUnder(prefix).length > 0 ? { [key]: Object.fromEntries(listUnder(prefix)) } : {};
+  // The order matters if a fault at time 0 comes before the start.
+  const startIndex = original.commands?.findIndex((one) => isShownCommand(original, one)) ?? -1;
+  const commands = [
+    ...listUnder('commands').map(([at, command]) => ({ at: Number(at), command })),
+    ...(edited.commands ?? []).map((command) => ({ at: startIndex, command })),
+  ].toSorted((a, b) => a.at - b.at);
+  const document = {
+    ...Object.fromEntries(
+      [...parts].filter(([path]) => !path.includes('.') && path !== 'description'),
+    ),
+    ...(parts.get('description') as object | undefined),
+    nodes: getCandidateIds(edited.nodes).map((id) => ({
+      id,
+      priority: parts.get(`priority.${id}`),
+      ...nest('params', `nodes.${id}`),
+    })),
+    ...Object.assign({}, ...NESTED_KEYS.map((key) => nest(key))),
+    ...(commands.length > 0 && { commands: commands.map(({ command }) => command) }),
+  };
+  return { document, commandPaths: commands.map(({ at }) => `commands.${at}`) };
+}
+
+/** A library scenario's title and description would be wrong for the edited exercise. */
+function hasLibraryDescription({ name }: Scenario, algorithm: Algorithm): boolean {
+  return getAlgorithmLibraryEntries(algorithm).some((entry) => {
+    if (entry.title === name) return true;
+    const loaded = entry.load();
+    return name !== undefined && loaded.ok && loaded.value.scenario.name === name;
+  });
+}
+
+/** Returns null if the form cannot show the exercise, for example because of its node IDs. */
+export function openExerciseForEditing(
+  scenario: Scenario,
+  algorithm: Algorithm,
+): EditableExercise | null {
+  const values = readExerciseValues(scenario, algorithm);
+  const built = values && buildExerciseScenario(values, algorithm, { needsStarters: false });
+  if (values === null || !built?.ok) return null;
+  const [original, shown] = [splitIntoParts(scenario), splitIntoParts(built.scenario)];
+  const { startersParam, conventions } = getDefinition(scenario);
+  // The form shows these even where the scenario spells them differently.
+  for (const path of [
+    'params.variant',
+    `params.${startersParam}`,
+    ...conventions.map(({ storedIn, id }) => `${storedIn}.${id}`),
+  ]) {
+    if (shown.has(path)) original.set(path, shown.get(path));
+    else original.delete(path);
+  }
+  if (hasLibraryDescription(scenario, algorithm)) original.delete('description');
+  const hiddenParts = [...original.keys()].filter(
+    (path) => !shown.has(path) && path !== 'seed' && path !== 'view',
+  );
+  return { scenario, values, hiddenParts, original, shown };
+}
+
+/** Returns the hidden part that a problem in the merged scenario is about. */
+function findPartOfProblem(
+  { path }: Problem,
+  kept: readonly string[],
+  commandPaths: readonly string[],
+): string | undefined {
+  const [top = '', key = ''] = path.split(/[.[\]"]+/);
+  if (top === 'commands') return kept.find((one) => one === commandPaths[Number(key)]);
+  const part = DESCRIPTION_KEYS.includes(top) ? 'description' : top;
+  return (
+    kept.find((one) => one === `${part}.${key}`) ?? kept.find((one) => one.split('.')[0] === part)
+  );
+}
+
+/**
+ * Builds the scenario for the form's `values`, with the hidden parts of `exercise` that are not
+ * `dropped`. A part that no longer fits is reported under the key `kept.<path>`.
+ */
+export function applyExerciseEdit(
+  exercise: EditableExercise,
+  values: ExerciseValues,
+  dropped: readonly string[],
+  algorithm: Algorithm,
+): ExerciseResult {
+  const { scenario, original, shown } = exercise;
+  const kept = exercise.hiddenParts.filter((path) => !dropped.includes(path));
+  const needsStarters = !kept.some((path) => path.startsWith('commands.'));
+  const built = buildExerciseScenario(values, algorithm, { needsStarters });
+  if (!built.ok) return built;
+  const opened = buildExerciseScenario(exercise.values, algorithm, { needsStarters: false });
+  const isUnchanged = values.algorithm === scenario.algorithm && isEqual(opened, built);
+  if (isUnchanged && kept.length === exercise.hiddenParts.length) return { ok: true, scenario };
+
+  const edited = splitIntoParts(built.scenario);
+  const merged = new Map<string, unknown>();
+  for (const path of new Set([...edited.keys(), ...original.keys()])) {
+    const source = isEqual(edited.get(path), shown.get(path)) ? original : edited;
+    if (source.has(path) && !(source === original && dropped.includes(path)))
+      merged.set(path, source.get(path));
+  }
+  // The view holds the positions of the nodes.
+  if (!isEqual(getCandidateIds(scenario.nodes), getCandidateIds(built.scenario.nodes)))
+    merged.delete('view');
+  const { document, commandPaths } = joinParts(merged, built.scenario, scenario);
+  const checked = validateScenario(document, algorithm, 'link');
+  if (checked.ok) return { ok: true, scenario: checked.value };
+  const problems = checked.problems.toReversed().map((one) => {
+    const part = findPartOfProblem(one, kept, commandPaths);
+    return [part === undefined ? 'kept' : `kept.${part}`, { problem: one.problem, hint: one.hint }];
+  });
+  return { ok: false, problems: Object.fromEntries(problems) };
+}

@@ -1,0 +1,54 @@
+/** The sentences that state an exercise and its answer. */
+import { expect, it } from 'vitest';
+import { loadScenarioDocument } from '../scenario/loadScenario';
+import { describeAnswerTime, describeElections } from './describeAnswer';
+import { describeExercise } from './describeExercise';
+import { computeExerciseAnswer } from './exerciseAnswer';
+import { runToEnd } from './runToEnd';
+
+async function play(document: object) {
+  const loaded = await loadScenarioDocument({ v: 2, ...document }, 'link');
+  if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
+  return runToEnd(loaded.value.scenario, loaded.value.algorithm, () => []);
+}
+
+it('keeps times and numeric IDs apart, and lists each election', async () => {
+  const run = await play({
+    algorithm: 'bully',
+    timing: 'textbook',
+    nodes: [1, 2, 3, 4],
+    initial: { leader: 4, down: [4] },
+    commands: [
+      { atMs: 0, do: 'timeout', node: 2 },
+      { atMs: 5.999, do: 'crash', node: [1, 3] },
+      { atMs: 8, do: 'timeout', node: 2 },
+    ],
+  });
+  expect(describeExercise(run, 'Bully')[1]).toContain(
+    'Just before time 6, nodes 1 and 3 crash. At time 8, node 2 starts an election.',
+  );
+  expect(describeElections(run, computeExerciseAnswer(run)!)).toEqual([
+    'Election 1 starts at time 0 and takes 6 messages in 4 message delays. The winner is node 3.',
+    'Election 2 starts at time 8 and takes 3 messages in 3 message delays. The winner is node 2.',
+  ]);
+});
+
+it('says when the last message arrives if the nodes decide later', async () => {
+  const run = await play({
+    algorithm: 'omega',
+    timing: 'textbook',
+    nodes: 3,
+    initial: { down: ['n3'] },
+  });
+  expect(describeAnswerTime(computeExerciseAnswer(run)!)).toBe(
+    'Time runs until the nodes have decided on the winner. The last message arrives after 2 message delays.',
+  );
+});
+
+it.each(['etcd', 'consul'])(
+  'describes a run of %s, whose candidates have no logs',
+  async (algorithm) => {
+    const run = await play({ algorithm, nodes: 3, untilMs: 1 });
+    expect(describeExercise(run, algorithm)[0]).toContain(`run ${algorithm}.`);
+  },
+);

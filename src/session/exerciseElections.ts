@@ -1,0 +1,125 @@
+/** Divides an exercise into its elections, and measures who wins each and how long it takes. */
+import type { Micros, NodeId, SentMessageRecord } from '../engine/protocol';
+import { TEXTBOOK_DELAY_US } from '../scenario/textbookTiming';
+import { findMessageThatCausedEvent } from './markElectionMessages';
+import type { LeadershipPeriod, RunView } from './types';
+
+/** All times are in message delays since the first election message, timeouts included. */
+export interface ElectionTimes {
+  /** The time until the last election message arrives. */
+  readonly delays: number;
+  /** The time until the last node decides on the winner. Null if there is no winner. */
+  readonly decidedAt: number | null;
+  /** The time that the election takes: the later of `delays` and `decidedAt`. */
+  readonly duration: number;
+}
+
+/** Returns the newest leadership period that is in force after the first `events` events. */
+export function findLeadership(
+  { reigns }: Pick<RunView, 'reigns'>,
+  events: number,
+): LeadershipPeriod | undefined {
+  return reigns.findLast(
+    ({ fromEvent, toEvent }) => fromEvent < events && (toEvent === null || toEvent >= events),
+  );
+}
+
+/**
+ * Returns when the last node decided on `winner`, which can be after a silent timeout. A follower
+ * that learns the result from later traffic, such as AppendEntries, does so after the election.
+ */
+function findDecisionUs({ facts, trace }: RunView, winner: NodeId, events: number): Micros {
+  const decision = facts.findLast((fact) => {
+    if (fact.fact !== 'belief' || fact.leader !== winner || fact.event >= events) return false;
+    const cause = findMessageThatCausedEvent(trace, fact.event);
+    return fact.node === winner || cause < 0 || trace.isElectionMessage(cause);
+  });
+  return decision?.us ?? 0;
+}
+
+/** `sends` are the election messages that were sent from event `fromEvent` up to event `toEvent`. */
+export function measureElection(
+  run: RunView,
+  sends: readonly SentMessageRecord[],
+  fromEvent: number,
+  toEvent: number,
+): ElectionTimes & { readonly winner: NodeId | null } {
+  const winner = findLeadership(run, toEvent)?.leader ?? null;
+  // A node that is alone can win without sending anything.
+  const startUs =
+    sends[0]?.sentUs ??
+    run.facts.find(({ fact, event }) => fact === 'attempt' && event >= fromEvent)?.us ??
+    0;
+  const toDelays = (us: Micros): number => Math.max(0, us - startUs) / TEXTBOOK_DELAY_US;
+  const delays = toDelays(
+    sends.reduce((latest, { sentUs, endedUs }) => Math.max(latest, sentUs, endedUs), startUs),
+  );
+  const decidedAt = winner === null ? null : toDelays(findDecisionUs(run, winner, toEvent));
+  return { winner, delays, decidedAt, duration: Math.max(delays, decidedAt ?? 0) };
+}
+
+/** True if no timer was running when a command at time `us` started something. */
+function wasIdleBeforeCommand(run: RunView, us: Micros): boolean {
+  const outcome = run.commands.find((one) => one.outcome?.us === us)?.outcome;
+  if (!outcome || outcome.event === 0) return false;
+  const { world } = run.step(outcome.event - 1);
+  return world.candidates.every((id) => world.node(id).timers.length === 0);
+}
+
+/**
+ * Groups election messages by election. A node starts a new election if it restarts or becomes a
+ * candidate after the previous election has been won or has come to a stop. Retries after a timeout
+ * and elections that overlap count as one.
+ */
+export function groupByElection(
+  run: RunView,
+  sends: readonly SentMessageRecord[],
+): readonly (readonly SentMessageRecord[])[] {
+  const sendingEvents = new Set(sends.map(({ sentBy }) => sentBy));
+  const groups: SentMessageRecord[][] = [];
+  let lastArrivalUs = 0;
+  /** The last event at which a message of the current election arrives and causes another one. */
+  let lastReaction = -1;
+  const startsAnother = (
+    { from, sentBy, sentUs }: SentMessageRecord,
+    current: readonly SentMessageRecord[],
+  ): boolean => {
+    if (sentUs < lastArrivalUs || sentBy <= lastReaction) return false;
+    const [first, last] = [current[0], current.at(-1)] as [SentMessageRecord, SentMessageRecord];
+    const hasStarted = run.facts.some(
+      (fact) =>
+        (fact.fact === 'attempt' || fact.fact === 'up') &&
+        fact.node === from &&
+        fact.event > last.sentBy &&
+        fact.event <= sentBy,
+    );
+    const wasWon = run.reigns.some(({ fromUs }) => fromUs > first.sentUs && fromUs <= sentUs);
+    return hasStarted && (wasWon || wasIdleBeforeCommand(run, sentUs));
+  };
+  for (const send of sends) {
+    const current = groups.at(-1);
+    if (current === undefined || startsAnother(send, current)) groups.push([send]);
+    else current.push(send);
+    lastArrivalUs = Math.max(lastArrivalUs, send.dueUs, send.endedUs);
+    if (sendingEvents.has(send.endedBy)) lastReaction = Math.max(lastReaction, send.endedBy);
+  }
+  return groups;
+}
+
+/**
+ * Returns the event count at which an election's result is read: once it has a winner, because that
+ * node may crash before `next`, the first message of the next election, is sent.
+ */
+export function findEndOfElection(
+  { reigns }: RunView,
+  startEvent: number,
+  next: SentMessageRecord,
+): number {
+  const won = reigns.findLast(
+    ({ fromEvent, fromUs }) =>
+      fromEvent >= startEvent && fromEvent !== next.sentBy && fromUs <= next.sentUs,
+  );
+  return won === undefined
+    ? next.sentBy
+    : Math.min(won.toEvent ?? Infinity, Math.max(next.sentBy, won.fromEvent + 1));
+}

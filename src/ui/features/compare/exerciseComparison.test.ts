@@ -1,0 +1,128 @@
+/** A compared exercise shows the answer that it has alone, under a readable name. */
+import { expect, it } from 'vitest';
+import { algorithmRegistry, loadAlgorithm } from '../../../algorithms/registry';
+import { runCli } from '../../../cli/testing/runCli';
+import { findTimeWhenAllClustersHaveLeader } from '../../../lab/clusterComparison';
+import { loadProperties } from '../../../properties/registry';
+import type { ExerciseValues } from '../../../scenario/exercise/exerciseScenario';
+import { EMPTY_EXERCISE, buildExerciseScenario } from '../../../scenario/exercise/exerciseScenario';
+import type { Scenario } from '../../../scenario/types';
+import { createSession } from '../../../session/createSession';
+import { computeExerciseAnswer } from '../../../session/exerciseAnswer';
+import { runToEnd } from '../../../session/runToEnd';
+import { applySameFaultsToComparedRuns } from './applySameFaults';
+import { getComparedClusterNames } from './clusterNames';
+import { computeComparisonMetricColumns, getWorstCaseDetectionMs } from './comparisonMetrics';
+import type { ComparisonChoice } from './comparisonScenarioBuilder';
+import { buildComparisonScenario } from './comparisonScenarioBuilder';
+
+const RING: Scenario = {
+  v: 2,
+  algorithm: 'ring',
+  timing: 'textbook',
+  nodes: [8, 7, 6, 5, 4, 3, 2, 1].map((id) => ({ id: String(id) })),
+  params: { initiators: 'all' },
+};
+
+async function load(scenario: Scenario) {
+  await loadProperties(scenario.algorithm);
+  return { scenario, algorithm: (await loadAlgorithm(scenario.algorithm))! };
+}
+
+async function compare(scenario: Scenario, ...choices: readonly ComparisonChoice[]) {
+  const { algorithm } = await load(scenario);
+  const others = choices.map((choice) => {
+    const built = buildComparisonScenario(choice, scenario, algorithm);
+    if (!built.ok) throw new Error(JSON.stringify(built.problems));
+    return load(built.value);
+  });
+  const run = createSession(scenario, algorithm);
+  const compared = applySameFaultsToComparedRuns(run, algorithm, await Promise.all(others));
+  if (!compared.ok) throw new Error(JSON.stringify(compared.problems));
+  return compared.value.together;
+}
+
+it('compares three ring algorithms by their messages and rounds', async () => {
+  const together = await compare(
+    RING,
+    { of: 'variant', id: 'hirschberg-sinclair' },
+    { of: 'algorithm', id: 'franklin' },
+  );
+  const { runs } = together;
+  // A share link or a lesson computes the start of the comparison again.
+  const ledUs = findTimeWhenAllClustersHaveLeader(
+    runs.map(({ scenario }) => scenario),
+    runs.map(({ algorithm }) => algorithm),
+  );
+  expect(ledUs).toBe(0);
+  together.seekUs(999);
+  expect(computeComparisonMetricColumns(runs, ledUs)[0]).toMatchObject({
+    values: [8, 16, 16],
+    best: [false, false, false],
+  });
+  while (together.stepForward());
+  expect(computeComparisonMetricColumns(runs, ledUs)).toMatchObject([
+    { metric: 'electionMessages', values: [44, 72, 40], best: [false, false, true] },
+    { metric: 'duration', values: [16, 30, 17], best: [true, false, false] },
+  ]);
+  expect(runs.map(getWorstCaseDetectionMs)).toEqual([null, null, null]);
+  expect(getComparedClusterNames(runs, algorithmRegistry).map(({ name }) => name)).toEqual([
+    'Ring: Chang-Roberts',
+    'Ring: Hirschberg-Sinclair (bidirectional)',
+    'Franklin',
+  ]);
+});
+
+async function buildWithForm(values: Partial<ExerciseValues> & { algorithm: string }) {
+  const algorithm = (await loadAlgorithm(values.algorithm))!;
+  const built = buildExerciseScenario(
+    { ...EMPTY_EXERCISE, ids: '3 5 1 4 2', ...values },
+    algorithm,
+  );
+  if (!built.ok) throw new Error(JSON.stringify(built.problems));
+  return load(built.scenario);
+}
+
+it.each<[string, string, Partial<ExerciseValues>]>([
+  ['ring', 'franklin', { starters: '1' }],
+  ['raft', 'franklin', { starters: '1, 4' }],
+  ['bully', 'ring', { leader: '5', down: '5', starters: '1' }],
+  ['floodmax', 'wireless', { topology: 'line', starters: 'all' }],
+  ['zookeeper-fle', 'bully', { starters: 'all' }],
+  ['ring', 'passive', { starters: '3, 4', conventions: { winner: 'min' } }],
+])('gives %s and %s the same exercise, %j', async (first, other, values) => {
+  const isVariant = other === 'passive';
+  const { scenario } = await buildWithForm({ ...values, algorithm: first });
+  const together = await compare(scenario, { of: isVariant ? 'variant' : 'algorithm', id: other });
+  together.seekUs(100_000);
+  const alone = await buildWithForm({
+    ...values,
+    ...(isVariant ? { algorithm: first, variant: other } : { algorithm: other }),
+  });
+  const answer = computeExerciseAnswer(runToEnd(alone.scenario, alone.algorithm))!;
+  expect(answer.winner).not.toBeNull();
+  expect(computeExerciseAnswer(together.runs[1]!)?.elections).toEqual(answer.elections);
+});
+
+it('prints the answers in the CLI, where each exercise keeps its own initiators', async () => {
+  const sources = ['bully/tanenbaum', 'ring/tanenbaum', 'ring/coulouris'];
+  const { stdout, stderr } = await runCli([
+    'compare',
+    ...sources,
+    '--runs',
+    '2',
+    '--vary',
+    '--jobs',
+    '1',
+    '--format',
+    'text',
+  ]);
+  expect(stdout.split('\n').map((line) => line.split(/ {2,}/))).toEqual([
+    ['', ...sources],
+    ['Winner', '6', '6', '28'],
+    ['Messages', '15', '32', '19'],
+    ['Time (message delays)', '4', '20', '19'],
+    [''],
+  ]);
+  expect(stderr).toBe('');
+});
