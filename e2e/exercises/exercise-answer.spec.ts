@@ -1,92 +1,112 @@
-/** Tests the Textbook collection and the answer in the Overview. */
+/** Tests the Textbook collection, the answer in the Overview and the worked solution. */
 import { ConclavePage } from '../support/conclavePageObject';
+import { ExerciseAnswer, ExerciseForm, WorkedSolutionDialog } from '../support/exercisePageObjects';
+import { downloadFile } from '../support/fileTransfer';
+import { Library } from '../support/libraryPageObject';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { createShareLink } from '../support/runMomentShareLinks';
 
-async function openFromLibrary(conclave: ConclavePage, query: string): Promise<void> {
-  await conclave.open();
-  await conclave.button('Scenarios').click();
-  await conclave.dialog.getByRole('searchbox').fill(query);
-  await conclave.dialog.getByRole('listitem').first().getByRole('button').click();
-}
-
-test('an exercise hides its answer until asked, and a convention can be switched', async ({
+test('an exercise hides its answer until asked, has a worked solution, and switches conventions', async ({
   page,
 }) => {
   const conclave = new ConclavePage(page);
-  const answer = page.getByRole('region', { name: 'Answer' });
-  const total = answer.getByRole('row', { name: /^Messages (in total|so far)/ }).getByRole('cell');
-  await openFromLibrary(conclave, 'van steen bully');
-  await expect(answer).toContainText('Process 4 is the first to notice');
+  const answer = new ExerciseAnswer(conclave);
+  await conclave.open();
+  await answer.openFromLibrary('van steen bully');
+  await expect(answer.region).toContainText('Process 4 is the first to notice');
   await conclave.expectPlaying(false);
-  await conclave.button('Next round').click();
-  await expect(total).toHaveText('3');
+  await answer.nextRound.click();
+  await expect(answer.total).toHaveText('3');
   await expect(conclave.details).not.toContainText(/Winner|Worst case/);
 
-  await conclave.button('Show the answer').click();
-  await expect(answer).toContainText('Winner: 6');
-  await expect(total).toHaveText('15');
+  await answer.show.click();
+  await expect(answer.winner('6')).toBeVisible();
+  await expect(answer.total).toHaveText('15');
   await expect(conclave.details).toContainText('n² − n − 1 = 55');
-  await expect(page.locator('body')).not.toContainText(/\d,000 delays/);
+  await expect(answer.wholePage).not.toContainText(/\d,000 delays/);
 
-  const toCrashed = answer.getByRole('combobox', { name: 'Messages to a crashed node' });
+  await test.step('the worked solution is previewed, downloaded and printed', async () => {
+    const solution = new WorkedSolutionDialog(conclave);
+    await solution.opener.click();
+    await expect(solution.preview).toContainText('After Tanenbaum and van Steen');
+    await expect(solution.preview).toContainText('Node 6 wins. The election takes 15 messages');
+    await expect(solution.picture(/^ELECTION: 4\s→\s5, 6, 7/)).toBeVisible();
+    expect((await downloadFile(solution.download)).text).toContain('Node 6 wins.');
+    expect((await downloadFile(solution.downloadFigure('SVG'))).text).toContain('Crashed: 7.');
+    const { bytes } = await downloadFile(solution.downloadFigure('PNG'));
+    expect(String(bytes.subarray(1, 4))).toBe('PNG');
+    await page.emulateMedia({ media: 'print' });
+    await expect(solution.printedSheet).toBeVisible();
+    await expect(solution.app).toBeHidden();
+    await expect(solution.preview).toBeHidden();
+    await page.emulateMedia({ media: 'screen' });
+    await solution.close.click();
+    await expect(solution.printedSheet).toHaveCount(0);
+  });
+
+  const toCrashed = answer.convention('Messages to a crashed node');
   await toCrashed.focus();
   await page.keyboard.press('ArrowDown');
-  await expect(total).toHaveText('12');
+  await expect(answer.total).toHaveText('12');
   await expect(toCrashed).toBeFocused();
   await expect
     .poll(() => conclave.getLinkInUrl()?.document['counting'])
     .toEqual({ toCrashedNodes: false });
   expect(conclave.getLinkInUrl()?.document['about']).toContain('Source: Tanenbaum and van Steen');
-  await conclave.button('Undo').click();
-  await expect(total).toHaveText('15');
-  await answer.getByRole('combobox', { name: 'COORDINATOR goes to' }).selectOption('all');
-  await expect(total).toHaveText('16');
+  await conclave.undo.click();
+  await expect(answer.total).toHaveText('15');
+  await answer.convention('COORDINATOR goes to').selectOption('all');
+  await expect(answer.total).toHaveText('16');
 });
 
 test(
-  'Figure 8 keeps its initial logs when stepping back, and is answered in words',
+  'Raft exercises show their logs, and the answer explains each vote',
   FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
-    const answer = page.getByRole('region', { name: 'Answer' });
-    await openFromLibrary(conclave, 'figure 8 a majority is not enough');
-    const lastRow = conclave.details.locator('.logs__grid tbody tr').last();
-    await expect(lastRow).toContainText('13');
+    const answer = new ExerciseAnswer(conclave);
+    await conclave.open();
+    await answer.openFromLibrary('figure 7 can server f win');
+    await expect(answer.logRows.filter({ hasText: /^d/ })).toContainText('77');
+    await expect(conclave.details).not.toContainText('empty log');
+    await expect(answer.votes).toBeHidden();
+    await answer.show.click();
+    await expect(answer.region).toContainText('Server f gets no vote from another node');
+    await expect(answer.votes).toContainText('Its last term is higher (7 > 3)');
+    await expect(answer.region).toContainText('Can win an election: a, c, d');
+    await expect(answer.logsBeforeElection).toBeChecked();
+    await expect(conclave.caption).not.toContainText('until it restarts');
+
+    await answer.openFromLibrary('figure 8 a majority is not enough');
+    await expect(answer.logRows.last()).toContainText(/^S5.*13/);
     await page.keyboard.press('.');
     for (let press = 0; press < 8; press++) await page.keyboard.press(',');
-    await expect(lastRow).toContainText('13');
-    await conclave.button('Show the answer').click();
-    await expect(answer).toContainText('Entry 2 from term 2 was overwritten on S2, S3.');
-    await expect(answer).toContainText('The leader bar shows S5 as elected at 3 delays');
-
-    await conclave.button('Scenarios').click();
-    await conclave.dialog.getByRole('searchbox').fill('homework');
-    await conclave.dialog.getByRole('button', { name: /New exercise/ }).click();
-    await expect(page.getByRole('dialog', { name: /exercise/i })).toBeVisible();
+    await expect(answer.logRows.last(), 'stepping back keeps the logs').toContainText('13');
+    await answer.show.click();
+    await expect(answer.region).toContainText(
+      'Entry 2 from term 2 was overwritten on servers S2 and S3.',
+    );
+    await expect(answer.region).toContainText(
+      'The leader bar shows server S5 as elected at 3 delays',
+    );
   },
 );
 
-test(
-  'a Raft exercise opens with its logs, and the answer explains each vote',
-  FULL,
-  async ({ page }) => {
-    const conclave = new ConclavePage(page);
-    const votes = conclave.details.locator('.votes');
-    await openFromLibrary(conclave, 'figure 7 can server f win');
-    await expect(conclave.details.locator('.logs__grid')).toContainText('7');
-    await expect(conclave.details).not.toContainText('empty log');
-    await expect(votes).toBeHidden();
-    await conclave.button('Show the answer').click();
-    await expect(conclave.details).toContainText('f gets no vote from another node');
-    await expect(votes).toContainText('Its last term is higher (7 > 3)');
-    await expect(conclave.details).toContainText('Can win an election: a, c, d');
-    await expect(
-      conclave.details.getByRole('radio', { name: 'Before the election' }),
-    ).toBeChecked();
-    await expect(conclave.caption).not.toContainText('until it restarts');
-  },
-);
+test('the library and a run without a worked solution offer the form', FULL, async ({ page }) => {
+  const conclave = new ConclavePage(page);
+  const form = new ExerciseForm(conclave);
+  await conclave.open();
+  await conclave.chooseFromMenu('Export');
+  await new WorkedSolutionDialog(conclave).opener.click();
+  await expect(conclave.dialog).toContainText('needs textbook timing');
+  await expect(conclave.dialog).toBeFocused();
+  await form.openFromOffer();
+  await expect(form.dialog).toBeVisible();
+  await page.keyboard.press('Escape');
+  await (await new Library(conclave).open()).search.fill('homework');
+  await form.openFromOffer();
+  await expect(form.dialog).toBeVisible();
+});
 
 test('an embedded exercise opens with its initial state', FULL, async ({ page }) => {
   const link = await createShareLink({
@@ -97,7 +117,7 @@ test('an embedded exercise opens with its initial state', FULL, async ({ page })
     initial: { logs: { n1: [1, 4], n2: [1, 4], n3: [1] } },
   });
   await page.goto(`./embed.html${link}`);
-  const description = page.getByRole('region', { name: 'Text description of the run' });
-  await expect(description).toContainText('term 4');
-  await expect(description).not.toContainText('term 0');
+  const { embeddedDescription } = new ExerciseAnswer(new ConclavePage(page));
+  await expect(embeddedDescription).toContainText('term 4');
+  await expect(embeddedDescription).not.toContainText('term 0');
 });

@@ -1,6 +1,7 @@
 /** Tests playback under textbook timing: steps by round, clicker stops and times in message delays. */
 import type { Scenario } from '../../src/scenario/types';
 import { ConclavePage } from '../support/conclavePageObject';
+import { ExerciseAnswer } from '../support/exercisePageObjects';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { createShareLink } from '../support/runMomentShareLinks';
 
@@ -33,22 +34,23 @@ async function openAtStart(conclave: ConclavePage, scenario: Scenario): Promise<
 
 test('Step moves by one round, and Play ends with the result', async ({ page }) => {
   const conclave = new ConclavePage(page);
+  const answer = new ExerciseAnswer(conclave);
   await openAtStart(conclave, BULLY);
-  await conclave.button('Next round').click();
+  await answer.nextRound.click();
   await page.keyboard.press('ArrowRight');
   await expect(conclave.clock).toContainText(/(?<![.\d])2 delays/);
   await expect(conclave.caption).toContainText('Round 2: 5 and 6 reply OK to 4');
-  await conclave.button('Previous round').click();
+  await answer.previousRound.click();
   await expect(conclave.clock).toContainText('1 delay');
   await expect(conclave.caption).toContainText('waits 2 message delays for an OK');
   await page.keyboard.press('.');
   await expect(conclave.caption).toContainText('5 replies OK to 4 and takes over');
-  await conclave.button('Play').click();
+  await conclave.play();
   await expect(conclave.caption).toContainText('6 is the leader');
   await conclave.expectPlaying(false);
   await page.keyboard.press('ArrowRight');
   await expect(conclave.clock).toContainText(/4(\.\d)? delays/);
-  await expect(page.locator('body')).not.toContainText(/\d ms\b/);
+  await expect(answer.wholePage).not.toContainText(/\d ms\b/);
 });
 
 test('a clicker stops at every hop of a ring election', FULL, async ({ page }) => {

@@ -10,3 +10,10 @@ export async function chooseAlgorithm(page: Page, name: string): Promise<void> {
   await getAlgorithmPicker(page).click();
   await page.getByRole('menu', { name: 'Algorithm' }).getByText(name, { exact: true }).click();
 }
+
+/** The algorithms of one group in the open picker. */
+export const getAlgorithmsInGroup = (page: Page, name: string): Locator =>
+  page.getByRole('group', { name }).getByRole('menuitemradio');
+
+export const getCheckedAlgorithm = (page: Page): Locator =>
+  page.getByRole('menuitemradio', { checked: true });

@@ -1,0 +1,72 @@
+/** The page object for the Compare dialog and for clusters side by side. */
+import type { Locator } from 'playwright/test';
+import type { ConclavePage } from './conclavePageObject';
+import { parseNodeIdFromAriaLabel } from './conclavePageObject';
+import { expect } from './playwrightFixtures';
+
+export class ComparisonPage {
+  readonly exit: Locator;
+  /** What screen readers are told about the clusters' results. */
+  readonly status: Locator;
+  readonly table: Locator;
+
+  constructor(private readonly conclave: ConclavePage) {
+    const { page } = conclave;
+    this.exit = page.getByRole('button', { name: 'Exit comparison' });
+    this.status = page.getByRole('status', { name: 'Recovery status' });
+    this.table = page.getByRole('table');
+  }
+
+  /** Compares the open run with one or two choices, given by their labels. Null keeps the default. */
+  async start(...choices: readonly (string | null)[]): Promise<void> {
+    const { page, dialog, stage } = this.conclave;
+    await page.keyboard.press('v');
+    if (choices.length > 1) await this.conclave.button('Add a third cluster').click();
+    for (const [at, label] of choices.entries())
+      if (label !== null) await dialog.getByLabel('Compare with').nth(at).selectOption({ label });
+    await dialog.getByRole('button', { name: /^Compare .* with/ }).click();
+    await expect(stage).toHaveCount(choices.length + 1);
+  }
+
+  cluster(name: string): Locator {
+    return this.conclave.page.getByRole('region', { name, exact: true });
+  }
+
+  /** The nodes of a cluster whose accessible names match. */
+  nodes(cluster: string, name: string | RegExp): Locator {
+    return this.cluster(cluster).getByRole('button', { name });
+  }
+
+  leader(cluster: string): Locator {
+    return this.nodes(cluster, /is the leader/);
+  }
+
+  async readLeader(cluster: string): Promise<string> {
+    await expect(this.leader(cluster)).toHaveCount(1);
+    return parseNodeIdFromAriaLabel(await this.leader(cluster).getAttribute('aria-label'));
+  }
+
+  async pauseLeader(cluster: string): Promise<void> {
+    await this.leader(cluster).click();
+    await this.cluster(cluster).getByRole('button', { name: 'Pause', exact: true }).click();
+  }
+
+  verdict(cluster: string): Locator {
+    return this.cluster(cluster).locator('.compare__verdict');
+  }
+
+  /** Returns a cluster's row in the table, keyed by column heading. */
+  async readMetrics(name: string): Promise<{ readonly [heading: string]: string }> {
+    const headings = await this.table.getByRole('columnheader').allTextContents();
+    const header = this.conclave.page.getByRole('rowheader', { name });
+    const row = this.table.getByRole('row').filter({ has: header });
+    const cells = await row.getByRole('cell').allTextContents();
+    return Object.fromEntries(headings.map((heading, index) => [heading, cells[index] ?? '']));
+  }
+
+  /** Adds the comparison to the draft lesson, and previews that lesson. */
+  async previewAsLesson(): Promise<void> {
+    await this.conclave.page.keyboard.press('Shift+L');
+    await this.conclave.button('Preview').click();
+  }
+}

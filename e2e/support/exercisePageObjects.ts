@@ -1,0 +1,158 @@
+/** The page objects for the exercise form, the answer in the Overview and the worked solution. */
+import type { Locator } from 'playwright/test';
+import { chooseAlgorithm } from './algorithmPicker';
+import type { ConclavePage } from './conclavePageObject';
+import { Library } from './libraryPageObject';
+import { expect } from './playwrightFixtures';
+
+export class ExerciseForm {
+  readonly dialog: Locator;
+  readonly ids: Locator;
+  readonly starters: Locator;
+  readonly showAnswer: Locator;
+  readonly stepThrough: Locator;
+
+  constructor(private readonly conclave: ConclavePage) {
+    this.dialog = conclave.page.getByRole('dialog', { name: 'New exercise' });
+    this.ids = this.field('Node IDs');
+    this.starters = this.field('Starts the election');
+    this.showAnswer = this.dialog.getByRole('button', { name: 'Show the answer' });
+    this.stepThrough = this.dialog.getByRole('button', { name: 'Step through' });
+  }
+
+  async open(): Promise<void> {
+    await chooseAlgorithm(this.conclave.page, 'New exercise…');
+    await expect(this.ids).toBeVisible();
+  }
+
+  /** Opens the form from Tools, or from the More menu on a phone. */
+  async openFromMenu(isPhone: boolean): Promise<void> {
+    await this.conclave.button(isPhone ? 'More options' : 'Tools').click();
+    await this.conclave.menuItem('New exercise').click();
+  }
+
+  /** Follows the offer to enter an exercise, in the open library or Worked solution dialog. */
+  async openFromOffer(): Promise<void> {
+    await this.conclave.dialog.getByRole('button', { name: /New exercise/ }).click();
+  }
+
+  private field(name: string): Locator {
+    return this.dialog.getByRole('textbox', { name, exact: true });
+  }
+
+  logCell(server: string, index: number): Locator {
+    return this.field(`${server}, index ${index}`);
+  }
+
+  /** The checkbox of a command or setting that the form has no field for. */
+  keptPart(name: string | RegExp): Locator {
+    return this.dialog.getByRole('checkbox', { name });
+  }
+
+  /** Chooses an algorithm or a timing. */
+  async choose(name: string): Promise<void> {
+    await this.dialog.getByRole('radio', { name }).click();
+  }
+
+  async tapStarter(name: string): Promise<void> {
+    await this.dialog
+      .getByRole('toolbar', { name: 'Choose: Starts the election' })
+      .getByRole('button', { name, exact: true })
+      .click();
+  }
+
+  /** Clicks a field and types, as a user does. Typing must replace the field's default. */
+  async type(field: Locator, text: string): Promise<void> {
+    await field.click();
+    await this.conclave.page.keyboard.type(text);
+  }
+
+  async paste(field: Locator, text: string): Promise<void> {
+    await field.evaluate((cell, pasted) => {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData('text', pasted);
+      cell.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
+    }, text);
+  }
+}
+
+export class ExerciseAnswer {
+  readonly region: Locator;
+  readonly total: Locator;
+  readonly show: Locator;
+  readonly edit: Locator;
+  readonly nextRound: Locator;
+  readonly previousRound: Locator;
+  readonly logRows: Locator;
+  readonly logsBeforeElection: Locator;
+  readonly votes: Locator;
+  /** What a screen reader is told about an embedded run. */
+  readonly embeddedDescription: Locator;
+  /** Everything that the page shows. */
+  readonly wholePage: Locator;
+
+  constructor(private readonly conclave: ConclavePage) {
+    const { page, details } = conclave;
+    this.region = page.getByRole('region', { name: 'Answer', exact: true });
+    this.total = this.region
+      .getByRole('row', { name: /^Messages (in total|so far)/ })
+      .getByRole('cell');
+    this.show = this.region.getByRole('button', { name: 'Show the answer' });
+    this.edit = this.region.getByRole('button', { name: 'Edit' });
+    this.nextRound = conclave.button('Next round');
+    this.previousRound = conclave.button('Previous round');
+    this.logRows = details.locator('.logs__grid tbody tr');
+    this.logsBeforeElection = details.getByRole('radio', { name: 'Before the election' });
+    this.votes = details.locator('.votes');
+    this.embeddedDescription = page.getByRole('region', { name: 'Text description of the run' });
+    this.wholePage = page.locator('body');
+  }
+
+  /** Opens the library's first match. */
+  async openFromLibrary(query: string): Promise<void> {
+    const library = await new Library(this.conclave).open();
+    await library.search.fill(query);
+    await library.choose(library.cards.first());
+  }
+
+  winner(id: string): Locator {
+    return this.region.getByRole('heading', { name: `Winner: ${id}`, exact: true });
+  }
+
+  count(label: string, count: number): Locator {
+    return this.region.getByRole('row', { name: `${label} ${count}`, exact: true });
+  }
+
+  convention(name: string): Locator {
+    return this.region.getByRole('combobox', { name });
+  }
+}
+
+export class WorkedSolutionDialog {
+  /** Opens the dialog from the Overview or from the Export dialog. */
+  readonly opener: Locator;
+  readonly preview: Locator;
+  readonly download: Locator;
+  readonly close: Locator;
+  readonly printedSheet: Locator;
+  /** The app, which is not printed. */
+  readonly app: Locator;
+
+  constructor(private readonly conclave: ConclavePage) {
+    const { page } = conclave;
+    this.opener = conclave.button('Worked solution');
+    this.preview = page.getByRole('region', { name: 'Preview of the worked solution' });
+    this.download = conclave.button('Download');
+    this.close = conclave.dialog.getByRole('button', { name: 'Close' });
+    this.printedSheet = page.locator('.print-sheet');
+    this.app = page.locator('#root');
+  }
+
+  picture(name: RegExp): Locator {
+    return this.preview.getByRole('img', { name });
+  }
+
+  downloadFigure(format: 'SVG' | 'PNG'): Locator {
+    return this.conclave.button(`Figure without answer (${format})`);
+  }
+}
