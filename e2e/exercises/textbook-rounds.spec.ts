@@ -39,12 +39,12 @@ test('Step moves by one round, and Play ends with the result', async ({ page }) 
   await answer.nextRound.click();
   await page.keyboard.press('ArrowRight');
   await expect(conclave.clock).toContainText(/(?<![.\d])2 delays/);
-  await expect(conclave.caption).toContainText('Round 2: 5 and 6 reply OK to 4');
+  await expect(conclave.caption).toContainText('Round 2: Nodes 5 and 6 reply OK to node 4');
   await answer.previousRound.click();
   await expect(conclave.clock).toContainText('1 delay');
   await expect(conclave.caption).toContainText('waits 2 message delays for an OK');
   await page.keyboard.press('.');
-  await expect(conclave.caption).toContainText('5 replies OK to 4 and takes over');
+  await expect(conclave.caption).toContainText('Node 5 replies OK to node 4 and takes over');
   await conclave.play();
   await expect(conclave.caption).toContainText('6 is the leader');
   await conclave.expectPlaying(false);
@@ -57,7 +57,7 @@ test('a clicker stops at every hop of a ring election', FULL, async ({ page }) =
   const conclave = new ConclavePage(page);
   await openAtStart(conclave, RING);
   for (const caption of [
-    'Round 1: 17 starts',
+    'Round 1: Node 17 starts',
     '24 replaces ID 17',
     '1 forwards ID 24',
     '28 replaces ID 24',

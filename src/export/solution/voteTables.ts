@@ -1,5 +1,6 @@
 /** Lists who voted for each candidate and why, for algorithms in which the logs decide. */
 import type { NodeId, VotePredictor } from '../../engine/protocol';
+import { formatNodeNames } from '../../lib/nodeNames';
 import { describeStep } from '../../narration/stepCaptions';
 import type { ExerciseAnswer } from '../../session/exerciseAnswer';
 import { readLogGrid } from '../../session/logGrid';
@@ -44,7 +45,7 @@ export function listVoteTables(
       const { up, belief } = run.world.node(node);
       const isGranted = up && belief.leader === winner;
       if (isGranted === predicted.isGranted) return { ...predicted, node };
-      const reason = `${isGranted ? 'Follows' : 'Does not follow'} ${winner} when the run ends`;
+      const reason = `${isGranted ? 'Follows' : 'Does not follow'} ${formatNodeNames(winner)} when the run ends`;
       return { ...predicted, node, isGranted, reason };
     });
     return [{ candidate: winner, votes: rows, needed: rows[0]?.needed ?? 0 }];
@@ -63,7 +64,9 @@ export function listVoteTables(
       if (predicted.isGranted === isGranted) return { ...predicted, node };
       // A lost message or a deliberate bug has changed the outcome.
       const caption = ended === null ? '' : say(describeStep(run.step(ended), run));
-      const reason = isGranted ? caption : `${caption} No vote reaches ${candidate}.`.trim();
+      const reason = isGranted
+        ? caption
+        : `${caption} No vote reaches ${formatNodeNames(candidate)}.`.trim();
       return { ...predicted, node, isGranted, reason };
     });
     return { candidate, votes: rows, needed: rows[0]?.needed ?? 0 };

@@ -36,6 +36,8 @@ export const compareTexts = {
   'compare.bug.violated': 'Property {{id}} is violated',
   'compare.bug.holds': 'Property {{id}} holds',
   'compare.bug.holdsWhy': 'No violation with the same seed and faults.',
+  'compare.bug.unconfirmed': 'Property {{id}} was not violated',
+  'compare.bug.unconfirmedWhy': 'This run does not confirm it, because {{why}}.',
   'compare.why.split': 'Not ranked because there were two leaders at once.',
   'compare.why.unsafe': 'Not ranked because safety property {{id}} was violated.',
   'compare.ongoing': 'Not recovered yet, so this time is still increasing',

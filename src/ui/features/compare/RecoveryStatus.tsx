@@ -107,9 +107,15 @@ function formatBugVerdicts(runs: readonly RunView[], t: TFunction): readonly Ver
   if (!areBugTwins(buggy.scenario, correct.scenario)) return null;
   const violation = findViolationSoFar(buggy, id);
   if (violation === null || findViolationSoFar(correct, id) !== null) return null;
+  const result = correct.findings().find((one) => one.id === id);
+  const outcome = result?.inconclusive ? 'unconfirmed' : 'holds';
   return [
     { how: 'unsafe', text: t('compare.bug.violated', { id }), why: `${violation.why}.` },
-    { how: 'again', text: t('compare.bug.holds', { id }), why: t('compare.bug.holdsWhy') },
+    {
+      how: 'again',
+      text: t(`compare.bug.${outcome}`, { id }),
+      why: t(`compare.bug.${outcome}Why`, { why: result?.why }),
+    },
   ];
 }
 
