@@ -1,6 +1,6 @@
 /**
  * Simulated Raft failover times against those of a real etcd cluster. The scenario is read from docs/etcd-failover.md.
- * `npx vitest run -u src/tests/docs/etcd-failover` regenerates that page's table and plot.
+ * `npm run unit -- src/tests/docs/etcd-failover -u` regenerates that page's table and plot.
  *
  * @module-tag full
  */

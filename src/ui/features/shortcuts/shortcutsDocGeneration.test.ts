@@ -1,5 +1,5 @@
 /**
- * docs/shortcuts.md is generated from the key bindings. `npx vitest run -u shortcutsPage` updates
+ * docs/shortcuts.md is generated from the key bindings. `npm run unit -- shortcutsDoc -u` updates
  * it.
  */
 import { expect, it } from 'vitest';
