@@ -33,6 +33,7 @@ import { applySeedAndEndTimeOptions } from './runSubcommand';
 import type { CliIo } from './stdioAndFileAccess';
 import { formatCountWithNoun } from './terminalFormatting';
 import { openWorkers } from './workerPool';
+import { formatClause } from '../lib/nodeNames';
 
 const VERDICT_LABELS: Readonly<Record<Counterexample['verdict'], string>> = {
   bug: 'a safety violation',
@@ -97,7 +98,7 @@ function summarize(result: FuzzResult, target: SearchTarget): readonly string[] 
     '',
     ...(scenario.initial?.leader === undefined
       ? []
-      : [`  ${scenario.initial.leader} starts as the leader.`]),
+      : [formatClause`  The run starts with ${scenario.initial.leader} as the leader.`]),
     ...commands.map(({ atMs, did, why }) => `  At ${atMs} ms: ${did || why}`),
     `  At ${result.atMs} ms: ${result.explanation}.`,
     '',

@@ -1,4 +1,5 @@
 /** An error in a user's program, as opposed to an error in the simulator. */
+import { formatNodeNames } from './nodeNames';
 
 export type ProgramErrorKind =
   | 'syntax'
@@ -49,7 +50,7 @@ export function formatProgramError(details: ProgramErrorDetails): string {
     line !== undefined && `line ${line}`,
     column !== undefined && `column ${column}`,
     handler !== undefined &&
-      `in ${handler}${node === undefined ? '' : ` on ${/^\d/.test(node) ? 'node ' : ''}${node}`}`,
+      `in ${handler}${node === undefined ? '' : ` on ${formatNodeNames(node)}`}`,
   ]
     .filter(Boolean)
     .join(', ');

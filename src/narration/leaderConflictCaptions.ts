@@ -139,6 +139,9 @@ export function describeLeaderConflict(
     const late = isEstablished ? 'rivalsLate' : 'rivalsLateBelieves';
     return createPhraseWithTerm(run, late, ahead.attempt, values);
   }
+  // The service still backs the earlier leader, so that one is not the stale one.
+  if (run.algorithm.leadershipRule === 'granted' && holdsLeadership(behind) && !isEstablished)
+    return createNarrationPhrase('rivalsLate', { node: behind.node, other: ahead.node });
   const openingKey = opening ?? (isEstablished ? 'leads' : 'believes');
   const key = `rivals_${openingKey}_${findConflictReason(run, pair, events)}`;
   return createPhraseWithTerm(run, key, ahead.attempt, values);

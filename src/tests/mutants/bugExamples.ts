@@ -103,7 +103,7 @@ export const BUG_EXAMPLES: { readonly [bug: string]: BugExample } = {
     crash(500, 'n3'),
     restart(3000, 'n3'),
   ]),
-  'forwards-every-id': ring(/without comparing 1 with its own ID, 2/, 4, [timeout(1, 'n1')]),
+  'forwards-every-id': ring(/without comparing ID 1 with its own ID, 2/, 4, [timeout(1, 'n1')]),
   'wins-on-any-id': ring(/without checking the ID/, 4, [timeout(1, 'n1')]),
   'elected-not-forwarded': ring(/does not forward ELECTED/, 4, [timeout(1, 'n1')]),
   'paxos-never-persists': paxos(/without writing the value to disk/, 3, [

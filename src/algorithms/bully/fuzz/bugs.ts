@@ -57,11 +57,11 @@ export const noCoordinatorTimeout = defineBug({
   id: 'no-coordinator-timeout',
   question: 'What if a node waits forever after an OK?',
   explanation:
-    'A node that receives an OK sets no timeout for the COORDINATOR message. If the higher node crashes or has already announced itself, no node restarts the election.',
+    'A node that receives an OK sets no timeout for the COORDINATOR message. If the higher node crashes or has already announced itself, the waiting node never learns who won.',
   prevention:
     'A node that receives an OK waits only a limited time for COORDINATOR, and then starts a new election. A missed announcement or a crashed winner therefore only delays the result.',
   property: 'B2',
-  consequence: 'No coordinator is ever elected',
+  consequence: 'A node waits forever for a coordinator',
   mutate: wrapMessageHandler('OK', (handle) => (s, m, ctx) => {
     handle(s, m, overrideHandlerContext<MessageContext>(ctx, { setTimer: () => undefined }));
   }),
@@ -80,13 +80,13 @@ export const noCoordinatorTimeout = defineBug({
 
 export const noElectionOnRestart = defineBug({
   id: 'no-election-on-restart',
-  question: 'What if a restarted node does not announce itself?',
+  question: 'What if a node sends nothing when it restarts?',
   explanation:
-    'A node sends neither ELECTION nor COORDINATOR when it restarts. The other nodes never learn that the highest node is back.',
+    'A node sends neither ELECTION nor COORDINATOR when it restarts. A lower node then gets no OK, and declares itself coordinator although a higher one is alive. If the highest node restarts, the others do not learn that it is back.',
   prevention:
-    'A restarted node sends COORDINATOR if it has the highest ID, and otherwise starts an election. Either way, all nodes end up following the highest live node.',
+    'A restarted node sends COORDINATOR if it has the highest ID, and otherwise starts an election. Either way, all nodes end up following the highest live node, as long as messages arrive in time.',
   property: 'B1',
-  consequence: 'Nodes follow the wrong coordinator',
+  consequence: 'The nodes disagree about the coordinator',
   mutate: (part) => ({
     ...part,
     onRestart: (s, ctx) =>

@@ -89,7 +89,8 @@ function isLeader(world: WorldView, id: NodeId): boolean {
   return up && belief.leader === id;
 }
 
-function describeLeaderBelief(believedLeader: NodeId | null): string {
+function describeLeaderBelief(node: NodeId, believedLeader: NodeId | null): string {
+  if (believedLeader === node) return 'considers itself the coordinator';
   return believedLeader === null ? 'has no coordinator' : formatClause`follows ${believedLeader}`;
 }
 
@@ -189,7 +190,7 @@ export function createLeaderConvergenceChecker(
     const found = findFirstDisagreement(world);
     if (found === null) return '';
     const { node, believedLeader, highest } = found;
-    return formatClause`${node} still ${describeLeaderBelief(believedLeader)} after ${Math.round(waitedUs / 1000)} ms without a fault, even though ${highest} is up and has the highest ID`;
+    return formatClause`${node} still ${describeLeaderBelief(node, believedLeader)} after ${Math.round(waitedUs / 1000)} ms without a fault, even though ${highest} is up and has the highest ID`;
   };
   const see = (step: Step, facts: readonly Fact[]): Violation | null => {
     tracker.see(step);

@@ -173,7 +173,7 @@ export const majorityOffByOne = defineBug({
   id: 'paxos-majority-off-by-one',
   question: 'What if half of the acceptors are enough?',
   explanation:
-    'With an even number of nodes, exactly half counts as a quorum. The two halves do not overlap, so each can decide on its own.',
+    'With an even number of nodes, exactly half counts as a quorum. A node can then decide on a value that no majority has accepted, and the other half could decide on a different one.',
   prevention:
     'A quorum is more than half of the acceptors. Any two quorums then share an acceptor, which reports the accepted value to the later proposer. Half of the nodes cannot decide alone.',
   weakensQuorum: true,

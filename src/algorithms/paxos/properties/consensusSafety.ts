@@ -132,7 +132,7 @@ export const learnsOnlyChosenValuesProperty: Property = {
             chosen === undefined
               ? 'no value has been'
               : formatClause`${formatProposalValue(chosen)} was`;
-          const why = formatClause`${step.node} learns ${formatProposalValue(value)}${formatSlotSuffix(slot)}, but ${actual} chosen`;
+          const why = formatClause`${step.node} learns that ${formatProposalValue(value)} was chosen${formatSlotSuffix(slot)}, but in fact ${actual} chosen`;
           return createViolation(step, why, step.node === null ? [] : [step.node]);
         }
         return null;

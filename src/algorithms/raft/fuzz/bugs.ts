@@ -82,7 +82,7 @@ export const votesTwice = defineBug({
   id: 'votes-twice',
   question: 'What if a follower can vote twice in one term?',
   explanation:
-    'A follower votes for every candidate that asks. Two candidates can then both collect a majority.',
+    'A follower grants its vote even if it has already voted in that term. Two candidates can then both collect a majority.',
   prevention:
     'A server votes once per term and rejects every other candidate. Any two majorities share a server, so only one candidate can win.',
   ...TWO_LEADERS,
@@ -122,7 +122,7 @@ export const noUpToDateCheck = defineBug({
   id: 'no-up-to-date-check',
   question: "What if voters do not check the candidate's log?",
   explanation:
-    'A server votes without comparing logs. A candidate that missed a committed entry can win, and then overwrites that entry.',
+    'A server votes without comparing logs. A candidate that missed a committed entry can win, and can then overwrite that entry.',
   prevention:
     'A server rejects a candidate whose log is less up-to-date than its own. A committed entry is on a majority, so a candidate without it cannot collect enough votes.',
   property: 'R4',

@@ -41,7 +41,10 @@ export const electionSafetyProperty: Property = {
         const first = leaderOf.get(term);
         if (first === undefined) leaderOf.set(term, leader.node);
         if (first === undefined || first === leader.node) return null;
-        const why = formatClause`${first} and ${leader.node} were both elected leader in term ${term}`;
+        const why =
+          leader.before?.role === 'leader'
+            ? formatClause`${first} was elected leader in term ${term}, but ${leader.node} also leads in that term`
+            : formatClause`${first} and ${leader.node} were both elected leader in term ${term}`;
         return createViolation(step, why, [first, leader.node]);
       },
     });

@@ -24,7 +24,7 @@ const defineBug = createBugFactory<RingNodeState, RingParams>({
   variants: ['chang-roberts'],
 });
 
-const WRONG_WINNER = { property: 'G2', consequence: 'The wrong node wins' };
+const WRONG_WINNER = { property: 'G2', consequence: 'A node wins without having the best ID' };
 const NEVER_REACHED = { lines: ['(never reached)'] };
 
 /** With these bugs, the winner's ID is not the reason that it won. */
@@ -34,7 +34,7 @@ export const forwardsEveryId = defineBug({
   id: 'forwards-every-id',
   question: 'What if a node forwards every ID?',
   explanation:
-    'A node forwards an ID without comparing it with its own. Every ID then returns to its sender, so whoever starts an election wins it.',
+    'A node forwards an ID without comparing it with its own. Every ID then returns to its sender, so every node that starts an election declares itself the winner.',
   prevention:
     'A node forwards only IDs that beat its own, and replaces or discards the others. Only the best ID gets all the way around the ring, so only one node wins.',
   ...WRONG_WINNER,
@@ -47,7 +47,7 @@ export const forwardsEveryId = defineBug({
       caption: {
         by: 'how',
         outranked:
-          '{{node}} forwards ELECTION({{id}}) to {{next}} without comparing {{id}} with its own ID, {{own}}.',
+          '{{node}} forwards ELECTION({{id}}) to {{next}} without comparing ID {{id}} with its own ID, {{own}}.',
         unaffected: '{{node}} forwards ELECTION({{id}}) to {{next}}.',
       },
       getValues: ({ values: { id, own }, params }) => ({

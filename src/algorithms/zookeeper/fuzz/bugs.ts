@@ -85,7 +85,7 @@ export const ignoresDisconnect = defineBug({
   explanation:
     'A leader that loses its connection does not step down. Its session can expire and the next candidate can take over before it notices.',
   prevention:
-    'A leader stops acting as soon as it is disconnected. The client times out sooner than its session does, so it stops before the next candidate can take over.',
+    'A leader stops acting as soon as it is disconnected. The client times out sooner than its session does, so it normally stops before the next candidate can take over. A leader whose process pauses or whose clock runs slow can still be too late, which is why fencing tokens are needed.',
   ...SPLIT_BRAIN,
   mutate: (part) => wrapHandlerContexts(Object.keys(part.on), keepLeading)(part),
   changes: {
