@@ -42,7 +42,6 @@ async function boot(): Promise<void> {
   reloadOnStaleChunk();
   initTheme();
   initPreferences();
-  promptBeforeLosingWork();
   followLessonProgress();
   passSpaceToPageAfterClick();
   initPageTranslations(narrationTexts);
@@ -52,6 +51,8 @@ async function boot(): Promise<void> {
     (await loadSpeakerNotesPage()).renderPresenterNotesPage(root);
     return;
   }
+  // Not in the notes window, which inherits a copy of the session storage but has no work of its own.
+  promptBeforeLosingWork();
   const algorithm = await loadAlgorithmWithProperties(DEFAULT_SCENARIO.algorithm);
   if (algorithm === null) throw new Error(`no algorithm ${DEFAULT_SCENARIO.algorithm}`);
   const session = createSession(DEFAULT_SCENARIO, algorithm);
