@@ -235,3 +235,26 @@ describe('the setup of an answer', () => {
     ]);
   });
 });
+
+it('accepts an answer that solved its task in the first release, whose run has been corrected', async () => {
+  const nodes = [{ id: 'n1', params: { electionTimeoutMs: 5 } }, { id: 'n2' }, { id: 'n3' }];
+  const scenario = { v: 2, algorithm: 'raft', nodes, timing: 'textbook', untilMs: 60 } as const;
+  const goal = {
+    all: [{ when: 'stands', node: 'n2' }, { not: { when: 'stands', node: 'n1' } }],
+  } as const;
+  const task = { text: 'Make n2 the only candidate.', goal };
+  const corrected = await read({
+    v: 1,
+    title: 'Timers',
+    scenes: [{ title: 'n2', scenario, task }],
+  });
+  const link = createAnswerLink(corrected, corrected.scenes[0]!, [
+    { atMs: 20, do: 'timeout', node: 'n2' },
+  ]);
+  const older = tamperWithLink(link, (content) => ({
+    ...content,
+    made: { engine: 3, algorithm: 3 },
+  }));
+  const { answers } = gradeAll(corrected, `${link}\n${older}`);
+  expect(answers.map(({ solved }) => solved)).toEqual([false, true]);
+});

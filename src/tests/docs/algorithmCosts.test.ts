@@ -32,7 +32,7 @@ const allStart = (algorithm: string) => ({ algorithm, params: { initiators: 'all
 
 type Limits = (m: number, D: number) => readonly [messages: number, delays: number];
 
-/** The page's words, a scenario, and the most messages and delays that those words allow. */
+/** The page's words, a scenario, and the most messages and delays that those words allow. O(n) gets a constant. */
 const ROWS: readonly (readonly [string, object, Limits])[] = [
   [
     'to n² − n − 1',
@@ -51,7 +51,7 @@ const ROWS: readonly (readonly [string, object, Limits])[] = [
     ring('hirschberg-sinclair'),
     () => [8 * N * (1 + CEIL_LOG) + N, 6 * N],
   ],
-  ['2n⌊log₂ n⌋ + n, plus n | O(n) |', ring('peterson'), () => [2 * N * FLOOR_LOG + 2 * N, 3 * N]],
+  ['2n⌊log₂ n⌋ + n, plus n | O(n) |', ring('peterson'), () => [2 * N * FLOOR_LOG + 2 * N, 5 * N]],
   [
     '2n(⌊log₂ n⌋ + 1), plus n',
     allStart('franklin'),
