@@ -83,7 +83,11 @@ function getColumnKind(column: readonly string[]): string {
 function findBlocks(rows: readonly RosterRow[]): number[][] | null {
   const columns = listColumns(rows);
   const used = [...columns.keys()].filter((x) => columns[x]?.some(Boolean));
-  const kinds = used.map((x) => getColumnKind(columns[x] ?? []));
+  // An empty column is evidence of blocks, so the IDs may then differ in length.
+  const hasGap = used.length > 3 && used.some((x, at) => at > 0 && x - 1 !== used[at - 1]);
+  const kinds = used
+    .map((x) => getColumnKind(columns[x] ?? []))
+    .map((kind) => (hasGap ? kind.replace(/([a9])\1+/g, '$1') : kind));
   for (let width = 1; 2 * width <= used.length; width++) {
     const repeats = used.length % width === 0 && kinds.every((one, x) => one === kinds[x % width]);
     if (!repeats || kinds.every((kind) => kind === 'text' || kind === 'number')) continue;
@@ -118,6 +122,13 @@ function splitEnumeration(tables: readonly RosterRow[][]): RosterRow[] | null {
   return cells.every(looksLikeUsername) || cells.every(isName) ? items : null;
 }
 
+/** True for 31, 32 and 35, and false for 12 and 57, which are more likely IDs than row numbers. */
+function hasFewGaps(cells: readonly string[]): boolean {
+  const numbers = cells.filter(Boolean).map((cell) => Number(cell.replace(/\D/g, '')));
+  const [min = 0, ...rest] = numbers.toSorted((a, b) => a - b);
+  return min <= 2 || (rest.at(-1) ?? min) - min <= 5 * numbers.length;
+}
+
 function inferHeader(rows: readonly RosterRow[]): Pick<RosterTable, 'header' | 'guesses'> {
   const columns = listColumns(rows);
   const codes = columns.filter((cells) => isMostly(cells, looksLikeId) && areDistinct(cells));
@@ -135,8 +146,8 @@ function inferHeader(rows: readonly RosterRow[]): Pick<RosterTable, 'header' | '
       areDistinct(cells) &&
       (cells.some(looksLikeId) || words.some((names) => !isMostly(names, looksLikeUsername))),
   );
-  const own = best && areRowNumbers(best) ? ids.find(isLong) : best;
-  // Numbers such as 12 and 57 are IDs unless something better is beside them.
+  const own = best && areRowNumbers(best) && hasFewGaps(best) ? ids.find(isLong) : best;
+  // An address or a username replaces only numbers that start at the top of a list.
   const isNumbering = numbers?.some((cell) => Number.parseInt(cell, 10) <= 2) ?? true;
   const other = isNumbering ? (email ?? username) : undefined;
   const id = own ?? other ?? best ?? ids[0] ?? codes[0];

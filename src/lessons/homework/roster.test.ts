@@ -80,6 +80,7 @@ describe('the students of a roster', () => {
     ['Team;ID;Name;ID;Name\nRed;u2001;Ada;u2003;Cy\nBlue;u2002;Bob', CODES],
     ['u2001,Ada,,u2003,Cy\nu2002,Bob', CODES],
     ['ID 1,Name 1,ID 2,Name 2\nu2001,Ada,u2003,Cy\nu2002,Bob', CODES],
+    ['ab1,Ada,,cdef22,Cy\nbm7,Bob', 'ab1 bm7 cdef22'],
     ['1,u2001,Ada\n2,u2002,Bob\n5,u2003,Cy', CODES],
     ['33;Ada;u2001\n31;Bob;u2002\n32;Cy;u2003', CODES],
     ['1 u2001 Ada\n2 u2002 Bob\n4 u2003 Cy', CODES],
@@ -104,6 +105,8 @@ describe('the students of a roster', () => {
   it.each([
     ['1,Ada\n2,Bob', '1 2'],
     ['12,Ada,87.5\n57,Bob,90.0', '12 57'],
+    ['12,Ada,2024\n57,Bob,2025', '12 57'],
+    ['2001,,5550100\n2002,,5550199', '2001 2002'],
     ['12,Ada,a@x.org\n57,Bob,b@x.org', '12 57'],
     ['101,Ada,5550100\n102,Bob,5550199', '101 102'],
     ['u2001,Ada,7001\nu2002,Bob,7002', 'u2001 u2002'],

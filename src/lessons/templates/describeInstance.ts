@@ -3,7 +3,12 @@ import { findExerciseDefinition, getNamedVariant } from '../../scenario/exercise
 import { formatLastZxid } from '../../scenario/exercise/parseLogs';
 import { getTextbookTiming, listStartedTimers } from '../../scenario/textbookTiming';
 import { createSession } from '../../session/createSession';
-import { describeExercise, getExerciseNouns, listStarters } from '../../session/describeExercise';
+import {
+  describeExercise,
+  formatNodesInSentence,
+  getExerciseNouns,
+  listStarters,
+} from '../../session/describeExercise';
 import type { AskedTopics, ExerciseDefinition } from '../../scenario/types';
 import { computeExerciseAnswer, listSends } from '../../session/exerciseAnswer';
 import { formatAlgorithmName } from '../../session/exerciseSource';
@@ -46,7 +51,8 @@ function findAskedTopics(run: RunView, parts: readonly LessonScene[]): AskedTopi
   };
 }
 
-function describeLogs({ scenario, world, algorithm }: RunView): readonly string[] {
+function describeLogs(run: RunView): readonly string[] {
+  const { scenario, world, algorithm } = run;
   const logs = scenario.initial?.logs;
   if (logs === undefined) return [];
   const unit = algorithm.presentation.logs?.unit ?? 'term';
@@ -54,7 +60,9 @@ function describeLogs({ scenario, world, algorithm }: RunView): readonly string[
     unit === 'epoch' ? formatLastZxid(log) : `[${log.join(' ')}]`;
   const label =
     unit === 'epoch' ? 'Last zxids (epoch.counter)' : `Logs (the ${unit} of each entry)`;
-  return [`${label}: ${world.candidates.map((id) => `${id} has ${format(logs[id])}`).join(', ')}.`];
+  return [
+    `${label}: ${world.candidates.map((id) => `${/^\d/.test(id) ? formatNodesInSentence(run, [id]) : id} has ${format(logs[id])}`).join(', ')}.`,
+  ];
 }
 
 /** A boundary that is a condition is left to the question, because its time may be the answer. */

@@ -65,19 +65,28 @@ function listSweptClusters({ clusters, over }: ExperimentRequest): readonly Expe
   return clusters.filter((_, index) => kinds[index] === wanted);
 }
 
+/** A cluster's own initial leader, such as Bully's highest node, may not exist among fewer nodes. */
+function withLeaderOf(first: ExperimentCluster, { scenario }: ExperimentCluster): Scenario {
+  const leader = first.scenario.initial?.leader;
+  const { initial } = scenario;
+  // A crashed leader is part of an exercise's question.
+  if (leader === undefined || initial?.leader === undefined || initial.down?.length)
+    return scenario;
+  return { ...scenario, initial: { ...initial, leader } };
+}
+
 function planValue(request: ExperimentRequest, value: Json): Result<readonly PlannedCluster[]> {
   const { clusters, randomizeFaultTimes, over } = request;
   const swept = listSweptClusters(request);
   const planned: PlannedCluster[] = [];
   for (const cluster of clusters) {
     const isSwept = over !== null && swept.includes(cluster);
-    const document = isSwept
-      ? applySweepValueToScenario(cluster.scenario, over.name, value)
-      : cluster.scenario;
+    const [first] = planned;
+    const given = over?.name === 'nodes' && first ? withLeaderOf(first, cluster) : cluster.scenario;
+    const document = isSwept ? applySweepValueToScenario(given, over.name, value) : given;
     const result = validateScenario(document, cluster.algorithm, 'link');
     if (!result.ok) return { ok: false, problems: nameCluster(request, cluster, result.problems) };
     const own = { ...cluster, scenario: result.value };
-    const [first] = planned;
     const led = first === undefined ? own.scenario : withElectableInitialLeader(own, first);
     const scenario = randomizeFaultTimes ? randomizeUnsetParams({ ...own, scenario: led }) : led;
     planned.push({ ...cluster, scenario, value, isSwept });

@@ -226,7 +226,13 @@ export function suggestQuestions(
     createYesNoOptions(translate, SPLIT_BRAIN, explanation),
     isShown ? undefined : metGoal,
   );
-  if (firstCandidate !== null && (elected === null || firstCandidate.event < elected.event)) {
+  // An exercise's givens say who starts, and it has no milliseconds.
+  const isExercise = preview.scenario.timing === 'textbook';
+  if (
+    !isExercise &&
+    firstCandidate !== null &&
+    (elected === null || firstCandidate.event < elected.event)
+  ) {
     const node = run.world.candidates;
     add('stands', createNodeOptions(preview, { when: 'stands' }, firstCandidate, translate), {
       when: 'stands',
@@ -234,9 +240,7 @@ export function suggestQuestions(
     });
   }
   if (elected !== null) {
-    // The options are in milliseconds, which an exercise does not have.
-    if (preview.scenario.timing !== 'textbook')
-      add('length', createDurationOptions(translate), newLeader);
+    if (!isExercise) add('length', createDurationOptions(translate), newLeader);
     addElected();
   }
   return suggestions;
