@@ -18,7 +18,7 @@ import { loadComparisonPage } from './comparisonLauncher';
 import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
 import { Button } from '../../components/Button';
 import { ParamField } from '../settings/ParamField';
-import { getParamLabel } from '../settings/paramLabel';
+import { getParamLabel, getVariantLabel } from '../settings/paramLabel';
 import { useParamFormatter } from '../settings/useParamFormatter';
 import { useSettingsOptions } from '../settings/useSettingsForm';
 import { getAlgorithmName } from '../../state/context/algorithmName';
@@ -62,8 +62,11 @@ function CompareForm({ own, whole }: FormProps): ReactNode {
   const { params, texts } = getScenarioVariantPresentation(whole, run);
   const names = choices.map(({ of, id }) => {
     if (of === 'algorithm') return nameOf(id);
+    const label = of === 'variant' ? getVariantLabel(id, texts) : id;
     const spec = of === 'param' ? params.find(({ name }) => name === id) : undefined;
-    return t(`compare.other.${of}`, { name: spec === undefined ? id : getParamLabel(spec, texts) });
+    return t(`compare.other.${of}`, {
+      name: spec === undefined ? label : getParamLabel(spec, texts),
+    });
   });
   const submitLabel = t('compare.go', { run: nameOf(run.algorithm), names });
   const third = getDefaultComparisonChoice(
@@ -81,7 +84,9 @@ function CompareForm({ own, whole }: FormProps): ReactNode {
         void startComparison(own, scenarios);
       }}
     >
-      <p className="dialog__intro">{t('compare.intro')}</p>
+      <p className="dialog__intro">
+        {t(run.timing === 'textbook' ? 'compare.exercise.intro' : 'compare.intro')}
+      </p>
       {choices.map((pick, index) => {
         const result = results[index];
         return (
