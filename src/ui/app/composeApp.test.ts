@@ -365,6 +365,15 @@ describe('leaving a mode', () => {
     expect([app.session.scenario, app.mode.getState().kind]).toEqual([DEFAULT_SCENARIO, 'program']);
   });
 
+  it('opens a file even if the previous mode asks for a run of its own meanwhile', async () => {
+    const { runAccess, session } = (await openTab()).app;
+    await Promise.all([
+      runAccess.openFile(JSON.stringify({ ...BULLY, name: 'Chosen' })),
+      runAccess.openScenario(BULLY, 'start', { cause: 'revise' }),
+    ]);
+    expect(session.scenario.name).toBe('Chosen');
+  });
+
   it('leaves the mode of another page alone', async () => {
     const [first, second] = [await openTab(), await openTab()];
     await compare(first.app);

@@ -56,7 +56,7 @@ function schedule(ms: number, callback: () => void): () => void {
 
 export interface ComposedApp {
   readonly app: App;
-  /** Opens the run in the URL, or starts the default one, and then listens for URL changes. */
+  /** Opens what the URL names, or starts the default run, and follows later changes of the URL. */
   start(): Promise<void>;
 }
 
@@ -140,6 +140,7 @@ export function composeApp(session: Session): ComposedApp {
   };
   const start = async (): Promise<void> => {
     seekToEndOfFirstElection(session);
+    listenForNavigation(navigate);
     if (namesNothing(window.location)) {
       stores.player.setState({ playing: !prefersReducedMotion() });
       controls.changed('moved');
@@ -153,7 +154,6 @@ export function composeApp(session: Session): ComposedApp {
       isOpen = true;
       urlToRestore = null;
     });
-    listenForNavigation(navigate);
     window.addEventListener('pagehide', autosave.saveBeforeUnload);
   };
   return { app, start };

@@ -18,6 +18,7 @@ export async function openFromUrl(app: App, savedFragment: string | null = null)
     if (findAssignmentId(location) !== assignmentId) return;
     mode.send({ type: 'openEditor' });
     linkedAssignmentStore.setState({ id: assignmentId });
+    mode.onLeave(() => linkedAssignmentStore.setState({ id: null }));
   } else if (namesNothing(location)) await runAccess.openStart('keep');
   else if (savedFragment === null) await runAccess.openLink(location.hash, 'keep');
   else await runAccess.openLink(savedFragment, 'again');

@@ -70,6 +70,7 @@ export function enterLessonMode(
   const before = runsBeforeLesson.get(mode) ?? captureRun(app);
   const url = lessonUrls.get(lesson) ?? null;
   runsBeforeLesson.set(mode, before);
+  app.runAccess.cancelOpen();
   mode.send({ type: 'openLesson', kind, url });
   if (url !== null && url !== window.location.href) writePageUrl('push', url);
   mode.onLeave(({ type }) => {

@@ -20,9 +20,9 @@ export interface ModeStore<C = ClosableComparison> extends Omit<StoreApi<Mode<C>
   readonly send: (event: ModeEvent<C>) => void;
   /**
    * Makes the current mode the owner of something. `dispose` is called once, with the event that
-   * ends the mode. Returns a function that takes `dispose` back.
+   * ends the mode.
    */
-  readonly onLeave: (dispose: (event: ModeEvent<C>) => void) => () => void;
+  readonly onLeave: (dispose: (event: ModeEvent<C>) => void) => void;
 }
 
 export function createModeStore<C extends ClosableComparison>(
@@ -62,12 +62,5 @@ export function createModeStore<C extends ClosableComparison>(
     if (explained && 'property' in explained)
       stores.view.setState({ panel: 'violation', explained: explained.property });
   };
-  return {
-    ...store,
-    send,
-    onLeave: (dispose) => {
-      disposers.add(dispose);
-      return () => void disposers.delete(dispose);
-    },
-  };
+  return { ...store, send, onLeave: (dispose) => void disposers.add(dispose) };
 }

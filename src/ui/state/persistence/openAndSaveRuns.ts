@@ -21,6 +21,7 @@ import { isSmallPage } from '../../lib/pageWidth';
 import type { BrowserHistoryMode, RunOpenSaveApi } from '../context/runOpenSaveApiTypes';
 import { seekToStart, skipStartupEvents } from '../player/seekToStart';
 import { DEFAULT_SCENARIO } from './defaultScenario';
+import { createOpenRequests } from './openRequests';
 import type { App } from '../context/appContext';
 import type { ModeEvent, OpenCause } from '../modes/modeTransitions';
 import { getModeComparison } from '../modes/modeTransitions';
@@ -73,8 +74,7 @@ const MIN_TIME_AFTER_ELECTION_US = 1_000_000;
 
 export function createRunOpenSaveApi(ports: RunOpenSaveDependencies): RunOpenSaveApi {
   const { session, stores, mode } = ports;
-  /** Incremented each time a run is requested, so that only the latest request takes effect. */
-  let latestRequestId = 0;
+  const requests = createOpenRequests(mode);
   /** Null until the link codec has loaded. */
   let codec: Awaited<ReturnType<typeof loadLinkCodec>> | null = null;
   const getCodec = async () => (codec = await loadLinkCodec());
@@ -88,13 +88,9 @@ export function createRunOpenSaveApi(ports: RunOpenSaveDependencies): RunOpenSav
     scenario: Scenario,
     cause: OpenCause,
   ): Promise<Algorithm | null> => {
-    const requestId = ++latestRequestId;
-    let hasModeEnded = false;
-    const stopWatching = mode.onLeave(() => (hasModeEnded = true));
+    const finish = requests.begin(cause);
     const algorithm = await load(ports, scenario);
-    stopWatching();
-    // A revision or a scene belongs to the mode in which it was requested.
-    return requestId !== latestRequestId || (hasModeEnded && cause !== 'open') ? null : algorithm;
+    return finish() ? algorithm : null;
   };
   const showRun = (run: RunToShow, algorithm: Algorithm, at?: number): void => {
     const { scenario, cause } = run;
@@ -171,9 +167,9 @@ export function createRunOpenSaveApi(ports: RunOpenSaveDependencies): RunOpenSav
     read: () => Promise<Result<LoadedScenario>>,
     fragment = '',
   ): Promise<void> => {
-    const requestId = ++latestRequestId;
+    const finish = requests.begin('open');
     const result = await readAndLoadAlgorithm(ports, read).catch(toFailedResult);
-    if (requestId !== latestRequestId) return;
+    if (!finish()) return;
     if (result.ok) {
       openLoaded(result.value, historyMode, result.notes);
       currentFragment = fragment;
@@ -191,7 +187,7 @@ export function createRunOpenSaveApi(ports: RunOpenSaveDependencies): RunOpenSav
     openLink: (fragment, historyMode) =>
       open('link', historyMode, async () => (await getCodec()).loadRunFromLink(fragment), fragment),
     openFile: (text) => open('file', 'push', async () => (await getCodec()).loadRunFromText(text)),
-    cancelOpen: () => void ++latestRequestId,
+    cancelOpen: requests.cancel,
     hasWork: () => ports.isOpen() || readLocalStorage('work') !== null,
     keepWork: () => keepWork(ports, runAccess),
     content: (withPosition) => getLinkContent(ports, withPosition),
