@@ -14,13 +14,13 @@ import type { NodeSwap } from '../scenario/swapNodes';
 import { swapNodesInCommands } from '../scenario/swapNodes';
 import type { Command, Scenario } from '../scenario/types';
 import { findLeaderSwapBetweenClusters } from '../session/alignComparedClusterLeaders';
+import { getSharedCommands } from '../session/alignComparedExercises';
 import { DEFAULT_HEADLESS_UNTIL_MS } from '../session/runToEnd';
 import type { Property } from '../properties/types';
 import type { ElectionResultRow, RunStoppedAtLimit } from './batchRunner';
 import { BatchRunner } from './batchRunner';
 import { buildPropertyReports } from './batchPropertyChecks';
 import type { PropertyViolationWithSeed } from './batchPropertyChecks';
-import { getComparedExerciseCommands } from './exerciseComparison';
 import type { JobRunner } from './runBatchExperiment';
 import { splitSeedRange } from './runBatchExperiment';
 import type { BatchStatisticsReport } from './statistics';
@@ -273,19 +273,14 @@ export function copyFaultsFromFirstScenario(
   const periods = scenarios.map(
     (one, index) => getHeartbeatAndDetectionMs(one, algorithms[index] as Algorithm).routineMs,
   );
-  const { commands = [], shiftMs = 0 } =
+  const { shiftMs = 0 } =
     vary && first.timing !== 'textbook'
       ? withRandomFaultOffset(first, Math.max(...periods))
       : first;
-  const exercise = { scenario: first, algorithm: algorithms[0] as Algorithm };
+  const source = { scenario: first, algorithm: algorithms[0] as Algorithm };
   return scenarios.map(({ untilMs: _, ...scenario }, index) => {
-    const areExercises = index > 0 && first.timing === 'textbook' && scenario.timing === 'textbook';
     const cluster = { scenario, algorithm: algorithms[index] as Algorithm };
-    return {
-      ...scenario,
-      commands: areExercises ? getComparedExerciseCommands(exercise, cluster) : commands,
-      shiftMs,
-    };
+    return { ...scenario, commands: getSharedCommands(source, cluster), shiftMs };
   });
 }
 

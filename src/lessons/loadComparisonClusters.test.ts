@@ -35,6 +35,19 @@ describe("a scene's comparison cluster", () => {
     ]);
   });
 
+  it('is started like the main exercise, unless it starts by itself', async () => {
+    const exercise = { v: 2, nodes: 5, timing: 'textbook' };
+    const scenario = { ...exercise, algorithm: 'ring', params: { initiators: ['n2'] } };
+    const beside = ['bully', 'franklin'].map((algorithm) => ({ ...exercise, algorithm }));
+    const read = await readLesson(
+      { v: 1, title: 'x', scenes: [{ title: 'One', scenario, beside }] },
+      'link',
+    );
+    expect(
+      read.ok && read.value.scenes[0]?.beside?.map((run) => run.scenario.commands ?? []),
+    ).toEqual([[{ atMs: 0, do: 'timeout', node: ['n2'] }], []]);
+  });
+
   it('keeps its own faults', async () => {
     const own = { atMs: 700, do: 'pause', node: 'n1' };
     const { runs } = await loadComparisons([CRASH], { ...BULLY, commands: [own] });

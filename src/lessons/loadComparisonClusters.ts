@@ -14,6 +14,7 @@ import {
   withElectableInitialLeader,
   retargetFaultsToClusterLeader,
 } from '../session/alignComparedClusterLeaders';
+import { getSharedCommands } from '../session/alignComparedExercises';
 
 /** A cluster that a lesson step shows beside its main cluster for comparison. */
 export interface SceneComparisonCluster {
@@ -31,7 +32,7 @@ export async function loadSceneComparisonClusters(
   path: string,
   mode: ValidationMode,
 ): Promise<Result<readonly SceneComparisonCluster[]>> {
-  const { commands = [], shiftMs = 0 } = first.scenario;
+  const { shiftMs = 0 } = first.scenario;
   const runs: SceneComparisonCluster[] = [];
   const notes: Problem[] = [];
   for (const [at, one] of documents.entries()) {
@@ -57,6 +58,7 @@ export async function loadSceneComparisonClusters(
     const start = inheritsCommands
       ? withElectableInitialLeader({ scenario, algorithm }, first)
       : scenario;
+    const commands = getSharedCommands(first, { scenario: start, algorithm });
     const fit = adaptScenarioToAlgorithm(
       { ...start, ...(inheritsCommands && { commands, shiftMs }) },
       algorithm,

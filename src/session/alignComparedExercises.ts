@@ -3,9 +3,9 @@ import type { Algorithm, NodeId } from '../engine/protocol';
 import { isStartCommand } from '../scenario/exercise/exerciseScenario';
 import { getCandidateIds } from '../scenario/expandNodeList';
 import type { Command, Scenario } from '../scenario/types';
-import type { ComparedCluster } from '../session/alignComparedClusterLeaders';
-import { createSession } from '../session/createSession';
-import { listStarters } from '../session/describeExercise';
+import type { ComparedCluster } from './alignComparedClusterLeaders';
+import { createSession } from './createSession';
+import { listStarters } from './describeExercise';
 
 /** Lists the nodes that the scenario's parameters or start commands make start an election. */
 function findStarters(scenario: Scenario, algorithm: Algorithm): readonly NodeId[] {
@@ -16,14 +16,15 @@ function findStarters(scenario: Scenario, algorithm: Algorithm): readonly NodeId
 }
 
 /**
- * Returns the commands of `other` in a comparison with the exercise `first`: the faults of `first`,
- * and the cluster's own start. If nothing starts its election, the nodes that start `first` do.
+ * Returns the commands that a cluster gets from `first`. If both are exercises, it keeps its own
+ * start, and only if nothing starts its election do the nodes that start `first` do so.
  */
-export function getComparedExerciseCommands(
+export function getSharedCommands(
   first: ComparedCluster,
   { scenario, algorithm }: ComparedCluster,
 ): readonly Command[] {
   const { commands = [] } = first.scenario;
+  if (first.scenario.timing !== 'textbook' || scenario.timing !== 'textbook') return commands;
   const firstStart = commands.filter(isStartCommand);
   const ownStart = (scenario.commands ?? []).filter(isStartCommand);
   const faults = commands.filter((command) => !isStartCommand(command));
