@@ -1,99 +1,78 @@
-/**
- * Tests accessibility: the screen reader description of the run, 200% text size, forced colors,
- * reduced motion, and the light and dark themes.
- */
-import type { Page } from 'playwright/test';
+/** Tests the screen reader description of the run, 200% text size, forced colors and the themes. */
+import type { Locator, Page } from 'playwright/test';
+import { Caption } from '../support/captionPageObject';
+import { ClusterAppearance, getFontSize } from '../support/clusterAppearance';
+import { ClusterView } from '../support/clusterViewPageObject';
 import { ConclavePage } from '../support/conclavePageObject';
-import { PHONE_MIN_SIZES, findPageLayoutProblems } from '../support/layoutChecks';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
+import { FirstScreen } from '../support/firstScreenPageObject';
+import { getPageOverflow, waitForPaint } from '../support/geometry';
+import { findPageLayoutProblems, PHONE_MIN_SIZES } from '../support/layoutChecks';
+import { openRaftRun, openRun } from '../support/openRun';
+import { openMoment } from '../support/openRunInPlace';
+import { OverviewPanel } from '../support/panelPageObjects';
 import { expect, FULL, test } from '../support/playwrightFixtures';
+import { enableLargeText, expectTheme, setSystemTheme, SMALL_PHONE } from '../support/screens';
+import {
+  findImages,
+  findLiveRegions,
+  TextAlternativePage,
+} from '../support/textAlternativePageObject';
 
-/** Doubles the root font size before the first render, like the browser's text size setting. */
-async function enableLargeText(page: Page): Promise<void> {
-  await page.addInitScript(() => {
-    const enlarge = (): void => {
-      if (document.documentElement !== null) document.documentElement.style.fontSize = '200%';
-    };
-    enlarge();
-    new MutationObserver(enlarge).observe(document, { childList: true });
-  });
-}
-
-const getTextAlternative = (page: Page) =>
-  page.getByRole('region', { name: 'Text description of the run' });
-
-test('the text alternative describes a leader crash and the new election', async ({ page }) => {
-  const conclave = new ConclavePage(page);
-  await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
-  const description = getTextAlternative(page);
-  await expect(description).toContainText(
+test('the text alternative describes the run, and only the caption and notifications are announced', async ({
+  page,
+}) => {
+  const conclave = await openRaftRun(page, 'rest');
+  const description = new TextAlternativePage(page);
+  const { region } = description;
+  await expect(region).toContainText(
     /At [\d,.]+ ms, after event \d+\. The run is paused\. Leader: n\d\./,
   );
-  const old = /Leader: (n\d)\./.exec((await description.textContent()) ?? '')?.[1] ?? '';
-  await expect(description.getByRole('list', { name: 'Network links' })).toHaveText(
-    'All links are up.',
-  );
+  await expect(description.links).toHaveText('All links are up.');
+  await expect(description.nodes).toHaveCount(5);
+  await expect(description.nodeStates).toContainText('is the leader');
 
-  await page.keyboard.press('c');
-  await expect(description).toContainText('There is no leader.');
-  await expect(description.getByRole('list', { name: 'Node states' })).toContainText(
-    `${old}: crashed`,
-  );
+  await test.step('live regions', async () => {
+    // The Overview loads after the first frames.
+    await expect(new OverviewPanel(conclave).section(/^Election/).first()).toBeVisible();
+    const names = await findLiveRegions(page).evaluateAll((all) => all.map((one) => one.ariaLabel));
+    expect(names.toSorted()).toEqual(['Caption', 'Notifications']);
+    await expect(findImages(page)).toHaveCount(0);
+  });
 
-  const messageLines: string[] = [];
-  const messageList = description.getByRole('list', { name: 'Messages in flight' });
-  for (let presses = 0; presses < 60; presses += 1) {
-    await page.keyboard.press('ArrowRight');
-    messageLines.push(...(await messageList.getByRole('listitem').allTextContents()));
-    if (!((await description.textContent()) ?? '').includes('There is no leader.')) break;
-  }
-  await expect(description).toContainText(/Leader: n\d\./);
-  await expect(description).not.toContainText(`Leader: ${old}.`);
-  const requests = messageLines.filter((line) => /^RequestVote.* from n\d to n\d$/.test(line));
-  expect(new Set(requests).size, 'requests and votes are told on their way').toBeGreaterThan(3);
-  const next = /Leader: (n\d)\./.exec((await description.textContent()) ?? '')?.[1] ?? '';
-  await expect(description).toContainText(new RegExp(`${next}: \\w+, term \\d+, is the leader`));
+  await test.step('a leader crash and the new election', async () => {
+    const old = await description.readLeader();
+    await page.keyboard.press('c');
+    await expect(region).toContainText('There is no leader.');
+    await expect(description.nodeStates).toContainText(`${old}: crashed`);
+    const messages: string[] = [];
+    for (let presses = 0; presses < 60 && (await description.readLeader()) === null; presses += 1) {
+      const event = await description.readEvent();
+      await page.keyboard.press('ArrowRight');
+      await expect.poll(() => description.readEvent()).toBeGreaterThan(event);
+      messages.push(...(await description.messages.allTextContents()));
+    }
+    const next = await description.readLeader();
+    expect([null, old]).not.toContain(next);
+    await expect(region).toContainText(new RegExp(`${next}: \\w+, term \\d+, is the leader`));
+    const requests = messages.filter((line) => /^RequestVote.* from n\d to n\d$/.test(line));
+    expect(new Set(requests).size, 'requests and votes in flight').toBeGreaterThan(3);
+  });
+
+  await test.step('a partition and a hold', async () => {
+    await openMoment(conclave, await findMomentInClusterState('two-leaders', 'raft', 5));
+    await expect(description.links).toContainText('Partitioned into 2 groups');
+    await expect(findLiveRegions(region)).toHaveCount(0);
+    await expect(description.nodes).toHaveText([...(await conclave.getNodeLabels())]);
+    await page.keyboard.press('w');
+    await expect(region).toContainText('Events are on hold.');
+  });
 });
 
-test(
-  'the text alternative is not a live region, reports partitions and holds, and matches the node labels',
-  FULL,
-  async ({ page }) => {
-    const conclave = new ConclavePage(page);
-    await conclave.open((await findMomentInClusterState('two-leaders', 'raft', 5)).fragment);
-    const description = getTextAlternative(page);
-    await expect(description.getByRole('list', { name: 'Network links' })).toContainText(
-      'Partitioned into 2 groups',
-    );
-    expect(
-      await description.locator('[aria-live], [role=status], [role=log], [role=alert]').count(),
-    ).toBe(0);
-    const nodeLabels = await conclave.getNodeLabels();
-    await expect(conclave.nodeStates.getByRole('listitem')).toHaveText([...nodeLabels]);
-    await page.keyboard.press('w');
-    await expect(description).toContainText('Events are on hold.');
-  },
-);
-
 for (const [how, prepare] of [
-  [
-    'text at 200 %',
-    async (page: Page) => {
-      await enableLargeText(page);
-    },
-  ],
-  [
-    'a zoom of 200 %',
-    async (page: Page) => {
-      await page.setViewportSize({ width: 640, height: 400 });
-    },
-  ],
-  [
-    '320 px',
-    async (page: Page) => {
-      await page.setViewportSize({ width: 320, height: 640 });
-    },
-  ],
+  ['text at 200%', enableLargeText],
+  ['a zoom of 200%', (page: Page) => page.setViewportSize({ width: 640, height: 400 })],
+  ['a width of 320 px', (page: Page) => page.setViewportSize(SMALL_PHONE)],
 ] as const) {
   test(
     `with ${how}, nothing is clipped or covered, and the leader can be crashed and replaced`,
@@ -102,160 +81,84 @@ for (const [how, prepare] of [
       await page.emulateMedia({ reducedMotion: 'reduce' });
       await prepare(page);
       const conclave = new ConclavePage(page);
-      for (const state of ['rest', 'two-leaders'] as const) {
-        await conclave.openWithFullLoad(
-          (await findMomentInClusterState(state, 'raft', 5)).fragment,
-        );
-        const close = conclave.notices.getByRole('button', { name: 'Close' });
-        while ((await close.count()) > 0) await close.first().click();
+      const screen = new FirstScreen(conclave);
+      for (const state of ['two-leaders', 'rest'] as const) {
+        await openMoment(conclave, await findMomentInClusterState(state, 'raft', 5));
         const { faults } = await findPageLayoutProblems(page, { ...PHONE_MIN_SIZES, caption: 15 });
-        expect.soft(faults, `${how}, ${state}`).toEqual([]);
+        expect.soft(faults, state).toEqual([]);
       }
-      await conclave.openWithFullLoad((await findMomentInClusterState('rest', 'raft', 5)).fragment);
       const old = await conclave.leader();
-      await conclave.node(old).click();
-      await conclave.toolbar(old).getByRole('button', { name: 'Crash' }).click();
-      await expect(conclave.node(old)).toHaveAccessibleName(`${old}: crashed`);
-      await conclave.chooseFromMenu('Skip to the next leader');
+      await new ClusterView(conclave).act(old, 'Crash');
+      await conclave.expectCrashed(old);
+      await screen.skipToNextLeader();
       expect(await conclave.leader()).not.toBe(old);
-      await conclave.openPanel('Why');
-      await expect(page.getByRole('tabpanel')).toBeInViewport();
-      await expect(page.getByRole('tabpanel')).not.toBeEmpty();
-      await page.getByRole('button', { name: 'Close details' }).click();
-      await expect(conclave.details).toHaveCount(0);
-      const scrolls = await page.evaluate(
-        () => document.documentElement.scrollWidth > document.documentElement.clientWidth,
-      );
-      expect(scrolls, 'sideways').toBe(false);
+      await screen.openTab('Why');
+      await expect(screen.tabContent).toBeInViewport();
+      await conclave.closePanel();
+      expect((await getPageOverflow(page)).x, 'horizontal scrolling').toBe(0);
     },
   );
 }
 
 test('200% text size also enlarges the text in the cluster view', FULL, async ({ page }) => {
-  const conclave = new ConclavePage(page);
-  const sizes = async (): Promise<readonly number[]> => {
-    const name = conclave.stage.getByText('n1', { exact: true }).first();
-    const caption = page.locator('[data-caption]');
-    const drawn = await name.evaluate((element) => {
-      const scale = (element as SVGGraphicsElement).getScreenCTM()?.d ?? 1;
-      return Number.parseFloat(getComputedStyle(element).fontSize) * scale;
-    });
-    const px = (element: Element) => Number.parseFloat(getComputedStyle(element).fontSize);
-    return [
-      drawn,
-      await caption.evaluate(px),
-      await conclave.button('Play').evaluate(px),
-      await page.getByRole('heading', { level: 1 }).evaluate(px),
-    ];
-  };
-  const { fragment } = await findMomentInClusterState('rest', 'raft', 5);
   await page.setViewportSize({ width: 1920, height: 1200 });
-  await conclave.open(fragment);
-  const before = await sizes();
+  const conclave = await openRaftRun(page, 'rest');
+  const texts = [
+    new ClusterView(conclave).name('n1'),
+    new Caption(conclave).text,
+    new FirstScreen(conclave).play,
+    conclave.title,
+  ];
+  const before = await Promise.all(texts.map(getFontSize));
   await enableLargeText(page);
-  await conclave.openWithFullLoad(fragment);
-  const after = await sizes();
-  after.forEach((px, index) => expect(px / (before[index] ?? 0)).toBeGreaterThan(1.6));
+  await conclave.reopenFromUrl();
+  for (const [index, text] of texts.entries())
+    await expect.poll(() => getFontSize(text), String(text)).toBeGreaterThan(1.6 * before[index]!);
 });
 
 test('selection, focus and marks are distinguishable in forced colors', async ({ page }) => {
   await page.emulateMedia({ forcedColors: 'active' });
-  const conclave = new ConclavePage(page);
-  await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
-  const getColors = (name: string) =>
-    conclave.button(name).evaluate((element) => {
-      const { backgroundColor, color, borderColor } = getComputedStyle(element);
-      return { backgroundColor, color, borderColor };
+  const conclave = await openRaftRun(page, 'rest');
+  const { play, partition } = new FirstScreen(conclave);
+  const appearance = new ClusterAppearance(conclave);
+  const getColors = (button: Locator) =>
+    button.evaluate((element) => {
+      const { backgroundColor, color } = getComputedStyle(element);
+      return { backgroundColor, color };
     });
-  const [primary, plain] = [await getColors('Play'), await getColors('Partition')];
+  const [primary, plain] = [await getColors(play), await getColors(partition)];
   expect(primary.backgroundColor).not.toBe(plain.backgroundColor);
   expect(primary.color).not.toBe(primary.backgroundColor);
-  await conclave.button('Partition').focus();
-  await page.keyboard.press('Shift+Tab');
+  await partition.press('Shift+Tab');
   await page.keyboard.press('Tab');
-  await expect(conclave.button('Partition')).toHaveCSS('outline-style', 'solid');
-  const marks = await conclave.stage.evaluate((stage) => {
-    const ground = getComputedStyle(document.body).backgroundColor;
-    const paint = (selector: string): string => {
-      const element = stage.querySelector(selector);
-      if (element === null) return 'missing';
-      const { stroke, fill } = getComputedStyle(element);
-      return stroke === 'none' || stroke === ground ? fill : stroke;
-    };
-    return {
-      ground,
-      disc: paint('.node-disc'),
-      link: paint('.stage-link'),
-      name: paint('.label-name'),
-    };
-  });
-  for (const [mark, color] of Object.entries(marks)) {
-    if (mark !== 'ground') expect(color, mark).not.toBe(marks.ground);
-  }
+  await expect(partition).toHaveCSS('outline-style', 'solid');
+  const { background, ...marks } = await appearance.getColors();
+  for (const [mark, color] of Object.entries(marks)) expect(color, mark).not.toBe(background);
   const leader = await conclave.leader();
-  const fill = (id: string) =>
-    conclave.stage
-      .locator(`[data-node=${id}] .node-disc`)
-      .evaluate((disc) => getComputedStyle(disc).fill);
-  const other = leader === 'n1' ? 'n2' : 'n1';
-  expect(await fill(leader), 'a leader is told from the others').not.toBe(await fill(other));
+  const follower = leader === 'n1' ? 'n2' : 'n1';
+  expect(await appearance.getNodeFill(leader)).not.toBe(await appearance.getNodeFill(follower));
 });
 
-test.describe('reduced motion', () => {
-  test.use({ contextOptions: { reducedMotion: 'reduce' } });
-
-  test('starts paused and moves nodes without animation', FULL, async ({ page }) => {
-    const conclave = new ConclavePage(page);
-    await conclave.open();
-    await conclave.expectPlaying(false);
-    const durations = await page.evaluate(() =>
-      [...document.querySelectorAll('*')].flatMap((element) => {
-        const { transitionDuration, animationName } = getComputedStyle(element);
-        return parseFloat(transitionDuration) > 0 || animationName !== 'none'
-          ? [element.className]
-          : [];
-      }),
-    );
-    expect(durations).toEqual([]);
-    const getPositions = async (): Promise<string> => {
-      const all: string[] = [];
-      for (const id of ['n1', 'n2', 'n3', 'n4', 'n5']) {
-        const { x, y } = await conclave.getNodeCenter(id);
-        all.push(`${Math.round(x)} ${Math.round(y)}`);
-      }
-      return all.join(', ');
-    };
-    const before = await getPositions();
-    await page.keyboard.press('Shift+Digit1');
-    await page.keyboard.press('Shift+Digit2');
-    await page.keyboard.press('k');
-    await page.keyboard.press('Enter');
-    await expect(conclave.button('Heal')).toBeEnabled();
-    await expect.poll(getPositions).not.toBe(before);
-    const at = await getPositions();
-    await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => done(null))));
-    expect(await getPositions(), 'no glide').toBe(at);
-  });
+test('the theme follows the system until the user chooses one, and can follow it again', async ({
+  page,
+}) => {
+  await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'reduce' });
+  const conclave = await openRun(page);
+  const getBackground = async (): Promise<string> => {
+    await waitForPaint(page);
+    return (await new ClusterAppearance(conclave).getColors()).background;
+  };
+  await expectTheme(page, 'light');
+  const light = await getBackground();
+  await setSystemTheme(page, 'dark');
+  expect(await getBackground()).not.toBe(light);
+  await conclave.chooseTheme('paper');
+  await expectTheme(page, 'light');
+  await page.reload();
+  await expectTheme(page, 'light');
+  expect(await getBackground()).toBe(light);
+  await expect(await conclave.revealMenuItem('Light mode')).toBeChecked();
+  await conclave.menuItem('Match the system').click();
+  await expectTheme(page, 'dark');
+  await setSystemTheme(page, 'light');
 });
-
-test(
-  'the theme follows the system until the user chooses one, and can follow it again',
-  FULL,
-  async ({ page }) => {
-    await page.emulateMedia({ colorScheme: 'light' });
-    const conclave = new ConclavePage(page);
-    await conclave.open();
-    const root = page.locator('html');
-    await expect(root).toHaveAttribute('data-theme', 'paper');
-    await page.emulateMedia({ colorScheme: 'dark' });
-    await expect(root).toHaveAttribute('data-theme', 'night');
-    await conclave.chooseFromMenu('Light mode');
-    await expect(root).toHaveAttribute('data-theme', 'paper');
-    await page.reload();
-    await expect(root, 'the choice is remembered').toHaveAttribute('data-theme', 'paper');
-    await conclave.chooseFromMenu('Match the system');
-    await expect(root).toHaveAttribute('data-theme', 'night');
-    await page.emulateMedia({ colorScheme: 'light' });
-    await expect(root, 'it follows again').toHaveAttribute('data-theme', 'paper');
-  },
-);

@@ -7,12 +7,26 @@ import { pageActionList } from '../../src/ui/state/actions/pageActions';
 import { getAlgorithmPicker } from '../support/algorithmPicker';
 import { formatShortcut } from '../../src/ui/lib/keyboardShortcuts';
 import { TIMELINE_KEYS } from '../../src/ui/features/timeline/timelineKeyboardInput';
-import { ConclavePage } from '../support/conclavePageObject';
+import { ClusterAppearance } from '../support/clusterAppearance';
+import { ClusterView, PartitionTool } from '../support/clusterViewPageObject';
+import type { ConclavePage } from '../support/conclavePageObject';
+import { MessageCard, PendingEvents } from '../support/faultsPageObject';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
+import { FirstScreen, getDialogHeading } from '../support/firstScreenPageObject';
+import { waitForPaint } from '../support/geometry';
+import { clearFocus } from '../support/keyboardFocus';
+import { openRaftRun } from '../support/openRun';
+import { openMoment } from '../support/openRunInPlace';
+import { PlaybackControls } from '../support/playbackPageObject';
 import { expect, test } from '../support/playwrightFixtures';
+import { PresentationPage } from '../support/presentationPageObject';
+import { SettingsDialog } from '../support/settingsPageObject';
+import { ShortcutsDialog } from '../support/shortcutsPageObject';
+import { TextAlternativePage } from '../support/textAlternativePageObject';
 
 type ShortcutCheck = (conclave: ConclavePage, page: Page) => Promise<void>;
 
+const getSelectedNodes = (conclave: ConclavePage) => new ClusterAppearance(conclave).selectedNodes;
 const press = (page: Page, key: string): Promise<void> => page.keyboard.press(key);
 
 /** Checks that the key moves the playhead in the given direction. */
@@ -32,9 +46,7 @@ function checkMovesPlayhead(key: string, direction: 1 | -1): ShortcutCheck {
  */
 function checkStepsOneEvent(key: string, direction: 1 | -1): ShortcutCheck {
   return async (_conclave, page) => {
-    const words = page.getByRole('region', { name: 'Text description of the run' });
-    const event = async (): Promise<number> =>
-      Number(/after event (\d+)/.exec((await words.textContent()) ?? '')?.[1]);
+    const event = (): Promise<number> => new TextAlternativePage(page).readEvent();
     const before = await event();
     await press(page, key);
     await expect.poll(event, { message: key }).toBe(before + direction);
@@ -44,17 +56,15 @@ function checkStepsOneEvent(key: string, direction: 1 | -1): ShortcutCheck {
 function checkOpensDialog(key: string, heading: string): ShortcutCheck {
   return async (conclave, page) => {
     await press(page, key);
-    await expect(
-      conclave.dialog.getByRole('heading', { name: heading, exact: true }),
-    ).toBeVisible();
+    await expect(getDialogHeading(conclave, heading)).toBeVisible();
     await press(page, 'Escape');
     await expect(conclave.dialog).toHaveCount(0);
   };
 }
 
 /** Returns the speed as a multiple of real time. */
-async function readSpeed(page: Page): Promise<number> {
-  const text = (await page.getByRole('group', { name: 'Speed' }).textContent()) ?? '';
+async function readSpeed(conclave: ConclavePage): Promise<number> {
+  const text = (await new PlaybackControls(conclave).pace.textContent()) ?? '';
   if (text.includes('Real time')) return 1;
   const [, digits = '', direction] = /([\d,.]+)× (slower|faster)/.exec(text) ?? [];
   const factor = parseFloat(digits.replaceAll(',', ''));
@@ -97,15 +107,15 @@ const TIME: Readonly<Record<string, ShortcutCheck>> = {
     await conclave.expectMs(0);
   },
   toEnd: checkMovesPlayhead('End', 1),
-  faster: async (_conclave, page) => {
-    const before = await readSpeed(page);
+  faster: async (conclave, page) => {
+    const before = await readSpeed(conclave);
     await press(page, '+');
-    await expect.poll(() => readSpeed(page)).toBeGreaterThan(before);
+    await expect.poll(() => readSpeed(conclave)).toBeGreaterThan(before);
   },
-  slower: async (_conclave, page) => {
-    const before = await readSpeed(page);
+  slower: async (conclave, page) => {
+    const before = await readSpeed(conclave);
     await press(page, '-');
-    await expect.poll(() => readSpeed(page)).toBeLessThan(before);
+    await expect.poll(() => readSpeed(conclave)).toBeLessThan(before);
   },
   autoPace: async (conclave, page) => {
     await expect(conclave.speed).not.toHaveText('Speed: Automatic');
@@ -114,7 +124,7 @@ const TIME: Readonly<Record<string, ShortcutCheck>> = {
   },
   hold: async (conclave, page) => {
     await press(page, 'w');
-    await expect(page.getByRole('heading', { name: 'What happens next?' })).toBeVisible();
+    await expect(new PendingEvents(conclave).heading).toBeVisible();
     await press(page, 'w');
     await expect.poll(() => conclave.getUserCommands().length).toBe(2);
     await press(page, 'Escape');
@@ -145,17 +155,17 @@ const NODES: Readonly<Record<string, ShortcutCheck>> = {
       `select${digit}`,
       async (conclave, page) => {
         await press(page, digit);
-        await expect(conclave.node(`n${digit}`)).toHaveAttribute('aria-pressed', 'true');
+        await conclave.expectSelected(`n${digit}`);
       },
     ]),
   ),
   crash: async (conclave, page) => {
     await press(page, '2');
-    await expect(conclave.node('n2')).toHaveAttribute('aria-pressed', 'true');
+    await conclave.expectSelected('n2');
     await press(page, 'c');
-    await expect(conclave.node('n2')).toHaveAccessibleName('n2: crashed');
+    await conclave.expectCrashed('n2');
     await press(page, 'c');
-    await expect(conclave.node('n2')).not.toHaveAccessibleName('n2: crashed');
+    await conclave.expectCrashed('n2', false);
   },
   pause: async (conclave, page) => {
     await press(page, 'p');
@@ -167,11 +177,11 @@ const NODES: Readonly<Record<string, ShortcutCheck>> = {
     await press(page, 't');
     await expect(conclave.node('n2')).toHaveAccessibleName(/candidate/);
   },
-  acts: async (_conclave, page) => {
+  acts: async (conclave, page) => {
     await press(page, 'm');
-    await expect(page.getByRole('menu')).toBeVisible();
+    await expect(new FirstScreen(conclave).menus).toBeVisible();
     await press(page, 'Escape');
-    await expect(page.getByRole('menu')).toHaveCount(0);
+    await expect(new FirstScreen(conclave).menus).toHaveCount(0);
   },
   move: async (conclave, page) => {
     const before = await conclave.getNodeCenter('n2');
@@ -181,9 +191,9 @@ const NODES: Readonly<Record<string, ShortcutCheck>> = {
     await press(page, 'Enter');
     await expect.poll(async () => (await conclave.getNodeCenter('n2')).x).not.toBe(before.x);
   },
-  zoom: async (_conclave, page) => {
+  zoom: async (conclave, page) => {
     await press(page, 'z');
-    const resetButton = page.getByRole('button', { name: /reset zoom/i });
+    const resetButton = new ClusterView(conclave).resetZoom;
     await expect(resetButton).toBeVisible();
     await press(page, 'z');
     await expect(resetButton).toHaveCount(0);
@@ -191,35 +201,35 @@ const NODES: Readonly<Record<string, ShortcutCheck>> = {
 };
 
 const NETWORK: Readonly<Record<string, ShortcutCheck>> = {
-  linkTo: async (_conclave, page) => {
+  linkTo: async (conclave, page) => {
     await press(page, 'l');
-    await expect(page.getByRole('menu')).toBeVisible();
+    await expect(new FirstScreen(conclave).menus).toBeVisible();
     await press(page, 'Escape');
     await press(page, 'Escape');
-    await expect(page.getByRole('menu')).toHaveCount(0);
+    await expect(new FirstScreen(conclave).menus).toHaveCount(0);
   },
   network: checkOpensDialog('a', 'Network settings'),
-  message: async (_conclave, page) => {
+  message: async (conclave, page) => {
     await press(page, 'e');
-    const card = page.getByRole('region', { name: /^Message n\d>n\d#\d+/ });
+    const card = new MessageCard(conclave).card;
     await expect(card).toBeVisible();
     await press(page, 'Escape');
     await expect(card).toHaveCount(0);
   },
   knife: async (conclave, page) => {
     await press(page, 'k');
-    await expect(conclave.button('Cancel drawing')).toBeVisible();
+    await expect(new PartitionTool(conclave).cancel).toBeVisible();
     await press(page, 'k');
-    await expect(conclave.button('Partition')).toBeVisible();
+    await expect(new PartitionTool(conclave).partition).toBeVisible();
   },
   ...Object.fromEntries(
     DIGITS.map((digit): [string, ShortcutCheck] => [
       `gather${digit}`,
       async (conclave, page) => {
-        const node = conclave.stage.locator(`[data-node=n${digit}]`);
-        const before = await node.getAttribute('class');
+        const getStyle = () => new ClusterAppearance(conclave).getNodeStyle(`n${digit}`);
+        const before = await getStyle();
         await press(page, `Shift+Digit${digit}`);
-        await expect(node).not.toHaveAttribute('class', before ?? '');
+        await expect.poll(getStyle).not.toBe(before);
         await press(page, `Shift+Digit${digit}`);
       },
     ]),
@@ -228,13 +238,13 @@ const NETWORK: Readonly<Record<string, ShortcutCheck>> = {
     await press(page, 'Shift+Digit1');
     await press(page, 'Shift+Digit2');
     await press(page, 'k');
-    await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
+    await clearFocus(page);
     await press(page, 'Enter');
-    await expect(conclave.button('Heal')).toBeEnabled();
+    await expect(new PartitionTool(conclave).heal).toBeEnabled();
   },
   heal: async (conclave, page) => {
     await press(page, 'h');
-    await expect(conclave.button('Heal')).toBeDisabled();
+    await expect(new PartitionTool(conclave).heal).toBeDisabled();
   },
 };
 
@@ -243,22 +253,22 @@ const PAGE: Readonly<Record<string, ShortcutCheck>> = {
     const old = await conclave.leader();
     for (const key of ['u', 'Control+z']) {
       await press(page, 'c');
-      await expect(conclave.node(old)).toHaveAccessibleName(`${old}: crashed`);
+      await conclave.expectCrashed(old);
       await press(page, key);
-      await expect(conclave.node(old)).not.toHaveAccessibleName(`${old}: crashed`);
+      await conclave.expectCrashed(old, false);
     }
   },
   redo: async (conclave, page) => {
     const old = await conclave.leader();
     for (const key of ['Shift+U', 'Control+Shift+Z', 'Control+y']) {
       await press(page, key);
-      await expect(conclave.node(old)).toHaveAccessibleName(`${old}: crashed`);
+      await conclave.expectCrashed(old);
       await press(page, 'u');
-      await expect(conclave.node(old)).not.toHaveAccessibleName(`${old}: crashed`);
+      await conclave.expectCrashed(old, false);
     }
   },
-  done: async (_conclave, page) => {
-    const title = page.getByRole('heading', { name: 'Your actions' });
+  done: async (conclave, page) => {
+    const title = new FirstScreen(conclave).panelHeading('Your actions');
     await press(page, 'd');
     await expect(title).toBeVisible();
     await press(page, 'd');
@@ -274,10 +284,10 @@ const PAGE: Readonly<Record<string, ShortcutCheck>> = {
     await press(page, 'f');
     await expect(title).toBeVisible();
   },
-  notes: async (_conclave, page) => {
-    const [notes] = await Promise.all([page.context().waitForEvent('page'), press(page, 'o')]);
-    await expect(notes).toHaveTitle(/^Speaker notes: Raft/);
-    await notes.close();
+  notes: async (conclave) => {
+    const notes = await new PresentationPage(conclave).openSpeakerNotes();
+    await expect(notes.page).toHaveTitle(/^Speaker notes: Raft/);
+    await notes.page.close();
   },
   glossary: async (conclave, page) => {
     await press(page, 'Shift+G');
@@ -288,25 +298,24 @@ const PAGE: Readonly<Record<string, ShortcutCheck>> = {
   keys: checkOpensDialog('?', 'Shortcuts'),
   escape: async (conclave, page) => {
     await press(page, '3');
-    await expect(conclave.node('n3')).toHaveAttribute('aria-pressed', 'true');
+    await conclave.expectSelected('n3');
     await press(page, 'Escape');
-    await expect(conclave.node('n3')).toHaveAttribute('aria-pressed', 'false');
+    await expect(getSelectedNodes(conclave)).toHaveCount(0);
     await conclave.openPanel('Why');
     await expect(conclave.details).toBeVisible();
     await press(page, 'Escape');
     await expect(conclave.details).toHaveCount(0);
   },
   plainLabels: async (conclave, page) => {
-    const { fragment } = await findMomentInClusterState('election', 'raft', 5);
-    await conclave.openWithFullLoad(fragment);
+    const moment = await findMomentInClusterState('election', 'raft', 5);
+    await openMoment(conclave, moment);
     await expect(conclave.stage).toContainText('RequestVote');
     await press(page, 'Shift+N');
     await expect(conclave.stage).toContainText('Vote for me?');
     // The setting survives a reload, and can be turned off in Settings.
-    await conclave.openWithFullLoad(fragment);
+    await conclave.openWithFullLoad(moment.fragment);
     await expect(conclave.stage).toContainText('Vote for me?');
-    await conclave.button('Settings').click();
-    await conclave.dialog.getByLabel('Plain message labels').uncheck();
+    await (await new SettingsDialog(conclave).open()).flag('Plain message labels').uncheck();
     await page.keyboard.press('Escape');
     await expect(conclave.stage).toContainText('RequestVote');
   },
@@ -335,62 +344,69 @@ for (const [name, group] of [
   ['page', PAGE],
 ] as const) {
   test(`the ${name} shortcuts work`, async ({ page }) => {
-    test.slow();
-    const conclave = new ConclavePage(page);
-    await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
+    const conclave = await openRaftRun(page, 'rest');
     for (const [id, check] of Object.entries(group)) {
       await test.step(id, () => check(conclave, page));
     }
   });
 }
 
-test('the Shortcuts dialog lists all page and timeline shortcuts, and the mouse and touch gestures', async ({
-  page,
-}) => {
-  const conclave = new ConclavePage(page);
-  await conclave.open();
-  await press(page, '?');
-  await expect(conclave.dialog.getByRole('heading', { name: 'Mouse and touch' })).toBeVisible();
-  const shown = await conclave.dialog.locator('kbd').allTextContents();
-  const pageShortcuts = pageActionList.flatMap((act) => {
-    const { shown: key, alternative } = formatShortcut(act);
-    return [key, alternative].filter((one) => one !== '');
-  });
-  const expected = [...pageShortcuts, ...TIMELINE_KEYS.map(({ shown: key }) => key)];
-  expect(expected.filter((key) => !shown.includes(key))).toEqual([]);
-  expect(shown).toContain('1 … 9');
-  for (const name of ['Playback', 'Nodes', 'Network', 'Mouse and touch', 'General']) {
-    await expect(conclave.dialog.getByRole('heading', { name, exact: true })).toBeVisible();
-  }
-  await expect(conclave.dialog).toContainText('Right-click or long-press');
-  const unnamed = await conclave.dialog.locator('dd').allTextContents();
-  expect(unnamed.filter((words) => words.trim() === '' || words.includes('.'))).toEqual([]);
-});
-
-test('shortcuts are ignored in fields, menus and sliders', async ({ page }) => {
-  const conclave = new ConclavePage(page);
-  await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
-  const letters = ['c', 'p', 'h', '2'];
+test('shortcuts are listed, are ignored in fields, and can be turned off', async ({ page }) => {
+  const conclave = await openRaftRun(page, 'rest');
+  const shortcuts = new ShortcutsDialog(conclave);
   const expectNoEffect = async (where: string): Promise<void> => {
+    await waitForPaint(page);
     await expect(conclave.leaders, where).toHaveCount(1);
     expect(await conclave.getNodeLabels(), where).not.toContainEqual(
       expect.stringMatching(/paused|crashed/),
     );
-    await expect(conclave.node('n2'), where).toHaveAttribute('aria-pressed', 'false');
+    await expect(getSelectedNodes(conclave).and(conclave.node('n2')), where).toHaveCount(0);
   };
-  const seed = await conclave.openSeedField();
-  await seed.focus();
-  for (const letter of letters) await press(page, letter);
-  await seed.fill('3');
-  await press(page, 'Escape');
-  await expectNoEffect('a field');
-  await conclave.leaderBar.focus();
-  for (const letter of letters) await press(page, letter);
-  await expectNoEffect('the slider');
-  await page.getByRole('heading', { level: 1 }).click();
-  await press(page, '3');
-  await press(page, 'm');
-  await expect(page.getByRole('menu')).toBeVisible();
-  for (const letter of ['2', 'h']) await press(page, letter);
-  await expectNoEffect('a menu');
+
+  await test.step('fields, sliders and menus ignore shortcuts', async () => {
+    const letters = ['c', 'p', 'h', '2'];
+    const seed = await conclave.openSeedField();
+    await seed.focus();
+    for (const letter of letters) await press(page, letter);
+    await seed.fill('3');
+    await press(page, 'Escape');
+    await expectNoEffect('a field');
+    await conclave.leaderBar.focus();
+    for (const letter of letters) await press(page, letter);
+    await expectNoEffect('the slider');
+    await clearFocus(page);
+    await press(page, '3');
+    await press(page, 'm');
+    await expect(new FirstScreen(conclave).menus).toBeVisible();
+    for (const letter of ['2', 'h']) await press(page, letter);
+    await expectNoEffect('a menu');
+    await press(page, 'Escape');
+  });
+
+  await test.step('the dialog lists all page and timeline shortcuts, and the gestures', async () => {
+    await shortcuts.open();
+    for (const name of ['Playback', 'Nodes', 'Network', 'Mouse and touch', 'General'])
+      await expect(getDialogHeading(conclave, name)).toBeVisible();
+    const shown = await shortcuts.keys.allTextContents();
+    const pageShortcuts = pageActionList.flatMap((action) => {
+      const { shown: key, alternative } = formatShortcut(action);
+      return [key, alternative].filter((one) => one !== '');
+    });
+    const expected = [...pageShortcuts, ...TIMELINE_KEYS.map(({ shown: key }) => key), '1 … 9'];
+    expect(expected.filter((key) => !shown.includes(key))).toEqual([]);
+    await expect(conclave.dialog).toContainText('Right-click or long-press');
+    // A missing translation would show its key, which contains a dot.
+    const descriptions = await shortcuts.descriptions.allTextContents();
+    expect(descriptions.filter((text) => text.trim() === '' || text.includes('.'))).toEqual([]);
+  });
+
+  await test.step('with single-key shortcuts off, a letter does nothing and an arrow still works', async () => {
+    await shortcuts.singleKeys.uncheck();
+    await press(page, 'Escape');
+    await expect(conclave.dialog).toHaveCount(0);
+    await clearFocus(page);
+    await press(page, 'c');
+    await expectNoEffect('turned off');
+    await checkMovesPlayhead('Shift+ArrowLeft', -1)(conclave, page);
+  });
 });

@@ -1,89 +1,46 @@
-/**
- * Tests node animation with and without reduced motion, and which regions screen readers announce.
- */
-import { expect, FULL, test } from '../support/playwrightFixtures';
-import { ConclavePage } from '../support/conclavePageObject';
-import { findMomentInClusterState } from '../support/findMomentInClusterState';
+/** Tests playback and the movement of nodes with and without reduced motion. */
+import { ClusterAppearance } from '../support/clusterAppearance';
+import { PartitionTool } from '../support/clusterViewPageObject';
+import type { ConclavePage } from '../support/conclavePageObject';
+import { openRaftRun, openRun } from '../support/openRun';
+import { expect, test } from '../support/playwrightFixtures';
 
-test.describe('with reduced motion', () => {
-  test.use({ reducedMotion: 'reduce' });
+test.use({ speedFactor: 1 });
 
-  test('the page starts paused with a leader, and shortcuts still work', FULL, async ({ page }) => {
-    const conclave = new ConclavePage(page);
-    await conclave.open();
-    await conclave.expectPlaying(false);
-    const old = await conclave.leader();
-    const at = await conclave.ms();
-    await page.keyboard.press('c');
-    await conclave.expectNoLeader();
-    await page.keyboard.press('n');
-    expect(await conclave.leader()).not.toBe(old);
-    expect(await conclave.ms()).toBeGreaterThan(at);
-  });
+/** Partitions the network, and returns how many positions n2 has, including its first. */
+async function countPositionsDuringPartition(conclave: ConclavePage): Promise<number> {
+  const tool = new PartitionTool(conclave);
+  for (const key of ['Shift+Digit1', 'Shift+Digit3', 'k']) await conclave.page.keyboard.press(key);
+  await expect(tool.prompt).toBeVisible();
+  const positions = await new ClusterAppearance(conclave).countPositionsAfterEnter('n2');
+  await expect(tool.heal).toBeEnabled();
+  return positions;
+}
 
-  test('a partition moves nodes without animation', FULL, async ({ page }) => {
-    const conclave = new ConclavePage(page);
-    await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
-    const before = await conclave.getNodeCenter('n2');
-    await page.keyboard.press('Shift+Digit1');
-    await page.keyboard.press('Shift+Digit3');
-    await page.keyboard.press('k');
-    await page.keyboard.press('Enter');
-    await expect(conclave.button('Heal')).toBeEnabled();
-    const distinctLayouts = await page.evaluate(async () => {
-      const read = () =>
-        [...document.querySelectorAll('[data-node]')].map((node) => node.getAttribute('transform'));
-      const places = new Set<string>();
-      for (let frame = 0; frame < 12; frame += 1) {
-        await new Promise(requestAnimationFrame);
-        places.add(read().join());
-      }
-      return places.size;
-    });
-    expect(distinctLayouts, 'places over twelve frames').toBe(1);
-    expect(await conclave.getNodeCenter('n2')).not.toEqual(before);
-  });
-});
-
-test.describe('without reduced motion', () => {
-  test.use({ speedFactor: 1 });
-
-  test('a partition animates nodes to their new positions', async ({ page }) => {
-    const conclave = new ConclavePage(page);
-    await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
-    await page.keyboard.press('Shift+Digit1');
-    await page.keyboard.press('Shift+Digit3');
-    await page.keyboard.press('k');
-    const places = await page.evaluate(async () => {
-      const read = () =>
-        document.querySelector('[data-node="n2"]')?.getAttribute('transform') ?? '';
-      const seen = new Set<string>();
-      document.dispatchEvent(
-        new KeyboardEvent('keydown', { key: 'Enter', code: 'Enter', bubbles: true }),
-      );
-      for (let frame = 0; frame < 30; frame += 1) {
-        await new Promise(requestAnimationFrame);
-        seen.add(read());
-      }
-      return seen.size;
-    });
-    expect(places).toBeGreaterThan(2);
-  });
-});
-
-test('only the caption and notifications are live regions', async ({ page }) => {
-  const conclave = new ConclavePage(page);
-  await conclave.open();
-  await expect(conclave.notices).toBeAttached();
-  // The Overview loads after the first frames.
-  await expect(conclave.details.getByRole('heading', { name: /^Election/ })).toBeVisible();
-  const live = await page.evaluate(() =>
-    [...document.querySelectorAll('[aria-live], [role=status], [role=log], [role=alert]')].map(
-      (element) => element.getAttribute('aria-label'),
-    ),
+test('with reduced motion, the page starts paused and nothing is animated', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const conclave = await openRun(page);
+  await conclave.expectPlaying(false);
+  const animated = await page.evaluate(() =>
+    [...document.querySelectorAll('*')].flatMap((element) => {
+      const { transitionDuration, animationName } = getComputedStyle(element);
+      return parseFloat(transitionDuration) > 0 || animationName !== 'none'
+        ? [element.className]
+        : [];
+    }),
   );
-  expect(live.sort()).toEqual(['Caption', 'Notifications']);
-  await expect(page.getByRole('img')).toHaveCount(0);
-  await expect(conclave.nodeStates.getByRole('listitem')).toHaveCount(5);
-  await expect(conclave.nodeStates).toContainText('is the leader');
+  expect(animated).toEqual([]);
+
+  const [old, at] = [await conclave.leader(), await conclave.ms()];
+  await page.keyboard.press('c');
+  await conclave.expectNoLeader();
+  await page.keyboard.press('n');
+  expect(await conclave.leader()).not.toBe(old);
+  expect(await conclave.ms()).toBeGreaterThan(at);
+
+  expect(await countPositionsDuringPartition(conclave), 'nodes jump').toBe(2);
+});
+
+test('without reduced motion, a partition moves nodes gradually', async ({ page }) => {
+  expect(await countPositionsDuringPartition(await openRaftRun(page, 'rest'))).toBeGreaterThan(3);
 });

@@ -1,322 +1,233 @@
 /** Tests exports by downloading each file and opening it in a blank page. */
-import { readFile } from 'node:fs/promises';
-import { fileURLToPath } from 'node:url';
-import AxeBuilder from '@axe-core/playwright';
-import type { Download, Page } from 'playwright/test';
-import { runnerImport } from 'vite';
-import type { ScenarioLibraryEntry } from '../../src/scenario/scenarioLibrary';
+import type { Page } from 'playwright/test';
 import { MAX_PLAYBACK_SPEED } from '../../src/scenario/limits';
-import { ConclavePage } from '../support/conclavePageObject';
-import { createShareLink } from '../support/runMomentShareLinks';
-import { findMomentInClusterState } from '../support/findMomentInClusterState';
+import type { Scenario } from '../../src/scenario/types';
+import { findAxeViolations } from '../support/axeChecks';
+import { BatchRunDialog } from '../support/batchRunPageObject';
+import { CommandPalettePage } from '../support/commandPalettePageObject';
+import { ComparisonPage } from '../support/comparisonPageObject';
+import type { ConclavePage } from '../support/conclavePageObject';
+import { dropFile } from '../support/dropFile';
+import { EXPORT_KINDS, ExportPage } from '../support/exportPageObject';
+import { downloadFile } from '../support/fileTransfer';
+import { getBox, getOverflow } from '../support/geometry';
+import { pressRepeatedly } from '../support/gestures';
+import { MediaInspector } from '../support/inspectMedia';
+import { clearFocus } from '../support/keyboardFocus';
+import { LeaderBar } from '../support/leaderBarPageObject';
+import { getBullyScenario, openRaftRun, openRun, RAFT_FAILOVER } from '../support/openRun';
+import { closeNotices } from '../support/openRunInPlace';
 import { expect, FULL, test } from '../support/playwrightFixtures';
+import { ProgramEditorPage } from '../support/programEditorPageObject';
+import { createShareLink } from '../support/runMomentShareLinks';
+import { DESKTOP, LAPTOP, PHONE, resize } from '../support/screens';
 
-async function openAt(page: Page, state: 'election' | 'crashed'): Promise<ConclavePage> {
-  const conclave = new ConclavePage(page);
-  await conclave.open((await findMomentInClusterState(state, 'raft', 5)).fragment);
-  return conclave;
-}
-
-async function downloadVia(page: Page, button: string): Promise<Buffer> {
-  const [download] = await Promise.all([
-    page.waitForEvent('download', { timeout: 60_000 }),
-    page.getByRole('dialog').getByRole('button', { name: button, exact: true }).click(),
-  ]);
-  return readDownload(download);
-}
-
-const readDownload = async (download: Download): Promise<Buffer> => readFile(await download.path());
-
-const toDataUrl = (type: string, bytes: Buffer): string =>
-  `data:${type};base64,${bytes.toString('base64')}`;
-
-/** The step between sampled pixels when an image is analyzed. */
-const PIXEL_STRIDE = 7;
-
-/**
- * Opens an image in a blank page. Returns its size, its number of colors and the fraction of pixels
- * that differ from `other`.
- */
-async function analyzeImage(page: Page, one: string, other = one) {
-  const blank = await page.context().newPage();
-  try {
-    return await blank.evaluate(
-      async ([first, second, each]) => {
-        const [a, b] = await Promise.all(
-          [first, second].map(async (src) => {
-            const image = new Image();
-            image.src = src;
-            await image.decode();
-            return image;
-          }),
-        );
-        if (a === undefined || b === undefined) throw new Error('no pictures');
-        const width = Math.min(a.naturalWidth, b.naturalWidth);
-        const height = Math.min(a.naturalHeight, b.naturalHeight);
-        const [left, right] = [a, b].map((image) => {
-          const context = new OffscreenCanvas(width, height).getContext('2d');
-          context?.drawImage(image, 0, 0);
-          return context?.getImageData(0, 0, width, height).data ?? [];
-        });
-        const colors = new Set<number>();
-        let [sampled, different] = [0, 0];
-        for (let at = 0; at < width * height * 4; at += 4 * each) {
-          const getChannelDifference = (part: number): number =>
-            Math.abs((left?.[at + part] ?? 0) - (right?.[at + part] ?? 0));
-          sampled++;
-          if (getChannelDifference(0) + getChannelDifference(1) + getChannelDifference(2) > 60)
-            different++;
-          colors.add(
-            (left?.[at] ?? 0) * 65_536 + (left?.[at + 1] ?? 0) * 256 + (left?.[at + 2] ?? 0),
-          );
-        }
-        const { naturalWidth, naturalHeight } = a;
-        return {
-          width: naturalWidth,
-          height: naturalHeight,
-          inks: colors.size,
-          unlike: different / sampled,
-        };
-      },
-      [one, other, PIXEL_STRIDE] as const,
-    );
-  } finally {
-    await blank.close();
-  }
-}
+const PNG_SIZE = { width: 2560, height: 1440 };
+const GIF_SIZE = { width: 960, height: 540 };
+const VIDEO_SIZE = { width: 1280, height: 720 };
 
 test('exported images are self-contained and match the page, and text exports list the events', async ({
   page,
+  context,
 }) => {
-  const conclave = await openAt(page, 'crashed');
-  await conclave.pause();
-  const box = await conclave.stage.boundingBox();
-  if (box === null) throw new Error('no stage');
-  const screenshot = toDataUrl('image/png', await page.screenshot({ clip: box }));
-  await conclave.button('Share').click();
-  await conclave.dialog.getByRole('button', { name: 'Export' }).click();
-  await conclave.dialog.getByLabel('For slides (16:9, larger text)').uncheck();
-  const svg = toDataUrl('image/svg+xml', await downloadVia(page, 'Save as SVG'));
-  const comparison = await analyzeImage(page, svg, screenshot);
-  expect(comparison.width).toBe(Math.round(box.width));
-  expect(comparison.unlike).toBeLessThan(0.002);
-  await conclave.dialog.getByLabel('Theme').selectOption('night');
-  const night = toDataUrl('image/svg+xml', await downloadVia(page, 'Save as SVG'));
-  expect((await analyzeImage(page, night, screenshot)).unlike).toBeGreaterThan(0.5);
-  await conclave.dialog.getByLabel('For slides (16:9, larger text)').check();
-  const png = await analyzeImage(
-    page,
-    toDataUrl('image/png', await downloadVia(page, 'Save as PNG')),
-  );
-  expect(png).toMatchObject({ width: 2560, height: 1440 });
-  expect(png.inks).toBeGreaterThan(20);
-  expect((await downloadVia(page, 'Sequence diagram')).toString()).toMatch(
-    /^sequenceDiagram\n.* crashes/s,
-  );
-  expect((await downloadVia(page, 'ShiViz log')).toString()).toMatch(
-    /^\(\?<event>.*\n\n.*\nn\d \{"n/s,
-  );
-  expect((await downloadVia(page, 'JSON Lines')).toString()).toMatch(/^\{"event":\d+,"atMs":/);
+  const conclave = await openRaftRun(page, 'crashed');
+  const [dialog, inspector] = [new ExportPage(conclave), await MediaInspector.open(context)];
+  await closeNotices(conclave);
+  const box = await getBox(conclave.stage);
+  const screenshot = { name: 'page.png', bytes: await page.screenshot({ clip: box }) };
+  await dialog.openFromShareDialog();
+  await dialog.forSlides.uncheck();
+  const light = await inspector.inspectImage(await dialog.save('svg'), screenshot);
+  expect(light.width).toBe(Math.round(box.width));
+  expect(light.difference).toBeLessThan(0.002);
+  await dialog.chooseDarkTheme();
+  const dark = await inspector.inspectImage(await dialog.save('svg'), screenshot);
+  expect(dark.difference).toBeGreaterThan(0.5);
+  await dialog.forSlides.check();
+  const png = await inspector.inspectImage(await dialog.save('png'));
+  expect(png).toMatchObject(PNG_SIZE);
+  expect(png.colors).toBeGreaterThan(20);
+  expect((await dialog.save('mermaid')).text).toMatch(/^sequenceDiagram\n.* crashes/s);
+  expect((await dialog.save('shiviz')).text).toMatch(/^\(\?<event>.*\n\n.*\nn\d \{"n/s);
+  expect((await dialog.save('jsonLines')).text).toMatch(/^\{"event":\d+,"atMs":/);
 });
 
-/** Loads a video in a blank page and returns its size and duration. */
-async function readVideoMetadata(page: Page, type: string, bytes: Buffer) {
-  const blank = await page.context().newPage();
-  try {
-    return await blank.evaluate(
-      async (src) => {
-        const video = document.createElement('video');
-        video.muted = true;
-        video.src = src;
-        await new Promise((done, fail) => {
-          video.oncanplaythrough = done;
-          video.onerror = () => fail(new Error(video.error?.message));
-        });
-        return { width: video.videoWidth, height: video.videoHeight, seconds: video.duration };
-      },
-      toDataUrl(type, bytes),
-    );
-  } finally {
-    await blank.close();
-  }
+/** Loops two events at a high speed, which keeps an exported animation short. */
+async function loopLastEvents(conclave: ConclavePage): Promise<void> {
+  await pressRepeatedly(conclave.page, '+', 4);
+  for (const key of [']', ',', ',', '[']) await conclave.page.keyboard.press(key);
+  await expect(new LeaderBar(conclave).loopHandles).toHaveCount(2);
 }
 
-test('exports the loop range as a GIF and a video', FULL, async ({ page }) => {
-  const conclave = await openAt(page, 'election');
-  // A higher speed keeps the animation short.
-  for (let step = 0; step < 4; step++) await page.keyboard.press('+');
-  await page.keyboard.press(']');
-  for (let step = 0; step < 2; step++) await page.keyboard.press(',');
-  await page.keyboard.press('[');
-  await expect(page.locator('[data-loop]')).toHaveCount(2);
-  await page.keyboard.press('Control+k');
-  await conclave.dialog.getByRole('combobox').fill('slides');
-  await page.keyboard.press('Enter');
-  await expect(conclave.dialog.getByText(/^Current loop: /)).toBeVisible();
-  await conclave.dialog.getByLabel('Format').selectOption('gif');
-  const drawn = await downloadVia(page, 'Export animation');
-  expect(await analyzeImage(page, toDataUrl('image/gif', drawn))).toMatchObject({
-    width: 960,
-    height: 540,
-  });
-  await conclave.dialog.getByLabel('Format').selectOption('webm');
-  const video = await readVideoMetadata(
-    page,
-    'video/webm',
-    await downloadVia(page, 'Export animation'),
-  );
-  expect(video).toMatchObject({ width: 1280, height: 720 });
+test('exports the loop range as a GIF and a video', FULL, async ({ page, context }) => {
+  const conclave = await openRaftRun(page, 'election');
+  const [dialog, inspector] = [new ExportPage(conclave), await MediaInspector.open(context)];
+  await loopLastEvents(conclave);
+  await new CommandPalettePage(conclave).run('slides', /^Export/);
+  await expect(dialog.loopNote).toBeVisible();
+  expect(await inspector.inspectImage(await dialog.saveAnimation('gif'))).toMatchObject(GIF_SIZE);
+  const video = await inspector.inspectVideo(await dialog.saveAnimation('webm'));
+  expect(video).toMatchObject(VIDEO_SIZE);
   expect(video.seconds).toBeGreaterThan(1.5);
 });
 
 test(
   'exports comparisons and charts as images, and cancels an animation export',
   FULL,
-  async ({ page }) => {
-    test.slow();
-    const conclave = await openAt(page, 'crashed');
-    await conclave.chooseFromMenu('Compare');
-    await conclave.dialog.getByRole('button', { name: /^Compare Raft with/ }).click();
-    await expect(conclave.stage).toHaveCount(2);
-    await conclave.button('Share').click();
-    await conclave.dialog.getByRole('button', { name: 'Export' }).click();
-    await page.setViewportSize({ width: 1366, height: 768 });
-    await expect(conclave.button('Save as SVG')).toBeVisible();
-    for (const button of await conclave.dialog.getByRole('button').all())
+  async ({ page, context }) => {
+    await page.setViewportSize(LAPTOP);
+    const conclave = await openRaftRun(page, 'crashed');
+    const [dialog, inspector] = [new ExportPage(conclave), await MediaInspector.open(context)];
+    await new ComparisonPage(conclave).start(null);
+    await dialog.openFromShareDialog();
+    for (const button of await dialog.allButtons.all())
       await expect(button).toBeInViewport({ ratio: 1 });
-    const both = (await downloadVia(page, 'Save as SVG')).toString();
+    const both = (await dialog.save('svg')).text;
     for (const name of ['Raft', 'Bully'])
       expect(both).toMatch(new RegExp(`<text[^>]*>${name}</text>`));
-    const { violations } = await new AxeBuilder({ page }).include('.dialog').analyze();
-    expect(violations.map(({ id }) => id)).toEqual([]);
+    expect((await inspector.inspectImage(await dialog.save('png'))).colors).toBeGreaterThan(20);
+    expect(await findAxeViolations(page)).toEqual([]);
 
-    await conclave.button('Export animation').click();
-    await expect(conclave.dialog.getByRole('progressbar')).toBeVisible();
-    await conclave.button('Cancel').click();
-    await expect(conclave.button('Export animation')).toBeVisible();
-    await expect(conclave.notices.getByText(/^Saved /)).toHaveCount(0);
+    await dialog.button('animation').click();
+    await expect(dialog.progress).toBeVisible();
+    await dialog.cancel.click();
+    await expect(dialog.button('animation')).toBeVisible();
+    await expect(conclave.notices).not.toContainText('Saved ');
     await page.keyboard.press('Escape');
 
-    await page.keyboard.press('Control+k');
-    await conclave.dialog.getByRole('combobox').fill('many runs');
-    await conclave.dialog.getByRole('option', { name: /^Run many times/ }).click();
-    await conclave.dialog.getByLabel('Runs').selectOption('100');
-    await conclave.dialog.getByRole('button', { name: 'Run', exact: true }).click();
-    await expect(conclave.dialog.getByRole('slider')).toHaveCount(2, { timeout: 60_000 });
-    const chart = await downloadVia(page, 'Save chart as SVG');
-    expect(chart.toString()).toMatch(
+    const batch = new BatchRunDialog(conclave);
+    await batch.open();
+    await batch.runs.selectOption('100');
+    await batch.run.click();
+    await expect(batch.dots).toHaveCount(2, { timeout: 60_000 });
+    const chart = await downloadFile(batch.saveSvg);
+    expect(chart.text).toMatch(
       />Time without a leader<.*>Raft<.*>Bully<.*>Each dot represents one of/s,
     );
-    const [, wide, high] = /viewBox="0 0 (\d+) (\d+)"/.exec(chart.toString()) ?? [];
-    expect(Number(wide) * 9).toBe(Number(high) * 16);
-    expect((await analyzeImage(page, toDataUrl('image/svg+xml', chart))).inks).toBeGreaterThan(20);
+    const [, width, height] = /viewBox="0 0 (\d+) (\d+)"/.exec(chart.text) ?? [];
+    expect(Number(width) / Number(height)).toBe(16 / 9);
+    expect((await inspector.inspectImage(chart)).colors).toBeGreaterThan(20);
   },
 );
 
-test('the Export dialog opens from the phone menu and the context menu', FULL, async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  const conclave = await openAt(page, 'crashed');
-  await conclave.chooseFromMenu('Export');
-  await expect(conclave.dialog.getByRole('img', { name: 'Image preview' })).toBeVisible();
-  const wide = await conclave.dialog.evaluate((sheet) => sheet.scrollWidth - sheet.clientWidth);
-  expect(wide).toBeLessThanOrEqual(0);
-  await page.keyboard.press('Escape');
-  await page.setViewportSize({ width: 1280, height: 800 });
-  const box = await conclave.stage.boundingBox();
-  if (box === null) throw new Error('no stage');
-  await page.mouse.click(box.x + 20, box.y + 20, { button: 'right' });
-  await page.getByRole('menuitem', { name: 'Export image' }).click();
-  await expect(conclave.dialog.getByRole('heading', { name: 'Export' })).toBeVisible();
-});
+test(
+  'the dialog opens from the phone menu and the context menu, and shows failures',
+  FULL,
+  async ({ page }) => {
+    await page.setViewportSize(PHONE);
+    const conclave = await openRaftRun(page, 'election');
+    const dialog = new ExportPage(conclave);
+    await loopLastEvents(conclave);
+    await dialog.openFromMenu();
+    await expect(dialog.preview).toBeVisible();
+    expect((await getOverflow(conclave.dialog)).x).toBe(0);
+    await conclave.closeDialog();
+    await resize(page, DESKTOP);
+    await dialog.openFromContextMenu();
+    await expect(dialog.heading).toBeVisible();
 
-test('a failed export shows an error in its dialog', FULL, async ({ page }) => {
-  const conclave = await openAt(page, 'crashed');
-  await conclave.button('Share').click();
-  await conclave.dialog.getByRole('button', { name: 'Export' }).click();
-  await expect(conclave.dialog.getByAltText('Image preview')).toHaveAttribute('src', /^blob:/);
-  await page.evaluate(() => {
-    let failures = 0;
-    URL.createObjectURL = () => {
-      throw new Error(`failure ${++failures}`);
-    };
-  });
-  const buttons = [
-    'Save as SVG',
-    'Save as PNG',
-    'Sequence diagram',
-    'ShiViz log',
-    'JSON Lines',
-    'Export animation',
-  ];
-  const alert = conclave.dialog.getByRole('alert');
-  for (const [index, name] of buttons.entries()) {
-    await conclave.button(name).click();
-    await expect(alert).toHaveText(`Export failed: failure ${index + 1}`);
-    await expect(alert).toBeInViewport();
-  }
-});
+    await expect(dialog.preview).toHaveAttribute('src', /^blob:/);
+    await page.evaluate(() => {
+      let failures = 0;
+      URL.createObjectURL = () => {
+        throw new Error(`failure ${++failures}`);
+      };
+    });
+    for (const [index, kind] of EXPORT_KINDS.entries()) {
+      await dialog.button(kind).click();
+      await expect(dialog.error).toHaveText(`Export failed: failure ${index + 1}`, {
+        timeout: 60_000,
+      });
+      await expect(dialog.error).toBeInViewport();
+    }
+  },
+);
 
-/** Loads the scenario library through Vite, because the library uses `import.meta.glob`. */
-async function loadLibrary(): Promise<readonly ScenarioLibraryEntry[]> {
-  const path = fileURLToPath(new URL('../support/preloadedLibraryScenarios.ts', import.meta.url));
-  const { module } = await runnerImport<{ entries: readonly ScenarioLibraryEntry[] }>(path);
-  return module.entries;
-}
+const PROGRAM = `export default {
+  init: () => ({ leader: null }),
+  onStart(state, node) { for (const peer of node.peers) node.send(peer, 'Hello', {}); },
+  onMessage: { Hello(state, node) { state.leader = Math.max(...node.all); } },
+};`;
 
 /**
- * Only `npm run test:deep` tests exporting every scenario. That many tests would crowd out the
- * others in the sample that CI runs.
+ * One run for each kind of picture. `exportEveryScenario.test.ts` draws every library scenario, without
+ * a browser.
  */
-const LIBRARY_ENTRIES = process.env['E2E_DEEP'] === 'matrix' ? await loadLibrary() : [];
+const PICTURES: Readonly<Record<string, Scenario>> = {
+  'a mesh with a partition': {
+    ...RAFT_FAILOVER,
+    commands: [{ atMs: 1000, do: 'partition', groups: [['leader'], ['rest']] }],
+  },
+  'a large cluster': { ...RAFT_FAILOVER, nodes: 25, untilMs: 1500 },
+  'a ring': { v: 2, algorithm: 'ring', nodes: 5, untilMs: 200 },
+  'a graph': {
+    v: 2,
+    algorithm: 'echo',
+    nodes: 4,
+    topology: {
+      edges: [
+        ['n1', 'n2'],
+        ['n2', 'n3'],
+        ['n3', 'n1'],
+        ['n3', 'n4'],
+      ],
+    },
+    untilMs: 200,
+  },
+  'a service': { v: 2, algorithm: 'etcd', nodes: 3, params: { replicas: 3 }, untilMs: 5000 },
+  'a workload': { ...RAFT_FAILOVER, nodes: 3, workload: { kind: 'payments' } },
+  'a What if? switch': { ...RAFT_FAILOVER, bug: 'duplicate-vote-counted' },
+  'an exercise': { ...getBullyScenario('tanenbaum'), untilMs: 10 },
+  'a program': { v: 2, algorithm: 'custom', program: PROGRAM, nodes: 3, untilMs: 200 },
+};
 
-for (const entry of LIBRARY_ENTRIES) {
-  test(`${entry.id} exports as PNG, GIF and video`, { tag: '@full' }, async ({ page }) => {
-    const loaded = entry.load();
-    if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
-    const { untilMs = 10_000 } = loaded.value.scenario;
-    // At this speed, the whole run takes about six frames of video.
-    const view = { at: 0, pace: Math.min(MAX_PLAYBACK_SPEED, untilMs * 4) };
-    const conclave = new ConclavePage(page);
-    await conclave.open(await createShareLink({ ...loaded.value.scenario, untilMs, view }));
-    await page.keyboard.press('[');
-    await page.keyboard.press('End');
-    await expect.poll(() => conclave.ms()).toBeGreaterThan(0);
-    await page.keyboard.press(']');
-    await conclave.button('Share').click();
-    await conclave.dialog.getByRole('button', { name: 'Export' }).click();
-    await expect(conclave.dialog.getByText(/^Current loop: /)).toBeVisible();
+/** Opens the run with all of it in the loop, at a speed at which it takes about six frames. */
+async function openAsLoop(page: Page, scenario: Scenario): Promise<ConclavePage> {
+  const { untilMs = 3000 } = scenario;
+  const view = { at: 0, pace: Math.min(MAX_PLAYBACK_SPEED, untilMs * 4) };
+  const document = { ...scenario, untilMs, view };
+  const isProgram = scenario.program !== undefined;
+  const conclave = await openRun(page, isProgram ? '' : await createShareLink(document));
+  if (isProgram) {
+    await dropFile(page, document);
+    const editor = new ProgramEditorPage(page);
+    await editor.consent.run.click();
+    await expect(editor.code).toBeVisible();
+    await expect(conclave.nodes).toHaveCount(3);
+    await clearFocus(page);
+  }
+  await page.keyboard.press('[');
+  await page.keyboard.press('End');
+  await expect.poll(() => new LeaderBar(conclave).getPlayheadMs()).toBeGreaterThan(0);
+  await page.keyboard.press(']');
+  return conclave;
+}
 
-    for (const subject of ['stage', 'strip', 'timeline']) {
-      await conclave.dialog.getByLabel('Content').selectOption(subject);
-      const png = await analyzeImage(
-        page,
-        toDataUrl('image/png', await downloadVia(page, 'Save as PNG')),
-      );
-      expect(png).toMatchObject({ width: 2560, height: 1440 });
-      expect(png.inks).toBeGreaterThan(20);
+for (const [picture, scenario] of Object.entries(PICTURES)) {
+  test(`exports ${picture} as SVG, PNG, GIF and video`, FULL, async ({ page, context }) => {
+    const dialog = new ExportPage(await openAsLoop(page, scenario));
+    const inspector = await MediaInspector.open(context);
+    await dialog.openFromShareDialog();
+    await expect(dialog.loopNote).toBeVisible();
+    expect((await inspector.inspectImage(await dialog.save('svg'))).colors).toBeGreaterThan(20);
+
+    for (const content of ['stage', 'strip', 'timeline'] as const) {
+      await dialog.chooseContent(content);
+      const png = await inspector.inspectImage(await dialog.save('png'));
+      expect(png, content).toMatchObject(PNG_SIZE);
+      expect(png.colors, content).toBeGreaterThan(20);
     }
 
-    const format = conclave.dialog.getByLabel('Format');
-    await format.selectOption('gif');
-    const gif = await analyzeImage(
-      page,
-      toDataUrl('image/gif', await downloadVia(page, 'Export animation')),
-    );
-    expect(gif).toMatchObject({ width: 960, height: 540 });
-    expect(gif.inks).toBeGreaterThan(5);
+    const gif = await inspector.inspectImage(await dialog.saveAnimation('gif'));
+    expect(gif).toMatchObject(GIF_SIZE);
+    expect(gif.colors).toBeGreaterThan(5);
 
-    await format.selectOption('webm');
-    // Not every build of Chromium has an H.264 encoder.
-    const hasMp4 = (await format.locator('option[value=mp4]').count()) > 0;
-    if (!hasMp4) test.info().annotations.push({ type: 'not tested', description: 'MP4' });
-    for (const kind of hasMp4 ? ['webm', 'mp4'] : ['webm']) {
-      await format.selectOption(kind);
-      const video = await readVideoMetadata(
-        page,
-        `video/${kind}`,
-        await downloadVia(page, 'Export animation'),
+    const formats = await dialog.listVideoFormats();
+    if (!formats.includes('mp4'))
+      test.info().annotations.push({ type: 'not tested', description: 'MP4' });
+    for (const format of formats)
+      expect(await inspector.inspectVideo(await dialog.saveAnimation(format))).toMatchObject(
+        VIDEO_SIZE,
       );
-      expect(video).toMatchObject({ width: 1280, height: 720 });
-    }
   });
 }

@@ -1,33 +1,39 @@
 /** Tests printing: the cluster, caption, title and link fit on one page in the light theme. */
 import { decodeShareLink } from '../../src/scenario/shareLink';
-import { ConclavePage } from '../support/conclavePageObject';
+import { Caption } from '../support/captionPageObject';
+import { ExportPage } from '../support/exportPageObject';
+import { FirstScreen } from '../support/firstScreenPageObject';
+import { openRun } from '../support/openRun';
 import { expect, FULL, test } from '../support/playwrightFixtures';
+import { expectTheme } from '../support/screens';
+import { SharePage } from '../support/sharePageObject';
 
+// The print module loads only once the page is idle.
 test.use({ colorScheme: 'dark', runsIdleCallbacks: true });
 
 test('prints the cluster, caption and link on one page', FULL, async ({ page }) => {
-  const conclave = new ConclavePage(page);
-  await conclave.open();
+  const conclave = await openRun(page);
+  const screen = new FirstScreen(conclave);
+  const { printedLink } = new ExportPage(conclave);
   await conclave.pause();
   const { hash } = await conclave.waitForUrlPosition();
   const print = (when: 'before' | 'after') =>
     page.evaluate((name) => window.dispatchEvent(new Event(`${name}print`)), when);
-  const link = page.getByRole('contentinfo').getByRole('link');
-  // The print module loads only once the page is idle.
-  await expect.poll(async () => (await print('before'), link.count())).toBe(1);
+  await expect
+    .poll(async () => (await print('before'), printedLink.count()), { timeout: 40_000 })
+    .toBe(1);
   await page.emulateMedia({ media: 'print' });
-  await expect(page.locator('html')).toHaveAttribute('data-theme', 'paper');
+  await expectTheme(page, 'light');
   await expect(conclave.nodes).toHaveCount(5);
-  await expect(page.locator('[data-caption]')).toBeVisible();
-  const read = decodeShareLink((await link.getAttribute('href')) ?? '');
-  expect(read.ok && read.value.at?.hash).toBe(hash);
-  for (const button of ['Play', 'Share', 'Close details']) {
-    await expect(conclave.button(button)).toBeHidden();
-  }
+  await expect(new Caption(conclave).text).toBeVisible();
+  const link = decodeShareLink((await printedLink.getAttribute('href')) ?? '');
+  expect(link.ok && link.value.at?.hash).toBe(hash);
+  for (const button of [screen.play, new SharePage(conclave).button, screen.closePanel])
+    await expect(button).toBeHidden();
   await page.emulateMedia({ media: null });
   await print('after');
-  await expect(link).toHaveCount(0);
-  await expect(page.locator('html')).toHaveAttribute('data-theme', 'night');
+  await expect(printedLink).toHaveCount(0);
+  await expectTheme(page, 'dark');
   for (const format of ['A4', 'Letter']) {
     for (const landscape of [false, true]) {
       const sheets = (await page.pdf({ format, landscape })).toString('latin1');

@@ -1,72 +1,52 @@
 /** Tests printing worksheets and exporting question banks from the page. */
 import { readFileSync } from 'node:fs';
-import AxeBuilder from '@axe-core/playwright';
+import { findAxeViolations } from '../support/axeChecks';
 import { ConclavePage } from '../support/conclavePageObject';
 import { dropFile } from '../support/dropFile';
+import { LessonPage } from '../support/lessonPageObject';
 import { expect, FULL, test } from '../support/playwrightFixtures';
+import { QuestionBankPage, WorksheetPage } from '../support/worksheetPageObject';
 
-const HOMEWORK = 'examples/homework.json';
+const HOMEWORK = readFileSync('examples/homework.json', 'utf8');
 
-async function chooseFile(conclave: ConclavePage, button: string, text: string): Promise<void> {
-  const chooser = conclave.page.waitForEvent('filechooser');
-  await conclave.button(button).click();
-  await (
-    await chooser
-  ).setFiles({ name: 'file.txt', mimeType: 'text/plain', buffer: Buffer.from(text) });
-}
-
-async function download(conclave: ConclavePage, button: string): Promise<string> {
-  const saved = conclave.page.waitForEvent('download');
-  await conclave.button(button).click();
-  return readFileSync(await (await saved).path(), 'utf8');
-}
-
-test('prints worksheets for a count and for a roster', FULL, async ({ page }) => {
+test('prints worksheets for a count and for a roster', async ({ page }) => {
   const conclave = new ConclavePage(page);
+  const worksheets = new WorksheetPage(conclave);
   await conclave.open();
-  await conclave.chooseFromMenu('Print worksheets');
-  await chooseFile(conclave, 'Choose file', readFileSync(HOMEWORK, 'utf8'));
-  await conclave.dialog.getByRole('textbox', { name: 'Number of sheets' }).fill('5');
+  await conclave.pause();
+  await worksheets.openFromMenu();
+  await worksheets.chooseLesson(HOMEWORK);
+  await worksheets.count.fill('5');
   await expect(conclave.dialog).toContainText('5 sheets are ready');
-  await expect(page.locator('.print-sheet .worksheet--sheet')).toHaveCount(5);
+  await expect(worksheets.sheets).toHaveCount(5);
 
-  await chooseFile(conclave, 'Use a roster', 'Name,Student ID,Login\nAda Lovelace,1815,ada\n');
-  const preview = page.getByRole('region', { name: 'Print preview' });
-  await expect(preview).toContainText('Ada Lovelace · ID 1815');
-  await conclave.dialog.getByRole('combobox', { name: 'IDs from' }).selectOption('Login');
-  await expect(preview).toContainText('Ada Lovelace · ID ada');
-  await conclave.dialog.getByRole('combobox', { name: 'Include' }).selectOption('Sheets only');
-  await expect(page.locator('.print-sheet')).not.toContainText('Answer key');
-  expect(await download(conclave, 'Download HTML')).toContain('Ada Lovelace · ID ada');
+  await worksheets.chooseRoster('Name,Student ID,Login\nAda Lovelace,1815,ada\n');
+  await expect(worksheets.preview).toContainText('Ada Lovelace · ID 1815');
+  await worksheets.takeIdsFrom('Login');
+  await expect(worksheets.preview).toContainText('Ada Lovelace · ID ada');
+  await worksheets.leaveOutAnswerKey();
+  await expect(worksheets.printout).not.toContainText('Answer key');
+  expect((await worksheets.download()).text).toContain('Ada Lovelace · ID ada');
 });
 
 test('exports the open lesson, and prints it', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
+  const [bank, worksheets] = [new QuestionBankPage(conclave), new WorksheetPage(conclave)];
   await conclave.open();
   // Homework mode would turn off the palette.
-  await dropFile(page, {
-    ...(JSON.parse(readFileSync(HOMEWORK, 'utf8')) as object),
-    mode: undefined,
-  });
-  await expect(page.getByText('Homework 1: leader election').first()).toBeVisible();
-  const openFromPalette = async (name: string): Promise<void> => {
-    await page.keyboard.press('ControlOrMeta+k');
-    await conclave.dialog.getByRole('combobox').fill(name);
-    await conclave.dialog.getByRole('option', { name }).click();
-  };
-  await openFromPalette('Export a question bank');
+  await dropFile(page, { ...(JSON.parse(HOMEWORK) as object), mode: undefined });
+  await expect(new LessonPage(conclave).panel).toContainText('Homework 1: leader election');
+  await bank.openFromPalette();
   await expect(conclave.dialog).toContainText('4 questions with 80 variants');
-  expect(await download(conclave, 'Download for Moodle')).toContain('<question type="numerical">');
-  expect(await download(conclave, 'Download for Canvas')).toMatch(/^PK/);
+  expect((await bank.download('Moodle')).text).toContain('<question type="numerical">');
+  expect((await bank.download('Canvas')).text).toMatch(/^PK/);
   await page.keyboard.press('Escape');
 
-  await openFromPalette('Print worksheets');
-  const count = conclave.dialog.getByRole('textbox', { name: 'Number of sheets' });
-  await count.fill('1001');
+  await worksheets.openFromPalette();
+  await worksheets.count.fill('1001');
   await expect(conclave.dialog).toContainText('from 1 to 1000');
-  await count.fill('12');
+  await worksheets.count.fill('12');
   await expect(conclave.dialog).toContainText('12 sheets are ready');
-  await expect(page.locator('.print-sheet .worksheet--key tbody tr')).toHaveCount(12);
-  const { violations } = await new AxeBuilder({ page }).include('.dialog').analyze();
-  expect(violations.map(({ id }) => id)).toEqual([]);
+  await expect(worksheets.answerKeyRows).toHaveCount(12);
+  expect(await findAxeViolations(page)).toEqual([]);
 });

@@ -1,106 +1,263 @@
-/**
- * Tests that on small screens, controls are large enough and labeled, and that nothing overlaps.
- */
-import type { Page } from 'playwright/test';
-import { expect, test } from '../support/playwrightFixtures';
+/** Tests the main workflows and the layout on a phone, using touch, and on a tablet. */
+import type { Locator } from 'playwright/test';
+import { Caption } from '../support/captionPageObject';
+import { ClusterAppearance } from '../support/clusterAppearance';
+import { ClusterView, PartitionTool } from '../support/clusterViewPageObject';
 import { ConclavePage } from '../support/conclavePageObject';
+import { PendingEvents } from '../support/faultsPageObject';
+import { findMomentInClusterState } from '../support/findMomentInClusterState';
+import { FirstScreen, getNoticeButton } from '../support/firstScreenPageObject';
+import {
+  areOverlapping,
+  getBottom,
+  getBox,
+  getBoxes,
+  getCenter,
+  getPageOverflow,
+  getRight,
+} from '../support/geometry';
+import { TouchInput } from '../support/gestures';
+import {
+  findCoveredElements,
+  findSmallOrOffscreenControls,
+  measureCluster,
+} from '../support/layoutChecks';
+import { Library } from '../support/libraryPageObject';
+import { getMenuItem } from '../support/menuHelpers';
+import { NodeMenus } from '../support/nodeMenuPageObject';
+import { openRaftRun, openRun } from '../support/openRun';
+import { openMoment } from '../support/openRunInPlace';
+import { PlaybackControls } from '../support/playbackPageObject';
+import { expect, FULL, tagFullUnless, test } from '../support/playwrightFixtures';
 import { createShareLink } from '../support/runMomentShareLinks';
+import {
+  formatScreen,
+  LANDSCAPE_PHONE,
+  PHONE,
+  SMALL_PHONE,
+  TABLET,
+  TOUCH_PHONE,
+} from '../support/screens';
+import { RunSetup } from '../support/settingsPageObject';
 
-/**
- * The selector for controls whose size is checked. It excludes glossary terms, which are inline
- * text and only one line high.
- */
-const CONTROLS = 'button, select, input, [role=tab], [role=menuitem]';
-
-/** Lists the controls that are shorter than `minHeightPx` or partly off screen. */
-function findSmallOrOffscreenControls(page: Page, minHeightPx: number): Promise<readonly string[]> {
-  return page.locator(CONTROLS).evaluateAll(
-    (all, minHeight) =>
-      all.flatMap((one) => {
-        const { width, height, left, right, bottom } = one.getBoundingClientRect();
-        const isVisible = one.checkVisibility({ visibilityProperty: true }) && width > 1;
-        const fits = left >= 0 && right <= innerWidth + 0.5 && bottom <= innerHeight + 0.5;
-        const name = one.ariaLabel ?? one.textContent;
-        return isVisible && !(fits && height > minHeight - 0.1)
-          ? [`${name}: ${width} x ${height}`]
-          : [];
-      }),
-    minHeightPx,
-  );
-}
-
-/** Lists the controls, legend entries and captions whose center is covered by another element. */
-function findCoveredElements(page: Page): Promise<readonly string[]> {
-  return page.locator(`${CONTROLS}, .legend li, [data-caption]`).evaluateAll((all) =>
-    all.flatMap((one) => {
-      const { left, top, width, height } = one.getBoundingClientRect();
-      if (!one.checkVisibility({ visibilityProperty: true }) || width <= 1) return [];
-      const hit = document.elementFromPoint(left + width / 2, top + height / 2);
-      const isFree = hit !== null && (one.contains(hit) || hit.contains(one));
-      return isFree ? [] : [one.ariaLabel ?? one.textContent ?? ''];
-    }),
-  );
-}
-
-const scenario = {
-  ...({ v: 2, algorithm: 'raft', nodes: 5, seed: '7' } as const),
+const WORDY_SCENARIO = {
+  v: 2,
+  algorithm: 'raft',
+  nodes: 5,
+  seed: '7',
   name: 'A name that is rather long for a row as short as this one',
   about:
     'What it is about takes more than one line on a phone, and stands where it covers nothing.',
-};
+} as const;
 
-test.describe('a phone', () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+async function expectNodesBefore({ page, details }: ConclavePage, axis: 'x' | 'y'): Promise<void> {
+  const { nodes } = await measureCluster(page);
+  expect(nodes).toHaveLength(5);
+  const panel = await getBox(details);
+  for (const node of nodes) expect(node[axis], node.id).toBeLessThan(panel[axis]);
+}
 
-  test('icons have labels, touch targets are large enough, and notifications cover nothing', async ({
+const getHeight = async (locator: Locator): Promise<number> => (await getBox(locator)).height;
+
+test.describe('on a phone', () => {
+  test.use(TOUCH_PHONE);
+
+  test('crashes the leader, partitions the network and scrubs by touch', async ({ page }) => {
+    const conclave = await openRun(page);
+
+    await test.step('crashes the leader and skips to the next one', async () => {
+      const old = await conclave.leader();
+      await conclave.node(old).tap();
+      await new NodeMenus(conclave).toolbarButton(old, 'Crash').tap();
+      await conclave.expectCrashed(old);
+      await new FirstScreen(conclave).skipToNextLeader();
+      expect(await conclave.leader()).not.toBe(old);
+    });
+
+    await test.step('draws a line between the leader and the center', async () => {
+      await openMoment(conclave, await findMomentInClusterState('rest', 'raft', 5));
+      const tool = new PartitionTool(conclave);
+      const node = await conclave.getNodeCenter(await conclave.leader());
+      await tool.select();
+      const center = getCenter(await getBox(conclave.stage));
+      const getEnd = (side: number) => ({
+        x: (node.x + center.x) / 2 - side * (node.y - center.y),
+        y: (node.y + center.y) / 2 + side * (node.x - center.x),
+      });
+      await (await TouchInput.of(page)).swipe([getEnd(-1.2)], [getEnd(1.2)]);
+      await conclave.expectNoLeader();
+      await expect(tool.heal).toBeEnabled();
+    });
+
+    await test.step('taps the leader bar', async () => {
+      await openMoment(conclave, await findMomentInClusterState('two-leaders', 'raft', 5));
+      const at = await conclave.ms();
+      const { x, y, width } = await getBox(conclave.leaderBar);
+      await page.touchscreen.tap(x + width * 0.1, y + 14);
+      await expect.poll(() => conclave.ms()).toBeLessThan(at / 2);
+    });
+  });
+
+  test('the panel has three heights, and leaves the cluster visible when half open', async ({
     page,
   }) => {
-    const conclave = new ConclavePage(page);
-    for (const size of [
-      { width: 390, height: 844 },
-      { width: 320, height: 640 },
-    ]) {
-      await page.setViewportSize(size);
-      await conclave.openWithFullLoad(await createShareLink(scenario));
-      await conclave.pause();
-      await expect(conclave.notices).toContainText('What it is about');
-      expect(await findCoveredElements(page)).toEqual([]);
-      expect(await findSmallOrOffscreenControls(page, 44)).toEqual([]);
-      await conclave.notices.getByRole('button', { name: 'Close' }).tap();
-      expect(await findSmallOrOffscreenControls(page, 44)).toEqual([]);
-      await expect(conclave.button('Next key event').getByText('Key event')).toBeVisible();
-      await expect(conclave.button('Next event').getByText('One event')).toBeVisible();
-
-      // A tap just outside a node's circle must select the node, even though messages pass there.
-      const { x, y } = await conclave.getNodeCenter('n1');
-      await page.touchscreen.tap(x, y + 25);
-      const crash = conclave.toolbar('n1').getByRole('button', { name: 'Crash' });
-      await expect(crash.getByText('Crash')).toBeVisible();
-      expect(await findSmallOrOffscreenControls(page, 44)).toEqual([]);
-      await conclave.toolbar('n1').getByRole('button', { name: 'More' }).tap();
-      const menu = page.getByRole('menu', { name: 'n1' });
-      await expect(menu.getByRole('menuitem', { name: 'Crash' }).first()).toBeVisible();
-      await expect(menu.getByText('Crash', { exact: true })).toBeVisible();
-    }
+    const conclave = await openRaftRun(page, 'rest');
+    const screen = new FirstScreen(conclave);
+    await screen.detailsButton.tap();
+    await expect(screen.tabContent).not.toBeEmpty();
+    await expectNodesBefore(conclave, 'y');
+    const half = await getHeight(conclave.details);
+    expect(Math.round(await getHeight(conclave.stage))).toBe(240);
+    await expect(new Caption(conclave).text).toBeInViewport();
+    await expect(conclave.leaderBar).toBeInViewport();
+    expect((await getPageOverflow(page)).x, 'horizontal scrolling').toBe(0);
+    await screen.expandPanel.tap();
+    await expect.poll(() => getHeight(conclave.details)).toBeGreaterThan(half);
+    await screen.shrinkPanel.tap();
+    await expect.poll(() => getHeight(conclave.details)).toBeLessThan(half);
+    await screen.closePanel.tap();
+    await expect(conclave.details).toHaveCount(0);
   });
+
+  test(
+    'the rows, the legend and notifications fit, and the layout stays steady',
+    FULL,
+    async ({ page }) => {
+      const conclave = new ConclavePage(page);
+      const [screen, view] = [new FirstScreen(conclave), new ClusterView(conclave)];
+      const appearance = new ClusterAppearance(conclave);
+      await openMoment(conclave, await findMomentInClusterState('election', 'raft', 5));
+
+      await test.step('the rows have the expected sizes', async () => {
+        expect(await getHeight(screen.header)).toBe(44);
+        const stage = await getBox(conclave.stage);
+        expect(stage.width).toBe(390);
+        expect(stage.height).toBeGreaterThanOrEqual(380);
+        expect(await getHeight(screen.captionRow)).toBe(72);
+        expect(await getHeight(conclave.leaderBar)).toBe(48);
+        const playback = await getBox(screen.playbackRow);
+        expect(playback.height).toBeGreaterThanOrEqual(48);
+        expect(getBottom(playback), 'at the bottom').toBeGreaterThan(840);
+      });
+
+      await test.step('the legend is not clipped, and a tap opens the full legend', async () => {
+        await expect(screen.legendEntries.filter({ hasText: 'election timeout' })).toBeVisible();
+        const [legend, entries] = [await getBox(view.legend), await getBoxes(screen.legendEntries)];
+        expect(entries.length).toBeLessThanOrEqual(5);
+        for (const entry of entries) {
+          expect(getRight(entry)).toBeLessThanOrEqual(getRight(legend) + 1);
+          expect(getBottom(entry)).toBeLessThanOrEqual(getBottom(legend) + 1);
+        }
+        await view.fullLegendButton.tap();
+        await expect(view.fullLegend).toContainText('candidate: requests votes', {
+          useInnerText: true,
+        });
+        await conclave.closeDialog();
+      });
+
+      await openMoment(conclave, await findMomentInClusterState('rest', 'raft', 5));
+      await test.step('a notification covers no label, node or button', async () => {
+        await page.keyboard.press('h');
+        const notice = await getBox(screen.notice('All network links are already up.'));
+        const others = await getBoxes(screen.buttonsOutsideNotices.or(appearance.nodesAndLabels));
+        expect(others.length).toBeGreaterThan(15);
+        expect(others.filter((box) => areOverlapping(box, notice, 2))).toEqual([]);
+      });
+
+      await test.step('a longer caption does not shift the layout', async () => {
+        const getPosition = async (): Promise<readonly number[]> =>
+          Object.values(await conclave.getNodeCenter('n1')).map(Math.round);
+        const before = await getPosition();
+        for (let presses = 0; presses < 12; presses += 1) {
+          await new PlaybackControls(conclave).nextEvent.tap();
+          expect(await getPosition()).toEqual(before);
+        }
+      });
+
+      await test.step('the cluster stays readable while choosing the next event', async () => {
+        const pending = new PendingEvents(conclave);
+        await pending.open();
+        await expect(pending.heading).toBeVisible();
+        await expectNodesBefore(conclave, 'y');
+        const radius = Math.min(
+          ...(await getBoxes(appearance.discs)).map(({ width }) => width / 2),
+        );
+        expect(radius).toBeGreaterThanOrEqual(14);
+        for (const { width } of await getBoxes(appearance.messages))
+          expect(width).toBeLessThan(3 * radius);
+      });
+
+      await test.step('the More button gives access to settings and scenarios', async () => {
+        await conclave.moreOptions.tap();
+        await conclave.menuItem('Nodes and seed').tap();
+        await expect(new RunSetup(conclave).nodeCount).toBeVisible();
+        await conclave.closeDialog();
+        await conclave.moreOptions.tap();
+        await conclave.menuItem('Scenarios').tap();
+        const library = new Library(conclave);
+        await library.choose(library.cards.first());
+        await expect(conclave.nodes.first()).toBeVisible();
+      });
+    },
+  );
+
+  for (const screen of [PHONE, SMALL_PHONE]) {
+    test(
+      `icons have labels, touch targets are large enough, and notifications cover nothing at ${formatScreen(screen)}`,
+      tagFullUnless(screen === SMALL_PHONE),
+      async ({ page }) => {
+        await page.setViewportSize(screen);
+        const conclave = await openRun(page, await createShareLink(WORDY_SCENARIO));
+        const [playback, menus] = [new PlaybackControls(conclave), new NodeMenus(conclave)];
+        const expectLabel = (control: Locator, label: string): Promise<void> =>
+          expect(control.getByText(label, { exact: true })).toBeVisible();
+        await conclave.pause();
+        await expect(conclave.notices).toContainText('What it is about');
+        expect(await findCoveredElements(page)).toEqual([]);
+        expect(await findSmallOrOffscreenControls(page, 44)).toEqual([]);
+        await getNoticeButton(conclave, 'Close').tap();
+        expect(await findSmallOrOffscreenControls(page, 44)).toEqual([]);
+        await expectLabel(playback.nextKeyEvent, 'Key event');
+        await expectLabel(playback.nextEvent, 'One event');
+
+        // A tap just outside a node's circle must select the node, even though messages pass there.
+        const { x, y } = await conclave.getNodeCenter('n1');
+        await page.touchscreen.tap(x, y + 25);
+        await expectLabel(menus.toolbarButton('n1', 'Crash'), 'Crash');
+        expect(await findSmallOrOffscreenControls(page, 44)).toEqual([]);
+        await menus.toolbarButton('n1', 'More').tap();
+        await expectLabel(getMenuItem(page, 'Crash'), 'Crash');
+      },
+    );
+  }
+
+  test(
+    'in landscape, the panel covers neither the cluster nor the playback controls',
+    FULL,
+    async ({ page }) => {
+      await page.setViewportSize(LANDSCAPE_PHONE);
+      const conclave = await openRaftRun(page, 'rest');
+      const screen = new FirstScreen(conclave);
+      await screen.detailsButton.tap();
+      await expect(screen.tabContent).not.toBeEmpty();
+      await expectNodesBefore(conclave, 'x');
+      const panel = await getBox(conclave.details);
+      expect(getRight(panel)).toBe(LANDSCAPE_PHONE.width);
+      expect(getRight(await getBox(screen.play))).toBeLessThan(panel.x);
+    },
+  );
 });
 
-test.describe('a tablet in landscape', () => {
-  test.use({ viewport: { width: 1024, height: 768 } });
-
-  test('nothing is off the screen or covered', async ({ page }) => {
-    const conclave = new ConclavePage(page);
-    await conclave.open(await createShareLink(scenario));
-    await page.keyboard.press('Space');
-    await conclave.expectPlaying(false);
-    await expect(conclave.notices).toContainText('What it is about');
-    expect(await findSmallOrOffscreenControls(page, 24)).toEqual([]);
-    expect(await findCoveredElements(page)).toEqual([]);
-    await page.keyboard.press('Shift+Digit1');
-    await page.keyboard.press('k');
-    await page.keyboard.press('Enter');
-    await expect(conclave.button('Heal')).toBeEnabled();
-    expect(await findSmallOrOffscreenControls(page, 24)).toEqual([]);
-    expect(await findCoveredElements(page)).toEqual([]);
-  });
+test('on a tablet, nothing is off the screen or covered', async ({ page }) => {
+  await page.setViewportSize(TABLET);
+  const conclave = await openRun(page, await createShareLink(WORDY_SCENARIO));
+  await page.keyboard.press('Space');
+  await conclave.expectPlaying(false);
+  await expect(conclave.notices).toContainText('What it is about');
+  expect(await findSmallOrOffscreenControls(page, 24)).toEqual([]);
+  expect(await findCoveredElements(page)).toEqual([]);
+  for (const key of ['Shift+Digit1', 'k', 'Enter']) await page.keyboard.press(key);
+  await expect(new PartitionTool(conclave).heal).toBeEnabled();
+  expect(await findSmallOrOffscreenControls(page, 24)).toEqual([]);
+  expect(await findCoveredElements(page)).toEqual([]);
 });

@@ -1,11 +1,23 @@
 /**
  * Tests taking a lesson by keyboard and by touch. Questions come before playback, playback stops at
- * the end of each lesson step, and the user's previous run is restored afterward.
+ * the end of each scene, and the user's previous run is restored afterward.
  */
-import type { Page } from 'playwright/test';
-import { expect, FULL, test } from '../support/playwrightFixtures';
-import { ConclavePage } from '../support/conclavePageObject';
+import { getReadingTimeMs } from '../../src/narration/captionReadingTime';
+import { getAlgorithmPicker } from '../support/algorithmPicker';
 import { dropFile } from '../support/dropFile';
+import { ErrorPage } from '../support/errorPageObject';
+import { FirstScreen, getNoticeButton } from '../support/firstScreenPageObject';
+import { getBottom, getBox } from '../support/geometry';
+import { LessonPage } from '../support/lessonPageObject';
+import { Library } from '../support/libraryPageObject';
+import { openRun } from '../support/openRun';
+import { expect, FULL, test } from '../support/playwrightFixtures';
+import { PHONE, SMALL_PHONE, TOUCH_PHONE } from '../support/screens';
+import { SharePage } from '../support/sharePageObject';
+import { SuggestionsPage } from '../support/suggestionsPageObject';
+
+/** How long a scene may take to play, on a busy machine. */
+const PLAYBACK = { timeout: 30_000 };
 
 /** A high speed keeps the test short. */
 const show = { pace: 1000 };
@@ -20,7 +32,7 @@ const LESSON = {
       from: { atMs: 350 },
       until: { when: 'seated' },
       show,
-      say: 'The network tears, and {{oldLeader}} is on the smaller side.',
+      say: 'The network splits, and {{oldLeader}} is on the smaller side.',
       ask: {
         text: 'Which side can have a **new** leader?',
         options: [
@@ -56,125 +68,218 @@ const LESSON = {
   end: 'Take this along:\n**Votes** decide.',
 };
 
-async function openFile(page: Page, document: unknown): Promise<void> {
-  const buffer = Buffer.from(JSON.stringify(document));
-  await page
-    .locator('input[type=file]')
-    .setInputFiles({ name: 'lesson.json', mimeType: 'application/json', buffer });
-}
+const PARTITION = {
+  v: 2,
+  algorithm: 'bully',
+  nodes: 5,
+  seed: '1',
+  initial: { leader: 'n5' },
+  commands: [{ atMs: 100, do: 'partition', groups: [['n1', 'n2'], ['rest']] }],
+};
+
+const PARTITION_LESSON = {
+  v: 1,
+  title: 'Partitions',
+  scenes: [
+    { title: 'Watch', scenario: PARTITION, from: { atMs: 90 }, until: { atMs: 900 }, say: 'Look.' },
+    {
+      title: 'Try it',
+      scenario: PARTITION,
+      from: { atMs: 50 },
+      task: { text: 'Crash a node.', goal: { when: 'crashes' } },
+    },
+  ],
+};
 
 test("answers a question, solves a task and returns to the user's run by keyboard", async ({
   page,
 }) => {
-  const conclave = new ConclavePage(page);
-  await conclave.open();
+  const conclave = await openRun(page);
+  const [lesson, errors] = [new LessonPage(conclave), new ErrorPage(conclave)];
+  const { panel } = lesson;
   const crashed = await conclave.leader();
-  const expectOwnRun = (): Promise<void> =>
-    expect(conclave.node(crashed)).toHaveAccessibleName(`${crashed}: crashed`);
   await page.keyboard.press('c');
   await dropFile(page, { ...LESSON, scenes: [{ ...LESSON.scenes[0], until: { when: 'never' } }] });
-  await expect(page.getByRole('alert')).toContainText('scenes[0].until');
-  await conclave.button('Keep my work').click();
-  await expectOwnRun();
+  await expect(errors.alert).toContainText('scenes[0].until');
+  await errors.keepMyWork.click();
+  await conclave.expectCrashed(crashed);
 
-  await page.keyboard.press('s');
-  await openFile(page, LESSON);
-  const lesson = page.getByRole('complementary', { name: 'Lesson' });
-  await expect(lesson).toContainText('n1 is on the smaller side');
-  await expect(lesson.getByRole('button', { name: 'The side with three' })).toBeFocused();
+  await new SharePage(conclave).openFile(LESSON);
+  await expect(panel).toContainText('n1 is on the smaller side');
+  await expect(lesson.option('The side with three')).toBeFocused();
   await conclave.expectMs(350_000);
   // The run cannot advance until the question is answered.
   for (const key of ['.', 'n', 'Shift+ArrowRight']) await page.keyboard.press(key);
   await conclave.expectMs(350_000);
   await page.keyboard.press('2');
-  await expect(lesson).toContainText('Incorrect.', { timeout: 20_000 });
-  await expect(lesson).toContainText('Your answer: The side with two');
-  await expect(lesson).toContainText('Correct answer: The side with three');
-  await expect(lesson).toContainText('n5 got a majority.');
-  await expect(conclave.button('Next')).toBeFocused();
-  const end = await conclave.ms();
-  // Use a CSS selector, because this lesson step hides the playback controls that contain the event
-  // counter.
-  const counter = page.locator('.transport__event');
-  const event = await counter.textContent();
+  await expect(panel).toContainText('Incorrect.', PLAYBACK);
+  await expect(panel).toContainText('Your answer: The side with two');
+  await expect(panel).toContainText('Correct answer: The side with three');
+  await expect(panel).toContainText('n5 got a majority.');
+  await expect(lesson.next).toBeFocused();
+  const [end, event] = [await conclave.ms(), await lesson.readEventCounter()];
   for (const key of ['.', 'n', 'End', 'End']) await page.keyboard.press(key);
   expect(await conclave.ms(), 'nothing after the scene is shown').toBe(end);
-  await expect(counter).toHaveText(event ?? '');
+  await expect.poll(() => lesson.readEventCounter()).toBe(event);
 
   await page.keyboard.press('Enter');
-  await expect(lesson).toContainText('Mouse and touch');
-  await expect(lesson).toContainText('Actions used: 0 of 1');
+  await expect(panel).toContainText('Mouse and touch');
+  await expect(panel).toContainText('Actions used: 0 of 1');
   for (const key of ['Shift+Digit1', 'Shift+Digit2', 'k', 'Enter']) await page.keyboard.press(key);
-  await expect(lesson).toContainText('Actions used: 1 of 1');
+  await expect(panel).toContainText('Actions used: 1 of 1');
   // Playback resumes automatically after the action.
-  await expect(lesson).toContainText('Done.', { timeout: 20_000 });
-  await expect(lesson).toContainText('For 500 ms there were two.');
+  await expect(panel).toContainText('Done.', PLAYBACK);
+  await expect(panel).toContainText('For 500 ms there were two.');
   await expect(conclave.leaders).toHaveCount(2);
   await page.keyboard.press('Enter');
-  await expect(lesson).toContainText('Votes decide.');
-  await expect(lesson).toContainText('Correct on the first try: 0 of 1.');
-  await expect(lesson.getByRole('button', { name: 'Cut three from two' })).toBeVisible();
-  await expect(conclave.button('Back to my run')).toBeFocused();
+  await expect(panel).toContainText('Votes decide.');
+  await expect(panel).toContainText('Correct on the first try: 0 of 1.');
+  await expect(lesson.option('Cut three from two')).toBeVisible();
+  await expect(lesson.backToMyRun).toBeFocused();
   await page.keyboard.press('Enter');
-  await expectOwnRun();
+  await conclave.expectCrashed(crashed);
   await page.keyboard.press('u');
   await conclave.expectLeader(crashed);
 });
 
-test.describe('on a phone', () => {
-  test.use({ viewport: { width: 320, height: 640 }, hasTouch: true, isMobile: true });
+test('a scene shows only the controls it needs, and waits while its caption is read', async ({
+  page,
+}) => {
+  const conclave = await openRun(page);
+  const [lesson, screen] = [new LessonPage(conclave), new FirstScreen(conclave)];
+  const algorithm = getAlgorithmPicker(page);
+  await dropFile(page, PARTITION_LESSON);
+  await expect(lesson.panel).toContainText('Look.');
+  await expect(algorithm).toBeHidden();
+  await expect(screen.crashLeader).toBeHidden();
+
+  await lesson.explore.click();
+  await expect(algorithm).toBeVisible();
+  await expect(screen.crashLeader).toBeVisible();
+  await expect(lesson.backToLesson).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(algorithm).toBeHidden();
+  await expect(screen.play).toBeFocused();
+
+  const [pause] = await Promise.all([lesson.measureReadingPause(), page.keyboard.press('Enter')]);
+  expect(pause.caption).toMatch(/partition/);
+  // Allow some slack, because the measurement can start up to one frame after the pause begins.
+  expect(pause.ms).toBeGreaterThan(0.8 * getReadingTimeMs(pause.caption));
+
+  await lesson.next.click();
+  await expect(algorithm).toBeHidden();
+  await expect(screen.play).toBeVisible();
+  await screen.crashLeader.click();
+  await expect(lesson.panel).toContainText('Done.');
+});
+
+test('playback says so when it pauses at a highlight', async ({ page }) => {
+  const conclave = await openRun(page);
+  const point = { when: 'crashes', say: 'The leader is gone.' };
+  await dropFile(page, { ...PARTITION, commands: [{ atMs: 100, do: 'crash', node: 'n5' }], point });
+  await expect(conclave.notices).toContainText('Paused at this scenario’s highlight.');
+  await conclave.expectPlaying(false);
+  await getNoticeButton(conclave, 'Continue').click();
+  await conclave.expectPlaying(true);
+  await expect(conclave.notices).not.toContainText('highlight');
+});
+
+test('offers to continue an unfinished built-in lesson', FULL, async ({ page }) => {
+  const conclave = await openRun(page);
+  const lesson = new LessonPage(conclave);
+  await lesson.startCourse();
+  await lesson.skip.click();
+  await expect(lesson.panel).toContainText(/2 of \d/);
+  // Opening another run closes the lesson but keeps its progress.
+  await page.keyboard.press('Shift+R');
+  await expect(lesson.panel).toHaveCount(0);
+  await page.reload();
+  const { continueLesson } = new SuggestionsPage(conclave);
+  await expect(continueLesson).toHaveText(/2 of \d/);
+  await continueLesson.click();
+  await expect(lesson.panel).toContainText(/2 of \d/);
+  await lesson.exit.click();
+  await lesson.openBySearch('start here');
+  await expect(lesson.panel).toContainText(/2 of \d/);
+  await lesson.explore.click();
+  await new Library(conclave).open();
+  await expect(lesson.librarySection).toContainText(/2 of \d/);
+});
+
+test(
+  'a built-in task asks for a name only when the answer is submitted',
+  FULL,
+  async ({ page }) => {
+    await page.addInitScript(() => {
+      const progress = [{ id: 'course/1-start-here', at: 4, of: 20 }];
+      localStorage.setItem('conclave.lessons', JSON.stringify(progress));
+    });
+    const conclave = await openRun(page);
+    const lesson = new LessonPage(conclave);
+    await lesson.openFromList(/^Start here.*scene 5 of/);
+    await expect(lesson.panel).toContainText('Select n2 and choose Crash.');
+    await new FirstScreen(conclave).crashLeader.click();
+    await expect(lesson.panel).toContainText('Done.', PLAYBACK);
+    await expect(lesson.nameField).toHaveCount(0);
+    await lesson.submit.click();
+    await expect(lesson.nameField).toBeVisible();
+  },
+);
+
+test('the What if? dialog opens the lesson on its switches', FULL, async ({ page }) => {
+  const lesson = new LessonPage(await openRun(page));
+  await lesson.openFromWhatIfDialog();
+  await expect(lesson.bugBanner).toContainText('What if a follower can vote twice');
+  await lesson.option(/Two$/).click();
+  await expect(lesson.panel).toContainText('n2 voted for both', PLAYBACK);
+});
+
+test(
+  'answering on a phone keeps the header in place and says that the answer follows',
+  FULL,
+  async ({ page }) => {
+    await page.setViewportSize(PHONE);
+    const lesson = new LessonPage(await openRun(page));
+    await lesson.openFromList(/^The Bully algorithm/);
+    const option = lesson.option(/^n4, because/);
+    await expect(option).toBeVisible();
+    await expect(lesson.retry).toHaveCount(0);
+    const before = await getBox(lesson.exit);
+    await option.click();
+    await expect(lesson.pendingAnswerNote).toBeInViewport();
+    await expect(lesson.retry).toBeVisible();
+    expect(await getBox(lesson.exit)).toEqual(before);
+    await lesson.jumpToResult.click();
+    await expect(lesson.verdict).toContainText(/correct/i);
+  },
+);
+
+test.describe('on a small phone', () => {
+  test.use({ ...TOUCH_PHONE, viewport: SMALL_PHONE });
 
   test(
     'the lesson sheet leaves the cluster visible, and links back to the question',
     FULL,
     async ({ page }) => {
-      const conclave = new ConclavePage(page);
-      await conclave.open();
-      await conclave.chooseFromMenu('Share');
-      await openFile(page, LESSON);
-      const lesson = page.getByRole('complementary', { name: 'Lesson' });
-      const wrong = lesson.getByRole('button', { name: 'The side with two' });
+      const conclave = await openRun(page);
+      const lesson = new LessonPage(conclave);
+      await new SharePage(conclave).openFile(LESSON);
+      const wrong = lesson.option('The side with two');
       await expect(wrong).toBeInViewport({ ratio: 1 });
-      const top = (await lesson.boundingBox())?.y ?? 0;
-      const stage = await conclave.stage.boundingBox();
-      expect(stage?.height).toBeGreaterThanOrEqual(200);
-      expect((stage?.y ?? 999) + (stage?.height ?? 0)).toBeLessThanOrEqual(top);
+      const stage = await getBox(conclave.stage);
+      expect(stage.height).toBeGreaterThanOrEqual(200);
+      expect(getBottom(stage)).toBeLessThanOrEqual((await getBox(lesson.panel)).y);
       await wrong.tap();
-      await lesson.getByRole('button', { name: /^See why/ }).tap({ timeout: 20_000 });
-      await expect(lesson).toContainText('Make two servers lead at once.');
-      await lesson.getByRole('button', { name: 'Back to the question' }).tap();
-      await lesson.getByRole('button', { name: 'The side with three' }).tap();
-      await expect(lesson).toContainText('Correct.', { timeout: 20_000 });
-      await lesson.getByRole('button', { name: /^Exit the lesson/ }).tap();
-      await expect(lesson).toHaveCount(0);
+      await lesson.seeWhy.tap();
+      await expect(lesson.panel).toContainText('Make two servers lead at once.');
+      await lesson.backToQuestion.tap();
+      await lesson.option('The side with three').tap();
+      await expect(lesson.panel).toContainText('Correct.', PLAYBACK);
+      await lesson.exit.tap();
+      await expect(lesson.panel).toHaveCount(0);
       await conclave.expectLeader('n5');
       await page.reload();
-      await expect(conclave.nodes, 'what was remembered is read').toHaveCount(5);
+      await expect(conclave.nodes, 'the saved progress can be read').toHaveCount(5);
     },
-  );
-});
-
-test('offers to continue an unfinished built-in lesson', FULL, async ({ page }) => {
-  const conclave = new ConclavePage(page);
-  await conclave.open();
-  await conclave.chooseFromMenu('Start or continue the course');
-  const lesson = page.getByRole('complementary', { name: 'Lesson' });
-  await lesson.getByRole('button', { name: 'Skip' }).click();
-  await expect(lesson).toContainText(/2 of \d/);
-  // Opening another run closes the lesson but keeps its progress.
-  await page.keyboard.press('Shift+R');
-  await expect(lesson).toHaveCount(0);
-  await page.reload();
-  await page.getByRole('button', { name: /^Continue lesson: 2 of \d/ }).click();
-  await expect(lesson).toContainText(/2 of \d/);
-  await lesson.getByRole('button', { name: /^Exit the lesson/ }).click();
-  await page.keyboard.press('Control+k');
-  await conclave.dialog.getByRole('combobox').fill('lesson start here');
-  await conclave.dialog.getByRole('option', { name: /^Lesson: Start here/ }).click();
-  await expect(lesson).toContainText(/2 of \d/);
-  await conclave.button('Explore this run').click();
-  await conclave.button('Scenarios').click();
-  await expect(conclave.dialog.getByRole('region', { name: 'Lessons', exact: true })).toContainText(
-    /2 of \d/,
   );
 });

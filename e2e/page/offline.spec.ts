@@ -7,9 +7,11 @@ import { join } from 'node:path';
 import type { Page } from 'playwright/test';
 import { ConclavePage } from '../support/conclavePageObject';
 import { chooseAlgorithm } from '../support/algorithmPicker';
+import { LessonPage } from '../support/lessonPageObject';
+import { getNoticeButton } from '../support/firstScreenPageObject';
 import type { TestSite } from '../support/testServers';
-import { serveBuiltApp } from '../support/testServers';
-import { expect, FULL, test } from '../support/playwrightFixtures';
+import { test } from '../support/testServers';
+import { expect, FULL } from '../support/playwrightFixtures';
 
 /** These tests use their own origin, and update checks fail once its server has stopped. */
 const TOLERATED = [
@@ -17,7 +19,7 @@ const TOLERATED = [
 ];
 
 // Each test needs its own browser context, because service worker caches belong to the context.
-test.use({ isolatedContext: true, tolerated: TOLERATED, speedFactor: 6 });
+test.use({ isolatedContext: true, tolerated: TOLERATED, runsIdleCallbacks: true });
 
 /** Uses a subdomain, because the page does not cache itself on plain localhost. */
 const getSiteUrl = ({ port }: TestSite): string => `http://site.localhost:${port}/`;
@@ -29,6 +31,8 @@ test.beforeEach(() => test.slow());
 /** Opens the page and waits until the service worker has cached it. */
 async function visit(page: Page, site: TestSite, query = ''): Promise<ConclavePage> {
   const conclave = new ConclavePage(page);
+  // With reduced motion the run starts paused, which leaves the CPU to the service worker.
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto(getSiteUrl(site) + query);
   await expect(conclave.nodes.first()).toBeVisible();
   await expect
@@ -66,13 +70,11 @@ const fetchCourse = (page: Page): Promise<string> =>
 test(
   'an update waits until accepted, and both versions keep working offline',
   FULL,
-  async ({ page, context }) => {
-    const site = await serveBuiltApp();
+  async ({ page, context, site }) => {
     writeFileSync(join(site.folder, 'course.json'), '"a lesson"');
     const isNew = async (one: Page): Promise<boolean> =>
       (await one.locator('script[type=module]').getAttribute('src'))?.endsWith('-new.js') === true;
     const old = await visit(page, site);
-    await old.pause();
     expect(await fetchCourse(page)).toBe('"a lesson"');
     deployNewVersion(site);
 
@@ -87,7 +89,7 @@ test(
     });
     expect(await isNew(second)).toBe(false);
     await expect.poll(() => conclave.getUserCommands().length).toBe(1);
-    await conclave.notices.getByRole('button', { name: 'Update now' }).click();
+    await getNoticeButton(conclave, 'Update now').click();
     await expect.poll(() => isNew(second)).toBe(true);
     await expect(conclave.nodes.first()).toBeVisible();
     expect(conclave.getUserCommands()).toHaveLength(1);
@@ -98,7 +100,6 @@ test(
     expect(await isNew(page)).toBe(false);
     await chooseAlgorithm(page, 'Chubby');
     await expect(old.node('c1')).toBeVisible();
-    // Close the first tab, because its playback would compete for the same thread.
     await page.close();
 
     await second.goto('about:blank');
@@ -107,8 +108,9 @@ test(
     expect(await fetchCourse(second)).toBe('"a lesson"');
     await chooseAlgorithm(second, 'Chubby');
     await expect(conclave.node('c1')).toBeVisible();
-    await conclave.chooseFromMenu('Start or continue the course');
-    await expect(second.getByRole('complementary', { name: 'Lesson' })).toContainText('leader');
+    const lesson = new LessonPage(conclave);
+    await lesson.startCourse();
+    await expect(lesson.panel).toContainText('leader');
   },
 );
 
@@ -128,8 +130,7 @@ for (const [status, what, paths] of [
   test(
     `the offline copy is deleted when the host returns ${status} for ${what}`,
     FULL,
-    async ({ page }) => {
-      const site = await serveBuiltApp();
+    async ({ page, site }) => {
       const conclave = await visit(page, site);
       const isRedirect = status >= 300 && status < 400;
       writeFileSync(join(site.folder, 'moved.html'), 'New home');
@@ -139,9 +140,8 @@ for (const [status, what, paths] of [
         timeout: CACHING_TIMEOUT_MS,
       });
       expect(await countCaches(page)).toBe(0);
-      await conclave.notices.getByRole('button', { name: 'Reload' }).click();
+      await getNoticeButton(conclave, 'Reload').click();
       await expect(page.locator('body')).toHaveText(isRedirect ? 'New home' : `Status ${status}`);
-      await site.close();
     },
   );
 }
@@ -149,8 +149,7 @@ for (const [status, what, paths] of [
 test(
   'a hosted lesson survives outages after one visit, until the host removes it',
   FULL,
-  async ({ page }) => {
-    const site = await serveBuiltApp();
+  async ({ page, site }) => {
     const writeLesson = (name: string, say: string): void => {
       const scenario = { v: 2, algorithm: 'raft', nodes: 3, untilMs: 500 };
       const lesson = { v: 1, title: 'Week 1', scenes: [{ title: 'Election', scenario, say }] };

@@ -17,6 +17,15 @@ export async function getBox(locator: Locator): Promise<Box> {
   return box;
 }
 
+export function getBoxes(locator: Locator): Promise<readonly Box[]> {
+  return locator.evaluateAll((all) =>
+    all.map((one) => {
+      const { x, y, width, height } = one.getBoundingClientRect();
+      return { x, y, width, height };
+    }),
+  );
+}
+
 export const getCenter = ({ x, y, width, height }: Box): Point => ({
   x: x + width / 2,
   y: y + height / 2,

@@ -3,6 +3,8 @@
  * controls that are too small or covered. Axe cannot detect these in SVG.
  */
 import type { Page } from 'playwright/test';
+import type { Box as ClusterFrame, Point } from './geometry';
+import { waitForPaint } from './geometry';
 
 /** The minimum font sizes and click target size that a layout must meet, in CSS pixels. */
 export interface MinTextAndTargetSizes {
@@ -49,6 +51,89 @@ export function findPageLayoutProblems(
   sizes: MinTextAndTargetSizes,
 ): Promise<LayoutProblemReport> {
   return page.evaluate(inspectLayout, sizes);
+}
+
+/**
+ * The selector for controls whose size is checked. It excludes glossary terms, which are inline
+ * text and only one line high.
+ */
+const CONTROLS = 'button, select, input, [role=tab], [role=menuitem]';
+
+/** Lists the controls that are shorter than `minHeightPx` or partly off screen. */
+export function findSmallOrOffscreenControls(
+  page: Page,
+  minHeightPx: number,
+): Promise<readonly string[]> {
+  return page.locator(CONTROLS).evaluateAll(
+    (all, minHeight) =>
+      all.flatMap((one) => {
+        const { width, height, left, right, bottom } = one.getBoundingClientRect();
+        const isVisible = one.checkVisibility({ visibilityProperty: true }) && width > 1;
+        const fits = left >= 0 && right <= innerWidth + 0.5 && bottom <= innerHeight + 0.5;
+        const name = one.ariaLabel ?? one.textContent;
+        return isVisible && !(fits && height > minHeight - 0.1)
+          ? [`${name}: ${width} x ${height}`]
+          : [];
+      }),
+    minHeightPx,
+  );
+}
+
+/** Lists the controls, legend entries and captions whose center is covered by another element. */
+export function findCoveredElements(page: Page): Promise<readonly string[]> {
+  return page.locator(`${CONTROLS}, .legend li, [data-caption]`).evaluateAll((all) =>
+    all.flatMap((one) => {
+      const { left, top, width, height } = one.getBoundingClientRect();
+      if (!one.checkVisibility({ visibilityProperty: true }) || width <= 1) return [];
+      const hit = document.elementFromPoint(left + width / 2, top + height / 2);
+      const isFree = hit !== null && (one.contains(hit) || hit.contains(one));
+      return isFree ? [] : [one.ariaLabel ?? one.textContent ?? ''];
+    }),
+  );
+}
+
+/** Adds a tiny button and one over the edge of the window, and moves a label onto its node. */
+export function injectLayoutProblems(page: Page): Promise<void> {
+  return page.evaluate(() => {
+    const addButton = (change: Partial<CSSStyleDeclaration>, text: string) => {
+      const element = document.createElement('button');
+      Object.assign(element.style, { position: 'fixed', top: '0', left: '0', ...change });
+      element.textContent = text;
+      document.body.append(element);
+    };
+    addButton({ fontSize: '9px' }, 'tiny');
+    addButton({ left: '1270px', top: '400px' }, 'over the edge');
+    const name = document.querySelector('[data-mark=label] text');
+    const node = document.querySelector('[data-node]');
+    const to = /translate\(([\d.]+) ([\d.]+)\)/.exec(node?.getAttribute('transform') ?? '');
+    name?.setAttribute('x', to?.[1] ?? '0');
+    name?.setAttribute('y', to?.[2] ?? '0');
+  });
+}
+
+export interface DrawnNode extends Point {
+  readonly id: string;
+  readonly diameter: number;
+}
+
+/** Returns the cluster view's box and each node's center and size, once pending frames are painted. */
+export async function measureCluster(
+  page: Page,
+): Promise<{ readonly frame: ClusterFrame; readonly nodes: readonly DrawnNode[] }> {
+  await waitForPaint(page);
+  return page.evaluate(() => {
+    const nodes = [...document.querySelectorAll<SVGGraphicsElement>('[data-node]')].map((node) => {
+      const { a: scale, e: x, f: y } = node.getScreenCTM()!;
+      const disc = node.querySelector<SVGCircleElement>('.node-disc')!.r.baseVal.value * 2 * scale;
+      // A candidate is drawn as a smaller disc inside its vote ring.
+      const ring = node.querySelector('.votes')!.getBoundingClientRect().width;
+      return { id: node.dataset['node']!, x, y, diameter: Math.max(disc, ring) };
+    });
+    const { x, y, width, height } = document
+      .querySelector('svg[role=group]')!
+      .getBoundingClientRect();
+    return { frame: { x, y, width, height }, nodes };
+  });
 }
 
 /** Serialized and run in the browser, so it cannot refer to anything outside itself. */

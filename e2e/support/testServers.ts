@@ -1,4 +1,4 @@
-/** Local servers that host the built app on its own origin, and that tests can modify or stop. */
+/** A `test` with fixtures for local servers, which tests can modify or stop. */
 import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { RequestListener, Server } from 'node:http';
@@ -7,6 +7,7 @@ import { once } from 'node:events';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { serve } from '../../scripts/lib/staticServer.mjs';
+import { test as base } from './playwrightFixtures';
 
 const LOOPBACK = '127.0.0.1';
 
@@ -30,7 +31,7 @@ async function closeServer(server: Server): Promise<void> {
 }
 
 /** Serves a temporary copy of `dist`. */
-export async function serveBuiltApp(): Promise<TestSite> {
+async function serveBuiltApp(): Promise<TestSite> {
   const folder = mkdtempSync(join(tmpdir(), 'conclave-site-'));
   cpSync(resolve('dist'), folder, { recursive: true });
   const server = await serve(folder, { host: LOOPBACK, port: 0 });
@@ -53,12 +54,33 @@ export async function serveBuiltApp(): Promise<TestSite> {
   };
 }
 
-/** Serves a single HTML page, to act as a third-party site. */
-export async function serveHtmlPage(html: string): Promise<Pick<TestSite, 'port' | 'close'>> {
-  const server = createServer((_, response) => {
-    response.writeHead(200, { 'Content-Type': 'text/html; charset=utf-8' }).end(html);
-  });
-  server.listen(0, LOOPBACK);
-  await once(server, 'listening');
-  return { port: (server.address() as AddressInfo).port, close: () => closeServer(server) };
+/** A third-party site that answers every request with one page. */
+export interface OtherSite {
+  readonly url: string;
+  html: string;
+  /** The paths that were requested. */
+  readonly requests: readonly string[];
 }
+
+export const test = base.extend<{ readonly site: TestSite; readonly otherSite: OtherSite }>({
+  // oxlint-disable-next-line no-empty-pattern -- Playwright reads the names of the fixtures from this pattern
+  site: async ({}, use) => {
+    const site = await serveBuiltApp();
+    await use(site);
+    await site.close();
+  },
+
+  // oxlint-disable-next-line no-empty-pattern -- Playwright reads the names of the fixtures from this pattern
+  otherSite: async ({}, use) => {
+    const server = createServer().listen(0, LOOPBACK);
+    await once(server, 'listening');
+    const url = `http://${LOOPBACK}:${(server.address() as AddressInfo).port}/`;
+    const site = { url, html: '', requests: [] as string[] };
+    server.on('request', (request, response) => {
+      site.requests.push(request.url ?? '');
+      response.writeHead(200, { 'Content-Type': 'text/html; charset=utf-8' }).end(site.html);
+    });
+    await use(site);
+    await closeServer(server);
+  },
+});

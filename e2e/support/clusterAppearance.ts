@@ -1,0 +1,85 @@
+/** Reads how the cluster view is drawn: boxes, colors, font sizes and movement. */
+import type { Locator } from 'playwright/test';
+import type { ConclavePage } from './conclavePageObject';
+import type { Box } from './geometry';
+import { getBoxes } from './geometry';
+
+export class ClusterAppearance {
+  readonly discs: Locator;
+  readonly selectedNodes: Locator;
+  /** The shapes that carry the names of messages in flight. */
+  readonly messages: Locator;
+  readonly messageLabels: Locator;
+  /** Every node and every text beside a node. */
+  readonly nodesAndLabels: Locator;
+  private readonly stage: Locator;
+
+  constructor({ stage }: ConclavePage) {
+    this.stage = stage;
+    this.discs = stage.locator('.node-disc');
+    this.selectedNodes = stage.getByRole('button', { pressed: true });
+    this.messages = stage.locator('[data-mark=pill]');
+    this.messageLabels = stage.locator('[data-mark=pill]:visible text');
+    this.nodesAndLabels = stage.locator('[data-mark=label], [data-node]');
+  }
+
+  message(label: string): Locator {
+    return this.stage.getByText(label, { exact: true }).first();
+  }
+
+  /** Returns the boxes of a node's disc and its visible labels. */
+  getNodeBoxes(id: string): Promise<readonly Box[]> {
+    const parts = this.stage.locator(`[data-node="${id}"] .node-disc, [data-label="${id}"] text`);
+    return getBoxes(parts.locator('visible=true'));
+  }
+
+  /** Returns a value that changes whenever the node is drawn in another style. */
+  getNodeStyle(id: string): Promise<string | null> {
+    return this.stage.locator(`[data-node="${id}"]`).getAttribute('class');
+  }
+
+  getNodeFill(id: string): Promise<string> {
+    const disc = this.stage.locator(`[data-node="${id}"] .node-disc`);
+    return disc.evaluate((one) => getComputedStyle(one).fill);
+  }
+
+  /** Returns the page's background color, and the colors in which three kinds of mark are drawn. */
+  getColors(): Promise<Readonly<Record<'background' | 'node' | 'link' | 'name', string>>> {
+    return this.stage.evaluate((stage) => {
+      const background = getComputedStyle(document.body).backgroundColor;
+      const getPaint = (selector: string): string => {
+        const { stroke, fill } = getComputedStyle(stage.querySelector(selector)!);
+        return stroke === 'none' || stroke === background ? fill : stroke;
+      };
+      return {
+        background,
+        node: getPaint('.node-disc'),
+        link: getPaint('.stage-link'),
+        name: getPaint('.label-name'),
+      };
+    });
+  }
+
+  /** Presses Enter, and returns how many different positions a node has in the next 30 frames. */
+  countPositionsAfterEnter(id: string): Promise<number> {
+    return this.stage.locator(`[data-node="${id}"]`).evaluate(async (node) => {
+      const seen = new Set([node.getAttribute('transform')]);
+      document.dispatchEvent(
+        new KeyboardEvent('keydown', { key: 'Enter', code: 'Enter', bubbles: true }),
+      );
+      for (let frame = 0; frame < 30; frame += 1) {
+        await new Promise(requestAnimationFrame);
+        seen.add(node.getAttribute('transform'));
+      }
+      return seen.size;
+    });
+  }
+}
+
+/** Returns the size at which the element's text appears on the screen, in CSS pixels. */
+export function getFontSize(locator: Locator): Promise<number> {
+  return locator.evaluate((element) => {
+    const scale = element instanceof SVGGraphicsElement ? (element.getScreenCTM()?.d ?? 1) : 1;
+    return Number.parseFloat(getComputedStyle(element).fontSize) * scale;
+  });
+}

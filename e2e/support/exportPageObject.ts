@@ -1,0 +1,96 @@
+/** The page object for the Export dialog, and for the page as it is printed. */
+import type { Locator } from 'playwright/test';
+import type { ExportableView } from '../../src/export/renderRunSvg';
+import type { ConclavePage } from './conclavePageObject';
+import type { DownloadedFile } from './fileTransfer';
+import { downloadFile } from './fileTransfer';
+import { getBox } from './geometry';
+import { expect } from './playwrightFixtures';
+import { SharePage } from './sharePageObject';
+
+const BUTTONS = {
+  svg: 'Save as SVG',
+  png: 'Save as PNG',
+  mermaid: 'Sequence diagram',
+  shiviz: 'ShiViz log',
+  jsonLines: 'JSON Lines',
+  animation: 'Export animation',
+} as const;
+
+export type ExportKind = keyof typeof BUTTONS;
+export const EXPORT_KINDS = Object.keys(BUTTONS) as readonly ExportKind[];
+
+export class ExportPage {
+  readonly heading: Locator;
+  readonly preview: Locator;
+  readonly forSlides: Locator;
+  /** The note that the range to export is the playback loop. */
+  readonly loopNote: Locator;
+  readonly progress: Locator;
+  readonly cancel: Locator;
+  readonly error: Locator;
+  readonly allButtons: Locator;
+  /** The link to the run that is added to the page for printing. */
+  readonly printedLink: Locator;
+  private readonly format: Locator;
+
+  constructor(readonly conclave: ConclavePage) {
+    const { dialog, page } = conclave;
+    this.heading = dialog.getByRole('heading', { name: 'Export' });
+    this.preview = dialog.getByRole('img', { name: 'Image preview' });
+    this.forSlides = dialog.getByLabel('For slides (16:9, larger text)');
+    this.loopNote = dialog.getByText(/^Current loop: /);
+    this.progress = dialog.getByRole('progressbar');
+    this.cancel = conclave.button('Cancel');
+    this.error = dialog.getByRole('alert');
+    this.allButtons = dialog.getByRole('button');
+    this.printedLink = page.getByRole('contentinfo').getByRole('link');
+    this.format = dialog.getByLabel('Format');
+  }
+
+  async openFromShareDialog(): Promise<void> {
+    await new SharePage(this.conclave).open();
+    await this.conclave.dialog.getByRole('button', { name: 'Export' }).click();
+    await expect(this.preview).toHaveAttribute('src', /^blob:/);
+  }
+
+  async openFromMenu(): Promise<void> {
+    await this.conclave.chooseFromMenu('Export');
+  }
+
+  /** Right-clicks the background of the cluster view. */
+  async openFromContextMenu(): Promise<void> {
+    const { page, stage } = this.conclave;
+    const { x, y } = await getBox(stage);
+    await page.mouse.click(x + 20, y + 20, { button: 'right' });
+    await page.getByRole('menuitem', { name: 'Export image' }).click();
+  }
+
+  button(kind: ExportKind): Locator {
+    return this.conclave.dialog.getByRole('button', { name: BUTTONS[kind], exact: true });
+  }
+
+  async chooseContent(content: ExportableView | 'comparison'): Promise<void> {
+    await this.conclave.dialog.getByLabel('Content').selectOption(content);
+  }
+
+  async chooseDarkTheme(): Promise<void> {
+    await this.conclave.dialog.getByLabel('Theme').selectOption('night');
+  }
+
+  save(kind: ExportKind): Promise<DownloadedFile> {
+    return downloadFile(this.button(kind));
+  }
+
+  async saveAnimation(format: string): Promise<DownloadedFile> {
+    await this.format.selectOption(format);
+    return this.save('animation');
+  }
+
+  /** Returns WebM, and MP4 if this build of Chromium has an H.264 encoder. */
+  async listVideoFormats(): Promise<readonly string[]> {
+    await expect(this.format.locator('option[value=webm]')).toBeAttached();
+    const hasMp4 = (await this.format.locator('option[value=mp4]').count()) > 0;
+    return hasMp4 ? ['webm', 'mp4'] : ['webm'];
+  }
+}

@@ -1,0 +1,22 @@
+/** The page object for the Shortcuts dialog. */
+import type { Locator } from 'playwright/test';
+import type { ConclavePage } from './conclavePageObject';
+import { expect } from './playwrightFixtures';
+
+export class ShortcutsDialog {
+  readonly keys: Locator;
+  readonly descriptions: Locator;
+  readonly singleKeys: Locator;
+
+  constructor(readonly conclave: ConclavePage) {
+    const { dialog } = conclave;
+    this.keys = dialog.locator('kbd');
+    this.descriptions = dialog.locator('dd');
+    this.singleKeys = dialog.getByRole('checkbox', { name: /^Enable single-key/ });
+  }
+
+  async open(): Promise<void> {
+    await this.conclave.page.keyboard.press('?');
+    await expect(this.keys.first()).toBeVisible();
+  }
+}

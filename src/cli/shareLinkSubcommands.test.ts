@@ -1,0 +1,41 @@
+/** Tests that the CLI makes the same links and runs as the code that the page uses. */
+import { expect, it } from 'vitest';
+import { loadAlgorithm } from '../algorithms/registry';
+import { encodeShareLink } from '../scenario/shareLink';
+import { getCurrentVersions } from '../scenario/simulatorVersions';
+import type { Scenario } from '../scenario/types';
+import { createSession } from '../session/createSession';
+import { runCli } from './testing/runCli';
+
+it.each(['raft', 'bully', 'ring'])(
+  'a %s run is the same as a file, a link and a session',
+  async (id) => {
+    const scenario: Scenario = {
+      v: 2,
+      algorithm: id,
+      nodes: 5,
+      seed: '11',
+      commands: [
+        { atMs: 1000, do: 'crash', node: 'leader' },
+        { atMs: 2500, do: 'restart', node: 'crashed' },
+        { atMs: [3000, 3200], do: 'partition', groups: [['leader', 'any'], ['rest']] },
+        { atMs: 5000, do: 'heal' },
+      ],
+      untilMs: 8000,
+    };
+    const run = async (...argv: string[]): Promise<Record<string, unknown>> =>
+      JSON.parse((await runCli(argv, { 'a.json': scenario })).stdout) as Record<string, unknown>;
+    const algorithm = (await loadAlgorithm(id))!;
+    const made = getCurrentVersions(algorithm);
+
+    const link = String((await run('link', 'a.json'))['link']);
+    expect(encodeShareLink({ scenario, made })).toMatchObject({ ok: true, value: link });
+    expect(await run('open', link)).toEqual({ ...scenario, made });
+
+    const session = createSession(scenario, algorithm, undefined, () => []);
+    session.seekUs(8_000_000);
+    const end = { events: session.playhead.event, traceHash: session.hashAt() };
+    expect(await run('run', link)).toMatchObject(end);
+    expect(await run('run', 'a.json')).toMatchObject(end);
+  },
+);
