@@ -3,18 +3,29 @@ import { ClusterAppearance } from '../support/clusterAppearance';
 import { PartitionTool } from '../support/clusterViewPageObject';
 import type { ConclavePage } from '../support/conclavePageObject';
 import { openRaftRun, openRun } from '../support/openRun';
+import { stopClock } from '../support/pageClock';
 import { expect, test } from '../support/playwrightFixtures';
 
-test.use({ speedFactor: 1 });
+// A fake clock makes the frames independent of the machine's speed.
+test.use({ speedFactor: 1, isolatedContext: true });
+test.beforeEach(({ page }) => page.clock.install());
 
 /** Partitions the network, and returns how many positions n2 has, including its first. */
 async function countPositionsDuringPartition(conclave: ConclavePage): Promise<number> {
-  const tool = new PartitionTool(conclave);
-  for (const key of ['Shift+Digit1', 'Shift+Digit3', 'k']) await conclave.page.keyboard.press(key);
+  const { page } = conclave;
+  const [tool, appearance] = [new PartitionTool(conclave), new ClusterAppearance(conclave)];
+  for (const key of ['Shift+Digit1', 'Shift+Digit3', 'k']) await page.keyboard.press(key);
   await expect(tool.prompt).toBeVisible();
-  const positions = await new ClusterAppearance(conclave).countPositionsAfterEnter('n2');
+  await stopClock(page);
+  const positions = new Set([await appearance.getNodePosition('n2')]);
+  await page.keyboard.press('Enter');
+  for (let frame = 0; frame < 12; frame += 1) {
+    await page.clock.runFor(20);
+    positions.add(await appearance.getNodePosition('n2'));
+  }
+  await page.clock.resume();
   await expect(tool.heal).toBeEnabled();
-  return positions;
+  return positions.size;
 }
 
 test('with reduced motion, the page starts paused and nothing is animated', async ({ page }) => {

@@ -60,19 +60,9 @@ export class ClusterAppearance {
     });
   }
 
-  /** Presses Enter, and returns how many different positions a node has in the next 30 frames. */
-  countPositionsAfterEnter(id: string): Promise<number> {
-    return this.stage.locator(`[data-node="${id}"]`).evaluate(async (node) => {
-      const seen = new Set([node.getAttribute('transform')]);
-      document.dispatchEvent(
-        new KeyboardEvent('keydown', { key: 'Enter', code: 'Enter', bubbles: true }),
-      );
-      for (let frame = 0; frame < 30; frame += 1) {
-        await new Promise(requestAnimationFrame);
-        seen.add(node.getAttribute('transform'));
-      }
-      return seen.size;
-    });
+  /** Returns a value that changes whenever the node moves. */
+  getNodePosition(id: string): Promise<string | null> {
+    return this.stage.locator(`[data-node="${id}"]`).getAttribute('transform');
   }
 }
 
