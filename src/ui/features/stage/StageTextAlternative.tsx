@@ -61,7 +61,9 @@ export function StageTextAlternative({ visible = false, clusterName }: Props): R
       <ul aria-label={t('stage.twin')}>
         {getNodeSummaries(session).map((node) => (
           <li key={node.id}>
-            {[describeNode(t, words, node), ...describeNeighbors(session, node.id, t)].join(' ')}
+            {[describeNode(t, words, node), describeNeighbors(session, node.id, t).join(' ')]
+              .filter((text) => text !== '')
+              .join('. ')}
           </li>
         ))}
       </ul>
