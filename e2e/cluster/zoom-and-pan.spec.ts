@@ -1,109 +1,76 @@
 /** Tests zooming and panning by wheel, keyboard and drag, and that they do not affect the run. */
-import type { Page } from 'playwright/test';
+import { ClusterView } from '../support/clusterViewPageObject';
+import { getBottom, getBox, getRight, waitForPaint } from '../support/geometry';
+import { drag } from '../support/gestures';
+import { openRaftRun, openRun } from '../support/openRun';
 import { expect, FULL, test } from '../support/playwrightFixtures';
-import { ConclavePage } from '../support/conclavePageObject';
 import { createShareLink } from '../support/runMomentShareLinks';
-import { findMomentInClusterState } from '../support/findMomentInClusterState';
 
-/** Returns the smallest rendered font size in the cluster view, in CSS px. */
-function getSmallestFontSize(conclave: ConclavePage): Promise<number> {
-  return conclave.stage.evaluate((svg) => {
-    const sizes = [...svg.querySelectorAll('text')]
-      .filter((text) => text.textContent !== '' && text.checkVisibility())
-      .map((text) => {
-        const scale = Math.abs((text as SVGGraphicsElement).getScreenCTM()?.d ?? 1);
-        return Number.parseFloat(getComputedStyle(text).fontSize) * scale;
-      });
-    return Math.min(...sizes);
+const MIN_FONT_PX = 12.95;
+
+test('the wheel zooms, and dragging the background pans', async ({ page }) => {
+  const conclave = await openRaftRun(page, 'rest');
+  const view = new ClusterView(conclave);
+  const home = await conclave.getNodeCenter('n3');
+  const expectNotZoomed = async (): Promise<void> => {
+    await expect(view.resetZoom).toHaveCount(0);
+    await expect.poll(async () => (await conclave.getNodeCenter('n3')).x).toBeCloseTo(home.x, 0);
+  };
+  const stage = await getBox(conclave.stage);
+  const corner = { x: stage.x + 30, y: stage.y + 40 };
+
+  await test.step('the whole picture does not pan', async () => {
+    await expectNotZoomed();
+    await drag(page, corner, 80, 60);
+    expect(await conclave.getNodeCenter('n3')).toEqual(home);
   });
-}
 
-async function getDistance(conclave: ConclavePage, a: string, b: string): Promise<number> {
-  const [one, two] = [await conclave.getNodeCenter(a), await conclave.getNodeCenter(b)];
-  return Math.hypot(one.x - two.x, one.y - two.y);
-}
+  await test.step('the wheel zooms around the pointer, up to six times', async () => {
+    const getDistance = (): Promise<number> => view.getDistance('n3', 'n4');
+    const initialDistance = await getDistance();
+    await view.turnWheel(home, -400);
+    await expect.poll(getDistance).toBeGreaterThan(initialDistance * 1.6);
+    await view.expectNodeAt('n3', home);
+    await view.turnWheel(home, -900, 8);
+    await expect.poll(getDistance).toBeGreaterThan(initialDistance * 5.9);
+    expect(await getDistance()).toBeLessThan(initialDistance * 6.1);
+    expect(await view.getSmallestFontSize()).toBeGreaterThanOrEqual(MIN_FONT_PX);
+    await view.turnWheel(home, 900, 12);
+    await expectNotZoomed();
+  });
 
-async function wheelAt(page: Page, at: { x: number; y: number }, by: number): Promise<void> {
-  await page.mouse.move(at.x, at.y);
-  await page.mouse.wheel(0, by);
-}
-
-test('the wheel zooms around the pointer within its limits', async ({ page }) => {
-  const conclave = new ConclavePage(page);
-  await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
-  await expect(conclave.button('Reset zoom')).toHaveCount(0);
-  const [home, initialDistance] = [
-    await conclave.getNodeCenter('n3'),
-    await getDistance(conclave, 'n3', 'n4'),
-  ];
-  await wheelAt(page, home, -400);
-  await expect.poll(() => getDistance(conclave, 'n3', 'n4')).toBeGreaterThan(initialDistance * 1.6);
-  const near = await conclave.getNodeCenter('n3');
-  expect(Math.hypot(near.x - home.x, near.y - home.y), 'it stays under the pointer').toBeLessThan(
-    2,
-  );
-  for (let turn = 0; turn < 8; turn += 1) await page.mouse.wheel(0, -900);
-  await expect.poll(() => getDistance(conclave, 'n3', 'n4')).toBeGreaterThan(initialDistance * 5.9);
-  expect(await getDistance(conclave, 'n3', 'n4'), 'six times, no more').toBeLessThan(
-    initialDistance * 6.1,
-  );
-  expect(await getSmallestFontSize(conclave)).toBeGreaterThanOrEqual(12.95);
-  for (let turn = 0; turn < 12; turn += 1) await page.mouse.wheel(0, 900);
-  await expect(conclave.button('Reset zoom')).toHaveCount(0);
-  await expect.poll(async () => (await conclave.getNodeCenter('n3')).x).toBeCloseTo(home.x, 0);
-});
-
-test(
-  'dragging the background pans without cutting links, and the button resets the zoom',
-  FULL,
-  async ({ page }) => {
-    const conclave = new ConclavePage(page);
-    await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
-    const home = await conclave.getNodeCenter('n1');
-    const stage = await conclave.stage.boundingBox();
-    const corner = { x: (stage?.x ?? 0) + 30, y: (stage?.y ?? 0) + 40 };
-    const drag = async (dx: number, dy: number): Promise<void> => {
-      await page.mouse.move(corner.x, corner.y);
-      await page.mouse.down();
-      await page.mouse.move(corner.x + dx, corner.y + dy, { steps: 5 });
-      await page.mouse.up();
-    };
-    await drag(80, 60);
-    expect(await conclave.getNodeCenter('n1'), 'the whole picture stays').toEqual(home);
-    await wheelAt(page, { x: home.x, y: home.y + 200 }, -500);
-    await expect(conclave.button('Reset zoom')).toBeVisible();
-    const before = await conclave.getNodeCenter('n1');
-    await drag(40, 30);
-    await expect
-      .poll(async () => (await conclave.getNodeCenter('n1')).x)
-      .toBeCloseTo(before.x + 40, 0);
-    expect((await conclave.getNodeCenter('n1')).y).toBeCloseTo(before.y + 30, 0);
+  await test.step('a zoomed picture pans without cutting links', async () => {
+    const top = await conclave.getNodeCenter('n1');
+    await view.turnWheel({ x: top.x, y: top.y + 200 }, -500);
+    await expect(view.resetZoom).toBeVisible();
+    await waitForPaint(page);
+    const { x, y } = await conclave.getNodeCenter('n1');
+    await drag(page, corner, 40, 30);
+    await expect.poll(async () => (await conclave.getNodeCenter('n1')).x).toBeCloseTo(x + 40, 0);
+    expect((await conclave.getNodeCenter('n1')).y).toBeCloseTo(y + 30, 0);
     await expect(conclave.leaders).toHaveCount(1);
-    await conclave.button('Reset zoom').click();
-    await expect(conclave.button('Reset zoom')).toHaveCount(0);
-    await expect.poll(async () => (await conclave.getNodeCenter('n1')).x).toBeCloseTo(home.x, 0);
-    expect(conclave.getUserCommands(), 'nothing was done to the run').toEqual([]);
-  },
-);
+    await view.resetZoom.click();
+    await expectNotZoomed();
+    expect(conclave.getUserCommands()).toEqual([]);
+  });
+});
 
 test(
   'Z zooms to the selection, keeps the focused node visible and resets on a second press',
   FULL,
   async ({ page }) => {
-    const conclave = new ConclavePage(page);
-    await conclave.open(await createShareLink({ v: 2, algorithm: 'raft', nodes: 25, seed: '3' }));
+    const link = await createShareLink({ v: 2, algorithm: 'raft', nodes: 25, seed: '3' });
+    const conclave = await openRun(page, link);
+    const view = new ClusterView(conclave);
     await conclave.pause();
-    const initialDistance = await getDistance(conclave, 'n5', 'n6');
+    const initialDistance = await view.getDistance('n5', 'n6');
     await page.keyboard.press('5');
     await page.keyboard.press('z');
-    await expect
-      .poll(() => getDistance(conclave, 'n5', 'n6'))
-      .toBeGreaterThan(initialDistance * 2.4);
-    const stage = (await conclave.stage.boundingBox()) ?? { x: 0, y: 0, width: 0, height: 0 };
+    await expect.poll(() => view.getDistance('n5', 'n6')).toBeGreaterThan(initialDistance * 2.4);
+    const stage = await getBox(conclave.stage);
     const isInView = async (id: string): Promise<boolean> => {
       const { x, y } = await conclave.getNodeCenter(id);
-      const [dx, dy] = [x - stage.x, y - stage.y];
-      return dx > 0 && dy > 0 && dx < stage.width && dy < stage.height;
+      return x > stage.x && y > stage.y && x < getRight(stage) && y < getBottom(stage);
     };
     expect(await isInView('n5')).toBe(true);
     await conclave.node('n5').focus();
@@ -111,11 +78,11 @@ test(
       await page.keyboard.press('ArrowRight');
       const id = `n${((5 + presses) % 25) + 1}`;
       await expect(conclave.node(id)).toBeFocused();
-      await expect.poll(() => isInView(id), { message: `${id} is in sight` }).toBe(true);
+      await expect.poll(() => isInView(id), `${id} is visible`).toBe(true);
     }
     await page.keyboard.press('z');
-    await expect(conclave.button('Reset zoom')).toHaveCount(0);
-    await expect.poll(() => getDistance(conclave, 'n5', 'n6')).toBeCloseTo(initialDistance, 0);
+    await expect(view.resetZoom).toHaveCount(0);
+    await expect.poll(() => view.getDistance('n5', 'n6')).toBeCloseTo(initialDistance, 0);
   },
 );
 
@@ -123,29 +90,20 @@ test(
   'zooming in shows node names in a large cluster, and is not stored in the link',
   FULL,
   async ({ page }) => {
-    const conclave = new ConclavePage(page);
-    await conclave.open(
-      await createShareLink({
-        v: 2,
-        algorithm: 'raft',
-        nodes: 50,
-        seed: '3',
-        initial: { leader: 'n1' },
-      }),
-    );
+    const initial = { leader: 'n1' };
+    const link = await createShareLink({ v: 2, algorithm: 'raft', nodes: 50, seed: '3', initial });
+    const conclave = await openRun(page, link);
+    const view = new ClusterView(conclave);
     await conclave.pause();
-    const middle = await conclave.getNodeCenter('n20');
-    for (let turn = 0; turn < 4; turn += 1) await wheelAt(page, middle, -400);
-    await expect(conclave.button('Reset zoom')).toBeVisible();
-    const label = conclave.stage.locator('[data-label="n20"]');
-    await expect(label.getByText('n20', { exact: true })).toBeVisible();
-    expect(await getSmallestFontSize(conclave)).toBeGreaterThanOrEqual(12.95);
-    const hash = JSON.stringify(conclave.getLinkInUrl()?.document ?? {});
-    expect(hash).not.toContain('zoom');
+    await view.turnWheel(await conclave.getNodeCenter('n20'), -400, 4);
+    await expect(view.resetZoom).toBeVisible();
+    await expect(view.name('n20')).toBeVisible();
+    expect(await view.getSmallestFontSize()).toBeGreaterThanOrEqual(MIN_FONT_PX);
+    expect(JSON.stringify(conclave.getLinkInUrl()?.document ?? {})).not.toContain('zoom');
     await page.keyboard.press('c');
-    await expect(conclave.node('n1')).toHaveAccessibleName('n1: crashed');
+    await conclave.expectCrashed('n1');
     await page.keyboard.press('u');
-    await expect(conclave.node('n1')).not.toHaveAccessibleName('n1: crashed');
-    await expect(conclave.button('Reset zoom'), 'undo does not know of it').toBeVisible();
+    await conclave.expectCrashed('n1', false);
+    await expect(view.resetZoom, 'undo keeps the zoom').toBeVisible();
   },
 );

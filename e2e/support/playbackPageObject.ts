@@ -1,5 +1,5 @@
 /** The page objects for the playback controls and their dialogs. */
-import type { Locator } from 'playwright/test';
+import type { JSHandle, Locator } from 'playwright/test';
 import type { ConclavePage } from './conclavePageObject';
 import { expect } from './playwrightFixtures';
 
@@ -25,6 +25,19 @@ export class PlaybackControls {
   async chooseSpeed(name: 'Real time' | 'Slower'): Promise<void> {
     await this.conclave.speed.click();
     await this.conclave.menuItem(name).click();
+  }
+
+  /** Collects every text that the clock shows from now on. */
+  recordClock(): Promise<JSHandle<string[]>> {
+    return this.conclave.clock.evaluateHandle((clock) => {
+      const texts: string[] = [];
+      new MutationObserver(() => texts.push(clock.textContent)).observe(clock, {
+        subtree: true,
+        childList: true,
+        characterData: true,
+      });
+      return texts;
+    });
   }
 
   async expectSpeed(name: string): Promise<void> {

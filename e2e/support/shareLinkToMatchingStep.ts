@@ -6,16 +6,15 @@ import { loadAlgorithm } from '../../src/algorithms/registry';
 import type { Step } from '../../src/engine/protocol';
 import type { Scenario } from '../../src/scenario/types';
 import { createSession } from '../../src/session/createSession';
+import type { RunMomentWithShareLink } from './runMomentShareLinks';
 import { createShareLink } from './runMomentShareLinks';
 
 /** The maximum number of events to simulate while searching for a matching step. */
 const MAX_EVENTS = 20_000;
 
-export interface StepWithShareLink {
-  /** The event's number. The link opens just after this event. */
-  readonly number: number;
+/** The moment just after a step. */
+export interface StepWithShareLink extends RunMomentWithShareLink {
   readonly step: Step;
-  readonly fragment: string;
 }
 
 /**
@@ -34,7 +33,13 @@ export async function findFirstMatchingStep(
     const step = session.step(number);
     if (!predicate(step)) continue;
     const at = { event: number + 1, hash: session.hashAt() };
-    return { number, step, fragment: await createShareLink(scenario, at) };
+    return {
+      scenario,
+      ...at,
+      us: step.event.us,
+      step,
+      fragment: await createShareLink(scenario, at),
+    };
   }
   throw new Error('the run has no such step');
 }

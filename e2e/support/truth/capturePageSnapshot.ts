@@ -205,7 +205,7 @@ function capturePage(): Omit<PageSnapshot, 'marks'> {
     drawnOn?: (canvas: HTMLCanvasElement) => CanvasCall[];
   };
   const select = document.querySelector<HTMLSelectElement>('.panel__body select');
-  const table = document.querySelector('.panel__body table');
+  const table = document.querySelector('.panel__body table.variables');
   const overview = document.querySelector('.overview__leader');
   const caption = document.querySelector('[data-caption]');
   const when = caption?.querySelector('.caption__when') ?? null;

@@ -12,6 +12,7 @@ import type { Scenario } from '../../../src/scenario/types';
 import type { ConclavePage } from '../conclavePageObject';
 import { createShareLink } from '../runMomentShareLinks';
 import { WORKLOAD_ALGORITHM_PAIRS } from '../serviceTestSettings';
+import { pickBySeed } from '../pickBySeed';
 import { expect } from '../playwrightFixtures';
 import type { PageSnapshot } from './capturePageSnapshot';
 import { capturePageSnapshot } from './capturePageSnapshot';
@@ -29,6 +30,7 @@ const MAX_NODES = 25;
  * thousands of events, and other tests cover such runs.
  */
 const MAX_EVENTS = 60_000;
+const MAX_ATTEMPTS = 20;
 /** Wall-clock time after which every part of the page has updated. */
 export const UI_SETTLE_MS = 300;
 /** The time limit for opening a run. It allows for a long run with many nodes on a busy machine. */
@@ -47,13 +49,12 @@ const STEP_KEYS = [
 
 export interface RandomRun {
   readonly name: string;
-  /** The algorithm and variant. */
-  readonly form: string;
   readonly run: ReferenceSimulation;
-  readonly sworn: CaptionVerifier;
+  readonly verifier: CaptionVerifier;
   readonly fragment: string;
   /** The time at which the link opens. */
   readonly us: number;
+  readonly event: number;
   readonly draws: FuzzTrialRandom;
 }
 
@@ -64,12 +65,8 @@ interface AlgorithmCase {
   readonly variant: string | null;
 }
 
-/**
- * Lists every algorithm variant and workload. Set `ONE_TRUTH_ONLY=ring,paxos/lease,payments` to
- * test only some of them.
- */
+/** Lists every algorithm variant and workload. */
 async function listAlgorithmCases(): Promise<readonly AlgorithmCase[]> {
-  const only = process.env['ONE_TRUTH_ONLY']?.split(',') ?? [];
   const kinds: AlgorithmCase[] = [];
   for (const { id } of algorithmRegistry) {
     const algorithm = await loadAlgorithm(id);
@@ -85,19 +82,17 @@ async function listAlgorithmCases(): Promise<readonly AlgorithmCase[]> {
     const variant = algorithm.variantNames[0] ?? null;
     kinds.push({ name: `${workload} on ${id}`, algorithm, variant });
   }
-  const isSelected = ({ name, algorithm: { id, workload } }: AlgorithmCase): boolean =>
-    only.length === 0 || [name, workload?.id ?? id].some((one) => only.includes(one));
-  return kinds.filter(isSelected);
+  return kinds;
 }
 
 /** The fuzzer picks the variant at random, so retry until it picks the requested one. */
 function generateTrial(
   { algorithm, variant }: AlgorithmCase,
-  number: number,
+  seed: string,
   nodes: number,
 ): FuzzTrial {
   for (let attempt = 0; ; attempt += 1) {
-    const trial = drawTrial(algorithm, attempt === 0 ? `${number}` : `${number}/${attempt}`, {
+    const trial = drawTrial(algorithm, attempt === 0 ? seed : `${seed}/${attempt}`, {
       nodes,
     });
     const drawn = trial.scenario.params?.['variant'] ?? algorithm.variantNames[0] ?? null;
@@ -106,18 +101,26 @@ function generateTrial(
 }
 
 /**
- * Generates a random run. Consecutive values of `number` cycle through all algorithms and variants.
- * Returns null if the share link would be too long or the run has too many events.
+ * Generates a random run. Consecutive seeds cycle through all algorithms and variants, in an order
+ * that spreads even a few seeds over the whole list. The run's link opens after at least `minEvents` events.
  */
-export async function generateRandomRun(number: number): Promise<RandomRun | null> {
+export async function generateRandomRun(seed: number, minEvents = 0): Promise<RandomRun> {
   const kinds = await listAlgorithmCases();
-  const kind = kinds[number % kinds.length];
-  if (kind === undefined) throw new Error('nothing to look at');
-  const draws = new FuzzTrialRandom(`one truth/${number}`);
+  const kind = pickBySeed(kinds, seed);
+  for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt += 1) {
+    const randomRun = await tryGenerateRun(kind, attempt === 0 ? `${seed}` : `${seed}.${attempt}`);
+    if (randomRun !== null && randomRun.event >= minEvents) return randomRun;
+  }
+  throw new Error(`seed ${seed} gives no run of ${kind.name} of a suitable length`);
+}
+
+/** Returns null if the share link would be too long or the run has too many events. */
+async function tryGenerateRun(kind: AlgorithmCase, seed: string): Promise<RandomRun | null> {
+  const draws = new FuzzTrialRandom(`one truth/${seed}`);
   // Test both small and large clusters, because they are drawn differently. Only small ones show
   // all labels.
   const nodes = draws.chance(2, 3) ? draws.integer(1, 9) : draws.integer(10, MAX_NODES);
-  const trial = generateTrial(kind, number, nodes);
+  const trial = generateTrial(kind, seed, nodes);
   const messages = draws.pick(['all', 'focus'] as const);
   const scenario: Scenario = { ...trial.scenario, view: { messages } };
   const run = await ReferenceSimulation.of(scenario);
@@ -130,8 +133,8 @@ export async function generateRandomRun(number: number): Promise<RandomRun | nul
   const name = `${kind.name}, ${nodes} nodes, seed ${trial.seed}`;
   try {
     const fragment = await createShareLink(scenario, at);
-    const sworn = await CaptionVerifier.of(scenario);
-    return { name, form: kind.name, run, sworn, fragment, us, draws };
+    const verifier = await CaptionVerifier.of(scenario);
+    return { name, run, verifier, fragment, us, event: at.event, draws };
   } catch (error) {
     if (/characters long, and many apps/.test(String(error))) return null;
     throw error;

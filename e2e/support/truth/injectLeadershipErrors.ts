@@ -39,7 +39,7 @@ export function createSnapshotsWithWrongLeaders(
   const old = crowned.find(({ classes }) => !classes.includes('is-seated'));
   const leader = crowned.find(({ classes }) => classes.includes('is-seated'));
   const flagged = Object.keys(flags).find(
-    (id) => parseLeaderFromFollowsLabel(flags[id]?.word ?? '?') !== null,
+    (id) => parseLeaderFromFollowsLabel(flags[id]?.word ?? 'none') !== null,
   );
   const [counted] = Object.keys(tallies);
   const { stub = '', cut = '', whole = '' } = links;

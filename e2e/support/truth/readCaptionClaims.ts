@@ -46,7 +46,7 @@ const SENTENCES: readonly SentenceRule[] = [
   createLeaderRule('NODE (?:is already|starts as) the (?:Raft |ensemble )?leader\\b'),
   createLeaderRule('NODE is already the coordinator'),
   createLeaderRule(
-    '^NODE (?:receives|is forced|starts up|restarts|suspects).* declares itself coordinator',
+    '^NODE (?:receives|times out|starts up|restarts|suspects).* declares itself coordinator',
   ),
   createLeaderRule('^NODE receives its own ID back'),
   createLeaderRule('NODE (?:restarts and )?becomes the (?:ensemble )?leader\\b'),

@@ -23,7 +23,10 @@ export function readStageLeadershipClaims(snapshot: PageSnapshot): readonly UiCl
     ),
     ...Object.entries(votes).flatMap(([node, ring]) => readVotes(node, ring)),
     ...Object.entries(tallies).map(([node, text]): UiClaim => {
-      const is = text.replace(/^(\d+) \w+, needs /, '$1 of ').replace(/ [a-z]+$/, '');
+      const is =
+        text === 'alone'
+          ? '1 of 1'
+          : text.replace(/^(\d+)(?: \w+)?, needs /, '$1 of ').replace(/ [a-z]+$/, '');
       return { by, on: node in votes ? 'votes' : 'backers', node, is };
     }),
     ...Object.entries(flags).flatMap(([node, { word, full }]): readonly UiClaim[] => [
@@ -46,7 +49,7 @@ export function readStageLeadershipClaims(snapshot: PageSnapshot): readonly UiCl
  * node knows no leader.
  */
 export function parseLeaderFromFollowsLabel(text: string): string | null {
-  return text === '?' || text === 'no leader' ? null : text.replace(/^follows /, '');
+  return text === 'none' || text === 'no leader' ? null : text.replace(/^follows /, '');
 }
 
 function getLeaderStatus(classes: readonly string[]): LeaderStatus {

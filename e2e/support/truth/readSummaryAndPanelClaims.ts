@@ -4,9 +4,12 @@ import type { UiClaim } from './uiClaimTypes';
 import { parseNodeDescriptionClaims } from './parseNodeDescriptionClaims';
 import type { PageSnapshot } from './capturePageSnapshot';
 
+/** The sentences about the graph that may follow a node's description. They are not checked. */
+const GRAPH_SENTENCES = /\.( (Neighbors|Parent in the spanning tree|Children): [^.]+\.)+$/;
+
 export function readNodeStateListClaims({ twin }: PageSnapshot): readonly UiClaim[] {
   const by = 'text twin';
-  const parsed = twin.map((line) => /^(\w+): (.*)$/.exec(line));
+  const parsed = twin.map((line) => /^(\w+): (.*)$/.exec(line.replace(GRAPH_SENTENCES, '')));
   return [
     { by, on: 'nodes', ids: parsed.map((match) => match?.[1] ?? '') },
     ...parsed.flatMap((match, index): readonly UiClaim[] => {

@@ -19,7 +19,6 @@ const STATUS_SENTENCE = new RegExp(
     String.raw`^Split brain:|^They are connected|^${NODE} is paused and (?:unaware|has not)|^${NODE} has not (?:seen|learned of|notified|noticed that it lost)|^No server has notified`,
     String.raw`^No live client can reach a server|^A network partition (?:separates|prevents)`,
     String.raw`^${NODE} does not know that it is no longer a voter`,
-    String.raw`^Nothing new is happening`,
     // Status sentences that explain how an election is won, or report an unusual condition while
     // there is a leader.
     String.raw`^A (?:node|replica) (?:wins|becomes the) |^The winner is known|^A quorum must vote for the same|^The most recent log wins|^Votes are ranked by|^The outcome has not been decided|^The service decides which`,
