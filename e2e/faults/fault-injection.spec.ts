@@ -2,9 +2,13 @@
  * Applies every fault by mouse and by keyboard, and checks that the page shows it and that the
  * share link replays it exactly.
  */
-import type { Locator, Page } from 'playwright/test';
-import { expect, FULL, test } from '../support/playwrightFixtures';
-import { ConclavePage } from '../support/conclavePageObject';
+import type { Page } from 'playwright/test';
+import { ClusterView } from '../support/clusterViewPageObject';
+import type { ConclavePage } from '../support/conclavePageObject';
+import { expectUrlReplaysRun } from '../support/expectUrlReplaysRun';
+import { MessageCard, NetworkDialog } from '../support/faultsPageObject';
+import { getBox, getCenter } from '../support/geometry';
+import { moveFocusTo } from '../support/gestures';
 import type { MenuItemName } from '../support/menuHelpers';
 import {
   selectMenuPathByMouse,
@@ -14,23 +18,14 @@ import {
   openNodeMenuByKeyboard,
   openNodeMenuByMouse,
 } from '../support/menuHelpers';
-import { expectUrlReplaysRun } from '../support/expectUrlReplaysRun';
-import { findMomentInClusterState } from '../support/findMomentInClusterState';
+import { openRaftRun } from '../support/openRun';
+import { expect, FULL, tagFullUnless, test } from '../support/playwrightFixtures';
 
 type ExpectedCommand = Readonly<Record<string, unknown>>;
 
-/** The leader in this run. */
 const LEADER = 'n3';
 const NODE = 'n2';
 const OTHER = 'n4';
-
-async function openSteadyRun(page: Page): Promise<ConclavePage> {
-  const conclave = new ConclavePage(page);
-  const view = { messages: 'all' } as const;
-  await conclave.open((await findMomentInClusterState('rest', 'raft', 5, { view })).fragment);
-  await conclave.expectLeader(LEADER);
-  return conclave;
-}
 
 /** A fault that is applied through a node or link menu, and its expected effect. */
 interface Fault {
@@ -131,53 +126,6 @@ const LINK_FAULTS: readonly Fault[] = [
   },
 ];
 
-const INPUT_METHODS = ['mouse', 'keyboard'] as const;
-
-// These tests perform many actions in sequence, which takes a while on a slow machine.
-test.slow();
-
-/**
- * Injects each fault through the menu that `open` opens, then checks that the share link replays
- * the faults.
- */
-async function applyFaults(
-  conclave: ConclavePage,
-  faults: readonly Fault[],
-  open: () => Promise<void>,
-  selectPath: (page: Page, path: readonly MenuItemName[]) => Promise<void>,
-): Promise<void> {
-  for (const { path, seen } of faults) {
-    await test.step(path.join(', '), async () => {
-      await open();
-      await selectPath(conclave.page, path);
-      if ('node' in seen) await expect(conclave.node(NODE)).toHaveAccessibleName(seen.node);
-      else await expect(conclave.caption).toContainText(seen.says);
-    });
-    await conclave.page.keyboard.press('Escape');
-  }
-  await expectUrlReplaysRun(
-    conclave,
-    faults.map(({ expectedCommand: command }) => command),
-  );
-}
-
-for (const way of INPUT_METHODS) {
-  const [node, link, selectPath] =
-    way === 'mouse'
-      ? [openNodeMenuByMouse, openLinkMenuByMouse, selectMenuPathByMouse]
-      : [openNodeMenuByKeyboard, openLinkMenuByKeyboard, selectMenuPathByKeyboard];
-
-  test(`applies every node fault by ${way}`, FULL, async ({ page }) => {
-    const conclave = await openSteadyRun(page);
-    await applyFaults(conclave, NODE_FAULTS, () => node(conclave, NODE), selectPath);
-  });
-
-  test(`applies every link fault by ${way}`, FULL, async ({ page }) => {
-    const conclave = await openSteadyRun(page);
-    await applyFaults(conclave, LINK_FAULTS, () => link(conclave, NODE, OTHER), selectPath);
-  });
-}
-
 /**
  * Each entry has the button that injects a message fault, the expected command and the expected
  * caption.
@@ -189,117 +137,144 @@ const MESSAGE_FAULTS = [
   { button: 'Deliver now', expectedCommand: { do: 'deliver' }, says: /n\d/ },
 ] as const;
 
-function getMessageCard(page: Page): Locator {
-  return page.getByRole('region', { name: /^Message n\d>n\d#\d+/ });
+/** The ways in which one input device reaches the faults. */
+interface InputMethod {
+  openNodeMenu(conclave: ConclavePage, id: string): Promise<void>;
+  openLinkMenu(conclave: ConclavePage, from: string, to: string): Promise<void>;
+  selectMenuPath(page: Page, path: readonly MenuItemName[]): Promise<void>;
+  openAllLinksDialog(conclave: ConclavePage): Promise<void>;
+  actOnMessage(conclave: ConclavePage, button: string, index: number): Promise<void>;
 }
 
-test('applies every message fault by mouse', FULL, async ({ page }) => {
-  const conclave = await openSteadyRun(page);
-  for (const [index, { button, says }] of MESSAGE_FAULTS.entries()) {
-    const word = conclave.stage.getByText(/^(AppendEntries(Reply)?|AER?)$/).locator('visible=true');
-    const pill = await word.nth(index % (await word.count())).boundingBox();
-    if (pill === null) throw new Error('no message is drawn');
-    await page.mouse.click(pill.x + pill.width / 2, pill.y + pill.height / 2);
-    await getMessageCard(page).getByRole('button', { name: button, exact: true }).click();
-    await expect(getMessageCard(page)).toHaveCount(0);
-    await expect(conclave.caption).toContainText(says);
-  }
-  await expectUrlReplaysRun(
-    conclave,
-    MESSAGE_FAULTS.map(({ expectedCommand: command }) => command),
-  );
-});
+const INPUT_METHODS: Readonly<Record<string, InputMethod>> = {
+  mouse: {
+    openNodeMenu: openNodeMenuByMouse,
+    openLinkMenu: openLinkMenuByMouse,
+    selectMenuPath: selectMenuPathByMouse,
+    async openAllLinksDialog(conclave) {
+      const network = new NetworkDialog(conclave);
+      await network.openFromLink(NODE, OTHER);
+      await network.links.selectOption('All links');
+    },
+    async actOnMessage(conclave, button, index) {
+      const labels = new ClusterView(conclave).heartbeatLabels;
+      const { x, y } = getCenter(await getBox(labels.nth(index % (await labels.count()))));
+      await conclave.page.mouse.click(x, y);
+      await new MessageCard(conclave).action(button).click();
+    },
+  },
+  keyboard: {
+    openNodeMenu: openNodeMenuByKeyboard,
+    openLinkMenu: openLinkMenuByKeyboard,
+    selectMenuPath: selectMenuPathByKeyboard,
+    openAllLinksDialog: ({ page }) => page.keyboard.press('a'),
+    async actOnMessage(conclave, button) {
+      const message = new MessageCard(conclave);
+      await conclave.page.keyboard.press('e');
+      await expect(message.card).toBeFocused();
+      await moveFocusTo(message.action(button), 'Tab', 8);
+      await conclave.page.keyboard.press('Enter');
+    },
+  },
+};
 
-test('applies every message fault by keyboard', FULL, async ({ page }) => {
-  const conclave = await openSteadyRun(page);
-  for (const { button, says } of MESSAGE_FAULTS) {
-    await page.keyboard.press('e');
-    await expect(getMessageCard(page)).toBeFocused();
-    const target = getMessageCard(page).getByRole('button', { name: button, exact: true });
-    await expect(target).toBeVisible();
-    for (let presses = 0; presses < 8; presses += 1) {
-      if (await target.evaluate((one) => one === document.activeElement)) break;
-      await page.keyboard.press('Tab');
+for (const [device, input] of Object.entries(INPUT_METHODS)) {
+  test(`applies every fault by ${device}`, tagFullUnless(device === 'mouse'), async ({ page }) => {
+    test.slow();
+    const conclave = await openRaftRun(page, 'rest', { view: { messages: 'all' } });
+    await conclave.expectLeader(LEADER);
+    const commands: ExpectedCommand[] = [];
+    const applyFromMenu = (fault: Fault, openMenu: () => Promise<void>): Promise<void> =>
+      test.step(fault.path.join(', '), async () => {
+        const { path, seen, expectedCommand } = fault;
+        await openMenu();
+        await input.selectMenuPath(page, path);
+        if ('node' in seen) await expect(conclave.node(NODE)).toHaveAccessibleName(seen.node);
+        else await expect(conclave.caption).toContainText(seen.says);
+        await page.keyboard.press('Escape');
+        commands.push(expectedCommand);
+      });
+
+    for (const fault of LINK_FAULTS) {
+      await applyFromMenu(fault, () => input.openLinkMenu(conclave, NODE, OTHER));
     }
-    await expect(target).toBeFocused();
-    await page.keyboard.press('Enter');
-    await expect(getMessageCard(page)).toHaveCount(0);
-    await expect(conclave.caption).toContainText(says);
-  }
-  await expectUrlReplaysRun(
-    conclave,
-    MESSAGE_FAULTS.map(({ expectedCommand: command }) => command),
-  );
-});
 
-/** Fills in and submits the Network settings dialog. */
-async function fillNetworkSettings(conclave: ConclavePage): Promise<void> {
-  const { dialog, page } = conclave;
-  await dialog.getByRole('textbox', { name: 'Message loss in percent' }).fill('20');
-  await dialog.getByRole('textbox', { name: 'Minimum delay in ms' }).fill('20');
-  await dialog.getByRole('textbox', { name: 'Maximum delay in ms' }).fill('40');
-  await page.keyboard.press('Enter');
-  await expect(dialog).toHaveCount(0);
+    await test.step('all links, after an invalid value', async () => {
+      const network = new NetworkDialog(conclave);
+      await input.openAllLinksDialog(conclave);
+      await network.loss.fill('101');
+      await page.keyboard.press('Enter');
+      await expect(network.status).toContainText('between 0% and 100%');
+      await network.loss.fill('20');
+      await network.minDelay.fill('20');
+      await network.maxDelay.fill('40');
+      await page.keyboard.press('Enter');
+      await expect(conclave.dialog).toHaveCount(0);
+      commands.push({ do: 'set', network: { loss: 0.2, delayMs: [20, 40] } });
+    });
+
+    for (const [index, { button, says, expectedCommand }] of MESSAGE_FAULTS.entries()) {
+      await test.step(button, async () => {
+        await input.actOnMessage(conclave, button, index);
+        await expect(new MessageCard(conclave).card).toHaveCount(0);
+        await expect(conclave.caption).toContainText(says);
+        commands.push(expectedCommand);
+      });
+    }
+
+    for (const fault of NODE_FAULTS) {
+      await applyFromMenu(fault, () => input.openNodeMenu(conclave, NODE));
+    }
+    await expectUrlReplaysRun(conclave, commands);
+  });
 }
 
-const ALL_LINKS = { do: 'set', network: { loss: 0.2, delayMs: [20, 40] } };
-
-test('changes the settings of all links by mouse', FULL, async ({ page }) => {
-  const conclave = await openSteadyRun(page);
-  await openLinkMenuByMouse(conclave, NODE, OTHER);
-  await page.getByRole('menuitem', { name: /^Network settings/ }).click();
-  await conclave.dialog.getByRole('combobox', { name: 'Links' }).selectOption('All links');
-  await fillNetworkSettings(conclave);
-  await expectUrlReplaysRun(conclave, [ALL_LINKS]);
+test("a paused run immediately shows the effect of a node's toolbar and of T", async ({ page }) => {
+  const conclave = await openRaftRun(page, 'rest');
+  const view = new ClusterView(conclave);
+  await view.act(LEADER, 'Send a request');
+  await view.act(LEADER, 'Pause');
+  await expect(conclave.node(LEADER)).toHaveAccessibleName(/, paused$/);
+  await view.act(LEADER, 'Resume');
+  await expect(conclave.node(LEADER)).not.toHaveAccessibleName(/, paused$/);
+  await view.act(LEADER, 'Crash');
+  await view.act(LEADER, 'Restart');
+  await expect(conclave.node(LEADER)).toHaveAccessibleName(/follower/);
+  await view.act('n1', 'Force timeout');
+  await expect(conclave.node('n1')).toHaveAccessibleName(/candidate/);
+  await page.keyboard.press('2');
+  await page.keyboard.press('t');
+  await expect(conclave.node('n2')).toHaveAccessibleName(/candidate/);
+  await expectUrlReplaysRun(conclave, [
+    ...['request', 'pause', 'resume', 'crash', 'restart'].map((name) => ({ do: name })),
+    { do: 'timeout', node: 'n1' },
+    { do: 'timeout', node: 'n2' },
+  ]);
 });
 
 test(
-  'changes the settings of all links by keyboard, and rejects an invalid value',
+  'delay fields accept thousands separators and report an ambiguous comma',
   FULL,
   async ({ page }) => {
-    const conclave = await openSteadyRun(page);
+    const conclave = await openRaftRun(page, 'election');
+    const network = new NetworkDialog(conclave);
     await page.keyboard.press('a');
-    const loss = conclave.dialog.getByRole('textbox', { name: 'Message loss in percent' });
-    await loss.fill('101');
+    await network.maxDelay.fill('1,5');
+    await expect(network.status).toContainText('“1,5” could mean 1.5 or 15.');
+    await network.maxDelay.fill('1,500');
+    await network.apply.click();
+    await expect
+      .poll(() => conclave.getUserCommands())
+      .toMatchObject([{ network: { delayMs: [5, 1500] } }]);
+
+    const { delay } = new MessageCard(conclave);
+    await page.keyboard.press('e');
+    await delay.fill('1,5');
+    await expect(delay).toHaveAccessibleDescription(/“1,5” could mean 1\.5 or 15\./);
+    await delay.fill('1,500');
     await page.keyboard.press('Enter');
-    await expect(conclave.dialog.getByRole('status')).toContainText('between 0% and 100%');
-    await fillNetworkSettings(conclave);
-    await expectUrlReplaysRun(conclave, [ALL_LINKS]);
+    await expect
+      .poll(() => conclave.getUserCommands().at(-1))
+      .toMatchObject({ do: 'delay', byMs: 1500 });
   },
 );
-
-test('T forces a timeout, and a paused run shows it immediately', async ({ page }) => {
-  const conclave = await openSteadyRun(page);
-  await page.keyboard.press('2');
-  await page.keyboard.press('t');
-  await expect(conclave.node(NODE)).toHaveAccessibleName(/candidate/);
-  await expectUrlReplaysRun(conclave, [{ do: 'timeout', node: NODE }]);
-});
-
-test('changes the disk, clock and crashed inbox settings', FULL, async ({ page }) => {
-  // Reduced motion disables autoplay, so the new run stays paused at its first leader.
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  const conclave = await openSteadyRun(page);
-  await conclave.button('Settings').click();
-  const { dialog } = conclave;
-  await dialog
-    .getByRole('combobox', { name: 'A message sent to a crashed node' })
-    .selectOption('is queued until the node restarts');
-  await dialog.getByRole('combobox', { name: 'Initial timers' }).selectOption('random');
-  await dialog.getByRole('textbox', { name: 'Minimum disk write time in ms' }).fill('1');
-  await dialog.getByRole('textbox', { name: 'Maximum disk write time in ms' }).fill('3');
-  await dialog.getByRole('textbox', { name: 'Clock drift of n2 in percent' }).fill('10');
-  await dialog.getByRole('button', { name: 'Apply and restart' }).click();
-  await expect(dialog).toHaveCount(0);
-  await expect
-    .poll(() => conclave.getLinkInUrl()?.document)
-    .toMatchObject({
-      network: { crashedInbox: 'kept' },
-      disk: { writeMs: [1, 3] },
-      clocks: { n2: { ppm: 100_000 } },
-      initial: { timers: 'random' },
-    });
-  await expect(conclave.node(NODE)).toHaveAccessibleName(/fast clock/);
-  await conclave.expectPlaying(false);
-  await expectUrlReplaysRun(conclave, []);
-});

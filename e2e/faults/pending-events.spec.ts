@@ -1,70 +1,47 @@
 /**
  * Tests the list of pending events, in which the user chooses the next event by mouse or keyboard.
  */
-import type { Locator, Page } from 'playwright/test';
-import { expect, FULL, test } from '../support/playwrightFixtures';
-import { ConclavePage } from '../support/conclavePageObject';
-import { DESKTOP_MIN_SIZES, findPageLayoutProblems } from '../support/layoutChecks';
 import { expectUrlReplaysRun } from '../support/expectUrlReplaysRun';
-import { findMomentInClusterState } from '../support/findMomentInClusterState';
+import { PendingEvents } from '../support/faultsPageObject';
+import { getBox } from '../support/geometry';
+import { DESKTOP_MIN_SIZES, findPageLayoutProblems } from '../support/layoutChecks';
+import { openRaftRun } from '../support/openRun';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 
-function getPendingList(page: Page): Locator {
-  return page.getByRole('list', { name: 'Pending events, earliest first' });
-}
+const HOLD_AND_CHOOSE = [{ do: 'hold' }, { do: 'choose' }];
 
-function getPendingItems(page: Page): Locator {
-  return getPendingList(page).getByRole('button');
-}
+test('holds, chooses and releases events by mouse', async ({ page }) => {
+  const conclave = await openRaftRun(page, 'election');
+  const pending = new PendingEvents(conclave);
+  await pending.open();
+  await expect(pending.heading).toBeVisible();
+  await expect(pending.banner).toBeVisible();
+  expect(await pending.items.count()).toBeGreaterThan(4);
 
-/** Opens a run in which votes are in flight. */
-async function openMidElection(page: Page): Promise<ConclavePage> {
-  const conclave = new ConclavePage(page);
-  await conclave.open((await findMomentInClusterState('election', 'raft', 5)).fragment);
-  return conclave;
-}
+  await test.step('delivering a message early makes the events before it overdue', async () => {
+    const before = await conclave.ms();
+    await pending.messages.last().click();
+    await expect.poll(() => conclave.ms()).toBeGreaterThan(before);
+    await expect(pending.items.first()).toContainText('overdue');
+    const sizes = { ...DESKTOP_MIN_SIZES, clearOfPills: false };
+    expect((await findPageLayoutProblems(page, sizes)).faults).toEqual([]);
+  });
 
-/** Returns an item's label without its shortcut digit and due time. */
-async function getItemLabel(line: Locator): Promise<string> {
-  return line.evaluate((one) => one.querySelector('.choosing__what')?.textContent ?? '');
-}
+  await test.step('an overdue event runs without advancing the time', async () => {
+    const [ms, overdue] = [await conclave.ms(), await pending.getLabel(0)];
+    expect(overdue).not.toBe('');
+    await pending.items.first().click();
+    await expect.poll(() => pending.getLabel(0)).not.toBe(overdue);
+    expect(await conclave.ms()).toBe(ms);
+  });
 
-test('holds, chooses and releases events by mouse', FULL, async ({ page }) => {
-  const conclave = await openMidElection(page);
-  await conclave.chooseFromMenu('Choose what happens next');
-  await expect(page.getByRole('heading', { name: 'What happens next?' })).toBeVisible();
-  await expect(conclave.stage.locator('xpath=..').getByText('Events on hold')).toBeVisible();
-  const lines = getPendingItems(page);
-  const count = await lines.count();
-  expect(count).toBeGreaterThan(4);
-  const before = await conclave.ms();
-
-  // Deliver a message early. Events that were scheduled before it stay pending and become overdue.
-  const messages = lines.filter({ hasText: '→' });
-  const late = messages.last();
-  const name = await getItemLabel(late);
-  await late.click();
-  await expect.poll(() => conclave.ms()).toBeGreaterThan(before);
-  await expect(lines.first()).toContainText('overdue');
-  const at = await conclave.ms();
-  expect(name).not.toBe('');
-  expect(
-    (await findPageLayoutProblems(page, { ...DESKTOP_MIN_SIZES, clearOfPills: false })).faults,
-  ).toEqual([]);
-
-  // An overdue event runs without advancing the time.
-  const overdue = await getItemLabel(lines.first());
-  await lines.first().click();
-  await expect.poll(() => getItemLabel(lines.first())).not.toBe(overdue);
-  expect(await conclave.ms()).toBe(at);
-
-  await page.getByRole('button', { name: 'Disk writes', exact: true }).click();
-  await expect(page.getByText('On hold: Messages, Timers')).toBeVisible();
-  await conclave.details.getByRole('button', { name: 'Release all events' }).click();
-  await expect(getPendingList(page)).toHaveCount(0);
-  await expect(page.getByText('Events on hold')).toHaveCount(0);
+  await pending.holdDiskWrites.click();
+  await expect(pending.heldKinds).toContainText('On hold: Messages, Timers');
+  await pending.releaseAll.click();
+  await expect(pending.list).toHaveCount(0);
+  await expect(pending.banner).toHaveCount(0);
   await expectUrlReplaysRun(conclave, [
-    { do: 'hold' },
-    { do: 'choose' },
+    ...HOLD_AND_CHOOSE,
     { do: 'choose' },
     { do: 'hold', kinds: ['messages', 'timers'] },
     { do: 'unhold' },
@@ -72,64 +49,53 @@ test('holds, chooses and releases events by mouse', FULL, async ({ page }) => {
 });
 
 test('holds, chooses and releases events by keyboard', FULL, async ({ page }) => {
-  const conclave = await openMidElection(page);
+  const conclave = await openRaftRun(page, 'election');
+  const pending = new PendingEvents(conclave);
   await page.keyboard.press('w');
-  const lines = getPendingItems(page);
-  await expect(lines.first(), 'the list takes the focus').toBeFocused();
+  await expect(pending.items.first(), 'the list takes the focus').toBeFocused();
   await page.keyboard.press('ArrowDown');
-  await expect(lines.nth(1)).toBeFocused();
-  const second = await getItemLabel(lines.nth(1));
+  await expect(pending.items.nth(1)).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect.poll(() => conclave.getUserCommands().length).toBe(2);
-  await expect(lines.first(), 'and keeps it after a choice').toBeFocused();
-  const third = await getItemLabel(lines.nth(2));
-  expect(second).not.toBe('');
+  await expect.poll(() => conclave.getUserCommands()).toMatchObject(HOLD_AND_CHOOSE);
+  await expect(pending.items.first(), 'the list keeps the focus after a choice').toBeFocused();
+  const third = await pending.getLabel(2);
+  expect(third).not.toBe('');
   await page.keyboard.press('3');
-  await expect.poll(() => getItemLabel(lines.nth(2))).not.toBe(third);
-  await expect(lines.first()).toBeFocused();
+  await expect.poll(() => pending.getLabel(2)).not.toBe(third);
+  await expect(pending.items.first()).toBeFocused();
   await page.keyboard.press('w');
-  await expect(getPendingList(page)).toHaveCount(0);
-  await expectUrlReplaysRun(conclave, [
-    { do: 'hold' },
-    { do: 'choose' },
-    { do: 'choose' },
-    { do: 'unhold' },
-  ]);
+  await expect(pending.list).toHaveCount(0);
+  await expectUrlReplaysRun(conclave, [...HOLD_AND_CHOOSE, { do: 'choose' }, { do: 'unhold' }]);
 });
 
 test('a link created during a hold opens with events still on hold', FULL, async ({ page }) => {
-  const conclave = await openMidElection(page);
+  const conclave = await openRaftRun(page, 'election');
+  const pending = new PendingEvents(conclave);
   await page.keyboard.press('w');
-  await expect(getPendingItems(page).first()).toBeFocused();
+  await expect(pending.items.first()).toBeFocused();
   await page.keyboard.press('1');
-  await expect
-    .poll(() => conclave.getUserCommands())
-    .toMatchObject([{ do: 'hold' }, { do: 'choose' }]);
-  const names = await getPendingItems(page).evaluateAll((all) => all.map((one) => one.textContent));
-  const { hash } = new URL(page.url());
-  await conclave.openWithFullLoad(hash);
-  await expect(page.getByText('Events on hold', { exact: true })).toBeVisible();
-  await conclave.button('Choose').click();
-  await expect(getPendingItems(page)).toHaveText(names);
+  await expect.poll(() => conclave.getUserCommands()).toMatchObject(HOLD_AND_CHOOSE);
+  const texts = await pending.items.allTextContents();
+  await conclave.reopenFromUrl();
+  await expect(pending.banner).toBeVisible();
+  await pending.choose.click();
+  await expect(pending.items).toHaveText(texts);
   await page.keyboard.press('u');
   await expect.poll(() => conclave.getUserCommands()).toMatchObject([]);
 });
 
 test('on a phone, the list is a bottom sheet below the cluster view', FULL, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  const conclave = await openMidElection(page);
-  await conclave.chooseFromMenu('Choose what happens next');
-  const lines = getPendingItems(page);
-  await expect(lines.first()).toBeVisible();
-  const panelBox = await conclave.details.boundingBox();
+  const conclave = await openRaftRun(page, 'election');
+  const pending = new PendingEvents(conclave);
+  await pending.open();
+  await expect(pending.items.first()).toBeVisible();
+  expect(await pending.items.count()).toBeGreaterThan(4);
+  const sheet = await getBox(conclave.details);
   for (const id of ['n1', 'n2', 'n3', 'n4', 'n5']) {
-    expect((await conclave.getNodeCenter(id)).y).toBeLessThan(panelBox?.y ?? 0);
+    await expect.poll(async () => (await conclave.getNodeCenter(id)).y).toBeLessThan(sheet.y);
   }
-  const count = await lines.count();
-  expect((await lines.first().boundingBox())?.height ?? 0).toBeGreaterThanOrEqual(44);
-  await lines.first().click();
-  await expect
-    .poll(() => conclave.getUserCommands())
-    .toMatchObject([{ do: 'hold' }, { do: 'choose' }]);
-  expect(count).toBeGreaterThan(4);
+  expect((await getBox(pending.items.first())).height).toBeGreaterThanOrEqual(44);
+  await pending.items.first().click();
+  await expect.poll(() => conclave.getUserCommands()).toMatchObject(HOLD_AND_CHOOSE);
 });

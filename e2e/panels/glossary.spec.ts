@@ -2,135 +2,124 @@
  * Tests glossary terms in captions, which open on hover, focus, key press, click or tap and close
  * on Escape, and the full glossary dialog.
  */
-import AxeBuilder from '@axe-core/playwright';
 import type { Locator, Page } from 'playwright/test';
+import { expectNoAxeViolations } from '../support/axeChecks';
+import { Caption } from '../support/captionPageObject';
+import { CommandPalettePage } from '../support/commandPalettePageObject';
+import type { ConclavePage } from '../support/conclavePageObject';
+import { getBox, getRight } from '../support/geometry';
+import { Glossary } from '../support/glossaryPageObject';
+import { findStaleLeaderMoment, openRun } from '../support/openRun';
+import { WhyPanel } from '../support/panelPageObjects';
 import { expect, FULL, test } from '../support/playwrightFixtures';
-import { ConclavePage } from '../support/conclavePageObject';
-import { getSelfDeclaredLeaders, findFirstMatchingMoment } from '../support/runMomentShareLinks';
 
-/** Opens a run with two leaders, whose caption contains glossary terms. */
-async function openPartitionedRun(
+/** Opens a run whose caption contains the word "term". */
+async function openCaptionWithTerm(
   page: Page,
-): Promise<{ conclave: ConclavePage; term: Locator; entry: Locator }> {
-  let after = 0;
-  const { fragment } = await findFirstMatchingMoment(
-    {
-      v: 2,
-      algorithm: 'raft',
-      nodes: 5,
-      seed: '2',
-      commands: [{ atMs: 1000, do: 'partition', groups: [['leader'], ['rest']] }],
-    },
-    ({ world }) => getSelfDeclaredLeaders(world).length === 2 && ++after > 12,
-  );
-  const conclave = new ConclavePage(page);
-  await conclave.open(fragment);
-  const term = page.locator('[data-caption]').getByRole('button', { name: 'term', exact: true });
+): Promise<{ conclave: ConclavePage; glossary: Glossary; term: Locator; definition: Locator }> {
+  const conclave = await openRun(page, (await findStaleLeaderMoment()).fragment);
+  const glossary = new Glossary(page);
+  const term = glossary.term(new Caption(conclave).text, 'term');
   await expect(term).toBeVisible();
-  return { conclave, term, entry: page.getByRole('dialog', { name: 'term', exact: true }) };
+  return { conclave, glossary, term, definition: glossary.definition('term') };
 }
 
-test('hovering over a term opens its definition, and leaving closes it', FULL, async ({ page }) => {
-  const { term, entry } = await openPartitionedRun(page);
-  await expect(term).toHaveCount(1);
-  await term.hover();
-  await expect(entry).toContainText('A numbered period');
-  await expect(entry).toContainText('Source: Raft, section 5.1');
-  await entry.hover();
-  await page.waitForTimeout(500);
-  await expect(entry, 'it can be read with the pointer on it').toBeVisible();
-  await page.mouse.move(5, 300);
-  await expect(entry).toHaveCount(0);
-});
+test('opens a definition and the searchable glossary by keyboard', async ({ page }) => {
+  const { conclave, glossary, term, definition } = await openCaptionWithTerm(page);
 
-test(
-  'focus shows the definition, Enter moves into it and Escape returns',
-  FULL,
-  async ({ page }) => {
-    const { conclave, term, entry } = await openPartitionedRun(page);
-    await term.focus();
-    await page.keyboard.press('Shift+Tab');
+  await test.step('focus shows the definition, Enter moves into it and Escape returns', async () => {
+    await term.press('Shift+Tab');
     await page.keyboard.press('Tab');
     await expect(term).toBeFocused();
-    await expect(entry).toBeVisible();
+    await expect(definition).toBeVisible();
     await page.keyboard.press('Enter');
-    await expect(entry).toBeFocused();
+    await expect(definition).toBeFocused();
     await expect(term).toHaveAttribute('aria-expanded', 'true');
     await page.keyboard.press('Escape');
-    await expect(entry).toHaveCount(0);
+    await expect(definition).toHaveCount(0);
     await expect(term).toBeFocused();
+  });
+
+  await test.step('Space opens the definition without playing, and it leads to the glossary', async () => {
     await page.keyboard.press(' ');
-    await expect(entry).toBeFocused();
+    await expect(definition).toBeFocused();
     await conclave.expectPlaying(false);
     await page.keyboard.press('Tab');
     await page.keyboard.press('Enter');
-    await expect(page.getByRole('dialog', { name: 'Glossary' })).toBeVisible();
-  },
-);
+    await expect(glossary.dialog).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(glossary.dialog).toHaveCount(0);
+  });
 
-test('a clicked definition stays open while the caption changes', FULL, async ({ page }) => {
-  const { term, entry } = await openPartitionedRun(page);
-  await term.click();
-  await expect(entry).toBeVisible();
-  const texts = new Set<string>();
-  for (let step = 0; step < 60; step++) {
-    texts.add((await page.locator('[data-caption]').textContent()) ?? '');
-    await page.keyboard.press(',');
-  }
-  expect(texts.size).toBeGreaterThan(30);
-  await expect(entry).toBeVisible();
-  const inside = await page.evaluate(() => document.activeElement !== document.body);
-  expect(inside, 'the focus is not lost with the word it stood on').toBe(true);
-  await page.keyboard.press('Escape');
-  await expect(entry).toHaveCount(0);
+  await test.step('Shift+G opens the glossary, and the command palette offers it', async () => {
+    await page.keyboard.press('Shift+G');
+    await expect(glossary.dialog).toBeVisible();
+    expect(await glossary.entries.count()).toBeGreaterThan(40);
+    await glossary.search.fill('quorum');
+    await expect(glossary.entries.first()).toHaveText('quorum');
+    await glossary.search.fill('xyzzy');
+    await expect(glossary.dialog).toContainText('No matching terms.');
+    await page.keyboard.press('Escape');
+    await expect(glossary.dialog).toHaveCount(0);
+    const palette = new CommandPalettePage(conclave);
+    await palette.open();
+    await palette.field.fill('glossary');
+    await expect(palette.options.first()).toContainText('Glossary');
+  });
 });
 
-test('terms are also linked in the details panel', FULL, async ({ page }) => {
-  const { conclave } = await openPartitionedRun(page);
-  await conclave.openPanel('Why');
-  const panel = page.getByRole('tabpanel', { name: 'Why' });
-  await panel.getByRole('button', { name: 'leader', exact: true }).first().click();
-  await expect(page.getByRole('dialog', { name: 'leader', exact: true })).toBeVisible();
-});
+test.describe('with a mouse', () => {
+  test.use({ isolatedContext: true });
 
-test('Shift+G opens the searchable glossary', async ({ page }) => {
-  const { conclave } = await openPartitionedRun(page);
-  await page.keyboard.press('Shift+G');
-  const list = page.getByRole('dialog', { name: 'Glossary' });
-  await expect(list).toBeVisible();
-  expect(await list.getByRole('term').count()).toBeGreaterThan(40);
-  await list.getByRole('searchbox', { name: 'Search terms' }).fill('quorum');
-  await expect(list.getByRole('term').first()).toHaveText('quorum');
-  await list.getByRole('searchbox').fill('xyzzy');
-  await expect(list).toContainText('No matching terms.');
-  await page.keyboard.press('Escape');
-  await expect(list).toHaveCount(0);
-  await page.keyboard.press('Control+k');
-  await page.getByRole('combobox', { name: 'Command' }).fill('glossary');
-  await expect(conclave.dialog.getByRole('option').first()).toContainText('Glossary');
-});
+  test('hovering opens a definition briefly, and a click keeps it open', FULL, async ({ page }) => {
+    await page.clock.install();
+    const { conclave, glossary, term, definition } = await openCaptionWithTerm(page);
 
-for (const theme of ['light', 'dark'] as const) {
-  test(
-    `an open definition and the glossary have no axe violations, ${theme}`,
-    FULL,
-    async ({ page }) => {
-      test.slow();
-      await page.emulateMedia({ colorScheme: theme });
-      const { term } = await openPartitionedRun(page);
-      const tags = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
-      const getAxeViolations = async (): Promise<readonly string[]> => {
-        const { violations } = await new AxeBuilder({ page }).withTags(tags).analyze();
-        return violations.flatMap(({ id, nodes }) => nodes.map(({ html }) => `${id}: ${html}`));
-      };
+    await test.step('hover', async () => {
+      await term.hover();
+      await expect(definition).toContainText('A numbered period');
+      await expect(definition).toContainText('Source: Raft, section 5.1');
+      await definition.hover();
+      await page.clock.runFor(500);
+      await expect(definition, 'it can be read with the pointer on it').toBeVisible();
+      await page.mouse.move(5, 300);
+      await expect(definition).toHaveCount(0);
+    });
+
+    await test.step('terms are also linked in the details panel', async () => {
+      const why = await new WhyPanel(conclave).open();
+      await glossary.term(why.body, 'leader').first().click();
+      await expect(glossary.definition('leader')).toBeVisible();
+      await page.keyboard.press('Escape');
+    });
+
+    await test.step('a clicked definition stays open while the caption changes', async () => {
       await term.click();
-      expect(await getAxeViolations()).toEqual([]);
-      await page.getByRole('button', { name: 'All terms' }).click();
-      await expect(page.getByRole('dialog', { name: 'Glossary' })).toBeVisible();
-      expect(await getAxeViolations()).toEqual([]);
-    },
-  );
-}
+      await expect(definition).toBeVisible();
+      const captions = new Set<string | null>();
+      for (let step = 0; step < 60; step++) {
+        captions.add(await new Caption(conclave).text.textContent());
+        await page.keyboard.press(',');
+      }
+      expect(captions.size).toBeGreaterThan(30);
+      await expect(definition).toBeVisible();
+      const hasFocus = await page.evaluate(() => document.activeElement !== document.body);
+      expect(hasFocus, 'the focus survives the removal of the term').toBe(true);
+      await page.keyboard.press('Escape');
+      await expect(definition).toHaveCount(0);
+    });
+  });
+});
+
+test('an open definition and the glossary have no axe violations', FULL, async ({ page }) => {
+  const { glossary, term, definition } = await openCaptionWithTerm(page);
+  await term.click();
+  await expect(definition).toBeVisible();
+  await expectNoAxeViolations(page, 'a definition');
+  await glossary.allTerms.click();
+  await expect(glossary.dialog).toBeVisible();
+  await expectNoAxeViolations(page, 'the glossary');
+});
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
@@ -139,28 +128,28 @@ test.describe('on a phone', () => {
     'a tap opens a definition within the screen, and a tap outside closes it',
     FULL,
     async ({ page }) => {
-      const { term, entry } = await openPartitionedRun(page);
+      const { term, definition } = await openCaptionWithTerm(page);
       await term.tap();
-      await expect(entry).toBeVisible();
-      const box = await entry.boundingBox();
-      expect(box?.x ?? -1).toBeGreaterThanOrEqual(0);
-      expect((box?.x ?? 0) + (box?.width ?? 999)).toBeLessThanOrEqual(390);
+      await expect(definition).toBeVisible();
+      const box = await getBox(definition);
+      expect(box.x).toBeGreaterThanOrEqual(0);
+      expect(getRight(box)).toBeLessThanOrEqual(390);
       await page.touchscreen.tap(195, 60);
-      await expect(entry).toHaveCount(0);
+      await expect(definition).toHaveCount(0);
     },
   );
 });
 
-test('opens an entry in a browser without the Popover API', async ({ page }) => {
+test('opens a definition in a browser without the Popover API', FULL, async ({ page }) => {
   await page.addInitScript(() => {
     for (const name of ['popover', 'showPopover', 'hidePopover', 'togglePopover']) {
       Reflect.deleteProperty(HTMLElement.prototype, name);
     }
   });
-  const { term, entry } = await openPartitionedRun(page);
+  const { glossary, term, definition } = await openCaptionWithTerm(page);
   await term.click();
-  await expect(entry).toContainText('A numbered period');
-  await expect(entry).toBeInViewport({ ratio: 1 });
-  await entry.getByRole('button', { name: 'Close' }).click();
-  await expect(entry).toHaveCount(0);
+  await expect(definition).toContainText('A numbered period');
+  await expect(definition).toBeInViewport({ ratio: 1 });
+  await glossary.closeCard.click();
+  await expect(definition).toHaveCount(0);
 });

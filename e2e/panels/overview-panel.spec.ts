@@ -1,91 +1,85 @@
-/** Tests the Overview panel, and when the details panel is open by default. */
-import type { Page } from 'playwright/test';
-import { loadAlgorithm } from '../../src/algorithms/registry';
-import type { Algorithm } from '../../src/engine/protocol';
+/** Tests the Overview panel, when the details panel is open by default, and the space it takes. */
+import { algorithm as raft } from '../../src/algorithms/raft/index';
 import { buildRunSummary } from '../../src/session/runSummary';
 import { runToEnd } from '../../src/session/runToEnd';
-import type { Scenario } from '../../src/scenario/types';
-import { ConclavePage } from '../support/conclavePageObject';
+import { ClusterView } from '../support/clusterViewPageObject';
+import { getBox, getRight } from '../support/geometry';
+import { openRaftRun, openRun, RAFT_FAILOVER } from '../support/openRun';
+import { OverviewPanel, WhyPanel } from '../support/panelPageObjects';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { findFirstMatchingMoment } from '../support/runMomentShareLinks';
 import { TimelinePage } from '../support/timelinePageObject';
 
-const FAILOVER: Scenario = {
-  v: 2,
-  algorithm: 'raft',
-  nodes: 5,
-  seed: '3',
-  commands: [{ atMs: 1200, do: 'crash', node: 'leader' }],
-};
-
-async function readMessageCounts(page: Page): Promise<object> {
-  const rows = page.getByRole('table', { name: 'Election messages' }).getByRole('row');
-  const [, ...types] = await rows.allInnerTexts();
-  return Object.fromEntries(
-    types.map((row) => row.split('\t')).map(([type = '', count]) => [type, Number(count)]),
-  );
-}
-
 test('shows the leader, each election and the nodes at the playhead', async ({ page }) => {
-  const raft = (await loadAlgorithm('raft')) as Algorithm;
-  const { elections } = buildRunSummary(runToEnd({ ...FAILOVER, untilMs: 2000 }, raft, () => []));
-  const [first, second] = elections;
-  const conclave = new ConclavePage(page);
-  await conclave.open(
-    (await findFirstMatchingMoment(FAILOVER, ({ us }) => us > 2_000_000)).fragment,
-  );
-  const panel = page.getByRole('tabpanel', { name: 'Overview' });
-  await expect(panel).toContainText(`Leader: ${second?.winner} (term 2)`);
-  await expect(panel).toContainText('Election 2 of 2');
-  await expect(panel).toContainText(`Duration${Number(second?.doubtMs?.toFixed(1))} ms`);
-  expect(await readMessageCounts(page)).toEqual(second?.protocolMessages);
-  await conclave.button('Previous election').click();
-  await expect(panel).toContainText(`Winner${first?.winner}`);
-  expect(await readMessageCounts(page)).toEqual(first?.protocolMessages);
+  const run = runToEnd({ ...RAFT_FAILOVER, untilMs: 2000 }, raft, () => []);
+  const [first, second] = buildRunSummary(run).elections;
+  const { fragment } = await findFirstMatchingMoment(RAFT_FAILOVER, ({ us }) => us > 2_000_000);
+  const conclave = await openRun(page, fragment);
+  const overview = new OverviewPanel(conclave);
+  await expect(overview.body).toContainText(`Leader: ${second?.winner} (term 2)`);
+  await expect(overview.body).toContainText('Election 2 of 2');
+  await expect(overview.body).toContainText(`Duration${Number(second?.doubtMs?.toFixed(1))} ms`);
+  expect(await overview.getMessageCounts()).toEqual(second?.protocolMessages);
+  await overview.previousElection.click();
+  await expect(overview.body).toContainText(`Winner${first?.winner}`);
+  expect(await overview.getMessageCounts()).toEqual(first?.protocolMessages);
 
-  const rows = panel.getByRole('grid', { name: 'Nodes' }).getByRole('row');
-  await expect(rows.filter({ hasText: 'crashed' }).getByRole('rowheader')).toHaveText(
-    `${first?.winner}`,
-  );
-  await rows.nth(2).click();
-  await expect(conclave.node('n2')).toHaveAttribute('aria-pressed', 'true');
+  await expect(overview.crashedNodes).toHaveText(`${first?.winner}`);
+  await overview.nodeRows.nth(2).click();
+  await conclave.expectSelected('n2');
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');
-  await expect(rows.nth(3)).toHaveAttribute('aria-selected', 'true');
+  await expect(overview.nodeRows.nth(3)).toHaveAttribute('aria-selected', 'true');
 
   await conclave.leaderBar.press('Home');
-  await expect(panel).toContainText('No established leader');
-  await expect(panel).toContainText('Winnerundecided');
-  expect(await readMessageCounts(page)).toEqual({});
+  await expect(overview.body).toContainText('No established leader');
+  await expect(overview.body).toContainText('Winnerundecided');
+  expect(await overview.getMessageCounts()).toEqual({});
 });
 
 test(
   'is open by default, gives way to other modes, and stays closed once closed',
   FULL,
   async ({ page }) => {
-    const conclave = new ConclavePage(page);
-    const overview = page.getByRole('tabpanel', { name: 'Overview' });
-    await conclave.open();
-    await expect(overview).toBeVisible();
-    const box = await conclave.details.boundingBox();
+    const conclave = await openRun(page);
+    const overview = new OverviewPanel(conclave);
+    await expect(overview.body).toBeVisible();
+    const box = await getBox(conclave.details);
     await new TimelinePage(conclave).open();
-    expect(await conclave.details.boundingBox(), 'the timeline takes none of its height').toEqual(
-      box,
-    );
+    expect(await getBox(conclave.details), 'the timeline takes none of its height').toEqual(box);
     // These keys toggle presentation mode and the list of the user's actions.
     for (const key of ['f', 'd']) {
       await page.keyboard.press(key);
-      await expect(overview).toHaveCount(0);
+      await expect(overview.body).toHaveCount(0);
       await page.keyboard.press(key);
-      await expect(overview).toBeVisible();
+      await expect(overview.body).toBeVisible();
     }
-    await conclave.button('Close details').click();
+    await conclave.closePanel();
     await conclave.openWithFullLoad();
     await expect(conclave.details).toHaveCount(0);
-    await conclave.button('Details').click();
+    await conclave.openDetails();
     await conclave.openWithFullLoad();
-    await expect(overview).toBeVisible();
+    await expect(overview.body).toBeVisible();
     await page.setViewportSize({ width: 390, height: 844 });
     await expect(conclave.details).toHaveCount(0);
+  },
+);
+
+test(
+  'the details panel covers no node, and switching its tabs moves none',
+  FULL,
+  async ({ page }) => {
+    const conclave = await openRaftRun(page, 'two-leaders');
+    const view = new ClusterView(conclave);
+    const getPositions = async (): Promise<number[][]> =>
+      (await view.getNodeBoxes()).map(({ x, y, width }) => [x, y, width].map(Math.round));
+    await conclave.node('n1').click();
+    await page.keyboard.press('Escape');
+    const before = await getPositions();
+    await expect((await new WhyPanel(conclave).open()).body).not.toBeEmpty();
+    expect(await getPositions()).toEqual(before);
+    const panel = await getBox(conclave.details);
+    for (const node of await view.getNodeBoxes())
+      expect(getRight(node)).toBeLessThanOrEqual(panel.x);
   },
 );

@@ -1,6 +1,8 @@
 /** Tests how the page shows nodes that start down, and a node's own parameters. */
 import type { Scenario } from '../../src/scenario/types';
-import { ConclavePage } from '../support/conclavePageObject';
+import { Caption } from '../support/captionPageObject';
+import { openRun } from '../support/openRun';
+import { NodePanel } from '../support/panelPageObjects';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { findFirstMatchingMoment } from '../support/runMomentShareLinks';
 
@@ -15,19 +17,17 @@ test(
   "names the crashed leader at the start, and lists a node's parameters",
   FULL,
   async ({ page }) => {
-    const conclave = new ConclavePage(page);
-    await conclave.open(
-      (await findFirstMatchingMoment(SCENARIO, ({ us }) => us > 200_000)).fragment,
-    );
+    const { fragment } = await findFirstMatchingMoment(SCENARIO, ({ us }) => us > 200_000);
+    const conclave = await openRun(page, fragment);
     await conclave.expectLeader('n1');
     await conclave.leaderBar.press('Home');
-    await expect(
-      page.getByText('The run begins after the leader, n3, has crashed.').first(),
-    ).toBeVisible();
-    await conclave.openPanel('Node');
-    await page.locator('.node__head select').selectOption('n1');
-    await expect(
-      page.getByText('n1 has its own parameters: electionTimeoutMs = 90–100.'),
-    ).toBeVisible();
+    await expect(new Caption(conclave).text).toContainText(
+      'The run begins after the leader, n3, has crashed.',
+    );
+    const panel = await new NodePanel(conclave).open();
+    await panel.node.selectOption('n1');
+    await expect(panel.body).toContainText(
+      'n1 has its own parameters: electionTimeoutMs = 90–100.',
+    );
   },
 );

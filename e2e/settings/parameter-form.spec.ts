@@ -1,192 +1,166 @@
-/** Tests the parameter form: applying changes live or with a restart, validation and undo. */
+/** Tests the Settings dialog: applying changes live or with a restart, validation and undo. */
 import type { Page } from 'playwright/test';
 import { algorithmRegistry } from '../../src/algorithms/registry';
 import { chooseAlgorithm } from '../support/algorithmPicker';
-import { ConclavePage } from '../support/conclavePageObject';
-import { findMomentInClusterState } from '../support/findMomentInClusterState';
+import type { ConclavePage } from '../support/conclavePageObject';
+import { expectUrlReplaysRun } from '../support/expectUrlReplaysRun';
+import { openRaftRun, openRun } from '../support/openRun';
 import { expect, FULL, test } from '../support/playwrightFixtures';
+import { SettingsDialog } from '../support/settingsPageObject';
+
+const HEARTBEAT = 'Heartbeat interval';
+const TIMEOUT = 'Election timeout';
+
+// Reduced motion disables autoplay, so a restarted run stays paused at its first leader.
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 async function openSettings(
   page: Page,
-  state: 'rest' | 'election' = 'rest',
-): Promise<ConclavePage> {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  const conclave = new ConclavePage(page);
-  await conclave.open((await findMomentInClusterState(state, 'raft', 5)).fragment);
-  await conclave.button('Settings').click();
-  await expect(conclave.dialog.getByRole('textbox', { name: 'Heartbeat interval' })).toBeVisible();
-  return conclave;
+): Promise<{ conclave: ConclavePage; settings: SettingsDialog }> {
+  const conclave = await openRaftRun(page, 'rest');
+  return { conclave, settings: await new SettingsDialog(conclave).open() };
 }
 
-test('a live parameter applies at the playhead and can be undone', async ({ page }) => {
-  const conclave = await openSettings(page);
-  const { dialog } = conclave;
-  const at = await conclave.ms();
-  const heartbeat = dialog.getByRole('textbox', { name: 'Heartbeat interval' });
-  await expect(heartbeat).toHaveValue('50');
-  await expect(heartbeat).toHaveAccessibleDescription(/Default: 50 ms.*Source: Raft section 5\.2/s);
-  const key = dialog.getByText('heartbeatMs', { exact: true });
-  await expect(key).toBeHidden();
-  await conclave.button('About Heartbeat interval').click();
-  await expect(key).toBeVisible();
-  await heartbeat.fill('80');
-  await dialog.getByRole('textbox', { name: 'Election timeout, maximum' }).fill('400');
-  await dialog.getByRole('button', { name: 'Apply', exact: true }).click();
-  await expect(dialog).toHaveCount(0);
-  const params = { heartbeatMs: 80, electionTimeoutMs: [150, 400] };
-  await expect.poll(() => conclave.getUserCommands()).toMatchObject([{ do: 'set', params }]);
-  expect(await conclave.ms()).toBe(at);
-  await conclave.button('Settings').click();
-  await expect(dialog.getByRole('textbox', { name: 'Heartbeat interval' })).toHaveValue('80');
-  await page.keyboard.press('Escape');
-  await page.keyboard.press('u');
-  await expect.poll(() => conclave.getUserCommands()).toMatchObject([]);
+test('explains a parameter, rejects invalid values and applies valid ones at the playhead', async ({
+  page,
+}) => {
+  const { conclave, settings } = await openSettings(page);
+  const heartbeat = settings.field(HEARTBEAT);
+
+  await test.step('the default, the source and the key', async () => {
+    await expect(heartbeat).toHaveValue('50');
+    await expect(heartbeat).toHaveAccessibleDescription(
+      /Default: 50 ms.*Source: Raft section 5\.2/s,
+    );
+    await expect(settings.key('heartbeatMs')).toBeHidden();
+    await settings.showHelp(HEARTBEAT);
+    await expect(settings.key('heartbeatMs')).toBeVisible();
+  });
+
+  await test.step('an invalid value shows an error at its field, and can be reset', async () => {
+    await heartbeat.fill('soon');
+    await expect(heartbeat).toHaveAttribute('aria-invalid', 'true');
+    await expect(heartbeat).toHaveAccessibleDescription(
+      /Expected a number of milliseconds, but found "soon"/,
+    );
+    await heartbeat.fill('1,5');
+    await expect(heartbeat).toHaveAccessibleDescription(/“1,5” could mean 1\.5 or 15\./);
+    await expect(settings.restart).toHaveAttribute(
+      'aria-description',
+      `Fix this first: ${HEARTBEAT}`,
+    );
+    await settings.rangeField(TIMEOUT, 'minimum').fill('500');
+    await expect(settings.dialog).toContainText('The range [500, 300] is empty.');
+    await settings.reset(HEARTBEAT, '50 ms');
+    await expect(heartbeat).toHaveValue('50');
+    await settings.resetAll.click();
+    await expect(settings.status).toHaveText('No changes yet.');
+  });
+
+  await test.step('a live parameter applies at the playhead, and can be undone', async () => {
+    const ms = await conclave.ms();
+    await heartbeat.fill('80');
+    await settings.rangeField(TIMEOUT, 'maximum').fill('400');
+    await settings.apply.click();
+    await expect(settings.dialog).toHaveCount(0);
+    const params = { heartbeatMs: 80, electionTimeoutMs: [150, 400] };
+    await expect.poll(() => conclave.getUserCommands()).toMatchObject([{ do: 'set', params }]);
+    expect(await conclave.ms()).toBe(ms);
+    await settings.open();
+    await expect(heartbeat).toHaveValue('80');
+    await page.keyboard.press('Escape');
+    await page.keyboard.press('u');
+    await expect.poll(() => conclave.getUserCommands()).toMatchObject([]);
+  });
 });
 
 test('a fixed parameter restarts the run, and undo or Back restores the old run', async ({
   page,
 }) => {
-  const conclave = await openSettings(page);
-  const { dialog } = conclave;
-  const params = (): unknown => conclave.getLinkInUrl()?.document['params'];
-  await expect(dialog.getByRole('button', { name: 'Apply and restart' })).toBeDisabled();
-  const noop = dialog.getByRole('checkbox', { name: 'New leader appends a no-op entry' });
+  const { conclave, settings } = await openSettings(page);
+  const getParams = (): unknown => conclave.getLinkInUrl()?.document['params'];
+  await expect(settings.restart).toBeDisabled();
+  const noop = settings.flag('New leader appends a no-op entry');
   await expect(noop).toBeHidden();
-  await dialog.getByText(/^Advanced/).click();
+  await settings.advanced.click();
   await noop.check();
-  await expect(dialog.getByRole('button', { name: 'Apply', exact: true })).toHaveCount(0);
+  await expect(settings.apply).toHaveCount(0);
   // Enter in a field triggers the primary button.
-  await dialog.getByRole('textbox', { name: 'Heartbeat interval' }).press('Enter');
-  await expect(dialog).toHaveCount(0);
-  await expect.poll(params).toEqual({ noop: true });
-  // The advanced settings section starts expanded, because one of its parameters differs from the
-  // default.
-  await conclave.button('Settings').click();
-  await expect(noop).toBeChecked();
+  await settings.field(HEARTBEAT).press('Enter');
+  await expect(settings.dialog).toHaveCount(0);
+  await expect.poll(getParams).toEqual({ noop: true });
+  await settings.open();
+  await expect(noop, 'a changed parameter expands the advanced section').toBeChecked();
   await page.keyboard.press('Escape');
   await page.keyboard.press('u');
-  await expect.poll(params).toBeUndefined();
+  await expect.poll(getParams).toBeUndefined();
   await page.keyboard.press('Shift+u');
-  await expect.poll(params).toEqual({ noop: true });
+  await expect.poll(getParams).toEqual({ noop: true });
   await page.goBack();
-  await expect.poll(params).toBeUndefined();
+  await expect.poll(getParams).toBeUndefined();
 });
 
-test('an invalid value shows an error at its field and can be reset', async ({ page }) => {
-  const { dialog } = await openSettings(page);
-  const heartbeat = dialog.getByRole('textbox', { name: 'Heartbeat interval' });
-  await heartbeat.fill('soon');
-  await expect(heartbeat).toHaveAttribute('aria-invalid', 'true');
-  await expect(heartbeat).toHaveAccessibleDescription(
-    /Expected a number of milliseconds, but found "soon"/,
-  );
-  await heartbeat.fill('1,5');
-  await expect(heartbeat).toHaveAccessibleDescription(/“1,5” could mean 1\.5 or 15\./);
-  const start = dialog.getByRole('button', { name: 'Apply and restart' });
-  await expect(start).toHaveAttribute('aria-description', 'Fix this first: Heartbeat interval');
-  await dialog.getByRole('textbox', { name: 'Election timeout, minimum' }).fill('500');
-  await expect(dialog.getByText('The range [500, 300] is empty.')).toBeVisible();
-  await dialog
-    .getByRole('button', { name: /^Reset Heartbeat interval to its default \(50 ms\)/ })
-    .click();
-  await expect(heartbeat).toHaveValue('50');
-  await dialog.getByRole('button', { name: 'Reset all to defaults' }).click();
-  await expect(dialog.getByText('No changes yet.')).toBeVisible();
+test('changes the disk, clock and crashed inbox settings', FULL, async ({ page }) => {
+  const { conclave, settings } = await openSettings(page);
+  await settings.crashedInbox.selectOption('is queued until the node restarts');
+  await settings.initialTimers.selectOption('random');
+  await settings.minDiskWrite.fill('1');
+  await settings.maxDiskWrite.fill('3');
+  await settings.clockDrift('n2').fill('10');
+  await settings.applyAndRestart();
+  await expect
+    .poll(() => conclave.getLinkInUrl()?.document)
+    .toMatchObject({
+      network: { crashedInbox: 'kept' },
+      disk: { writeMs: [1, 3] },
+      clocks: { n2: { ppm: 100_000 } },
+      initial: { timers: 'random' },
+    });
+  await expect(conclave.node('n2')).toHaveAccessibleName(/fast clock/);
+  await conclave.expectPlaying(false);
+  await expectUrlReplaysRun(conclave, []);
 });
 
-for (const { id, name } of algorithmRegistry) {
-  test(`${name}: every variant has a form and can be started`, FULL, async ({ page }) => {
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    const conclave = new ConclavePage(page);
-    await conclave.open();
-    await chooseAlgorithm(page, name);
-    await expect.poll(() => conclave.getLinkInUrl()?.algorithm).toBe(id);
-    const { dialog } = conclave;
-    const open = async (): Promise<readonly string[]> => {
-      await conclave.button('Settings').click();
-      await expect(dialog.getByRole('button', { name: 'Reset all to defaults' })).toBeVisible();
-      const variant = dialog.getByRole('combobox', { name: 'Variant' });
-      if ((await variant.count()) === 0) return [];
-      return variant
-        .locator('option')
-        .evaluateAll((all) => all.map((one) => one.getAttribute('value') ?? ''));
-    };
-    const variants = await open();
-    await page.keyboard.press('Escape');
-    for (const variant of variants.slice(1)) {
-      await open();
-      await dialog.getByRole('combobox', { name: 'Variant' }).selectOption(variant);
-      expect(await dialog.innerText()).not.toMatch(/\b(param|variant)\.\w|undefined|NaN/);
-      await dialog.getByRole('button', { name: 'Apply and restart' }).click();
-      await expect(dialog).toHaveCount(0);
-      await expect.poll(() => conclave.getLinkInUrl()?.document['params']).toEqual({ variant });
-    }
-  });
-}
-
-test('nothing is clipped or too small to tap at 390 px and 320 px', FULL, async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  const conclave = new ConclavePage(page);
-  await conclave.open((await findMomentInClusterState('rest', 'raft', 5)).fragment);
-  const { dialog } = conclave;
-  for (const width of [390, 320]) {
-    await page.setViewportSize({ width, height: 640 });
-    await conclave.chooseFromMenu('Settings');
-    await expect(dialog.getByRole('textbox', { name: 'Heartbeat interval' })).toBeVisible();
-    await dialog.getByText(/^Advanced/).click();
-    await conclave.button('About Heartbeat interval').click();
-    const problems = await dialog.evaluate((all) =>
-      [...all.querySelectorAll('input, select, button, p')].flatMap((one) => {
-        const { left, right, height } = one.getBoundingClientRect();
-        const small = one.tagName !== 'P' && height < 24;
-        return left < 0 || right > innerWidth || small
-          ? [`${one.tagName} ${one.getAttribute('aria-label') ?? one.textContent}`]
-          : [];
-      }),
-    );
-    expect(problems, `${width}`).toEqual([]);
-    await expect(dialog.getByRole('button', { name: 'Apply and restart' })).toBeInViewport();
-    await page.keyboard.press('Escape');
+test('every variant of every algorithm has a form and can be started', FULL, async ({ page }) => {
+  test.slow();
+  const conclave = await openRun(page);
+  const settings = new SettingsDialog(conclave);
+  for (const { id, name } of algorithmRegistry) {
+    await test.step(name, async () => {
+      await chooseAlgorithm(page, name);
+      await expect.poll(() => conclave.getLinkInUrl()?.algorithm).toBe(id);
+      await settings.open();
+      const [, ...variants] = await settings.listVariants();
+      if (variants.length === 0) await page.keyboard.press('Escape');
+      for (const [index, variant] of variants.entries()) {
+        if (index > 0) await settings.open();
+        await settings.variant.selectOption(variant);
+        expect(await settings.dialog.innerText()).not.toMatch(
+          /\b(param|variant)\.\w|undefined|NaN/,
+        );
+        await settings.applyAndRestart();
+        await expect.poll(() => conclave.getLinkInUrl()?.document['params']).toEqual({ variant });
+      }
+    });
   }
 });
 
-test('an invalid field gets an outline in forced colors', FULL, async ({ page }) => {
+test('the form is usable on a phone and in forced colors', FULL, async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 640 });
+  const { settings } = await openSettings(page);
+  await settings.advanced.click();
+  await settings.showHelp(HEARTBEAT);
+  for (const width of [390, 320]) {
+    await page.setViewportSize({ width, height: 640 });
+    expect(await settings.findClippedOrSmallElements(), `${width} px`).toEqual([]);
+    await expect(settings.restart).toBeInViewport();
+  }
+
   await page.emulateMedia({ forcedColors: 'active' });
-  const { dialog } = await openSettings(page);
-  const heartbeat = dialog.getByRole('textbox', { name: 'Heartbeat interval' });
-  const outline = (): Promise<string> =>
-    heartbeat.evaluate((one) => getComputedStyle(one).outlineStyle);
-  expect(await outline()).toBe('none');
+  const heartbeat = settings.field(HEARTBEAT);
+  await expect(heartbeat).toHaveCSS('outline-style', 'none');
   await heartbeat.fill('soon');
-  await dialog.getByRole('textbox', { name: 'Election timeout, minimum' }).focus();
-  expect(await outline()).toBe('solid');
+  await settings.rangeField(TIMEOUT, 'minimum').focus();
+  await expect(heartbeat, 'an invalid field has an outline').toHaveCSS('outline-style', 'solid');
   await expect(heartbeat).toHaveCSS('border-style', 'solid');
 });
-
-test(
-  'delay fields accept thousands separators and report an ambiguous comma',
-  FULL,
-  async ({ page }) => {
-    const conclave = new ConclavePage(page);
-    await conclave.open((await findMomentInClusterState('election', 'raft', 5)).fragment);
-    await page.keyboard.press('a');
-    const longest = conclave.dialog.getByRole('textbox', { name: 'Maximum delay in ms' });
-    await longest.fill('1,5');
-    await expect(conclave.dialog.getByText('“1,5” could mean 1.5 or 15.')).toBeVisible();
-    await longest.fill('1,500');
-    await conclave.dialog.getByRole('button', { name: 'Apply', exact: true }).click();
-    await expect
-      .poll(() => conclave.getUserCommands())
-      .toMatchObject([{ network: { delayMs: [5, 1500] } }]);
-
-    await page.keyboard.press('e');
-    const delay = page.getByRole('textbox', { name: 'Delay in ms' });
-    await delay.fill('1,5');
-    await expect(delay).toHaveAccessibleDescription(/“1,5” could mean 1\.5 or 15\./);
-    await delay.fill('1,500');
-    await page.keyboard.press('Enter');
-    await expect
-      .poll(() => conclave.getUserCommands().at(-1))
-      .toMatchObject({ do: 'delay', byMs: 1500 });
-  },
-);

@@ -2,59 +2,100 @@
  * Tests finding lessons and scenarios by browsing, by search and from the command palette, and showing their
  * descriptions.
  */
-import type { Scenario } from '../../src/scenario/types';
+import { listSeeds } from '../../src/lib/testing/testDepth';
 import { chooseAlgorithm, getAlgorithmPicker } from '../support/algorithmPicker';
+import { CommandPalettePage } from '../support/commandPalettePageObject';
+import { Library } from '../support/libraryPageObject';
+import { openRun } from '../support/openRun';
+import { closeNotices } from '../support/openRunInPlace';
+import { OverviewPanel } from '../support/panelPageObjects';
+import { pickBySeed } from '../support/pickBySeed';
 import { FULL, expect, test } from '../support/playwrightFixtures';
-import { ConclavePage } from '../support/conclavePageObject';
 import { createShareLink } from '../support/runMomentShareLinks';
+import { RunSetup } from '../support/settingsPageObject';
 
-test(
-  'finds a scenario by browsing, search and command palette, and shows its name in the header and tab',
-  FULL,
-  async ({ page }) => {
-    const conclave = new ConclavePage(page);
-    const { dialog } = conclave;
-    const cards = dialog.getByRole('listitem');
-    const name = page.getByRole('heading', { level: 1 });
-    await conclave.open();
-    await expect(page).toHaveTitle('Raft – Conclave');
-    await conclave.button('Scenarios').click();
-    const essentials = dialog.getByRole('region', { name: 'Essential scenarios' });
-    await expect(essentials.getByRole('heading')).toBeInViewport();
-    await expect(essentials.getByRole('listitem').first()).toContainText('Raft, beginner');
-    // Only visible thumbnails are drawn.
-    await expect(essentials.locator('.thumbnail').first().locator('.node')).toHaveCount(5);
-    await expect(dialog.locator('.thumbnail').last()).toHaveAttribute('data-state', 'pending');
-    await expect(dialog.locator('.thumbnail').locator('text, [tabindex]')).toHaveCount(0);
-    await dialog.getByRole('button', { name: 'Lessons', exact: true }).click();
-    await expect(dialog.getByRole('button', { name: /^The Bully algorithm/ })).toBeInViewport();
+test('finds a scenario, and shows its name in the header and the tab', async ({ page }) => {
+  const conclave = await openRun(page);
+  await expect(page).toHaveTitle('Raft – Conclave');
+  const library = await new Library(conclave).open();
 
-    const field = dialog.getByRole('searchbox', { name: 'Search the library' });
-    await field.fill('liveness');
-    await expect(cards.first()).toContainText('something good eventually happens');
-    await field.fill('split vote');
-    await expect(cards.first()).toContainText('Split vote');
-    await cards.first().getByRole('button').click();
-    await expect(name).toHaveText('Split vote');
+  await test.step('browse', async () => {
+    await expect(library.essentialsHeading).toBeInViewport();
+    await expect(library.essentialCards.first()).toContainText('Raft, beginner');
+    await expect(library.thumbnailNodes(library.essentialCards.first())).toHaveCount(5);
+    await library.expectLastThumbnailNotDrawn();
+    await expect(library.thumbnailTextsAndTabStops).toHaveCount(0);
+    await library.goToLessons.click();
+    await expect(library.card('The Bully algorithm')).toBeInViewport();
+  });
+
+  await test.step('search', async () => {
+    await library.search.fill('liveness');
+    await expect(library.cards.first()).toContainText('something good eventually happens');
+    await library.search.fill('split vote');
+    await expect(library.cards.first()).toContainText('Split vote');
+    await library.choose(library.cards.first());
+    await expect(conclave.title).toHaveText('Split vote');
     await expect(page).toHaveTitle('Split vote – Conclave');
     await expect(conclave.notices).toContainText('n1 and n2 become candidates at the same moment');
+  });
 
-    await page.keyboard.press('Control+k');
-    await dialog.getByRole('combobox').fill('fencing');
-    await dialog.getByRole('option', { name: /^Scenario: Fencing at the bank/ }).click();
-    await expect(name).toHaveText('Fencing at the bank');
-    // Changing the node count creates a different run, so the scenario's name is removed.
-    await page.getByRole('combobox', { name: 'Nodes' }).selectOption('4');
-    await expect(name).toHaveText('Conclave: leader election');
-  },
-);
+  await test.step('the command palette', async () => {
+    await new CommandPalettePage(conclave).run('fencing', /^Scenario: Fencing at the bank/);
+    await expect(conclave.title).toHaveText('Fencing at the bank');
+  });
+
+  await test.step('another node count is another run, without the name', async () => {
+    await new RunSetup(conclave).chooseNodeCount(4);
+    await expect(conclave.title).toHaveText('Conclave: leader election');
+  });
+});
+
+test('library scenarios open, run and show their description', FULL, async ({ page }) => {
+  test.slow();
+  const conclave = await openRun(page);
+  const library = await new Library(conclave).open();
+  const cards = (await library.scenarioCards.allInnerTexts()).map((text, index) => ({
+    index,
+    lines: text.split('\n').filter(Boolean),
+  }));
+  expect(cards.length).toBeGreaterThanOrEqual(8);
+  for (const { lines } of cards) {
+    expect(lines.length, lines.join()).toBeGreaterThanOrEqual(2);
+    expect(lines.join(), 'no key is left untranslated').not.toMatch(/preset\./);
+  }
+  await page.keyboard.press('Escape');
+
+  // Unit tests run every scenario, so the page opens only a sample.
+  for (const seed of listSeeds(12, 50)) {
+    const { index, lines } = pickBySeed(cards, seed);
+    const [title = ''] = lines;
+    await test.step(title, async () => {
+      await closeNotices(conclave);
+      await library.open();
+      await library.choose(library.scenarioCards.nth(index));
+      await expect(conclave.title).toContainText(title);
+      // An exercise shows its question in the Overview instead of a notification.
+      const { showAnswer } = new OverviewPanel(conclave);
+      await expect(conclave.notices.filter({ hasText: /\w/ }).or(showAnswer).last()).toBeVisible();
+      await conclave.pause();
+      // The first key events may all be at time zero.
+      await expect
+        .poll(async () => {
+          await page.keyboard.press('Shift+ArrowRight');
+          return conclave.clock.textContent();
+        })
+        .toMatch(/[1-9][\d,.]* (ms|s|delay)/);
+      await expect(conclave.alerts).toHaveCount(0);
+    });
+  }
+});
 
 test('shortcuts work again after choosing from a dialog or a dropdown', FULL, async ({ page }) => {
-  const conclave = new ConclavePage(page);
-  await conclave.open();
-  await conclave.button('Scenarios').click();
-  await conclave.dialog.getByRole('searchbox').fill('charged twice');
-  await conclave.dialog.getByRole('listitem').first().getByRole('button').click();
+  const conclave = await openRun(page);
+  const library = await new Library(conclave).open();
+  await library.search.fill('charged twice');
+  await library.choose(library.cards.first());
   await expect(conclave.node('b1')).toBeVisible();
   await conclave.expectPlaying(true);
   await page.keyboard.press('Space');
@@ -65,17 +106,17 @@ test('shortcuts work again after choosing from a dialog or a dropdown', FULL, as
   const algorithm = getAlgorithmPicker(page);
   await chooseAlgorithm(page, 'Bully');
   await expect(algorithm).toContainText('Bully');
-  await expect(conclave.node('b1'), 'the bank went with its run').toHaveCount(0);
+  await expect(conclave.node('b1'), 'the new run has no bank').toHaveCount(0);
   const leader = await conclave.leader();
   await expect(algorithm).toBeFocused();
   await page.keyboard.press('c');
-  await expect(conclave.node(leader)).toHaveAccessibleName(`${leader}: crashed`);
+  await conclave.expectCrashed(leader);
   await page.keyboard.press('q');
   await expect(algorithm).toContainText('Bully');
 });
 
 test('a scenario shows its description and its notes for key events', async ({ page }) => {
-  const scenario: Scenario = {
+  const link = await createShareLink({
     v: 2,
     algorithm: 'raft',
     nodes: 3,
@@ -83,16 +124,13 @@ test('a scenario shows its description and its notes for key events', async ({ p
     name: 'Lesson four',
     about: 'Three nodes, one leader.',
     watch: [{ beat: 2, say: 'Look who asks first.' }],
-  };
-  const conclave = new ConclavePage(page);
-  await conclave.open(await createShareLink(scenario));
+  });
+  const conclave = await openRun(page, link);
+  const library = new Library(conclave);
   await expect(conclave.notices).toContainText('Three nodes, one leader.');
-  await page
-    .getByRole('heading', { level: 1 })
-    .getByRole('button', { name: scenario.name! })
-    .click();
+  await library.openDescription('Lesson four');
   await expect(conclave.dialog).toContainText('Look who asks first.');
-  await conclave.dialog.getByRole('button', { name: 'Key event 2' }).click();
+  await library.goToKeyEvent(2);
   await conclave.expectPlaying(false);
   await expect(conclave.notices).toContainText('Look who asks first.');
 });
