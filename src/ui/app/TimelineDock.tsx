@@ -9,6 +9,7 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useApp } from '../state/context/appContext';
 import { SectionBoundary } from '../components/ErrorBoundary';
+import { lazyLoadStore } from '../components/createLazyComponent';
 import { LazyTimeline } from './lazyComponents';
 import './timelineDock.css';
 
@@ -45,6 +46,7 @@ export function TimelineDock(): ReactNode {
   const { stores } = useApp();
   const { t } = useTranslation();
   const open = useStore(stores.view, ({ timeline }) => timeline);
+  useStore(lazyLoadStore);
   if (!open) return null;
   return (
     <SectionBoundary name="timeline" onClose={() => stores.view.setState({ timeline: false })}>

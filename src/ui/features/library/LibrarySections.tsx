@@ -2,8 +2,9 @@
 import type { ReactNode } from 'react';
 import { Suspense, useId } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
 import { ErrorBoundary } from '../../components/ErrorBoundary';
-import { createLazyComponent } from '../../components/createLazyComponent';
+import { createLazyComponent, lazyLoadStore } from '../../components/createLazyComponent';
 import { loadLessonEditor } from '../lesson-editor/lazyLessonEditorLauncher';
 import { LibraryCards } from './LibraryCards';
 import type { LibraryItem } from './libraryItems';
@@ -21,6 +22,7 @@ interface Props extends Omit<CardsProps, 'layout'> {
 
 export function LibrarySections({ items, openOwner, onAdded }: Props): ReactNode {
   const { t } = useTranslation();
+  useStore(lazyLoadStore);
   const select = (kind: LibraryItem['kind']) => items.filter((item) => item.kind === kind);
   const essentials = items.filter((item) => item.kind === 'scenario' && item.isEssential);
   const textbook = items

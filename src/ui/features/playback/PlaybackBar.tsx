@@ -13,7 +13,7 @@ import { useApp, useSessionTick } from '../../state/context/appContext';
 import { formatPlaybackClockTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { ActionButton } from '../actions/ActionButton';
 import { ErrorBoundary, useThrowToBoundary } from '../../components/ErrorBoundary';
-import { createLazyComponent } from '../../components/createLazyComponent';
+import { createLazyComponent, lazyLoadStore } from '../../components/createLazyComponent';
 import { formatSpeed } from '../menus/formatSpeed';
 import { MenuButton } from '../menus/MenuButton';
 import { hasRounds } from '../../../narration/rounds';
@@ -45,6 +45,7 @@ export function PlaybackBar({ children }: { readonly children?: ReactNode }): Re
 function PlaybackDialogHost(): ReactNode {
   const { stores } = useApp();
   const dialog = useStore(stores.time, (state) => state.sheet);
+  useStore(lazyLoadStore);
   if (dialog === null) return null;
   return (
     <ErrorBoundary fallback={() => <DialogLoadFailure />}>
