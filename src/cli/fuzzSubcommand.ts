@@ -33,7 +33,7 @@ import { applySeedAndEndTimeOptions } from './runSubcommand';
 import type { CliIo } from './stdioAndFileAccess';
 import { formatCountWithNoun } from './terminalFormatting';
 import { openWorkers } from './workerPool';
-import { formatClause } from '../lib/nodeNames';
+import { createNarrationPhrase } from '../narration/phraseFormat';
 
 const VERDICT_LABELS: Readonly<Record<Counterexample['verdict'], string>> = {
   bug: 'a safety violation',
@@ -98,7 +98,7 @@ function summarize(result: FuzzResult, target: SearchTarget): readonly string[] 
     '',
     ...(scenario.initial?.leader === undefined
       ? []
-      : [formatClause`  The run starts with ${scenario.initial.leader} as the leader.`]),
+      : [`  ${say(createNarrationPhrase('startsLed', { node: scenario.initial.leader }))}`]),
     ...commands.map(({ atMs, did, why }) => `  At ${atMs} ms: ${did || why}`),
     `  At ${result.atMs} ms: ${result.explanation}.`,
     '',

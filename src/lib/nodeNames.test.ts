@@ -1,3 +1,4 @@
+/** Tests how nodes and times are written in sentences. */
 import { expect, it } from 'vitest';
 import { capitalizeNodeName, formatClause, formatNodeNames } from './nodeNames';
 

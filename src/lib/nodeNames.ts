@@ -18,19 +18,37 @@ const LABEL = /(?:\b(?:nodes?|servers?|IDs?|value|key) |[(“"])$/i;
 const SENTENCE_END = /[.?!] $/;
 
 /** Marks a value if it consists of numeric IDs. `resolveNodeMarks` must follow. */
-export function markNodes(value: string): string {
+function markNodes(value: string): string {
   if (!NUMERIC_IDS.test(value)) return value;
   return (value.includes(' ') ? SEVERAL_NODES : ONE_NODE) + value;
 }
 
 /** Replaces each mark with the word that fits its place. `text` is a whole sentence, or a clause. */
-export function resolveNodeMarks(text: string, isSentence: boolean): string {
+function resolveNodeMarks(text: string, isSentence: boolean): string {
   return text.replace(MARK, (mark: string, at: number) => {
     const before = text.slice(0, at);
     if (LABEL.test(before)) return '';
     const isFirst = at === 0 ? isSentence : SENTENCE_END.test(before);
     return `${isFirst ? 'Node' : 'node'}${mark === SEVERAL_NODES ? 's' : ''} `;
   });
+}
+
+/** Placeholders for text that the user or the scenario's author wrote. */
+const USER_TEXT_NAMES: ReadonlySet<string> = new Set(['key', 'item', 'value', 'say', 'detail']);
+
+type Values = { readonly [name: string]: string | number };
+
+/** Fills in the template of a sentence with `translate`, and names the nodes among the values. */
+export function translateSentence(
+  translate: (key: string, values: Values) => string,
+  key: string,
+  values: Values,
+): string {
+  const marked = Object.entries(values).map(([name, value]) => [
+    name,
+    typeof value === 'string' && !USER_TEXT_NAMES.has(name) ? markNodes(value) : value,
+  ]);
+  return resolveNodeMarks(translate(key, Object.fromEntries(marked) as Values), true);
 }
 
 /** Returns "node 5", "nodes 3 and 5" or "n3 and n5", for the middle of a sentence. */

@@ -3,7 +3,7 @@
  * the CLI and tests. The caller supplies the translation function.
  */
 import type { TranslatablePhrase, Micros } from '../engine/protocol';
-import { markNodes, resolveNodeMarks } from '../lib/nodeNames';
+import { translateSentence } from '../lib/nodeNames';
 
 /** The i18next namespace under which the narration templates are registered. */
 export const NARRATION_NAMESPACE = 'narration';
@@ -38,9 +38,6 @@ export function markAsTranslationKey(key: string): string {
   return TRANSLATION_KEY_PREFIX + key;
 }
 
-/** Placeholders for text that the user or the scenario's author wrote. */
-const USER_TEXT_NAMES: ReadonlySet<string> = new Set(['key', 'item', 'value', 'say', 'detail']);
-
 /**
  * Formats a phrase as text. Values created by `markAsTranslationKey` are translated first, and nodes
  * with numeric IDs are named as in "node 5".
@@ -48,11 +45,10 @@ const USER_TEXT_NAMES: ReadonlySet<string> = new Set(['key', 'item', 'value', 's
 export function formatPhrase(source: TranslatablePhrase, translate: TranslateFn): string {
   const values: { [name: string]: string | number } = {};
   for (const [name, value] of Object.entries(source.values ?? {})) {
-    if (typeof value !== 'string') values[name] = value;
-    else if (value.startsWith(TRANSLATION_KEY_PREFIX)) values[name] = translate(value.slice(1), {});
-    else values[name] = USER_TEXT_NAMES.has(name) ? value : markNodes(value);
+    const isKey = typeof value === 'string' && value.startsWith(TRANSLATION_KEY_PREFIX);
+    values[name] = isKey ? translate(value.slice(1), {}) : value;
   }
-  return resolveNodeMarks(translate(source.key, values), true);
+  return translateSentence(translate, source.key, values);
 }
 
 /** Puts a time before a sentence. The colon keeps it apart from a number that follows. */

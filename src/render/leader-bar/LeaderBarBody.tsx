@@ -10,7 +10,7 @@ import type { SimultaneousLeadersRegion } from '../../scene/leader-bar/leaderBar
 import { MARKER_ICON_WIDTH_PX, getMarkerLabelKey } from '../../scene/leader-bar/leaderBarLayout';
 import type { LeaderBarLayout } from '../../scene/leader-bar/leaderBarTypes';
 import { KeyEventIcon } from './KeyEventIcon';
-import { formatPhrase } from '../../narration/phraseFormat';
+import { translateSentence } from '../../lib/nodeNames';
 
 /**
  * Vertical positions within the leader bar, in px from the top. Two 4 px rows above the main band
@@ -88,8 +88,8 @@ export function LeaderBarBody({ picture, rows, words, countedUs }: LeaderBarBody
   }: LeaderBarLayout['bands'][number]): string => {
     const from = words.instant(fromUs);
     return toUs === null
-      ? formatPhrase({ key: 'strip.reignOn', values: { node, from } }, t)
-      : formatPhrase({ key: 'strip.reign', values: { node, from, to: words.instant(toUs) } }, t);
+      ? translateSentence(t, 'strip.reignOn', { node, from })
+      : translateSentence(t, 'strip.reign', { node, from, to: words.instant(toUs) });
   };
   return (
     <>
@@ -131,7 +131,7 @@ export function LeaderBarBody({ picture, rows, words, countedUs }: LeaderBarBody
           y={row * 4}
           width={width}
           height={3}
-          data-tip={formatPhrase({ key: 'strip.believes', values: { node } }, t)}
+          data-tip={translateSentence(t, 'strip.believes', { node })}
         />
       ))}
     </>
@@ -157,19 +157,13 @@ export function LeaderBarBandLabels({ picture, rows, words, atUs }: TimedLayerPr
     const [node = '', ...old] = nodes.toReversed();
     if (outdated)
       return said
-        ? formatPhrase(
-            {
-              key: `strip.leadsOver${getTenseSuffix(toUs)}`,
-              values: { node, old: old.join(', ') },
-            },
-            t,
-          )
+        ? translateSentence(t, `strip.leadsOver${getTenseSuffix(toUs)}`, {
+            node,
+            old: old.join(', '),
+          })
         : node;
     return said
-      ? formatPhrase(
-          { key: `strip.lead${getTenseSuffix(toUs)}`, values: { nodes: nodes.join(', ') } },
-          t,
-        )
+      ? translateSentence(t, `strip.lead${getTenseSuffix(toUs)}`, { nodes: nodes.join(', ') })
       : nodes.join(', ');
   };
   const y = rows.band + rows.bandHeight / 2 + 4.5;
@@ -188,7 +182,7 @@ export function LeaderBarBandLabels({ picture, rows, words, atUs }: TimedLayerPr
         const measure = (text: string): number => estimateTextWidth(text, BAND_LABEL_FONT_PX);
         const freePx = winner.endX - x - measure(t('strip.nobody')) - 24;
         const label = ['strip.won', 'strip.wonShort']
-          .map((key) => formatPhrase({ key: key, values: { node: winner.node } }, t))
+          .map((key) => translateSentence(t, key, { node: winner.node }))
           .find((text) => measure(text) <= freePx);
         return (
           <text
@@ -207,10 +201,7 @@ export function LeaderBarBandLabels({ picture, rows, words, atUs }: TimedLayerPr
           shared === 1 && (
             <text key={index} className="strip__name" data-band={index} x={x + 6} y={y}>
               {said
-                ? formatPhrase(
-                    { key: `strip.leads${getTenseSuffix(toUs)}`, values: { node: label } },
-                    t,
-                  )
+                ? translateSentence(t, `strip.leads${getTenseSuffix(toUs)}`, { node: label })
                 : label}
             </text>
           ),
@@ -320,10 +311,9 @@ export function SelfDeclaredLeaderLabels({
         y={middle + 4.5}
         opacity={x > headX ? 0.45 : 1}
       >
-        {formatPhrase(
-          { key: endX <= headX ? 'strip.believesThen' : 'strip.believes', values: { node } },
-          words.t,
-        )}
+        {translateSentence(words.t, endX <= headX ? 'strip.believesThen' : 'strip.believes', {
+          node,
+        })}
       </text>
     ),
   );

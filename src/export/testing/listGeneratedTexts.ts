@@ -1,5 +1,5 @@
 /** Collects the sentences that Conclave generates about a run, as the page and the CLI word them. */
-import { createExportTextFormatter } from '../../export/exportTextFormatter';
+import { createExportTextFormatter } from '../exportTextFormatter';
 import { formatCaptionText, getCurrentCaption } from '../../narration/currentCaption';
 import { getKeyEventCaption } from '../../narration/keyEventCaption';
 import { getKeyEvents } from '../../narration/keyEventList';

@@ -1,14 +1,18 @@
 /** The texts of the "What if?" switches, and the captions of their runs, are true of those runs. */
 import { expect, it } from 'vitest';
-import { createExportTextFormatter } from '../../export/exportTextFormatter';
 import { explainLeadershipStatus } from '../../narration/explainLeadershipStatus';
+import { formatPhrase } from '../../narration/phraseFormat';
+import { createTestTranslator } from '../../narration/testing/testTranslator';
 import { loadBugs } from '../../scenario/loadBugs';
 import { runScenarioDocument } from '../../session/testing/runScenarioDocument';
 import type { Session } from '../../session/types';
-import { BUG_EXAMPLES } from '../mutants/bugExamples';
+import { BUG_EXAMPLES } from './bugExamples';
 
 const describeStatus = (run: Session): string =>
-  createExportTextFormatter(run).say(explainLeadershipStatus(run));
+  formatPhrase(
+    explainLeadershipStatus(run),
+    createTestTranslator(run.algorithm.presentation.texts.en),
+  );
 
 const listLeaders = ({ world }: Session): readonly (string | null)[] =>
   world.candidates.map((id) => world.node(id).belief.leader);

@@ -1,16 +1,16 @@
 /** Scans the generated sentences of every algorithm for wording that reads oddly. */
 import { describe, expect, it } from 'vitest';
-import { createExportTextFormatter } from '../../export/exportTextFormatter';
-import { formatNarratedLog } from '../../export/narratedLog';
-import { explainLeadershipStatus } from '../../narration/explainLeadershipStatus';
-import { describeEvent } from '../../narration/stepCaptions';
-import { formatVoteTally } from '../../scene/formatNodeLabelTexts';
+import { createExportTextFormatter } from './exportTextFormatter';
+import { formatNarratedLog } from './narratedLog';
+import { explainLeadershipStatus } from '../narration/explainLeadershipStatus';
+import { describeEvent } from '../narration/stepCaptions';
+import { formatVoteTally } from '../scene/formatNodeLabelTexts';
 import {
   loadAllAlgorithmVariants,
   openScenarioDocument,
   runScenarioDocument,
-} from '../../session/testing/runScenarioDocument';
-import { listGeneratedTexts } from './listGeneratedTexts';
+} from '../session/testing/runScenarioDocument';
+import { listGeneratedTexts } from './testing/listGeneratedTexts';
 
 /** No count or time in these runs looks like one of these IDs. */
 const NODES = [90_003, 90_001, 90_004, 90_002];
