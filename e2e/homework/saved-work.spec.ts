@@ -153,7 +153,7 @@ test(
     expect(await reloadWithPrompt(page)).toBe(true);
     const share = new SharePage(conclave);
     await expect(conclave.stage).toBeVisible();
-    await share.open();
+    await page.keyboard.press('s');
     await share.saveFile();
     expect(await reloadWithPrompt(page)).toBe(false);
   },

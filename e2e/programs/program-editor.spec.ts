@@ -105,7 +105,7 @@ test('each bad program gives a clear error, and its text stays', FULL, async ({ 
   await expect(conclave.dialog).toContainText('more than 5 seconds', { timeout: 30_000 });
 });
 
-test('a draft survives an example, a link and another tab', async ({ page, context }) => {
+test('a draft survives an example, a link and another tab', FULL, async ({ page, context }) => {
   const [first, second] = [
     new ProgramEditorPage(page),
     new ProgramEditorPage(await context.newPage()),

@@ -58,6 +58,10 @@ export class GradingPage {
   /** Opens the dialog from the end of a lesson, and checks these answers. */
   async checkAnswers(text: string): Promise<void> {
     await this.conclave.button('For teachers: check answers').click();
+    await this.checkPastedAnswers(text);
+  }
+
+  async checkPastedAnswers(text: string): Promise<void> {
     await this.dialog.getByRole('textbox', { name: 'Answers' }).fill(text);
     await this.conclave.button('Check').click();
   }
