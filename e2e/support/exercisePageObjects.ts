@@ -11,6 +11,7 @@ export class ExerciseForm {
   readonly starters: Locator;
   readonly showAnswer: Locator;
   readonly stepThrough: Locator;
+  readonly conventions: Locator;
 
   constructor(private readonly conclave: ConclavePage) {
     this.dialog = conclave.page.getByRole('dialog', { name: 'New exercise' });
@@ -18,6 +19,7 @@ export class ExerciseForm {
     this.starters = this.field('Starts the election');
     this.showAnswer = this.dialog.getByRole('button', { name: 'Show the answer' });
     this.stepThrough = this.dialog.getByRole('button', { name: 'Step through' });
+    this.conventions = this.dialog.getByText(/^Conventions/);
   }
 
   async open(): Promise<void> {
