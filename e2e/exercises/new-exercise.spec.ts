@@ -65,12 +65,13 @@ test('Edit keeps the user’s actions, and says when one no longer fits', async 
     }),
   );
   await answer.nextRound.click();
+  await expect(conclave.clock).toContainText('1 delay');
   await page.keyboard.press('4');
   await page.keyboard.press('c');
   await conclave.expectCrashed('n4');
   await conclave.openPanel('Overview');
   await answer.edit.click();
-  const crash = form.keptPart('Just before time 1, node n4 crashes.');
+  const crash = form.keptPart(/time [\d.]+, node n4 crashes/);
   await expect(crash).toBeChecked();
   await form.showAnswer.click();
   await expect(answer.winner('n3')).toBeVisible();

@@ -4,10 +4,10 @@
  */
 import { ComparisonPage } from '../support/comparisonPageObject';
 import { ConclavePage } from '../support/conclavePageObject';
-import { ExerciseAnswer } from '../support/exercisePageObjects';
 import { getBox, getCenter } from '../support/geometry';
 import { LessonPage } from '../support/lessonPageObject';
 import { FULL, expect, test } from '../support/playwrightFixtures';
+import { createShareLink } from '../support/runMomentShareLinks';
 
 test.use({ speedFactor: 6, contextOptions: { reducedMotion: 'reduce' } });
 
@@ -16,12 +16,18 @@ const parseNumber = (text = ''): number => Number(text.replaceAll(/[^\d]/g, ''))
 test('compared exercises show their own answers, also from the link', async ({ page }) => {
   const conclave = new ConclavePage(page);
   const comparison = new ComparisonPage(conclave);
-  await conclave.open();
-  await new ExerciseAnswer(conclave).openFromLibrary('ring of eight with descending');
-  await conclave.expectPlaying(false);
+  await conclave.open(
+    await createShareLink({
+      v: 2,
+      algorithm: 'ring',
+      timing: 'textbook',
+      nodes: [8, 7, 6, 5, 4, 3, 2, 1].map((id) => ({ id: String(id), priority: id })),
+      params: { initiators: 'all' },
+    }),
+  );
   await comparison.start('Hirschberg-Sinclair (bidirectional)', 'Franklin');
   await expect(comparison.status).toBeEmpty();
-  await conclave.page.keyboard.press('End');
+  for (let round = 0; round < 31; round++) await page.keyboard.press('ArrowRight');
   const expectAnswers = async (): Promise<void> => {
     await expect(comparison.verdict('Ring: Hirschberg-Sinclair (bidirectional)')).toHaveText(
       'Winner: 8',
@@ -33,7 +39,7 @@ test('compared exercises show their own answers, also from the link', async ({ p
     await expect(comparison.table).not.toContainText('detection');
   };
   await expectAnswers();
-  await conclave.waitForUrlPosition();
+  await expect.poll(() => conclave.getLinkInUrl()?.beside?.[0]?.at?.event).toBeGreaterThan(72);
   await conclave.reopenFromUrl();
   await expectAnswers();
 });

@@ -35,7 +35,7 @@ export interface ComparedClusterName {
    * clusters.
    */
   readonly name: string;
-  /** A shorter cluster name that has the parameter values without their names. */
+  /** A shorter name: a variant without its algorithm, and parameter values without their names. */
   readonly short: string;
 }
 
@@ -51,11 +51,10 @@ export function getComparedClusterNames(
     const variant = getVariant(run);
     const hasOtherVariant = peers.some((other) => getVariant(other) !== variant);
     const algorithmName = getAlgorithmName(algorithms, algorithm.id);
-    const plainName = hasOtherVariant
-      ? `${algorithmName}: ${getVariantLabel(variant, texts)}`
-      : algorithmName;
+    const variantLabel = getVariantLabel(variant, texts);
     const hasBuggyPeer = peers.some((other) => other.algorithm.bug);
-    const name = `${plainName}${algorithm.bug ? ' with bug' : hasBuggyPeer ? ' (correct)' : ''}`;
+    const mark = algorithm.bug ? ' with bug' : hasBuggyPeer ? ' (correct)' : '';
+    const name = `${algorithmName}${hasOtherVariant ? `: ${variantLabel}` : ''}${mark}`;
     // Two different bugs are told apart by what they ask.
     const hasOtherBug = peers.some(({ algorithm: { bug } }) => bug && bug.id !== algorithm.bug?.id);
     const question = algorithm.bug && hasOtherBug ? ` “${algorithm.bug.question}”` : '';
@@ -79,7 +78,7 @@ export function getComparedClusterNames(
       name: [name + question, ...differing.map(({ label, value }) => `${label}: ${value}`)].join(
         ', ',
       ),
-      short: `${name} ${values}`.trim(),
+      short: `${hasOtherVariant ? variantLabel : algorithmName}${mark} ${values}`.trim(),
     };
   });
 }

@@ -136,7 +136,11 @@ function Initiators(): ReactNode {
 }
 
 function Elections({ answer }: { readonly answer: ExerciseAnswer }): ReactNode {
-  return describeElections(useApp().session, answer).map((text) => <p key={text}>{text}</p>);
+  return describeElections(useApp().session, answer).map((text) => (
+    <p key={text} className="exercise-answer__election">
+      {text}
+    </p>
+  ));
 }
 
 function ArrivalOrderNote(): ReactNode {
