@@ -38,7 +38,6 @@ interface Props {
 }
 
 export function HomeworkPlayer({ standing }: Props): ReactNode {
-  const app = useApp();
   const { t } = useTranslation();
   const [isChangingId, setChangingId] = useState(false);
   const { loaded, at, instance } = standing;
