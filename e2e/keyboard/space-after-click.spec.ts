@@ -2,6 +2,7 @@
 import type { Locator } from 'playwright/test';
 import type { Scenario } from '../../src/scenario/types';
 import { ConclavePage } from '../support/conclavePageObject';
+import { FirstScreen } from '../support/firstScreenPageObject';
 import { PlaybackControls } from '../support/playbackPageObject';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { PresentationPage } from '../support/presentationPageObject';
@@ -19,7 +20,7 @@ test('Space pauses after a click, and presses a button reached with Tab', async 
   const conclave = new ConclavePage(page);
   await conclave.open(await createShareLink(LED));
   await conclave.expectPlaying(true);
-  await conclave.button('Crash leader').click();
+  await new FirstScreen(conclave).crashLeader.click();
   await conclave.expectCrashed('n1');
   await page.keyboard.press('Space');
   await conclave.expectPlaying(false);
