@@ -18,6 +18,7 @@ test('the page explains why a short timeout gives two coordinators', FULL, async
     openMoment(conclave, await findFirstMatchingMoment(getBullyScenario('short-wait'), predicate));
 
   await test.step('the library describes the scenario', async () => {
+    await conclave.pause();
     await new Library(conclave).openScenario(TITLE);
     await expect(conclave.notices).toContainText('The result is two coordinators');
     await expect.poll(() => conclave.getLinkInUrl()?.document['name']).toBe(TITLE);

@@ -1,6 +1,7 @@
 /** Tests a graph on the page: typed as an edge list, drawn with its spanning tree, and changed in Settings. */
 import { chooseAlgorithm, getAlgorithmPicker } from '../support/algorithmPicker';
 import { ClusterView } from '../support/clusterViewPageObject';
+import { ExerciseAnswer, ExerciseForm } from '../support/exercisePageObjects';
 import { GraphExercise } from '../support/graphExercisePageObject';
 import { openRun } from '../support/openRun';
 import { NodePanel } from '../support/panelPageObjects';
@@ -10,17 +11,18 @@ import { SettingsDialog } from '../support/settingsPageObject';
 test('an edge list becomes a graph that can be inspected and changed', async ({ page }) => {
   const conclave = await openRun(page);
   const exercise = new GraphExercise(conclave);
+  const [form, answer] = [new ExerciseForm(conclave), new ExerciseAnswer(conclave)];
   const view = new ClusterView(conclave);
-  await exercise.openForm();
-  await exercise.chooseAlgorithm('Echo');
+  await form.open();
+  await form.choose('Echo');
   await exercise.edges.fill('3-7, 7-12, 20-5');
-  await exercise.showAnswer.click();
+  await form.showAnswer.click();
   await expect(exercise.edges).toHaveAccessibleDescription(/not connected/);
   await exercise.edges.fill('3-7, 7-12, 20-5, 5-7');
   await expect(conclave.dialog).toContainText('Nodes: 5, edges: 4, diameter: 3');
-  await exercise.showAnswer.click();
+  await form.showAnswer.click();
 
-  await expect(exercise.winner('3')).toBeVisible();
+  await expect(answer.winner('3')).toBeVisible();
   await expect(conclave.details).toContainText('n = 5, m = 4, D = 3');
   await expect.poll(() => view.getEdges()).toHaveLength(4);
   await expect.poll(() => view.countSpanningTreeEdges()).toBe(4);
@@ -46,27 +48,29 @@ test(
   async ({ page }) => {
     const conclave = await openRun(page);
     const exercise = new GraphExercise(conclave);
+    const [form, answer] = [new ExerciseForm(conclave), new ExerciseAnswer(conclave)];
     // The form keeps an edited draft for Raft, which has no edge list.
-    await exercise.openForm();
-    await exercise.realisticTiming.click();
+    await form.open();
+    await form.choose('Realistic');
     await page.keyboard.press('Escape');
     await chooseAlgorithm(page, 'Echo with extinction');
     await expect(getAlgorithmPicker(page)).toContainText('Echo');
     await (await new SettingsDialog(conclave).open()).enterEdgeList.click();
     await exercise.edges.fill('1-2, 1-3, 2-3, 2-4, 3-5, 4-5, 5-6');
-    await expect(exercise.initiators).toBeEmpty();
-    await expect(exercise.chosenInitiators).toHaveCount(0);
-    for (const name of ['4', '1']) await exercise.chooseInitiator(name);
+    await expect(form.starters).toHaveAttribute('placeholder', /Default: 1/);
+    await expect(form.starters).toBeEmpty();
+    await expect(exercise.chosenStarters).toHaveCount(0);
+    for (const name of ['4', '1']) await form.tapStarter(name);
     await expect(conclave.dialog).toContainText('in the order 1, 2, 3, 4, 5, 6');
-    await exercise.showAnswer.click();
-    await expect(exercise.answer).toContainText('Initiators: 1, 4');
-    await expect(exercise.answer).toContainText('in the order in which they were sent');
+    await form.showAnswer.click();
+    await expect(answer.region).toContainText('Initiators: 1, 4');
+    await expect(answer.region).toContainText('in the order in which they were sent');
 
     await chooseAlgorithm(page, 'FloodMax');
     await expect(conclave.notices).toContainText('not textbook timing');
     await exercise.reuse.click();
-    await exercise.showAnswer.click();
-    await expect(exercise.totalMessages(42)).toBeVisible();
+    await form.showAnswer.click();
+    await expect(answer.count('Messages in total', 42)).toBeVisible();
     await exercise.plotAgainstN.click();
     await expect(exercise.plot).toContainText('Exact count: 2mD');
   },

@@ -83,6 +83,7 @@ test(
   async ({ page }) => {
     const conclave = await openRun(page);
     const setup = new RunSetup(conclave);
+    await conclave.pause();
     await new Library(conclave).openScenario('Worst case: n(n + 1)');
     await expect.poll(() => conclave.getLinkInUrl()?.algorithm).toBe('ring');
     await setup.chooseNodeCount(8);

@@ -17,6 +17,7 @@ import { RunSetup } from '../support/settingsPageObject';
 test('finds a scenario, and shows its name in the header and the tab', async ({ page }) => {
   const conclave = await openRun(page);
   await expect(page).toHaveTitle('Raft – Conclave');
+  await conclave.pause();
   const library = await new Library(conclave).open();
 
   await test.step('browse', async () => {
@@ -54,6 +55,7 @@ test('finds a scenario, and shows its name in the header and the tab', async ({ 
 test('library scenarios open, run and show their description', FULL, async ({ page }) => {
   test.slow();
   const conclave = await openRun(page);
+  await conclave.pause();
   const library = await new Library(conclave).open();
   const cards = (await library.scenarioCards.allInnerTexts()).map((text, index) => ({
     index,
@@ -93,6 +95,7 @@ test('library scenarios open, run and show their description', FULL, async ({ pa
 
 test('shortcuts work again after choosing from a dialog or a dropdown', FULL, async ({ page }) => {
   const conclave = await openRun(page);
+  await conclave.pause();
   const library = await new Library(conclave).open();
   await library.search.fill('charged twice');
   await library.choose(library.cards.first());
