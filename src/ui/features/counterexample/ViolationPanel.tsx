@@ -17,6 +17,7 @@ import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { listClockDrifts } from '../../../narration/clockDriftAtViolation';
 import { isAboutLogs } from '../../../narration/logChangeSteps';
+import { formatPhrase } from '../../../narration/phraseFormat';
 import type { ViolationStep } from '../../../narration/violationSteps';
 import { listViolationSteps } from '../../../narration/violationSteps';
 import { getLoadedProperties } from '../../../properties/registry';
@@ -235,11 +236,17 @@ function ClockDrifts({ violation }: { readonly violation: FoundViolation }): Rea
   return listClockDrifts(session, violation.event, violation.atMs * 1000).map(
     ({ node, sinceUs, gainedUs }) => (
       <p key={node}>
-        {t(gainedUs < 0 ? 'violation.slowClock' : 'violation.fastClock', {
-          node,
-          time: formatTime(Math.abs(gainedUs), i18n.language),
-          since: formatTime(sinceUs, i18n.language),
-        })}
+        {formatPhrase(
+          {
+            key: gainedUs < 0 ? 'violation.slowClock' : 'violation.fastClock',
+            values: {
+              node,
+              time: formatTime(Math.abs(gainedUs), i18n.language),
+              since: formatTime(sinceUs, i18n.language),
+            },
+          },
+          t,
+        )}
       </p>
     ),
   );

@@ -21,6 +21,7 @@ import type { OnboardingPrompt } from './onboardingPrompts';
 import { getCurrentOnboardingPrompt } from './onboardingPrompts';
 import { launchLatestOrFirstLesson } from '../lesson/lessonLauncher';
 import { Button } from '../../components/Button';
+import { formatPhrase } from '../../../narration/phraseFormat';
 
 export function NextStepPrompt({ end }: { readonly end: StuckClusterDiagnosis | null }): ReactNode {
   const app = useApp();
@@ -55,7 +56,13 @@ export function NextStepPrompt({ end }: { readonly end: StuckClusterDiagnosis | 
   const label =
     invitation.id === 'lesson' && unfinishedLesson !== null
       ? t('invite.lessonOn', { at: unfinishedLesson.at + 1, of: unfinishedLesson.of })
-      : t(`invite.${invitation.id}`, { node: 'node' in invitation ? invitation.node : '' });
+      : formatPhrase(
+          {
+            key: `invite.${invitation.id}`,
+            values: { node: 'node' in invitation ? invitation.node : '' },
+          },
+          t,
+        );
   return (
     <div className="next">
       <span className="invitation">
