@@ -39,6 +39,7 @@ import { ClusterStage } from '../stage/Stage';
 import { StageTextAlternative } from '../stage/StageTextAlternative';
 import { ComparisonTable } from './ComparisonTable';
 import { RecoveryAnnouncer, ClusterRecoveryStatus } from './RecoveryStatus';
+import { lazyLoadStore } from '../../components/createLazyComponent';
 import './compare.css';
 
 export { startComparison, openRunsSideBySide } from './startComparison';
@@ -317,6 +318,7 @@ function FaultButtons(): ReactNode {
 function PlaybackDialogHost(): ReactNode {
   const { stores, controls } = useApp();
   const dialog = useStore(stores.time, (state) => state.sheet);
+  useStore(lazyLoadStore);
   const isSingleRunOnly = dialog === 'stops';
   useEffect(() => {
     if (!isSingleRunOnly) return;
