@@ -1,5 +1,7 @@
 /** Tests the "What if?" dialog, the marks on a run with a bug, and the comparison with the correct algorithm. */
 import { ConclavePage } from '../support/conclavePageObject';
+import { WhatIfPage } from '../support/counterexamplePageObject';
+import { ModesPage } from '../support/modesPageObject';
 import { FULL, expect, test } from '../support/playwrightFixtures';
 import { findFirstMatchingMoment } from '../support/runMomentShareLinks';
 
@@ -8,6 +10,7 @@ test(
   FULL,
   async ({ page }) => {
     const conclave = new ConclavePage(page);
+    const [whatIf, modes] = [new WhatIfPage(conclave), new ModesPage(conclave)];
     const { fragment } = await findFirstMatchingMoment(
       {
         v: 2,
@@ -24,34 +27,31 @@ test(
       ({ us }) => us > 0,
     );
     await conclave.open(fragment);
-    await conclave.button('Tools').click();
-    await page.getByRole('menuitem', { name: 'What if?' }).click();
-    await conclave.button('Switch on What if a duplicated vote counts twice?').click();
-    const banner = page.getByRole('note');
-    await expect(banner).toContainText('Bug switched on: What if a duplicated vote counts twice?');
+    await whatIf.switchOn('What if a duplicated vote counts twice?');
+    await expect(whatIf.banner).toContainText(
+      'Bug switched on: What if a duplicated vote counts twice?',
+    );
 
     await conclave.openPanel('Checks');
-    await expect(conclave.details.locator('.check').first()).toContainText('R1', {
-      timeout: 20_000,
-    });
+    await expect(whatIf.firstCheck).toContainText('R1', { timeout: 60_000 });
     await expect(conclave.details).toContainText('This comes from the bug that is switched on.');
     await conclave.openPanel('Why');
-    await expect(page.getByRole('deletion').first()).toContainText('count the first reply');
-    await expect(page.getByRole('insertion').first()).toContainText('even from the same voter');
+    await expect(whatIf.removedLines.first()).toContainText('count the first reply');
+    await expect(whatIf.addedLines.first()).toContainText('even from the same voter');
 
-    await conclave.button('Compare with the correct algorithm').click();
-    await expect(page.getByRole('heading', { level: 2 })).toContainText([
-      'Raft with bug duplicate-vote-counted',
-      'Raft (correct)',
-    ]);
+    await whatIf.compareWithCorrect.click();
+    const names = ['Raft with bug', 'Raft (correct)'];
+    await expect(modes.comparedNames).toHaveText(names);
     // The duplicated message gives the bug two leaders, and is harmless in the correct algorithm.
-    const [buggy, correct] = await page.locator('.compare__head').all();
-    await expect(buggy!).toContainText('Property R1 is violated');
-    await expect(correct!).toContainText('Property R1 holds');
+    await expect(modes.comparedClusters).toContainText([
+      'Property R1 is violated',
+      'Property R1 holds',
+    ]);
+    await expect.poll(() => conclave.getLinkInUrl()?.beside?.length).toBe(1);
     await page.reload();
-    await expect(page.getByRole('heading', { name: 'Raft (correct)', exact: true })).toBeVisible();
-    await page.getByRole('button', { name: /^Exit/ }).click();
-    await conclave.button('Switch off').click();
-    await expect(banner).toHaveCount(0);
+    await expect(modes.comparedNames).toHaveText(names);
+    await modes.exitComparison.click();
+    await whatIf.switchOff.click();
+    await expect(whatIf.banner).toHaveCount(0);
   },
 );

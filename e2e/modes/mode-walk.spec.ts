@@ -1,0 +1,194 @@
+/**
+ * Walks randomly through the modes, with Back, reload and a second tab. After each step there must
+ * be no error, nothing left of the previous mode, and no stored work lost.
+ */
+import type { BrowserContext } from 'playwright/test';
+import { RandomStream } from '../../src/lib/seededRandomStream';
+import { listSeeds } from '../../src/lib/testing/testDepth';
+import { DEFAULT_SCENARIO } from '../../src/ui/state/persistence/defaultScenario';
+import type { ModePart } from '../support/modesPageObject';
+import { LEFTOVER_NOTICE } from '../support/modesPageObject';
+import { expect, tagFullUnless, test } from '../support/playwrightFixtures';
+import type { ModeName } from './modeWalkMaterial';
+import {
+  COMPARED_SCENE,
+  getUrlMode,
+  HOSTED_LESSON,
+  LESSON,
+  readLinkedRun,
+  SCENE_END_MS,
+} from './modeWalkMaterial';
+import type { Step, Work } from './modeWalkSteps';
+import { STEPS, Tab } from './modeWalkSteps';
+
+const PARTS: { readonly [mode in ModeName]: readonly ModePart[] } = {
+  run: [],
+  counterexample: ['explanation'],
+  comparison: ['comparison'],
+  program: ['editor'],
+  lesson: ['lesson'],
+  practice: ['lesson'],
+  homework: ['lesson'],
+};
+
+/** The steps that a walk takes more often than the others. */
+const FREQUENT_STEPS = ['go back', 'go back', 'close', 'close', 'compare', 'run the program'];
+const SECOND_TAB_SHARE = 0.1;
+const STEPS_IN_SECOND_TAB = 2;
+
+async function expectMode(tab: Tab): Promise<void> {
+  const { mode, modes, conclave, page } = tab;
+  const isComparedScene = mode === 'lesson' && tab.scene === COMPARED_SCENE;
+  const parts = isComparedScene ? ['comparison', 'lesson'] : PARTS[mode];
+  await expect.poll(() => modes.listParts(), `the parts of a ${mode}`).toEqual(parts);
+  if (!tab.isInLesson) await expect(conclave.nodes.first()).toBeVisible();
+  expect(await modes.listFailures()).toEqual([]);
+  await expect(conclave.dialog).toHaveCount(0);
+  if (mode === 'lesson' && tab.isLessonFromFile) return;
+  // A URL holds the program, but not whether the editor is open.
+  const urlModes = mode === 'run' || mode === 'program' ? ['run', 'program'] : [mode];
+  await expect
+    .poll(() => (urlModes.includes(getUrlMode(page.url())) ? mode : page.url()), 'the URL')
+    .toBe(mode);
+}
+
+/** The time unit, the banner, the time axis and the URL must all be those of the open run. */
+async function expectOnlyOpenRun(tab: Tab): Promise<void> {
+  const { modes, conclave, page } = tab;
+  if (tab.isInLesson || tab.mode === 'comparison') return;
+  await expect(async () => {
+    const run = tab.linkedRun;
+    expect((await conclave.clock.innerText()).includes('delay')).toBe(run?.timing === 'textbook');
+    expect(await modes.whatIf.banner.count()).toBe(run?.bug === undefined ? 0 : 1);
+    expect(await modes.readTimeAxis()).not.toContain('min');
+    expect(run?.untilMs).not.toBe(SCENE_END_MS);
+    if (run !== null) expect(new URL(page.url()).search).toBe('');
+  }).toPass({ timeout: 20_000 });
+}
+
+async function expectNoLeftovers(
+  { modes, conclave, mode }: Tab,
+  keepsTimeline: boolean,
+): Promise<void> {
+  // Notifications time out, so waiting for this one to go would prove nothing.
+  expect((await conclave.notices.allTextContents()).join()).not.toContain(LEFTOVER_NOTICE);
+  await expect(modes.loopMarkers).toHaveCount(0);
+  if (!keepsTimeline && mode !== 'counterexample') await expect(modes.timeline).toHaveCount(0);
+}
+
+async function expectStoredWork({ modes, work }: Tab): Promise<void> {
+  await expect(async () => {
+    const storage = await modes.readStorage();
+    const text = Object.values(storage).join();
+    const lost = [...work.notes, work.homeworkAnswer].filter((one) => !text.includes(one));
+    expect(lost, 'lost texts').toEqual([]);
+    if (work.lessonScene === 0) return;
+    const progress = expect.objectContaining({ id: `file ${LESSON.title}`, at: work.lessonScene });
+    expect(JSON.parse(storage['conclave.lessons'] ?? '[]')).toContainEqual(progress);
+  }).toPass({ timeout: 20_000 });
+}
+
+/** Leaves out the view settings, which are not work. */
+function describeRun(run: Tab['linkedRun']): string {
+  return JSON.stringify(run && { ...run, view: undefined });
+}
+
+const readLastRun = async ({ modes }: Tab): Promise<string> =>
+  describeRun(readLinkedRun((await modes.readStorage())['conclave.work'] ?? ''));
+
+class Walk {
+  readonly log: string[] = [];
+  private readonly work: Work = { notes: [], homeworkAnswer: '', lessonScene: 0 };
+
+  constructor(
+    private readonly context: BrowserContext,
+    private readonly random: RandomStream,
+  ) {}
+
+  async openTab(): Promise<Tab> {
+    const tab = new Tab(await this.context.newPage(), this.work);
+    await tab.page.route(`**/${HOSTED_LESSON}`, (route) =>
+      route.request().isNavigationRequest() ? route.fallback() : route.fulfill({ json: LESSON }),
+    );
+    await tab.conclave.open();
+    await expect.poll(() => tab.linkedRun).not.toBeNull();
+    return tab;
+  }
+
+  private async chooseStep(tab: Tab): Promise<readonly [string, Step]> {
+    const names = [...Object.keys(STEPS), ...FREQUENT_STEPS];
+    for (;;) {
+      const name = names[this.random.between(0, names.length - 1)]!;
+      const step = STEPS[name]!;
+      if ((await step.isPossible?.(tab)) ?? true) return [name, step];
+    }
+  }
+
+  async takeStep(tab: Tab): Promise<void> {
+    const [name, step] = await this.chooseStep(tab);
+    const from = tab.mode;
+    const hasLeftovers = ['run', 'counterexample', 'program'].includes(from);
+    this.log.push(`${from}: ${name}`);
+    if (hasLeftovers) await tab.modes.addLeftovers();
+    // The open run may still be waiting to be stored.
+    const lastRuns = [
+      await readLastRun(tab),
+      ...(tab.isInLesson ? [] : [describeRun(tab.linkedRun)]),
+    ];
+
+    const to = await step.run(tab, this.log.length);
+    if (!tab.isInLesson) tab.beforeLesson = tab.mode === 'comparison' ? 'comparison' : 'run';
+    tab.mode = to;
+    await expectMode(tab);
+    if (hasLeftovers && (to !== from || name.startsWith('open')))
+      await expectNoLeftovers(tab, to === from || step.restoresView === true);
+    await expectOnlyOpenRun(tab);
+    await expectStoredWork(tab);
+    const lastRun = await readLastRun(tab);
+    expect(lastRun).not.toBe(describeRun({ ...DEFAULT_SCENARIO, isCompared: false }));
+    if (step.changesRun === undefined) expect(lastRuns, 'the last run').toContain(lastRun);
+  }
+
+  async visitSecondTab(first: Tab): Promise<void> {
+    this.log.push('open a second tab');
+    await first.waitForUrlWrites();
+    const lastRun = await readLastRun(first);
+    const second = await this.openTab();
+    expect(await readLastRun(second), 'the last run').toBe(lastRun);
+    for (let count = 0; count < STEPS_IN_SECOND_TAB; count++) await this.takeStep(second);
+    this.log.push('close the second tab');
+    await second.page.close();
+    await first.page.bringToFront();
+    await expectStoredWork(first);
+  }
+
+  async run(length: number): Promise<void> {
+    const tab = await this.openTab();
+    while (this.log.length < length) {
+      if (this.random.draw() < SECOND_TAB_SHARE) await this.visitSecondTab(tab);
+      else await this.takeStep(tab);
+    }
+  }
+}
+
+// With reduced motion the page stays paused, and so writes its URL without being asked.
+test.use({ contextOptions: { reducedMotion: 'reduce' }, actionTimeout: 30_000 });
+
+for (const [index, seed] of listSeeds(3).entries()) {
+  test(
+    `a random walk through the modes, seed ${seed}`,
+    tagFullUnless(index === 0),
+    async ({ context }) => {
+      test.slow();
+      const walk = new Walk(context, new RandomStream(`walk ${seed}`));
+      try {
+        await walk.run(index === 0 ? 10 : 25);
+      } catch (error) {
+        const steps = walk.log.map((line, at) => `${at + 1}. ${line}`).join('\n');
+        throw new Error(`The walk with seed ${seed} failed at the last of these steps:\n${steps}`, {
+          cause: error,
+        });
+      }
+    },
+  );
+}

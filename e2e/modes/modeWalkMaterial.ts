@@ -1,0 +1,90 @@
+/** What the random walk opens, and the mode that each URL stands for. */
+import { decodeShareLink } from '../../src/scenario/shareLink';
+import type { Scenario } from '../../src/scenario/types';
+import { encodeJsonFragment } from '../../src/scenario/urlFragmentCodec';
+
+/** `run` includes exercises, which differ only in their time unit. */
+export type ModeName =
+  | 'run'
+  | 'counterexample'
+  | 'comparison'
+  | 'program'
+  | 'lesson'
+  | 'practice'
+  | 'homework';
+
+export const RUN: Scenario = { v: 2, algorithm: 'bully', nodes: 4 };
+
+export const EXERCISE: Scenario = {
+  ...RUN,
+  timing: 'textbook',
+  commands: [{ atMs: 0, do: 'timeout', node: 'n1' }],
+};
+
+export const COUNTEREXAMPLE: Scenario = {
+  v: 2,
+  algorithm: 'raft',
+  nodes: 3,
+  bug: 'votes-twice',
+  network: { delayMs: 5 },
+  untilMs: 50,
+  commands: [{ atMs: 1, do: 'timeout', node: ['n1', 'n3'] }],
+  view: { explain: 'R1' },
+};
+
+/** Every scene ends at this time, which no other run may inherit. */
+export const SCENE_END_MS = 77;
+export const COMPARED_SCENE = 2;
+
+export const LESSON = {
+  v: 1,
+  title: 'Walk',
+  scenes: Array.from({ length: 12 }, (_, at) => ({
+    title: `Scene ${at}`,
+    scenario: at % 2 === 0 ? RUN : EXERCISE,
+    ...(at === COMPARED_SCENE && { beside: [{ ...RUN, algorithm: 'raft' }] }),
+    until: { atMs: SCENE_END_MS },
+  })),
+};
+
+export const HOMEWORK = {
+  v: 1,
+  title: 'Walk homework',
+  mode: 'homework',
+  scenes: [
+    {
+      title: 'Messages',
+      scenario: 'bully/tanenbaum',
+      ask: { text: 'How many messages?', answer: { type: 'number', of: 'messages' } },
+    },
+  ],
+};
+
+export const HOSTED_LESSON = 'walk.json';
+
+export function createLessonLink(lesson: object): string {
+  const link = encodeJsonFragment({ prefix: '#l=', of: 'lesson' }, lesson);
+  if (!link.ok) throw new Error(JSON.stringify(link.problems));
+  return link.value;
+}
+
+/** Returns null if the fragment is not a share link. */
+export function readLinkedRun(fragment: string): (Scenario & { isCompared: boolean }) | null {
+  const link = decodeShareLink(fragment);
+  if (!link.ok) return null;
+  const { document, beside } = link.value;
+  return { ...(document as unknown as Scenario), isCompared: beside !== undefined };
+}
+
+/** Returns the mode in which the URL must open. */
+export function getUrlMode(url: string): ModeName {
+  const { hash, search } = new URL(url);
+  if (hash.startsWith('#practice=')) return 'practice';
+  if (hash.startsWith('#assignment=')) return 'program';
+  if (hash === createLessonLink(LESSON) || (hash === '' && search !== '')) return 'lesson';
+  if (hash.startsWith('#l=')) return 'homework';
+  const run = readLinkedRun(hash);
+  if (run?.isCompared) return 'comparison';
+  if (run?.program !== undefined) return 'program';
+  return run?.view?.explain === undefined ? 'run' : 'counterexample';
+}

@@ -1,0 +1,279 @@
+/** The steps of the random walk. Each one acts as a user would, and says which mode it must lead to. */
+import type { Page } from 'playwright/test';
+import type { Scenario } from '../../src/scenario/types';
+import { ConclavePage } from '../support/conclavePageObject';
+import { dropFile } from '../support/dropFile';
+import { ErrorPage } from '../support/errorPageObject';
+import { HomeworkPage } from '../support/homeworkPageObject';
+import { LessonEditorPage } from '../support/lessonEditorPageObject';
+import { LessonPage } from '../support/lessonPageObject';
+import { ModesPage } from '../support/modesPageObject';
+import { setUrlFragment } from '../support/openRunInPlace';
+import { expect } from '../support/playwrightFixtures';
+import { ProgramEditorPage } from '../support/programEditorPageObject';
+import { createShareLink } from '../support/runMomentShareLinks';
+import type { ModeName } from './modeWalkMaterial';
+import {
+  COUNTEREXAMPLE,
+  createLessonLink,
+  EXERCISE,
+  getUrlMode,
+  HOMEWORK,
+  HOSTED_LESSON,
+  LESSON,
+  readLinkedRun,
+  RUN,
+} from './modeWalkMaterial';
+
+/** What the user has done so far, in any tab. None of it may get lost. */
+export interface Work {
+  /** Texts that were added to a program or to the title of a lesson draft. */
+  readonly notes: string[];
+  homeworkAnswer: string;
+  lessonScene: number;
+}
+
+export class Tab {
+  readonly conclave: ConclavePage;
+  readonly modes: ModesPage;
+  mode: ModeName = 'run';
+  beforeComparison: ModeName = 'run';
+  beforeLesson: ModeName = 'run';
+  /** The scene on screen. Another tab may have got further. */
+  scene = 0;
+  /** A lesson from a file has no URL, so the URL holds the run of its scene. */
+  isLessonFromFile = false;
+
+  constructor(
+    readonly page: Page,
+    readonly work: Work,
+  ) {
+    this.conclave = new ConclavePage(page);
+    this.modes = new ModesPage(this.conclave);
+  }
+
+  get isInLesson(): boolean {
+    return ['lesson', 'practice', 'homework'].includes(this.mode);
+  }
+
+  get linkedRun(): ReturnType<typeof readLinkedRun> {
+    return readLinkedRun(new URL(this.page.url()).hash);
+  }
+
+  /** Lets a postponed URL write happen. */
+  waitForUrlWrites(): Promise<void> {
+    return this.page.waitForTimeout(700);
+  }
+}
+
+export interface Step {
+  /** `id` is different for each step of a walk. */
+  readonly run: (tab: Tab, id: number) => Promise<ModeName>;
+  readonly isPossible?: (tab: Tab) => boolean | Promise<boolean>;
+  /** True if the step may store another run as the last one. */
+  readonly changesRun?: true;
+  /** True if the step brings back a view that the URL describes, such as an open timeline. */
+  readonly restoresView?: true;
+}
+
+const showsOneRun = (tab: Tab): boolean => !tab.isInLesson && tab.mode !== 'comparison';
+
+const openScenario = (scenario: Scenario, from: 'link' | 'file'): Step => ({
+  changesRun: true,
+  run: async (tab, id) => {
+    const named = { ...scenario, name: `Step ${id}` };
+    if (from === 'file') await dropFile(tab.page, named);
+    else await setUrlFragment(tab.page, await createShareLink(named));
+    await expect(tab.page).toHaveTitle(new RegExp(`^${named.name} `));
+    await expect.poll(() => tab.linkedRun?.name).toBe(named.name);
+    return scenario.view === undefined ? 'run' : 'counterexample';
+  },
+});
+
+const openLesson = (from: 'link' | 'file' | 'site'): Step => ({
+  isPossible: (tab) => tab.mode !== 'lesson',
+  run: async (tab) => {
+    const { page, work } = tab;
+    if (from === 'link') await setUrlFragment(page, createLessonLink(LESSON));
+    else if (from === 'file') await dropFile(page, LESSON);
+    else await page.goto(`./?lesson=${HOSTED_LESSON}`);
+    if (from === 'site') tab.mode = 'run';
+    const lesson = new LessonPage(tab.conclave);
+    await expect(lesson.title).toHaveText(`Scene ${work.lessonScene}`);
+    if (work.lessonScene + 1 < LESSON.scenes.length) {
+      await lesson.leaveScene();
+      await expect(lesson.title).toHaveText(`Scene ${++work.lessonScene}`);
+    }
+    tab.scene = work.lessonScene;
+    tab.isLessonFromFile = from === 'file';
+    return 'lesson';
+  },
+});
+
+async function doHomework({ page, work }: Tab, id: number): Promise<ModeName> {
+  if (id % 2 === 0) await dropFile(page, HOMEWORK);
+  else await setUrlFragment(page, createLessonLink(HOMEWORK));
+  const homework = new HomeworkPage(page);
+  await homework.enter('s1');
+  await expect(homework.number).toHaveValue(work.homeworkAnswer);
+  work.homeworkAnswer = String(70_000 + id);
+  await homework.number.fill(work.homeworkAnswer);
+  return 'homework';
+}
+
+async function addNoteToProgram({ page, work }: Tab, id: number): Promise<void> {
+  const { code } = new ProgramEditorPage(page);
+  await code.press('ControlOrMeta+End');
+  await page.keyboard.insertText(`\n// note-${id}.`);
+  work.notes.push(`note-${id}.`);
+}
+
+/** Returns the mode that the URL must open, after the browser has gone there. */
+function followUrl(tab: Tab): ModeName {
+  tab.beforeComparison = 'run';
+  tab.scene = tab.work.lessonScene;
+  tab.isLessonFromFile = false;
+  return getUrlMode(tab.page.url());
+}
+
+export const STEPS: { readonly [name: string]: Step } = {
+  'open a run': openScenario(RUN, 'link'),
+  'open a file': openScenario(RUN, 'file'),
+  'open an exercise': openScenario(EXERCISE, 'link'),
+  'open a counterexample': openScenario(COUNTEREXAMPLE, 'file'),
+  'open a lesson link': openLesson('link'),
+  'open a lesson file': openLesson('file'),
+  'open a hosted lesson': openLesson('site'),
+  'do homework': { isPossible: (tab) => tab.mode !== 'homework', run: doHomework },
+  practice: {
+    run: async ({ page }, id) => {
+      await setUrlFragment(page, `#practice=bully&instance=${id}`);
+      await expect(new HomeworkPage(page).practiceLabel).toBeVisible();
+      return 'practice';
+    },
+  },
+  'crash a node': {
+    isPossible: (tab) => tab.mode === 'run' && tab.conclave.getUserCommands().length === 0,
+    changesRun: true,
+    run: async ({ conclave, modes }) => {
+      await modes.press('2');
+      await modes.press('c');
+      const readStoredCommands = async (): Promise<unknown> =>
+        readLinkedRun((await modes.readStorage())['conclave.work'] ?? '')?.commands;
+      await expect.poll(() => conclave.getUserCommands()).toHaveLength(1);
+      await expect.poll(readStoredCommands).toEqual(conclave.getCommands());
+      return 'run';
+    },
+  },
+  compare: {
+    // The dialog offers a comparison that these runs are sure to allow.
+    isPossible: (tab) =>
+      showsOneRun(tab) && tab.linkedRun?.algorithm === 'bully' && !tab.linkedRun.timing,
+    changesRun: true,
+    run: async (tab) => {
+      await tab.modes.compare();
+      tab.beforeComparison = tab.mode;
+      return 'comparison';
+    },
+  },
+  'compare with the correct algorithm': {
+    isPossible: (tab) => tab.mode === 'counterexample',
+    changesRun: true,
+    run: async (tab) => {
+      await tab.modes.whatIf.compareWithCorrect.click();
+      tab.beforeComparison = 'counterexample';
+      return 'comparison';
+    },
+  },
+  'write a program': {
+    // Homework turns the shortcuts off.
+    isPossible: (tab) => tab.mode !== 'homework' && tab.mode !== 'practice',
+    changesRun: true,
+    run: async (tab, id) => {
+      await tab.modes.runCommand('Write your own algorithm');
+      await addNoteToProgram(tab, id);
+      return 'program';
+    },
+  },
+  'run the program': {
+    isPossible: (tab) => tab.mode === 'program',
+    changesRun: true,
+    run: async (tab, id) => {
+      await addNoteToProgram(tab, id);
+      await tab.page.keyboard.press('ControlOrMeta+Enter');
+      await expect.poll(() => tab.linkedRun?.program, { timeout: 30_000 }).toContain(`note-${id}.`);
+      expect(tab.linkedRun).not.toHaveProperty('bug');
+      expect(tab.linkedRun).not.toHaveProperty('untilMs');
+      return 'program';
+    },
+  },
+  'open an assignment': {
+    isPossible: (tab) => tab.mode !== 'program',
+    run: async (tab) => {
+      await setUrlFragment(tab.page, '#assignment=bully');
+      await expect(new ProgramEditorPage(tab.page).panel).toContainText('Bully election');
+      await tab.waitForUrlWrites();
+      expect(new URL(tab.page.url()).hash).toBe('#assignment=bully');
+      return 'program';
+    },
+  },
+  'edit a lesson draft': {
+    isPossible: (tab) => tab.mode === 'run' || tab.mode === 'program',
+    changesRun: true,
+    run: async ({ conclave, modes, work }, id) => {
+      await modes.runCommand('Create a lesson');
+      const { title } = new LessonEditorPage(conclave);
+      await title.fill(`${await title.inputValue()}t${id}.`);
+      work.notes.push(`t${id}.`);
+      await modes.closeLessonEditor.click();
+      return 'run';
+    },
+  },
+  close: {
+    isPossible: (tab) => tab.mode !== 'run' && tab.mode !== 'counterexample',
+    changesRun: true,
+    run: async (tab) => {
+      const { mode, modes } = tab;
+      if (mode === 'comparison') await modes.exitComparison.click();
+      else if (mode === 'program') await modes.closeEditor.click();
+      else await modes.exitLesson.click();
+      if (mode === 'comparison') return tab.beforeComparison;
+      tab.beforeComparison = 'run';
+      return mode === 'program' ? 'run' : tab.beforeLesson;
+    },
+  },
+  'follow a broken link': {
+    run: async (tab, id) => {
+      await tab.waitForUrlWrites();
+      await setUrlFragment(tab.page, ['#s=abc', '#l=abc', '#practice=none'][id % 3]!);
+      await expect(tab.modes.parts.error).toBeVisible();
+      await tab.modes.press('ArrowRight');
+      await new ErrorPage(tab.conclave).keepMyWork.click();
+      return tab.mode;
+    },
+  },
+  'go back': {
+    isPossible: async (tab) => {
+      await tab.waitForUrlWrites();
+      return tab.page.evaluate('navigation.canGoBack');
+    },
+    changesRun: true,
+    restoresView: true,
+    run: async (tab) => {
+      const url = tab.page.url();
+      await tab.page.evaluate('window.isSamePage = true');
+      await tab.page.goBack();
+      if (!(await tab.page.evaluate('window.isSamePage'))) tab.mode = 'run';
+      return tab.page.url() === url ? tab.mode : followUrl(tab);
+    },
+  },
+  reload: {
+    restoresView: true,
+    run: async (tab) => {
+      await tab.waitForUrlWrites();
+      await tab.page.reload();
+      tab.mode = 'run';
+      return followUrl(tab);
+    },
+  },
+};
