@@ -166,9 +166,9 @@ test.describe('at normal speed', () => {
         30_000,
       );
       await runClockUntilText(conclave.caption, 'n5 believes it is still the leader', 10_000);
-      // This key event follows the last announcement immediately, so its own has to wait.
+      // Healing causes key events right after that announcement, so the next one has to wait.
       await page.keyboard.press('h');
-      await runClockUntilText(conclave.caption, 'The network heals', 10_000);
+      await page.clock.runFor(4500);
 
       const announced = await announcements.jsonValue();
       const texts = announced.map(({ text }) => text);
