@@ -86,7 +86,7 @@ export const compareTexts = {
   'compare.exercise.winner': 'Winner: {{node}}',
   'compare.exercise.noWinner': 'No winner',
   'compare.exercise.none': 'No answer',
-  'compare.exercise.noneWhy': 'This algorithm does not support textbook timing.',
+  'compare.exercise.noneWhy': 'This cluster does not run under textbook timing.',
   'compare.figure.electionMessages': 'Messages',
   'compare.figure.duration': 'Time in message delays',
   'compare.tip.electionMessages': 'The election messages, counted as in the exercise’s answer',
