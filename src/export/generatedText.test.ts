@@ -168,7 +168,7 @@ it('says "of" on a node only for a share of all nodes', () => {
     formatVoteTally({ unit: 'agree', have: 2, need: 3 }, false),
     formatVoteTally({ unit: 'agree', have: 1, need: 1 }, false),
   ];
-  expect(labels).toEqual(['1 vote, needs 2', '2, needs 3', '2 of 3 agree', 'alone']);
+  expect(labels).toEqual(['1 vote, needs 2', '2 (3)', '2 of 3 agree', 'alone']);
 });
 
 it('calls only the user’s own command an action', async () => {

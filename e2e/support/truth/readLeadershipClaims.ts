@@ -26,7 +26,7 @@ export function readStageLeadershipClaims(snapshot: PageSnapshot): readonly UiCl
       const is =
         text === 'alone'
           ? '1 of 1'
-          : text.replace(/^(\d+)(?: \w+)?, needs /, '$1 of ').replace(/ [a-z]+$/, '');
+          : text.replace(/^(\d+) (?:\w+, needs |\()(\d+)\)?/, '$1 of $2').replace(/ [a-z]+$/, '');
       return { by, on: node in votes ? 'votes' : 'backers', node, is };
     }),
     ...Object.entries(flags).flatMap(([node, { word, full }]): readonly UiClaim[] => [
