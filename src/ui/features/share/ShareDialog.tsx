@@ -4,7 +4,7 @@
  */
 import { Check, Copy, Download, FolderOpen } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { Suspense, lazy, useEffect, useRef, useState } from 'react';
+import { Suspense, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { Result } from '../../../scenario/types';
@@ -15,19 +15,21 @@ import { copyFieldToClipboard } from '../../lib/clipboard';
 import { getUrlWithFragment } from '../../lib/pageUrl';
 import { Button } from '../../components/Button';
 import { formatTime } from '../../../i18n/formatNumbersAndTimes';
+import { createLazyComponent, lazyLoadStore } from '../../components/createLazyComponent';
 import { ErrorBoundary } from '../../components/ErrorBoundary';
 import { loadProgramEditor } from '../program-editor/programEditorLauncher';
 import { EmbedSection } from './EmbedSection';
 import { openScenarioOrLessonFile } from './openScenarioOrLessonFile';
 import { useIsEditorOpen } from '../../state/context/currentMode';
 
-const UnappliedCodeWarning = lazy(async () => ({
-  default: (await loadProgramEditor()).UnappliedCodeWarning,
-}));
+const UnappliedCodeWarning = createLazyComponent(
+  async () => (await loadProgramEditor()).UnappliedCodeWarning,
+);
 
 export function ShareDialog(): ReactNode {
   const { t, i18n } = useTranslation();
   const { session, runAccess, controls, stores } = useApp();
+  useStore(lazyLoadStore);
   const [link, setLink] = useState<Result<string> | null>(null);
   const [linkVersion, setLinkVersion] = useState(0);
   const isEditorOpen = useIsEditorOpen();
