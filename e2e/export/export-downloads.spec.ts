@@ -93,7 +93,7 @@ test(
     await dialog.cancel.click();
     await expect(dialog.button('animation')).toBeVisible();
     await expect(conclave.notices).not.toContainText('Saved ');
-    await page.keyboard.press('Escape');
+    await conclave.closeDialog();
 
     const batch = new BatchRunDialog(conclave);
     await batch.open();

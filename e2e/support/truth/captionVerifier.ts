@@ -81,6 +81,12 @@ export class CaptionVerifier {
     );
   }
 
+  /** The algorithm's own sentence on how a node wins, which is a rule and describes no event. */
+  private get toWin(): string | undefined {
+    const { texts } = selectAlgorithmVariant(this.algorithm, this.scenario.params).presentation;
+    return texts.en['toWin'];
+  }
+
   private begin(): [Kernel, Trace] {
     const spec = buildRunSpec(this.scenario, this.algorithm);
     this.kernel = new Kernel(spec);
@@ -112,7 +118,7 @@ export class CaptionVerifier {
         ...this.denied(text.slice(twoLeaders.index), events, events, null),
       ];
     }
-    const { event, standing } = splitCaptionIntoEventAndStatus(text);
+    const { event, standing } = splitCaptionIntoEventAndStatus(text, this.toWin);
     return [
       ...this.denied(event, events, events - 1, step),
       ...this.denied(standing, events, events, null),

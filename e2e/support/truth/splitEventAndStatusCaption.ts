@@ -40,9 +40,10 @@ export interface CaptionEventAndStatus {
   readonly standing: string;
 }
 
-export function splitCaptionIntoEventAndStatus(text: string): CaptionEventAndStatus {
+export function splitCaptionIntoEventAndStatus(text: string, toWin = ''): CaptionEventAndStatus {
   const sentences = text.split(/(?<=\.) (?=\S)/);
-  const isStatus = (sentence: string): boolean => STATUS_SENTENCE.test(sentence);
+  const isStatus = (sentence: string): boolean =>
+    toWin.includes(sentence) || STATUS_SENTENCE.test(sentence);
   return {
     event: sentences.filter((one) => !isStatus(one)).join(' '),
     standing: sentences.filter(isStatus).join(' '),
