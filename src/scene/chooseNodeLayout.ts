@@ -13,6 +13,7 @@ import {
 import { countNodeLabelConflicts, placeNodeLabels } from './nodeLabelPlacement';
 import { computeNodeLayout } from './nodeLayout';
 import type { NodeLayoutTopology, NodeLayout, StageLayoutOptions } from './nodeLayout';
+import type { Point } from './types';
 
 /**
  * Minimum radius of the circle of nodes, as a fraction of the drawing area's shorter side. A
@@ -22,6 +23,9 @@ const MIN_CIRCLE_RADIUS_RATIO = 0.24;
 
 /** If nodes would shrink below this radius (px), smaller labels are used instead. */
 const MIN_COMFORTABLE_NODE_RADIUS = 10;
+
+/** Nodes in different tiers that are closer than this (px) cannot be clicked separately. */
+const MIN_TIER_DISTANCE = 24;
 
 /** In a large cluster, label placement is tested for only every nth node. */
 const LABEL_SAMPLE_INTERVAL = 8;
@@ -79,6 +83,16 @@ function getCandidateLayouts(
   return tall.radius > wide.radius ? [tall, wide] : [wide, tall];
 }
 
+/** Large labels on a low stage push the tiers into each other. */
+function countTierCollisions({ main, places }: NodeLayoutTopology, plan: NodeLayout): number {
+  const locate = (ids: readonly NodeId[]): Point[] =>
+    ids.flatMap((id) => plan.positions.get(id) ?? []);
+  const others = locate([...places.keys()]);
+  return locate(main).filter(({ x, y }) =>
+    others.some((other) => Math.hypot(other.x - x, other.y - y) < MIN_TIER_DISTANCE),
+  ).length;
+}
+
 /**
  * Returns the layout with the largest labels that fit or, if none fits, the one with the fewest
  * conflicts.
@@ -102,7 +116,9 @@ export function chooseNodeLayout(
   for (const label of getLabelSizesToTry(detail, labelWidth, topology.ids.length)) {
     for (const plan of getCandidateLayouts(topology, stage, label)) {
       const places = placeNodeLabels(plan, sampledIds, width, stage.height);
-      const conflicts = countNodeLabelConflicts(plan, places, sampledIds, width, stage.height);
+      const conflicts =
+        countNodeLabelConflicts(plan, places, sampledIds, width, stage.height) +
+        countTierCollisions(topology, plan);
       const tight = plan.table.radius > 0 && plan.table.radius < minRadius;
       const cramped =
         tight || (sampledIds === topology.ids && plan.nodeRadius < MIN_COMFORTABLE_NODE_RADIUS)
