@@ -26,6 +26,8 @@ const COUNT = {
 const HOMEWORK = { v: 1, title: 'Week 5', mode: 'homework', scenes: [TASK, COUNT] };
 
 async function solveTask({ panel, page, conclave }: HomeworkPage): Promise<void> {
+  // A tab in the background draws one frame per second.
+  await page.bringToFront();
   await expect(panel).toContainText(TASK.task.text);
   await conclave.expectLeader('n4');
   await page.keyboard.press('c');
@@ -43,6 +45,7 @@ test('a second tab shows the work of the first, and does not delete it', async (
   }
   await second.conclave.expectLeader('n4');
   await solveTask(first);
+  await second.page.bringToFront();
   await second.play.click();
   await expect(second.panel).toContainText('Done.');
   for (const tab of [first, second]) await tab.next.click();

@@ -12,7 +12,7 @@ test('a Raft scene keeps its milliseconds while an exercise is open', FULL, asyn
   );
   await editor.open();
   await editor.browseScenarios();
-  await editor.addFromLibrary('raft split vote', 'Split vote');
+  await editor.addFromLibrary('raft split vote', 'Split vote Raft, intermediate');
   await conclave.closeDialog();
   await editor.editScene(1);
   await expect(editor.panel).toContainText(/Ends at [\d.,]+ m?s/);

@@ -274,7 +274,7 @@ function checkSequences(algorithm: Algorithm, numRuns: number): { made: number; 
 }
 
 describe.each([raft, bully])('$id', (algorithm) => {
-  it('forks, undoes and redoes like the list model', { timeout: 60_000 }, () => {
+  it('forks, undoes and redoes like the list model', () => {
     const { made, failed } = checkSequences(algorithm, SEQUENCES / 2);
     expect(failed).toBe('');
     // Verify that the sequences actually change the run.

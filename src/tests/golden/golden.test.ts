@@ -196,26 +196,22 @@ describe('a golden run depends only on its scenario', { tags: ['full'] }, () => 
     }
   });
 
-  it(
-    'is the same when a session seeks back and forth and inspects it',
-    { timeout: 120_000 },
-    async () => {
-      const random = new RandomStream('reader');
-      for (const { name } of GOLDEN_SCENARIOS) {
-        await loadProperties(getSpec(name).algorithm);
-      }
-      for (const { name, scenario } of GOLDEN_SCENARIOS) {
-        const { events = 0, hashes = [] } = stored[name] ?? {};
-        const session = createSession(scenario, getSpec(name).algorithm);
-        const endUs = Math.round((scenario.untilMs ?? 0) * 1000);
-        while (!session.advanceTo(endUs, 151)) exerciseSession(session, random);
-        exerciseSession(session, random);
-        expect(session.trace.length, name).toBe(events);
-        const found = getHashCheckpointEventCounts(events).map((end) => session.hashAt(end));
-        expect(found, name).toEqual(hashes);
-      }
-    },
-  );
+  it('is the same when a session seeks back and forth and inspects it', async () => {
+    const random = new RandomStream('reader');
+    for (const { name } of GOLDEN_SCENARIOS) {
+      await loadProperties(getSpec(name).algorithm);
+    }
+    for (const { name, scenario } of GOLDEN_SCENARIOS) {
+      const { events = 0, hashes = [] } = stored[name] ?? {};
+      const session = createSession(scenario, getSpec(name).algorithm);
+      const endUs = Math.round((scenario.untilMs ?? 0) * 1000);
+      while (!session.advanceTo(endUs, 151)) exerciseSession(session, random);
+      exerciseSession(session, random);
+      expect(session.trace.length, name).toBe(events);
+      const found = getHashCheckpointEventCounts(events).map((end) => session.hashAt(end));
+      expect(found, name).toEqual(hashes);
+    }
+  });
 
   it('is the same when loaded from a share link', async () => {
     for (const { name, scenario } of GOLDEN_SCENARIOS) {
