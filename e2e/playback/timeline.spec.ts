@@ -202,7 +202,7 @@ test(
     await timeline.listToggle.click();
     await expect.poll(() => timeline.getSpanMs()).toBeCloseTo(400, 0);
     const item = timeline.listItems.first();
-    const getItemMs = async (): Promise<number> => parseTimeMs(await item.textContent());
+    const getItemMs = async (): Promise<number> => parseTimeMs(await item.innerText());
     await expect.poll(getItemMs).toBeGreaterThanOrEqual((await timeline.window()).fromMs);
     const itemMs = await getItemMs();
     await item.click();

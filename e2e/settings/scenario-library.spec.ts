@@ -70,12 +70,13 @@ test('library scenarios open, run and show their description', FULL, async ({ pa
 
   // Unit tests run every scenario, so the page opens only a sample.
   for (const seed of listSeeds(12, 50)) {
-    const { index, lines } = pickBySeed(cards, seed);
-    const [title = ''] = lines;
-    await test.step(title, async () => {
+    await test.step(`seed ${seed}`, async () => {
       await closeNotices(conclave);
       await library.open();
-      await library.choose(library.scenarioCards.nth(index));
+      // The open algorithm's section comes first, so the order changes each time.
+      const card = library.scenarioCards.nth(pickBySeed(cards, seed).index);
+      const [title = ''] = (await card.innerText()).split('\n').filter(Boolean);
+      await library.choose(card);
       await expect(conclave.title).toContainText(title);
       // An exercise shows its question in the Overview instead of a notification.
       const { showAnswer } = new OverviewPanel(conclave);
