@@ -73,6 +73,7 @@ test('a copied link and a reload open at the same event with the same hash', asy
 
 test('the Share dialog pauses the run at the linked time, and closing it resumes playback', async ({
   page,
+  context,
 }) => {
   const conclave = await openRun(page);
   const share = new SharePage(conclave);
@@ -85,9 +86,10 @@ test('the Share dialog pauses the run at the linked time, and closing it resumes
   await page.keyboard.press('Escape');
   await conclave.expectPlaying(true);
 
-  await conclave.openWithFullLoad(new URL(url).hash);
-  await conclave.expectPlaying(false);
-  await conclave.expectMs(
+  // In this tab, the same URL would count as a reload, which resumes where the tab was.
+  const recipient = await openRun(await context.newPage(), new URL(url).hash);
+  await recipient.expectPlaying(false);
+  await recipient.expectMs(
     Number(/, ([\d,.]+) ms$/.exec(position)?.[1]?.replaceAll(',', '')) * 1000,
   );
 });
