@@ -60,8 +60,6 @@ describe('script errors', () => {
     'start',
     'test',
     'typecheck',
-    'testSlice',
-    'testDeep',
     'sim',
     'bench',
     'checkBundleSize',
