@@ -125,7 +125,7 @@ describe('script errors', () => {
   });
 });
 
-describe('the CLI run through npm', { timeout: 60_000 }, () => {
+describe('the CLI run through npm', () => {
   const npmEnv = { npm_lifecycle_event: 'sim', INIT_CWD: folder };
   const scenario = { v: 2, algorithm: 'raft', nodes: 3, untilMs: 50 };
 

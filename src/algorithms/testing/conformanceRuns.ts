@@ -19,7 +19,10 @@ import { buildRunSpec } from '../../scenario/buildRunSpec';
 import { validateScenario } from '../../scenario/validateScenario';
 import type { CommandAction } from '../../scenario/types';
 import { algorithmRegistry } from '../registry';
-import { SERVICE_FAULT_SCHEDULE } from '../shared/testing/serviceFaultSchedule';
+import {
+  SERVER_TWO_TERMS_BEHIND,
+  SERVICE_FAULT_SCHEDULE,
+} from '../shared/testing/serviceFaultSchedule';
 import { getAlgorithmPresets } from '../../scenario/loadAlgorithmPresets';
 
 type ScenarioParams = { readonly [name: string]: Json };
@@ -226,6 +229,11 @@ export function runScenariosCoveringAllRules(
   runToCompletion(createFaultyRunSpec(one, 5, 'twice', DUPLICATED_TRANSFERS), see);
   for (const document of listVariantScenarios(one))
     runToCompletion(createPresetRunSpec(one.whole, document), see);
+  if (one.algorithm.rules.some(({ id }) => id === 'raft:PV2')) {
+    const replicated = { ...one, given: { ...one.given, replicas: 3 } };
+    const commands = toCommandSpecs(SERVER_TWO_TERMS_BEHIND);
+    runToCompletion(createFaultyRunSpec(replicated, 3, 'behind', { commands }), see);
+  }
   for (const more of listParamVariations(one)) {
     for (const seed of ['s1']) runToCompletion(createFaultyRunSpec(more, 5, seed), see);
     runToCompletion(createFaultyRunSpec(more, 5, 'late', SLOW_LINK), see);

@@ -33,3 +33,14 @@ export const SERVICE_FAULT_SCHEDULE: readonly (readonly [number, CommandAction])
   [14_900, { do: 'heal' }],
   [14_900, { do: 'timeout', node: 's1' }],
 ];
+
+/** s1 misses two elections, so even the term of its pre-vote is out of date. */
+export const SERVER_TWO_TERMS_BEHIND: typeof SERVICE_FAULT_SCHEDULE = [
+  [3000, { do: 'partition', groups: [['s1'], ['rest']] }],
+  [3100, { do: 'crash', node: ['s2', 's3'] }],
+  [3200, { do: 'restart', node: ['s2', 's3'] }],
+  [8000, { do: 'crash', node: ['s2', 's3'] }],
+  [8100, { do: 'restart', node: ['s2', 's3'] }],
+  [14_000, { do: 'heal' }],
+  [14_000, { do: 'timeout', node: 's1' }],
+];
