@@ -90,13 +90,13 @@ export const ECHO_BUGS: readonly (readonly [
   [
     'the lowest wave wins',
     'Two waves on a line',
-    'highest initiator is 10',
+    'highest initiator is node 10',
     edit(ECHO, ['wave > state.wave', 'wave < state.wave']),
   ],
   [
     'compares IDs as strings',
     'Two waves on a line',
-    'highest initiator is 10',
+    'highest initiator is node 10',
     edit(ECHO, ['wave > state.wave', 'String(wave) > String(state.wave)']),
   ],
   [

@@ -44,7 +44,7 @@ describe('animation frames', () => {
     expect(getCaption(all[0] ?? '')).toMatch(/is the leader/);
     const captions = new Set(all.map(getCaption));
     expect([...captions].some((one) => / crashes/.test(one))).toBe(true);
-    expect(getCaption(all.at(-1) ?? '')).toMatch(/^1,165\.6 ms n3 is the leader for term 2/);
+    expect(getCaption(all.at(-1) ?? '')).toMatch(/^1,165\.6 ms: n3 is the leader for term 2/);
     expect(await collectFrames(source, 10)).toEqual(all);
   });
 
