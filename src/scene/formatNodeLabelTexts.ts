@@ -25,7 +25,7 @@ const SINGULAR_UNITS = { votes: 'vote', replies: 'reply', nodes: 'node' } as con
 export function formatVoteTally({ unit, have, need }: VoteTallyMark, isShort: boolean): string {
   if (unit === 'agree')
     return need === 1 ? 'alone' : `${have} of ${need}${isShort ? '' : ' agree'}`;
-  // A small label has room for six characters, and the legend explains them.
+  // A small label has room for only six characters.
   if (isShort) return `${have} (${need})`;
   return `${have} ${have === 1 ? SINGULAR_UNITS[unit] : unit}, needs ${need}`;
 }
