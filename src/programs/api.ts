@@ -31,6 +31,8 @@ export interface Node {
   readonly isInitiator: boolean;
   /** The ID of the next node in the ring, whether or not it is up. */
   readonly next: Id;
+  /** The ID of the previous node in the ring, whether or not it is up. */
+  readonly previous: Id;
   /** This node's clock, in milliseconds. */
   readonly now: number;
   /** Sends a message to a neighbor. `type` must be the name of a handler in `onMessage`. */

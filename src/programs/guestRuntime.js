@@ -165,6 +165,7 @@ function createRuntime(limits, readClock, drawSeed) {
     neighbors: neighbors?.slice() ?? all.toSpliced(all.indexOf(id), 1),
     isInitiator,
     next: all[(all.indexOf(id) + 1) % all.length] ?? id,
+    previous: all.at(all.indexOf(id) - 1) ?? id,
     get now() {
       return getTime();
     },
