@@ -16,6 +16,7 @@ function createRuntime(limits, readClock, drawSeed) {
   const PROPERTIES = ['oneLeaderPerTerm', 'highestIdWins'];
   const CONSOLE_METHODS = ['log', 'info', 'warn', 'error', 'debug', 'dir', 'table', 'trace'];
   const JSON_HINT = 'Use only numbers, strings, booleans, null, arrays and plain objects.';
+  const MAX_ACCESSES = 500;
   const TOO_DEEP = 'circular or nested too deeply';
   const ASYNC_HINT =
     'Remove async and await. To wait, call node.setTimer() and continue in onTimer.';
@@ -36,6 +37,8 @@ function createRuntime(limits, readClock, drawSeed) {
     effects: /** @type {unknown[][]} */ ([]),
     logs: /** @type {string[]} */ ([]),
     seed: /** @type {number | null} */ (null),
+    /** Null unless the event is traced. */
+    accesses: /** @type {unknown[][] | null} */ (null),
     /** The first misuse of the API. It ends the run even if the program catches the exception. */
     failure: /** @type {object | null} */ (null),
   });
@@ -131,8 +134,24 @@ function createRuntime(limits, readClock, drawSeed) {
     call.logs.push(line.slice(0, limits.logCharacters));
   };
 
+  /** @type {(kind: unknown, name: unknown) => void} */
+  const recordAccess = (kind, name) => {
+    if (call.accesses === null || call.accesses.length >= MAX_ACCESSES) return;
+    call.accesses.push([kind, String(name), new Error().stack]);
+  };
+
+  /** @type {(state: object) => object} Returns the state as a handler receives it. */
+  const watch = (state) =>
+    call.accesses === null
+      ? state
+      : new Proxy(state, {
+          get: (target, name) => (recordAccess('read', name), Reflect.get(target, name)),
+          set: (target, name, to) => (recordAccess('write', name), Reflect.set(target, name, to)),
+        });
+
   /** @param {unknown[]} effect */
   const addEffect = (effect) => {
+    recordAccess('effect', call.effects.length);
     if (call.effects.push(effect) <= limits.effects) return;
     const message = `One event caused more than ${limits.effects} messages, timer changes and disk writes.`;
     fail('messageStorm', message, 'Check the loop around this call.');
@@ -358,8 +377,10 @@ function createRuntime(limits, readClock, drawSeed) {
   /** @param {string} input Runs one event, and returns a `GuestResult` as JSON. */
   const step = (input) => {
     call = createCall();
-    const [keepsInstance, id, all, neighbors, isInitiator, data, kind, name, from, message] =
+    const [mode, id, all, neighbors, isInitiator, data, kind, name, from, message] =
       JSON.parse(input);
+    const keepsInstance = mode === true;
+    if (mode === 'trace') call.accesses = [];
     if (keepsInstance && (kind === 'start' || !keptInstances.has(id)))
       keptInstances.set(id, instantiate());
     const program = keepsInstance ? keptInstances.get(id) : instantiate();
@@ -377,14 +398,15 @@ function createRuntime(limits, readClock, drawSeed) {
       serialize(state, 'state', limits.stateCharacters);
       if (state.leader === undefined) state.leader = null;
       call.handler = 'onStart';
-      checkHandlerResult(program.onStart(state, node), state);
+      checkHandlerResult(program.onStart(watch(state), node), state);
     } else if (kind === 'timer') {
-      checkHandlerResult(program.onTimer[name](state, node), state);
+      checkHandlerResult(program.onTimer[name](watch(state), node), state);
     } else {
       const { type: _, ...fields } = message;
       const body = 'body' in fields ? fields.body : fields;
-      checkHandlerResult(program.onMessage[name](state, node, body, from), state);
+      checkHandlerResult(program.onMessage[name](watch(state), node, body, from), state);
     }
+    if (call.accesses !== null) return JSON.stringify(call.accesses);
     const json = serialize(state, 'state', limits.stateCharacters);
     const status = readStatus(state);
     if (call.failure !== null) throw new Error();

@@ -6,6 +6,8 @@ import type { AnyMessage, Context, Json, PseudocodeRule } from '../engine/protoc
 import { ProgramError } from '../lib/programError';
 import type { Id, Program } from './api';
 import type { CallSite } from './callMonitor';
+import { getCallObserver } from './callObserver';
+import type { Access } from './callObserver';
 import { compileProgram } from './compileProgram';
 import { VirtualMachine } from './virtualMachine';
 import { WORK_UNITS, getActiveBudget } from './workBudget';
@@ -76,7 +78,7 @@ function parseResult(text: string): StepResult {
 /** Reads the clock and the node's random stream on demand, and records whether the program used either. */
 class LazyInputs {
   isUsed = false;
-  private seed: number | null = null;
+  seed: number | null = null;
 
   constructor(private readonly ctx: Context) {}
 
@@ -114,10 +116,29 @@ export class Sandbox {
     if (budget !== null && budget !== this.budget) this.clearCache();
     this.budget = budget;
     budget?.charge(WORK_UNITS.event, site);
-    const outcome = this.cache.get(input) ?? this.compute(input, ctx, site);
+    const inputs = new LazyInputs(ctx);
+    const outcome = this.cache.get(input) ?? this.compute(input, inputs, site);
     if (outcome instanceof ProgramError) throw outcome;
+    getCallObserver()?.({
+      result: outcome,
+      trace: this.prepareTrace(input, ctx.now, inputs, site),
+    });
     return outcome;
   };
+
+  private prepareTrace(input: string, nowUs: number, { seed }: LazyInputs, site: CallSite) {
+    const inputs = { readClock: () => nowUs / 1000, drawSeed: () => seed ?? 0 };
+    return (): readonly Access[] => {
+      const text = this.machine.step(`["trace",${input}]`, inputs, site);
+      return (JSON.parse(text) as [Access['kind'], string, string][]).map(
+        ([kind, name, stack]) => ({
+          kind,
+          name,
+          lines: [...stack.matchAll(/\bprogram:(\d+)/g)].map(([, line]) => Number(line)),
+        }),
+      );
+    };
+  }
 
   /**
    * Runs an event twice: with a fresh top level, as `step` does, and with one that the node keeps between events.
@@ -148,8 +169,7 @@ export class Sandbox {
     this.cachedCharacters = 0;
   }
 
-  private compute(input: string, ctx: Context, site: CallSite): Outcome {
-    const inputs = new LazyInputs(ctx);
+  private compute(input: string, inputs: LazyInputs, site: CallSite): Outcome {
     let outcome: Outcome;
     let text = '';
     try {

@@ -1,0 +1,32 @@
+/** Lets an explanation see each call of a program's handlers during a replay, and look inside the calls that matter. */
+import type { StepResult } from './sandbox';
+
+/** A handler reads or assigns a variable of `state`, or causes an effect. */
+export interface Access {
+  readonly kind: 'read' | 'write' | 'effect';
+  /** The variable, or the index in `StepResult.effects`. */
+  readonly name: string;
+  /** The program's lines on the call stack, innermost first. */
+  readonly lines: readonly number[];
+}
+
+export interface ObservedCall {
+  readonly result: StepResult;
+  /** Repeats the call, and lists its accesses in order. Throws `ProgramError` if that exceeds a limit. */
+  readonly trace: () => readonly Access[];
+}
+
+type CallObserver = (call: ObservedCall) => void;
+
+let activeObserver: CallObserver | null = null;
+
+export const getCallObserver = (): CallObserver | null => activeObserver;
+
+export function observeCalls(observer: CallObserver, work: () => void): void {
+  activeObserver = observer;
+  try {
+    work();
+  } finally {
+    activeObserver = null;
+  }
+}
