@@ -14,7 +14,10 @@ const STANDARD_ROLES: readonly string[] = ['leader', 'candidate', 'waiting', 'fo
  * Returns whether a message says yes or no, judging by a boolean field or else by its type. `isNamed` is true if the
  * field's name, such as `granted`, shows that it is an answer.
  */
-function readAnswer({ type, ...fields }: AnyMessage): { isYes: boolean; isNamed: boolean } | null {
+export function readAnswer({
+  type,
+  ...fields
+}: AnyMessage): { isYes: boolean; isNamed: boolean } | null {
   const flags = Object.keys(fields).filter((name) => typeof fields[name] === 'boolean');
   const named = flags.find((name) => POSITIVE.test(name) || NEGATIVE.test(name));
   const flag = named ?? flags[0];
