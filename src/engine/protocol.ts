@@ -6,6 +6,7 @@
  * UI.
  */
 
+import type { ProgramWarningLog } from '../lib/programWarnings';
 import type { RunLimitOverrides } from './runLimits';
 import type { NullableFieldBrand } from '../lib/nullableMessageFields';
 import type { GraphLayoutFunction, GraphSize, Topology, TopologySpec } from '../lib/topologyTypes';
@@ -629,6 +630,10 @@ export interface Algorithm {
   readonly checks?: ElectionPropertyChecks;
   /** The source code, if the algorithm is a user's program. */
   readonly program?: string;
+  /** The program's likely mistakes. Every run of this algorithm adds those that it finds. */
+  readonly programWarnings?: ProgramWarningLog;
+  /** For a program: runs `work`, which can read how much the handlers have computed. The count is the same on every machine. */
+  readonly meterWork?: <T>(work: (getUsed: () => number) => T) => T;
   /** Omitted if the algorithm cannot run under textbook timing. */
   readonly textbookTiming?: TextbookTiming;
   /** Set only to repeat a run of an earlier release. */
