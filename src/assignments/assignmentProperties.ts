@@ -7,6 +7,8 @@ import { formatNameList } from '../lib/formatNameList';
 import { formatClause } from '../lib/nodeNames';
 import { listInitiators } from '../programs/listInitiators';
 import type { ProgramNodeState } from '../programs/programHandlers';
+import { outranks } from '../properties/election/createLivenessProperty';
+import type { WinningId } from '../properties/election/createLivenessProperty';
 import {
   createRewindableMap,
   createStatefulChecker,
@@ -44,6 +46,38 @@ const RESTART_GRACE_TIMEOUTS = 2;
 
 const listSends = ({ effects }: Step) => effects.filter((effect) => effect.do === 'send');
 const isStart = ({ event }: Step): boolean => event.kind === 'start' || event.kind === 'restart';
+
+const defineInitiatorWins = (end: WinningId): Definition => ({
+  claim: `The only leader that a node may name is the initiator with the ${end} ID.`,
+  start: ({ candidates, params, rank }) => {
+    const winner = listInitiators(candidates, params).reduce((best, id) =>
+      outranks(end, rank(id), rank(best)) ? id : best,
+    );
+    return ({ node, leader }) =>
+      leader === null || leader === winner
+        ? null
+        : formatClause`${node} named ${leader === node ? 'itself' : leader} as the leader, but the ${end} initiator is ${winner}`;
+  },
+});
+
+const defineDefersTo = (end: WinningId, comparative: string): Definition => ({
+  claim: `A node does not become the leader while a node with a ${comparative} ID is up.`,
+  start: ({ candidates, rank, timeoutUs, createMap }) => {
+    const restartsUs = createMap<NodeId, Micros>();
+    return ({ step, node, leader, isNewLeader }) => {
+      const { event, world } = step;
+      if (event.kind === 'restart') restartsUs.set(node, event.us);
+      if (!isNewLeader || leader !== node) return null;
+      const better = candidates.find(
+        (id) =>
+          outranks(end, rank(id), rank(node)) &&
+          world.node(id).up &&
+          event.us - (restartsUs.get(id) ?? -Infinity) > RESTART_GRACE_TIMEOUTS * timeoutUs,
+      );
+      return better ? formatClause`${node} became the leader although ${better} was up` : null;
+    };
+  },
+});
 
 const DEFINITIONS: Readonly<Record<AssignmentPropertyId, Definition>> = {
   neighborsOnly: {
@@ -105,34 +139,10 @@ const DEFINITIONS: Readonly<Record<AssignmentPropertyId, Definition>> = {
       };
     },
   },
-  highestInitiatorWins: {
-    claim: 'The only leader that a node may name is the initiator with the highest ID.',
-    start: ({ candidates, params, rank }) => {
-      const [winner] = listInitiators(candidates, params).toSorted((a, b) => rank(b) - rank(a));
-      return ({ node, leader }) =>
-        leader === null || leader === winner
-          ? null
-          : formatClause`${node} named ${leader === node ? 'itself' : leader} as the leader, but the highest initiator is ${winner}`;
-    },
-  },
-  defersToHigherId: {
-    claim: 'A node does not become the leader while a node with a higher ID is up.',
-    start: ({ candidates, rank, timeoutUs, createMap }) => {
-      const restartsUs = createMap<NodeId, Micros>();
-      return ({ step, node, leader, isNewLeader }) => {
-        const { event, world } = step;
-        if (event.kind === 'restart') restartsUs.set(node, event.us);
-        if (!isNewLeader || leader !== node) return null;
-        const higher = candidates.find(
-          (id) =>
-            rank(id) > rank(node) &&
-            world.node(id).up &&
-            event.us - (restartsUs.get(id) ?? -Infinity) > RESTART_GRACE_TIMEOUTS * timeoutUs,
-        );
-        return higher ? formatClause`${node} became the leader although ${higher} was up` : null;
-      };
-    },
-  },
+  highestInitiatorWins: defineInitiatorWins('highest'),
+  lowestInitiatorWins: defineInitiatorWins('lowest'),
+  defersToHigherId: defineDefersTo('highest', 'higher'),
+  defersToLowerId: defineDefersTo('lowest', 'lower'),
   electedByMajority: {
     claim:
       'A node names itself as the leader only after a majority of the nodes has elected it in its current term.',

@@ -3,11 +3,16 @@ import type { NodeId, NodeView, WorldView } from '../engine/protocol';
 import { formatNameList } from '../lib/formatNameList';
 import { listReachableNodes } from '../lib/graphSearch';
 import { formatClause } from '../lib/nodeNames';
+import { findWinner } from '../properties/election/createLivenessProperty';
+import type { WinningId } from '../properties/election/createLivenessProperty';
 
 export interface AgreementRules {
   /** True if only a majority can elect a leader, and its members must also agree on the term. */
   readonly hasTerms: boolean;
-  readonly highestIdWins: boolean;
+  /** Null if any ID may win. */
+  readonly winner: WinningId | null;
+  /** The node that has to lead its group, whatever its ID. */
+  readonly leader?: NodeId | undefined;
 }
 
 export interface Agreement {
@@ -49,24 +54,30 @@ function listConnectedGroups(world: WorldView): readonly (readonly NodeView[])[]
   });
 }
 
-const findHighest = (group: readonly NodeView[]): NodeView =>
-  group.reduce((best, node) => (node.priority > best.priority ? node : best));
+/** Returns undefined if any member of the group may lead it. */
+function findRequiredLeader(
+  group: readonly NodeView[],
+  { leader, winner }: AgreementRules,
+): NodeView | undefined {
+  const named = group.find(({ id }) => id === leader);
+  return named ?? (winner === null ? undefined : findWinner(winner, group));
+}
 
 export function findAgreement(world: WorldView, rules: AgreementRules): Agreement {
   const groups = listConnectedGroups(world).filter(
     (group) => !rules.hasTerms || group.length * 2 > world.candidates.length,
   );
   const isAgreed = groups.every((group) => {
-    const leader = rules.highestIdWins
-      ? findHighest(group)
-      : group.find(({ id, belief }) => belief.leader === id);
+    const leader =
+      findRequiredLeader(group, rules) ?? group.find(({ id, belief }) => belief.leader === id);
     return group.every(
       ({ belief }) =>
         belief.leader === leader?.id &&
         (!rules.hasTerms || belief.attempt === leader.belief.attempt),
     );
   });
-  return { isAgreed, groups };
+  const canLead = rules.leader === undefined || groups.flat().some(({ id }) => id === rules.leader);
+  return { isAgreed: isAgreed && canLead, groups };
 }
 
 /** Returns, for example, `nodes n1 and n2 agree on one of them as the leader and on the term`. */
@@ -75,11 +86,13 @@ export function describeExpectedAgreement(
   rules: AgreementRules,
   clusterSize: number,
 ): string {
+  if (rules.leader !== undefined && !groups.flat().some(({ id }) => id === rules.leader))
+    return `node ${rules.leader} becomes the leader, although it is down, paused or cut off`;
   const parts = groups.map((group) => {
-    const leader = rules.highestIdWins
-      ? `node ${findHighest(group).id} (the highest ID among them) as the leader`
-      : 'one of them as the leader';
-    if (group.length === 1) return `node ${findHighest(group).id} names itself as the leader`;
+    if (group.length === 1) return `node ${group[0]?.id} names itself as the leader`;
+    const id = findRequiredLeader(group, rules)?.id;
+    const reason = id === rules.leader ? '' : ` (the ${rules.winner} ID among them)`;
+    const leader = `${id === undefined ? 'one of them' : `node ${id}${reason}`} as the leader`;
     const nodes =
       group.length === clusterSize
         ? 'all nodes'
@@ -89,13 +102,14 @@ export function describeExpectedAgreement(
   return parts.join(', and ');
 }
 
-/** Returns a node that has to be the leader because of its ID, but does not name itself. */
+/** Returns a node that has to be the leader, but does not name itself. */
 export function findAwaitedLeader(
   { groups }: Agreement,
   rules: AgreementRules,
 ): NodeId | undefined {
-  if (!rules.highestIdWins) return undefined;
-  return groups.map(findHighest).find(({ id, belief }) => belief.leader !== id)?.id;
+  return groups
+    .flatMap((group) => findRequiredLeader(group, rules) ?? [])
+    .find(({ id, belief }) => belief.leader !== id)?.id;
 }
 
 export function describeBeliefs({ groups }: Agreement, rules: AgreementRules): string {

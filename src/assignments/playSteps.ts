@@ -3,13 +3,14 @@
  * The commands are recorded with their times, so the run replays as an ordinary scenario.
  */
 import type { Algorithm, Micros } from '../engine/protocol';
+import type { CommandSpec } from '../engine/runSpec';
 import { PropertyCheckedRun } from '../fuzz/propertyCheckedRun';
 import { ERROR_PROPERTY } from '../fuzz/search/judgedRun';
 import type { ScenarioSize } from '../fuzz/search/types';
 import { ProgramError } from '../lib/programError';
 import type { Property } from '../properties/types';
 import { buildCommandSpec, buildRunSpec } from '../scenario/buildRunSpec';
-import type { Command, Scenario } from '../scenario/types';
+import type { Command, CommandAction, Scenario } from '../scenario/types';
 import { evaluateGoal } from '../session/goalEvaluation';
 import { RUN_METRICS, getMetricOverRange } from '../session/runMetrics';
 import type { RunMetricName } from '../session/runMetrics';
@@ -23,9 +24,19 @@ import {
   findAwaitedLeader,
 } from './findAgreement';
 import type { AgreementRules } from './findAgreement';
+import { foreseeEvent } from './foreseeEvent';
+import type { RunPosition } from './foreseeEvent';
+import { describeUnmetCondition } from './programConditions';
 import { isResourceLimit } from './testLimits';
 import { isCommandStep } from './testSteps';
-import type { GoalStep, LeaderStep, StepDuration, TestStep } from './types';
+import type {
+  GoalStep,
+  LeaderStep,
+  LinkStep,
+  ProgramCondition,
+  StepDuration,
+  TestStep,
+} from './types';
 
 const MAX_EVENTS = 200_000;
 /** An expected leader must last this many timeouts, unless the step gives a duration. */
@@ -46,6 +57,8 @@ export interface RunFailure {
   readonly actual: string;
   /** A property ID, `ERROR_PROPERTY`, or null for a failed step. */
   readonly property: string | null;
+  /** Set if something did not happen in time, or there were too many messages. Otherwise `event` itself went wrong. */
+  readonly kind?: 'deadline' | 'messages';
   readonly event: number;
   readonly atMs: number;
   readonly scenario: Scenario;
@@ -61,23 +74,35 @@ export interface PlayedSteps {
   readonly steps: number;
   /** For each leader that was expected, how long the nodes took to agree on it. */
   readonly electionsMs: readonly number[];
+  /** A clause that names the first awaited event that did not happen, or null if all did. */
+  readonly missed: string | null;
+  /** The run, with its commands. */
+  readonly scenario: Scenario;
 }
 
-type Moment = { readonly event: number; readonly us: Micros };
+type Moment = { readonly event: number; readonly us: Micros } & Pick<RunFailure, 'kind'>;
+
+const hasDuration = ({ forMs, forTimeouts }: StepDuration): boolean =>
+  (forMs ?? forTimeouts) !== undefined;
 
 const formatMs = (us: Micros): string => `${Math.round(us / 1000)} ms`;
 
 class StepPlayer {
   private readonly run: PropertyCheckedRun;
   private readonly commands: Command[] = [];
+  private readonly commandSpecs: CommandSpec[] = [];
   private readonly electionsMs: number[] = [];
   private failure: RunFailure | null = null;
+  private missed: string | null = null;
+  /** The time up to which the kernel may look ahead, or null if the commands have changed since it was set. */
+  private horizonUs: Micros | null = null;
   private us: Micros = 0;
   private messages = 0;
 
   constructor(
     private readonly subject: TestSubject,
     private readonly start: Scenario,
+    private readonly position: RunPosition,
   ) {
     // The steps say when progress is due, so only safety is checked on every event.
     const safety = subject.properties.filter(({ liveness }) => liveness !== true);
@@ -108,7 +133,8 @@ class StepPlayer {
       }
       if (this.failure !== null) break;
     }
-    return { failure: this.failure, steps: started, electionsMs: this.electionsMs };
+    const { failure, electionsMs, missed, scenario } = this;
+    return { failure, steps: started, electionsMs, missed, scenario };
   }
 
   private get now(): Moment {
@@ -122,17 +148,32 @@ class StepPlayer {
 
   private fail(expected: string, actual: string, at: Moment, property: string | null = null): void {
     const { scenario } = this;
-    this.failure = { expected, actual, property, event: at.event, atMs: at.us / 1000, scenario };
+    const { event, us, kind } = at;
+    const reason = { expected, actual, property, ...(kind !== undefined && { kind }) };
+    this.failure = { ...reason, event, atMs: us / 1000, scenario };
   }
 
   private getDurationUs({ forMs = 0, forTimeouts = 0 }: StepDuration): Micros {
     return Math.ceil(Math.max(forMs, forTimeouts * this.subject.timeoutMs) * 1000);
   }
 
+  /**
+   * While it looks for its next event, the kernel moves a paused or held node's future timers aside, although a later
+   * step may resume the node before they are due. It never looks past a command, so one that never runs marks the limit.
+   */
+  private setHorizon(untilUs: Micros): void {
+    if (this.horizonUs === untilUs) return;
+    this.horizonUs = untilUs;
+    const marker = buildCommandSpec({ atMs: 0, do: 'heal' }, this.commands.length);
+    const times = { atLoUs: untilUs + 1, atHiUs: untilUs + 1 };
+    this.run.kernel.setCommands([...this.commandSpecs, { ...marker, ...times }]);
+  }
+
   /** Handles the next event up to `untilUs`. If there is none, moves to that time and returns false. */
   private handleNextEvent(untilUs: Micros): boolean {
     const { kernel } = this.run;
     if (this.failure !== null) return false;
+    this.setHorizon(untilUs);
     if (kernel.events < MAX_EVENTS && kernel.step(untilUs)) {
       this.us = kernel.us;
       return true;
@@ -141,7 +182,10 @@ class StepPlayer {
       this.us = Math.max(this.us, untilUs);
     } else {
       const actual = `The run was stopped after ${kernel.events} events in ${formatMs(this.us)}. The program sends too many messages, or its timers fire too often.`;
-      this.fail('The run stays within the limits on events and messages.', actual, this.now);
+      this.fail('The run stays within the limits on events and messages.', actual, {
+        ...this.now,
+        kind: 'messages',
+      });
     }
     return false;
   }
@@ -162,25 +206,71 @@ class StepPlayer {
   }
 
   private playStep(step: TestStep): void {
-    if (isCommandStep(step)) {
-      // Commands before the first event run before the nodes start.
-      const atMs = this.run.kernel.events === 0 ? 0 : Math.floor(this.us / 1000) + 1;
-      this.commands.push({ atMs, ...step });
-      this.run.kernel.setCommands(this.commands.map(buildCommandSpec));
-      return;
+    if (isCommandStep(step)) this.addCommand(step);
+    else if ('from' in step) this.addLinkCommands(step);
+    else if ('do' in step && step.until !== undefined) this.waitUntil(step.until, step);
+    else {
+      const { messages } = this;
+      this.runCommands();
+      if ('do' in step) this.advance(this.us + this.getDurationUs(step));
+      else if (step.expect === 'leader') this.expectLeader(step, messages);
+      else this.expectGoal(step);
     }
+  }
+
+  private addCommand(action: CommandAction): void {
+    // Commands before the first event run before the nodes start.
+    const atMs = this.run.kernel.events === 0 ? 0 : Math.floor(this.us / 1000) + 1;
+    const command = { atMs, ...action };
+    this.commandSpecs.push(buildCommandSpec(command, this.commands.length));
+    this.commands.push(command);
+    this.horizonUs = null;
+  }
+
+  private addLinkCommands(step: LinkStep): void {
+    for (const { name: message, from, to, waiting } of this.run.kernel.flights()) {
+      if (waiting || from !== step.from || to !== step.to) continue;
+      this.addCommand(
+        step.do === 'delayAll'
+          ? { do: 'delay', message, byMs: step.byMs }
+          : { do: 'deliver', message },
+      );
+    }
+  }
+
+  private runCommands(): void {
     this.advance(Math.max(this.us, Number(this.commands.at(-1)?.atMs ?? 0) * 1000));
-    if ('do' in step) this.advance(this.us + this.getDurationUs(step));
-    else if (step.expect === 'leader') this.expectLeader(step);
-    else this.expectGoal(step);
+  }
+
+  /** Once an event has not happened, the situation is lost, so later steps do not wait for theirs. */
+  private waitUntil(condition: ProgramCondition, duration: StepDuration): void {
+    if (this.missed !== null) return this.runCommands();
+    const { algorithm, rules, timeLimitMs } = this.subject;
+    const { kernel } = this.run;
+    const untilUs =
+      this.us + this.getDurationUs(hasDuration(duration) ? duration : { forMs: timeLimitMs });
+    const spec = buildRunSpec({ ...this.start, commands: this.commands }, algorithm);
+    const wait = { condition, fromEvent: kernel.events, untilUs, maxEvents: MAX_EVENTS };
+    const event = foreseeEvent(spec, rules, wait, this.position);
+    this.runCommands();
+    if (event === null) {
+      this.missed = describeUnmetCondition(condition);
+      // The answers are over when the election is, which a later step can still expect.
+      if (condition.when !== 'answers') this.advance(Math.max(this.us, untilUs));
+    } else if (condition.when === 'aboutToAct') {
+      // The next command runs at the next whole millisecond, before any event of that instant.
+      this.advance(Math.max(this.us, Math.floor(event.us / 1000) * 1000 - 1));
+    } else while (kernel.events <= event.number && this.handleNextEvent(event.us));
   }
 
   /** An agreement may break and form again, as long as the one that lasts begins within the time limit. */
-  private expectLeader(step: LeaderStep): void {
-    const { rules, timeLimitMs } = this.subject;
+  private expectLeader(step: LeaderStep, messagesAtStart: number): void {
+    const { timeLimitMs } = this.subject;
+    const rules = { ...this.subject.rules, leader: step.node };
     const { facts, kernel } = this.run;
-    const hasDuration = (step.forMs ?? step.forTimeouts) !== undefined;
-    const holdUs = this.getDurationUs(hasDuration ? step : { forTimeouts: DEFAULT_HOLD_TIMEOUTS });
+    const holdUs = this.getDurationUs(
+      hasDuration(step) ? step : { forTimeouts: DEFAULT_HOLD_TIMEOUTS },
+    );
     const [fromUs, messagesBefore] = [this.us, this.messages];
     // The extra millisecond lets the scenario's own liveness properties see the same failure.
     const deadlineUs = fromUs + timeLimitMs * 1000 + 1000;
@@ -218,14 +308,20 @@ class StepPlayer {
         findAwaitedLeader(agreement, rules),
       );
       const stuck = `At the deadline (${formatMs(this.us)} into the run), ${describeBeliefs(agreement, rules)}. ${repetition}`;
-      this.fail(expected, stuck, { ...this.now, us: this.us });
+      this.fail(expected, stuck, { ...this.now, us: this.us, kind: 'deadline' });
       return;
     }
     this.electionsMs.push((since.us - fromUs) / 1000);
     const used = since.messages - messagesBefore;
+    const total = this.messages - messagesAtStart;
+    const after = this.messages - since.messages;
     if (used > (step.maxMessages ?? Infinity)) {
       const expected = `The nodes agree on a leader with at most ${step.maxMessages} messages.`;
-      this.fail(expected, `They sent ${used} messages.`, since);
+      this.fail(expected, `They sent ${used} messages.`, { ...since, kind: 'messages' });
+    } else if (total > (step.maxTotalMessages ?? Infinity)) {
+      const expected = `The election takes at most ${step.maxTotalMessages} messages.`;
+      const late = after === 0 ? '' : `, ${after} of them after all nodes knew the leader`;
+      this.fail(expected, `They sent ${total} messages${late}.`, { ...this.now, kind: 'messages' });
     }
   }
 
@@ -258,6 +354,7 @@ class StepPlayer {
     this.fail(text, `${range}. ${measured}${types === '' ? '' : `, mostly ${types}`}.`, {
       event: Math.max(0, at.event - 1),
       us: at.us,
+      ...(isAboutMessages ? { kind: 'messages' } : forbidden === null && { kind: 'deadline' }),
     });
   }
 }
@@ -267,6 +364,7 @@ export function playSteps(
   subject: TestSubject,
   start: Scenario,
   steps: readonly TestStep[],
+  position: RunPosition = { index: 0, count: 1 },
 ): PlayedSteps {
-  return new StepPlayer(subject, start).play(steps);
+  return new StepPlayer(subject, start, position).play(steps);
 }

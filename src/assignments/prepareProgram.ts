@@ -10,6 +10,7 @@ import { validateScenario } from '../scenario/validateScenario';
 import { failWithProblem } from '../scenario/validationProblems';
 import { getProgramOptions } from './assignmentProgramOptions';
 import { createAssignmentProperty, isAssignmentProperty } from './assignmentProperties';
+import type { AgreementRules } from './findAgreement';
 import { playSteps } from './playSteps';
 import type { TestSubject } from './playSteps';
 import { createRunBudget } from './testLimits';
@@ -75,9 +76,9 @@ export async function prepareProgram(
   const read = validateScenario({ ...document, ...assignment.scenario }, null, 'file');
   if (!read.ok) return read;
   const { program = source } = read.value;
-  const rules = {
+  const rules: AgreementRules = {
     hasTerms: ids.includes('oneLeaderPerTerm'),
-    highestIdWins: ids.includes('highestIdWins'),
+    winner: (['highest', 'lowest'] as const).find((end) => ids.includes(`${end}IdWins`)) ?? null,
   };
   const options: ProgramOptions = { ...getProgramOptions(assignment), recovers: true };
   const trial = await loadProgram(program, options);

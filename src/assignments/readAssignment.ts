@@ -2,22 +2,18 @@
 import { SEARCH_FAULTS } from '../fuzz/search/searchFaults';
 import { createGoalSchema } from '../lessons/lessonSchema';
 import { copyAsPlainJson, isJsonObject } from '../scenario/copyAsPlainJson';
-import { getCandidateIds } from '../scenario/expandNodeList';
+import { nodeOrNodeListSchema } from '../scenario/eventConditionSchema';
 import { MAX_DESCRIPTION_CODE_POINTS, MAX_PROGRAM_CODE_POINTS } from '../scenario/limits';
 import { parseJsonFile } from '../scenario/parseJsonText';
-import { PROGRAM_ALGORITHM_ID } from '../scenario/programPolicy';
 import { ELECTION_PROPERTY_IDS } from '../scenario/scenarioSchema';
 import { customSchema, listSchema, selectSchemaByValue } from '../scenario/schemaCombinators';
 import type { FieldSchema } from '../scenario/schemaCombinators';
 import { convertZodIssues } from '../scenario/schemaErrors';
 import { anyJsonSchema, optionalKey, strictObjectSchema } from '../scenario/sharedSchemas';
-import type { Goal, Problem, Result, Scenario } from '../scenario/types';
-import { validateScenario } from '../scenario/validateScenario';
+import type { Result } from '../scenario/types';
 import {
-  createValidationProblem,
   failWithProblem,
   failWithProblems,
-  formatOrList,
   formatValueForErrorMessage,
 } from '../scenario/validationProblems';
 import {
@@ -26,14 +22,15 @@ import {
   enumSchema,
   integerSchema,
   multilineTextSchema,
+  nodeIdSchema,
   numberSchema,
   parseBoundedText,
   singleLineTextSchema,
 } from '../scenario/valueSchemas';
-import { RUN_METRICS } from '../session/runMetrics';
 import { ASSIGNMENT_PROPERTY_IDS } from './assignmentProperties';
-import { DEFAULT_NODES, isCommandStep } from './testSteps';
-import type { Assignment, AssignmentTest, ClusterSettings, TestStep } from './types';
+import { checkAssignment } from './checkAssignment';
+import { PROGRAM_CONDITION_NAMES } from './programConditions';
+import type { Assignment, AssignmentTest, TestStep } from './types';
 
 const MAX_TESTS = 50;
 const MAX_STEPS = 200;
@@ -52,11 +49,20 @@ const time = optionalKey(numberSchema(POSITIVE_TIME_BOUNDS));
 const duration = { forMs: time, forTimeouts: optionalKey(numberSchema({ min: 0, max: 1000 })) };
 const sentence = multilineTextSchema(MAX_DESCRIPTION_CODE_POINTS);
 
-const waitStep = object({ do: enumSchema(['wait']), ...duration });
+const count = optionalKey(integerSchema(0, 1_000_000));
+
+const until = object({ when: enumSchema(PROGRAM_CONDITION_NAMES), node: nodeOrNodeListSchema });
+const waitStep = object({ do: enumSchema(['wait']), ...duration, until: optionalKey(until) });
+const link = { from: nodeIdSchema, to: nodeIdSchema };
+const byMs = numberSchema(POSITIVE_TIME_BOUNDS);
+const delayStep = object({ do: enumSchema(['delayAll']), ...link, byMs });
+const deliverStep = object({ do: enumSchema(['deliverAll']), ...link });
 const leaderStep = object({
   expect: enumSchema(['leader']),
   ...duration,
-  maxMessages: optionalKey(integerSchema(0, 1_000_000)),
+  node: optionalKey(nodeIdSchema),
+  maxMessages: count,
+  maxTotalMessages: count,
 });
 const goalStep = object({ expect: createGoalSchema(object), text: sentence, ...duration });
 
@@ -67,6 +73,9 @@ const step = selectSchemaByValue<TestStep>((value, report) => {
     const hint = 'For example, {"do": "crash", "node": "leader"} or {"expect": "leader"}.';
     return report('A step needs the key "do" or "expect".', hint);
   }
+  if (action === 'delayAll') return delayStep;
+  if (action === 'deliverAll') return deliverStep;
+  if (action === 'wait' && getKey(value, 'until') !== undefined) return waitStep;
   if (action !== undefined && action !== 'wait') {
     // The scenario validator checks the command later.
     if (getKey(value, 'atMs') === undefined) return anyJsonSchema as FieldSchema<never>;
@@ -97,6 +106,8 @@ const scriptedTest = object({
   steps: listSchema(step, 1, MAX_STEPS, 'steps'),
   repeat: optionalKey(integerSchema(1, 100)),
   seeds: optionalKey(integerSchema(1, 1000)),
+  otherSteps: optionalKey(listSchema(step, 1, MAX_STEPS, 'steps')),
+  idsFromMessages: optionalKey(booleanSchema),
 });
 const searchTest = object({
   ...testFields,
@@ -130,72 +141,7 @@ const assignmentSchema: FieldSchema<Assignment> = object({
   tests: listSchema(test, 1, MAX_TESTS, 'tests'),
 });
 
-/** The scenario validator checks parameters only against a loaded program, which would blame the student. */
-function checkInitiators({ nodes, params }: Scenario): readonly Problem[] {
-  const { initiators = 'all' } = params ?? {};
-  const ids = getCandidateIds(nodes);
-  const isList = Array.isArray(initiators) && initiators.length > 0;
-  const isValid = isList
-    ? initiators.every((id) => typeof id !== 'object' && ids.includes(String(id)))
-    : initiators === 'all' || initiators === 'first';
-  if (isValid) return [];
-  const problem = 'The initiators must be nodes of this cluster.';
-  const hint = `Use "all", "first", or a list with any of ${formatOrList(ids)}.`;
-  return [createValidationProblem(['params', 'initiators'], problem, hint)];
-}
-
-/** Validates settings and commands as a scenario. `locate` turns a path in that scenario into a path in the file. */
-function checkAsScenario(
-  cluster: ClusterSettings,
-  steps: readonly TestStep[],
-  locate: (path: string) => string,
-): readonly Problem[] {
-  // `heal` stands in for the other steps, so that each command keeps its index.
-  const commands = steps.map((one) => ({
-    atMs: 1,
-    ...(isCommandStep(one) ? one : { do: 'heal' }),
-  }));
-  const document = { v: 2, algorithm: PROGRAM_ALGORITHM_ID, program: ';', nodes: DEFAULT_NODES };
-  const read = validateScenario({ ...document, ...cluster, commands }, null, 'file');
-  const problems = read.ok
-    ? [...(read.notes ?? []), ...checkInitiators(read.value)]
-    : read.problems;
-  return problems.map((problem) => ({ ...problem, path: locate(problem.path) }));
-}
-
-function listMetrics(goal: Goal): readonly string[] {
-  if ('figure' in goal) return [goal.figure];
-  if ('not' in goal) return listMetrics(goal.not);
-  if ('when' in goal) return [];
-  return ('all' in goal ? goal.all : 'any' in goal ? goal.any : goal.then).flatMap(listMetrics);
-}
-
-function checkTest({ scenario, tests }: Assignment, index: number): readonly Problem[] {
-  const one = tests[index] as AssignmentTest;
-  const steps = 'steps' in one ? one.steps : [];
-  const problems = [
-    ...checkAsScenario({ ...scenario, ...one.scenario }, steps, (path) =>
-      path.startsWith('commands')
-        ? path.replace('commands', `tests[${index}].steps`)
-        : `tests[${index}].scenario.${path}`,
-    ),
-  ];
-  const add = (path: readonly (string | number)[], problem: string, hint: string): void =>
-    void problems.push(createValidationProblem(['tests', index, ...path], problem, hint));
-  if (tests.findIndex(({ name }) => name === one.name) < index)
-    add(['name'], 'Another test has the same name.', 'Give each test its own name.');
-  const known = Object.keys(RUN_METRICS);
-  for (const [at, current] of steps.entries()) {
-    if (!('expect' in current) || current.expect === 'leader') continue;
-    for (const metric of listMetrics(current.expect).filter((name) => !known.includes(name))) {
-      const problem = `Unknown metric ${formatValueForErrorMessage(metric)}.`;
-      add(['steps', at, 'expect'], problem, `Use ${formatOrList(known)}.`);
-    }
-  }
-  return problems;
-}
-
-/** Never runs the starter or any other code. Also accepts its own result. */
+/** Never runs the starter or any other code. Also accepts its own result. The result's `notes` are warnings. */
 export function readAssignment(document: unknown): Result<Assignment> {
   const plain = copyAsPlainJson(document);
   if (!plain.ok) return plain;
@@ -208,11 +154,9 @@ export function readAssignment(document: unknown): Result<Assignment> {
     const { problems, unknownKeys } = convertZodIssues(shape.error.issues);
     return failWithProblems([...unknownKeys, ...problems]);
   }
-  const assignment = shape.data;
-  const shared = checkAsScenario(assignment.scenario, [], (path) => `scenario.${path}`);
-  const problems =
-    shared.length > 0 ? shared : assignment.tests.flatMap((_, at) => checkTest(assignment, at));
-  return problems.length > 0 ? failWithProblems(problems) : { ok: true, value: assignment };
+  const { problems, warnings } = checkAssignment(shape.data);
+  if (problems.length > 0) return failWithProblems(problems);
+  return { ok: true, value: shape.data, ...(warnings.length > 0 && { notes: warnings }) };
 }
 
 export function readAssignmentText(text: string): Result<Assignment> {

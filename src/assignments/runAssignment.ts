@@ -16,7 +16,7 @@ import { runScriptedTest } from './runScriptedTest';
 import { runSearchTest } from './runSearchTest';
 import { skipTest, stopsLaterTests } from './testLimits';
 import { buildReport, describeProgramError, failWithoutRun } from './testResults';
-import { isCommandStep } from './testSteps';
+import { isCommandStep, listSteps } from './testSteps';
 import type {
   Assignment,
   AssignmentReport,
@@ -81,7 +81,7 @@ async function runTest(
   const { name } = test;
   if (!prepared.ok) return failWithProblem(name, prepared.problems);
   // A command may name a message type or a timer, which only now can be checked against the program.
-  const steps = 'steps' in test ? test.steps : [];
+  const steps = listSteps(test);
   const given = steps.filter(isCommandStep).map((step) => ({ atMs: 1, ...step }));
   const document = { ...prepared.value.scenario, ...test.scenario, commands: given };
   const checked = validateScenario(document, prepared.value.algorithm, 'file');
@@ -91,12 +91,24 @@ async function runTest(
   const script = steps.map((step) => (isCommandStep(step) ? (normalized.shift() ?? step) : step));
   const subject = { ...prepared.value, scenario };
   try {
-    const { runs, failure } =
-      'search' in test
-        ? await runSearchTest(subject, assignment, test, onProgress)
-        : runScriptedTest(subject, { ...test, steps: script }, onProgress);
-    if (failure === null) return { name, passed: true, runs };
-    return { name, passed: false, runs, ...describeFailure(subject, name, failure) };
+    const {
+      runs,
+      failure,
+      notes = [],
+    } = 'search' in test
+      ? { notes: [], ...(await runSearchTest(subject, assignment, test, onProgress)) }
+      : runScriptedTest(
+          subject,
+          {
+            ...test,
+            steps: script.slice(0, test.steps.length),
+            otherSteps: script.slice(test.steps.length),
+          },
+          onProgress,
+        );
+    const noted = notes.length > 0 && { notes };
+    if (failure === null) return { name, passed: true, runs, ...noted };
+    return { name, passed: false, runs, ...describeFailure(subject, name, failure), ...noted };
   } catch (error) {
     if (error instanceof ProgramError) return failWithoutRun(name, error.details);
     throw error;

@@ -4,6 +4,9 @@ import { minimizeList } from '../fuzz/shrink/deltaDebugging';
 import { cutAtViolation } from '../fuzz/shrink/reductions';
 import { measureScenario, shrinkCounterexample } from '../fuzz/shrink/shrinkCounterexample';
 import { ProgramError } from '../lib/programError';
+import type { WorkBudget } from '../programs/workBudget';
+import { checkIdSources } from './checkIdSources';
+import type { RunPosition } from './foreseeEvent';
 import { playSteps } from './playSteps';
 import type { RunFailure } from './playSteps';
 import type { PreparedProgram } from './prepareProgram';
@@ -21,9 +24,12 @@ function shrinkSteps(
   subject: PreparedProgram,
   steps: readonly TestStep[],
   failure: RunFailure,
+  position: RunPosition,
 ): RunFailure {
   const last = steps.at(-1);
   if (last === undefined || !('expect' in last) || last.expect !== 'leader') return failure;
+  // Which node has to win may depend on any earlier step.
+  if (steps.some((step) => 'expect' in step && 'node' in step)) return failure;
   const phases = splitIntoPhases(steps);
   const removable = phases
     .slice(1, -1)
@@ -35,7 +41,7 @@ function shrinkSteps(
     const fewer = phases
       .filter((phase) => !removable.includes(phase) || kept.includes(phase))
       .flat();
-    const played = playSteps(subject, subject.scenario, fewer);
+    const played = playSteps(subject, subject.scenario, fewer, position);
     if (played.failure?.property !== null || played.steps < fewer.length) return false;
     smallest = {
       ...played.failure,
@@ -60,38 +66,73 @@ function shrinkViolation(
   );
 }
 
+function shrinkFailure(
+  subject: PreparedProgram,
+  steps: readonly TestStep[],
+  failure: RunFailure,
+  position: RunPosition,
+  budget: WorkBudget,
+): RunFailure {
+  if (failure.isOverLimit === true) return failure;
+  budget.renew();
+  try {
+    return budget.apply(() =>
+      failure.property === null
+        ? shrinkSteps(subject, steps, failure, position)
+        : shrinkViolation(subject, failure, failure.property),
+    );
+  } catch (error) {
+    // Shrinking is optional: if it takes too much work, the original run shows the failure.
+    if (error instanceof ProgramError && error.details.kind === 'workLimit') return failure;
+    throw error;
+  }
+}
+
+/** Commands take effect only in the time that passes after them. */
+const withFinalWait = (steps: readonly TestStep[]): readonly TestStep[] =>
+  steps.slice(-1).some((last) => 'do' in last && last.do !== 'wait')
+    ? [...steps, { do: 'wait', forTimeouts: 1 }]
+    : steps;
+
 /** Throws `ProgramError` if a run uses up its work budget. */
 export function runScriptedTest(
   prepared: PreparedProgram,
-  { steps: once, repeat = 1, seeds = DEFAULT_SEEDS }: ScriptedTest,
+  test: ScriptedTest,
   onProgress: (progress: TestProgress) => void,
-): TestOutcome {
-  const steps = Array.from({ length: repeat }, () => once).flat();
-  // Commands take effect only in the time that passes after them.
-  if (isCommandStep(steps.at(-1) as TestStep)) steps.push({ do: 'wait', forTimeouts: 1 });
+): TestOutcome & { readonly notes?: readonly string[] } {
+  const { repeat = 1, seeds = DEFAULT_SEEDS, otherSteps = [] } = test;
+  const scripts = [
+    { steps: Array.from({ length: repeat }, () => test.steps).flat(), count: seeds },
+    ...(otherSteps.length > 0 ? [{ steps: otherSteps, count: 1 }] : []),
+  ];
+  const total = seeds + scripts.length - 1;
   const budget = createRunBudget(prepared.scenario, prepared.timeoutMs, repeat);
-  for (let runs = 1; runs <= seeds; runs++) {
-    const subject = { ...prepared, scenario: { ...prepared.scenario, seed: String(runs) } };
-    budget.renew();
-    const { failure, steps: started } = budget.apply(() =>
-      playSteps(subject, subject.scenario, steps),
-    );
-    onProgress({ phase: failure === null ? 'running' : 'shrinking', done: runs / seeds });
-    if (failure === null) continue;
-    if (failure.isOverLimit === true) return { runs, failure };
-    const shrink = (): RunFailure =>
-      failure.property === null
-        ? shrinkSteps(subject, steps.slice(0, started), failure)
-        : shrinkViolation(subject, failure, failure.property);
-    budget.renew();
-    try {
-      return { runs, failure: budget.apply(shrink) };
-    } catch (error) {
-      // Shrinking is optional: if it takes too much work, the original run shows the failure.
-      if (error instanceof ProgramError && error.details.kind === 'workLimit')
-        return { runs, failure };
-      throw error;
+  const notes: string[] = [];
+  let runs = 0;
+  for (const { steps: given, count } of scripts) {
+    const steps = withFinalWait(given);
+    const misses: string[] = [];
+    for (let index = 0; index < count; index++) {
+      runs++;
+      const subject = { ...prepared, scenario: { ...prepared.scenario, seed: String(runs) } };
+      const position = { index, count };
+      budget.renew();
+      const played = budget.apply(() => playSteps(subject, subject.scenario, steps, position));
+      onProgress({ phase: played.failure === null ? 'running' : 'shrinking', done: runs / total });
+      if (played.failure !== null) {
+        const started = steps.slice(0, played.steps);
+        const failure = shrinkFailure(subject, started, played.failure, position, budget);
+        return { runs, failure, notes };
+      }
+      if (played.missed !== null) misses.push(played.missed);
+      if (test.idsFromMessages === true && runs === 1) {
+        const checked = checkIdSources(subject, played.scenario, budget);
+        if (checked.failure !== null) return { runs, failure: checked.failure };
+        notes.push(...checked.notes);
+      }
     }
+    if (misses.length === count)
+      notes.push(`The situation that this test is about did not arise, because ${misses[0]}.`);
   }
-  return { runs: seeds, failure: null };
+  return { runs, failure: null, notes };
 }

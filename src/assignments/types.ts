@@ -1,7 +1,8 @@
 /** Assignments and their results. Everything here is plain JSON, so it can be passed to and from a worker. */
-import type { ElectionPropertyId } from '../engine/protocol';
+import type { ElectionPropertyId, NodeId } from '../engine/protocol';
 import type { SearchFault } from '../fuzz/search/searchFaults';
 import type { ProgramErrorDetails } from '../lib/programError';
+import type { ProgramWarning } from '../lib/programWarnings';
 import type { CommandAction, Goal, Scenario } from '../scenario/types';
 
 /** Safety properties that only assignments check. */
@@ -11,7 +12,9 @@ export type AssignmentPropertyId =
   | 'decisionIsFinal'
   | 'onlyInitiatorsStart'
   | 'highestInitiatorWins'
+  | 'lowestInitiatorWins'
   | 'defersToHigherId'
+  | 'defersToLowerId'
   | 'electedByMajority'
   | 'followsLeaderOfTerm'
   | 'termNeverDecreases';
@@ -22,14 +25,34 @@ export interface StepDuration {
   readonly forTimeouts?: number;
 }
 
+/** Something that a program does. No condition depends on the names of its messages or timers. */
+export interface ProgramCondition {
+  readonly when: 'answers' | 'entersTerm' | 'sendsInNewTerm' | 'leads' | 'aboutToAct';
+  /** Any of these nodes. */
+  readonly node: NodeId | readonly NodeId[];
+}
+
+/** With `until`, the duration is the longest wait, and defaults to the time limit. */
 export interface WaitStep extends StepDuration {
   readonly do: 'wait';
+  readonly until?: ProgramCondition;
 }
+
+/** Delays or delivers every message that is in flight from one node to another. */
+export type LinkStep = { readonly from: NodeId; readonly to: NodeId } & (
+  | { readonly do: 'delayAll'; readonly byMs: number }
+  | { readonly do: 'deliverAll' }
+);
 
 /** The nodes must agree on a leader within the time limit, and keep it for the duration. */
 export interface LeaderStep extends StepDuration {
   readonly expect: 'leader';
+  /** The node that has to win. */
+  readonly node?: NodeId;
+  /** Counts the messages after the step's first instant, until the nodes agree. */
   readonly maxMessages?: number;
+  /** Counts all messages of the step, from its first instant to the end of its duration. */
+  readonly maxTotalMessages?: number;
 }
 
 /** A lesson goal that must hold over the duration. */
@@ -39,7 +62,7 @@ export interface GoalStep extends StepDuration {
   readonly text: string;
 }
 
-export type TestStep = CommandAction | WaitStep | LeaderStep | GoalStep;
+export type TestStep = CommandAction | WaitStep | LinkStep | LeaderStep | GoalStep;
 
 export type ClusterSettings = Partial<
   Pick<Scenario, 'nodes' | 'topology' | 'params' | 'network' | 'disk' | 'clocks'>
@@ -58,6 +81,10 @@ export interface ScriptedTest extends TestBase {
   readonly repeat?: number;
   /** The number of runs, with the seeds 1, 2 and so on. */
   readonly seeds?: number;
+  /** Performed once, in one more run. */
+  readonly otherSteps?: readonly TestStep[];
+  /** Checks that nodes learn IDs from messages, not from `node.all` or `node.peers`. */
+  readonly idsFromMessages?: boolean;
 }
 
 export interface SearchTest extends TestBase {
@@ -76,7 +103,7 @@ export interface Assignment {
   readonly properties: readonly (ElectionPropertyId | AssignmentPropertyId)[];
   /** The faults that the search may inject. */
   readonly faults: readonly SearchFault[];
-  /** Whether the search may fire a running timer early. */
+  /** Whether the search may fire any running timer early. */
   readonly earlyTimeouts?: boolean;
   /** The time to agree on a leader. A slow program gets ten of its timeouts instead. */
   readonly timeLimitMs?: number;
@@ -101,18 +128,33 @@ export interface TestFailure {
   /** The event at which the run went wrong, counting from 0. */
   readonly event: number | null;
   readonly atMs: number | null;
+  /** False if the test was stopped through no proven fault of the program, so that it has no verdict. */
+  readonly graded?: false;
+}
+
+interface TestResultBase {
+  readonly name: string;
+  readonly runs: number;
+  /** Complete sentences that qualify the result, such as a situation that did not arise. Absent if there are none. */
+  readonly notes?: readonly string[];
+  /** Absent if there are none. */
+  readonly warnings?: readonly ProgramWarning[];
 }
 
 export type TestResult =
-  | { readonly name: string; readonly passed: true; readonly runs: number }
-  | ({ readonly name: string; readonly passed: false; readonly runs: number } & TestFailure);
+  | (TestResultBase & { readonly passed: true })
+  | (TestResultBase & { readonly passed: false } & TestFailure);
 
 export interface AssignmentReport {
   /** The assignment's title. */
   readonly assignment: string;
   /** True if every test passed. */
   readonly passed: boolean;
+  /** False if a test has no verdict. `passed` is then false too, but must not become a grade. */
+  readonly graded?: boolean;
   readonly tests: readonly TestResult[];
+  /** The warnings of all tests. They do not affect the result. */
+  readonly warnings?: readonly ProgramWarning[];
 }
 
 /** One test of one program. */

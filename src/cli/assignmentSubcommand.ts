@@ -6,7 +6,12 @@ import {
 } from '../assignments/assignmentCatalog';
 import { readAssignmentText } from '../assignments/readAssignment';
 import type { Assignment } from '../assignments/types';
-import { EXIT_CODES, createInvalidInputError, createUsageError } from './exitCodesAndErrors';
+import {
+  EXIT_CODES,
+  createInvalidInputError,
+  createUsageError,
+  formatValidationProblem,
+} from './exitCodesAndErrors';
 import type { ExitCode } from './exitCodesAndErrors';
 import { readFileIfExists } from './loadInput';
 import { formatDidYouMean } from './optionParsing';
@@ -27,6 +32,7 @@ export async function loadAssignmentInput(source: string, io: CliIo): Promise<As
   }
   const read = readAssignmentText(text);
   if (!read.ok) throw createInvalidInputError(source, read.problems);
+  for (const note of read.notes ?? []) io.log(`Warning: ${formatValidationProblem(note)}`);
   return read.value;
 }
 

@@ -645,6 +645,7 @@ export interface Algorithm {
 export type ElectionPropertyId =
   | 'oneLeaderPerTerm'
   | 'highestIdWins'
+  | 'lowestIdWins'
   | 'eventualLeader'
   | 'agreement'
   | 'stability';

@@ -84,6 +84,7 @@ const workloadSchema = recordSchema(
 export const ELECTION_PROPERTY_IDS = [
   'oneLeaderPerTerm',
   'highestIdWins',
+  'lowestIdWins',
   'eventualLeader',
   'agreement',
   'stability',

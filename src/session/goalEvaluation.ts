@@ -8,10 +8,10 @@ import { msToUs } from '../scenario/buildRunSpec';
 import type { EventCondition, MetricGoal, Goal, StateCondition } from '../scenario/types';
 import { findFirstMatchingEvent, getEventConditionNodes } from './findMatchingEvents';
 import { isCumulativeMetric, getMetricAt, getMetricOverRange } from './runMetrics';
-import type { RunDataForMetrics } from './runMetrics';
+import type { RunDataForMetrics, RunWorkload } from './runMetrics';
 import type { RunDataForConditions } from './eventConditionKinds';
 import { findTimeRangesOfState } from './clusterStateTimeRanges';
-import type { Playhead, RunView } from './types';
+import type { Playhead } from './types';
 
 /** The run data needed to evaluate goals. */
 export type RunDataForGoals = RunDataForConditions & RunDataForMetrics;
@@ -49,7 +49,7 @@ export function isDurationGoal(goal: EventCondition | StateCondition): goal is S
  * True if the goal becomes met at a specific moment, so a run can wait for it. False if it can only
  * be decided at the end.
  */
-export function isAwaitableGoal(run: Pick<RunView, 'algorithm'>, goal: Goal): boolean {
+export function isAwaitableGoal(run: RunWorkload, goal: Goal): boolean {
   const isAwaitable = (one: Goal): boolean => isAwaitableGoal(run, one);
   if ('all' in goal) return goal.all.every(isAwaitable);
   if ('any' in goal) return goal.any.every(isAwaitable);

@@ -147,8 +147,10 @@ export function getMetricAt(
   return Object.hasOwn(metrics, name) ? (metrics[name] ?? null) : null;
 }
 
+export type RunWorkload = { readonly algorithm: Pick<RunView['algorithm'], 'workload'> };
+
 /** True if the metric is a counter that only increases, rather than a gauge. */
-export function isCumulativeMetric(run: Pick<RunView, 'algorithm'>, name: string): boolean {
+export function isCumulativeMetric(run: RunWorkload, name: string): boolean {
   return run.algorithm.workload?.levels?.includes(name) !== true;
 }
 

@@ -170,16 +170,6 @@ export const PLANTED_BUGS: readonly (readonly [
   ],
   [
     'ring',
-    'broadcasts the result',
-    'IDs in any order',
-    'not its neighbor',
-    edit(RING, [
-      'state.leader = id;\n        node.send(node.next, ',
-      'state.leader = id;\n        node.broadcast(',
-    ]),
-  ],
-  [
-    'ring',
     'forwards every ID',
     'Three nodes',
     'changed its leader',

@@ -172,18 +172,30 @@ export function createLeaderAgreementProperty(options: LivenessPropertyOptions):
   return createLivenessProperty({ id: 'agreement', claim, condition }, options);
 }
 
-export function createHighestIdWinsProperty(options: LivenessPropertyOptions): Property {
+/** The end of the order of IDs that wins an election. */
+export type WinningId = 'highest' | 'lowest';
+
+export const outranks = (winner: WinningId, id: number, other: number): boolean =>
+  winner === 'highest' ? id > other : id < other;
+
+/** `nodes` must not be empty. */
+export const findWinner = (winner: WinningId, nodes: readonly NodeView[]): NodeView =>
+  nodes.reduce((best, node) => (outranks(winner, node.priority, best.priority) ? node : best));
+
+export function createIdWinsProperty(
+  winner: WinningId,
+  options: LivenessPropertyOptions,
+): Property {
   const condition: ClusterStateCheck = (live) => {
-    const highest = live.reduce((best, node) => (node.priority > best.priority ? node : best));
-    const wrong = live.find((node) => (node.belief.leader === node.id) !== (node === highest));
+    const best = findWinner(winner, live);
+    const wrong = live.find((node) => (node.belief.leader === node.id) !== (node === best));
     if (wrong === undefined) return null;
-    const problem = wrong === highest ? 'does not consider itself the leader' : formatBelief(wrong);
-    const why = formatClause`${highest.id} has the highest ID of all live nodes, but ${problem}`;
-    return { why, nodes: [...new Set([highest.id, wrong.id])] };
+    const problem = wrong === best ? 'does not consider itself the leader' : formatBelief(wrong);
+    const why = formatClause`${best.id} has the ${winner} ID of all live nodes, but ${problem}`;
+    return { why, nodes: [...new Set([best.id, wrong.id])] };
   };
-  const claim =
-    'Once faults stop, the live node with the highest ID becomes the only leader within the time limit.';
-  return createLivenessProperty({ id: 'highestIdWins', claim, condition }, options);
+  const claim = `Once faults stop, the live node with the ${winner} ID becomes the only leader within the time limit.`;
+  return createLivenessProperty({ id: `${winner}IdWins`, claim, condition }, options);
 }
 
 export function createLeaderStabilityProperty(options: LivenessPropertyOptions): Property {

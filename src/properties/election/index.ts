@@ -4,7 +4,7 @@ import type { Property } from '../types';
 import {
   createLeaderAgreementProperty,
   createEventualLeaderProperty,
-  createHighestIdWinsProperty,
+  createIdWinsProperty,
   createLeaderStabilityProperty,
 } from './createLivenessProperty';
 import type { LivenessPropertyOptions } from './createLivenessProperty';
@@ -12,7 +12,8 @@ import { createOneLeaderPerTermProperty } from './oneLeaderPerTerm';
 
 const FACTORIES: Record<ElectionPropertyId, (options: LivenessPropertyOptions) => Property> = {
   oneLeaderPerTerm: () => createOneLeaderPerTermProperty(),
-  highestIdWins: createHighestIdWinsProperty,
+  highestIdWins: (options) => createIdWinsProperty('highest', options),
+  lowestIdWins: (options) => createIdWinsProperty('lowest', options),
   eventualLeader: createEventualLeaderProperty,
   agreement: createLeaderAgreementProperty,
   stability: createLeaderStabilityProperty,

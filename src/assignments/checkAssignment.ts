@@ -1,0 +1,146 @@
+/**
+ * Checks that the parts of an assignment fit together. A mistake that an earlier release accepted is a warning, so that
+ * the file still opens.
+ */
+import type { NodeId } from '../engine/protocol';
+import { GoalChecker } from '../lessons/goalChecker';
+import { getCandidateIds } from '../scenario/expandNodeList';
+import { PROGRAM_ALGORITHM_ID } from '../scenario/programPolicy';
+import { ValidationProblemCollector } from '../scenario/semanticValidation';
+import type { Goal, Problem, Result, Scenario } from '../scenario/types';
+import { validateScenario } from '../scenario/validateScenario';
+import {
+  createValidationProblem,
+  formatOrList,
+  formatValueForErrorMessage,
+} from '../scenario/validationProblems';
+import type { PathSegment } from '../scenario/validationProblems';
+import { RUN_METRICS } from '../session/runMetrics';
+import { DEFAULT_NODES, isCommandStep } from './testSteps';
+import type { Assignment, AssignmentTest, ClusterSettings, TestStep } from './types';
+
+type Path = readonly PathSegment[];
+
+const METRICS = Object.keys(RUN_METRICS);
+const OPPOSITES = [
+  ['highestIdWins', 'highestInitiatorWins', 'defersToHigherId'],
+  ['lowestIdWins', 'lowestInitiatorWins', 'defersToLowerId'],
+] as const;
+
+/** The scenario validator checks parameters only against a loaded program, which would blame the student. */
+function checkInitiators({ nodes, params }: Scenario): readonly Problem[] {
+  const { initiators = 'all' } = params ?? {};
+  const ids = getCandidateIds(nodes);
+  const isList = Array.isArray(initiators) && initiators.length > 0;
+  const isValid = isList
+    ? initiators.every((id) => typeof id !== 'object' && ids.includes(String(id)))
+    : initiators === 'all' || initiators === 'first';
+  if (isValid) return [];
+  const problem = 'The initiators must be nodes of this cluster.';
+  const hint = `Use "all", "first", or a list with any of ${formatOrList(ids)}.`;
+  return [createValidationProblem(['params', 'initiators'], problem, hint)];
+}
+
+/** Validates settings and commands as a scenario. `locate` turns a path in that scenario into a path in the file. */
+function readAsScenario(
+  cluster: ClusterSettings,
+  steps: readonly TestStep[],
+  locate: (path: string) => string,
+): Result<Scenario> {
+  // `heal` stands in for the other steps, so that each command keeps its index.
+  const commands = steps.map((one) => ({
+    atMs: 1,
+    ...(isCommandStep(one) ? one : { do: 'heal' }),
+  }));
+  const document = { v: 2, algorithm: PROGRAM_ALGORITHM_ID, program: ';', nodes: DEFAULT_NODES };
+  const read = validateScenario({ ...document, ...cluster, commands }, null, 'file');
+  const found = read.ok ? [...(read.notes ?? []), ...checkInitiators(read.value)] : read.problems;
+  const problems = found.map((problem) => ({ ...problem, path: locate(problem.path) }));
+  return problems.length > 0 ? { ok: false, problems } : read;
+}
+
+function listMetrics(goal: Goal): readonly string[] {
+  if ('figure' in goal) return [goal.figure];
+  if ('not' in goal) return listMetrics(goal.not);
+  if ('when' in goal) return [];
+  return ('all' in goal ? goal.all : 'any' in goal ? goal.any : goal.then).flatMap(listMetrics);
+}
+
+class AssignmentChecker {
+  readonly errors = new ValidationProblemCollector();
+  readonly warnings = new ValidationProblemCollector();
+
+  constructor(private readonly assignment: Assignment) {}
+
+  checkAll(): void {
+    const { scenario, properties, tests } = this.assignment;
+    const [high, low] = OPPOSITES.map((ids) => ids.find((id) => properties.includes(id)));
+    if (high !== undefined && low !== undefined)
+      this.errors.add(['properties'], `${high} contradicts ${low}.`, 'Remove one of them.');
+    if (properties.includes('neighborsOnly') && scenario.topology === undefined) {
+      const problem =
+        'neighborsOnly forbids most of the nodes that node.neighbors lists, because the cluster is a full mesh.';
+      this.warnings.add(['scenario'], problem, 'Add "topology": {"kind": "ring"}.');
+    }
+    const shared = readAsScenario(scenario, [], (path) => `scenario.${path}`);
+    if (shared.ok) for (const [index, test] of tests.entries()) this.test(test, index);
+    else this.errors.problems.push(...shared.problems);
+  }
+
+  private test(test: AssignmentTest, index: number): void {
+    const { scenario, tests } = this.assignment;
+    const lists =
+      'steps' in test ? { steps: test.steps, otherSteps: test.otherSteps } : { steps: [] };
+    for (const [key, steps] of Object.entries<readonly TestStep[] | undefined>(lists)) {
+      if (steps === undefined) continue;
+      const read = readAsScenario({ ...scenario, ...test.scenario }, steps, (path) =>
+        path.startsWith('commands')
+          ? path.replace('commands', `tests[${index}].${key}`)
+          : `tests[${index}].scenario.${path}`,
+      );
+      if (!read.ok) {
+        this.errors.problems.push(...read.problems);
+        break;
+      }
+      const ids = getCandidateIds(read.value.nodes);
+      const checksIds = key === 'steps' && 'steps' in test && test.idsFromMessages === true;
+      if (checksIds && (read.value.topology === undefined || ids.length < 4)) {
+        const problem = 'This check needs nodes that are not neighbors of each other.';
+        const hint = 'Use a topology, such as a ring, with at least 4 nodes.';
+        this.errors.add(['tests', index, 'idsFromMessages'], problem, hint);
+      }
+      for (const [at, step] of steps.entries()) this.step(step, ids, ['tests', index, key, at]);
+    }
+    if (tests.findIndex(({ name }) => name === test.name) < index) {
+      const path = ['tests', index, 'name'];
+      this.errors.add(path, 'Another test has the same name.', 'Give each test its own name.');
+    }
+  }
+
+  private step(step: TestStep, ids: readonly NodeId[], path: Path): void {
+    if (isCommandStep(step)) return;
+    const names = new GoalChecker(ids, METRICS, null, this.errors);
+    if ('from' in step) {
+      for (const key of ['from', 'to'] as const) names.node(step[key], [...path, key]);
+    } else if ('do' in step) {
+      for (const id of [step.until?.node ?? []].flat()) names.node(id, [...path, 'until', 'node']);
+    } else if (step.expect === 'leader') {
+      if (step.node !== undefined) names.node(step.node, [...path, 'node']);
+    } else {
+      const goalPath = [...path, 'expect'];
+      for (const metric of listMetrics(step.expect).filter((name) => !METRICS.includes(name))) {
+        const problem = `Unknown metric ${formatValueForErrorMessage(metric)}.`;
+        this.errors.add(goalPath, problem, `Use ${formatOrList(METRICS)}.`);
+      }
+      new GoalChecker(ids, METRICS, null, this.warnings).goal(step.expect, goalPath);
+    }
+  }
+}
+
+export function checkAssignment(
+  assignment: Assignment,
+): Record<'problems' | 'warnings', readonly Problem[]> {
+  const checker = new AssignmentChecker(assignment);
+  checker.checkAll();
+  return { problems: checker.errors.problems, warnings: checker.warnings.problems };
+}
