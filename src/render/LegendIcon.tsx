@@ -5,7 +5,7 @@
 import type { ReactNode } from 'react';
 import type { NodeKindGlyph, MessageShape } from '../engine/protocol';
 import type { LegendKey } from '../scene/legendSymbolIds';
-import { formatBelievedLeader, formatVoteTally } from '../scene/formatNodeLabelTexts';
+import { TALLY_EXAMPLE, formatBelievedLeader } from '../scene/formatNodeLabelTexts';
 import { buildMessageDotPath } from './messageDotPaths';
 import {
   NODE_KIND_ICON_PATHS,
@@ -26,11 +26,10 @@ const TOP_ANGLE = -Math.PI / 2;
 /** Width of a legend icon that has no label, in px. */
 const ICON_WIDTH = 28;
 const LABELED_ICON_WIDTH = 36;
-const TALLY_EXAMPLE = formatVoteTally({ unit: 'votes', have: 2, need: 3 }, true);
 const NO_LEADER_TEXT = formatBelievedLeader({ leader: null }, true);
 
 export function getLegendIconWidth(key: LegendKey, initial = ''): number {
-  if (key === 'tally' || key === 'agreed') return 6.5 * (initial || TALLY_EXAMPLE).length + 5;
+  if (key === 'tally' || key === 'agreed') return 6.5 * TALLY_EXAMPLE.length + 5;
   if (key === 'unknown') return getLegendIconWidth('belief', NO_LEADER_TEXT);
   if (key === 'belief' || key === 'different') return Math.max(ICON_WIDTH, 8 * initial.length + 12);
   if (key === 'queue') return LABELED_ICON_WIDTH;
@@ -152,13 +151,13 @@ function renderStatusSymbol(what: keyof typeof STATUS_ICON_PATHS): ReactNode {
   );
 }
 
-function renderTally(example = ''): ReactNode {
-  const width = getLegendIconWidth('tally', example) - 2;
+function renderTally(): ReactNode {
+  const width = getLegendIconWidth('tally') - 2;
   return (
     <g>
       <rect className="tally" x={-width / 2} y={-9} width={width} height={18} />
       <text className="tally-word" y={4.5}>
-        {example || TALLY_EXAMPLE}
+        {TALLY_EXAMPLE}
       </text>
     </g>
   );

@@ -138,7 +138,7 @@ describe('toy service algorithm', () => {
     expect(before.notch).toBeCloseTo(-turn / 4 + (turn * 2) / 3, 9);
     expect(before.filled).toBeCloseTo(-turn / 4, 9);
     const scene = buildSceneAt(ASKED_US + 5000);
-    expect(getTextsByClass(paintScene(scene), 'tally-word')).toEqual(['0 (2)']);
+    expect(getTextsByClass(paintScene(scene), 'tally-word')).toEqual(['0 of 3']);
     expect(buildStageLegend(scene).legendWords.votes).toBe('word.promises');
     expect(getTextsByClass(paintScene(scene), 'vote-name')).toEqual(TOY_STORE_NODE_IDS);
   });

@@ -26,7 +26,7 @@ export interface SceneElementBox extends Box {
   /** Font size, or 0 for an element that is not text. */
   readonly fontPx: number;
   /**
-   * True if the vote count or believed leader is abbreviated, such as "2 (3)" for "2 votes,
+   * True if the vote count or believed leader is abbreviated, such as "2 of 5" for "2 votes,
    * needs 3".
    */
   readonly isShort?: boolean;

@@ -6,7 +6,6 @@ import { getNodeLabelBoxes } from './boundingBoxes';
 import { isNodeNumberVisible } from './nodeValueLabels';
 import type { LegendKey } from './legendSymbolIds';
 import type { MessageDrawingData, NodeDrawingData, NodeRingMark, StageScene } from './types';
-import { formatVoteTally } from './formatNodeLabelTexts';
 
 /** The symbols that the legend explains for one frame of the cluster view. */
 export interface StageLegendContent {
@@ -137,11 +136,8 @@ function collectLabel(collector: LegendCollector, node: NodeDrawingData): void {
   const { tally, belief } = node.label;
   // A node's label needs a legend entry only if its text is abbreviated.
   if (!getNodeLabelBoxes(node).some(({ isShort }) => isShort === true)) return;
-  if (tally !== null) {
-    const key = node.ring?.kind === 'voters' ? 'tally' : 'agreed';
-    collector.add(key);
-    collector.initials[key] ??= formatVoteTally({ ...tally, have: 2, need: 3 }, true);
-  } else if (belief?.leader === null) collector.add('unknown');
+  if (tally !== null) collector.add(node.ring?.kind === 'voters' ? 'tally' : 'agreed');
+  else if (belief?.leader === null) collector.add('unknown');
   else if (belief !== null) {
     const key = belief.differs ? 'different' : 'belief';
     collector.add(key);

@@ -217,6 +217,7 @@ function getQuorumProgress(supporters: readonly NodeId[], groups: VoterGroups) {
   const shares = groups.map((group) => ({
     have: group.filter((id) => supporters.includes(id)).length,
     need: (group.length >> 1) + 1,
+    total: group.length,
   }));
   return shares.reduce((least, one) =>
     one.have - one.need < least.have - least.need ? one : least,
@@ -244,12 +245,17 @@ function countSupport(
     return null;
   const believers = reachable.filter((one) => one.belief.leader === id).map((one) => one.id);
   if (leadershipRule !== 'majority')
-    return { unit: 'agree', have: believers.length, need: reachable.length };
-  const { have, need } = getQuorumProgress(
+    return {
+      unit: 'agree',
+      have: believers.length,
+      need: reachable.length,
+      total: reachable.length,
+    };
+  const progress = getQuorumProgress(
     believers,
     run.algorithm.voters?.(world, id) ?? [world.candidates],
   );
-  return have >= need ? null : { unit: 'nodes', have, need };
+  return progress.have >= progress.need ? null : { unit: 'nodes', ...progress };
 }
 
 /**
@@ -367,7 +373,12 @@ export function buildNodeDrawingData(
   const omitsTally = !node.up || elected;
   const tally: VoteTallyMark | null =
     ring?.kind === 'voters'
-      ? { unit: ring.word === '' ? 'votes' : 'replies', have: ring.have, need: ring.need }
+      ? {
+          unit: ring.word === '' ? 'votes' : 'replies',
+          have: ring.have,
+          need: ring.need,
+          total: ring.segments.length,
+        }
       : omitsTally
         ? null
         : countSupport(context, node);

@@ -157,7 +157,12 @@ describe('buildScene', () => {
         if (node.ring?.kind !== 'voters') continue;
         expect(node.ring.segments).toHaveLength(5);
         expect(node.ring.need).toBe(3);
-        expect(node.label?.tally).toEqual({ unit: 'votes', have: node.ring.have, need: 3 });
+        expect(node.label?.tally).toEqual({
+          unit: 'votes',
+          have: node.ring.have,
+          need: 3,
+          total: 5,
+        });
         voteCounts.push(node.ring.have);
       }
     }

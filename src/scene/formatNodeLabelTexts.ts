@@ -19,16 +19,21 @@ export function formatBelievedLeader(
 const SINGULAR_UNITS = { votes: 'vote', replies: 'reply', nodes: 'node' } as const;
 
 /**
- * Formats the support that a node has and needs, as in "1 vote, needs 2". "2 of 3" is reserved for a
- * share of all nodes, which is what it means in captions and lessons.
+ * Formats the support that a node has, as in "1 vote, needs 3". The short form is "1 of 5", a share
+ * of all voters, because that is what "of" means in captions and lessons.
  */
-export function formatVoteTally({ unit, have, need }: VoteTallyMark, isShort: boolean): string {
-  if (unit === 'agree')
-    return need === 1 ? 'alone' : `${have} of ${need}${isShort ? '' : ' agree'}`;
-  // A small label has room for only six characters.
-  if (isShort) return `${have} (${need})`;
+export function formatVoteTally(
+  { unit, have, need, total }: VoteTallyMark,
+  isShort: boolean,
+): string {
+  if (unit === 'agree' && total === 1) return 'alone';
+  if (isShort) return `${have} of ${total}`;
+  if (unit === 'agree') return `${have} of ${total} agree`;
   return `${have} ${have === 1 ? SINGULAR_UNITS[unit] : unit}, needs ${need}`;
 }
+
+/** The short vote count that the legend's texts explain. */
+export const TALLY_EXAMPLE = formatVoteTally({ unit: 'votes', have: 2, need: 3, total: 5 }, true);
 
 /**
  * Formats the index of a log's last entry, or returns '' if the label shows the whole log. Together

@@ -7,6 +7,7 @@ import { buildStageLegend } from './buildLegend';
 import type { Scenario } from '../scenario/types';
 import type { Session } from '../session/types';
 import { buildStageScene } from './buildScene';
+import { formatVoteTally } from './formatNodeLabelTexts';
 import { createTestSession, createTestViewOptions } from './testing/fixtures';
 import type { NodeDrawingData, StageScene } from './types';
 
@@ -41,6 +42,15 @@ describe('leader crown', () => {
     const session = await createTestSession(PARTITIONED);
     session.seekUs(1_199_000);
     expect(describeLeaders(buildStageScene(session, createTestViewOptions()))).toEqual(['leads ']);
+  });
+
+  it('counts a cut-off leader’s supporters out of all nodes in the short form', async () => {
+    const session = await createTestSession(PARTITIONED);
+    session.seekUs(1_200_000);
+    const [leader] = getCrownedNodes(buildStageScene(session, createTestViewOptions()));
+    expect([false, true].map((isShort) => formatVoteTally(leader!.label!.tally!, isShort))).toEqual(
+      ['2 nodes, needs 3', '2 of 5'],
+    );
   });
 
   it('marks a paused leader as superseded once a majority follows another', async () => {

@@ -256,6 +256,8 @@ export interface VoteTallyMark {
   readonly unit: 'votes' | 'replies' | 'nodes' | 'agree';
   readonly have: number;
   readonly need: number;
+  /** The number of nodes whose support counts. */
+  readonly total: number;
 }
 
 /**

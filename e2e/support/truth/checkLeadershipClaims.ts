@@ -32,6 +32,8 @@ export type LeadershipUiClaim =
     }
   /** A node's number of supporters and the number it needs, such as `1/3`. */
   | { readonly on: 'backers'; readonly node: string; readonly is: string }
+  /** A node's votes or supporters as a share of all voters, such as `1 of 5`. */
+  | { readonly on: 'share'; readonly node: string; readonly is: string }
   /** Whether the node follows a different leader than most nodes do. */
   | { readonly on: 'odd'; readonly node: string; readonly is: boolean }
   /**
@@ -66,7 +68,7 @@ export type LeadershipUiClaim =
 
 const LEADERSHIP_CLAIM_TYPES: ReadonlySet<string> = new Set<LeadershipUiClaim['on']>([
   ...(['crown', 'crowns', 'ballot', 'gauge', 'backers', 'odd', 'refusal', 'link'] as const),
-  ...(['torn', 'cuts', 'step', 'asked', 'setup'] as const),
+  ...(['share', 'torn', 'cuts', 'step', 'asked', 'setup'] as const),
 ]);
 
 export function isLeadershipUiClaim<T extends { readonly on: string }>(
@@ -88,6 +90,7 @@ export function formatLeadershipUiClaim(claim: LeadershipUiClaim): string {
     case 'gauge':
       return `the gauge of ${claim.node} stands at ${claim.filled} and wins at ${claim.wins}`;
     case 'backers':
+    case 'share':
       return `${claim.node} has ${claim.is} behind it`;
     case 'odd':
       return `${claim.node} believes ${claim.is ? 'something else than' : 'what'} most do`;
@@ -161,8 +164,9 @@ export function checkLeadershipUiClaim(
         Math.abs(((wins / votes.length) % 1) - (claim.wins % 1)) < GAUGE_TOLERANCE;
       return actualUnless(isTrue, `${yes}, ${wins / votes.length}`);
     }
-    case 'backers': {
-      const are = standing.backers.get(claim.node) ?? 'nobody';
+    case 'backers':
+    case 'share': {
+      const are = standing[claim.on === 'share' ? 'shares' : 'backers'].get(claim.node) ?? 'nobody';
       return actualUnless(are === claim.is, are);
     }
     case 'odd':

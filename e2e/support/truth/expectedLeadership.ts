@@ -38,6 +38,8 @@ export interface ExpectedLeadership {
    * needed, such as `3 of 5`.
    */
   readonly backers: ReadonlyMap<NodeId, string>;
+  /** Each candidate's votes, or each leader's supporters, as a share of all voters. */
+  readonly shares: ReadonlyMap<NodeId, string>;
   /**
    * Each candidate's counted votes in voter order, such as `n1 yes`, and the number needed to win.
    */
@@ -72,13 +74,16 @@ export function computeExpectedLeadership(
   const getReachable = (id: NodeId): readonly NodeView[] =>
     live.filter((one) => one.id === id || (world.linked(id, one.id) && world.linked(one.id, id)));
   const majority = Math.floor(candidates.length / 2) + 1;
-  const backers = new Map(
+  const listSupport = (outOf: number): (readonly [NodeId, string])[] =>
     leaders.map(({ id }) => {
       const reached = getReachable(id);
       const have = reached.filter(({ belief }) => belief.leader === id).length;
-      return [id, `${have} of ${leadershipRule === 'majority' ? majority : reached.length}`];
-    }),
-  );
+      return [id, `${have} of ${leadershipRule === 'majority' ? outOf : reached.length}`];
+    });
+  const ballots = getBallots(algorithm, world);
+  const shares = new Map(listSupport(candidates.length));
+  for (const [id, { votes }] of ballots)
+    shares.set(id, `${votes.filter((vote) => vote.endsWith(' yes')).length} of ${votes.length}`);
   const getLeaderStatus = ({ id, belief }: NodeView): LeaderStatus => {
     if (world.leaderships.some(({ node }) => node === id)) {
       const isBehind = world.leaderships.some(({ attempt }) => attempt > (belief.attempt ?? 0));
@@ -116,8 +121,9 @@ export function computeExpectedLeadership(
           up && ['hand', 'electing'].includes(presentation.roles[role]?.glyph ?? ''),
       )
       .map(({ id }) => id),
-    backers,
-    ballots: getBallots(algorithm, world),
+    backers: new Map(listSupport(majority)),
+    shares,
+    ballots,
     odd: new Set(live.filter(isDissenting).map(({ id }) => id)),
     cuts: getCutLinks(world),
     order: presentation.ring?.order?.(world) ?? world.candidates,

@@ -23,10 +23,9 @@ export function readStageLeadershipClaims(snapshot: PageSnapshot): readonly UiCl
     ),
     ...Object.entries(votes).flatMap(([node, ring]) => readVotes(node, ring)),
     ...Object.entries(tallies).map(([node, text]): UiClaim => {
+      if (/^\d+ of \d+$/.test(text)) return { by, on: 'share', node, is: text };
       const is =
-        text === 'alone'
-          ? '1 of 1'
-          : text.replace(/^(\d+) (?:\w+, needs |\()(\d+)\)?/, '$1 of $2').replace(/ [a-z]+$/, '');
+        text === 'alone' ? '1 of 1' : text.replace(/ \w+, needs /, ' of ').replace(/ agree$/, '');
       return { by, on: node in votes ? 'votes' : 'backers', node, is };
     }),
     ...Object.entries(flags).flatMap(([node, { word, full }]): readonly UiClaim[] => [
