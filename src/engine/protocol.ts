@@ -465,6 +465,8 @@ export interface TextbookTiming {
   readonly backgroundTimers: readonly string[];
   /** The parameters that matter only if background timers run, by name. */
   readonly timerParams?: { readonly [name: string]: TextbookTimerParam };
+  /** Only for the first release, in which a message that is never handled took until the scene's end. */
+  readonly timesWaitingMessages?: boolean;
 }
 
 /** What it means under textbook timing if a scenario gives a value for a timeout or an interval. */

@@ -34,7 +34,9 @@ export function withFirstReleaseAlgorithm<
   const algorithm: Algorithm = {
     ...current,
     // Given timeouts started no background timers.
-    ...(textbookTiming && { textbookTiming: { ...textbookTiming, timerParams: {} } }),
+    ...(textbookTiming && {
+      textbookTiming: { ...textbookTiming, timerParams: {}, timesWaitingMessages: true },
+    }),
     // An embedded Raft reset its election timer as in the paper.
     resolveParams: (given) => resolveParams({ electionTimerReset: 'paper', ...given }),
     runLimits: { messagesInFlight: 50_000, countsEarlierMessages: true },

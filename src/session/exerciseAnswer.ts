@@ -353,6 +353,17 @@ export function countBetween(
 }
 
 /**
+ * Returns the answer's counts for the messages sent from event `fromEvent` on, without the work of
+ * explaining them. Returns null unless the scenario uses textbook timing.
+ */
+export function countToEnd(run: RunView, fromEvent = 0): ExerciseCounts | null {
+  const definition = findDefinition(run.scenario);
+  if (run.scenario.timing !== 'textbook' || definition === null) return null;
+  const sends = listSends(run).filter(({ sentBy }) => sentBy >= fromEvent);
+  return countMessages(run, definition, sends, [fromEvent, run.trace.length]);
+}
+
+/**
  * Returns the answer for the part of the run that has been computed, regardless of the playhead.
  * Returns null unless the scenario uses textbook timing.
  */

@@ -3,12 +3,7 @@
  * counts are those of the exercise's answer. Nothing after the stretch affects the result.
  */
 import type { NodeId, SentMessageRecord, WorldView } from '../../engine/protocol';
-import {
-  computeExerciseAnswer,
-  countBetween,
-  listSends,
-  listVoters,
-} from '../../session/exerciseAnswer';
+import { countBetween, countToEnd, listSends, listVoters } from '../../session/exerciseAnswer';
 import { findLeadership } from '../../session/exerciseElections';
 import { evaluateGoal } from '../../session/goalEvaluation';
 import { countStartupEvents } from '../../session/readAtEvent';
@@ -77,15 +72,14 @@ function computeNumber(
   if (of === 'quorumSize') return getQuorumSize(run);
   if (of === 'attempt') return findLeadership(run, to.event)?.attempt ?? null;
   const counts = countBetween(run, from.event, to, () => getWorldAfter(run, to.event));
-  if (of === 'duration') {
-    // Once the run is over, a message that waits for a paused node no longer adds to the time.
-    const isWholeRun =
-      from.event === 0 && run.ended?.reason === 'quiet' && to.event >= run.trace.length;
-    return (isWholeRun ? computeExerciseAnswer(run) : counts)?.duration ?? null;
-  }
-  if (of === 'time') return counts?.delays ?? (to.us - from.us) / 1000;
+  // Once the run is over, a message that waits for a paused node no longer adds to the time.
+  const isOver = run.ended?.reason === 'quiet' && to.event >= run.trace.length;
+  const times = isOver ? countToEnd(run, from.event) : counts;
+  if (of === 'duration') return times?.duration ?? null;
+  const delays = (run.algorithm.textbookTiming?.timesWaitingMessages ? counts : times)?.delays;
+  if (of === 'time') return delays ?? (to.us - from.us) / 1000;
   if (of === 'rounds')
-    return counts?.delays ?? new Set(listAttempts(run, from, to).map(({ key }) => key)).size;
+    return delays ?? new Set(listAttempts(run, from, to).map(({ key }) => key)).size;
   if (counts === null) return listSendsBetween(run, from, to, messageType).length;
   if (messageType === undefined) return counts.total;
   return (

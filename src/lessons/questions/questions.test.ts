@@ -14,6 +14,27 @@ import { ask, listProblems, loadScene, unwrap } from '../testing/loadTestLesson'
 
 const answer = async (scene: object) => computeCorrectResponse(await loadScene(scene))?.value;
 
+it.each(['rounds', 'time', 'duration'])(
+  'does not count the wait for a node that stays paused as %s',
+  async (of) => {
+    const scenario = {
+      v: 2,
+      algorithm: 'bully',
+      nodes: 4,
+      timing: 'textbook',
+      commands: [
+        { atMs: 0, do: 'pause', node: 'n1' },
+        { atMs: 5, do: 'timeout', node: 'n2' },
+      ],
+    };
+    const scene = await loadScene({ scenario });
+    const { delays } = computeExerciseAnswer(runToEnd(scene.scenario, scene.algorithm))!;
+    expect(delays).toBeLessThan(10);
+    for (const bounds of [{}, { from: { atMs: 2 } }, { until: { atMs: 50 } }])
+      expect(await answer({ scenario, ...bounds, ...ask('number', of) })).toBe(delays);
+  },
+);
+
 it.each([
   'bully/cs425',
   'ring/tanenbaum',

@@ -1,6 +1,7 @@
 /** Pins the instances that students get, for every key of `vary`. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { withFirstReleaseAlgorithm } from '../../scenario/firstRelease';
 import { getCurrentVersions } from '../../scenario/simulatorVersions';
 import { decodeSubmission } from '../homework/submission';
 import {
@@ -74,6 +75,23 @@ it('draws the same seed and order as in earlier releases', async () => {
   expect(unwrap(instantiateScene(template, 'key')).instanceHash).toMatchInlineSnapshot(
     `"1392ca4f"`,
   );
+});
+
+it('judges a draw with a paused node by the time that the first release gave it', async () => {
+  const scene = await loadScene({
+    scenario: {
+      v: 2,
+      algorithm: 'bully',
+      nodes: 4,
+      timing: 'textbook',
+      commands: [
+        { atMs: 0, do: 'pause', node: 'n1' },
+        { atMs: 5, do: 'timeout', node: 'n2' },
+      ],
+    },
+    ask: { text: 'How long?', answer: { type: 'number', of: 'rounds' } },
+  });
+  expect(computeCorrectResponse(withFirstReleaseAlgorithm(scene))?.value).toBe(9995);
 });
 
 // Version 0.2.0 produced this fixture, for the students 1, 2, 3 and so on. Never update it.
