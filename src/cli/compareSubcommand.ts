@@ -102,13 +102,10 @@ function formatRecovery(cluster: ComparedClusterReport, name: string): string[] 
 }
 
 const SEED_NOTE =
-  'These answers are for each scenario’s own seed, and other seeds give other results. The statistics below count all messages until a leader is established, and 1 ms is one message delay.';
+  'These answers are for each scenario’s own seed, and other seeds give other results.';
 
 function dependsOnSeed({ perRun }: ComparedClusterReport): boolean {
-  const results = perRun.map(({ winner, endMs, messages }) =>
-    JSON.stringify([winner, endMs, messages]),
-  );
-  return new Set(results).size > 1;
+  return new Set(perRun.map(({ answer }) => JSON.stringify(answer))).size > 1;
 }
 
 function printJson(

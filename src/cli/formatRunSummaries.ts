@@ -121,16 +121,29 @@ export function formatRunSummaryLines(
 
 type Measures = BatchStatisticsReport['measures'];
 
-function listMetrics(
-  measures: Measures,
-  unit = 'ms',
-): (readonly [label: string, measure: MetricDistribution])[] {
+type LabeledMetric = readonly [label: string, measure: MetricDistribution];
+
+/** An exercise shows its answer in place of the messages and the duration of one election. */
+const listAnswerMetrics = ({ answer }: Measures): LabeledMetric[] | undefined =>
+  answer && [
+    ['Messages in total', answer.total],
+    ['Time in message delays', answer.duration],
+  ];
+
+function listMetrics(measures: Measures, unit: string): LabeledMetric[] {
   const { leaderlessMs, splitBrainMs } = measures.compared ?? measures;
+  const answer = listAnswerMetrics(measures);
+  const downtime: LabeledMetric = [`Downtime (${unit})`, measures.downtimeMs];
+  const election: LabeledMetric[] = answer
+    ? [...answer, downtime, ['Election attempts', measures.rounds]]
+    : [
+        downtime,
+        [`Election duration (${unit})`, measures.doubtMs],
+        ['Rounds', measures.rounds],
+        ['Messages', measures.messages],
+      ];
   return [
-    [`Downtime (${unit})`, measures.downtimeMs],
-    [`Election duration (${unit})`, measures.doubtMs],
-    ['Rounds', measures.rounds],
-    ['Messages', measures.messages],
+    ...election,
     [`Time without a leader (${unit})`, leaderlessMs],
     [`Split-brain time (${unit})`, splitBrainMs],
     ...Object.entries(measures.workload ?? {}),
@@ -168,7 +181,7 @@ export function formatBatchReportSummary(
   ]);
   return [
     ...wrapText(
-      `${formatTitle(scenario)}: ${formatCountWithNoun(runs, 'run')}, measuring ${formatSelection(election)}`,
+      `${formatTitle(scenario)}: ${formatCountWithNoun(runs, 'run')}, measuring ${measures.answer ? 'the whole exercise, and the downtime and attempts of ' : ''}${formatSelection(election)}`,
       width,
     ),
     '',
@@ -187,7 +200,11 @@ const formatSpread = (measure: MetricDistribution): string =>
 
 /** Formats the results of a cluster comparison as a table with one column per cluster. */
 export function formatClusterComparisonTable(clusters: readonly Series[], runs: number): string[] {
-  const columns = clusters.map(({ measures }) => new Map(listMetrics(measures)));
+  const areExercises = clusters.every(({ measures }) => measures.answer);
+  const columns = clusters.map(({ measures }) => {
+    const { answer: _, ...ofElection } = measures;
+    return new Map(areExercises ? listMetrics(measures, 'delays') : listMetrics(ofElection, 'ms'));
+  });
   const labels = [...new Set(columns.flatMap((column) => [...column.keys()]))];
   const rows = labels.map((label) => [
     label,
@@ -211,16 +228,22 @@ export function formatParameterSweepTable(
   scenario: Scenario,
 ): string[] {
   const unit = getTimeUnit(scenario);
-  const rows = points.map(({ label, measures: { downtimeMs, rounds, messages, splitBrainMs } }) => [
+  const listColumns = (measures: Measures): LabeledMetric[] => [
+    ...(listAnswerMetrics(measures) ?? [
+      [`Downtime (${unit})`, measures.downtimeMs],
+      ['Rounds', measures.rounds],
+      ['Messages', measures.messages],
+    ]),
+    [`Split-brain time (${unit})`, measures.splitBrainMs],
+  ];
+  const columns = points.map(({ measures }) => listColumns(measures));
+  const rows = points.map(({ label }, at) => [
     label,
-    ...[downtimeMs, rounds, messages, splitBrainMs].map(formatSpread),
+    ...(columns[at] ?? []).map(([, measure]) => formatSpread(measure)),
   ]);
   return [
     `${formatCountWithNoun(runs, 'run')} per value (median / 95th percentile)`,
     '',
-    ...formatStatistics([
-      [name, `Downtime (${unit})`, 'Rounds', 'Messages', `Split-brain time (${unit})`],
-      ...rows,
-    ]),
+    ...formatStatistics([[name, ...(columns[0] ?? []).map(([label]) => label)], ...rows]),
   ];
 }

@@ -34,6 +34,6 @@ it('gives no hint if the value matters', async () => {
 
 it('measures an exercise in message delays', async () => {
   const text = await sweep('ring/chang-roberts-worst', 'nodes=4,8');
-  expect(text).toContain('Downtime (delays)');
+  expect(text).toContain('Time in message delays');
   expect(text).not.toContain('(ms)');
 });

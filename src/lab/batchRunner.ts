@@ -1,7 +1,7 @@
 /**
  * Runs one scenario with many seeds as fast as possible: it saves no snapshots, copies no states,
  * records only sends, and checks properties only on request. Each run goes to the scenario's end,
- * so its hash equals that of `sim run` with the same seed.
+ * so its hash equals that of `sim run` with the same seed. An exercise is also run in full, for its answer.
  */
 import { ProgramError } from '../lib/programError';
 import { isRunLimitReason } from '../engine/runLimits';
@@ -16,9 +16,11 @@ import { buildRunSpec, reseedRunSpec } from '../scenario/buildRunSpec';
 import type { Command, Scenario } from '../scenario/types';
 import { computeElectionMetrics } from '../session/electionMetrics';
 import type { ElectionMetrics as ElectionFigures } from '../session/electionMetrics';
+import type { ExerciseCounts } from '../session/exerciseAnswer';
+import { countToEnd, isExercise } from '../session/exerciseAnswer';
 import { findLeaderlessSpans, sumSpansInRange } from '../session/leaderlessTime';
 import { getMetricsEndUs } from '../session/runEndReasonAndTime';
-import { DEFAULT_HEADLESS_UNTIL_MS } from '../session/runToEnd';
+import { DEFAULT_HEADLESS_UNTIL_MS, runToEnd } from '../session/runToEnd';
 import { computeSplitBrainUs } from '../session/runSummary';
 import type { MessageCounts } from '../session/runSummary';
 import type { LeadershipClaim } from '../session/types';
@@ -60,7 +62,11 @@ interface RunMetrics {
    * are compared.
    */
   readonly compared?: ClusterComparisonMetrics;
+  /** Present only for an exercise. */
+  readonly answer?: RunAnswer;
 }
+
+type RunAnswer = Pick<ExerciseCounts, 'winner' | 'total' | 'duration'>;
 
 /** Metrics measured over the same time range in each of the compared clusters. */
 export interface ClusterComparisonMetrics {
@@ -129,7 +135,7 @@ function createRow(
   outcome: ElectionOutcome,
   censored: readonly string[],
 ): ElectionResultRow {
-  const { seed, traceHash, leaderlessMs, splitBrainMs, workload, compared } = run;
+  const { seed, traceHash, leaderlessMs, splitBrainMs, workload, compared, answer } = run;
   const { startMs, electedMs, endMs, downtimeMs, doubtMs, rounds, winner } = election;
   // Assign the fields one by one. With a spread, V8 gives each row its own hidden class, which
   // slows down all code that reads rows.
@@ -151,6 +157,7 @@ function createRow(
   if (censored.length > 0) row.neverRecovered = censored;
   if (workload !== undefined) row.workload = workload;
   if (compared !== undefined) row.compared = compared;
+  if (answer !== undefined) row.answer = answer;
   return row;
 }
 
@@ -173,6 +180,8 @@ export class BatchRunner {
    */
   private first: RunSpec | null = null;
   private readonly log = new MessageCountLog();
+  /** By trace hash, because most exercises run the same way with every seed. */
+  private readonly answers = new Map<string, RunAnswer>();
 
   /**
    * The scenario must already be validated against the algorithm. `untilMs` defaults to 10 s, as
@@ -220,18 +229,31 @@ export class BatchRunner {
       const why = error instanceof Error ? error.message : String(error);
       throw new Error(`Seed ${seed}, at ${kernel.us / 1000} ms: ${why}`, { cause: error });
     }
-    return this.report(kernel, facts, seed, selection, evaluator, overrides?.fromUs);
+    return this.report(kernel, facts, seed, selection, evaluator, overrides);
+  }
+
+  private createScenario(seed: string, overrides?: PerSeedOverrides): Scenario {
+    if (overrides === undefined) return { ...this.complete, seed };
+    const { shiftMs, untilMs, commands } = overrides;
+    return { ...this.complete, seed, shiftMs, untilMs, commands };
   }
 
   private createSpec(seed: string, overrides?: PerSeedOverrides): RunSpec {
-    const { complete, algorithm } = this;
-    if (overrides !== undefined) {
-      const { shiftMs, untilMs: endMs, commands } = overrides;
-      return buildRunSpec({ ...complete, seed, shiftMs, untilMs: endMs, commands }, algorithm);
-    }
-    const seeded = { ...complete, seed };
+    const { algorithm } = this;
+    const seeded = this.createScenario(seed, overrides);
+    if (overrides !== undefined) return buildRunSpec(seeded, algorithm);
     this.first ??= buildRunSpec(seeded, algorithm);
     return reseedRunSpec(this.first, seeded, algorithm);
+  }
+
+  private getAnswer(traceHash: string, seed: string, overrides?: PerSeedOverrides): RunAnswer {
+    const known = this.answers.get(traceHash);
+    if (known !== undefined) return known;
+    const run = runToEnd(this.createScenario(seed, overrides), this.algorithm, () => []);
+    const { winner, total, duration } = countToEnd(run) as ExerciseCounts;
+    const answer = { winner, total, duration };
+    this.answers.set(traceHash, answer);
+    return answer;
   }
 
   private report(
@@ -240,9 +262,11 @@ export class BatchRunner {
     seed: string,
     selection: ElectionToMeasure,
     evaluator: PropertyEvaluator | null,
-    fromUs?: Micros,
+    overrides?: PerSeedOverrides,
   ): BatchResult {
     const { ended, spec } = kernel;
+    const fromUs = overrides?.fromUs;
+    const traceHash = kernel.hash();
     const endUs = ended === null ? kernel.us : getMetricsEndUs(ended, spec.untilUs, kernel.us);
     const startsWithLeader = (spec.initial.state?.leader ?? null) !== null;
     const history = new LeadershipHistory(
@@ -254,7 +278,7 @@ export class BatchRunner {
     const workload = spec.algorithm.workload?.metrics(kernel.view, facts, endUs);
     const run: RunMetrics = {
       seed,
-      traceHash: kernel.hash(),
+      traceHash,
       leaderlessMs: sumSpansInRange(leaderless, 0, endUs) / 1000,
       splitBrainMs: computeSplitBrainUs(history.selfBeliefs, endUs) / 1000,
       ...(workload && { workload }),
@@ -265,6 +289,7 @@ export class BatchRunner {
             computeSplitBrainUs(clipSpansFrom(history.selfBeliefs, fromUs), endUs) / 1000,
         },
       }),
+      ...(isExercise(this.complete) && { answer: this.getAnswer(traceHash, seed, overrides) }),
     };
     const end = getLeadershipStateAtRunEnd(history);
     const ongoing = spec.algorithm.workload?.ongoing?.(kernel.view) ?? [];

@@ -24,11 +24,20 @@ function formatStatus(row: ElectionResultRow, metric: string, value: number | nu
   return value === null ? null : 'complete';
 }
 
+const ANSWER_COLUMNS = {
+  winner: 'answerWinner',
+  total: 'answerTotal',
+  duration: 'answerDuration',
+} as const;
+
 /** Returns the CSV lines, starting with the header. */
 export function formatBatchResultsCsv(rows: readonly ElectionResultRow[]): readonly string[] {
   const types = listMessageTypes(rows);
   const workloadMetrics = listWorkloadMetrics(rows);
   const durations = workloadMetrics.filter((name) => name.endsWith('Ms'));
+  const answerKeys = rows.some(({ answer }) => answer)
+    ? (['winner', 'total', 'duration'] as const)
+    : [];
   const fixed = 'seed traceHash startMs electedMs endMs downtimeMs rounds winner splitBrainMs';
   const header = formatCsvRow([
     ...fixed.split(' '),
@@ -39,6 +48,7 @@ export function formatBatchResultsCsv(rows: readonly ElectionResultRow[]): reado
     ...workloadMetrics,
     'outcome',
     ...[...DURATIONS, ...durations].map((name) => name.replace(/Ms$/, 'Status')),
+    ...answerKeys.map((key) => ANSWER_COLUMNS[key]),
   ]);
   return [
     header,
@@ -63,6 +73,7 @@ export function formatBatchResultsCsv(rows: readonly ElectionResultRow[]): reado
         ...durations.map((name) =>
           formatStatus(row, `workload.${name}`, row.workload?.[name] ?? null),
         ),
+        ...answerKeys.map((key) => row.answer?.[key] ?? null),
       ]),
     ),
   ];

@@ -54,6 +54,11 @@ export interface BatchStatisticsReport {
       readonly leaderlessMs: MetricDistribution;
       readonly splitBrainMs: MetricDistribution;
     };
+    /** The messages and the time in each run's answer. Present only for an exercise. */
+    readonly answer?: {
+      readonly total: MetricDistribution;
+      readonly duration: MetricDistribution;
+    };
   };
   /** The results of the property checks. Absent unless they were requested. */
   readonly claims?: readonly BatchPropertyReport[];
@@ -152,6 +157,7 @@ export function buildBatchStatisticsReport(
         isMetricCutOffByRunEnd(row, metric) ? Infinity : (row.compared?.[metric] ?? NaN),
       ),
     );
+  const answers = firstOfRun.flatMap(({ answer }) => answer ?? []);
   const metricNames = listWorkloadMetrics(firstOfRun);
   const workload = Object.fromEntries(
     metricNames.map((name) => [
@@ -181,6 +187,14 @@ export function buildBatchStatisticsReport(
           splitBrainMs: measureCompared('splitBrainMs'),
         },
       }),
+      // Merged shards of an older version have no answers.
+      ...(answers.length > 0 &&
+        answers.length === firstOfRun.length && {
+          answer: {
+            total: computeDistribution(answers.map(({ total }) => total)),
+            duration: computeDistribution(answers.map(({ duration }) => duration)),
+          },
+        }),
     },
     perRun: rows,
   };

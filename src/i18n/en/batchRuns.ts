@@ -46,6 +46,8 @@ export const batchRunTexts = {
   'many.figure.rounds': 'Election rounds',
   'many.figure.leaderlessMs': 'Total time without a leader',
   'many.figure.splitBrainMs': 'Split-brain time',
+  'many.figure.answer.total': 'Messages in total',
+  'many.figure.answer.duration': 'Time in message delays',
   'many.figure.time': 'Time {{words}}',
   'many.figure.about.fault': 'This metric covers the election that follows the first fault.',
   'many.figure.about.last': 'This metric covers the last election.',

@@ -3,9 +3,10 @@ import { selectAll } from 'css-select';
 import type { AnyNode, Element } from 'domhandler';
 import { textContent } from 'domutils';
 import { parseDocument } from 'htmlparser2';
-import i18next from 'i18next';
+import type { ReactNode } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { createStore } from 'zustand';
 import { loadAlgorithm } from '../../algorithms/registry';
 import type { RunReport } from '../../cli/runReport';
 import { runCli } from '../../cli/testing/runCli';
@@ -18,6 +19,8 @@ import { compareTexts } from '../../i18n/en/compare';
 import { exerciseAnswerTexts } from '../../i18n/en/exerciseAnswer';
 import { initialPageTexts } from '../../i18n/en/initialPage';
 import { initTranslations, registerUiTranslations } from '../../i18n/initTranslations';
+import { runScenarioBatch } from '../../lab/batchRunner';
+import { buildBatchStatisticsReport } from '../../lab/statistics';
 import type { LoadedLesson } from '../../lessons';
 import { computeCorrectResponse, listAnswerSpecs } from '../../lessons';
 import { loadScene, loadScenes } from '../../lessons/testing/loadTestLesson';
@@ -34,11 +37,13 @@ import { formatIds, orderNodes } from '../../scenario/exercise/parseIds';
 import { loadScenarioLibrary } from '../../scenario/scenarioLibrary';
 import type { Command, Scenario } from '../../scenario/types';
 import { createSession } from '../../session/createSession';
+import type { Session } from '../../session/types';
 import { applySameFaultsToComparedRuns } from '../features/compare/applySameFaults';
-import { computeComparisonMetricColumns } from '../features/compare/comparisonMetrics';
-import { formatVerdicts } from '../features/compare/RecoveryStatus';
+import { ComparisonTable } from '../features/compare/ComparisonTable';
+import { ClusterRecoveryStatus } from '../features/compare/RecoveryStatus';
+import { getExperimentMetrics } from '../features/experiments/experimentMetrics';
 import { OverviewAnswer } from '../features/inspector/OverviewAnswerSection';
-import type { App } from '../state/context/appContext';
+import type { ActiveComparison, App } from '../state/context/appContext';
 import { AppContext } from '../state/context/appContext';
 import { createModeStore } from '../state/modes/modeStore';
 import { createRunStores } from '../state/stores/createRunStores';
@@ -59,7 +64,18 @@ interface Shown {
 beforeAll(() => {
   initTranslations(initialPageTexts, narrationTexts);
   registerUiTranslations({ ...exerciseAnswerTexts, ...compareTexts });
+  // The leader bars in the comparison table choose their layout by the window's width.
+  vi.stubGlobal('window', { innerWidth: 1366 });
 });
+afterAll(() => void vi.unstubAllGlobals());
+
+function createApp(session: Session): App {
+  const stores = createRunStores();
+  return { session, stores, mode: createModeStore(session, stores) } as App;
+}
+
+const render = (app: App, content: ReactNode): string =>
+  renderToStaticMarkup(<AppContext value={app}>{content}</AppContext>);
 
 const readTexts = (selector: string, html: string): string[] =>
   selectAll<AnyNode, Element>(selector, parseDocument(html)).map(textContent);
@@ -76,13 +92,7 @@ const parseCounts = (text = ''): Shown['byType'] & object =>
 function readOverview({ scenario, algorithm }: Exercise): Shown {
   const session = createSession(scenario, algorithm);
   while (session.stepForward());
-  const stores = createRunStores();
-  const app = { session, stores, mode: createModeStore(session, stores) } as App;
-  const html = renderToStaticMarkup(
-    <AppContext value={app}>
-      <OverviewAnswer />
-    </AppContext>,
-  );
+  const html = render(createApp(session), <OverviewAnswer />);
   const values = readTexts('th + td', html).map(toNumber);
   const {
     'Messages in total': total = NaN,
@@ -101,12 +111,47 @@ function readComparison({ scenario, algorithm }: Exercise): readonly Shown[] {
   if (!compared.ok) throw new Error(JSON.stringify(compared.problems));
   const { together, ledUs } = compared.value;
   together.seekUs(1_000_000);
-  const [messages, times] = computeComparisonMetricColumns(together.runs, ledUs);
-  return formatVerdicts(together.runs, ledUs, i18next.t, 'en').map((verdict, at) => ({
-    winner: findWinner(/^Winner: (.+)/, verdict?.text),
-    total: messages?.values[at] ?? NaN,
-    time: times?.values[at] ?? NaN,
+  const sides = together.runs.map((run, at) => ({
+    name: `${at}`,
+    short: `${at}`,
+    app: createApp(run),
   }));
+  const comparison = { sides, ledUs } as unknown as ActiveComparison;
+  const mode = createStore(() => ({ kind: 'comparison', comparison }));
+  const app = { ...sides[0]?.app, mode } as unknown as App;
+  const table = render(app, <ComparisonTable now={comparison} />);
+  const headings = readTexts('thead tr > *', table);
+  return sides.map((_, at) => {
+    const cells = readTexts(`tbody tr:nth-child(${at + 1}) > *`, table);
+    const readCell = (heading: string): number =>
+      toNumber(/[\d.,]+/.exec(cells[headings.indexOf(heading)] ?? '')?.[0]);
+    const [verdict] = readTexts('p', render(app, <ClusterRecoveryStatus index={at} />));
+    return {
+      winner: findWinner(/^Winner: (.+)/, verdict),
+      total: readCell('Messages'),
+      time: readCell('Time in message delays'),
+    };
+  });
+}
+
+/** Reads the two metrics that Run many times offers first. Every exercise here has a numeric seed. */
+function readManyRuns({ scenario, algorithm }: Exercise): Shown {
+  const firstSeed = Number(scenario.seed ?? 1);
+  const { rows } = runScenarioBatch({ scenario, firstSeed, runs: 1, election: 'all' }, algorithm);
+  const report = { ...buildBatchStatisticsReport(rows, 1), scenario };
+  const [total = NaN, time = NaN] = getExperimentMetrics([report]).map(
+    ({ measure }) => measure(report).p50 ?? NaN,
+  );
+  return { winner: rows[0]?.answer?.winner ?? null, total, time };
+}
+
+async function readLabText(scenario: Scenario): Promise<Omit<Shown, 'winner'>> {
+  const seeds = ['--runs', '1', '--first-seed', scenario.seed ?? '1', '--jobs', '1'];
+  const text = await readCli(scenario, 'lab', 'a.json', ...seeds, '--format', 'text');
+  return {
+    total: toNumber(/^Messages in total +(\S+)/m.exec(text)?.[1]),
+    time: toNumber(/^Time in message delays +(\S+)/m.exec(text)?.[1]),
+  };
 }
 
 async function readWorkedSolution({ scenario, algorithm }: Exercise): Promise<Shown> {
@@ -205,6 +250,8 @@ async function expectOneAnswer(exercise: Exercise): Promise<void> {
   const places: { readonly [place: string]: readonly Shown[] } = {
     Overview: [readOverview(exercise)],
     Compare: readComparison(exercise),
+    'Run many times': [readManyRuns(exercise)],
+    'lab as text': [{ ...expected, ...(await readLabText(scenario)) }],
     'worked solution': [await readWorkedSolution(exercise)],
     lesson: [readAnswers(responses, types)],
     'exam key': [readAnswers(await readExamKey(lesson), types)],

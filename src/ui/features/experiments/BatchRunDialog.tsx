@@ -78,7 +78,7 @@ function ExperimentResults(): ReactNode {
   const state = useStore(experimentStore);
   const outcome = useRef<HTMLElement>(null);
   const { points, progress, problems, failed } = state;
-  const [id, setId] = useState('downtimeMs');
+  const [id, setId] = useState<string | null>(null);
   const [problem] = problems;
   if (problem !== undefined) {
     const { problem: what, hint } = problem;

@@ -47,6 +47,18 @@ const BUILT_IN_METRICS: readonly MetricDefinition[] = [
   defineMetric('splitBrainMs', true),
 ];
 
+/** An exercise shows its answer in place of the messages of one election. */
+const EXERCISE_METRICS: readonly MetricDefinition[] = [
+  ...(['total', 'duration'] as const).map((key): MetricDefinition => ({
+    id: `answer.${key}`,
+    coversWholeRun: true,
+    workloadMetric: null,
+    getValue: ({ answer }) => answer?.[key] ?? null,
+    measure: ({ measures }) => measures.answer?.[key] ?? computeDistribution([]),
+  })),
+  ...BUILT_IN_METRICS.filter(({ id }) => id !== 'messages'),
+];
+
 /** Returns the built-in metrics followed by the workload's. */
 export function getExperimentMetrics(
   reports: readonly (BatchStatisticsReport & { readonly scenario: Scenario })[],
@@ -60,14 +72,17 @@ export function getExperimentMetrics(
       measure: (report) => report.measures.workload?.[name] ?? computeDistribution([]),
     }),
   );
-  return [...BUILT_IN_METRICS, ...workloadMetrics].map((metric) => {
-    const longest = reports
-      .map(metric.measure)
-      .map(({ max, p95, p75, p50, p25, p5 }) => max ?? p95 ?? p75 ?? p50 ?? p25 ?? p5);
-    // Message delays have no larger unit.
-    const unit = reports[0]?.scenario.timing === 'textbook' ? 'ms' : chooseDurationUnit(longest);
-    return { ...metric, unit: metric.id.endsWith('Ms') ? unit : null };
-  });
+  const areExercises = reports.every(({ measures }) => measures.answer);
+  return [...(areExercises ? EXERCISE_METRICS : BUILT_IN_METRICS), ...workloadMetrics].map(
+    (metric) => {
+      const longest = reports
+        .map(metric.measure)
+        .map(({ max, p95, p75, p50, p25, p5 }) => max ?? p95 ?? p75 ?? p50 ?? p25 ?? p5);
+      // Message delays have no larger unit.
+      const unit = reports[0]?.scenario.timing === 'textbook' ? 'ms' : chooseDurationUnit(longest);
+      return { ...metric, unit: metric.id.endsWith('Ms') ? unit : null };
+    },
+  );
 }
 
 /** One statistic of a metric: `Infinity` if it falls among the runs that never recovered, null if there is no data. */

@@ -39,6 +39,8 @@ function randomizeUnsetParams({ scenario, algorithm }: ExperimentCluster): Scena
   // Do not randomize a scenario with an initial leader, because shuffling could give that leader an
   // ID that cannot win.
   if (scenario.initial?.leader !== undefined) return scenario;
+  // The order of an exercise's nodes is part of its question.
+  if (scenario.timing === 'textbook') return scenario;
   const unset = algorithm.params.filter(
     ({ name, choices }) =>
       choices?.includes('random') === true && scenario.params?.[name] === undefined,
