@@ -93,7 +93,9 @@ test(
     await dialog.cancel.click();
     await expect(dialog.button('animation')).toBeVisible();
     await expect(conclave.notices).not.toContainText('Saved ');
-    await conclave.closeDialog();
+    // The focused button has just been removed.
+    await page.keyboard.press('Escape');
+    await expect(conclave.dialog).toHaveCount(0);
 
     const batch = new BatchRunDialog(conclave);
     await batch.open();

@@ -1,6 +1,7 @@
 /** The modal container for all dialogs. It traps focus and closes on Esc or an outside click. */
 import { X } from 'lucide-react';
 import type { ComponentType, ReactNode } from 'react';
+import { useRef } from 'react';
 import { Dialog, Heading, Modal, ModalOverlay } from 'react-aria-components';
 import { useTranslation } from 'react-i18next';
 import type { DialogId } from '../state/stores/globalUiStore';
@@ -20,6 +21,7 @@ import {
 } from './lazyComponents';
 import { createLazyComponent } from '../components/createLazyComponent';
 import { Button } from '../components/Button';
+import { useKeepFocusInside } from '../lib/useKeepFocusInside';
 import { GlossaryDialog } from '../features/glossary/GlossaryDialog';
 import { LeaderBarLegend } from '../features/playback/LeaderBarLegend';
 import { FullLegendDialog } from '../features/stage/FullLegendDialog';
@@ -85,6 +87,16 @@ const CONTENT: Readonly<Record<DialogId, ComponentType>> = {
   quiz: LazyQuizExportDialog,
 };
 
+function DialogBody({ children }: { readonly children: ReactNode }): ReactNode {
+  const dialog = useRef<HTMLElement>(null);
+  useKeepFocusInside(dialog);
+  return (
+    <Dialog ref={dialog} className="dialog__body">
+      {children}
+    </Dialog>
+  );
+}
+
 export function DialogHost({ open }: { readonly open: DialogId }): ReactNode {
   const { t } = useTranslation();
   const close = (): void => pageStore.setState({ dialog: null });
@@ -99,7 +111,7 @@ export function DialogHost({ open }: { readonly open: DialogId }): ReactNode {
       }}
     >
       <Modal className={`dialog dialog--${open}`}>
-        <Dialog className="dialog__body">
+        <DialogBody>
           <div className="dialog__head">
             <Heading slot="title" level={2}>
               {t(`${open}.title`)}
@@ -108,7 +120,7 @@ export function DialogHost({ open }: { readonly open: DialogId }): ReactNode {
           </div>
           <Content />
           <ExportNotices key={open} />
-        </Dialog>
+        </DialogBody>
       </Modal>
     </ModalOverlay>
   );

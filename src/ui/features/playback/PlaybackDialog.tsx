@@ -8,6 +8,7 @@ import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useApp } from '../../state/context/appContext';
 import { ActionButton } from '../actions/ActionButton';
+import { useKeepFocusInside } from '../../lib/useKeepFocusInside';
 import { Button } from '../../components/Button';
 import { timeNavigationTexts } from '../../../i18n/en/timeNavigation';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
@@ -33,12 +34,14 @@ export function PlaybackDialog({ open }: { readonly open: PlaybackDialogId }): R
   const dialog = useRef<HTMLDivElement>(null);
   useEffect(() => watchBreakpoints(app), [app]);
   useDialogFocus(dialog, open);
+  useKeepFocusInside(dialog);
   const close = (): void => app.stores.time.setState({ sheet: null });
   return (
     <div
       ref={dialog}
       className={`time-sheet time-sheet--${open}`}
       role="dialog"
+      tabIndex={-1}
       aria-labelledby="time-sheet-title"
       data-scrolls
       onKeyDown={(event) => {
