@@ -15,6 +15,7 @@ import {
   stackBlocks,
 } from './rosterCells';
 import { isEmailAddress } from './rosterColumns';
+import { findHeadingsAmongNames } from './rosterHeadings';
 
 const DATE_OR_SCORE = /^(?:\d{1,4}[-./]\d\d?[-./]\d{1,4}|\d{1,3}[.,]\d\d?|[\d.,]+%)$/;
 /** Shorter values, such as grades and rooms, are no better as IDs than row numbers. */
@@ -49,7 +50,9 @@ function splitLines(rows: readonly RosterRow[]): RosterRow[] {
     const id = isIdList && words.length === 1 ? words[0] : words.find(looksLikeId);
     const email = words.find(isEmailAddress) ?? '';
     const name = words.filter((word) => word !== email && word !== id).join(' ');
-    const cells = [id ?? '', name, email].map((cell) => cell.replace(/[:,;]$/, ''));
+    const cells = [id ?? '', name, email].map((cell) =>
+      cell.replace(/[:,;]$/, '').replace(/^"([^"]*)"$/, '$1'),
+    );
     return { number, cells };
   });
 }
@@ -230,7 +233,9 @@ export function readHeaderlessRoster(text: string, tables: readonly RosterRow[][
   const items = splitRecipients(text) ?? splitEnumeration(tables);
   const hasColumns = items === null && best.length > 0 && 2 * countSplit(best) >= best.length;
   const lines = items ?? (hasColumns ? best : (tables[0] ?? []));
-  const remarks = new Set(hasColumns ? [] : findRemarks(lines));
+  const remarks = new Set(
+    hasColumns ? [] : [...findRemarks(lines), ...findHeadingsAmongNames(lines)],
+  );
   const kept = lines.filter((row) => !remarks.has(row));
   const all = hasColumns ? kept : splitLines(kept);
   const start = countHeadingRows(all);

@@ -95,10 +95,35 @@ describe('the students of a roster', () => {
     ['Group 1\nu2001 Ada L\nu2002 Bob M\nGroup 2\nu2003 Cy N', CODES],
     ['ID,Name\nu2001,Ada\n\nName,ID\nBob,u2002\nCy,u2003', CODES],
     ['ada\nsid\nzoe', 'ada sid zoe'],
+    ['Group A\nAda L\nBob M\nGroup B\nCy N\nTotal: 3', 'Ada L Bob M Cy N'],
+    ['```csv\nAda L\nBob M\n```', 'Ada L Bob M'],
+    ['"L, Ada",\n"M, Bob",', 'L, Ada M, Bob'],
+    ['Summer List\nBob M\nCy N', 'Summer List Bob M Cy N'],
+    ['Ada L\n\nBob M\n\nCy N\n\nDi O', 'Ada L Bob M Cy N Di O'],
+    ['Ada L\nBob M\n\nCy N\nDi O\nEd P', 'Ada L Bob M Cy N Di O Ed P'],
+    ['CS2001 Ada L\nCS2002 Bob M\nCy N', 'CS2001 CS2002'],
     ['CS 425, fall\nu2001\nu2002\nu2003\nTotal: 3', CODES],
     ['ID,Name\nSection A\nu2001,Ada\nu2002,Bob\nu2003,Cy\nTotal,3', CODES],
   ])('are all read from %j', (text, ids) => {
     expect(summarize(text).ids).toBe(ids);
+  });
+
+  it.each([
+    'Class list',
+    'Distributed Systems',
+    'CS 425',
+    'CS425, Fall 2026',
+    'Teilnehmerliste',
+    'Monday morning:',
+    'Fault Tolerance\n',
+    'Fault Tolerance\n===============',
+    'Fault Tolerance\nSpring 2027\n',
+  ])('do not include the title %j above plain names or usernames', (title) => {
+    for (const list of ['Ada L\nBob M\nCy N', 'L, Ada\nM, Bob\nN, Cy', 'ada\nbob\ncy']) {
+      const { ids, notes } = summarize(`${title}\n${list}`);
+      expect(ids).toBe(list.replaceAll('\n', ' '));
+      expect(notes).toContain(`Not read as a student: "${title.split('\n')[0]}" (row 1)`);
+    }
   });
 
   // A student's variant depends on the ID.

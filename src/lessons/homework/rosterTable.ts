@@ -31,7 +31,8 @@ const splitRows = (text: string, delimiter: string): RosterRow[] =>
     .map((cells, y) => ({ number: y + 1, cells: cells.map(cleanCell) }))
     .filter(({ cells }) => cells.some(hasAlphanumeric));
 
-const isComment = ({ cells }: RosterRow): boolean => cells[0]?.startsWith('# ') === true;
+/** A comment, or the start of a Markdown code block. */
+const isComment = ({ cells }: RosterRow): boolean => /^(?:# |```)/.test(cells[0] ?? '');
 
 /** A student whose name happens to be a label, such as "Sid", is not a header. */
 function isStudentRow({ cells }: RosterRow, above: readonly RosterRow[]): boolean {
