@@ -60,6 +60,7 @@ export const settingsTexts = {
   'params.nodes': 'selected nodes',
   'params.on': 'on',
   'params.off': 'off',
+  'params.notGiven': 'not set',
   'params.range': '{{low}} to {{high}}',
   'params.hours': '{{hours}} h',
   'params.list': '{{name}}, list of values',

@@ -6,18 +6,18 @@ import { Info, RotateCcw } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { NodeId, ParamSpec } from '../../../engine/protocol';
+import type { NodeId } from '../../../engine/protocol';
 import type { Problem } from '../../../scenario/types';
 import { Button } from '../../components/Button';
 import { getAmbiguousNumberError, getAmbiguousListError } from '../../lib/ambiguousNumberErrors';
-import type { ParamDraft } from './paramFormValues';
+import type { FormParamSpec, ParamDraft } from './paramFormValues';
 import { paramValueToDraft, isSameParamValue, paramDraftToValue } from './paramFormValues';
 import { getParamLabel } from './paramLabel';
 import { useParamFormatter } from './useParamFormatter';
 import type { ParamFormatter } from './useParamFormatter';
 
 export interface ParamFieldProps {
-  readonly spec: ParamSpec;
+  readonly spec: FormParamSpec;
   readonly draft: ParamDraft;
   readonly nodes: readonly NodeId[];
   /** The algorithm's translated texts, by key. */
@@ -28,7 +28,7 @@ export interface ParamFieldProps {
 
 /** Props shared by all kinds of parameter input. */
 interface ParamInputProps {
-  readonly spec: ParamSpec;
+  readonly spec: FormParamSpec;
   /** The parameter's label. */
   readonly name: string;
   readonly draft: ParamDraft;
@@ -48,6 +48,7 @@ export function ParamField(props: ParamFieldProps): ReactNode {
   const name = getParamLabel(spec, texts);
   const help = texts[spec.help] ?? spec.help;
   const isDefault = isSameParamValue(spec, paramDraftToValue(spec, draft), spec.default);
+  const isOptional = spec.shape === 'numberOrNull' || spec.whenOn !== undefined;
   const defaultLabel = words.value(spec, spec.default);
   const ambiguityMessage =
     spec.shape === 'numbers'
@@ -76,7 +77,14 @@ export function ParamField(props: ParamFieldProps): ReactNode {
         />
       </span>
       <span className="param__field">
-        <ParamInput {...inputProps} nodes={nodes} />
+        {isOptional && (
+          <Switch
+            {...inputProps}
+            label={t('params.inUse', { name })}
+            word={draft.on ? '' : words.value(spec, null)}
+          />
+        )}
+        {(!isOptional || draft.on) && <ParamInput {...inputProps} nodes={nodes} />}
         {!isDefault && (
           <Button
             label={t('params.reset', { name, value: defaultLabel })}
@@ -126,17 +134,6 @@ function ParamInput(props: ParamInputProps & { readonly nodes: readonly NodeId[]
         </>
       );
     case 'numberOrNull':
-      return (
-        <>
-          <Switch
-            {...props}
-            label={t('params.inUse', { name })}
-            word={draft.on ? '' : t('params.off')}
-          />
-          {draft.on && <NumberInput {...props} label={name} at="text" />}
-          {draft.on && <span>{words.unit(unit)}</span>}
-        </>
-      );
     case 'number':
       return (
         <>

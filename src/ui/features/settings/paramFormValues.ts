@@ -7,6 +7,11 @@ import { parseTypedNumber, parseTypedNumberList } from '../../../scenario/parseT
 
 export type ParamValues = { readonly [name: string]: Json };
 
+export interface FormParamSpec extends ParamSpec {
+  /** Set if a switch decides whether the parameter is given: the value that switching it on suggests. */
+  readonly whenOn?: Json;
+}
+
 /**
  * The form field contents for one parameter. The parameter's type determines which fields are used.
  */
@@ -18,7 +23,7 @@ export interface ParamDraft {
   readonly text: string;
   /** The high end of a range. */
   readonly high: string;
-  /** The value of a flag, or whether an optional number is enabled. */
+  /** The value of a flag, or whether an optional value is enabled. */
   readonly on: boolean;
   readonly nodes: readonly NodeId[];
 }
@@ -40,7 +45,9 @@ export function isSameParamValue(spec: ParamSpec, one: Json, other: Json): boole
  * Converts a parameter value to form field contents. A disabled optional number is prefilled with
  * the value that it would have if enabled.
  */
-export function paramValueToDraft(spec: ParamSpec, value: Json): ParamDraft {
+export function paramValueToDraft({ whenOn, ...spec }: FormParamSpec, value: Json): ParamDraft {
+  if (whenOn !== undefined)
+    return { ...paramValueToDraft(spec, value ?? whenOn), on: value !== null };
   switch (spec.shape) {
     case 'flag':
       return { ...EMPTY, on: value === true };
@@ -65,7 +72,8 @@ export function paramValueToDraft(spec: ParamSpec, value: Json): ParamDraft {
 const parseNumberOrKeepText = (text: string): Json => parseTypedNumber(text) ?? text;
 
 /** Converts a parameter's form contents to a value, without checking its bounds. */
-export function paramDraftToValue(spec: ParamSpec, draft: ParamDraft): Json {
+export function paramDraftToValue(spec: FormParamSpec, draft: ParamDraft): Json {
+  if (spec.whenOn !== undefined && !draft.on) return null;
   switch (spec.shape) {
     case 'flag':
       return draft.on;

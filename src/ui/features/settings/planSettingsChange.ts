@@ -3,13 +3,7 @@
  * or restart with a new scenario) and validates the result.
  */
 import { findBugConflict, switchBugOff } from '../../../scenario/bugSettings';
-import type {
-  Algorithm,
-  BugDescription,
-  NodeId,
-  ParamSpec,
-  TopologyKind,
-} from '../../../engine/protocol';
+import type { Algorithm, BugDescription, NodeId, TopologyKind } from '../../../engine/protocol';
 import { getNonCandidateNodeIds } from '../../../scenario/buildRunSpec';
 import { getCandidateIds, omitNodeParams } from '../../../scenario/expandNodeList';
 import { numberNodesByPriority } from '../../../scenario/numberNodesByPriority';
@@ -20,7 +14,7 @@ import { fillWorkloadDefaults, addWorkloadToAlgorithm } from '../../../workloads
 import type { Workload } from '../../../workloads/types';
 import type { RunInitialConditions } from '../../state/player/editScenario';
 import { editScenario } from '../../state/player/editScenario';
-import type { ParamValues } from './paramFormValues';
+import type { FormParamSpec, ParamValues } from './paramFormValues';
 import { getChangedParams, toScenarioParams } from './paramFormValues';
 
 export interface RequestedWorkload {
@@ -33,7 +27,7 @@ export interface RequestedSettings {
   readonly before: ParamValues;
   readonly after: ParamValues;
   /** Parameter specs of the requested variant. */
-  readonly specs: readonly ParamSpec[];
+  readonly specs: readonly FormParamSpec[];
   readonly variant: string | null;
   /** Null to run the election without a workload. */
   readonly workload: RequestedWorkload | null;
@@ -167,7 +161,12 @@ export function planSettingsChange(
   requested: RequestedSettings,
 ): SettingsChangePlan {
   const { before, after, specs, variant, setup, workload, topology } = requested;
-  const live = new Set(specs.filter((spec) => spec.live === true).map(({ name }) => name));
+  // A command can change a timeout, but not take it back.
+  const isTakenBack = ({ name, whenOn }: FormParamSpec): boolean =>
+    whenOn !== undefined && after[name] === null;
+  const live = new Set(
+    specs.filter((spec) => spec.live === true && !isTakenBack(spec)).map(({ name }) => name),
+  );
   const isSameVariant = variant === (before['variant'] ?? null);
   const isRestUnchanged =
     isSameVariant &&

@@ -8,11 +8,12 @@ import { useTranslation } from 'react-i18next';
 import type { Json, ParamSpec } from '../../../engine/protocol';
 import { getParamBounds } from '../../../scenario/algorithmCompatibility';
 import { formatNumber } from '../../../i18n/formatNumbersAndTimes';
+import type { FormParamSpec } from './paramFormValues';
 import { getVariantLabel } from './paramLabel';
 
 export interface ParamFormatter {
   unit(unit: ParamSpec['unit']): string;
-  value(spec: ParamSpec, value: Json): string;
+  value(spec: FormParamSpec, value: Json): string;
   /** Describes the allowed range, or returns null for non-numeric parameters. */
   bounds(spec: ParamSpec): string | null;
   choice(spec: ParamSpec, choice: string): string;
@@ -48,7 +49,7 @@ export function useParamFormatter(texts: Texts): ParamFormatter {
         });
       },
       value: (spec, value) => {
-        if (value === null) return t('params.off');
+        if (value === null) return t(spec.whenOn === undefined ? 'params.off' : 'params.notGiven');
         if (typeof value === 'boolean') return t(value ? 'params.on' : 'params.off');
         if (typeof value === 'number') return withUnit(spec.unit, value);
         if (typeof value === 'string') return formatter.choice(spec, value);

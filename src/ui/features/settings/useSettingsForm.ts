@@ -7,8 +7,6 @@ import { applyProgramPolicy } from '../../../scenario/programPolicy';
 import type { ProgramOptions, Scenario } from '../../../scenario/types';
 import { loadAlgorithm } from '../../../algorithms/registry';
 import type { Algorithm, TopologyKind } from '../../../engine/protocol';
-import type { VariantFormSpec } from '../../../scenario/variantFormSpecs';
-import { getVariantFormSpec } from '../../../scenario/variantFormSpecs';
 import { getParamsAtPlayhead } from '../../../session/currentParams';
 import { fillWorkloadDefaults } from '../../../workloads/withWorkload';
 import type { WorkloadRegistryEntry } from '../../../workloads/registry';
@@ -26,6 +24,8 @@ import type { SettingsChangePlan, RequestedWorkload } from './planSettingsChange
 import { planSettingsChange } from './planSettingsChange';
 import type { RunSetupFormFields } from './runSetupFormFields';
 import { scenarioToRunSetupFields, parseRunSetupFields } from './runSetupFormFields';
+import type { SettingsFormSpec } from './timerSwitches';
+import { clearUngivenTimeouts, getSettingsFormSpec } from './timerSwitches';
 
 export type WorkloadOption = Pick<WorkloadRegistryEntry, 'name'> & { readonly of: Workload };
 
@@ -94,11 +94,13 @@ function useInitialFormState({ baseAlgorithm, workloads: all }: SettingsOptions)
   const { session } = useApp();
   return useState(() => {
     const { scenario } = session;
-    const values = getParamsAtPlayhead(session);
-    const variant = typeof values['variant'] === 'string' ? values['variant'] : null;
+    const current = getParamsAtPlayhead(session);
+    const variant = typeof current['variant'] === 'string' ? current['variant'] : null;
+    const { params } = getSettingsFormSpec(baseAlgorithm, variant, scenario.timing);
+    const values = clearUngivenTimeouts(current, params, scenario, session.algorithm);
     const state: SettingsFormState = {
       variant,
-      drafts: paramValuesToDrafts(getVariantFormSpec(baseAlgorithm, variant).params, values),
+      drafts: paramValuesToDrafts(params, values),
       workload: scenario.workload?.kind ?? null,
       workloadDrafts: Object.fromEntries(
         all.map(({ of }) => {
@@ -116,7 +118,7 @@ export interface SettingsFormModel {
   readonly state: SettingsFormState;
   readonly change: (part: Partial<SettingsFormState>) => void;
   readonly selectVariant: (variant: string) => void;
-  readonly presentation: VariantFormSpec;
+  readonly presentation: SettingsFormSpec;
   readonly isDefault: boolean;
   readonly chosen: RequestedWorkload | null;
   readonly setup: ReturnType<typeof parseRunSetupFields>;
@@ -131,7 +133,7 @@ export function useSettingsForm(options: SettingsOptions): SettingsFormModel {
   const [state, setState] = useState<SettingsFormState>(before.state);
   const { variant, drafts, fields, workloadDrafts } = state;
   const face = useMemo(
-    () => getVariantFormSpec(baseAlgorithm, variant, scenario.timing),
+    () => getSettingsFormSpec(baseAlgorithm, variant, scenario.timing),
     [baseAlgorithm, variant, scenario.timing],
   );
   const setup = parseRunSetupFields(fields, scenario.clocks);
@@ -156,7 +158,7 @@ export function useSettingsForm(options: SettingsOptions): SettingsFormModel {
     change({
       variant: next,
       drafts: migrateParamDraftsToVariant(
-        getVariantFormSpec(baseAlgorithm, next, scenario.timing).params,
+        getSettingsFormSpec(baseAlgorithm, next, scenario.timing).params,
         face.params,
         drafts,
       ),
