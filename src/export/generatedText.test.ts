@@ -27,6 +27,9 @@ const ODDITIES: { readonly [name: string]: RegExp } = {
   'a share of what is needed':
     /\d+ of the \d+ [\w-]+ (?:it needs|needed)|\b1 of 1 (?:nodes )?agree/,
   'a time with excess digits': /\d{3}\.\d{2,} ms/,
+  'a node as its own object': new RegExp(
+    String.raw`(${ID}) (?:(?:also |now )?votes for|\w+ its (?:own )?vote for|recognizes|accepts) node \1`,
+  ),
   filler: /more nodes? acts?|Nothing new/,
   'an internal': /forced to|fired manually|[Tt]he action|given that role|undefined|[{}\p{Cc}]/u,
 };
@@ -55,6 +58,7 @@ it('recognizes each oddity', () => {
     'The election took 1 messages.',
     'n1 has 2 of the 3 votes it needs.',
     'Both led for 962.847 ms.',
+    'Node 90001 votes for node 90001.',
     '3 more nodes act.',
     'n1 is forced to suspect its leader.',
   ];
@@ -131,6 +135,18 @@ describe.each(variants)('$name', ({ base, algorithm }) => {
   );
 });
 
+it('does not begin a sentence with a one-letter name', async () => {
+  const run = await runScenarioDocument({
+    algorithm: 'raft',
+    nodes: ['a', 'b', 'c'].map((id) => ({ id })),
+    timing: 'textbook',
+    commands: [{ atMs: 0, do: 'timeout', node: 'a' }],
+  });
+  const texts = listGeneratedTexts(run, 12);
+  expect(texts.join(' ')).toContain('Node a times out');
+  expect(texts.filter((text) => /(?:^|\. )[abc] /.test(text))).toEqual([]);
+});
+
 it('does not say that a Kubernetes API server has data after a wipe', async () => {
   const describeRestart = async (fault: string): Promise<string> => {
     const commands = [
@@ -163,12 +179,12 @@ it('gives no reason for a leader that a run starts with, because an earlier scen
 
 it('says "of" on a node only for a share of all nodes', () => {
   const labels = [
-    formatVoteTally({ unit: 'votes', have: 1, need: 2 }, false),
-    formatVoteTally({ unit: 'votes', have: 2, need: 3 }, true),
-    formatVoteTally({ unit: 'agree', have: 2, need: 3 }, false),
-    formatVoteTally({ unit: 'agree', have: 1, need: 1 }, false),
+    formatVoteTally({ unit: 'votes', have: 1, need: 2, total: 3 }, false),
+    formatVoteTally({ unit: 'votes', have: 2, need: 3, total: 5 }, true),
+    formatVoteTally({ unit: 'agree', have: 2, need: 3, total: 3 }, false),
+    formatVoteTally({ unit: 'agree', have: 1, need: 1, total: 1 }, false),
   ];
-  expect(labels).toEqual(['1 vote, needs 2', '2 (3)', '2 of 3 agree', 'alone']);
+  expect(labels).toEqual(['1 vote, needs 2', '2 of 5', '2 of 3 agree', 'alone']);
 });
 
 it('calls only the user’s own command an action', async () => {

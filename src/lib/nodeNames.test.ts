@@ -6,6 +6,8 @@ it.each([
   [['25'], 'node 25'],
   [['0', '7'], 'nodes 0 and 7'],
   [['1', '2', '3', '4', '5', '6', '7', '8'], 'nodes 1, 2, 3 and 5 others'],
+  [['a'], 'node a'],
+  [['B', 'A'], 'nodes B and A'],
   [['n1', 'n2'], 'n1 and n2'],
   [[], ''],
 ])('names the nodes %j', (ids, expected) => {

@@ -1,25 +1,25 @@
 /**
  * Names nodes in English sentences. A numeric ID alone reads as a count or a time, so 25 becomes
- * "node 25". A name such as n1 stays as it is. Node IDs are always strings and counts are numbers,
- * which is how a template's values are told apart.
+ * "node 25". So does a single letter, which reads as an article. A name such as n1 stays as it is.
+ * Node IDs are always strings and counts are numbers, which is how a template's values are told apart.
  */
 import { formatNameList } from './formatNameList';
 
-/** One ID, or a list as `formatNameList` writes it, that begins with a numeric ID. */
-const NUMERIC_IDS = /^\d+(?:(?:, | and | … )[\w-]+)*(?: others)?$/;
+/** One ID, or a list as `formatNameList` writes it, that begins with a number or a single letter. */
+const BARE_IDS = /^(?:\d+|[a-zA-Z])(?:(?:, | and | … )[\w-]+)*(?: others)?$/;
 
 /** Control characters, which scenario text may not contain. */
 const ONE_NODE = '\u0002';
 const SEVERAL_NODES = '\u0003';
 const MARK = new RegExp(`[${ONE_NODE}${SEVERAL_NODES}]`, 'g');
 
-/** Text after which a number needs no "node", as in "ID 5" and "ELECTION(5)". */
-const LABEL = /(?:\b(?:nodes?|servers?|IDs?|value|key) |[(“"])$/i;
+/** Text after which a value needs no "node", as in "ID 5", "ELECTION(5)" and a plural ending. */
+const LABEL = /(?:\b(?:nodes?|servers?|IDs?|value|key) |[(“"a-z])$/i;
 const SENTENCE_END = /[.?!] $/;
 
-/** Marks a value if it consists of numeric IDs. `resolveNodeMarks` must follow. */
+/** Marks a value if it consists of bare IDs. `resolveNodeMarks` must follow. */
 function markNodes(value: string): string {
-  if (!NUMERIC_IDS.test(value)) return value;
+  if (!BARE_IDS.test(value)) return value;
   return (value.includes(' ') ? SEVERAL_NODES : ONE_NODE) + value;
 }
 
@@ -58,7 +58,7 @@ export function formatNodeNames(...ids: readonly string[]): string {
 
 /** Capitalizes a clause that begins with "node 5". A name such as n5 keeps its spelling. */
 export function capitalizeNodeName(clause: string): string {
-  return clause.replace(/^node(?=s? \d)/, 'Node');
+  return clause.replace(/^node(?=s? (?:\d|[a-zA-Z]\b))/, 'Node');
 }
 
 /** Rounds to 0.1 ms, like the page's clock, unless the time would then look like another one, or 0. */

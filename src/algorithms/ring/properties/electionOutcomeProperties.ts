@@ -43,7 +43,9 @@ function describeViolation(
   }
   const dissenter = live.find((id) => getLeader(id) !== leader);
   if (dissenter !== undefined) {
-    return formatClause`${prefix}the election ended without agreement: ${first} recognizes ${leader} as coordinator, but ${dissenter} recognizes ${getLeader(dissenter)}`;
+    const nameLeader = (id: NodeId | undefined, choice: NodeId | null): NodeId | null =>
+      choice === id ? 'itself' : choice;
+    return formatClause`${prefix}the election ended without agreement: ${first} recognizes ${nameLeader(first, leader)} as coordinator, but ${dissenter} recognizes ${nameLeader(dissenter, getLeader(dissenter))}`;
   }
   // A winner that crashes while it is being announced has still won.
   const eligible = contenders.filter((id) => isUp(id) || id === leader);

@@ -74,7 +74,7 @@ const starting = {
       '  send NOTIFICATION to all servers, including self',
     ],
     caption:
-      '{{node}} times out waiting for notifications and resends its vote for {{leader}}. The next timeout is {{silenceMs}} ms.',
+      '{{node}} times out waiting for notifications and resends its vote for {{choice}}. The next timeout is {{silenceMs}} ms.',
   },
   LK3: {
     group: 'On a new connection',
@@ -110,10 +110,10 @@ const waiting = {
     do: ['discard the notification', 'restart the finalizeWait timer'],
     caption: {
       by: 'whose',
-      own: '{{node}} receives its own vote for {{named}} and waits another {{finalizeMs}} ms.',
-      same: '{{from}} also votes for {{named}}, which already has a quorum, so {{node}} waits another {{finalizeMs}} ms for a better vote.',
+      own: '{{node}} receives its own vote for {{senderChoice}} and waits another {{finalizeMs}} ms.',
+      same: '{{from}} also votes for {{senderChoice}}. That vote already has a quorum, so {{node}} waits another {{finalizeMs}} ms for a better vote.',
       worse:
-        '{{from}} votes for {{named}}, but {{node}} keeps its vote for {{leader}} and waits another {{finalizeMs}} ms for a better one.',
+        '{{from}} votes for {{senderChoice}}, but {{node}} keeps its vote for {{choice}} and waits another {{finalizeMs}} ms for a better one.',
     },
     getValues: (ruleStep) => ({ whose: classifyVote(ruleStep)['vote'] ?? '' }),
   },
@@ -150,7 +150,7 @@ const reading = {
       'vote := the better of n.vote and my initial vote; broadcast vote',
     ],
     caption:
-      '{{from}} is already in round {{round}}, so {{node}} discards the votes from its older round and votes for {{leader}}.',
+      '{{from}} is already in round {{round}}, so {{node}} discards the votes from its older round and votes for {{choice}}.',
   },
   NO2: {
     ...onLooking,
@@ -160,7 +160,7 @@ const reading = {
       '  vote := n.vote; broadcast vote',
     ],
     caption:
-      '{{from}} sends a better vote, so {{node}} now votes for {{leader}}. Votes are ranked by epoch, then zxid, then server ID.',
+      '{{from}} sends a better vote, so {{node}} now votes for {{choice}}. Votes are ranked by epoch, then zxid, then server ID.',
   },
   NO4: {
     ...onLooking,
@@ -168,10 +168,10 @@ const reading = {
     priority: -1,
     caption: {
       by: 'vote',
-      own: '{{node}} counts its own vote for {{named}}. Votes are ranked by epoch, then zxid, then server ID.',
-      same: '{{from}} votes for {{named}}, which matches {{node}}’s vote.',
+      own: '{{node}} counts its own vote for {{senderChoice}}. Votes are ranked by epoch, then zxid, then server ID.',
+      same: '{{from}} votes for {{senderChoice}}, which matches {{node}}’s vote.',
       worse:
-        '{{from}} votes for {{named}}, but {{node}} keeps its vote for {{leader}}. Votes are ranked by epoch, then zxid, then server ID.',
+        '{{from}} votes for {{senderChoice}}, but {{node}} keeps its vote for {{choice}}. Votes are ranked by epoch, then zxid, then server ID.',
     },
     getValues: classifyVote,
   },

@@ -23,11 +23,11 @@ export const roundClauses: NonNullable<Presentation['roundClauses']> = {
 
 export const roundClauseTexts = {
   'round.switches_one':
-    'compares the votes by epoch, zxid and ID, ends up voting for {{leader}}, and broadcasts each change',
+    'compares the votes by epoch, zxid and ID, ends up voting for {{choice}}, and broadcasts each change',
   'round.switches_other':
-    'compare the votes by epoch, zxid and ID, end up voting for {{leader}}, and broadcast each change',
-  'round.keeps_one': 'keeps its vote for {{leader}}',
-  'round.keeps_other': 'keep their votes for {{leader}}',
+    'compare the votes by epoch, zxid and ID, end up voting for {{choices}}, and broadcast each change',
+  'round.keeps_one': 'keeps its vote for {{choice}}',
+  'round.keeps_other': 'keep their votes for {{choices}}',
   'round.seesQuorum_one':
     'sees a quorum of votes for {{leader}} and waits in case a better vote arrives',
   'round.seesQuorum_other':

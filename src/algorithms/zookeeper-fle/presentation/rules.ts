@@ -35,14 +35,20 @@ export function getCommonFleCaptionValues({
   params,
 }: RuleCaptionContext<FleServerState, FleParams>): RuleConditionValues {
   const voters = step.world.candidates.length;
+  const named = typeof message['leader'] === 'string' ? message['leader'] : null;
+  const isOwnChoice = after.vote.leader === step.node;
   return {
     round: after.round,
     leader: after.vote.leader,
+    /** The objects of "votes for", when the subject is this server, several servers, or the sender. */
+    choice: isOwnChoice ? 'itself' : after.vote.leader,
+    choices: isOwnChoice ? 'themselves' : after.vote.leader,
+    senderChoice: named === step.from ? 'itself' : named,
     tries: after.tries,
     /** The server that this server voted for or followed before the step. */
     lost: before.vote.leader,
     /** The candidate that the received message votes for. */
-    named: typeof message['leader'] === 'string' ? message['leader'] : null,
+    named,
     epoch: after.epoch > 0 ? after.epoch : after.stable.acceptedEpoch,
     zxid: formatZxid(getLastZxid(after.stable.log)),
     committed: formatZxid(after.committed),

@@ -322,9 +322,9 @@ export const leaseRuleTable = {
       true: '{{node}} replies to {{asker}} that the lease is free.',
       false: '{{node}} replies to {{asker}} that it has granted the lease to {{owner}}.',
     },
-    getValues: ({ before: { accepted } }) => ({
+    getValues: ({ before: { accepted }, step }) => ({
       isFree: accepted === null,
-      owner: accepted?.owner ?? null,
+      owner: accepted?.owner === step.node ? 'itself' : (accepted?.owner ?? null),
     }),
   },
   LAC2: {
@@ -347,7 +347,7 @@ export const leaseRuleTable = {
       '  accepted := (b, p); start timer T; reply',
     ],
     if: compareBallots('b >= promised'),
-    caption: '{{node}} accepts {{owner}} as the leaseholder for the next {{leaseMs}} ms.',
+    caption: '{{node}} accepts {{asker}} as the leaseholder for the next {{leaseMs}} ms.',
     getValues: ({ message }) => ({ leaseMs: Number(message['forUs']) / 1000 }),
   },
   LAC4: {

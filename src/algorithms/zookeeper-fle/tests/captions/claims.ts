@@ -165,50 +165,68 @@ const lookingClaims: readonly CaptionStatementCheck[] = [
   },
 ];
 
+const CHOICE_PATTERN = String.raw`(n\d+|itself)`;
+
+function getOwnChoice(context: CaptionCheckContext): string {
+  const { leader } = getStateAfterStep(context).vote;
+  return leader === getNodeOfStep(context) ? 'itself' : leader;
+}
+
+function getSenderChoice(context: CaptionCheckContext): unknown {
+  const leader = getReceivedMessage(context)?.['leader'];
+  return leader === getMessageSender(context) ? 'itself' : leader;
+}
+
+const isSameChoice = (context: CaptionCheckContext): boolean =>
+  getReceivedMessage(context)?.['leader'] === getStateAfterStep(context).vote.leader;
+
 const votes: readonly CaptionStatementCheck[] = [
   {
     words: createGlobalRegex(
-      `is already in round ${NUMBER_PATTERN}, so ${NODE_ID_PATTERN} discards .* votes for ${NODE_ID_PATTERN}\\.$`,
+      `is already in round ${NUMBER_PATTERN}, so ${NODE_ID_PATTERN} discards .* votes for ${CHOICE_PATTERN}\\.$`,
     ),
     holds: (context, round, _node, leader) =>
       getStateBeforeStep(context).round < Number(round) &&
       getStateAfterStep(context).round === Number(round) &&
-      getStateAfterStep(context).vote.leader === leader,
+      getOwnChoice(context) === leader,
   },
   {
     words: createGlobalRegex(
-      `^${NODE_ID_PATTERN} sends a better vote, so ${NODE_ID_PATTERN} now votes for ${NODE_ID_PATTERN}`,
+      `^${NODE_ID_PATTERN} sends a better vote, so ${NODE_ID_PATTERN} now votes for ${CHOICE_PATTERN}`,
     ),
     holds: (context, sender, node = '', leader = '') =>
       getMessageSender(context) === sender &&
-      getStateAfterStep(context).vote.leader === leader &&
-      getReceivedMessage(context)?.['leader'] === leader &&
-      getMessageRecipients(context, 'NOTIFICATION', (message) => message['leader'] === leader)
-        .length >= context.ids.filter((id) => id !== node).length,
+      getOwnChoice(context) === leader &&
+      isSameChoice(context) &&
+      getMessageRecipients(
+        context,
+        'NOTIFICATION',
+        (message) => message['leader'] === getStateAfterStep(context).vote.leader,
+      ).length >= context.ids.filter((id) => id !== node).length,
   },
   {
-    words: createGlobalRegex(`^${NODE_ID_PATTERN} counts its own vote for ${NODE_ID_PATTERN}`),
+    words: createGlobalRegex(`^${NODE_ID_PATTERN} counts its own vote for ${CHOICE_PATTERN}`),
     holds: (context, node, leader) =>
-      getMessageSender(context) === node && getReceivedMessage(context)?.['leader'] === leader,
+      getMessageSender(context) === node && getSenderChoice(context) === leader,
   },
   {
     words: createGlobalRegex(
-      `^${NODE_ID_PATTERN} votes for ${NODE_ID_PATTERN}, which matches ${NODE_ID_PATTERN}’s vote`,
+      `^${NODE_ID_PATTERN} votes for ${CHOICE_PATTERN}, which matches ${NODE_ID_PATTERN}’s vote`,
     ),
     holds: (context, sender, leader) =>
       getMessageSender(context) === sender &&
-      getReceivedMessage(context)?.['leader'] === leader &&
-      getStateAfterStep(context).vote.leader === leader,
+      getSenderChoice(context) === leader &&
+      isSameChoice(context),
   },
   {
     words: createGlobalRegex(
-      `^${NODE_ID_PATTERN} votes for ${NODE_ID_PATTERN}, but ${NODE_ID_PATTERN} keeps its vote for ${NODE_ID_PATTERN}`,
+      `^${NODE_ID_PATTERN} votes for ${CHOICE_PATTERN}, but ${NODE_ID_PATTERN} keeps its vote for ${CHOICE_PATTERN}`,
     ),
     holds: (context, sender, leader, node, own) =>
       getMessageSender(context) === sender &&
-      getReceivedMessage(context)?.['leader'] === leader &&
+      getSenderChoice(context) === leader &&
       getNodeOfStep(context) === node &&
-      getStateAfterStep(context).vote.leader === own,
+      getOwnChoice(context) === own,
   },
   {
     words: createGlobalRegex(
@@ -228,17 +246,17 @@ const votes: readonly CaptionStatementCheck[] = [
   },
   {
     words: createGlobalRegex(
-      `^${NODE_ID_PATTERN} also votes for ${NODE_ID_PATTERN}, which already has a quorum`,
+      `^${NODE_ID_PATTERN} also votes for ${CHOICE_PATTERN}\\. That vote already has a quorum`,
     ),
     holds: (context, node, leader) =>
       getMessageSender(context) === node &&
-      getReceivedMessage(context)?.['leader'] === leader &&
+      getSenderChoice(context) === leader &&
       countMatchingVotes(getStateAfterStep(context)) >= getMajoritySize(context),
   },
   {
-    words: createGlobalRegex(`^${NODE_ID_PATTERN} receives its own vote for ${NODE_ID_PATTERN}`),
+    words: createGlobalRegex(`^${NODE_ID_PATTERN} receives its own vote for ${CHOICE_PATTERN}`),
     holds: (context, node, leader) =>
-      getMessageSender(context) === node && getReceivedMessage(context)?.['leader'] === leader,
+      getMessageSender(context) === node && getSenderChoice(context) === leader,
   },
   {
     words: createGlobalRegex(
@@ -255,10 +273,10 @@ const votes: readonly CaptionStatementCheck[] = [
   },
   {
     words: createGlobalRegex(
-      `resends its vote for ${NODE_ID_PATTERN}\\. The next timeout is ${NUMBER_PATTERN} ms`,
+      `resends its vote for ${CHOICE_PATTERN}\\. The next timeout is ${NUMBER_PATTERN} ms`,
     ),
     holds: (context, leader, ms) =>
-      getStateAfterStep(context).vote.leader === leader &&
+      getOwnChoice(context) === leader &&
       getMessageRecipients(context, 'NOTIFICATION').length > 0 &&
       Math.round(getStateAfterStep(context).notTimeoutUs / 1000) === Number(ms),
   },
