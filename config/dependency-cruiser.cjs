@@ -72,6 +72,7 @@ const ALLOWED_IMPORTS = {
       'quickjs-emscripten-core',
       '@jitl/quickjs-singlefile-browser-release-sync',
       'sucrase',
+      '@lezer/javascript',
     ],
   },
   session: {
@@ -126,10 +127,15 @@ const ALLOWED_IMPORTS = {
     internal: [SHARED_TYPES, REGISTRY, ...modulePaths('scenario', 'session', 'properties', 'lib')],
     packages: ['d3', 'htmlparser2', 'fflate'],
   },
+  explanation: {
+    internal: [SHARED_TYPES, ...modulePaths('programs', 'engine', 'session', 'scenario', 'lib')],
+    packages: [],
+  },
   assignments: {
     internal: [
       SHARED_TYPES,
       ...modulePaths('programs', 'fuzz', 'lessons', 'session', 'scenario', 'properties', 'lib'),
+      ...modulePaths('explanation'),
     ],
     packages: [],
   },
@@ -139,7 +145,7 @@ const ALLOWED_IMPORTS = {
       REGISTRY,
       ...modulePaths('lib', 'workloads', 'properties', 'scenario', 'session', 'lab', 'narration'),
       ...modulePaths('scene', 'render', 'export', 'lessons', 'i18n', 'styles', 'programs'),
-      ...modulePaths('assignments'),
+      ...modulePaths('assignments', 'explanation'),
       '^src/fuzz/search/',
     ],
     packages: null,
@@ -157,7 +163,7 @@ const ALLOWED_IMPORTS = {
         'properties',
         'workloads',
       ),
-      ...modulePaths('export', 'fuzz', 'programs', 'assignments'),
+      ...modulePaths('export', 'fuzz', 'programs', 'assignments', 'explanation'),
       '^src/lib/(programError|csvWriter)\\.ts$',
     ],
     packages: ['commander', 'uqr'],
@@ -166,7 +172,7 @@ const ALLOWED_IMPORTS = {
 
 /** Tests of these modules set up complete runs, so they may import any module that does not need a DOM. */
 const HEADLESS_MODULES =
-  'sdk|algorithms|workloads|properties|scenario|programs|session|lab|fuzz|narration|scene|lessons|assignments|cli|tests';
+  'sdk|algorithms|workloads|properties|scenario|programs|session|lab|fuzz|narration|scene|lessons|explanation|assignments|cli|tests';
 const HEADLESS_PATHS = [
   modulePath('lib'),
   modulePath('engine'),

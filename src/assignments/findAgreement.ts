@@ -102,16 +102,6 @@ export function describeExpectedAgreement(
   return parts.join(', and ');
 }
 
-/** Returns a node that has to be the leader, but does not name itself. */
-export function findAwaitedLeader(
-  { groups }: Agreement,
-  rules: AgreementRules,
-): NodeId | undefined {
-  return groups
-    .flatMap((group) => findRequiredLeader(group, rules) ?? [])
-    .find(({ id, belief }) => belief.leader !== id)?.id;
-}
-
 export function describeBeliefs({ groups }: Agreement, rules: AgreementRules): string {
   const parts = groups.flat().map(({ id, belief: { leader, attempt } }) => {
     const named =

@@ -15,14 +15,7 @@ import { evaluateGoal } from '../session/goalEvaluation';
 import { RUN_METRICS, getMetricOverRange } from '../session/runMetrics';
 import type { RunMetricName } from '../session/runMetrics';
 import { runToEnd } from '../session/runToEnd';
-import { describeRepetition, formatMostFrequent, recordActivity } from './describeActivity';
-import type { Activity } from './describeActivity';
-import {
-  describeBeliefs,
-  describeExpectedAgreement,
-  findAgreement,
-  findAwaitedLeader,
-} from './findAgreement';
+import { describeBeliefs, describeExpectedAgreement, findAgreement } from './findAgreement';
 import type { AgreementRules } from './findAgreement';
 import { foreseeEvent } from './foreseeEvent';
 import type { RunPosition } from './foreseeEvent';
@@ -194,17 +187,6 @@ class StepPlayer {
     while (this.handleNextEvent(untilUs));
   }
 
-  /** Replays the run, so that only a failed test pays for the recording. */
-  private listActivity(fromUs: Micros): readonly Activity[] {
-    const log: Activity[] = [];
-    const spec = buildRunSpec(this.scenario, this.subject.algorithm);
-    const { kernel } = new PropertyCheckedRun(spec, [], (step) => {
-      if (step.event.us > fromUs) recordActivity(log, step);
-    });
-    while (kernel.events < this.run.kernel.events && kernel.step(this.us));
-    return log;
-  }
-
   private playStep(step: TestStep): void {
     if (isCommandStep(step)) this.addCommand(step);
     else if ('from' in step) this.addLinkCommands(step);
@@ -301,13 +283,7 @@ class StepPlayer {
       const isFlapping = firstBreak !== null && lastChange.us > (fromUs + deadlineUs) / 2;
       if (isFlapping && firstBreak !== null)
         return this.fail(expected, firstBreak.text, firstBreak);
-      const periodUs = (timeLimitMs * 1000) / 2;
-      const repetition = describeRepetition(
-        this.listActivity(this.us - periodUs),
-        formatMs(periodUs),
-        findAwaitedLeader(agreement, rules),
-      );
-      const stuck = `At the deadline (${formatMs(this.us)} into the run), ${describeBeliefs(agreement, rules)}. ${repetition}`;
+      const stuck = `At the deadline (${formatMs(this.us)} into the run), ${describeBeliefs(agreement, rules)}.`;
       this.fail(expected, stuck, { ...this.now, us: this.us, kind: 'deadline' });
       return;
     }
@@ -336,7 +312,6 @@ class StepPlayer {
     if (evaluateGoal(session, goal, from, to).met) return;
     const range = `The test checked the ${formatMs(to.us - from.us)} from ${formatMs(from.us)} to ${formatMs(to.us)}`;
     const isAboutMessages = 'figure' in goal && goal.figure === 'messages';
-    const types = isAboutMessages ? formatMostFrequent(this.listActivity(from.us), 'send') : '';
     // A goal that forbids something fails at the moment when that thing happens.
     const forbidden =
       'not' in goal
@@ -351,7 +326,7 @@ class StepPlayer {
         : 'not' in goal
           ? `What must not happen happened at ${formatMs(at.us)}`
           : 'What was expected did not happen in that time';
-    this.fail(text, `${range}. ${measured}${types === '' ? '' : `, mostly ${types}`}.`, {
+    this.fail(text, `${range}. ${measured}.`, {
       event: Math.max(0, at.event - 1),
       us: at.us,
       ...(isAboutMessages ? { kind: 'messages' } : forbidden === null && { kind: 'deadline' }),

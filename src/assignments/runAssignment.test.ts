@@ -22,6 +22,11 @@ function runTest(id: string, name: string, program: string): Promise<TestResult>
   return runAssignmentTest({ assignment, program, test });
 }
 
+function describeFailure(result: TestResult): string {
+  if (result.passed) return '';
+  return [result.actual, ...(result.cause?.conclusions ?? []).map(({ text }) => text)].join(' ');
+}
+
 it.each(CORRECT_SOLUTIONS)('%s accepts %s', async (id, _name, program) => {
   const assignment = findAssignment(id) as Assignment;
   const shortened = assignment.tests.map((test) =>
@@ -37,9 +42,10 @@ it.each(CORRECT_SOLUTIONS)('%s accepts %s', async (id, _name, program) => {
 it.each([...PLANTED_BUGS, ...FIRST_ATTEMPTS])(
   '%s catches: %s',
   async (id, _name, test, text, program) => {
-    expect(await runTest(id, test, program)).toMatchObject({
+    const result = await runTest(id, test, program);
+    expect(describeFailure(result)).toContain(text);
+    expect(result).toMatchObject({
       passed: false,
-      actual: expect.stringContaining(text),
       link: expect.stringMatching(/^#s=/),
       programError: null,
     });
@@ -94,7 +100,11 @@ it('expects one leader in each part of a graph that a crash has disconnected', a
 it('opens a missed deadline at the deadline', async () => {
   expect(await runTest('bully', 'Initial election', IDLE_PROGRAM)).toMatchObject({
     expected: expect.stringContaining('all nodes agree'),
-    actual: expect.stringContaining('no messages were sent, and no timer fired'),
+    cause: {
+      conclusions: [
+        { text: expect.stringContaining('Nothing was ever sent, and no timer was running') },
+      ],
+    },
     atMs: 5001,
   });
 });

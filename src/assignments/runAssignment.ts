@@ -2,8 +2,11 @@
  * Tests a program against an assignment. Start here. These functions run the program in the calling thread, so call
  * them only with the user's consent, in a worker that a watchdog can stop.
  */
+import { explainFailure } from '../explanation/explainFailure';
+import type { Failure } from '../explanation/types';
 import { createScenarioLink } from '../fuzz/search/counterexampleLink';
 import { ERROR_PROPERTY } from '../fuzz/search/judgedRun';
+import { RECOVERY_PROPERTY } from '../fuzz/search/recoveryCheck';
 import { measureScenario } from '../fuzz/shrink/shrinkCounterexample';
 import { ProgramError } from '../lib/programError';
 import type { Problem, Result, Scenario } from '../scenario/types';
@@ -14,7 +17,7 @@ import { prepareProgram } from './prepareProgram';
 import type { PreparedProgram } from './prepareProgram';
 import { runScriptedTest } from './runScriptedTest';
 import { runSearchTest } from './runSearchTest';
-import { skipTest, stopsLaterTests } from './testLimits';
+import { isResourceLimit, skipTest, stopsLaterTests } from './testLimits';
 import { buildReport, describeProgramError, failWithoutRun } from './testResults';
 import { isCommandStep, listSteps } from './testSteps';
 import type {
@@ -41,11 +44,13 @@ function describeShrinking({ scenario, event, shrunkFrom }: RunFailure): string 
   return `This run was shrunk ${changes.join(' and ')}, and still fails in the same way.`;
 }
 
-function describeFailure(
-  { algorithm }: PreparedProgram,
-  name: string,
-  failure: RunFailure,
-): TestFailure {
+function findFailureKind({ properties }: PreparedProgram, failure: RunFailure): Failure['kind'] {
+  const property = [...properties, RECOVERY_PROPERTY].find(({ id }) => id === failure.property);
+  return property?.liveness === true ? 'liveness' : failure.kind;
+}
+
+function describeFailure(subject: PreparedProgram, name: string, failure: RunFailure): TestFailure {
+  const { algorithm } = subject;
   const { expected, actual, property } = failure;
   const { point: _point, ...run } = failure.scenario;
   const programError =
@@ -65,7 +70,18 @@ function describeFailure(
       ? { expected, actual, property, programError }
       : describeProgramError(programError);
   const shrinking = describeShrinking(failure);
-  return { ...reason, event, atMs, link, scenario, ...(shrinking !== null && { shrinking }) };
+  const isStorm = programError?.kind === 'messageStorm';
+  const kind = isStorm ? 'messages' : findFailureKind(subject, failure);
+  const isExplained = isStorm || !(isResourceLimit(programError) || failure.isOverLimit === true);
+  return {
+    ...reason,
+    event,
+    atMs,
+    link,
+    scenario,
+    ...(shrinking !== null && { shrinking }),
+    ...(isExplained && { cause: explainFailure(scenario, algorithm, { event, atMs, kind }) }),
+  };
 }
 
 function failWithProblem(name: string, [first]: readonly Problem[]): TestResult {

@@ -1,5 +1,6 @@
 /** Assignments and their results. Everything here is plain JSON, so it can be passed to and from a worker. */
 import type { ElectionPropertyId, NodeId } from '../engine/protocol';
+import type { Explanation } from '../explanation/types';
 import type { SearchFault } from '../fuzz/search/searchFaults';
 import type { ProgramErrorDetails } from '../lib/programError';
 import type { ProgramWarning } from '../lib/programWarnings';
@@ -128,6 +129,8 @@ export interface TestFailure {
   /** The event at which the run went wrong, counting from 0. */
   readonly event: number | null;
   readonly atMs: number | null;
+  /** The steps that caused the failure in `scenario`. Absent without a run, or if the run is too expensive to replay. */
+  readonly cause?: Explanation;
   /** False if the test was stopped through no proven fault of the program, so that it has no verdict. */
   readonly graded?: false;
 }

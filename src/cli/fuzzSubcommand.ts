@@ -1,7 +1,5 @@
 /** The `fuzz` subcommand: searches for a counterexample to a property, and shrinks it. */
 import { createExportTextFormatter } from '../export/exportTextFormatter';
-import { addLinkToResult } from '../fuzz/search/counterexampleLink';
-import type { FuzzResult } from '../fuzz/search/counterexampleLink';
 import { findCounterexample } from '../fuzz/search/findCounterexample';
 import type { SearchHost } from '../fuzz/search/findCounterexample';
 import { ERROR_PROPERTY } from '../fuzz/search/judgedRun';
@@ -20,9 +18,13 @@ import { listViolationSteps } from '../narration/violationSteps';
 import { matchIgnoringCase } from '../scenario/fuzzyMatch';
 import { buildRunSummary } from '../session/runSummary';
 import { runToEnd } from '../session/runToEnd';
+import type { Session } from '../session/types';
 import { parseJobsOption } from './batchOptions';
 import { EXIT_CODES, createUsageError } from './exitCodesAndErrors';
 import type { ExitCode } from './exitCodesAndErrors';
+import { formatExplanation } from './formatExplanation';
+import { buildFuzzReport } from './fuzzReport';
+import type { FuzzReport } from './fuzzReport';
 import { loadScenarioInput } from './loadInput';
 import { formatUnknownNameError, parseIntegerOption } from './optionParsing';
 import type { CliArgs } from './optionParsing';
@@ -64,7 +66,21 @@ export function formatShrinking({
   return `Shrunk from ${from} to ${to}.`;
 }
 
-function summarize(result: FuzzResult, target: SearchTarget): readonly string[] {
+/** The steps of a built-in algorithm, in the words of its captions. */
+function formatCaptionedSteps(run: Session, found: Counterexample): readonly string[] {
+  const { say, instant } = createExportTextFormatter(run);
+  const steps = listViolationSteps(run, { ...found, why: found.explanation });
+  return [
+    'How it happened:',
+    ...steps.map(
+      ({ us, phrase, note }, index) =>
+        `  ${index + 1}. ${instant(us)}: ${say(phrase)}${note === undefined ? '' : ` ${say(note)}`}`,
+    ),
+    `  ${steps.length + 1}. ${instant(Math.round(found.atMs * 1000))}: Violation: ${found.explanation}.`,
+  ];
+}
+
+function summarize(result: FuzzReport, target: SearchTarget, width: number): readonly string[] {
   const { algorithm } = target;
   const runs = formatCountWithNoun(result.runs, 'run');
   if (!result.found) {
@@ -87,8 +103,7 @@ function summarize(result: FuzzResult, target: SearchTarget): readonly string[] 
   const { scenario, property, verdict, assumption, link } = result;
   const run = runToEnd(scenario, algorithm);
   const { commands } = buildRunSummary(run);
-  const { say, instant } = createExportTextFormatter(run);
-  const steps = listViolationSteps(run, { ...result, why: result.explanation });
+  const { say } = createExportTextFormatter(run);
   const what =
     property === ERROR_PROPERTY ? 'an error' : `${VERDICT_LABELS[verdict]} of ${property}`;
   return [
@@ -102,12 +117,9 @@ function summarize(result: FuzzResult, target: SearchTarget): readonly string[] 
     ...commands.map(({ atMs, did, why }) => `  At ${atMs} ms: ${did || why}`),
     `  At ${result.atMs} ms: ${result.explanation}.`,
     '',
-    'How it happened:',
-    ...steps.map(
-      ({ us, phrase, note }, index) =>
-        `  ${index + 1}. ${instant(us)}: ${say(phrase)}${note === undefined ? '' : ` ${say(note)}`}`,
-    ),
-    `  ${steps.length + 1}. ${instant(Math.round(result.atMs * 1000))}: Violation: ${result.explanation}.`,
+    ...(result.cause === undefined
+      ? formatCaptionedSteps(run, result)
+      : formatExplanation(result.cause, width)),
     ...(algorithm.bug === undefined
       ? []
       : ['', `With the correct rule: ${algorithm.bug.prevention}`]),
@@ -168,7 +180,10 @@ export async function runFuzzCommand(args: CliArgs, io: CliIo): Promise<ExitCode
     advance(runs);
     await threads.close();
   }
-  const result = addLinkToResult(found, target.algorithm);
-  printSubcommandOutput(args, io, { json: result, summarize: () => summarize(result, target) });
+  const result = buildFuzzReport(found, target.algorithm);
+  printSubcommandOutput(args, io, {
+    json: result,
+    summarize: (width) => summarize(result, target, width),
+  });
   return getExitCode(result, target);
 }

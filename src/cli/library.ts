@@ -15,8 +15,8 @@ import { findCounterexample } from '../fuzz/search/findCounterexample';
 import type { SearchFault } from '../fuzz/search/searchFaults';
 import { loadSearchTarget } from '../fuzz/search/searchTarget';
 import type { SearchOptions } from '../fuzz/search/types';
-import { addLinkToResult } from '../fuzz/search/counterexampleLink';
-import type { FuzzResult } from '../fuzz/search/counterexampleLink';
+import { buildFuzzReport } from './fuzzReport';
+import type { FuzzReport as FuzzResult } from './fuzzReport';
 import {
   instantiateLesson as drawLesson,
   readLesson,
@@ -120,7 +120,7 @@ export async function fuzz(
   if (!loaded.ok) throw new Refused(loaded.problems);
   const { scenario, algorithm } = loaded.value;
   const target = await loadSearchTarget(scenario, algorithm);
-  return addLinkToResult(await findCounterexample(target, options), algorithm);
+  return buildFuzzReport(await findCounterexample(target, options), algorithm);
 }
 
 export interface TestOptions {

@@ -55,30 +55,6 @@ function listBeliefSteps(beliefs: readonly BeliefFact[], id: NodeId, why: string
   return claim === undefined ? [belief.event] : [claim.event, belief.event];
 }
 
-/**
- * A program has no captions that mark its decisive steps. Lists the messages that led to the
- * violation, and the latest changes of term or role on the nodes that it names.
- */
-function listProgramSteps(
-  run: RunView,
-  facts: readonly Fact[],
-  last: number,
-  named: readonly NodeId[],
-): number[][] {
-  if (run.algorithm.program === undefined) return [];
-  const chain = listMessageChain(run, last).toReversed();
-  const changes = named.map((id) => {
-    const own = facts.filter(
-      (fact) => (fact.fact === 'belief' || fact.fact === 'role') && fact.node === id,
-    );
-    const events = new Set(own.map(({ event }) => event));
-    return [...events]
-      .filter((event) => event < last && run.trace.kind(event) !== 'start')
-      .slice(-2);
-  });
-  return [chain, changes.flat()];
-}
-
 /** Lists the context, most important first. An event may occur more than once. */
 export function listContextSteps(
   run: RunView,
@@ -108,10 +84,7 @@ export function listContextSteps(
     bugSteps.includes(last) && isOnlyStep
       ? listEarlierSteps(run, past, last).filter(isNotable).slice(-1)
       : [];
-  const words = why.split(/[ ,:.]+/);
-  const named = run.world.candidates.filter((id) => nodes.includes(id) || words.includes(id));
   return [
-    ...listProgramSteps(run, facts, last, named),
     ...logHistory,
     networkChanges,
     nodes.flatMap((id) => listBeliefSteps(beliefs, id, why)),

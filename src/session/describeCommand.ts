@@ -3,16 +3,13 @@
  * action and its targets, but not its consequences.
  */
 import type { Fact, Json, NodeId } from '../engine/protocol';
-import type {
-  Command,
-  CommandAction,
-  NetworkLinkSettings,
-  CommandTargets,
-} from '../scenario/types';
+import type { CommandAction, NetworkLinkSettings, CommandTargets } from '../scenario/types';
 import { getPartitionSides } from '../lib/partitionSides';
 import type { CommandRecord, Session } from './types';
 import { formatClause } from '../lib/nodeNames';
 
+type RunRecords = Pick<Session, 'facts'> & { readonly trace: Pick<Session['trace'], 'sent'> };
+type CommandOutcome = NonNullable<CommandRecord['outcome']>;
 type CommandOf<W extends CommandAction['do']> = Extract<CommandAction, { do: W }>;
 
 const formatList = (nodes: readonly NodeId[]): string => nodes.join(', ');
@@ -24,7 +21,7 @@ const formatTargets = (targets: CommandTargets): string =>
   formatClause`${typeof targets === 'string' ? targets : formatList(targets)}`;
 
 /** Formats a message as in `n1>n2#14 (RequestVote)`. */
-function formatMessage(session: Session, message: string, sent: number | undefined): string {
+function formatMessage(session: RunRecords, message: string, sent: number | undefined): string {
   return sent === undefined ? message : `${message} (${session.trace.sent(sent).type})`;
 }
 
@@ -104,7 +101,7 @@ function describeRelease(deed: CommandOf<'choose'>, nodes: string, message: stri
 }
 
 /** Formats the groups into which the command at this event partitioned the network. */
-function formatPartition(session: Session, event: number): string {
+function formatPartition(session: RunRecords, event: number): string {
   const fact = session.facts.find(
     (one): one is Fact & { readonly fact: 'links' } => one.fact === 'links' && one.event === event,
   );
@@ -121,10 +118,10 @@ function formatActionArgs(args: Json = null): string {
   return words.length === 0 ? '' : ` ${words.join(', ')}`;
 }
 
-function describeEffect(
-  session: Session,
-  deed: Command,
-  { event, targets, message: sent }: NonNullable<CommandRecord['outcome']>,
+export function describeCommandEffect(
+  session: RunRecords,
+  deed: CommandAction,
+  { event, targets, message: sent }: Pick<CommandOutcome, 'event' | 'targets' | 'message'>,
 ): string {
   const nodes = formatTargets(targets);
   const message = 'message' in deed ? formatMessage(session, deed.message, sent) : '';
@@ -187,5 +184,5 @@ export function describeCommandOutcome(
   { command, outcome }: CommandRecord,
 ): string {
   if (outcome === null || outcome.effect === 'missed') return '';
-  return describeEffect(session, command, outcome);
+  return describeCommandEffect(session, command, outcome);
 }

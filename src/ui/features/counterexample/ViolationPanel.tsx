@@ -2,12 +2,14 @@
  * The "How did this happen?" panel: what was violated, why that was possible, and the steps that led
  * to it. Everything is derived from the run, so a shared link shows the same explanation.
  */
-import { Bug, CircleAlert, Columns2, RotateCcw, Zap } from 'lucide-react';
+import { Columns2, RotateCcw } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { BugDescription } from '../../../engine/protocol';
+import { explainViolation } from '../../../explanation/explainFailure';
+import type { Explanation } from '../../../explanation/types';
 import { findExplainedViolation } from '../../../fuzz/search/findExplainedViolation';
 import type { FoundViolation } from '../../../fuzz/search/types';
 import { counterexampleTexts } from '../../../i18n/en/counterexample';
@@ -22,6 +24,7 @@ import type { ViolationStep } from '../../../narration/violationSteps';
 import { listViolationSteps } from '../../../narration/violationSteps';
 import { getLoadedProperties } from '../../../properties/registry';
 import { readLogGrid } from '../../../session/logGrid';
+import type { Session } from '../../../session/types';
 import { Button } from '../../components/Button';
 import { usePhraseFormatter } from '../../lib/translateCaptions';
 import { useApp, useSessionTick } from '../../state/context/appContext';
@@ -29,17 +32,27 @@ import { GlossaryText } from '../glossary/GlossaryText';
 import { LogGridTable } from '../inspector/LogGridTable';
 import { RuleChange } from '../inspector/RuleChange';
 import { compareWithCorrectAlgorithm } from '../what-if/bugActions';
+import { Conclusions, ProgramSteps } from './ProgramSteps';
 import { showStepsInTimeline } from './showStepsInTimeline';
+import { StepList } from './StepList';
 import '../inspector/logGrid.css';
 import './violationPanel.css';
 
 registerUiTranslations({ ...counterexampleTexts, ...logGridTexts, ...whatIfTexts });
 
-const STEP_ICONS = { fault: Zap, bug: Bug } as const;
+/** A program's steps come from its handlers' calls, and those of a built-in algorithm from its captions. */
+type Found = { readonly violation: FoundViolation } & (
+  | { readonly cause: Explanation }
+  | { readonly steps: readonly ViolationStep[] }
+);
 
-export interface Explanation<Violation = Pick<FoundViolation, 'event' | 'atMs' | 'explanation'>> {
-  readonly violation: Violation;
-  readonly steps: readonly ViolationStep[];
+function findSteps(session: Session, violation: FoundViolation): Found {
+  const cause = explainViolation(session.toScenario(), session.algorithm, violation);
+  if (cause !== null) return { violation, cause };
+  return {
+    violation,
+    steps: listViolationSteps(session, { ...violation, why: violation.explanation }),
+  };
 }
 
 export function ViolationPanel(): ReactNode {
@@ -50,17 +63,16 @@ export function ViolationPanel(): ReactNode {
   const property = useStore(stores.view, (state) => state.explained);
   const [shown, setShown] = useState<{
     revision: number;
-    found: Explanation<FoundViolation> | null;
+    found: Found | null;
   } | null>(null);
   const { revision, scenario } = session;
   useEffect(() => {
     const violation = findExplainedViolation(session, property);
-    const found = violation && {
-      violation,
-      steps: listViolationSteps(session, { ...violation, why: violation.explanation }),
-    };
+    const found = violation && findSteps(session, violation);
     setShown({ revision, found });
-    return found === null ? undefined : showStepsInTimeline(app, found.steps, found.violation);
+    if (found === null) return undefined;
+    const steps = 'steps' in found ? found.steps : found.cause.steps;
+    return showStepsInTimeline(app, steps, found.violation);
   }, [app, session, property, revision, scenario]);
   if (shown?.revision !== revision) return null;
   if (shown.found === null) return <p>{t('violation.none', { property })}</p>;
@@ -68,7 +80,14 @@ export function ViolationPanel(): ReactNode {
     <div className="violation">
       <Summary violation={shown.found.violation} />
       {isAboutLogs(session, shown.found.violation.explanation) && <Logs />}
-      <StepList {...shown.found} />
+      {'cause' in shown.found ? (
+        <>
+          <Conclusions cause={shown.found.cause} />
+          <ProgramSteps {...shown.found} />
+        </>
+      ) : (
+        <CaptionedSteps {...shown.found} />
+      )}
       <ClockDrifts violation={shown.found.violation} />
       <Actions />
       <p className="violation__property">
@@ -145,58 +164,20 @@ function Logs(): ReactNode {
   );
 }
 
-export function StepList({ violation, steps }: Explanation): ReactNode {
-  const { t, i18n } = useTranslation();
-  const { session, controls } = useApp();
-  const format = usePhraseFormatter(session.algorithm);
-  const violationUs = Math.round(violation.atMs * 1000);
-  const { playhead } = session;
-  const current = steps.findLast(({ event }) => event < playhead.event);
-  const isReached = playhead.event > violation.event && playhead.us >= violationUs;
-  const renderTag = (Icon: typeof Bug, label: string, kind: string): ReactNode => (
-    <span className={`violation__tag violation__tag--${kind}`}>
-      <Icon size={14} aria-hidden /> {label}
-    </span>
-  );
-  return (
-    <ol className="violation__steps" aria-label={t('violation.steps')}>
-      {steps.map((step, index) => (
-        <li key={step.event}>
-          <button
-            type="button"
-            aria-current={step === current && !isReached && 'step'}
-            onClick={() => controls.seekEvent(step.event + 1)}
-          >
-            <span className="violation__number">{index + 1}</span>
-            <span>
-              {format(step.phrase)} {step.note && <b>{format(step.note)} </b>}
-              <span className="violation__time">{formatTime(step.us, i18n.language)}</span>{' '}
-              {step.kind !== 'protocol' &&
-                renderTag(STEP_ICONS[step.kind], t(`violation.tag.${step.kind}`), step.kind)}
-            </span>
-          </button>
-        </li>
-      ))}
-      <li>
-        <button
-          type="button"
-          aria-current={isReached && 'step'}
-          onClick={() =>
-            violationUs > session.trace.timeUs(violation.event)
-              ? controls.seekUs(violationUs)
-              : controls.seekEvent(violation.event + 1)
-          }
-        >
-          <span className="violation__number">{steps.length + 1}</span>
-          <span>
-            {t('violation.happened', { what: violation.explanation })}{' '}
-            <span className="violation__time">{formatTime(violationUs, i18n.language)}</span>{' '}
-            {renderTag(CircleAlert, t('violation.tag.violation'), 'violation')}
-          </span>
-        </button>
-      </li>
-    </ol>
-  );
+function CaptionedSteps({ violation, steps }: Exclude<Found, { cause: Explanation }>): ReactNode {
+  const format = usePhraseFormatter(useApp().session.algorithm);
+  const listed = steps.map(({ event, us, kind, phrase, note }) => ({
+    event,
+    us,
+    tag: kind === 'protocol' ? null : kind,
+    text: (
+      <>
+        {format(phrase)}
+        {note && <b> {format(note)}</b>}
+      </>
+    ),
+  }));
+  return <StepList violation={violation} steps={listed} />;
 }
 
 function Actions(): ReactNode {

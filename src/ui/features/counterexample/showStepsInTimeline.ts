@@ -1,6 +1,6 @@
 /** Numbers the steps of an explanation in the timeline, and zooms to them. */
 import type { FoundViolation } from '../../../fuzz/search/types';
-import type { ViolationStep } from '../../../narration/violationSteps';
+import type { NumberedStep } from '../../../scene/timeline/numberedSteps';
 import { getTextScale, isSmallPage } from '../../lib/pageWidth';
 import type { App } from '../../state/context/appContext';
 import { requestTimelineWindow } from '../../state/stores/timeNavigationStore';
@@ -15,12 +15,15 @@ const MAX_WAIT_SHOWN = 2;
 /** Returns a function that removes the numbers. */
 export function showStepsInTimeline(
   { session, stores }: App,
-  steps: readonly ViolationStep[],
+  steps: readonly NumberedStep[],
   { atMs }: FoundViolation,
 ): () => void {
   stores.timeline.setState({ explanation: { revision: session.revision, steps } });
-  const fromMs = (steps[0]?.us ?? 0) / 1000;
-  const lastMs = (steps.at(-1)?.us ?? 0) / 1000;
+  // The step in which a handler failed is not in the trace.
+  const timesMs = steps.map(({ event }) =>
+    event < session.trace.length ? session.trace.timeUs(event) / 1000 : atMs,
+  );
+  const [fromMs = 0, lastMs = 0] = [timesMs[0], timesMs.at(-1)];
   const toMs = atMs - lastMs > MAX_WAIT_SHOWN * (lastMs - fromMs) ? lastMs : atMs;
   const marginMs = Math.max(1, MARGIN * (toMs - fromMs));
   requestTimelineWindow(stores.time, [Math.max(0, fromMs - marginMs), toMs + marginMs]);

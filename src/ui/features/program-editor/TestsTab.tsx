@@ -9,7 +9,7 @@ import { Button } from '../../components/Button';
 import { Markdown } from '../../components/Markdown';
 import { isSmallPage } from '../../lib/pageWidth';
 import { useApp, useSessionTick } from '../../state/context/appContext';
-import { StepList } from '../counterexample/ViolationPanel';
+import { Conclusions, ProgramSteps } from '../counterexample/ProgramSteps';
 import { assignmentStore } from './assignmentStore';
 import { openFailure, openedFailureStore, replayFailure } from './openFailure';
 import type { TestRun } from './testRunStore';
@@ -35,6 +35,7 @@ function FailureDetails({ failure, run, onShowCluster }: FailureProps): ReactNod
   useSessionTick();
   const { opened } = useStore(openedFailureStore);
   const isOpen = opened?.failure === failure && opened.revision === app.session.revision;
+  const { cause, event, atMs, actual } = failure;
   const showCluster = (): void => {
     onShowCluster();
     // On a phone, the pressed button is now hidden. The summary leads back to it.
@@ -60,6 +61,14 @@ function FailureDetails({ failure, run, onShowCluster }: FailureProps): ReactNod
         <dd>
           <TextWithCode text={failure.actual} /> {failure.shrinking}
         </dd>
+        {cause !== undefined && cause.conclusions.length > 0 && (
+          <>
+            <dt>{t('violation.cause')}</dt>
+            <dd>
+              <Conclusions cause={cause} />
+            </dd>
+          </>
+        )}
       </dl>
       {failure.scenario !== null && (
         <div className="assignment__row">
@@ -67,10 +76,17 @@ function FailureDetails({ failure, run, onShowCluster }: FailureProps): ReactNod
           {isOutdated && renderButton(t('assignment.replay'), () => replayFailure(app, failure))}
         </div>
       )}
-      {isOpen && opened.explanation !== null && (
+      {isOpen && cause !== undefined && (
         <div className="violation">
           <h3>{t('assignment.steps')}</h3>
-          <StepList {...opened.explanation} />
+          <ProgramSteps
+            cause={cause}
+            violation={{
+              event: event ?? 0,
+              atMs: atMs ?? 0,
+              explanation: actual.replace(/\.$/, ''),
+            }}
+          />
         </div>
       )}
     </div>

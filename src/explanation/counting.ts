@@ -1,0 +1,81 @@
+/** Recognizes, by their behavior and not by their names, a program's round number and the variables that count messages. */
+import type { HandlerCall, SentMessage } from './handlerCall';
+import type { RecordedRun } from './recordRun';
+
+const MAX_CALLS_READ = 2000;
+
+/**
+ * Returns the variable that holds the term or the wave. A wave is a number that travels in the first type of message,
+ * and that a node changes only by taking it over from a message.
+ */
+export function findRoundVariable({ calls, world }: RecordedRun): string | null {
+  if (calls.some(({ term }) => term !== null)) return 'term';
+  const early = calls.slice(0, MAX_CALLS_READ);
+  const sent = early.flatMap((call) => call.sent);
+  const [first] = sent;
+  if (!world.topology || first === undefined) return null;
+  const carries = ({ sender, message }: SentMessage, name: string): boolean =>
+    typeof sender.after.get(name) === 'number' &&
+    Object.values(message).includes(sender.after.get(name));
+  const isWave = (name: string): boolean =>
+    sent.every((one) => one.message.type !== first.message.type || carries(one, name)) &&
+    early.every(
+      ({ isStart, changed, received, after }) =>
+        isStart || !changed.includes(name) || received?.sender.after.get(name) === after.get(name),
+    ) &&
+    early.some((one) => one.received !== null && one.inputs.includes(name));
+  return [...first.sender.after.keys()].find((name) => name !== 'leader' && isWave(name)) ?? null;
+}
+
+function countItems(value: unknown): number {
+  if (typeof value !== 'object' || value === null) return 1;
+  return Object.values(value).reduce((sum: number, item) => sum + countItems(item), 0);
+}
+
+/** Returns 1 or -1 if the call counted its message up or down in this variable, and otherwise 0. */
+function getCountDirection(call: HandlerCall, name: string): number {
+  const [before, after] = [call.before.get(name), call.after.get(name)];
+  if (call.received === null || typeof before !== typeof after || before === null) return 0;
+  const change =
+    typeof before === 'number'
+      ? Number(after) - before
+      : Math.sign(countItems(after) - countItems(before));
+  return Math.abs(change) === 1 && !call.resets(name) ? change : 0;
+}
+
+/** The messages that a node has counted in one variable since it last reset it, in order. */
+export interface Tally {
+  readonly name: string;
+  readonly counted: readonly HandlerCall[];
+}
+
+function findTally(call: HandlerCall, name: string, round: string | null): Tally {
+  const counted: HandlerCall[] = [];
+  let direction = 0;
+  for (const one of call.history()) {
+    const isChanged = one.changed.includes(name);
+    const own = isChanged ? getCountDirection(one, name) : 0;
+    if (own !== 0 && own === (direction ||= own)) {
+      counted.unshift(one);
+      continue;
+    }
+    // Resetting a count and counting one message may leave it as it was.
+    const isReset = isChanged
+      ? one !== call
+      : one.changed.includes(round ?? '') && one.resets(name);
+    if (!isReset && !one.isStart) continue;
+    // A node that joins a wave counts its parent at once.
+    const countsParent = one.term === null && one.received !== null && one.after.get(name) === 1;
+    if (countsParent && direction > 0) counted.unshift(one);
+    break;
+  }
+  return { name, counted };
+}
+
+/** Lists the counts on which the call acted. */
+export function listTallies(call: HandlerCall, round: string | null): readonly Tally[] {
+  return call.inputs
+    .filter((name) => name !== round && name !== 'leader' && name !== 'parent')
+    .map((name) => findTally(call, name, round))
+    .filter(({ counted }) => counted.length > 0);
+}

@@ -1,0 +1,189 @@
+/** Turns a call of a handler into a step of an explanation. */
+import type { MessageDeliveryStatus, NodeId } from '../engine/protocol';
+import { capitalizeNodeName, formatNodeNames } from '../lib/nodeNames';
+import type { Access } from '../programs/callObserver';
+import { nameMessage, nameNode } from './finding';
+import { formatMessage, formatName, formatTime, formatValue } from './formatValues';
+import type { HandlerCall } from './handlerCall';
+import type { RecordedRun } from './recordRun';
+import { listCauses } from './selectCalls';
+import { listRunningTimers } from './timerPatterns';
+import type { ExplainedEffect, ExplainedStep, LineRange, Variable, VariableChange } from './types';
+
+/** Fewer like steps than this are not worth a remark. */
+const MIN_REPEATS = 4;
+
+const MUTATION =
+  /\.(push|pop|shift|unshift|splice|add|set|delete|clear)\(|\bdelete |\]\s*([-+]?=[^=]|\+\+)/;
+
+const FATES: Readonly<Record<MessageDeliveryStatus | 'unsent', string>> = {
+  delivered: '',
+  flying: 'in flight at the end',
+  waiting: 'not handled by the end',
+  lost: 'lost',
+  byHand: 'lost',
+  blocked: 'blocked',
+  cut: 'link down',
+  crashed: 'crashed',
+  unsent: 'held back by the disk write',
+};
+
+/** The step numbers of the listed calls. */
+export type StepNumbers = ReadonlyMap<HandlerCall, number>;
+
+export const listVariables = (values: Iterable<readonly [string, unknown]>): Variable[] =>
+  [...values].map(([name, value]) => ({ name: formatName(name), value: formatValue(value) }));
+
+export const findHandlerLines = ({ algorithm }: RecordedRun, handler: string): LineRange | null =>
+  algorithm.rules.find(({ id }) => id === handler)?.sourceLines ?? null;
+
+function describeTrigger(call: HandlerCall, numbers: StepNumbers): string {
+  const { trigger } = call;
+  const node = nameNode(call);
+  const refer = (cause: HandlerCall, us = cause.us): string =>
+    numbers.has(cause) ? `in step ${numbers.get(cause)}` : `at ${formatTime(us)}`;
+  switch (trigger.kind) {
+    case 'start':
+      return `${node} starts.`;
+    case 'restart':
+      return `${node} restarts with ${trigger.saved === '' ? 'nothing' : formatValue(JSON.parse(trigger.saved))} on its disk.`;
+    case 'message': {
+      const { received } = trigger;
+      return `${node} receives ${received.isCopy ? 'a duplicate of ' : ''}${nameMessage(received)}, sent ${refer(received.sender, received.sentUs)}.`;
+    }
+    case 'timer': {
+      const { name, durationUs, setter } = trigger.timer;
+      return `The timer ${name} fires ${trigger.isEarly ? 'early ' : ''}on ${node}. It was set ${refer(setter)}, for ${formatTime(durationUs)}.`;
+    }
+  }
+}
+
+function findLine({ accesses }: HandlerCall, kind: Access['kind'], name: string): number | null {
+  return accesses?.findLast((one) => one.kind === kind && one.name === name)?.lines[0] ?? null;
+}
+
+/** An array or an object is changed through a reference, which the trace shows only as a read. */
+function findMutation(
+  { algorithm }: RecordedRun,
+  { accesses }: HandlerCall,
+  name: string,
+): number | null {
+  const reads = accesses?.filter((one) => one.kind === 'read' && one.name === name) ?? [];
+  const source = algorithm.program?.split('\n') ?? [];
+  const lines = [...new Set(reads.flatMap((one) => one.lines[0] ?? []))];
+  const likely =
+    lines.length === 1 ? lines : lines.filter((line) => MUTATION.test(source[line - 1] ?? ''));
+  return likely.length === 1 ? (likely[0] ?? null) : null;
+}
+
+function listChanges(run: RecordedRun, call: HandlerCall): readonly VariableChange[] {
+  return call.changed
+    .map((name) => ({
+      name: formatName(name),
+      before: call.before.has(name) ? formatValue(call.before.get(name)) : null,
+      value: formatValue(call.after.get(name)),
+      line: findLine(call, 'write', name) ?? (call.isStart ? null : findMutation(run, call, name)),
+    }))
+    .sort((a, b) => (a.line ?? 0) - (b.line ?? 0));
+}
+
+function describeReceivers(call: HandlerCall, text: string, receivers: readonly NodeId[]): string {
+  const getFate = (to: NodeId): string => {
+    const copies = call.sent.filter((one) => one.to === to && formatMessage(one.message) === text);
+    return FATES[(copies.find(({ receiver }) => receiver !== null) ?? copies[0])?.fate ?? 'unsent'];
+  };
+  return [...new Set(receivers.map(getFate))]
+    .sort((a, b) => a.length - b.length)
+    .map((fate) => {
+      const nodes = formatNodeNames(...receivers.filter((to) => getFate(to) === fate));
+      return fate === '' ? `to ${nodes}` : `to ${nodes} (${fate})`;
+    })
+    .join(', and ');
+}
+
+function listEffects({ world }: RecordedRun, call: HandlerCall): readonly ExplainedEffect[] {
+  const { effects } = call;
+  const formatSent = (effect: (typeof effects)[number] | undefined): string | null =>
+    effect?.[0] === 'send' ? formatMessage(effect[2]) : null;
+  const running = call.previous === null || call.isStart ? [] : listRunningTimers(call.previous);
+  return effects.flatMap((effect, index): ExplainedEffect[] => {
+    const base = { kind: effect[0], to: [], line: findLine(call, 'effect', String(index)) };
+    if (effect[0] === 'persist')
+      return [{ ...base, name: null, text: `Saves ${formatValue(JSON.parse(effect[1]))}` }];
+    if (effect[0] === 'cancelTimer') {
+      const [, name] = effect;
+      const wasSet = effects
+        .slice(0, index)
+        .some(([kind, other]) => kind === 'setTimer' && other === name);
+      const isRunning = wasSet || (running.includes(name) && name !== call.fired?.name);
+      return isRunning ? [{ ...base, name, text: `Cancels the timer ${name}` }] : [];
+    }
+    if (effect[0] === 'setTimer') {
+      const [, name, minUs, maxUs] = effect;
+      if (effects.findLastIndex(([kind, other]) => kind === 'setTimer' && other === name) > index)
+        return [];
+      const duration =
+        minUs === maxUs ? formatTime(minUs) : `between ${minUs / 1000} and ${formatTime(maxUs)}`;
+      return [{ ...base, name, text: `Sets the timer ${name} to ${duration}` }];
+    }
+    const text = formatMessage(effect[2]);
+    if (effects.findIndex((other) => formatSent(other) === text) < index) return [];
+    const ids = effects.flatMap((other) => (formatSent(other) === text ? [other[1]] : []));
+    const to = ids.flatMap((id) => world.ids.filter((node) => world.node(node).priority === id));
+    return [
+      {
+        ...base,
+        name: effect[2].type,
+        to,
+        text: `Sends ${text} ${describeReceivers(call, text, to)}`,
+      },
+    ];
+  });
+}
+
+/** Counts the like calls since the node last changed its leader, term or role in another way. */
+function countRepeats(call: HandlerCall, numbers: StepNumbers): ExplainedStep['repeats'] {
+  let [count, first] = [0, call];
+  for (const one of call.history()) {
+    const isLike = one.handler === call.handler && one.shape === call.shape;
+    if (isLike ? one !== call && numbers.has(one) : one.isMilestone) break;
+    if (isLike) [count, first] = [count + 1, one];
+  }
+  return count < MIN_REPEATS ? null : { count, sinceMs: first.us / 1000 };
+}
+
+export function describeCall(
+  run: RecordedRun,
+  call: HandlerCall,
+  numbers: StepNumbers,
+  isDecisive: boolean,
+): ExplainedStep {
+  const { event, node, received, handler } = call;
+  const { type = '', ...fields } = received?.message ?? {};
+  const unchanged = call.inputs.filter((name) => !call.changed.includes(name));
+  return {
+    event,
+    atMs: call.us / 1000,
+    node,
+    kind: call.trigger.kind,
+    text:
+      capitalizeNodeName(describeTrigger(call, numbers)) +
+      (call.hasFailed ? ' The handler fails.' : ''),
+    isDecisive,
+    causes: listCauses(call)
+      .flatMap((cause) => numbers.get(cause) ?? [])
+      .sort((a, b) => a - b),
+    message: received && {
+      type,
+      fields: listVariables(Object.entries(fields)),
+      from: received.sender.node,
+      sentAtMs: received.sentUs / 1000,
+      step: numbers.get(received.sender) ?? null,
+    },
+    handler: { name: handler, lines: findHandlerLines(run, handler) },
+    reads: listVariables(unchanged.map((name) => [name, call.before.get(name)])),
+    changes: listChanges(run, call),
+    effects: listEffects(run, call),
+    repeats: countRepeats(call, numbers),
+  };
+}

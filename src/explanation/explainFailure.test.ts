@@ -1,0 +1,251 @@
+/** Tests the explanations of small runs. The programs use names that no pattern could know. */
+import { expect, it } from 'vitest';
+import { edit } from '../assignments/testing/editProgram';
+import { describeViolation } from '../fuzz/search/judgedRun';
+import { PROGRAM_EXAMPLES } from '../programs/examples';
+import { runProgram } from '../programs/testing/runProgram';
+import { explainFailure, explainViolation } from './explainFailure';
+import { listStepDetails } from './formatDetails';
+import type { Explanation, Failure } from './types';
+
+const { bully: BULLY, 'echo-election': ECHO, 'chang-roberts': RING } = PROGRAM_EXAMPLES;
+const RAFT = edit(
+  PROGRAM_EXAMPLES['raft-election'],
+  ['votedFor', 'pick'],
+  ['RequestVote', 'A'],
+  ["'Vote'", "'B'"],
+  ['    Vote(', '    B('],
+  ['granted', 'z'],
+);
+const NETWORK = { network: { delayMs: 5 } };
+
+const findLine = (program: string, text: string): number =>
+  program.split('\n').findIndex((line) => line.includes(text)) + 1;
+const listTexts = ({ conclusions }: Explanation): string[] => conclusions.map(({ text }) => text);
+const listPatterns = ({ conclusions }: Explanation): string[] =>
+  conclusions.map(({ pattern }) => pattern);
+
+/** Explains the step in which a node changed its leader for the `nth` time in a way that matches. */
+async function explainChange(
+  program: string,
+  settings: object,
+  matches: (node: string, leader: string | null, attempt: number | null) => boolean,
+  nth = 1,
+): Promise<Explanation> {
+  const run = await runProgram(program, { ...NETWORK, ...settings });
+  const fact = run.facts.filter(
+    (one) => one.fact === 'belief' && one.us > 0 && matches(one.node, one.leader, one.attempt),
+  )[nth - 1];
+  if (fact === undefined) throw new Error('The run has no such change.');
+  return explainFailure(run.scenario, run.algorithm, { event: fact.event, atMs: fact.us / 1000 });
+}
+
+const explainClaim = (program: string, settings: object, nth = 1): Promise<Explanation> =>
+  explainChange(program, settings, (node, leader) => node === leader, nth);
+
+async function explainEnd(
+  program: string,
+  settings: object,
+  kind: Failure['kind'] = 'deadline',
+): Promise<Explanation> {
+  const { scenario, algorithm, trace } = await runProgram(program, { ...NETWORK, ...settings });
+  return explainFailure(scenario, algorithm, {
+    event: trace.length - 1,
+    atMs: scenario.untilMs ?? 0,
+    kind,
+  });
+}
+
+/** n1 and n3 campaign in term 1, and only n2 hears both. */
+const twoCandidates = (...commands: object[]): object => ({
+  untilMs: 100,
+  commands: [
+    { atMs: 1, do: 'cut', from: 'n1', to: 'n3' },
+    { atMs: 1, do: 'timeout', node: 'n1' },
+    ...commands,
+    { atMs: 30, do: 'timeout', node: 'n3' },
+  ],
+});
+
+it('says who voted twice, and lists the step that cleared the vote with its line', async () => {
+  const program = edit(RAFT, [
+    'state.leader = from;',
+    'state.leader = from;\n      state.pick = null;',
+  ]);
+  const run = await runProgram(program, { ...NETWORK, ...twoCandidates() });
+  const [violation] = run.findings().flatMap((result) => describeViolation(result) ?? []);
+  const cause = explainViolation(run.scenario, run.algorithm, violation!)!;
+  expect(listTexts(cause)).toEqual([
+    'n2 voted twice in term 1: for n1 in step 3, and for n3 in step 7. In between, step 5 changed `pick` from 1 to null.',
+  ]);
+  const line = findLine(program, 'state.pick = null');
+  expect(cause.steps.filter(({ isDecisive }) => isDecisive)).toMatchObject([
+    {
+      node: 'n2',
+      message: { type: 'Heartbeat', fields: [{ name: 'term', value: '1' }], from: 'n1', step: 4 },
+      handler: { name: 'onMessage.Heartbeat', lines: { from: findLine(program, ' Heartbeat(') } },
+      changes: expect.arrayContaining([{ name: 'pick', before: '1', value: 'null', line }]),
+    },
+  ]);
+  expect(listStepDetails(cause.steps[6]!)).toContain(
+    `Sends B {term: 1, z: true} to n3 (line ${findLine(program, "'B', { term: state.term, z }")}).`,
+  );
+  expect(cause.code).toContainEqual({ line, text: '      state.pick = null;' });
+  expect(cause.steps).toHaveLength(8);
+});
+
+it('says that a restart lost the vote', async () => {
+  const program = edit(RAFT, [', pick: state.pick }', ' }']);
+  const restart = [
+    { atMs: 20, do: 'crash', node: 'n2' },
+    { atMs: 21, do: 'restart', node: 'n2' },
+  ];
+  expect(listTexts(await explainClaim(program, twoCandidates(...restart), 2))).toEqual([
+    expect.stringMatching(
+      /n2 voted twice .* `pick` went from 1 to null: the disk held \{term: 1\}\.$/,
+    ),
+  ]);
+});
+
+it('does not claim a second vote if the second leader counted a refusal', async () => {
+  const careless = (program: string, field: string) =>
+    explainClaim(edit(program, [` && ${field})`, ')']), twoCandidates(), 2);
+  expect(listPatterns(await careless(RAFT, 'z'))).toEqual(['sharedSupporter']);
+  expect(listPatterns(await careless(PROGRAM_EXAMPLES['raft-election'], 'granted'))).toEqual([
+    'countedRefusal',
+  ]);
+});
+
+it('names a vote that was counted twice', async () => {
+  const program = edit(RAFT, ['if (!state.votes.includes(voter)) ', '']);
+  const commands = [
+    { atMs: 0, do: 'crash', node: ['n3', 'n4', 'n5'] },
+    { atMs: 1, do: 'timeout', node: 'n1' },
+    { atMs: 7, do: 'duplicate', message: 'n2>n1#1' },
+  ];
+  expect(listTexts(await explainClaim(program, { nodes: 5, commands, untilMs: 100 }))).toEqual([
+    expect.stringMatching(/^n1 counted n2 twice in `votes`: .* two copies of one message/),
+  ]);
+});
+
+it('finds no pattern in a correct election, and leaves out the node that did not matter', async () => {
+  const cause = await explainClaim(RAFT, { commands: [{ atMs: 1, do: 'timeout', node: 'n1' }] });
+  expect(cause.conclusions).toEqual([]);
+  expect(cause.steps.map(({ node, causes }) => [node, causes])).toEqual([
+    ['n1', []],
+    ['n2', [1]],
+    ['n1', [1, 2]],
+  ]);
+});
+
+it('says that heartbeats stopped, but not if the leader crashed', async () => {
+  const start = { atMs: 1, do: 'timeout', node: 'n1' };
+  const explainTimeout = (program: string, ...commands: object[]) =>
+    explainChange(
+      program,
+      { commands: [start, ...commands] },
+      (_node, _leader, term) => term === 2,
+    );
+  const stopped = await explainTimeout(edit(RAFT, ["node.setTimer('heartbeat', 50);", '']));
+  expect(listTexts(stopped)).toEqual([
+    expect.stringMatching(/^Heartbeats stopped: n1 was still the leader/),
+  ]);
+  const slow = await explainTimeout(edit(RAFT, ["'heartbeat', 50", "'heartbeat', 400"]));
+  expect(listTexts(slow)).toEqual([expect.stringContaining('set its timer heartbeat to 400 ms')]);
+  const crashed = await explainTimeout(RAFT, { atMs: 100, do: 'crash', node: 'n1' });
+  expect(crashed.conclusions).toEqual([]);
+  expect(crashed.steps.map(({ text }) => text)).toContain('n1 crashed.');
+});
+
+const WAVES = edit(ECHO, ['wave', 'w'], ['heard', 'k']);
+const line = (nodes: number[], initiators: number[]): object => ({
+  nodes,
+  topology: { kind: 'line' },
+  params: { initiators },
+});
+
+it('names a count that was kept on joining a higher wave', async () => {
+  const cause = await explainClaim(
+    edit(WAVES, ['k: 0', 'k: state.k ?? 0']),
+    line([9, 5, 2, 1, 3], [9, 5]),
+  );
+  expect(listTexts(cause)[0]).toMatch(/^Node 2 did not reset `k` when `w` became 9/);
+  expect((await explainClaim(WAVES, line([9, 5, 2, 1, 3], [9, 5]))).conclusions).toEqual([]);
+});
+
+it('names an echo of a lower wave that was counted', async () => {
+  const program = edit(WAVES, ['if (w !== state.w) return;', '']);
+  const cause = await explainClaim(program, line([9, 5, 2], [9, 5]));
+  expect(listTexts(cause)[0]).toMatch(
+    /^Node 5 acted on an outdated message in step \d: ECHO \{w: 5\} from node 2 changed `k`/,
+  );
+  expect(cause.steps.find(({ isDecisive }) => isDecisive)?.changes).toContainEqual({
+    name: 'children',
+    before: '[]',
+    value: '[2]',
+    line: findLine(program, 'children.push'),
+  });
+});
+
+it.each([
+  ['notAnswered', ["node.send(from, 'OK');", '']],
+  ['notAsked', ['if (id > node.id)', 'if (id > node.id + 5)']],
+  ['answerTooLate', ["'answerTimeout', 100", "'answerTimeout', 7"]],
+  ['timerLeftRunning', ["'waiting';\n      node.cancelTimer('answerTimeout');", "'waiting';"]],
+] as const)('explains why a lower node won: %s', async (pattern, change) => {
+  const cause = await explainChange(
+    edit(BULLY, change),
+    {},
+    (node, leader) => node === 'n1' && leader === 'n1',
+  );
+  expect(listPatterns(cause)).toEqual([pattern]);
+});
+
+it('says that nothing was sent and no timer was running, and shows the final states', async () => {
+  const program = edit(BULLY, [
+    "'answerTimeout');\n      node.setTimer('leaderTimeout', 400);",
+    "'answerTimeout');",
+  ]);
+  const cause = await explainEnd(program, { commands: [{ atMs: 20, do: 'crash', node: 'n3' }] });
+  expect(listPatterns(cause)).toEqual(['noTimer', 'silence']);
+  expect(listTexts(cause)[1]).toMatch(
+    /^After step \d, nothing was sent and no timer was running\.$/,
+  );
+  expect(cause.finalStates).toMatchObject([
+    { node: 'n2', timers: [] },
+    { node: 'n1', timers: [] },
+  ]);
+});
+
+it('folds a long run of failed elections, and names the fixed timeout', async () => {
+  const cause = await explainEnd(edit(RAFT, ['150, 300', '200']), { untilMs: 5000 });
+  expect(listPatterns(cause)).toEqual(['endlessElections', 'fixedTimeout']);
+  expect(cause.steps.length).toBeLessThanOrEqual(14);
+  expect(cause.steps.some(({ repeats }) => (repeats?.count ?? 0) > 20)).toBe(true);
+});
+
+it('lists one round of a message that circles forever', async () => {
+  const cause = await explainEnd(edit(RING, ['if (id === node.id) return;', '']), {}, 'messages');
+  expect(listPatterns(cause)).toEqual(['frequentMessage']);
+  expect(cause.steps.filter(({ repeats }) => repeats !== null)).toHaveLength(3);
+});
+
+it('lists the steps before an error, and escapes control characters', async () => {
+  const program = `export default {
+  init: () => ({ leader: null }),
+  onStart(s, node) { s['\\x1b[2J'] = '\\u202e\\x9b'; node.send(node.id, 'M', '\\x07'); },
+  onMessage: { M(s) { s.a.b = 1; } },
+};`;
+  const { scenario, algorithm, ended } = await runProgram(program);
+  const { event = 0, atMs = 0 } = ended?.programError ?? {};
+  const cause = explainFailure(scenario, algorithm, { event, atMs });
+  expect(cause.steps.at(-1)?.text).toBe(
+    'n1 receives M ("\\u0007") from n1, sent in step 1. The handler fails.',
+  );
+  const texts = [
+    ...cause.steps.flatMap(listStepDetails),
+    ...cause.code.map(({ text }) => text),
+  ].join('');
+  expect(texts).toContain('"\\u001b[2J" = "\\u202e\\u009b"');
+  expect(texts).not.toMatch(/[\p{Cc}\p{Cf}]/u);
+});

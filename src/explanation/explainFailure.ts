@@ -1,0 +1,165 @@
+/**
+ * Explains why a program's run failed. Start here. It replays the run, looks for known patterns, and lists the calls on
+ * which the failure and those patterns depend. It runs the program in the calling thread.
+ */
+import type { Algorithm, NodeId } from '../engine/protocol';
+import { capitalizeNodeName } from '../lib/nodeNames';
+import type { Scenario } from '../scenario/types';
+import { findRoundVariable } from './counting';
+import { findCountingPatterns } from './countingPatterns';
+import { describeCall, listVariables } from './describeCall';
+import type { StepNumbers } from './describeCall';
+import type { Finding } from './finding';
+import { HandlerCall } from './handlerCall';
+import { listFaults } from './listFaults';
+import { quoteCode } from './quoteCode';
+import { recordRun } from './recordRun';
+import type { RecordedRun } from './recordRun';
+import { selectCalls } from './selectCalls';
+import { findFrequentMessage, findStall, findStallPatterns, listMembers } from './stallPatterns';
+import { findFormerLeadersTimer, findTimeoutPatterns } from './timerPatterns';
+import type { Conclusion, Explanation, Failure, FinalNodeState } from './types';
+import { findDoubleVote, findLostTerm, findRivalClaim } from './votePatterns';
+
+const MAX_CONCLUSIONS = 3;
+/** The stuck nodes whose last steps are listed. */
+const MAX_STUCK_NODES = 3;
+const MAX_FINAL_STATES = 9;
+
+interface Diagnosis {
+  /** The calls that constitute the failure. */
+  readonly roots: readonly HandlerCall[];
+  readonly findings: readonly (Finding | null)[];
+  readonly finalCalls?: readonly HandlerCall[];
+}
+
+/** Returns the running node that has to win because of its ID. */
+function findWinner(run: RecordedRun): NodeId | null {
+  const { algorithm, world } = run;
+  const properties: readonly string[] = algorithm.checks?.properties ?? [];
+  const ranked = listMembers(run).toSorted(
+    (a, b) => world.node(a).priority - world.node(b).priority,
+  );
+  if (properties.includes('highestIdWins')) return ranked.at(-1) ?? null;
+  return properties.includes('lowestIdWins') ? (ranked[0] ?? null) : null;
+}
+
+const findLastChoice = (call: HandlerCall | null | undefined): HandlerCall[] => {
+  const choice = call?.findLast((one) => one.changesLeader || one.isStart);
+  return choice && choice.trigger.kind !== 'start' ? [choice] : [];
+};
+
+function diagnoseStep(run: RecordedRun, call: HandlerCall): Diagnosis {
+  const rival = findRivalClaim(run, call);
+  const decisions = rival === null ? [call] : [call, rival];
+  // If the node changes its mind, either choice may be the wrong one.
+  const earlier = call.changesLeader && call.previous?.leader ? findLastChoice(call.previous) : [];
+  const miscounts = findCountingPatterns(run, decisions, findRoundVariable(run));
+  const doubleVote = rival && findDoubleVote(run, rival, call);
+  return {
+    roots: [...decisions, ...earlier],
+    findings: [
+      findLostTerm(call),
+      ...miscounts,
+      // A miscount says more than that the leaders shared a supporter.
+      doubleVote?.pattern === 'votedTwice' || !miscounts.some(Boolean) ? doubleVote : null,
+      ...findTimeoutPatterns(run, call, findWinner(run)),
+    ],
+  };
+}
+
+function diagnoseDeadline(run: RecordedRun): Diagnosis {
+  const winner = findWinner(run);
+  const stall = findStall(run, winner);
+  const { leader, wrong, members, recent } = stall;
+  const stuck = wrong.slice(0, leader === null ? MAX_STUCK_NODES : 1);
+  const timeout = recent.findLast(
+    (one) => one.fired !== null && one.changesLeader && one.previous?.leader,
+  );
+  return {
+    roots: [
+      ...stuck,
+      ...stuck.slice(0, 1).flatMap(findLastChoice),
+      ...(leader?.leads ? findLastChoice(leader) : []),
+    ],
+    findings: [
+      ...(timeout ? findTimeoutPatterns(run, timeout, null) : []),
+      ...findStallPatterns(run, stall, findRoundVariable(run)),
+    ],
+    finalCalls: [...new Set([...wrong, ...members])].slice(0, MAX_FINAL_STATES),
+  };
+}
+
+function diagnose(run: RecordedRun, { kind, event }: Failure): Diagnosis {
+  if (kind === 'messages') return { roots: [], findings: [findFrequentMessage(run)] };
+  // A step that waited for a disk write shows its result only in the event that completes the write.
+  const call = run.latest.get(run.trace.event(Math.min(event, run.trace.length - 1)).actor ?? '');
+  if (call?.hasFailed) return { roots: [call], findings: [] };
+  const isChange = call?.us === run.endUs && call.changesLeader;
+  const isStep = kind === undefined || (kind === 'liveness' && isChange);
+  return isStep && call ? diagnoseStep(run, call) : diagnoseDeadline(run);
+}
+
+const listNamedCalls = ({ clause }: Finding): HandlerCall[] =>
+  clause.filter((part) => part instanceof HandlerCall);
+
+function formatConclusion({ pattern, clause }: Finding, numbers: StepNumbers): Conclusion {
+  const parts = clause.map((part) =>
+    part instanceof HandlerCall ? `step ${numbers.get(part)}` : part,
+  );
+  const sentences = parts.join('').split(/(?<=\. )/);
+  return { pattern, text: sentences.map(capitalizeNodeName).join('') };
+}
+
+function describeFinalState({ world }: RecordedRun, { node, after }: HandlerCall): FinalNodeState {
+  return {
+    node,
+    variables: listVariables(after),
+    timers: world.node(node).timers.map(({ name }) => name),
+  };
+}
+
+/** `algorithm` must be a program, and `scenario` must replay the failure. */
+export function explainFailure(
+  scenario: Scenario,
+  algorithm: Algorithm,
+  failure: Failure,
+): Explanation {
+  const run = recordRun(scenario, algorithm, failure);
+  const { roots, findings: found, finalCalls = [] } = diagnose(run, failure);
+  const nearby = [...roots, ...found.flatMap((one) => (one === null ? [] : listNamedCalls(one)))];
+  const leftovers = selectCalls(nearby).calls.toReversed().map(findFormerLeadersTimer);
+  const findings = [...leftovers, ...found]
+    .filter((one) => one !== null)
+    .filter((one, index, all) => all.findIndex(({ pattern }) => pattern === one.pattern) === index)
+    .slice(0, MAX_CONCLUSIONS);
+  const decisive = findings.flatMap((one) => one.decisive ?? []);
+  const important = [
+    ...decisive,
+    ...roots,
+    ...findings.flatMap((one) => [...listNamedCalls(one), ...(one.evidence ?? [])]),
+  ];
+  const { calls, isAbridged } = selectCalls(important);
+  const faults = listFaults(run, calls);
+  const events = [...calls, ...faults].map(({ event }) => event).sort((a, b) => a - b);
+  const numbers = new Map(calls.map((call) => [call, events.indexOf(call.event) + 1]));
+  const steps = calls.map((call) => describeCall(run, call, numbers, decisive.includes(call)));
+  return {
+    conclusions: findings.map((finding) => formatConclusion(finding, numbers)),
+    steps: [...steps, ...faults].sort((a, b) => a.event - b.event),
+    isAbridged,
+    finalStates: finalCalls.map((call) => describeFinalState(run, call)),
+    code: quoteCode(run, [...important, ...calls.toReversed()]),
+  };
+}
+
+/** Explains what a search found. Returns null for a built-in algorithm, whose steps have captions of their own. */
+export function explainViolation(
+  scenario: Scenario,
+  algorithm: Algorithm,
+  { event, atMs, verdict }: Pick<Failure, 'event' | 'atMs'> & { readonly verdict: string },
+): Explanation | null {
+  if (algorithm.program === undefined) return null;
+  const kind = verdict === 'bug' ? undefined : 'liveness';
+  return explainFailure(scenario, algorithm, { event, atMs, kind });
+}

@@ -1,0 +1,43 @@
+/** A pattern that a run shows, as a sentence that refers to calls before they have step numbers. */
+import type { NodeId } from '../engine/protocol';
+import { formatNodeNames } from '../lib/nodeNames';
+import { formatMessage, formatName, formatValue } from './formatValues';
+import type { HandlerCall, SentMessage } from './handlerCall';
+import type { PatternId } from './types';
+
+/** A call reads as "step 3". */
+export type Clause = readonly (string | number | HandlerCall)[];
+
+export interface Finding {
+  readonly pattern: PatternId;
+  readonly clause: Clause;
+  /** The call in which the mistake most likely is. */
+  readonly decisive: HandlerCall | null;
+  /** Calls that show the pattern, although the sentence does not name them. */
+  readonly evidence?: readonly HandlerCall[];
+}
+
+export function clause(
+  texts: TemplateStringsArray,
+  ...values: readonly (Clause[number] | Clause)[]
+): Clause {
+  return texts.flatMap((text, index) => [text, values[index] ?? []].flat());
+}
+
+export const nameNode = (node: NodeId | HandlerCall): string =>
+  formatNodeNames(typeof node === 'string' ? node : node.node);
+
+export const nameVariable = (name: string): string => `\`${formatName(name)}\``;
+
+export const nameValue = (call: HandlerCall, name: string): string =>
+  formatValue(call.after.get(name));
+
+export const nameMessage = ({ message, sender }: SentMessage): string =>
+  `${formatMessage(message)} from ${nameNode(sender)}`;
+
+/** Returns, for example, `Vote and Heartbeat`, or `nothing`. */
+export const nameSentTypes = ({ sent }: HandlerCall): string =>
+  [...new Set(sent.map(({ message }) => message.type))].join(' and ') || 'nothing';
+
+export const countTimes = (count: number): string =>
+  ['once', 'twice'][count - 1] ?? `${count} times`;

@@ -1,0 +1,51 @@
+/** Words the parts of an explanation for the page and the text report. Loading this file does not load the engine. */
+import { capitalizeNodeName, formatNodeNames } from '../lib/nodeNames';
+import { formatTime } from './formatValues';
+import type { ExplainedStep, FinalNodeState, Variable, VariableChange } from './types';
+
+export const ABRIDGED_NOTE = 'More remote causes are left out. The replay has every event.';
+
+const formatLine = (line: number | null | undefined): string => (line ? ` (line ${line})` : '');
+
+const formatVariables = (variables: readonly Variable[]): string =>
+  variables.map(({ name, value }) => `${name} = ${value}`).join(', ');
+
+function formatChanges(changes: readonly VariableChange[]): string {
+  const format = ({ name, before, value }: VariableChange): string =>
+    before === null ? `${name} = ${value}` : `${name}: ${before} → ${value}`;
+  return [...new Set(changes.map(({ line }) => line))]
+    .map(
+      (line) =>
+        changes
+          .filter((one) => one.line === line)
+          .map(format)
+          .join(', ') + formatLine(line),
+    )
+    .join('; ');
+}
+
+/** Lists what the handler did, one sentence each. */
+export function listStepDetails(step: ExplainedStep): readonly string[] {
+  const { handler, reads, changes, effects, repeats } = step;
+  if (handler === null) return [];
+  const read = reads.length === 0 ? '' : `, and reads ${formatVariables(reads)}`;
+  const isSilent = effects.every(({ kind }) => kind !== 'send');
+  const missing = [changes.length === 0 && 'changes no variable', isSilent && 'sends nothing']
+    .filter(Boolean)
+    .join(' and ');
+  return [
+    `Runs ${handler.name}${formatLine(handler.lines?.from)}${read}.`,
+    changes.length > 0 &&
+      `${step.kind === 'start' ? 'Sets' : 'Changes'} ${formatChanges(changes)}.`,
+    ...effects.map(({ text, line }) => `${text}${formatLine(line)}.`),
+    missing !== '' && step.kind === 'message' && `It ${missing}.`,
+    repeats !== null &&
+      `This is the last of ${repeats.count} such steps since ${formatTime(repeats.sinceMs * 1000)}.`,
+  ].filter((line) => line !== false);
+}
+
+export function formatFinalState({ node, variables, timers }: FinalNodeState): string {
+  const running =
+    timers.length === 0 ? 'No timer is running' : `Running timers: ${timers.join(', ')}`;
+  return `${capitalizeNodeName(formatNodeNames(node))}: ${formatVariables(variables)}. ${running}.`;
+}

@@ -1,0 +1,76 @@
+/** Lists the faults and repairs that belong in an explanation. */
+import type { Fact } from '../engine/protocol';
+import { capitalizeNodeName } from '../lib/nodeNames';
+import { describeCommandEffect } from '../session/describeCommand';
+import type { HandlerCall } from './handlerCall';
+import type { RecordedRun } from './recordRun';
+import type { ExplainedStep } from './types';
+
+type CommandFact = Extract<Fact, { fact: 'command' }>;
+
+const MAX_FAULTS = 8;
+
+/** The other commands show in the steps that they affect, as in "fires early" or "lost". */
+const REPAIRS_BY_FAULT: Readonly<Record<string, readonly string[]>> = {
+  crash: ['restart'],
+  wipe: ['restart'],
+  pause: ['resume'],
+  partition: ['heal', 'partition'],
+  cut: ['heal', 'join'],
+  block: ['unblock'],
+  set: [],
+  clock: [],
+};
+const REPAIRS: readonly string[] = ['restart', 'resume', 'heal', 'join', 'unblock'];
+
+/** Lists the faults from the first of the calls on, and the earlier ones that were still in effect then. */
+export function listFaults(
+  run: RecordedRun,
+  calls: readonly HandlerCall[],
+): readonly ExplainedStep[] {
+  const commands = run.facts.filter(
+    (fact): fact is CommandFact => fact.fact === 'command' && fact.effect === 'done',
+  );
+  const firstEvent = calls[0]?.event ?? 0;
+  const earlier = commands.filter(({ event }) => event < firstEvent);
+  const isRepaired = ({ event, deed, targets }: CommandFact): boolean => {
+    const repairs = earlier.filter(
+      (one) => one.event > event && REPAIRS_BY_FAULT[deed.do]?.includes(one.deed.do),
+    );
+    const isOfNodes = deed.do === 'crash' || deed.do === 'wipe' || deed.do === 'pause';
+    return isOfNodes
+      ? targets.every((id) => repairs.some((one) => one.targets.includes(id)))
+      : repairs.length > 0;
+  };
+  const isShownAsCall = ({ deed, targets, us }: CommandFact): boolean =>
+    deed.do === 'restart' &&
+    targets.every((id) => calls.some((call) => call.isStart && call.node === id && call.us === us));
+  return commands
+    .filter((fact) => {
+      const isFault = Object.hasOwn(REPAIRS_BY_FAULT, fact.deed.do);
+      if (fact.event < firstEvent) return isFault && !isRepaired(fact);
+      return isFault || (REPAIRS.includes(fact.deed.do) && !isShownAsCall(fact));
+    })
+    .slice(-MAX_FAULTS)
+    .map((fact) => ({
+      event: fact.event,
+      atMs: fact.us / 1000,
+      node: fact.targets.length === 1 ? (fact.targets[0] ?? null) : null,
+      kind: REPAIRS.includes(fact.deed.do) ? 'repair' : 'fault',
+      text: `${capitalize(describeCommandEffect(run, fact.deed, fact), run)}.`,
+      isDecisive: false,
+      causes: [],
+      message: null,
+      handler: null,
+      reads: [],
+      changes: [],
+      effects: [],
+      repeats: null,
+    }));
+}
+
+/** A node's name keeps its spelling. */
+function capitalize(text: string, { world }: RecordedRun): string {
+  const startsWithName = world.ids.includes(text.split(/[ ,]/, 1)[0] ?? '');
+  return startsWithName ? capitalizeNodeName(text) : text.charAt(0).toUpperCase() + text.slice(1);
+}

@@ -1,0 +1,144 @@
+/** Patterns behind two leaders in one term, and behind a term or a vote that a restart lost. */
+import type { NodeId } from '../engine/protocol';
+import { readAnswer } from '../programs/programPresentation';
+import { listTallies } from './counting';
+import { clause, nameNode, nameSentTypes, nameValue, nameVariable } from './finding';
+import type { Clause, Finding } from './finding';
+import { formatValue } from './formatValues';
+import type { HandlerCall } from './handlerCall';
+import type { RecordedRun } from './recordRun';
+
+/** Returns the call in which another node became the leader of the term that this call claims. */
+export function findRivalClaim({ calls }: RecordedRun, claim: HandlerCall): HandlerCall | null {
+  if (!claim.leads || claim.term === null) return null;
+  return (
+    calls.find((one) => one.leads && one.term === claim.term && one.node !== claim.node) ?? null
+  );
+}
+
+interface Support {
+  /** The supporter's reply, or the start of the candidate's own campaign. */
+  readonly call: HandlerCall;
+  readonly candidate: NodeId;
+  /** The variable in which the supporter recorded the candidate. */
+  readonly variable: string | undefined;
+}
+
+function listSupport({ world }: RecordedRun, claim: HandlerCall): readonly Support[] {
+  const { node: candidate, term } = claim;
+  const counted = [claim, ...listTallies(claim, 'term').flatMap((tally) => tally.counted)];
+  const replies = counted
+    .flatMap(({ received }) => received?.sender ?? [])
+    .filter((reply) => reply.term === term && reply.received?.sender.node === candidate);
+  const campaign = claim.findLast((one) => one.changed.includes('term') && one.term === term);
+  const id = world.node(candidate).priority;
+  return [...(campaign === null ? [] : [campaign]), ...replies].map((call) => ({
+    call,
+    candidate,
+    variable: [...call.after.keys()].find(
+      (name) =>
+        name !== 'term' &&
+        name !== 'leader' &&
+        call.after.get(name) === id &&
+        // A count of votes may equal the ID by chance, but it is never null.
+        call.findLast(({ after }) => !(Number(after.get(name)) > 0)) !== null &&
+        (call.node !== candidate || call.findLast(({ after }) => after.get(name) === 0) === null) &&
+        (call.changed.includes(name) || call.resets(name) || call.inputs.includes(name)),
+    ),
+  }));
+}
+
+/** True unless the reply could also be a refusal that the candidate counted by mistake. */
+function isVote({ call, candidate, variable }: Support): boolean {
+  const reply = call.sent.find(({ to }) => to === candidate)?.message;
+  if (call.node === candidate || reply === undefined) return call.node === candidate;
+  const answer = readAnswer(reply);
+  if (answer?.isNamed === true) return answer.isYes;
+  const isBare = Object.values(reply).every((value) => value === reply.type || value === call.term);
+  return variable !== undefined || (isBare && answer?.isYes !== false);
+}
+
+/** Says why the variable has a different value after the restart. */
+function describeLoss(restart: HandlerCall, name: string): Clause {
+  const saved = restart.trigger.kind === 'restart' ? restart.trigger.saved : '';
+  const disk =
+    saved === '' ? 'nothing had been saved' : `the disk held ${formatValue(JSON.parse(saved))}`;
+  const write = restart.previous?.persisted;
+  const last = restart.previous as HandlerCall;
+  const unfinished =
+    write === undefined || write === saved
+      ? []
+      : clause` The write of ${last} had not finished at the crash${last.sent.length === 0 ? '' : `, but the node had sent ${nameSentTypes(last)} before it called node.persist()`}.`;
+  return clause`${nameNode(restart)} restarted in ${restart}, where ${nameVariable(name)} went from ${formatValue(restart.before.get(name))} to ${nameValue(restart, name)}: ${disk}.${unfinished}`;
+}
+
+/** Says what became of the first vote before the second. */
+function explainSecondVote(first: Support, second: Support): [Clause, HandlerCall] {
+  const name = first.variable;
+  if (name === undefined) {
+    const other = second.variable;
+    const text =
+      other === undefined
+        ? clause`No variable held the ID of the first candidate after ${first.call}.`
+        : clause`After ${first.call}, ${nameVariable(other)} was ${nameValue(first.call, other)}.`;
+    return [text, first.call];
+  }
+  const between = [...second.call.history()]
+    .slice(1)
+    .filter(({ event }) => event > first.call.event);
+  const change = between.findLast(({ changed }) => changed.includes(name));
+  if (change === undefined)
+    return [
+      clause`${nameVariable(name)} was still ${nameValue(first.call, name)} when ${second.call} began.`,
+      second.call,
+    ];
+  if (change.isStart) return [clause`In between, ${describeLoss(change, name)}`, first.call];
+  return [
+    clause`In between, ${change} changed ${nameVariable(name)} from ${nameValue(first.call, name)} to ${nameValue(change, name)}.`,
+    change,
+  ];
+}
+
+export function findDoubleVote(
+  run: RecordedRun,
+  rival: HandlerCall,
+  claim: HandlerCall,
+): Finding | null {
+  const others = listSupport(run, rival);
+  const pairs = listSupport(run, claim).flatMap((one) =>
+    others
+      .filter(({ call }) => call.node === one.call.node)
+      .map(
+        (other) =>
+          (one.call.event < other.call.event ? [one, other] : [other, one]) as [Support, Support],
+      ),
+  );
+  const pair = pairs.find((one) => one.every(isVote)) ?? pairs[0];
+  if (pair === undefined) return null;
+  const [first, second] = pair;
+  if (!pair.every(isVote))
+    return {
+      pattern: 'sharedSupporter',
+      decisive: null,
+      clause: clause`Both leaders counted ${nameNode(first.call)} as a supporter: see ${first.call} and ${second.call}.`,
+    };
+  const [a, b] = pair.map(({ call, candidate }) =>
+    call.node === candidate ? 'itself' : nameNode(candidate),
+  );
+  const [reason, decisive] = explainSecondVote(first, second);
+  return {
+    pattern: 'votedTwice',
+    decisive,
+    clause: clause`${nameNode(first.call)} voted twice in term ${claim.term ?? 0}: for ${a ?? ''} in ${first.call}, and for ${b ?? ''} in ${second.call}. ${reason}`,
+  };
+}
+
+export function findLostTerm(call: HandlerCall): Finding | null {
+  if (!call.isStart || (call.term ?? 0) >= (call.previous?.term ?? 0)) return null;
+  const change = call.previous?.findLast(({ changed }) => changed.includes('term')) as HandlerCall;
+  return {
+    pattern: 'lostInRestart',
+    decisive: change,
+    clause: clause`${nameNode(call)} entered term ${change.term ?? 0} in ${change}. ${describeLoss(call, 'term')}`,
+  };
+}
