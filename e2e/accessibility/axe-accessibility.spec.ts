@@ -3,6 +3,7 @@ import { expectNoAxeViolations } from '../support/axeChecks';
 import { CommandPalettePage } from '../support/commandPalettePageObject';
 import { ComparisonPage } from '../support/comparisonPageObject';
 import { ConclavePage } from '../support/conclavePageObject';
+import { ExplanationPanel, SearchDialog, WhatIfPage } from '../support/counterexamplePageObject';
 import { createBrokenLinks } from '../support/createBrokenLinks';
 import { EmbedPage } from '../support/embedPageObject';
 import { ErrorPage } from '../support/errorPageObject';
@@ -160,7 +161,7 @@ test('the exercise form, grading and a comparison have no violations', FULL, asy
   await expect(conclave.alerts).toContainText('cannot decrease');
   await expectNoAxeViolations(page, 'log grid with an error');
   await form.choose('Bully');
-  await form.dialog.getByText(/^Conventions/).click();
+  await form.conventions.click();
   await expectNoAxeViolations(page, 'conventions');
   await page.keyboard.press('Escape');
   await expect(conclave.dialog).toHaveCount(0);
@@ -168,8 +169,7 @@ test('the exercise form, grading and a comparison have no violations', FULL, asy
   await grading.open();
   const { fragment } = await findMomentInClusterState('crashed', 'raft', 5);
   const text = `Ada: ${fragment}\nBob: ${fragment.slice(0, 60)}`;
-  await conclave.dialog.getByRole('textbox', { name: 'Answers' }).fill(text);
-  await conclave.button('Check').click();
+  await grading.checkPastedAnswers(text);
   await expect(grading.rows).toHaveCount(3);
   await expectNoAxeViolations(page, 'grading');
   await page.keyboard.press('Escape');
@@ -192,14 +192,16 @@ test('the exercise form, grading and a comparison have no violations', FULL, asy
 
 test('the counterexample search and its explanation have no violations', FULL, async ({ page }) => {
   const conclave = await openRun(page);
-  await conclave.chooseFromMenu('Try to break it');
-  await conclave.button('Find a counterexample').click();
-  await conclave.button('Cancel').click();
+  const search = new SearchDialog(conclave);
+  await search.openFromMenu();
+  await search.find.click();
+  await search.cancel.click();
   await expectNoAxeViolations(page, 'search');
   await page.keyboard.press('Escape');
-  await conclave.chooseFromMenu('What if?');
-  await page.getByRole('button', { name: /^Find a counterexample .* vote twice/ }).click();
-  await expect(conclave.button('Replay from the start')).toBeVisible({ timeout: 60_000 });
+  await new WhatIfPage(conclave).findCounterexample(
+    'What if a follower can vote twice in one term?',
+  );
+  await expect(new ExplanationPanel(conclave).replay).toBeVisible({ timeout: 60_000 });
   await expectNoAxeViolations(page, 'explanation');
 });
 

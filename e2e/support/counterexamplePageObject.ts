@@ -36,11 +36,13 @@ export class WhatIfPage {
 /** The "Try to break it" dialog. */
 export class SearchDialog {
   readonly status: Locator;
+  readonly find: Locator;
   readonly searchLonger: Locator;
   readonly cancel: Locator;
 
   constructor(readonly conclave: ConclavePage) {
     this.status = conclave.dialog.getByRole('status').first();
+    this.find = conclave.button('Find a counterexample');
     this.searchLonger = conclave.button('Search longer');
     this.cancel = conclave.button('Cancel');
   }
@@ -60,13 +62,14 @@ export class SearchDialog {
     await dialog.getByRole('radio', { name: property }).check();
     for (const box of await dialog.getByRole('checkbox').all()) await box.uncheck();
     for (const name of faults) await dialog.getByRole('checkbox', { name }).check();
-    await this.conclave.button('Find a counterexample').click();
+    await this.find.click();
   }
 }
 
 /** The "How did this happen?" panel. */
 export class ExplanationPanel {
   readonly steps: Locator;
+  readonly replay: Locator;
   readonly backToChecks: Locator;
   readonly openFromChecks: Locator;
   /** The timeline's drawing. Its `data-steps` is the number of steps that it marks. */
@@ -74,6 +77,7 @@ export class ExplanationPanel {
 
   constructor(readonly conclave: ConclavePage) {
     this.steps = conclave.details.locator('.violation__steps');
+    this.replay = conclave.button('Replay from the start');
     this.backToChecks = conclave.button('Checks');
     this.openFromChecks = conclave.button('How did this happen?').first();
     this.timelineDrawing = conclave.page.locator('canvas[data-steps]');
