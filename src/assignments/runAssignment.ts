@@ -88,7 +88,7 @@ function failWithProblem(name: string, [first]: readonly Problem[]): TestResult 
   return failWithoutRun(name, first?.programError ?? `${first?.problem} ${first?.hint}`);
 }
 
-async function runTest(
+async function findVerdict(
   assignment: Assignment,
   test: AssignmentTest,
   prepared: Result<PreparedProgram>,
@@ -130,6 +130,14 @@ async function runTest(
     throw error;
   }
 }
+
+/** Adds the warnings from loading the program, and from the runs of this test. */
+const runTest: typeof findVerdict = async (assignment, test, prepared, onProgress) => {
+  const log = prepared.ok ? prepared.value.algorithm.programWarnings : undefined;
+  log?.reset();
+  const result = await findVerdict(assignment, test, prepared, onProgress);
+  return log === undefined || log.all.length === 0 ? result : { ...result, warnings: log.all };
+};
 
 /** Runs one test. Its result does not depend on which tests ran before it. */
 export async function runAssignmentTest(

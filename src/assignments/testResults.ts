@@ -1,8 +1,10 @@
 /** Builds results without loading the sandbox, so that a watchdog's thread can report a test that it stopped. */
 import { formatProgramError } from '../lib/programError';
 import type { ProgramErrorDetails } from '../lib/programError';
+import { mergeWarnings } from '../lib/programWarnings';
 import type { Assignment, AssignmentReport, TestFailure, TestResult } from './types';
 
+type FailedTest = Extract<TestResult, { passed: false }>;
 type FailureReason = Pick<TestFailure, 'expected' | 'actual' | 'property' | 'programError'>;
 
 export function describeProgramError(programError: ProgramErrorDetails): FailureReason {
@@ -11,7 +13,7 @@ export function describeProgramError(programError: ProgramErrorDetails): Failure
 }
 
 /** A failed test that has no run to show, because the program could not be read or loaded, or was stopped. */
-export function failWithoutRun(name: string, cause: ProgramErrorDetails | string): TestResult {
+export function failWithoutRun(name: string, cause: ProgramErrorDetails | string): FailedTest {
   const reason =
     typeof cause === 'string'
       ? {
@@ -33,6 +35,21 @@ export function failWithoutRun(name: string, cause: ProgramErrorDetails | string
   };
 }
 
+/** A test that was stopped for a reason that may lie with the machine. */
+export const leaveUngraded = (name: string, why: string): FailedTest => ({
+  ...failWithoutRun(name, why),
+  graded: false,
+});
+
+export const isUngraded = (test: TestResult): boolean => !test.passed && test.graded === false;
+
 export function buildReport({ title }: Assignment, tests: readonly TestResult[]): AssignmentReport {
-  return { assignment: title, passed: tests.every(({ passed }) => passed), tests };
+  const warnings = mergeWarnings(tests.flatMap((test) => test.warnings ?? []));
+  return {
+    assignment: title,
+    passed: tests.every(({ passed }) => passed),
+    graded: !tests.some(isUngraded),
+    ...(warnings.length > 0 && { warnings }),
+    tests,
+  };
 }

@@ -154,7 +154,7 @@ export interface AssignmentReport {
   /** True if every test passed. */
   readonly passed: boolean;
   /** False if a test has no verdict. `passed` is then false too, but must not become a grade. */
-  readonly graded?: boolean;
+  readonly graded: boolean;
   readonly tests: readonly TestResult[];
   /** The warnings of all tests. They do not affect the result. */
   readonly warnings?: readonly ProgramWarning[];

@@ -1,4 +1,5 @@
 /** The "Final state" section of a run's text summary. The JSON report has every variable. */
+import { formatProgramValue } from '../lib/programValues';
 import type { Algorithm } from '../engine/protocol';
 import { getCandidateIds } from '../scenario/expandNodeList';
 import type { FinalLog, FinalNodeState } from '../session/finalNodeStates';
@@ -25,7 +26,7 @@ function formatDetails({ variables, log }: FinalNodeState, names: readonly strin
   const values = names.flatMap((name) => {
     const value = variables[name];
     if (value === undefined) return [];
-    return `${name} ${typeof value === 'string' ? value : value === null ? 'none' : JSON.stringify(value)}`;
+    return `${name} ${typeof value === 'string' ? value : value === null ? 'none' : formatProgramValue(value)}`;
   });
   return [...values, ...(log === undefined ? [] : [formatLog(log)])].join('; ');
 }

@@ -2,6 +2,7 @@
 import type { Scenario } from '../scenario/types';
 import type { LoadedScenario } from '../scenario/loadScenario';
 import type { Session } from '../session/types';
+import { formatProgramWarning } from '../lib/programWarnings';
 import { loadProperties } from '../properties/registry';
 import { MAX_LABEL_CODE_POINTS, MAX_TIME_MS, MIN_TIME_MS } from '../scenario/limits';
 import { validateScenario } from '../scenario/validateScenario';
@@ -42,13 +43,14 @@ export function applySeedAndEndTimeOptions(
   );
 }
 
-function formatFindings(summary: RunReport, { deviations, ended }: Session): string[] {
+function formatFindings(summary: RunReport, { algorithm, deviations, ended }: Session): string[] {
   const lines = deviations
     .filter(({ isRoutine }) => !isRoutine)
     .map(
       ({ us, text }) =>
         `Note: After ${us / 1000} ms, the real system may behave differently. ${text}`,
     );
+  lines.push(...(algorithm.programWarnings?.all.map(formatProgramWarning) ?? []));
   if (ended?.reason === 'error')
     lines.push(`Internal error at ${ended.us / 1000} ms: ${ended.detail}`);
   if (summary.bug !== undefined)

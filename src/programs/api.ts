@@ -3,9 +3,18 @@
 /** A node's ID. Node n3 has the ID 3, unless the scenario gives other IDs. */
 export type Id = number;
 
-export type Json = null | boolean | number | string | Json[] | { [key: string]: Json | undefined };
+/** What a state, a message or a saved value can hold: JSON, sets and maps. */
+export type Json =
+  | null
+  | boolean
+  | number
+  | string
+  | Json[]
+  | Set<Json>
+  | Map<Json, Json | undefined>
+  | { [key: string]: Json | undefined };
 
-/** A node's variables. Add any others that you need, as long as they are JSON. */
+/** A node's variables. Add any others that you need, as long as they are JSON, sets or maps. */
 export interface State {
   /** The node that this node considers the leader, which may be itself. Null if it knows of none. */
   leader: Id | null;
@@ -66,7 +75,7 @@ export interface Program<S extends State = State> {
   /** One handler for each timer. The first timer is the one that detects a failed leader. */
   onTimer?: Record<string, (state: S, node: Node) => void>;
   /** Properties to check in addition to eventual leader, agreement and stability. */
-  properties?: ('oneLeaderPerTerm' | 'highestIdWins')[];
+  properties?: ('oneLeaderPerTerm' | 'highestIdWins' | 'lowestIdWins')[];
   /** Message types that are sent periodically. They are drawn small. */
   heartbeats?: string[];
   /** Draws the nodes as a ring. */

@@ -10,6 +10,8 @@ export type CallSite = Pick<ProgramErrorDetails, 'node' | 'handler' | 'line'>;
 
 export interface CallMonitor {
   enter(site: CallSite): void;
+  /** The call has taken another 10,000 steps, so the step limit will end it if nothing else does. */
+  progress(): void;
   leave(): void;
 }
 
@@ -28,6 +30,8 @@ export function monitorCall<T>(site: CallSite, call: () => T): T {
     monitor?.leave();
   }
 }
+
+export const reportCallProgress = (): void => monitor?.progress();
 
 /** Describes a call that a watchdog stopped. */
 export function describeHungCall(

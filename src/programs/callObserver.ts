@@ -1,10 +1,10 @@
 /** Lets an explanation see each call of a program's handlers during a replay, and look inside the calls that matter. */
 import type { StepResult } from './sandbox';
 
-/** A handler reads or assigns a variable of `state`, or causes an effect. */
+/** A handler reads or assigns a variable of `state`, or causes an effect. `id` is the first time that it reads the ID of a node other than itself and its neighbors. */
 export interface Access {
-  readonly kind: 'read' | 'write' | 'effect';
-  /** The variable, or the index in `StepResult.effects`. */
+  readonly kind: 'read' | 'write' | 'effect' | 'id';
+  /** The variable, the ID, or the index in `StepResult.effects`. */
   readonly name: string;
   /** The program's lines on the call stack, innermost first. */
   readonly lines: readonly number[];

@@ -5,6 +5,7 @@ import type {
   ProtocolLayer,
   PseudocodeRule,
 } from '../engine/protocol';
+import { ProgramWarningLog } from '../lib/programWarnings';
 import { PROGRAM_ALGORITHM_ID } from '../scenario/programPolicy';
 import type { ProgramOptions } from '../scenario/types';
 import { defineAlgorithm } from '../sdk/defineAlgorithm';
@@ -14,9 +15,10 @@ import { createInitialState, createProgramHandlers } from './programHandlers';
 import type { ProgramNodeState } from './programHandlers';
 import { createProgramPresentation } from './programPresentation';
 import type { ProgramManifest, StepRunner } from './sandbox';
+import { meterWork } from './workBudget';
 
 /** Increment when the same program and scenario would give a different run. */
-const VERSION = 1;
+const VERSION = 2;
 const ALWAYS_CHECKED: readonly ElectionPropertyId[] = ['eventualLeader', 'agreement', 'stability'];
 
 export interface ProgramParts {
@@ -51,8 +53,9 @@ export function createProgramAlgorithm(
   const { source, manifest, profile, runStep } = parts;
   const { properties = [...manifest.properties, ...ALWAYS_CHECKED], timeLimitMs } = options;
   const needsTerm = properties.includes('oneLeaderPerTerm');
-  const usesMajority =
-    needsTerm || (profile.hasTerms && !properties.includes('highestIdWins') && !manifest.isRing);
+  const programWarnings = new ProgramWarningLog(profile.warnings);
+  const electsById = properties.includes('highestIdWins') || properties.includes('lowestIdWins');
+  const usesMajority = needsTerm || (profile.hasTerms && !electsById && !manifest.isRing);
   // Without a timer, a program cannot notice that a message was lost.
   const { recovers = manifest.timerNames.length > 0 } = options;
   const algorithm = defineAlgorithm({
@@ -68,7 +71,7 @@ export function createProgramAlgorithm(
     ...(manifest.isRing && { forwardsDuplicates: true }),
     initialState: () => createInitialState(needsTerm || profile.hasTerms),
     copyState: (state: ProgramNodeState) => ({ ...state, stable: { saved: state.stable.saved } }),
-    ...createProgramHandlers(manifest, runStep, needsTerm),
+    ...createProgramHandlers(manifest, runStep, needsTerm, programWarnings),
     ...(manifest.heartbeats.length > 0 && { heartbeats: manifest.heartbeats }),
     presentation: createProgramPresentation(source, manifest, profile),
     checks: {
@@ -88,5 +91,7 @@ export function createProgramAlgorithm(
     kinds: { [candidates]: { parts: { [id]: layer }, order: [id] } },
     rules: listRules(parts),
     program: source,
+    programWarnings,
+    meterWork,
   };
 }

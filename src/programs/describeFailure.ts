@@ -20,7 +20,7 @@ export interface GuestFailure {
 export const RESOURCE_ERRORS = {
   stepLimit: {
     kind: 'stepLimit',
-    message: `The program did not finish within ${PROGRAM_LIMITS.operations / 1_000_000} million loop iterations and function calls.`,
+    message: `The program did not finish within ${PROGRAM_LIMITS.operations / 1_000_000} million steps, which is ${PROGRAM_LIMITS.operations / 2_000_000} million iterations of a simple loop.`,
     hint: 'Look for an endless loop. A handler cannot wait: it must return before any message arrives or time passes.',
   },
   recursion: {
@@ -47,6 +47,16 @@ const EXCEPTION_HINTS: readonly (readonly [RegExp, string])[] = [
   [/^'?module'? is not defined/, 'Write export default { ... } instead of module.exports.'],
   [/^'?require'? is not defined/, 'A program cannot load modules. Keep it in one file.'],
   [/^'?clear(Timeout|Interval)'? is not defined/, 'Call node.cancelTimer() instead.'],
+  [/^'?Intl'? is not defined/, 'A program has no locales. Build the text yourself.'],
+  [
+    /^'?(setImmediate|queueMicrotask|sleep)'? is not defined/,
+    'Call node.setTimer() and continue in onTimer.',
+  ],
+  [/^'?crypto'? is not defined/, 'Call node.random() or Math.random(), which follow the seed.'],
+  [
+    /^'?(state|node|message|from)'? is not defined/,
+    'Handlers receive (state, node, message, from). Name the parameter, and pass it on to helpers.',
+  ],
   [
     /^'?(fetch|window|self|document|process|localStorage|XMLHttpRequest|WebSocket)'? is not defined/,
     'A program has no access to the network, the page or files. Use the methods of `node`.',

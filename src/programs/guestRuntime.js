@@ -1,23 +1,23 @@
 /**
- * The code that runs inside the sandbox, next to the program. It freezes the globals, implements the `node` API, and
- * turns one event into a new state and a list of effects. It is loaded as text, so that every build runs the same
+ * The code that runs inside the sandbox, next to the program. It implements the `node` API, and turns one event into a
+ * new state and a list of effects. Like the other guest files, it is loaded as text, so that every build runs the same
  * operations and reaches the step limit at the same point.
  */
 
 /**
  * @param {typeof import('./limits').PROGRAM_LIMITS} limits
+ * @param {typeof import('../lib/programValues').VALUE_TAGS} tags
+ * @param {typeof import('./guestValues').createValues} createValues
+ * @param {typeof import('./guestGlobals').installGlobals} installGlobals
  * @param {() => number} readClock this node's time in milliseconds
  * @param {() => number} drawSeed a 32-bit seed for this event
  */
-// oxlint-disable-next-line no-unused-vars -- the sandbox calls this function by name
-function createRuntime(limits, readClock, drawSeed) {
+export function createRuntime(limits, tags, createValues, installGlobals, readClock, drawSeed) {
   'use strict';
   const NAME = /^[A-Za-z][\w .-]{0,39}$/;
-  const PROPERTIES = ['oneLeaderPerTerm', 'highestIdWins'];
-  const CONSOLE_METHODS = ['log', 'info', 'warn', 'error', 'debug', 'dir', 'table', 'trace'];
-  const JSON_HINT = 'Use only numbers, strings, booleans, null, arrays and plain objects.';
+  const PROPERTIES = ['oneLeaderPerTerm', 'highestIdWins', 'lowestIdWins'];
   const MAX_ACCESSES = 500;
-  const TOO_DEEP = 'circular or nested too deeply';
+  const MAX_WARNINGS = 5;
   const ASYNC_HINT =
     'Remove async and await. To wait, call node.setTimer() and continue in onTimer.';
 
@@ -32,10 +32,14 @@ function createRuntime(limits, readClock, drawSeed) {
 
   const createCall = () => ({
     isTopLevel: true,
+    isLoading: false,
+    /** True if the event is repeated to find the line that put a value into the state. */
+    isLocating: false,
     handler: '',
     all: /** @type {number[]} */ ([]),
     effects: /** @type {unknown[][]} */ ([]),
     logs: /** @type {string[]} */ ([]),
+    warnings: /** @type {import('./describeWarning').GuestWarning[] | undefined} */ (undefined),
     seed: /** @type {number | null} */ (null),
     /** Null unless the event is traced. */
     accesses: /** @type {unknown[][] | null} */ (null),
@@ -44,63 +48,34 @@ function createRuntime(limits, readClock, drawSeed) {
   });
   let call = createCall();
 
-  /** @type {(kind: string, message: string, hint: string, line?: number) => never} */
-  const fail = (kind, message, hint, line) => {
+  /** @type {(kind: string, message: string, hint: string, where?: number | string) => never} `where` is a line or a call stack. */
+  const fail = (kind, message, hint, where) => {
     const error = new Error(message);
-    call.failure ??= { kind, message, hint, line, stack: error.stack };
+    const [line, stack] = typeof where === 'string' ? [undefined, where] : [where, error.stack];
+    call.failure ??= { kind, message, hint, line, stack };
     throw error;
   };
 
-  /** @type {(value: any) => string} */
-  const format = (value) => {
-    if (typeof value === 'function') return 'a function';
-    if (typeof value !== 'string' && (typeof value !== 'object' || value instanceof Error))
-      return String(value);
-    try {
-      return JSON.stringify(value, (_, item) =>
-        item instanceof Set || item instanceof Map ? [...item] : item,
-      );
-    } catch {
-      return '[an object that is not JSON]';
-    }
+  /** @type {(code: import('./describeWarning').WarningCode, details: string[], stack?: string) => void} */
+  const warn = (code, details, stack) => {
+    // A warning from the top level would be repeated in every event.
+    if (call.isTopLevel && !call.isLoading) return;
+    const warnings = (call.warnings ??= []);
+    if (warnings.length === MAX_WARNINGS) return;
+    if (warnings.some((one) => one.code === code && one.details[0] === details[0])) return;
+    const line = /\bprogram:(\d+)/.exec(stack ?? `${new Error().stack}`)?.[1];
+    warnings.push({
+      code,
+      details,
+      handler: call.handler,
+      line: line === undefined ? line : Number(line),
+    });
   };
-  /** @type {(value: unknown) => string} */
-  const quote = (value) => String(format(value)).slice(0, 60);
+
+  const values = createValues(limits, tags, fail, warn);
+  const { format, quote, serialize, findWrite } = values;
   /** @type {(value: unknown) => boolean} */
   const isObject = (value) => typeof value === 'object' && value !== null && !Array.isArray(value);
-
-  /** @type {(value: any, depth: number) => { path: string, what: string } | null} */
-  const findNonJson = (value, depth) => {
-    const type = typeof value;
-    if (type === 'number') return Number.isFinite(value) ? null : { path: '', what: `${value}` };
-    if (type === 'string' || type === 'boolean' || type === 'undefined' || value === null)
-      return null;
-    if (type !== 'object') return { path: '', what: `a ${type}` };
-    if (depth === limits.jsonDepth) return { path: '', what: TOO_DEEP };
-    const prototype = Object.getPrototypeOf(value);
-    if (prototype !== Object.prototype && prototype !== Array.prototype && prototype !== null)
-      return { path: '', what: `an instance of ${quote(prototype.constructor?.name)}` };
-    for (const key of Object.keys(value)) {
-      const found = findNonJson(value[key], depth + 1);
-      if (found !== null) return { path: `.${key}${found.path}`, what: found.what };
-    }
-    return null;
-  };
-
-  /** @type {(value: unknown, name: string, maxLength: number) => string} */
-  const serialize = (value, name, maxLength) => {
-    const found = findNonJson(value, 0);
-    if (found !== null) {
-      // The path of a cycle repeats itself, so its first key says enough.
-      const keys = found.what === TOO_DEEP ? found.path.split('.', 2).join('.') : found.path;
-      const path = `${name}${keys}`.slice(0, 50);
-      fail('notJson', `\`${path}\` is ${found.what}, which JSON cannot represent.`, JSON_HINT);
-    }
-    const text = JSON.stringify(value) ?? 'null';
-    if (text.length <= maxLength) return text;
-    const message = `\`${name}\` has ${text.length} characters as JSON, but the limit is ${maxLength}.`;
-    return fail('tooLarge', message, 'Look for an array or a string that keeps growing.');
-  };
 
   /** @param {string} what */
   const requireHandler = (what) => {
@@ -123,14 +98,12 @@ function createRuntime(limits, readClock, drawSeed) {
     return ((bits ^ (bits >>> 14)) >>> 0) / 4294967296;
   };
 
-  /** @param {unknown[]} values */
-  const log = (...values) => {
-    // Output from the top level would be repeated in every event.
-    if (call.isTopLevel || call.logs.length > limits.logLines) return;
+  /** @param {unknown[]} items */
+  const log = (...items) => {
+    if (call.isTopLevel) return warn('topLevelLog', []);
+    if (call.logs.length > limits.logLines) return;
     const line =
-      call.logs.length === limits.logLines
-        ? '(further output omitted)'
-        : values.map((value) => (typeof value === 'string' ? value : format(value))).join(' ');
+      call.logs.length === limits.logLines ? '(further output omitted)' : values.formatLine(items);
     call.logs.push(line.slice(0, limits.logCharacters));
   };
 
@@ -143,11 +116,32 @@ function createRuntime(limits, readClock, drawSeed) {
   /** @type {(state: object) => object} Returns the state as a handler receives it. */
   const watch = (state) =>
     call.accesses === null
-      ? state
+      ? call.isLocating
+        ? values.watchWrites(state)
+        : state
       : new Proxy(state, {
           get: (target, name) => (recordAccess('read', name), Reflect.get(target, name)),
           set: (target, name, to) => (recordAccess('write', name), Reflect.set(target, name, to)),
         });
+
+  /** @type {(ids: number[], known: number[]) => number[]} Records the first time that a traced event reads another ID. */
+  const watchIds = (ids, known) =>
+    new Proxy(ids, {
+      get(target, key) {
+        const id = Reflect.get(target, key);
+        const isOther = key !== 'length' && call.all.includes(id) && !known.includes(id);
+        if (isOther && !call.accesses?.some(([kind]) => kind === 'id')) recordAccess('id', id);
+        return id;
+      },
+    });
+
+  /** @type {(kind: string, subject: string, id: unknown, stack?: string) => void} */
+  const rejectStringId = (kind, subject, id, stack) => {
+    if (typeof id !== 'string' || !/^\d+$/.test(id)) return;
+    const hint =
+      'A for...in loop gives the indexes of an array as strings, so use for...of. The keys of an object are strings too, so convert them with Number().';
+    fail(kind, `${subject} is the string ${quote(id)}, but node IDs are numbers.`, hint, stack);
+  };
 
   /** @param {unknown[]} effect */
   const addEffect = (effect) => {
@@ -168,6 +162,15 @@ function createRuntime(limits, readClock, drawSeed) {
   const send = (targets, type, body = {}) => {
     for (const to of targets) {
       if (call.all.includes(to)) continue;
+      rejectStringId('unknownNode', 'The receiver', to);
+      if (messageTypes.includes(to)) {
+        const message = `node.send() was given the message type ${quote(to)} in place of the receiver.`;
+        fail(
+          'unknownNode',
+          message,
+          'Write node.send(to, type, body), or node.broadcast(type, body).',
+        );
+      }
       const hint = `The first argument of node.send() must be one of the numbers ${call.all.join(', ')}.`;
       fail('unknownNode', `There is no node with the ID ${quote(to)}.`, hint);
     }
@@ -188,14 +191,16 @@ function createRuntime(limits, readClock, drawSeed) {
     get now() {
       return getTime();
     },
-    send: (to, type, body) => {
+    send: (to, type, body, extra = undefined) => {
+      if (extra !== undefined) warn('extraArgument', ['node.send(to, type, body)']);
       if (neighbors !== null && to !== id && all.includes(to) && !neighbors.includes(to)) {
         const hint = `In this topology, it can send only to node.neighbors: ${neighbors.join(', ')}.`;
         fail('unknownNode', `Node ${to} is not a neighbor of node ${id}.`, hint);
       }
       send([to], type, body);
     },
-    broadcast: (type, body) => {
+    broadcast: (type, body, extra = undefined) => {
+      if (extra !== undefined) warn('extraArgument', ['node.broadcast(type, body)']);
       const peers = neighbors ?? all.filter((other) => other !== id);
       send(peers, type, body);
     },
@@ -213,7 +218,8 @@ function createRuntime(limits, readClock, drawSeed) {
       requireName('unknownTimer', 'timer', 'onTimer', timerNames, name);
       addEffect(['cancelTimer', name]);
     },
-    persist: (value) => {
+    persist: (value, extra = undefined) => {
+      if (extra !== undefined) warn('extraArgument', ['node.persist(value)']);
       if (value === undefined)
         fail('invalidCall', 'node.persist() was given no value.', 'Pass the value to save.');
       const text = serialize(value, 'saved', limits.stateCharacters);
@@ -239,10 +245,15 @@ function createRuntime(limits, readClock, drawSeed) {
     return fail('import', `A program cannot import ${quote(name)}.`, hint);
   };
 
-  const instantiate = () => {
-    /** @type {{ default?: any, value?: any }} */
-    const exports = {};
-    evaluateModule(exports, importModule);
+  /** @param {unknown} thrown An exception that is about to leave an async function. */
+  const reportRejection = (thrown) => {
+    warn('rejection', [quote(thrown)], thrown instanceof Error ? thrown.stack : undefined);
+    return thrown;
+  };
+
+  /** @param {{ default?: any, value?: any }} exports */
+  const instantiate = (exports = {}) => {
+    evaluateModule(exports, importModule, reportRejection);
     return exports.default ?? exports.value;
   };
 
@@ -293,11 +304,13 @@ function createRuntime(limits, readClock, drawSeed) {
     return allowed.filter((item) => list.includes(item));
   };
 
-  /** @param {Function} compiled Returns the program's `ProgramManifest` as JSON. */
+  /** @param {Function} compiled Returns a `LoadResult` as JSON. */
   const load = (compiled) => {
     call = createCall();
+    call.isLoading = true;
     evaluateModule = compiled;
-    const program = instantiate();
+    const exports = {};
+    const program = instantiate(exports);
     if (typeof program === 'function') {
       const hint = 'Export an object, as in export default { init, onStart, onMessage }.';
       fail('definition', 'The default export is a class or a function.', hint, program.lineNumber);
@@ -323,33 +336,43 @@ function createRuntime(limits, readClock, drawSeed) {
     const heartbeats = readList('heartbeats', program.heartbeats, messageTypes);
     if (call.failure !== null) throw new Error();
     const isRing = topology === 'ring';
-    return JSON.stringify({ messageTypes, timerNames, handlers, properties, heartbeats, isRing });
+    const keys = Object.keys(program).map((key) => [key, typeof program[key]]);
+    const manifest = { messageTypes, timerNames, handlers, properties, heartbeats, isRing };
+    return JSON.stringify({
+      manifest,
+      keys,
+      exports: Object.keys(exports),
+      warnings: call.warnings,
+    });
   };
+
+  /** @type {(state: any, key: string, problem: string, hint: string) => never} */
+  const rejectField = (state, key, problem, hint) =>
+    fail(
+      'invalidState',
+      `\`state.${key}\` is ${quote(state[key])}${problem}.`,
+      hint,
+      findWrite(state, key),
+    );
 
   /** @param {any} state Returns the variables that the simulator reads. */
   const readStatus = (state) => {
     const { leader, term = null, role = null } = state;
     if (leader !== null && !call.all.includes(leader)) {
+      rejectStringId('invalidState', '`state.leader`', leader, findWrite(state, 'leader'));
       const hint = `Set it to null, or to one of the numbers ${call.all.join(', ')}.`;
-      fail(
-        'invalidState',
-        `\`state.leader\` is ${quote(leader)}, which is not the ID of a node.`,
-        hint,
-      );
+      rejectField(state, 'leader', ', which is not the ID of a node', hint);
     }
     if (term !== null && !(Number.isSafeInteger(term) && term >= 0))
-      fail(
-        'invalidState',
-        `\`state.term\` is ${quote(term)}.`,
-        'Use an integer that is 0 or greater.',
-      );
+      rejectField(state, 'term', '', 'Use an integer that is 0 or greater.');
     const isName =
       typeof role === 'string' && NAME.test(role) && role.toLowerCase() !== 'constructor';
     if (role !== null && !isName)
-      fail(
-        'invalidState',
-        `\`state.role\` is ${quote(role)}.`,
-        "Use a short name, such as 'candidate'.",
+      rejectField(
+        state,
+        'role',
+        '',
+        "Use a short name, such as 'candidate'. Give an enum string values.",
       );
     // A program may use `parent` for something else, so any other value is ignored.
     const parent = typeof state.parent === 'number' ? state.parent : undefined;
@@ -364,38 +387,59 @@ function createRuntime(limits, readClock, drawSeed) {
 
   /**
    * Ignoring a changed copy of the state would lose the change without any sign.
-   * @type {(result: any, state: object) => void}
+   * @type {(result: any, state: any, body?: unknown) => void}
    */
-  const checkHandlerResult = (result, state) => {
-    rejectPromise(result);
-    if (!isObject(result) || !Object.keys(state).every((key) => key in result)) return;
-    if (format(result) === format(state)) return;
-    const hint = 'Change `state` in place, as in state.leader = from, and return nothing.';
-    fail('invalidState', 'The handler returned a new state, which would be ignored.', hint);
+  const checkHandlerResult = (result, state, body) => {
+    if (!isObject(rejectPromise(result)) || result === state) return;
+    const keys = Object.keys(state);
+    const changed = keys.find((key) => key in result && format(result[key]) !== format(state[key]));
+    if (keys.every((key) => key in result)) {
+      if (format(result) === format(state)) return;
+      const hint = 'Change `state` in place, as in state.leader = from, and return nothing.';
+      fail('invalidState', 'The handler returned a new state, which would be ignored.', hint);
+    }
+    // An arrow function such as `(state, node, message) => (state.last = message)` returns an object by accident.
+    if (changed !== undefined && result !== body && !Object.values(state).includes(result))
+      warn('returnedChange', [changed]);
+  };
+
+  /** @param {any} state What `init` returned. */
+  const checkInitialState = (state) => {
+    if (!isObject(state) || state instanceof Set || state instanceof Map) {
+      const hint = 'Return an object, as in init: () => ({ leader: null }).';
+      fail('invalidState', `init returned ${quote(state)} instead of the node's state.`, hint);
+    }
+    serialize(state, 'state', limits.stateCharacters);
+    for (const [key, { get }] of Object.entries(Object.getOwnPropertyDescriptors(state)))
+      if (get !== undefined) warn('getter', [key]);
   };
 
   /** @param {string} input Runs one event, and returns a `GuestResult` as JSON. */
   const step = (input) => {
     call = createCall();
-    const [mode, id, all, neighbors, isInitiator, data, kind, name, from, message] =
+    const [mode, id, all, neighbors, isInitiator, encoded, kind, name, from, message] =
       JSON.parse(input);
+    const hasTags = input.includes('{"@');
+    const data = hasTags ? values.decode(encoded) : encoded;
+    call.isLocating = mode === 'locate';
     const keepsInstance = mode === true;
     if (mode === 'trace') call.accesses = [];
     if (keepsInstance && (kind === 'start' || !keptInstances.has(id)))
       keptInstances.set(id, instantiate());
     const program = keepsInstance ? keptInstances.get(id) : instantiate();
-    const node = Object.freeze(createNode(id, all, neighbors, isInitiator));
+    const node = createNode(id, all, neighbors, isInitiator);
+    if (call.accesses !== null) {
+      const known = [id, ...node.neighbors];
+      Object.assign(node, { all: watchIds(node.all, known), peers: watchIds(node.peers, known) });
+    }
+    Object.freeze(node);
     call.isTopLevel = false;
     call.all = all;
     let state = data;
     if (kind === 'start') {
       call.handler = 'init';
       state = rejectPromise(program.init(node, data[0]));
-      if (!isObject(state)) {
-        const hint = 'Return an object, as in init: () => ({ leader: null }).';
-        fail('invalidState', `init returned ${quote(state)} instead of the node's state.`, hint);
-      }
-      serialize(state, 'state', limits.stateCharacters);
+      checkInitialState(state);
       if (state.leader === undefined) state.leader = null;
       call.handler = 'onStart';
       checkHandlerResult(program.onStart(watch(state), node), state);
@@ -403,14 +447,16 @@ function createRuntime(limits, readClock, drawSeed) {
       checkHandlerResult(program.onTimer[name](watch(state), node), state);
     } else {
       const { type: _, ...fields } = message;
-      const body = 'body' in fields ? fields.body : fields;
-      checkHandlerResult(program.onMessage[name](watch(state), node, body, from), state);
+      const sent = 'body' in fields ? fields.body : fields;
+      const body = hasTags ? values.decode(sent) : sent;
+      checkHandlerResult(program.onMessage[name](watch(state), node, body, from), state, body);
     }
     if (call.accesses !== null) return JSON.stringify(call.accesses);
     const json = serialize(state, 'state', limits.stateCharacters);
     const status = readStatus(state);
     if (call.failure !== null) throw new Error();
-    return JSON.stringify({ json, ...status, effects: call.effects, logs: call.logs });
+    const { effects, logs, warnings } = call;
+    return JSON.stringify({ json, ...status, effects, logs, warnings });
   };
 
   /** @param {any} thrown Returns a `GuestFailure` as JSON. */
@@ -427,103 +473,7 @@ function createRuntime(limits, readClock, drawSeed) {
     return JSON.stringify({ ...(failure ?? error), handler, logs });
   };
 
-  /** Replaces `Date` with one that reads the node's clock and has no time zone. */
-  const createVirtualDate = () => {
-    const RealDate = Date;
-    const prototype = /** @type {any} */ (RealDate.prototype);
-    const parse = () => fail('invalidCall', 'A program cannot parse dates.', 'Use node.now.');
-    const now = () => Math.floor(getTime());
-    /** @param {any[]} parts */
-    function VirtualDate(...parts) {
-      if (parts.length > 1) return new RealDate(Reflect.apply(RealDate.UTC, null, parts));
-      const [time = now()] = parts;
-      return new RealDate(typeof time === 'string' ? parse() : Number(time));
-    }
-    for (const name of Object.getOwnPropertyNames(prototype)) {
-      if (/^[gs]etUTC/.test(name)) prototype[name.replace('UTC', '')] = prototype[name];
-      else if (/^to(Locale)?(Date|Time)?String$/.test(name))
-        prototype[name] = prototype.toUTCString;
-      else if (/^[gs]etYear$/.test(name)) delete prototype[name];
-    }
-    Object.assign(prototype, { constructor: VirtualDate, getTimezoneOffset: () => 0 });
-    return Object.assign(VirtualDate, { prototype, now, parse, UTC: RealDate.UTC });
-  };
-
-  /**
-   * Freezing a prototype would also forbid assignments such as `error.name = ...` on objects that inherit from it.
-   * Returns the original values, which still have to be frozen.
-   * @type {(prototype: any, names: string[]) => unknown[]}
-   */
-  const allowOverriding = (prototype, names) =>
-    names.map((name) => {
-      const inherited = prototype[name];
-      Object.defineProperty(prototype, name, {
-        get: () => inherited,
-        set(value) {
-          Object.defineProperty(this, name, {
-            value,
-            writable: true,
-            enumerable: true,
-            configurable: true,
-          });
-        },
-      });
-      return inherited;
-    });
-
-  const frozen = new Set();
-  /** @param {any} root */
-  const freezeDeep = (root) => {
-    const pending = [root];
-    while (pending.length > 0) {
-      const value = pending.pop();
-      if (Object(value) !== value || frozen.has(value)) continue;
-      frozen.add(Object.freeze(value));
-      pending.push(Object.getPrototypeOf(value));
-      for (const key of Reflect.ownKeys(value)) {
-        const { value: child, get, set } = Object.getOwnPropertyDescriptor(value, key) ?? {};
-        pending.push(child, get, set);
-      }
-    }
-  };
-
-  const rejectTimeout = () =>
-    fail(
-      'async',
-      'setTimeout and setInterval are not available.',
-      'Call node.setTimer() and continue in onTimer.',
-    );
-  Math.random = random;
-  Object.assign(globalThis, {
-    Date: createVirtualDate(),
-    performance: { now: getTime },
-    console: {
-      ...Object.fromEntries(CONSOLE_METHODS.map((name) => [name, log])),
-      assert: (/** @type {unknown} */ holds, /** @type {unknown[]} */ ...values) =>
-        holds ? undefined : log('Assertion failed:', ...values),
-    },
-    structuredClone: (/** @type {unknown} */ value) =>
-      JSON.parse(serialize(value, 'value', limits.stateCharacters)),
-    setTimeout: rejectTimeout,
-    setInterval: rejectTimeout,
-  });
-  // These would reveal when the garbage collector runs.
-  for (const name of ['WeakRef', 'FinalizationRegistry']) Reflect.deleteProperty(globalThis, name);
-  const overridden = [
-    allowOverriding(Error.prototype, ['name', 'message']),
-    allowOverriding(Object.prototype, ['toString', 'valueOf']),
-  ];
-  const iterator = /** @type {any} */ ([].values());
-  // Some prototypes can be reached only through an instance.
-  freezeDeep([
-    globalThis,
-    overridden,
-    [iterator, new Map().keys(), new Set().keys(), ''[Symbol.iterator](), ''.matchAll(/./g)],
-    [iterator.drop(0), Reflect.get(globalThis, 'Iterator').from({ next() {} })],
-    Reflect.get(globalThis, 'Iterator').concat?.(),
-    [function* () {}, async function () {}, async function* () {}],
-  ]);
-  frozen.clear();
+  installGlobals({ values, fail, warn, log, random, getTime });
 
   const spin = () => {
     for (;;);

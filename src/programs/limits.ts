@@ -1,8 +1,8 @@
 /** The limits on a running program. docs/programs.md lists them. */
 
 export const PROGRAM_LIMITS = {
-  /** Loop iterations and function calls in one event. A multiple of 10,000. */
-  operations: 1_000_000,
+  /** Function calls, conditions and jumps in one event. An iteration of a `for` loop takes two. A multiple of 10,000. */
+  operations: 2_000_000,
   memoryMiB: 64,
   stackKiB: 128,
   /** The length of a node's state, or of its saved value, as JSON. */
@@ -31,6 +31,6 @@ export const PROGRAM_LIMITS = {
    * own limit would otherwise end the run before any one node reached its limit.
    */
   stormMessagesInFlight: 40_000,
-  /** The real time after which a watchdog stops a handler. */
+  /** The time after which a watchdog stops a handler. */
   watchdogMs: 5000,
 } as const;

@@ -5,6 +5,8 @@
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, Micros } from '../engine/protocol';
 import { ProgramError } from '../lib/programError';
+import { mergeWarnings } from '../lib/programWarnings';
+import type { ProgramWarning } from '../lib/programWarnings';
 import { buildCommandSpecs, buildRunSpec } from '../scenario/buildRunSpec';
 import type { Command } from '../scenario/types';
 import type { CallSite } from './callMonitor';
@@ -18,6 +20,8 @@ export interface ProgramProfile {
   /** Each role that was seen, and whether only nodes that considered themselves the leader had it. */
   readonly roles: ReadonlyMap<string, boolean>;
   readonly hasTerms: boolean;
+  /** From loading the program, and from the trial. */
+  readonly warnings: readonly ProgramWarning[];
 }
 
 /** Applies to a program that sets no timers, and during the trial. */
@@ -26,6 +30,7 @@ export const DEFAULT_PROFILE: ProgramProfile = {
   maxDelayUs: 50_000,
   roles: new Map(),
   hasTerms: false,
+  warnings: [],
 };
 
 const EVENTS_PER_PHASE = 150;
@@ -118,5 +123,6 @@ export function profileProgram(
     if (!(error instanceof ProgramError) || error.details.kind === 'hiddenState') throw error;
   }
   const { periods, maxDelayUs } = deriveTimeScale(timers, sandbox.manifest.timerNames[0]);
-  return { periods, maxDelayUs, roles, hasTerms };
+  const warnings = mergeWarnings([...sandbox.warnings, ...(algorithm.programWarnings?.all ?? [])]);
+  return { periods, maxDelayUs, roles, hasTerms, warnings };
 }

@@ -35,7 +35,7 @@ describe('errors in a handler', () => {
   });
 
   it.each([
-    ['notJson', 'state.votes = new Set();', /`state.votes` is an instance of "Set"/],
+    ['notJson', 'state.seen = new Date();', /`state.seen` is an instance of "Date"/],
     ['notJson', 'state.self = state;', /`state.self` is circular/],
     ['invalidState', 'return { ...state, leader: 1 };', /returned a new state/],
     ['invalidState', "state.leader = 'n1';", /not the ID of a node/],
@@ -50,6 +50,32 @@ describe('errors in a handler', () => {
       message: expect.stringMatching(message) as unknown,
     });
     expect([3, 4]).toContain(error?.line);
+  });
+
+  it.each([
+    [
+      "for (const p in node.peers) node.send(p, 'PING');",
+      /receiver is the string "0".*for\.\.\.of/,
+    ],
+    ['state.leader = Object.keys({ 2: true })[0];', /`state.leader` is the string "2"/],
+    ["node.send('PING', node.next);", /message type "PING" in place of the receiver/],
+    ['state.deep = { mean: 0 }; state.deep.mean /= 0;', /`state.deep.mean` is NaN/],
+    ['state.votes = new Map(); state.votes[2] = true;', /is a Map.*set\(key, value\)/],
+    ['state.votes = new Set([state.voter]);', /Set with undefined/],
+    ['state.peer = new (class Peer {})();', /instance of "Peer".*top-level functions/],
+    ['state.role = 0;', /`state.role` is 0.*enum/],
+    ['state.votes = new Set(); state.votes.push(1);', /`state.votes.push` is not a function/],
+  ])('names the mistake at its line: %s', async (body, text) => {
+    const error = await findProgramError(withOnStart(body));
+    expect(`${error?.message} ${error?.hint}`).toMatch(text);
+    expect(error?.line).toBe(4);
+  });
+
+  it('allows the documented million iterations of a loop, and not many more', async () => {
+    const loop = (count: number) =>
+      findProgramError(withOnStart(`if (node.id === 1) for (let i = 0; i < ${count}; i++);`));
+    expect(await loop(1_000_000)).toBeUndefined();
+    expect(await loop(1_010_000)).toMatchObject({ kind: 'stepLimit' });
   });
 
   it('stops a storm that grows over many events', async () => {
@@ -155,5 +181,38 @@ describe('errors in the definition', () => {
     ],
   ])('%s (%#)', async (kind, source, details) => {
     expect(await findProgramError(source)).toMatchObject({ kind, ...details });
+  });
+});
+
+describe('errors that would mislead', () => {
+  const valid = withOnStart('');
+  it.each([
+    [withOnStart("await node.broadcast('PING');"), /cannot use `await`/, 4, 5],
+    [
+      withOnStart('node.broadcast(‘PING’);', "// It’s fine here, and in '“strings”'."),
+      /typographic quote ‘/,
+      4,
+      20,
+    ],
+    [withOnStart("node.broadcast('PING’);"), /typographic quote ’/, 4, 25],
+    [withOnStart('state.x = 2 – 1;'), /– \(U\+2013\)/, 4, 17],
+    [withOnStart('state.x =\u200b 1;'), /invisible character \(U\+200B\)/, 4, 14],
+    [withOnStart('if (node.id &gt; 1) return;'), /HTML entity &gt;/, 4, 17],
+    [`\`\`\`js${valid}\n\`\`\``, /Markdown code fence/, 1, 1],
+    [`Here it is:\n\`\`\`${withOnStart('node.log(`a`);')}\n\`\`\``, /Markdown code fence/, 2, 1],
+    [
+      withOnStart('state.x = Limits.low;', 'namespace Limits { export const low = 1; }'),
+      /TypeScript namespace/,
+      4,
+      15,
+    ],
+    [withOnStart('', "import fs from 'node:fs';"), /cannot import/, 1, 1],
+    [withOnStart('const x: Record<string, number> = missing;'), /missing. is not defined/, 4, 39],
+  ])('%#: $1', async (source, message, line, column) => {
+    expect(await findProgramError(source)).toMatchObject({
+      message: expect.stringMatching(message) as unknown,
+      line,
+      column,
+    });
   });
 });

@@ -1,6 +1,7 @@
 /** The handlers that pass the engine's events to a program, and apply the effects that it returns. */
 import type { AnyMessage, Context, MessageContext, Micros, NodeId } from '../engine/protocol';
 import { ProgramError } from '../lib/programError';
+import type { ProgramWarningLog } from '../lib/programWarnings';
 import type { ElectionState } from '../sdk/types';
 import type { Id } from './api';
 import type { CallSite } from './callMonitor';
@@ -165,6 +166,7 @@ export function createProgramHandlers(
   manifest: ProgramManifest,
   runStep: StepRunner,
   needsTerm: boolean,
+  warnings: ProgramWarningLog,
 ) {
   const findLine = (handler: string | undefined): CallSite => {
     const line = manifest.handlers.find(({ name }) => name === handler)?.lines?.from;
@@ -189,6 +191,7 @@ export function createProgramHandlers(
           throw error;
         throw new ProgramError({ ...details, ...findLine(details.handler) });
       }
+      result.warnings?.forEach((warning) => warnings.add(warning));
       if (needsTerm && result.term === null) {
         const message = 'The property oneLeaderPerTerm is checked, but `state.term` is not set.';
         throw new ProgramError({

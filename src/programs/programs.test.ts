@@ -1,5 +1,6 @@
 /** A program behaves as a full algorithm, and runs only if the host allows it. */
 import { describe, expect, it } from 'vitest';
+import { formatProgramValue } from '../lib/programValues';
 import { loadScenarioDocument, loadScenarioLink } from '../scenario/loadScenario';
 import { encodeShareLink } from '../scenario/shareLink';
 import { getCurrentVersions } from '../scenario/simulatorVersions';
@@ -110,6 +111,89 @@ describe('the API', () => {
       expect(readVariables(session, 'n1')['received']).toEqual(JSON.parse(body));
     },
   );
+
+  it('keeps sets and maps in the state, in messages and on disk', async () => {
+    const source = `const create = () => new Map([[2, new Set([3, 1])], ['gap', undefined], [0, { '@Set': [] }]]);
+    export default {
+      init: (node, saved) => ({ leader: null, saved, own: create() }),
+      onStart(state, node) { node.persist(create()); node.send(node.id, 'WHOLE', create()); },
+      onMessage: {
+        WHOLE(state, node, whole) { node.send(node.id, 'FIELD', { whole }); },
+        FIELD({ own, saved }, node, { whole }) {
+          console.log(own.get(2).has(3), 'gap' in own, own.has('gap'), own.get('gap'), Object.keys(own.get(0)));
+          console.log(whole, saved);
+        },
+      },
+    };`;
+    const commands = [
+      { atMs: 100, do: 'crash', node: 'n1' },
+      { atMs: 200, do: 'restart', node: 'n1' },
+    ];
+    const session = await runProgram(source, { nodes: 1, commands });
+    const shown = 'Map {2 => Set {3, 1}, "gap" => undefined, 0 => {"@Set":[]}}';
+    expect(getProgramOutput(session, session.trace.length - 1)).toEqual([
+      'true false true undefined ["@Set"]',
+      `${shown} ${shown}`,
+    ]);
+    expect(formatProgramValue(readVariables(session, 'n1')['own'])).toBe(shown);
+  });
+
+  it('knows the previous and the next node of the ring', async () => {
+    const session = await runProgram(withOnStart('state.ring = [node.previous, node.next];'), {
+      nodes: [5, 9, 2],
+    });
+    expect(['5', '9', '2'].map((id) => readVariables(session, id)['ring'])).toEqual([
+      [2, 9],
+      [5, 2],
+      [9, 5],
+    ]);
+  });
+
+  it('prints and copies values as other JavaScript engines do', async () => {
+    const lines = {
+      '{ best: -Infinity, vote: undefined, mean: NaN }, [-0, 1n]':
+        '{"best":-Infinity,"vote":undefined,"mean":NaN} [-0,1n]',
+      "'%s has %d%% of', 'n1', 50, 3": 'n1 has 50% of 3',
+      'Object.assign([1], { n2: true }), cycle': '[1,"n2":true] {"self":[Circular]}',
+      'structuredClone([undefined, NaN, new Set([[1]])])': '[undefined,NaN,Set {[1]}]',
+      '((copy) => copy.self === copy && copy !== cycle)(structuredClone(cycle))': 'true',
+    };
+    const logs = Object.keys(lines).map((values) => `console.log(${values});`);
+    const session = await runProgram(
+      withOnStart(`const cycle = {}; cycle.self = cycle; ${logs.join(' ')}`),
+    );
+    expect(getProgramOutput(session, 0)).toEqual(Object.values(lines));
+  });
+
+  it('orders ASCII text as an English locale does', async () => {
+    const words = [
+      'n10',
+      'n9',
+      'n09',
+      'N9',
+      'n',
+      'B',
+      'a',
+      'b',
+      'a-b',
+      'a_b',
+      'a b',
+      'ab',
+      '',
+      '~',
+      '10',
+      '2',
+    ];
+    const options = [{}, { numeric: true }, { sensitivity: 'base' }] as const;
+    const session = await runProgram(
+      withOnStart(
+        `const words = ${JSON.stringify(words)}; state.orders = ${JSON.stringify(options)}.map((one) => words.toSorted((a, b) => a.localeCompare(b, 'en', one)));`,
+      ),
+    );
+    expect(readVariables(session, 'n1')['orders']).toEqual(
+      options.map((one) => words.toSorted(new Intl.Collator('en', one).compare)),
+    );
+  });
 
   it('derives randomness from the seed, and the date from the clock', async () => {
     const source = withOnStart(

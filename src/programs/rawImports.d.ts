@@ -3,3 +3,7 @@ declare module '*.js?raw' {
   const text: string;
   export default text;
 }
+declare module '*.ts?raw' {
+  const text: string;
+  export default text;
+}

@@ -3,12 +3,16 @@ import variant from '@jitl/quickjs-singlefile-browser-release-sync';
 import { newQuickJSWASMModuleFromVariant, newVariant } from 'quickjs-emscripten-core';
 import type { QuickJSContext, QuickJSHandle, QuickJSWASMModule } from 'quickjs-emscripten-core';
 import { ProgramError } from '../lib/programError';
-import { monitorCall } from './callMonitor';
+import { VALUE_TAGS } from '../lib/programValues';
+import { monitorCall, reportCallProgress } from './callMonitor';
 import type { CallSite } from './callMonitor';
 import { RESOURCE_ERRORS, describeFailure } from './describeFailure';
 import type { GuestFailure } from './describeFailure';
+import guestGlobals from './guestGlobals.js?raw';
 import guestRuntime from './guestRuntime.js?raw';
+import guestValues from './guestValues.js?raw';
 import { PROGRAM_LIMITS } from './limits';
+import { locateInSource } from './locateInSource';
 
 /** This module is compiled without the DOM's or Node's types. */
 declare const WebAssembly: {
@@ -19,8 +23,8 @@ declare const WebAssembly: {
 const PAGES_PER_MIB = 16;
 /** The size that this build of QuickJS requires. */
 const INITIAL_MIB = 16;
-/** QuickJS calls the interrupt handler once per 10,000 operations. We call that a tick. */
-const MAX_TICKS = PROGRAM_LIMITS.operations / 10_000;
+/** QuickJS calls the interrupt handler once per 10,000 operations. We call that a tick. The extra one is for the runtime. */
+const MAX_TICKS = PROGRAM_LIMITS.operations / 10_000 + 1;
 const FIRST_ATTEMPT_TICKS = 3;
 /** Each crash leaks a runtime and a part of the WebAssembly stack. */
 const MAX_CRASHES = 16;
@@ -41,14 +45,22 @@ interface Guest {
 
 /** Wraps a script in a function without moving its lines. */
 const wrapScript = (script: string): string =>
-  `function(exports,__importModule){'use strict';${script}\n}`;
-const FIRST_LINE_OFFSET = `(${wrapScript('')}`.indexOf('\n');
+  `function(exports,__importModule,__reportRejection){'use strict';${script}\n}`;
+
+/** A function that takes the host's functions, and returns the guest's. */
+const GUEST_SETUP = `(...host) => {
+${[guestValues, guestGlobals, guestRuntime].join('\n').replace(/^export /gm, '')}
+return createRuntime(${JSON.stringify(PROGRAM_LIMITS)}, ${JSON.stringify(VALUE_TAGS)}, createValues, installGlobals, ...host);
+}`;
 
 export class VirtualMachine {
   /** The ticks that the last event took, or 0 if it took only a few, because a small count depends on earlier events. */
   lastTicks = 0;
   private guest: Guest | null = null;
   private script: string | null = null;
+  private source = '';
+  /** The text that positions in a call stack refer to. */
+  private compiled = '';
   private inputs = NO_INPUTS;
   private ticksLeft = 0;
   private crashes = 0;
@@ -69,8 +81,10 @@ export class VirtualMachine {
     return new VirtualMachine(module, () => wasmMemory.buffer.byteLength);
   }
 
-  /** Evaluates a script that assigns `exports.default`, and returns the program's manifest as JSON. */
-  load(script: string): string {
+  /** Evaluates a script that assigns `exports.default`, and returns a `LoadResult` as JSON. Errors refer to `source`. */
+  load(script: string, source = script): string {
+    this.source = source;
+    this.compiled = `(${wrapScript(script)})`;
     const manifest = this.guard({}, (guest) => this.loadScript(guest, script));
     this.script = script;
     return manifest;
@@ -116,8 +130,9 @@ export class VirtualMachine {
     const runtime = this.module.newRuntime();
     runtime.setMaxStackSize(PROGRAM_LIMITS.stackKiB * 1024);
     const context = runtime.newContext();
-    const setup = `(...host) => { ${guestRuntime}\nreturn createRuntime(${JSON.stringify(PROGRAM_LIMITS)}, ...host); }`;
-    const create = context.unwrapResult(context.evalCode(setup, 'runtime', { type: 'global' }));
+    const create = context.unwrapResult(
+      context.evalCode(GUEST_SETUP, 'runtime', { type: 'global' }),
+    );
     const host = (['readClock', 'drawSeed'] as const).map((name) =>
       context.newFunction(name, () => context.newNumber(this.inputs[name]())),
     );
@@ -130,7 +145,10 @@ export class VirtualMachine {
       spin: get('spin'),
     };
     for (const handle of [create, exported, ...host]) handle.dispose();
-    runtime.setInterruptHandler(() => --this.ticksLeft <= 0);
+    runtime.setInterruptHandler(() => {
+      reportCallProgress();
+      return --this.ticksLeft <= 0;
+    });
     const guest = (this.guest = { context, functions });
     if (this.script !== null) this.loadScript(guest, this.script);
     return guest;
@@ -150,7 +168,7 @@ export class VirtualMachine {
     const { context } = guest;
     const wrapped = wrapScript(script);
     this.ticksLeft = MAX_TICKS;
-    const compiled = context.evalCode(`(${wrapped})`, 'program', { type: 'global' });
+    const compiled = context.evalCode(this.compiled, 'program', { type: 'global' });
     if (compiled.error !== undefined) throw this.explain(guest, compiled.error, {});
     return compiled.value.consume((evaluate) => {
       // Unbalanced brackets could close the wrapper and declare variables that outlive an event.
@@ -209,11 +227,6 @@ export class VirtualMachine {
     const failure = text === '' ? null : (JSON.parse(text) as GuestFailure);
     const isMemoryFull = this.getMemoryBytes() > 0.9 * PROGRAM_LIMITS.memoryMiB * 1024 * 1024;
     const details = describeFailure(failure, site, { isInterrupted, isMemoryFull });
-    const { line, column } = details;
-    return new ProgramError(
-      line === 1 && column !== undefined
-        ? { ...details, column: Math.max(1, column - FIRST_LINE_OFFSET) }
-        : details,
-    );
+    return new ProgramError(locateInSource(details, this.compiled, this.source));
   }
 }

@@ -12,7 +12,7 @@ export const WORK_UNITS = {
   computedEvent: 50,
   /** A character of a computed event's input or result. */
   character: 0.25,
-  /** 10,000 loop iterations and function calls. */
+  /** 10,000 of the steps that the step limit counts. */
   tick: 500,
 } as const;
 
@@ -23,7 +23,7 @@ export const getActiveBudget = (): WorkBudget | null => activeBudget;
 export class WorkBudget {
   /** Set once the budget is used up. Every later event fails too, so results from then on are meaningless. */
   private error: ProgramErrorDetails | null = null;
-  private used = 0;
+  used = 0;
 
   constructor(private readonly limit: number) {}
 
@@ -56,6 +56,12 @@ export class WorkBudget {
       setActiveBudget(null);
     }
   }
+}
+
+/** Runs `work` without a limit. The count does not depend on what ran before, because a new budget empties the cache. */
+export function meterWork<T>(work: (getUsed: () => number) => T): T {
+  const budget = new WorkBudget(Infinity);
+  return budget.apply(() => work(() => budget.used));
 }
 
 function setActiveBudget(budget: WorkBudget | null): void {

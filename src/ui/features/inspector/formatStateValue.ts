@@ -1,5 +1,6 @@
 /** Formats state and message values as short text. */
 import type { Json } from '../../../engine/protocol';
+import { formatProgramValue, readTaggedValue } from '../../../lib/programValues';
 
 /** Longer values are truncated with an ellipsis. */
 const MAX_LENGTH = 400;
@@ -19,7 +20,8 @@ export function formatStateValue(value: unknown): string {
 }
 
 function formatTopLevel(value: Json | undefined): string {
-  if (value === null || typeof value !== 'object') return formatNested(value);
+  if (value === null || typeof value !== 'object' || readTaggedValue(value) !== null)
+    return formatNested(value);
   const items = formatItems(value);
   if (items.length === 0) return 'empty';
   const isLong = Array.isArray(value) && items.some((item) => item.length >= MULTILINE_ITEM_LENGTH);
@@ -35,6 +37,7 @@ function formatNested(value: Json | undefined): string {
   if (value === null || value === undefined) return NO_VALUE_TEXT;
   if (typeof value === 'boolean') return value ? 'true' : 'false';
   if (typeof value !== 'object') return String(value);
+  if (readTaggedValue(value) !== null) return formatProgramValue(value);
   const items = formatItems(value).join(', ');
   return Array.isArray(value) ? `[${items}]` : `{${items}}`;
 }

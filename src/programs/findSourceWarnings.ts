@@ -1,0 +1,365 @@
+/** Finds likely mistakes in a program's source, without running it. Each check stays silent where it is unsure. */
+import { mergeWarnings } from '../lib/programWarnings';
+import type { ProgramWarning } from '../lib/programWarnings';
+import { findClosestWord } from '../scenario/fuzzyMatch';
+import api from './api.ts?raw';
+import {
+  contains,
+  findAncestor,
+  getChildren,
+  isFunction,
+  isSame,
+  listParameters,
+} from './syntaxTree';
+import type { SyntaxNode, SyntaxTree } from './syntaxTree';
+
+/** The parameters of a handler, in order. */
+const ROLES = ['state', 'node', 'message', 'from'] as const;
+type Role = (typeof ROLES)[number];
+
+const listMembers = (type: string): string[] => {
+  const body = new RegExp(`^export interface ${type} \\{[^]*?^}`, 'm').exec(api)?.[0] ?? '';
+  return body.match(/(?<=^ {2}(readonly )?)\w+(?=[?:(])/gm) ?? [];
+};
+const API_MEMBERS: Partial<Record<Role, readonly string[]>> = {
+  state: listMembers('State'),
+  node: listMembers('Node'),
+};
+/** A message's body can be any of these. */
+const BUILT_IN_VALUES = [[], '', 0, new Set(), new Map()].map((value) => Object(value) as object);
+const MUTATING_METHOD = /^(push|pop|shift|unshift|splice|add|set|delete|clear)$/;
+const ID_LIST =
+  /^(\[\.\.\.)?(\w+)\.(all|peers|neighbors)\]?(\.(filter|slice|sort|toSorted)\([^]*)?$/;
+
+type Finding = readonly [
+  at: SyntaxNode,
+  kind: ProgramWarning['kind'],
+  message: string,
+  hint: string,
+];
+
+/** An assignment, an increment, or a call of a method such as `push`. */
+interface Change {
+  readonly target: SyntaxNode;
+  /** The variable or `this` at the start of the target. */
+  readonly root: SyntaxNode;
+  /** Set for `=` only. */
+  readonly value: SyntaxNode | null;
+  readonly isCall: boolean;
+}
+
+interface Outline {
+  readonly tree: SyntaxTree;
+  readonly handlers: readonly SyntaxNode[];
+  readonly changes: readonly Change[];
+  /** Which of a handler's parameters a variable holds. */
+  readonly getRole: (variable: SyntaxNode) => Role | undefined;
+}
+
+function listHandlers(tree: SyntaxTree): SyntaxNode[] {
+  const keys = tree.list('PropertyDefinition').flatMap((key) => {
+    const name = tree.getText(key);
+    if (name !== 'onMessage' && name !== 'onTimer') return name === 'onStart' ? [key] : [];
+    const entries = tree.findValue(key)?.getChildren('Property') ?? [];
+    return entries.map((entry) => entry.firstChild);
+  });
+  return keys.flatMap((key) => tree.findValue(key) ?? []).filter(isFunction);
+}
+
+function listChanges(tree: SyntaxTree): Change[] {
+  const types = ['AssignmentExpression', 'PostfixExpression', 'UnaryExpression', 'CallExpression'];
+  return tree.list(...types).flatMap((node) => {
+    const [first, second, third] = getChildren(node);
+    const isCall = node.name === 'CallExpression';
+    const isIncrement = (operator?: SyntaxNode) => /^(\+\+|--)$/.test(tree.getText(operator));
+    let target: SyntaxNode | null | undefined;
+    if (isCall)
+      target = MUTATING_METHOD.test(tree.getText(first?.getChild('PropertyName')))
+        ? first?.firstChild
+        : null;
+    else if (node.name === 'AssignmentExpression' || isIncrement(second)) target = first;
+    else if (isIncrement(first)) target = second;
+    if (target == null) return [];
+    let root = target;
+    while (root.name === 'MemberExpression' && root.firstChild !== null) root = root.firstChild;
+    return [{ target, root, value: second?.name === 'Equals' ? (third ?? null) : null, isCall }];
+  });
+}
+
+function outlineProgram(tree: SyntaxTree): Outline {
+  const handlers = listHandlers(tree);
+  const parameters = handlers.map(listParameters);
+  const roles = new Map(
+    parameters.flatMap((list) => list.map(({ from }, index) => [from, ROLES[index]] as const)),
+  );
+  const stateNames = new Set(['state', ...parameters.map(([first]) => tree.getText(first))]);
+  const getRole = (variable: SyntaxNode): Role | undefined => {
+    const definition =
+      variable.name === 'VariableName' ? tree.findDefinition(variable)?.node : undefined;
+    if (definition?.parent?.name !== 'ParamList') return undefined;
+    // Helpers usually pass the parameters on under the same names.
+    const name = tree.getText(definition);
+    const isHelperState =
+      stateNames.has(name) &&
+      (name === 'state' || definition.parent.parent?.name === 'FunctionDeclaration');
+    return (
+      roles.get(definition.from) ?? (isHelperState ? 'state' : name === 'node' ? 'node' : undefined)
+    );
+  };
+  return { tree, handlers, changes: listChanges(tree), getRole };
+}
+
+function* findReassignedState({ tree, handlers, changes, getRole }: Outline): Generator<Finding> {
+  for (const { target, value, isCall } of changes) {
+    const definition =
+      target.name === 'VariableName' && !isCall ? tree.findDefinition(target) : undefined;
+    if (definition === undefined) continue;
+    const { node, scope } = definition;
+    const name = tree.getText(target);
+    const isHandler = handlers.some((handler) => isSame(handler, scope));
+    const [first] = isHandler ? listParameters(scope) : [];
+    if (first?.name === 'ObjectPattern' && contains(first, node))
+      yield [
+        target,
+        'lostChange',
+        `\`${name}\` is a copy of a field of the state, so this change is lost.`,
+        `Name the parameter \`state\`, and change state.${name}.`,
+      ];
+    if (getRole(target) !== 'state' || tree.getText(value).startsWith(`Object.assign(${name}`))
+      continue;
+    // A helper may build the next state and return it.
+    const isResult = tree
+      .list('ReturnStatement')
+      .some(
+        (one) =>
+          contains(scope, one) &&
+          getChildren(one).length > 1 &&
+          /\w/.test(tree.getText(one).slice('return'.length)),
+      );
+    if (isHandler || (!isResult && /^(Object|Call)Expression$/.test(value?.name ?? '')))
+      yield [
+        target,
+        'lostChange',
+        `Assigning to \`${name}\` replaces only the parameter, so the node's state does not change.`,
+        `Change its fields, as in ${name}.leader = from, or call Object.assign(${name}, { ... }).`,
+      ];
+  }
+}
+
+/** Changes to anything but the state. */
+function* findLostChanges({ tree, handlers, changes, getRole }: Outline): Generator<Finding> {
+  for (const { target, root, value, isCall } of changes) {
+    const owner = findAncestor(target, isFunction);
+    if (owner === null) continue;
+    const text = tree.getText(target);
+    const isStatement =
+      findAncestor(target, ({ name }) => name === 'CallExpression')?.parent?.name ===
+      'ExpressionStatement';
+    if (isCall && isStatement && getRole(root) === 'node' && ID_LIST.test(text))
+      yield [
+        target,
+        'lostChange',
+        `\`${text}\` is created again for every event, so this change is lost.`,
+        'Keep a copy of the list in `state`.',
+      ];
+    // A top-level variable may pass a handler's parameters on to helpers, and a helper may build a top-level table.
+    if (value !== null && getRole(value) !== undefined) continue;
+    const isInHandler = handlers.some((handler) => contains(handler, target));
+    const isCounter = !isCall && value === null && target.name === 'VariableName';
+    const isTopLevel =
+      root.name === 'this'
+        ? handlers.some((handler) => isSame(handler, owner))
+        : (isInHandler || isCounter) &&
+          root.name === 'VariableName' &&
+          tree.findDefinition(root)?.scope.name === 'Script';
+    if (isTopLevel)
+      yield [
+        target,
+        'lostChange',
+        `\`${text.slice(0, 40)}\` is reset for every event, so this change is lost.`,
+        'Return the variable from init(), and use it as a field of `state`.',
+      ];
+  }
+}
+
+function* findIndexesUsedAsIds({ tree }: Outline): Generator<Finding> {
+  for (const keyword of tree.list('in')) {
+    const { prevSibling: variable, nextSibling: list, parent } = keyword;
+    const [, , owner = ''] = ID_LIST.exec(tree.getText(tree.findValue(list))) ?? [];
+    // `state.peers` may be an object with IDs as keys.
+    if (!/^(node|n|self|me|ctx)$/.test(owner)) continue;
+    const [name, array] = [tree.getText(variable), tree.getText(list).slice(0, 40)];
+    if (parent?.name !== 'ForInSpec')
+      yield [
+        keyword,
+        'indexAsId',
+        `\`in\` looks for an index of \`${array}\`, not for an ID.`,
+        `Write ${array}.includes(${name}).`,
+      ];
+    else if (
+      !tree.getText(parent.parent).includes(`[${name}]`) ||
+      !tree.getText(parent.parent).includes(`${tree.getText(list)}[`)
+    )
+      yield [
+        keyword,
+        'indexAsId',
+        `for...in gives the indexes of \`${array}\` as strings, not the IDs.`,
+        `Write for (const ${name} of ${array}).`,
+      ];
+  }
+}
+
+function* findUnknownFields({ tree, changes, getRole }: Outline): Generator<Finding> {
+  const fields = tree
+    .list('PropertyName')
+    .filter(({ parent }) => parent?.name === 'MemberExpression');
+  const assignedAt = new Set(
+    changes.filter(({ isCall }) => !isCall).map(({ target }) => target.to),
+  );
+  const assigned = fields.filter(({ to }) => assignedAt.has(to));
+  const keys = tree.list('PropertyDefinition').map((key) => tree.getText(key));
+  const strings = tree
+    .list('String', 'TemplateString')
+    .map((text) => tree.getText(text).slice(1, -1));
+  const written = [...keys, ...assigned.map((field) => tree.getText(field))];
+  const known = new Set([...written, ...strings]);
+  const hasComputedFields =
+    changes.some(
+      ({ target, root }) =>
+        isSame(target.firstChild, root) &&
+        target.getChild('[') !== null &&
+        getRole(root) !== undefined,
+    ) ||
+    tree
+      .list('[')
+      .some(
+        ({ parent }) => parent?.name === 'Property' && findAncestor(parent, isFunction) !== null,
+      );
+  const setsLeader =
+    assigned.some((field) => tree.getText(field) === 'leader') ||
+    keys.filter((key) => key === 'leader').length > 1;
+  for (const field of fields) {
+    const owner = field.parent?.firstChild;
+    const role = owner == null ? undefined : getRole(owner);
+    if (role === undefined || role === 'from') continue;
+    const [name, text] = [tree.getText(field), tree.getText(field.parent)];
+    const members = API_MEMBERS[role] ?? [];
+    if (members.includes(name)) continue;
+    if (role === 'state' && assignedAt.has(field.to)) {
+      const isUsed =
+        keys.includes(name) ||
+        fields.some((one) => !assignedAt.has(one.to) && tree.getText(one) === name);
+      const meant =
+        !setsLeader && /^(current_?)?(leader|coordinator)(_?id)?$/i.test(name)
+          ? 'leader'
+          : isUsed
+            ? null
+            : findClosestWord(name, [...members, ...keys]);
+      if (meant !== null && (meant === 'leader' || name.length > 4))
+        yield [
+          field,
+          'unknownName',
+          `This sets \`${text}\`, but ${members.includes(meant) ? 'Conclave reads' : 'the rest of the program uses'} \`${meant}\`.`,
+          `Did you mean ${tree.getText(owner)}.${meant}?`,
+        ];
+    }
+    if (known.has(name) || (hasComputedFields && role !== 'node')) continue;
+    if (role === 'message' ? BUILT_IN_VALUES.some((value) => name in value) : name in {}) continue;
+    const meant =
+      findClosestWord(name, role === 'node' ? members : [...members, ...written]) ??
+      members.find((member) => member.startsWith(name));
+    const fallback = {
+      state: 'Set it in init().',
+      node: `\`node\` has ${members.join(', ')}.`,
+      message:
+        "Add it to the body when you send the message. The sender is the handler's fourth parameter.",
+    }[role];
+    yield [
+      field,
+      'unknownName',
+      `\`${text}\` is always undefined, because ${role === 'node' ? 'a node has no such member' : 'nothing sets it'}.`,
+      meant === undefined ? fallback : `Did you mean \`${meant}\`?`,
+    ];
+  }
+}
+
+function* findMisorderedParameters({ tree, handlers }: Outline): Generator<Finding> {
+  for (const handler of handlers)
+    for (const [index, parameter] of listParameters(handler).entries()) {
+      const name = tree.getText(parameter);
+      const meant = ROLES.indexOf(({ sender: 'from', msg: 'message' }[name] ?? name) as Role);
+      // Some programs call the state `node`.
+      if (meant >= 0 && meant !== index && index < ROLES.length && (name !== 'node' || index > 0))
+        yield [
+          parameter,
+          'unknownName',
+          `The parameter \`${name}\` receives \`${ROLES[index]}\`, because of its position.`,
+          `Handlers receive (${ROLES.join(', ')}), in that order.`,
+        ];
+    }
+}
+
+function* findRepeatedKeys({ tree }: Outline): Generator<Finding> {
+  for (const object of tree.list('ObjectExpression')) {
+    const seen = new Set<string>();
+    for (const { firstChild: key } of object.getChildren('Property')) {
+      if (key?.name !== 'PropertyDefinition' && key?.name !== 'String') continue;
+      const name = tree.getText(key).replace(/['"]/g, '');
+      if (seen.has(name))
+        yield [
+          key,
+          'ignored',
+          `\`${name}\` appears twice in this object, so the first one is ignored.`,
+          'Merge the two, or rename one.',
+        ];
+      seen.add(name);
+    }
+  }
+}
+
+function* findUnsupportedSyntax({ tree }: Outline): Generator<Finding> {
+  const promises = tree.list('VariableName').filter((node) => tree.getText(node) === 'Promise');
+  for (const node of [...tree.list('async'), ...promises])
+    yield [
+      node,
+      'async',
+      `${node.name === 'async' ? 'An async function' : 'A promise'} cannot wait in a program, and it hides exceptions.`,
+      `Remove \`${tree.getText(node)}\`. To wait, call node.setTimer() and continue in onTimer.`,
+    ];
+  for (const node of tree.list('NamespaceDeclaration'))
+    if (
+      node.parent?.name !== 'AmbientDeclaration' &&
+      tree
+        .list('VariableDeclaration', 'FunctionDeclaration', 'EnumDeclaration', 'ClassDeclaration')
+        .some((one) => contains(node, one))
+    )
+      yield [
+        node,
+        'ignored',
+        'A namespace is removed along with the types, so its code never runs.',
+        'Use an object instead.',
+      ];
+}
+
+const CHECKS = [
+  findReassignedState,
+  findLostChanges,
+  findIndexesUsedAsIds,
+  findMisorderedParameters,
+  findUnknownFields,
+  findRepeatedKeys,
+  findUnsupportedSyntax,
+];
+
+export function findSourceWarnings(tree: SyntaxTree): readonly ProgramWarning[] {
+  const outline = outlineProgram(tree);
+  const findings = CHECKS.flatMap((check) => [...check(outline)]);
+  return mergeWarnings(
+    findings.map(([{ from }, kind, message, hint]) => ({
+      kind,
+      message,
+      hint,
+      line: tree.getPosition(from).line,
+    })),
+  );
+}
