@@ -3,6 +3,7 @@ import { ASSIGNMENT_IDS } from '../assignments/assignmentCatalog';
 import { buildReport, failWithoutRun } from '../assignments/testResults';
 import type { Assignment, AssignmentReport } from '../assignments/types';
 import { BYTE_ORDER_MARK } from '../lib/csvWriter';
+import { formatProgramWarning } from '../lib/programWarnings';
 import { loadAssignmentInput } from './assignmentSubcommand';
 import { parseJobsOption, parseShardOption } from './batchOptions';
 import { EXIT_CODES, createUsageError } from './exitCodesAndErrors';
@@ -51,7 +52,7 @@ async function gradeFolder(
   workers: number,
   args: CliArgs,
   io: CliIo,
-): Promise<void> {
+): Promise<ExitCode> {
   const { options } = args;
   const { names: all, skipped } = await listSubmissions(folder).catch((error: Error) => {
     throw createUsageError(`Cannot read ${folder}: ${error.message}.`);
@@ -90,14 +91,19 @@ async function gradeFolder(
     if (sink === null) io.out(`${csv.join('\n')}\n`);
   };
   const passed = graded.filter((one) => one.passed).length;
+  const ungraded = graded.filter((one) => one.graded === false);
   printSubcommandOutput(args, io, {
     json: format === 'json' ? { submissions: graded } : printCsv,
     summarize: (width) => formatGradesTable(graded, width),
     findings: [
       ...skipped.map((name) => `Skipped (not a submission): ${name}`),
       `${passed} of ${formatCountWithNoun(graded.length, 'submission')} passed all tests.`,
+      ...ungraded.map(
+        ({ submission }) => `Not graded, because a test could not be finished: ${submission}`,
+      ),
     ],
   });
+  return ungraded.length === 0 ? EXIT_CODES.fine : EXIT_CODES.budget;
 }
 
 /** `test PROGRAM|FOLDER --assignment ID|FILE`. As in `grade`, a wrong submission in a folder is not an error. */
@@ -114,10 +120,7 @@ export async function runTestCommand(args: CliArgs, io: CliIo): Promise<ExitCode
   const workers = parseJobsOption(options);
   const base = options['base'] === undefined ? '' : parseBaseUrl(options['base']);
   const grader = { assignment: await loadAssignmentInput(source, io), base };
-  if (await isFolder(path)) {
-    await gradeFolder(path, grader, workers, args, io);
-    return EXIT_CODES.fine;
-  }
+  if (await isFolder(path)) return gradeFolder(path, grader, workers, args, io);
   const submission = await readProgramFile(path, io);
   const misplaced = FOLDER_OPTIONS.find((name) => options[name] !== undefined);
   if (misplaced !== undefined)
@@ -127,6 +130,8 @@ export async function runTestCommand(args: CliArgs, io: CliIo): Promise<ExitCode
   printSubcommandOutput(args, io, {
     json: report,
     summarize: (width) => formatTestReport(report, width),
+    findings: report.warnings?.map(formatProgramWarning) ?? [],
   });
+  if (report.graded === false) return EXIT_CODES.budget;
   return report.passed ? EXIT_CODES.fine : EXIT_CODES.failedTest;
 }

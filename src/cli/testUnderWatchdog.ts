@@ -1,16 +1,19 @@
 /** Tests one program in a worker thread of its own, so that no program can stop the caller or affect another's result. */
 import type { Worker } from 'node:worker_threads';
-import { buildReport, failWithoutRun } from '../assignments/testResults';
+import { buildReport, failWithoutRun, leaveUngraded } from '../assignments/testResults';
 import type { Assignment, AssignmentReport, TestResult } from '../assignments/types';
 import { ProgramError } from '../lib/programError';
 import { runJobUnderWatchdog } from './watchdog';
 import { startWorker } from './workerProtocol';
 
-/** About 30 times what a correct solution to a built-in assignment needs. */
-const JOB_LIMIT_MS = 120_000;
+/** The CPU time of one test. The work budget normally ends a test much earlier, but it cannot count work in built-in functions. */
+const TEST_LIMIT_MS = 120_000;
 const HEAP_LIMIT_MIB = 1024;
-/** After a stopped test, the next one gets a new thread. After this many, the remaining tests fail without running. */
+/** After a hang, the next one gets a new thread. After this many, the remaining tests fail without running. */
 const MAX_STOPPED_TESTS = 2;
+
+const UNGRADED_HINT =
+  'Test it again, on a faster machine if you can, or look for operations on huge arrays or strings.';
 
 export interface AssignmentJob {
   readonly assignment: Assignment;
@@ -21,12 +24,13 @@ export interface GuardedTestOptions {
   readonly onResult?: (result: TestResult) => void;
   /** The CLI bundle, if the caller is not part of it. */
   readonly bundle?: string;
+  readonly testLimitMs?: number;
 }
 
-/** Never rejects: whatever ends the thread becomes a failed test. */
+/** Never rejects. A hang fails its test. Anything else that ends the thread may be due to the machine, so it gives no verdict. */
 export async function testUnderWatchdog(
   { assignment, program }: AssignmentJob,
-  { onResult, bundle }: GuardedTestOptions = {},
+  { onResult, bundle, testLimitMs = TEST_LIMIT_MS }: GuardedTestOptions = {},
 ): Promise<AssignmentReport> {
   const { tests } = assignment;
   const results: TestResult[] = [];
@@ -44,17 +48,29 @@ export async function testUnderWatchdog(
     const job = { assignment: { ...assignment, tests: tests.slice(results.length) }, program };
     try {
       await runJobUnderWatchdog('assignment', job, {
-        jobLimitMs: JOB_LIMIT_MS,
+        waitsForStepLimit: true,
+        progressLimitMs: testLimitMs,
         onProgress: record,
         start,
       });
     } catch (error) {
-      const cause =
-        error instanceof ProgramError
-          ? error.details
-          : `Conclave could not finish this test: ${error instanceof Error ? error.message : String(error)}`;
-      const stopped = tests[results.length];
-      if (stopped !== undefined) record(failWithoutRun(stopped.name, cause));
+      const [stopped, ...later] = tests.slice(results.length);
+      if (stopped === undefined) break;
+      if (error instanceof ProgramError) {
+        record(failWithoutRun(stopped.name, error.details));
+        continue;
+      }
+      const cause = (error instanceof Error ? error.message : String(error)).replace(/\.?$/, '.');
+      record(
+        leaveUngraded(
+          stopped.name,
+          `Conclave could not finish this test. ${cause} ${UNGRADED_HINT}`,
+        ),
+      );
+      for (const { name } of later)
+        record(
+          leaveUngraded(name, `Not run, because the test "${stopped.name}" could not be finished.`),
+        );
     }
   }
   for (const { name } of tests.slice(results.length))

@@ -1,4 +1,4 @@
-/** Runs a job in a worker thread, and stops the thread if a user's program hangs in it. */
+/** Runs a job in a worker thread, and stops the thread if a user's program hangs in it. All limits are CPU time, so a busy machine only takes longer. */
 import type { Worker } from 'node:worker_threads';
 import { ProgramError } from '../lib/programError';
 import { describeHungCall } from '../programs/callMonitor';
@@ -12,16 +12,35 @@ const POLL_MS = 250;
 export interface WatchdogOptions {
   /** The longest time that one event may take. */
   readonly eventLimitMs?: number;
-  /** The longest time that the whole job may take. Unlimited by default. */
-  readonly jobLimitMs?: number;
+  /** Restarts an event's time whenever it takes more steps, so that the step limit decides about a slow loop. */
+  readonly waitsForStepLimit?: boolean;
+  /** The longest time between two progress messages. Unlimited by default. */
+  readonly progressLimitMs?: number;
   /** Receives each value that the job posts to its parent as `{ progress }`. */
   readonly onProgress?: (progress: never) => void;
   readonly start?: () => Worker;
 }
 
+let runningJobs = 0;
+
+function readCpuMs(): number {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1000;
+}
+
+/** Call the result once per poll. Node has no clock for one thread, so it gives each job an equal share of the process's. */
+function startJobClock(): () => number {
+  let [cpuMs, elapsedMs] = [readCpuMs(), 0];
+  return () => {
+    const previousMs = cpuMs;
+    cpuMs = readCpuMs();
+    return (elapsedMs += Math.min(POLL_MS, (cpuMs - previousMs) / runningJobs));
+  };
+}
+
 /**
  * Resolves to the result of a job from `worker.ts`. Threads that the job starts are watched too. Rejects with a
- * `ProgramError` of the kind `timeout` if a limit is exceeded.
+ * `ProgramError` of the kind `timeout` if an event hangs, and with a plain error at `progressLimitMs`.
  */
 export async function runJobUnderWatchdog<T>(
   kind: string,
@@ -30,48 +49,47 @@ export async function runJobUnderWatchdog<T>(
 ): Promise<T> {
   const {
     eventLimitMs = PROGRAM_LIMITS.watchdogMs,
-    jobLimitMs = Infinity,
+    waitsForStepLimit = false,
+    progressLimitMs = Infinity,
     onProgress,
     start = startWorker,
   } = options;
   const { memory, started: worker } = shareWatchdogMemory(start);
   let timer: NodeJS.Timeout | undefined;
-  let outcome: WorkerJobResponse | { readonly hungThread: number } | 'jobLimit';
+  let outcome: WorkerJobResponse | { readonly hungThread: number };
+  runningJobs++;
   try {
     outcome = await new Promise<typeof outcome>((resolve, reject) => {
-      // Count polls instead of reading the clock, so that suspending the process does not look like a hang.
-      let polls = 0;
-      let calls: { readonly counter: number; readonly sincePoll: number }[] = [];
+      const readClock = startJobClock();
+      let [nowMs, progressAtMs] = [0, 0];
+      let calls: { readonly counter: number; readonly sinceMs: number }[] = [];
       timer = setInterval(() => {
-        polls++;
-        calls = readCallCounters(memory).map((counter, index) =>
-          calls[index]?.counter === counter ? calls[index] : { counter, sincePoll: polls },
+        nowMs = readClock();
+        calls = readCallCounters(memory, waitsForStepLimit).map((counter, index) =>
+          calls[index]?.counter === counter ? calls[index] : { counter, sinceMs: nowMs },
         );
         const hungThread = calls.findIndex(
-          ({ counter, sincePoll }) =>
-            (counter & 1) === 1 && (polls - sincePoll) * POLL_MS >= eventLimitMs,
+          ({ counter, sinceMs }) => (counter & 1) === 1 && nowMs - sinceMs >= eventLimitMs,
         );
         if (hungThread >= 0) resolve({ hungThread });
-        else if (polls * POLL_MS >= jobLimitMs) resolve('jobLimit');
+        else if (nowMs - progressAtMs >= progressLimitMs)
+          reject(
+            new Error(`It was still running after ${progressLimitMs / 1000} seconds of CPU time.`),
+          );
       }, POLL_MS);
-      worker.on('message', (message: WorkerJobResponse | { readonly progress: never }) =>
-        'progress' in message ? onProgress?.(message.progress) : resolve(message),
-      );
+      worker.on('message', (message: WorkerJobResponse | { readonly progress: never }) => {
+        progressAtMs = nowMs;
+        if ('progress' in message) onProgress?.(message.progress);
+        else resolve(message);
+      });
       worker.on('error', reject);
       worker.on('exit', (code) => reject(new Error(`A worker thread exited with code ${code}`)));
       worker.postMessage({ kind, job } satisfies WorkerJobRequest);
     });
   } finally {
+    runningJobs--;
     clearInterval(timer);
     await worker.terminate();
-  }
-  if (outcome === 'jobLimit') {
-    const message = `The program was stopped because it ran for more than ${jobLimitMs / 1000} seconds.`;
-    throw new ProgramError({
-      kind: 'timeout',
-      message,
-      hint: 'Do less work in each handler, or send fewer messages.',
-    });
   }
   if ('hungThread' in outcome)
     throw new ProgramError(

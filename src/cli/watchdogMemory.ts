@@ -9,7 +9,7 @@ import type { CallSite } from '../programs/callMonitor';
 const KEY = 'conclave:watchdog';
 /** Each thread takes the next slot. Threads of a pool that has finished make room for later ones. */
 const SLOTS = 512;
-/** A slot holds a counter that is odd during a call, the length of a text, and the text: the `CallSite` as JSON. */
+/** A slot holds a counter that is odd during a call, a counter of progress in calls, the length of a text, and the text: the `CallSite` as JSON. */
 const SLOT_WORDS = 128;
 
 const getSlot = (memory: Int32Array, index: number): Int32Array =>
@@ -35,22 +35,26 @@ export function reportCallsToWatchdog(): void {
   setCallMonitor({
     enter(site) {
       const text = JSON.stringify(site);
-      slot[1] = text.length;
-      for (let index = 0; index < text.length; index++) slot[2 + index] = text.charCodeAt(index);
+      slot[2] = text.length;
+      for (let index = 0; index < text.length; index++) slot[3 + index] = text.charCodeAt(index);
       Atomics.add(slot, 0, 1);
     },
+    progress: () => void Atomics.add(slot, 1, 1),
     leave: () => void Atomics.add(slot, 0, 1),
   });
 }
 
-/** Returns each thread's call counter. */
-export function readCallCounters(memory: Int32Array): number[] {
+/** Returns a counter for each thread. It is odd during a call, and changes with each call and, optionally, its progress. */
+export function readCallCounters(memory: Int32Array, includesProgress: boolean): number[] {
   const length = Math.min(Atomics.load(memory, 0), SLOTS);
-  return Array.from({ length }, (_, index) => Atomics.load(getSlot(memory, index), 0));
+  return Array.from({ length }, (_, index) => {
+    const slot = getSlot(memory, index);
+    return Atomics.load(slot, 0) + (includesProgress ? 2 * Atomics.load(slot, 1) : 0);
+  });
 }
 
 /** Call this only after the thread has stopped. */
 export function readCallSite(memory: Int32Array, index: number): CallSite {
   const slot = getSlot(memory, index);
-  return JSON.parse(String.fromCharCode(...slot.subarray(2, 2 + (slot[1] ?? 0)))) as CallSite;
+  return JSON.parse(String.fromCharCode(...slot.subarray(3, 3 + (slot[2] ?? 0)))) as CallSite;
 }

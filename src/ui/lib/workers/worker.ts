@@ -44,6 +44,7 @@ async function handleRequest({ kind, job }: WorkerRequest): Promise<WorkerRespon
 }
 
 addEventListener('message', ({ data }: MessageEvent<WorkerRequest>) => {
-  reportCalls(data.reportsEveryCall === true);
+  // A test's verdict must not depend on the speed of the device.
+  reportCalls(data.reportsEveryCall === true, data.kind === 'assignmentTest');
   void handleRequest(data).then((response) => postMessage(response));
 });

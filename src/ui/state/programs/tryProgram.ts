@@ -18,7 +18,7 @@ const MAX_TRIAL_MS = 15_000;
 const TOO_SLOW: ProgramErrorDetails = {
   kind: 'timeout',
   message: `The program was stopped because a short trial run took more than ${MAX_TRIAL_MS / 1000} seconds.`,
-  hint: 'Do less work in each handler.',
+  hint: 'If this device is busy, press Run again. Otherwise, do less work in each handler. Run tests has no such limit.',
 };
 const MAX_REMEMBERED = 16;
 
