@@ -2,8 +2,8 @@
 import type { Dirent } from 'node:fs';
 import { readdir, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
+import { decodeProgramFile } from '../assignments/decodeProgramFile';
 import { isSystemFile } from '../lessons/homework/systemFiles';
-import { decodeTextFile } from '../scenario/decodeTextFile';
 import { MAX_PROGRAM_CODE_POINTS } from '../scenario/limits';
 import { readInputBytes } from './loadInput';
 import type { CliIo } from './stdioAndFileAccess';
@@ -69,11 +69,8 @@ export async function readProgramFile(path: string, io: CliIo, file = path): Pro
       file,
       problem: `The file is too large. A program has at most ${MAX_PROGRAM_CODE_POINTS} characters.`,
     };
-  const text = decodeTextFile(bytes);
-  if (text.ok) return { file, program: text.value };
-  if (bytes.includes(0)) return { file, problem: 'This is not a text file.' };
-  // A legacy encoding typically affects only a name in a comment, which must not cost a student the grade.
-  return { file, program: new TextDecoder('latin1').decode(bytes) };
+  const text = decodeProgramFile(bytes);
+  return text.ok ? { file, program: text.value } : { file, problem: 'This is not a text file.' };
 }
 
 async function readStudentFolder(

@@ -17,6 +17,7 @@ import {
   looksLikeScenarioLink,
 } from '../scenario/loadScenario';
 import { findVersionWarning } from '../scenario/versionWarning';
+import { decodeProgramFile } from '../assignments/decodeProgramFile';
 import { ProgramError } from '../lib/programError';
 import { PROGRAM_EXAMPLES } from '../programs/examples';
 import { PROGRAM_ALGORITHM_ID } from '../scenario/programPolicy';
@@ -84,12 +85,13 @@ export async function readValidatedInputText(
   source: string,
   io: CliIo,
   bytesMax: number = MAX_SCENARIO_FILE_BYTES,
+  decode = decodeTextFile,
 ): Promise<string> {
   const bytes = await readInputBytes(source, bytesMax + 1, io);
   // An oversized file may be truncated inside a character. Return spaces, so that it is reported as
   // too large rather than as corrupt.
   if (bytes.length > bytesMax) return ' '.repeat(bytes.length);
-  const text = decodeTextFile(bytes);
+  const text = decode(bytes);
   if (text.ok) return text.value;
   throw createInvalidInputError(getSourceLabel(source), text.problems);
 }
@@ -133,7 +135,8 @@ export function createInputNotFoundError(
 /** Reads a program file, or an example such as `custom/bully`. Returns null if `source` names neither. */
 export async function readProgramSource(source: string, io: CliIo): Promise<string | null> {
   if (looksLikeScenarioLink(source)) return null;
-  if (/\.m?[jt]s$/i.test(source)) return readValidatedInputText(source, io);
+  if (/\.m?[jt]s$/i.test(source))
+    return readValidatedInputText(source, io, MAX_SCENARIO_FILE_BYTES, decodeProgramFile);
   const example = Object.entries(PROGRAM_EXAMPLES).find(
     ([name]) => source === `${PROGRAM_ALGORITHM_ID}/${name}`,
   );

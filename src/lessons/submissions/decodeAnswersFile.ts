@@ -25,7 +25,7 @@ const decodeWindows1252 = (bytes: Uint8Array): string =>
  * Detects the encoding of each line separately, because a mailbox or a concatenated file can mix
  * UTF-8 with Windows-1252.
  */
-function decodeByLine(bytes: Uint8Array): string {
+export function decodeByLine(bytes: Uint8Array): string {
   const utf8 = new TextDecoder('utf-8');
   const lines: string[] = [];
   for (let from = 0; from < bytes.length;) {

@@ -6,7 +6,7 @@ import { useEffect, useImperativeHandle, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import type { ProgramErrorDetails } from '../../../lib/programError';
+import type { SourceCheck } from '../../../programs/checkSource';
 import { draftStore, updateDraft } from './draftStore';
 import { createExtensions, getLine, setLineMarks } from './editorExtensions';
 import type { LineMark } from './editorExtensions';
@@ -17,10 +17,11 @@ export interface CodeEditorHandle {
 }
 
 /** The result of the latest syntax check, which runs when the user pauses. */
-export const syntaxStore = createStore<{
-  readonly source: string;
-  readonly error: ProgramErrorDetails | null;
-}>(() => ({ source: '', error: null }));
+export const syntaxStore = createStore<SourceCheck & { readonly source: string }>(() => ({
+  source: '',
+  error: null,
+  warnings: [],
+}));
 
 /** By draft ID, so that the undo history and the cursor outlive the panel. */
 const savedStates = new Map<string, EditorState>();
@@ -32,7 +33,7 @@ function restoreOrCreateState(label: string): EditorState {
   const extensions = createExtensions({
     label,
     onChange: (changed) => updateDraft({ source: changed }),
-    onSyntaxCheck: (checked, error) => syntaxStore.setState({ source: checked, error }),
+    onSyntaxCheck: (checked, check) => syntaxStore.setState({ source: checked, ...check }),
   });
   return EditorState.create({ doc: source, extensions });
 }

@@ -33,6 +33,7 @@ import type { RunError } from './runDraft';
 import { startTests } from './startTests';
 import { TestsTab } from './TestsTab';
 import { TutorialTab } from './TutorialTab';
+import { WarningList, useWarnings } from './WarningList';
 import { closeProgramEditor } from '../../state/actions/editorActions';
 import './programEditor.css';
 
@@ -98,6 +99,7 @@ export function ProgramEditor(): ReactNode {
   const isStarting = useStore(runStore, (state) => state.isStarting);
   const isPlaying = useStore(stores.player, (state) => state.playing);
   const { error, isStale } = useError(draft.source);
+  const { warnings, isStale: areWarningsStale } = useWarnings(draft.source);
   /** On a phone, the code covers the cluster unless it is collapsed. */
   const [isCollapsed, setCollapsed] = useState(false);
   const code = useRef<CodeEditorHandle>(null);
@@ -135,9 +137,14 @@ export function ProgramEditor(): ReactNode {
   const isCurrent = program === draft.source;
   const { event } = session.playhead;
   const handlers = isCurrent && event > 0 ? getProgramHandlers(session, event - 1) : [];
-  const marks: LineMark[] = handlers.flatMap(({ sourceLines }) =>
-    sourceLines === undefined ? [] : { kind: 'handler', ...sourceLines },
-  );
+  const marks: LineMark[] = [
+    ...warnings.flatMap(({ line }): LineMark[] =>
+      line === undefined || areWarningsStale ? [] : [{ kind: 'warning', from: line, to: line }],
+    ),
+    ...handlers.flatMap(({ sourceLines }): LineMark[] =>
+      sourceLines === undefined ? [] : [{ kind: 'handler', ...sourceLines }],
+    ),
+  ];
   if (error?.line !== undefined && !isStale)
     marks.push({ kind: 'error', from: error.line, to: error.line });
   const status = isCurrent ? 'current' : findDraftId(program) === draft.id ? 'changed' : 'other';
@@ -194,6 +201,7 @@ export function ProgramEditor(): ReactNode {
       <CodeEditor ref={code} marks={marks} revealsMarks={!isPlaying} />
       <p className="editor__keys">{t('editor.keys')}</p>
       {error !== null && <ErrorReport error={error} onGoToLine={goToLine} />}
+      <WarningList warnings={warnings} onGoToLine={goToLine} />
       <EditorTabs onShowCluster={() => setCollapsed(true)} />
     </aside>
   );

@@ -1,4 +1,4 @@
-/** Configures CodeMirror: the language, keys, syntax errors, and the marks for the handler that ran and for an error. */
+/** Configures CodeMirror: the language, keys, syntax errors, and the marks for the handler that ran, warnings and an error. */
 import {
   acceptCompletion,
   autocompletion,
@@ -14,15 +14,14 @@ import { Prec, StateEffect, StateField } from '@codemirror/state';
 import type { Extension, Text } from '@codemirror/state';
 import { Decoration, EditorView, keymap, lineNumbers } from '@codemirror/view';
 import type { DecorationSet } from '@codemirror/view';
-import { ProgramError } from '../../../lib/programError';
-import type { ProgramErrorDetails } from '../../../lib/programError';
-import { transpileProgram } from '../../../programs/transpileProgram';
+import { checkSource } from '../../../programs/checkSource';
+import type { SourceCheck } from '../../../programs/checkSource';
 import { apiHoverHelp, completeApi } from './completeApi';
 import { editorTheme } from './editorTheme';
 
 /** A range of lines, starting at 1. */
 export interface LineMark {
-  readonly kind: 'handler' | 'error';
+  readonly kind: 'handler' | 'warning' | 'error';
   readonly from: number;
   readonly to: number;
 }
@@ -48,17 +47,6 @@ const lineMarks = StateField.define<DecorationSet>({
   provide: (field) => EditorView.decorations.from(field),
 });
 
-/** Parses the source without running it. */
-function findSyntaxError(source: string): ProgramErrorDetails | null {
-  try {
-    transpileProgram(source);
-    return null;
-  } catch (error) {
-    if (error instanceof ProgramError) return error.details;
-    throw error;
-  }
-}
-
 /** When Chromium itself replaces a selection, it adds style attributes, which violate the Content Security Policy. */
 const replaceSelectionOnInput = EditorView.domEventHandlers({
   beforeinput({ inputType, data: text }, view) {
@@ -76,14 +64,15 @@ const replaceSelectionOnInput = EditorView.domEventHandlers({
 export interface EditorHandlers {
   readonly label: string;
   readonly onChange: (source: string) => void;
-  readonly onSyntaxCheck: (source: string, error: ProgramErrorDetails | null) => void;
+  readonly onSyntaxCheck: (source: string, check: SourceCheck) => void;
 }
 
 export function createExtensions({ label, onChange, onSyntaxCheck }: EditorHandlers): Extension {
   const checkSyntax = linter(({ state: { doc } }) => {
     const source = doc.toString();
-    const error = findSyntaxError(source);
-    onSyntaxCheck(source, error);
+    const check = checkSource(source);
+    onSyntaxCheck(source, check);
+    const { error } = check;
     if (error === null) return [];
     const line = getLine(doc, error.line ?? 1);
     const from = Math.max(line.from, Math.min(line.from + (error.column ?? 1) - 1, line.to - 1));

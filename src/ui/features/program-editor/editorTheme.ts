@@ -20,6 +20,7 @@ const theme = EditorView.theme({
   '.cm-lineNumbers .cm-gutterElement': { padding: '0 0.5em 0 0.75em' },
   '.cm-line': { borderLeft: '3px solid transparent' },
   '.cm-line.cm-handler': { borderColor: 'var(--blue)', backgroundColor: 'var(--ground)' },
+  '.cm-line.cm-warning': { borderColor: 'var(--lead-rim)', backgroundColor: 'var(--lead-soft)' },
   '.cm-line.cm-error': { borderColor: 'var(--alarm)', backgroundColor: 'var(--alarm-soft)' },
   // The default underline is a data URL, which the Content Security Policy blocks.
   '.cm-lintRange.cm-lintRange-error': {

@@ -1,5 +1,6 @@
 /** Opens and downloads programs as files. */
 import i18next from 'i18next';
+import { decodeProgramFile } from '../../../assignments/decodeProgramFile';
 import { needsTypeScript } from '../../../programs/transpileProgram';
 import { MAX_PROGRAM_CODE_POINTS } from '../../../scenario/limits';
 import { downloadText } from '../../lib/download';
@@ -12,7 +13,7 @@ import { DEFAULT_NAME, draftStore, openSource } from './draftStore';
 export const SHARED_NAME = 'shared-program.js';
 
 async function readProgramFile(file: File): Promise<string> {
-  const text = await readUploadedFile(file);
+  const text = await readUploadedFile(file, decodeProgramFile);
   if (!text.ok) throw new Error(text.problems.map(({ problem }) => problem).join(' '));
   if (text.value.length <= MAX_PROGRAM_CODE_POINTS) return text.value;
   throw new Error(i18next.t('editor.tooLong', { limit: MAX_PROGRAM_CODE_POINTS }));
