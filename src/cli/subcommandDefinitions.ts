@@ -390,7 +390,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       ['--out <file>', 'write the grades to this CSV file'],
       ['--base <url>', 'the URL where Conclave is hosted, which makes the answer links clickable'],
       ['--roster <file>', 'for a homework: the students, as a CSV export or a list of IDs'],
-      ['--id-column <name>', "the roster's column of student IDs (default: detected)"],
+      ['--id-column <name>', "the header or number of the roster's ID column (default: detected)"],
       ['--gradebook <lms>', 'for a homework: write the CSV for moodle or canvas'],
       REPORT_FORMAT_OPTION,
     ],
@@ -410,7 +410,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     options: [
       ['--count <n>', `the number of sheets, from 1 to ${MAX_WORKSHEETS}`],
       ['--roster <file>', "instead of --count: a CSV file or a list with the students' IDs"],
-      ['--id-column <name>', "the roster's column of student IDs (default: detected)"],
+      ['--id-column <name>', "the header or number of the roster's ID column (default: detected)"],
       ['--only <part>', 'sheets or key (default: both)'],
       ['--double-sided', 'give every sheet an even number of pages'],
       OUT,

@@ -64,7 +64,9 @@ function splitRecipients(text: string): RosterRow[] | null {
   // Splitting leaves each address at the end of its part.
   return text.split(/(?<=@[^\s<>@,;]{1,255}>?)(?=[\s,;])/).flatMap((part) => {
     number += part.split('\n').length - 1;
-    const entry = collapseSpaces(part).replace(/^[\s,;]*(?:(?:to|b?cc):)?|"/gi, '');
+    const entry = collapseSpaces(part)
+      .replaceAll('"', '')
+      .replace(/^[\s,;]*(?:(?:to|b?cc):)?/i, '');
     return hasAlphanumeric(entry) ? [{ number, cells: [entry] }] : [];
   });
 }

@@ -42,6 +42,36 @@ describe('readRoster', () => {
   });
 
   it.each([
+    ['1,u2001,Ada\n2,u2002,Bob\n4,u2003,Cy', '1', '1 2 4'],
+    ['1,u2001,Ada\n2,u2002,Bob\n4,u2003,Cy', '2', 'u2001 u2002 u2003'],
+    ['1,u2001,Ada\n2,u2002,Bob\n4,u2003,Cy', 'Column 3', 'Ada Bob Cy'],
+    [MOODLE, '5', 'ada@example.org zoe@example.org'],
+    ['1,u2001\n3,u2002', '3', ': The roster has no column named "3".'],
+    ['1\n2\n3', '2', ': The roster has no column named "2".'],
+  ])('takes the IDs of %j from the column with the number %s', (input, column, ids) => {
+    expect(
+      read(input, column)
+        .map((line) => line.split('|')[0])
+        .join(' '),
+    ).toBe(ids);
+  });
+
+  it.each([
+    ['1,u2001,Ada\n2,u2002,Bob', 'Column 2', ['Column 1', 'Column 2', 'Column 3']],
+    ['ada\nbob2', 'Student ID', ['Student ID']],
+    ['Ada L <a@x.org>\nBob M <b@x.org>', 'Email', ['Name', 'Email']],
+    ['First name,Last name\nAda,L', 'Name', ['First name', 'Last name', 'Name']],
+  ])('offers only the columns that %j has', (input, idColumn, idColumnChoices) => {
+    expect(readRoster(input)).toMatchObject({ value: { idColumn, idColumnChoices } });
+    for (const choice of idColumnChoices)
+      expect(readRoster(input, choice)).toMatchObject({ value: { idColumn: choice } });
+  });
+
+  it('leaves no quote in the name of the first recipient', () => {
+    expect(read('"L, Ada" <a@x.org>, "M, Bob" <b@x.org>')[0]).toBe('a@x.org|L, Ada|a@x.org');
+  });
+
+  it.each([
     ['ID,Name\n1.23457E+11,Ada', /^row 2: A spreadsheet has rounded the ID/],
     ['ID,Name\n7,Ada\n7,Zoë', /^row 3: .* have the same ID/],
     ['Name,ID\nLovelace, Ada,7', /^row 2: The row has more cells/],
@@ -98,6 +128,7 @@ describe('the students of a roster', () => {
     ['Group A\nAda L\nBob M\nGroup B\nCy N\nTotal: 3', 'Ada L Bob M Cy N'],
     ['```csv\nAda L\nBob M\n```', 'Ada L Bob M'],
     ['"L, Ada",\n"M, Bob",', 'L, Ada M, Bob'],
+    ['Ada L\nBob M\nGroup 2\nCy N', 'Ada L Bob M Cy N'],
     ['Summer List\nBob M\nCy N', 'Summer List Bob M Cy N'],
     ['Ada L\n\nBob M\n\nCy N\n\nDi O', 'Ada L Bob M Cy N Di O'],
     ['Ada L\nBob M\n\nCy N\nDi O\nEd P', 'Ada L Bob M Cy N Di O Ed P'],

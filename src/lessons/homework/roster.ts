@@ -18,7 +18,7 @@ import {
   isEmailAddress,
 } from './rosterColumns';
 import { describeIdSource, noteRowNumbers, noteRows, noteUnreadIds } from './rosterNotes';
-import { parseRosterTable } from './rosterTable';
+import { parseColumnNumber, parseRosterTable } from './rosterTable';
 
 export interface RosterStudent {
   /** The student's ID as written in the roster. Never empty. */
@@ -35,7 +35,9 @@ export interface RosterStudent {
 export interface Roster {
   readonly students: readonly RosterStudent[];
   readonly header: readonly string[];
-  /** The header of the column from which the IDs were taken. */
+  /** The columns that the user can take the IDs from: by header, or as `Column 2` if there is none. */
+  readonly idColumnChoices: readonly string[];
+  /** The choice from which the IDs were taken. */
   readonly idColumn: string;
   /** Where the file has the IDs, to follow "from": `the column "Email"`, or `column 2`. */
   readonly idSource: string;
@@ -87,11 +89,34 @@ const hasSeveralValues = (id: string): boolean =>
     id.split('@').length > 2 ||
     /^([a-z]+)\d{3,}[ /&]+\1\d{3,}/i.test(id));
 
-function chooseIdColumn({ header, rows }: RosterTable, wanted?: string): Result<number> {
-  const hint = `The columns are ${header.join(', ')}.`;
+/** `x` is -1 for the students' names, which may take several columns. */
+const nameColumn = ({ header, layout }: RosterTable, x: number): string =>
+  layout === 'columns' && x >= 0 ? `Column ${x + 1}` : (header[x] ?? 'Name');
+
+/** Without a header, the reader may have added columns that the file does not have. */
+const listColumnChoices = (table: RosterTable): string[] =>
+  [...table.header.keys()]
+    .filter((x) => table.layout === 'table' || table.rows.some(({ cells }) => cells[x]))
+    .map((x) => nameColumn(table, x));
+
+function findWantedColumn({ header, layout }: RosterTable, wanted: string): number | null {
+  const named = header.findIndex((label) => label.toLowerCase() === wanted.toLowerCase());
+  if (named >= 0) return named;
+  const x = parseColumnNumber(wanted);
+  if (x !== null) return layout !== 'list' && x in header ? x : null;
+  return /^name$/i.test(wanted) && findNameColumns(header).length > 0 ? -1 : null;
+}
+
+function chooseIdColumn(table: RosterTable, wanted?: string): Result<number> {
+  const { header, rows, layout } = table;
+  const choices = listColumnChoices(table).join(', ');
+  const hint =
+    layout === 'list'
+      ? `It is a list without columns, in which you can choose ${choices}.`
+      : `The columns are ${choices}.`;
   if (wanted !== undefined) {
-    const x = header.findIndex((label) => label.toLowerCase() === wanted.toLowerCase());
-    if (x >= 0) return { ok: true, value: x };
+    const x = findWantedColumn(table, wanted);
+    if (x !== null) return { ok: true, value: x };
     return failWithProblem('', `The roster has no column named ${quote(wanted)}.`, hint);
   }
   // Moodle exports "ID number" even if a site does not use it.
@@ -158,7 +183,7 @@ function readStudents(table: RosterTable, idAt: number, notes: Problem[]): Resul
   return { ok: true, value: [...students.values()] };
 }
 
-/** Reads a roster file. `idColumn` names the column of student IDs, if the default is not right. */
+/** Reads a roster file. `idColumn` is the header or number of the column of IDs, if the default is not right. */
 export function readRoster(input: string | Uint8Array, idColumn?: string): Result<Roster> {
   const text: Result<string> =
     typeof input === 'string' ? { ok: true, value: input } : decodeAnswersFile(input);
@@ -188,10 +213,12 @@ export function readRoster(input: string | Uint8Array, idColumn?: string): Resul
   if (students.value.length === 0) return failWithProblem('', 'No row has an ID.', hint);
   notes.push(...noteRowNumbers(students.value), ...noteUnreadIds(read, students.value));
   const { header } = table;
+  const chosen = nameColumn(table, idAt.value);
   const value = {
     students: students.value,
     header,
-    idColumn: header[idAt.value] ?? 'Name',
+    idColumnChoices: [...new Set([...listColumnChoices(table), chosen])],
+    idColumn: chosen,
     idSource: describeIdSource(table, idAt.value),
   };
   return { ok: true, value, ...(notes.length > 0 && { notes }) };

@@ -88,17 +88,24 @@ function readBelowHeader(all: readonly RosterRow[], y: number): RosterTable {
   };
 }
 
-/** `idColumn` is a label that marks the header row even if it is not a known one. */
+/** Returns the index for a choice such as `2` or `Column 2`, or null for a label. */
+export function parseColumnNumber(choice: string): number | null {
+  const [, number] = /^(?:column ?)?(\d\d?)$/i.exec(choice.trim()) ?? [];
+  return number === undefined ? null : Number(number) - 1;
+}
+
+/** If `idColumn` is a label, it marks the header row even if it is not a known one. */
 export function parseRosterTable(input: string, idColumn?: string): RosterTable {
   const text = input.replace(INVISIBLE_CODES, '').replace(/\r\n?/g, '\n');
   const [sepLine = '', declared] = SEP_LINE.exec(text) ?? [];
   const body = sepLine.replace(/.+/, '') + text.slice(sepLine.length);
   const splits = (declared ? [declared] : DELIMITERS).map((one) => splitRows(body, one));
   const tables = splits.map((rows) => rows.filter((row) => !isComment(row)));
+  const label = parseColumnNumber(idColumn ?? '') === null ? idColumn?.toLowerCase() : undefined;
   let best: { score: number; rows?: RosterRow[]; y: number } = { score: 0, y: 0 };
   for (const rows of tables) {
     for (const [y, row] of rows.slice(0, MAX_HEADER_ROW).entries()) {
-      const isNamed = row.cells.some((cell) => cell.toLowerCase() === idColumn?.toLowerCase());
+      const isNamed = row.cells.some((cell) => cell.toLowerCase() === label);
       const score = countKnownHeaders(row) + (isNamed ? 2 : 0);
       if (score <= best.score || (score < 2 && isStudentRow(row, rows.slice(0, y)))) continue;
       best = { score, rows, y };

@@ -128,7 +128,7 @@ export function HomeworkGradingForm({ lesson }: { readonly lesson: LoadedLesson 
               </p>
             )}
           </div>
-          {roster?.read.ok && roster.read.value.header.includes(roster.read.value.idColumn) && (
+          {roster?.read.ok && roster.read.value.idColumnChoices.length > 1 && (
             <div className="answers__ways">
               <label htmlFor={id}>{t('answers.idColumn')}</label>
               <select
@@ -137,7 +137,7 @@ export function HomeworkGradingForm({ lesson }: { readonly lesson: LoadedLesson 
                 value={roster.read.value.idColumn}
                 onChange={({ target }) => setRoster(roster.file, target.value)}
               >
-                {roster.read.value.header.map((label) => (
+                {roster.read.value.idColumnChoices.map((label) => (
                   <option key={label}>{label}</option>
                 ))}
               </select>

@@ -13,7 +13,7 @@ export interface RosterFile {
   readonly name: string;
   readonly roster: Result<Roster>;
   /** Absent if the file could not be read as a roster. */
-  readonly source?: Pick<Roster, 'header' | 'idColumn'> & { readonly bytes: Uint8Array };
+  readonly source?: Pick<Roster, 'idColumnChoices' | 'idColumn'> & { readonly bytes: Uint8Array };
 }
 
 export async function readRosterFile(file: File): Promise<RosterFile> {
@@ -47,7 +47,7 @@ export function ChosenRoster({ file: { name, roster, source }, onChange }: Props
           : name}
       </b>
       <Button label={t('worksheet.removeRoster')} icon={X} onPress={() => onChange(null)} />
-      {source !== undefined && source.header.length > 1 && (
+      {source !== undefined && source.idColumnChoices.length > 1 && (
         <label>
           {t('worksheet.idColumn')}
           <select
@@ -61,7 +61,7 @@ export function ChosenRoster({ file: { name, roster, source }, onChange }: Props
               })
             }
           >
-            {[...new Set([source.idColumn, ...source.header])].toSorted().map((column) => (
+            {source.idColumnChoices.map((column) => (
               <option key={column}>{column}</option>
             ))}
           </select>
