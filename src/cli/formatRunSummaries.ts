@@ -40,6 +40,16 @@ const formatInstant = (ms: number, scenario: Scenario): string =>
 const formatDuration = (ms: number, scenario: Scenario): string =>
   isExercise(scenario) ? formatCountWithNoun(ms, 'message delay') : formatMs(ms);
 
+/** A state in which an exercise comes to rest is measured up to the end time, which means nothing there. */
+function formatTimeInState(ms: number, { scenario, ended, endMs, lastEventMs }: Summary): string {
+  const duration = formatDuration(ms, scenario);
+  if (!isExercise(scenario) || ms <= 0) return duration;
+  if (ended === 'quiet' && ms > lastEventMs) return 'Lasts forever, because nothing more happens';
+  return ended === 'quiet'
+    ? duration
+    : `${duration}, in a run that was stopped at time ${formatNumber(endMs)}`;
+}
+
 function formatTitle({ name, algorithm, workload, bug }: Scenario): string {
   const extras = [workload?.kind, bug && `the bug ${bug}`].filter((one) => one !== undefined);
   const setup = extras.length === 0 ? algorithm : `${algorithm} with ${extras.join(' and ')}`;
@@ -91,8 +101,8 @@ export function formatRunSummaryLines(
             `${formatNumber(elections.length)}${open > 0 ? ` (${open} unfinished)` : ''}`,
           ],
         ]),
-    ['Time without a leader', formatDuration(summary.leaderlessMs, scenario)],
-    ['Split-brain time', formatDuration(summary.splitBrainMs, scenario)],
+    ['Time without a leader', formatTimeInState(summary.leaderlessMs, summary)],
+    ['Split-brain time', formatTimeInState(summary.splitBrainMs, summary)],
     ['Messages', `${formatNumber(messages.sent)} sent, ${formatNumber(messages.dropped)} dropped`],
     ['Properties', formatVerdicts(summary)],
     ['Trace hash', summary.traceHash],

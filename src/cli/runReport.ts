@@ -3,7 +3,11 @@ import { formatFormulaInputs } from '../session/exerciseAnswer';
 import { replayScenario } from '../fuzz/search/judgedRun';
 import { RECOVERY_PROPERTY } from '../fuzz/search/recoveryCheck';
 import type { FoundViolation } from '../fuzz/search/types';
-import { describeAnswerTime, describeElections } from '../session/describeAnswer';
+import {
+  describeAnswerTime,
+  describeElections,
+  describeOtherLeaders,
+} from '../session/describeAnswer';
 import { formatMessageDelays } from '../session/describeExercise';
 import { computeExerciseAnswer } from '../session/exerciseAnswer';
 import type { EvaluatedFormula, ExerciseAnswer, MessageTypeCount } from '../session/exerciseAnswer';
@@ -63,6 +67,7 @@ export function formatAnswerLines(
     duration > delays || elections.length > 0 ? `. ${describeAnswerTime(answer)}` : '';
   const rows = [
     ['Winner', winner ?? `None. ${noWinnerReason}`],
+    ...(answer.otherLeaders.length === 0 ? [] : [['', describeOtherLeaders(run, answer)]]),
     ...answer.votes.map(({ candidate, voters }) => [
       `Votes for ${candidate}`,
       [`${candidate} itself`, ...voters].join(', '),
@@ -96,6 +101,7 @@ export function formatComparedAnswers(
   const notes = clusters.flatMap((cluster) =>
     [
       cluster.answer.noWinnerReason,
+      describeOtherLeaders(cluster, cluster.answer),
       cluster.answer.isFinal ? '' : 'The run did not end by itself, so the counts are incomplete.',
       ...describeElections(cluster, cluster.answer),
     ].flatMap((text) => (text === '' ? [] : wrapText(`${cluster.label}: ${text}`, width))),

@@ -25,7 +25,7 @@ export function findSweepHint(
   if (results.length < 2 || distinct.size > 1) return null;
   const cause =
     timing === 'textbook'
-      ? 'In an exercise, background timers such as heartbeats never start.'
+      ? 'In an exercise, a background timer such as a heartbeat runs only if its timeout is given, and it may matter only under other faults.'
       : 'It may matter only under other faults.';
   return `Every value of ${name} gave the same results. ${cause}`;
 }

@@ -1,11 +1,21 @@
 /** The sentences about an exercise's answer that the Overview, Compare, the worked solution and the CLI share. */
-import { formatMessageDelays, formatNodesInSentence } from './describeExercise';
+import { formatMessageDelays, formatNodes, formatNodesInSentence } from './describeExercise';
 import type { ElectionCounts, ExerciseAnswer } from './exerciseAnswer';
 import type { RunView } from './types';
 
 /** Formats the cost of an election, as in "15 messages in 4 message delays". */
 export function formatElectionCost({ total, duration }: ElectionCounts): string {
   return `${total} message${total === 1 ? '' : 's'} in ${formatMessageDelays(duration)}`;
+}
+
+/** Returns a sentence about the nodes that disagree with the winner about who leads, or ''. */
+export function describeOtherLeaders(
+  run: Pick<RunView, 'scenario'>,
+  { otherLeaders }: ExerciseAnswer,
+): string {
+  if (otherLeaders.length === 0) return '';
+  const verb = otherLeaders.length === 1 ? 'considers itself' : 'consider themselves';
+  return `${formatNodes(run, otherLeaders)} also ${verb} the leader at the end, so the nodes do not agree.`;
 }
 
 /** Returns one sentence per election, or none if the run has only one. */

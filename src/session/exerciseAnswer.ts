@@ -73,6 +73,8 @@ export interface ExerciseAnswer extends ExerciseCounts {
   readonly isFinal: boolean;
   /** Why there is no winner, in full sentences. Empty if there is one. */
   readonly noWinnerReason: string;
+  /** The live nodes besides the winner that consider themselves the leader at the end. */
+  readonly otherLeaders: readonly NodeId[];
   /** For algorithms with majority votes: the other nodes that voted for each candidate. */
   readonly votes: readonly { readonly candidate: NodeId; readonly voters: readonly NodeId[] }[];
   readonly formulas: readonly EvaluatedFormula[];
@@ -147,19 +149,22 @@ function listVotes(run: RunView, sends: readonly SentMessageRecord[]): ExerciseA
   }));
 }
 
+const listClaimants = ({ selfBeliefs }: RunView): readonly NodeId[] =>
+  selfBeliefs.filter(({ toUs }) => toUs === null).map(({ node }) => node);
+
 function explainNoWinner(
   run: RunView,
   { noWinnerHint, majority: needsMajority }: ExerciseDefinition,
   sends: readonly SentMessageRecord[],
   votes: ExerciseAnswer['votes'],
 ): string {
-  const { ended, selfBeliefs, scenario } = run;
+  const { ended, scenario } = run;
   if (ended === null) return 'The election is still in progress.';
   if (ended.reason !== 'quiet')
     return `The run stopped because ${describeRunEndReason(ended.reason)}.`;
   const last = sends.at(-1);
   if (last === undefined) return 'No node started an election.';
-  const claimants = selfBeliefs.filter(({ toUs }) => toUs === null).map(({ node }) => node);
+  const claimants = listClaimants(run);
   const subject = (...nodes: readonly NodeId[]): string => formatNodes(run, nodes);
   const name = (...nodes: readonly NodeId[]): string => formatNodesInSentence(run, nodes);
   if (claimants.length > 1) return `${subject(...claimants)} each claim to be the leader.`;
@@ -379,6 +384,7 @@ export function computeExerciseAnswer(run: RunView): ExerciseAnswer | null {
     isFinal: run.ended?.reason === 'quiet',
     winner,
     noWinnerReason: winner === null ? explainNoWinner(run, definition, sends, votes) : '',
+    otherLeaders: winner === null ? [] : listClaimants(run).filter((node) => node !== winner),
     ...counts,
     elections: listElections(run, definition, sends),
     votes,

@@ -2,7 +2,11 @@
  * Turns a worked solution into an element tree, which the page shows and prints, and into a
  * self-contained HTML file. The tree has no inline styles, so it satisfies the page's CSP.
  */
-import { describeAnswerTime, describeElections } from '../../session/describeAnswer';
+import {
+  describeAnswerTime,
+  describeElections,
+  describeOtherLeaders,
+} from '../../session/describeAnswer';
 import {
   formatMessageDelays,
   formatNodes,
@@ -196,7 +200,8 @@ function addAnswer(parent: SvgNode, heading: string, solution: WorkedSolution): 
     { class: 'solution__result' },
     `${outcome} ${subject} ${formatCount(total, 'message')}${byType} and ${formatMessageDelays(duration)}.`,
   );
-  for (const sentence of elections) add(section, 'p', {}, sentence);
+  for (const sentence of [describeOtherLeaders(solution, answer), ...elections])
+    if (sentence !== '') add(section, 'p', {}, sentence);
   if (formulas[0] !== undefined) {
     addTable(
       section,

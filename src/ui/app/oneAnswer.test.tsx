@@ -282,6 +282,34 @@ describe('the library exercise', () => {
     );
 });
 
+it('names the second leader of a partitioned exercise everywhere', async () => {
+  const scenario: Scenario = {
+    v: 2,
+    algorithm: 'bully',
+    nodes: 4,
+    timing: 'textbook',
+    commands: [
+      { atMs: 0, do: 'partition', groups: [['n1'], ['rest']] },
+      { atMs: 0, do: 'timeout', node: ['n1', 'n2'] },
+    ],
+  };
+  const algorithm = (await loadAlgorithm('bully')) as Algorithm;
+  await loadProperties(algorithm);
+  const session = createSession(scenario, algorithm);
+  while (session.stepForward());
+  const solved = await solveExercise(scenario, algorithm);
+  const text = await readCli(scenario, 'run', 'a.json', '--format', 'text');
+  const compare = ['compare', 'a.json', 'a.json', '--runs', '1', '--jobs', '1', '--format', 'text'];
+  for (const shown of [
+    render(createApp(session), <OverviewAnswer />),
+    solved.ok ? renderSolutionHtml(solved.solution) : solved.reason,
+    text,
+    await readCli(scenario, ...compare),
+  ])
+    expect(shown).toMatch(/Node n[14] also considers itself the leader/);
+  expect(text).toMatch(/Split-brain time +Lasts forever/);
+});
+
 /** Fills in the form at random. Every second exercise also gets a fault, and perhaps a second election. */
 async function drawExercise(id: string, variant: string | null, seed: number): Promise<Exercise> {
   const algorithm = (await loadAlgorithm(id)) as Algorithm;

@@ -9,7 +9,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Micros } from '../../../engine/protocol';
 import { areBugTwins } from '../../../scenario/bugSettings';
-import { formatElectionCost } from '../../../session/describeAnswer';
+import { describeOtherLeaders, formatElectionCost } from '../../../session/describeAnswer';
 import { getExerciseProgress } from '../../../session/exerciseAnswer';
 import type { RunView } from '../../../session/types';
 import { useSessionTick } from '../../state/context/appContext';
@@ -94,6 +94,8 @@ function formatExerciseVerdict(run: RunView, t: TFunction): VerdictText | null {
   const costs = answer.elections.length > 1 ? answer.elections : [answer];
   const cost = costs.map(formatElectionCost).join(', then ');
   const text = t('compare.exercise.winner', { node: answer.winner });
+  if (answer.otherLeaders.length > 0)
+    return { how: 'unsafe', text, why: `${cost}. ${describeOtherLeaders(run, answer)}` };
   if (!hasViolatedSafety(run)) return { how: 'again', text, why: `${cost}.` };
   return { how: 'unsafe', text, why: `${cost}. ${explainUnsafe(findViolatedProperty(run), t)}` };
 }

@@ -8,7 +8,11 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { formatNumber, formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { ROUND_US } from '../../../narration/rounds';
-import { describeAnswerTime, describeElections } from '../../../session/describeAnswer';
+import {
+  describeAnswerTime,
+  describeElections,
+  describeOtherLeaders,
+} from '../../../session/describeAnswer';
 import {
   describeRunArrivalOrder,
   formatNodes,
@@ -104,6 +108,7 @@ function Outcome({ answer }: { readonly answer: ExerciseAnswer }): ReactNode {
         </h3>
         <Initiators />
         {winner === null && <p>{noWinnerReason}</p>}
+        {answer.otherLeaders.length > 0 && <p>{describeOtherLeaders(session, answer)}</p>}
         {shownVotes.map(({ candidate, voters }) => (
           <p key={candidate}>
             {t(voters.length === 0 ? 'exerciseAnswer.noVotes' : 'exerciseAnswer.votes', {
