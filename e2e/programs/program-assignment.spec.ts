@@ -45,6 +45,7 @@ test(
     await expect(summary).toContainText(/\d failed$/, { timeout: 30_000 });
     await editor.showFailedRun('Three nodes');
     await expect(editor.error).toContainText('Line 7');
+    expect(await editor.listExamples()).toEqual([]);
 
     await editor.replaceCode(createRing(''));
     await expect(summary).toContainText('outdated');
@@ -52,6 +53,7 @@ test(
     await expect(summary).toContainText(/all \d+ tests passed$/, { timeout: 30_000 });
     await expect(editor.error).toBeHidden();
     await conclave.expectLeader('24');
+    expect(await editor.listExamples()).toEqual(['Example: Chang-Roberts']);
 
     await editor.replaceCode(createRing('/* latest */'));
     const share = new SharePage(conclave);
@@ -110,3 +112,31 @@ test('the echo election runs on a graph, and passes its tests', FULL, async ({ p
   });
   await new ConclavePage(page).expectLeader('17');
 });
+
+test(
+  'no menu offers a solution at first, and a file with a mistake warns',
+  FULL,
+  async ({ page }) => {
+    const editor = new ProgramEditorPage(page);
+    await editor.openAssignment('raft-election');
+    await editor.chooseAssignment('');
+    expect(await editor.listExamples()).toEqual([]);
+
+    await editor.openBugHunt();
+    await expect(editor.code).toContainText('with one bug');
+    await expect(editor.testSummary('Raft leader election')).toBeVisible();
+
+    const goal = { expect: { when: 'seated', node: 'n9' }, forMs: 100, text: 'n9 wins.' };
+    await editor.openAssignmentFile({
+      v: 1,
+      title: 'Lab',
+      description: 'Elect n9.',
+      starter: '// start',
+      scenario: {},
+      properties: ['agreement'],
+      faults: [],
+      tests: [{ name: 'First', steps: [goal] }],
+    });
+    await expect(editor.panel).toContainText('There is no node "n9"');
+  },
+);

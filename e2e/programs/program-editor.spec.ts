@@ -117,7 +117,7 @@ test('a draft survives an example, a link and another tab', FULL, async ({ page,
   }
   await first.replaceCode('// first tab');
   await second.replaceCode('// second tab');
-  await first.chooseFromFileMenu('Example: Bully');
+  await first.chooseFromFileMenu('Template');
   await page.goto(`./${createLink('// shared')}`);
   await first.consent.edit.click();
   await first.expectSource('// shared');

@@ -106,6 +106,28 @@ export class ProgramEditorPage {
     await expect(this.code.locator('.cm-line')).toHaveText(source.split('\n'));
   }
 
+  /** Returns the examples that the File menu offers. */
+  async listExamples(): Promise<readonly string[]> {
+    await this.panel.getByRole('button', { name: 'File', exact: true }).click();
+    const items = this.page.getByRole('menuitem');
+    await expect(items.first()).toBeVisible();
+    const examples = await items.filter({ hasText: 'Example' }).allInnerTexts();
+    await this.page.keyboard.press('Escape');
+    return examples;
+  }
+
+  async openBugHunt(): Promise<void> {
+    await this.openTab('Tutorial');
+    await this.panel.getByRole('button', { name: 'Open Raft with a bug' }).click();
+  }
+
+  async openAssignmentFile(document: object): Promise<void> {
+    await this.openTab('Assignment');
+    const file = { name: 'lab.json', mimeType: 'application/json' };
+    const buffer = Buffer.from(JSON.stringify(document));
+    await this.panel.locator('.assignment input[type=file]').setInputFiles({ ...file, buffer });
+  }
+
   async chooseFromFileMenu(name: string): Promise<void> {
     await this.panel.getByRole('button', { name: 'File', exact: true }).click();
     await this.page.getByRole('menu').getByText(name).click();

@@ -29,6 +29,22 @@ it.each([
   [withStep({}), 'tests[0].steps[1]'],
   [withStep({ do: 'wait' }), 'tests[0].steps[1]'],
   [withStep({ do: 'crash', node: 'n9' }), 'tests[0].steps[1].node'],
+  [withStep({ expect: 'leader', node: 'n9' }), 'tests[0].steps[1].node'],
+  [withStep({ do: 'deliverAll', from: 'n1', to: 'n9' }), 'tests[0].steps[1].to'],
+  [withStep({ do: 'wait', until: { when: 'leads', node: 9 } }), 'tests[0].steps[1].until.node'],
+  [
+    {
+      tests: [
+        { name: 'a', steps: [{ expect: 'leader' }], otherSteps: [{ do: 'crash', node: 'n9' }] },
+      ],
+    },
+    'tests[0].otherSteps[0].node',
+  ],
+  [
+    { tests: [{ name: 'a', steps: [{ expect: 'leader' }], idsFromMessages: true }] },
+    'tests[0].idsFromMessages',
+  ],
+  [{ properties: ['lowestIdWins', 'defersToHigherId'] }, 'properties'],
   [withStep({ do: 'heal', atMs: 5 }), 'tests[0].steps[1].atMs'],
   [
     withStep({ expect: { figure: 'mesages', atMost: 1 }, forMs: 1, text: 'a' }),
@@ -37,4 +53,17 @@ it.each([
 ])('rejects %j at %s', (change, path) => {
   const read = readAssignment({ ...findAssignmentDocument('bully'), ...change });
   expect(read).toMatchObject({ ok: false, problems: [{ path }] });
+});
+
+const withGoal = (goal: object): object => withStep({ expect: goal, forMs: 1, text: 'a' });
+
+it.each([
+  [withGoal({ when: 'led', node: 'n9', forMs: 1 }), 'tests[0].steps[1].expect.node'],
+  [withGoal({ not: { when: 'seated', node: ['n1', 2] } }), 'tests[0].steps[1].expect.not.node[1]'],
+  [withGoal({ any: [{ when: 'delivered' }] }), 'tests[0].steps[1].expect.any[0].type'],
+  [withGoal({ figure: 'messages' }), 'tests[0].steps[1].expect'],
+  [{ properties: ['neighborsOnly'] }, 'scenario'],
+])('opens %j with a warning at %s', (change, path) => {
+  const read = readAssignment({ ...findAssignmentDocument('bully'), ...change });
+  expect(read).toMatchObject({ ok: true, notes: [{ path }] });
 });

@@ -16,6 +16,7 @@ export type StorageKey =
   | 'ownHomework'
   | `homework.${string}`
   | `lesson.${string}`
+  | `passed.${string}`
   | `program.${string}`;
 
 /** Session storage belongs to one tab, and lasts until the tab closes. */

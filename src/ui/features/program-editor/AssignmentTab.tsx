@@ -113,6 +113,25 @@ function Description({ choice }: { readonly choice: AssignmentChoice }): ReactNo
   );
 }
 
+interface FileProblemsProps {
+  readonly heading: string;
+  readonly problems: readonly Problem[];
+}
+
+function FileProblems({ heading, problems }: FileProblemsProps): ReactNode {
+  if (problems.length === 0) return null;
+  return (
+    <div className="assignment__problems" role="alert">
+      <b>{heading}</b>
+      {problems.slice(0, MAX_PROBLEMS).map(({ path, problem, hint }, index) => (
+        <p key={index}>
+          {path !== '' && <code>{path}:</code>} {problem} {hint}
+        </p>
+      ))}
+    </div>
+  );
+}
+
 export function AssignmentTab(): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
@@ -182,16 +201,8 @@ export function AssignmentTab(): ReactNode {
           }}
         />
       </div>
-      {problems.length > 0 && (
-        <div className="assignment__problems" role="alert">
-          <b>{t('assignment.fileFailed')}</b>
-          {problems.slice(0, MAX_PROBLEMS).map(({ path, problem, hint }, index) => (
-            <p key={index}>
-              {path !== '' && <code>{path}:</code>} {problem} {hint}
-            </p>
-          ))}
-        </div>
-      )}
+      <FileProblems heading={t('assignment.fileFailed')} problems={problems} />
+      <FileProblems heading={t('assignment.fileWarnings')} problems={choice?.warnings ?? []} />
       {choice === null ? <p>{t('assignment.intro')}</p> : <Description choice={choice} />}
     </div>
   );

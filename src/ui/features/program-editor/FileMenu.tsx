@@ -7,7 +7,6 @@ import { PROGRAM_EXAMPLES } from '../../../programs/examples';
 import { Button } from '../../components/Button';
 import { MenuChoices, MenuItem, MenuPopover, MenuSection } from '../../components/Menu';
 import { useApp } from '../../state/context/appContext';
-import { assignmentStore } from './assignmentStore';
 import {
   DEFAULT_NAME,
   deleteDraft,
@@ -16,15 +15,8 @@ import {
   openSource,
   selectDraft,
 } from './draftStore';
+import { listEarnedSolutions } from './exampleSolutions';
 import { SHARED_NAME, downloadDraft, openProgram } from './programFiles';
-
-/** The examples that pass a built-in assignment, with its ID. */
-const SOLUTIONS = [
-  ['chang-roberts', 'ring'],
-  ['echo-election', 'echo-election'],
-  ['bully', 'bully'],
-  ['raft-election', 'raft-election'],
-] as const;
 
 function ExampleItem({ id }: { readonly id: keyof typeof PROGRAM_EXAMPLES }): ReactNode {
   const { t } = useTranslation();
@@ -41,7 +33,7 @@ function FileMenuItems({ onOpenFile }: { readonly onOpenFile: () => void }): Rea
   const { t, i18n } = useTranslation();
   const { program } = useApp().session.scenario;
   const { draft: current } = draftStore.getState();
-  const { choice } = assignmentStore.getState();
+  const solutions = listEarnedSolutions();
   const drafts = listDrafts();
   const dates = new Intl.DateTimeFormat(i18n.language, { dateStyle: 'medium', timeStyle: 'short' });
   return (
@@ -71,14 +63,13 @@ function FileMenuItems({ onOpenFile }: { readonly onOpenFile: () => void }): Rea
           onSelect={(id) => selectDraft(drafts.find((draft) => draft.id === id) ?? current)}
         />
       )}
-      <MenuSection label={t('editor.solutions')}>
-        {SOLUTIONS.map(
-          ([id, solves]) => solves !== choice?.key && <ExampleItem key={id} id={id} />,
-        )}
-      </MenuSection>
-      <MenuSection label={t('editor.debugging')}>
-        <ExampleItem id="raft-with-bug" />
-      </MenuSection>
+      {solutions.length > 0 && (
+        <MenuSection label={t('editor.solutions')}>
+          {solutions.map((id) => (
+            <ExampleItem key={id} id={id} />
+          ))}
+        </MenuSection>
+      )}
     </>
   );
 }

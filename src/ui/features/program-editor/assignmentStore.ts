@@ -7,6 +7,7 @@ import { ASSIGNMENT_IDS, findAssignment } from '../../../assignments/assignmentC
 import { readAssignmentText } from '../../../assignments/readAssignment';
 import type { Assignment } from '../../../assignments/types';
 import { PROGRAM_EXAMPLES } from '../../../programs/examples';
+import type { Problem } from '../../../scenario/types';
 import { readSessionStorage, writeSessionStorage } from '../../lib/browserStorage';
 import type { Draft } from './draftStorage';
 import { createDraft, draftStore, listDrafts, selectDraft, updateDraft } from './draftStore';
@@ -17,6 +18,8 @@ export interface AssignmentChoice {
   /** What is stored: a built-in ID, or the text of a file. */
   readonly reference: string;
   readonly assignment: Assignment;
+  /** Mistakes in the file that do not keep it from opening. */
+  readonly warnings?: readonly Problem[];
 }
 
 export function resolveAssignment(reference: unknown): AssignmentChoice | null {
@@ -24,7 +27,9 @@ export function resolveAssignment(reference: unknown): AssignmentChoice | null {
   const builtIn = findAssignment(reference);
   if (builtIn !== null) return { key: reference, reference, assignment: builtIn };
   const read = readAssignmentText(reference);
-  return read.ok ? { key: `file:${read.value.title}`, reference, assignment: read.value } : null;
+  if (!read.ok) return null;
+  const { value: assignment, notes: warnings = [] } = read;
+  return { key: `file:${assignment.title}`, reference, assignment, warnings };
 }
 
 /** The built-in assignments, and the files that have a draft in this browser. */

@@ -1,0 +1,29 @@
+/** The examples that solve a built-in assignment. The page offers each one only after its tests have passed in this browser. */
+import { readLocalStorage, writeLocalStorage } from '../../lib/browserStorage';
+import { testRunStore } from './testRunStore';
+
+/** By the ID of the assignment. */
+const SOLUTIONS = {
+  ring: ['chang-roberts'],
+  'echo-election': ['echo-election'],
+  bully: ['bully'],
+  // One line is all that the second one lacks.
+  'raft-election': ['raft-election', 'raft-with-bug'],
+} as const;
+
+export type SolutionId = (typeof SOLUTIONS)[keyof typeof SOLUTIONS][number];
+
+/** Storage may be full or blocked. */
+const passedInThisTab = new Set<string>();
+
+testRunStore.subscribe(({ run }) => {
+  if (run === null || !Object.hasOwn(SOLUTIONS, run.choice.key)) return;
+  if (!run.results.every((result) => typeof result !== 'string' && result.passed)) return;
+  passedInThisTab.add(run.choice.key);
+  writeLocalStorage(`passed.${run.choice.key}`, 'true');
+});
+
+export const listEarnedSolutions = (): readonly SolutionId[] =>
+  Object.entries(SOLUTIONS).flatMap(([id, examples]): readonly SolutionId[] =>
+    passedInThisTab.has(id) || readLocalStorage(`passed.${id}`) !== null ? examples : [],
+  );
