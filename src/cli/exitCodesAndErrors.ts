@@ -33,7 +33,7 @@ export const EXIT_CODE_MEANINGS: Readonly<Record<ExitCode, string>> = {
   [EXIT_CODES.liveness]: 'liveness violation',
   [EXIT_CODES.nondeterminism]: 'run is not reproducible',
   [EXIT_CODES.weak]: 'coverage gap or faulty lesson scene',
-  [EXIT_CODES.budget]: 'run stopped at a resource limit',
+  [EXIT_CODES.budget]: 'run stopped at a resource limit, or program not graded',
   [EXIT_CODES.program]: 'error in a program',
   [EXIT_CODES.failedTest]: 'program failed a test',
 };

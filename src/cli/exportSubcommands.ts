@@ -15,6 +15,7 @@ import { renderBareFigureSvg } from '../export/solution/bareFigure';
 import { renderSolutionHtml } from '../export/solution/solutionDocument';
 import { solveExercise } from '../export/solution/workedSolution';
 import { MERMAID_MAX_CHARACTERS } from '../export/mermaidSequenceDiagram';
+import { formatProgramWarning } from '../lib/programWarnings';
 import { enableScenarioHighlights } from '../narration/scenarioHighlight';
 import { loadProperties } from '../properties/registry';
 import { MAX_TIME_MS } from '../scenario/limits';
@@ -89,6 +90,8 @@ async function openRun({ given, options }: CliArgs, io: CliIo): Promise<OpenedRu
     throw new CliError(EXIT_CODES.crash, [`Internal error at ${us / 1000} ms: ${detail}`]);
   }
   const isSame = options['seed'] !== undefined || verifyLinkReproducesRun(loaded, io);
+  for (const warning of session.algorithm.programWarnings?.all ?? [])
+    io.log(stripControlCharacters(formatProgramWarning(warning)));
   const programError = session.ended?.programError;
   if (programError !== undefined) {
     // The events before the error are still exported.

@@ -9,6 +9,7 @@ import { Worker } from 'node:worker_threads';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { Assignment } from '../assignments/types';
 import { formatGradesCsv, formatTestReport } from './formatTestReports';
+import { runCli } from './testing/runCli';
 import { testUnderWatchdog } from './testUnderWatchdog';
 import { runJobUnderWatchdog } from './watchdog';
 
@@ -80,4 +81,21 @@ it('gives no grade if a test has to be stopped', async () => {
   expect(formatTestReport(report, 100).join('\n')).toMatch(
     /PASS {2}A\nSTOP {2}B\n.*STOP {2}C\n.*Not graded/s,
   );
+});
+
+it('exits with 15 if the thread of a test fails, also for a folder', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'conclave-watchdog-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const file = join(folder, 'ada.js');
+  writeFileSync(file, '');
+  // Outside the bundle, the CLI cannot start a thread.
+  const test = (path: string) => runCli(['test', path, '--assignment', 'ring'], { [file]: 1 });
+  expect(await test(file)).toMatchObject({
+    code: 15,
+    stdout: expect.stringContaining('"graded": false') as unknown,
+  });
+  expect(await test(folder)).toMatchObject({
+    code: 15,
+    stderr: expect.stringMatching(/Not graded.*ada.js/) as unknown,
+  });
 });

@@ -217,12 +217,19 @@ function* findUnknownFields({ tree, changes, getRole }: Outline): Generator<Find
     changes.filter(({ isCall }) => !isCall).map(({ target }) => target.to),
   );
   const assigned = fields.filter(({ to }) => assignedAt.has(to));
-  const keys = tree.list('PropertyDefinition').map((key) => tree.getText(key));
+  const keys = tree
+    .list('PropertyDefinition')
+    .filter(({ parent }) => parent?.name !== 'Property' || !isFunction(parent))
+    .map((key) => tree.getText(key));
   const strings = tree
     .list('String', 'TemplateString')
     .map((text) => tree.getText(text).slice(1, -1));
   const written = [...keys, ...assigned.map((field) => tree.getText(field))];
-  const known = new Set([...written, ...strings]);
+  const known = new Set([
+    ...written,
+    ...strings,
+    ...tree.list('PropertyDefinition').map((key) => tree.getText(key)),
+  ]);
   const hasComputedFields =
     changes.some(
       ({ target, root }) =>

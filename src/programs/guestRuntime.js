@@ -73,7 +73,7 @@ export function createRuntime(limits, tags, createValues, installGlobals, readCl
   };
 
   const values = createValues(limits, tags, fail, warn);
-  const { format, quote, serialize, findWrite } = values;
+  const { isEqual, quote, serialize, findWrite } = values;
   /** @type {(value: unknown) => boolean} */
   const isObject = (value) => typeof value === 'object' && value !== null && !Array.isArray(value);
 
@@ -392,9 +392,9 @@ export function createRuntime(limits, tags, createValues, installGlobals, readCl
   const checkHandlerResult = (result, state, body) => {
     if (!isObject(rejectPromise(result)) || result === state) return;
     const keys = Object.keys(state);
-    const changed = keys.find((key) => key in result && format(result[key]) !== format(state[key]));
+    const changed = keys.find((key) => key in result && !isEqual(result[key], state[key]));
     if (keys.every((key) => key in result)) {
-      if (format(result) === format(state)) return;
+      if (isEqual(result, state)) return;
       const hint = 'Change `state` in place, as in state.leader = from, and return nothing.';
       fail('invalidState', 'The handler returned a new state, which would be ignored.', hint);
     }

@@ -17,7 +17,7 @@ export function createValues(limits, tags, fail, warn) {
   /** @type {WeakMap<object, Map<unknown, string>>} The call stack of each last assignment to a watched object. */
   const writes = new WeakMap();
 
-  /** @type {(value: any, parents?: unknown[]) => string} Like JSON, but shows every value as what it is. */
+  /** @type {(value: any, parents?: unknown[]) => string} Like JSON, but shows every value as what it is. A long result is incomplete. */
   const format = (value, parents = []) => {
     if (typeof value === 'string') return JSON.stringify(value);
     if (typeof value === 'function') return 'a function';
@@ -32,7 +32,7 @@ export function createValues(limits, tags, fail, warn) {
     /** @type {(items: any[], formatItem: (item: any) => string, separator: string) => string} */
     const join = (items, formatItem, separator) => {
       let text = '';
-      for (let index = 0; index < items.length && text.length < limits.stateCharacters; index++)
+      for (let index = 0; index < items.length && text.length < limits.logCharacters; index++)
         text += (index === 0 ? '' : separator) + formatItem(items[index]);
       return text;
     };
@@ -48,6 +48,20 @@ export function createValues(limits, tags, fail, warn) {
   };
   /** @type {(value: unknown) => string} */
   const quote = (value) => format(value).slice(0, 60);
+
+  /** @type {(one: unknown, other: unknown) => boolean} Compares values as JSON. A value that is not JSON equals only itself. */
+  const isEqual = (one, other) => {
+    /** @param {unknown} value */
+    const stringify = (value) =>
+      JSON.stringify(value, (_, item) =>
+        item instanceof Set || item instanceof Map ? [...item] : item,
+      );
+    try {
+      return one === other || stringify(one) === stringify(other);
+    } catch {
+      return false;
+    }
+  };
 
   /** @type {(value: unknown) => string} */
   const formatText = (value) => (typeof value === 'string' ? value : format(value));
@@ -235,7 +249,7 @@ export function createValues(limits, tags, fail, warn) {
   };
 
   return {
-    format,
+    isEqual,
     formatLine,
     quote,
     serialize,
