@@ -1,10 +1,16 @@
 /** Formats the explanation of a program's failure as text. */
-import { ABRIDGED_NOTE, formatFinalState, listStepDetails } from '../explanation/formatDetails';
+import {
+  ABRIDGED_NOTE,
+  formatCluster,
+  formatFinalState,
+  listStepDetails,
+} from '../explanation/formatDetails';
 import { formatTime } from '../explanation/formatValues';
 import type { Explanation } from '../explanation/types';
 import { wrapText } from './terminalFormatting';
 
-function formatSteps({ steps, isAbridged }: Explanation, width: number): string[] {
+function formatSteps(explanation: Explanation, width: number): string[] {
+  const { steps, isAbridged } = explanation;
   const lines = steps.flatMap((step, index) => {
     const prefix = `${step.isDecisive ? '>' : ' '}${String(index + 1).padStart(3)}. `;
     return [
@@ -14,7 +20,11 @@ function formatSteps({ steps, isAbridged }: Explanation, width: number): string[
       ),
     ];
   });
-  return isAbridged ? [...lines, ...wrapText(ABRIDGED_NOTE, width, '  ')] : lines;
+  return [
+    ...wrapText(formatCluster(explanation), width, '  '),
+    ...lines,
+    ...(isAbridged ? wrapText(ABRIDGED_NOTE, width, '  ') : []),
+  ];
 }
 
 function formatCode(code: Explanation['code']): string[] {

@@ -2,6 +2,7 @@
 import type { HandlerCall, SentMessage } from './handlerCall';
 import type { RecordedRun } from './recordRun';
 
+const MAX_COUNTED = 200;
 const MAX_CALLS_READ = 2000;
 
 /**
@@ -53,6 +54,7 @@ function findTally(call: HandlerCall, name: string, round: string | null): Tally
   const counted: HandlerCall[] = [];
   let direction = 0;
   for (const one of call.history()) {
+    if (counted.length === MAX_COUNTED) break;
     const isChanged = one.changed.includes(name);
     const own = isChanged ? getCountDirection(one, name) : 0;
     if (own !== 0 && own === (direction ||= own)) {

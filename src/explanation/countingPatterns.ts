@@ -30,7 +30,7 @@ function findStaleMessage(call: HandlerCall, round: string | null): Finding | nu
   const [theirs, own] = [received.sender.after.get(round), call.before.get(round)];
   if (typeof theirs !== 'number' || typeof own !== 'number' || theirs === own) return null;
   // Joining another round is no mistake, unless it is an earlier term.
-  if (call.term === null ? changed.includes(round) : theirs > own) return null;
+  if (changed.includes(round) && (call.term === null || theirs > own)) return null;
   return {
     pattern: 'staleMessage',
     decisive: call,

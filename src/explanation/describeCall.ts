@@ -7,7 +7,6 @@ import { formatMessage, formatName, formatTime, formatValue } from './formatValu
 import type { HandlerCall } from './handlerCall';
 import type { RecordedRun } from './recordRun';
 import { listCauses } from './selectCalls';
-import { listRunningTimers } from './timerPatterns';
 import type { ExplainedEffect, ExplainedStep, LineRange, Variable, VariableChange } from './types';
 
 /** Fewer like steps than this are not worth a remark. */
@@ -105,7 +104,7 @@ function listEffects({ world }: RecordedRun, call: HandlerCall): readonly Explai
   const { effects } = call;
   const formatSent = (effect: (typeof effects)[number] | undefined): string | null =>
     effect?.[0] === 'send' ? formatMessage(effect[2]) : null;
-  const running = call.previous === null || call.isStart ? [] : listRunningTimers(call.previous);
+  const running = call.previous === null || call.isStart ? [] : call.previous.runningTimers;
   return effects.flatMap((effect, index): ExplainedEffect[] => {
     const base = { kind: effect[0], to: [], line: findLine(call, 'effect', String(index)) };
     if (effect[0] === 'persist')

@@ -1,9 +1,12 @@
 /** Tests the explanations of small runs. The programs use names that no pattern could know. */
 import { expect, it } from 'vitest';
 import { edit } from '../assignments/testing/editProgram';
+import { generateFuzzTrial } from '../fuzz/generateTrial';
 import { describeViolation } from '../fuzz/search/judgedRun';
+import { listSeeds } from '../lib/testing/testDepth';
 import { PROGRAM_EXAMPLES } from '../programs/examples';
 import { runProgram } from '../programs/testing/runProgram';
+import { runToEnd } from '../session/runToEnd';
 import { explainFailure, explainViolation } from './explainFailure';
 import { listStepDetails } from './formatDetails';
 import type { Explanation, Failure } from './types';
@@ -248,4 +251,32 @@ it('lists the steps before an error, and escapes control characters', async () =
   ].join('');
   expect(texts).toContain('"\\u001b[2J" = "\\u202e\\u009b"');
   expect(texts).not.toMatch(/[\p{Cc}\p{Cf}]/u);
+});
+
+it('blames no vote or count in random runs of a correct program', { tags: ['full'] }, async () => {
+  // The node's own vote takes the detour of a message to itself.
+  const program = edit(RAFT, [
+    'countVote(state, node, node.id);',
+    "node.send(node.id, 'B', { term: state.term, z: true });",
+  ]);
+  const { algorithm } = await runProgram(program);
+  for (const seed of listSeeds(8, 300)) {
+    const trial = generateFuzzTrial(algorithm, String(seed), { disks: true, nodes: 3 });
+    const scenario = { ...trial.scenario, program, untilMs: Math.min(3000, trial.endUs / 1000) };
+    const { facts, trace } = runToEnd(scenario, algorithm, () => []);
+    const claims = facts.filter((fact) => fact.fact === 'belief' && fact.leader === fact.node);
+    const failures: Failure[] = [
+      ...claims.slice(-2).map(({ event, us }) => ({ event, atMs: us / 1000 })),
+      { event: trace.length - 1, atMs: scenario.untilMs, kind: 'deadline' },
+    ];
+    for (const failure of failures) {
+      const cause = explainFailure(scenario, algorithm, failure);
+      expect(JSON.stringify(cause), `seed ${seed}`).not.toMatch(
+        /undefined|NaN|"(votedTwice|stale|count)\w*",/,
+      );
+      expect(cause.steps.every(({ causes }, index) => causes.every((one) => one <= index))).toBe(
+        true,
+      );
+    }
+  }
 });

@@ -76,16 +76,17 @@ function diagnoseDeadline(run: RecordedRun): Diagnosis {
   const timeout = recent.findLast(
     (one) => one.fired !== null && one.changesLeader && one.previous?.leader,
   );
+  const findings = [
+    ...(timeout ? findTimeoutPatterns(run, timeout, null) : []),
+    ...findStallPatterns(run, stall, findRoundVariable(run)),
+  ];
+  const choices = [stuck[0], leader?.leads ? leader : null].flatMap(findLastChoice);
   return {
-    roots: [
-      ...stuck,
-      ...stuck.slice(0, 1).flatMap(findLastChoice),
-      ...(leader?.leads ? findLastChoice(leader) : []),
-    ],
-    findings: [
-      ...(timeout ? findTimeoutPatterns(run, timeout, null) : []),
-      ...findStallPatterns(run, stall, findRoundVariable(run)),
-    ],
+    // One failed election stands for all, so the nodes' last steps would add nothing.
+    roots: findings.some((one) => one?.pattern === 'endlessElections')
+      ? []
+      : [...stuck, ...choices],
+    findings,
     finalCalls: [...new Set([...wrong, ...members])].slice(0, MAX_FINAL_STATES),
   };
 }
@@ -109,6 +110,14 @@ function formatConclusion({ pattern, clause }: Finding, numbers: StepNumbers): C
   );
   const sentences = parts.join('').split(/(?<=\. )/);
   return { pattern, text: sentences.map(capitalizeNodeName).join('') };
+}
+
+function describeNodes({ world }: RecordedRun): Explanation['nodes'] {
+  return world.candidates.map((node) => ({
+    node,
+    id: world.node(node).priority,
+    neighbors: world.topology?.neighbors.get(node) ?? null,
+  }));
 }
 
 function describeFinalState({ world }: RecordedRun, { node, after }: HandlerCall): FinalNodeState {
@@ -145,6 +154,7 @@ export function explainFailure(
   const numbers = new Map(calls.map((call) => [call, events.indexOf(call.event) + 1]));
   const steps = calls.map((call) => describeCall(run, call, numbers, decisive.includes(call)));
   return {
+    nodes: describeNodes(run),
     conclusions: findings.map((finding) => formatConclusion(finding, numbers)),
     steps: [...steps, ...faults].sort((a, b) => a.event - b.event),
     isAbridged,

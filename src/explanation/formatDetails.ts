@@ -1,7 +1,8 @@
 /** Words the parts of an explanation for the page and the text report. Loading this file does not load the engine. */
+import { formatFullList } from '../lib/formatNameList';
 import { capitalizeNodeName, formatNodeNames } from '../lib/nodeNames';
 import { formatTime } from './formatValues';
-import type { ExplainedStep, FinalNodeState, Variable, VariableChange } from './types';
+import type { ExplainedStep, Explanation, FinalNodeState, Variable, VariableChange } from './types';
 
 export const ABRIDGED_NOTE = 'More remote causes are left out. The replay has every event.';
 
@@ -42,6 +43,26 @@ export function listStepDetails(step: ExplainedStep): readonly string[] {
     repeats !== null &&
       `This is the last of ${repeats.count} such steps since ${formatTime(repeats.sinceMs * 1000)}.`,
   ].filter((line) => line !== false);
+}
+
+/** Names the nodes, and the edges of those that have a step. */
+export function formatCluster({ nodes, steps }: Explanation): string {
+  const names = nodes.map(({ node, id }) =>
+    node === `n${id}` || node === `${id}` ? node : `${node} (ID ${id})`,
+  );
+  const isListed = (node: string): boolean => steps.some((step) => step.node === node);
+  const edges = nodes.flatMap(({ node, neighbors }, index) =>
+    nodes
+      .slice(index + 1)
+      .filter(
+        (other) => neighbors?.includes(other.node) && (isListed(node) || isListed(other.node)),
+      )
+      .map((other) => `${node}–${other.node}`),
+  );
+  const all = nodes.length === 1 ? 'one node' : `${nodes.length} nodes`;
+  const graph =
+    edges.length === 0 ? '' : ` The nodes in these steps have the edges ${formatFullList(edges)}.`;
+  return `The run has ${all}: ${formatFullList(names)}.${graph}`;
 }
 
 export function formatFinalState({ node, variables, timers }: FinalNodeState): string {

@@ -37,6 +37,8 @@ export class HandlerCall {
   /** The messages that left the node, which may have waited for a disk write. */
   readonly sent: SentMessage[] = [];
   readonly timers: SetTimer[] = [];
+  /** The names of the timers that are set after the call. */
+  readonly runningTimers: readonly string[];
   private readonly memo: {
     after?: Variables;
     changed?: readonly string[];
@@ -55,7 +57,15 @@ export class HandlerCall {
     private readonly observed: ObservedCall | null,
     /** The node's leader after the call. */
     readonly leader: NodeId | null,
-  ) {}
+  ) {
+    const running = new Set(this.isStart ? [] : previous?.runningTimers);
+    running.delete(this.fired?.name ?? '');
+    for (const effect of this.effects) {
+      if (effect[0] === 'setTimer') running.add(effect[1]);
+      if (effect[0] === 'cancelTimer') running.delete(effect[1]);
+    }
+    this.runningTimers = [...running];
+  }
 
   get received(): SentMessage | null {
     return this.trigger.kind === 'message' ? this.trigger.received : null;

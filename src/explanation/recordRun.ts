@@ -37,7 +37,7 @@ class Recorder {
   readonly latest = new Map<NodeId, HandlerCall>();
   private readonly messages = new Map<number, SentMessage>();
   /** The trace does not number a node's messages to itself. They arrive in order. */
-  private readonly ownMessages = new Map<NodeId, SentMessage[]>();
+  private readonly ownMessages: SentMessage[] = [];
   private readonly timers = new Map<string, SetTimer & { readonly dueUs: Micros }>();
 
   constructor(
@@ -53,17 +53,19 @@ class Recorder {
     const leader =
       observed === null
         ? (previous?.leader ?? null)
-        : (world.ids.find((id) => world.node(id).priority === observed.result.leader) ?? null);
+        : (world.candidates.find((id) => world.node(id).priority === observed.result.leader) ??
+          null);
     const trigger = this.findTrigger(event, node, before ?? world.node(node).state);
     const call = new HandlerCall(event.number, event.us, node, trigger, previous, observed, leader);
     if (call.received !== null) Object.assign(call.received, { receiver: call, fate: 'delivered' });
-    if (call.isStart) this.ownMessages.set(node, []);
     this.calls.push(call);
     this.latest.set(node, call);
   }
 
   /** Effects that waited for a disk write belong to the node's last call too. */
-  addEffects({ node, event, effects }: Step): void {
+  addEffects({ node, from, event, effects }: Step): void {
+    if (event.kind === 'drop' && node === from)
+      this.takeOwnMessage(node as NodeId).fate = 'crashed';
     const call = this.latest.get(node ?? '');
     if (call === undefined) return;
     for (const effect of effects) {
@@ -98,8 +100,13 @@ class Recorder {
     };
     sender.sent.push(sent);
     if (index >= 0) this.messages.set(index, sent);
-    else this.ownMessages.get(to)?.push(sent);
+    else this.ownMessages.push(sent);
     return sent;
+  }
+
+  private takeOwnMessage(node: NodeId): SentMessage {
+    const index = this.ownMessages.findIndex(({ to }) => to === node);
+    return this.ownMessages.splice(index, 1)[0] as SentMessage;
   }
 
   /** The `duplicate` command makes a copy outside any handler. */
@@ -120,10 +127,10 @@ class Recorder {
   ): Trigger {
     if (kind === 'deliver') {
       const isOwn = message === null || message < 0;
-      const received = isOwn ? this.ownMessages.get(node)?.shift() : this.findMessage(message);
-      return { kind: 'message', received: received as SentMessage };
+      const received = isOwn ? this.takeOwnMessage(node) : this.findMessage(message);
+      return { kind: 'message', received };
     }
-    const set = this.timers.get(`${node} ${timer?.name}`);
+    const set = timer === null ? undefined : this.timers.get(`${node} ${timer.name}`);
     if (set !== undefined) return { kind: 'timer', timer: set, isEarly: us < set.dueUs };
     if (kind === 'start') return { kind };
     return { kind: 'restart', saved: (state as ProgramNodeState).stable.saved };

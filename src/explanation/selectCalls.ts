@@ -34,12 +34,15 @@ export function listCauses(call: HandlerCall): readonly HandlerCall[] {
   );
 }
 
-/** True if the later call can stand for the earlier one, as in a loop. */
-const repeats = (later: HandlerCall, earlier: HandlerCall): boolean =>
-  later.event > earlier.event &&
-  later.shape === earlier.shape &&
-  later.changed.length === 0 &&
-  JSON.stringify(later.received?.message) === JSON.stringify(earlier.received?.message);
+/** True if later calls can stand for this one, as in a loop. A message that is counted a second time is still news. */
+function isRepeated(call: HandlerCall, selected: ReadonlySet<HandlerCall>): boolean {
+  const getMessage = ({ received }: HandlerCall): string => JSON.stringify(received?.message);
+  const like = [...selected].filter(
+    (one) =>
+      one.event > call.event && one.shape === call.shape && getMessage(one) === getMessage(call),
+  );
+  return like.length > (call.changed.length === 0 ? 0 : 1);
+}
 
 export interface Selection {
   /** In the order of the run. */
@@ -69,7 +72,7 @@ export function selectCalls(roots: readonly HandlerCall[]): Selection {
     ) as [[HandlerCall, number]];
     distances.delete(call);
     if (selected.size >= MAX_CALLS || distance > DISTANCES.max) isAbridged = true;
-    else if (![...selected].some((other) => repeats(other, call))) {
+    else if (!isRepeated(call, selected)) {
       selected.add(call);
       addCauses(call, distance);
     }

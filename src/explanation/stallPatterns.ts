@@ -13,7 +13,6 @@ import type { Finding } from './finding';
 import { formatTime } from './formatValues';
 import type { HandlerCall, SentMessage } from './handlerCall';
 import type { RecordedRun } from './recordRun';
-import { listRunningTimers } from './timerPatterns';
 
 /** Something that happens this often counts as repetition. */
 const MIN_REPEATS = 3;
@@ -57,10 +56,10 @@ export function findStall(run: RecordedRun, winner: NodeId | null): Stall {
   return { members, leader, wrong, recent };
 }
 
-function findSilence({ world, calls }: RecordedRun, { members }: Stall): Finding | null {
+function findSilence({ world, calls }: RecordedRun): Finding | null {
   const last = calls.at(-1);
   const isBusy =
-    members.some(({ node }) => world.node(node).timers.length > 0) ||
+    world.ids.some((id) => world.node(id).timers.length > 0) ||
     calls
       .slice(-MAX_CALLS_READ)
       .some(({ sent }) => sent.some(({ fate }) => fate === 'flying' || fate === 'waiting'));
@@ -71,16 +70,11 @@ function findSilence({ world, calls }: RecordedRun, { members }: Stall): Finding
   return { pattern: 'silence', decisive: null, clause: text };
 }
 
-function findMissingTimer({ world }: RecordedRun, last: HandlerCall): Finding | null {
+function findMissingTimer(last: HandlerCall): Finding | null {
+  if (last.leads || last.runningTimers.length > 0) return null;
   const end = last.findLast(
-    ({ fired, effects, isStart, previous }) =>
-      isStart ||
-      fired !== null ||
-      effects.some(
-        ([kind, name]) => kind === 'cancelTimer' && previous !== null && wasRunning(previous, name),
-      ),
-  );
-  if (end === null || last.leads || world.node(last.node).timers.length > 0) return null;
+    ({ isStart, previous }) => isStart || (previous?.runningTimers.length ?? 0) > 0,
+  ) as HandlerCall;
   const how =
     end.fired !== null
       ? `its timer ${end.fired.name} fired and it set no other`
@@ -94,17 +88,13 @@ function findMissingTimer({ world }: RecordedRun, last: HandlerCall): Finding | 
   };
 }
 
-const wasRunning = (call: HandlerCall, name: string): boolean =>
-  listRunningTimers(call).includes(name);
-
 function findPostponedTimer({ recent }: Stall, { node }: HandlerCall): Finding | null {
   const own = recent.filter((call) => call.node === node);
   const fired = new Set(own.map((call) => call.fired?.name));
   const isCanceled = (name: string): boolean =>
     own.some(
-      ({ effects }) =>
-        effects.findLast(([kind, other]) => kind.endsWith('Timer') && other === name)?.[0] ===
-        'cancelTimer',
+      ({ previous, runningTimers }) =>
+        previous?.runningTimers.includes(name) && !runningTimers.includes(name),
     );
   const all = own.flatMap(({ timers }) => timers);
   const postponed = [...new Set(all.map(({ name }) => name))].filter(
@@ -124,13 +114,27 @@ function findPostponedTimer({ recent }: Stall, { node }: HandlerCall): Finding |
 
 function findWrongLeader(
   { world, latest }: RecordedRun,
-  { leader }: Stall,
+  { leader, members }: Stall,
   last: HandlerCall,
 ): Finding | null {
   const choice = last.findLast(({ changesLeader }) => changesLeader);
+  const follower = members.find((one) => one.leader === last.node);
+  const following = follower?.findLast(({ changesLeader }) => changesLeader);
+  if (last === leader && last.leader === null && following)
+    return {
+      pattern: 'wrongLeader',
+      decisive: following.received?.sender ?? null,
+      clause: clause`${nameNode(following)} has followed ${nameNode(last)} since ${following}, but \`leader\` is null on ${nameNode(last)} itself.`,
+    };
   if (last.leader === null || last.leader === leader?.node || choice === null) return null;
   const named = latest.get(last.leader);
   const claim = named?.findLast(({ changesLeader }) => changesLeader);
+  if (claim?.leads && world.node(claim.node).up && last === leader)
+    return {
+      pattern: 'wrongLeader',
+      decisive: last.runningTimers.length === 0 ? claim : choice,
+      clause: clause`${nameNode(last)} should win, but has followed ${nameNode(claim)} since ${choice}. ${nameNode(claim)} named itself the leader in ${claim}.`,
+    };
   if (claim?.leads && world.node(claim.node).up)
     return {
       pattern: 'wrongLeader',
@@ -228,7 +232,7 @@ const listReceivers = ({ sent }: HandlerCall): HandlerCall[] =>
   sent.flatMap(({ receiver }) => receiver ?? []);
 
 /** Lists what became of a call's messages, and of the replies to them. */
-export const listResponses = (call: HandlerCall): readonly HandlerCall[] =>
+const listResponses = (call: HandlerCall): readonly HandlerCall[] =>
   listReceivers(call)
     .slice(0, 3)
     .flatMap((one) => [one, ...listReceivers(one).filter(({ node }) => node === call.node)]);
@@ -280,7 +284,7 @@ export function findStallPatterns(
 ): readonly (Finding | null)[] {
   const { leader, wrong } = stall;
   const [first] = wrong;
-  const silence = findSilence(run, stall);
+  const silence = findSilence(run);
   if (first === undefined) return [silence];
   const hasTimers = run.calls.some(({ timers }) => timers.length > 0);
   const source = leader?.findLast(
@@ -289,13 +293,14 @@ export function findStallPatterns(
   const elections = findEndlessElections(stall);
   return [
     findWrongLeader(run, stall, first),
-    hasTimers ? findMissingTimer(run, first) : null,
+    hasTimers ? findMissingTimer(first) : null,
     findPostponedTimer(stall, first),
     findIgnoredMessage(run, round),
     !hasTimers && source ? findDeadEnd(source) : null,
     findMissedNews(run, stall, first),
     ...elections,
     silence,
+    !hasTimers && stall.recent.length > 0 ? findFrequentMessage(run) : null,
   ];
 }
 

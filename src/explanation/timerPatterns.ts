@@ -12,20 +12,6 @@ function findLastSent(from: HandlerCall | null | undefined, to: NodeId): SentMes
   return from?.findLast(({ sent }) => sent.some(isMatch))?.sent.findLast(isMatch) ?? null;
 }
 
-/** Lists the timers that are running after the call. */
-export function listRunningTimers(last: HandlerCall): readonly string[] {
-  const isRunning = new Map<string, boolean>();
-  for (const call of last.history()) {
-    for (const [kind, name] of call.effects.toReversed())
-      if (kind.endsWith('Timer') && !isRunning.has(`${name}`))
-        isRunning.set(`${name}`, kind === 'setTimer');
-    if (call.fired !== null && !isRunning.has(call.fired.name))
-      isRunning.set(call.fired.name, false);
-    if (call.isStart) break;
-  }
-  return [...isRunning].flatMap(([name, is]) => (is ? [name] : []));
-}
-
 /** A former leader's timer keeps sending. */
 export function findFormerLeadersTimer(call: HandlerCall): Finding | null {
   const origin = call.timerOrigin;
@@ -64,7 +50,7 @@ function findMissingHeartbeat(run: RecordedRun, call: HandlerCall, leader: NodeI
     return running;
   const silence = clause`${nameNode(leader)} was still the leader, but sent nothing to ${nameNode(call)} after ${sent.sender}`;
   const timeout = clause`${nameNode(call)} gave it up in ${call}, ${formatTime(call.us - heard.us)} after it had last heard from it.`;
-  const timers = listRunningTimers(last);
+  const timers = last.runningTimers;
   if (timers.length === 0) {
     const decisive = last.findLast((one) => one.fired !== null || one.changesLeader);
     const text = clause`Heartbeats stopped: ${silence}, and had no timer running. ${timeout}`;
@@ -81,13 +67,18 @@ function findMissingHeartbeat(run: RecordedRun, call: HandlerCall, leader: NodeI
 /** A node named itself the leader although `higher` was up. */
 function findMissingAnswer(call: HandlerCall, higher: NodeId): Finding | null {
   const start = call.previous?.findLast((one) => one.isStart || one.changesLeader) ?? call;
-  const request = findLastSent(call.previous, higher);
+  // A reply to the other node is not a request.
+  const asker = call.previous?.findLast(
+    ({ sent, received }) =>
+      received?.sender.node !== higher && sent.some(({ to }) => to === higher),
+  );
+  const request = findLastSent(asker, higher);
   const [node, other] = [nameNode(call), nameNode(higher)];
   if (request === null || request.sender.event < start.event)
     return {
       pattern: 'notAsked',
       decisive: start,
-      clause: clause`${node} sent nothing to ${other} from ${start} until it named itself the leader in ${call}.`,
+      clause: clause`${node} sent no request to ${other} from ${start} until it named itself the leader in ${call}.`,
     };
   const { receiver } = request;
   const asked = clause`${node} sent ${formatMessage(request.message)} to ${other} in ${request.sender}`;

@@ -110,6 +110,12 @@ export interface FinalNodeState {
 }
 
 export interface Explanation {
+  /** The cluster in the order of `node.all`. `id` is the node's ID in the program, and `neighbors` is null in a full mesh. */
+  readonly nodes: readonly {
+    readonly node: NodeId;
+    readonly id: number;
+    readonly neighbors: readonly NodeId[] | null;
+  }[];
   /** The patterns that the run shows, the most specific first. There may be none. */
   readonly conclusions: readonly Conclusion[];
   readonly steps: readonly ExplainedStep[];
