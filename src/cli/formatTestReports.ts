@@ -1,7 +1,8 @@
 /** Formats the results of an assignment's tests, as text for one program and as CSV for many. */
 import { isUngraded } from '../assignments/testResults';
-import type { Assignment, AssignmentReport } from '../assignments/types';
+import type { Assignment, AssignmentReport, TestFailure } from '../assignments/types';
 import { formatCsvRow } from '../lib/csvWriter';
+import { formatExplanation } from './formatExplanation';
 import { formatMs, formatTable, wrapText } from './terminalFormatting';
 
 export interface GradedSubmission extends AssignmentReport {
@@ -18,21 +19,36 @@ const findFirstFailure = ({ tests }: AssignmentReport) => {
   return failures.find(isUngraded) ?? failures[0];
 };
 
+const INDENT = ' '.repeat(6);
+
+/** What happened and why, for a table cell. Step numbers refer to the full report. */
+const summarizeFailure = ({ actual, cause }: TestFailure): string =>
+  [actual, cause?.conclusions[0]?.text ?? []].flat().join(' ');
+
+const listNotes = ({ tests }: AssignmentReport): string[] =>
+  tests.flatMap(({ name, notes = [] }) => notes.map((note) => `${name}: ${note}`));
+
 export function formatTestReport(report: AssignmentReport, width: number): string[] {
   const explained = new Map<string, string>();
+  const quoted = new Set<number>();
   const lines = report.tests.flatMap((test) => {
-    if (test.passed) return [`PASS  ${test.name}`];
-    const { name, expected, actual, event, atMs, link, scenario, shrinking } = test;
+    const notes = (test.notes ?? []).flatMap((note) => wrapText(note, width, '      Note:     '));
+    if (test.passed) return [`PASS  ${test.name}`, ...notes];
+    const { name, expected, actual, event, atMs, link, scenario, shrinking, cause } = test;
     if (isUngraded(test)) return [`STOP  ${name}`, ...wrapText(actual, width, '      ')];
-    const same = explained.get(actual);
+    const same = explained.get(summarizeFailure(test));
     if (same !== undefined) return [`FAIL  ${name} (same failure as "${same}")`];
-    explained.set(actual, name);
+    explained.set(summarizeFailure(test), name);
     const replay =
       link ?? 'The program is too long for a link. Use `scenario` from the JSON report.';
     return [
       `FAIL  ${name}`,
       ...wrapText(expected, width, '      Expected: '),
       ...wrapText(actual, width, '      Actual:   '),
+      ...(cause === undefined
+        ? []
+        : formatExplanation(cause, width - INDENT.length, quoted).map((line) => INDENT + line)),
+      ...notes,
       ...(shrinking === undefined ? [] : wrapText(shrinking, width, '      Note:     ')),
       ...(scenario === null
         ? []
@@ -56,9 +72,9 @@ export function formatTestReport(report: AssignmentReport, width: number): strin
 export function formatGradesTable(graded: readonly GradedSubmission[], width: number): string[] {
   const rows = graded.map((one) => {
     const failure = findFirstFailure(one);
-    const why = failure === undefined ? '' : `${failure.name}: ${failure.actual}`;
+    const why = failure === undefined ? '' : `${failure.name}: ${summarizeFailure(failure)}`;
     const score = one.graded === false ? 'not graded' : `${countPassed(one)}/${one.tests.length}`;
-    return [one.submission, score, why];
+    return [one.submission, score, [why, ...listNotes(one)].join(' ').trim()];
   });
   return formatTable([['Submission', 'Passed', 'First failure'], ...rows], width);
 }
@@ -71,7 +87,7 @@ export function formatGradesCsv(
   const names = tests.map(({ name }) => name);
   const header = ['submission', 'file', 'passed', 'testsPassed', 'tests', ...names];
   const rows = graded.map((one) => {
-    const { name, expected, actual, link } = findFirstFailure(one) ?? {};
+    const { name, expected, actual, link, cause } = findFirstFailure(one) ?? {};
     const showGrade = <T>(value: T): T | '' => (one.graded === false ? '' : value);
     const marks = one.tests.map(({ passed }) => showGrade(Number(passed)));
     return [
@@ -85,7 +101,10 @@ export function formatGradesCsv(
       expected,
       actual,
       link,
+      cause?.conclusions.map(({ text }) => text).join(' '),
+      listNotes(one).join(' '),
     ];
   });
-  return [[...header, 'firstFailure', 'expected', 'actual', 'link'], ...rows].map(formatCsvRow);
+  const details = ['firstFailure', 'expected', 'actual', 'link', 'cause', 'notes'];
+  return [[...header, ...details], ...rows].map(formatCsvRow);
 }

@@ -8,6 +8,7 @@ import { ASSIGNMENT_IDS } from '../../../assignments/assignmentCatalog';
 import { assignmentTexts } from '../../../i18n/en/assignment';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { Button } from '../../components/Button';
+import { TextWithCode } from '../../components/TextWithCode';
 import { formatShortcut } from '../../lib/keyboardShortcuts';
 import { useApp } from '../../state/context/appContext';
 import { linkedAssignmentStore } from '../../state/programs/assignmentLink';
@@ -19,7 +20,6 @@ import { selectEditorTab } from './editorTabStore';
 import { findDraftId } from './runDraft';
 import { startTests } from './startTests';
 import { stopTests } from './testRunStore';
-import { TextWithCode } from './TextWithCode';
 import { useTestRun } from './useTestRun';
 import './assignment.css';
 

@@ -4,9 +4,9 @@ import { useTranslation } from 'react-i18next';
 import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { formatProgramError } from '../../../lib/programError';
 import { Button } from '../../components/Button';
+import { TextWithCode } from '../../components/TextWithCode';
 import { useApp } from '../../state/context/appContext';
 import type { RunError } from './runDraft';
-import { TextWithCode } from './TextWithCode';
 
 interface Props {
   readonly error: RunError;

@@ -7,13 +7,13 @@ import { useStore } from 'zustand';
 import type { AssignmentTest, TestFailure } from '../../../assignments/types';
 import { Button } from '../../components/Button';
 import { Markdown } from '../../components/Markdown';
+import { TextWithCode } from '../../components/TextWithCode';
 import { isSmallPage } from '../../lib/pageWidth';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { Conclusions, ProgramSteps } from '../counterexample/ProgramSteps';
 import { assignmentStore } from './assignmentStore';
 import { openFailure, openedFailureStore, replayFailure } from './openFailure';
 import type { TestRun } from './testRunStore';
-import { TextWithCode } from './TextWithCode';
 import { useTestRun } from './useTestRun';
 
 const ICONS = { passed: Check, failed: X, running: Hourglass, waiting: Circle } as const;
@@ -114,6 +114,12 @@ function TestRow({ test, run, index, onShowCluster }: RowProps): ReactNode {
           <b>{test.name}</b> <span className="tests__about">{test.about}</span>
         </span>
       </p>
+      {typeof result !== 'string' &&
+        result.notes?.map((note) => (
+          <p key={note} className="tests__about">
+            <TextWithCode text={note} />
+          </p>
+        ))}
       {run !== null && typeof result !== 'string' && !result.passed && (
         <FailureDetails failure={result} run={run} onShowCluster={onShowCluster} />
       )}

@@ -1,1 +1,0 @@
-export { TextWithCode } from '../../components/TextWithCode';
