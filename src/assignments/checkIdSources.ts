@@ -7,6 +7,8 @@ import type { NodeId, Step } from '../engine/protocol';
 import { PropertyCheckedRun } from '../fuzz/propertyCheckedRun';
 import { capitalizeNodeName, formatClause } from '../lib/nodeNames';
 import { ProgramError } from '../lib/programError';
+import { observeCalls } from '../programs/callObserver';
+import type { Access } from '../programs/callObserver';
 import type { ProgramNodeState } from '../programs/programHandlers';
 import type { WorkBudget } from '../programs/workBudget';
 import { buildRunSpec } from '../scenario/buildRunSpec';
@@ -21,7 +23,6 @@ interface Reaction {
   readonly input: string;
   /** What the node did, as a phrase. It leaves out the contents of messages, which may repeat the lists harmlessly. */
   readonly action: string;
-  readonly contents: string;
 }
 
 interface CheckedIdSources {
@@ -30,8 +31,6 @@ interface CheckedIdSources {
 }
 
 const REQUIREMENT = 'Nodes learn the IDs from messages, not from `node.all` or `node.peers`.';
-const USED_LISTS =
-  "The program put other nodes' IDs from `node.all` or `node.peers` into its messages. Check that it does not rely on them.";
 
 function describeReaction(step: Step): Reaction {
   const { event, from, message, after, effects, world } = step;
@@ -43,7 +42,6 @@ function describeReaction(step: Step): Reaction {
     event,
     input: JSON.stringify([event.us, event.kind, event.timer?.name, from, message]),
     action: `sent ${sent.join(' and ') || 'nothing'} and named ${named}`,
-    contents: JSON.stringify(sends.map((send) => send.message)),
   };
 }
 
@@ -67,6 +65,25 @@ function listReactions(
     }
   });
   return reactions;
+}
+
+/** Reading an ID proves nothing: the program may only look up its own position, or print the list. */
+function noteIdReads(
+  subject: TestSubject,
+  scenario: Scenario,
+  budget: WorkBudget,
+): readonly string[] {
+  const reads: Access[] = [];
+  observeCalls(
+    (call) => {
+      if (reads.length === 0) reads.push(...call.trace().filter(({ kind }) => kind === 'id'));
+    },
+    () => listReactions(subject, scenario, budget),
+  );
+  return reads.slice(0, 1).map(({ lines: [line] }) => {
+    const where = line === undefined ? '' : `, at line ${line}`;
+    return `The program read other nodes' IDs from \`node.all\` or \`node.peers\`${where}. It must not rely on them, and the tests could not tell whether it does.`;
+  });
 }
 
 /** Pairs a node's reactions in two runs, for as long as it gets the same inputs in both. */
@@ -95,7 +112,6 @@ export function checkIdSources(
   const lowest = Math.min(...priorities);
   const newId =
     subject.rules.winner === 'lowest' && lowest > 1 ? lowest - 1 : Math.max(...priorities) + 1;
-  let notes: readonly string[] = [];
   for (const [changed, changedId] of ids.entries()) {
     const oldId = priorities[changed] as number;
     const nodes = ids.map((id, at) => ({
@@ -108,7 +124,6 @@ export function checkIdSources(
     near.push(...(topology?.neighbors.get(changedId) ?? ids));
     for (const node of ids.filter((id) => !near.includes(id))) {
       for (const [one, other] of pairReactions(original.get(node), twin.get(node))) {
-        if (one.contents !== other.contents) notes = [USED_LISTS];
         if (one.action === other.action) continue;
         const { number: event, us } = one.event;
         const actual = `${capitalizeNodeName(formatClause`${node}`)} ${one.action}. In a second run, in which the ID ${oldId} was changed to ${newId}, it ${other.action} at the same point. It had received the same messages in both runs, and the changed node is not its neighbor, so it took that ID from \`node.all\` or \`node.peers\`.`;
@@ -117,5 +132,5 @@ export function checkIdSources(
       }
     }
   }
-  return { failure: null, notes };
+  return { failure: null, notes: noteIdReads(subject, scenario, budget) };
 }

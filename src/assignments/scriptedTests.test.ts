@@ -73,15 +73,27 @@ describe('IDs must come from messages', () => {
     expect(await run(program)).toEqual(cleanPass);
   });
 
-  it('notes a use of the lists that may be harmless', async () => {
+  it.each([
+    ['sends the list', '{ id: node.id, ring: node.all }', 'state.seen', 'line 3'],
+    ['sends IDs, but picks the winner from the list', '{ id: node.id }', 'node.all', 'line 4'],
+  ])('adds a note if the program %s', async (_name, body, ids, line) => {
     const program = createRing(
-      "node.send(node.next, 'M', { id: node.id, ring: node.all });",
-      `${LAP} if (m.id === node.id) state.leader = Math.max(...state.seen);`,
+      `node.send(node.next, 'M', ${body});`,
+      `${LAP} if (m.id === node.id) state.leader = Math.max(...${ids});`,
     );
     expect(await run(program)).toMatchObject({
       passed: true,
-      notes: [expect.stringContaining("other nodes' IDs")],
+      notes: [expect.stringMatching(`read other nodes' IDs .* ${line}`)],
     });
+  });
+
+  it('also watches the echo election', async () => {
+    const echo = PROGRAM_EXAMPLES['echo-election'];
+    const runEcho = (program: string) => runTest('echo-election', 'Two waves on a line', program);
+    expect(await runEcho(echo)).toEqual(cleanPass);
+    expect(
+      await runEcho(edit(echo, ['heard: 0,', 'heard: 0, known: [...node.peers],'])),
+    ).toMatchObject({ notes: [expect.stringContaining("other nodes' IDs")] });
   });
 });
 
