@@ -39,6 +39,9 @@ test(
     await editor.showFailedRun('Three nodes');
     await expect(editor.handlerLines.first()).toContainText('ELECTION(state');
     await expect(failed).toContainText('How did this happen?');
+    await expect(failed).toContainText(
+      /receives ELECTION \{id: \d\}.*Changes leader: null → \d \(line 7\)/,
+    );
 
     await editor.replaceCode(createRing('state.missing.field;'));
     await editor.runTests.click();

@@ -1,5 +1,6 @@
 /** Tests the `fuzz` subcommand in the current thread: its report, its exit codes and its errors. */
 import { describe, expect, it } from 'vitest';
+import { PROGRAM_EXAMPLES } from '../programs/examples';
 import { withOnStart } from '../programs/testing/runProgram';
 import { withProgramsAllowed } from '../programs/testing/withProgramsAllowed';
 import { fuzz } from './library';
@@ -44,6 +45,21 @@ describe('fuzz', () => {
       runCli(['fuzz', 'a.json', '--jobs', '1'], files),
     );
     expect(code).toBe(16);
+  });
+
+  it("explains a program's counterexample in both formats", { tags: ['full'] }, async () => {
+    const program = PROGRAM_EXAMPLES['raft-election'].replace(
+      'state.votedFor === null ||',
+      'true ||',
+    );
+    const files = { 'a.json': { v: 2, algorithm: 'custom', program, nodes: 3 } };
+    const argv = ['fuzz', 'a.json', '--jobs', '1', '--property', 'oneLeaderPerTerm'];
+    const run = (...more: string[]) => withProgramsAllowed(() => runCli([...argv, ...more], files));
+    const { cause } = JSON.parse((await run()).stdout) as FuzzResult;
+    expect(cause?.conclusions[0]?.pattern).toBe('votedTwice');
+    expect((await run('--format', 'text')).stdout).toMatch(
+      /Cause: +n\d voted twice[^]*\n> +\d+\. At .* receives RequestVote \{term: \d+\}[^]* \| .*true \|\|/,
+    );
   });
 
   it('exits 0 for an expected violation, and names the assumption', async () => {

@@ -30,7 +30,9 @@ function listSupport({ world }: RecordedRun, claim: HandlerCall): readonly Suppo
   const replies = counted
     .flatMap(({ received }) => received?.sender ?? [])
     .filter((reply) => reply.term === term && reply.received?.sender.node === candidate);
-  const campaign = claim.findLast((one) => one.changed.includes('term') && one.term === term);
+  const entry = claim.findLast((one) => one.changed.includes('term') && one.term === term);
+  // A node that took the term over from another node, or from its disk, did not campaign in that call.
+  const campaign = entry?.isStart || entry?.received?.sender.term === term ? null : entry;
   const id = world.node(candidate).priority;
   return [...(campaign === null ? [] : [campaign]), ...replies].map((call) => ({
     call,

@@ -51,6 +51,7 @@ import { ambiguousNumberTexts } from '../../i18n/en/ambiguousNumberMessage';
 import { lessonEditorTexts } from '../../i18n/en/lessonEditor';
 import { assignmentTexts } from '../../i18n/en/assignment';
 import { programConsentTexts } from '../../i18n/en/programConsent';
+import { programStepsTexts } from '../../i18n/en/programSteps';
 import { programEditorTexts } from '../../i18n/en/programEditor';
 
 const catalog: { readonly [key: string]: string } = {
@@ -84,6 +85,7 @@ const catalog: { readonly [key: string]: string } = {
   ...assignmentTexts,
   ...programConsentTexts,
   ...programEditorTexts,
+  ...programStepsTexts,
   ...conditionEditorTexts,
   ...actionHistoryTexts,
   ...exerciseFormTexts,
