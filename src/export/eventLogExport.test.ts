@@ -9,6 +9,7 @@ import type { Session } from '../session/types';
 import type { EventLogExportOptions } from './eventLogExport';
 import { formatEventLog } from './eventLogExport';
 import { escapeMermaidText } from './mermaidSequenceDiagram';
+import { chooseRuns } from '../lib/testing/testDepth';
 
 async function createCrashSession(more: object = {}): Promise<Session> {
   const commands = [{ atMs: 1000, do: 'crash' as const, node: 'leader' }];
@@ -93,7 +94,7 @@ describe('a sequence diagram', () => {
       const found = await renderTexts(diagram, 'sequenceTitle', 'messageText', 'noteText');
       expect(found).toEqual([shown, shown, shown]);
     });
-    await fc.assert(isIntact, { seed: 1, numRuns: 200 });
+    await fc.assert(isIntact, chooseRuns(1, 200));
   });
 });
 

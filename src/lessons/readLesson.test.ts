@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Problem } from '../scenario/types';
 import { readLesson, readLessonText } from './readLesson';
+import { chooseRuns } from '../lib/testing/testDepth';
 
 const CRASH = { when: 'crashes' };
 const RIGHT = { text: 'a', right: CRASH, because: 'b' };
@@ -302,7 +303,7 @@ describe('malicious documents', () => {
           }
         },
       ),
-      { seed: 1, numRuns: 300 },
+      chooseRuns(1, 300),
     );
   });
 });

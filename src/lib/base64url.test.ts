@@ -4,6 +4,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fromBase64url, toBase64url } from './base64url';
+import { chooseRuns } from './testing/testDepth';
 
 describe('base64url', () => {
   it('writes what Node writes and reads it back', () => {
@@ -14,7 +15,7 @@ describe('base64url', () => {
         const read = fromBase64url(text);
         expect(read.ok && Array.from(read.bytes)).toEqual(Array.from(bytes));
       }),
-      { seed: 7, numRuns: 500, markInterruptAsFailure: true },
+      { ...chooseRuns(7, 500), markInterruptAsFailure: true },
     );
   });
 

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { buildTopology } from './buildTopology';
 import { findDistances } from './graphSearch';
 import type { Topology, TopologyKind } from './topologyTypes';
+import { listSeeds } from './testing/testDepth';
 
 function build(kind: TopologyKind, count: number, seed = '1'): Topology {
   const ids = Array.from({ length: count }, (_, index) => String(index + 1));
@@ -47,7 +48,7 @@ function hasCrossing({ edges, positions }: Topology): boolean {
 
 it('draws connected, sparse graphs without crossings', () => {
   for (const count of [1, 2, 3, 5, 8, 13, 25, 50]) {
-    for (const seed of ['1', '2', '3']) {
+    for (const seed of listSeeds(3).map(String)) {
       const [tree, graph] = [build('tree', count, seed), build('random', count, seed)];
       expect(tree.edges).toHaveLength(count - 1);
       expect(graph.edges.length).toBeLessThanOrEqual(1.5 * count);

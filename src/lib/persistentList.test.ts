@@ -10,6 +10,7 @@ import {
   truncateList,
 } from './persistentList';
 import type { PersistentList } from './persistentList';
+import { chooseRuns } from './testing/testDepth';
 
 it('behaves like an array that is copied on every change', () => {
   const step = fc.oneof(
@@ -39,6 +40,6 @@ it('behaves like an array that is copied on every change', () => {
       }
       for (const [oldList, oldItems] of older) expect(listToArray(oldList)).toEqual(oldItems);
     }),
-    { seed: 2, numRuns: 200, markInterruptAsFailure: true },
+    { ...chooseRuns(2, 200), markInterruptAsFailure: true },
   );
 });

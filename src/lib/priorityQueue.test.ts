@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { PriorityQueue } from './priorityQueue';
+import { chooseRuns } from './testing/testDepth';
 
 it('returns items with equal times in insertion order', () => {
   const queue = new PriorityQueue<{ time: number; seq: number }>();
@@ -32,6 +33,6 @@ it('matches a sorted array for any sequence of pushes and pops', () => {
         });
       },
     ),
-    { seed: 1, numRuns: 60, markInterruptAsFailure: true },
+    { ...chooseRuns(1, 60), markInterruptAsFailure: true },
   );
 });

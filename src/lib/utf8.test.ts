@@ -4,8 +4,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fromUtf8, toUtf8 } from './utf8';
+import { chooseRuns } from './testing/testDepth';
 
-const RUNS = { seed: 11, numRuns: 1000, markInterruptAsFailure: true };
+const RUNS = { ...chooseRuns(11, 1000), markInterruptAsFailure: true };
 
 /** Decodes the bytes with the platform's strict decoder. Returns null if it rejects them. */
 function hostText(bytes: Uint8Array): string | null {

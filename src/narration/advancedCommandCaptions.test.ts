@@ -19,6 +19,7 @@ import { findStepCaptionErrors } from './testing/findCaptionErrors';
 import { RecordedRun, createTestScenario } from './testing/recordedRun';
 import { createTestTranslator } from './testing/testTranslator';
 import { formatPhrase } from './phraseFormat';
+import { chooseRuns } from '../lib/testing/testDepth';
 
 const translate = createTestTranslator(raft.presentation.texts.en);
 const formatKeyEvent = (keyEvent: KeyEvent | undefined): string =>
@@ -298,7 +299,7 @@ describe('every event has an accurate sentence in runs with random commands', ()
         }
         expect(errors).toEqual([]);
       }),
-      { seed: 11, numRuns: 25, endOnFailure: true },
+      { ...chooseRuns(11, 25), endOnFailure: true },
     );
   });
 });

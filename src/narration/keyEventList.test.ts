@@ -13,6 +13,7 @@ import { getKeyEvents } from './keyEventList';
 import { RecordedRun, createTestScenario } from './testing/recordedRun';
 import { createTestTranslator } from './testing/testTranslator';
 import { formatPhrase } from './phraseFormat';
+import { listSeeds } from '../lib/testing/testDepth';
 
 const translate = createTestTranslator(raft.presentation.texts.en);
 const formatKeyEvent = (keyEvent: KeyEvent | null): string =>
@@ -85,7 +86,7 @@ describe('key events', () => {
 
   it('reports two leaders, and mentions the stale one when the new one is accepted', () => {
     let seen = 0;
-    for (let seed = 1; seed <= 5; seed++) {
+    for (const seed of listSeeds(5)) {
       const run = createRun(
         [{ atMs: 800, do: 'partition', groups: [['leader', 'any'], ['rest']] }],
         String(seed),

@@ -14,6 +14,7 @@ import { findStepCaptionErrors } from './testing/findCaptionErrors';
 import { RecordedRun, createTestScenario } from './testing/recordedRun';
 import { createTestTranslator } from './testing/testTranslator';
 import { formatPhrase } from './phraseFormat';
+import { listSeeds } from '../lib/testing/testDepth';
 
 /** A scenario that produces every kind of event and every message outcome. */
 const FAULTY_SCENARIO: Partial<Scenario> = {
@@ -70,7 +71,7 @@ describe('every event of a complete run has an accurate sentence', () => {
     ['the toy algorithm', toyAlgorithm],
   ] as const) {
     it(name, () => {
-      for (let seed = 1; seed <= 4; seed++) {
+      for (const seed of listSeeds(4)) {
         const { wrong: errors, run } = checkAllSentences(algorithm, {
           ...FAULTY_SCENARIO,
           seed: String(seed),

@@ -15,6 +15,7 @@ import { buildRunSpec } from '../scenario/buildRunSpec';
 import type { Command, Scenario } from '../scenario/types';
 import { properties } from './engineSelfChecks';
 import type { Violation, Checker, CheckerRunInfo } from './types';
+import { listSeeds } from '../lib/testing/testDepth';
 
 const commands: readonly Command[] = [
   { atMs: 300, do: 'request', node: 'any', op: { put: ['x', '1'] } },
@@ -155,7 +156,7 @@ describe('engine self-checks pass on correct runs', () => {
       { network: { delayMs: [0.001, 300], duplicate: 0.3 }, disk: { writeMs: [0, 80] } },
     ],
   ])('%s', (_, algorithm, more) => {
-    for (const seed of ['1', '2', '3']) {
+    for (const seed of listSeeds(3).map(String)) {
       const spec = createChaosSpec(algorithm, { ...more, seed });
       const checkers = properties.map((one) => one.start(createRunInfo(spec)));
       const { found, kernel } = run(spec, checkers, (step) => step);

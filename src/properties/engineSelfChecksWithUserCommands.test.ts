@@ -17,6 +17,7 @@ import type { Command, CommandAction, Scenario } from '../scenario/types';
 import { buildCheckerRunInfo } from '../session/runRecorder';
 import { properties } from './engineSelfChecks';
 import type { Violation, Checker, CheckerRunInfo } from './types';
+import { chooseRuns } from '../lib/testing/testDepth';
 
 type Tamper = (step: Step) => Step;
 
@@ -220,7 +221,7 @@ describe('engine self-checks pass under random user commands', () => {
           properties.map(() => null),
         );
       }),
-      { seed: 4, numRuns: 60, endOnFailure: true },
+      { ...chooseRuns(4, 60), endOnFailure: true },
     );
     // Make sure that the runs exercised every kind of command.
     const wanted = ['wipe', 'clock', 'drop', 'duplicate', 'deliver', 'delay', 'set'];

@@ -9,6 +9,7 @@ import type { CommandAction, Scenario } from './types';
 import { buildRunSpec, buildCommandSpec, getParamsWithDefaults, msToUs } from './buildRunSpec';
 import { arbitraryScenario } from './testing/arbitraryScenarios';
 import { minimalStubAlgorithm, fullStubAlgorithm } from './testing/stubAlgorithms';
+import { chooseRuns } from '../lib/testing/testDepth';
 
 const SMALL: Scenario = { v: 2, algorithm: 'toy', nodes: 3 };
 
@@ -175,7 +176,7 @@ describe('buildRunSpec', () => {
         for (const us of collectTimes(buildRunSpec(scenario, fullStubAlgorithm)))
           expect(Number.isInteger(us)).toBe(true);
       }),
-      { seed: 9, numRuns: 200, markInterruptAsFailure: true },
+      { ...chooseRuns(9, 200), markInterruptAsFailure: true },
     );
   });
 });

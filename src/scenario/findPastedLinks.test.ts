@@ -8,6 +8,7 @@ import { describe, expect, it } from 'vitest';
 import { decodeShareLink, encodeShareLink, unpackScenarioFragment } from './shareLink';
 import { findFirstPastedLink, findPastedLinks } from './findPastedLinks';
 import { arbitraryLinkContent } from './testing/arbitraryScenarios';
+import { chooseRuns } from '../lib/testing/testDepth';
 
 function createLink(seed: string, crashes = 0): string {
   const commands = Array.from({ length: crashes }, (_, at) => ({
@@ -106,7 +107,7 @@ it('recovers the exact link for any line wrapping and trailing text', () => {
       expect(findFirstPastedLink(text)).toMatchObject({ fragment: link.value, isIntact: true });
     },
   );
-  fc.assert(property, { seed: 5, numRuns: 40 });
+  fc.assert(property, chooseRuns(5, 40));
 });
 
 describe('multiple links', () => {

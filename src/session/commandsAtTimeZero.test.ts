@@ -4,6 +4,7 @@ import { supportsInitialState, supportsClientRequests } from '../scenario/algori
 import { getSummaryExitCode, buildRunSummary } from './runSummary';
 import type { Summary } from './runSummary';
 import { loadAllAlgorithmVariants, runScenarioDocument } from './testing/runScenarioDocument';
+import { listSeeds } from '../lib/testing/testDepth';
 
 const variants = await loadAllAlgorithmVariants();
 const variantsWithInitialLeader = variants.filter(({ algorithm }) =>
@@ -44,7 +45,7 @@ describe('a command at 0 ms', () => {
   });
 
   it('starts no election by crashing a follower, and never picks the initial leader as one', async () => {
-    for (const seed of ['1', '2', '3', '4', '5', '6', '7', '8']) {
+    for (const seed of listSeeds(8).map(String)) {
       const commands = [{ atMs: 0, do: 'crash', node: 'follower' }];
       const summary = buildRunSummary(
         await runScenarioDocument({ ...RAFT, nodes: 3, seed, commands }),

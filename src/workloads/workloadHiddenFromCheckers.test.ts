@@ -3,6 +3,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { runScenarioAndSummarize } from './testing/runAndSummarize';
+import { listSeeds } from '../lib/testing/testDepth';
 
 /**
  * Builds a scenario in which the lease holder pauses past the end of its lease while it is writing
@@ -24,7 +25,7 @@ function createPausedHolderScenario(seed: string): object {
 
 describe('an algorithm’s checkers under a workload', () => {
   it('ignore the completion of a disk write that the workload started', async () => {
-    for (const seed of ['1', '2']) {
+    for (const seed of listSeeds(2).map(String)) {
       const { properties } = await runScenarioAndSummarize(createPausedHolderScenario(seed));
       expect(properties.filter(({ verdict }) => verdict === 'bug')).toEqual([]);
     }

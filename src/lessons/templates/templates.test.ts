@@ -22,6 +22,7 @@ import {
 } from '../index';
 import { ask, listProblems, loadScene, loadScenes, unwrap } from '../testing/loadTestLesson';
 import { drawRaftLogs } from './drawLogs';
+import { listSeeds } from '../../lib/testing/testDepth';
 
 const homework = unwrap(
   await readLessonText(
@@ -105,7 +106,7 @@ it('renames the nodes that a scene names by their rank', async () => {
 });
 
 it('draws logs that match, with one leader per term', () => {
-  for (let seed = 0; seed < 300; seed++) {
+  for (const seed of listSeeds(300).map((one) => one - 1)) {
     const logs = Object.values(
       drawRaftLogs(new RandomStream(String(seed)), ['a', 'b', 'c', 'd', 'e']),
     );

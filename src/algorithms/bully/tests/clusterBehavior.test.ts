@@ -13,6 +13,7 @@ import { startPresetRun, startScenarioRun } from './runScenario';
 import type { BullyTestRun } from './runScenario';
 import type { BullyMessageContext, BullyState } from '../protocol/types';
 import { getAlgorithmPresets } from '../../../scenario/loadAlgorithmPresets';
+import { listSeeds } from '../../../lib/testing/testDepth';
 
 const base = { v: 2, algorithm: 'bully', nodes: 5, seed: '1' } as const;
 
@@ -192,7 +193,7 @@ describe('captions', () => {
         }
       }
     };
-    for (let seed = 0; seed < 60; seed++) {
+    for (const seed of listSeeds(60).map((one) => one - 1)) {
       const nodes = [1, 2, 4, 4, 5][seed % 5] ?? 4;
       const run = startScenarioRun({
         ...base,

@@ -8,6 +8,7 @@ import { countMaxConcurrentLeaders } from '../../shared/testing/serviceTestRun';
 import { etcdParamSpecs, resolveEtcdParams } from '../protocol/params';
 import { runEtcdScenario } from './runScenario';
 import type { EtcdTestRun } from './runScenario';
+import { listSeeds } from '../../../lib/testing/testDepth';
 
 type Params = NonNullable<Scenario['params']>;
 
@@ -94,7 +95,7 @@ describe('a server crash', () => {
 describe('client-side lease expiry', () => {
   it('counts from the last reply and is checked once a second', () => {
     const cut: Command = { atMs: 5000, do: 'partition', groups: [['leader'], ['rest']] };
-    for (let seed = 1; seed <= 10; seed++) {
+    for (const seed of listSeeds(10)) {
       const scenario = { seed: `${seed}`, network: { delayMs: [5, 15] as [number, number] } };
       const run = createRun([cut], { replicas: 1, ttlMs: 3000, careful: true }, scenario).to(
         12_000,

@@ -10,8 +10,9 @@ import { describe, expect, it } from 'vitest';
 import { RandomStream } from '../../../lib/seededRandomStream';
 import type { Command, Scenario } from '../../../scenario/types';
 import { runRaftScenario } from './runScenario';
+import { listSeeds } from '../../../lib/testing/testDepth';
 
-const SEEDS = Array.from({ length: 60 }, (_, i) => `swarm ${i}`);
+const SEEDS = listSeeds(60, 60).map((seed) => `swarm ${seed - 1}`);
 const REGRESSIONS: readonly string[] = [];
 /** The time at which all faults are healed. */
 const HEALED_MS = 6000;

@@ -21,6 +21,7 @@ import {
   LEADER_CRASH_SCENARIO,
   createMutantWithHandlers,
 } from './mutantBuilders';
+import { listSeeds } from '../../../../lib/testing/testDepth';
 
 /** A schedule of crashes, restarts and timeouts, dense enough to hit elections in progress. */
 function createRandomFaults(random: RandomStream, nodes: number): readonly Command[] {
@@ -63,7 +64,7 @@ function randomScenario(seed: number): Scenario {
 describe('when all assumptions hold', () => {
   it('B1 to B6 hold on 400 random schedules of crashes, restarts and suspicions', () => {
     let assumed = 0;
-    for (let seed = 0; seed < 400; seed++) {
+    for (const seed of listSeeds(400, 400).map((one) => one - 1)) {
       const run = startScenarioRun(randomScenario(seed)).to(16_000);
       expect(listViolations(run), `schedule ${seed}`).toEqual([]);
       if (run.finding('B1')?.assumed === true) assumed += 1;
@@ -374,7 +375,7 @@ describe('the Garcia-Molina variant', () => {
   it('B1 to B3, B5 and B7 to B10 hold on 300 random schedules that meet the assumptions', () => {
     let assumed = 0;
     let counted = 0;
-    for (let seed = 0; seed < 300; seed++) {
+    for (const seed of listSeeds(300, 300).map((one) => one - 1)) {
       const scenario = { ...randomScenario(seed), params: { ...garciaMolina, pingEveryMs: 500 } };
       const run = startScenarioRun(scenario).to(14_000);
       expect(listViolations(run), `schedule ${seed}`).toEqual([]);

@@ -9,6 +9,7 @@ import type { Scenario } from '../../../../scenario/types';
 import { runToEnd } from '../../../../session/runToEnd';
 import { loadProperties, getLoadedProperties } from '../../../../properties/registry';
 import type { PropertyResult } from '../../../../properties/types';
+import { listSeeds } from '../../../../lib/testing/testDepth';
 
 beforeAll(() => loadProperties('paxos'));
 
@@ -84,7 +85,7 @@ describe('the correct implementation', () => {
     ],
     ['Multi-Paxos with a leader crash', MULTI_PAXOS_FAILOVER],
   ])('violates no property: %s', (_, given) => {
-    for (const seed of ['1', '2', '3']) {
+    for (const seed of listSeeds(3).map(String)) {
       const findings = checkProperties(createScenario({ ...given, seed }));
       for (const id of SAFETY) expect(findings.get(id), id).toMatchObject({ breach: null });
       expect(findings.get('P7')).toMatchObject({ breach: null });

@@ -9,6 +9,7 @@ import type { Command, Scenario } from '../../../../scenario/types';
 import { runToEnd } from '../../../../session/runToEnd';
 import { loadProperties, getLoadedProperties } from '../../../../properties/registry';
 import type { PropertyResult } from '../../../../properties/types';
+import { listSeeds } from '../../../../lib/testing/testDepth';
 
 beforeAll(() => loadProperties('ring'));
 
@@ -55,7 +56,7 @@ describe('a fault-free election', () => {
   it.each(algorithm.variantNames)(
     '%s: meets all assumptions and violates no property',
     (variant) => {
-      for (const seed of ['1', '2', '3']) {
+      for (const seed of listSeeds(3).map(String)) {
         const findings = getResultsById(createRingScenario({ variant }, seed));
         for (const id of ['G1', 'G2', 'G3', 'G5']) {
           expect(findings.get(id), `${id}, seed ${seed}`).toMatchObject({
