@@ -9,17 +9,19 @@ import { useStore } from 'zustand';
 import { useApp } from '../state/context/appContext';
 import { openDialog } from '../features/settings/RunSetupPickers';
 import { getAlgorithmName } from '../state/context/algorithmName';
+import { getPageTitles } from './pageTitles';
 
 export function ScenarioTitle(): ReactNode {
   const { t } = useTranslation();
   const { session, stores, algorithms } = useApp();
   useStore(stores.player, (state) => state.opened);
-  const { name, algorithm } = session.scenario;
+  const lesson = useStore(stores.lesson, ({ active }) => active);
+  const { heading: name, tab } = getPageTitles(session.scenario, lesson);
   const appName = t('app.name');
-  const algorithmName = getAlgorithmName(algorithms, algorithm);
+  const algorithmName = getAlgorithmName(algorithms, session.scenario.algorithm);
   useEffect(() => {
-    document.title = `${name ?? algorithmName} – ${appName}`;
-  }, [name, algorithmName, appName]);
+    document.title = `${tab ?? algorithmName} – ${appName}`;
+  }, [tab, algorithmName, appName]);
   if (name === undefined) {
     return (
       <h1 className="title-row__name title-row__name--app">

@@ -4,6 +4,7 @@ import { encodeLessonLink, readLessonText } from '../../lessons';
 import { decodeShareLink, encodeShareLink } from '../../scenario/shareLink';
 import type { Scenario } from '../../scenario/types';
 import { createSession } from '../../session/createSession';
+import * as comparisonLauncher from '../features/compare/comparisonLauncher';
 import { openRunsSideBySide } from '../features/compare/startComparison';
 import { leaveLesson, openLesson } from '../features/lesson/lessonController';
 import '../features/lesson/LessonPlayerPanel';
@@ -19,6 +20,7 @@ import { lessonProgressStore } from '../state/stores/lessonProgress';
 import { noticeStore, showNotice } from '../state/stores/noticeStore';
 import { requestTimelineWindow, setLoopMarker } from '../state/stores/timeNavigationStore';
 import { composeApp } from './composeApp';
+import { getPageTitles } from './pageTitles';
 
 const SITE = 'https://example.org/conclave/';
 const BULLY: Scenario = { v: 2, algorithm: 'bully', nodes: 3 };
@@ -214,6 +216,24 @@ describe('the URL', () => {
     },
   );
 
+  it('keeps all clusters of a comparison while they load', async () => {
+    const run = createSession(BULLY, (await loadAlgorithmWithProperties('bully'))!).toLink();
+    const link = encodeShareLink({ ...run, beside: [run] });
+    if (!link.ok) throw new Error('The link cannot be written');
+    const { launchComparison } = comparisonLauncher;
+    let finishLoading = (): void => undefined;
+    vi.spyOn(comparisonLauncher, 'launchComparison').mockImplementationOnce(async (...request) => {
+      await new Promise<void>((resolve) => (finishLoading = resolve));
+      await launchComparison(...request);
+    });
+    const { app, urls } = await openTab(link.value);
+    expect([app.mode.getState().kind, urls()]).toEqual(['run', [link.value]]);
+    finishLoading();
+    await settle();
+    expect(app.mode.getState().kind).toBe('comparison');
+    expect(urls().map((url) => decodeShareLink(url))).toMatchObject([{ value: { beside: [{}] } }]);
+  });
+
   it('drops only the lesson when the lesson closes, and keeps it in the history', async () => {
     const { app, urls } = await openTab('?course=7&lesson=week.json');
     leaveLesson(app);
@@ -245,6 +265,17 @@ describe('the URL', () => {
     await goTo(link);
     expect(pageStore.getState().loadError).toBeNull();
   });
+});
+
+it('shows the title of homework, not of the previous run, while it asks for the ID', async () => {
+  const { app } = await openTab(await createRunLink({ ...BULLY, name: 'Earlier run' }));
+  const readTitles = () => getPageTitles(app.session.scenario, app.stores.lesson.getState().active);
+  expect(readTitles()).toEqual({ heading: 'Earlier run', tab: 'Earlier run' });
+  const template = await loadLesson();
+  openLesson(app, template, 'week', 0, {}, { template, purpose: 'homework', key: null });
+  await settle();
+  expect(app.session.scenario.name).toBe('Earlier run');
+  expect(readTitles()).toEqual({ heading: undefined, tab: 'Week 1' });
 });
 
 describe('leaving a mode', () => {

@@ -74,7 +74,7 @@ export function composeApp(session: Session): ComposedApp {
     mode,
     loadAlgorithm: loadAlgorithmWithProperties,
     mayPlay: () => !prefersReducedMotion(),
-    compare: (runs, stays) => launchComparison(app, runs, stays),
+    compare: (runs, stays) => autosave.postponeUntil(launchComparison(app, runs, stays)),
     isOpen: () => isOpen,
     restoreAddress: () => {
       if (urlToRestore !== null) writePageUrl('replace', urlToRestore);

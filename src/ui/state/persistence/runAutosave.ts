@@ -13,6 +13,8 @@ export interface RunAutosave extends UrlSync {
   fillEmptyUrl(): void;
   /** Writes nothing while `open` loads what the URL names, because the open run is then another one. */
   suspendDuring(open: () => Promise<void>): Promise<void>;
+  /** Delays all writes until `loading` has added the rest of what is open, such as other clusters. */
+  postponeUntil(loading: Promise<void>): Promise<void>;
   /** Call as the page unloads, so that a reload resumes at the same position. */
   saveBeforeUnload(): void;
 }
@@ -29,8 +31,10 @@ export function createRunAutosave(
   /** True if the user has changed or replaced the run since the last write. */
   let isChanged = false;
   let pendingOpens = 0;
+  let missingParts: Promise<void> | null = null;
 
-  const isSuspended = (): boolean => pendingOpens > 0 || pageStore.getState().loadError !== null;
+  const isSuspended = (): boolean =>
+    pendingOpens > 0 || missingParts !== null || pageStore.getState().loadError !== null;
   const storeWork = (fragment: string): void =>
     writeWork(runAccess.content(false), fragment, isChanged);
   /** Stores a change that is still waiting for its URL write, which may now never happen. */
@@ -47,7 +51,9 @@ export function createRunAutosave(
   };
   const write = async (how: 'push' | 'replace', withPosition: boolean): Promise<void> => {
     // Without the codec there is no link to write. The next write tries to load it again.
-    if (!(await runAccess.prepareLinks()) || !mayWriteUrl()) return;
+    if (!(await runAccess.prepareLinks())) return;
+    if (missingParts !== null) await missingParts;
+    if (!mayWriteUrl()) return;
     // The Back button must still lead to the lesson or the assignment.
     const isNew = how === 'push' || namesMaterial(window.location);
     // While playback is paused, the URL has the position, so that Back restores it.
@@ -80,12 +86,20 @@ export function createRunAutosave(
       if (!isLessonMode(mode.getState())) storePendingChange();
       sync.cancel();
       isChanged = false;
+      missingParts = null;
       pendingOpens += 1;
       try {
         await open();
       } finally {
         pendingOpens -= 1;
       }
+    },
+    postponeUntil: (loading) => {
+      const done = loading.finally(() => {
+        if (missingParts === done) missingParts = null;
+      });
+      missingParts = done;
+      return done;
     },
     saveBeforeUnload: () => {
       if (!isLessonMode(mode.getState())) storePendingChange();
