@@ -3,6 +3,7 @@
  */
 import type { Json } from '../engine/protocol';
 import { resizeTopology } from '../scenario/adaptTopology';
+import { resizeExercise } from '../scenario/exercise/resizeExercise';
 import { MAX_NODES } from '../scenario/limits';
 import { areNodesNumbered, resizeNumberedNodes } from '../scenario/numberedNodes';
 import type { Scenario } from '../scenario/types';
@@ -25,7 +26,14 @@ export function applySweepValueToScenario(scenario: Scenario, name: string, valu
       isNodeCount(value) &&
       scenario.topology &&
       resizeTopology(scenario.topology, scenario.nodes, nodes as Scenario['nodes']);
-    return { ...scenario, nodes, ...(topology && { topology }) };
+    if (nodes === scenario.nodes) return scenario;
+    // The highlight and the view may name nodes that no longer exist.
+    const { point: _point, view: _view, ...run } = scenario;
+    const resized =
+      run.timing === 'textbook' && isNodeCount(value)
+        ? resizeExercise(run, nodes as Scenario['nodes'])
+        : { ...run, nodes };
+    return { ...resized, ...(topology && { topology }) };
   }
   if (name === 'loss') return { ...scenario, network: { ...scenario.network, loss: value } };
   const { workload } = scenario;

@@ -3,6 +3,8 @@ export const batchRunTexts = {
   'many.title': 'Run many times',
   'many.intro':
     'Repeat the current run with many different seeds, so that message delays and timeouts vary from run to run.',
+  'many.intro.exercise':
+    'Repeat this exercise with many different seeds. Its nodes, their order and its timing stay the same, so only random choices can vary.',
   'many.runs': 'Runs',
   'many.over': 'Parameter sweep',
   'many.over.none': 'None',
@@ -15,6 +17,10 @@ export const batchRunTexts = {
   'many.varies': 'Vary the timing of faults slightly in each run',
   'many.varies.why':
     'This avoids bias from a crash that always occurs at the same point in the heartbeat interval.',
+  'many.shuffles': 'Shuffle the IDs on the ring in each run',
+  'many.shuffled': 'The IDs on the ring were shuffled in each run.',
+  'many.resized':
+    'At other sizes, the exercise loses its highest nodes or gains higher ones. If all nodes start, they do so at every size. The highest live node replaces a missing initiator.',
   'many.judged': 'Check properties in every run (several times slower)',
   'many.promises': 'Violated properties',
   'many.promises.held': 'All properties held in every run.',

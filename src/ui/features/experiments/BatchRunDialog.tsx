@@ -59,9 +59,10 @@ async function openRun(
 
 export function BatchRunDialog(): ReactNode {
   const { t } = useTranslation();
+  const isExercise = useApp().session.scenario.timing === 'textbook';
   return (
     <div className="many">
-      <p className="dialog__intro">{t('many.intro')}</p>
+      <p className="dialog__intro">{t(isExercise ? 'many.intro.exercise' : 'many.intro')}</p>
       <ExperimentForm />
       <ExperimentResults />
       <FormulaResults />
@@ -250,7 +251,7 @@ function Summary({ lines }: { readonly lines: readonly SummaryRow[] }): ReactNod
   );
 }
 
-/** Explains a sweep without effect and the runs that have no finite value, on the page and in an exported chart. */
+/** Explains a changed setup, a sweep without effect and the runs that have no finite value, on the page and in an exported chart. */
 function listNotes(
   t: TranslateFn,
   { points, over, progress }: ExperimentState,
@@ -258,7 +259,10 @@ function listNotes(
 ): readonly string[] {
   const values = points.flatMap(({ report }) => report.perRun.map(metric.getValue));
   const count = values.filter((value) => value === null).length;
+  const isResized = over === 'nodes' && points[0]?.report.scenario.timing === 'textbook';
   return [
+    ...(points.some(({ isShuffled }) => isShuffled) ? [t('many.shuffled')] : []),
+    ...(isResized ? [t('many.resized')] : []),
     ...(over !== null && progress === null ? listSweepHints(t, over, points) : []),
     ...(values.includes(Infinity) ? [t('many.never.note')] : []),
     ...(count > 0 ? [t('many.survived', { count })] : []),

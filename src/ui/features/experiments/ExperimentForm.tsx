@@ -17,6 +17,7 @@ import { getSweepLabel } from './experimentLabels';
 import { experimentStore, runExperiment, stopExperiment } from './experimentStore';
 import { formulaPlotRequestStore } from './formulaPlotRequest';
 import type { ExperimentCluster } from './planExperiment';
+import { canShuffleNodes } from './planExperiment';
 import { buildSeedIndependentScript } from './seedIndependentScript';
 
 const RUN_COUNT_OPTIONS = [100, 1000, 10_000];
@@ -70,6 +71,7 @@ export function ExperimentForm(): ReactNode {
     isPlotRequested ? formatSweepValues(FORMULA_NODE_COUNTS) : '',
   );
   const [varies, setVaries] = useState(true);
+  const [shuffles, setShuffles] = useState(true);
   const [judged, setJudged] = useState(false);
   const [first] = clusters;
   const isFormulasOnly = over === FORMULAS_ONLY;
@@ -94,7 +96,8 @@ export function ExperimentForm(): ReactNode {
       : null;
   };
   const reason = findProblem();
-  const hasCommands = (first?.scenario.commands ?? []).length > 0;
+  const { commands = [], timing, shiftMs } = first?.scenario ?? {};
+  const canVaryFaults = commands.length > 0 && timing !== 'textbook' && shiftMs === undefined;
   const begin = (): void => {
     // Pause the open run, because the dialog now covers it.
     controls.pause();
@@ -103,6 +106,7 @@ export function ExperimentForm(): ReactNode {
       clusters,
       runs,
       randomizeFaultTimes: varies,
+      shuffleNodes: shuffles,
       checkProperties: judged,
       over: swept,
       isFormulasOnly,
@@ -166,7 +170,7 @@ export function ExperimentForm(): ReactNode {
           />
         </>
       )}
-      {!isFormulasOnly && hasCommands && first?.scenario.shiftMs === undefined && (
+      {!isFormulasOnly && canVaryFaults && (
         <label className="many__check" data-tip={t('many.varies.why')}>
           <input
             type="checkbox"
@@ -174,6 +178,16 @@ export function ExperimentForm(): ReactNode {
             onChange={({ target }) => setVaries(target.checked)}
           />
           {t('many.varies')}
+        </label>
+      )}
+      {!isFormulasOnly && canShuffleNodes(clusters) && (
+        <label className="many__check">
+          <input
+            type="checkbox"
+            checked={shuffles}
+            onChange={({ target }) => setShuffles(target.checked)}
+          />
+          {t('many.shuffles')}
         </label>
       )}
       {!isFormulasOnly && (

@@ -1,7 +1,7 @@
 /** Turns the request of the "Run many times" dialog into validated scenarios. */
 import type { Algorithm, Json } from '../../../engine/protocol';
 import { copyFaultsFromFirstScenario } from '../../../lab/clusterComparison';
-import { applySweepValueToScenario } from '../../../lab/parseAndApplySweepValues';
+import { applySweepValueToScenario, isNodeCount } from '../../../lab/parseAndApplySweepValues';
 import { findSweptValueType } from '../../../lab/sweepSuggestions';
 import { adaptScenarioToAlgorithm } from '../../../scenario/adaptToAlgorithm';
 import type { Problem, Result, Scenario } from '../../../scenario/types';
@@ -23,6 +23,8 @@ export interface ExperimentRequest {
    * routine traffic.
    */
   readonly randomizeFaultTimes: boolean;
+  /** If true, each run has its own order of nodes on a ring, provided that `canShuffleNodes`. */
+  readonly shuffleNodes?: boolean;
   /** Checks the algorithm's properties in every run. */
   readonly checkProperties: boolean;
   /** The parameter to sweep and its values, or null for no sweep. */
@@ -31,30 +33,33 @@ export interface ExperimentRequest {
   readonly isFormulasOnly?: boolean;
 }
 
-/**
- * Sets each parameter that the scenario leaves unset to `random`, if the algorithm supports that
- * value (such as a ring's node order).
- */
-function randomizeUnsetParams({ scenario, algorithm }: ExperimentCluster): Scenario {
-  // Do not randomize a scenario with an initial leader, because shuffling could give that leader an
-  // ID that cannot win.
-  if (scenario.initial?.leader !== undefined) return scenario;
-  // The order of an exercise's nodes is part of its question.
-  if (scenario.timing === 'textbook') return scenario;
-  const unset = algorithm.params.filter(
-    ({ name, choices }) =>
-      choices?.includes('random') === true && scenario.params?.[name] === undefined,
+/** Lists the unset parameters that accept `random`, such as a ring's node order. */
+function listRandomizableParams({ scenario, algorithm }: ExperimentCluster): readonly string[] {
+  // Shuffling could give an initial leader an ID that cannot win, and the order of an exercise's
+  // nodes is part of its question.
+  if (scenario.initial?.leader !== undefined || scenario.timing === 'textbook') return [];
+  return algorithm.params.flatMap(({ name, choices }) =>
+    choices?.includes('random') === true && scenario.params?.[name] === undefined ? name : [],
   );
-  const randomized = Object.fromEntries(unset.map(({ name }) => [name, 'random']));
-  return unset.length === 0
-    ? scenario
-    : { ...scenario, params: { ...scenario.params, ...randomized } };
+}
+
+/** False if any ring would keep its order, because the clusters would then run on different rings. */
+export function canShuffleNodes(clusters: readonly ExperimentCluster[]): boolean {
+  const rings = clusters.filter(({ algorithm }) => algorithm.topology?.requires === 'ring');
+  return rings.length > 0 && rings.every((one) => listRandomizableParams(one).length > 0);
+}
+
+/** Removes the texts about one particular run, which would be false of a changed setup. */
+function omitDescriptions(scenario: Scenario): Scenario {
+  const { name: _, about: _about, point: _point, watch: _watch, notes: _notes, ...run } = scenario;
+  return run;
 }
 
 export interface PlannedCluster extends ExperimentCluster {
   readonly value: Json;
   /** False if there is no sweep, or if this cluster's algorithm lacks the swept parameter. */
   readonly isSwept: boolean;
+  readonly isShuffled: boolean;
 }
 
 /** Two algorithms may use one name for a range and for a single number. The first one decides. */
@@ -72,13 +77,14 @@ function withLeaderOf(first: ExperimentCluster, { scenario }: ExperimentCluster)
   const leader = first.scenario.initial?.leader;
   const { initial } = scenario;
   // A crashed leader is part of an exercise's question.
-  if (leader === undefined || initial?.leader === undefined || initial.down?.length)
-    return scenario;
+  if (scenario.timing === 'textbook' || initial?.down?.length) return scenario;
+  if (leader === undefined || initial?.leader === undefined) return scenario;
   return { ...scenario, initial: { ...initial, leader } };
 }
 
 function planValue(request: ExperimentRequest, value: Json): Result<readonly PlannedCluster[]> {
-  const { clusters, randomizeFaultTimes, over } = request;
+  const { clusters, shuffleNodes = false, over } = request;
+  const shuffles = shuffleNodes && canShuffleNodes(clusters);
   const swept = listSweptClusters(request);
   const planned: PlannedCluster[] = [];
   for (const cluster of clusters) {
@@ -87,13 +93,31 @@ function planValue(request: ExperimentRequest, value: Json): Result<readonly Pla
     const given = over?.name === 'nodes' && first ? withLeaderOf(first, cluster) : cluster.scenario;
     const document = isSwept ? applySweepValueToScenario(given, over.name, value) : given;
     const result = validateScenario(document, cluster.algorithm, 'link');
-    if (!result.ok) return { ok: false, problems: nameCluster(request, cluster, result.problems) };
+    if (!result.ok) {
+      const problems = over?.name === 'nodes' ? nameSize(value, result.problems) : result.problems;
+      return { ok: false, problems: nameCluster(request, cluster, problems) };
+    }
     const own = { ...cluster, scenario: result.value };
-    const led = first === undefined ? own.scenario : withElectableInitialLeader(own, first);
-    const scenario = randomizeFaultTimes ? randomizeUnsetParams({ ...own, scenario: led }) : led;
-    planned.push({ ...cluster, scenario, value, isSwept });
+    const keepsLeader = first === undefined || own.scenario.timing === 'textbook';
+    const led = keepsLeader ? own.scenario : withElectableInitialLeader(own, first);
+    const random = shuffles ? listRandomizableParams({ ...own, scenario: led }) : [];
+    const isShuffled = random.length > 0;
+    const params = { ...led.params, ...Object.fromEntries(random.map((name) => [name, 'random'])) };
+    const run = isShuffled ? { ...led, params } : led;
+    const scenario = isShuffled || isSwept ? omitDescriptions(run) : run;
+    planned.push({ ...cluster, scenario, value, isSwept, isShuffled });
   }
   return { ok: true, value: planned };
+}
+
+/** The scenario is valid at its own size, so the hints on how to correct it would mislead. */
+function nameSize(count: Json, problems: readonly Problem[]): readonly Problem[] {
+  if (!isNodeCount(count)) return problems;
+  return problems.map(({ path, problem }) => ({
+    path,
+    problem: `The run cannot be repeated with ${count} node${count === 1 ? '' : 's'}. ${problem}`,
+    hint: `Remove ${count} from the values.`,
+  }));
 }
 
 const nameCluster = (
