@@ -5,6 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import type { LessonScene } from '../../../lessons';
 import { evaluateAnswerOptions, readLesson, getAvailablePlaceholderNames } from '../../../lessons';
+import { getOptionIndexForKey } from '../../../lessons/answerOptionLetters';
 import { RandomStream } from '../../../lib/seededRandomStream';
 import { createTestTranslator } from '../../../narration/testing/testTranslator';
 import { findScenarioLibraryEntry } from '../../../scenario/scenarioLibrary';
@@ -161,6 +162,22 @@ describe('a library scenario', () => {
       expect(suggestTasks(preview, translate).length).toBeGreaterThan(0);
     },
   );
+});
+
+it.each([
+  [8, 'n7', 'n1 n2 n3 n4 n5 n6 n7 n8'],
+  [12, 'n11', 'n6 n7 n8 n9 n10 n11 n12 Another node'],
+  [12, 'n2', 'n1 n2 n3 n4 n5 n6 n7 Another node'],
+])('offers consecutive nodes as the next leader of %d, if %s wins', async (nodes, node, texts) => {
+  const commands = [{ atMs: 0, do: 'timeout', node }] as const;
+  const scenario = { v: 2, algorithm: 'raft', nodes, timing: 'textbook', commands } as const;
+  const questions = suggestQuestions(await computePreview({ scenario }), translate);
+  const { options = [] } = questions.find(({ id }) => id === 'seated')!.ask;
+  expect(options.map(({ text }) => text).join(' ')).toBe(texts);
+});
+
+it('leaves the key F to Present, and chooses the sixth option by its number', () => {
+  expect(['e', 'f', 'F', '6', 'g'].map(getOptionIndexForKey)).toEqual([4, -1, -1, 5, 6]);
 });
 
 describe('a scene that starts at 0 ms with an initial leader', () => {

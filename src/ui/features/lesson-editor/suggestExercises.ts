@@ -3,6 +3,7 @@
  * simulation decides which one is correct.
  */
 import type { SceneBoundary, AnswerOption, LessonQuestion, LessonTask } from '../../../lessons';
+import { MAX_ANSWER_OPTIONS } from '../../../lessons/limits';
 import type { NodeId } from '../../../engine/protocol';
 import type { EventCondition, Goal } from '../../../scenario/types';
 import { findFirstMatchingEvent as firstMet } from '../../../session/findMatchingEvents';
@@ -23,8 +24,6 @@ export interface SuggestedQuestion {
   readonly until?: SceneBoundary;
 }
 
-/** The maximum number of nodes that get their own answer option in a suggested question. */
-const MAX_NODE_OPTIONS = 6;
 /** The maximum time that a lesson scene runs just to show that nothing happens. */
 const MAX_IDLE_WAIT_MS = 3_000;
 
@@ -97,8 +96,8 @@ function createYesNoOptions(
 }
 
 /**
- * Creates one answer option per electable node. In large clusters, the remaining nodes share a
- * single option.
+ * Creates one answer option per electable node. A large cluster is divided into blocks of consecutive
+ * nodes, and only the winner's block is named, so that the winner does not stand out.
  */
 function createNodeOptions(
   { run }: LessonScenePreview,
@@ -107,10 +106,13 @@ function createNodeOptions(
   translate: TranslateFn,
 ): readonly AnswerOption[] {
   const { candidates } = run.world;
-  const isShort = candidates.length <= MAX_NODE_OPTIONS;
-  const named = candidates.filter(
-    (id, at) => isShort || id === winner || at < MAX_NODE_OPTIONS - 2,
+  const { length } = candidates;
+  const size = length <= MAX_ANSWER_OPTIONS ? length : MAX_ANSWER_OPTIONS - 1;
+  const start = Math.max(
+    0,
+    length - size * Math.ceil((length - candidates.indexOf(winner)) / size),
   );
+  const named = candidates.slice(start, start + size);
   const others = candidates.filter((id) => !named.includes(id));
   const right = (node: NodeId | readonly NodeId[]): Goal => ({ ...condition, node });
   const because = translate(`ready.${condition.when}.because`, PLACEHOLDERS);

@@ -26,7 +26,7 @@ import type { QuestionProps as Props } from './SceneBody';
 import { isSheetShown, usesExerciseSheet } from './sceneDisplayRules';
 import { PlaySceneButton, scrollLessonTo } from './PlaySceneButton';
 import { LessonText } from './LessonText';
-import { getOptionLetter } from '../../../lessons/answerOptionLetters';
+import { getOptionIndexForKey, getOptionLetter } from '../../../lessons/answerOptionLetters';
 import { AnswerVerdict } from './AnswerVerdict';
 
 export function LessonSceneQuestion({ standing, run, ask }: Props): ReactNode {
@@ -173,7 +173,9 @@ function Options({
             type="button"
             className="lesson__option"
             data-option
-            aria-keyshortcuts={`${getOptionLetter(index)} ${index + 1}`}
+            aria-keyshortcuts={[getOptionLetter(index), String(index + 1)]
+              .filter((key) => getOptionIndexForKey(key) === index)
+              .join(' ')}
             onClick={() => void answerQuestion(app, { type: 'choice', value: index })}
           >
             <span className="lesson__letter" aria-hidden>
