@@ -218,3 +218,16 @@ describe('buildScene', () => {
     expect(buildStageLegend(scene).legend).toContain('window');
   });
 });
+
+it('draws no countdown for the timer that makes the initiator of an exercise start', async () => {
+  const session = await createTestSession({
+    algorithm: 'bully',
+    timing: 'textbook',
+    initial: { leader: 'n5', down: ['n5'] },
+    commands: [{ atMs: 0, do: 'timeout', node: 'n2' }],
+  });
+  while (session.world.node('n2').timers.length === 0 && session.stepForward());
+  expect(session.world.node('n2').timers).toMatchObject([{ name: 'pingWait' }]);
+  const scene = buildStageScene(session, createTestViewOptions(), createStageSceneCache());
+  expect(buildStageLegend(scene).legend).not.toContain('countdown');
+});

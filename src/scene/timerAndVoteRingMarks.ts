@@ -166,7 +166,8 @@ export function buildNodeTimerOrVoteRing(
     }
   }
   const timer = context.countdowns.get(node.id);
-  if (timer === undefined) return null;
+  // A timer that is due at time 0 only makes an exercise's initiator start. Nothing waits for it.
+  if (timer === undefined || timer.dueUs === 0) return null;
   return {
     kind: 'countdown',
     share: getRemainingFraction(timer.dueUs - context.us, getCountdownScaleUs(context, timer)),

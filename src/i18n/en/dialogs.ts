@@ -59,6 +59,7 @@ export const dialogTexts = {
   'keys.rest': 'Shortcuts are disabled while a text field, list or menu has focus.',
 
   'exercise.title': 'New exercise',
+  'editExercise.title': 'Edit exercise',
   'cluster.title': 'Nodes and seed',
   'cluster.help':
     'The seed determines every random timeout and message delay, so the same seed always gives the same run. Changing either value restarts the run.',

@@ -62,6 +62,7 @@ const CONTENT: Readonly<Record<DialogId, ComponentType>> = {
     async () => (await import('../features/homework/ReceiptDialog')).ReceiptDialog,
   ),
   exercise: LazyExerciseDialog,
+  editExercise: LazyExerciseDialog,
   share: ShareDialog,
   compare: CompareDialog,
   whatIf: () => <WhatIfDialog onFindCounterexample={loadAndSearchWithBug} />,
@@ -110,7 +111,7 @@ export function DialogHost({ open }: { readonly open: DialogId }): ReactNode {
         if (!isOpen) close();
       }}
     >
-      <Modal className={`dialog dialog--${open}`}>
+      <Modal className={`dialog dialog--${open === 'editExercise' ? 'exercise' : open}`}>
         <DialogBody>
           <div className="dialog__head">
             <Heading slot="title" level={2}>

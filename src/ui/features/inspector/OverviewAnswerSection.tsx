@@ -4,6 +4,7 @@
  */
 import { CircleDashed, Crown } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { formatNumber, formatTime } from '../../../i18n/formatNumbersAndTimes';
@@ -31,7 +32,9 @@ import { Button } from '../../components/Button';
 import { seekToAnswer, switchConvention } from '../../state/actions/exerciseActions';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { useComparison } from '../../state/context/currentMode';
+import { pageStore } from '../../state/stores/globalUiStore';
 import { ActionButton } from '../actions/ActionButton';
+import { describeQuestion } from './describeQuestion';
 import { hasInitialLogs, PossibleWinners } from './ExerciseVotes';
 import './overviewAnswer.css';
 
@@ -47,7 +50,7 @@ export function OverviewAnswer(): ReactNode {
   const label = t(answer === null ? 'exerciseAnswer.show' : 'exerciseAnswer.restart');
   return (
     <section className="exercise-answer" aria-label={t('exerciseAnswer.region')}>
-      {answer === null ? <Question /> : <Outcome answer={answer} />}
+      {answer === null ? <Question isInLesson={isInLesson} /> : <Outcome answer={answer} />}
       {/* One button serves both states, so that it keeps the keyboard focus. */}
       <div className="exercise-answer__actions">
         <Button
@@ -63,6 +66,7 @@ export function OverviewAnswer(): ReactNode {
             label={t('exerciseAnswer.edit')}
             showLabel
             className="button--outlined exercise-answer__edit"
+            onPress={() => pageStore.setState({ dialog: 'editExercise' })}
           />
         )}
         {!isInLesson && answer !== null && (
@@ -78,13 +82,18 @@ export function OverviewAnswer(): ReactNode {
   );
 }
 
-function Question(): ReactNode {
+function Question({ isInLesson }: { readonly isInLesson: boolean }): ReactNode {
   const { t } = useTranslation();
-  const { name, about } = useApp().session.scenario;
+  const { scenario, algorithm } = useApp().session;
+  // A lesson asks its own question.
+  const question = useMemo(
+    () => (isInLesson ? null : describeQuestion(scenario, algorithm)),
+    [isInLesson, scenario, algorithm],
+  );
   return (
     <div className="exercise-answer__question">
-      <h3 dir="auto">{name ?? t('exerciseAnswer.question')}</h3>
-      <p dir="auto">{about?.split('\n', 1)[0] ?? t('exerciseAnswer.hint')}</p>
+      <h3 dir="auto">{scenario.name ?? t('exerciseAnswer.question')}</h3>
+      <p dir="auto">{question ?? t('exerciseAnswer.hint')}</p>
     </div>
   );
 }

@@ -12,6 +12,7 @@ export type DialogId =
   | 'receipt'
   | 'scenarios'
   | 'exercise'
+  | 'editExercise'
   | 'share'
   | 'compare'
   | 'whatIf'
