@@ -27,7 +27,8 @@ test('compared exercises show their own answers, also from the link', async ({ p
   );
   await comparison.start('Hirschberg-Sinclair (bidirectional)', 'Franklin');
   await expect(comparison.status).toBeEmpty();
-  for (let round = 0; round < 31; round++) await page.keyboard.press('ArrowRight');
+  await page.keyboard.press('ArrowRight');
+  await comparison.showAnswers.click();
   const expectAnswers = async (): Promise<void> => {
     await expect(comparison.verdict('Ring: Hirschberg-Sinclair (bidirectional)')).toHaveText(
       'Winner: 8',

@@ -9,12 +9,14 @@ export class ComparisonPage {
   /** What screen readers are told about the clusters' results. */
   readonly status: Locator;
   readonly table: Locator;
+  readonly showAnswers: Locator;
 
   constructor(private readonly conclave: ConclavePage) {
     const { page } = conclave;
     this.exit = page.getByRole('button', { name: 'Exit comparison' });
     this.status = page.getByRole('status', { name: 'Recovery status' });
     this.table = page.getByRole('table');
+    this.showAnswers = this.table.getByRole('button', { name: 'Show the answers' });
   }
 
   /** Compares the open run with one or two choices, given by their labels. Null keeps the default. */

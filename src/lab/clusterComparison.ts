@@ -184,8 +184,10 @@ function computeSeedTiming(
     scenario: { ...one, shiftMs: shiftUs / 1000 },
     algorithm: getAlgorithm(index),
   }));
+  // The roles of an exercise's nodes are part of its question.
+  const isExercise = given[0]?.timing === 'textbook';
   const swaps = clusters.map((one, index) =>
-    index === 0 ? null : findLeaderSwapBetweenClusters(one, clusters[0] ?? one),
+    index === 0 || isExercise ? null : findLeaderSwapBetweenClusters(one, clusters[0] ?? one),
   );
   const scenarios = clusters.map(({ scenario }, index) => applySwap(scenario, swaps[index]));
   const detectionUs = Math.max(
@@ -196,7 +198,6 @@ function computeSeedTiming(
   const lastUs = Math.max(
     ...scenarios.map((one, index) => findLastCommandEndUs(one, getAlgorithm(index))),
   );
-  const isExercise = given[0]?.timing === 'textbook';
   const waitUs = isExercise
     ? 1000 * DEFAULT_HEADLESS_UNTIL_MS
     : MAX_RECOVERY_WAIT_IN_DETECTION_TIMES * detectionUs;

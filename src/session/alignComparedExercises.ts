@@ -8,7 +8,7 @@ import { createSession } from './createSession';
 import { listStarters } from './describeExercise';
 
 /** Lists the nodes that the scenario's parameters or start commands make start an election. */
-function findStarters(scenario: Scenario, algorithm: Algorithm): readonly NodeId[] {
+export function findStarters(scenario: Scenario, algorithm: Algorithm): readonly NodeId[] {
   const commands = (scenario.commands ?? []).filter(isStartCommand);
   const run = createSession({ ...scenario, commands }, algorithm, undefined, () => []);
   run.computeTo(0, Infinity);

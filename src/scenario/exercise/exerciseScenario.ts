@@ -4,6 +4,7 @@ import type { Algorithm, NodeId, TopologyKind, TopologySpec } from '../../engine
 import { getOwnProperty } from '../../lib/getOwnProperty';
 import { getParamsWithDefaults } from '../buildRunSpec';
 import { getCandidateIds } from '../expandNodeList';
+import { getTopologySpec } from '../getTopologySpec';
 import type {
   Command,
   ConventionValues,
@@ -342,6 +343,40 @@ export function getExerciseParamsFor(
       starters.length > 0 && { [startersParam]: starters }),
     ...(down.length > 0 && paramsIfDown?.textbook),
     ...Object.fromEntries(shared),
+  };
+}
+
+/** The fields of the form that can set each part of the initial state. */
+const FIELDS_BY_INITIAL_KEY: { readonly [key: string]: readonly OptionalExerciseField[] } = {
+  leader: ['leader'],
+  down: ['down'],
+  logs: ['logs', 'zxids'],
+  terms: ['terms'],
+  votedFor: ['votes'],
+};
+
+/**
+ * Returns the exercise with the graph and the parts of the initial state that another algorithm or
+ * variant accepts. The graph is written out, because the other algorithm has its own default.
+ */
+export function fitExerciseSetupTo(
+  exercise: Scenario,
+  ownAlgorithm: Algorithm,
+  { algorithm, variant }: Pick<ExerciseValues, 'algorithm' | 'variant'>,
+): Scenario {
+  const fields = findExerciseDefinition(algorithm, variant)?.fields;
+  if (exercise.timing !== 'textbook' || fields === undefined) return exercise;
+  const { initial = {}, ...rest } = exercise;
+  const accepted = Object.entries(initial).filter(
+    ([key]) => FIELDS_BY_INITIAL_KEY[key]?.some((field) => fields.includes(field)) ?? true,
+  );
+  const kind = ownAlgorithm.topology?.requires === 'ring' ? 'ring' : 'mesh';
+  return {
+    ...rest,
+    ...(fields.includes('topology') && {
+      topology: getTopologySpec(exercise, ownAlgorithm) ?? { kind },
+    }),
+    ...omitIfEmpty('initial', Object.fromEntries(accepted)),
   };
 }
 

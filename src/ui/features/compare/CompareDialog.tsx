@@ -25,6 +25,7 @@ import { getAlgorithmName } from '../../state/context/algorithmName';
 import type { ComparisonChoice } from './comparisonScenarioBuilder';
 import {
   getScenarioVariantPresentation,
+  canCompareWith,
   createParamChoice,
   buildComparisonScenario,
   getDefaultComparisonChoice,
@@ -53,7 +54,7 @@ function CompareForm({ own, whole }: FormProps): ReactNode {
   const { algorithms } = own;
   const run = own.session.scenario;
   const [choices, setChoices] = useState<readonly ComparisonChoice[]>([
-    getDefaultComparisonChoice(run.algorithm),
+    getDefaultComparisonChoice(run),
   ]);
   const results = choices.map((pick) => buildComparisonScenario(pick, run, whole));
   const scenarios = results.flatMap((result) => (result.ok ? [result.value] : []));
@@ -70,7 +71,7 @@ function CompareForm({ own, whole }: FormProps): ReactNode {
   });
   const submitLabel = t('compare.go', { run: nameOf(run.algorithm), names });
   const third = getDefaultComparisonChoice(
-    run.algorithm,
+    run,
     choices.map(({ id }) => id),
   );
   return (
@@ -160,7 +161,12 @@ function ComparisonChoiceField({
   const presentation = getScenarioVariantPresentation(whole, scenario);
   const formatter = useParamFormatter(presentation.texts);
   const variant = scenario.params?.['variant'] ?? whole.variantNames[0];
-  const variants = whole.variantNames.filter((one) => one !== variant);
+  const variants = whole.variantNames.filter(
+    (one) => one !== variant && canCompareWith(scenario, scenario.algorithm, one),
+  );
+  const others = algorithms.filter(
+    ({ id }) => id !== scenario.algorithm && canCompareWith(scenario, id, null),
+  );
   const spec =
     pick.of === 'param' ? presentation.params.find(({ name }) => name === pick.id) : undefined;
   const choose = (value: string): void => {
@@ -178,17 +184,15 @@ function ComparisonChoiceField({
           value={`${pick.of} ${pick.id}`}
           onChange={(event) => choose(event.target.value)}
         >
-          {groupAlgorithms(algorithms.filter(({ id }) => id !== scenario.algorithm)).map(
-            (group) => (
-              <optgroup key={group.name} label={group.name}>
-                {group.algorithms.map(({ id, name }) => (
-                  <option key={id} value={`algorithm ${id}`}>
-                    {name}
-                  </option>
-                ))}
-              </optgroup>
-            ),
-          )}
+          {groupAlgorithms(others).map((group) => (
+            <optgroup key={group.name} label={group.name}>
+              {group.algorithms.map(({ id, name }) => (
+                <option key={id} value={`algorithm ${id}`}>
+                  {name}
+                </option>
+              ))}
+            </optgroup>
+          ))}
           {variants.length > 0 && (
             <optgroup label={t('compare.variants')}>
               {variants.map((id) => (

@@ -5,7 +5,8 @@
 import { Award } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { AppContext, useSessionTick } from '../../state/context/appContext';
+import { useStore } from 'zustand';
+import { AppContext, useApp, useSessionTick } from '../../state/context/appContext';
 import type { ActiveComparison, ComparedCluster } from '../../state/context/appContext';
 import { SectionBoundary } from '../../components/ErrorBoundary';
 import { Button } from '../../components/Button';
@@ -23,6 +24,8 @@ import {
 export function ComparisonTable({ now }: { readonly now: ActiveComparison }): ReactNode {
   const { t, i18n } = useTranslation();
   useSessionTick();
+  const { controls, stores } = useApp();
+  const isLesson = useStore(stores.lesson, ({ active }) => active !== null);
   const { sides, ledUs } = now;
   const runs = sides.map(({ app }) => app.session);
   const columns = computeComparisonMetricColumns(runs, ledUs);
@@ -45,6 +48,15 @@ export function ComparisonTable({ now }: { readonly now: ActiveComparison }): Re
             >
               {t('compare.promises')}
             </Button>
+            {isExercise && !isLesson && (
+              <Button
+                className="compare-table__promises compare-table__answers"
+                label={t('compare.exercise.show')}
+                onPress={() => controls.toEnd()}
+              >
+                {t('compare.exercise.show')}
+              </Button>
+            )}
           </td>
           <th scope="col">
             {isExercise ? t('compare.exercise.leaders') : t('compare.since', { since })}

@@ -3,7 +3,7 @@
  * exercise's answer, and announces this to screen readers.
  */
 import type { TFunction } from 'i18next';
-import { Award, Check, Hourglass, OctagonX, TriangleAlert } from 'lucide-react';
+import { Award, Check, Hourglass, Info, OctagonX, TriangleAlert } from 'lucide-react';
 import type { LucideIcon } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -17,6 +17,8 @@ import type { ComparedCluster } from '../../state/context/appContext';
 import { useComparison } from '../../state/context/currentMode';
 import { chooseDurationUnit, formatDuration } from '../../../i18n/formatDuration';
 import { isExerciseComparison } from './comparisonMetrics';
+import type { ExerciseDifference } from './exerciseDifferences';
+import { listExerciseDifferences } from './exerciseDifferences';
 import type { LeaderRecoveryStatus } from './leaderRecoveryStatus';
 import { getFastestRecoveryFlags, computeLeaderRecoveries } from './leaderRecoveryStatus';
 import { findViolatedProperty, findViolationSoFar, hasViolatedSafety } from './safetyViolations';
@@ -28,6 +30,7 @@ const ICONS = {
   never: OctagonX,
   split: TriangleAlert,
   unsafe: TriangleAlert,
+  differs: Info,
 } as const satisfies Readonly<Record<string, LucideIcon>>;
 
 interface VerdictText {
@@ -100,6 +103,19 @@ function formatExerciseVerdict(run: RunView, t: TFunction): VerdictText | null {
   return { how: 'unsafe', text, why: `${cost}. ${explainUnsafe(findViolatedProperty(run), t)}` };
 }
 
+/** Says from the start how a cluster's exercise differs from the first one. */
+function addDifferences(
+  verdict: VerdictText | null,
+  differences: readonly ExerciseDifference[],
+  t: TFunction,
+): VerdictText | null {
+  if (differences.length === 0) return verdict;
+  const reasons = differences.map(({ key, ...values }) => t(`compare.differs.${key}`, values));
+  const why = t('compare.differs.why', { reasons });
+  if (verdict === null) return { how: 'differs', text: t('compare.differs'), why };
+  return { ...verdict, why: `${verdict.why} ${why}` };
+}
+
 /** Once a bug has broken its property, says how the run and its correct twin differ. */
 function formatBugVerdicts(runs: readonly RunView[], t: TFunction): readonly VerdictText[] | null {
   const [buggy, correct] = runs;
@@ -130,7 +146,14 @@ export function formatVerdicts(
 ): readonly (VerdictText | null)[] {
   const bugVerdicts = formatBugVerdicts(runs, t);
   if (bugVerdicts !== null) return bugVerdicts;
-  if (isExerciseComparison(runs)) return runs.map((run) => formatExerciseVerdict(run, t));
+  if (isExerciseComparison(runs))
+    return runs.map((run) =>
+      addDifferences(
+        formatExerciseVerdict(run, t),
+        listExerciseDifferences(runs[0] ?? run, run),
+        t,
+      ),
+    );
   const all = computeLeaderRecoveries(runs, ledUs);
   const first = getFastestRecoveryFlags(all);
   return all.map((one, index) => formatVerdict(one, first[index] === true, t, language));

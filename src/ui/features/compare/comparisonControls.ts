@@ -5,6 +5,7 @@
 import i18next from 'i18next';
 import type { Micros } from '../../../engine/protocol';
 import { NARRATION_NAMESPACE } from '../../../narration/phraseFormat';
+import { getRunEndUs } from '../../../scenario/commandTimeShift';
 import type { CommandAction } from '../../../scenario/types';
 import type { UserActionResult, Session } from '../../../session/types';
 import { showNotice } from '../../state/stores/noticeStore';
@@ -16,7 +17,7 @@ import type { RunControls } from '../../state/player/runControls';
 import type { PlaybackDriver } from '../../state/player/playbackDriver';
 import { createPlaybackControls } from '../../state/player/playbackControls';
 import type { RunStores } from '../../state/stores/createRunStores';
-import { createComparisonStepControls } from './comparisonStepControls';
+import { createComparisonStepControls, seekToAllAnswers } from './comparisonStepControls';
 import type { CombinedSession } from './combinedSession';
 import { hasRounds } from '../../../narration/rounds';
 
@@ -115,6 +116,10 @@ export function createComparisonControls(
     ),
     // Rounds are the same span of time in every cluster.
     ...(hasRounds(together) && { storyForward: time.storyForward, storyBack: time.storyBack }),
+    toEnd: () => {
+      if (!hasRounds(together) || getRunEndUs(together.scenario) !== null) return time.toEnd();
+      pauseAndMove(() => seekToAllAnswers(together));
+    },
     amend: notifySingleRunOnly,
     hold: notifySingleRunOnly,
     unhold: notifySingleRunOnly,

@@ -7,6 +7,7 @@ import { getExerciseProgress, isExercise } from '../../../session/exerciseAnswer
 import type { RunMetricName } from '../../../session/runMetrics';
 import { listMetricNames, getMetricOverRange } from '../../../session/runMetrics';
 import type { RunView } from '../../../session/types';
+import { listExerciseDifferences } from './exerciseDifferences';
 import { hasTwoEffectiveLeaders, hasViolatedSafety } from './safetyViolations';
 
 /** Metrics that every run has, in column order. */
@@ -87,13 +88,23 @@ function createColumn(
 function computeExerciseColumns(runs: readonly RunView[]): readonly ComparisonMetricColumn[] {
   const all = runs.map(getExerciseProgress);
   const ongoing = all.map((one) => one?.answer?.isFinal !== true);
+  const isSameExercise = runs.map(
+    (run) => listExerciseDifferences(runs[0] ?? run, run).length === 0,
+  );
   const canBeBest = runs.map(
     (run, at) => typeof all[at]?.answer?.winner === 'string' && !hasViolatedSafety(run),
   );
   return [
     { metric: 'electionMessages', values: all.map((one) => one?.counts.total ?? null) },
     { metric: 'duration', values: all.map((one) => one?.time ?? null) },
-  ].map((column) => createColumn({ ...column, ongoing }, (at) => canBeBest[at] === true));
+  ].map(({ metric, values }) => {
+    const ranked = values.map((value, at) => (isSameExercise[at] === true ? value : null));
+    const column = createColumn(
+      { metric, values: ranked, ongoing },
+      (at) => canBeBest[at] === true,
+    );
+    return { ...column, values };
+  });
 }
 
 export function computeComparisonMetricColumns(

@@ -4,12 +4,17 @@
  */
 import type { Algorithm, Json, ParamSpec } from '../../../engine/protocol';
 import { getParamsWithDefaults } from '../../../scenario/buildRunSpec';
-import { getExerciseParamsFor } from '../../../scenario/exercise/exerciseScenario';
+import { findExerciseDefinition } from '../../../scenario/exercise/definitions';
+import {
+  fitExerciseSetupTo,
+  getExerciseParamsFor,
+} from '../../../scenario/exercise/exerciseScenario';
 import { getTopologySpec } from '../../../scenario/getTopologySpec';
 import { validateScenario } from '../../../scenario/validateScenario';
 import type { Problem, Result, Scenario } from '../../../scenario/types';
 import type { VariantFormSpec } from '../../../scenario/variantFormSpecs';
 import { getVariantFormSpec } from '../../../scenario/variantFormSpecs';
+import { isExercise } from '../../../session/exerciseAnswer';
 import type { ParamDraft } from '../settings/paramFormValues';
 import {
   paramValueToDraft,
@@ -25,15 +30,21 @@ export type ComparisonChoice =
   | { readonly of: 'algorithm' | 'variant'; readonly id: string }
   | { readonly of: 'param'; readonly id: string; readonly draft: ParamDraft };
 
+/** An exercise has an answer only under an algorithm and variant that support exercises. */
+export const canCompareWith = (run: Scenario, algorithm: string, variant: string | null): boolean =>
+  !isExercise(run) || findExerciseDefinition(algorithm, variant) !== null;
+
 /**
  * Returns the comparison to preselect. Prefers Bully versus Raft, the pair that most users want to
  * compare.
  */
 export function getDefaultComparisonChoice(
-  algorithm: string,
+  run: Scenario,
   taken: readonly string[] = [],
 ): ComparisonChoice {
-  const others = ['bully', 'raft', 'zookeeper'].filter((id) => id !== algorithm);
+  const others = ['bully', 'raft', 'zookeeper', 'ring'].filter(
+    (id) => id !== run.algorithm && canCompareWith(run, id, null),
+  );
   const id = others.find((one) => !taken.includes(one)) ?? 'bully';
   return { of: 'algorithm', id };
 }
@@ -110,20 +121,22 @@ export function buildComparisonScenario(
   run: Scenario,
   baseAlgorithm: Algorithm,
 ): Result<Scenario> {
-  const { params, ...rest } = extractSharedSettings(run);
+  const target =
+    choice.of === 'variant'
+      ? { algorithm: run.algorithm, variant: choice.id }
+      : { algorithm: choice.id, variant: null };
+  const fitted = choice.of === 'param' ? run : fitExerciseSetupTo(run, baseAlgorithm, target);
+  const { params, ...rest } = extractSharedSettings(fitted);
   switch (choice.of) {
     case 'algorithm': {
       // Both clusters get the same graph, even if it is only the first algorithm's default.
-      const topology = getTopologySpec(run, baseAlgorithm);
-      const own = getExerciseParamsFor(run, baseAlgorithm, { algorithm: choice.id, variant: null });
+      const topology = getTopologySpec(fitted, baseAlgorithm);
+      const own = getExerciseParamsFor(fitted, baseAlgorithm, target);
       const value = { ...rest, ...(topology && { topology }), algorithm: choice.id };
       return { ok: true, value: Object.keys(own).length > 0 ? { ...value, params: own } : value };
     }
     case 'variant': {
-      const own = getExerciseParamsFor(run, baseAlgorithm, {
-        algorithm: run.algorithm,
-        variant: choice.id,
-      });
+      const own = getExerciseParamsFor(fitted, baseAlgorithm, target);
       return { ok: true, value: { ...rest, params: { ...own, variant: choice.id } } };
     }
     case 'param': {

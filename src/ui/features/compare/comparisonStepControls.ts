@@ -4,11 +4,13 @@
  */
 import { getKeyEvents } from '../../../narration/keyEventList';
 import { findNextNotableEvent, findPreviousNotableEvent } from '../../../narration/notableEvents';
+import { hasRounds } from '../../../narration/rounds';
 import type { Micros } from '../../../engine/protocol';
 import { getRunEndUs } from '../../../scenario/commandTimeShift';
 import type { Session } from '../../../session/types';
 import { showNotice } from '../../state/stores/noticeStore';
 import type { RunControls } from '../../state/player/runControls';
+import { stepToExerciseEnd } from '../../state/player/stepToExerciseEnd';
 import type { CombinedSession } from './combinedSession';
 
 /** How far ahead to search for the next notable event, in simulated time. */
@@ -76,6 +78,13 @@ function findPreviousPosition(
     (best, position) => (best === null || position.us > best.us ? position : best),
     null,
   );
+}
+
+/** Moves to the end of the longest exercise. A cluster with another timing would never end. */
+export function seekToAllAnswers(together: CombinedSession): void {
+  const exercises = together.runs.filter(hasRounds);
+  for (const run of exercises) stepToExerciseEnd(run);
+  together.seekUs(Math.max(...exercises.map(({ playhead }) => playhead.us)));
 }
 
 export type PlaybackStepControls = Pick<

@@ -14,7 +14,13 @@ import { applySameFaultsToComparedRuns } from './applySameFaults';
 import { getComparedClusterNames } from './clusterNames';
 import { computeComparisonMetricColumns, getWorstCaseDetectionMs } from './comparisonMetrics';
 import type { ComparisonChoice } from './comparisonScenarioBuilder';
-import { buildComparisonScenario } from './comparisonScenarioBuilder';
+import {
+  buildComparisonScenario,
+  canCompareWith,
+  getDefaultComparisonChoice,
+} from './comparisonScenarioBuilder';
+import { seekToAllAnswers } from './comparisonStepControls';
+import { listExerciseDifferences } from './exerciseDifferences';
 
 const RING: Scenario = {
   v: 2,
@@ -60,7 +66,8 @@ it('compares three ring algorithms by their messages and rounds', async () => {
     values: [8, 16, 16],
     best: [false, false, false],
   });
-  while (together.stepForward());
+  seekToAllAnswers(together);
+  expect(together.playhead.us).toBe(30_000);
   expect(computeComparisonMetricColumns(runs, ledUs)).toMatchObject([
     { metric: 'electionMessages', values: [44, 72, 40], best: [false, false, true] },
     { metric: 'duration', values: [16, 30, 17], best: [true, false, false] },
@@ -102,6 +109,37 @@ it.each<[string, string, Partial<ExerciseValues>]>([
   const answer = computeExerciseAnswer(runToEnd(alone.scenario, alone.algorithm))!;
   expect(answer.winner).not.toBeNull();
   expect(computeExerciseAnswer(together.runs[1]!)?.elections).toEqual(answer.elections);
+});
+
+const CRASHED_LEADER = { leader: '5', down: '5', starters: '1' };
+
+it.each<[string, string, Partial<ExerciseValues>, readonly string[]]>([
+  ['ring', 'echo', { starters: '1' }, []],
+  ['ring', 'floodmax', { starters: 'all' }, []],
+  ['ring', 'floodmax', { starters: '1' }, ['allStart']],
+  ['ring', 'tree', { starters: '1' }, ['graph']],
+  ['ring', 'bully', { starters: '1' }, ['mesh']],
+  ['bully', 'wireless', { starters: '1' }, []],
+  ['bully', 'paxos', CRASHED_LEADER, []],
+  ['bully', 'franklin', CRASHED_LEADER, ['ring', 'up']],
+  ['bully', 'zookeeper-fle', CRASHED_LEADER, ['allStart']],
+  ['raft', 'paxos', { ...CRASHED_LEADER, logs: { 1: '1 1', 5: '1 1' } }, ['state']],
+])('ranks %s and %s on %j only if nothing differs', async (algorithm, id, values, keys) => {
+  const { scenario } = await buildWithForm({ ...values, algorithm });
+  const together = await compare(scenario, { of: 'algorithm', id });
+  seekToAllAnswers(together);
+  const { first, runs } = together;
+  expect(listExerciseDifferences(first, runs[1]!).map(({ key }) => key)).toEqual(keys);
+  expect(computeExerciseAnswer(runs[1]!)?.total).toBeGreaterThan(0);
+  const medals = computeComparisonMetricColumns(runs, 0).flatMap(({ best }) => best);
+  expect(medals.includes(true)).toBe(keys.length === 0);
+});
+
+it('offers only algorithms and variants that can solve an exercise', () => {
+  const { timing: _, ...run } = RING;
+  expect([RING, run].map((one) => canCompareWith(one, 'etcd', null))).toEqual([false, true]);
+  expect(['multi', 'lease'].map((id) => canCompareWith(RING, 'paxos', id))).toEqual([true, false]);
+  expect(getDefaultComparisonChoice({ ...RING, algorithm: 'bully' }, ['raft']).id).toBe('ring');
 });
 
 it('prints the answers in the CLI, where each exercise keeps its own initiators', async () => {

@@ -3,14 +3,10 @@ import { applyConvention } from '../../../scenario/exercise/conventions';
 import type { Convention } from '../../../scenario/types';
 import { isAnswerReached } from '../../../session/exerciseAnswer';
 import type { App } from '../context/appContext';
-
-/** An exercise ends by itself long before this limit, which only bounds the work. */
-const MAX_EVENTS = 100_000;
+import { stepToExerciseEnd } from '../player/stepToExerciseEnd';
 
 export function seekToAnswer({ session, controls }: App): void {
-  // Computing up to a time would stretch the leader bar far past the last event.
-  session.seekEvent(session.frontier.event);
-  for (let step = 0; step < MAX_EVENTS && session.stepForward(); step++);
+  stepToExerciseEnd(session);
   controls.seekEvent(session.frontier.event);
 }
 

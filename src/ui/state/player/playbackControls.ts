@@ -11,6 +11,7 @@ import { getPlaybackLoopRange } from '../stores/timeNavigationStore';
 import type { RunControls, RunControlsDependencies } from './runControls';
 import { getFasterSpeed, getNearestSpeed, getSlowerSpeed } from './playbackSpeed';
 import { seekToStart, skipStartupEvents } from './seekToStart';
+import { stepToExerciseEnd } from './stepToExerciseEnd';
 import { isAtRunEnd } from './isAtRunEnd';
 import { applyTimeUnit } from '../../../i18n/initTranslations';
 import { getSelectableSpeeds } from '../../../narration/autoPlaybackSpeed';
@@ -107,6 +108,7 @@ export function createPlaybackControls({
       const isAtFrontier = player.isSeeking() || playhead.us >= frontier.us;
       const endUs = getRunEndUs(scenario);
       if (isAtFrontier && endUs !== null) seekAsync(endUs);
+      else if (isAtFrontier && hasRounds(session)) pauseAndMove(() => stepToExerciseEnd(session));
       else pauseAndMove(() => session.seekUs(frontier.us));
     },
     seekUs: seekAsync,

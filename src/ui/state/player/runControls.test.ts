@@ -185,6 +185,15 @@ describe('playback', () => {
     expect(percents[0]).not.toBeNull();
   });
 
+  it('goes to the last event of an exercise, which has no end time', async () => {
+    const commands = [{ atMs: 0, do: 'timeout', node: 'n2' }] as const;
+    const { session, controls } = await setUp({ timing: 'textbook', commands });
+    controls.toEnd();
+    controls.toEnd();
+    expect(session.reigns.map(({ leader }) => leader)).toEqual(['n2']);
+    expect(session.stepForward()).toBe(false);
+  });
+
   it('cancels a long seek when another control is used', async () => {
     const { session, controls, paint } = await setUp({ untilMs: 600_000 });
     controls.toEnd();
