@@ -127,7 +127,7 @@ export function checkIdSources(
         if (one.action === other.action) continue;
         const { number: event, us } = one.event;
         const actual = `${capitalizeNodeName(formatClause`${node}`)} ${one.action}. In a second run, in which the ID ${oldId} was changed to ${newId}, it ${other.action} at the same point. It had received the same messages in both runs, and the changed node is not its neighbor, so it took that ID from \`node.all\` or \`node.peers\`.`;
-        const where = { event, atMs: us / 1000, scenario };
+        const where = { event, atMs: us / 1000, scenario, kind: 'known' } as const;
         return { failure: { expected: REQUIREMENT, actual, property: null, ...where }, notes: [] };
       }
     }

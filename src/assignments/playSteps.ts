@@ -50,8 +50,8 @@ export interface RunFailure {
   readonly actual: string;
   /** A property ID, `ERROR_PROPERTY`, or null for a failed step. */
   readonly property: string | null;
-  /** Set if something did not happen in time, or there were too many messages. Otherwise `event` itself went wrong. */
-  readonly kind?: 'deadline' | 'messages';
+  /** Set if something did not happen in time, there were too many messages, or `actual` names the cause. Otherwise `event` itself went wrong. */
+  readonly kind?: 'deadline' | 'messages' | 'known';
   readonly event: number;
   readonly atMs: number;
   readonly scenario: Scenario;

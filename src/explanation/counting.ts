@@ -6,7 +6,7 @@ const MAX_COUNTED = 200;
 const MAX_CALLS_READ = 2000;
 
 /**
- * Returns the variable that holds the term or the wave. A wave is a number that travels in the first type of message,
+ * Returns the variable that holds the term or the wave. A wave is a number that an initiator sends to all its neighbors,
  * and that a node changes only by taking it over from a message.
  */
 export function findRoundVariable({ calls, world }: RecordedRun): string | null {
@@ -14,7 +14,9 @@ export function findRoundVariable({ calls, world }: RecordedRun): string | null 
   const early = calls.slice(0, MAX_CALLS_READ);
   const sent = early.flatMap((call) => call.sent);
   const [first] = sent;
-  if (!world.topology || first === undefined) return null;
+  if (first === undefined) return null;
+  const neighbors = world.topology?.neighbors.get(first.sender.node);
+  if (!neighbors?.every((id) => first.sender.sent.some(({ to }) => to === id))) return null;
   const carries = ({ sender, message }: SentMessage, name: string): boolean =>
     typeof sender.after.get(name) === 'number' &&
     Object.values(message).includes(sender.after.get(name));

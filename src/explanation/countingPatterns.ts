@@ -61,11 +61,14 @@ function findCountedTwice({ name, counted }: Tally, round: string | null): Findi
         received?.sender.node === from && after.get(round ?? '') === second.after.get(round ?? ''),
     );
     if (first === undefined || first === second || from === undefined) continue;
-    const isCopy = first.received?.sender === second.received?.sender;
+    const isCopy =
+      first.received?.sender === second.received?.sender && first.handler === second.handler;
+    // Without terms or waves, as in a ring, one neighbor rightly sends many messages that count.
+    if (round === null && !isCopy) continue;
     return {
       pattern: 'countedTwice',
       decisive: second,
-      clause: clause`${nameNode(second)} counted ${nameNode(from)} twice in ${nameVariable(name)}: in ${first} and again in ${second}${isCopy && first.handler === second.handler ? ', for two copies of one message' : ''}.`,
+      clause: clause`${nameNode(second)} counted ${nameNode(from)} twice in ${nameVariable(name)}: in ${first} and again in ${second}${isCopy ? ', for two copies of one message' : ''}.`,
     };
   }
   return null;

@@ -280,3 +280,16 @@ it('blames no vote or count in random runs of a correct program', { tags: ['full
     }
   }
 });
+
+it('does not blame a ring for counting many messages from one neighbor', async () => {
+  const program = edit(
+    RING,
+    ['leader: null })', 'leader: null, seen: 0 })'],
+    ['if (id > node.id) node', 'state.seen++;\n      if (id > node.id) node'],
+  );
+  const cause = await explainClaim(program, { nodes: [3, 2, 1], topology: { kind: 'ring' } });
+  expect(cause.steps.at(-1)?.changes).toContainEqual(
+    expect.objectContaining({ name: 'seen', value: '3' }),
+  );
+  expect(cause.conclusions).toEqual([]);
+});

@@ -95,7 +95,7 @@ function diagnose(run: RecordedRun, { kind, event }: Failure): Diagnosis {
   if (kind === 'messages') return { roots: [], findings: [findFrequentMessage(run)] };
   // A step that waited for a disk write shows its result only in the event that completes the write.
   const call = run.latest.get(run.trace.event(Math.min(event, run.trace.length - 1)).actor ?? '');
-  if (call?.hasFailed) return { roots: [call], findings: [] };
+  if (call && (call.hasFailed || kind === 'known')) return { roots: [call], findings: [] };
   const isChange = call?.us === run.endUs && call.changesLeader;
   const isStep = kind === undefined || (kind === 'liveness' && isChange);
   return isStep && call ? diagnoseStep(run, call) : diagnoseDeadline(run);

@@ -8,8 +8,9 @@ export interface Failure {
   /**
    * Absent if the run went wrong in the step at `event`. Otherwise something was not in time, or there were too many
    * messages. A violation of a `liveness` property is a missed deadline, unless a node changed its leader at that moment.
+   * If the cause is `known`, the failure's own text names it, and no pattern is sought.
    */
-  readonly kind?: 'deadline' | 'messages' | 'liveness' | undefined;
+  readonly kind?: 'deadline' | 'messages' | 'liveness' | 'known' | undefined;
 }
 
 /** Values are formatted for reading, and long ones are cut off. */
