@@ -114,7 +114,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       'run raft/split-vote --format text',
       'run examples/leader-crash.json --seed 7 --until 5000',
       'run examples/bully.json --trace trace.ndjson',
-      'run examples/programs/raft-election.js --nodes 5 --format text',
+      'run examples/programs/template.js --nodes 5 --format text',
     ],
     perform: runScenarioCommand,
   },
@@ -466,7 +466,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       JOBS,
       REPORT_FORMAT_OPTION,
     ],
-    examples: ['test examples/programs/chang-roberts.js --assignment ring --format text'],
+    examples: ['test ring.js --assignment ring --format text'],
     perform: runTestCommand,
   },
   {
