@@ -3,7 +3,6 @@
  * run then reaches the same event, or stops just before it.
  */
 import type { Micros, Step } from '../engine/protocol';
-import type { RunSpec } from '../engine/runSpec';
 import { PropertyCheckedRun } from '../fuzz/propertyCheckedRun';
 import { ProgramError } from '../lib/programError';
 import { findAgreement } from './findAgreement';
@@ -40,7 +39,7 @@ function pickAnswer(answers: readonly Step[], { index, count }: RunPosition): St
 
 /** Returns null if the condition is not met in time. */
 export function foreseeEvent(
-  spec: RunSpec,
+  spec: PropertyCheckedRun['spec'],
   rules: AgreementRules,
   { condition, fromEvent, untilUs, maxEvents }: Wait,
   position: RunPosition,

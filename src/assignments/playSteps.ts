@@ -3,7 +3,6 @@
  * The commands are recorded with their times, so the run replays as an ordinary scenario.
  */
 import type { Algorithm, Micros } from '../engine/protocol';
-import type { CommandSpec } from '../engine/runSpec';
 import { PropertyCheckedRun } from '../fuzz/propertyCheckedRun';
 import { ERROR_PROPERTY } from '../fuzz/search/judgedRun';
 import type { ScenarioSize } from '../fuzz/search/types';
@@ -83,7 +82,7 @@ const formatMs = (us: Micros): string => `${Math.round(us / 1000)} ms`;
 class StepPlayer {
   private readonly run: PropertyCheckedRun;
   private readonly commands: Command[] = [];
-  private readonly commandSpecs: CommandSpec[] = [];
+  private readonly commandSpecs: ReturnType<typeof buildCommandSpec>[] = [];
   private readonly electionsMs: number[] = [];
   private failure: RunFailure | null = null;
   private missed: string | null = null;
