@@ -94,8 +94,12 @@ export function adaptPropertiesToEmbeddedLayer(
     filters.set(filter, outer);
     return outer;
   };
-  return properties.map((property) => ({
+  return properties.map(({ unless, ...property }) => ({
     ...property,
+    ...(unless && {
+      unless: (faultStats, world, run) =>
+        unless(faultStats, getEmbeddedLayerWorldView(world, embedding), run),
+    }),
     ...(property.subscribesTo && { subscribesTo: embedFilter(property.subscribesTo) }),
     id: `${embedding.part}:${property.id}`,
     start: (run) => checker(property, run, embedding),

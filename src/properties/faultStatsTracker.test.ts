@@ -134,7 +134,7 @@ describe('fault statistics', () => {
     expect(keeper.at(2_000_000)).toMatchObject({
       fastestPpm: 1_300_000,
       slowestPpm: 999_300,
-      wiped: 3,
+      wiped: ['n4', 'n5'],
       crashes: 2,
       byHand: 0,
       lastFaultUs: 600_000,

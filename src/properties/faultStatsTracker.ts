@@ -4,7 +4,7 @@
  */
 import type { Fact, NodeId, Step, Micros } from '../engine/protocol';
 import type { CommandAction } from '../scenario/types';
-import type { FaultStats } from './types';
+import type { FaultStats, NodeStall } from './types';
 
 /** The part of the packed trace that the tracker reads. */
 export interface SentMessageLookup {
@@ -26,6 +26,16 @@ function isCareless(command: CommandAction): boolean {
 
 type MutableFaultStats = { -readonly [K in keyof FaultStats]: FaultStats[K] };
 
+interface OngoingStall extends NodeStall {
+  readonly sinceUs: Micros;
+}
+
+/** The messages to a node that were sent up to `sentUs` had to wait for this stall. */
+interface InboxWait {
+  readonly stall: NodeStall;
+  readonly sentUs: Micros;
+}
+
 interface FaultStatsMark {
   readonly stats: MutableFaultStats;
   /**
@@ -33,12 +43,26 @@ interface FaultStatsMark {
    * keeps snapshots small.
    */
   readonly lastOnLink: Int32Array;
-  readonly pausedSince: readonly (readonly [NodeId, Micros])[];
+  readonly stalls: readonly (readonly [string, OngoingStall])[];
+  readonly waits: readonly (readonly [NodeId, InboxWait])[];
   readonly forced: readonly NodeId[];
 }
 
 /** A stuck disk is tracked as a pause, under this key. */
 const getStuckDiskKey = (node: NodeId): string => `disk of ${node}`;
+
+function noteDelay(stats: MutableFaultStats, delayUs: Micros, stall: NodeStall | null): void {
+  if (stall === null && delayUs > stats.networkDelayUsMax) stats.networkDelayUsMax = delayUs;
+  if (delayUs <= stats.delayUsMax) return;
+  stats.delayUsMax = delayUs;
+  stats.delayedBy = stall;
+}
+
+function noteStall(stats: MutableFaultStats, stall: OngoingStall, us: Micros): void {
+  if (us - stall.sinceUs <= stats.pauseUsMax) return;
+  stats.pauseUsMax = us - stall.sinceUs;
+  stats.longestPause = stall;
+}
 
 export class FaultStatsTracker {
   private stats: MutableFaultStats;
@@ -47,7 +71,8 @@ export class FaultStatsTracker {
    * counts as reordered.
    */
   private lastOnLink = new Map<number, number>();
-  private pausedSince = new Map<NodeId, Micros>();
+  private stalls = new Map<string, OngoingStall>();
+  private waits = new Map<NodeId, InboxWait>();
   /**
    * Nodes whose timer a `timeout` command is about to fire. These timers are counted separately
    * from other manually scheduled events.
@@ -57,6 +82,8 @@ export class FaultStatsTracker {
   constructor(clockPpm: readonly number[]) {
     this.stats = {
       delayUsMax: 0,
+      delayedBy: null,
+      networkDelayUsMax: 0,
       lost: 0,
       duplicated: 0,
       cut: 0,
@@ -64,13 +91,15 @@ export class FaultStatsTracker {
       crashes: 0,
       restarts: 0,
       pauseUsMax: 0,
+      longestPause: null,
       partitions: 0,
+      wasDivided: false,
       cutNow: false,
       reordered: 0,
       slowestPpm: 1_000_000 + Math.min(0, ...clockPpm),
       fastestPpm: 1_000_000 + Math.max(0, ...clockPpm),
       jumpUsMax: 0,
-      wiped: 0,
+      wiped: [],
       careless: 0,
       timersForced: 0,
       byHand: 0,
@@ -85,16 +114,20 @@ export class FaultStatsTracker {
    * none.
    */
   at(us: Micros, oldestUs: Micros | null = null): FaultStats {
-    let { pauseUsMax, delayUsMax } = this.stats;
-    for (const since of this.pausedSince.values()) pauseUsMax = Math.max(pauseUsMax, us - since);
-    if (oldestUs !== null) delayUsMax = Math.max(delayUsMax, us - oldestUs);
-    return { ...this.stats, pauseUsMax, delayUsMax };
+    const stats = { ...this.stats };
+    for (const stall of this.stalls.values()) noteStall(stats, stall, us);
+    if (oldestUs !== null) {
+      const wait = [...this.waits.values()].find(({ sentUs }) => oldestUs <= sentUs);
+      noteDelay(stats, us - oldestUs, wait?.stall ?? null);
+    }
+    return stats;
   }
 
   /** Records one step and the facts that it emitted. */
   see(step: Step, facts: readonly Fact[], sends: SentMessageLookup): void {
     const { event } = step;
-    if (event.kind === 'deliver') this.recordDelivery(event.message, event.us, sends);
+    if (event.kind === 'deliver') this.recordDelivery(event, sends);
+    if (event.kind === 'arrive') this.recordWait(event, sends);
     if (event.kind === 'drop') this.recordDrop(event.message, sends);
     if (step.byHand && event.kind !== 'arrive') this.recordManualEvent(step);
     for (const effect of step.effects) {
@@ -115,9 +148,22 @@ export class FaultStatsTracker {
     this.stats.byHand += 1;
   }
 
-  private recordDelivery(sent: number | null, us: Micros, sends: SentMessageLookup): void {
+  private recordWait({ message: sent, actor }: Step['event'], sends: SentMessageLookup): void {
+    if (sent === null || sent < 0 || actor === null) return;
+    const stall = this.stalls.get(actor) ?? this.stalls.get(getStuckDiskKey(actor));
+    if (stall === undefined) return;
+    const sentUs = Math.max(sends.sentUsOf(sent), this.waits.get(actor)?.sentUs ?? 0);
+    this.waits.set(actor, { stall, sentUs });
+  }
+
+  private recordDelivery(
+    { message: sent, actor, us }: Step['event'],
+    sends: SentMessageLookup,
+  ): void {
     if (sent === null || sent < 0) return;
-    this.stats.delayUsMax = Math.max(this.stats.delayUsMax, us - sends.sentUsOf(sent));
+    const sentUs = sends.sentUsOf(sent);
+    const wait = actor === null || this.waits.size === 0 ? undefined : this.waits.get(actor);
+    noteDelay(this.stats, us - sentUs, wait && sentUs <= wait.sentUs ? wait.stall : null);
     const link = sends.linkOf(sent);
     const last = this.lastOnLink.get(link) ?? -1;
     if (sent < last) this.stats.reordered += 1;
@@ -144,7 +190,7 @@ export class FaultStatsTracker {
         stats.restarts += 1;
         break;
       case 'paused':
-        this.pausedSince.set(fact.node, fact.us);
+        this.stalls.set(fact.node, { node: fact.node, isDisk: false, sinceUs: fact.us });
         break;
       case 'resumed':
         this.endPause(fact.node, fact.us);
@@ -157,17 +203,22 @@ export class FaultStatsTracker {
       case 'disk':
         // A node that must write to a stuck disk blocks, as if it were paused.
         if (!fact.stuck) this.endPause(getStuckDiskKey(fact.node), fact.us);
-        else if (!this.pausedSince.has(getStuckDiskKey(fact.node))) {
-          this.pausedSince.set(getStuckDiskKey(fact.node), fact.us);
+        else if (!this.stalls.has(getStuckDiskKey(fact.node))) {
+          this.stalls.set(getStuckDiskKey(fact.node), {
+            node: fact.node,
+            isDisk: true,
+            sinceUs: fact.us,
+          });
         }
         break;
       case 'wiped':
-        stats.wiped += 1;
+        if (!stats.wiped.includes(fact.node)) stats.wiped = [...stats.wiped, fact.node];
         break;
       case 'links': {
         const { ids, linked } = step.world;
         stats.cutNow = ids.some((a) => ids.some((b) => !linked(a, b)));
         if (stats.cutNow) stats.partitions += 1;
+        if (fact.groups.length > 1) stats.wasDivided = true;
         break;
       }
       case 'command': {
@@ -187,11 +238,11 @@ export class FaultStatsTracker {
   }
 
   private endPause(node: NodeId, us: Micros): void {
-    const since = this.pausedSince.get(node);
-    if (since === undefined) return;
-    this.stats.pauseUsMax = Math.max(this.stats.pauseUsMax, us - since);
+    const stall = this.stalls.get(node);
+    if (stall === undefined) return;
+    noteStall(this.stats, stall, us);
     this.stats.lastFaultUs = us;
-    this.pausedSince.delete(node);
+    this.stalls.delete(node);
   }
 
   mark(): FaultStatsMark {
@@ -204,7 +255,8 @@ export class FaultStatsTracker {
     return {
       stats: { ...this.stats },
       lastOnLink,
-      pausedSince: [...this.pausedSince],
+      stalls: [...this.stalls],
+      waits: [...this.waits],
       forced: [...this.forced],
     };
   }
@@ -215,7 +267,8 @@ export class FaultStatsTracker {
     for (let at = 0; at < mark.lastOnLink.length; at += 2) {
       this.lastOnLink.set(mark.lastOnLink[at] as number, mark.lastOnLink[at + 1] as number);
     }
-    this.pausedSince = new Map(mark.pausedSince);
+    this.stalls = new Map(mark.stalls);
+    this.waits = new Map(mark.waits);
     this.forced = new Set(mark.forced);
   }
 }

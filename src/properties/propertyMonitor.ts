@@ -17,6 +17,7 @@ import type {
   StepFilter,
 } from './types';
 import { getInconclusiveKind, getPropertyVerdict } from './classifyViolation';
+import { checkAssumptionsAndNameCause } from './describeFaults';
 
 interface RunningChecker {
   readonly property: Property;
@@ -134,7 +135,10 @@ export class PropertyMonitor {
           ? toAssumptionStatus(
               recorded === null ? this.findUnmetAssumption(property, world, us) : excuse,
             )
-          : (checker.assumed?.(faultStats, world, us) ?? toAssumptionStatus(''));
+          : checkAssumptionsAndNameCause(
+              faultStats,
+              (stats) => checker.assumed?.(stats, world, us) ?? toAssumptionStatus(''),
+            );
       const remark = checker.remark?.(world, faultStats, us) ?? '';
       const inconclusive = breach === null ? getInconclusiveKind(property, assumed, remark) : null;
       results.push({

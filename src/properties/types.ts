@@ -44,6 +44,12 @@ export interface CheckerRunInfo {
   readonly keepsOrder?: (from: NodeId, to: NodeId) => boolean;
 }
 
+/** A node that was paused, or whose disk was stalled. */
+export interface NodeStall {
+  readonly node: NodeId;
+  readonly isDisk: boolean;
+}
+
 /** Faults and timing extremes observed so far in a run, used to decide whether assumptions held. */
 export interface FaultStats {
   /**
@@ -51,6 +57,10 @@ export interface FaultStats {
    * still in flight counts with its age so far.
    */
   readonly delayUsMax: Micros;
+  /** The stall for which the slowest message waited, or null if it waited for none. */
+  readonly delayedBy: NodeStall | null;
+  /** Like `delayUsMax`, without the messages that waited for a stall. */
+  readonly networkDelayUsMax: Micros;
   readonly lost: number;
   readonly duplicated: number;
   /** Messages dropped because their link was down. */
@@ -61,7 +71,11 @@ export interface FaultStats {
   readonly restarts: number;
   /** The longest pause so far, including one still in progress. */
   readonly pauseUsMax: Micros;
+  readonly longestPause: NodeStall | null;
+  /** The number of link changes that left at least one link down. */
   readonly partitions: number;
+  /** True if the links that were down ever divided the nodes into separate groups. */
+  readonly wasDivided: boolean;
   /** True while any link is down. */
   readonly cutNow: boolean;
   /** Messages handled after a later message on the same link. */
@@ -71,8 +85,8 @@ export interface FaultStats {
   readonly fastestPpm: number;
   /** The largest jump, in either direction, of a clock that a node uses for its timeouts. */
   readonly jumpUsMax: Micros;
-  /** The number of disk wipes. */
-  readonly wiped: number;
+  /** The nodes whose disks were wiped. */
+  readonly wiped: readonly NodeId[];
   /**
    * The number of actions requested with `"careless": true`, which makes a node skip a required
    * safety measure.

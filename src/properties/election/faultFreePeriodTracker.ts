@@ -56,15 +56,29 @@ function findLiveNodes(world: WorldView, scope: readonly NodeId[]): readonly Nod
   return world.candidates.filter((id) => reached.has(id)).map(world.node);
 }
 
+/** A cut link is a partition only if the nodes cannot reach each other through others either. */
+function describeCutLinks(world: WorldView, live: readonly NodeId[]): string {
+  const cuts = live.flatMap((from) =>
+    live.flatMap((to) => (from === to || world.linked(from, to) ? [] : { from, to })),
+  );
+  const cut = cuts.find(({ from, to }) => hasEdge(world.topology, from, to)) ?? cuts[0];
+  if (cut === undefined) return '';
+  return world.groups.some((group) => live.every((id) => group.includes(id)))
+    ? formatClause`the network link from ${cut.from} to ${cut.to} is down`
+    : 'the network is partitioned';
+}
+
 /** Describes a fault that is still in effect; empty if there is none. */
 function findOngoingFault(
   world: WorldView,
   live: readonly NodeView[],
   model: LivenessAssumptions,
 ): string {
-  if (live.some((a) => live.some((b) => a !== b && !world.linked(a.id, b.id)))) {
-    return 'the network is partitioned';
-  }
+  const cut = describeCutLinks(
+    world,
+    live.map(({ id }) => id),
+  );
+  if (cut !== '') return cut;
   const [first] = live;
   if (world.topology && first && listReachableNodes(world, first.id).length < live.length) {
     return 'crashed nodes have split the network';
@@ -152,7 +166,7 @@ export class FaultFreePeriodTracker {
   findUnmetAssumption(us: Micros, params: object): string {
     const { timeLimitUs, maxDelayUs, recovers = true } = this.model;
     if (this.ongoingFault.now !== '') return this.ongoingFault.now;
-    if (!recovers && this.hasHadFault.now) return 'a fault occurred';
+    if (!recovers && this.hasHadFault.now) return 'a fault or another intervention occurred';
     const glitch = this.glitch.now;
     if (glitch !== null && (!recovers || us <= glitch.us + timeLimitUs(params, this.graph)))
       return glitch.why;

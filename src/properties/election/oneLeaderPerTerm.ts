@@ -4,6 +4,7 @@ import { formatClause } from '../../lib/nodeNames';
 import { createViolation, createRewindableMap, createStatefulChecker } from '../rewindableState';
 import type { Property } from '../types';
 import type { PropertyTextOverrides } from './createLivenessProperty';
+import { describeWipe } from '../describeFaults';
 
 export interface OneLeaderPerTermOptions extends PropertyTextOverrides, Pick<Property, 'unless'> {
   /** The algorithm's word for a term, such as "ballot". */
@@ -19,7 +20,7 @@ export function createOneLeaderPerTermProperty({
     kind: 'MUST',
     claim: `At most one node becomes the leader in each ${termName}.`,
     assumes: 'No disk loses its data.',
-    unless: ({ wiped }) => (wiped > 0 ? 'a disk was wiped' : ''),
+    unless: (faultStats, world) => describeWipe(faultStats, world.candidates),
     source: 'Generic election property',
     ...overrides,
     start: () => {

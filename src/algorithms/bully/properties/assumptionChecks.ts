@@ -15,6 +15,7 @@ import {
 } from './stateAccessors';
 import type { AnyBullyParams } from './stateAccessors';
 import { listParamSets } from '../../../properties/paramHistory';
+import { describeLongestPause } from '../../../properties/describeFaults';
 
 export const BULLY_ASSUMPTIONS_TEXT =
   'Every reply arrives before its timeout, no messages are lost, the network is not partitioned, clocks run at the same rate, and no node pauses for long.';
@@ -191,17 +192,17 @@ function describeTimingViolation(params: AnyBullyParams, faultStats: FaultStats)
     waitUs * slowestPpm >= neededUs * fastestPpm;
   const ms = delayUs / 1000;
   if (!fits(okWaitUs, 2 * delayUs)) {
-    return `a message took ${ms} ms, so a round trip can exceed the ${okWaitUs / 1000} ms reply timeout`;
+    return formatClause`a message took ${ms} ms, so a round trip can exceed the ${okWaitUs / 1000} ms reply timeout`;
   }
   if (!fits(pingWaitUs, 2 * delayUs)) {
-    return `a message took ${ms} ms, so a round trip can exceed the ${pingWaitUs / 1000} ms ping timeout`;
+    return formatClause`a message took ${ms} ms, so a round trip can exceed the ${pingWaitUs / 1000} ms ping timeout`;
   }
   if (!isGarciaMolinaVariant(params) && !fits(coordinatorWaitUs, okWaitUs + 2 * delayUs)) {
     return 'an election can take longer than the COORDINATOR timeout';
   }
   // A paused node replies late, however fast the network is.
   if (pauseUsMax > 0 && !fits(Math.min(okWaitUs, pingWaitUs), 2 * delayUs + pauseUsMax)) {
-    return formatClause`a node was paused for ${pauseUsMax / 1000} ms`;
+    return describeLongestPause(faultStats);
   }
   return '';
 }
@@ -230,9 +231,8 @@ export function checkBullyAssumptions(
   faultStats: FaultStats,
   tracker: BullyAssumptionTracker,
 ): PropertyAssumptionStatus {
-  const isPartitioned = faultStats.partitions > 0 || faultStats.cut > 0;
-  const why = isPartitioned
-    ? 'the network was partitioned'
-    : findUnmetAssumptionIgnoringPartitions(faultStats, tracker);
+  const wasCut = faultStats.partitions > 0 || faultStats.cut > 0;
+  const cut = faultStats.wasDivided ? 'the network was partitioned' : 'a network link was down';
+  const why = wasCut ? cut : findUnmetAssumptionIgnoringPartitions(faultStats, tracker);
   return { held: why === '', why };
 }

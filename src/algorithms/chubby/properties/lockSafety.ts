@@ -228,7 +228,7 @@ export const noLateWritesProperty: Property = {
           ...(step.from === null ? [] : [step.from]),
         ]);
       },
-      assumed: (faultStats) => {
+      assumed: (faultStats, world) => {
         const params = run.params as ChubbyParams;
         const isShort = faultStats.delayUsMax >= params.lockDelayUs;
         const why =
@@ -238,7 +238,7 @@ export const noLateWritesProperty: Property = {
             ? 'a client mistook a grant to an earlier session for a grant to its current one'
             : '') ||
           explainClockDriftViolation(faultStats, params) ||
-          explainDiskWipeViolation(faultStats);
+          explainDiskWipeViolation(faultStats, world);
         return { held: why === '', why };
       },
     });

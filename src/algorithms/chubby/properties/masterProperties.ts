@@ -86,10 +86,10 @@ export const oneValidLeaseProperty: Property = {
           valid,
         );
       },
-      assumed: (faultStats) => {
+      assumed: (faultStats, world) => {
         const why =
           explainClockDriftViolation(faultStats, run.params as ChubbyParams) ||
-          explainDiskWipeViolation(faultStats);
+          explainDiskWipeViolation(faultStats, world);
         return { held: why === '', why };
       },
     });

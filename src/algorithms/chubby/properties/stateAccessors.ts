@@ -8,10 +8,11 @@ import type {
   ChubbyClientState,
   ChubbyReplicaState,
 } from '../protocol/types';
-import type { NodeId, Step, Micros } from '../../../engine/protocol';
+import type { NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
 import type { FaultStats } from '../../../properties/types';
 import { findSentMessages, readNodeTransitionOfKind } from '../../../properties/stepAccessors';
 import type { SentMessageFinder, NodeTransition } from '../../../properties/stepAccessors';
+import { describeWipe } from '../../../properties/describeFaults';
 
 /**
  * Returns the replica's state before and after the step, or null if the step did not run on a
@@ -71,6 +72,6 @@ export const DURABILITY_ASSUMPTION_TEXT =
   'No disk is wiped, so promised ballots and the database survive every crash.';
 
 /** Returns an explanation if a disk was wiped in this run, and an empty string otherwise. */
-export function explainDiskWipeViolation({ wiped }: FaultStats): string {
-  return wiped > 0 ? 'a disk was wiped, so a replica forgot its promises' : '';
+export function explainDiskWipeViolation(faultStats: FaultStats, world: WorldView): string {
+  return describeWipe(faultStats, world.candidates, 'so a replica forgot its promises');
 }

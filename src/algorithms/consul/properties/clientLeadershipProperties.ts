@@ -20,8 +20,10 @@ import {
   getLocalTimeUs,
   getConsulParams,
   getSentMessages,
+  getServerIds,
 } from './stateAccessors';
 import { explainForAnyParams, listParamSets } from '../../../properties/paramHistory';
+import { describeLongestPause } from '../../../properties/describeFaults';
 
 export const leaderHasValidSessionProperty: Property = {
   id: 'K5',
@@ -79,15 +81,18 @@ function isAwaitedSessionReply(
 }
 
 /** Explains why split brain is possible in this run, or returns an empty string if it is not. */
-function findSplitBrainCause(faultStats: FaultStats, params: ConsulParams): string {
+function findSplitBrainCause(
+  faultStats: FaultStats,
+  params: ConsulParams,
+  world: WorldView,
+): string {
   if (faultStats.byHand > 0) return 'messages or timers were controlled manually';
   const heldUs = (params.ttlUs * 1_000_000) / faultStats.slowestPpm;
   const keptUs = (2 * params.ttlUs * 1_000_000) / faultStats.fastestPpm;
   if (heldUs >= keptUs) return 'clock rates differed by a factor of two or more';
-  if (heldUs + faultStats.pauseUsMax >= keptUs)
-    return 'a node was paused or its disk stalled for too long';
+  if (heldUs + faultStats.pauseUsMax >= keptUs) return describeLongestPause(faultStats);
   return (
-    describeDiskLoss(faultStats) ||
+    describeDiskLoss(faultStats, world) ||
     findStaleServerCause(params, faultStats) ||
     findLateNotificationCause(params, faultStats)
   );
@@ -144,15 +149,12 @@ export const consulSingleLeaderProperty: Property = {
       },
       assumed: (faultStats, world): PropertyAssumptionStatus => {
         const why = explainForAnyParams(listParamSets<ConsulParams>(world), (params) =>
-          findSplitBrainCause(faultStats, params),
+          findSplitBrainCause(faultStats, params, world),
         );
         return { held: why === '', why };
       },
     }),
 };
-
-const getServerIds = (world: WorldView): readonly NodeId[] =>
-  world.ids.filter((id) => world.node(id).kind === 'replica');
 
 const isRunning = (world: WorldView, id: NodeId): boolean =>
   world.node(id).up && !world.node(id).paused;
@@ -165,7 +167,7 @@ function areConnected(world: WorldView, a: NodeId, b: NodeId): boolean {
 function findAvailabilityProblem(world: WorldView): string {
   const all = getServerIds(world);
   const live = all.filter((id) => isRunning(world, id));
-  if (live.length * 2 <= all.length) return 'fewer than a majority of the servers are up';
+  if (live.length * 2 <= all.length) return 'fewer than a majority of the servers are running';
   if (!live.every((a) => live.every((b) => areConnected(world, a, b)))) {
     return 'some servers cannot reach each other';
   }

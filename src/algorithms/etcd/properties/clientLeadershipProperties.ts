@@ -31,6 +31,7 @@ import {
 } from './stateAccessors';
 import type { NodeTransition } from '../../../properties/stepAccessors';
 import { explainForAnyParams, listParamSets } from '../../../properties/paramHistory';
+import { describeLongestPause } from '../../../properties/describeFaults';
 
 /**
  * Returns the client that becomes the leader in this step and the RangeReply that caused it, or
@@ -177,7 +178,7 @@ export const stepsDownOnSessionEndProperty: Property = {
 function findBrokenClockAssumption(faultStats: FaultStats): string {
   if (faultStats.jumpUsMax > 0) return 'a clock jumped';
   if (faultStats.fastestPpm > faultStats.slowestPpm) return 'clocks ran at different rates';
-  if (faultStats.pauseUsMax > 0) return 'a node was paused or its disk stalled';
+  if (faultStats.pauseUsMax > 0) return describeLongestPause(faultStats);
   return faultStats.byHand + faultStats.timersForced > 0
     ? 'messages or timers were controlled manually'
     : '';
@@ -216,7 +217,7 @@ export const etcdSingleLeaderProperty: Property = {
           lost.why() ||
           findBrokenClockAssumption(faultStats) ||
           pausedReason ||
-          describeDiskLoss(faultStats) ||
+          describeDiskLoss(faultStats, world) ||
           explainForAnyParams(listParamSets<EtcdParams>(world), (params) =>
             explainLateLeaseExpiryNotice(params, faultStats),
           );
@@ -245,7 +246,7 @@ function areConnected(world: WorldView, a: NodeId, b: NodeId): boolean {
 function findAvailabilityProblem(world: WorldView): string {
   const all = getReplicaIds(world);
   const live = findLargestServerGroup(world);
-  if (live.length * 2 <= all.length) return 'no majority of the servers is up and connected';
+  if (live.length * 2 <= all.length) return 'no majority of the servers is running and connected';
   const others = all.filter((id) => world.node(id).up && !world.node(id).paused);
   if (!others.every((a) => others.every((b) => areConnected(world, a, b)))) {
     return 'some servers cannot reach each other';

@@ -13,6 +13,7 @@ import type { NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
 import type { FaultStats } from '../../../properties/types';
 import { findSentMessages, readNodeTransitionOfKind } from '../../../properties/stepAccessors';
 import type { SentMessageFinder, NodeTransition } from '../../../properties/stepAccessors';
+import { describeWipe } from '../../../properties/describeFaults';
 
 /**
  * Returns the server's state before and after the step, or null if the step did not run on a
@@ -71,8 +72,12 @@ export const DURABLE_DISK_ASSUMPTION_TEXT =
   'No disk is wiped, so everything the servers have written survives a crash.';
 
 /** Returns an explanation if a disk was wiped in this run, and an empty string otherwise. */
-export function describeDiskLoss({ wiped }: FaultStats): string {
-  return wiped > 0 ? 'a disk was wiped, so a server lost data that it had written' : '';
+export function describeDiskLoss(faultStats: FaultStats, world: WorldView): string {
+  return describeWipe(
+    faultStats,
+    getReplicaIds(world),
+    'so a server lost data that it had written',
+  );
 }
 
 /**

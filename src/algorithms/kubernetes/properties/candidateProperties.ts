@@ -18,8 +18,10 @@ import {
   explainDiskWipeViolation,
   getLocalTime,
   getKubernetesParams,
+  SERVER,
 } from './stateAccessors';
 import { explainForAnyParams, listParamSets } from '../../../properties/paramHistory';
+import { describeLongestPause } from '../../../properties/describeFaults';
 
 const isStartOrRestart = ({ event }: Step): boolean =>
   event.kind === 'start' || event.kind === 'restart';
@@ -143,8 +145,7 @@ function explainPossibleSplitBrain(
   if (heldUs >= waitedUs) {
     return 'the ratio between clock rates exceeded leaseDurationMs / (renewDeadlineMs + retryPeriodMs)';
   }
-  if (heldUs + faultStats.pauseUsMax >= waitedUs)
-    return 'a node was paused or its disk stalled for too long';
+  if (heldUs + faultStats.pauseUsMax >= waitedUs) return describeLongestPause(faultStats);
   return explainDiskWipeViolation(faultStats);
 }
 
@@ -195,8 +196,6 @@ export const kubernetesSingleLeaderProperty: Property = {
 
 // Node ID of the API server.
 
-const SERVER = 's1';
-
 /** Returns the reason why no leader can be elected, or an empty string if one can. */
 function explainNoLeaderPossible(world: WorldView, candidates: readonly NodeId[]): string {
   const { up, paused } = world.node(SERVER);
@@ -208,7 +207,7 @@ function explainNoLeaderPossible(world: WorldView, candidates: readonly NodeId[]
       world.linked(id, SERVER) &&
       world.linked(SERVER, id),
   );
-  return canReachServer ? '' : 'no candidate can reach the API server';
+  return canReachServer ? '' : 'no running candidate can reach the API server';
 }
 
 /**

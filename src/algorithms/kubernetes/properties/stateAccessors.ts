@@ -11,6 +11,7 @@ import type { NodeId, Step, Micros } from '../../../engine/protocol';
 import type { FaultStats } from '../../../properties/types';
 import { readNodeTransition, readNodeTransitionOfKind } from '../../../properties/stepAccessors';
 import type { NodeTransition } from '../../../properties/stepAccessors';
+import { describeWipe } from '../../../properties/describeFaults';
 
 /**
  * Returns the API server's state before and after the step, or null if the step ran on another
@@ -48,6 +49,9 @@ export const DURABLE_DISK_ASSUMPTION_TEXT =
  * Returns the reason why the Lease object was lost in this run, or an empty string if no disk was
  * wiped.
  */
-export function explainDiskWipeViolation({ wiped }: FaultStats): string {
-  return wiped > 0 ? 'a disk was wiped, which erased the Lease object' : '';
+export function explainDiskWipeViolation(faultStats: FaultStats): string {
+  return describeWipe(faultStats, [SERVER], 'which erased the Lease object');
 }
+
+/** The ID of the API server. */
+export const SERVER = 's1';

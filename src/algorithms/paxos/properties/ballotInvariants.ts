@@ -43,7 +43,7 @@ export const oneValuePerBallotProperty: Property = {
         if (first !== undefined) {
           return createViolation(
             step,
-            formatClause`${node} starts ballot ${ballot}, which ${first} has already started`,
+            formatClause`${node} starts ballot ${ballot}, which ${first === node ? 'it' : first} has already started`,
             [node],
           );
         }

@@ -8,16 +8,17 @@ import type {
   SingleDecreePersistentState,
   SingleDecreeNodeState,
 } from '../protocol/types';
-import type { AnyMessage, NodeId, Step } from '../../../engine/protocol';
+import type { AnyMessage, NodeId, Step, WorldView } from '../../../engine/protocol';
 import { getListItem } from '../../../lib/persistentList';
 import type { FaultStats } from '../../../properties/types';
+import { describeWipe } from '../../../properties/describeFaults';
 
 export const DURABLE_DISK_ASSUMPTION =
   'No disk is wiped, so promises and accepted values survive every crash.';
 
 /** Returns an explanation if a disk was wiped in this run, and an empty string otherwise. */
-export function describeDiskLoss({ wiped }: FaultStats): string {
-  return wiped > 0 ? 'a disk was wiped, so an acceptor forgot its promises' : '';
+export function describeDiskLoss(faultStats: FaultStats, world: WorldView): string {
+  return describeWipe(faultStats, world.candidates, 'so an acceptor forgot its promises');
 }
 
 /** Returns null for PaxosLease, which these checkers do not cover. */
@@ -37,7 +38,9 @@ export interface SlotProposal {
 }
 
 export function formatProposalValue(value: string | null): string {
-  return value ?? 'a no-op';
+  if (value === null) return 'a no-op';
+  // A bare number would read as a node.
+  return /^\d+$/.test(value) ? `value ${value}` : value;
 }
 
 /** Returns the messages of this type that a step sent. A broadcast counts once. */

@@ -201,7 +201,7 @@ export const stateMachineSafetyProperty: Property = {
         const { node, before, after } = transition;
         const key = findMisappliedKey(transition);
         if (key !== null) {
-          const why = formatClause`${node}'s value for ${key} does not match its log`;
+          const why = formatClause`${node}'s value for key ${key} does not match its log`;
           return createViolation(step, why, [node]);
         }
         for (let index = before.lastApplied + 1; index <= after.lastApplied; index++) {

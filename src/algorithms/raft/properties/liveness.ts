@@ -54,7 +54,7 @@ function explainUnstableGroup(
   voters: readonly NodeId[],
 ): string {
   if (core.length < getMajoritySize(voters))
-    return 'no majority of nodes is up and connected in both directions';
+    return 'no majority of nodes is running and connected in both directions';
   for (const id of voters) {
     if (!world.node(id).up || world.node(id).paused) continue;
     const isInside = core.includes(id);
@@ -118,7 +118,7 @@ function explainUnstableMembership(world: WorldView, ids: readonly NodeId[]): st
  * string if there is no such voter.
  */
 function describeLostLog(world: WorldView, ids: readonly NodeId[], { wiped }: FaultStats): string {
-  if (wiped === 0) return '';
+  if (!wiped.some((id) => world.candidates.includes(id))) return '';
   const getState = (id: NodeId): RaftState => world.node(id).state as RaftState;
   const live = ids.filter((id) => world.node(id).up);
   for (const { members, matchIndex } of live.map(getState)) {

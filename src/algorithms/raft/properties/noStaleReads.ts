@@ -15,6 +15,7 @@ import type { PropertyAssumptionStatus, FaultStats, Property } from '../../../pr
 import { explainBrokenSafetyAssumption } from './safetyAssumptions';
 import { getRaftNodeTransition } from './stateAccessors';
 import { explainForAnyParams, listParamSets } from '../../../properties/paramHistory';
+import { describeLongestPause } from '../../../properties/describeFaults';
 
 /** The largest ratio between two clock rates at which a leader lease is safe (11 to 10). */
 const MAX_CLOCK_RATIO = { of: 11, to: 10 } as const;
@@ -28,21 +29,25 @@ const TIMEOUT_MARGIN = 10;
  * Explains why reads may be stale in this run. Returns an empty string if stale reads must not
  * occur.
  */
-function explainPossibleStaleRead(params: RaftParams, faultStats: FaultStats): string {
+function explainPossibleStaleRead(
+  params: RaftParams,
+  faultStats: FaultStats,
+  world: WorldView,
+): string {
   const { reads, leaderLease, electionTimeoutUsMin } = params;
   if (reads === 'local' || reads === 'leader')
     return 'reads are served from local state without confirming leadership';
-  if (explainBrokenSafetyAssumption(faultStats) !== '')
-    return explainBrokenSafetyAssumption(faultStats);
+  const unsafe = explainBrokenSafetyAssumption(faultStats, world);
+  if (unsafe !== '') return unsafe;
   if (reads !== 'lease' || !leaderLease) return '';
   if (faultStats.fastestPpm * MAX_CLOCK_RATIO.to > faultStats.slowestPpm * MAX_CLOCK_RATIO.of) {
     return 'clock rates differed by more than 10%';
   }
   if (faultStats.restarts > 0)
-    return 'a server restarted and forgot that it had heard from a leader';
+    return 'a node restarted, and a server that restarts forgets that it has heard from a leader';
   if (faultStats.timersForced + faultStats.byHand > 0)
     return 'a timer or message was controlled manually';
-  if (faultStats.pauseUsMax > 0) return 'a server was paused';
+  if (faultStats.pauseUsMax > 0) return describeLongestPause(faultStats);
   if (faultStats.delayUsMax * TIMEOUT_MARGIN > electionTimeoutUsMin) {
     return 'a message took longer than a tenth of the minimum election timeout';
   }
@@ -87,7 +92,7 @@ export const noStaleReadsProperty: Property = {
           const minIndex = commitIndexAtRequest.get(keyOf(node, id)) ?? 0;
           commitIndexAtRequest.delete(keyOf(node, id));
           if (index >= minIndex) continue;
-          const why = formatClause`${node} served a stale read of ${key}: it had applied only ${index} of ${minIndex} committed entries`;
+          const why = formatClause`${node} served a stale read of key ${key}: it had applied only ${index} of ${minIndex} committed entries`;
           return createViolation(step, why, [node]);
         }
         return null;
@@ -95,7 +100,7 @@ export const noStaleReadsProperty: Property = {
       assumed: (faultStats, world): PropertyAssumptionStatus => {
         const why =
           explainForAnyParams(listParamSets<RaftParams>(world), (one) =>
-            explainPossibleStaleRead(one, faultStats),
+            explainPossibleStaleRead(one, faultStats, world),
           ) || explainUnequalTimeouts(world);
         return { held: why === '', why };
       },

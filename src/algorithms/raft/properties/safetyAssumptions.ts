@@ -4,6 +4,8 @@
  * majorities do not overlap.
  */
 import type { FaultStats } from '../../../properties/types';
+import { describeWipe } from '../../../properties/describeFaults';
+import type { WorldView } from '../../../engine/protocol';
 
 export const RAFT_SAFETY_ASSUMPTIONS_TEXT =
   'No disk is wiped, so currentTerm, votedFor and the log survive every crash. Membership changes follow the safety rules.';
@@ -12,9 +14,10 @@ export const RAFT_SAFETY_ASSUMPTIONS_TEXT =
  * Returns the reason why the safety assumptions do not hold in this run, or an empty string if they
  * do.
  */
-export function explainBrokenSafetyAssumption({ wiped, careless }: FaultStats): string {
-  if (wiped > 0) return 'a disk was wiped, so a server lost its persistent state';
-  return careless > 0
+export function explainBrokenSafetyAssumption(faultStats: FaultStats, world: WorldView): string {
+  const wipe = describeWipe(faultStats, world.candidates, 'so a server lost its persistent state');
+  if (wipe !== '') return wipe;
+  return faultStats.careless > 0
     ? 'an unsafe membership change was made, so two majorities may not overlap'
     : '';
 }

@@ -21,6 +21,7 @@ import {
   getRingNodeTransition,
   isElectionParticipant,
 } from './stateAccessors';
+import { describeLongestPause } from '../../../properties/describeFaults';
 
 export const RING_ASSUMPTIONS_TEXT =
   'No node crashes or pauses, and no message is lost, duplicated or late. Overlapping elections require FIFO channels.';
@@ -169,7 +170,7 @@ function findUnmetAssumption(faultStats: FaultStats, { ackWaitUs }: RingParams):
   if (faultStats.blocked > 0) return 'a message was blocked';
   if (faultStats.byHand > 0) return 'messages or timers were scheduled manually';
   if (ackWaitUs === null) return '';
-  if (faultStats.pauseUsMax > 0) return 'a node paused';
+  if (faultStats.pauseUsMax > 0) return describeLongestPause(faultStats);
   if (faultStats.fastestPpm !== faultStats.slowestPpm) return 'clocks ran at different rates';
   // A round trip must be strictly shorter than the ACK timeout, which leaves a small margin for
   // slow clocks.

@@ -34,7 +34,7 @@ function describeViolation(
   const live = run.candidates.filter(isUp);
   const [first] = live;
   if (first === undefined) return '';
-  const isPartitioned = live.some((a) => live.some((b) => a !== b && !world.linked(a, b)));
+  const isPartitioned = !world.groups.some((group) => live.every((id) => group.includes(id)));
   const prefix = isPartitioned ? 'the ring is partitioned, and ' : '';
   const leaderless = live.find((id) => getLeader(id) === null);
   const leader = getLeader(first);

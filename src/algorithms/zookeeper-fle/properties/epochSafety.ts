@@ -99,7 +99,10 @@ export const oneAckPerEpochProperty: Property = {
           const first = acked.get(key);
           acked.set(key, effect.to);
           if (first !== undefined) {
-            const why = formatClause`${node} acknowledged epoch ${epoch} to ${effect.to} after already acknowledging it to ${first}`;
+            const why =
+              first === effect.to
+                ? formatClause`${node} acknowledged epoch ${epoch} to ${first} a second time`
+                : formatClause`${node} acknowledged epoch ${epoch} to ${effect.to} after already acknowledging it to ${first}`;
             return createViolation(step, why, [node]);
           }
           if (getFleDurableState(step.world, node).acceptedEpoch < epoch) {

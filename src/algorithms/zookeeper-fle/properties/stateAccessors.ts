@@ -19,6 +19,7 @@ import { getListItem } from '../../../lib/persistentList';
 import type { FaultStats } from '../../../properties/types';
 import { readNodeTransition } from '../../../properties/stepAccessors';
 import type { NodeTransition as SteppedNode } from '../../../properties/stepAccessors';
+import { describeWipe } from '../../../properties/describeFaults';
 
 export const DURABLE_DISK_ASSUMPTION_TEXT = 'Data written to disk is never lost.';
 
@@ -26,8 +27,8 @@ export const DURABLE_DISK_ASSUMPTION_TEXT = 'Data written to disk is never lost.
  * Reports a disk wipe, which no server can recover from. Returns an empty string if no disk was
  * wiped.
  */
-export function describeDiskWipe({ wiped }: FaultStats): string {
-  return wiped > 0 ? 'a disk was wiped' : '';
+export function describeDiskWipe(faultStats: FaultStats, world: WorldView): string {
+  return describeWipe(faultStats, world.candidates);
 }
 
 /** A server's state before and after one step. */

@@ -16,8 +16,10 @@ import {
   getZooKeeperClientTransition,
   getDeliveredMessage,
   getZooKeeperParams,
+  describeDiskWipe,
 } from './stateAccessors';
 import { explainForAnyParams, listParamSets } from '../../../properties/paramHistory';
+import { describeLongestPause } from '../../../properties/describeFaults';
 
 const becomesLeader = ({ effects }: Step): boolean =>
   effects.some((effect) => effect.do === 'becomes' && effect.role === 'leader');
@@ -94,19 +96,25 @@ const MILLION = 1_000_000;
  * Returns the reason why a leader might step down only after its session has expired, or an empty
  * string if it cannot.
  */
-function findViolatedAssumption(params: ZooKeeperParams, faultStats: FaultStats): string {
+function findViolatedAssumption(
+  params: ZooKeeperParams,
+  faultStats: FaultStats,
+  world: WorldView,
+): string {
   const { sessionTimeoutUs, silenceUs, replicas, careful } = params;
   const { delayUsMax, writeUsMax, slowestPpm, fastestPpm } = faultStats;
   if (!careful) return '“careful” is off, so a disconnected leader keeps acting as leader';
-  if (faultStats.pauseUsMax > 0) return 'a node was paused or its disk stalled';
+  if (faultStats.pauseUsMax > 0) return describeLongestPause(faultStats);
   if (faultStats.jumpUsMax > 0) return 'a clock jumped';
   if (faultStats.byHand > 0) return 'messages or timers were controlled manually';
-  if (wasDiskWiped(faultStats)) return 'a disk was wiped';
+  const wipe = describeDiskWipe(faultStats, world);
+  if (wipe !== '') return wipe;
   if (
     replicas > 1 &&
     faultStats.lost + faultStats.cut + faultStats.blocked + faultStats.crashes > 0
   ) {
-    return 'a server that cannot reach the ensemble leader may still answer its clients';
+    const fault = faultStats.crashes > 0 ? 'a node crashed' : 'messages were lost';
+    return `${fault}, and a server that cannot reach the ensemble leader may still answer its clients`;
   }
   // `slowestPpm` and `fastestPpm` are clock rates in parts per million of the nominal rate.
   const stopsUs = (silenceUs * MILLION) / slowestPpm;
@@ -115,8 +123,6 @@ function findViolatedAssumption(params: ZooKeeperParams, faultStats: FaultStats)
     ? ''
     : 'message delays or clock drift exceeded the safety margin of one third of the session timeout';
 }
-
-const wasDiskWiped = ({ wiped }: FaultStats): boolean => wiped > 0;
 
 export const noSplitBrainProperty: Property = {
   id: 'Z8',
@@ -139,7 +145,7 @@ export const noSplitBrainProperty: Property = {
       },
       assumed: (faultStats, world) => {
         const why = explainForAnyParams(listParamSets<ZooKeeperParams>(world), (params) =>
-          findViolatedAssumption(params, faultStats),
+          findViolatedAssumption(params, faultStats, world),
         );
         return { held: why === '', why };
       },

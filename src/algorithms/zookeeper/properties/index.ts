@@ -19,6 +19,8 @@ import {
   notifiesOnlySuccessorProperty,
   fencingTokensIncreaseProperty,
 } from './serverSafety';
+import { checkPropertyOnlyIf } from '../../../properties/conditionalProperties';
+import type { ZooKeeperParams } from '../protocol/types';
 
 /** Describes how the FLE layer is embedded in the servers of an ensemble. */
 const FLE_EMBEDDING: EmbeddedLayerSpec = {
@@ -51,5 +53,8 @@ export const properties: readonly Property[] = [
   fencingTokensIncreaseProperty,
   zooKeeperEventualLeaderProperty,
   noSplitBrainProperty,
-  ...adaptPropertiesToEmbeddedLayer(ofFle, FLE_EMBEDDING),
+  // A standalone server holds no election.
+  ...adaptPropertiesToEmbeddedLayer(ofFle, FLE_EMBEDDING).map((property) =>
+    checkPropertyOnlyIf(({ params }) => (params as ZooKeeperParams).replicas > 1, property),
+  ),
 ];

@@ -26,20 +26,20 @@ const canReachEachOther = (world: WorldView, a: NodeId, b: NodeId): boolean =>
 function findConnectivityProblem(world: WorldView, candidates: readonly NodeId[]): string {
   const servers = getServerIds(world);
   const live = servers.filter((id) => isLive(world, id));
-  if (live.length * 2 <= servers.length) return 'fewer than a majority of the servers are up';
+  if (live.length * 2 <= servers.length) return 'fewer than a majority of the servers are running';
   const isFullyConnected = live.every((a) =>
     live.every((b) => a === b || canReachEachOther(world, a, b)),
   );
   if (!isFullyConnected) return 'some servers cannot reach each other';
   const up = candidates.filter((id) => isLive(world, id));
-  if (up.length === 0) return 'no candidate is up';
+  if (up.length === 0) return 'no candidate is running';
   const reach = up.every((id) => {
     const count = live.filter((server) => canReachEachOther(world, id, server)).length;
     return count === 0 || count === live.length;
   });
   if (!reach) return 'a candidate can reach only some of the servers';
   const isReached = up.some((id) => live.every((server) => canReachEachOther(world, id, server)));
-  return isReached ? '' : 'no candidate can reach the servers';
+  return isReached ? '' : 'no running candidate can reach the servers';
 }
 
 /**

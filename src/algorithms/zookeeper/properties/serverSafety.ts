@@ -22,6 +22,7 @@ import {
   getServerIds,
   getZooKeeperClientState,
 } from './stateAccessors';
+import { describeLongestPause } from '../../../properties/describeFaults';
 
 /** Returns the first inconsistency within a queue, or an empty string if it is valid. */
 function findQueueProblem({ nodes, sessions, counter }: DataTree): string {
@@ -139,7 +140,7 @@ function findViolatedAssumption(faultStats: FaultStats): string {
   const { lost, cut, blocked, pauseUsMax, byHand, timersForced, restarts } = faultStats;
   if (lost + cut + blocked > 0) return 'messages were lost';
   if (restarts > 0) return 'a node restarted';
-  if (pauseUsMax > 0) return 'a node was paused or its disk stalled';
+  if (pauseUsMax > 0) return describeLongestPause(faultStats);
   if (byHand + timersForced > 0) return 'messages or timers were controlled manually';
   return '';
 }

@@ -14,6 +14,7 @@ import type { NodeId, Step, WorldView } from '../../../engine/protocol';
 import type { FaultStats } from '../../../properties/types';
 import { readNodeTransition, readNodeTransitionOfKind } from '../../../properties/stepAccessors';
 import type { NodeTransition } from '../../../properties/stepAccessors';
+import { describeWipe } from '../../../properties/describeFaults';
 
 const SERVER_KINDS: readonly string[] = ['server', 'replica'];
 
@@ -79,6 +80,6 @@ export const DURABLE_DISK_ASSUMPTION_TEXT =
  * Reports a disk wipe, which voids ZooKeeper's guarantees. Returns an empty string if no disk was
  * wiped.
  */
-export function describeDiskWipe({ wiped }: FaultStats): string {
-  return wiped > 0 ? 'a disk was wiped, so ZooKeeper lost data it had written' : '';
+export function describeDiskWipe(faultStats: FaultStats, world: WorldView): string {
+  return describeWipe(faultStats, getServerIds(world), 'so a server lost data that it had written');
 }

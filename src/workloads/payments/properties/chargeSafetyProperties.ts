@@ -20,6 +20,7 @@ import {
   getSentMessages,
   getInvoiceChargeCount,
 } from './stateAccessors';
+import { describeLongestPause } from '../../../properties/describeFaults';
 
 const SOURCE = 'Kleppmann, Designing Data-Intensive Applications, chapters 8 and 9';
 
@@ -98,7 +99,7 @@ export const oneChargePerInvoiceProperty: Property = {
           // tokens.
           if (refused.now) return 'the leader’s fencing token was rejected';
           if (faultStats.crashes > 0) return 'a node crashed';
-          if (faultStats.pauseUsMax > 0) return 'a node was paused or its disk stalled';
+          if (faultStats.pauseUsMax > 0) return describeLongestPause(faultStats);
           if (faultStats.lost + faultStats.cut + faultStats.blocked > 0)
             return 'a message was lost';
           if (faultStats.duplicated > 0) return 'a message was delivered twice';
@@ -107,7 +108,7 @@ export const oneChargePerInvoiceProperty: Property = {
           // timeout.
           if (faultStats.delayUsMax * 2 + faultStats.writeUsMax >= patienceUs)
             return 'a reply may have arrived after its timeout';
-          return faultStats.wiped > 0 ? 'a disk was wiped' : '';
+          return explainDiskWipeViolation(faultStats);
         }
       },
     });

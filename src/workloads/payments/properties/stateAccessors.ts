@@ -7,6 +7,7 @@ import { getCountAt } from '../../../lib/immutableCounterArray';
 import type { BankNodeState, PaymentsParams } from '../protocol/types';
 import type { FaultStats } from '../../../properties/types';
 import { readWorkloadParams } from '../../../properties/stepAccessors';
+import { describeWipe } from '../../../properties/describeFaults';
 
 export const getPaymentsParams = readWorkloadParams<PaymentsParams>;
 
@@ -53,6 +54,6 @@ export function getInvoiceChargeCountAcrossBanks(world: WorldView, invoice: numb
  * Returns an explanation if a disk was wiped in this run, and '' otherwise. A wipe erases fencing
  * tokens, idempotency keys and the record of paid invoices.
  */
-export function explainDiskWipeViolation({ wiped }: FaultStats): string {
-  return wiped > 0 ? 'a disk was wiped' : '';
+export function explainDiskWipeViolation(faultStats: FaultStats): string {
+  return describeWipe(faultStats);
 }

@@ -17,6 +17,7 @@ import type {
   Property,
 } from '../../../properties/types';
 import { readWorkloadParams } from '../../../properties/stepAccessors';
+import { describeWipe } from '../../../properties/describeFaults';
 
 /** A finished operation, with its user and the event at which it finished. */
 interface CompletedOperation {
@@ -44,7 +45,7 @@ function findUnmetAssumption(
   if (hasUnorderedTokens) return 'the leaders’ fencing tokens did not strictly increase';
   if (reads === 'local') return 'any server may answer a read, even from a stale copy';
   if (reads === 'leader') return 'the leader answers reads without confirming its leadership';
-  if (faultStats.wiped > 0) return 'a disk was wiped';
+  if (faultStats.wiped.length > 0) return describeWipe(faultStats);
   if (reads !== 'lease') return '';
   if (faultStats.slowestPpm !== faultStats.fastestPpm) return 'clocks ran at different rates';
   return faultStats.byHand > 0 ? 'events were scheduled manually' : '';

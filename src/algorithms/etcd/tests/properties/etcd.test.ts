@@ -84,7 +84,7 @@ describe('etcd properties', () => {
 
   it('K7: reports split brain as an expected violation and names the cause', () => {
     for (const [id, why] of [
-      ['pause', 'a node was paused or its disk stalled'],
+      ['pause', 'n1 was paused for 6000 ms'],
       ['drift', 'the application on n2 did not watch session.Done()'],
       ['cut-off', 'messages were lost'],
     ] as const) {

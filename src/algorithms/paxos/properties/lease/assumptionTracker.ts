@@ -9,6 +9,7 @@ import { createRewindableValue } from '../../../../properties/rewindableState';
 import type { Rewindable } from '../../../../properties/rewindableState';
 import type { PropertyAssumptionStatus, FaultStats } from '../../../../properties/types';
 import { usToMs, getLeaseParams } from './stateAccessors';
+import { describeWipe } from '../../../../properties/describeFaults';
 
 export const LEASE_ASSUMPTIONS_TEXT =
   'Clocks run at the same rate, and a restarted acceptor waits long enough before replying.';
@@ -44,7 +45,8 @@ export function createLeaseAssumptionTracker(given: LeaseParams): LeaseAssumptio
     },
     describeBrokenAssumption: (ledger) => {
       if (earlyTimerReason.now !== '') return earlyTimerReason.now;
-      if (ledger.wiped > 0) return 'a disk was wiped';
+      const wipe = describeWipe(ledger);
+      if (wipe !== '') return wipe;
       // The holder and each acceptor measure the lease duration on their own clocks, so safety is
       // guaranteed only if all clocks run at the same rate.
       if (ledger.fastestPpm !== ledger.slowestPpm) return 'clocks ran at different rates';

@@ -11,13 +11,14 @@ import {
 } from '../../../../properties/rewindableState';
 import type { Violation, FaultStats, Property } from '../../../../properties/types';
 import { usToMs, restrictToLeaseVariant, findSentMessage } from './stateAccessors';
+import { describeLongestPause } from '../../../../properties/describeFaults';
 
 const ASSUMPTIONS =
   'Only one node requests the lease, no node crashes or pauses, no link is cut, no message is lost or held, and the lease outlasts the message delays.';
 
 function findDisturbance(ledger: FaultStats): string {
   if (ledger.crashes > 0) return 'a node crashed';
-  if (ledger.pauseUsMax > 0) return 'a node paused';
+  if (ledger.pauseUsMax > 0) return describeLongestPause(ledger);
   if (ledger.lost > 0) return 'a message was lost';
   if (ledger.cut > 0 || ledger.cutNow) return 'a link was cut';
   if (ledger.blocked > 0) return 'a message was blocked';

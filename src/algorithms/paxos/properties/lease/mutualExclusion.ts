@@ -23,6 +23,7 @@ import {
   findRunningLeaseTimer,
   getLeaseNodeTransition,
 } from './stateAccessors';
+import { describeLongestPause } from '../../../../properties/describeFaults';
 
 export const singleLeaseholderProperty: Property = restrictToLeaseVariant({
   id: 'PL1',
@@ -95,7 +96,7 @@ export const singleSelfBelievedHolderProperty: Property = restrictToLeaseVariant
         const unsafe = assumptions.describeBrokenAssumption(ledger);
         const why =
           unsafe ||
-          (ledger.pauseUsMax > 0 ? 'a node paused' : '') ||
+          describeLongestPause(ledger) ||
           (holds.now ? 'messages or timers were held manually' : '');
         return { held: why === '', why };
       },

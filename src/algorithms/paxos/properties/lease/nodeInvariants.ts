@@ -24,6 +24,7 @@ import {
 } from './stateAccessors';
 import type { LeaseNodeTransition } from './stateAccessors';
 import { getMajoritySize } from '../../../../properties/stepAccessors';
+import { describeWipe } from '../../../../properties/describeFaults';
 
 /**
  * The proposer must start its lease timer, for the proposed duration, before it sends the first
@@ -205,7 +206,8 @@ export const uniqueBallotsProperty: Property = restrictToLeaseVariant({
   isInternal: true,
   claim: 'No ballot is ever used twice.',
   assumes: '',
-  unless: ({ wiped }) => (wiped > 0 ? 'a disk was wiped, which erased the restart counter' : ''),
+  unless: (faultStats, world) =>
+    describeWipe(faultStats, world.candidates, 'which erased the restart counter'),
   source: 'PaxosLease, section 2: ballot numbers are globally unique',
   start: (run) => {
     /** The highest ballot sent, keyed by message type, proposer and restart counter. */
@@ -240,7 +242,8 @@ export const leaseRequiresMajorityProperty: Property = restrictToLeaseVariant({
   isInternal: true,
   claim: 'No node acquires the lease without a majority.',
   assumes: '',
-  unless: ({ wiped }) => (wiped > 0 ? 'a disk was wiped, which erased the restart counter' : ''),
+  unless: (faultStats, world) =>
+    describeWipe(faultStats, world.candidates, 'which erased the restart counter'),
   source: 'PaxosLease, section 3, steps 3 and 5; section 6',
   start: (run) => {
     const needed = getMajoritySize(run.candidates);

@@ -86,7 +86,7 @@ describe('failure modes', () => {
     const results = checkProperties(getPresetScenario('lease-pause'));
     expect(results.get('PL1')).toMatchObject({ verdict: 'holds', assumed: true });
     expect(results.get('PL2')).toMatchObject({ verdict: 'lesson', assumed: false });
-    expect(results.get('PL2')?.why).toContain('a node paused');
+    expect(results.get('PL2')?.why).toMatch(/n\d was paused for \d+ ms/);
   });
 
   it('lease-worst: stays safe because of the restart wait', () => {

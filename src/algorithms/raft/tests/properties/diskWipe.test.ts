@@ -82,7 +82,9 @@ describe('a wiped disk', () => {
     for (const { verdict, assumed, why } of found) {
       expect(verdict).toBe('lesson');
       expect(assumed).toBe(false);
-      expect(why).toMatch(/a disk was wiped, so a server lost its persistent state$/);
+      expect(why).toMatch(
+        /the disks? of .* (was|were) wiped, so a server lost its persistent state$/,
+      );
     }
   });
 

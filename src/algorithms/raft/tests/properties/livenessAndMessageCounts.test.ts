@@ -38,7 +38,11 @@ const NO_FAULTS: FaultStats = {
   slowestPpm: 1_000_000,
   fastestPpm: 1_000_000,
   jumpUsMax: 0,
-  wiped: 0,
+  wiped: [],
+  delayedBy: null,
+  networkDelayUsMax: 2000,
+  longestPause: null,
+  wasDivided: false,
   careless: 0,
   timersForced: 0,
   byHand: 0,
@@ -121,7 +125,7 @@ describe('R11', () => {
       ...quiet,
       commands: [{ atMs: 1000, do: 'crash', node: ['n1', 'n2', 'n3'] }],
     };
-    const why = 'no majority of nodes is up and connected in both directions';
+    const why = 'no majority of nodes is running and connected in both directions';
 
     expect(evaluateProperty('R11', lost, raft, 30_000)).toMatchObject({
       breach: null,

@@ -1,0 +1,49 @@
+/** Names the faults of a run, as reasons why a property's assumptions did not hold. */
+import type { NodeId } from '../engine/protocol';
+import { formatClause, formatNodeNames } from '../lib/nodeNames';
+import type { FaultStats, NodeStall, PropertyAssumptionStatus } from './types';
+
+/**
+ * Names the wiped disks among those of `nodes`, or returns '' if there are none. Without `nodes`,
+ * every disk counts.
+ */
+export function describeWipe(
+  { wiped }: FaultStats,
+  nodes: readonly NodeId[] = wiped,
+  consequence = '',
+): string {
+  const lost = wiped.filter((id) => nodes.includes(id));
+  if (lost.length === 0) return '';
+  const names = formatNodeNames(...lost);
+  const fault =
+    lost.length === 1 ? `the disk of ${names} was wiped` : `the disks of ${names} were wiped`;
+  return consequence === '' ? fault : `${fault}, ${consequence}`;
+}
+
+const describeStall = ({ node, isDisk }: NodeStall): string =>
+  isDisk ? formatClause`the disk of ${node} was stalled` : formatClause`${node} was paused`;
+
+/** Names the longest pause or disk stall, or returns '' if there was none. */
+export function describeLongestPause({ longestPause, pauseUsMax }: FaultStats): string {
+  return longestPause === null
+    ? ''
+    : formatClause`${describeStall(longestPause)} for ${pauseUsMax / 1000} ms`;
+}
+
+/**
+ * A message that waits for a paused node counts as slow, but the network and the timeouts are not
+ * to blame. This names the pause instead, unless the assumptions fail without it too. It never
+ * changes whether they held.
+ */
+export function checkAssumptionsAndNameCause(
+  faultStats: FaultStats,
+  check: (faultStats: FaultStats) => PropertyAssumptionStatus,
+): PropertyAssumptionStatus {
+  const status = check(faultStats);
+  const { delayedBy, networkDelayUsMax } = faultStats;
+  if (status.held || delayedBy === null) return status;
+  const withoutWait = check({ ...faultStats, delayUsMax: networkDelayUsMax });
+  return withoutWait.held
+    ? { held: false, why: `${describeStall(delayedBy)}, which delayed messages for too long` }
+    : withoutWait;
+}
