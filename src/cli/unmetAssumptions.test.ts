@@ -53,7 +53,7 @@ it('calls a stalled disk a stalled disk', async () => {
   const reasons = await listReasons({
     algorithm: 'paxos',
     params: { variant: 'lease' },
-    commands: [{ atMs: 1500, do: 'disk', node: 'n2', stuck: true }],
+    commands: [{ atMs: 1500, do: 'set', disk: { node: 'n2', stuck: true } }],
   });
   expect(reasons).toContainEqual(expect.stringMatching(/^the disk of n2 was stalled for \d/));
 });

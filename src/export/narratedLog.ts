@@ -9,6 +9,8 @@ import { formatBugLabel } from './bugLabel';
 import type { ExportTimeRange } from './eventLogExport';
 import { createExportTextFormatter } from './exportTextFormatter';
 import { hasRounds } from '../narration/rounds';
+import { mergeRestartCaptions } from '../narration/mergeRestartCaptions';
+import { groupBy } from '../lib/groupBy';
 
 /**
  * The kinds of key event that concern the whole cluster. They get their own log line, because the
@@ -48,11 +50,14 @@ export function formatNarratedLog(
   entries.sort((a, b) => a.us - b.us || a.order - b.order);
   const formatTime = (us: number): string =>
     hasRounds(run) ? instant(us) : `${(us / 1000).toFixed(1)} ms`;
-  const lines = entries
-    .filter(
-      ({ order, text }, index) => Number.isInteger(order) || text !== entries[index - 1]?.text,
-    )
-    .map(({ us, text }) => `${formatTime(us).padStart(formatTime(toUs).length)}  ${text}`);
+  const told = entries.filter(
+    ({ order, text }, index) => Number.isInteger(order) || text !== entries[index - 1]?.text,
+  );
+  const lines = [...groupBy(told, ({ us }) => us)].flatMap(([us, group]) =>
+    mergeRestartCaptions(group.map(({ text }) => text)).map(
+      (text) => `${formatTime(us).padStart(formatTime(toUs).length)}  ${text}`,
+    ),
+  );
   const label = formatBugLabel(run);
   return label === '' ? lines : [label, ...lines];
 }

@@ -18,6 +18,7 @@ import { getRunHistory } from './runHistoryIndex';
 import { describeStep } from './stepCaptions';
 import { findWhyRunIsStuck } from './stuckClusterDetection';
 import { capitalizeNodeName, formatNodeNames } from '../lib/nodeNames';
+import { mergeRestartCaptions } from './mergeRestartCaptions';
 
 type PhraseFormatter = (phrase: TranslatablePhrase) => string;
 
@@ -242,7 +243,10 @@ function formatSummary(
 ): string {
   const hasMajor = all.some((action) => !isMinor(action) && !action.clauses.every(isMissed));
   const actions = hasMajor ? all.filter((action) => !isMinor(action)) : all;
-  const full = [...standalone, ...actions.map(({ sentence }) => sentence)].join(' ');
+  const full = mergeRestartCaptions([
+    ...standalone,
+    ...actions.map(({ sentence }) => sentence),
+  ]).join(' ');
   if (full === '') return say(createNarrationPhrase('roundIdle'));
   // A single step keeps its caption, which gives the reason. After a node's further steps, the
   // caption's numbers, such as the votes so far, would be out of date.
@@ -250,7 +254,9 @@ function formatSummary(
     actions.length === 1 && all.filter(({ node }) => node === actions[0]?.node).length === 1;
   if (actions.length === 0 || (isSingle && full.length <= maxLength)) return full;
   const room = maxLength - standalone.join(' ').length;
-  return [...standalone, formatNodeActions(run, actions, say, room)].join(' ');
+  return mergeRestartCaptions([...standalone, formatNodeActions(run, actions, say, room)]).join(
+    ' ',
+  );
 }
 
 /** True for a command that only makes a timer fire. The timer's own event says what happens. */

@@ -48,6 +48,23 @@ export function getImpliedParams(
   return Object.fromEntries(implied);
 }
 
+/**
+ * Returns the timeouts that the scenario does not give, but that apply because of those that it does,
+ * such as the ping timeout of a given ping interval.
+ */
+export function getDependentTimeouts(
+  scenario: GivenParams,
+  textbook: TextbookTiming,
+): ScenarioParams {
+  const given = listGivenParams(scenario);
+  const needed = Object.entries(textbook.params).filter(([name]) => {
+    const param = getOwnProperty(textbook.timerParams, name);
+    return param !== undefined && 'needs' in param && given.includes(param.needs);
+  });
+  const all = [...needed, ...Object.entries(getImpliedParams(scenario, textbook))];
+  return Object.fromEntries(all.filter(([name]) => scenario.params?.[name] === undefined));
+}
+
 function listActiveParams(
   scenario: GivenParams,
   textbook: TextbookTiming,

@@ -3,7 +3,11 @@ import type { Micros, NodeId } from '../engine/protocol';
 import { formatFullList } from '../lib/formatNameList';
 import { findExerciseDefinition, getNamedVariant } from '../scenario/exercise/definitions';
 import { describeArrivalOrder } from '../scenario/exercise/describeArrivalOrder';
-import { TEXTBOOK_DELAY_US } from '../scenario/textbookTiming';
+import {
+  TEXTBOOK_DELAY_US,
+  getDependentTimeouts,
+  getTextbookTiming,
+} from '../scenario/textbookTiming';
 import { getCandidateIds } from '../scenario/expandNodeList';
 import type { Command, Scenario } from '../scenario/types';
 import { describeCommandOutcome } from './describeCommand';
@@ -268,6 +272,15 @@ export function describeExercise(
       .filter(({ us }) => (us === 0) === isAtStart)
       .flatMap((record) => describeCommand(run, record)),
   );
+  const textbook = getTextbookTiming(scenario, algorithm);
+  const shown = { ...params, ...(textbook && getDependentTimeouts(scenario, textbook)) };
+  const conventions = (definition?.conventions ?? []).flatMap(({ id, label, options }) => {
+    const chosen = options.find(({ value }) => value === params[id]);
+    return chosen && !describedParams.includes(id)
+      ? { id, text: `${label}: ${chosen.label}.` }
+      : [];
+  });
+  const described = [...describedParams, ...conventions.map(({ id }) => id)];
   const paragraphs = [
     [
       `${formatNodes(run, names)} ${names.length > 1 ? verb : 'runs'} ${name}.`,
@@ -285,9 +298,10 @@ export function describeExercise(
     ],
     describeDraws(run),
     [
+      ...conventions.map(({ text }) => text),
       ...formatValues(
         'Parameters',
-        omit(params, ['variant', 'initiators', 'capacity', ...describedParams]),
+        omit(shown, ['variant', 'initiators', 'capacity', ...described]),
       ),
       ...(typeof given === 'number' ? [] : given).flatMap(({ id, params: own = {} }) =>
         formatValues(

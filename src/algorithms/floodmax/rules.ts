@@ -61,7 +61,7 @@ export const rules: TypedRuleTable<State, FloodMaxParams> = {
       neighbors:
         '{{node}} receives ID {{id}} from {{from}}. It stays in round {{round}} until it has heard from every neighbor.',
       timer:
-        '{{node}} receives ID {{id}} from {{from}}, and will compare it with its maximum when round {{round}} ends.',
+        '{{node}} receives ID {{id}}, which {{from}} sent in round {{round}}, and stores it to compare with its maximum.',
     },
     getValues: ({ before: { rounds }, params, message: { id, round } }) => ({
       wait: Number(round) > rounds + 1 ? 'early' : params.optimized ? 'timer' : 'neighbors',

@@ -22,7 +22,12 @@ export const exercises: ExerciseDefinitions = {
       return { steps, result: edges * perEdge };
     },
     getFormulas: () => [
-      { case: 'exact', when: 'any nodes start', text: '4n − 4', evaluate: (n) => 4 * n - 4 },
+      {
+        case: 'exact',
+        when: 'at least one node starts',
+        text: '4n − 4',
+        evaluate: (n) => 4 * n - 4,
+      },
     ],
   },
 };

@@ -31,7 +31,22 @@ const formatKeyEntry = (answer: ExamAnswer): string =>
     ? getOptionLetter(answer.options.findIndex(({ isCorrect }) => isCorrect))
     : formatCorrectAnswer(answer);
 
-export function addAnswerKey(parent: SvgNode, { title, isFromRoster, sheets }: WorksheetSet): void {
+function addFormerAnswers(key: SvgNode, { isFromRoster, sheets }: WorksheetSet): void {
+  const lines = sheets.flatMap(({ id, name, problems }) => {
+    const changes = listParts(problems).flatMap(({ number, formerAnswer }) =>
+      formerAnswer ? `Question ${number}: ${formatKeyEntry(formerAnswer)}.` : [],
+    );
+    const sheet = isFromRoster ? `${name} (ID ${id})`.trim() : `Sheet ${id}`;
+    return changes.length === 0 ? [] : `${sheet}. ${changes.join(' ')}`;
+  });
+  if (lines.length === 0) return;
+  const note = 'If the sheets were printed with version 0.2.0, these answers apply instead:';
+  add(add(key, 'p'), 'strong', {}, note);
+  for (const line of lines) add(key, 'p', {}, line);
+}
+
+export function addAnswerKey(parent: SvgNode, set: WorksheetSet): void {
+  const { title, isFromRoster, sheets } = set;
   const key = add(parent, 'article', { class: 'worksheet worksheet--key' });
   add(key, 'h1', {}, `Answer key: ${title}`);
   const rows = sheets.map(({ id, name, problems }) => ({ id, name, parts: listParts(problems) }));
@@ -100,4 +115,5 @@ export function addAnswerKey(parent: SvgNode, { title, isFromRoster, sheets }: W
       }
     }
   }
+  addFormerAnswers(key, set);
 }

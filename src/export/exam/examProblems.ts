@@ -9,8 +9,10 @@ import {
   startSceneDryRun,
 } from '../../lessons';
 import { findPlaceholderNames } from '../../lessons/fillMetricPlaceholders';
-import { getNumberTolerance } from '../../lessons/questions/responses';
+import { getNumberTolerance, isCorrectResponse } from '../../lessons/questions/responses';
 import { hasRounds } from '../../narration/rounds';
+import { findRandomSetting } from '../../scenario/findRandomSetting';
+import { mayBeFromFirstRelease, withFirstReleaseAlgorithm } from '../../scenario/firstRelease';
 import { createSession } from '../../session/createSession';
 import { formatBugLabel } from '../bugLabel';
 import { createExportTextFormatter } from '../exportTextFormatter';
@@ -39,23 +41,33 @@ function createAnswer(dryRun: SceneDryRun, correct: QuestionResponse): ExamAnswe
   return { type: correct.type, options: options.map((one) => ({ ...one, explanation: '' })) };
 }
 
+/** Sheets that were printed before a correction may be marked with a key that is printed after it. */
+function findFormerResponse(
+  scene: LoadedLessonScene,
+  correct: QuestionResponse,
+): QuestionResponse | null {
+  if (!mayBeFromFirstRelease(scene.made ?? null, scene.algorithm)) return null;
+  const former = computeCorrectResponse(withFirstReleaseAlgorithm(scene));
+  return former === null || isCorrectResponse(former, correct, scene.scene.ask) ? null : former;
+}
+
 /** Returns the scene's question and task, or null if the question has no single correct answer. */
-function listParts(
-  { scene, questionId }: LoadedLessonScene,
-  dryRun: SceneDryRun,
-): ExamPart[] | null {
+function listParts(loaded: LoadedLessonScene, dryRun: SceneDryRun): ExamPart[] | null {
+  const { scene, questionId } = loaded;
   const { ask, task } = scene;
   const parts: ExamPart[] = [];
   const common = { name: questionId, title: scene.title, introduction: '' };
   if (ask !== undefined) {
     const correct = computeCorrectResponse(dryRun);
     if (correct === null) return null;
+    const former = findFormerResponse(loaded, correct);
     parts.push({
       ...common,
       id: `question ${questionId}`,
       text: dryRun.fill(ask.text),
       points: ask.points ?? 1,
       answer: createAnswer(dryRun, correct),
+      ...(former && { formerAnswer: createAnswer(dryRun, former) }),
       explanation: ask.answer === undefined ? '' : dryRun.fill(ask.because ?? ''),
     });
   }
@@ -79,17 +91,24 @@ function listParts(
 }
 
 function listWarnings(
-  { scene, beside }: LoadedLessonScene,
+  { scene, scenario, algorithm, beside }: LoadedLessonScene,
   { run }: SceneDryRun,
+  parts: readonly ExamPart[],
 ): readonly string[] {
   const title = `“${scene.title}”`;
+  const isAboutRun = scene.ask !== undefined && !scene.textOnly;
+  const random = findRandomSetting(scenario, algorithm);
   return [
     scene.task !== undefined &&
       `The task in ${title} becomes a written question, which you grade manually.`,
-    scene.ask !== undefined &&
-      !scene.textOnly &&
+    isAboutRun &&
       !hasRounds(run) &&
       `${title} does not use textbook timing. Check that students can answer it without the simulator.`,
+    isAboutRun &&
+      random !== null &&
+      `In ${title}, ${random} is random, so the answer may depend on the seed. Check that students can answer it without the simulator.`,
+    parts.some(({ formerAnswer }) => formerAnswer !== undefined) &&
+      `${title} had another answer in version 0.2.0, for some or all students. Grade what that version printed or exported by its answers. A worksheet’s answer key lists them at the end.`,
     beside !== undefined && `${title} compares clusters, but only the main cluster is shown.`,
   ].filter((warning) => warning !== false);
 }
@@ -150,7 +169,7 @@ export async function buildExamProblems(
       const reason = `“${title}” ${from === null ? 'never starts' : 'does not have exactly one correct answer'}. Check the lesson in the editor, or with “conclave lesson”.`;
       return { ok: false, reason };
     }
-    warnings.push(...listWarnings(one, dryRun));
+    warnings.push(...listWarnings(one, dryRun, parts));
     if (one.scene.textOnly) {
       const introduction = dryRun.fill(say);
       drafts.set(title, { title, introduction, givens: [], figures: [], parts, endEvent: 0 });

@@ -109,3 +109,34 @@ describe('worksheets', () => {
     expect(await buildWorksheets(lesson, 1001)).toMatchObject({ ok: false });
   });
 });
+
+describe('a question with timeouts', () => {
+  const build = async (settings: object, ask: object = { type: 'node', of: 'leader' }) => {
+    const scenario = { v: 2, algorithm: 'raft', timing: 'textbook', untilMs: 40, ...settings };
+    const scenes = [{ title: 'Q', scenario, ask: { text: 'Who wins?', answer: ask } }];
+    const built = await buildWorksheets(await loadExamLesson({ scenes }), 1);
+    const key = parseDocument(renderWorksheetHtml(unwrap(built), { contents: 'key' }));
+    return { warnings: built.ok ? built.warnings.join(' ') : '', key };
+  };
+
+  it('has the answer of version 0.2.0 below the key, if that was another one', async () => {
+    const nodes = [{ id: 'a', params: { electionTimeoutMs: 5 } }, 'b', 'c'];
+    const changed = await build({ nodes });
+    expect(readTexts('tbody td', changed.key)).toEqual(['a']);
+    expect(readTexts('p', changed.key).at(-1)).toBe('Sheet 1. Question 1: None.');
+    expect(changed.warnings).toMatch(/^“Q” had another answer in version 0\.2\.0/);
+    const same = await build({ nodes }, { type: 'number', of: 'quorumSize' });
+    expect(same.warnings + textContent(same.key)).not.toContain('0.2.0');
+  });
+
+  it.each([
+    [{ params: { electionTimeoutMs: [5, 9] } }, 'electionTimeoutMs'],
+    [{ nodes: [{ id: 'a', params: { electionTimeoutMs: [5, 9] } }, 'b'] }, 'electionTimeoutMs'],
+    [{ network: { delayMs: [1, 2] } }, 'the message delay'],
+    [{ network: { links: { 'n1>n2': { loss: 0.5 } } } }, 'message loss'],
+    [{ params: { electionTimeoutMs: [5, 5] }, network: { delayMs: 2 } }, undefined],
+  ])('is reported if the seed can decide it: %j', async (settings, name) => {
+    const { warnings } = await build({ nodes: 3, ...settings });
+    expect(/In “Q”, (.+) is random/.exec(warnings)?.[1]).toBe(name);
+  });
+});

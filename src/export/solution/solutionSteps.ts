@@ -13,6 +13,7 @@ import type { RunView, Session } from '../../session/types';
 import type { ExportTextFormatter } from '../exportTextFormatter';
 import { readFigure } from './bareFigure';
 import type { Figure, FigureArrow } from './figureLayout';
+import { mergeRestartCaptions } from '../../narration/mergeRestartCaptions';
 
 export interface StepMessage extends Pick<SentMessageRecord, 'from' | 'to' | 'type'> {
   readonly label: string;
@@ -27,8 +28,11 @@ export interface StepMessage extends Pick<SentMessageRecord, 'from' | 'to' | 'ty
 export interface SolutionStep {
   readonly firstRound: number;
   readonly lastRound: number;
-  /** `closing` only delivers the last messages, and `aftermath` covers the rounds after the election. */
-  readonly kind: 'round' | 'idle' | 'closing' | 'aftermath';
+  /**
+   * The last step is `closing` if it only delivers the last messages, and `ending` if no message
+   * arrives in it either. `aftermath` covers the rounds after the election.
+   */
+  readonly kind: 'round' | 'idle' | 'closing' | 'ending' | 'aftermath';
   readonly sentences: readonly string[];
   readonly messages: readonly StepMessage[];
   /** The messages of the round, and the nodes after they have acted. Null if nothing is new. */
@@ -135,7 +139,7 @@ function describeRound(
   );
   const describe = (event: number): string => say(describeStep(run.step(event), run));
   const describeAll = (list: readonly number[]): readonly string[] =>
-    mergeCaptions(dropRepeatedRemarks(list.map(describe)), run);
+    mergeCaptions(dropRepeatedRemarks(mergeRestartCaptions(list.map(describe))), run);
   if (events.length > 0 && events.length <= MAX_CAPTIONS) return describeAll(events);
   if (summary.length <= SHORT_SUMMARY_LENGTH) return [summary];
   const decisive = events.filter((event) => {
@@ -188,7 +192,8 @@ export function listSolutionSteps(
     const sentences = describeRound(run, round, say);
     run.seekEvent(round.events[1]);
     const figure = { ...readFigure(run), arrows: createArrows(messages) };
-    const kind = round.isClosing ? 'closing' : 'round';
+    const lastKind = round.delivered.length > 0 ? 'closing' : 'ending';
+    const kind = round.isClosing ? lastKind : 'round';
     const shown = steps.findLast((step) => step.figure !== null)?.figure?.nodes;
     const isNews = messages.length > 0 || JSON.stringify(shown) !== JSON.stringify(figure.nodes);
     steps.push({ ...rounds, kind, sentences, messages, figure: isNews ? figure : null });

@@ -3,7 +3,11 @@ import type { Algorithm, Citation } from '../../engine/protocol';
 import { getRoundNumber } from '../../narration/rounds';
 import type { Scenario } from '../../scenario/types';
 import type { ExerciseAnswer } from '../../session/exerciseAnswer';
-import { describeExercise, describeRunArrivalOrder } from '../../session/describeExercise';
+import {
+  describeExercise,
+  describeRunArrivalOrder,
+  getExerciseNouns,
+} from '../../session/describeExercise';
 import { readAtEvent } from '../../session/readAtEvent';
 import { computeExerciseAnswer } from '../../session/exerciseAnswer';
 import type { ExerciseSource } from '../../session/exerciseSource';
@@ -83,6 +87,13 @@ function findObstacle({ ended, trace }: Session, { isFinal }: ExerciseAnswer): s
   return `This run has ${trace.sends} messages in ${rounds} rounds, but a worked solution is limited to ${MAX_MESSAGES} messages and ${MAX_ROUNDS} rounds. Use fewer nodes or earlier commands.`;
 }
 
+/** Captions say "node 2", also where the question says "server 2". */
+function applyNodeNoun(run: Session, text: string): string {
+  const { node } = getExerciseNouns(run);
+  const capitalized = node.charAt(0).toUpperCase() + node.slice(1);
+  return text.replace(/\b[Nn]ode(?=s? \d)/g, (word) => (word === 'Node' ? capitalized : node));
+}
+
 /** The run must be computed to its end. Its playhead is left where it was. */
 export async function buildWorkedSolution(
   run: Session,
@@ -114,9 +125,13 @@ export async function buildWorkedSolution(
       questionFigure: drawBareFigure(run),
       steps: steps.map((step) => ({
         ...step,
+        sentences: step.sentences.map((text) => applyNodeNoun(run, text)),
         layout: (step.figure && layouts[figures.indexOf(step.figure)]) ?? null,
       })),
-      voteTables: predictor === undefined ? [] : listVoteTables(run, answer, predictor, say),
+      voteTables: (predictor ? listVoteTables(run, answer, predictor, say) : []).map((table) => ({
+        ...table,
+        votes: table.votes.map((vote) => ({ ...vote, reason: applyNodeNoun(run, vote.reason) })),
+      })),
       finalLogs: finalLogs && logs ? { drawing: finalLogs, unit: logs.unit, changes } : null,
       answer,
       scenario: run.scenario,

@@ -16,6 +16,7 @@ import { drawScenario } from './drawScenario';
 import { getInstanceKey, hashInstance } from './instanceIdentity';
 import { findRejectionReason } from './rejectInstance';
 import { chooseScenes, gatherPools } from './sceneGroups';
+import { formatClause } from '../../lib/nodeNames';
 
 /** A scene to draw from. Without `sharedBy`, only its own question decides which draws are rejected. */
 export type TemplateScene = PlayableScene & Partial<Pick<LoadedLessonScene, 'sharedBy' | 'made'>>;
@@ -88,7 +89,7 @@ function drawOnce(
   const drawn = drawScenario(base, vary, key);
   const renamed = scenes.map((scene) => renameInScene(scene, drawn.rename));
   if (drawn.missing.size > 0)
-    return `the scene refers to ${[...drawn.missing][0]}, for which there are too few nodes`;
+    return formatClause`the scene refers to ${[...drawn.missing][0]}, but too few nodes were drawn to include it`;
   const checked = validateScenario(drawn.scenario, algorithm, 'link');
   if (!checked.ok)
     return `the scenario is invalid (${checked.problems[0]?.path}: ${checked.problems[0]?.problem})`;

@@ -1,0 +1,49 @@
+/** Sentences of worked solutions and logs that once misled or repeated themselves. */
+import { expect, it } from 'vitest';
+import { runScenarioDocument } from '../../session/testing/runScenarioDocument';
+import { formatNarratedLog } from '../narratedLog';
+import { renderSolutionHtml } from './solutionDocument';
+import { solveExercise } from './workedSolution';
+
+const play = (scenario: object) => runScenarioDocument({ timing: 'textbook', ...scenario });
+
+async function solve(scenario: object): Promise<string> {
+  const run = await play(scenario);
+  const result = await solveExercise(run.scenario, run.algorithm);
+  if (!result.ok) throw new Error(result.reason);
+  return renderSolutionHtml(result.solution).replace(/<(style|svg).*?<\/\1>|<[^>]+>/gs, ' ');
+}
+
+it('says that the last messages arrive only if some do', async () => {
+  const line = { algorithm: 'floodmax', nodes: [1, 2, 9, 3, 4], topology: { kind: 'line' } };
+  expect(await solve(line)).toContain('End: the last messages arrive');
+  const optimized = await solve({ ...line, params: { optimized: true } });
+  expect(optimized).toContain('End: no more messages');
+  expect(optimized).not.toMatch(/last messages arrive|when round \d ends|optimized =/);
+});
+
+it('calls a server a server throughout', async () => {
+  const commands = [{ atMs: 0, do: 'timeout', node: [1, 2] }];
+  const text = await solve({ algorithm: 'raft', nodes: [1, 2, 3], commands });
+  expect(text).toContain('Already voted for server 1');
+  expect(text).not.toMatch(/\bnodes? \d/i);
+});
+
+it.each([
+  ['bully', 'crash', [3], /^Node 3 restarts\. It has the highest ID/],
+  ['bully', 'crash', [1, 3], /^Node 1 restarts and sends ELECTION/],
+  ['bully', 'wipe', [1], /^Node 1 restarts with an empty disk\. It sends ELECTION/],
+  ['raft', 'wipe', [1], /^Node 1 restarts with an empty disk\. It starts in term 0/],
+])('reports a restart once: %s after a %s of %j', async (algorithm, fault, node, expected) => {
+  const commands = [
+    { atMs: 1, do: fault, node },
+    { atMs: 5, do: 'restart', node },
+  ];
+  const scenario = { algorithm, nodes: [1, 2, 3], commands };
+  const lines = formatNarratedLog(await play(scenario), { fromUs: 5000, toUs: 5000 }, true);
+  const restarts = lines.filter((line) => line.includes(' restart'));
+  expect(restarts).toHaveLength(node.length);
+  expect(restarts[0]?.replace('5 delays  ', '')).toMatch(expected);
+  const [, steps = ''] = (await solve(scenario)).split(' Solution ');
+  expect(steps.match(/ restarts?\b/g)).toHaveLength(node.length);
+});
