@@ -8,7 +8,7 @@ import {
   describeElections,
   describeOtherLeaders,
 } from '../session/describeAnswer';
-import { formatMessageDelays } from '../session/describeExercise';
+import { formatMessageDelays, formatNodesInSentence } from '../session/describeExercise';
 import { computeExerciseAnswer } from '../session/exerciseAnswer';
 import type { EvaluatedFormula, ExerciseAnswer, MessageTypeCount } from '../session/exerciseAnswer';
 import { buildRunSummary } from '../session/runSummary';
@@ -54,7 +54,7 @@ const CASE_LABELS: Readonly<Record<EvaluatedFormula['case'], string>> = {
 };
 
 const formatCounts = (counts: readonly MessageTypeCount[]): string =>
-  counts.map(({ type, count }) => `${count} ${type}`).join(', ');
+  counts.map(({ type, count }) => `${formatNumber(count)} ${type}`).join(', ');
 
 export function formatAnswerLines(
   run: Pick<Session, 'scenario'>,
@@ -69,16 +69,16 @@ export function formatAnswerLines(
     ['Winner', winner ?? `None. ${noWinnerReason}`],
     ...(answer.otherLeaders.length === 0 ? [] : [['', describeOtherLeaders(run, answer)]]),
     ...answer.votes.map(({ candidate, voters }) => [
-      `Votes for ${candidate}`,
-      [`${candidate} itself`, ...voters].join(', '),
+      `Votes for ${formatNodesInSentence(run, [candidate])}`,
+      formatNodesInSentence(run, [`${candidate} (itself)`, ...voters]),
     ]),
-    ['Messages', total === 0 ? '0' : `${total} (${formatCounts(messages)})`],
+    ['Messages', total === 0 ? '0' : `${formatNumber(total)} (${formatCounts(messages)})`],
     ...(otherMessages.length === 0 ? [] : [['Other messages', formatCounts(otherMessages)]]),
     ['Time', `${formatMessageDelays(duration)}${timeNote}`],
     ...elections.map((text, at) => [at === 0 ? 'Elections' : '', text]),
     ...answer.formulas.map((one) => [
       CASE_LABELS[one.case],
-      `${one.text} = ${one.value} ${one.counts} for ${formatFormulaInputs(one)}, if ${one.when}`,
+      `${one.text} = ${formatNumber(one.value)} ${one.counts} for ${formatFormulaInputs(one)}, if ${one.when}`,
     ]),
     ...answer.conventions.map(({ label, valueLabel, storedIn, id, options }) => [
       'Convention',

@@ -9,7 +9,7 @@ import { findScenarioLibraryEntry } from '../scenario/scenarioLibrary';
 import { runToEnd } from '../session/runToEnd';
 import { getKeyEvents } from '../narration/keyEventList';
 import { findNextStop, findPreviousStop } from '../narration/presentationStops';
-import { getRoundEndUs } from '../narration/rounds';
+import { getRoundEndUs, getRoundNumber } from '../narration/rounds';
 import { getRoundCaption, summarizeRound, summarizeRounds } from '../narration/roundSummary';
 
 const RING = {
@@ -66,8 +66,59 @@ describe('round summaries', () => {
       'Node 1 forwards ID 3; node 5 discards ID 1; node 2 forwards ID 5; node 3 discards ID 2.',
     );
     expect(summarizeRound(run, 2, say, { maxLength: 80 }).summary).toBe(
-      'Node 1 forwards ID 3; node 5 discards ID 1; another node sends a message.',
+      'Node 1 forwards ID 3; node 5 discards ID 1; node 2 forwards ID 5.',
     );
+  });
+
+  it('name every node that follows, rather than what one of them receives', async () => {
+    const { run, say } = await simulateTextbook({
+      algorithm: 'floodmax',
+      nodes: [1, 2, 9, 3, 4, 5],
+      topology: { kind: 'line' },
+    });
+    expect(summarizeRound(run, 6, say, { maxLength: 90 }).summary).toContain(
+      'Nodes 1, 2, 3, 4 and 5 follow node 9',
+    );
+  });
+
+  it('tell a crash after the delivery that preceded it', async () => {
+    const { run, say } = await simulateTextbook({
+      algorithm: 'ring',
+      nodes: [2, 1],
+      params: { initiators: 'all' },
+    });
+    run.seekEvent(run.trace.length);
+    const round = getRoundNumber(run.playhead.us);
+    run.act({ do: 'crash', node: '2' });
+    run.seekUs(getRoundEndUs(round));
+    expect(summarizeRound(run, round, say).summary).toMatch(
+      /returns to node 2.+\. Node 2, the leader, crashes\.$/,
+    );
+  });
+
+  it('close a relative clause with a comma', async () => {
+    const commands = [{ atMs: 0, do: 'timeout', node: [1, 4] }];
+    const { run, say } = await simulateTextbook({
+      algorithm: 'raft',
+      nodes: [1, 2, 3, 4],
+      commands,
+    });
+    expect(summarizeRound(run, 2, say).summary).toContain('up-to-date, and refuse');
+  });
+
+  it('say when the nodes wait for a timeout', async () => {
+    const { run, say } = await simulateTextbook({ algorithm: 'omega', nodes: 3 });
+    expect(summarizeRound(run, 2, say).summary).toContain('while the nodes wait for a timeout');
+  });
+
+  it.each([
+    [{ nodes: [5] }, 'Node 5 is the only node, so it declares itself coordinator.'],
+    [{ nodes: [5, 6] }, 'Node 5 knows no coordinator. It sends ELECTION'],
+    [{ nodes: [5, 6], initial: { leader: 6 } }, 'has crashed, because it times out early.'],
+  ])('say why a Bully node starts: %j', async (setup, text) => {
+    const commands = [{ atMs: 0, do: 'timeout', node: 5 }];
+    const { run, say } = await simulateTextbook({ algorithm: 'bully', commands, ...setup });
+    expect(summarizeRound(run, 1, say).summary).toContain(text);
   });
 
   it('are the caption between events, and end with the result', async () => {

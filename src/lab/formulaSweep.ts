@@ -64,7 +64,10 @@ export function listPlottedFormulas(scenario: Scenario): readonly PlottedFormula
   const definition = findDefinition(scenario);
   if (definition === null) return [];
   const { getFormulas, conventions, averageFormula } = definition;
-  const formulas = getFormulas?.(getConventionValues(scenario, conventions)) ?? [];
+  // A sweep chooses its own crashed nodes.
+  const formulas = (getFormulas?.(getConventionValues(scenario, conventions)) ?? []).filter(
+    ({ needsAllUp }) => !needsAllUp,
+  );
   return averageFormula === undefined ? formulas : [...formulas, averageFormula];
 }
 

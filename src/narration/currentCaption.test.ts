@@ -12,6 +12,8 @@ import { createSession } from '../session/createSession';
 import type { Session } from '../session/types';
 import { getAlgorithmPresets } from '../scenario/loadAlgorithmPresets';
 import { getCurrentCaption, formatCaptionText, splitSentences } from './currentCaption';
+import { getKeyEvents } from './keyEventList';
+import { runScenarioDocument } from '../session/testing/runScenarioDocument';
 
 function openSession(algorithm: Algorithm, scenario: Scenario, untilMs: number): Session {
   const session = createSession(scenario, algorithm, undefined, () => []);
@@ -103,4 +105,22 @@ describe('the caption of a paused run with conflicting leaders', () => {
       getPausedCaption(session, 150).match(/believes it is still the leader/g)?.length ?? 0,
     ).toBeLessThanOrEqual(1);
   });
+});
+
+it('announces a violation at its event, and only there', async () => {
+  const run = await runScenarioDocument({
+    algorithm: 'bully',
+    nodes: 3,
+    bug: 'no-coordinator-timeout',
+    network: { delayMs: 5 },
+    commands: [{ atMs: 20, do: 'timeout', node: 'n2' }],
+    untilMs: 4000,
+  });
+  const violation = getKeyEvents(run).all.find(({ kind }) => kind === 'broken');
+  run.seekEvent(violation?.until ?? 0);
+  expect(getPausedCaption(run, 176)).toMatch(
+    /^The bug breaks property B2: n2 still has no coordinator/,
+  );
+  run.seekEvent(violation?.event ?? 0);
+  expect(getPausedCaption(run, 176)).not.toContain('property');
 });

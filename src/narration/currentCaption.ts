@@ -6,7 +6,7 @@ import type { NodeId, TranslatablePhrase, Micros } from '../engine/protocol';
 import type { RunView } from '../session/types';
 import { describeInitiallyDown } from './initiallyDownCaption';
 import type { KeyEvent } from './keyEvent';
-import { scenarioHighlightHooks } from './keyEventList';
+import { getKeyEvents, scenarioHighlightHooks } from './keyEventList';
 import { getStartEvent } from './rounds';
 import { getPlaybackCaption } from './playbackCaption';
 import { describeLeaderConflict, describeLeaderConflictBriefly } from './leaderConflictCaptions';
@@ -55,6 +55,12 @@ export function getCurrentCaption(
   if (event === 0 && down === null) return null;
   if (down !== null && event <= getStartEvent(run)) return { ...alone, phrase: down, us: null };
   const highlight = scenarioHighlightHooks.getPhrase?.(run, event) ?? describeInitialLeader(run);
+  // The event itself may be routine, such as the PING at which a time limit has passed.
+  const violation = getKeyEvents(run).all.find(
+    ({ kind, until, isExpected }) => kind === 'broken' && until === event && isExpected !== true,
+  );
+  if (violation !== undefined && highlight === null)
+    return { ...alone, phrase: violation.phrase, us: run.trace.timeUs(event - 1) };
   const phrase = highlight ?? describeEvent(run, event - 1);
   const full = describeLeaderConflict(run, event);
   const brief = describeLeaderConflictBriefly(run, event);

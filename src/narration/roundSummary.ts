@@ -172,7 +172,14 @@ function formatClauses(
     merged.set(text, { phrase, peers: [...(merged.get(text)?.peers ?? []), ...peers] });
   }
   const others = run.world.ids.filter((id) => id !== node);
-  const texts = [...merged.values()].map(({ phrase, peers }) =>
+  // The algorithm's own clause may already say whom the node follows.
+  const saysFollows = [...merged.values()].some(({ phrase }) =>
+    /^follows? /.test(format(phrase, '')),
+  );
+  const kept = [...merged.values()].filter(
+    ({ phrase }) => !(saysFollows && phrase.key.endsWith(':roundFollows')),
+  );
+  const texts = kept.map(({ phrase, peers }) =>
     format(
       phrase,
       others.length > 2 && others.every((id) => peers.includes(id))
@@ -180,9 +187,11 @@ function formatClauses(
         : formatNodes(run, peers, say),
     ),
   );
-  return texts.length > 2
-    ? `${texts.slice(0, -1).join(', ')}, and ${texts.at(-1)}`
-    : texts.join(texts[0]?.includes(' and ') ? ', then ' : ' and ');
+  if (texts.length > 2) return `${texts.slice(0, -1).join(', ')}, and ${texts.at(-1)}`;
+  const [first = ''] = texts;
+  if (first.includes(' and ')) return texts.join(', then ');
+  // A clause such as ", whose log is longer" needs its closing comma.
+  return texts.join(/, [a-z]+ [a-z]/.test(first) ? ', and ' : ' and ');
 }
 
 const isMissed = ({ phrase }: Clause): boolean => phrase.key.endsWith(':roundMisses');
@@ -190,18 +199,30 @@ const isPassive = (clause: Clause): boolean =>
   isMissed(clause) || clause.phrase.key.endsWith(':roundReceives');
 const isMinor = ({ clauses }: NodeAction): boolean => clauses.every((clause) => clause.isMinor);
 
+interface SummaryPart {
+  readonly nodes: readonly NodeId[];
+  readonly text: string;
+}
+
 /** Counts what the nodes that do not fit into a summary send, or else what they receive. */
-function describeOmitted(omitted: readonly NodeAction[]): TranslatablePhrase | null {
+function describeOmitted(
+  parts: readonly SummaryPart[],
+  actions: readonly NodeAction[],
+  say: PhraseFormatter,
+): string | null {
+  const omitted = actions.filter(({ node }) => parts.some(({ nodes }) => nodes.includes(node)));
   const senders = omitted.filter(({ sent }) => sent > 0);
   const counted = senders.length > 0 ? senders : omitted.filter(({ isDelivery }) => isDelivery);
   const messages = counted.reduce((sum, { sent }) => sum + Math.max(1, sent), 0);
-  if (messages === 0) return null;
+  const [first] = counted;
+  if (first === undefined) return null;
   const count = new Set(counted.map(({ node }) => node)).size;
-  const verb = senders.length > 0 ? 'Send' : 'Receive';
-  return createNarrationPhrase(`roundRest${verb}${messages === 1 ? 'One' : ''}`, {
-    count,
-    messages,
-  });
+  const key = `roundRest${senders.length > 0 ? 'Send' : 'Receive'}${messages === 1 ? 'One' : ''}`;
+  const text = say(
+    createNarrationPhrase(key, { count, messages, node: formatNodeNames(first.node) }),
+  );
+  const own = count === 1 ? parts.find(({ nodes }) => nodes.includes(first.node)) : undefined;
+  return own !== undefined && own.text.length <= text.length ? own.text : text;
 }
 
 /** Joins what the nodes do into one sentence. Nodes that do not fit are only counted. */
@@ -211,26 +232,43 @@ function formatNodeActions(
   say: PhraseFormatter,
   maxLength: number,
 ): string {
+  const join = (texts: readonly string[]): string => capitalizeNodeName(`${texts.join('; ')}.`);
+  const parts = listSummaryParts(run, actions, say);
+  const whole = join(parts.map(({ text }) => text));
+  if (whole.length <= maxLength) return whole;
+  // Without the silent deliveries before its last step, a node may act like the others.
+  const decisive = actions.filter(
+    ({ node, isDelivery, sent }, at) =>
+      !isDelivery || sent > 0 || actions.findLastIndex((one) => one.node === node) === at,
+  );
+  const brief = join(listSummaryParts(run, decisive, say).map(({ text }) => text));
+  if (brief.length <= maxLength) return brief;
+  for (let shown = Math.max(1, parts.length - 1); ; shown--) {
+    const texts = parts.slice(0, shown).map(({ text }) => text);
+    const rest = describeOmitted(parts.slice(shown), actions, say);
+    const sentence = join(rest === null ? texts : [...texts, rest]);
+    if (sentence.length <= maxLength || shown <= 1) return sentence;
+  }
+}
+
+/** Groups the nodes that do the same. Those that only receive come last. */
+function listSummaryParts(
+  run: RunView,
+  actions: readonly NodeAction[],
+  say: PhraseFormatter,
+): readonly SummaryPart[] {
   const groups = new Map<string, { nodes: NodeId[]; clauses: readonly Clause[] }>();
   for (const [node, own] of groupBy(actions, (action) => action.node)) {
     const clauses = own.flatMap((action) => action.clauses);
     const text = formatClauses(run, node, clauses, 1, say);
     groups.set(text, { nodes: [...(groups.get(text)?.nodes ?? []), node], clauses });
   }
-  const parts = [...groups.values()]
+  return [...groups.values()]
     .sort((a, b) => Number(a.clauses.every(isPassive)) - Number(b.clauses.every(isPassive)))
     .map(({ nodes, clauses }) => ({
       nodes,
       text: `${formatNodes(run, nodes, say)} ${formatClauses(run, nodes[0] ?? '', clauses, nodes.length, say)}`,
     }));
-  for (let shown = parts.length; ; shown--) {
-    const texts = parts.slice(0, shown).map(({ text }) => text);
-    const omitted = parts.slice(shown).flatMap(({ nodes }) => nodes);
-    const rest = describeOmitted(actions.filter(({ node }) => omitted.includes(node)));
-    if (rest !== null) texts.push(say(rest));
-    const sentence = capitalizeNodeName(`${texts.join('; ')}.`);
-    if (sentence.length <= maxLength || shown <= 1) return sentence;
-  }
 }
 
 /** `standalone` has the sentences about commands and faults, which no clause covers. */
@@ -247,7 +285,6 @@ function formatSummary(
     ...standalone,
     ...actions.map(({ sentence }) => sentence),
   ]).join(' ');
-  if (full === '') return say(createNarrationPhrase('roundIdle'));
   // A single step keeps its caption, which gives the reason. After a node's further steps, the
   // caption's numbers, such as the votes so far, would be out of date.
   const isSingle =
@@ -284,6 +321,8 @@ export function summarizeRound(
   const sentences: string[] = [];
   const standalone: string[] = [];
   const actions: NodeAction[] = [];
+  /** The number of commands at the end of `standalone` that came after every action. */
+  let trailing = 0;
   for (let event = start; event < end; event++) {
     const step = run.step(event);
     const { kind, message, sends, actor } = step.event;
@@ -295,6 +334,7 @@ export function summarizeRound(
     const sentence = say(describeStep(step, run));
     sentences.push(sentence);
     const node = kind === 'drop' && message !== null ? trace.sent(message).to : actor;
+    trailing = kind === 'command' ? trailing + 1 : 0;
     if (clauses === null || node === null) standalone.push(sentence);
     else {
       const isDelivery = kind === 'deliver' && message !== null;
@@ -303,7 +343,12 @@ export function summarizeRound(
   }
   const isClosing =
     ended?.reason === 'quiet' && end === trace.length && sent.length === 0 && number > 1;
-  const summary = formatSummary(run, standalone, actions, say, maxLength);
+  const after = standalone.splice(standalone.length - trailing).join(' ');
+  const room = after === '' ? maxLength : maxLength - after.length - 1;
+  const isWaiting = end < trace.length && trace.kind(end) === 'timer';
+  const summary =
+    `${formatSummary(run, standalone, actions, say, room)} ${after}`.trim() ||
+    say(createNarrationPhrase(isWaiting ? 'roundWaiting' : 'roundIdle'));
   return { number, isClosing, events: [start, end], sent, delivered, dropped, sentences, summary };
 }
 

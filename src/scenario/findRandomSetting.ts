@@ -14,11 +14,10 @@ const isChance = (probability = 0): boolean => probability > 0 && probability < 
 export function findRandomSetting(scenario: Scenario, algorithm: Algorithm): string | null {
   if (getTextbookTiming(scenario, algorithm) === undefined) return null;
   const { params, nodes, network = {}, disk = {}, commands = [] } = scenario;
-  const given = [{ params }, ...(typeof nodes === 'number' ? [] : nodes), ...commands].flatMap(
-    (one) => ('params' in one ? (one.params ?? []) : []),
-  );
+  const changes = commands.flatMap((one) => (one.do === 'set' && 'params' in one ? one : []));
+  const given = [{ params }, ...(typeof nodes === 'number' ? [] : nodes), ...changes];
   const param = selectAlgorithmVariant(algorithm, params).params.find(
-    ({ name, shape }) => shape === 'range' && given.some((values) => isRandom(values[name])),
+    ({ name, shape }) => shape === 'range' && given.some((one) => isRandom(one.params?.[name])),
   );
   if (param !== undefined) return param.name;
   const links = [network, ...Object.values(network.links ?? {})];

@@ -205,10 +205,13 @@ export function listFormulas(
   const down = definition.countsLiveNodesOnly ? (scenario.initial?.down?.length ?? 0) : 0;
   const n = getCandidateIds(scenario.nodes).length - down;
   const graph = getGraphSize(n, topology);
+  const areAllUp =
+    !scenario.initial?.down?.length &&
+    !scenario.commands?.some((one) => one.do === 'crash' || one.do === 'wipe');
   const condition = down > 0 ? ' between live nodes' : '';
   return definition
     .getFormulas(getConventionValues(scenario, definition.conventions))
-    .filter(({ minNodes = 2 }) => n >= minNodes)
+    .filter(({ minNodes = 2, needsAllUp }) => n >= minNodes && (areAllUp || !needsAllUp))
     .map(({ case: kind, when, starters, text, types, evaluate }) => ({
       case: kind,
       when,

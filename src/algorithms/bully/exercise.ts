@@ -10,7 +10,7 @@ import type { BullyParams } from './protocol/types';
 
 const formatOffset = (offset: number): string => (offset === 0 ? '' : ` − ${-offset}`);
 
-/** The formulas are for n nodes, of which the highest was the coordinator and has crashed. */
+/** The formulas are for n nodes, including any that are down. */
 function getFormulas(conventions: ConventionValues): readonly MessageFormula[] {
   const { toCrashedNodes, toSuspectedLeader, announceTo, shortcut } = conventions;
   const coordinatorToCrashed = toCrashedNodes && announceTo === 'all' ? 1 : 0;
@@ -32,6 +32,14 @@ function getFormulas(conventions: ConventionValues): readonly MessageFormula[] {
       text: toCrashedNodes ? `n² − n${formatOffset(worstOffset)}` : 'n² − 2n',
       evaluate: (n) => (toCrashedNodes ? n * n - n + worstOffset : n * n - 2 * n),
       getSetup: (n) => ({ ids: 'ascending', crashedLeader: n, starter: 1 }),
+      minNodes: 3,
+    },
+    {
+      case: 'worst',
+      when: 'all nodes are up and the lowest starts',
+      text: 'n² − 1',
+      evaluate: (n) => n * n - 1,
+      needsAllUp: true,
       minNodes: 3,
     },
   ];

@@ -89,6 +89,7 @@ const addNote = (parent: SvgNode, text: string): SvgNode =>
 
 function formatStepHeading({ kind, firstRound, lastRound }: Step): string {
   if (kind === 'closing') return 'End: the last messages arrive';
+  if (kind === 'ending') return 'End: no more messages';
   return lastRound > firstRound ? `Rounds ${firstRound} to ${lastRound}` : `Round ${firstRound}`;
 }
 

@@ -52,6 +52,8 @@ export interface MessageFormula {
   /** The formula in terms of n nodes, m edges and the diameter D, such as "2n − 1" or "2mD". */
   readonly text: string;
   readonly evaluate: (n: number, graph: GraphSize) => number;
+  /** True if the formula is listed only for scenarios in which no node is ever down. */
+  readonly needsAllUp?: true;
   /** The smallest n for which the formula holds. Defaults to 2. */
   readonly minNodes?: number;
   /** The run in which a sweep measures the formula. It must reach a best or worst case exactly. */

@@ -110,7 +110,13 @@ function getWaitedMs({ before, after }: BullyStep): number {
 }
 
 function describeSuspicion({ step, before }: BullyStep): RuleConditionValues {
-  if (before.leader === null) return { case: 'busy' };
+  if (before.leader === null) {
+    const outcome = getOutcome(step);
+    return { case: outcome === 'busy' ? outcome : `leaderless.${outcome}` };
+  }
+  const isMistaken =
+    step.byHand && before.leader !== step.node && step.world.node(before.leader).up;
+  if (isMistaken && getOutcome(step) === 'asks') return { case: 'early' };
   // If the user fired the timer manually, the caption cannot say how long the node waited.
   const cause = before.awaitingPong && !step.byHand ? 'silent' : 'suspects';
   return { case: `${before.leader === step.node ? 'self' : cause}.${getOutcome(step)}` };
@@ -203,6 +209,13 @@ export const bullyRules: TypedRuleTable<BullyState, BullyParams> = {
         '{{node}} suspects that {{leader}} has crashed. It sends ELECTION to every higher node ({{higher}}) and waits {{okMs}} ms for an OK.',
       'suspects.wins':
         '{{node}} suspects that {{leader}} has crashed. It has the highest ID, so it sends COORDINATOR to {{told}}.',
+      early:
+        '{{node}} suspects that {{leader}} has crashed, because it times out early. It sends ELECTION to every higher node ({{higher}}).',
+      'leaderless.asks':
+        '{{node}} knows no coordinator. It sends ELECTION to every higher node ({{higher}}) and waits {{okMs}} ms for an OK.',
+      'leaderless.wins':
+        '{{node}} knows no coordinator. It has the highest ID, so it sends COORDINATOR to {{told}}.',
+      'leaderless.winsAlone': '{{node}} is the only node, so it declares itself coordinator.',
       'self.asks':
         '{{node}} gives up its role as coordinator and sends ELECTION to every node with a higher ID ({{higher}}).',
       'self.wins':
