@@ -245,6 +245,15 @@ describe('captions', () => {
     collectKeys(
       startScenarioRun({ ...base, initial: { leader: 'n5' }, commands: manualTimeouts }).to(600),
     );
+    // In an exercise, no node knows a coordinator until a timeout starts the first election.
+    for (const [nodes, node] of [
+      [1, 'n1'],
+      [3, 'n1'],
+      [3, 'n3'],
+    ] as const) {
+      const start = [{ atMs: 0, do: 'timeout', node }] as const;
+      collectKeys(startScenarioRun({ ...base, nodes, timing: 'textbook', commands: start }).to(20));
+    }
     for (const why of reasons) expect(texts[why], why).toBeTypeOf('string');
     for (const key of keys) expect(texts[key], key).toBeTypeOf('string');
     const unusedKeys = Object.keys(texts).filter((key) => key.startsWith('say.') && !keys.has(key));

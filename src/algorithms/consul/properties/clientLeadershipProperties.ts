@@ -195,7 +195,7 @@ function findBrokenTimingAssumption(params: ConsulParams, faultStats: FaultStats
     return 'the election timeout range is too narrow to prevent repeated split votes';
   }
   if (3 * roundTripUs > answerUs)
-    return 'replies take too long for the candidates’ request timeout';
+    return 'the candidates’ request timeout is shorter than three of the slowest round trips';
   if (ttlUs / 2 + 2 * answerUs > ttlUs) return 'renewals take too long for the session TTL';
   const hasClockDrift = faultStats.fastestPpm * 10 > faultStats.slowestPpm * 11;
   return hasClockDrift ? 'clock rates differed by more than 10%' : '';

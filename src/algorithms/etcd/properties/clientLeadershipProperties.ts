@@ -275,7 +275,7 @@ function findBrokenTimingAssumption(params: EtcdParams, faultStats: FaultStats):
     return 'the election timeout range is too narrow to prevent repeated split votes';
   }
   if (3 * roundTripUs > params.answerUs)
-    return 'replies take too long for the candidates’ request timeout';
+    return 'the candidates’ request timeout is shorter than three of the slowest round trips';
   const ttlUs = Math.max(params.ttlUs, params.ttlLeastUs);
   if (Math.min(keepAliveUs, ttlUs / 3) + 2 * roundTripUs > ttlUs / 2) {
     return 'keep-alives take too long for the lease TTL';

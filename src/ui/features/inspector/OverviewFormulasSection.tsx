@@ -60,7 +60,7 @@ export function OverviewFormulas(): ReactNode {
             {formulas
               .filter((one) => formatHeading(one) === heading)
               .map(({ case: kind, when, text, value }) => (
-                <div key={kind}>
+                <div key={`${kind} ${when}`}>
                   <dt>{t(`formulas.${kind}`)}</dt>
                   <dd className="formulas__value">
                     {text} = <b>{formatNumber(value, 0, i18n.language)}</b>

@@ -237,6 +237,10 @@ const followerClaims: readonly CaptionStatementCheck[] = [
       getNodeSnapshot(context.was, node).leader === leader && waitedAtLeast(context, Number(ms)),
   },
   {
+    words: globalRegex(`^${N} knows no coordinator`),
+    holds: (context, node = '') => getNodeSnapshot(context.was, node).leader === null,
+  },
+  {
     words: globalRegex(`^${N} suspects that ${N} has crashed`),
     holds: (context, node = '', leader) => getNodeSnapshot(context.was, node).leader === leader,
   },
