@@ -2,10 +2,10 @@
  * Under textbook timing, a timer runs only if its timeout is given, even if that value equals the
  * default. Settings therefore shows such a timeout with a switch, and null means that it is not given.
  */
-import { applyAlgorithmVariant } from '../../../engine/algorithmVariants';
 import type { Algorithm } from '../../../engine/protocol';
 import { getOwnProperty } from '../../../lib/getOwnProperty';
 import { getParamsWithDefaults } from '../../../scenario/buildRunSpec';
+import { getTextbookTiming } from '../../../scenario/textbookTiming';
 import type { Scenario } from '../../../scenario/types';
 import type { VariantFormSpec } from '../../../scenario/variantFormSpecs';
 import { getVariantFormSpec } from '../../../scenario/variantFormSpecs';
@@ -22,7 +22,10 @@ export function getSettingsFormSpec(
   timing: Scenario['timing'],
 ): SettingsFormSpec {
   const { params, texts } = getVariantFormSpec(algorithm, variant, timing);
-  const timers = timing && applyAlgorithmVariant(algorithm, variant).textbookTiming?.timerParams;
+  const timers =
+    timing &&
+    getTextbookTiming({ timing, params: variant === null ? {} : { variant } }, algorithm)
+      ?.timerParams;
   const implied: ParamValues = Object.fromEntries(
     Object.values(timers ?? {}).flatMap((one) =>
       Object.entries(('starts' in one && one.implies) || {}),
