@@ -90,10 +90,9 @@ test(
 
     await dialog.button('animation').click();
     await expect(dialog.progress).toBeVisible();
-    await dialog.cancel.click();
+    expect(await dialog.cancelAndGetFocusedRole()).toBe('dialog');
     await expect(dialog.button('animation')).toBeVisible();
     await expect(conclave.notices).not.toContainText('Saved ');
-    // The focused button has just been removed.
     await page.keyboard.press('Escape');
     await expect(conclave.dialog).toHaveCount(0);
 

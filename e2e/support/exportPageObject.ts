@@ -74,6 +74,23 @@ export class ExportPage {
     await this.conclave.dialog.getByLabel('Content').selectOption(content);
   }
 
+  /** Cancels an animation export. Returns the role of what has the focus as soon as the button is gone. */
+  async cancelAndGetFocusedRole(): Promise<string | null> {
+    return this.cancel.evaluate(
+      (button: HTMLElement) =>
+        new Promise<string | null>((resolve) => {
+          const observer = new MutationObserver(() => {
+            if (button.isConnected) return;
+            observer.disconnect();
+            resolve(document.activeElement?.getAttribute('role') ?? null);
+          });
+          observer.observe(document.body, { childList: true, subtree: true });
+          button.focus();
+          button.click();
+        }),
+    );
+  }
+
   async chooseDarkTheme(): Promise<void> {
     await this.conclave.dialog.getByLabel('Theme').selectOption('night');
   }
