@@ -52,7 +52,8 @@ function describeTrigger(call: HandlerCall, numbers: StepNumbers): string {
     }
     case 'timer': {
       const { name, durationUs, setter } = trigger.timer;
-      return `The timer ${name} fires ${trigger.isEarly ? 'early ' : ''}on ${node}. It was set ${refer(setter)}, for ${formatTime(durationUs)}.`;
+      const when = trigger.lateUs === 0 ? '' : trigger.lateUs < 0 ? 'early ' : 'late ';
+      return `The timer ${name} fires ${when}on ${node}. It was set ${refer(setter)}, for ${formatTime(durationUs)}.`;
     }
   }
 }

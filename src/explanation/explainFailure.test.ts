@@ -131,6 +131,33 @@ it('names a vote that was counted twice', async () => {
   ]);
 });
 
+it('names votes in a set that were kept from an earlier term', async () => {
+  const program = edit(
+    RAFT,
+    ["'follower', leader: null, votes: []", "'follower', leader: null, votes: new Set()"],
+    [', votes: [] });', ' });'],
+    ['if (!state.votes.includes(voter)) state.votes.push(voter);', 'state.votes.add(voter);'],
+    ['votes.length', 'votes.size'],
+  );
+  const commands = [
+    { atMs: 0, do: 'crash', node: ['n3', 'n4', 'n5'] },
+    { atMs: 1, do: 'timeout', node: 'n1' },
+    { atMs: 20, do: 'crash', node: 'n2' },
+    { atMs: 20, do: 'restart', node: 'n3' },
+    { atMs: 21, do: 'timeout', node: 'n1' },
+  ];
+  const cause = await explainClaim(program, { nodes: 5, commands, untilMs: 100 });
+  expect(listTexts(cause)).toEqual([
+    expect.stringMatching(/^n1 did not reset `votes` when `term` became 2/),
+  ]);
+  expect(cause.steps.at(-1)?.changes).toContainEqual({
+    name: 'votes',
+    before: 'Set {1, 2}',
+    value: 'Set {1, 2, 3}',
+    line: findLine(program, 'votes.add'),
+  });
+});
+
 it('finds no pattern in a correct election, and leaves out the node that did not matter', async () => {
   const cause = await explainClaim(RAFT, { commands: [{ atMs: 1, do: 'timeout', node: 'n1' }] });
   expect(cause.conclusions).toEqual([]);
@@ -218,6 +245,23 @@ it('says that nothing was sent and no timer was running, and shows the final sta
     { node: 'n2', timers: [] },
     { node: 'n1', timers: [] },
   ]);
+});
+
+it('names an announcement that arrived after a newer one', async () => {
+  const program = edit(
+    BULLY,
+    [' || from < state.leader', ''],
+    ["  node.setTimer('heartbeat', 100);\n", ''],
+    ["'heartbeat');\n      node.setTimer('leaderTimeout', 400);", "'leaderTimeout');"],
+  );
+  const commands = [
+    { atMs: 0, do: 'crash', node: 'n3' },
+    { atMs: 50, do: 'set', link: { from: 'n2', to: 'n1', delayMs: 150 } },
+    { atMs: 101, do: 'restart', node: 'n3' },
+  ];
+  expect(listTexts(await explainEnd(program, { commands }))[0]).toMatch(
+    /^n1 has followed n2 since step \d+, where it gave up n3, .* had been sent before n3 became the leader/,
+  );
 });
 
 it('folds a long run of failed elections, and names the fixed timeout', async () => {

@@ -27,7 +27,8 @@ export type Trigger =
   /** `saved` is the JSON on the disk, or empty. */
   | { readonly kind: 'restart'; readonly saved: string }
   | { readonly kind: 'message'; readonly received: SentMessage }
-  | { readonly kind: 'timer'; readonly timer: SetTimer; readonly isEarly: boolean };
+  /** `lateUs` is negative if the timer fires early. */
+  | { readonly kind: 'timer'; readonly timer: SetTimer; readonly lateUs: Micros };
 
 const NO_VARIABLES: Variables = new Map();
 

@@ -131,7 +131,7 @@ class Recorder {
       return { kind: 'message', received };
     }
     const set = timer === null ? undefined : this.timers.get(`${node} ${timer.name}`);
-    if (set !== undefined) return { kind: 'timer', timer: set, isEarly: us < set.dueUs };
+    if (set !== undefined) return { kind: 'timer', timer: set, lateUs: us - set.dueUs };
     if (kind === 'start') return { kind };
     return { kind: 'restart', saved: (state as ProgramNodeState).stable.saved };
   }

@@ -1,60 +1,15 @@
-/** Patterns behind a cluster that did not agree on a leader in time, or that sent too many messages. */
-import type { NodeId } from '../engine/protocol';
-import {
-  clause,
-  countTimes,
-  nameMessage,
-  nameNode,
-  nameSentTypes,
-  nameValue,
-  nameVariable,
-} from './finding';
+/** Patterns behind a cluster that did not agree on a leader in time. */
+import { clause, nameMessage, nameNode, nameValue, nameVariable } from './finding';
 import type { Finding } from './finding';
-import { formatTime } from './formatValues';
 import type { HandlerCall, SentMessage } from './handlerCall';
 import type { RecordedRun } from './recordRun';
-
-/** Something that happens this often counts as repetition. */
-const MIN_REPEATS = 3;
-const MAX_CALLS_READ = 5000;
-
-export interface Stall {
-  /** The last calls of the nodes that have to agree. */
-  readonly members: readonly HandlerCall[];
-  /** The member that should lead, or that leads in the highest term. */
-  readonly leader: HandlerCall | null;
-  /** The members that do not name `leader`. If `leader` is one of them, it comes first. */
-  readonly wrong: readonly HandlerCall[];
-  /** The members' calls in the second half of the time since the last fault. */
-  readonly recent: readonly HandlerCall[];
-}
-
-/** Lists the running nodes in the largest part of the network. */
-export function listMembers({ world }: RecordedRun): readonly NodeId[] {
-  const groups = world.groups.map((group) =>
-    group.filter((id) => world.node(id).up && !world.node(id).paused),
-  );
-  return groups.toSorted((a, b) => b.length - a.length)[0] ?? [];
-}
-
-/** `winner` is the node whose ID should win, if IDs decide. */
-export function findStall(run: RecordedRun, winner: NodeId | null): Stall {
-  const members = listMembers(run).flatMap((id) => run.latest.get(id) ?? []);
-  const [claimant] = members
-    .filter(({ leads }) => leads)
-    .sort((a, b) => (b.term ?? 0) - (a.term ?? 0));
-  const leader = members.find(({ node }) => node === winner) ?? claimant ?? null;
-  const wrong = members
-    .filter((one) => one.leader !== leader?.node || (winner === null && one.term !== leader.term))
-    .sort((a, b) => Number(b === leader) - Number(a === leader) || b.event - a.event);
-  const faultUs = run.facts.findLast(({ fact }) => fact === 'command')?.us ?? 0;
-  const recent = run.calls
-    .slice(-MAX_CALLS_READ)
-    .filter(
-      ({ us, node }) => us > (faultUs + run.endUs) / 2 && members.some((one) => one.node === node),
-    );
-  return { members, leader, wrong, recent };
-}
+import {
+  findEndlessElections,
+  findFrequentMessage,
+  findPostponedTimer,
+} from './repetitionPatterns';
+import { MAX_CALLS_READ } from './stall';
+import type { Stall } from './stall';
 
 function findSilence({ world, calls }: RecordedRun): Finding | null {
   const last = calls.at(-1);
@@ -88,30 +43,6 @@ function findMissingTimer(last: HandlerCall): Finding | null {
   };
 }
 
-function findPostponedTimer({ recent }: Stall, { node }: HandlerCall): Finding | null {
-  const own = recent.filter((call) => call.node === node);
-  const fired = new Set(own.map((call) => call.fired?.name));
-  const isCanceled = (name: string): boolean =>
-    own.some(
-      ({ previous, runningTimers }) =>
-        previous?.runningTimers.includes(name) && !runningTimers.includes(name),
-    );
-  const all = own.flatMap(({ timers }) => timers);
-  const postponed = [...new Set(all.map(({ name }) => name))].filter(
-    (name) => !fired.has(name) && !isCanceled(name),
-  );
-  const set = all.filter(({ name }) => postponed.includes(name));
-  const last = set.at(-1);
-  const count = set.filter(({ name }) => name === last?.name).length;
-  if (last === undefined || count < MIN_REPEATS) return null;
-  const { received } = last.setter;
-  return {
-    pattern: 'timerPostponed',
-    decisive: last.setter,
-    clause: clause`${nameNode(node)} set its timer ${last.name} ${countTimes(count)} since ${formatTime(own[0]?.us ?? 0)}, so it never fired. The last time was in ${last.setter}${received ? `, on ${nameMessage(received)}` : ''}.`,
-  };
-}
-
 function findWrongLeader(
   { world, latest }: RecordedRun,
   { leader, members }: Stall,
@@ -142,11 +73,18 @@ function findWrongLeader(
       clause: clause`${nameNode(claim)} has named itself the leader since ${claim}${leader ? `, although ${nameNode(leader)} ${leader.leads ? 'leads too' : 'should win'}` : ''}.`,
     };
   const earlier = choice.previous?.leader;
-  const replaced = earlier && !choice.isStart ? `, where it gave up ${nameNode(earlier)}` : '';
+  const former = earlier === last.node ? 'stepped down' : earlier && `gave up ${nameNode(earlier)}`;
+  const replaced = former && !choice.isStart ? `, where it ${former}` : '';
+  const victory = leader?.leads ? leader.findLast(({ changesLeader }) => changesLeader) : null;
+  const { received } = choice;
+  const late =
+    victory && received && received.sender.event < victory.event && victory.event < choice.event
+      ? clause` The ${received.message.type} message had been sent before ${nameNode(victory)} became the leader in ${victory}.`
+      : [];
   return {
     pattern: 'wrongLeader',
     decisive: world.node(last.leader).up ? choice : null,
-    clause: clause`${nameNode(last)} has followed ${nameNode(last.leader)} since ${choice}${replaced}, but ${nameNode(last.leader)} ${world.node(last.leader).up ? 'does not name itself the leader' : 'is down'}.`,
+    clause: clause`${nameNode(last)} has followed ${nameNode(last.leader)} since ${choice}${replaced}, but ${nameNode(last.leader)} ${world.node(last.leader).up ? 'does not name itself the leader' : 'is down'}.${late}`,
   };
 }
 
@@ -228,55 +166,6 @@ function findDeadEnd(from: HandlerCall): Finding | null {
   };
 }
 
-const listReceivers = ({ sent }: HandlerCall): HandlerCall[] =>
-  sent.flatMap(({ receiver }) => receiver ?? []);
-
-/** Lists what became of a call's messages, and of the replies to them. */
-const listResponses = (call: HandlerCall): readonly HandlerCall[] =>
-  listReceivers(call)
-    .slice(0, 3)
-    .flatMap((one) => [one, ...listReceivers(one).filter(({ node }) => node === call.node)]);
-
-function findEndlessElections({ members, recent }: Stall): readonly Finding[] {
-  const attempts = recent.filter(
-    (one) => one.fired !== null && one.sent.length > 0 && one.leader === null,
-  );
-  const example = attempts.findLast(
-    (one) =>
-      one.sent.every(({ fate }) => fate !== 'flying') &&
-      listResponses(one).every(({ sent }) => sent.every(({ fate }) => fate !== 'flying')),
-  );
-  if (
-    example === undefined ||
-    attempts.length < MIN_REPEATS ||
-    members.some(({ leads }) => leads) ||
-    recent.some(({ leads }) => leads)
-  )
-    return [];
-  const [from, to] = [attempts[0]?.term ?? null, attempts.at(-1)?.term];
-  const terms =
-    from === null
-      ? ''
-      : from === to
-        ? ` The term stayed at ${from}.`
-        : ` The term went from ${from} to ${to}.`;
-  const found: Finding = {
-    pattern: 'endlessElections',
-    decisive: null,
-    evidence: listResponses(example),
-    clause: clause`Since ${formatTime(attempts[0]?.us ?? 0)}, nodes without a leader timed out and sent messages ${countTimes(attempts.length)}, and no node won.${terms} One such attempt begins in ${example}.`,
-  };
-  const durations = new Set(attempts.map(({ fired }) => fired?.durationUs));
-  const isFixed =
-    example.term !== null &&
-    durations.size === 1 &&
-    attempts.some(({ node }) => node !== example.node) &&
-    attempts.every((one) => one.timerOrigin === one.fired?.setter);
-  if (!isFixed || example.fired === null) return [found];
-  const text = clause`The timer ${example.fired.name} ran for exactly ${formatTime(example.fired.durationUs)} each time, on every node that timed out.`;
-  return [found, { pattern: 'fixedTimeout', decisive: example, clause: text }];
-}
-
 export function findStallPatterns(
   run: RecordedRun,
   stall: Stall,
@@ -302,30 +191,4 @@ export function findStallPatterns(
     silence,
     !hasTimers && stall.recent.length > 0 ? findFrequentMessage(run) : null,
   ];
-}
-
-/** Names the handler that sent the most messages. */
-export function findFrequentMessage({ calls }: RecordedRun): Finding | null {
-  const recent = calls.slice(-MAX_CALLS_READ);
-  const settled = recent.slice(recent.findLastIndex(({ isMilestone }) => isMilestone) + 1);
-  const senders = (settled.some(({ sent }) => sent.length > 0) ? settled : recent).filter(
-    ({ sent }) => sent.length > 0,
-  );
-  const countSent = (group: readonly HandlerCall[]): number =>
-    group.reduce((sum, { sent }) => sum + sent.length, 0);
-  const groups = [...new Set(senders.map(({ handler }) => handler))]
-    .map((handler) => senders.filter((one) => one.handler === handler))
-    .sort((a, b) => countSent(b) - countSent(a));
-  // Replies are as frequent as their requests, and the timer that sends those is the cause.
-  const [top = []] = groups;
-  const group = groups.find((one) => one[0]?.fired && 2 * countSent(one) >= countSent(top)) ?? top;
-  const [first, last] = [group[0], group.at(-1)];
-  if (first === undefined || last === undefined) return null;
-  const cause =
-    last.fired === null ? '' : ` Its timer was set to ${formatTime(last.fired.durationUs)}.`;
-  return {
-    pattern: 'frequentMessage',
-    decisive: last,
-    clause: clause`From ${formatTime(first.us)} on, the handler ${last.handler} ran ${countTimes(group.length)} and sent ${countSent(group)} messages. The last time, it sent ${nameSentTypes(last)} in ${last}.${cause}`,
-  };
 }

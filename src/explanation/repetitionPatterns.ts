@@ -1,0 +1,110 @@
+/** Patterns in which something happens again and again. */
+import { clause, countTimes, nameMessage, nameNode, nameSentTypes } from './finding';
+import type { Finding } from './finding';
+import { formatTime } from './formatValues';
+import type { HandlerCall } from './handlerCall';
+import type { RecordedRun } from './recordRun';
+import { MAX_CALLS_READ } from './stall';
+import type { Stall } from './stall';
+
+/** Something that happens this often counts as repetition. */
+const MIN_REPEATS = 3;
+
+export function findPostponedTimer({ recent }: Stall, { node }: HandlerCall): Finding | null {
+  const own = recent.filter((call) => call.node === node);
+  const fired = new Set(own.map((call) => call.fired?.name));
+  const isCanceled = (name: string): boolean =>
+    own.some(
+      ({ previous, runningTimers }) =>
+        previous?.runningTimers.includes(name) && !runningTimers.includes(name),
+    );
+  const all = own.flatMap(({ timers }) => timers);
+  const postponed = [...new Set(all.map(({ name }) => name))].filter(
+    (name) => !fired.has(name) && !isCanceled(name),
+  );
+  const set = all.filter(({ name }) => postponed.includes(name));
+  const last = set.at(-1);
+  const count = set.filter(({ name }) => name === last?.name).length;
+  if (last === undefined || count < MIN_REPEATS) return null;
+  const { received } = last.setter;
+  return {
+    pattern: 'timerPostponed',
+    decisive: last.setter,
+    clause: clause`${nameNode(node)} set its timer ${last.name} ${countTimes(count)} since ${formatTime(own[0]?.us ?? 0)}, so it never fired. The last time was in ${last.setter}${received ? `, on ${nameMessage(received)}` : ''}.`,
+  };
+}
+
+const listReceivers = ({ sent }: HandlerCall): HandlerCall[] =>
+  sent.flatMap(({ receiver }) => receiver ?? []);
+
+/** Lists what became of a call's messages, and of the replies to them. */
+const listResponses = (call: HandlerCall): readonly HandlerCall[] =>
+  listReceivers(call)
+    .slice(0, 3)
+    .flatMap((one) => [one, ...listReceivers(one).filter(({ node }) => node === call.node)]);
+
+export function findEndlessElections({ members, recent }: Stall): readonly Finding[] {
+  const attempts = recent.filter(
+    (one) => one.fired !== null && one.sent.length > 0 && one.leader === null,
+  );
+  const example = attempts.findLast(
+    (one) =>
+      one.sent.every(({ fate }) => fate !== 'flying') &&
+      listResponses(one).every(({ sent }) => sent.every(({ fate }) => fate !== 'flying')),
+  );
+  if (
+    example === undefined ||
+    attempts.length < MIN_REPEATS ||
+    members.some(({ leads }) => leads) ||
+    recent.some(({ leads }) => leads)
+  )
+    return [];
+  const [from, to] = [attempts[0]?.term ?? null, attempts.at(-1)?.term];
+  const terms =
+    from === null
+      ? ''
+      : from === to
+        ? ` The term stayed at ${from}.`
+        : ` The term went from ${from} to ${to}.`;
+  const found: Finding = {
+    pattern: 'endlessElections',
+    decisive: null,
+    evidence: listResponses(example),
+    clause: clause`Since ${formatTime(attempts[0]?.us ?? 0)}, nodes without a leader timed out and sent messages ${countTimes(attempts.length)}, and no node won.${terms} One such attempt begins in ${example}.`,
+  };
+  const durations = new Set(attempts.map(({ fired }) => fired?.durationUs));
+  const isFixed =
+    example.term !== null &&
+    durations.size === 1 &&
+    attempts.some(({ node }) => node !== example.node) &&
+    attempts.every((one) => one.timerOrigin === one.fired?.setter);
+  if (!isFixed || example.fired === null) return [found];
+  const text = clause`The timer ${example.fired.name} ran for exactly ${formatTime(example.fired.durationUs)} each time, on every node that timed out.`;
+  return [found, { pattern: 'fixedTimeout', decisive: example, clause: text }];
+}
+
+/** Names the handler that sent the most messages. */
+export function findFrequentMessage({ calls }: RecordedRun): Finding | null {
+  const recent = calls.slice(-MAX_CALLS_READ);
+  const settled = recent.slice(recent.findLastIndex(({ isMilestone }) => isMilestone) + 1);
+  const senders = (settled.some(({ sent }) => sent.length > 0) ? settled : recent).filter(
+    ({ sent }) => sent.length > 0,
+  );
+  const countSent = (group: readonly HandlerCall[]): number =>
+    group.reduce((sum, { sent }) => sum + sent.length, 0);
+  const groups = [...new Set(senders.map(({ handler }) => handler))]
+    .map((handler) => senders.filter((one) => one.handler === handler))
+    .sort((a, b) => countSent(b) - countSent(a));
+  // Replies are as frequent as their requests, and the timer that sends those is the cause.
+  const [top = []] = groups;
+  const group = groups.find((one) => one[0]?.fired && 2 * countSent(one) >= countSent(top)) ?? top;
+  const [first, last] = [group[0], group.at(-1)];
+  if (first === undefined || last === undefined) return null;
+  const cause =
+    last.fired === null ? '' : ` Its timer was set to ${formatTime(last.fired.durationUs)}.`;
+  return {
+    pattern: 'frequentMessage',
+    decisive: last,
+    clause: clause`From ${formatTime(first.us)} on, the handler ${last.handler} ran ${countTimes(group.length)} and sent ${countSent(group)} messages. The last time, it sent ${nameSentTypes(last)} in ${last}.${cause}`,
+  };
+}
