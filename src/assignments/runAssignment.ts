@@ -111,8 +111,9 @@ async function findVerdict(
       runs,
       failure,
       notes = [],
+      explored,
     } = 'search' in test
-      ? { notes: [], ...(await runSearchTest(subject, assignment, test, onProgress)) }
+      ? await runSearchTest(subject, assignment, test, onProgress)
       : runScriptedTest(
           subject,
           {
@@ -123,7 +124,8 @@ async function findVerdict(
           onProgress,
         );
     const noted = notes.length > 0 && { notes };
-    if (failure === null) return { name, passed: true, runs, ...noted };
+    if (failure === null)
+      return { name, passed: true, runs, ...noted, ...(explored !== undefined && { explored }) };
     return { name, passed: false, runs, ...describeFailure(subject, name, failure), ...noted };
   } catch (error) {
     if (error instanceof ProgramError) return failWithoutRun(name, error.details);

@@ -99,7 +99,7 @@ export function runScriptedTest(
   prepared: PreparedProgram,
   test: ScriptedTest,
   onProgress: (progress: TestProgress) => void,
-): TestOutcome & { readonly notes?: readonly string[] } {
+): TestOutcome {
   const { repeat = 1, seeds = DEFAULT_SEEDS, otherSteps = [] } = test;
   const scripts = [
     { steps: Array.from({ length: repeat }, () => test.steps).flat(), count: seeds },

@@ -1,7 +1,14 @@
 /** Runs the counterexample search as a test, within the assignment's fault model. */
+import { NOT_A_PROOF, describeSystematicSearch, formatCount } from '../fuzz/search/describeSearch';
 import { findCounterexample } from '../fuzz/search/findCounterexample';
 import { runSearchJob } from '../fuzz/search/searchJobs';
-import type { Counterexample, SearchJob, SearchJobResult } from '../fuzz/search/types';
+import type {
+  Counterexample,
+  SearchJob,
+  SearchJobResult,
+  SearchRangeResult,
+} from '../fuzz/search/types';
+import { ProgramError } from '../lib/programError';
 import { WorkBudget } from '../programs/workBudget';
 import type { RunFailure } from './playSteps';
 import type { PreparedProgram } from './prepareProgram';
@@ -12,6 +19,9 @@ import type { Assignment, SearchTest, TestProgress } from './types';
 export interface TestOutcome {
   readonly runs: number;
   readonly failure: RunFailure | null;
+  readonly notes?: readonly string[];
+  /** What a search that found nothing has tried. */
+  readonly explored?: string;
 }
 
 export function convertCounterexample(found: Counterexample): RunFailure {
@@ -27,7 +37,7 @@ export function convertCounterexample(found: Counterexample): RunFailure {
   };
 }
 
-/** Rejects with `ProgramError` if the program uses up its work budget. */
+/** A program that needs much computation gets a shorter search. Only the scripted tests fail it for that. */
 export async function runSearchTest(
   prepared: PreparedProgram,
   { faults, earlyTimeouts = false }: Assignment,
@@ -36,26 +46,45 @@ export async function runSearchTest(
 ): Promise<TestOutcome> {
   const { runs, maxEvents } = { ...DEFAULT_SEARCH, ...test.search };
   const target = { ...prepared, forcesTimeouts: earlyTimeouts };
-  // The budget counts events, because a limit on real time would make results depend on the machine.
-  const signal = { aborted: false };
+  // The budget counts work, because a limit on real time would make results depend on the machine.
   const budget = new WorkBudget(RUN_WORK + maxEvents * SEARCH_WORK_PER_EVENT);
+  const done = { random: 0, systematic: 0 };
   let events = 0;
-  let hasFinding = false;
-  const runJob = (job: SearchJob): Promise<SearchJobResult> => {
-    if (job.task === 'shrink') onProgress({ phase: 'shrinking', done: 1 });
-    const result = budget.apply(() => runSearchJob(target, job));
-    if (job.task === 'search' && 'findings' in result) {
-      events += result.events;
-      hasFinding ||= result.findings.length > 0;
-      signal.aborted = events >= maxEvents && !hasFinding;
-      onProgress({
-        phase: 'running',
-        done: Math.min(1, Math.max(job.to / runs, events / maxEvents)),
-      });
-    }
-    return Promise.resolve(result);
+  let isCutShort = false;
+  const report = (part: keyof typeof done, share: number): void => {
+    done[part] = Math.min(1, share);
+    onProgress({ phase: 'running', done: (done.random + done.systematic) / 2 });
   };
-  const result = await findCounterexample(target, { faults, runs }, { runJob, signal });
-  const isFailure = result.found && result.verdict !== 'lesson';
-  return { runs: result.runs, failure: isFailure ? convertCounterexample(result) : null };
+  const searchRandomly = (job: SearchJob & { readonly task: 'search' }): SearchRangeResult => {
+    try {
+      const result = budget.apply(() => runSearchJob(target, job)) as SearchRangeResult;
+      events += result.events;
+      report('random', Math.max(job.to / runs, events / maxEvents));
+      return result;
+    } catch (error) {
+      if (!(error instanceof ProgramError) || error.details.kind !== 'workLimit') throw error;
+      isCutShort = true;
+      return { findings: [], incompleteRuns: job.to - job.from, events: Infinity };
+    }
+  };
+  const runJob = (job: SearchJob): SearchJobResult => {
+    if (job.task === 'search') return searchRandomly(job);
+    if (job.task === 'shrink') onProgress({ phase: 'shrinking', done: 1 });
+    // These jobs limit their own work.
+    const result = runSearchJob(target, job, (share) => report('systematic', share));
+    if (job.task === 'explore') report('systematic', 1);
+    return result;
+  };
+  const host = { maxEvents, runJob: (job: SearchJob) => Promise.resolve(runJob(job)) };
+  const result = await findCounterexample(target, { faults, runs }, host);
+  if (result.found && result.verdict !== 'lesson')
+    return { runs: result.runs, failure: convertCounterexample(result) };
+  const complete = result.runs - (result.found ? 0 : result.incompleteRuns);
+  const tried = [
+    `No violation was found in ${formatCount(complete, 'random run')}.`,
+    ...(isCutShort ? ['The search ended early, because the program needs much computation.'] : []),
+    ...describeSystematicSearch(result.systematic),
+    NOT_A_PROOF,
+  ];
+  return { runs: result.runs, failure: null, explored: tried.join(' ') };
 }

@@ -145,7 +145,11 @@ interface TestResultBase {
 }
 
 export type TestResult =
-  | (TestResultBase & { readonly passed: true })
+  | (TestResultBase & {
+      readonly passed: true;
+      /** For a search, sentences on what it tried. */
+      readonly explored?: string;
+    })
   | (TestResultBase & { readonly passed: false } & TestFailure);
 
 export interface AssignmentReport {

@@ -33,7 +33,10 @@ export function formatTestReport(report: AssignmentReport, width: number): strin
   const quoted = new Set<number>();
   const lines = report.tests.flatMap((test) => {
     const notes = (test.notes ?? []).flatMap((note) => wrapText(note, width, '      Note:     '));
-    if (test.passed) return [`PASS  ${test.name}`, ...notes];
+    if (test.passed) {
+      const explored = test.explored === undefined ? [] : wrapText(test.explored, width, INDENT);
+      return [`PASS  ${test.name}`, ...explored, ...notes];
+    }
     const { name, expected, actual, event, atMs, link, scenario, shrinking, cause } = test;
     if (isUngraded(test)) return [`STOP  ${name}`, ...wrapText(actual, width, '      ')];
     const same = explained.get(summarizeFailure(test));

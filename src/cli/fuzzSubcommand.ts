@@ -1,5 +1,6 @@
 /** The `fuzz` subcommand: searches for a counterexample to a property, and shrinks it. */
 import { createExportTextFormatter } from '../export/exportTextFormatter';
+import { NOT_A_PROOF, describeSystematicSearch } from '../fuzz/search/describeSearch';
 import { findCounterexample } from '../fuzz/search/findCounterexample';
 import type { SearchHost } from '../fuzz/search/findCounterexample';
 import { ERROR_PROPERTY } from '../fuzz/search/judgedRun';
@@ -92,12 +93,13 @@ function summarize(result: FuzzReport, target: SearchTarget, width: number): rea
       ...(incompleteRuns > 0
         ? [`${formatCountWithNoun(incompleteRuns, 'run')} ended early at an error or a limit.`]
         : []),
+      ...describeSystematicSearch(result.systematic),
       ...(allowsDriftWithoutLoss(faults)
         ? [
             'Drift usually breaks a lease only when renewals also fail. Add partition or loss to --faults.',
           ]
         : []),
-      'This is not a proof: the search tries only some of the possible runs.',
+      NOT_A_PROOF,
     ];
   }
   const { scenario, property, verdict, assumption, link } = result;
@@ -107,7 +109,7 @@ function summarize(result: FuzzReport, target: SearchTarget, width: number): rea
   const what =
     property === ERROR_PROPERTY ? 'an error' : `${VERDICT_LABELS[verdict]} of ${property}`;
   return [
-    `Found ${what} after ${runs}.`,
+    `Found ${what} ${result.systematic?.found === true ? 'with the systematic search' : `after ${runs}`}.`,
     `Property: ${result.claim}`,
     ...(assumption === null ? [] : [`Broken assumption: ${assumption}.`]),
     '',

@@ -64,6 +64,18 @@ export class PropertyCheckedRun {
     this.late = monitor;
   }
 
+  /** Returns a function that goes back to this moment. The kernel's commands, `rules` and `handled` stay as they are. */
+  checkpoint(): () => void {
+    const [snapshot, mark] = [this.kernel.snapshot(), this.monitor.mark()];
+    const [events, facts] = [this.kernel.events, this.facts.length];
+    return () => {
+      this.kernel.restore(snapshot);
+      this.monitor.rewind(mark);
+      this.trace.truncate(events);
+      this.facts.length = facts;
+    };
+  }
+
   /** Evaluates every property over the whole run up to `us`. */
   findings(us: Micros): readonly PropertyResult[] {
     const { kernel } = this;

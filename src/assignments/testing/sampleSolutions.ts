@@ -2,7 +2,6 @@
  * Correct solutions that differ from the examples, and programs with one planted bug each. A model wrote those in
  * `solutions/` and `solutionBugs.json` separately from the assignments. They are text, so that tools leave their styles alone.
  */
-import { readdirSync, readFileSync } from 'node:fs';
 import { PROGRAM_EXAMPLES } from '../../programs/examples';
 import { ASSIGNMENT_IDS } from '../assignmentCatalog';
 import { ECHO_BUGS, ECHO_SOLUTIONS } from './echoSolutions';
@@ -123,8 +122,13 @@ const namingItself = (leader: string): string => `export default {
   onMessage: {},
 };`;
 
-const FOLDER = new URL('solutions/', import.meta.url);
-const readSolution = (file: string): string => readFileSync(new URL(file, FOLDER), 'utf8');
+const FOLDER = './solutions/';
+const FILES = import.meta.glob<string>('./solutions/*', {
+  query: '?raw',
+  import: 'default',
+  eager: true,
+});
+export const readSolution = (file: string): string => FILES[FOLDER + file] as string;
 const getAssignmentId = (file: string): string =>
   ASSIGNMENT_IDS.find((id) => file.startsWith(id)) as string;
 
@@ -145,7 +149,8 @@ export const CORRECT_SOLUTIONS: readonly (readonly [
   ['raft-election', 'slow timeouts', withTimeouts('2000, 4000', 500)],
   ['raft-election', 'fast timeouts', withTimeouts('50, 100', 10)],
   ['raft-election', 'ticks and PreVote', RAFT_WITH_TICKS],
-  ...readdirSync(FOLDER)
+  ...Object.keys(FILES)
+    .map((path) => path.slice(FOLDER.length))
     .sort()
     .map((file) => [getAssignmentId(file), file, readSolution(file)] as const),
   ...ECHO_SOLUTIONS.map((solution) => ['echo-election', ...solution] as const),

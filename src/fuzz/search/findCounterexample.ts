@@ -15,6 +15,7 @@ import type {
   SearchRangeResult,
   SearchResult,
   SearchTarget,
+  SystematicResult,
 } from './types';
 
 const RUNS_PER_JOB = 12;
@@ -23,6 +24,13 @@ const EXTRA_RUNS = 300;
 /** The extra runs stop early after this many events, because some algorithms have very long runs. */
 const EXTRA_EVENTS = 150_000;
 
+/** For a program, the systematic search follows this many random runs, which find most bugs more cheaply. */
+const RUNS_BEFORE_SYSTEMATIC = 10 * RUNS_PER_JOB;
+/** The systematic search has an effort of 1 beside a random search with these limits. */
+const UNIT_EFFORT = { runs: 600, events: 150_000 } as const;
+/** The explored states stay in memory. */
+const MAX_EFFORT = 20;
+
 export interface SearchHost {
   /**
    * Runs a job on the worker with this index, by calling `loadAndRunSearchJob` there. Each worker
@@ -30,6 +38,8 @@ export interface SearchHost {
    */
   readonly runJob?: (job: SearchJob, worker: number) => Promise<SearchJobResult>;
   readonly workers?: number;
+  /** The random search also ends once its runs have had this many events without a finding. */
+  readonly maxEvents?: number;
   readonly onProgress?: (progress: SearchProgress) => void;
   /**
    * Read whenever a job finishes. An `AbortSignal` fits. To cancel at once, the host can also
@@ -44,11 +54,15 @@ class SearchTally {
   /** All runs below this index have been combined. */
   runs = 0;
   incompleteRuns = 0;
+  private events = 0;
   private eventsSinceFinding = 0;
   private readonly waiting = new Map<number, SearchRangeResult>();
 
   /** @param limit Runs from this index on are not needed. It falls when something is found. */
-  constructor(public limit: number) {}
+  constructor(
+    public limit: number,
+    private readonly maxEvents: number,
+  ) {}
 
   get isComplete(): boolean {
     return this.runs >= this.limit;
@@ -63,8 +77,10 @@ class SearchTally {
       for (const finding of next.findings) this.consider(finding);
       this.incompleteRuns += next.incompleteRuns;
       this.runs = Math.min(this.limit, this.runs + RUNS_PER_JOB);
-      if (this.best !== null) this.eventsSinceFinding += next.events;
-      if (this.eventsSinceFinding > EXTRA_EVENTS) this.limit = this.runs;
+      if (this.best === null) this.events += next.events;
+      else this.eventsSinceFinding += next.events;
+      if (this.events >= this.maxEvents || this.eventsSinceFinding > EXTRA_EVENTS)
+        this.limit = this.runs;
     }
   }
 
@@ -82,16 +98,16 @@ export async function findCounterexample(
   given: SearchOptions = {},
   host: SearchHost = {},
 ): Promise<SearchResult> {
-  const { workers = 1, onProgress, signal } = host;
+  const { workers = 1, maxEvents = Infinity, onProgress, signal } = host;
   const runJob = host.runJob ?? (async (job: SearchJob) => runSearchJob(target, job));
   const options = resolveSearchOptions(target, given);
   const { scenario } = target;
   const { faults, seed, runs: maxRuns } = options;
-  const tally = new SearchTally(maxRuns);
+  const tally = new SearchTally(maxRuns, maxEvents);
   const isCanceled = (): boolean => signal?.aborted === true;
   let next = 0;
-  const work = async (worker: number): Promise<void> => {
-    while (next < tally.limit && !isCanceled()) {
+  const work = async (worker: number, end: number): Promise<void> => {
+    while (next < Math.min(end, tally.limit) && !isCanceled()) {
       const from = next;
       next += RUNS_PER_JOB;
       const to = Math.min(next, maxRuns);
@@ -100,14 +116,36 @@ export async function findCounterexample(
       onProgress?.({ phase: 'searching', runs: tally.runs, maxRuns });
     }
   };
-  await Promise.all(Array.from({ length: workers }, (_, worker) => work(worker)));
-  const { best: finding, runs, incompleteRuns } = tally;
+  const searchRandomly = (end: number): Promise<unknown> =>
+    Promise.all(Array.from({ length: workers }, (_, worker) => work(worker, end)));
+  let explored: SystematicResult | null = null;
+  if (target.algorithm.program !== undefined) {
+    await searchRandomly(RUNS_BEFORE_SYSTEMATIC);
+    if ((tally.best?.rank ?? RANKS.expected) === RANKS.expected && !isCanceled()) {
+      onProgress?.({ phase: 'exploring', runs: tally.runs, maxRuns });
+      const effort = Math.min(
+        maxRuns / UNIT_EFFORT.runs,
+        maxEvents / UNIT_EFFORT.events,
+        MAX_EFFORT,
+      );
+      const job = { task: 'explore', scenario, options, effort } as const;
+      explored = (await runJob(job, 0)) as SystematicResult;
+    }
+  }
+  const placed = explored?.finding ?? null;
+  if (placed === null) await searchRandomly(maxRuns);
+  const { runs, incompleteRuns } = tally;
+  const finding = placed === null ? tally.best : { ...placed, run: runs - 1 };
+  const systematic = explored && { systematic: { ...explored.summary, found: placed !== null } };
   if (finding === null || isCanceled()) {
     const property = options.property === ANY_PROPERTY ? null : options.property;
-    const canceled = isCanceled();
-    return { found: false, property, runs, faults, seed, scenario: null, incompleteRuns, canceled };
+    const outcome = { scenario: null, incompleteRuns, canceled: isCanceled(), ...systematic };
+    return { found: false, property, runs, faults, seed, ...outcome };
   }
   onProgress?.({ phase: 'shrinking', runs, maxRuns });
-  const shrunk = await runJob({ task: 'shrink', scenario, options, finding }, 0);
-  return { found: true, runs: finding.run + 1, faults, seed, ...(shrunk as Counterexample) };
+  const shrunk = (await runJob(
+    { task: 'shrink', scenario, options, finding },
+    0,
+  )) as Counterexample;
+  return { found: true, runs: finding.run + 1, faults, seed, ...shrunk, ...systematic };
 }

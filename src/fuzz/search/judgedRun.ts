@@ -42,7 +42,7 @@ export class JudgedRun {
   us: Micros = 0;
   /** True if an error or a limit ended the run early. */
   isIncomplete = false;
-  private error: FoundViolation | null = null;
+  protected error: FoundViolation | null = null;
 
   constructor(
     scenario: Scenario,

@@ -2,11 +2,14 @@
 import { getPropertyCategory } from '../../properties/propertyCategory';
 import { switchBugOff } from '../../scenario/bugSettings';
 import type { Scenario } from '../../scenario/types';
+import { validateScenario } from '../../scenario/validateScenario';
+import { cutAtViolation } from '../shrink/reductions';
 import { ERROR_PROPERTY, replayScenario } from './judgedRun';
 import type { RunChecks } from './judgedRun';
+import type { PlayedRun } from './playPlan';
 import { RECOVERY_PROPERTY } from './recoveryCheck';
 import { ANY_PROPERTY } from './searchOptions';
-import type { FoundViolation, SearchTarget } from './types';
+import type { ConfirmedFinding, FoundViolation, SearchTarget } from './types';
 
 /** Lower ranks are preferred. */
 export const RANKS = { visibleBug: 0, internalBug: 1, expected: 2 } as const;
@@ -78,4 +81,35 @@ export function confirmViolation(
   if (found === undefined) return null;
   if (found.verdict === 'lesson' && hasManualScheduling(scenario)) return null;
   return passesWithoutBug(target, scenario, property) ? found : null;
+}
+
+/** Returns the run's best violation with a rank below `belowRank`, confirmed by a replay. */
+export function findInRun(
+  target: SearchTarget,
+  wanted: string,
+  { scenario, judged }: PlayedRun,
+  belowRank: number,
+): ConfirmedFinding | null {
+  let best: ConfirmedFinding | null = null;
+  for (const seen of judged.listViolations()) {
+    const limit: number = best?.rank ?? belowRank;
+    // Faults after a bug can make it look expected, so the run is judged again without them.
+    const cut = cutAtViolation(scenario, seen);
+    const isConditional = target.properties.some(
+      ({ id, kind }) => id === seen.property && kind !== 'MUST',
+    );
+    const mayBeBug = isConditional && cut.commands?.length !== scenario.commands?.length;
+    const hoped = rankViolation(target, wanted, mayBeBug ? { ...seen, verdict: 'bug' } : seen);
+    if (hoped === null || hoped >= limit) continue;
+    for (const candidate of seen.verdict === 'lesson' ? [cut] : [cut, scenario]) {
+      const violation = confirmViolation(target, candidate, seen.property);
+      const rank = violation && rankViolation(target, wanted, violation);
+      if (violation === null || rank === null || rank >= limit) continue;
+      // The algorithm or the timing mode may not accept every command or starting state.
+      if (!validateScenario(candidate, target.algorithm, 'link').ok) continue;
+      best = { rank, scenario: candidate, violation };
+      break;
+    }
+  }
+  return best;
 }

@@ -3,9 +3,8 @@
  * the scenario, the options and `i`.
  */
 import { getPropertyCategory } from '../../properties/propertyCategory';
-import { validateScenario } from '../../scenario/validateScenario';
-import { cutAtViolation } from '../shrink/reductions';
 import { shrinkCounterexample } from '../shrink/shrinkCounterexample';
+import { searchSystematically } from '../systematic/systematicSearch';
 import { FuzzTrialRandom } from '../trialRandom';
 import { playPlan } from './playPlan';
 import type { PlayedRun } from './playPlan';
@@ -16,7 +15,7 @@ import {
   createRandomPlan,
   createSystematicPlan,
 } from './runPlans';
-import { RANKS, confirmViolation, rankViolation, selectChecks } from './searchGoal';
+import { RANKS, findInRun, selectChecks } from './searchGoal';
 import { buildSearchSpace, getSearchSettings } from './searchSpace';
 import type { SearchSpace } from './searchSpace';
 import { loadSearchTarget } from './searchTarget';
@@ -47,6 +46,8 @@ const CYCLE = [
 ] as const;
 
 const SMALL_CLUSTER_RUNS = 120;
+/** In the units of `Algorithm.meterWork`. Replaying a program that polls the clock is slow. */
+const MAX_SHRINK_WORK = 5_000_000;
 
 const PLANNERS = {
   failover: createFailoverPlan,
@@ -86,49 +87,19 @@ function playRun(
   return playPlan(createSystematicPlan(space, countSystematicRuns(run), random), options);
 }
 
-/** Returns the run's best violation with a rank below `belowRank`, confirmed by a replay. */
-function findInRun(
-  target: SearchTarget,
-  wanted: string,
-  { scenario, judged }: PlayedRun,
-  belowRank: number,
-): Omit<SearchFinding, 'run'> | null {
-  let best: Omit<SearchFinding, 'run'> | null = null;
-  for (const seen of judged.listViolations()) {
-    const limit: number = best?.rank ?? belowRank;
-    // Faults after a bug can make it look expected, so the run is judged again without them.
-    const cut = cutAtViolation(scenario, seen);
-    const isConditional = target.properties.some(
-      ({ id, kind }) => id === seen.property && kind !== 'MUST',
-    );
-    const mayBeBug = isConditional && cut.commands?.length !== scenario.commands?.length;
-    const hoped = rankViolation(target, wanted, mayBeBug ? { ...seen, verdict: 'bug' } : seen);
-    if (hoped === null || hoped >= limit) continue;
-    for (const candidate of seen.verdict === 'lesson' ? [cut] : [cut, scenario]) {
-      const violation = confirmViolation(target, candidate, seen.property);
-      const rank = violation && rankViolation(target, wanted, violation);
-      if (violation === null || rank === null || rank >= limit) continue;
-      // The algorithm or the timing mode may not accept every command or starting state.
-      if (!validateScenario(candidate, target.algorithm, 'link').ok) continue;
-      best = { rank, scenario: candidate, violation };
-      break;
-    }
-  }
-  return best;
-}
-
 function searchRange(
   target: SearchTarget,
   options: Required<SearchOptions>,
   from: number,
   to: number,
+  isSpent = (): boolean => false,
 ): SearchRangeResult {
   const space = buildSearchSpace(target, options.faults);
   const findings: SearchFinding[] = [];
   let incompleteRuns = 0;
   let events = 0;
   let bestRank = Infinity;
-  for (let run = from; run < to && bestRank > RANKS.visibleBug; run++) {
+  for (let run = from; run < to && bestRank > RANKS.visibleBug && !isSpent(); run++) {
     const played = playRun(target, space, options, run);
     events += played.judged.run.kernel.events;
     if (played.judged.isIncomplete) incompleteRuns++;
@@ -148,11 +119,12 @@ function findOnSmallestCluster(
   target: SearchTarget,
   options: Required<SearchOptions>,
   { property, verdict, after }: Counterexample,
+  isSpent: () => boolean,
 ): SearchFinding | undefined {
   const [smallest] = buildSearchSpace(target, options.faults).clusters;
   if (smallest === undefined || smallest.candidates.length >= after.nodes) return undefined;
   const small = { ...target, scenario: smallest.scenario };
-  const { findings } = searchRange(small, { ...options, property }, 0, SMALL_CLUSTER_RUNS);
+  const { findings } = searchRange(small, { ...options, property }, 0, SMALL_CLUSTER_RUNS, isSpent);
   return findings.find(({ violation }) => violation.verdict === verdict);
 }
 
@@ -160,22 +132,32 @@ function shrinkFinding(
   target: SearchTarget,
   options: Required<SearchOptions>,
   finding: SearchFinding,
+  getWork = (): number => 0,
 ): Counterexample {
+  const isSpent = (): boolean => getWork() > MAX_SHRINK_WORK;
   const baseline = getSearchSettings(target.scenario, options.faults);
   const shrink = ({ scenario, violation }: SearchFinding): Counterexample =>
-    shrinkCounterexample(target, scenario, violation, baseline);
+    shrinkCounterexample(target, scenario, violation, baseline, isSpent);
   const first = shrink(finding);
-  const other = findOnSmallestCluster(target, options, first);
+  const other = findOnSmallestCluster(target, options, first, isSpent);
   if (other === undefined) return first;
   const second = shrink(other);
   const getSize = ({ after }: Counterexample): number => after.commands + after.nodes;
   return getSize(second) <= getSize(first) ? second : first;
 }
 
-/** Runs a job on a target that is already loaded. */
-export function runSearchJob(target: SearchTarget, job: SearchJob): SearchJobResult {
+/** Runs a job on a target that is already loaded. Only the systematic search is long enough to report progress. */
+export function runSearchJob(
+  target: SearchTarget,
+  job: SearchJob,
+  onProgress?: (done: number) => void,
+): SearchJobResult {
+  if (job.task === 'explore')
+    return searchSystematically(target, job.options, job.effort, onProgress);
   if (job.task === 'search') return searchRange(target, job.options, job.from, job.to);
-  return shrinkFinding(target, job.options, job.finding);
+  const shrink = (getWork?: () => number): Counterexample =>
+    shrinkFinding(target, job.options, job.finding, getWork);
+  return target.algorithm.meterWork?.(shrink) ?? shrink();
 }
 
 /** The job handler for a worker. */

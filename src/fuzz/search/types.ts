@@ -67,14 +67,45 @@ export interface Counterexample extends FoundViolation {
   readonly after: ScenarioSize;
 }
 
-/** A run of the search that has a violation. */
-export interface SearchFinding {
-  /** The index of the run, counting from 0. */
-  readonly run: number;
+/** A scenario whose replay has a violation. */
+export interface ConfirmedFinding {
   /** 0 for a visible bug, 1 for a bug in an internal rule, 2 for an expected violation. */
   readonly rank: number;
   readonly scenario: Scenario;
   readonly violation: FoundViolation;
+}
+
+export interface SearchFinding extends ConfirmedFinding {
+  /** The index of the run, counting from 0. */
+  readonly run: number;
+}
+
+export interface FaultPlacementSummary {
+  /** The sizes of the clusters. */
+  readonly nodes: readonly number[];
+  /** The moments at which faults were tried. */
+  readonly points: number;
+  readonly runs: number;
+  readonly events: number;
+}
+
+export interface OrderExplorationSummary {
+  readonly nodes: readonly number[];
+  readonly transitions: number;
+  /** True if timeouts were reordered as well as messages. */
+  readonly timeouts: boolean;
+}
+
+/** What the systematic search explored. */
+export interface SystematicSummary {
+  readonly faults: FaultPlacementSummary;
+  /** Null if delays are not allowed, or if the placed faults already showed a violation. */
+  readonly orders: OrderExplorationSummary | null;
+}
+
+export interface SystematicResult {
+  readonly finding: ConfirmedFinding | null;
+  readonly summary: SystematicSummary;
 }
 
 interface JobBase {
@@ -82,9 +113,10 @@ interface JobBase {
   readonly options: Required<SearchOptions>;
 }
 
-/** A unit of work for a worker: the runs in the range [from, to), or the shrinking of a finding. */
+/** A unit of work for a worker: the runs in the range [from, to), the systematic search, or the shrinking of a finding. */
 export type SearchJob =
   | (JobBase & { readonly task: 'search'; readonly from: number; readonly to: number })
+  | (JobBase & { readonly task: 'explore'; readonly effort: number })
   | (JobBase & { readonly task: 'shrink'; readonly finding: SearchFinding });
 
 export interface SearchRangeResult {
@@ -95,10 +127,10 @@ export interface SearchRangeResult {
   readonly events: number;
 }
 
-export type SearchJobResult = SearchRangeResult | Counterexample;
+export type SearchJobResult = SearchRangeResult | SystematicResult | Counterexample;
 
 export interface SearchProgress {
-  readonly phase: 'searching' | 'shrinking';
+  readonly phase: 'searching' | 'exploring' | 'shrinking';
   /** The number of runs finished, out of `maxRuns`. */
   readonly runs: number;
   readonly maxRuns: number;
@@ -110,6 +142,8 @@ interface ResultBase {
   /** The faults that were allowed. */
   readonly faults: readonly SearchFault[];
   readonly seed: string;
+  /** Set if the systematic search ran. Its runs are not among `runs`. */
+  readonly systematic?: SystematicSummary & { readonly found: boolean };
 }
 
 export type SearchResult =

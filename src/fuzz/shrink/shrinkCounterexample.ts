@@ -3,7 +3,9 @@
  * commands and nodes, restores settings, simplifies commands and moves them earlier until nothing
  * helps, and rounds the times last.
  */
-import { buildRunSpec } from '../../scenario/buildRunSpec';
+import { getNetworkDelayBounds } from '../../engine/networkDelay';
+import type { Micros } from '../../engine/protocol';
+import { buildCommandSpec, buildRunSpec } from '../../scenario/buildRunSpec';
 import { getTopologySpec, isRandomTopology } from '../../scenario/getTopologySpec';
 import { getCandidateIds } from '../../scenario/expandNodeList';
 import type { Command, Scenario } from '../../scenario/types';
@@ -39,7 +41,17 @@ export function measureScenario(scenario: Scenario, events: number): ScenarioSiz
   return { commands: scenario.commands?.length ?? 0, nodes, events };
 }
 
+/** True if no command sets a delay above the longest of the scenario's own. */
+function hasUsualDelays(scenario: Scenario, maxUs: Micros): boolean {
+  return (scenario.commands ?? []).every((command) => {
+    const { delay } = buildCommandSpec(command, 0).rules ?? {};
+    return delay === undefined || getNetworkDelayBounds(delay).max <= maxUs;
+  });
+}
+
 class Shrinker {
+  /** Set if the run has only usual delays. Rounding one up would add a fault that may not be allowed. */
+  private readonly maxDelayUs: Micros | null;
   private readonly detectionMs: number;
   private replayedEvents = 0;
 
@@ -48,8 +60,12 @@ class Shrinker {
     public scenario: Scenario,
     public violation: FoundViolation,
     private readonly baseline: Scenario,
+    private readonly isSpent: () => boolean,
   ) {
-    this.detectionMs = getTimeScale(buildRunSpec(scenario, target.algorithm)).detectionMs;
+    const spec = buildRunSpec(scenario, target.algorithm);
+    const { max } = getNetworkDelayBounds(spec.link.delay);
+    this.detectionMs = getTimeScale(spec).detectionMs;
+    this.maxDelayUs = hasUsualDelays(scenario, max) ? max : null;
   }
 
   private get commands(): readonly Command[] {
@@ -93,11 +109,12 @@ class Shrinker {
    * Unless `keepsEnd` is set, it may take a little longer than the current scenario to get there.
    */
   private try(candidate: Scenario, maxEvents = Infinity, keepsEnd = false): boolean {
-    if (this.replayedEvents > MAX_REPLAYED_EVENTS && !keepsEnd) return false;
+    if ((this.replayedEvents > MAX_REPLAYED_EVENTS || this.isSpent()) && !keepsEnd) return false;
     const { target, violation } = this;
     const untilMs = Math.ceil(violation.atMs + this.detectionMs);
     let scenario = keepsEnd ? candidate : { ...candidate, untilMs };
     if (!validateScenario(scenario, target.algorithm, 'link').ok) return false;
+    if (this.maxDelayUs !== null && !hasUsualDelays(scenario, this.maxDelayUs)) return false;
     this.replayedEvents += violation.event + 1;
     let found = confirmViolation(target, scenario, violation.property);
     if (
@@ -230,15 +247,16 @@ function nameCounterexample({ algorithm: { bug } }: SearchTarget, found: FoundVi
 
 /**
  * `scenario` must have an end time and show `violation`. Settings that differ from those of
- * `baseline` are restored where the violation does not depend on them.
+ * `baseline` are restored where the violation does not depend on them. Shrinking ends early once `isSpent`.
  */
 export function shrinkCounterexample(
   target: SearchTarget,
   scenario: Scenario,
   violation: FoundViolation,
   baseline: Scenario,
+  isSpent = (): boolean => false,
 ): Counterexample {
-  const shrinker = new Shrinker(target, scenario, violation, baseline);
+  const shrinker = new Shrinker(target, scenario, violation, baseline, isSpent);
   shrinker.shrink();
   const found = shrinker.violation;
   const isProperty = target.properties.some(({ id }) => id === found.property);

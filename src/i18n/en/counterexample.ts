@@ -22,6 +22,7 @@ export const counterexampleTexts = {
   'breakIt.longer': 'Search longer',
   'breakIt.progress': 'Search progress',
   'breakIt.searching': 'Searching…',
+  'breakIt.exploring': 'Searching systematically…',
   'breakIt.count': '{{runs}} of {{max}} runs',
   'breakIt.shrinking': 'Found a violation. Shrinking the run…',
   'breakIt.canceled': 'Canceled after {{runs}} runs.',

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import { useEffect, useId, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
+import { describeSystematicSearch } from '../../../fuzz/search/describeSearch';
 import { SEARCH_FAULTS, allowsDriftWithoutLoss } from '../../../fuzz/search/searchFaults';
 import type { SearchFault } from '../../../fuzz/search/searchFaults';
 import {
@@ -170,15 +171,13 @@ function SearchStatusText({ status }: { readonly status: SearchStatus }): ReactN
       case 'idle':
         return null;
       case 'running':
-        return (
-          <p>{t(progress?.phase === 'shrinking' ? 'breakIt.shrinking' : 'breakIt.searching')}</p>
-        );
+        return <p>{t(`breakIt.${progress?.phase ?? 'searching'}`)}</p>;
       case 'canceled':
         return <p>{t('breakIt.canceled', { runs: format(status.runs) })}</p>;
       case 'failed':
         return <p>{t('breakIt.failed', { why: status.why })}</p>;
       case 'notFound': {
-        const { runs, faults, incompleteRuns } = status.result;
+        const { runs, faults, incompleteRuns, systematic } = status.result;
         const names = faults.map((fault) => t(`breakIt.fault.${fault}`).toLowerCase());
         return (
           <>
@@ -190,6 +189,7 @@ function SearchStatusText({ status }: { readonly status: SearchStatus }): ReactN
               })}{' '}
               {incompleteRuns > 0 && t('breakIt.incomplete', { runs: format(incompleteRuns) })}
             </p>
+            {systematic !== undefined && <p>{describeSystematicSearch(systematic).join(' ')}</p>}
             {allowsDriftWithoutLoss(faults) && <p>{t('breakIt.driftHint')}</p>}
             <p>{t('breakIt.notProof')}</p>
           </>

@@ -88,7 +88,12 @@ export function createWorkerPool(
 export interface DedicatedWorkers {
   readonly count: number;
   /** Gives a job to an idle worker, starting it on first use. Never settles after `stop`. */
-  run<T>(worker: number, kind: string, job: object): Promise<T>;
+  run<T, P = never>(
+    worker: number,
+    kind: string,
+    job: object,
+    onProgress?: (progress: P) => void,
+  ): Promise<T>;
   stop(): void;
 }
 
@@ -97,17 +102,19 @@ export function createDedicatedWorkers(): DedicatedWorkers {
   let isStopped = false;
   return {
     count: getDefaultWorkerCount(),
-    run: <T>(index: number, kind: string, job: object) =>
+    run: <T, P>(index: number, kind: string, job: object, onProgress?: (progress: P) => void) =>
       new Promise<T>((resolve, reject) => {
         if (isStopped) return;
         const worker = (workers[index] ??= startWorker());
         worker.onerror = ({ message }) => reject(new Error(message || START_FAILURE));
-        worker.onmessage = ({ data }: MessageEvent<WorkerResponse>) =>
-          'failed' in data
-            ? reject(
-                data.programError ? new ProgramError(data.programError) : new Error(data.failed),
-              )
-            : resolve(data.answer as T);
+        worker.onmessage = ({ data }: MessageEvent<WorkerResponse | { readonly progress: P }>) => {
+          if ('progress' in data) onProgress?.(data.progress);
+          else if ('answer' in data) resolve(data.answer as T);
+          else
+            reject(
+              data.programError ? new ProgramError(data.programError) : new Error(data.failed),
+            );
+        };
         worker.postMessage({ kind, job } satisfies WorkerRequest);
       }),
     stop: () => {

@@ -112,8 +112,14 @@ function TestRow({ test, run, index, onShowCluster }: RowProps): ReactNode {
         </span>{' '}
         <span>
           <b>{test.name}</b> <span className="tests__about">{test.about}</span>
+          {status === 'running' && 'search' in test && (
+            <progress aria-label={test.name} value={run?.progress[index] ?? 0} />
+          )}
         </span>
       </p>
+      {typeof result !== 'string' && result.passed && result.explored !== undefined && (
+        <p className="tests__about">{result.explored}</p>
+      )}
       {typeof result !== 'string' &&
         result.notes?.map((note) => (
           <p key={note} className="tests__about">

@@ -2,7 +2,7 @@
 import { createStore } from 'zustand/vanilla';
 import { skipTest, stopsLaterTests } from '../../../assignments/testLimits';
 import { failWithoutRun } from '../../../assignments/testResults';
-import type { TestJob, TestResult } from '../../../assignments/types';
+import type { TestJob, TestProgress, TestResult } from '../../../assignments/types';
 import { ProgramError } from '../../../lib/programError';
 import { createDedicatedWorkers } from '../experiments/workerPool';
 import { assignmentStore } from './assignmentStore';
@@ -16,6 +16,8 @@ export interface TestRun {
   readonly draft: Draft;
   /** One entry for each of the assignment's tests. */
   readonly results: readonly (TestResult | 'running' | 'waiting')[];
+  /** For each search test that has begun, by its index, the share that is done. */
+  readonly progress: Readonly<Record<number, number>>;
   readonly isRunning: boolean;
   /** Why the tests could not run, if the program is not at fault. */
   readonly error: string | null;
@@ -47,7 +49,7 @@ export function runTests(choice: AssignmentChoice): void {
   const { draft } = draftStore.getState();
   const results = assignment.tests.map(() => 'waiting' as const);
   testRunStore.setState({
-    run: { choice, draft, results, isRunning: true, error: null },
+    run: { choice, draft, results, progress: {}, isRunning: true, error: null },
   });
   const report = (test: number, result: TestResult | 'running'): void =>
     updateRun((run) => ({ results: run.results.with(test, result) }));
@@ -63,11 +65,21 @@ export function runTests(choice: AssignmentChoice): void {
   };
   const work = async (worker: number): Promise<void> => {
     for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
-      const [test, { name }] = next;
+      const [test, definition] = next;
+      const { name } = definition;
       report(test, 'running');
       const job: TestJob = { assignment, program: draft.source, test };
+      const onProgress = ({ done }: TestProgress): void => {
+        if ('search' in definition)
+          updateRun(({ progress }) => ({ progress: { ...progress, [test]: done } }));
+      };
       try {
-        const result = await workers.run<TestResult>(worker, 'assignmentTest', job);
+        const result = await workers.run<TestResult, TestProgress>(
+          worker,
+          'assignmentTest',
+          job,
+          onProgress,
+        );
         if (test > lastTest) continue;
         report(test, result);
         if (stopsLaterTests(result)) skipTestsAfter(test, result);

@@ -30,7 +30,9 @@ const JOBS: { readonly [kind: string]: BatchJobHandler | undefined } = {
   search: loadAndRunSearchJob,
   trial: runTrialJob,
   assignmentTest: async (job: TestJob) =>
-    (await import('../../../assignments/runAssignment')).runAssignmentTest(job),
+    (await import('../../../assignments/runAssignment')).runAssignmentTest(job, (progress) =>
+      postMessage({ progress }),
+    ),
 };
 
 async function handleRequest({ kind, job }: WorkerRequest): Promise<WorkerResponse> {
