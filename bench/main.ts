@@ -34,7 +34,7 @@ async function main(filters: readonly string[], commit: string): Promise<void> {
   const results: BenchResult[] = [];
   for (const bench of benches) {
     console.error(`Measuring ${bench.name}...`);
-    results.push(...(await bench.run()));
+    results.push(...(await bench.run(filters)));
   }
   const { text, missed } = createReport(results, loadPreviousResults(commit));
   console.log(text);

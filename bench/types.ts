@@ -31,6 +31,6 @@ export interface Bench {
   readonly name: string;
   /** True for a benchmark that takes many minutes. It runs only if its full name is given. */
   readonly isOptIn?: true;
-  /** Throws if the measured code did not do the expected work. */
-  run(): readonly BenchResult[] | Promise<readonly BenchResult[]>;
+  /** Gets the command line. Throws if the measured code did not do the expected work. */
+  run(args: readonly string[]): readonly BenchResult[] | Promise<readonly BenchResult[]>;
 }
