@@ -4,7 +4,7 @@ export const batchRunTexts = {
   'many.intro':
     'Repeat the current run with many different seeds, so that message delays and timeouts vary from run to run.',
   'many.intro.exercise':
-    'Repeat this exercise with many different seeds. Its nodes, their order and its timing stay the same, so only random choices can vary.',
+    'Repeat this exercise with many different seeds. Its setup and timing stay the same from run to run, so only random choices can vary.',
   'many.runs': 'Runs',
   'many.over': 'Parameter sweep',
   'many.over.none': 'None',

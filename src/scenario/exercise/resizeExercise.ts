@@ -46,8 +46,8 @@ function resizeInitialState(
 
 /**
  * Returns the exercise on `nodes`, without validating it. Numbered nodes keep their roles, and other
- * nodes are matched by position. A leader that was the highest node, or is gone, becomes the highest
- * node. If all nodes start, they still do, and the highest live node replaces a missing initiator.
+ * nodes are matched by position. A leader or a crashed node that was the highest, or is gone, becomes
+ * the highest. If all nodes start, they still do. The highest live node replaces a missing initiator.
  */
 export function resizeExercise(exercise: Scenario, nodes: Nodes): Scenario {
   const [oldIds, newIds] = [getCandidateIds(exercise.nodes), getCandidateIds(nodes)];
@@ -56,12 +56,13 @@ export function resizeExercise(exercise: Scenario, nodes: Nodes): Scenario {
   const match: NodeMapping = (id) =>
     areNodesNumbered(nodes) ? newIds.find((one) => one === id) : newIds[oldIds.indexOf(id)];
   const { leader, down = [] } = exercise.initial ?? {};
-  const movesLeader =
-    leader !== undefined &&
-    (match(leader) === undefined || leader === listByRank(exercise.nodes).at(-1));
+  const oldHighest = listByRank(exercise.nodes).at(-1);
+  const promoted = [leader ?? [], down]
+    .flat()
+    .find((id) => id === oldHighest || [undefined, highest].includes(match(id)));
   const find: NodeMapping = (id) => {
-    if (!movesLeader) return match(id);
-    if (id === leader) return highest;
+    if (promoted === undefined) return match(id);
+    if (id === promoted) return highest;
     return match(id) === highest ? undefined : match(id);
   };
   const initial = exercise.initial && resizeInitialState(exercise.initial, find);

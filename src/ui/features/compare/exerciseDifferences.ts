@@ -23,7 +23,7 @@ export interface ExerciseDifference {
 
 const getGraphKind = ({ algorithm, world: { topology } }: RunView): 'ring' | 'mesh' | 'graph' => {
   if (algorithm.topology?.requires === 'ring' || topology?.kind === 'ring') return 'ring';
-  return topology === null ? 'mesh' : 'graph';
+  return topology ? 'graph' : 'mesh';
 };
 
 const formatGraph = (run: RunView): string =>

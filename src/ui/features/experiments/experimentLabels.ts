@@ -6,6 +6,7 @@ import { usesMessageDelays } from '../../../i18n/timeUnit';
 import { FAULT_COMMANDS } from '../../../lab/selectElectionsToMeasure';
 import { findSweepHint } from '../../../lab/sweepHints';
 import { groupBy } from '../../../lib/groupBy';
+import { isStartCommand } from '../../../scenario/exercise/exerciseScenario';
 import type { Scenario } from '../../../scenario/types';
 import { formatCommand } from '../history/formatCommand';
 import { getParamLabel } from '../settings/paramLabel';
@@ -23,8 +24,9 @@ const RELATED_COMMANDS: readonly string[] = [
 const MAX_LISTED_COMMANDS = 4;
 
 /** Describes a scenario's faults, such as "Faults: Crash the leader; Heal the network." */
-export function describeFaults(t: TFunction, { commands = [] }: Scenario): string {
+export function describeFaults(t: TFunction, { commands = [], timing }: Scenario): string {
   const labels = commands
+    .filter((command) => timing !== 'textbook' || !isStartCommand(command))
     .filter((command) => FAULT_COMMANDS.has(command.do) || RELATED_COMMANDS.includes(command.do))
     .map((command) => formatCommand(t, command));
   if (labels.length === 0) return t('many.faults.none');

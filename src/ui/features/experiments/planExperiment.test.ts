@@ -92,6 +92,11 @@ it('moves the roles in an exercise to each swept number of nodes', async () => {
     nodes: [3, 2, 1].map((priority) => ({ id: String(priority), priority })),
     params: { initiators: ['3', '2', '1'] },
   };
+  const crashed = { ...scenario, params: { initiators: ['1'] }, initial: { down: ['3'] } };
+  expect(sweepNodes({ scenario: crashed, algorithm: ring }, [2, 4])).toMatchObject([
+    { initial: { down: ['2'] } },
+    { initial: { down: ['4'] } },
+  ]);
   expect(sweepNodes({ scenario, algorithm: ring }, [2, 4])).toMatchObject([
     { params: { initiators: ['2', '1'] } },
     { params: { initiators: ['4', '3', '2', '1'] } },

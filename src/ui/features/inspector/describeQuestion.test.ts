@@ -1,3 +1,4 @@
+/** Tests the question that the Overview shows before an exercise's answer. */
 import { expect, it } from 'vitest';
 import { algorithm } from '../../../algorithms/bully/index';
 import type { Scenario } from '../../../scenario/types';
