@@ -54,6 +54,17 @@ it(
   },
 );
 
+it('allows more time for a job that makes many calls', { tags: ['full'] }, async () => {
+  setCpuShare(1);
+  const run = (calls: number) => {
+    const start = () =>
+      new Worker(SLOW_CALL.replace('[1, 1, 0,', `[1, ${2 * calls}, 0,`), { eval: true });
+    return runJobUnderWatchdog('any', {}, { progressLimitMs: 700, start });
+  };
+  await expect(run(1)).rejects.toThrow(/still running/);
+  expect(await run(100_000)).toBe('done');
+});
+
 it('gives no grade if a test has to be stopped', async () => {
   setCpuShare(1);
   const folder = mkdtempSync(join(tmpdir(), 'conclave-watchdog-'));
@@ -77,7 +88,7 @@ it('gives no grade if a test has to be stopped', async () => {
   });
   expect(
     formatGradesCsv(assignment, [{ ...report, submission: 'ada', file: 'ada.js' }])[1],
-  ).toMatch(/^ada,ada.js,,,3,,,,B,.*1 seconds of CPU time/);
+  ).toMatch(/^ada,ada.js,,,3,,,,B,.*seconds of CPU time/);
   expect(formatTestReport(report, 100).join('\n')).toMatch(
     /PASS {2}A\nSTOP {2}B\n.*STOP {2}C\n.*Not graded/s,
   );

@@ -8,13 +8,15 @@ import type { WorkerJobRequest, WorkerJobResponse } from './workerProtocol';
 import { startWorker, toJobError } from './workerProtocol';
 
 const POLL_MS = 250;
+/** About 20 times what a call of a program, or 10,000 steps in one, usually takes. */
+const ALLOWANCE_PER_CALL_MS = 3;
 
 export interface WatchdogOptions {
   /** The longest time that one event may take. */
   readonly eventLimitMs?: number;
   /** Restarts an event's time whenever it takes more steps, so that the step limit decides about a slow loop. */
   readonly waitsForStepLimit?: boolean;
-  /** The longest time between two progress messages. Unlimited by default. */
+  /** The longest time between two progress messages, plus an allowance for each call of the program. Unlimited by default. */
   readonly progressLimitMs?: number;
   /** Receives each value that the job posts to its parent as `{ progress }`. */
   readonly onProgress?: (progress: never) => void;
@@ -61,7 +63,9 @@ export async function runJobUnderWatchdog<T>(
   try {
     outcome = await new Promise<typeof outcome>((resolve, reject) => {
       const readClock = startJobClock();
-      let [nowMs, progressAtMs] = [0, 0];
+      const countCalls = (): number =>
+        readCallCounters(memory, true).reduce((sum, counter) => sum + counter / 2, 0);
+      let [nowMs, progressAtMs, callsAtProgress] = [0, 0, 0];
       let calls: { readonly counter: number; readonly sinceMs: number }[] = [];
       timer = setInterval(() => {
         nowMs = readClock();
@@ -72,13 +76,15 @@ export async function runJobUnderWatchdog<T>(
           ({ counter, sinceMs }) => (counter & 1) === 1 && nowMs - sinceMs >= eventLimitMs,
         );
         if (hungThread >= 0) resolve({ hungThread });
-        else if (nowMs - progressAtMs >= progressLimitMs)
-          reject(
-            new Error(`It was still running after ${progressLimitMs / 1000} seconds of CPU time.`),
-          );
+        const elapsedMs = nowMs - progressAtMs;
+        const allowanceMs = (countCalls() - callsAtProgress) * ALLOWANCE_PER_CALL_MS;
+        if (elapsedMs >= progressLimitMs + allowanceMs) {
+          const seconds = Math.round(elapsedMs / 1000);
+          reject(new Error(`It was still running after ${seconds} seconds of CPU time.`));
+        }
       }, POLL_MS);
       worker.on('message', (message: WorkerJobResponse | { readonly progress: never }) => {
-        progressAtMs = nowMs;
+        [progressAtMs, callsAtProgress] = [nowMs, countCalls()];
         if ('progress' in message) onProgress?.(message.progress);
         else resolve(message);
       });
