@@ -164,7 +164,7 @@ const ALLOWED_IMPORTS = {
         'workloads',
       ),
       ...modulePaths('export', 'fuzz', 'programs', 'assignments', 'explanation'),
-      '^src/lib/(programError|csvWriter)\\.ts$',
+      '^src/lib/(programError|programValues|programWarnings|csvWriter)\\.ts$',
     ],
     packages: ['commander', 'uqr'],
   },

@@ -105,6 +105,35 @@ test('each bad program gives a clear error, and its text stays', FULL, async ({ 
   await expect(conclave.dialog).toContainText('more than 5 seconds', { timeout: 30_000 });
 });
 
+test(
+  'a file in Windows-1252 opens, and its warnings appear at their lines',
+  FULL,
+  async ({ page }) => {
+    const [conclave, editor] = [new ConclavePage(page), new ProgramEditorPage(page)];
+    await conclave.open();
+    await editor.open();
+    const lines = [
+      'state.leader = 2; state.votes = []; // Zoë',
+      "state.votes['n' + node.id] = true;",
+      'state = {};',
+    ];
+    const source = createProgram(lines.join('\n'));
+    await editor.openProgramFile('zoe.js', Buffer.from(source, 'latin1'));
+    await editor.expectSource(source);
+    await expect(editor.warnings).toHaveText([/Line 5: Assigning to state/]);
+
+    await editor.run(source);
+    await expect(editor.warnings).toHaveText([/Line 4: state.votes is an array/, /Line 5/], {
+      timeout: 30_000,
+    });
+    await conclave.expectLeader('n2');
+    await expect(editor.warningLines).toHaveText(lines.slice(1));
+
+    await editor.replaceCode(createProgram(''));
+    await expect(editor.warnings).toHaveCount(0);
+  },
+);
+
 test('a draft survives an example, a link and another tab', FULL, async ({ page, context }) => {
   const [first, second] = [
     new ProgramEditorPage(page),

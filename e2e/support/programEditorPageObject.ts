@@ -10,6 +10,8 @@ export class ProgramEditorPage {
   readonly error: Locator;
   /** The lines of the handler that ran last. */
   readonly handlerLines: Locator;
+  readonly warnings: Locator;
+  readonly warningLines: Locator;
   readonly runTests: Locator;
   readonly declinedNotice: Locator;
   /** The buttons of the dialog that asks before a shared program runs. */
@@ -22,6 +24,8 @@ export class ProgramEditorPage {
     this.code = this.panel.getByRole('textbox', { name: 'Source code' });
     this.error = this.panel.locator('.editor__error');
     this.handlerLines = this.panel.locator('.cm-handler');
+    this.warnings = this.panel.getByRole('listitem').filter({ hasText: /^Warning:/ });
+    this.warningLines = this.panel.locator('.cm-warning');
     this.runTests = this.panel.getByRole('button', { name: 'Run tests' });
     this.declinedNotice = page.getByText('contains a program, which was not run');
     const findButton = (name: string): Locator => page.getByRole('button', { name, exact: true });
@@ -126,6 +130,12 @@ export class ProgramEditorPage {
     const file = { name: 'lab.json', mimeType: 'application/json' };
     const buffer = Buffer.from(JSON.stringify(document));
     await this.panel.locator('.assignment input[type=file]').setInputFiles({ ...file, buffer });
+  }
+
+  async openProgramFile(name: string, buffer: Buffer): Promise<void> {
+    const chooser = this.page.waitForEvent('filechooser');
+    await this.chooseFromFileMenu('Open');
+    await (await chooser).setFiles({ name, mimeType: 'text/javascript', buffer });
   }
 
   async chooseFromFileMenu(name: string): Promise<void> {

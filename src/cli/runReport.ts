@@ -3,6 +3,7 @@ import { formatFormulaInputs } from '../session/exerciseAnswer';
 import { replayScenario } from '../fuzz/search/judgedRun';
 import { RECOVERY_PROPERTY } from '../fuzz/search/recoveryCheck';
 import type { FoundViolation } from '../fuzz/search/types';
+import type { ProgramWarning } from '../lib/programWarnings';
 import {
   describeAnswerTime,
   describeElections,
@@ -26,6 +27,8 @@ export interface RunReport extends Summary {
   readonly answer?: ExerciseAnswer;
   /** Present only if the scenario is a counterexample to the search's recovery check, and fails it. */
   readonly recoveryViolation?: FoundViolation;
+  /** Present only if a user's program has likely mistakes. */
+  readonly warnings?: readonly ProgramWarning[];
 }
 
 /** The recovery check is not among a run's properties, so it needs a replay. */
@@ -39,10 +42,12 @@ function findRecoveryViolation({ scenario, algorithm }: Session): FoundViolation
 export function buildRunReport(session: Session): RunReport {
   const answer = computeExerciseAnswer(session);
   const recoveryViolation = findRecoveryViolation(session);
+  const warnings = session.algorithm.programWarnings?.all ?? [];
   return {
     ...buildRunSummary(session),
     ...(answer && { answer }),
     ...(recoveryViolation && { recoveryViolation }),
+    ...(warnings.length > 0 && { warnings }),
   };
 }
 

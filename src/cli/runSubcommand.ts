@@ -43,14 +43,14 @@ export function applySeedAndEndTimeOptions(
   );
 }
 
-function formatFindings(summary: RunReport, { algorithm, deviations, ended }: Session): string[] {
+function formatFindings(summary: RunReport, { deviations, ended }: Session): string[] {
   const lines = deviations
     .filter(({ isRoutine }) => !isRoutine)
     .map(
       ({ us, text }) =>
         `Note: After ${us / 1000} ms, the real system may behave differently. ${text}`,
     );
-  lines.push(...(algorithm.programWarnings?.all.map(formatProgramWarning) ?? []));
+  lines.push(...(summary.warnings ?? []).map(formatProgramWarning));
   if (ended?.reason === 'error')
     lines.push(`Internal error at ${ended.us / 1000} ms: ${ended.detail}`);
   if (summary.bug !== undefined)

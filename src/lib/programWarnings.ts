@@ -6,6 +6,7 @@ export type ProgramWarningKind =
   | 'unknownName'
   | 'indexAsId'
   | 'async'
+  | 'hiddenException'
   | 'ignored';
 
 /** Plain data, so that it can be printed as JSON or passed between threads. */

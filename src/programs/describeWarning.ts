@@ -25,7 +25,7 @@ const TEXTS = {
     hint: `Change the state in place, as in state.${key} = ...`,
   }),
   rejection: ([exception]) => ({
-    kind: 'async',
+    kind: 'hiddenException',
     message: `An async function hid this exception: ${exception}.`,
     hint: 'Fix its cause, and remove `async`.',
   }),

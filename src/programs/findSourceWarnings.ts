@@ -27,6 +27,9 @@ const API_MEMBERS: Partial<Record<Role, readonly string[]>> = {
 };
 /** A message's body can be any of these. */
 const BUILT_IN_VALUES = [[], '', 0, new Set(), new Map()].map((value) => Object(value) as object);
+/** These bound the time for a huge file. */
+const MAX_SUGGESTIONS = 100;
+const MAX_FINDINGS_PER_CHECK = 50;
 const MUTATING_METHOD = /^(push|pop|shift|unshift|splice|add|set|delete|clear)$/;
 const ID_LIST =
   /^(\[\.\.\.)?(\w+)\.(all|peers|neighbors)\]?(\.(filter|slice|sort|toSorted)\([^]*)?$/;
@@ -79,7 +82,7 @@ function listChanges(tree: SyntaxTree): Change[] {
         : null;
     else if (node.name === 'AssignmentExpression' || isIncrement(second)) target = first;
     else if (isIncrement(first)) target = second;
-    if (target == null) return [];
+    if (!target) return [];
     let root = target;
     while (root.name === 'MemberExpression' && root.firstChild !== null) root = root.firstChild;
     return [{ target, root, value: second?.name === 'Equals' ? (third ?? null) : null, isCall }];
@@ -111,37 +114,45 @@ function outlineProgram(tree: SyntaxTree): Outline {
 
 function* findReassignedState({ tree, handlers, changes, getRole }: Outline): Generator<Finding> {
   for (const { target, value, isCall } of changes) {
-    const definition =
-      target.name === 'VariableName' && !isCall ? tree.findDefinition(target) : undefined;
-    if (definition === undefined) continue;
-    const { node, scope } = definition;
-    const name = tree.getText(target);
-    const isHandler = handlers.some((handler) => isSame(handler, scope));
-    const [first] = isHandler ? listParameters(scope) : [];
-    if (first?.name === 'ObjectPattern' && contains(first, node))
-      yield [
-        target,
-        'lostChange',
-        `\`${name}\` is a copy of a field of the state, so this change is lost.`,
-        `Name the parameter \`state\`, and change state.${name}.`,
-      ];
-    if (getRole(target) !== 'state' || tree.getText(value).startsWith(`Object.assign(${name}`))
-      continue;
+    if (isCall || getRole(target) !== 'state') continue;
+    const [name, scope] = [tree.getText(target), tree.findDefinition(target)?.scope];
+    if (tree.getText(value).startsWith(`Object.assign(${name}`)) continue;
     // A helper may build the next state and return it.
-    const isResult = tree
-      .list('ReturnStatement')
-      .some(
-        (one) =>
-          contains(scope, one) &&
-          getChildren(one).length > 1 &&
-          /\w/.test(tree.getText(one).slice('return'.length)),
-      );
-    if (isHandler || (!isResult && /^(Object|Call)Expression$/.test(value?.name ?? '')))
+    const isLostInHelper =
+      /^(Object|Call)Expression$/.test(value?.name ?? '') &&
+      !/\breturn[ \t]*[^;\s}]/.test(tree.getText(scope));
+    if (isLostInHelper || handlers.some((handler) => isSame(handler, scope)))
       yield [
         target,
         'lostChange',
         `Assigning to \`${name}\` replaces only the parameter, so the node's state does not change.`,
         `Change its fields, as in ${name}.leader = from, or call Object.assign(${name}, { ... }).`,
+      ];
+  }
+}
+
+/** Assignments to a variable from `({ term }, node)` or `let { term } = state`. */
+function* findChangedCopies({ tree, handlers, changes, getRole }: Outline): Generator<Finding> {
+  for (const { target, isCall } of changes) {
+    const definition =
+      target.name === 'VariableName' && !isCall ? tree.findDefinition(target) : undefined;
+    const pattern = definition?.node.parent?.parent;
+    if (definition === undefined || pattern?.name !== 'ObjectPattern') continue;
+    const { scope } = definition;
+    const name = tree.getText(target);
+    const isParameter =
+      handlers.some((one) => isSame(one, scope)) && isSame(listParameters(scope)[0], pattern);
+    const origin = pattern.nextSibling?.nextSibling;
+    const isCopy =
+      pattern.nextSibling?.name === 'Equals' && !!origin && getRole(origin) === 'state';
+    // A variable that is mentioned again may be written back.
+    const isUsedLater = tree.source.slice(target.to, scope.to).includes(name);
+    if (isParameter || (isCopy && !isUsedLater))
+      yield [
+        target,
+        'lostChange',
+        `\`${name}\` is a copy of a field of the state, so this change is lost.`,
+        `Change the field itself, as in state.${name} = ...`,
       ];
   }
 }
@@ -217,19 +228,15 @@ function* findUnknownFields({ tree, changes, getRole }: Outline): Generator<Find
     changes.filter(({ isCall }) => !isCall).map(({ target }) => target.to),
   );
   const assigned = fields.filter(({ to }) => assignedAt.has(to));
-  const keys = tree
-    .list('PropertyDefinition')
-    .filter(({ parent }) => parent?.name !== 'Property' || !isFunction(parent))
-    .map((key) => tree.getText(key));
-  const strings = tree
-    .list('String', 'TemplateString')
-    .map((text) => tree.getText(text).slice(1, -1));
-  const written = [...keys, ...assigned.map((field) => tree.getText(field))];
-  const known = new Set([
-    ...written,
-    ...strings,
-    ...tree.list('PropertyDefinition').map((key) => tree.getText(key)),
-  ]);
+  const getNames = (nodes: readonly SyntaxNode[]): string[] =>
+    nodes.map((one) => tree.getText(one));
+  const definitions = tree.list('PropertyDefinition');
+  const keys = getNames(definitions.filter(({ parent }) => parent === null || !isFunction(parent)));
+  const strings = getNames(tree.list('String', 'TemplateString')).map((text) => text.slice(1, -1));
+  const known = new Set([...getNames([...definitions, ...assigned]), ...strings]);
+  const used = new Set([...keys, ...getNames(fields.filter(({ to }) => !assignedAt.has(to)))]);
+  const declared = [...new Set(keys)].slice(0, MAX_SUGGESTIONS);
+  const written = [...new Set([...keys, ...getNames(assigned)])].slice(0, MAX_SUGGESTIONS);
   const hasComputedFields =
     changes.some(
       ({ target, root }) =>
@@ -247,21 +254,18 @@ function* findUnknownFields({ tree, changes, getRole }: Outline): Generator<Find
     keys.filter((key) => key === 'leader').length > 1;
   for (const field of fields) {
     const owner = field.parent?.firstChild;
-    const role = owner == null ? undefined : getRole(owner);
+    const role = owner ? getRole(owner) : undefined;
     if (role === undefined || role === 'from') continue;
     const [name, text] = [tree.getText(field), tree.getText(field.parent)];
     const members = API_MEMBERS[role] ?? [];
     if (members.includes(name)) continue;
     if (role === 'state' && assignedAt.has(field.to)) {
-      const isUsed =
-        keys.includes(name) ||
-        fields.some((one) => !assignedAt.has(one.to) && tree.getText(one) === name);
       const meant =
         !setsLeader && /^(current_?)?(leader|coordinator)(_?id)?$/i.test(name)
           ? 'leader'
-          : isUsed
+          : used.has(name)
             ? null
-            : findClosestWord(name, [...members, ...keys]);
+            : findClosestWord(name, [...members, ...declared]);
       if (meant !== null && (meant === 'leader' || name.length > 4))
         yield [
           field,
@@ -350,6 +354,7 @@ function* findUnsupportedSyntax({ tree }: Outline): Generator<Finding> {
 
 const CHECKS = [
   findReassignedState,
+  findChangedCopies,
   findLostChanges,
   findIndexesUsedAsIds,
   findMisorderedParameters,
@@ -360,7 +365,11 @@ const CHECKS = [
 
 export function findSourceWarnings(tree: SyntaxTree): readonly ProgramWarning[] {
   const outline = outlineProgram(tree);
-  const findings = CHECKS.flatMap((check) => [...check(outline)]);
+  const findings = CHECKS.flatMap((check) => {
+    const first: Finding[] = [];
+    for (const finding of check(outline)) if (first.push(finding) === MAX_FINDINGS_PER_CHECK) break;
+    return first;
+  });
   return mergeWarnings(
     findings.map(([{ from }, kind, message, hint]) => ({
       kind,

@@ -191,16 +191,16 @@ export function createRuntime(limits, tags, createValues, installGlobals, readCl
     get now() {
       return getTime();
     },
-    send: (to, type, body, extra = undefined) => {
-      if (extra !== undefined) warn('extraArgument', ['node.send(to, type, body)']);
+    send: (to, type, body, ...extra) => {
+      if (extra.length !== 0) warn('extraArgument', ['node.send(to, type, body)']);
       if (neighbors !== null && to !== id && all.includes(to) && !neighbors.includes(to)) {
         const hint = `In this topology, it can send only to node.neighbors: ${neighbors.join(', ')}.`;
         fail('unknownNode', `Node ${to} is not a neighbor of node ${id}.`, hint);
       }
       send([to], type, body);
     },
-    broadcast: (type, body, extra = undefined) => {
-      if (extra !== undefined) warn('extraArgument', ['node.broadcast(type, body)']);
+    broadcast: (type, body, ...extra) => {
+      if (extra.length !== 0) warn('extraArgument', ['node.broadcast(type, body)']);
       const peers = neighbors ?? all.filter((other) => other !== id);
       send(peers, type, body);
     },
@@ -218,8 +218,8 @@ export function createRuntime(limits, tags, createValues, installGlobals, readCl
       requireName('unknownTimer', 'timer', 'onTimer', timerNames, name);
       addEffect(['cancelTimer', name]);
     },
-    persist: (value, extra = undefined) => {
-      if (extra !== undefined) warn('extraArgument', ['node.persist(value)']);
+    persist: (value, ...extra) => {
+      if (extra.length !== 0) warn('extraArgument', ['node.persist(value)']);
       if (value === undefined)
         fail('invalidCall', 'node.persist() was given no value.', 'Pass the value to save.');
       const text = serialize(value, 'saved', limits.stateCharacters);

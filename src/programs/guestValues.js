@@ -134,7 +134,9 @@ export function createValues(limits, tags, fail, warn) {
       reject('circular or nested too deeply', VALUE_HINT, path.slice(0, 2).join('.'));
     /** @type {(item: unknown, key: unknown) => unknown} */
     const encodeItem = (item, key) =>
-      encode(item, [...path, `${key}`], findWrite(value, `${key}`) ?? stack);
+      isPlainJson(item, path.length)
+        ? item
+        : encode(item, [...path, `${key}`], findWrite(value, `${key}`) ?? stack);
     const prototype = Object.getPrototypeOf(value);
     if (prototype === Array.prototype) {
       const [key] = listNamedKeys(value);

@@ -35,16 +35,16 @@ export const isFunction = (node: SyntaxNode): boolean =>
 export const isSame = (
   one: SyntaxNode | null | undefined,
   other: SyntaxNode | null | undefined,
-): boolean =>
-  one != null && one.from === other?.from && one.to === other.to && one.name === other.name;
+): boolean => !!one && one.from === other?.from && one.to === other.to && one.name === other.name;
 
 export const contains = (outer: SyntaxNode, inner: SyntaxNode): boolean =>
   outer.from <= inner.from && inner.to <= outer.to;
 
-/** Each is a name or a pattern. */
+/** Each is a name or a pattern. A rest parameter is left out. */
 export const listParameters = (fn: SyntaxNode): SyntaxNode[] =>
-  getChildren(fn.getChild('ParamList') ?? fn).filter(({ name }) =>
-    /^VariableDefinition$|Pattern$/.test(name),
+  getChildren(fn.getChild('ParamList') ?? fn).filter(
+    ({ name, prevSibling }) =>
+      /^VariableDefinition$|Pattern$/.test(name) && prevSibling?.name !== 'Spread',
   );
 
 export class SyntaxTree {
@@ -71,7 +71,7 @@ export class SyntaxTree {
   }
 
   getText(node: SyntaxNode | null | undefined): string {
-    return node == null ? '' : this.source.slice(node.from, node.to);
+    return node ? this.source.slice(node.from, node.to) : '';
   }
 
   /** Lines and columns start at 1. */
@@ -90,7 +90,7 @@ export class SyntaxTree {
 
   /** Returns the expression or function that a key or a variable starts with, following variables and type assertions. */
   findValue(node: SyntaxNode | null | undefined, aliasesLeft = MAX_ALIASES): SyntaxNode | null {
-    if (node == null || aliasesLeft < 0) return null;
+    if (!node || aliasesLeft < 0) return null;
     const follow = (next: SyntaxNode | null | undefined) => this.findValue(next, aliasesLeft - 1);
     const { name, parent } = node;
     if (name === 'VariableName') return follow(this.findDefinition(node)?.node);
