@@ -2,8 +2,9 @@
  * Membership queries for algorithms whose cluster can change. Captions ignore nonmembers, and give
  * majority counts only if every node is a voter throughout the run.
  */
-import type { NodeId, Micros } from '../engine/protocol';
+import type { NodeId, TranslatablePhrase } from '../engine/protocol';
 import type { RunView } from '../session/types';
+import { createNarrationPhrase } from './phraseFormat';
 import type { RunHistory } from './runHistoryIndex';
 
 /**
@@ -21,14 +22,22 @@ export function areAllNodesVoters({ algorithm, commands, world }: RunView): bool
 }
 
 /**
- * Returns the nodes in `ids` that were cluster members at time `us`, according to their own role.
+ * Creates a phrase about all candidates. They are "all nodes" only if the run has no other nodes,
+ * such as a service's servers.
+ */
+export function describeAllCandidates({ world }: RunView, key: string): TranslatablePhrase {
+  return createNarrationPhrase(world.ids.length > world.candidates.length ? `${key}Eligible` : key);
+}
+
+/**
+ * Returns the nodes in `ids` that were cluster members after `events` events, according to their own role.
  */
 export function filterClusterMembers(
   { algorithm }: RunView,
   history: RunHistory,
-  us: Micros,
+  events: number,
   ids: readonly NodeId[],
 ): readonly NodeId[] {
   const { roles } = algorithm.presentation;
-  return ids.filter((id) => roles[history.node(id).role.at(us)]?.outside !== true);
+  return ids.filter((id) => roles[history.node(id).role.after(events)]?.outside !== true);
 }

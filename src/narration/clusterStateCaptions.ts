@@ -3,14 +3,19 @@
  * is none. Uses recorded facts, so it works for any time in the run. Also describes individual
  * nodes.
  */
-import type { Attempt, NodeId, NodeView, TranslatablePhrase, Micros } from '../engine/protocol';
+import type { NodeId, NodeView, TranslatablePhrase, Micros } from '../engine/protocol';
 import type { RunView } from '../session/types';
 import { describePartitionedLeader } from './partitionedLeaderCaption';
 import { createPhraseWithTerm } from './electionRoundLabels';
 import { getRunHistory } from './runHistoryIndex';
 import type { SelfDeclaredLeader, RunHistory } from './runHistoryIndex';
 import { describeLeaderConflict } from './leaderConflictCaptions';
-import { areAllNodesVoters, filterClusterMembers } from './clusterMembershipQueries';
+import { hasBeenLeaderInTerm, isNewlyElected } from './newlyElectedLeader';
+import {
+  areAllNodesVoters,
+  describeAllCandidates,
+  filterClusterMembers,
+} from './clusterMembershipQueries';
 import { getCoordinationServers } from './coordinationServiceCaptions';
 import {
   NARRATION_NAMESPACE,
@@ -19,92 +24,60 @@ import {
   markAsTranslationKey,
 } from './phraseFormat';
 
-/** A longer chain of messages is no longer the announcement of a win. */
-const MAX_ANNOUNCEMENT_STEPS = 200;
-
-/** Returns the candidates that are up at `us`. Nonmembers are included only if no member is up. */
-function getLiveCandidates(run: RunView, history: RunHistory, us: Micros): readonly NodeId[] {
-  const live = run.world.candidates.filter((id) => history.node(id).up.at(us));
-  const members = filterClusterMembers(run, history, us, live);
+/** Returns the candidates that are up. Nonmembers are included only if no member is up. */
+function getLiveCandidates(run: RunView, history: RunHistory, events: number): readonly NodeId[] {
+  const live = run.world.candidates.filter((id) => history.node(id).up.after(events));
+  const members = filterClusterMembers(run, history, events, live);
   return members.length === 0 ? live : members;
 }
 
 /** Describes the cluster at `us`. The run must already be simulated up to that time. */
 export function describeClusterState(run: RunView, us: Micros): TranslatablePhrase {
+  // The playhead can stop between events that share a timestamp.
+  const events = us === run.playhead.us ? run.playhead.event : run.trace.countAt(us);
   const history = getRunHistory(run);
-  const live = getLiveCandidates(run, history, us);
-  if (live.length === 0) return createNarrationPhrase('stateAllDown');
-  const believers = history.believers.at(us);
+  const live = getLiveCandidates(run, history, events);
+  if (live.length === 0) return describeAllCandidates(run, 'stateAllDown');
+  const believers = history.believers.after(events);
   const [first, second] = believers;
-  if (first === undefined) return describeLeaderlessCluster(run, history, us, live);
+  if (first === undefined) return describeLeaderlessCluster(run, history, events, live);
   if (second !== undefined) {
     // At least two nodes claim leadership here, so the fallback phrase is never used.
-    return (
-      describeLeaderConflict(run, run.trace.countAt(us)) ?? createNarrationPhrase('stateNobody')
-    );
+    return describeLeaderConflict(run, events) ?? createNarrationPhrase('stateNobody');
   }
-  const isEstablished = history.leaderships.at(us).some(({ node }) => node === first.node);
+  const isEstablished = history.leaderships.after(events).some(({ node }) => node === first.node);
   return isEstablished
-    ? describeEstablishedLeader(run, history, us, live, first)
-    : describeUnestablishedLeader(run, history, us, live, first);
+    ? describeEstablishedLeader(run, history, events, live, first)
+    : describeUnestablishedLeader(run, history, events, live, first);
 }
 
 function describeEstablishedLeader(
   run: RunView,
   history: RunHistory,
-  us: Micros,
+  events: number,
   live: readonly NodeId[],
   claim: SelfDeclaredLeader,
 ): TranslatablePhrase {
   const { node, attempt } = claim;
   const describeLeader = (key: string, values = {}): TranslatablePhrase =>
     createPhraseWithTerm(run, key, attempt, { node, ...values });
-  if (history.node(node).paused.at(us)) return describeLeader('statePausedLeader');
+  if (history.node(node).paused.after(events)) return describeLeader('statePausedLeader');
   if (run.world.candidates.length === 1) {
     const { leadsBy } = run.algorithm.presentation;
     return leadsBy
       ? createNarrationPhrase('leadsBy', { node, why: markAsTranslationKey(leadsBy) })
       : describeLeader('stateAlone');
   }
-  const up = run.world.candidates.filter((id) => history.node(id).up.at(us));
-  const partitioned = describePartitionedLeader(run, claim, up, run.trace.countAt(us));
+  const up = run.world.candidates.filter((id) => history.node(id).up.after(events));
+  const partitioned = describePartitionedLeader(run, claim, up, events);
   if (partitioned !== null) return partitioned;
-  const others = live.filter((id) => history.node(id).belief.at(us).leader !== node);
+  const others = live.filter((id) => history.node(id).belief.after(events).leader !== node);
   if (others.length === 1) return describeLeader('stateAllButOne', { other: others[0] ?? '' });
   if (others.length > 1) return describeLeader('stateAllBut', { others: formatNameList(others) });
-  if (history.cuts.at(us).size > 0) return describeLeader('stateAgreedCut');
+  if (history.cuts.after(events).size > 0) return describeLeader('stateAgreedCut');
   const areAllUp =
-    live.length === filterClusterMembers(run, history, us, run.world.candidates).length;
+    live.length === filterClusterMembers(run, history, events, run.world.candidates).length;
   return describeLeader(areAllUp ? 'stateAgreed' : 'stateAgreedUp');
-}
-
-/**
- * Returns true if the node was the established leader in this term or ballot at any time up to
- * `us`.
- */
-export function hasBeenLeaderInTerm(
-  run: RunView,
-  node: NodeId,
-  attempt: Attempt | null,
-  us: Micros,
-): boolean {
-  return run.reigns.some(
-    (period) => period.leader === node && period.attempt === attempt && period.fromUs <= us,
-  );
-}
-
-/** True if a message that `event` sent, or one sent in response to it, is in flight after `events` events. */
-function isNewsInFlight({ trace }: RunView, event: number, events: number): boolean {
-  const senders = [event];
-  for (const sender of senders) {
-    const [first, end] = trace.event(sender).sends;
-    for (let index = first; index < end; index++) {
-      const { endedBy } = trace.sent(index);
-      if (endedBy < 0 || endedBy >= events) return true;
-      if (senders.length < MAX_ANNOUNCEMENT_STEPS) senders.push(endedBy);
-    }
-  }
-  return false;
 }
 
 /**
@@ -114,17 +87,20 @@ function isNewsInFlight({ trace }: RunView, event: number, events: number): bool
 function describeUnestablishedLeader(
   run: RunView,
   history: RunHistory,
-  us: Micros,
+  events: number,
   live: readonly NodeId[],
-  { node, attempt, since }: SelfDeclaredLeader,
+  claim: SelfDeclaredLeader,
 ): TranslatablePhrase {
+  const { node, attempt } = claim;
+  if (isNewlyElected(run, node, events))
+    return createPhraseWithTerm(run, 'stateElected', attempt, { node });
   const total = run.world.candidates.length;
   const needed = Math.floor(total / 2) + 1;
-  const reached = history.countReachable(node, run.trace.countAt(us));
+  const reached = history.countReachable(node, events);
   if (run.algorithm.leadershipRule === 'majority' && reached < needed && areAllNodesVoters(run)) {
     return createPhraseWithTerm(run, 'stateMinority', attempt, { node, reached, total, needed });
   }
-  if (run.algorithm.leadershipRule === 'majority' && hasBeenLeaderInTerm(run, node, attempt, us)) {
+  if (run.algorithm.leadershipRule === 'majority' && hasBeenLeaderInTerm(run, claim, events)) {
     return createPhraseWithTerm(run, 'stateLostMajority', attempt, { node });
   }
   if (run.algorithm.leadershipRule === 'granted') {
@@ -133,21 +109,13 @@ function describeUnestablishedLeader(
       { node },
     );
   }
-  // A node has just won if no other live node knows of this term or ballot, or of a newer one.
-  const isNewlyElected = live.every((id) => {
-    const other = history.node(id).belief.at(us);
-    return other.leader === node || (other.attempt ?? -1) < (attempt ?? 0);
-  });
-  if (isNewlyElected && isNewsInFlight(run, since, run.trace.countAt(us)))
-    return createPhraseWithTerm(run, 'stateElected', attempt, { node });
-  const count = live.filter((id) => history.node(id).belief.at(us).leader === node).length;
+  const count = live.filter((id) => history.node(id).belief.after(events).leader === node).length;
   if (count === 1) return createPhraseWithTerm(run, 'stateUnheardByAll', attempt, { node });
   return createPhraseWithTerm(run, 'stateUnheard', attempt, { node, count, total });
 }
 
-/** Returns true if an election is in progress at `us` and some node has already tried to win it. */
-function hasElectionAttempt(run: RunView, history: RunHistory, us: Micros): boolean {
-  const events = run.trace.countAt(us);
+/** Returns true if an election is in progress and some node has already tried to win it. */
+function hasElectionAttempt(run: RunView, history: RunHistory, events: number): boolean {
   const open = run.elections.findLast(({ startEvent }) => startEvent < events);
   if (open === undefined || (open.endEvent !== null && open.endEvent < events)) return false;
   return history.factsIn(open.startEvent, events).some(({ fact }) => fact === 'attempt');
@@ -164,12 +132,12 @@ function getWinCondition(run: RunView): string {
 function describeLeaderlessCluster(
   run: RunView,
   history: RunHistory,
-  us: Micros,
+  events: number,
   live: readonly NodeId[],
 ): TranslatablePhrase {
   const { roles } = run.algorithm.presentation;
   const campaigning = live.filter((id) => {
-    const glyph = roles[history.node(id).role.at(us)]?.glyph;
+    const glyph = roles[history.node(id).role.after(events)]?.glyph;
     return glyph === 'hand' || glyph === 'electing';
   });
   if (campaigning.length > 0) {
@@ -181,26 +149,27 @@ function describeLeaderlessCluster(
   }
   const leaders = new Set<NodeId>();
   for (const id of live) {
-    const { leader } = history.node(id).belief.at(us);
+    const { leader } = history.node(id).belief.after(events);
     if (leader !== null) leaders.add(leader);
   }
   const [leader] = leaders;
   if (leader === undefined) {
-    if (hasElectionAttempt(run, history, us))
+    if (hasElectionAttempt(run, history, events))
       return createNarrationPhrase('stateChoosing', { how: getWinCondition(run) });
     // A program need not say when it starts an election.
     if (run.algorithm.program !== undefined) return createNarrationPhrase('stateLeaderless');
     // Clients of a coordination service open a session or read its state long before they request
     // leadership, so avoid saying that nothing has started.
-    return createNarrationPhrase(
-      run.algorithm.presentation.layout === 'tiers' ? 'stateVacant' : 'stateNobody',
-    );
+    if (run.algorithm.presentation.layout === 'tiers') return createNarrationPhrase('stateVacant');
+    // Messages of an earlier election can still be in flight.
+    const isFirst = (history.attemptEvents[0] ?? events) >= events;
+    return createNarrationPhrase(isFirst ? 'stateNobody' : 'stateNobodyAgain');
   }
   if (leaders.size > 1)
     return createNarrationPhrase('stateStale', { leaders: formatNameList([...leaders]) });
-  const followers = live.filter((id) => history.node(id).belief.at(us).leader === leader);
+  const followers = live.filter((id) => history.node(id).belief.after(events).leader === leader);
   const nodes = formatNameList(followers);
-  const isUp = history.node(leader).up.at(us);
+  const isUp = history.node(leader).up.after(events);
   if (followers.length === 1) {
     return createNarrationPhrase(isUp ? 'stateOneBelieves' : 'stateOneBelievesDown', {
       node: nodes,

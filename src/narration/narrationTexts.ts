@@ -27,6 +27,7 @@ const stateTexts = {
   leaderDownFromStart: 'The run begins after the leader, {{node}}, has crashed.',
   leaderDownFromStartMany: 'The run begins with {{nodes}} down, including the leader, {{leader}}.',
   stateAllDown: 'All nodes are down.',
+  stateAllDownEligible: 'All eligible nodes are down.',
   stateAgreed: '{{node}} is the leader, and all nodes agree.',
   stateAgreedIn: '{{node}} is the leader for {{word}} {{attempt}}, and all nodes agree.',
   stateAgreedUp: '{{node}} is the leader, and all live nodes agree.',
@@ -108,6 +109,7 @@ const stateTexts = {
     'There is no leader because {{leader}} is down, but {{node}} has not noticed yet.',
   stateStale: 'There is no leader, but some nodes still follow {{leaders}}.',
   stateLeaderless: 'There is no leader.',
+  stateNobodyAgain: 'There is no leader, and no node has started a new election yet.',
   stateNobody: 'There is no leader, and no node has started an election yet.',
   held: "There is no leader, and {{node}}'s {{what}} blocks all other candidates for another {{left}}.",
   heldDown:

@@ -4,10 +4,12 @@
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../algorithms/bully/index';
+import { algorithm as kubernetes } from '../algorithms/kubernetes/index';
 import { algorithm as paxos } from '../algorithms/paxos/index';
 import { algorithm as raft } from '../algorithms/raft/index';
 import { algorithm as ring } from '../algorithms/ring/index';
 import type { Command, Scenario } from '../scenario/types';
+import { describeClusterState } from './clusterStateCaptions';
 import { findWhyRunIsStuck, MAX_FAILED_ATTEMPTS_BEFORE_STUCK } from './stuckClusterDetection';
 import { RecordedRun, createTestScenario } from './testing/recordedRun';
 import { createTestTranslator } from './testing/testTranslator';
@@ -145,6 +147,17 @@ describe('findDeadEnd', () => {
     const run = createRun([CRASH('n1', 'n2', 'n3', 'n4', 'n5')]).runUntil(2e6);
     expect(findWhyRunIsStuck(run)).toMatchObject({ remedy: 'restart', node: 'n5' });
     expect(findWhyRunIsStuck(run)?.phrase.key).toContain('endAllDown');
+  });
+
+  it('does not count a running server among the nodes that are all down or paused', () => {
+    const runWith = (fault: 'crash' | 'pause'): RecordedRun => {
+      const commands: readonly Command[] = [{ atMs: 1, do: fault, node: ['n1', 'n2'] }];
+      const scenario = createTestScenario(kubernetes, { nodes: 2, commands });
+      return new RecordedRun(scenario, kubernetes).runUntil(1000);
+    };
+    expect(formatDeadEnd(runWith('crash'))).toMatch(/^All eligible nodes are down/);
+    expect(formatDeadEnd(runWith('pause'))).toMatch(/^All live eligible nodes are paused/);
+    expect(describeClusterState(runWith('crash'), 1000).key).toBe('narration:stateAllDownEligible');
   });
 
   it('offers to heal the network when no side has a majority', () => {

@@ -5,6 +5,7 @@
 import type { NodeId, TranslatablePhrase } from '../engine/protocol';
 import { electsOnlyOnce } from '../lib/electsOnlyOnce';
 import type { RunView } from '../session/types';
+import { describeAllCandidates } from './clusterMembershipQueries';
 import { getRunHistory } from './runHistoryIndex';
 import type { StuckClusterDiagnosis } from './diagnoseMissingQuorum';
 import {
@@ -153,12 +154,16 @@ function findStuckCluster(run: RunView): StuckClusterDiagnosis | null {
   const live = candidates.filter((id) => world.node(id).up);
   const node = findLastCrashedNode(run, getDownCandidates(run));
   if (live.length === 0 && node !== null) {
-    return { phrase: createNarrationPhrase('endAllDown', { node }), remedy: 'restart', node };
+    return { phrase: describeAllCandidates(run, 'endAllDown'), remedy: 'restart', node };
   }
   const running = live.filter((id) => !world.node(id).paused);
   const pausedNode = live.find((id) => world.node(id).paused);
   if (running.length === 0 && pausedNode !== undefined) {
-    return { phrase: createNarrationPhrase('endAllPaused'), remedy: 'resume', node: pausedNode };
+    return {
+      phrase: describeAllCandidates(run, 'endAllPaused'),
+      remedy: 'resume',
+      node: pausedNode,
+    };
   }
   return diagnoseMissingQuorum(run) ?? findEndlessElection(run);
 }

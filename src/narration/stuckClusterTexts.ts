@@ -3,7 +3,10 @@
 /** Templates that explain why a run is stuck. A button next to the text offers a fix. */
 const deadEndTemplates = {
   endAllDown: 'All nodes are down, so there can be no leader until one restarts.',
+  endAllDownEligible: 'All eligible nodes are down, so there can be no leader until one restarts.',
   endAllPaused: 'All live nodes are paused, so nothing will happen until one resumes.',
+  endAllPausedEligible:
+    'All live eligible nodes are paused, so no leader can be elected until one resumes.',
   endNodesDown: 'All {{total}} eligible nodes are down, so no leader can be elected.',
   endMajorityDown_one:
     'With {{missing}} down, only {{count}} of {{total}} nodes is up. A majority is {{needed}}, so no leader can be elected.',

@@ -13,12 +13,12 @@ import type {
   Micros,
   WorldView,
 } from '../engine/protocol';
-import { electsOnlyOnce } from '../lib/electsOnlyOnce';
+import { listReachableNodes } from '../lib/graphSearch';
 import { getRunHistory } from '../narration/runHistoryIndex';
 import { findBlockingLease } from '../narration/leadershipObstacleCaptions';
 import { getTermLabelKey } from '../narration/electionRoundLabels';
 import { isSplitBrain } from '../narration/leaderConflictCaptions';
-import { hasBeenLeaderInTerm } from '../narration/clusterStateCaptions';
+import { isNewlyElected } from '../narration/newlyElectedLeader';
 import type { RunView } from '../session/types';
 import type { NodeLabelFormat } from './labelSizes';
 import type { NodeLabelPlacement } from './nodeLabelPlacement';
@@ -240,7 +240,8 @@ function countSupport(
   const isRival = (one: NodeView): boolean =>
     one.id !== id && one.belief.leader === one.id && one.belief.attempt === belief.attempt;
   if (run.algorithm.bug !== undefined && up.some(isRival)) return null;
-  const reachable = up.filter((one) => world.linked(id, one.id) && world.linked(one.id, id));
+  const connected = listReachableNodes(world, id);
+  const reachable = up.filter((one) => connected.includes(one.id));
   if (leadershipRule !== 'majority' && seated.has(id) && reachable.length === up.length)
     return null;
   const believers = reachable.filter((one) => one.belief.leader === id).map((one) => one.id);
@@ -256,36 +257,6 @@ function countSupport(
     run.algorithm.voters?.(world, id) ?? [world.candidates],
   );
   return progress.have >= progress.need ? null : { unit: 'nodes', ...progress };
-}
-
-/**
- * True if the node has just won an election that the others have not yet heard about. Unlike a
- * stale leader, it can reach enough nodes, and none of them knows a newer term or ballot.
- */
-function isNewlyElected(
-  { run, world, us, seated }: NodeDrawingContext,
-  { id, belief }: NodeView,
-): boolean {
-  const { leadershipRule } = run.algorithm;
-  if (belief.leader !== id || seated.has(id) || leadershipRule === 'granted') return false;
-  if (leadershipRule === 'majority' && hasBeenLeaderInTerm(run, id, belief.attempt, us))
-    return false;
-  // In a single election, neither of two winners is newer.
-  if (
-    electsOnlyOnce(run.algorithm) &&
-    world.candidates.some((one) => one !== id && world.node(one).belief.leader === one)
-  )
-    return false;
-  const reachable = world.candidates
-    .filter((one) => one !== id && world.linked(id, one) && world.linked(one, id))
-    .map((one) => world.node(one))
-    .filter((one) => one.up);
-  const groups = run.algorithm.voters?.(world, id) ?? [world.candidates];
-  const { have, need } = getQuorumProgress([id, ...reachable.map((one) => one.id)], groups);
-  const isNewest = reachable.every(
-    (one) => one.belief.leader === id || (one.belief.attempt ?? -1) < (belief.attempt ?? 0),
-  );
-  return (leadershipRule !== 'majority' || have >= need) && isNewest;
 }
 
 /** True if the node is one of several simultaneous leaders that can each make decisions. */
@@ -369,7 +340,9 @@ export function buildNodeDrawingData(
   const badge = formatBadge(context, node, view);
   const named = plan.detail === 'words' && plan.nodeRadius >= MIN_RADIUS_FOR_VOTER_NAMES;
   const ring = buildNodeTimerOrVoteRing(context, node, decorations, named);
-  const elected = node.up && isNewlyElected(context, node);
+  const elected =
+    node.belief.leader === node.id &&
+    isNewlyElected(context.run, node.id, context.run.playhead.event);
   const omitsTally = !node.up || elected;
   const tally: VoteTallyMark | null =
     ring?.kind === 'voters'

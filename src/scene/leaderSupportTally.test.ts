@@ -4,6 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { buildStageLegend } from './buildLegend';
+import { describeClusterState } from '../narration/clusterStateCaptions';
 import type { Scenario } from '../scenario/types';
 import type { Session } from '../session/types';
 import { buildStageScene } from './buildScene';
@@ -112,6 +113,50 @@ describe('leader crown', () => {
       }
     }
   });
+});
+
+describe('a winner that is not yet established', () => {
+  /** Lists the distinct pairs of crown and status caption, from the first crown on. */
+  function listCrownsAndCaptions(session: Session): readonly string[] {
+    const seen = new Set<string>();
+    for (const scene of scenesBetween(session, 0, 100_000)) {
+      const [winner] = getCrownedNodes(scene);
+      if (winner === undefined) continue;
+      const crown = winner.seated ? 'leads' : winner.elected ? 'elected' : 'claims';
+      seen.add(`${crown} ${describeClusterState(session, session.playhead.us).key}`);
+    }
+    return [...seen];
+  }
+  const BULLY: Partial<Scenario> = { algorithm: 'bully', nodes: 3, network: { delayMs: 10 } };
+
+  it('is elected until the last of several simultaneous announcements is delivered', async () => {
+    expect(listCrownsAndCaptions(await createTestSession(BULLY))).toEqual([
+      'elected narration:stateElected',
+      'leads narration:stateAgreed',
+    ]);
+  });
+
+  it('only claims leadership once its announcement is lost', async () => {
+    const session = await createTestSession({
+      ...BULLY,
+      commands: [{ atMs: 0, do: 'block', types: ['COORDINATOR'], to: 'n1' }],
+    });
+    expect(listCrownsAndCaptions(session)).toEqual([
+      'elected narration:stateElected',
+      'claims narration:stateUnheard',
+    ]);
+  });
+});
+
+it('counts only the nodes that a leader can reach along the edges of a graph', async () => {
+  const session = await createTestSession({
+    algorithm: 'tree',
+    nodes: 5,
+    topology: { kind: 'line' },
+    commands: [{ atMs: 1000, do: 'cut', from: 'n2', to: 'n3' }],
+  });
+  session.seekUs(1_000_000);
+  expect(describeLeaders(buildStageScene(session, createTestViewOptions()))).toEqual(['leads 3/3']);
 });
 
 it("shows a leaderless voter's candidate instead of “no leader”", async () => {

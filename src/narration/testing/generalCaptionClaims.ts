@@ -70,6 +70,24 @@ function getLiveMembers({ ids, now }: CaptionCheckContext): readonly string[] {
   return members.length === 0 ? up : members;
 }
 
+interface EmbeddedRaftState {
+  readonly role: string;
+  readonly stable: { readonly currentTerm?: number };
+  readonly votes: { readonly [voter: string]: boolean };
+  readonly members: { readonly voters: readonly string[] };
+}
+
+/** Returns the state of the Raft layer inside the service's server that took this step, if any. */
+function findEmbeddedRaft(
+  { step }: CaptionCheckContext,
+  id: string,
+): EmbeddedRaftState | undefined {
+  const inner = step?.node === id ? (step.within?.after?.slice(1) ?? []) : [];
+  return (inner as unknown as readonly EmbeddedRaftState[]).find(
+    ({ stable }) => stable.currentTerm !== undefined,
+  );
+}
+
 const isCampaigning = ({ now }: CaptionCheckContext, id: string): boolean =>
   [
     'candidate',
@@ -227,7 +245,7 @@ const leadershipClaims: readonly CaptionStatementCheck[] = [
       believesItIsLeader(now, node, term) && !believesItIsLeader(was, node, term),
   },
   {
-    words: globalRegex(`${N} is the leader${FOR}(?:[.,]| because| now that)`),
+    words: globalRegex(`(?<!learns that )${N} is the leader${FOR}(?:[.,]| because| now that)`),
     holds: ({ now }, node = '', term) => isEstablishedLeader(now, node, term),
   },
   {
@@ -402,7 +420,7 @@ const stateClaims: readonly CaptionStatementCheck[] = [
       holdsForEveryListedNode(list, (id) => isCampaigning(context, id)),
   },
   {
-    words: globalRegex('no node has started an election'),
+    words: globalRegex('no node has started (?:an|a new) election'),
     holds: (context) => !context.ids.some((id) => isCampaigning(context, id)),
   },
   {
@@ -455,6 +473,11 @@ const stateClaims: readonly CaptionStatementCheck[] = [
     ),
     holds: (context, node = '', neededFirst, yes, neededLast) => {
       const needed = neededFirst || neededLast;
+      const raft = findEmbeddedRaft(context, node);
+      if (raft !== undefined) {
+        const granted = Object.values(raft.votes).filter(Boolean).length;
+        return granted === Number(yes) && (raft.members.voters.length >> 1) + 1 === Number(needed);
+      }
       const { term } = getNodeSnapshot(context.now, node);
       const ballot = context.record.ballots.get(`${node} ${String(term)}`);
       const groups = getNodeSnapshot(context.now, node).voters ?? [context.ids];
@@ -574,6 +597,10 @@ const stateClaims: readonly CaptionStatementCheck[] = [
   },
   {
     words: globalRegex('All nodes are down'),
+    holds: ({ now }) => [...now.nodes.values()].every(({ up }) => !up),
+  },
+  {
+    words: globalRegex('All eligible nodes are down'),
     holds: (context) => getLiveMembers(context).length === 0,
   },
 ];
@@ -678,6 +705,10 @@ const deadEndClaims: readonly CaptionStatementCheck[] = [
   },
   {
     words: globalRegex('All live nodes are paused'),
+    holds: ({ now }) => [...now.nodes.values()].every(({ up, paused }) => !up || paused),
+  },
+  {
+    words: globalRegex('All live eligible nodes are paused'),
     holds: (context) =>
       getLiveMembers(context).every((id) => getNodeSnapshot(context.now, id).paused),
   },
@@ -776,7 +807,7 @@ const commandClaims: readonly CaptionStatementCheck[] = [
   },
   {
     words: globalRegex(
-      `The network is partitioned into (\\[.*\\](?: and \\d+ others)?)(?:, but every side can still reach ${L})?`,
+      `The network is partitioned into (\\[.*\\](?: and \\d+ others)?)(?:, but every side can still reach ([^.]+))?`,
     ),
     holds: ({ now }, groups = '', between = '') =>
       /\d others/.test(`${groups}${between}`) ||
@@ -850,10 +881,16 @@ const commandClaims: readonly CaptionStatementCheck[] = [
   },
   {
     words: globalRegex(`${N} (?:.*starts an election${FOR}|tries to become the leader)`),
-    holds: ({ record, events }, node, key) =>
-      record.attempts.some(
-        (one) => one.node === node && one.event < events && (key === '' || one.key === Number(key)),
-      ),
+    holds: (context, node = '', key) => {
+      const isKey = (attempt?: number): boolean => key === '' || attempt === Number(key);
+      // The run records no attempts for an embedded protocol. A lone server wins at once.
+      const raft = findEmbeddedRaft(context, node);
+      if (raft !== undefined)
+        return ['candidate', 'leader'].includes(raft.role) && isKey(raft.stable.currentTerm);
+      return context.record.attempts.some(
+        (one) => one.node === node && one.event < context.events && isKey(one.key),
+      );
+    },
   },
   {
     words: globalRegex(`${L} (?:start elections at the same time|join the election in progress)`),

@@ -74,7 +74,7 @@ export function createGenericStepCaptionChecks(
         isEventKind(context, 'timer') && context.step?.node === (a || b),
     },
     {
-      words: globalRegex('^[ncs]\\d+ receives its own '),
+      words: globalRegex(`^[ncs]\\d+ receives its own ${M} message`),
       holds: (context) => isEventKind(context, 'deliver') && context.step?.event.message === null,
     },
     {
@@ -90,7 +90,7 @@ export function createGenericStepCaptionChecks(
       holds: (context) => isEventKind(context, 'act'),
     },
     {
-      words: globalRegex('^[ncs]\\d+ starts|^At startup, [ncs]\\d+ '),
+      words: globalRegex('^[ncs]\\d+ starts(?:\\.| as )|^At startup, [ncs]\\d+ '),
       holds: (context) => isEventKind(context, 'start') || isEventKind(context, 'restart'),
     },
     {
