@@ -2,6 +2,7 @@
  * Types and checks for what the page states about leaders, votes, rejections and links. The
  * caption, the cluster view and the legend must all imply the same leader status.
  */
+import { hasEdge } from '../../../src/lib/graphSearch';
 import type { LeaderStatus, ExpectedLeadership } from './expectedLeadership';
 
 /**
@@ -55,8 +56,8 @@ export type LeadershipUiClaim =
   /** Whether any network link is drawn as down. */
   | { readonly on: 'torn'; readonly is: boolean }
   /**
-   * The network links shown as down: `n1>n2` for one direction, or `n1|n2` for either. If `all` is
-   * true, every other link is up.
+   * The network links shown as down: `n1>n2` for one direction, or `n1|n2` for nodes that have no
+   * two-way link. If `all` is true, every other link is up.
    */
   | { readonly on: 'cuts'; readonly are: readonly string[]; readonly all: boolean }
   /** In a ring, `from` sends to `to`. `skips` means that `to` is not its direct successor. */
@@ -192,9 +193,10 @@ export function checkLeadershipUiClaim(
       return actualUnless(standing.cuts.size > 0 === claim.is, formatList([...standing.cuts]));
     case 'cuts': {
       const isCut = (way: string): boolean => {
-        const [a, b] = way.split(/[|>]/);
+        const [a = '', b = ''] = way.split(/[|>]/);
+        if (standing.cuts.has(`${a}>${b}`)) return true;
         return (
-          standing.cuts.has(`${a}>${b}`) || (way.includes('|') && standing.cuts.has(`${b}>${a}`))
+          way.includes('|') && (standing.cuts.has(`${b}>${a}`) || !hasEdge(standing.topology, a, b))
         );
       };
       const isTrue =

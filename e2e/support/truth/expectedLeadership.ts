@@ -10,11 +10,14 @@ import type {
   Step,
   WorldView,
 } from '../../../src/engine/protocol';
+import { electsOnlyOnce } from '../../../src/lib/electsOnlyOnce';
+import { findDistances, hasEdge, listReachableNodes } from '../../../src/lib/graphSearch';
 
 /**
  * The status of a node that believes it is the leader. `leads`: it is the established leader.
- * `split`: it is established, but another leader can also decide. `elected`: it has won, and no
- * reachable node knows of a newer election. `claims`: none of these apply.
+ * `split`: it is established, but another leader can also decide. `elected`: it has won, its
+ * announcement is in flight, and no reachable node knows of a newer election. `claims`: none of
+ * these apply.
  */
 export type LeaderStatus = 'leads' | 'split' | 'elected' | 'claims';
 
@@ -54,49 +57,78 @@ export interface ExpectedLeadership {
   readonly odd: ReadonlySet<NodeId>;
   /** The network links that are down, one entry per direction, such as `n1>n2`. */
   readonly cuts: ReadonlySet<string>;
+  /** The graph, or nothing if the nodes form a full mesh. */
+  readonly topology: WorldView['topology'];
   /** The order of the nodes in a ring. */
   readonly order: readonly NodeId[];
 }
 
+interface Support {
+  readonly have: number;
+  readonly need: number;
+  readonly total: number;
+}
+
 /**
  * Computes the expected leaders, votes and cut links. `hasLed` tells whether a node was already an
- * established leader in the same term or ballot.
+ * established leader in the same term or ballot, and `isAnnouncing` whether the news of its win is
+ * in flight.
  */
 export function computeExpectedLeadership(
   algorithm: Algorithm,
   world: WorldView,
   hasLed: (node: NodeId, attempt: number | null) => boolean,
+  isAnnouncing: (node: NodeId) => boolean,
 ): ExpectedLeadership {
   const { leadershipRule, presentation } = algorithm;
   const candidates = world.candidates.map((id) => world.node(id));
   const live = candidates.filter(({ up }) => up);
   const leaders = live.filter(({ id, belief }) => belief.leader === id);
   const getReachable = (id: NodeId): readonly NodeView[] =>
-    live.filter((one) => one.id === id || (world.linked(id, one.id) && world.linked(one.id, id)));
-  const majority = Math.floor(candidates.length / 2) + 1;
-  const listSupport = (outOf: number): (readonly [NodeId, string])[] =>
+    listReachableNodes(world, id).flatMap((one) => live.filter((node) => node.id === one));
+  /** Counts `nodes` in the leader's set of voters in which they are furthest from a quorum. */
+  const countQuorum = (id: NodeId, nodes: readonly NodeView[]): Support => {
+    const groups = algorithm.voters?.(world, id) ?? [world.candidates];
+    return groups
+      .map((voters) => ({
+        have: nodes.filter((one) => voters.includes(one.id)).length,
+        need: Math.floor(voters.length / 2) + 1,
+        total: voters.length,
+      }))
+      .reduce((worst, one) => (one.need - one.have > worst.need - worst.have ? one : worst));
+  };
+  const listSupport = (outOf: 'need' | 'total'): (readonly [NodeId, string])[] =>
     leaders.map(({ id }) => {
       const reached = getReachable(id);
-      const have = reached.filter(({ belief }) => belief.leader === id).length;
-      return [id, `${have} of ${leadershipRule === 'majority' ? outOf : reached.length}`];
+      const followers = reached.filter(({ belief }) => belief.leader === id);
+      if (leadershipRule !== 'majority') return [id, `${followers.length} of ${reached.length}`];
+      const support = countQuorum(id, followers);
+      return [id, `${support.have} of ${support[outOf]}`];
     });
   const ballots = getBallots(algorithm, world);
-  const shares = new Map(listSupport(candidates.length));
+  const shares = new Map(listSupport('total'));
   for (const [id, { votes }] of ballots)
     shares.set(id, `${votes.filter((vote) => vote.endsWith(' yes')).length} of ${votes.length}`);
   const getLeaderStatus = ({ id, belief }: NodeView): LeaderStatus => {
     if (world.leaderships.some(({ node }) => node === id)) {
       const isBehind = world.leaderships.some(({ attempt }) => attempt > (belief.attempt ?? 0));
       if (leadershipRule === 'majority' && isBehind) return 'claims';
-      return leadershipRule === 'component' && world.leaderships.length > 1 ? 'split' : 'leads';
+      // Under majority rule, two leaders can both decide only in the same term, as after a disk wipe.
+      const canOthersDecide =
+        leadershipRule === 'component' ||
+        (leadershipRule === 'majority' &&
+          world.leaderships.every(({ attempt }) => attempt === (belief.attempt ?? 0)));
+      return canOthersDecide && world.leaderships.length > 1 ? 'split' : 'leads';
     }
+    if (leadershipRule === 'granted' || !isAnnouncing(id)) return 'claims';
+    if (electsOnlyOnce(algorithm) && leaders.length > 1) return 'claims';
     const reached = getReachable(id);
-    const isEnough =
-      leadershipRule !== 'majority' || (reached.length >= majority && !hasLed(id, belief.attempt));
+    const { have, need } = countQuorum(id, reached);
+    const isEnough = leadershipRule !== 'majority' || (have >= need && !hasLed(id, belief.attempt));
     const isNewest = reached.every(
       (one) => one.belief.leader === id || (one.belief.attempt ?? -1) < (belief.attempt ?? 0),
     );
-    return leadershipRule !== 'granted' && isEnough && isNewest ? 'elected' : 'claims';
+    return isEnough && isNewest ? 'elected' : 'claims';
   };
   const isDissenting = ({ id, belief }: NodeView): boolean => {
     const side = getPartitionSide(world, live, id);
@@ -121,25 +153,25 @@ export function computeExpectedLeadership(
           up && ['hand', 'electing'].includes(presentation.roles[role]?.glyph ?? ''),
       )
       .map(({ id }) => id),
-    backers: new Map(listSupport(majority)),
+    backers: new Map(listSupport('need')),
     shares,
     ballots,
     odd: new Set(live.filter(isDissenting).map(({ id }) => id)),
     cuts: getCutLinks(world),
+    topology: world.topology,
     order: presentation.ring?.order?.(world) ?? world.candidates,
   };
 }
 
 /** Returns the running nodes that are connected to `id`, possibly through crashed nodes. */
 function getPartitionSide(
-  { candidates, linked }: WorldView,
+  { candidates, linked, topology }: WorldView,
   live: readonly NodeView[],
   id: NodeId,
 ): readonly NodeView[] {
-  const side = new Set([id]);
-  for (const from of side) {
-    for (const to of candidates) if (linked(from, to) && linked(to, from)) side.add(to);
-  }
+  const side = findDistances(id, (from) =>
+    candidates.filter((to) => hasEdge(topology, from, to) && linked(from, to) && linked(to, from)),
+  );
   return live.filter((one) => side.has(one.id));
 }
 

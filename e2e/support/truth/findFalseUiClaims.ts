@@ -90,11 +90,20 @@ function checkClaim(claim: UiClaim, expected: ExpectedRunState): string | null {
         expected.actor === null || claim.among.includes(expected.actor),
         expected.actor,
       );
-    case 'tries':
-      return claim.are.every((one) => expected.numbers.has(one)) ? null : 'nobody has spoken of it';
+    case 'tries': {
+      const isKnown = (number: number): boolean =>
+        expected.numbers.has(number) ||
+        (claim.word === 'id' && filterNodes(expected, (one) => one.priority === number).length > 0);
+      return claim.are.every(isKnown) ? null : 'nobody has spoken of it';
+    }
     case 'live': {
       const live = filterNodes(expected, ({ up }) => up).length;
       return actualUnless(claim.count === live, live);
+    }
+    case 'liveCandidates': {
+      const candidates = [...expected.nodes.values()].filter(({ candidate }) => candidate);
+      const is = `${candidates.filter(({ up }) => up).length} of ${candidates.length}`;
+      return actualUnless(claim.is === is, is);
     }
     case 'unreadable':
       return 'it must be readable';

@@ -53,7 +53,6 @@ const SENTENCES: readonly SentenceRule[] = [
   createLeaderRule('NODE acquires the (?:lease|lock) and becomes the leader'),
   createLeaderRule('NODE (?:now (?:also )?)?believes it is (?:still )?the leader\\b'),
   createLeaderRule('^NODE confirms that its session holds the lock, so it is the leader'),
-  createLeaderRule('^NODE has acquired the lock, so it is the primary'),
   createLeaderRule('^NODE becomes the master because'),
   createLeaderRule('A majority has promised ballot \\d+, so NODE is the leader'),
   createLeaderRule(
@@ -68,7 +67,7 @@ const SENTENCES: readonly SentenceRule[] = [
   createFollowerRule(
     '^NODE learns that NODE (?:is the coordinator|holds the lease, so it follows)\\b',
   ),
-  createFollowerRule('^NODE learns that NODE is the (?:Raft )?leader of term'),
+  createFollowerRule('^NODE learns that NODE is the (?:Raft )?leader(?: of term|, and forwards)'),
   createFollowerRule(
     '^NODE (?:accepts|is already following) NODE (?:as coordinator|when the run starts)',
   ),
@@ -77,10 +76,7 @@ const SENTENCES: readonly SentenceRule[] = [
   createFollowerRule('^NODE follows the ensemble leader, NODE'),
   [/(?:^|\. )There is no (?:leader|master)\b/, () => [{ on: 'leaders', sure: [], maybe: [] }]],
   [/All nodes are down/, () => [{ on: 'live', count: 0 }]],
-  [
-    /[Oo]nly (\d+) of \d+ nodes (?:is|are) up/,
-    ([, count = '']) => [{ on: 'live', count: Number(count) }],
-  ],
+  [/[Oo]nly (\d+ of \d+) nodes (?:is|are) up/, ([, is = '']) => [{ on: 'liveCandidates', is }]],
 ];
 
 /** Matches captions that describe the cluster's status rather than a node's action. */
@@ -114,11 +110,13 @@ export function readCaptionClaims({ caption, nodes }: PageSnapshot): readonly Ui
   const named = nodes.map(({ id }) => id).filter((id) => new RegExp(`\\b${id}\\b`).test(event));
   const isStatus = STATUS_PATTERN.test(event) || TWO_LEADERS_PATTERN.test(text);
   if (named.length > 0 && !isStatus) claims.push({ by, on: 'actor', among: named });
-  for (const [, word = '', number] of [
+  for (const { 1: word = '', 2: number, index } of [
     ...text.matchAll(ATTEMPT_PATTERN),
     ...text.matchAll(MESSAGE_NUMBER_PATTERN),
   ]) {
-    claims.push({ by, on: 'tries', word: word.toLowerCase(), are: [Number(number)] });
+    // A pre-vote is about the term after the node's own, which a lone voter sends to nobody.
+    const ahead = text.endsWith('Before starting ', index) ? 1 : 0;
+    claims.push({ by, on: 'tries', word: word.toLowerCase(), are: [Number(number) - ahead] });
   }
   if (when !== '' && parseFirstDisplayedTimeMs(when) === null)
     claims.push({ by, on: 'unreadable', text: when });

@@ -28,7 +28,6 @@ const RULES: readonly LeaderSentenceRule[] = [
     'NODE has been elected(?: for \\w+ \\d+)?(?:\\.| and is notifying| because)',
     'elected',
   ),
-  createRule('NODE is elected leader for term \\d+ with', 'elected', 'leads'),
   createRule(
     'NODE believes it is the leader(?: for \\w+ \\d+)?, (?:but no other|and \\d)',
     'claims',

@@ -15,6 +15,7 @@ import type {
 import { buildRunSpec } from '../../../src/scenario/buildRunSpec';
 import { loadAlgorithmWithWorkload } from '../../../src/scenario/loadWorkload';
 import type { Scenario } from '../../../src/scenario/types';
+import { AnnouncementLog } from './announcementLog';
 import type { ExpectedLeadership } from './expectedLeadership';
 import {
   ReceivedVoteLog,
@@ -23,6 +24,9 @@ import {
 } from './expectedLeadership';
 
 export interface ExpectedNodeState {
+  readonly candidate: boolean;
+  /** The number that captions call the node's ID. */
+  readonly priority: number;
   readonly up: boolean;
   readonly paused: boolean;
   readonly role: string;
@@ -119,6 +123,7 @@ export class ReferenceSimulation {
     readonly scenario: Scenario,
     private readonly algorithm: Algorithm,
     private readonly kernel: Kernel,
+    private readonly announcements: AnnouncementLog,
   ) {
     kernel.observe({ trace: null, facts: null, onStep: (step) => this.see(step) });
     this.keep();
@@ -128,17 +133,14 @@ export class ReferenceSimulation {
     const algorithm = await loadAlgorithmWithWorkload(scenario.algorithm, scenario.workload?.kind);
     if (algorithm === null) throw new Error(`no algorithm ${scenario.algorithm}`);
     const variant = selectAlgorithmVariant(algorithm, scenario.params);
-    return new ReferenceSimulation(
-      scenario,
-      variant,
-      new Kernel(buildRunSpec(scenario, algorithm)),
-    );
+    const spec = buildRunSpec(scenario, algorithm);
+    return new ReferenceSimulation(scenario, variant, new Kernel(spec), new AnnouncementLog(spec));
   }
 
   /** Runs for `events` events or until the run ends, and returns the position. */
   runTo(events: number): { readonly event: number; readonly hash: string; readonly us: Micros } {
     this.rewind(0);
-    while (this.kernel.events < events && this.kernel.step());
+    this.stepTo(events);
     return { event: this.kernel.events, hash: this.kernel.hash(), us: this.kernel.us };
   }
 
@@ -157,25 +159,35 @@ export class ReferenceSimulation {
   at(us: Micros): readonly ExpectedRunState[] {
     this.rewind(us);
     const { kernel } = this;
-    const found: ExpectedRunState[] = [];
+    const positions: number[] = [];
     let before = this.nodes();
-    for (;;) {
+    for (let isLast = false; !isLast;) {
       if (kernel.events > this.known + SNAPSHOT_INTERVAL) this.keep();
       const next = kernel.nextUs();
-      const isLast = next === null || next > us;
-      if (isLast || kernel.us === us) found.push(this.now(us, before));
-      if (isLast) return found;
+      isLast = next === null || next > us;
+      if (isLast || kernel.us === us) positions.push(kernel.events);
       if (next === us && kernel.us < us) before = this.nodes();
-      kernel.step();
+      if (!isLast) kernel.step();
     }
+    // Looking ahead to the next event moves later timers into the inboxes of paused nodes, so the
+    // states come from a second replay that does not look ahead.
+    this.rewind(us);
+    return positions.map((events) => {
+      this.stepTo(events);
+      return this.now(us, before);
+    });
   }
 
   /** Returns the state after `events` events, at the time `ms`. */
   after(events: number, ms: number): ExpectedRunState {
     const checkpoint = this.frames.findLast((one) => one.events <= events) ?? this.frames[0];
     this.restore(checkpoint);
-    while (this.kernel.events < events && this.kernel.step());
+    this.stepTo(events);
     return this.now(Math.round(ms * 1000), this.nodes());
+  }
+
+  private stepTo(events: number): void {
+    while (this.kernel.events < events && this.kernel.step());
   }
 
   private known = 0;
@@ -234,6 +246,7 @@ export class ReferenceSimulation {
         this.algorithm,
         view,
         (node, attempt) => (this.seatedBy.get(`${node} ${attempt}`) ?? events) < events,
+        (node) => this.announcements.isInFlight(node, events, flights),
       ),
       heard: (voter, node, says) => this.answers.has(events, voter, node, says),
       setup: [algorithm, String(view.candidates.length)],
@@ -265,6 +278,8 @@ export class ReferenceSimulation {
     const listed = [...own, ...layerVariables];
     const seated = view.leaderships.some((seat) => seat.node === node.id);
     return {
+      candidate: node.candidate,
+      priority: node.priority,
       up: node.up,
       paused: node.up && node.paused,
       role: node.role,
@@ -285,11 +300,15 @@ export class ReferenceSimulation {
   }
 
   private knownTo({ id }: NodeView, part: string): readonly string[] {
-    const { leaderHint, role } = this.kernel.view.part(id, part) as {
+    // The fields of Raft, and then those of Fast Leader Election.
+    const { leaderHint, role, state, vote } = this.kernel.view.part(id, part) as {
       readonly leaderHint?: string | null;
       readonly role?: string;
+      readonly state?: string;
+      readonly vote?: { readonly leader: string };
     };
-    return [...(leaderHint ? [leaderHint] : []), ...(role === 'leader' ? [id] : [])];
+    const leader = state === 'FOLLOWING' ? vote?.leader : leaderHint;
+    return [...(leader ? [leader] : []), ...(role === 'leader' || state === 'LEADING' ? [id] : [])];
   }
 
   private numberOf(node: NodeView): string {

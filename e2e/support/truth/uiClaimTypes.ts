@@ -99,6 +99,8 @@ export type UiClaim = { readonly by: UiArea } & (
   | { readonly on: 'tries'; readonly word: string; readonly are: readonly number[] }
   /** The number of running nodes. */
   | { readonly on: 'live'; readonly count: number }
+  /** The share of the candidates that are running, such as `2 of 5`. */
+  | { readonly on: 'liveCandidates'; readonly is: string }
   /** Text on the page that the test could not parse. */
   | { readonly on: 'unreadable'; readonly text: string }
 );
@@ -164,6 +166,8 @@ export function formatUiClaim(claim: UiClaim): string {
       return `it speaks of ${claim.word} ${formatList(claim.are)}`;
     case 'live':
       return `${claim.count} nodes are up`;
+    case 'liveCandidates':
+      return `${claim.is} candidates are up`;
     case 'unreadable':
       return `“${claim.text}”, which this test cannot read`;
     default:
