@@ -160,7 +160,8 @@ export function describeCall(
 ): ExplainedStep {
   const { event, node, received, handler } = call;
   const { type = '', ...fields } = received?.message ?? {};
-  const unchanged = call.inputs.filter((name) => !call.changed.includes(name));
+  const inputs = call.accesses === null && !call.hasFailed ? [] : call.inputs;
+  const unchanged = inputs.filter((name) => !call.changed.includes(name));
   return {
     event,
     atMs: call.us / 1000,
@@ -180,7 +181,7 @@ export function describeCall(
       sentAtMs: received.sentUs / 1000,
       step: numbers.get(received.sender) ?? null,
     },
-    handler: { name: handler, lines: findHandlerLines(run, handler) },
+    handler: { name: handler, lines: findHandlerLines(run, handler), hasFailed: call.hasFailed },
     reads: listVariables(unchanged.map((name) => [name, call.before.get(name)])),
     changes: listChanges(run, call),
     effects: listEffects(run, call),

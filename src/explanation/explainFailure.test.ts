@@ -294,6 +294,9 @@ it('lists the steps before an error, and escapes control characters', async () =
     ...cause.code.map(({ text }) => text),
   ].join('');
   expect(texts).toContain('"\\u001b[2J" = "\\u202e\\u009b"');
+  expect(listStepDetails(cause.steps.at(-1)!)).toEqual([
+    expect.stringMatching(/^Runs onMessage\.M \(line 4\) with /),
+  ]);
   expect(texts).not.toMatch(/[\p{Cc}\p{Cf}]/u);
 });
 

@@ -29,7 +29,8 @@ function formatChanges(changes: readonly VariableChange[]): string {
 export function listStepDetails(step: ExplainedStep): readonly string[] {
   const { handler, reads, changes, effects, repeats } = step;
   if (handler === null) return [];
-  const read = reads.length === 0 ? '' : `, and reads ${formatVariables(reads)}`;
+  const verb = handler.hasFailed ? ' with' : ', and reads';
+  const read = reads.length === 0 ? '' : `${verb} ${formatVariables(reads)}`;
   const isSilent = effects.every(({ kind }) => kind !== 'send');
   const missing = [changes.length === 0 && 'changes no variable', isSilent && 'sends nothing']
     .filter(Boolean)
@@ -39,7 +40,7 @@ export function listStepDetails(step: ExplainedStep): readonly string[] {
     changes.length > 0 &&
       `${step.kind === 'start' ? 'Sets' : 'Changes'} ${formatChanges(changes)}.`,
     ...effects.map(({ text, line }) => `${text}${formatLine(line)}.`),
-    missing !== '' && step.kind === 'message' && `It ${missing}.`,
+    missing !== '' && step.kind === 'message' && !handler.hasFailed && `It ${missing}.`,
     repeats !== null &&
       `This is the last of ${repeats.count} such steps since ${formatTime(repeats.sinceMs * 1000)}.`,
   ].filter((line) => line !== false);

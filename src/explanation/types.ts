@@ -57,8 +57,12 @@ export interface ExplainedStep {
     readonly step: number | null;
   } | null;
   /** `lines` is null for a handler without a position, such as a bound function. */
-  readonly handler: { readonly name: string; readonly lines: LineRange | null } | null;
-  /** The variables that the handler read and left as they were. */
+  readonly handler: {
+    readonly name: string;
+    readonly lines: LineRange | null;
+    readonly hasFailed: boolean;
+  } | null;
+  /** The variables that the handler read and left as they were. If it failed, all variables as it found them. */
   readonly reads: readonly Variable[];
   readonly changes: readonly VariableChange[];
   readonly effects: readonly ExplainedEffect[];

@@ -53,7 +53,9 @@ export function ProgramSteps({ violation, cause }: ProgramStepsProps): ReactNode
         <details className="violation__rules">
           <summary>{t('violation.code')}</summary>
           <pre className="violation__code">
-            {code.map(({ line, text }) => `${String(line).padStart(3)}  ${text}`).join('\n')}
+            {code.map(({ line, text }) => (
+              <span key={line}>{`${String(line).padStart(3)} ${text}`}</span>
+            ))}
           </pre>
         </details>
       )}
