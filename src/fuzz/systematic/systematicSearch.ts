@@ -16,8 +16,8 @@ import { exploreOrders } from './exploreOrders';
 import { placeFaults } from './placeFaults';
 
 /** The budgets for an effort of 1. Work is in the units of `Algorithm.meterWork`. */
-const PLACEMENT = { steps: 100_000, work: 3_000_000 };
-const ORDERS = { steps: 300_000, work: 2_000_000 };
+const PLACEMENT = { steps: 80_000, work: 3_000_000 };
+const ORDERS = { steps: 240_000, work: 2_000_000 };
 /** Progress is reported in this many steps. */
 const PROGRESS_STEPS = 50;
 
@@ -77,19 +77,22 @@ export function searchSystematically(
   const parts = hasOrders ? 2 : 1;
   return meterWork((getWork) => {
     let reported = 0;
-    const startBudget = (limits: typeof PLACEMENT, part: number): Budget => {
+    const startBudget = (limits: typeof PLACEMENT, part: number, isHalved: boolean): Budget => {
       const workBefore = getWork();
+      const scale = isHalved ? effort / 2 : effort;
       return (steps) => {
-        const used =
-          Math.max(steps / limits.steps, (getWork() - workBefore) / limits.work) / effort;
+        const used = Math.max(steps / limits.steps, (getWork() - workBefore) / limits.work) / scale;
         const done = Math.min(1, (part + used) / parts);
         if (done >= reported + 1 / PROGRESS_STEPS) onProgress?.((reported = done));
         return used;
       };
     };
-    const placed = placeFaults(context, startBudget(PLACEMENT, 0));
+    // The orders cover much of what placed faults would, and there are far fewer of them without timeouts.
+    const placed = placeFaults(context, startBudget(PLACEMENT, 0, hasOrders));
     const ordered =
-      hasOrders && placed.finding === null ? exploreOrders(context, startBudget(ORDERS, 1)) : null;
+      hasOrders && placed.finding === null
+        ? exploreOrders(context, startBudget(ORDERS, 1, !context.space.forcesTimeouts))
+        : null;
     return {
       finding: placed.finding ?? ordered?.finding ?? null,
       summary: { faults: placed.summary, orders: ordered?.summary ?? null },
