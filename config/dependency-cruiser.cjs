@@ -106,6 +106,7 @@ const ALLOWED_IMPORTS = {
   styles: { internal: [], packages: [] },
   export: {
     internal: [
+      '^src/scenario/(firstRelease|findRandomSetting)\\.ts$',
       SHARED_TYPES,
       ...modulePaths('session', 'narration', 'scene', 'render', 'i18n', 'styles', 'lib'),
       ...modulePaths('lessons'),
