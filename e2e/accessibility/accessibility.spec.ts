@@ -19,55 +19,63 @@ import {
   TextAlternativePage,
 } from '../support/textAlternativePageObject';
 
-test('the text alternative describes the run, and only the caption and notifications are announced', async ({
-  page,
-}) => {
-  const conclave = await openRaftRun(page, 'rest');
-  const description = new TextAlternativePage(page);
-  const { region } = description;
-  await expect(region).toContainText(
-    /At [\d,.]+ ms, after event \d+\. The run is paused\. Leader: n\d\./,
-  );
-  await expect(description.links).toHaveText('All links are up.');
-  await expect(description.nodes).toHaveCount(5);
-  await expect(description.nodeStates).toContainText('is the leader');
+test(
+  'the text alternative describes the run, and only the caption and notifications are announced',
+  FULL,
+  async ({ page }) => {
+    const conclave = await openRaftRun(page, 'rest');
+    const description = new TextAlternativePage(page);
+    const { region } = description;
+    await expect(region).toContainText(
+      /At [\d,.]+ ms, after event \d+\. The run is paused\. Leader: n\d\./,
+    );
+    await expect(description.links).toHaveText('All links are up.');
+    await expect(description.nodes).toHaveCount(5);
+    await expect(description.nodeStates).toContainText('is the leader');
 
-  await test.step('live regions', async () => {
-    // The Overview loads after the first frames.
-    await expect(new OverviewPanel(conclave).section(/^Election/).first()).toBeVisible();
-    const names = await findLiveRegions(page).evaluateAll((all) => all.map((one) => one.ariaLabel));
-    expect(names.toSorted()).toEqual(['Caption', 'Notifications']);
-    await expect(findImages(page)).toHaveCount(0);
-  });
+    await test.step('live regions', async () => {
+      // The Overview loads after the first frames.
+      await expect(new OverviewPanel(conclave).section(/^Election/).first()).toBeVisible();
+      const names = await findLiveRegions(page).evaluateAll((all) =>
+        all.map((one) => one.ariaLabel),
+      );
+      expect(names.toSorted()).toEqual(['Caption', 'Notifications']);
+      await expect(findImages(page)).toHaveCount(0);
+    });
 
-  await test.step('a leader crash and the new election', async () => {
-    const old = await description.readLeader();
-    await page.keyboard.press('c');
-    await expect(region).toContainText('There is no leader.');
-    await expect(description.nodeStates).toContainText(`${old}: crashed`);
-    const messages: string[] = [];
-    for (let presses = 0; presses < 60 && (await description.readLeader()) === null; presses += 1) {
-      const event = await description.readEvent();
-      await page.keyboard.press('ArrowRight');
-      await expect.poll(() => description.readEvent()).toBeGreaterThan(event);
-      messages.push(...(await description.messages.allTextContents()));
-    }
-    const next = await description.readLeader();
-    expect([null, old]).not.toContain(next);
-    await expect(region).toContainText(new RegExp(`${next}: \\w+, term \\d+, is the leader`));
-    const requests = messages.filter((line) => /^RequestVote.* from n\d to n\d$/.test(line));
-    expect(new Set(requests).size, 'requests and votes in flight').toBeGreaterThan(3);
-  });
+    await test.step('a leader crash and the new election', async () => {
+      const old = await description.readLeader();
+      await page.keyboard.press('c');
+      await expect(region).toContainText('There is no leader.');
+      await expect(description.nodeStates).toContainText(`${old}: crashed`);
+      const messages: string[] = [];
+      for (
+        let presses = 0;
+        presses < 60 && (await description.readLeader()) === null;
+        presses += 1
+      ) {
+        const event = await description.readEvent();
+        await page.keyboard.press('ArrowRight');
+        await expect.poll(() => description.readEvent()).toBeGreaterThan(event);
+        messages.push(...(await description.messages.allTextContents()));
+      }
+      const next = await description.readLeader();
+      expect([null, old]).not.toContain(next);
+      await expect(region).toContainText(new RegExp(`${next}: \\w+, term \\d+, is the leader`));
+      const requests = messages.filter((line) => /^RequestVote.* from n\d to n\d$/.test(line));
+      expect(new Set(requests).size, 'requests and votes in flight').toBeGreaterThan(3);
+    });
 
-  await test.step('a partition and a hold', async () => {
-    await openMoment(conclave, await findMomentInClusterState('two-leaders', 'raft', 5));
-    await expect(description.links).toContainText('Partitioned into 2 groups');
-    await expect(findLiveRegions(region)).toHaveCount(0);
-    await expect(description.nodes).toHaveText([...(await conclave.getNodeLabels())]);
-    await page.keyboard.press('w');
-    await expect(region).toContainText('Events are on hold.');
-  });
-});
+    await test.step('a partition and a hold', async () => {
+      await openMoment(conclave, await findMomentInClusterState('two-leaders', 'raft', 5));
+      await expect(description.links).toContainText('Partitioned into 2 groups');
+      await expect(findLiveRegions(region)).toHaveCount(0);
+      await expect(description.nodes).toHaveText([...(await conclave.getNodeLabels())]);
+      await page.keyboard.press('w');
+      await expect(region).toContainText('Events are on hold.');
+    });
+  },
+);
 
 for (const [how, prepare] of [
   ['text at 200%', enableLargeText],
@@ -139,26 +147,28 @@ test('selection, focus and marks are distinguishable in forced colors', async ({
   expect(await appearance.getNodeFill(leader)).not.toBe(await appearance.getNodeFill(follower));
 });
 
-test('the theme follows the system until the user chooses one, and can follow it again', async ({
-  page,
-}) => {
-  await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'reduce' });
-  const conclave = await openRun(page);
-  const getBackground = async (): Promise<string> => {
-    await waitForPaint(page);
-    return (await new ClusterAppearance(conclave).getColors()).background;
-  };
-  await expectTheme(page, 'light');
-  const light = await getBackground();
-  await setSystemTheme(page, 'dark');
-  expect(await getBackground()).not.toBe(light);
-  await conclave.chooseTheme('paper');
-  await expectTheme(page, 'light');
-  await page.reload();
-  await expectTheme(page, 'light');
-  expect(await getBackground()).toBe(light);
-  await expect(await conclave.revealMenuItem('Light mode')).toBeChecked();
-  await conclave.menuItem('Match the system').click();
-  await expectTheme(page, 'dark');
-  await setSystemTheme(page, 'light');
-});
+test(
+  'the theme follows the system until the user chooses one, and can follow it again',
+  FULL,
+  async ({ page }) => {
+    await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'reduce' });
+    const conclave = await openRun(page);
+    const getBackground = async (): Promise<string> => {
+      await waitForPaint(page);
+      return (await new ClusterAppearance(conclave).getColors()).background;
+    };
+    await expectTheme(page, 'light');
+    const light = await getBackground();
+    await setSystemTheme(page, 'dark');
+    expect(await getBackground()).not.toBe(light);
+    await conclave.chooseTheme('paper');
+    await expectTheme(page, 'light');
+    await page.reload();
+    await expectTheme(page, 'light');
+    expect(await getBackground()).toBe(light);
+    await expect(await conclave.revealMenuItem('Light mode')).toBeChecked();
+    await conclave.menuItem('Match the system').click();
+    await expectTheme(page, 'dark');
+    await setSystemTheme(page, 'light');
+  },
+);

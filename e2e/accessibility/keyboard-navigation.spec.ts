@@ -6,7 +6,7 @@ import { getFocused, getTabStops, tabTo } from '../support/keyboardFocus';
 import { NodeMenus } from '../support/nodeMenuPageObject';
 import { openRaftRun } from '../support/openRun';
 import { openMoment } from '../support/openRunInPlace';
-import { expect, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 import { findFirstMatchingMoment } from '../support/runMomentShareLinks';
 
 test('nodes, menus, dialogs and panels work with Tab, arrows and Enter', async ({ page }) => {
@@ -60,7 +60,7 @@ test('nodes, menus, dialogs and panels work with Tab, arrows and Enter', async (
   });
 });
 
-test('arrow keys reach all of 1 to 25 nodes, which share one tab stop', async ({ page }) => {
+test('arrow keys reach all of 1 to 25 nodes, which share one tab stop', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   for (const nodes of [1, 5, 9, 25]) {
     const scenario = { v: 2, algorithm: 'raft', nodes, seed: '3' } as const;

@@ -4,7 +4,7 @@ import { PartitionTool } from '../support/clusterViewPageObject';
 import type { ConclavePage } from '../support/conclavePageObject';
 import { openRaftRun, openRun } from '../support/openRun';
 import { stopClock } from '../support/pageClock';
-import { expect, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 
 // A fake clock makes the frames independent of the machine's speed.
 test.use({ speedFactor: 1, isolatedContext: true });
@@ -52,6 +52,6 @@ test('with reduced motion, the page starts paused and nothing is animated', asyn
   expect(await countPositionsDuringPartition(conclave), 'nodes jump').toBe(2);
 });
 
-test('without reduced motion, a partition moves nodes gradually', async ({ page }) => {
+test('without reduced motion, a partition moves nodes gradually', FULL, async ({ page }) => {
   expect(await countPositionsDuringPartition(await openRaftRun(page, 'rest'))).toBeGreaterThan(3);
 });

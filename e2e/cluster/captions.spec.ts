@@ -86,7 +86,7 @@ const STUCK_RUNS = [
   },
 ];
 
-test('explains a stuck or ended run, and offers a remedy', async ({ page }) => {
+test('explains a stuck or ended run, and offers a remedy', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   const caption = new Caption(conclave);
   for (const { scenario, fromUs, says, remedy } of STUCK_RUNS) {

@@ -16,52 +16,54 @@ import { SettingsDialog } from '../support/settingsPageObject';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-test('an invoice is charged twice without fencing, and once with fencing at the bank', async ({
-  page,
-}) => {
-  const conclave = await openRun(page);
-  const getWorkload = (): unknown => conclave.getLinkInUrl()?.document['workload'];
-  const showFinalDoubleCharges = async (): Promise<Locator> => {
-    // The first press of End seeks only as far as the run has been simulated.
-    await expect
-      .poll(async () => {
-        await page.keyboard.press('End');
-        return conclave.caption.textContent();
-      })
-      .toContain('The scenario has ended');
-    await conclave.node('b1').click();
-    return (await new NodePanel(conclave).open()).variable('doubleCharges');
-  };
-  await new Library(conclave).openScenario('Double charge after a pause', 'double charge');
-  for (const id of ['u1', 'b1', 'd1']) await expect(conclave.node(id)).toBeVisible();
-  await expect.poll(getWorkload).toEqual({ kind: 'payments', customers: 1 });
-  await expect(await showFinalDoubleCharges()).toContainText('1');
-  await expect(new ClusterView(conclave).label('b1')).toContainText('charges');
+test(
+  'an invoice is charged twice without fencing, and once with fencing at the bank',
+  FULL,
+  async ({ page }) => {
+    const conclave = await openRun(page);
+    const getWorkload = (): unknown => conclave.getLinkInUrl()?.document['workload'];
+    const showFinalDoubleCharges = async (): Promise<Locator> => {
+      // The first press of End seeks only as far as the run has been simulated.
+      await expect
+        .poll(async () => {
+          await page.keyboard.press('End');
+          return conclave.caption.textContent();
+        })
+        .toContain('The scenario has ended');
+      await conclave.node('b1').click();
+      return (await new NodePanel(conclave).open()).variable('doubleCharges');
+    };
+    await new Library(conclave).openScenario('Double charge after a pause', 'double charge');
+    for (const id of ['u1', 'b1', 'd1']) await expect(conclave.node(id)).toBeVisible();
+    await expect.poll(getWorkload).toEqual({ kind: 'payments', customers: 1 });
+    await expect(await showFinalDoubleCharges()).toContainText('1');
+    await expect(new ClusterView(conclave).label('b1')).toContainText('charges');
 
-  const settings = await new SettingsDialog(conclave).open();
-  await expect(settings.workload).toHaveValue('payments');
-  await expect(settings.workloadSection).toContainText('u1, b1, d1');
-  const fence = settings.choice('Fencing tokens checked by');
-  await expect(fence).toHaveAccessibleDescription(/Which service checks fencing tokens/);
-  await fence.selectOption({ label: 'the bank' });
-  await settings.field('Number of customers').fill('99');
-  await expect(settings.status).toHaveText('Fix this first: Number of customers');
-  await settings.field('Number of customers').fill('1');
-  await settings.applyAndRestart();
-  const fenced = { kind: 'payments', customers: 1, fence: 'bank' };
-  await expect.poll(getWorkload).toEqual(fenced);
-  await expect(await showFinalDoubleCharges()).toContainText('0');
-  await page.keyboard.press('Escape');
+    const settings = await new SettingsDialog(conclave).open();
+    await expect(settings.workload).toHaveValue('payments');
+    await expect(settings.workloadSection).toContainText('u1, b1, d1');
+    const fence = settings.choice('Fencing tokens checked by');
+    await expect(fence).toHaveAccessibleDescription(/Which service checks fencing tokens/);
+    await fence.selectOption({ label: 'the bank' });
+    await settings.field('Number of customers').fill('99');
+    await expect(settings.status).toHaveText('Fix this first: Number of customers');
+    await settings.field('Number of customers').fill('1');
+    await settings.applyAndRestart();
+    const fenced = { kind: 'payments', customers: 1, fence: 'bank' };
+    await expect.poll(getWorkload).toEqual(fenced);
+    await expect(await showFinalDoubleCharges()).toContainText('0');
+    await page.keyboard.press('Escape');
 
-  await settings.open();
-  await settings.workload.selectOption({ label: 'None' });
-  await settings.applyAndRestart();
-  await expect(conclave.nodes).toHaveCount(3);
-  await expect.poll(getWorkload).toBeUndefined();
-  await page.keyboard.press('u');
-  await expect.poll(getWorkload).toEqual(fenced);
-  await expect(conclave.nodes).toHaveCount(6);
-});
+    await settings.open();
+    await settings.workload.selectOption({ label: 'None' });
+    await settings.applyAndRestart();
+    await expect(conclave.nodes).toHaveCount(3);
+    await expect.poll(getWorkload).toBeUndefined();
+    await page.keyboard.press('u');
+    await expect.poll(getWorkload).toEqual(fenced);
+    await expect(conclave.nodes).toHaveCount(6);
+  },
+);
 
 test(
   "the elected leader survives a crash of the service's leader, and is replaced when it crashes itself",

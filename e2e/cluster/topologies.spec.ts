@@ -8,7 +8,7 @@ import { NodePanel } from '../support/panelPageObjects';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { SettingsDialog } from '../support/settingsPageObject';
 
-test('an edge list becomes a graph that can be inspected and changed', async ({ page }) => {
+test('an edge list becomes a graph that can be inspected and changed', FULL, async ({ page }) => {
   const conclave = await openRun(page);
   const exercise = new GraphExercise(conclave);
   const [form, answer] = [new ExerciseForm(conclave), new ExerciseAnswer(conclave)];

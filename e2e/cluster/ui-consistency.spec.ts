@@ -211,7 +211,7 @@ const INJECTION_CASES: { readonly [what: string]: InjectionCase } = {
   },
 };
 
-test('detects an error injected into any one part of the page', async ({ page }) => {
+test('detects an error injected into any one part of the page', FULL, async ({ page }) => {
   await openAll(page);
   for (const [name, { scenario, when, inject }] of Object.entries(INJECTION_CASES)) {
     await test.step(name, async () => {

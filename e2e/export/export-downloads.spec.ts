@@ -26,31 +26,32 @@ const PNG_SIZE = { width: 2560, height: 1440 };
 const GIF_SIZE = { width: 960, height: 540 };
 const VIDEO_SIZE = { width: 1280, height: 720 };
 
-test('exported images are self-contained and match the page, and text exports list the events', async ({
-  page,
-  context,
-}) => {
-  const conclave = await openRaftRun(page, 'crashed');
-  const [dialog, inspector] = [new ExportPage(conclave), await MediaInspector.open(context)];
-  await closeNotices(conclave);
-  const box = await getBox(conclave.stage);
-  const screenshot = { name: 'page.png', bytes: await page.screenshot({ clip: box }) };
-  await dialog.openFromShareDialog();
-  await dialog.forSlides.uncheck();
-  const light = await inspector.inspectImage(await dialog.save('svg'), screenshot);
-  expect(light.width).toBe(Math.round(box.width));
-  expect(light.difference).toBeLessThan(0.002);
-  await dialog.chooseDarkTheme();
-  const dark = await inspector.inspectImage(await dialog.save('svg'), screenshot);
-  expect(dark.difference).toBeGreaterThan(0.5);
-  await dialog.forSlides.check();
-  const png = await inspector.inspectImage(await dialog.save('png'));
-  expect(png).toMatchObject(PNG_SIZE);
-  expect(png.colors).toBeGreaterThan(20);
-  expect((await dialog.save('mermaid')).text).toMatch(/^sequenceDiagram\n.* crashes/s);
-  expect((await dialog.save('shiviz')).text).toMatch(/^\(\?<event>.*\n\n.*\nn\d \{"n/s);
-  expect((await dialog.save('jsonLines')).text).toMatch(/^\{"event":\d+,"atMs":/);
-});
+test(
+  'exported images are self-contained and match the page, and text exports list the events',
+  FULL,
+  async ({ page, context }) => {
+    const conclave = await openRaftRun(page, 'crashed');
+    const [dialog, inspector] = [new ExportPage(conclave), await MediaInspector.open(context)];
+    await closeNotices(conclave);
+    const box = await getBox(conclave.stage);
+    const screenshot = { name: 'page.png', bytes: await page.screenshot({ clip: box }) };
+    await dialog.openFromShareDialog();
+    await dialog.forSlides.uncheck();
+    const light = await inspector.inspectImage(await dialog.save('svg'), screenshot);
+    expect(light.width).toBe(Math.round(box.width));
+    expect(light.difference).toBeLessThan(0.002);
+    await dialog.chooseDarkTheme();
+    const dark = await inspector.inspectImage(await dialog.save('svg'), screenshot);
+    expect(dark.difference).toBeGreaterThan(0.5);
+    await dialog.forSlides.check();
+    const png = await inspector.inspectImage(await dialog.save('png'));
+    expect(png).toMatchObject(PNG_SIZE);
+    expect(png.colors).toBeGreaterThan(20);
+    expect((await dialog.save('mermaid')).text).toMatch(/^sequenceDiagram\n.* crashes/s);
+    expect((await dialog.save('shiviz')).text).toMatch(/^\(\?<event>.*\n\n.*\nn\d \{"n/s);
+    expect((await dialog.save('jsonLines')).text).toMatch(/^\{"event":\d+,"atMs":/);
+  },
+);
 
 /** Loops two events at a high speed, which keeps an exported animation short. */
 async function loopLastEvents(conclave: ConclavePage): Promise<void> {

@@ -19,7 +19,7 @@ import {
   openNodeMenuByMouse,
 } from '../support/menuHelpers';
 import { openRaftRun } from '../support/openRun';
-import { expect, FULL, tagFullUnless, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 
 type ExpectedCommand = Readonly<Record<string, unknown>>;
 
@@ -179,7 +179,7 @@ const INPUT_METHODS: Readonly<Record<string, InputMethod>> = {
 };
 
 for (const [device, input] of Object.entries(INPUT_METHODS)) {
-  test(`applies every fault by ${device}`, tagFullUnless(device === 'mouse'), async ({ page }) => {
+  test(`applies every fault by ${device}`, FULL, async ({ page }) => {
     test.slow();
     const conclave = await openRaftRun(page, 'rest', { view: { messages: 'all' } });
     await conclave.expectLeader(LEADER);
@@ -229,28 +229,32 @@ for (const [device, input] of Object.entries(INPUT_METHODS)) {
   });
 }
 
-test("a paused run immediately shows the effect of a node's toolbar and of T", async ({ page }) => {
-  const conclave = await openRaftRun(page, 'rest');
-  const view = new ClusterView(conclave);
-  await view.act(LEADER, 'Send a request');
-  await view.act(LEADER, 'Pause');
-  await expect(conclave.node(LEADER)).toHaveAccessibleName(/, paused$/);
-  await view.act(LEADER, 'Resume');
-  await expect(conclave.node(LEADER)).not.toHaveAccessibleName(/, paused$/);
-  await view.act(LEADER, 'Crash');
-  await view.act(LEADER, 'Restart');
-  await expect(conclave.node(LEADER)).toHaveAccessibleName(/follower/);
-  await view.act('n1', 'Force timeout');
-  await expect(conclave.node('n1')).toHaveAccessibleName(/candidate/);
-  await page.keyboard.press('2');
-  await page.keyboard.press('t');
-  await expect(conclave.node('n2')).toHaveAccessibleName(/candidate/);
-  await expectUrlReplaysRun(conclave, [
-    ...['request', 'pause', 'resume', 'crash', 'restart'].map((name) => ({ do: name })),
-    { do: 'timeout', node: 'n1' },
-    { do: 'timeout', node: 'n2' },
-  ]);
-});
+test(
+  "a paused run immediately shows the effect of a node's toolbar and of T",
+  FULL,
+  async ({ page }) => {
+    const conclave = await openRaftRun(page, 'rest');
+    const view = new ClusterView(conclave);
+    await view.act(LEADER, 'Send a request');
+    await view.act(LEADER, 'Pause');
+    await expect(conclave.node(LEADER)).toHaveAccessibleName(/, paused$/);
+    await view.act(LEADER, 'Resume');
+    await expect(conclave.node(LEADER)).not.toHaveAccessibleName(/, paused$/);
+    await view.act(LEADER, 'Crash');
+    await view.act(LEADER, 'Restart');
+    await expect(conclave.node(LEADER)).toHaveAccessibleName(/follower/);
+    await view.act('n1', 'Force timeout');
+    await expect(conclave.node('n1')).toHaveAccessibleName(/candidate/);
+    await page.keyboard.press('2');
+    await page.keyboard.press('t');
+    await expect(conclave.node('n2')).toHaveAccessibleName(/candidate/);
+    await expectUrlReplaysRun(conclave, [
+      ...['request', 'pause', 'resume', 'crash', 'restart'].map((name) => ({ do: name })),
+      { do: 'timeout', node: 'n1' },
+      { do: 'timeout', node: 'n2' },
+    ]);
+  },
+);
 
 test(
   'delay fields accept thousands separators and report an ambiguous comma',

@@ -10,7 +10,7 @@ import { expect, FULL, test } from '../support/playwrightFixtures';
 
 const HOLD_AND_CHOOSE = [{ do: 'hold' }, { do: 'choose' }];
 
-test('holds, chooses and releases events by mouse', async ({ page }) => {
+test('holds, chooses and releases events by mouse', FULL, async ({ page }) => {
   const conclave = await openRaftRun(page, 'election');
   const pending = new PendingEvents(conclave);
   await pending.open();

@@ -34,28 +34,29 @@ async function solveTask({ panel, page, conclave }: HomeworkPage): Promise<void>
   await expect(panel).toContainText('Done.');
 }
 
-test('a second tab shows the work of the first, and does not delete it', async ({
-  page,
-  context,
-}) => {
-  const [first, second] = [new HomeworkPage(page), new HomeworkPage(await context.newPage())];
-  for (const tab of [first, second]) {
-    await tab.openFile(HOMEWORK);
-    await tab.enter('s1');
-  }
-  await second.conclave.expectLeader('n4');
-  await solveTask(first);
-  await second.page.bringToFront();
-  await second.play.click();
-  await expect(second.panel).toContainText('Done.');
-  for (const tab of [first, second]) await tab.next.click();
-  await second.number.fill('3');
-  await expect(first.number).toHaveValue('3');
-  await first.number.fill('21');
-  await expect(second.number).toHaveValue('21');
-  await first.review.click();
-  await expect(first.panel).toContainText(/Task solved.*21/);
-});
+test(
+  'a second tab shows the work of the first, and does not delete it',
+  FULL,
+  async ({ page, context }) => {
+    const [first, second] = [new HomeworkPage(page), new HomeworkPage(await context.newPage())];
+    for (const tab of [first, second]) {
+      await tab.openFile(HOMEWORK);
+      await tab.enter('s1');
+    }
+    await second.conclave.expectLeader('n4');
+    await solveTask(first);
+    await second.page.bringToFront();
+    await second.play.click();
+    await expect(second.panel).toContainText('Done.');
+    for (const tab of [first, second]) await tab.next.click();
+    await second.number.fill('3');
+    await expect(first.number).toHaveValue('3');
+    await first.number.fill('21');
+    await expect(second.number).toHaveValue('21');
+    await first.review.click();
+    await expect(first.panel).toContainText(/Task solved.*21/);
+  },
+);
 
 test('each student on one computer sees only their own work', async ({ page }) => {
   const homework = new HomeworkPage(page);
@@ -96,24 +97,26 @@ test('each student on one computer sees only their own work', async ({ page }) =
   await expect(panel).toContainText('Task not attempted');
 });
 
-test('with storage full, homework survives reloads and prompts until it is downloaded', async ({
-  page,
-}) => {
-  const homework = new HomeworkPage(page);
-  await homework.openFile({ ...HOMEWORK, scenes: [COUNT] });
-  await fillStorage(page);
-  await homework.enter('s1');
-  await expect(homework.panel).toContainText('This browser cannot save your work.');
-  await homework.number.fill('7');
-  expect(await reloadWithPrompt(page)).toBe(true);
-  await expect(homework.idField).toBeVisible();
-  expect(await reloadWithPrompt(page), 'although no answer is shown').toBe(true);
-  await homework.enter('s1');
-  await expect(homework.number).toHaveValue('7');
-  await homework.review.click();
-  await homework.downloadSubmission();
-  expect(await reloadWithPrompt(page)).toBe(false);
-});
+test(
+  'with storage full, homework survives reloads and prompts until it is downloaded',
+  FULL,
+  async ({ page }) => {
+    const homework = new HomeworkPage(page);
+    await homework.openFile({ ...HOMEWORK, scenes: [COUNT] });
+    await fillStorage(page);
+    await homework.enter('s1');
+    await expect(homework.panel).toContainText('This browser cannot save your work.');
+    await homework.number.fill('7');
+    expect(await reloadWithPrompt(page)).toBe(true);
+    await expect(homework.idField).toBeVisible();
+    expect(await reloadWithPrompt(page), 'although no answer is shown').toBe(true);
+    await homework.enter('s1');
+    await expect(homework.number).toHaveValue('7');
+    await homework.review.click();
+    await homework.downloadSubmission();
+    expect(await reloadWithPrompt(page)).toBe(false);
+  },
+);
 
 test(
   'with storage blocked, a homework draft prompts after another run has opened',

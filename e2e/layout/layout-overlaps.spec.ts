@@ -106,7 +106,7 @@ for (const screen of [DESKTOP, LAPTOP, FULL_HD, PHONE, ...SMALLEST_SCREENS]) {
 
     test(
       'five nodes, their toolbars, the panels and a dialog have no layout problems',
-      tagFullUnless(screen === DESKTOP || screen === PHONE),
+      tagFullUnless(screen === PHONE),
       async ({ page }) => {
         const conclave = new ConclavePage(page);
         const expectNoOverlayProblems = async (where: string): Promise<void> => {

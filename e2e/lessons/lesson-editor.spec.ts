@@ -5,55 +5,56 @@ import { LessonEditorPage } from '../support/lessonEditorPageObject';
 import { LessonPage } from '../support/lessonPageObject';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 
-test('a draft survives a closed tab, syncs between tabs and can be saved when storage is full', async ({
-  page,
-  context,
-}) => {
-  const conclave = new ConclavePage(page);
-  const editor = new LessonEditorPage(conclave);
-  await conclave.open();
-  await conclave.pause();
-  await page.keyboard.press('c');
-  await conclave.expectNoLeader();
-  await page.keyboard.press('Shift+L');
-  await editor.suggestion('Which node will be the next leader?').click();
-  await expect(editor.panel).toContainText('The simulation determines which answer is correct.');
-  await expect(editor.correctMarks).toHaveCount(1);
-  await editor.studentText.fill('Look at the arcs.');
-  await page.close({ runBeforeUnload: false });
+test(
+  'a draft survives a closed tab, syncs between tabs and can be saved when storage is full',
+  FULL,
+  async ({ page, context }) => {
+    const conclave = new ConclavePage(page);
+    const editor = new LessonEditorPage(conclave);
+    await conclave.open();
+    await conclave.pause();
+    await page.keyboard.press('c');
+    await conclave.expectNoLeader();
+    await page.keyboard.press('Shift+L');
+    await editor.suggestion('Which node will be the next leader?').click();
+    await expect(editor.panel).toContainText('The simulation determines which answer is correct.');
+    await expect(editor.correctMarks).toHaveCount(1);
+    await editor.studentText.fill('Look at the arcs.');
+    await page.close({ runBeforeUnload: false });
 
-  const addSceneInNewTab = async (): Promise<LessonEditorPage> => {
-    const tab = new LessonEditorPage(new ConclavePage(await context.newPage()));
-    await tab.conclave.open();
-    await tab.conclave.pause();
-    await tab.open();
-    await tab.addScene.click();
-    return tab;
-  };
-  const one = await addSceneInNewTab();
-  await one.editScene(1);
-  await expect(one.studentText).toHaveValue('Look at the arcs.');
-  const two = await addSceneInNewTab();
-  await expect(one.scenes).toHaveCount(3);
-  await expect(one.panel).toContainText('changed in another tab');
-  await one.title.fill('Week 3');
-  await expect(two.title).toHaveValue('Week 3');
-
-  await two.conclave.page.evaluate(() => {
-    Storage.prototype.setItem = (): never => {
-      throw new DOMException('full', 'QuotaExceededError');
+    const addSceneInNewTab = async (): Promise<LessonEditorPage> => {
+      const tab = new LessonEditorPage(new ConclavePage(await context.newPage()));
+      await tab.conclave.open();
+      await tab.conclave.pause();
+      await tab.open();
+      await tab.addScene.click();
+      return tab;
     };
-  });
-  await two.studentText.fill('Who is first?');
-  await expect(two.error).toContainText('Save it as a file');
-  const file = await two.saveFile();
-  expect(file.name).toBe('week-3.json');
-  expect(JSON.parse(file.text)).toMatchObject({
-    v: 1,
-    title: 'Week 3',
-    scenes: [{ say: 'Look at the arcs.' }, {}, { say: 'Who is first?' }],
-  });
-});
+    const one = await addSceneInNewTab();
+    await one.editScene(1);
+    await expect(one.studentText).toHaveValue('Look at the arcs.');
+    const two = await addSceneInNewTab();
+    await expect(one.scenes).toHaveCount(3);
+    await expect(one.panel).toContainText('changed in another tab');
+    await one.title.fill('Week 3');
+    await expect(two.title).toHaveValue('Week 3');
+
+    await two.conclave.page.evaluate(() => {
+      Storage.prototype.setItem = (): never => {
+        throw new DOMException('full', 'QuotaExceededError');
+      };
+    });
+    await two.studentText.fill('Who is first?');
+    await expect(two.error).toContainText('Save it as a file');
+    const file = await two.saveFile();
+    expect(file.name).toBe('week-3.json');
+    expect(JSON.parse(file.text)).toMatchObject({
+      v: 1,
+      title: 'Week 3',
+      scenes: [{ say: 'Look at the arcs.' }, {}, { say: 'Who is first?' }],
+    });
+  },
+);
 
 test('scenes can be copied, reordered, trimmed, previewed and deleted', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);

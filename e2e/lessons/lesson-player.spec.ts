@@ -91,56 +91,62 @@ const PARTITION_LESSON = {
   ],
 };
 
-test("answers a question, solves a task and returns to the user's run by keyboard", async ({
-  page,
-}) => {
-  const conclave = await openRun(page);
-  const [lesson, errors] = [new LessonPage(conclave), new ErrorPage(conclave)];
-  const { panel } = lesson;
-  const crashed = await conclave.leader();
-  await page.keyboard.press('c');
-  await dropFile(page, { ...LESSON, scenes: [{ ...LESSON.scenes[0], until: { when: 'never' } }] });
-  await expect(errors.alert).toContainText('scenes[0].until');
-  await errors.keepMyWork.click();
-  await conclave.expectCrashed(crashed);
+test(
+  "answers a question, solves a task and returns to the user's run by keyboard",
+  FULL,
+  async ({ page }) => {
+    const conclave = await openRun(page);
+    const [lesson, errors] = [new LessonPage(conclave), new ErrorPage(conclave)];
+    const { panel } = lesson;
+    const crashed = await conclave.leader();
+    await page.keyboard.press('c');
+    await dropFile(page, {
+      ...LESSON,
+      scenes: [{ ...LESSON.scenes[0], until: { when: 'never' } }],
+    });
+    await expect(errors.alert).toContainText('scenes[0].until');
+    await errors.keepMyWork.click();
+    await conclave.expectCrashed(crashed);
 
-  await new SharePage(conclave).openFile(LESSON);
-  await expect(panel).toContainText('n1 is on the smaller side');
-  await expect(lesson.option('The side with three')).toBeFocused();
-  await conclave.expectMs(350_000);
-  // The run cannot advance until the question is answered.
-  for (const key of ['.', 'n', 'Shift+ArrowRight']) await page.keyboard.press(key);
-  await conclave.expectMs(350_000);
-  await page.keyboard.press('2');
-  await expect(panel).toContainText('Incorrect.', PLAYBACK);
-  await expect(panel).toContainText('Your answer: The side with two');
-  await expect(panel).toContainText('Correct answer: The side with three');
-  await expect(panel).toContainText('n5 got a majority.');
-  await expect(lesson.next).toBeFocused();
-  const [end, event] = [await conclave.ms(), await lesson.readEventCounter()];
-  for (const key of ['.', 'n', 'End', 'End']) await page.keyboard.press(key);
-  expect(await conclave.ms(), 'nothing after the scene is shown').toBe(end);
-  await expect.poll(() => lesson.readEventCounter()).toBe(event);
+    await new SharePage(conclave).openFile(LESSON);
+    await expect(panel).toContainText('n1 is on the smaller side');
+    await expect(lesson.option('The side with three')).toBeFocused();
+    await conclave.expectMs(350_000);
+    // The run cannot advance until the question is answered.
+    for (const key of ['.', 'n', 'Shift+ArrowRight']) await page.keyboard.press(key);
+    await conclave.expectMs(350_000);
+    await page.keyboard.press('2');
+    await expect(panel).toContainText('Incorrect.', PLAYBACK);
+    await expect(panel).toContainText('Your answer: The side with two');
+    await expect(panel).toContainText('Correct answer: The side with three');
+    await expect(panel).toContainText('n5 got a majority.');
+    await expect(lesson.next).toBeFocused();
+    const [end, event] = [await conclave.ms(), await lesson.readEventCounter()];
+    for (const key of ['.', 'n', 'End', 'End']) await page.keyboard.press(key);
+    expect(await conclave.ms(), 'nothing after the scene is shown').toBe(end);
+    await expect.poll(() => lesson.readEventCounter()).toBe(event);
 
-  await page.keyboard.press('Enter');
-  await expect(panel).toContainText('Mouse and touch');
-  await expect(panel).toContainText('Actions used: 0 of 1');
-  for (const key of ['Shift+Digit1', 'Shift+Digit2', 'k', 'Enter']) await page.keyboard.press(key);
-  await expect(panel).toContainText('Actions used: 1 of 1');
-  // Playback resumes automatically after the action.
-  await expect(panel).toContainText('Done.', PLAYBACK);
-  await expect(panel).toContainText('For 500 ms there were two.');
-  await expect(conclave.leaders).toHaveCount(2);
-  await page.keyboard.press('Enter');
-  await expect(panel).toContainText('Votes decide.');
-  await expect(panel).toContainText('Correct on the first try: 0 of 1.');
-  await expect(lesson.option('Cut three from two')).toBeVisible();
-  await expect(lesson.backToMyRun).toBeFocused();
-  await page.keyboard.press('Enter');
-  await conclave.expectCrashed(crashed);
-  await page.keyboard.press('u');
-  await conclave.expectLeader(crashed);
-});
+    await page.keyboard.press('Enter');
+    await expect(panel).toContainText('Mouse and touch');
+    await expect(panel).toContainText('Actions used: 0 of 1');
+    for (const key of ['Shift+Digit1', 'Shift+Digit2', 'k', 'Enter'])
+      await page.keyboard.press(key);
+    await expect(panel).toContainText('Actions used: 1 of 1');
+    // Playback resumes automatically after the action.
+    await expect(panel).toContainText('Done.', PLAYBACK);
+    await expect(panel).toContainText('For 500 ms there were two.');
+    await expect(conclave.leaders).toHaveCount(2);
+    await page.keyboard.press('Enter');
+    await expect(panel).toContainText('Votes decide.');
+    await expect(panel).toContainText('Correct on the first try: 0 of 1.');
+    await expect(lesson.option('Cut three from two')).toBeVisible();
+    await expect(lesson.backToMyRun).toBeFocused();
+    await page.keyboard.press('Enter');
+    await conclave.expectCrashed(crashed);
+    await page.keyboard.press('u');
+    await conclave.expectLeader(crashed);
+  },
+);
 
 test('a scene shows only the controls it needs, and waits while its caption is read', async ({
   page,

@@ -8,7 +8,7 @@ import { listSeeds } from '../../src/lib/testing/testDepth';
 import { DEFAULT_SCENARIO } from '../../src/ui/state/persistence/defaultScenario';
 import type { ModePart } from '../support/modesPageObject';
 import { LEFTOVER_NOTICE } from '../support/modesPageObject';
-import { expect, tagFullUnless, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 import type { ModeName } from './modeWalkMaterial';
 import {
   COMPARED_SCENE,
@@ -174,21 +174,17 @@ class Walk {
 // With reduced motion the page stays paused, and so writes its URL without being asked.
 test.use({ contextOptions: { reducedMotion: 'reduce' }, actionTimeout: 30_000 });
 
-for (const [index, seed] of listSeeds(3).entries()) {
-  test(
-    `a random walk through the modes, seed ${seed}`,
-    tagFullUnless(index === 0),
-    async ({ context }) => {
-      test.slow();
-      const walk = new Walk(context, new RandomStream(`walk ${seed}`));
-      try {
-        await walk.run(index === 0 ? 10 : 25);
-      } catch (error) {
-        const steps = walk.log.map((line, at) => `${at + 1}. ${line}`).join('\n');
-        throw new Error(`The walk with seed ${seed} failed at the last of these steps:\n${steps}`, {
-          cause: error,
-        });
-      }
-    },
-  );
+for (const seed of listSeeds(3)) {
+  test(`a random walk through the modes, seed ${seed}`, FULL, async ({ context }) => {
+    test.slow();
+    const walk = new Walk(context, new RandomStream(`walk ${seed}`));
+    try {
+      await walk.run(index === 0 ? 10 : 25);
+    } catch (error) {
+      const steps = walk.log.map((line, at) => `${at + 1}. ${line}`).join('\n');
+      throw new Error(`The walk with seed ${seed} failed at the last of these steps:\n${steps}`, {
+        cause: error,
+      });
+    }
+  });
 }

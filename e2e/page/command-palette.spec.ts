@@ -7,7 +7,7 @@ import { expect, FULL, test } from '../support/playwrightFixtures';
 
 const PAUSED = /, paused$/;
 
-test('finds commands, and Enter runs the highlighted one', async ({ page }) => {
+test('finds commands, and Enter runs the highlighted one', FULL, async ({ page }) => {
   const conclave = await openRaftRun(page, 'rest');
   const palette = new CommandPalettePage(conclave);
   const { field, highlighted, options } = palette;

@@ -14,7 +14,7 @@ import { getMenuItem } from '../support/menuHelpers';
 import { NodeMenus } from '../support/nodeMenuPageObject';
 import { openRaftRun } from '../support/openRun';
 import { openMoment } from '../support/openRunInPlace';
-import { expect, FULL, tagFullUnless, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 import {
   DESKTOP,
   formatScreen,
@@ -50,7 +50,7 @@ async function expectPlacement(
 for (const screen of [DESKTOP, LAPTOP, PHONE, SMALL_PHONE]) {
   test(
     `toolbars and menus are placed correctly for 5 and 9 nodes at ${formatScreen(screen)}`,
-    tagFullUnless(screen === DESKTOP),
+    FULL,
     async ({ page }) => {
       await page.setViewportSize(screen);
       await page.emulateMedia({ reducedMotion: 'reduce' });

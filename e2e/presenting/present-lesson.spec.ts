@@ -54,43 +54,45 @@ async function presentToEnd(
   return seen;
 }
 
-test('Page Down and Page Up drive a lesson, and the speaker notes stay in sync', async ({
-  page,
-}) => {
-  const conclave = await openRun(page);
-  const [lesson, presentation] = [new LessonPage(conclave), new PresentationPage(conclave)];
-  await lesson.openBySearch('ring election chang-roberts');
-  const notes = await presentation.openSpeakerNotes();
-  await presentation.enter();
-  const seen = await presentToEnd(lesson, notes);
-  expect(seen.filter((one) => seen.includes(formatAnswerLabel(one)))).toHaveLength(3);
-  await expect(lesson.panel).toContainText(LESSON_END_HEADING);
+test(
+  'Page Down and Page Up drive a lesson, and the speaker notes stay in sync',
+  FULL,
+  async ({ page }) => {
+    const conclave = await openRun(page);
+    const [lesson, presentation] = [new LessonPage(conclave), new PresentationPage(conclave)];
+    await lesson.openBySearch('ring election chang-roberts');
+    const notes = await presentation.openSpeakerNotes();
+    await presentation.enter();
+    const seen = await presentToEnd(lesson, notes);
+    expect(seen.filter((one) => seen.includes(formatAnswerLabel(one)))).toHaveLength(3);
+    await expect(lesson.panel).toContainText(LESSON_END_HEADING);
 
-  // Go back from the speaker notes window. Each earlier scene reopens at the end of its playback.
-  for (let presses = 0; presses < MAX_KEY_PRESSES; presses++) {
-    await notes.readUpNext();
-    if ((await notes.position(1, 4).count()) > 0) break;
-    await notes.page.keyboard.press('PageUp');
-  }
-  await expect(lesson.revealedAnswer, 'the scene is as it was left').toHaveCount(1);
+    // Go back from the speaker notes window. Each earlier scene reopens at the end of its playback.
+    for (let presses = 0; presses < MAX_KEY_PRESSES; presses++) {
+      await notes.readUpNext();
+      if ((await notes.position(1, 4).count()) > 0) break;
+      await notes.page.keyboard.press('PageUp');
+    }
+    await expect(lesson.revealedAnswer, 'the scene is as it was left').toHaveCount(1);
 
-  await notes.scenes.nth(1).click();
-  await expect(lesson.panel).toContainText('2 of 4');
-  await expect(lesson.revealedAnswer).toHaveCount(0);
-  await notes.page.reload();
-  await expect(notes.position(2, 4)).toBeVisible();
-  await page.reload();
-  await expect(lesson.panel).toContainText('2 of 4');
-  await expect(presentation.toolbar).toBeVisible();
-  await notes.page.keyboard.press('b');
-  await expect(presentation.blackout).toBeVisible();
-  await notes.page.close();
-  await page.keyboard.press('PageDown');
-  await expect(presentation.blackout).toHaveCount(0);
-  await page.keyboard.press('Escape');
-  await expect(lesson.exit, 'the lesson stays open').toBeVisible();
-  await expect(lesson.panel).toContainText('2 of 4');
-});
+    await notes.scenes.nth(1).click();
+    await expect(lesson.panel).toContainText('2 of 4');
+    await expect(lesson.revealedAnswer).toHaveCount(0);
+    await notes.page.reload();
+    await expect(notes.position(2, 4)).toBeVisible();
+    await page.reload();
+    await expect(lesson.panel).toContainText('2 of 4');
+    await expect(presentation.toolbar).toBeVisible();
+    await notes.page.keyboard.press('b');
+    await expect(presentation.blackout).toBeVisible();
+    await notes.page.close();
+    await page.keyboard.press('PageDown');
+    await expect(presentation.blackout).toHaveCount(0);
+    await page.keyboard.press('Escape');
+    await expect(lesson.exit, 'the lesson stays open').toBeVisible();
+    await expect(lesson.panel).toContainText('2 of 4');
+  },
+);
 
 for (const [screen, colorScheme] of [
   [TABLET, 'dark'],

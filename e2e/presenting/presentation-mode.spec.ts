@@ -10,7 +10,7 @@ import { getBox, getGap, waitForPaint } from '../support/geometry';
 import { DESKTOP_MIN_SIZES, findPageLayoutProblems } from '../support/layoutChecks';
 import { openRaftRun } from '../support/openRun';
 import { openMoment } from '../support/openRunInPlace';
-import { expect, FULL, tagFullUnless, test } from '../support/playwrightFixtures';
+import { expect, FULL, test } from '../support/playwrightFixtures';
 import { PresentationPage } from '../support/presentationPageObject';
 import { DESKTOP, formatScreen, FULL_HD, setSystemTheme } from '../support/screens';
 
@@ -22,7 +22,7 @@ const isFullLabel = (text: string): boolean => text.length > 3;
 for (const screen of [DESKTOP, FULL_HD]) {
   test(
     `text is large enough for a classroom at ${formatScreen(screen)}, and messages have labels`,
-    tagFullUnless(screen === DESKTOP),
+    FULL,
     async ({ page }) => {
       await page.setViewportSize(screen);
       await page.emulateMedia({ reducedMotion: 'reduce' });

@@ -157,22 +157,24 @@ test('a draft survives an example, a link and another tab', FULL, async ({ page,
   expect(await reloadWithPrompt(page), 'everything is saved').toBe(false);
 });
 
-test('with storage full, a draft survives reloads and prompts until it is downloaded', async ({
-  page,
-}) => {
-  const [conclave, editor] = [new ConclavePage(page), new ProgramEditorPage(page)];
-  await conclave.open();
-  await fillStorage(page);
-  const source = `// ${'long '.repeat(100)}end`;
-  await editor.open();
-  await editor.replaceCode(source);
-  await expect(editor.error).toContainText('cannot save your draft');
-  expect(await reloadWithPrompt(page)).toBe(true);
-  await expect(conclave.stage).toBeVisible();
-  await expect(editor.panel).toBeHidden();
-  expect(await reloadWithPrompt(page), 'although the editor has not loaded').toBe(true);
-  await editor.open();
-  await editor.expectSource(source);
-  await editor.chooseFromFileMenu('Download');
-  expect(await reloadWithPrompt(page)).toBe(false);
-});
+test(
+  'with storage full, a draft survives reloads and prompts until it is downloaded',
+  FULL,
+  async ({ page }) => {
+    const [conclave, editor] = [new ConclavePage(page), new ProgramEditorPage(page)];
+    await conclave.open();
+    await fillStorage(page);
+    const source = `// ${'long '.repeat(100)}end`;
+    await editor.open();
+    await editor.replaceCode(source);
+    await expect(editor.error).toContainText('cannot save your draft');
+    expect(await reloadWithPrompt(page)).toBe(true);
+    await expect(conclave.stage).toBeVisible();
+    await expect(editor.panel).toBeHidden();
+    expect(await reloadWithPrompt(page), 'although the editor has not loaded').toBe(true);
+    await editor.open();
+    await editor.expectSource(source);
+    await editor.chooseFromFileMenu('Download');
+    expect(await reloadWithPrompt(page)).toBe(false);
+  },
+);

@@ -22,21 +22,25 @@ async function expectBullyFailover(conclave: ConclavePage, nodes: number): Promi
   await expect.poll(() => conclave.getLinkInUrl()?.algorithm).toBe('bully');
 }
 
-test('switches the algorithm, without showing translation keys in the legend', async ({ page }) => {
-  const conclave = await openRun(page);
-  const view = new ClusterView(conclave);
-  await expect(view.legend).toBeVisible();
-  const legendTexts = await view.recordLegendTexts();
-  await expectBullyFailover(conclave, 5);
-  await expect(view.legend).toContainText('leader');
-  await chooseAlgorithm(page, 'etcd');
-  await expect(view.legend).toContainText('lease time left');
-  await chooseAlgorithm(page, 'Raft');
-  await expect(view.legend).toContainText('election timeout');
-  const texts = await legendTexts.evaluate((all) => [...all]);
-  expect(texts).toContain('lease time left');
-  expect(texts.filter((text) => /^[a-z]+\.\w+/.test(text))).toEqual([]);
-});
+test(
+  'switches the algorithm, without showing translation keys in the legend',
+  FULL,
+  async ({ page }) => {
+    const conclave = await openRun(page);
+    const view = new ClusterView(conclave);
+    await expect(view.legend).toBeVisible();
+    const legendTexts = await view.recordLegendTexts();
+    await expectBullyFailover(conclave, 5);
+    await expect(view.legend).toContainText('leader');
+    await chooseAlgorithm(page, 'etcd');
+    await expect(view.legend).toContainText('lease time left');
+    await chooseAlgorithm(page, 'Raft');
+    await expect(view.legend).toContainText('election timeout');
+    const texts = await legendTexts.evaluate((all) => [...all]);
+    expect(texts).toContain('lease time left');
+    expect(texts.filter((text) => /^[a-z]+\.\w+/.test(text))).toEqual([]);
+  },
+);
 
 test('sets a custom seed, generates a new one and undoes both', async ({ page }) => {
   const conclave = await openRun(page);

@@ -14,7 +14,7 @@ import { FULL, expect, test } from '../support/playwrightFixtures';
 import { createShareLink } from '../support/runMomentShareLinks';
 import { RunSetup } from '../support/settingsPageObject';
 
-test('finds a scenario, and shows its name in the header and the tab', async ({ page }) => {
+test('finds a scenario, and shows its name in the header and the tab', FULL, async ({ page }) => {
   const conclave = await openRun(page);
   await expect(page).toHaveTitle('Raft – Conclave');
   await conclave.pause();

@@ -37,48 +37,47 @@ async function openHostPage(page: Page, host: OtherSite, html: string): Promise<
   await page.goto(host.url);
 }
 
-test('the embed code shows the run on another site at any width, and links back to the app', async ({
-  page,
-  context,
-  site,
-  otherSite,
-}) => {
-  const conclave = new ConclavePage(page);
-  const [share, description] = [new SharePage(conclave), new TextAlternativePage(page)];
-  await page.goto(`http://127.0.0.1:${site.port}/`);
-  await conclave.leader();
-  await page.keyboard.press('c');
-  await conclave.expectNoLeader();
-  await page.keyboard.press('n');
-  const leader = await conclave.leader();
-  await share.open();
-  const code = await share.readEmbedCode();
-  const event = await description.readEvent();
+test(
+  'the embed code shows the run on another site at any width, and links back to the app',
+  FULL,
+  async ({ page, context, site, otherSite }) => {
+    const conclave = new ConclavePage(page);
+    const [share, description] = [new SharePage(conclave), new TextAlternativePage(page)];
+    await page.goto(`http://127.0.0.1:${site.port}/`);
+    await conclave.leader();
+    await page.keyboard.press('c');
+    await conclave.expectNoLeader();
+    await page.keyboard.press('n');
+    const leader = await conclave.leader();
+    await share.open();
+    const code = await share.readEmbedCode();
+    const event = await description.readEvent();
 
-  const host = await context.newPage();
-  const widths = ['320', '900'];
-  const frames = widths.map((px) =>
-    code.replace('100%', px).replace('<iframe', `<iframe id="px${px}" sandbox="allow-scripts"`),
-  );
-  await openHostPage(host, otherSite, frames.join(''));
-  for (const px of widths) {
-    const embed = new EmbedPage(host.frameLocator(`#px${px}`));
-    const { region } = embed.description;
-    await expect(region).toContainText(
-      `after event ${event}. The run is paused. Leader: ${leader}`,
+    const host = await context.newPage();
+    const widths = ['320', '900'];
+    const frames = widths.map((px) =>
+      code.replace('100%', px).replace('<iframe', `<iframe id="px${px}" sandbox="allow-scripts"`),
     );
-    await embed.play.click();
-    await expect(region).not.toContainText(`after event ${event}.`);
-    await embed.pause.click();
-    await expect(region).toContainText('The run is paused');
-    expect((await getOverflow(embed.body)).x).toBe(0);
-    expect(await embed.body.evaluate(() => Reflect.get(window, 'touched'))).toEqual([]);
-  }
-  const embed = new EmbedPage(host.frameLocator('#px900'));
-  const now = await embed.description.readEvent();
-  await page.goto((await embed.linkToApp.getAttribute('href')) ?? '');
-  await expect(description.region).toContainText(`after event ${now}. The run is paused`);
-});
+    await openHostPage(host, otherSite, frames.join(''));
+    for (const px of widths) {
+      const embed = new EmbedPage(host.frameLocator(`#px${px}`));
+      const { region } = embed.description;
+      await expect(region).toContainText(
+        `after event ${event}. The run is paused. Leader: ${leader}`,
+      );
+      await embed.play.click();
+      await expect(region).not.toContainText(`after event ${event}.`);
+      await embed.pause.click();
+      await expect(region).toContainText('The run is paused');
+      expect((await getOverflow(embed.body)).x).toBe(0);
+      expect(await embed.body.evaluate(() => Reflect.get(window, 'touched'))).toEqual([]);
+    }
+    const embed = new EmbedPage(host.frameLocator('#px900'));
+    const now = await embed.description.readEvent();
+    await page.goto((await embed.linkToApp.getAttribute('href')) ?? '');
+    await expect(description.region).toContainText(`after event ${now}. The run is paused`);
+  },
+);
 
 test(
   'the embed URL sets the time range and options, and invalid values show an error',

@@ -10,41 +10,42 @@ import { expect, FULL, test } from '../support/playwrightFixtures';
 import { createShareLink } from '../support/runMomentShareLinks';
 import { SharePage } from '../support/sharePageObject';
 
-test('a run opens from its saved file, and a link opens despite the text around it', async ({
-  page,
-  baseURL,
-}) => {
-  const conclave = await openRaftRun(page, 'crashed');
-  const share = new SharePage(conclave);
+test(
+  'a run opens from its saved file, and a link opens despite the text around it',
+  FULL,
+  async ({ page, baseURL }) => {
+    const conclave = await openRaftRun(page, 'crashed');
+    const share = new SharePage(conclave);
 
-  await test.step('a saved file', async () => {
-    await share.open();
-    const saved = await share.saveFile();
-    await page.keyboard.press('Escape');
-    await page.keyboard.press('Shift+R');
-    await expect.poll(() => conclave.getLinkInUrl()?.document['seed']).not.toBe('3');
-    await share.openFile(saved.bytes);
-    await conclave.expectSeed('3');
-    expect(conclave.getCommands()).toMatchObject([{ do: 'crash', node: 'leader' }]);
-  });
+    await test.step('a saved file', async () => {
+      await share.open();
+      const saved = await share.saveFile();
+      await page.keyboard.press('Escape');
+      await page.keyboard.press('Shift+R');
+      await expect.poll(() => conclave.getLinkInUrl()?.document['seed']).not.toBe('3');
+      await share.openFile(saved.bytes);
+      await conclave.expectSeed('3');
+      expect(conclave.getCommands()).toMatchObject([{ do: 'crash', node: 'leader' }]);
+    });
 
-  await test.step('a link in the URL, in a file and in pasted text', async () => {
-    const { fragment, us } = await findMomentInClusterState('election', 'raft', 9);
-    await setUrlFragment(page, `${fragment}).&amp;utm_source=mail`);
-    await expect(conclave.nodes).toHaveCount(9);
-    await conclave.expectMs(us);
+    await test.step('a link in the URL, in a file and in pasted text', async () => {
+      const { fragment, us } = await findMomentInClusterState('election', 'raft', 9);
+      await setUrlFragment(page, `${fragment}).&amp;utm_source=mail`);
+      await expect(conclave.nodes).toHaveCount(9);
+      await conclave.expectMs(us);
 
-    const crashed = await findMomentInClusterState('crashed', 'raft', 5);
-    await share.openFile(
-      Buffer.from(`Hello Ada,\n> look: <${baseURL}${crashed.fragment}>.\n`),
-      'mail.txt',
-    );
-    await expect(conclave.nodes).toHaveCount(5);
+      const crashed = await findMomentInClusterState('crashed', 'raft', 5);
+      await share.openFile(
+        Buffer.from(`Hello Ada,\n> look: <${baseURL}${crashed.fragment}>.\n`),
+        'mail.txt',
+      );
+      await expect(conclave.nodes).toHaveCount(5);
 
-    await share.paste(`Look: ${baseURL}${fragment.replace('#', '%23')}.`);
-    await expect(conclave.nodes).toHaveCount(9);
-  });
-});
+      await share.paste(`Look: ${baseURL}${fragment.replace('#', '%23')}.`);
+      await expect(conclave.nodes).toHaveCount(9);
+    });
+  },
+);
 
 test(
   'older links and files warn, and a saved file records the versions',

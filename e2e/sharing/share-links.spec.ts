@@ -71,28 +71,29 @@ test('a copied link and a reload open at the same event with the same hash', asy
   });
 });
 
-test('the Share dialog pauses the run at the linked time, and closing it resumes playback', async ({
-  page,
-  context,
-}) => {
-  const conclave = await openRun(page);
-  const share = new SharePage(conclave);
-  await conclave.expectPlaying(true);
-  await share.open();
-  const position = await share.position.innerText();
-  await expect(share.link).toHaveValue(/#s=/);
-  const url = await share.link.inputValue();
-  await expect(share.position).toHaveText(position);
-  await page.keyboard.press('Escape');
-  await conclave.expectPlaying(true);
+test(
+  'the Share dialog pauses the run at the linked time, and closing it resumes playback',
+  FULL,
+  async ({ page, context }) => {
+    const conclave = await openRun(page);
+    const share = new SharePage(conclave);
+    await conclave.expectPlaying(true);
+    await share.open();
+    const position = await share.position.innerText();
+    await expect(share.link).toHaveValue(/#s=/);
+    const url = await share.link.inputValue();
+    await expect(share.position).toHaveText(position);
+    await page.keyboard.press('Escape');
+    await conclave.expectPlaying(true);
 
-  // In this tab, the same URL would count as a reload, which resumes where the tab was.
-  const recipient = await openRun(await context.newPage(), new URL(url).hash);
-  await recipient.expectPlaying(false);
-  await recipient.expectMs(
-    Number(/, ([\d,.]+) ms$/.exec(position)?.[1]?.replaceAll(',', '')) * 1000,
-  );
-});
+    // In this tab, the same URL would count as a reload, which resumes where the tab was.
+    const recipient = await openRun(await context.newPage(), new URL(url).hash);
+    await recipient.expectPlaying(false);
+    await recipient.expectMs(
+      Number(/, ([\d,.]+) ms$/.exec(position)?.[1]?.replaceAll(',', '')) * 1000,
+    );
+  },
+);
 
 test('a link reports whether its run was reproduced, and stays usable if not', async ({ page }) => {
   const { scenario, event, hash } = await findMomentInClusterState('rest', 'raft', 5);
