@@ -1,3 +1,4 @@
+/** Reads program files in the encodings that editors save. */
 import { expect, it } from 'vitest';
 import { decodeProgramFile } from './decodeProgramFile';
 

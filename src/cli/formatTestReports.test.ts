@@ -1,3 +1,4 @@
+/** The text and CSV reports of `conclave test`. */
 import { expect, it } from 'vitest';
 import { findAssignment } from '../assignments/assignmentCatalog';
 import { runAssignment } from '../assignments/runAssignment';

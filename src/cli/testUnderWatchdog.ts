@@ -6,7 +6,10 @@ import { ProgramError } from '../lib/programError';
 import { runJobUnderWatchdog } from './watchdog';
 import { startWorker } from './workerProtocol';
 
-/** The CPU time of one test, beyond the watchdog's allowance for its events. The work budget normally ends a test much earlier, but it cannot count work in built-in functions. */
+/**
+ * The CPU time of one test, beyond the watchdog's allowance for its events. The work budget normally
+ * ends a test much earlier, but it cannot count work in built-in functions.
+ */
 const TEST_LIMIT_MS = 120_000;
 const HEAP_LIMIT_MIB = 1024;
 /** After a hang, the next one gets a new thread. After this many, the remaining tests fail without running. */

@@ -3,8 +3,11 @@ import type { RosterRow } from './rosterCells';
 import { isMostly } from './rosterCells';
 
 /** Words that are common in headings and rare in names, unlike "List" and "Summer". */
-const HEADING_WORD =
-  /^(?:rosters?|students|class|course|participants|attendance|enroll?ment|semester|seminar|tutorial|lecture|section|group|usernames|distributed|systems|computing|algorithms|teilnehme\p{L}+|studierende|\p{L}*liste|kurs|gruppe|vorlesung|systeme|[ée]tudiants|groupe|estudiantes|alumnos|grupo)$/iu;
+const HEADING_WORD = new RegExp(
+  '^(?:rosters?|students|class|course|participants|attendance|enroll?ment|semester|seminar|tutorial|lecture|section|group|usernames|distributed|systems|computing|algorithms|' +
+    'teilnehme\\p{L}+|studierende|\\p{L}*liste|kurs|gruppe|vorlesung|systeme|[ée]tudiants|groupe|estudiantes|alumnos|grupo)$',
+  'iu',
+);
 /** A heading such as "Monday:", or a count such as "Total: 30". */
 const LABEL = /:(?: \d+)?$/;
 /** A year, a course code or a colon. */
