@@ -174,7 +174,7 @@ class Walk {
 // With reduced motion the page stays paused, and so writes its URL without being asked.
 test.use({ contextOptions: { reducedMotion: 'reduce' }, actionTimeout: 30_000 });
 
-for (const seed of listSeeds(3)) {
+for (const [index, seed] of listSeeds(3).entries()) {
   test(`a random walk through the modes, seed ${seed}`, FULL, async ({ context }) => {
     test.slow();
     const walk = new Walk(context, new RandomStream(`walk ${seed}`));

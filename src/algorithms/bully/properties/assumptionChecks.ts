@@ -192,10 +192,10 @@ function describeTimingViolation(params: AnyBullyParams, faultStats: FaultStats)
     waitUs * slowestPpm >= neededUs * fastestPpm;
   const ms = delayUs / 1000;
   if (!fits(okWaitUs, 2 * delayUs)) {
-    return formatClause`a message took ${ms} ms, so a round trip can exceed the ${okWaitUs / 1000} ms reply timeout`;
+    return `a message took ${ms} ms, so a round trip can exceed the ${okWaitUs / 1000} ms reply timeout`;
   }
   if (!fits(pingWaitUs, 2 * delayUs)) {
-    return formatClause`a message took ${ms} ms, so a round trip can exceed the ${pingWaitUs / 1000} ms ping timeout`;
+    return `a message took ${ms} ms, so a round trip can exceed the ${pingWaitUs / 1000} ms ping timeout`;
   }
   if (!isGarciaMolinaVariant(params) && !fits(coordinatorWaitUs, okWaitUs + 2 * delayUs)) {
     return 'an election can take longer than the COORDINATOR timeout';
