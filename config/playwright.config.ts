@@ -16,6 +16,9 @@ const port = Number(process.env['E2E_PORT'] ?? 4174);
 const executablePath = findBrowser();
 if (executablePath === null) throw new Error(CHROMIUM_MISSING_MESSAGE);
 
+/** A test page lives for a second or two, too short for JIT optimization or a process of its own to pay off. */
+const SHORT_LIVED_PAGE_ARGS = ['--js-flags=--no-opt --no-maglev', '--process-per-site'];
+
 const TESTS: Config = {
   testDir: join(ROOT, 'e2e'),
   testIgnore: ['shots/**', 'bench/**'],
@@ -29,8 +32,7 @@ const TESTS: Config = {
     speedFactor: 6,
     runsIdleCallbacks: false,
     trace: { mode: 'on-first-retry', screenshots: false, sources: false },
-    // A test page lives for a few seconds, too short for a process of its own to pay off.
-    launchOptions: { executablePath, args: [...LAUNCH_ARGS, '--process-per-site'] },
+    launchOptions: { executablePath, args: [...LAUNCH_ARGS, ...SHORT_LIVED_PAGE_ARGS] },
   },
 };
 
