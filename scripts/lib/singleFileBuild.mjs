@@ -86,23 +86,37 @@ function toWorkerUrl(code) {
   return url;
 }
 
+const INFLATE_IMPORT = "import { inflateSync, strFromU8, strToU8 } from 'fflate';";
+
 /**
- * QuickJS holds its WebAssembly in a string literal with one character per byte, which would not fit in the worker's
- * URL. This replaces the literal with a compressed one.
+ * Returns an expression that has the value of a string literal, but holds it compressed.
+ * @param {string} literal
+ */
+function compressLiteral(literal) {
+  const text = /** @type {string} */ (runInNewContext(literal));
+  const packed = deflateRawSync(text, { level: 9 }).toString('base64');
+  return `strFromU8(inflateSync(strToU8(atob('${packed}'), true)))`;
+}
+
+/**
+ * Compresses the large string literals that would not fit in the worker's URL: QuickJS's WebAssembly, which has one
+ * character per byte, the JavaScript parser's tables, and source files that are imported as text.
  * @returns {import('vite').Plugin}
  */
-function createCompressWasmPlugin() {
+function createCompressStringsPlugin() {
   return {
-    name: 'conclave:compress-wasm',
+    name: 'conclave:compress-strings',
     enforce: 'pre',
     transform(code, id) {
+      if (id.includes('@lezer/javascript/') || id.endsWith('?raw')) {
+        const literals = /(?<=^(?: {2}\w+:|export default) )".{1000,}"(?=,?$)/gm;
+        return INFLATE_IMPORT + code.replaceAll(literals, (literal) => compressLiteral(literal));
+      }
       if (!/quickjs.*emscripten-module/.test(id)) return null;
       const [start, end] = [code.indexOf('`\\0asm'), code.lastIndexOf('`') + 1];
       if (start < 0) throw new Error(`${id} no longer contains its WebAssembly as a string.`);
-      const text = /** @type {string} */ (runInNewContext(code.slice(start, end)));
-      const packed = deflateRawSync(text, { level: 9 }).toString('base64');
-      const unpack = `strFromU8(inflateSync(strToU8(atob('${packed}'), true)))`;
-      return `import { inflateSync, strFromU8, strToU8 } from 'fflate';${code.slice(0, start)}${unpack}${code.slice(end)}`;
+      const unpack = compressLiteral(code.slice(start, end));
+      return INFLATE_IMPORT + code.slice(0, start) + unpack + code.slice(end);
     },
   };
 }
@@ -116,7 +130,7 @@ async function buildWorker(file, options) {
     root: ROOT,
     configFile: false,
     logLevel: 'error',
-    plugins: [createCompressWasmPlugin()],
+    plugins: [createCompressStringsPlugin()],
     build: {
       target: BROWSER_TARGETS,
       write: false,
