@@ -217,6 +217,24 @@ it('names an echo of a lower wave that was counted', async () => {
   });
 });
 
+it('blames the announcement that left a timer running, and not a later message', async () => {
+  const program = edit(BULLY, [
+    "state.leader = from;\n      node.cancelTimer('answerTimeout');",
+    'state.leader = from;',
+  ]);
+  const commands = [
+    { atMs: 250, do: 'crash', node: 'n1' },
+    { atMs: 398, do: 'restart', node: 'n1' },
+  ];
+  const cause = await explainChange(
+    program,
+    { nodes: 2, commands },
+    (node, leader) => node === 'n1' && leader === 'n1',
+  );
+  expect(listPatterns(cause)).toEqual(['timerLeftRunning']);
+  expect(cause.steps.find(({ isDecisive }) => isDecisive)?.message?.type).toBe('COORDINATOR');
+});
+
 it.each([
   ['notAnswered', ["node.send(from, 'OK');", '']],
   ['notAsked', ['if (id > node.id)', 'if (id > node.id + 5)']],

@@ -63,7 +63,7 @@ function findWrongLeader(
   if (claim?.leads && world.node(claim.node).up && last === leader)
     return {
       pattern: 'wrongLeader',
-      decisive: last.runningTimers.length === 0 ? claim : choice,
+      decisive: last.runningTimers.length === 0 && claim.event < choice.event ? claim : choice,
       clause: clause`${nameNode(last)} should win, but has followed ${nameNode(claim)} since ${choice}. ${nameNode(claim)} named itself the leader in ${claim}.`,
     };
   if (claim?.leads && world.node(claim.node).up)

@@ -116,9 +116,13 @@ export function findTimeoutPatterns(
 ): readonly (Finding | null)[] {
   const before = call.previous?.leader ?? null;
   if (!call.isMilestone) return [];
-  const claim = call.previous?.findLast(({ changesLeader }) => changesLeader);
+  const choice = call.previous?.findLast(({ changesLeader }) => changesLeader);
+  const what =
+    before === call.node ? 'became the leader' : `accepted ${nameNode(before ?? '')} as its leader`;
+  // A timer from before the election ended explains the step by itself.
+  const leftover = before !== null && choice ? describeRunningTimer(call, choice, what) : null;
+  if (leftover !== null) return [leftover];
   return [
-    before === call.node && claim ? describeRunningTimer(call, claim, 'became the leader') : null,
     before !== null && before !== call.node && call.fired !== null
       ? findMissingHeartbeat(run, call, before)
       : null,
