@@ -95,9 +95,9 @@ describe('script errors', () => {
   });
 
   it('start rejects an invalid port', async () => {
-    for (const port of ['0', 'x', '70000', '1.5']) {
+    for (const port of ['-1', 'x', '70000', '1.5']) {
       const { code, output } = await runScript('scripts/start.mjs', [], { PORT: port });
-      expect([code, output]).toEqual([1, 'The port must be an integer from 1 to 65535.']);
+      expect([code, output]).toEqual([1, 'The port must be an integer from 0 to 65535.']);
     }
   });
 

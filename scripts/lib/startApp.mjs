@@ -16,7 +16,7 @@ const formatHelp = (
 Start the Conclave web app.
 
 Options:
-  -p, --port <n>    listen on this port (default: $PORT, or ${DEFAULT_PORT})
+  -p, --port <n>    listen on this port, or with 0 on any free one (default: $PORT, or ${DEFAULT_PORT})
   --class [source]  serve the app on the local network and print its URL and a QR code;
                     source is a scenario or lesson to open (file, library ID or share link)
   --host <address>  with --class, listen on this address
@@ -55,7 +55,7 @@ function parseOptions(argv) {
   }
   const port = Number(values.port ?? process.env['PORT'] ?? DEFAULT_PORT);
   return {
-    port: Number.isInteger(port) && port > 0 && port < 65_536 ? port : null,
+    port: Number.isInteger(port) && port >= 0 && port < 65_536 ? port : null,
     isHelp: values.help !== undefined,
     isClass: values.class !== undefined,
     source: typeof values.class === 'string' ? values.class : positionals[0],
@@ -91,15 +91,15 @@ function openInBrowser(url) {
 export async function startApp(argv, { commandName, build }) {
   const { port: requestedPort, isHelp, isClass, source, host } = parseOptions(argv);
   if (isHelp) return console.log(formatHelp(commandName));
-  const port = requestedPort ?? exitWithError('The port must be an integer from 1 to 65535.');
+  const wanted = requestedPort ?? exitWithError('The port must be an integer from 0 to 65535.');
   if (host !== undefined && !isClass) {
     exitWithError(`--host requires --class. Run: ${commandName} --class --host ${host}`);
   }
-  if ((await findFreePort(port)) === null) {
+  const port =
+    (await findFreePort(wanted)) ??
     exitWithError(
-      `Port ${port} is already in use. Stop the program that is using it, or run: ${commandName} --port ${port + 1}`,
+      `Port ${wanted} is already in use. Stop the program that is using it, or run: ${commandName} --port ${wanted + 1}`,
     );
-  }
   await build?.();
   const { forTeacher, forClass, lines } = isClass
     ? await prepareClassroom({ port, source, host, commandName })
