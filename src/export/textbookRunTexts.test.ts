@@ -40,6 +40,15 @@ async function simulate(keys: object) {
 const simulateTextbook = (keys: object) => simulate({ timing: 'textbook', ...keys });
 
 describe('round summaries', () => {
+  it('do not let a node refuse itself when all nodes do the same', async () => {
+    const nodes = ['1', '2', '3', '4'];
+    const commands = [{ atMs: 0, do: 'timeout', node: nodes }];
+    const { run, say } = await simulateTextbook({ algorithm: 'raft', nodes, commands });
+    expect(summarizeRound(run, 2, say).summary).toBe(
+      'Nodes 1, 2, 3 and 4 refuse to vote for all other nodes, because each has already voted.',
+    );
+  });
+
   it('describe each round of Bully, with its messages', async () => {
     const { run, say } = await simulateTextbook(BULLY);
     const rounds = summarizeRounds(run, say);

@@ -257,17 +257,17 @@ function listSummaryParts(
   actions: readonly NodeAction[],
   say: PhraseFormatter,
 ): readonly SummaryPart[] {
-  const groups = new Map<string, { nodes: NodeId[]; clauses: readonly Clause[] }>();
+  const groups = new Map<string, { nodes: NodeId[]; node: NodeId; clauses: readonly Clause[] }>();
   for (const [node, own] of groupBy(actions, (action) => action.node)) {
     const clauses = own.flatMap((action) => action.clauses);
     const text = formatClauses(run, node, clauses, 1, say);
-    groups.set(text, { nodes: [...(groups.get(text)?.nodes ?? []), node], clauses });
+    groups.set(text, { nodes: [...(groups.get(text)?.nodes ?? []), node], node, clauses });
   }
   return [...groups.values()]
     .sort((a, b) => Number(a.clauses.every(isPassive)) - Number(b.clauses.every(isPassive)))
-    .map(({ nodes, clauses }) => ({
+    .map(({ nodes, node, clauses }) => ({
       nodes,
-      text: `${formatNodes(run, nodes, say)} ${formatClauses(run, nodes[0] ?? '', clauses, nodes.length, say)}`,
+      text: `${formatNodes(run, nodes, say)} ${formatClauses(run, node, clauses, nodes.length, say)}`,
     }));
 }
 

@@ -57,7 +57,7 @@ it.each([
   ['bully', { pingEveryMs: 4 }, 'Parameters: pingEveryMs = 4, pingWaitMs = 2.'],
   ['bully', { pingEveryMs: 4, pingWaitMs: 3 }, 'Parameters: pingEveryMs = 4, pingWaitMs = 3.'],
   ['ring', { pingEveryMs: 4 }, 'Parameters: pingEveryMs = 4, pingWaitMs = 3.'],
-  ['floodmax', { optimized: true }, 'A node sends: only new IDs (OptFloodMax).'],
+  ['floodmax', { optimized: true }, 'Messages: sent only with new IDs (OptFloodMax).'],
 ])('states every setting on which the answer depends: %s %o', async (algorithm, params, text) => {
   const run = await play({ algorithm, timing: 'textbook', nodes: 3, params, untilMs: 10 });
   expect(describeExercise(run, algorithm).at(-1)).toBe(text);

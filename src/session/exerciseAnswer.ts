@@ -149,8 +149,8 @@ function listVotes(run: RunView, sends: readonly SentMessageRecord[]): ExerciseA
   }));
 }
 
-const listClaimants = ({ selfBeliefs }: RunView): readonly NodeId[] =>
-  selfBeliefs.filter(({ toUs }) => toUs === null).map(({ node }) => node);
+const listClaimants = ({ selfBeliefs, world }: RunView): readonly NodeId[] =>
+  world.ids.filter((id) => selfBeliefs.some(({ node, toUs }) => node === id && toUs === null));
 
 function explainNoWinner(
   run: RunView,

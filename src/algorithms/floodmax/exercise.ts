@@ -45,10 +45,10 @@ export const exercises: ExerciseDefinitions = {
       {
         id: 'optimized',
         storedIn: 'params',
-        label: 'A node sends',
+        label: 'Messages',
         options: [
-          { value: false, label: 'in every round (FloodMax)' },
-          { value: true, label: 'only new IDs (OptFloodMax)' },
+          { value: false, label: 'sent in every round (FloodMax)' },
+          { value: true, label: 'sent only with new IDs (OptFloodMax)' },
         ],
       },
     ],

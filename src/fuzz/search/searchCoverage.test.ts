@@ -60,7 +60,7 @@ describe('the counterexample search', () => {
     const options = { property: 'PL1', faults: ['drift', 'partition'], runs: 48 } as const;
     expect(await findCounterexample(target, options)).toMatchObject({
       verdict: 'lesson',
-      assumption: 'clocks ran at different rates',
+      assumption: 'clocks drifted',
     });
   });
 

@@ -187,7 +187,7 @@ function describeTimingViolation(params: AnyBullyParams, faultStats: FaultStats)
   // timeout is not checked.
   const pingWaitUs = isGarciaMolinaVariant(params) ? okWaitUs : params.pingWaitUs;
   const { slowestPpm, fastestPpm, pauseUsMax, delayUsMax: delayUs } = faultStats;
-  if (fastestPpm * 100 > slowestPpm * 101) return 'clocks ran at different rates';
+  if (fastestPpm * 100 > slowestPpm * 101) return 'clocks drifted';
   const fits = (waitUs: Micros, neededUs: Micros): boolean =>
     waitUs * slowestPpm >= neededUs * fastestPpm;
   const ms = delayUs / 1000;

@@ -177,7 +177,7 @@ export const stepsDownOnSessionEndProperty: Property = {
  */
 function findBrokenClockAssumption(faultStats: FaultStats): string {
   if (faultStats.jumpUsMax > 0) return 'a clock jumped';
-  if (faultStats.fastestPpm > faultStats.slowestPpm) return 'clocks ran at different rates';
+  if (faultStats.fastestPpm > faultStats.slowestPpm) return 'clocks drifted';
   if (faultStats.pauseUsMax > 0) return describeLongestPause(faultStats);
   return faultStats.byHand + faultStats.timersForced > 0
     ? 'messages or timers were controlled manually'

@@ -53,7 +53,7 @@ export function describeQuorumProblem(world: WorldView): string {
 export function describeTimingInterference(world: WorldView, ledger: FaultStats): string {
   if (world.holding.length > 0) return 'messages or timers are being held manually';
   if (ledger.byHand > 0) return 'messages or timers were scheduled manually';
-  if (ledger.fastestPpm * 10 > ledger.slowestPpm * 11) return 'clocks ran at different rates';
+  if (ledger.fastestPpm * 10 > ledger.slowestPpm * 11) return 'clocks drifted';
   return '';
 }
 

@@ -28,7 +28,7 @@ export const roundClauseTexts = {
   'round.refusesLog_one': 'refuses to vote for {{peers}}, because its own log is more up-to-date',
   'round.refusesLog_other': 'refuse to vote for {{peers}}, because their logs are more up-to-date',
   'round.refusesVoted_one': 'refuses to vote for {{peers}}, because it has already voted',
-  'round.refusesVoted_other': 'refuse to vote for {{peers}}, because they have already voted',
+  'round.refusesVoted_other': 'refuse to vote for {{peers}}, because each has already voted',
   'round.votes_one': 'votes for {{peers}}, whose log is at least as up-to-date',
   'round.votes_other': 'vote for {{peers}}, whose log is at least as up-to-date',
   'round.ignores_one': 'ignores late replies',

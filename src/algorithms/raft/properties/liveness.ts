@@ -173,8 +173,7 @@ function explainBrokenTimingAssumption(params: RaftParams, faultStats: FaultStat
   if (params.tickUs !== null && mostUs - leastUs < 3 * params.tickUs) {
     return 'the election timeout range spans too few ticks to prevent repeated split votes';
   }
-  if (faultStats.fastestPpm * 10 > faultStats.slowestPpm * 11)
-    return 'clocks ran at different rates';
+  if (faultStats.fastestPpm * 10 > faultStats.slowestPpm * 11) return 'clocks drifted';
   return '';
 }
 

@@ -171,7 +171,7 @@ function findUnmetAssumption(faultStats: FaultStats, { ackWaitUs }: RingParams):
   if (faultStats.byHand > 0) return 'messages or timers were scheduled manually';
   if (ackWaitUs === null) return '';
   if (faultStats.pauseUsMax > 0) return describeLongestPause(faultStats);
-  if (faultStats.fastestPpm !== faultStats.slowestPpm) return 'clocks ran at different rates';
+  if (faultStats.fastestPpm !== faultStats.slowestPpm) return 'clocks drifted';
   // A round trip must be strictly shorter than the ACK timeout, which leaves a small margin for
   // slow clocks.
   if (faultStats.delayUsMax * 2 >= ackWaitUs)

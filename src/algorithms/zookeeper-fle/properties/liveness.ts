@@ -57,8 +57,7 @@ function findTimingProblem(
   if (faultStats.writeUsMax * TIMEOUT_MARGIN > shortest) {
     return 'a disk write took longer than one tenth of the shortest timeout';
   }
-  if (faultStats.fastestPpm * 10 > faultStats.slowestPpm * 11)
-    return 'clocks ran at different rates';
+  if (faultStats.fastestPpm * 10 > faultStats.slowestPpm * 11) return 'clocks drifted';
   return '';
 }
 

@@ -47,7 +47,7 @@ function findUnmetAssumption(
   if (reads === 'leader') return 'the leader answers reads without confirming its leadership';
   if (faultStats.wiped.length > 0) return describeWipe(faultStats);
   if (reads !== 'lease') return '';
-  if (faultStats.slowestPpm !== faultStats.fastestPpm) return 'clocks ran at different rates';
+  if (faultStats.slowestPpm !== faultStats.fastestPpm) return 'clocks drifted';
   return faultStats.byHand > 0 ? 'events were scheduled manually' : '';
 }
 

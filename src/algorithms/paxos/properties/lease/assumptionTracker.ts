@@ -49,7 +49,7 @@ export function createLeaseAssumptionTracker(given: LeaseParams): LeaseAssumptio
       if (wipe !== '') return wipe;
       // The holder and each acceptor measure the lease duration on their own clocks, so safety is
       // guaranteed only if all clocks run at the same rate.
-      if (ledger.fastestPpm !== ledger.slowestPpm) return 'clocks ran at different rates';
+      if (ledger.fastestPpm !== ledger.slowestPpm) return 'clocks drifted';
       if (!hasRestarted.now) return '';
       const { restartWaitUs } = given;
       const neededUs = leaseUs.now + retryUs.now;

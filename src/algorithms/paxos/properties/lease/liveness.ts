@@ -23,7 +23,7 @@ function findDisturbance(ledger: FaultStats): string {
   if (ledger.cut > 0 || ledger.cutNow) return 'a link was cut';
   if (ledger.blocked > 0) return 'a message was blocked';
   if (ledger.byHand > 0) return 'messages or timers were scheduled manually';
-  if (ledger.fastestPpm !== ledger.slowestPpm) return 'clocks ran at different rates';
+  if (ledger.fastestPpm !== ledger.slowestPpm) return 'clocks drifted';
   return '';
 }
 

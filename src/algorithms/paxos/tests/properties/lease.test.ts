@@ -71,7 +71,7 @@ describe('a fault-free run', () => {
 describe('failure modes', () => {
   it.each([
     ['lease-amnesia', 'does not wait'],
-    ['lease-drift', 'clocks ran at different rates'],
+    ['lease-drift', 'clocks drifted'],
     ['lease-late-answer', 'waits only 1100 ms'],
   ])('%s: reports overlapping leases and the assumption that failed', (id, why) => {
     const results = checkProperties(getPresetScenario(id));
