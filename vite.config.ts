@@ -10,6 +10,7 @@ import { BROWSER_TARGETS } from './scripts/lib/browserTargets.mjs';
 import { formatHeadersFile, buildPagePolicy } from './scripts/lib/csp.mjs';
 import { createEmbedPlugin } from './scripts/lib/embedBuild.mjs';
 import { createLicensesPlugin } from './scripts/lib/licenses.mjs';
+import { createMeteredWasmPlugin } from './scripts/lib/meteredWasm.mjs';
 import { createServiceWorkerPlugin } from './scripts/lib/serviceWorkerBuild.mjs';
 import { createSingleFilePlugin } from './scripts/lib/singleFileBuild.mjs';
 import { parseHeadersFile } from './scripts/lib/staticServer.mjs';
@@ -84,6 +85,7 @@ const createSiteConfig = (): ViteUserConfig => ({
   appType: 'mpa',
   plugins: [
     react(),
+    createMeteredWasmPlugin(),
     createLicensesPlugin(),
     createCspPlugin(),
     createFontPreloadPlugin(),
@@ -104,11 +106,12 @@ const createSiteConfig = (): ViteUserConfig => ({
       output: { codeSplitting: { groups: [{ name: 'first', tags: ['$initial'] }] } },
     },
   },
-  worker: { format: 'es' },
+  worker: { format: 'es', plugins: () => [createMeteredWasmPlugin()] },
   test: {
     include: ['src/**/*.test.{ts,tsx}', '{bench,scripts}/**/*.test.ts'],
     environment: 'node',
     css: { include: [/\.css\?raw$/] },
+    server: { deps: { inline: [/\?metered$/] } },
     // Test files share two threads and their module cache, so a test must restore any global state that it changes.
     pool: 'threads',
     isolate: false,
@@ -135,6 +138,7 @@ const createSingleFileConfig = (): ViteUserConfig => ({
   define: { 'import.meta.env.CONCLAVE_ONE_FILE': 'true' },
   plugins: [
     react(),
+    createMeteredWasmPlugin(),
     createLicensesPlugin(),
     createSingleFilePlugin('conclave.html', { output: { codeSplitting: false } }),
   ],

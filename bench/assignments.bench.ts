@@ -1,8 +1,8 @@
-/** The time to test one correct solution and to grade a class. As in the CLI, each submission starts a new thread. */
+/** The time to test one correct solution and with `--class`, to grade a class. As in the CLI, each submission starts a new thread. */
 import { findAssignment } from '../src/assignments/assignmentCatalog';
 import { readSolution } from '../src/assignments/testing/sampleSolutions';
 import { testUnderWatchdog } from '../src/cli/testUnderWatchdog';
-import { PROGRAM_EXAMPLES } from '../src/programs/examples';
+import { PROGRAM_EXAMPLES, PYTHON_EXAMPLES } from '../src/programs/examples';
 import type { Bench, BenchResult } from './types';
 
 /** By result ID, an assignment and a correct solution. One that polls the clock defeats the sandbox's cache. */
@@ -14,19 +14,29 @@ const SOLUTIONS = {
   'raft-election': ['raft-election', PROGRAM_EXAMPLES['raft-election']],
   'raft-election-polling': ['raft-election', readSolution('raft-election-tick.txt')],
 } as const;
+/** By assignment, the example that exists in both languages. */
+const PYTHON_SOLUTIONS = {
+  ring: 'chang-roberts',
+  'echo-election': 'echo-election',
+  bully: 'bully',
+  'raft-election': 'raft-election',
+} as const;
+const MAX_PYTHON_RATIO = 1.5;
 const CLASS_SIZE = 120;
 const JOBS = 2;
 
 /** A correct solution runs every test to its end. */
-async function measureGradingMs(id: keyof typeof SOLUTIONS, submissions: number): Promise<number> {
-  const [name, program] = SOLUTIONS[id];
+async function measureGradingMs(
+  [name, program]: readonly [string, string],
+  submissions = 1,
+): Promise<number> {
   const assignment = findAssignment(name);
   if (assignment === null) throw new Error(`Unknown assignment '${name}'`);
   let left = submissions;
   const work = async (): Promise<void> => {
     while (left-- > 0) {
       const report = await testUnderWatchdog({ assignment, program });
-      if (!report.passed) throw new Error(`The solution '${id}' fails`);
+      if (!report.passed) throw new Error(`A solution to '${name}' fails`);
     }
   };
   const startMs = performance.now();
@@ -37,14 +47,21 @@ async function measureGradingMs(id: keyof typeof SOLUTIONS, submissions: number)
 export const bench: Bench = {
   name: 'assignments',
   isOptIn: true,
-  async run() {
+  async run(args) {
     const results: BenchResult[] = [];
     for (const id of Object.keys(SOLUTIONS) as (keyof typeof SOLUTIONS)[]) {
       const atMost = id.endsWith('polling') ? 30_000 : 10_000;
-      const value = await measureGradingMs(id, 1);
+      const value = await measureGradingMs(SOLUTIONS[id]);
       results.push({ id: `assignments/${id}`, value, unit: 'ms', goal: { atMost } });
     }
-    const value = await measureGradingMs('raft-election', CLASS_SIZE);
+    for (const [name, example] of Object.entries(PYTHON_SOLUTIONS)) {
+      const pythonMs = await measureGradingMs([name, PYTHON_EXAMPLES[example]]);
+      const value = pythonMs / (await measureGradingMs([name, PROGRAM_EXAMPLES[example]]));
+      const goal = { atMost: MAX_PYTHON_RATIO };
+      results.push({ id: `assignments/${name}-python-to-javascript`, value, unit: 'ratio', goal });
+    }
+    if (!args.includes('--class')) return results;
+    const value = await measureGradingMs(SOLUTIONS['raft-election'], CLASS_SIZE);
     return [
       ...results,
       {

@@ -73,6 +73,9 @@ const ALLOWED_IMPORTS = {
       '@jitl/quickjs-singlefile-browser-release-sync',
       'sucrase',
       '@lezer/javascript',
+      '@micropython/micropython-webassembly-pyscript',
+      '@lezer/python',
+      'fflate',
     ],
   },
   session: {
@@ -165,7 +168,7 @@ const ALLOWED_IMPORTS = {
         'workloads',
       ),
       ...modulePaths('export', 'fuzz', 'programs', 'assignments', 'explanation'),
-      '^src/lib/(programError|programValues|programWarnings|csvWriter)\\.ts$',
+      '^src/lib/(program(ApiNames|Error|Language|Values|Warnings)|csvWriter)\\.ts$',
     ],
     packages: ['commander', 'uqr'],
   },

@@ -24,6 +24,7 @@ const STATIC_CHECKS = [
   [
     createNodeStage('format', resolveTool('oxfmt/bin/oxfmt'), '--check'),
     createNodeStage('lint', resolveTool('oxlint/bin/oxlint'), '-c', 'config/oxlint.config.js'),
+    createNodeStage('lint Python', join(ROOT, 'scripts/lintPython.mjs')),
   ],
   [
     createNodeStage(

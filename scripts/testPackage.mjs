@@ -207,6 +207,20 @@ async function changeRun(page, url) {
 }
 
 /**
+ * A starter runs in a worker and then in the page, so both need both interpreters.
+ * @param {import('playwright').Page} page
+ * @param {string} url
+ */
+async function runStarters(page, url) {
+  const isRunning = page.getByText('The cluster is running this code.');
+  await page.goto(`${url}#assignment=ring`);
+  await isRunning.waitFor();
+  await page.getByRole('button', { name: 'Python', exact: true }).click();
+  await page.getByText('class Ring(Node):').waitFor();
+  await isRunning.waitFor();
+}
+
+/**
  * @param {string} file
  * @param {string[]} packages expected in addition to those that every bundle contains
  */
@@ -229,7 +243,11 @@ try {
   const pagePackages = ['react', TEXT_FONT, '@fontsource-variable/atkinson-hyperlegible-mono'];
   checkLicenses(join(installed, 'dist/THIRD-PARTY-LICENSES.txt'), pagePackages);
   checkLicenses(join(installed, 'dist/embed.html'), pagePackages);
-  checkLicenses(join(installed, 'dist-cli/main.js.LICENSE.txt'), ['commander', TEXT_FONT]);
+  checkLicenses(join(installed, 'dist-cli/main.js.LICENSE.txt'), [
+    'commander',
+    TEXT_FONT,
+    '@micropython/micropython-webassembly-pyscript',
+  ]);
   checkLicenses(join(installed, 'dist-cli/library.js.LICENSE.txt'), []);
   await checkLibraryAndCli(folder);
   await withServer(folder, [], (url) => checkWebApp(browser, url));
@@ -244,7 +262,9 @@ try {
   await runOrThrow(process.execPath, [resolveTool('vite/bin/vite.js'), ...file], ROOT);
   assert.deepEqual(readdirSync(join(folder, 'file')), ['conclave.html']);
   checkLicenses(join(folder, 'file/conclave.html'), pagePackages);
-  await checkWebApp(browser, pathToFileURL(join(folder, 'file/conclave.html')).href);
+  const fileUrl = pathToFileURL(join(folder, 'file/conclave.html')).href;
+  await checkWebApp(browser, fileUrl);
+  await runStarters(await browser.newPage(), fileUrl);
   console.log('The single-file build works from disk.');
 } finally {
   await browser.close();

@@ -20,6 +20,10 @@ const FILES = {
   'class/=empty.js': '',
   'class/Ada_1_assignsubmission_file/src/main.js': Buffer.from(`\ufeff${SOLUTION}`, 'utf16le'),
   'class/Ada_1_assignsubmission_file/notes.js': '// No program.',
+  'class/Bo_2_assignsubmission_file/bully.py': readFileSync(
+    join(ROOT, 'examples/programs/bully.py'),
+  ),
+  'class/Bo_2_assignsubmission_file/notes.py': 'import conclave',
   'class/binary.js': Buffer.from([0x50, 0x4b, 3, 4, 0, 0, 0xff]),
   'class/hang.js': 'Array.prototype.indexOf.call({ length: 2 ** 50 }, 1);',
   'class/huge.js': 'x'.repeat(500_000),
@@ -47,12 +51,13 @@ it(
     expect(rows).toEqual([
       expect.stringMatching(/^'=empty.js,.*is empty/),
       expect.stringMatching(/^Ada_1_assignsubmission_file,.*main.js,true,1,1,1,/),
+      expect.stringMatching(/^Bo_2_assignsubmission_file,.*bully.py,true,1,1,1,/),
       expect.stringMatching(/^binary.js,.*not a text file/),
       expect.stringMatching(/^hang.js,.*was stopped/),
       expect.stringMatching(/^huge.js,.*too large/),
       expect.stringMatching(/^wrong.js,wrong.js,false,0,1,0,.*#s=/),
     ]);
-    expect(await grade('--shard', '3/3')).toEqual(rows.slice(4));
+    expect(await grade('--shard', '7/7')).toEqual(rows.slice(6));
   },
   TIMEOUT_MS,
 );

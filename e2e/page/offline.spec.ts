@@ -8,6 +8,7 @@ import type { Page } from 'playwright/test';
 import { ConclavePage } from '../support/conclavePageObject';
 import { chooseAlgorithm } from '../support/algorithmPicker';
 import { LessonPage } from '../support/lessonPageObject';
+import { ProgramEditorPage } from '../support/programEditorPageObject';
 import { getNoticeButton } from '../support/firstScreenPageObject';
 import type { TestSite } from '../support/testServers';
 import { test } from '../support/testServers';
@@ -185,3 +186,31 @@ test(
     await expectText('week2.json', 'could not be loaded');
   },
 );
+
+test('Python is cached on its first use, and then runs offline', FULL, async ({ page, site }) => {
+  const conclave = await visit(page, site);
+  const findCached = (): Promise<string> =>
+    page.evaluate(async () => {
+      const stores = await Promise.all((await caches.keys()).map((name) => caches.open(name)));
+      return (await Promise.all(stores.map((store) => store.keys())))
+        .flat()
+        .map(({ url }) => url)
+        .join();
+    });
+  expect(await findCached()).not.toContain('pythonInterpreter');
+  const editor = new ProgramEditorPage(page);
+  const electLeader = async (id: number): Promise<void> => {
+    await editor.run(
+      `from conclave import Node\nclass A(Node):\n  def on_start(self, saved): self.leader = ${id}`,
+    );
+    await expect(editor.panel).toContainText('The cluster is running this code.', {
+      timeout: 30_000,
+    });
+    await conclave.expectLeader(`n${id}`);
+  };
+  await editor.open();
+  await electLeader(1);
+  await site.close();
+  await page.reload();
+  await electLeader(2);
+});

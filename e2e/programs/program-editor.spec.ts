@@ -29,7 +29,7 @@ function createLink(program: string): string {
 function recordDownloads(page: Page): readonly string[] {
   const urls: string[] = [];
   page.on('request', (request) => {
-    if (/assets\/(ProgramEditor|loadProgram|emscripten)/.test(request.url()))
+    if (/assets\/(ProgramEditor|loadProgram|\w+Interpreter|emscripten)/.test(request.url()))
       urls.push(request.url());
   });
   return urls;

@@ -50,6 +50,14 @@ export class ProgramEditorPage {
     });
   }
 
+  language(name: 'JavaScript' | 'Python'): Locator {
+    return this.panel.getByRole('button', { name, exact: true });
+  }
+
+  completion(name: string): Locator {
+    return this.panel.getByRole('option', { name });
+  }
+
   async openTab(name: 'Console' | 'API' | 'Tutorial' | 'Assignment' | 'Tests'): Promise<void> {
     await this.panel.getByRole('tab', { name }).click();
   }

@@ -3,6 +3,7 @@ import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { build } from 'vite';
 import { createLicensesPlugin, getLicenseText } from './licenses.mjs';
+import { createMeteredWasmPlugin } from './meteredWasm.mjs';
 import { ROOT } from './project.mjs';
 
 /**
@@ -14,7 +15,7 @@ export async function bundle(entry, output) {
     root: ROOT,
     configFile: false,
     logLevel: 'error',
-    plugins: [createLicensesPlugin()],
+    plugins: [createLicensesPlugin(), createMeteredWasmPlugin()],
     ssr: { noExternal: true },
     build: {
       ssr: entry,

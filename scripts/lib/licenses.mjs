@@ -16,10 +16,9 @@ export function createLicensesPlugin() {
       order: 'post',
       handler(_, bundle) {
         const file = findLicensesFile(Object.values(bundle));
-        file.source = String(file.source).replace(
-          /^## seedrandom .*\n/m,
-          (heading) => `${heading}\n${readAleaLicense()}`,
-        );
+        file.source = String(file.source)
+          .replace(/^## seedrandom .*\n/m, (heading) => `${heading}\n${readAleaLicense()}`)
+          .replace(/^## @micropython.*\n/m, (heading) => `${heading}\n${getMicroPythonLicense()}`);
       },
     },
   };
@@ -35,6 +34,10 @@ function readAleaLicense() {
   if (header === undefined) throw new Error('seedrandom/lib/alea.js has no license header.');
   return header.replaceAll(/^\/\/ ?/gm, '');
 }
+
+/** MicroPython's package has no license file either. Its license is the same MIT text, with another holder. */
+const getMicroPythonLicense = () =>
+  readAleaLicense().replace(/^Copyright.*/, 'Copyright (c) 2013-2025 Damien P. George');
 
 /** @param {readonly import('vite').Rolldown.OutputBundle[string][]} files */
 function findLicensesFile(files) {

@@ -5,12 +5,11 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { runInNewContext } from 'node:vm';
-import { deflateRawSync } from 'node:zlib';
 import { build } from 'vite';
 import { BROWSER_TARGETS } from './browserTargets.mjs';
 import { TRUSTED_TYPES_POLICY, hashReactAriaStyles } from './csp.mjs';
 import { LICENSES_FILE, appendLicenses, getLicenseText } from './licenses.mjs';
+import { createMeteredWasmPlugin } from './meteredWasm.mjs';
 import { ROOT } from './project.mjs';
 
 const WORKER_QUERY = '?worker&url';
@@ -40,8 +39,8 @@ export function buildSingleFilePolicy(script, style) {
     `style-src ${[computeCspHash(style), ...styleHashes].join(' ')}`,
     'img-src data: blob:',
     'font-src data:',
-    // Workers are inlined as data URLs.
-    'worker-src data:',
+    // Workers are inlined as blobs, because they are too long for a data URL.
+    'worker-src blob:',
     "base-uri 'none'",
     "form-action 'none'",
     "require-trusted-types-for 'script'",
@@ -70,57 +69,6 @@ export function inlineAssets(html, { script, style, icon }) {
   }, html);
 }
 
-/** Chromium does not start a worker from a longer URL. */
-const MAX_URL_LENGTH = 2 * 1024 * 1024;
-
-/**
- * Escapes only what a data URL requires.
- * @param {string} code
- */
-function toWorkerUrl(code) {
-  const url = `data:text/javascript,${code.replaceAll(/[^ -~]|[%#?]/gu, encodeURIComponent)}`;
-  if (url.length > MAX_URL_LENGTH)
-    throw new Error(
-      `A worker's URL has ${url.length} characters, but browsers allow ${MAX_URL_LENGTH}.`,
-    );
-  return url;
-}
-
-const INFLATE_IMPORT = "import { inflateSync, strFromU8, strToU8 } from 'fflate';";
-
-/**
- * Returns an expression that has the value of a string literal, but holds it compressed.
- * @param {string} literal
- */
-function compressLiteral(literal) {
-  const text = /** @type {string} */ (runInNewContext(literal));
-  const packed = deflateRawSync(text, { level: 9 }).toString('base64');
-  return `strFromU8(inflateSync(strToU8(atob('${packed}'), true)))`;
-}
-
-/**
- * Compresses the large string literals that would not fit in the worker's URL: QuickJS's WebAssembly, which has one
- * character per byte, the JavaScript parser's tables, and source files that are imported as text.
- * @returns {import('vite').Plugin}
- */
-function createCompressStringsPlugin() {
-  return {
-    name: 'conclave:compress-strings',
-    enforce: 'pre',
-    transform(code, id) {
-      if (id.includes('@lezer/javascript/') || id.endsWith('?raw')) {
-        const literals = /(?<=^(?: {2}\w+:|export default) )".{1000,}"(?=,?$)/gm;
-        return INFLATE_IMPORT + code.replaceAll(literals, (literal) => compressLiteral(literal));
-      }
-      if (!/quickjs.*emscripten-module/.test(id)) return null;
-      const [start, end] = [code.indexOf('`\\0asm'), code.lastIndexOf('`') + 1];
-      if (start < 0) throw new Error(`${id} no longer contains its WebAssembly as a string.`);
-      const unpack = compressLiteral(code.slice(start, end));
-      return INFLATE_IMPORT + code.slice(0, start) + unpack + code.slice(end);
-    },
-  };
-}
-
 /**
  * @param {string} file
  * @param {import('vite').Rolldown.RolldownOptions} options
@@ -130,13 +78,13 @@ async function buildWorker(file, options) {
     root: ROOT,
     configFile: false,
     logLevel: 'error',
-    plugins: [createCompressStringsPlugin()],
+    plugins: [createMeteredWasmPlugin()],
     build: {
       target: BROWSER_TARGETS,
       write: false,
       copyPublicDir: false,
       modulePreload: false,
-      rolldownOptions: { ...options, input: file },
+      rolldownOptions: { input: file, output: { ...options.output, format: 'iife' } },
     },
   });
   const { output } = /** @type {import('vite').Rolldown.RolldownOutput} */ (built);
@@ -168,8 +116,8 @@ export function createSingleFilePlugin(name, options) {
       async handler(id) {
         if (!id.endsWith(WORKER_QUERY)) return null;
         const code = await buildWorker(id.slice(0, -WORKER_QUERY.length), options);
-        // A page opened from disk can start a module worker from a data URL, but not from a blob URL.
-        return `export default ${JSON.stringify(toWorkerUrl(code))};`;
+        const blob = `new Blob([${JSON.stringify(code)}], { type: 'text/javascript' })`;
+        return `export default URL.createObjectURL(${blob});`;
       },
     },
     generateBundle: {

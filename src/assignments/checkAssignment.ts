@@ -4,6 +4,7 @@
  */
 import type { NodeId } from '../engine/protocol';
 import { GoalChecker } from '../lessons/goalChecker';
+import { LANGUAGE_NAMES, recognizeLanguage } from '../lib/programLanguage';
 import { getCandidateIds } from '../scenario/expandNodeList';
 import { PROGRAM_ALGORITHM_ID } from '../scenario/programPolicy';
 import { ValidationProblemCollector } from '../scenario/semanticValidation';
@@ -16,6 +17,7 @@ import {
 } from '../scenario/validationProblems';
 import type { PathSegment } from '../scenario/validationProblems';
 import { RUN_METRICS } from '../session/runMetrics';
+import { findStarter } from './assignmentLanguages';
 import { DEFAULT_NODES, isCommandStep } from './testSteps';
 import type { Assignment, AssignmentTest, ClusterSettings, TestStep } from './types';
 
@@ -82,9 +84,19 @@ class AssignmentChecker {
         'neighborsOnly forbids most of the nodes that node.neighbors lists, because the cluster is a full mesh.';
       this.warnings.add(['scenario'], problem, 'Add "topology": {"kind": "ring"}.');
     }
+    this.checkStarters();
     const shared = readAsScenario(scenario, [], (path) => `scenario.${path}`);
     if (shared.ok) for (const [index, test] of tests.entries()) this.test(test, index);
     else this.errors.problems.push(...shared.problems);
+  }
+
+  private checkStarters(): void {
+    const { language, pythonStarter } = this.assignment;
+    if (pythonStarter !== undefined && recognizeLanguage(pythonStarter) === 'javascript')
+      this.errors.add(['pythonStarter'], 'This starter is JavaScript.', 'Move it to "starter".');
+    if (language === undefined || findStarter(this.assignment, language) !== null) return;
+    const problem = `The assignment allows only ${LANGUAGE_NAMES[language]}, but has no starter in that language.`;
+    this.errors.add(['starter'], problem, 'Rewrite the starter, or remove "language".');
   }
 
   private test(test: AssignmentTest, index: number): void {

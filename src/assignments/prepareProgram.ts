@@ -1,10 +1,12 @@
 /** Loads a program under an assignment's rules, whatever the program declares, and measures its time scale. */
 import type { Algorithm } from '../engine/protocol';
 import { ProgramError } from '../lib/programError';
+import { LANGUAGE_NAMES, findLanguage } from '../lib/programLanguage';
+import type { ProgramLanguage } from '../lib/programLanguage';
 import { loadProgram } from '../programs/loadProgram';
 import { loadProperties } from '../properties/registry';
 import { buildRunSpec } from '../scenario/buildRunSpec';
-import { PROGRAM_ALGORITHM_ID } from '../scenario/programPolicy';
+import { PROGRAM_ALGORITHM_ID, getLanguageKey } from '../scenario/programPolicy';
 import type { ProgramOptions, Result, Scenario } from '../scenario/types';
 import { validateScenario } from '../scenario/validateScenario';
 import { failWithProblem } from '../scenario/validationProblems';
@@ -64,6 +66,7 @@ function withDetectionTime(algorithm: Algorithm, detectionMs: number): Algorithm
 export async function prepareProgram(
   assignment: Assignment,
   source: string,
+  language: ProgramLanguage = findLanguage(source),
 ): Promise<Result<PreparedProgram>> {
   if (source.trim() === '')
     return failWithProblem(
@@ -71,8 +74,20 @@ export async function prepareProgram(
       'The program is empty.',
       "Start from the assignment's starter file.",
     );
+  if (assignment.language !== undefined && assignment.language !== language)
+    return failWithProblem(
+      'program',
+      `This assignment allows only ${LANGUAGE_NAMES[assignment.language]}, but the program is in ${LANGUAGE_NAMES[language]}.`,
+      "Start from the assignment's starter file.",
+    );
   const { properties: ids, faults, maxTimeoutMs = DEFAULT_MAX_TIMEOUT_MS } = assignment;
-  const document = { v: 2, algorithm: PROGRAM_ALGORITHM_ID, program: source, nodes: DEFAULT_NODES };
+  const document = {
+    v: 2,
+    algorithm: PROGRAM_ALGORITHM_ID,
+    ...getLanguageKey(language),
+    program: source,
+    nodes: DEFAULT_NODES,
+  };
   const read = validateScenario({ ...document, ...assignment.scenario }, null, 'file');
   if (!read.ok) return read;
   const { program = source } = read.value;
@@ -81,7 +96,7 @@ export async function prepareProgram(
     winner: (['highest', 'lowest'] as const).find((end) => ids.includes(`${end}IdWins`)) ?? null,
   };
   const options: ProgramOptions = { ...getProgramOptions(assignment), recovers: true };
-  const trial = await loadProgram(program, options);
+  const trial = await loadProgram(program, { ...options, language });
   if (!trial.ok) return trial;
   // Parameters are normalized only against an algorithm.
   const checked = validateScenario(read.value, trial.value, 'file');
@@ -105,7 +120,7 @@ export async function prepareProgram(
   );
 
   const programOptions = { ...options, timeLimitMs };
-  const loaded = await loadProgram(program, programOptions);
+  const loaded = await loadProgram(program, { ...programOptions, language });
   if (!loaded.ok) return loaded;
   const algorithm = withDetectionTime(loaded.value, timeoutMs);
   const properties = [

@@ -1,6 +1,6 @@
 /** A report has the program's warnings, and correct solutions have none. */
 import { expect, it } from 'vitest';
-import { checkSource } from '../programs/checkSource';
+import { checkJavaScript } from '../programs/javascript/checkJavaScript';
 import { withOnStart } from '../programs/testing/runProgram';
 import { runAssignment } from './runAssignment';
 import { ECHO_SOLUTIONS } from './testing/echoSolutions';
@@ -9,7 +9,10 @@ import type { Assignment } from './types';
 
 it('finds nothing in the source of a correct solution', () => {
   for (const solution of [...CORRECT_SOLUTIONS, ...ECHO_SOLUTIONS])
-    expect(checkSource(solution.at(-1) ?? ''), solution[0]).toEqual({ error: null, warnings: [] });
+    expect(checkJavaScript(solution.at(-1) ?? ''), solution[0]).toEqual({
+      error: null,
+      warnings: [],
+    });
 });
 
 it('reports a warning that only one test reaches, and does not fail that test', async () => {

@@ -1,6 +1,7 @@
 /** Validates an assignment file. An unknown key is an error, because ignoring a misspelled one would change grades. */
 import { SEARCH_FAULTS } from '../fuzz/search/searchFaults';
 import { createGoalSchema } from '../lessons/lessonSchema';
+import { PROGRAM_LANGUAGES } from '../lib/programLanguage';
 import { copyAsPlainJson, isJsonObject } from '../scenario/copyAsPlainJson';
 import { nodeOrNodeListSchema } from '../scenario/eventConditionSchema';
 import { MAX_DESCRIPTION_CODE_POINTS, MAX_PROGRAM_CODE_POINTS } from '../scenario/limits';
@@ -132,6 +133,8 @@ const assignmentSchema: FieldSchema<Assignment> = object({
   title: singleLineTextSchema(),
   description: longText,
   starter: longText,
+  pythonStarter: optionalKey(longText),
+  language: optionalKey(enumSchema(PROGRAM_LANGUAGES)),
   scenario: settings,
   properties: listSchema(enumSchema(PROPERTY_IDS), 1, PROPERTY_IDS.length, 'properties'),
   faults: listSchema(enumSchema(SEARCH_FAULTS), 0, SEARCH_FAULTS.length, 'faults'),

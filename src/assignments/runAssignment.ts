@@ -9,6 +9,8 @@ import { ERROR_PROPERTY } from '../fuzz/search/judgedRun';
 import { RECOVERY_PROPERTY } from '../fuzz/search/recoveryCheck';
 import { measureScenario } from '../fuzz/shrink/shrinkCounterexample';
 import { ProgramError } from '../lib/programError';
+import { translateApiNames } from '../lib/programApiNames';
+import type { ProgramLanguage } from '../lib/programLanguage';
 import type { Problem, Result, Scenario } from '../scenario/types';
 import { validateScenario } from '../scenario/validateScenario';
 import { runToEnd } from '../session/runToEnd';
@@ -49,9 +51,16 @@ function findFailureKind({ properties }: PreparedProgram, failure: RunFailure): 
   return property?.liveness === true ? 'liveness' : failure.kind;
 }
 
+const translate = ({ algorithm }: PreparedProgram, text: string): string =>
+  translateApiNames(text, algorithm.programLanguage ?? 'javascript');
+
 function describeFailure(subject: PreparedProgram, name: string, failure: RunFailure): TestFailure {
   const { algorithm } = subject;
-  const { expected, actual, property } = failure;
+  const { property } = failure;
+  const [expected, actual] = [
+    translate(subject, failure.expected),
+    translate(subject, failure.actual),
+  ];
   const { point: _point, ...run } = failure.scenario;
   const programError =
     property === ERROR_PROPERTY
@@ -123,7 +132,7 @@ async function findVerdict(
           },
           onProgress,
         );
-    const noted = notes.length > 0 && { notes };
+    const noted = notes.length > 0 && { notes: notes.map((note) => translate(subject, note)) };
     if (failure === null)
       return { name, passed: true, runs, ...noted, ...(explored !== undefined && { explored }) };
     return { name, passed: false, runs, ...describeFailure(subject, name, failure), ...noted };
@@ -143,12 +152,12 @@ const runTest: typeof findVerdict = async (assignment, test, prepared, onProgres
 
 /** Runs one test. Its result does not depend on which tests ran before it. */
 export async function runAssignmentTest(
-  { assignment, program, test: index }: TestJob,
+  { assignment, program, language, test: index }: TestJob,
   onProgress: (progress: TestProgress) => void = () => undefined,
 ): Promise<TestResult> {
   const test = assignment.tests[index];
   if (test === undefined) throw new RangeError(`The assignment has no test ${index}.`);
-  return runTest(assignment, test, await prepareProgram(assignment, program), onProgress);
+  return runTest(assignment, test, await prepareProgram(assignment, program, language), onProgress);
 }
 
 /** Runs all tests in order, and reports each result as soon as it is known. A resource limit skips the remaining tests. */
@@ -156,8 +165,9 @@ export async function runAssignment(
   assignment: Assignment,
   program: string,
   onResult?: (result: TestResult) => void,
+  language?: ProgramLanguage,
 ): Promise<AssignmentReport> {
-  const prepared = await prepareProgram(assignment, program);
+  const prepared = await prepareProgram(assignment, program, language);
   const results: TestResult[] = [];
   for (const test of assignment.tests) {
     const stopped = results.find(stopsLaterTests);

@@ -5,19 +5,22 @@
  */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { PROGRAM_EXAMPLES } from '../programs/examples';
+import { PROGRAM_EXAMPLES, PYTHON_EXAMPLES } from '../programs/examples';
 import { findAssignment } from './assignmentCatalog';
 import { runAssignment, runAssignmentTest } from './runAssignment';
 import type { Assignment } from './types';
 
 const TIMEOUT_MS = 120_000;
 
-const [, ringCode = [], bullyCode = [], raftCode = []] = readFileSync(
-  new URL('../../docs/writing-an-algorithm.md', import.meta.url),
-  'utf8',
-)
-  .split('\n## Part ')
-  .map((part) => [...part.matchAll(/```js\n([^`]*)\n```/g)].map(([, code = '']) => code));
+const listCode = (fence: string): string[][] =>
+  readFileSync(new URL('../../docs/writing-an-algorithm.md', import.meta.url), 'utf8')
+    .split('\n## Part ')
+    .map((part) =>
+      [...part.matchAll(new RegExp(`\`{3}${fence}\\n([^\`]*)\\n\`{3}`, 'g'))].map(
+        ([, code = '']) => code,
+      ),
+    );
+const [, ringCode = [], bullyCode = [], raftCode = []] = listCode('js');
 
 const getAssignment = (id: string): Assignment => findAssignment(id) as Assignment;
 
@@ -100,3 +103,25 @@ it(
   },
   TIMEOUT_MS,
 );
+
+/** Replaces the method that has the snippet's name, with its decorator. */
+function applyPythonSnippet(source: string, snippet: string): string {
+  const old = new RegExp(
+    `^( {4}@.*\\n)? {4}${/def \w+\(/.exec(snippet)?.[0].replace('(', '')}\\(.*(\\n {8}.*)+`,
+    'm',
+  );
+  expect(source).toMatch(old);
+  return source.replace(old, snippet.replaceAll(/^/gm, '    '));
+}
+
+it('the Python code solves the ring, fits the Bully starter, and fixes the buggy Raft', async () => {
+  const [, ring = [], bully = [], raft = []] = listCode('python');
+  const complete = (id: string, code: string[]): string =>
+    code.reduce(applyPythonSnippet, getAssignment(id).pythonStarter ?? '');
+  expect(await listFailures(getAssignment('ring'), complete('ring', ring))).toEqual([]);
+  const job = { assignment: getAssignment('bully'), program: complete('bully', bully), test: 0 };
+  expect(await runAssignmentTest(job)).toMatchObject({ passed: false, programError: null });
+  const fixed = raft.reduce(applyPythonSnippet, PYTHON_EXAMPLES['raft-with-bug']);
+  const getSave = (source: string): string => source.slice(source.indexOf('def save'));
+  expect(getSave(fixed)).toBe(getSave(PYTHON_EXAMPLES['raft-election']));
+});

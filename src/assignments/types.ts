@@ -3,6 +3,7 @@ import type { ElectionPropertyId, NodeId } from '../engine/protocol';
 import type { Explanation } from '../explanation/types';
 import type { SearchFault } from '../fuzz/search/searchFaults';
 import type { ProgramErrorDetails } from '../lib/programError';
+import type { ProgramLanguage } from '../lib/programLanguage';
 import type { ProgramWarning } from '../lib/programWarnings';
 import type { CommandAction, Goal, Scenario } from '../scenario/types';
 
@@ -97,9 +98,14 @@ export type AssignmentTest = ScriptedTest | SearchTest;
 export interface Assignment {
   readonly v: 1;
   readonly title: string;
-  /** Markdown. A file may give this and `starter` as lists of lines. */
+  /** Markdown, with JavaScript's names for the API. A file may give this and the starters as lists of lines. */
   readonly description: string;
+  /** In either language. */
   readonly starter: string;
+  /** For an assignment whose `starter` is in JavaScript. */
+  readonly pythonStarter?: string;
+  /** The only language that is allowed. */
+  readonly language?: ProgramLanguage;
   readonly scenario: ClusterSettings;
   readonly properties: readonly (ElectionPropertyId | AssignmentPropertyId)[];
   /** The faults that the search may inject. */
@@ -168,6 +174,8 @@ export interface AssignmentReport {
 export interface TestJob {
   readonly assignment: Assignment;
   readonly program: string;
+  /** Without it, the source shows the language. */
+  readonly language?: ProgramLanguage | undefined;
   /** An index into `assignment.tests`. */
   readonly test: number;
 }

@@ -4,8 +4,13 @@ import {
   findAssignment,
   findAssignmentDocument,
 } from '../assignments/assignmentCatalog';
+import { chooseLanguage, findStarter } from '../assignments/assignmentLanguages';
 import { readAssignmentText } from '../assignments/readAssignment';
 import type { Assignment } from '../assignments/types';
+import { translateApiNames } from '../lib/programApiNames';
+import { LANGUAGE_NAMES, PROGRAM_LANGUAGES } from '../lib/programLanguage';
+import type { ProgramLanguage } from '../lib/programLanguage';
+import { PYTHON_STUB } from '../programs/examples';
 import {
   EXIT_CODES,
   createInvalidInputError,
@@ -36,8 +41,33 @@ export async function loadAssignmentInput(source: string, io: CliIo): Promise<As
   return read.value;
 }
 
-function summarize({ title, description, tests }: Assignment, width: number): string[] {
-  const lines = description.trimEnd().split('\n');
+function parseLanguage(assignment: Assignment, given: string | undefined): ProgramLanguage {
+  if (given === undefined) return chooseLanguage(assignment, 'javascript');
+  const language = PROGRAM_LANGUAGES.find((one) => one === given.toLowerCase());
+  if (language === undefined)
+    throw createUsageError(
+      `--language must be ${PROGRAM_LANGUAGES.join(' or ')}, but got '${given}'.`,
+    );
+  if ((assignment.language ?? language) === language) return language;
+  throw createUsageError(
+    `This assignment does not allow ${LANGUAGE_NAMES[language]}. Remove --language.`,
+  );
+}
+
+function getStarter(assignment: Assignment, language: ProgramLanguage): string {
+  const starter = findStarter(assignment, language);
+  if (starter !== null) return starter;
+  throw createUsageError(
+    `This assignment has no starter in ${LANGUAGE_NAMES[language]}. Remove --language.`,
+  );
+}
+
+function summarize(
+  { title, description, tests }: Assignment,
+  language: ProgramLanguage,
+  width: number,
+): string[] {
+  const lines = translateApiNames(description, language).trimEnd().split('\n');
   return [
     `# ${title}`,
     '',
@@ -47,15 +77,19 @@ function summarize({ title, description, tests }: Assignment, width: number): st
     }),
     ...formatTableSection(
       'Tests',
-      tests.map(({ name, about = '' }) => [name, about]),
+      tests.map(({ name, about = '' }) => [name, translateApiNames(about, language)]),
       width,
     ),
   ];
 }
 
-/** `assignment [ID|FILE] [--starter]` */
+/** `assignment [ID|FILE] [--starter] [--language NAME] [--stub]` */
 export async function runAssignmentCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const [source] = args.given;
+  if (args.flags.has('stub')) {
+    io.out(PYTHON_STUB.text);
+    return EXIT_CODES.fine;
+  }
   if (source === undefined) {
     if (args.flags.has('starter'))
       throw createUsageError(
@@ -76,10 +110,14 @@ export async function runAssignmentCommand(args: CliArgs, io: CliIo): Promise<Ex
     return EXIT_CODES.fine;
   }
   const assignment = await loadAssignmentInput(source, io);
-  if (args.flags.has('starter')) io.out(assignment.starter);
+  const language = parseLanguage(assignment, args.options['language']);
+  if (args.flags.has('starter')) io.out(getStarter(assignment, language));
   else {
     const json = findAssignmentDocument(source) ?? assignment;
-    printSubcommandOutput(args, io, { json, summarize: (width) => summarize(assignment, width) });
+    printSubcommandOutput(args, io, {
+      json,
+      summarize: (width) => summarize(assignment, language, width),
+    });
   }
   return EXIT_CODES.fine;
 }

@@ -8,9 +8,9 @@ import { MAX_PROGRAM_CODE_POINTS } from '../scenario/limits';
 import { readInputBytes } from './loadInput';
 import type { CliIo } from './stdioAndFileAccess';
 
-const PROGRAM_FILE = /(?<!\.d)\.(js|mjs|ts)$/i;
+const PROGRAM_FILE = /(?<!\.d)\.(js|mjs|ts|py)$/i;
 /** The lecturer's own files, such as the assignment and earlier grades. */
-const COURSE_FILE = /\.(csv|json|md)$/i;
+const COURSE_FILE = /\.(csv|json|md|pyi)$/i;
 const MAX_FOLDER_DEPTH = 5;
 const MAX_PROGRAM_BYTES = 4 * MAX_PROGRAM_CODE_POINTS;
 
@@ -89,12 +89,14 @@ async function readStudentFolder(
   for (const file of files) read.push(await readProgramFile(join(folder, file), io, file));
   const [only, another] =
     read.length > 1
-      ? read.filter((one) => 'program' in one && /\bonMessage\b/.test(one.program))
+      ? read.filter(
+          (one) => 'program' in one && /\bonMessage\b|@(conclave\.)?on_message\b/.test(one.program),
+        )
       : read;
   if (only !== undefined && another === undefined) return only;
   const problem =
     files.length === 0
-      ? 'The folder contains no .js, .mjs or .ts file.'
+      ? 'The folder contains no .js, .mjs, .ts or .py file.'
       : `The folder contains several programs: ${files.slice(0, 5).join(', ')}. Choose one with --file.`;
   return { file: '', problem };
 }
@@ -111,7 +113,10 @@ export async function readSubmission(
     if (stats.isDirectory()) return await readStudentFolder(folder, name, io, wanted);
     if (stats.isFile() && PROGRAM_FILE.test(name))
       return await readProgramFile(join(folder, name), io, name);
-    return { file: name, problem: 'This is not a .js, .mjs or .ts file. Unpack or rename it.' };
+    return {
+      file: name,
+      problem: 'This is not a .js, .mjs, .ts or .py file. Unpack or rename it.',
+    };
   } catch (error) {
     return { file: '', problem: error instanceof Error ? error.message : String(error) };
   }

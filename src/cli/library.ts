@@ -37,6 +37,8 @@ import {
 } from '../scenario/loadScenario';
 import { validateScenario } from '../scenario/validateScenario';
 import { runToEnd } from '../session/runToEnd';
+import { PROGRAM_LANGUAGES } from '../lib/programLanguage';
+import type { ProgramLanguage } from '../lib/programLanguage';
 import { renderBareFigureSvg } from '../export/solution/bareFigure';
 import { renderSolutionHtml } from '../export/solution/solutionDocument';
 import { runExercise, solveExercise } from '../export/solution/workedSolution';
@@ -47,7 +49,7 @@ import { iterateTraceEvents } from '../session/traceJsonExport';
 
 export type { Id, Json, Node, Program, State } from '../programs/api';
 export type { ProgramErrorDetails } from '../lib/programError';
-export type { AssignmentReport, TestResult };
+export type { AssignmentReport, ProgramLanguage, TestResult };
 export type { Lesson, LessonReport };
 export type { FuzzResult, SearchFault, SearchOptions };
 export type { Problem, Scenario, Summary, TraceEvent };
@@ -126,6 +128,8 @@ export async function fuzz(
 export interface TestOptions {
   /** The ID of a built-in assignment, an assignment object, or its JSON text. */
   readonly assignment: string | object;
+  /** By default, the source shows its language. */
+  readonly language?: ProgramLanguage;
   /** Called as soon as each test has finished. */
   readonly onResult?: (result: TestResult) => void;
 }
@@ -135,7 +139,7 @@ export interface TestOptions {
  * @param program The source code.
  * @param options The options, or just the ID of a built-in assignment.
  * @returns The report that `conclave test` prints. An error in the program is a failed test. Rejects with `Refused` if
- * the assignment is invalid, and with a `RangeError` if its ID is unknown.
+ * the assignment is invalid, and with a `RangeError` if its ID or the language is unknown.
  */
 export async function testProgram(
   program: string,
@@ -143,8 +147,13 @@ export async function testProgram(
 ): Promise<AssignmentReport> {
   if (typeof program !== 'string')
     throw new TypeError("Pass the program's source code as a string.");
-  const { assignment: source, onResult }: TestOptions =
-    typeof options === 'string' ? { assignment: options } : options;
+  const {
+    assignment: source,
+    language,
+    onResult,
+  }: TestOptions = typeof options === 'string' ? { assignment: options } : options;
+  if (language !== undefined && !PROGRAM_LANGUAGES.includes(language))
+    throw new RangeError(`Unknown language '${language}'. Use ${PROGRAM_LANGUAGES.join(' or ')}.`);
   const isText = typeof source === 'string' && source.includes('{');
   const document = typeof source === 'string' && !isText ? findAssignment(source) : source;
   if (document === null)
@@ -156,7 +165,7 @@ export async function testProgram(
   // The package has the CLI's bundle next to the library's.
   const bundle = join(dirname(fileURLToPath(import.meta.url)), 'main.js');
   return testUnderWatchdog(
-    { assignment: read.value, program },
+    { assignment: read.value, program, language },
     { bundle, ...(onResult && { onResult }) },
   );
 }

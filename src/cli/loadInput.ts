@@ -19,6 +19,7 @@ import {
 import { findVersionWarning } from '../scenario/versionWarning';
 import { decodeProgramFile } from '../assignments/decodeProgramFile';
 import { ProgramError } from '../lib/programError';
+import { PROGRAM_EXTENSION, findLanguage } from '../lib/programLanguage';
 import { PROGRAM_EXAMPLES } from '../programs/examples';
 import { PROGRAM_ALGORITHM_ID } from '../scenario/programPolicy';
 import { applyTopologyOption } from './applyTopologyOption';
@@ -135,7 +136,7 @@ export function createInputNotFoundError(
 /** Reads a program file, or an example such as `custom/bully`. Returns null if `source` names neither. */
 export async function readProgramSource(source: string, io: CliIo): Promise<string | null> {
   if (looksLikeScenarioLink(source)) return null;
-  if (/\.m?[jt]s$/i.test(source))
+  if (PROGRAM_EXTENSION.test(source))
     return readValidatedInputText(source, io, MAX_SCENARIO_FILE_BYTES, decodeProgramFile);
   const example = Object.entries(PROGRAM_EXAMPLES).find(
     ([name]) => source === `${PROGRAM_ALGORITHM_ID}/${name}`,
@@ -145,7 +146,7 @@ export async function readProgramSource(source: string, io: CliIo): Promise<stri
 
 async function load(source: string, io: CliIo, nodes?: string): Promise<Result<LoadedScenario>> {
   const program = await readProgramSource(source, io);
-  if (program !== null) return loadProgramScenario(program, nodes);
+  if (program !== null) return loadProgramScenario(program, findLanguage(program, source), nodes);
   if (nodes !== undefined)
     io.log(
       `Note: --nodes applies only to programs. ${getSourceLabel(source)} keeps its own nodes.`,

@@ -1,8 +1,9 @@
 /** Builds the scenario for a program that is given on the command line. */
+import type { ProgramLanguage } from '../lib/programLanguage';
 import { MAX_DOCUMENT_INTEGER, MAX_NODES } from '../scenario/limits';
 import { loadScenarioDocument } from '../scenario/loadScenario';
 import type { LoadedScenario } from '../scenario/loadScenario';
-import { PROGRAM_ALGORITHM_ID } from '../scenario/programPolicy';
+import { PROGRAM_ALGORITHM_ID, getLanguageKey } from '../scenario/programPolicy';
 import type { Result } from '../scenario/types';
 import { createUsageError } from './exitCodesAndErrors';
 
@@ -22,9 +23,16 @@ function parseNodes(text: string): number | number[] {
 /** The scenario has no faults. A ring gets FIFO channels, which ring algorithms assume. */
 export async function loadProgramScenario(
   program: string,
+  language: ProgramLanguage,
   nodes = '5',
 ): Promise<Result<LoadedScenario>> {
-  const document = { v: 2, algorithm: PROGRAM_ALGORITHM_ID, program, nodes: parseNodes(nodes) };
+  const document = {
+    v: 2,
+    algorithm: PROGRAM_ALGORITHM_ID,
+    ...getLanguageKey(language),
+    program,
+    nodes: parseNodes(nodes),
+  };
   const loaded = await loadScenarioDocument(document, 'link');
   if (!loaded.ok || loaded.value.algorithm.presentation.layout !== 'ring') return loaded;
   return loadScenarioDocument({ ...document, network: { fifo: true } }, 'link');

@@ -446,8 +446,17 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     description:
       'Print an assignment as a file that you can edit. The text format shows its description and tests. Without an argument, list the built-in assignments.',
     arguments: [['[assignment]', `${ASSIGNMENT_IDS.join(', ')}, or an assignment file`]],
-    options: [['--starter', 'print only the starter file'], REPORT_FORMAT_OPTION],
-    examples: ['assignment bully --format text', 'assignment bully --starter > bully.js'],
+    options: [
+      ['--starter', 'print only the starter file'],
+      ['--language <name>', 'javascript or python, for the starter file and the description'],
+      ['--stub', 'print only conclave.pyi, which gives an editor completion for Python programs'],
+      REPORT_FORMAT_OPTION,
+    ],
+    examples: [
+      'assignment bully --format text',
+      'assignment bully --starter > bully.js',
+      'assignment bully --starter --language python > bully.py',
+    ],
     perform: runAssignmentCommand,
   },
   {

@@ -3,6 +3,7 @@ import { ASSIGNMENT_IDS } from '../assignments/assignmentCatalog';
 import { buildReport, failWithoutRun } from '../assignments/testResults';
 import type { Assignment, AssignmentReport } from '../assignments/types';
 import { BYTE_ORDER_MARK } from '../lib/csvWriter';
+import { findLanguage } from '../lib/programLanguage';
 import { formatProgramWarning } from '../lib/programWarnings';
 import { loadAssignmentInput } from './assignmentSubcommand';
 import { parseJobsOption, parseShardOption } from './batchOptions';
@@ -39,7 +40,9 @@ async function testSubmission(
       assignment,
       assignment.tests.map(({ name }) => failWithoutRun(name, submission.problem)),
     );
-  const report = await testUnderWatchdog({ assignment, program: submission.program }, { onResult });
+  const { program, file } = submission;
+  const job = { assignment, program, language: findLanguage(program, file) };
+  const report = await testUnderWatchdog(job, { onResult });
   const tests = report.tests.map((test) =>
     test.passed || test.link === null ? test : { ...test, link: base + test.link },
   );

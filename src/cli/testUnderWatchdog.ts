@@ -1,7 +1,7 @@
 /** Tests one program in a worker thread of its own, so that no program can stop the caller or affect another's result. */
 import type { Worker } from 'node:worker_threads';
 import { buildReport, failWithoutRun, leaveUngraded } from '../assignments/testResults';
-import type { Assignment, AssignmentReport, TestResult } from '../assignments/types';
+import type { AssignmentReport, TestJob, TestResult } from '../assignments/types';
 import { ProgramError } from '../lib/programError';
 import { runJobUnderWatchdog } from './watchdog';
 import { startWorker } from './workerProtocol';
@@ -18,10 +18,7 @@ const MAX_STOPPED_TESTS = 2;
 const UNGRADED_HINT =
   'Test it again, on a faster machine if you can, or look for operations on huge arrays or strings.';
 
-export interface AssignmentJob {
-  readonly assignment: Assignment;
-  readonly program: string;
-}
+export type AssignmentJob = Omit<TestJob, 'test'>;
 
 export interface GuardedTestOptions {
   readonly onResult?: (result: TestResult) => void;
@@ -32,7 +29,7 @@ export interface GuardedTestOptions {
 
 /** Never rejects. A hang fails its test. Anything else that ends the thread may be due to the machine, so it gives no verdict. */
 export async function testUnderWatchdog(
-  { assignment, program }: AssignmentJob,
+  { assignment, ...code }: AssignmentJob,
   { onResult, bundle, testLimitMs = TEST_LIMIT_MS }: GuardedTestOptions = {},
 ): Promise<AssignmentReport> {
   const { tests } = assignment;
@@ -48,7 +45,7 @@ export async function testUnderWatchdog(
       resourceLimits: { maxOldGenerationSizeMb: HEAP_LIMIT_MIB },
     });
   for (let stops = 0; stops < MAX_STOPPED_TESTS && results.length < tests.length; stops++) {
-    const job = { assignment: { ...assignment, tests: tests.slice(results.length) }, program };
+    const job = { assignment: { ...assignment, tests: tests.slice(results.length) }, ...code };
     try {
       await runJobUnderWatchdog('assignment', job, {
         waitsForStepLimit: true,

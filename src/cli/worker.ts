@@ -60,8 +60,13 @@ const JOB_HANDLERS: { readonly [kind: string]: BatchJobHandler } = {
   // Imported lazily, because the other jobs do not need the subcommands.
   command: async (job: never) => (await import('./guardedCommandLine')).runCommandInWorker(job),
   search: loadAndRunSearchJob,
-  assignment: ({ assignment, program }: AssignmentJob) =>
-    runAssignment(assignment, program, (progress) => parentPort?.postMessage({ progress })),
+  assignment: ({ assignment, program, language }: AssignmentJob) =>
+    runAssignment(
+      assignment,
+      program,
+      (progress) => parentPort?.postMessage({ progress }),
+      language,
+    ),
 };
 
 /** Runs one job in the current thread. Rejects if the job throws. */

@@ -6,6 +6,7 @@
  * UI.
  */
 
+import type { ProgramLanguage } from '../lib/programLanguage';
 import type { ProgramWarningLog } from '../lib/programWarnings';
 import type { RunLimitOverrides } from './runLimits';
 import type { NullableFieldBrand } from '../lib/nullableMessageFields';
@@ -632,6 +633,7 @@ export interface Algorithm {
   readonly checks?: ElectionPropertyChecks;
   /** The source code, if the algorithm is a user's program. */
   readonly program?: string;
+  readonly programLanguage?: ProgramLanguage;
   /** The program's likely mistakes. Every run of this algorithm adds those that it finds. */
   readonly programWarnings?: ProgramWarningLog;
   /** For a program: runs `work`, which can read how much the handlers have computed. The count is the same on every machine. */

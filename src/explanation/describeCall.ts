@@ -13,7 +13,7 @@ import type { ExplainedEffect, ExplainedStep, LineRange, Variable, VariableChang
 const MIN_REPEATS = 4;
 
 const MUTATION =
-  /\.(push|pop|shift|unshift|splice|add|set|delete|clear)\(|\bdelete |\]\s*([-+]?=[^=]|\+\+)/;
+  /\.(push|pop|shift|unshift|splice|add|set|delete|clear|append|extend|insert|remove|discard|update|setdefault)\(|\bdel(ete)? |\]\s*([-+]?=[^=]|\+\+)/;
 
 const FATES: Readonly<Record<MessageDeliveryStatus | 'unsent', string>> = {
   delivered: '',

@@ -20,6 +20,7 @@ import { selectCalls } from './selectCalls';
 import { findStall, listMembers } from './stall';
 import { findStallPatterns } from './stallPatterns';
 import { findFormerLeadersTimer, findTimeoutPatterns } from './timerPatterns';
+import { translateToPython } from './translateToPython';
 import type { Conclusion, Explanation, Failure, FinalNodeState } from './types';
 import { findDoubleVote, findLostTerm, findRivalClaim } from './votePatterns';
 
@@ -155,7 +156,7 @@ export function explainFailure(
   const events = [...calls, ...faults].map(({ event }) => event).sort((a, b) => a - b);
   const numbers = new Map(calls.map((call) => [call, events.indexOf(call.event) + 1]));
   const steps = calls.map((call) => describeCall(run, call, numbers, decisive.includes(call)));
-  return {
+  const explanation = {
     nodes: describeNodes(run),
     conclusions: findings.map((finding) => formatConclusion(finding, numbers)),
     steps: [...steps, ...faults].sort((a, b) => a.event - b.event),
@@ -163,6 +164,7 @@ export function explainFailure(
     finalStates: finalCalls.map((call) => describeFinalState(run, call)),
     code: quoteCode(run, [...important, ...calls.toReversed()]),
   };
+  return algorithm.programLanguage === 'python' ? translateToPython(explanation) : explanation;
 }
 
 /** Explains what a search found. Returns null for a built-in algorithm, whose steps have captions of their own. */

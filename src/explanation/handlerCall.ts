@@ -1,6 +1,8 @@
 /** One call of a program's handler in a recorded run, linked to the calls that caused it. */
 import type { AnyMessage, MessageDeliveryStatus, Micros, NodeId } from '../engine/protocol';
 import { ProgramError } from '../lib/programError';
+import { nameHandler } from '../lib/programApiNames';
+import type { ProgramLanguage } from '../lib/programLanguage';
 import type { Access, ObservedCall } from '../programs/callObserver';
 
 export type Variables = ReadonlyMap<string, unknown>;
@@ -58,6 +60,7 @@ export class HandlerCall {
     private readonly observed: ObservedCall | null,
     /** The node's leader after the call. */
     readonly leader: NodeId | null,
+    readonly language: ProgramLanguage,
   ) {
     const running = new Set(this.isStart ? [] : previous?.runningTimers);
     running.delete(this.fired?.name ?? '');
@@ -85,8 +88,9 @@ export class HandlerCall {
   }
 
   get handler(): string {
-    if (this.received !== null) return `onMessage.${this.received.message.type}`;
-    return this.fired === null ? 'onStart' : `onTimer.${this.fired.name}`;
+    const { language, received, fired } = this;
+    if (received !== null) return nameHandler(language, 'onMessage', received.message.type);
+    return nameHandler(language, fired === null ? 'onStart' : 'onTimer', fired?.name);
   }
 
   get effects(): ObservedCall['result']['effects'] {

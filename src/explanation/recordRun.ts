@@ -11,6 +11,7 @@ import type {
   WorldView,
 } from '../engine/protocol';
 import { ProgramError } from '../lib/programError';
+import type { ProgramLanguage } from '../lib/programLanguage';
 import { observeCalls } from '../programs/callObserver';
 import type { ObservedCall } from '../programs/callObserver';
 import type { ProgramNodeState } from '../programs/programHandlers';
@@ -43,6 +44,7 @@ class Recorder {
   constructor(
     private readonly trace: Trace,
     private readonly world: WorldView,
+    private readonly language: ProgramLanguage,
   ) {}
 
   /** `observed` is null if the handler failed. */
@@ -56,7 +58,16 @@ class Recorder {
         : (world.candidates.find((id) => world.node(id).priority === observed.result.leader) ??
           null);
     const trigger = this.findTrigger(event, node, before ?? world.node(node).state);
-    const call = new HandlerCall(event.number, event.us, node, trigger, previous, observed, leader);
+    const call = new HandlerCall(
+      event.number,
+      event.us,
+      node,
+      trigger,
+      previous,
+      observed,
+      leader,
+      this.language,
+    );
     if (call.received !== null) Object.assign(call.received, { receiver: call, fate: 'delivered' });
     this.calls.push(call);
     this.latest.set(node, call);
@@ -143,7 +154,7 @@ export function recordRun(scenario: Scenario, algorithm: Algorithm, failure: Fai
   const kernel = new Kernel(spec);
   const trace = new Trace(spec.actors.map(({ id }) => id));
   const facts: Fact[] = [];
-  const recorder = new Recorder(trace, kernel.view);
+  const recorder = new Recorder(trace, kernel.view, algorithm.programLanguage ?? 'javascript');
   let observed: ObservedCall | null = null;
   const onStep = (step: Step): void => {
     if (observed !== null) recorder.addCall(step.event, observed, step.before);

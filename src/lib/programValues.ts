@@ -1,9 +1,15 @@
 /**
  * A program's values as the host sees them. They are JSON, in which a set is `{"@Set": [item, ...]}` and a map is
  * `{"@Map": [[key, value], ...]}`. A plain object whose only key is one of these tags is `{"@Object": [[key, value]]}`.
+ * A value that only Python has is `{"@Python": [type, value]}`, such as a tuple with its items or an enum with its name.
  */
 
-export const VALUE_TAGS = { set: '@Set', map: '@Map', object: '@Object' } as const;
+export const VALUE_TAGS = {
+  set: '@Set',
+  map: '@Map',
+  object: '@Object',
+  python: '@Python',
+} as const;
 
 const TAGS: readonly string[] = Object.values(VALUE_TAGS);
 
@@ -22,6 +28,11 @@ export function formatProgramValue(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(formatProgramValue).join(',')}]`;
   const [tag, items] = readTaggedValue(value) ?? [VALUE_TAGS.object, Object.entries(value)];
   if (tag === VALUE_TAGS.set) return `Set {${items.map(formatProgramValue).join(', ')}}`;
+  if (tag === VALUE_TAGS.python) {
+    const [type, inner] = items;
+    const text = typeof inner === 'string' ? inner : formatProgramValue(inner);
+    return type === 'tuple' ? `(${text.slice(1, -1)})` : text;
+  }
   const formatPairs = (separator: string): string[] =>
     (items as readonly (readonly unknown[])[]).map(
       ([key, item]) => formatProgramValue(key) + separator + formatProgramValue(item),

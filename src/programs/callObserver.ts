@@ -1,5 +1,5 @@
 /** Lets an explanation see each call of a program's handlers during a replay, and look inside the calls that matter. */
-import type { StepResult } from './sandbox';
+import type { StepResult } from './checkEventReply';
 
 /** A handler reads or assigns a variable of `state`, or causes an effect. `id` is the first time that it reads the ID of a node other than itself and its neighbors. */
 export interface Access {

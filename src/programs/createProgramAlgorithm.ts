@@ -10,11 +10,12 @@ import { PROGRAM_ALGORITHM_ID } from '../scenario/programPolicy';
 import type { ProgramOptions } from '../scenario/types';
 import { defineAlgorithm } from '../sdk/defineAlgorithm';
 import { INITIATORS } from '../sdk/initiators';
+import type { ProgramManifest } from './checkDeclarations';
 import type { ProgramProfile } from './profileProgram';
 import { createInitialState, createProgramHandlers } from './programHandlers';
 import type { ProgramNodeState } from './programHandlers';
 import { createProgramPresentation } from './programPresentation';
-import type { ProgramManifest, StepRunner } from './sandbox';
+import type { StepRunner } from './sandbox';
 import { meterWork } from './workBudget';
 
 /** Increment when the same program and scenario would give a different run. */
@@ -36,9 +37,11 @@ function listRules({ source, manifest }: ProgramParts): readonly PseudocodeRule[
     const indent = lines[0]?.search(/\S/) ?? 0;
     return {
       id: name,
-      group:
-        { onMessage: 'Messages', onTimer: 'Timers' }[name.split('.')[0] ?? ''] ??
-        'Start and restart',
+      group: /^@?on_?message/i.test(name)
+        ? 'Messages'
+        : /^@?on_?timer/i.test(name)
+          ? 'Timers'
+          : 'Start and restart',
       source: range === undefined ? 'The program' : `Line ${range.from} of the program`,
       lines: lines.map((line) => line.slice(Math.min(indent, Math.max(0, line.search(/\S/))))),
       ...(range !== undefined && { sourceLines: range }),
@@ -91,6 +94,7 @@ export function createProgramAlgorithm(
     kinds: { [candidates]: { parts: { [id]: layer }, order: [id] } },
     rules: listRules(parts),
     program: source,
+    programLanguage: manifest.language,
     programWarnings,
     meterWork,
   };

@@ -1,21 +1,26 @@
 /** The entry point of this module. Loading a program runs it, so call this only for code that the user has agreed to run. */
 import type { Algorithm } from '../engine/protocol';
 import { ProgramError } from '../lib/programError';
+import { findLanguage } from '../lib/programLanguage';
+import type { ProgramLanguage } from '../lib/programLanguage';
 import { failWithProgramError } from '../scenario/programPolicy';
-import type { ProgramOptions, Result } from '../scenario/types';
+import type { ProgramLoadOptions } from '../scenario/programPolicy';
+import type { Result } from '../scenario/types';
 import { createProgramAlgorithm } from './createProgramAlgorithm';
 import type { ProgramParts } from './createProgramAlgorithm';
 import { DEFAULT_PROFILE, profileProgram } from './profileProgram';
 import { Sandbox } from './sandbox';
 
+export { preloadInterpreter } from './sandbox';
+
 /** Each program holds at least 16 MiB. This many are enough for a comparison. */
 const MAX_CACHED_PROGRAMS = 3;
 
-/** By source, least recently used first. */
+/** By language and source, least recently used first. */
 const programs = new Map<string, ProgramParts>();
 
-async function prepare(source: string): Promise<ProgramParts> {
-  const sandbox = await Sandbox.create(source);
+async function prepare(source: string, language: ProgramLanguage): Promise<ProgramParts> {
+  const sandbox = await Sandbox.create(source, language);
   const { manifest, step } = sandbox;
   const profile = profileProgram(source, sandbox, (runStep) =>
     createProgramAlgorithm(
@@ -29,12 +34,13 @@ async function prepare(source: string): Promise<ProgramParts> {
 /** Returns the program as an algorithm, or a problem whose `programError` has the details. */
 export async function loadProgram(
   source: string,
-  options?: ProgramOptions,
+  { language = findLanguage(source), ...options }: ProgramLoadOptions = {},
 ): Promise<Result<Algorithm>> {
   try {
-    const parts = programs.get(source) ?? (await prepare(source));
-    programs.delete(source);
-    programs.set(source, parts);
+    const key = `${language} ${source}`;
+    const parts = programs.get(key) ?? (await prepare(source, language));
+    programs.delete(key);
+    programs.set(key, parts);
     for (const oldest of [...programs.keys()].slice(0, -MAX_CACHED_PROGRAMS))
       programs.delete(oldest);
     return { ok: true, value: createProgramAlgorithm(parts, options) };

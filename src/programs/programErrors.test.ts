@@ -6,8 +6,8 @@
 import { describe, expect, it } from 'vitest';
 import { buildRunSummary, getSummaryExitCode } from '../session/runSummary';
 import { findProgramError, runProgram, withOnStart } from './testing/runProgram';
-import { compileProgram } from './compileProgram';
-import { VirtualMachine } from './virtualMachine';
+import { compileProgram } from './javascript/compileProgram';
+import { VirtualMachine } from './javascript/virtualMachine';
 
 describe('errors in a handler', () => {
   it.each([

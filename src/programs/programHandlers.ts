@@ -1,13 +1,16 @@
 /** The handlers that pass the engine's events to a program, and apply the effects that it returns. */
 import type { AnyMessage, Context, MessageContext, Micros, NodeId } from '../engine/protocol';
 import { ProgramError } from '../lib/programError';
+import { nameHandler, translateApiNames } from '../lib/programApiNames';
 import type { ProgramWarningLog } from '../lib/programWarnings';
 import type { ElectionState } from '../sdk/types';
 import type { Id } from './api';
 import type { CallSite } from './callMonitor';
+import type { ProgramManifest } from './checkDeclarations';
+import type { StepResult } from './checkEventReply';
 import { PROGRAM_LIMITS } from './limits';
 import { listInitiators } from './listInitiators';
-import type { ProgramManifest, StepResult, StepRunner } from './sandbox';
+import type { StepRunner } from './sandbox';
 
 /** A node's state in the engine. It holds only strings and numbers, so a shallow copy is enough. */
 export interface ProgramNodeState {
@@ -123,7 +126,7 @@ function recordOutput(
   throw new ProgramError({
     kind: 'tooLarge',
     message: `The node has logged more than ${limit / 1_000_000} million characters.`,
-    hint: 'Remove console.log() from loops and from handlers that run often.',
+    hint: 'Remove the output from loops and from handlers that run often.',
     ...site,
   });
 }
@@ -168,6 +171,7 @@ export function createProgramHandlers(
   needsTerm: boolean,
   warnings: ProgramWarningLog,
 ) {
+  const { language } = manifest;
   const findLine = (handler: string | undefined): CallSite => {
     const line = manifest.handlers.find(({ name }) => name === handler)?.lines?.from;
     return line === undefined ? {} : { line };
@@ -187,7 +191,7 @@ export function createProgramHandlers(
       } catch (error) {
         // An error in `init` that has no position of its own should not point at `onStart`.
         const details = error instanceof ProgramError ? error.details : null;
-        if (details === null || details.handler === handler || details.column !== undefined)
+        if (details === null || details.handler === handler || details.line !== site.line)
           throw error;
         throw new ProgramError({ ...details, ...findLine(details.handler) });
       }
@@ -196,8 +200,8 @@ export function createProgramHandlers(
         const message = 'The property oneLeaderPerTerm is checked, but `state.term` is not set.';
         throw new ProgramError({
           kind: 'invalidState',
-          message,
-          hint: 'Keep the current term in `state.term`.',
+          message: translateApiNames(message, language),
+          hint: translateApiNames('Keep the current term in `state.term`.', language),
           ...site,
         });
       }
@@ -217,20 +221,21 @@ export function createProgramHandlers(
     };
   };
 
-  const start = createHandler('onStart', 0);
+  const start = createHandler(nameHandler(language, 'onStart'), 0);
+  const init = manifest.handlers.find(({ name }) => name === nameHandler(language, 'init'));
   const onStart = (state: ProgramNodeState, ctx: Context): void => {
-    ctx.rule('init');
+    if (init !== undefined) ctx.rule(init.name);
     start(state, ctx, `[${state.stable.saved}]`, '"start"');
   };
   const onMessage = manifest.messageTypes.map((type) => {
-    const handle = createHandler(`onMessage.${type}`, 1);
+    const handle = createHandler(nameHandler(language, 'onMessage', type), 1);
     const prefix = `"message","${type}",`;
     const handler = (state: ProgramNodeState, message: AnyMessage, ctx: MessageContext): void =>
       handle(state, ctx, state.json, `${prefix}${ctx.rank(ctx.from)},${serializeMessage(message)}`);
     return [type, handler] as const;
   });
   const onTimer = manifest.timerNames.map((name) => {
-    const handle = createHandler(`onTimer.${name}`, 0);
+    const handle = createHandler(nameHandler(language, 'onTimer', name), 0);
     const event = `"timer","${name}"`;
     return [
       name,

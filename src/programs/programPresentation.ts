@@ -2,7 +2,7 @@
 import type { AnyMessage, Json, MessageStyle, Presentation } from '../engine/protocol';
 import type { PresentationOptions } from '../sdk/types';
 import type { ProgramNodeState } from './programHandlers';
-import type { ProgramManifest } from './sandbox';
+import type { ProgramManifest } from './checkDeclarations';
 import type { ProgramProfile } from './profileProgram';
 
 const NEGATIVE = /refus|reject|den(y|ied)|declin|nack|^no$/i;

@@ -1,12 +1,12 @@
 /** A mistake that may work gives a warning at its line, and correct programs give none. */
 import { describe, expect, it } from 'vitest';
 import { formatProgramWarning } from '../lib/programWarnings';
-import { checkSource } from './checkSource';
+import { checkJavaScript } from './javascript/checkJavaScript';
 import { PROGRAM_EXAMPLES } from './examples';
 import { runProgram, withOnStart } from './testing/runProgram';
 
 const checkText = (source: string): string[] =>
-  checkSource(source).warnings.map(formatProgramWarning);
+  checkJavaScript(source).warnings.map(formatProgramWarning);
 const expectLines = (...patterns: RegExp[]) =>
   patterns.map((one): unknown => expect.stringMatching(one));
 
@@ -80,13 +80,13 @@ describe('warnings from the source', () => {
     ['[{ isUp: true }].filter((node) => node.isUp);', ''],
     ['state.lastHeard = node.now;', 'namespace Types { export type Id = number; }'],
   ])('accepts %s %s', (body, top) => {
-    expect(checkSource(withOnStart(body, top))).toEqual({ error: null, warnings: [] });
+    expect(checkJavaScript(withOnStart(body, top))).toEqual({ error: null, warnings: [] });
   });
 
   it('reports as errors what the transpiler would accept', () => {
-    expect(checkSource(withOnStart('await 1;')).error).toMatchObject({ line: 4 });
-    expect(checkSource('```\nconst a = 1;\n```').error?.message).toMatch(/Markdown/);
-    expect(checkSource('/*\n```\n*/').error).toBeNull();
+    expect(checkJavaScript(withOnStart('await 1;')).error).toMatchObject({ line: 4 });
+    expect(checkJavaScript('```\nconst a = 1;\n```').error?.message).toMatch(/Markdown/);
+    expect(checkJavaScript('/*\n```\n*/').error).toBeNull();
   });
 });
 

@@ -7,3 +7,16 @@ declare module '*.ts?raw' {
   const text: string;
   export default text;
 }
+declare module '*.py?raw' {
+  const text: string;
+  export default text;
+}
+declare module '*.pyi?raw' {
+  const text: string;
+  export default text;
+}
+/** See scripts/lib/meteredWasm.mjs. */
+declare module '*.wasm?metered' {
+  const deflatedBase64: string;
+  export default deflatedBase64;
+}

@@ -2,93 +2,39 @@
  * Runs a program as a pure function from a state and an event to a new state and a list of effects, and caches the
  * results. States and messages cross the boundary as JSON.
  */
-import type { AnyMessage, Context, Json, PseudocodeRule } from '../engine/protocol';
+import type { Context } from '../engine/protocol';
 import { ProgramError } from '../lib/programError';
-import { readTaggedValue } from '../lib/programValues';
-import { mergeWarnings } from '../lib/programWarnings';
-import type { ProgramWarning } from '../lib/programWarnings';
-import type { Id, Program } from './api';
+import type { ProgramLanguage } from '../lib/programLanguage';
 import type { CallSite } from './callMonitor';
 import { getCallObserver } from './callObserver';
-import type { Access } from './callObserver';
-import { compileProgram } from './compileProgram';
-import { describeWarning, findUnusedKeys } from './describeWarning';
-import type { DeclaredKeys, GuestWarning } from './describeWarning';
-import { findSourceWarnings } from './findSourceWarnings';
-import { SyntaxTree } from './syntaxTree';
-import { VirtualMachine } from './virtualMachine';
-import type { EventInputs } from './virtualMachine';
+import { checkDeclarations } from './checkDeclarations';
+import type { ProgramManifest } from './checkDeclarations';
+import { Misuse, ReplyChecker } from './checkEventReply';
+import type { StepResult } from './checkEventReply';
+import { HandlerError } from './interpreter';
+import type { EventInputs, EventReply, Interpreter, ProgramEvent } from './interpreter';
 import { WORK_UNITS, getActiveBudget } from './workBudget';
 import type { WorkBudget } from './workBudget';
 
-/** What a program declares. */
-export interface ProgramManifest {
-  readonly messageTypes: readonly string[];
-  readonly timerNames: readonly string[];
-  /** Named `init`, `onStart`, `onMessage.<type>` and `onTimer.<name>`. */
-  readonly handlers: readonly {
-    readonly name: string;
-    readonly lines?: PseudocodeRule['sourceLines'];
-  }[];
-  readonly properties: NonNullable<Program['properties']>;
-  readonly heartbeats: readonly string[];
-  readonly isRing: boolean;
-}
-
-interface LoadResult extends DeclaredKeys {
-  readonly manifest: ProgramManifest;
-  readonly warnings?: readonly GuestWarning[];
-}
-
-type LocalEffect =
-  | readonly [kind: 'setTimer', name: string, minUs: number, maxUs: number]
-  | readonly [kind: 'cancelTimer', name: string]
-  | readonly [kind: 'persist', json: string];
-
-export interface StepResult {
-  /** The new state. */
-  readonly json: string;
-  readonly leader: Id | null;
-  readonly term: number | null;
-  readonly role: string | null;
-  readonly parent?: Id;
-  readonly effects: readonly (LocalEffect | readonly [kind: 'send', to: Id, message: AnyMessage])[];
-  readonly logs: readonly string[];
-  readonly warnings?: readonly ProgramWarning[];
-}
-
-interface GuestResult extends Omit<StepResult, 'effects' | 'warnings'> {
-  readonly warnings?: readonly GuestWarning[];
-  readonly effects: readonly (
-    | LocalEffect
-    | readonly [kind: 'send', to: Id, type: string, body: string]
-  )[];
-}
-
-/** `true` keeps the node's top level between events, and `locate` finds the lines that put values into the state. */
-type Mode = boolean | 'locate';
-
 type Outcome = StepResult | ProgramError;
 
-/** Runs one event. `input` is the argument list of `step` in `guestRuntime.js`, without the first item and brackets. */
+/** Runs one event. `ProgramEvent` describes `input`. */
 export type StepRunner = (input: string, ctx: Context, site: CallSite) => StepResult;
+
+/** Each interpreter is a large download, so it is loaded with the first program in its language. */
+const INTERPRETERS = {
+  javascript: async () => (await import('./javascript/javaScriptInterpreter')).loadJavaScript,
+  python: async () => (await import('./python/pythonInterpreter')).loadPython,
+} satisfies Record<ProgramLanguage, () => Promise<(source: string) => Promise<Interpreter>>>;
+
+export const preloadInterpreter = (language: ProgramLanguage): Promise<unknown> =>
+  INTERPRETERS[language]();
 
 /** The cache is emptied when its keys and results reach this length. */
 const MAX_CACHED_CHARACTERS = 8_000_000;
 
 /** The cache key of an event that reads the clock. */
 const addTime = (input: string, { now }: Context): string => `${input}@${now}`;
-
-/** A body's fields become the message's fields, unless the body is not an object or their names are taken. */
-function createMessage(type: string, json: string): AnyMessage {
-  const body = JSON.parse(json) as Json;
-  const isObject =
-    typeof body === 'object' &&
-    body !== null &&
-    !Array.isArray(body) &&
-    readTaggedValue(body) === null;
-  return isObject && !('type' in body) && !('body' in body) ? { type, ...body } : { type, body };
-}
 
 /** Reads the clock and the node's random stream on demand, and records whether the program used them. */
 class LazyInputs {
@@ -113,32 +59,39 @@ class LazyInputs {
   }
 }
 
+interface LiveEvent extends ProgramEvent {
+  readonly inputs: LazyInputs;
+}
+
+function catchProgramError<T>(work: () => T): T | ProgramError {
+  try {
+    return work();
+  } catch (error) {
+    if (error instanceof ProgramError) return error;
+    throw error;
+  }
+}
+
 export class Sandbox {
   private readonly cache = new Map<string, Outcome>();
   private cachedCharacters = 0;
   private budget: WorkBudget | null = null;
-  /** The lines that `locateWarning` has found. */
-  private readonly warningLines = new Map<string, number | undefined>();
+  private readonly checkers = new WeakMap<Context, ReplyChecker>();
 
   private constructor(
-    private readonly machine: VirtualMachine,
+    private readonly interpreter: Interpreter,
     readonly manifest: ProgramManifest,
-    /** From the source and the top level. */
-    readonly warnings: readonly ProgramWarning[],
   ) {}
 
   /** Runs the program's top level. Rejects with `ProgramError` if the program is invalid. */
-  static async create(source: string): Promise<Sandbox> {
-    const machine = await VirtualMachine.create();
-    const tree = new SyntaxTree(source);
-    const text = await compileProgram(source, (script) => machine.load(script, source), tree);
-    const loaded = JSON.parse(text) as LoadResult;
-    const warnings = mergeWarnings([
-      ...findUnusedKeys(loaded, source),
-      ...findSourceWarnings(tree),
-      ...(loaded.warnings ?? []).map(describeWarning),
-    ]);
-    return new Sandbox(machine, loaded.manifest, warnings);
+  static async create(source: string, language: ProgramLanguage): Promise<Sandbox> {
+    const load = await INTERPRETERS[language]();
+    const interpreter = await load(source);
+    return new Sandbox(interpreter, checkDeclarations(interpreter.declared, language, source));
+  }
+
+  get warnings(): Interpreter['warnings'] {
+    return this.interpreter.warnings;
   }
 
   readonly step: StepRunner = (input, ctx, site) => {
@@ -151,37 +104,28 @@ export class Sandbox {
     const outcome =
       this.cache.get(input) ??
       this.cache.get(addTime(input, ctx)) ??
-      this.compute(input, inputs, site);
+      this.compute({ input, inputs, site });
     if (outcome instanceof ProgramError) throw outcome;
-    getCallObserver()?.({
-      result: outcome,
-      trace: this.prepareTrace(input, inputs.freeze(), site),
-    });
+    const observe = getCallObserver();
+    if (observe !== null) {
+      const event = { input, inputs: inputs.freeze(), site };
+      observe({ result: outcome, trace: () => this.interpreter.trace(event) });
+    }
     return outcome;
   };
-
-  private prepareTrace(input: string, inputs: EventInputs, site: CallSite) {
-    return (): readonly Access[] => {
-      const text = this.machine.step(`["trace",${input}]`, inputs, site);
-      return (JSON.parse(text) as [Access['kind'], string, string][]).map(
-        ([kind, name, stack]) => ({
-          kind,
-          name,
-          lines: [...stack.matchAll(/\bprogram:(\d+)/g)].map(([, line]) => Number(line)),
-        }),
-      );
-    };
-  }
 
   /**
    * Runs an event twice: with a fresh top level, as `step` does, and with one that the node keeps between events.
    * `isSame` is false if the program depends on a top-level variable that it changes.
    */
   stepTwice(input: string, ctx: Context, site: CallSite): { result: StepResult; isSame: boolean } {
-    const inputs = new LazyInputs(ctx);
-    const run = (mode: Mode): Outcome =>
-      this.readOutcome(this.call(mode, input, inputs, site), input, inputs, site);
-    const [kept, fresh] = [run(true), run(false)];
+    const { interpreter } = this;
+    const event = { input, inputs: new LazyInputs(ctx), site };
+    const run = (work: () => EventReply): Outcome => this.check(catchProgramError(work), event);
+    const runKept = interpreter.runKeepingTopLevel?.bind(interpreter, event);
+    const first = runKept && run(runKept);
+    const fresh = run(() => interpreter.run(event));
+    const kept = first ?? fresh;
     if (kept instanceof ProgramError) throw kept;
     // A top-level variable that only affects the output, such as a debug counter, is harmless.
     const isSame =
@@ -196,79 +140,42 @@ export class Sandbox {
     this.cachedCharacters = 0;
   }
 
-  private call(
-    mode: Mode,
-    input: string,
-    inputs: EventInputs,
-    site: CallSite,
-  ): string | ProgramError {
+  private getChecker(ctx: Context): ReplyChecker {
+    let checker = this.checkers.get(ctx);
+    if (checker === undefined) {
+      const [all, neighbors] = [ctx.all.map(ctx.rank), ctx.neighbors.map(ctx.rank)];
+      checker = new ReplyChecker(this.manifest, { id: ctx.rank(ctx.self), all, neighbors });
+      this.checkers.set(ctx, checker);
+    }
+    return checker;
+  }
+
+  /** A reply is checked after its handler has returned, so a mistake in it gets its line from repeating the event. */
+  private check(reply: EventReply | ProgramError, { input, inputs, site }: LiveEvent): Outcome {
+    const checker = this.getChecker(inputs.ctx);
     try {
-      return this.machine.step(`[${JSON.stringify(mode)},${input}]`, inputs, site);
+      if (!(reply instanceof ProgramError)) return checker.checkReply(reply);
+      if (reply instanceof HandlerError) checker.checkEffects(reply.effects);
+      return new ProgramError({ ...site, ...reply.details });
     } catch (error) {
-      if (error instanceof ProgramError) return error;
-      throw error;
+      if (!(error instanceof Misuse)) throw error;
+      const { details, culprit } = error;
+      const repeated = { input, inputs: inputs.freeze(), site };
+      const position = culprit === null ? {} : this.interpreter.locate(repeated, culprit);
+      return new ProgramError({ ...details, ...site, ...position });
     }
   }
 
-  /** The state is checked after its handler has returned, so a mistake in it gets its line from repeating the event. */
-  private readOutcome(
-    reply: string | ProgramError,
-    input: string,
-    inputs: LazyInputs,
-    site: CallSite,
-  ): Outcome {
-    const locate = () => this.call('locate', input, inputs.freeze(), site);
-    if (reply instanceof ProgramError) {
-      const { kind, column, message } = reply.details;
-      if (column !== undefined || (kind !== 'notJson' && kind !== 'invalidState')) return reply;
-      const located = locate();
-      return located instanceof ProgramError && located.details.message === message
-        ? located
-        : reply;
-    }
-    const { warnings, ...result } = JSON.parse(reply) as GuestResult;
-    const effects = result.effects.map((effect) =>
-      effect[0] === 'send'
-        ? (['send', effect[1], createMessage(effect[2], effect[3])] as const)
-        : effect,
-    );
-    if (warnings === undefined) return { ...result, effects };
-    const described = warnings.map((one) =>
-      describeWarning({ ...one, line: one.line ?? this.locateWarning(one, site, locate) }),
-    );
-    return { ...result, effects, warnings: described };
-  }
-
-  /** A program may cause the same warning in every event, so each is located only once. */
-  private locateWarning(
-    warning: GuestWarning,
-    site: CallSite,
-    locate: () => string | ProgramError,
-  ): number | undefined {
-    const identify = ({ code, details }: GuestWarning): string =>
-      `${site.handler} ${code} ${details[0]?.replace(/\d+/g, '')}`;
-    const key = identify(warning);
-    if (!this.warningLines.has(key)) {
-      const reply = locate();
-      const again = typeof reply === 'string' ? (JSON.parse(reply) as GuestResult).warnings : [];
-      const handler = this.manifest.handlers.find(({ name }) => name === warning.handler);
-      const line = again?.find((one) => identify(one) === key)?.line;
-      this.warningLines.set(key, line ?? handler?.lines?.from ?? site.line);
-    }
-    return this.warningLines.get(key);
-  }
-
-  private compute(input: string, inputs: LazyInputs, site: CallSite): Outcome {
-    const reply = this.call(false, input, inputs, site);
-    const characters = input.length + (typeof reply === 'string' ? reply.length : 0);
+  private compute(event: LiveEvent): Outcome {
+    const { input, inputs, site } = event;
+    const reply = catchProgramError(() => this.interpreter.run(event));
+    const { lastWork } = this.interpreter;
+    const characters = input.length + lastWork.characters;
     const { computedEvent, character, tick } = WORK_UNITS;
-    this.budget?.charge(
-      computedEvent + characters * character + this.machine.lastTicks * tick,
-      site,
-    );
+    this.budget?.charge(computedEvent + characters * character + lastWork.ticks * tick, site);
     const key =
       inputs.seed !== null ? null : inputs.hasReadClock ? addTime(input, inputs.ctx) : input;
-    const outcome = this.readOutcome(reply, input, inputs, site);
+    const outcome = this.check(reply, event);
     if (key === null) return outcome;
     this.cachedCharacters += characters;
     if (this.cachedCharacters > MAX_CACHED_CHARACTERS) this.clearCache();

@@ -35,7 +35,7 @@ import type { JsonObject } from './copyAsPlainJson';
 import { isJsonObject, copyAsPlainJson } from './copyAsPlainJson';
 import { createValidationProblem, failWithProblem } from './validationProblems';
 import { getSuggestedIdNotes } from './suggestedIdNotes';
-import { PROGRAM_ALGORITHM_ID } from './programPolicy';
+import { PROGRAM_ALGORITHM_ID, getProgramLoadOptions } from './programPolicy';
 import { parseWithSchema } from './schemaErrors';
 import { programSchema, versionsSchema } from './scenarioSchema';
 import { normalizeScenarioSpelling, normalizeParamNames } from './normalizeSpelling';
@@ -78,8 +78,9 @@ async function loadDocumentAlgorithm(id: string, document: unknown): Promise<Res
   if (id === PROGRAM_ALGORITHM_ID) {
     const read = parseWithSchema(programSchema, programSchema, document as JsonObject, 'link');
     if (!read.ok) return read;
-    const { program, programOptions } = read.value;
-    if (program !== undefined) return loadProgramWithWorkload(program, programOptions, kind.value);
+    const { program } = read.value;
+    if (program !== undefined)
+      return loadProgramWithWorkload(program, getProgramLoadOptions(read.value), kind.value);
     return { ok: false, problems: [MISSING_PROGRAM] };
   }
   const algorithm = await loadAlgorithmWithWorkload(id, kind.value, bug?.value.id);

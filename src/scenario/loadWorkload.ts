@@ -7,7 +7,8 @@ import type { Result, Scenario } from './types';
 import { loadAlgorithm } from '../algorithms/registry';
 import { loadWorkload, workloadKinds } from '../workloads/registry';
 import { addBugToAlgorithm } from './loadBugs';
-import { applyProgramPolicy } from './programPolicy';
+import { applyProgramPolicy, getProgramLoadOptions } from './programPolicy';
+import type { ProgramLoadOptions } from './programPolicy';
 import { formatOrList, formatValueForErrorMessage, failWithProblem } from './validationProblems';
 
 /**
@@ -60,7 +61,7 @@ async function attachWorkload(algorithm: Algorithm, kind?: string): Promise<Algo
 /** Loads a program with the workload `kind`, if the host's policy allows the program to run. */
 export async function loadProgramWithWorkload(
   source: string,
-  options: Scenario['programOptions'],
+  options: ProgramLoadOptions,
   kind?: string,
 ): Promise<Result<Algorithm>> {
   const loaded = await applyProgramPolicy(source, options);
@@ -69,9 +70,13 @@ export async function loadProgramWithWorkload(
 
 /** Loads the algorithm or program of a validated scenario. Rejects if that fails. */
 export async function loadScenarioAlgorithm(scenario: Scenario): Promise<Algorithm> {
-  const { algorithm: id, workload, bug, program, programOptions } = scenario;
+  const { algorithm: id, workload, bug, program } = scenario;
   if (program !== undefined) {
-    const loaded = await loadProgramWithWorkload(program, programOptions, workload?.kind);
+    const loaded = await loadProgramWithWorkload(
+      program,
+      getProgramLoadOptions(scenario),
+      workload?.kind,
+    );
     if (loaded.ok) return loaded.value;
     throw new Error(loaded.problems.map(({ problem }) => problem).join(' '));
   }

@@ -5,15 +5,30 @@
 import type { Algorithm } from '../engine/protocol';
 import { formatProgramError } from '../lib/programError';
 import type { ProgramErrorDetails } from '../lib/programError';
-import type { ProgramOptions, Result } from './types';
+import type { ProgramOptions, Result, Scenario } from './types';
 
 /** The `algorithm` of a scenario that has a `program`. */
 export const PROGRAM_ALGORITHM_ID = 'custom';
 
+/** Without a `language`, the source shows it. */
+export type ProgramLoadOptions = ProgramOptions & { readonly language?: Scenario['language'] };
+
+export const getProgramLoadOptions = ({
+  language,
+  programOptions,
+}: Pick<Scenario, 'language' | 'programOptions'>): ProgramLoadOptions => ({
+  ...programOptions,
+  language,
+});
+
+/** A scenario names only Python, so that those of JavaScript programs stay as they were released. */
+export const getLanguageKey = (language: Scenario['language']): Pick<Scenario, 'language'> =>
+  language === 'python' ? { language } : {};
+
 /** Returns `loadProgram(source, options)` or `refuseProgram(source)`. It may first wait for the user's consent. */
 export type ProgramPolicy = (
   source: string,
-  options?: ProgramOptions,
+  options?: ProgramLoadOptions,
 ) => Promise<Result<Algorithm>>;
 
 /** Returns the source unexecuted, as the problem's `unapprovedProgram`. */

@@ -4,6 +4,7 @@
  * Command schemas and cross-field checks are in separate modules.
  */
 import * as z from 'zod/mini';
+import { PROGRAM_LANGUAGES } from '../lib/programLanguage';
 import type {
   LessonAnswerMetadata,
   RunInShareLink,
@@ -99,13 +100,14 @@ function createProgramSchemaFields(object: ObjectSchemaFactory) {
     timeLimitMs: optionalKey(numberSchema(POSITIVE_TIME_BOUNDS)),
   });
   return {
+    language: optionalKey(enumSchema(PROGRAM_LANGUAGES)),
     program: optionalKey(multilineTextSchema(MAX_PROGRAM_CODE_POINTS)),
     programOptions: optionalKey(options),
   };
 }
 
 /** Reads only the program from a document, because it has to be loaded before the rest can be validated. */
-export const programSchema: FieldSchema<Pick<Scenario, 'program' | 'programOptions'>> =
+export const programSchema: FieldSchema<Pick<Scenario, 'language' | 'program' | 'programOptions'>> =
   looseObjectSchema(createProgramSchemaFields(looseObjectSchema));
 
 function createScenarioSchema(object: ObjectSchemaFactory): FieldSchema<Scenario> {

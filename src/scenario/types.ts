@@ -12,6 +12,7 @@ import type {
   TopologySpec,
 } from '../engine/protocol';
 import type { ProgramErrorDetails } from '../lib/programError';
+import type { ProgramLanguage } from '../lib/programLanguage';
 
 export type * from './exercise/definitionTypes';
 
@@ -376,7 +377,9 @@ export interface Scenario {
   readonly name?: string;
   readonly about?: string;
   readonly algorithm: string;
-  /** The source of a JavaScript or TypeScript program. Present exactly if `algorithm` is `custom`. */
+  /** The language of `program`. Without it, the source shows the language. */
+  readonly language?: ProgramLanguage;
+  /** The source of a user's program. Present exactly if `algorithm` is `custom`. */
   readonly program?: string;
   readonly programOptions?: ProgramOptions;
   /**

@@ -76,13 +76,14 @@ export const MISSING_PROGRAM: Problem = {
 };
 
 function checkProgram(
-  { algorithm: id, program, programOptions }: Scenario,
+  { algorithm: id, program, programOptions, language }: Scenario,
   algorithm: Algorithm | null,
   found: ValidationProblemCollector,
 ): void {
   if (id !== PROGRAM_ALGORITHM_ID) {
-    if (program === undefined && programOptions === undefined) return;
-    const key = program === undefined ? 'programOptions' : 'program';
+    const given = Object.entries({ program, programOptions, language });
+    const key = given.find(([, value]) => value !== undefined)?.[0];
+    if (key === undefined) return;
     const hint = `Set "algorithm" to "${PROGRAM_ALGORITHM_ID}", or remove this key.`;
     found.add([key], 'A built-in algorithm does not use a program.', hint);
   } else if (program === undefined) {

@@ -21,7 +21,9 @@ export const assignmentTexts = {
     'The editor kept {{name}}. Press Run tests to test it against this assignment.',
   'assignment.openStarter': 'Open the starter code instead',
   'assignment.openDraft': 'Open {{name}} instead',
-  'assignment.noTopology':
+  'assignment.noTopology.python':
+    'To draw the nodes as a ring, add `topology = "ring"` to the class.',
+  'assignment.noTopology.javascript':
     "To draw the nodes as a ring, add `topology: 'ring'` to the exported object.",
   'assignment.runTests': 'Run tests',
   'assignment.cancel': 'Cancel',

@@ -14,6 +14,12 @@ export const programEditorTexts = {
   'editor.close': 'Close the editor',
   'editor.showCluster': 'Cluster',
   'editor.name': 'File name',
+  'editor.language': 'Language',
+  'editor.writeIn': 'Write in {{language}}',
+  'editor.onlyLanguage': 'This assignment allows only {{language}}.',
+  'editor.keptDraft': '{{name}} stays in the File menu.',
+  'editor.recognized.python': 'This code is Python, so the draft is now {{name}}.',
+  'editor.recognized.javascript': 'This code is JavaScript, so the draft is now {{name}}.',
   'editor.file': 'File',
   'editor.new': 'New program',
   'editor.example.template': 'Template',
@@ -25,6 +31,7 @@ export const programEditorTexts = {
   'editor.thisProgram': 'This program',
   'editor.open': 'Open a file…',
   'editor.download': 'Download',
+  'editor.downloadStub': 'Download conclave.pyi for your own editor',
   'editor.delete': 'Delete this draft',
   'editor.deleted': 'Deleted {{name}}.',
   'editor.deletedOwnVersion':
@@ -56,7 +63,12 @@ export const programEditorTexts = {
   'editor.api.Program': 'The default export',
   'editor.api.State': 'state',
   'editor.api.Node': 'node',
-  'editor.api.intro':
+  'editor.api.Self': 'self',
+  'editor.api.Variables': 'The variables that Conclave reads',
+  'editor.api.Class': 'The class',
+  'editor.api.intro.python':
+    'Write one subclass of Node. Every node runs the same program. Keep all variables in attributes of self, because globals and class attributes are constants.',
+  'editor.api.intro.javascript':
     'Write JavaScript or TypeScript. Every node runs the same program. Keep all variables in state, because top-level variables are reset for every event.',
   'editor.api.keys':
     'Ctrl+Enter runs, Ctrl+Shift+Enter runs the tests, Ctrl+Space completes and Ctrl+F searches. Escape and then Tab leaves the editor.',

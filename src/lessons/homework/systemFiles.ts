@@ -5,7 +5,7 @@ const SYSTEM_NAMES: readonly RegExp[] = [
   /^(?:__MACOSX|\.DS_Store|\.localized|\.fseventsd|\.Spotlight-V100|\._.*)$/i,
   /^(?:Thumbs\.db|desktop\.ini|\.directory|\.Trash(?:es|-\d+)?)$/i,
   /^\.(?:git(?:ignore|attributes|keep|modules|hub)?|hg|svn)$/i,
-  /^(?:node_modules|\.(?:idea|vscode|venv|ipynb_checkpoints|~lock\..*|.*\.sw[op]))$/i,
+  /^(?:node_modules|__pycache__|site-packages|\.(?:idea|vscode|venv|ipynb_checkpoints|~lock\..*|.*\.sw[op]))$/i,
 ];
 
 export const isSystemFile = (path: string): boolean =>

@@ -1,5 +1,5 @@
 /** Golden scenarios for users' programs, which must give the same run in every host of the sandbox. */
-import { PROGRAM_EXAMPLES } from '../../programs/examples';
+import { PROGRAM_EXAMPLES, PYTHON_EXAMPLES } from '../../programs/examples';
 import type { GoldenScenarioTemplate } from './clusterScenarios';
 
 const FAILOVER: GoldenScenarioTemplate['commands'] = [
@@ -22,6 +22,26 @@ export default {
     },
   },
 } satisfies Program;`;
+
+/** Sends what depends on hashes and floating-point functions. */
+const PYTHON_VALUES = `import math, random, time
+from conclave import Node, on_message, on_timer
+
+class Values(Node):
+    def on_start(self, saved):
+        self.seen = set()
+        self.set_timer("tick", 10 + random.random() * 50)
+
+    @on_message("VALUES")
+    def on_values(self, sender, text):
+        self.seen.add(text[:6])
+
+    @on_timer("tick")
+    def tick(self):
+        x = random.random() * self.random(1, 1000)
+        values = [math.sin(x), x ** 1.7, time.time(), list(self.seen), 3 ** 99]
+        self.broadcast("VALUES", text=str(values))
+        self.set_timer("tick", 50, 100)`;
 
 export const GOLDEN_PROGRAM_SCENARIOS: readonly (GoldenScenarioTemplate & {
   readonly program: string;
@@ -52,6 +72,19 @@ export const GOLDEN_PROGRAM_SCENARIOS: readonly (GoldenScenarioTemplate & {
   {
     name: 'TypeScript with randomness, dates and inexact math',
     program: HOST_DEPENDENT_VALUES,
+    nodes: 2,
+    untilMs: 500,
+  },
+  {
+    name: 'Python Raft failover',
+    program: PYTHON_EXAMPLES['raft-election'],
+    nodes: 3,
+    commands: FAILOVER,
+    untilMs: 1600,
+  },
+  {
+    name: 'Python with randomness, sets and inexact math',
+    program: PYTHON_VALUES,
     nodes: 2,
     untilMs: 500,
   },

@@ -30,6 +30,6 @@ export const PALETTE_SEARCH_KEYWORDS: { readonly [id: string]: string } = {
   many: 'runs parameter sweep percentiles statistics',
   setup: 'setup options configuration workload',
   exercise: 'textbook homework exam question solve answer ring order logs zxid',
-  program: 'code editor program custom JavaScript TypeScript',
+  program: 'code editor program custom Python JavaScript TypeScript',
   scenarios: 'library examples',
 };

@@ -1,10 +1,11 @@
 /** The page's program policy: a program runs only after the user has agreed, and after a worker has tried it. */
 import i18next from 'i18next';
+import { findLanguage } from '../../../lib/programLanguage';
 import { failWithProgramError } from '../../../scenario/programPolicy';
 import type { ProgramPolicy } from '../../../scenario/programPolicy';
 import { failWithProblem } from '../../../scenario/validationProblems';
 import { approveProgram, isProgramApproved } from '../../state/programs/approvedPrograms';
-import { tryProgram } from '../../state/programs/tryProgram';
+import { loadInterpreter, tryProgram } from '../../state/programs/tryProgram';
 import { askForConsent } from './ConsentDialog';
 import type { App } from '../../state/context/appContext';
 
@@ -45,9 +46,10 @@ export async function pageProgramPolicy(
     );
   approveProgram(source);
   showProgressOnBlankPage();
-  const [error, { loadProgram }] = await Promise.all([
-    tryProgram({ source }),
-    import('../../../programs/loadProgram'),
+  const language = options?.language ?? findLanguage(source);
+  const [error, loadProgram] = await Promise.all([
+    tryProgram({ source, language }),
+    loadInterpreter(language),
   ]);
   return error === null ? loadProgram(source, options) : failWithProgramError(error);
 }

@@ -2,14 +2,16 @@
 import type { ReactNode } from 'react';
 import { Fragment } from 'react';
 import { useTranslation } from 'react-i18next';
-import { API } from './apiMembers';
+import { API, PYTHON_API } from './apiMembers';
+import { useDraftLanguage } from './useDraftLanguage';
 
 export function ApiReference(): ReactNode {
   const { t } = useTranslation();
+  const language = useDraftLanguage();
   return (
     <div className="editor__api">
-      <p>{t('editor.api.intro')}</p>
-      {Object.entries(API).map(([type, members]) => (
+      <p>{t(`editor.api.intro.${language}`)}</p>
+      {Object.entries(language === 'python' ? PYTHON_API : API).map(([type, members]) => (
         <Fragment key={type}>
           <h3>{t(`editor.api.${type}`)}</h3>
           <dl>

@@ -95,7 +95,7 @@ export function AssignmentBar({ onExpand }: { readonly onExpand: () => void }): 
       </div>
       {lacksTopology && (
         <p className="editor__warning">
-          <TextWithCode text={t('assignment.noTopology')} />
+          <TextWithCode text={t(`assignment.noTopology.${session.algorithm.programLanguage}`)} />
         </p>
       )}
     </>

@@ -5,6 +5,8 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { ASSIGNMENT_IDS } from '../../../assignments/assignmentCatalog';
 import { readAssignmentText } from '../../../assignments/readAssignment';
+import { translateApiNames } from '../../../lib/programApiNames';
+import type { ProgramLanguage } from '../../../lib/programLanguage';
 import type { Problem } from '../../../scenario/types';
 import { Button } from '../../components/Button';
 import { Markdown } from '../../components/Markdown';
@@ -17,6 +19,7 @@ import {
   assignmentStore,
   findAssignmentDraft,
   hasUnassignedCode,
+  isStarter,
   listAssignments,
   openAssignment,
   resolveAssignment,
@@ -24,7 +27,7 @@ import {
   startFromStarter,
 } from './assignmentStore';
 import type { AssignmentChoice } from './assignmentStore';
-import { draftStore } from './draftStore';
+import { draftStore, getDraftLanguage } from './draftStore';
 import { selectEditorTab } from './editorTabStore';
 import { runDraft } from './runDraft';
 import type { BrowserHistoryMode } from '../../state/context/runOpenSaveApiTypes';
@@ -35,11 +38,12 @@ export function chooseAssignment(
   app: App,
   choice: AssignmentChoice,
   historyMode: BrowserHistoryMode = 'push',
+  language?: ProgramLanguage,
 ): void {
-  openAssignment(choice);
+  openAssignment(choice, language);
   // Only Conclave's own code runs without a click on Run. It shows the assignment's cluster.
-  const isStarter = draftStore.getState().draft.source === choice.assignment.starter;
-  if (isStarter && ASSIGNMENT_IDS.includes(choice.key)) void runDraft(app, { historyMode });
+  if (isStarter(choice, draftStore.getState().draft) && ASSIGNMENT_IDS.includes(choice.key))
+    void runDraft(app, { historyMode });
 }
 
 /** Returns the file's problems, if any. */
@@ -87,7 +91,8 @@ function KeptCodeNote({ choice }: { readonly choice: AssignmentChoice }): ReactN
 
 function Description({ choice }: { readonly choice: AssignmentChoice }): ReactNode {
   const { t } = useTranslation();
-  const { name, source } = useStore(draftStore).draft;
+  const { draft } = useStore(draftStore);
+  const { name } = draft;
   const restart = (): void => {
     startFromStarter(choice);
     showNotice({ key: 'assignment.restarted', values: { name }, tone: 'info', way: null });
@@ -95,7 +100,7 @@ function Description({ choice }: { readonly choice: AssignmentChoice }): ReactNo
   return (
     <>
       <KeptCodeNote choice={choice} />
-      <Markdown text={choice.assignment.description} />
+      <Markdown text={translateApiNames(choice.assignment.description, getDraftLanguage(draft))} />
       {ASSIGNMENT_IDS.includes(choice.key) && (
         <p>
           {t('assignment.link')} <code>{getUrlWithFragment(`#assignment=${choice.key}`)}</code>
@@ -104,7 +109,7 @@ function Description({ choice }: { readonly choice: AssignmentChoice }): ReactNo
       <Button
         className="button--outlined"
         label={t('assignment.restart')}
-        disabledReason={source === choice.assignment.starter ? t('assignment.isStarter') : null}
+        disabledReason={isStarter(choice, draft) ? t('assignment.isStarter') : null}
         onPress={restart}
       >
         {t('assignment.restart')}

@@ -6,10 +6,11 @@ import { useEffect, useImperativeHandle, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import type { SourceCheck } from '../../../programs/checkSource';
-import { draftStore, updateDraft } from './draftStore';
-import { createExtensions, getLine, setLineMarks } from './editorExtensions';
+import type { SourceCheck } from '../../../programs/interpreter';
+import { draftStore, editSource, getDraftLanguage } from './draftStore';
+import { createExtensions, getLine, setLanguage, setLineMarks } from './editorExtensions';
 import type { LineMark } from './editorExtensions';
+import { useDraftLanguage } from './useDraftLanguage';
 
 export interface CodeEditorHandle {
   /** Focuses the editor, at a position if one is given. */
@@ -32,7 +33,8 @@ function restoreOrCreateState(label: string): EditorState {
   if (saved?.doc.toString() === source) return saved;
   const extensions = createExtensions({
     label,
-    onChange: (changed) => updateDraft({ source: changed }),
+    getLanguage: () => getDraftLanguage(draftStore.getState().draft),
+    onChange: editSource,
     onSyntaxCheck: (checked, check) => syntaxStore.setState({ source: checked, ...check }),
   });
   return EditorState.create({ doc: source, extensions });
@@ -68,6 +70,11 @@ export function CodeEditor({ ref, marks, revealsMarks }: Props): ReactNode {
       created.destroy();
     };
   }, [label]);
+
+  const language = useDraftLanguage();
+  useEffect(() => {
+    if (view.current !== null) setLanguage(view.current, language);
+  }, [language, draftId]);
 
   // The marks are compared by value, because they are recomputed on every tick of the run.
   const marksJson = JSON.stringify(marks);

@@ -3,30 +3,29 @@ import { ChevronDown, Download, FolderOpen, Trash2 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { PROGRAM_EXAMPLES } from '../../../programs/examples';
+import { PYTHON_STUB } from '../../../programs/examples';
+import type { ExampleId } from '../../../programs/examples';
 import { Button } from '../../components/Button';
 import { MenuChoices, MenuItem, MenuPopover, MenuSection } from '../../components/Menu';
+import { downloadText } from '../../lib/download';
 import { useApp } from '../../state/context/appContext';
 import {
-  DEFAULT_NAME,
   deleteDraft,
   draftStore,
+  getDraftLanguage,
   listDrafts,
+  openExample,
   openSource,
   selectDraft,
 } from './draftStore';
 import { listEarnedSolutions } from './exampleSolutions';
 import { SHARED_NAME, downloadDraft, openProgram } from './programFiles';
+import { useDraftLanguage } from './useDraftLanguage';
 
-function ExampleItem({ id }: { readonly id: keyof typeof PROGRAM_EXAMPLES }): ReactNode {
+function ExampleItem({ id }: { readonly id: ExampleId }): ReactNode {
   const { t } = useTranslation();
-  const name = id === 'template' ? DEFAULT_NAME : `${id}.js`;
-  return (
-    <MenuItem
-      label={t(`editor.example.${id}`)}
-      onAction={() => openSource(name, PROGRAM_EXAMPLES[id])}
-    />
-  );
+  const language = useDraftLanguage();
+  return <MenuItem label={t(`editor.example.${id}`)} onAction={() => openExample(id, language)} />;
 }
 
 function FileMenuItems({ onOpenFile }: { readonly onOpenFile: () => void }): ReactNode {
@@ -50,6 +49,13 @@ function FileMenuItems({ onOpenFile }: { readonly onOpenFile: () => void }): Rea
       </MenuSection>
       <MenuSection label={t('editor.thisProgram')}>
         <MenuItem label={t('editor.download')} icon={Download} onAction={downloadDraft} />
+        {getDraftLanguage(current) === 'python' && (
+          <MenuItem
+            label={t('editor.downloadStub')}
+            icon={Download}
+            onAction={() => downloadText(PYTHON_STUB.name, PYTHON_STUB.text, 'text/plain')}
+          />
+        )}
         <MenuItem label={t('editor.delete')} icon={Trash2} onAction={deleteDraft} />
       </MenuSection>
       {drafts.length > 0 && (
@@ -100,7 +106,7 @@ export function FileMenu(): ReactNode {
       <input
         ref={picker}
         type="file"
-        accept=".js,.mjs,.ts,.mts,.txt"
+        accept=".js,.mjs,.ts,.mts,.py,.txt"
         hidden
         onChange={({ target }) => {
           const file = target.files?.[0];

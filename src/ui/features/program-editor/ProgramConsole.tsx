@@ -1,12 +1,14 @@
-/** The output of `console.log` around the playhead. Each line seeks to its event. */
+/** The output of the program around the playhead. Each line seeks to its event. */
 import type { ReactNode } from 'react';
 import { useEffect, useMemo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { formatTime } from '../../../i18n/formatNumbersAndTimes';
+import { translateApiNames } from '../../../lib/programApiNames';
 import { getProgramOutput } from '../../../session/programEventDetails';
 import type { RunView } from '../../../session/types';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { useTimeSlicedScan } from '../inspector/useTimeSlicedScan';
+import { useDraftLanguage } from './useDraftLanguage';
 
 const LINES_BEFORE = 100;
 const LINES_AFTER = 50;
@@ -38,6 +40,7 @@ function createOutputScanner(run: RunView) {
 export function ProgramConsole(): ReactNode {
   const { t, i18n } = useTranslation();
   const { session, controls } = useApp();
+  const language = useDraftLanguage();
   useSessionTick();
   const { revision, playhead } = session;
   const scanner = useMemo(() => {
@@ -52,7 +55,8 @@ export function ProgramConsole(): ReactNode {
   useEffect(() => {
     latest.current?.scrollIntoView({ block: 'nearest' });
   }, [passed]);
-  if (lines.length === 0) return <p className="editor__hint">{t('editor.console.empty')}</p>;
+  if (lines.length === 0)
+    return <p className="editor__hint">{translateApiNames(t('editor.console.empty'), language)}</p>;
   return (
     <>
       {first > 0 && <p className="editor__hint">{t('editor.console.earlier', { count: first })}</p>}

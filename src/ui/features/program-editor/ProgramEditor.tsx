@@ -7,6 +7,7 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { programEditorTexts } from '../../../i18n/en/programEditor';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
+import { PROGRAM_EXTENSION } from '../../../lib/programLanguage';
 import { getProgramHandlers } from '../../../session/programEventDetails';
 import { Button } from '../../components/Button';
 import { TabList, TabPanel, Tabs } from '../../components/Tabs';
@@ -26,6 +27,7 @@ import type { LineMark } from './editorExtensions';
 import { editorTabStore, selectEditorTab } from './editorTabStore';
 import { ErrorReport } from './ErrorReport';
 import { FileMenu } from './FileMenu';
+import { LanguageSwitch } from './LanguageSwitch';
 import { ProgramConsole } from './ProgramConsole';
 import { downloadDraft, openProgram } from './programFiles';
 import { findDraftId, followProgram, runDraft, runStore } from './runDraft';
@@ -33,6 +35,7 @@ import type { RunError } from './runDraft';
 import { startTests } from './startTests';
 import { TestsTab } from './TestsTab';
 import { TutorialTab } from './TutorialTab';
+import { useDraftLanguage } from './useDraftLanguage';
 import { WarningList, useWarnings } from './WarningList';
 import { closeProgramEditor } from '../../state/actions/editorActions';
 import './programEditor.css';
@@ -43,7 +46,7 @@ registerUiTranslations(programEditorTexts);
 
 /** Opens source text, a program file or an assignment file, and runs nothing. */
 export const openInEditor = (content: File | string): Promise<void> =>
-  typeof content === 'string' || /\.[cm]?[jt]s$/i.test(content.name)
+  typeof content === 'string' || PROGRAM_EXTENSION.test(content.name)
     ? openProgram(content)
     : openDroppedAssignment(content);
 
@@ -96,6 +99,7 @@ export function ProgramEditor(): ReactNode {
   useSessionTick();
   const { program, name } = session.scenario;
   const { draft, isSaved } = useStore(draftStore);
+  const language = useDraftLanguage();
   const isStarting = useStore(runStore, (state) => state.isStarting);
   const isPlaying = useStore(stores.player, (state) => state.playing);
   const { error, isStale } = useError(draft.source);
@@ -105,8 +109,8 @@ export function ProgramEditor(): ReactNode {
   const code = useRef<CodeEditorHandle>(null);
 
   useEffect(() => followProgram(program, name), [program, name]);
+  useEffect(() => preloadSandbox(language), [language]);
   useEffect(() => {
-    preloadSandbox();
     // On a phone, focusing the code would open the keyboard.
     if (!isSmallPage()) code.current?.focus();
   }, []);
@@ -169,6 +173,7 @@ export function ProgramEditor(): ReactNode {
           {t('editor.run')}
         </Button>
         <FileMenu />
+        <LanguageSwitch />
         <input
           className="field editor__name"
           aria-label={t('editor.name')}

@@ -2,13 +2,11 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import tutorial from '../../../../docs/writing-an-algorithm.md?raw';
-import { PROGRAM_EXAMPLES } from '../../../programs/examples';
 import { Button } from '../../components/Button';
 import { Markdown } from '../../components/Markdown';
-import { openSource } from './draftStore';
-
-/** The debugging exercise is almost a solution, so only its own section offers it. */
-const [BEFORE_BUG_HUNT = '', BUG_HUNT = ''] = tutorial.split(/(?<=^### Find the bug$)/m);
+import { openExample } from './draftStore';
+import { selectTutorialLanguage } from './selectTutorialLanguage';
+import { useDraftLanguage } from './useDraftLanguage';
 
 /** The tutorial sends its reader to other tabs, which unmounts this one. */
 let scrollTop = 0;
@@ -25,17 +23,22 @@ function keepScrollPosition(content: HTMLDivElement): () => void {
 
 export function TutorialTab(): ReactNode {
   const { t } = useTranslation();
+  const language = useDraftLanguage();
+  // The debugging exercise is almost a solution, so only its own section offers it.
+  const [before = '', bugHunt = ''] = selectTutorialLanguage(tutorial, language).split(
+    /(?<=^### Find the bug$)/m,
+  );
   return (
     <div className="assignment" ref={keepScrollPosition}>
-      <Markdown text={BEFORE_BUG_HUNT} />
+      <Markdown text={before} />
       <Button
         className="button--outlined"
         label={t('assignment.openBugHunt')}
-        onPress={() => openSource('raft-with-bug.js', PROGRAM_EXAMPLES['raft-with-bug'])}
+        onPress={() => openExample('raft-with-bug', language)}
       >
         {t('assignment.openBugHunt')}
       </Button>
-      <Markdown text={BUG_HUNT} />
+      <Markdown text={bugHunt} />
     </div>
   );
 }

@@ -1,16 +1,31 @@
 /**
- * The assignment that the editor works on. Each assignment has its own draft, and opening that draft selects it. Other
+ * The assignment that the editor works on. Each assignment has its own draft in each language, and opening that draft selects it. Other
  * drafts, such as examples and files, leave it selected, so that they can be tested too.
  */
 import { createStore } from 'zustand/vanilla';
 import { ASSIGNMENT_IDS, findAssignment } from '../../../assignments/assignmentCatalog';
+import {
+  chooseLanguage,
+  findStarter,
+  listLanguages,
+} from '../../../assignments/assignmentLanguages';
 import { readAssignmentText } from '../../../assignments/readAssignment';
 import type { Assignment } from '../../../assignments/types';
-import { PROGRAM_EXAMPLES } from '../../../programs/examples';
+import type { ProgramLanguage } from '../../../lib/programLanguage';
+import { EXAMPLES_BY_LANGUAGE } from '../../../programs/examples';
 import type { Problem } from '../../../scenario/types';
 import { readSessionStorage, writeSessionStorage } from '../../lib/browserStorage';
 import type { Draft } from './draftStorage';
-import { createDraft, draftStore, listDrafts, selectDraft, updateDraft } from './draftStore';
+import {
+  createDraft,
+  draftStore,
+  findExampleId,
+  getDraftLanguage,
+  listDrafts,
+  nameForLanguage,
+  selectDraft,
+  updateDraft,
+} from './draftStore';
 
 export interface AssignmentChoice {
   /** A built-in ID, or a file's title with a prefix, so that a revised file keeps its draft. */
@@ -53,16 +68,26 @@ export function selectAssignment(choice: AssignmentChoice | null): void {
 
 draftStore.subscribe(({ draft }, previous) => {
   if (draft.id === previous.draft.id) return;
-  const isBugHunt = draft.source === PROGRAM_EXAMPLES['raft-with-bug'];
+  const isBugHunt = findExampleId(draft.source) === 'raft-with-bug';
   const choice = resolveAssignment(draft.assignment ?? (isBugHunt ? 'raft-election' : ''));
   if (choice !== null) selectAssignment(choice);
 });
 
-/** Opens the starter as a new draft. Earlier drafts stay in the File menu. */
-export function startFromStarter(choice: AssignmentChoice): void {
+/** The language of the code in the editor, if the assignment has a starter for it. */
+const getStartLanguage = ({ assignment }: AssignmentChoice): ProgramLanguage =>
+  chooseLanguage(assignment, getDraftLanguage(draftStore.getState().draft));
+
+/** Opens the starter as a new draft, or the template if it has none in this language. Earlier drafts stay in the File menu. */
+export function startFromStarter(
+  choice: AssignmentChoice,
+  language = getStartLanguage(choice),
+): void {
   const { key, reference, assignment } = choice;
   const name = key.replace(/^file:/, '').replaceAll(/[^\p{L}\p{N}]+/gu, '-');
-  selectDraft(createDraft(`${name.toLowerCase()}.js`, assignment.starter.replaceAll('\r', '')));
+  const starter = findStarter(assignment, language) ?? EXAMPLES_BY_LANGUAGE[language].template;
+  selectDraft(
+    createDraft(nameForLanguage(name.toLowerCase(), language), starter.replaceAll('\r', '')),
+  );
   updateDraft({ assignment: reference });
   selectAssignment(choice);
 }
@@ -70,16 +95,41 @@ export function startFromStarter(choice: AssignmentChoice): void {
 /** True if the editor shows a user's code that was not started for an assignment, such as a file or a shared program. */
 export function hasUnassignedCode(): boolean {
   const { assignment, source } = draftStore.getState().draft;
-  return assignment === undefined && !Object.values<string>(PROGRAM_EXAMPLES).includes(source);
+  return assignment === undefined && findExampleId(source) === undefined;
 }
 
-export const findAssignmentDraft = ({ key }: AssignmentChoice): Draft | undefined =>
-  listDrafts().find((draft) => resolveAssignment(draft.assignment)?.key === key);
+export function isStarter({ assignment }: AssignmentChoice, draft: Draft): boolean {
+  return draft.source === findStarter(assignment, getDraftLanguage(draft));
+}
+
+/** Returns the latest draft in this language. Without one, a draft with the user's work comes first, in any language that is allowed. */
+export function findAssignmentDraft(
+  choice: AssignmentChoice,
+  language?: ProgramLanguage,
+): Draft | undefined {
+  const drafts = listDrafts().filter(
+    (draft) =>
+      resolveAssignment(draft.assignment)?.key === choice.key &&
+      listLanguages(choice.assignment).includes(getDraftLanguage(draft)),
+  );
+  const own = drafts.find(
+    (draft) => getDraftLanguage(draft) === (language ?? getStartLanguage(choice)),
+  );
+  if (language !== undefined || (own !== undefined && !isStarter(choice, own))) return own;
+  return (
+    drafts.find(
+      (draft) =>
+        draft !== own &&
+        !isStarter(choice, draft) &&
+        (own === undefined || draft.editedAt > own.editedAt),
+    ) ?? own
+  );
+}
 
 /** Continues the assignment's latest draft, if it has one. */
-export function openAssignment(choice: AssignmentChoice): void {
-  const draft = findAssignmentDraft(choice);
-  if (draft === undefined) return startFromStarter(choice);
+export function openAssignment(choice: AssignmentChoice, language?: ProgramLanguage): void {
+  const draft = findAssignmentDraft(choice, language);
+  if (draft === undefined) return startFromStarter(choice, language);
   selectDraft(draft);
   if (draft.assignment !== choice.reference) updateDraft({ assignment: choice.reference });
   selectAssignment(choice);

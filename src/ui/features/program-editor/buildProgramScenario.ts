@@ -1,6 +1,6 @@
 /** Puts a program into the open scenario, and keeps its nodes, seed, network and faults. */
 import type { Algorithm } from '../../../engine/protocol';
-import { PROGRAM_ALGORITHM_ID } from '../../../scenario/programPolicy';
+import { PROGRAM_ALGORITHM_ID, getLanguageKey } from '../../../scenario/programPolicy';
 import type { Result, Scenario } from '../../../scenario/types';
 import { validateScenario } from '../../../scenario/validateScenario';
 import { editScenario } from '../../state/player/editScenario';
@@ -40,7 +40,7 @@ export function buildProgramScenario(
   open: Run,
   next: Algorithm,
 ): { readonly scenario: Result<Scenario>; readonly dropped: number } {
-  const wanted = replaceAlgorithm(open, next);
+  const wanted = { ...replaceAlgorithm(open, next), ...getLanguageKey(next.programLanguage) };
   const validate = (scenario: Scenario) => validateScenario(scenario, next, 'link');
   const whole = validate(wanted);
   if (whole.ok) return { scenario: whole, dropped: 0 };

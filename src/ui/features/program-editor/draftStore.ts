@@ -3,7 +3,10 @@
  * opens as another draft, and so does a version that conflicts with another tab's.
  */
 import { createStore } from 'zustand/vanilla';
-import { PROGRAM_EXAMPLES } from '../../../programs/examples';
+import { LANGUAGE_EXTENSIONS, PROGRAM_EXTENSION, findLanguage } from '../../../lib/programLanguage';
+import type { ProgramLanguage } from '../../../lib/programLanguage';
+import { EXAMPLES_BY_LANGUAGE, PROGRAM_EXAMPLES } from '../../../programs/examples';
+import type { ExampleId } from '../../../programs/examples';
 import { readSessionStorage, writeSessionStorage } from '../../lib/browserStorage';
 import { generateRandomId } from '../../lib/randomId';
 import { showNotice } from '../../state/stores/noticeStore';
@@ -22,7 +25,17 @@ export { listDrafts };
 
 export const DEFAULT_NAME = 'my-algorithm.js';
 
-export function createDraft(wantedName: string, source: string): Draft {
+export const getDraftLanguage = ({ source, name }: Draft): ProgramLanguage =>
+  findLanguage(source, name);
+
+/** Gives a file name the language's extension, unless it has one already, as TypeScript's. */
+export function nameForLanguage(name: string, language: ProgramLanguage): string {
+  if (PROGRAM_EXTENSION.test(name) && findLanguage('', name) === language) return name;
+  return name.replace(PROGRAM_EXTENSION, '').replace(/\.txt$/i, '') + LANGUAGE_EXTENSIONS[language];
+}
+
+export function createDraft(givenName: string, source: string): Draft {
+  const wantedName = nameForLanguage(givenName, findLanguage(source, givenName));
   const taken = new Set(listDrafts().map(({ name }) => name));
   let name = wantedName;
   for (let number = 2; taken.has(name); number++)
@@ -76,6 +89,26 @@ export function openSource(name: string, text: string): void {
   const source = text.replaceAll(/\r\n?/g, '\n');
   const drafts = [draftStore.getState().draft, ...listDrafts()];
   selectDraft(drafts.find((draft) => draft.source === source) ?? createDraft(name, source));
+}
+
+export function openExample(id: ExampleId, language: ProgramLanguage): void {
+  openSource(id === 'template' ? DEFAULT_NAME : id, EXAMPLES_BY_LANGUAGE[language][id]);
+}
+
+/** Returns the ID of the example that has exactly this source, in either language. */
+export const findExampleId = (source: string): ExampleId | undefined =>
+  (Object.keys(PROGRAM_EXAMPLES) as ExampleId[]).find((id) =>
+    Object.values(EXAMPLES_BY_LANGUAGE).some((examples) => examples[id] === source),
+  );
+
+/** Saves what the user typed. Code in the other language, which is usually pasted, changes the draft's language. */
+export function editSource(source: string): void {
+  const { draft } = draftStore.getState();
+  const language = findLanguage(source, nameForLanguage(draft.name, getDraftLanguage(draft)));
+  if (language === getDraftLanguage(draft)) return updateDraft({ source });
+  const name = nameForLanguage(draft.name, language);
+  updateDraft({ source, name });
+  showNotice({ key: `editor.recognized.${language}`, values: { name }, tone: 'info', way: null });
 }
 
 export function deleteDraft(): void {

@@ -6,18 +6,19 @@ import {
   closeBracketsKeymap,
 } from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
-import { javascript, typescriptLanguage } from '@codemirror/lang-javascript';
 import { bracketMatching, indentOnInput } from '@codemirror/language';
 import { linter } from '@codemirror/lint';
 import { searchKeymap } from '@codemirror/search';
-import { Prec, StateEffect, StateField } from '@codemirror/state';
+import { Compartment, Prec, StateEffect, StateField } from '@codemirror/state';
 import type { Extension, Text } from '@codemirror/state';
 import { Decoration, EditorView, keymap, lineNumbers } from '@codemirror/view';
 import type { DecorationSet } from '@codemirror/view';
+import type { ProgramLanguage } from '../../../lib/programLanguage';
 import { checkSource } from '../../../programs/checkSource';
-import type { SourceCheck } from '../../../programs/checkSource';
-import { apiHoverHelp, completeApi } from './completeApi';
+import type { SourceCheck } from '../../../programs/interpreter';
 import { editorTheme } from './editorTheme';
+import { javaScriptSupport } from './javaScriptSupport';
+import { pythonSupport } from './pythonSupport';
 
 /** A range of lines, starting at 1. */
 export interface LineMark {
@@ -61,16 +62,33 @@ const replaceSelectionOnInput = EditorView.domEventHandlers({
   },
 });
 
+const LANGUAGE_SUPPORT = { javascript: javaScriptSupport, python: pythonSupport } as const;
+const languageSlot = new Compartment();
+
+export function setLanguage(view: EditorView, language: ProgramLanguage): void {
+  if (languageSlot.get(view.state) !== LANGUAGE_SUPPORT[language])
+    view.dispatch({ effects: languageSlot.reconfigure(LANGUAGE_SUPPORT[language]) });
+}
+
 export interface EditorHandlers {
   readonly label: string;
+  readonly getLanguage: () => ProgramLanguage;
   readonly onChange: (source: string) => void;
   readonly onSyntaxCheck: (source: string, check: SourceCheck) => void;
 }
 
-export function createExtensions({ label, onChange, onSyntaxCheck }: EditorHandlers): Extension {
-  const checkSyntax = linter(({ state: { doc } }) => {
+export function createExtensions({
+  label,
+  getLanguage,
+  onChange,
+  onSyntaxCheck,
+}: EditorHandlers): Extension {
+  const checkSyntax = linter(async (view) => {
+    const { doc } = view.state;
     const source = doc.toString();
-    const check = checkSource(source);
+    // Run reports it if the interpreter cannot be downloaded.
+    const check = await checkSource(source, getLanguage()).catch(() => null);
+    if (check === null || view.state.doc !== doc) return [];
     onSyntaxCheck(source, check);
     const { error } = check;
     if (error === null) return [];
@@ -85,9 +103,7 @@ export function createExtensions({ label, onChange, onSyntaxCheck }: EditorHandl
     bracketMatching(),
     closeBrackets(),
     autocompletion({ icons: false }),
-    javascript({ typescript: true }),
-    typescriptLanguage.data.of({ autocomplete: completeApi }),
-    apiHoverHelp,
+    languageSlot.of(LANGUAGE_SUPPORT[getLanguage()]),
     checkSyntax,
     lineMarks,
     replaceSelectionOnInput,

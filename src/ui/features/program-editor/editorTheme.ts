@@ -4,11 +4,14 @@ import { EditorView } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 
 const highlighting = HighlightStyle.define([
-  { tag: tags.keyword, color: 'var(--blue-text)' },
+  { tag: [tags.keyword, tags.meta], color: 'var(--blue-text)' },
   { tag: [tags.string, tags.regexp, tags.typeName], color: 'var(--green-text)' },
   { tag: [tags.number, tags.bool, tags.null], color: 'var(--alarm-text)' },
   { tag: tags.comment, color: 'var(--muted)', fontStyle: 'italic' },
-  { tag: tags.function(tags.definition(tags.propertyName)), fontWeight: '700' },
+  {
+    tag: [tags.propertyName, tags.variableName].map((name) => tags.function(tags.definition(name))),
+    fontWeight: '700',
+  },
 ]);
 
 const theme = EditorView.theme({

@@ -1,13 +1,19 @@
 /** Opens and downloads programs as files. */
 import i18next from 'i18next';
 import { decodeProgramFile } from '../../../assignments/decodeProgramFile';
-import { needsTypeScript } from '../../../programs/transpileProgram';
+import { needsTypeScript } from '../../../programs/javascript/transpileProgram';
 import { MAX_PROGRAM_CODE_POINTS } from '../../../scenario/limits';
 import { downloadText } from '../../lib/download';
 import { readUploadedFile } from '../../state/persistence/readUploadedFile';
 import { showNotice } from '../../state/stores/noticeStore';
 import { markDraftDownloaded } from './draftStorage';
-import { DEFAULT_NAME, draftStore, openSource } from './draftStore';
+import {
+  DEFAULT_NAME,
+  draftStore,
+  getDraftLanguage,
+  nameForLanguage,
+  openSource,
+} from './draftStore';
 
 /** The name of a program that came without one. */
 export const SHARED_NAME = 'shared-program.js';
@@ -31,9 +37,11 @@ export async function openProgram(program: File | string): Promise<void> {
 }
 
 export function downloadDraft(): void {
-  const { id, name, source } = draftStore.getState().draft;
-  const base = name.trim() || DEFAULT_NAME;
-  const file = /\.[cm]?[jt]s$/.test(base) ? base : `${base}.js`;
-  downloadText(needsTypeScript(source) ? file.replace(/js$/, 'ts') : file, source, 'text/plain');
+  const { draft } = draftStore.getState();
+  const { id, name, source } = draft;
+  const language = getDraftLanguage(draft);
+  const file = nameForLanguage(name.trim() || DEFAULT_NAME, language);
+  const isTypeScript = language === 'javascript' && needsTypeScript(source);
+  downloadText(isTypeScript ? file.replace(/js$/, 'ts') : file, source, 'text/plain');
   markDraftDownloaded(id);
 }

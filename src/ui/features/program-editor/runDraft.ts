@@ -2,6 +2,7 @@
 import { createStore } from 'zustand/vanilla';
 import { ProgramError } from '../../../lib/programError';
 import type { ProgramErrorDetails } from '../../../lib/programError';
+import type { ProgramLanguage } from '../../../lib/programLanguage';
 import type { Result, Scenario } from '../../../scenario/types';
 import { loadProgramWithWorkload } from '../../../scenario/loadWorkload';
 import type { App } from '../../state/context/appContext';
@@ -11,7 +12,14 @@ import { showNotice } from '../../state/stores/noticeStore';
 import { listAssignments, selectAssignment } from './assignmentStore';
 import { buildAssignmentScenario } from './buildAssignmentScenario';
 import { buildProgramScenario } from './buildProgramScenario';
-import { draftStore, listDrafts, openSource, selectDraft, updateDraft } from './draftStore';
+import {
+  draftStore,
+  getDraftLanguage,
+  listDrafts,
+  openSource,
+  selectDraft,
+  updateDraft,
+} from './draftStore';
 import { SHARED_NAME } from './programFiles';
 import type { BrowserHistoryMode } from '../../state/context/runOpenSaveApiTypes';
 import { watchOpenRun } from '../../state/context/currentMode';
@@ -47,19 +55,22 @@ function unwrap<T>(result: Result<T>): T {
 async function openRun(
   app: App,
   source: string,
+  language: ProgramLanguage,
   { setup, historyMode = 'push' }: RunDraftOptions,
 ): Promise<void> {
   const { session, runAccess, controls } = app;
   const isStillOpen = watchOpenRun(app);
   const shown = runAccess.content(false).scenario;
   const given = setup ? { ...setup, program: source } : buildAssignmentScenario(shown, source);
-  const { programOptions, ...open } = given ?? shown;
+  const { programOptions, language: _language, ...open } = given ?? shown;
   // Options describe one program, so they apply only to later versions of it.
   const options = findDraftId(open.program) === draftIds.get(source) ? programOptions : undefined;
   approveProgram(source);
   // Like any change of algorithm, the first run of a program removes the workload.
   const workload = open.program === undefined ? undefined : open.workload?.kind;
-  const algorithm = unwrap(await loadProgramWithWorkload(source, options, workload));
+  const algorithm = unwrap(
+    await loadProgramWithWorkload(source, { ...options, language }, workload),
+  );
   const built = buildProgramScenario(
     {
       scenario: { ...open, ...(options && { programOptions: options }) },
@@ -90,12 +101,12 @@ async function openRun(
 /** Returns false if the run could not start. Calling this is the user's consent. */
 export async function runDraft(app: App, options: RunDraftOptions = {}): Promise<boolean> {
   if (runStore.getState().isStarting) return false;
-  const { source } = draftStore.getState().draft;
+  const { draft } = draftStore.getState();
+  const { id, source } = draft;
   runStore.setState({ isStarting: true, failure: null });
-  const { id } = draftStore.getState().draft;
   draftIds.set(source, id);
   try {
-    await openRun(app, source, options);
+    await openRun(app, source, getDraftLanguage(draft), options);
     if (draftStore.getState().draft.id === id) updateDraft({ ranSource: source });
     return true;
   } catch (thrown) {

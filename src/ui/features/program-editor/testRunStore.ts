@@ -8,7 +8,7 @@ import { createDedicatedWorkers } from '../experiments/workerPool';
 import { assignmentStore } from './assignmentStore';
 import type { AssignmentChoice } from './assignmentStore';
 import type { Draft } from './draftStorage';
-import { draftStore } from './draftStore';
+import { draftStore, getDraftLanguage } from './draftStore';
 
 export interface TestRun {
   readonly choice: AssignmentChoice;
@@ -68,7 +68,12 @@ export function runTests(choice: AssignmentChoice): void {
       const [test, definition] = next;
       const { name } = definition;
       report(test, 'running');
-      const job: TestJob = { assignment, program: draft.source, test };
+      const job: TestJob = {
+        assignment,
+        program: draft.source,
+        language: getDraftLanguage(draft),
+        test,
+      };
       const onProgress = ({ done }: TestProgress): void => {
         if ('search' in definition)
           updateRun(({ progress }) => ({ progress: { ...progress, [test]: done } }));

@@ -4,7 +4,8 @@
  */
 import { useEffect, useMemo, useState } from 'react';
 import { applyProgramPolicy } from '../../../scenario/programPolicy';
-import type { ProgramOptions, Scenario } from '../../../scenario/types';
+import type { ProgramLoadOptions } from '../../../scenario/programPolicy';
+import type { Scenario } from '../../../scenario/types';
 import { loadAlgorithm } from '../../../algorithms/registry';
 import type { Algorithm, TopologyKind } from '../../../engine/protocol';
 import { getParamsAtPlayhead } from '../../../session/currentParams';
@@ -38,16 +39,14 @@ export interface SettingsOptions {
 async function loadSettingsOptions(
   id: string,
   source?: string,
-  programOptions?: ProgramOptions,
+  options?: ProgramLoadOptions,
 ): Promise<SettingsOptions | null> {
   const [whole, found] = await Promise.all([
     // Load the full algorithm, because the form offers all its variants and the session holds only
     // one.
     source === undefined
       ? loadAlgorithm(id)
-      : applyProgramPolicy(source, programOptions).then((loaded) =>
-          loaded.ok ? loaded.value : null,
-        ),
+      : applyProgramPolicy(source, options).then((loaded) => (loaded.ok ? loaded.value : null)),
     Promise.all(
       workloadRegistry.map(async ({ name, load }) => ({ name, of: (await load()).workload })),
     ),
@@ -58,6 +57,7 @@ async function loadSettingsOptions(
 /** Returns null while loading. */
 export function useSettingsOptions({
   algorithm: id,
+  language,
   program,
   programOptions,
 }: Scenario): SettingsOptions | 'failed' | null {
@@ -67,11 +67,13 @@ export function useSettingsOptions({
     const handleLoaded = (found: SettingsOptions | null): void => {
       if (isMounted) setOptions(found ?? 'failed');
     };
-    loadSettingsOptions(id, program, programOptions).then(handleLoaded, () => handleLoaded(null));
+    loadSettingsOptions(id, program, { ...programOptions, language }).then(handleLoaded, () =>
+      handleLoaded(null),
+    );
     return () => {
       isMounted = false;
     };
-  }, [id, program, programOptions]);
+  }, [id, language, program, programOptions]);
   return options;
 }
 

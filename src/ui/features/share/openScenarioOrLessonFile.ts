@@ -1,4 +1,5 @@
 /** Opens scenario and lesson files. Read and validation errors are shown on the error page. */
+import { PROGRAM_EXTENSION } from '../../../lib/programLanguage';
 import type { LoadError } from '../../state/stores/globalUiStore';
 import { pageStore } from '../../state/stores/globalUiStore';
 import type { App } from '../../state/context/appContext';
@@ -8,7 +9,7 @@ import { loadLinkCodec } from '../../state/persistence/openAndSaveRuns';
 
 /** Opens a file that was picked or dropped onto the page. */
 export async function openScenarioOrLessonFile(app: App, file: File): Promise<void> {
-  if (/\.[cm]?[jt]s$/i.test(file.name)) return openInProgramEditor(app, file);
+  if (PROGRAM_EXTENSION.test(file.name)) return openInProgramEditor(app, file);
   let problems: LoadError['problems'];
   try {
     const { looksLikeAssignment, looksLikeLessonDocument, readUploadedFile } =

@@ -1,11 +1,14 @@
 /** The job that tries a user's program in a worker, before the page itself runs it. */
 import type { ProgramErrorDetails } from '../../../lib/programError';
+import type { ProgramLanguage } from '../../../lib/programLanguage';
 import { loadProgramWithWorkload, loadScenarioAlgorithm } from '../../../scenario/loadWorkload';
 import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
 
 /** A source is only loaded. A scenario is also run. */
-export type TrialJob = { readonly source: string } | { readonly scenario: Scenario };
+export type TrialJob =
+  | { readonly source: string; readonly language: ProgramLanguage }
+  | { readonly scenario: Scenario };
 
 /** The trial ends at the first of these limits. The time counts from the scenario's last command. */
 const TRIAL_MS = 10_000;
@@ -16,7 +19,7 @@ const EVENTS_PER_SLICE = 20;
 /** Returns the program's first error, or null. */
 export async function runTrialJob(job: TrialJob): Promise<ProgramErrorDetails | null> {
   if ('source' in job) {
-    const loaded = await loadProgramWithWorkload(job.source, undefined);
+    const loaded = await loadProgramWithWorkload(job.source, { language: job.language });
     return loaded.ok ? null : (loaded.problems[0]?.programError ?? null);
   }
   const { scenario } = job;

@@ -7,6 +7,7 @@ import { ProgramError } from '../../../lib/programError';
 import { describeHungCall } from '../../../programs/callMonitor';
 import type { CallSite } from '../../../programs/callMonitor';
 import { PROGRAM_LIMITS } from '../../../programs/limits';
+import { isSingleFileBuild } from '../detectHosting';
 import type { CallReport } from './callReports';
 import { getTrustedScriptUrl } from './trustedTypesPolicy';
 import type { WorkerRequest, WorkerResponse } from './worker';
@@ -29,7 +30,9 @@ export function startWatchedWorker(): JobWorker {
     watched.onmessage?.call(worker, new MessageEvent('message', { data }));
   };
   const start = (): Worker => {
-    const started = new Worker(getTrustedScriptUrl('many'), { type: 'module' });
+    // A page that is opened from disk cannot start a module from a blob.
+    const type = isSingleFileBuild ? 'classic' : 'module';
+    const started = new Worker(getTrustedScriptUrl('many'), { type });
     started.onerror = (event) => watched.onerror?.call(started, event);
     started.onmessage = ({ data }: MessageEvent<WorkerResponse | CallReport>) => {
       silenceMs = 0;

@@ -126,7 +126,11 @@ export function editScenario(
     v,
     algorithm: algorithm ?? scenario.algorithm,
     ...(algorithm === undefined &&
-      omitEmpty({ program: scenario.program, programOptions: scenario.programOptions })),
+      omitEmpty({
+        language: scenario.language,
+        program: scenario.program,
+        programOptions: scenario.programOptions,
+      })),
     nodes: nodes === undefined ? kept : resize(kept, nodes),
     ...others,
   };

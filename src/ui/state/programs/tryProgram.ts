@@ -2,8 +2,11 @@
 import type { Algorithm } from '../../../engine/protocol';
 import { ProgramError } from '../../../lib/programError';
 import type { ProgramErrorDetails } from '../../../lib/programError';
+import { findLanguage } from '../../../lib/programLanguage';
+import type { ProgramLanguage } from '../../../lib/programLanguage';
 import { loadProperties } from '../../../properties/registry';
 import { loadScenarioAlgorithm } from '../../../scenario/loadWorkload';
+import type { ProgramPolicy } from '../../../scenario/programPolicy';
 import type { Scenario } from '../../../scenario/types';
 import type { TrialJob } from '../../lib/workers/trialJob';
 import { startWatchedWorker } from '../../lib/workers/watchedWorker';
@@ -28,8 +31,12 @@ let queue: Promise<unknown> = Promise.resolve();
 /** By job, as JSON. */
 const outcomes = new Map<string, Outcome>();
 
-/** Only makes a worker load the sandbox. */
-const EMPTY_JOB: TrialJob = { source: 'export default {}' };
+/** The interpreters that `worker` has loaded. */
+const loadedLanguages = new Set<ProgramLanguage>();
+
+/** Only makes a worker load an interpreter. */
+const createEmptyJob = (language: ProgramLanguage): TrialJob => ({ source: '', language });
+const isEmptyJob = (job: TrialJob): boolean => 'source' in job && job.source === '';
 
 function runInWorker(job: TrialJob): Promise<Outcome> {
   let timer = 0;
@@ -37,6 +44,7 @@ function runInWorker(job: TrialJob): Promise<Outcome> {
     const fail = (why: ProgramErrorDetails | Error): void => {
       worker?.terminate();
       worker = null;
+      loadedLanguages.clear();
       if (why instanceof Error) reject(why);
       else resolve(why);
     };
@@ -47,7 +55,7 @@ function runInWorker(job: TrialJob): Promise<Outcome> {
         ? fail(data.programError ?? new Error(data.failed))
         : resolve(data.answer as Outcome);
     // Download time does not count, so the limit starts once the sandbox has been loaded.
-    if (job !== EMPTY_JOB) timer = window.setTimeout(() => fail(TOO_SLOW), MAX_TRIAL_MS);
+    if (!isEmptyJob(job)) timer = window.setTimeout(() => fail(TOO_SLOW), MAX_TRIAL_MS);
     worker.postMessage({ kind: 'trial', job, reportsEveryCall: true } satisfies WorkerRequest);
   }).finally(() => window.clearTimeout(timer));
 }
@@ -56,10 +64,13 @@ async function runOrRecall(job: TrialJob): Promise<Outcome> {
   const key = JSON.stringify(job);
   const known = outcomes.get(key);
   if (known !== undefined) return known;
-  if (worker === null) await runInWorker(EMPTY_JOB);
+  const source = 'source' in job ? job.source : (job.scenario.program ?? '');
+  const { language = findLanguage(source) } = 'source' in job ? job : job.scenario;
+  if (!loadedLanguages.has(language)) await runInWorker(createEmptyJob(language));
+  loadedLanguages.add(language);
   const outcome = await runInWorker(job);
   if (outcome?.kind === 'timeout') {
-    revokeApproval('source' in job ? job.source : (job.scenario.program ?? ''));
+    revokeApproval(source);
     return outcome;
   }
   outcomes.set(key, outcome);
@@ -74,8 +85,15 @@ export function tryProgram(job: TrialJob): Promise<Outcome> {
 }
 
 /** Starts the downloads that the first run needs. If they fail, that run tries again and reports it. */
-export function preloadSandbox(): void {
-  void Promise.allSettled([tryProgram(EMPTY_JOB), import('../../../programs/loadProgram')]);
+export function preloadSandbox(language: ProgramLanguage): void {
+  void Promise.allSettled([tryProgram(createEmptyJob(language)), loadInterpreter(language)]);
+}
+
+/** Loads what the page itself needs to run a program. */
+export async function loadInterpreter(language: ProgramLanguage): Promise<ProgramPolicy> {
+  const { loadProgram, preloadInterpreter } = await import('../../../programs/loadProgram');
+  await preloadInterpreter(language);
+  return loadProgram;
 }
 
 /** Loads a scenario's program and its properties. Rejects if the program is refused, is invalid or hangs. */

@@ -1,8 +1,8 @@
 /** The part of the sandbox's runtime that converts a program's values to and from the host's JSON, and prints them. */
 
 /**
- * @param {typeof import('./limits').PROGRAM_LIMITS} limits
- * @param {typeof import('../lib/programValues').VALUE_TAGS} tags
+ * @param {typeof import('../limits').PROGRAM_LIMITS} limits
+ * @param {typeof import('../../lib/programValues').VALUE_TAGS} tags
  * @param {(kind: string, message: string, hint: string, where?: number | string) => never} fail
  * @param {(code: import('./describeWarning').WarningCode, details: string[], stack?: string) => void} warn
  */
@@ -171,13 +171,8 @@ export function createValues(limits, tags, fail, warn) {
     return looksTagged ? { [tags.object]: entries } : Object.fromEntries(entries);
   };
 
-  /** @type {(value: unknown, name: string, maxLength: number) => string} */
-  const serialize = (value, name, maxLength) => {
-    const text = JSON.stringify(encode(value, [name], undefined)) ?? 'null';
-    if (text.length <= maxLength) return text;
-    const message = `\`${name}\` has ${text.length} characters as JSON, but the limit is ${maxLength}.`;
-    return fail('tooLarge', message, 'Look for an array or a string that keeps growing.');
-  };
+  /** @type {(value: unknown, name: string) => string} */
+  const serialize = (value, name) => JSON.stringify(encode(value, [name], undefined)) ?? 'null';
 
   /** @type {(value: any) => any} Restores the sets and maps in parsed JSON, in place. */
   const decode = (value) => {

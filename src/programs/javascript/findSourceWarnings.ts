@@ -1,8 +1,9 @@
 /** Finds likely mistakes in a program's source, without running it. Each check stays silent where it is unsure. */
-import { mergeWarnings } from '../lib/programWarnings';
-import type { ProgramWarning } from '../lib/programWarnings';
-import { findClosestWord } from '../scenario/fuzzyMatch';
-import api from './api.ts?raw';
+import { mergeWarnings } from '../../lib/programWarnings';
+import type { ProgramWarning } from '../../lib/programWarnings';
+import { findClosestWord } from '../../scenario/fuzzyMatch';
+import api from '../api.ts?raw';
+import { getPosition } from '../foreignText';
 import {
   contains,
   findAncestor,
@@ -375,7 +376,7 @@ export function findSourceWarnings(tree: SyntaxTree): readonly ProgramWarning[] 
       kind,
       message,
       hint,
-      line: tree.getPosition(from).line,
+      line: getPosition(tree.source, from).line,
     })),
   );
 }

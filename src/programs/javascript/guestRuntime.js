@@ -5,8 +5,8 @@
  */
 
 /**
- * @param {typeof import('./limits').PROGRAM_LIMITS} limits
- * @param {typeof import('../lib/programValues').VALUE_TAGS} tags
+ * @param {typeof import('../limits').PROGRAM_LIMITS} limits
+ * @param {typeof import('../../lib/programValues').VALUE_TAGS} tags
  * @param {typeof import('./guestValues').createValues} createValues
  * @param {typeof import('./guestGlobals').installGlobals} installGlobals
  * @param {() => number} readClock this node's time in milliseconds
@@ -14,8 +14,6 @@
  */
 export function createRuntime(limits, tags, createValues, installGlobals, readClock, drawSeed) {
   'use strict';
-  const NAME = /^[A-Za-z][\w .-]{0,39}$/;
-  const PROPERTIES = ['oneLeaderPerTerm', 'highestIdWins', 'lowestIdWins'];
   const MAX_ACCESSES = 500;
   const MAX_WARNINGS = 5;
   const ASYNC_HINT =
@@ -23,10 +21,6 @@ export function createRuntime(limits, tags, createValues, installGlobals, readCl
 
   /** @type {Function} Evaluates the program's top level. */
   let evaluateModule;
-  /** @type {string[]} */
-  let messageTypes = [];
-  /** @type {string[]} */
-  let timerNames = [];
   /** @type {Map<number, any>} Instances that survive between events, by node. Used to detect hidden state. */
   const keptInstances = new Map();
 
@@ -35,6 +29,8 @@ export function createRuntime(limits, tags, createValues, installGlobals, readCl
     isLoading: false,
     /** True if the event is repeated to find the line that put a value into the state. */
     isLocating: false,
+    /** If the event is repeated to find an effect or a variable, it fails there. */
+    culprit: /** @type {unknown} */ (null),
     handler: '',
     all: /** @type {number[]} */ ([]),
     effects: /** @type {unknown[][]} */ ([]),
@@ -135,51 +131,29 @@ export function createRuntime(limits, tags, createValues, installGlobals, readCl
       },
     });
 
-  /** @type {(kind: string, subject: string, id: unknown, stack?: string) => void} */
-  const rejectStringId = (kind, subject, id, stack) => {
-    if (typeof id !== 'string' || !/^\d+$/.test(id)) return;
-    const hint =
-      'A for...in loop gives the indexes of an array as strings, so use for...of. The keys of an object are strings too, so convert them with Number().';
-    fail(kind, `${subject} is the string ${quote(id)}, but node IDs are numbers.`, hint, stack);
-  };
+  /** @type {(value: unknown) => import('../interpreter').Argument} */
+  const pass = (value) =>
+    typeof value === 'string'
+      ? value.slice(0, 100)
+      : value === null || Number.isFinite(value)
+        ? /** @type {number | null} */ (value)
+        : [quote(value)];
 
-  /** @param {unknown[]} effect */
+  /** @param {unknown[]} effect The host checks it, and words the error for one too many. */
   const addEffect = (effect) => {
-    recordAccess('effect', call.effects.length);
-    if (call.effects.push(effect) <= limits.effects) return;
-    const message = `One event caused more than ${limits.effects} messages, timer changes and disk writes.`;
-    fail('messageStorm', message, 'Check the loop around this call.');
+    const index = call.effects.length;
+    recordAccess('effect', index);
+    if (index <= limits.effects) call.effects.push(effect);
+    if (index >= limits.effects || index === call.culprit) fail('invalidCall', '', '');
   };
 
-  /** @type {(kind: string, what: string, table: string, names: string[], name: any) => void} */
-  const requireName = (kind, what, table, names, name) => {
-    if (names.includes(name)) return;
-    const known = names.length === 0 ? '' : `, or use one of: ${names.join(', ')}`;
-    fail(kind, `Unknown ${what} ${quote(name)}.`, `Add a handler for it to ${table}${known}.`);
-  };
-
-  /** @type {(targets: any[], type: unknown, body: unknown) => void} */
+  /** @type {(targets: unknown[], type: unknown, body: unknown) => void} */
   const send = (targets, type, body = {}) => {
-    for (const to of targets) {
-      if (call.all.includes(to)) continue;
-      rejectStringId('unknownNode', 'The receiver', to);
-      if (messageTypes.includes(to)) {
-        const message = `node.send() was given the message type ${quote(to)} in place of the receiver.`;
-        fail(
-          'unknownNode',
-          message,
-          'Write node.send(to, type, body), or node.broadcast(type, body).',
-        );
-      }
-      const hint = `The first argument of node.send() must be one of the numbers ${call.all.join(', ')}.`;
-      fail('unknownNode', `There is no node with the ID ${quote(to)}.`, hint);
-    }
-    requireName('unknownMessage', 'message type', 'onMessage', messageTypes, type);
-    const text = serialize(body, 'message', limits.messageCharacters);
-    for (const to of targets) addEffect(['send', to, type, text]);
+    const [name, text] = [pass(type), serialize(body, 'message')];
+    for (const to of targets) addEffect(['send', pass(to), name, text]);
   };
 
-  /** @type {(id: number, all: number[], neighbors: number[] | null, isInitiator: boolean) => import('./api').Node} */
+  /** @type {(id: number, all: number[], neighbors: number[] | null, isInitiator: boolean) => import('../api').Node} */
   const createNode = (id, all, neighbors, isInitiator) => ({
     id,
     all: [...all],
@@ -193,10 +167,6 @@ export function createRuntime(limits, tags, createValues, installGlobals, readCl
     },
     send: (to, type, body, ...extra) => {
       if (extra.length !== 0) warn('extraArgument', ['node.send(to, type, body)']);
-      if (neighbors !== null && to !== id && all.includes(to) && !neighbors.includes(to)) {
-        const hint = `In this topology, it can send only to node.neighbors: ${neighbors.join(', ')}.`;
-        fail('unknownNode', `Node ${to} is not a neighbor of node ${id}.`, hint);
-      }
       send([to], type, body);
     },
     broadcast: (type, body, ...extra) => {
@@ -204,25 +174,13 @@ export function createRuntime(limits, tags, createValues, installGlobals, readCl
       const peers = neighbors ?? all.filter((other) => other !== id);
       send(peers, type, body);
     },
-    setTimer: (name, ms, maxMs = ms) => {
-      requireName('unknownTimer', 'timer', 'onTimer', timerNames, name);
-      const areNumbers = typeof ms === 'number' && typeof maxMs === 'number';
-      if (!(areNumbers && ms >= 0 && ms <= maxMs && maxMs <= limits.timerMs)) {
-        const given = Object.is(ms, maxMs) ? quote(ms) : `${quote(ms)} to ${quote(maxMs)}`;
-        const hint = `Pass milliseconds from 0 to ${limits.timerMs}, with the smaller number first.`;
-        fail('invalidCall', `The timer ${name} cannot be set to ${given}.`, hint);
-      }
-      addEffect(['setTimer', name, Math.round(ms * 1000), Math.round(maxMs * 1000)]);
-    },
-    cancelTimer: (name) => {
-      requireName('unknownTimer', 'timer', 'onTimer', timerNames, name);
-      addEffect(['cancelTimer', name]);
-    },
+    setTimer: (name, ms, maxMs = ms) => addEffect(['setTimer', pass(name), pass(ms), pass(maxMs)]),
+    cancelTimer: (name) => addEffect(['cancelTimer', pass(name)]),
     persist: (value, ...extra) => {
       if (extra.length !== 0) warn('extraArgument', ['node.persist(value)']);
       if (value === undefined)
         fail('invalidCall', 'node.persist() was given no value.', 'Pass the value to save.');
-      const text = serialize(value, 'saved', limits.stateCharacters);
+      const text = serialize(value, 'saved');
       // The engine allows one write per event, so the last value is written at the first call's position.
       const first = call.effects.find(([kind]) => kind === 'persist');
       if (first === undefined) addEffect(['persist', text]);
@@ -283,26 +241,11 @@ export function createRuntime(limits, tags, createValues, installGlobals, readCl
         hint,
       );
     }
-    const names = Object.keys(handlers);
-    if (names.length > limits.handlers)
-      fail('definition', `${table} has more than ${limits.handlers} handlers.`, 'Remove some.');
-    for (const name of names) {
-      if (NAME.test(name) && !(name in Object.prototype)) continue;
-      const hint = 'Start with a letter, and use up to 40 letters, digits, hyphens or underscores.';
-      fail('definition', `${quote(name)} cannot be used as a name in ${table}.`, hint);
-    }
-    return names;
+    return Object.keys(handlers);
   };
 
-  /** @type {(key: string, list: any, allowed: string[]) => string[]} */
-  const readList = (key, list = [], allowed) => {
-    const hint = `Use an array with any of: ${allowed.join(', ')}.`;
-    if (!Array.isArray(list)) fail('definition', `${key} is not an array.`, hint);
-    for (const item of list)
-      if (!allowed.includes(item))
-        fail('definition', `${key} cannot contain ${quote(item)}.`, hint);
-    return allowed.filter((item) => list.includes(item));
-  };
+  /** @param {unknown} list */
+  const passList = (list = []) => (Array.isArray(list) ? Array.from(list, pass) : null);
 
   /** @param {Function} compiled Returns a `LoadResult` as JSON. */
   const load = (compiled) => {
@@ -325,59 +268,36 @@ export function createRuntime(limits, tags, createValues, installGlobals, readCl
     }
     const { init, onStart, onMessage, onTimer = {}, topology } = program;
     const handlers = [describeHandler('init', init), describeHandler('onStart', onStart)];
-    messageTypes = listNames('onMessage', onMessage);
-    timerNames = listNames('onTimer', onTimer);
+    const messageTypes = listNames('onMessage', onMessage);
+    const timerNames = listNames('onTimer', onTimer);
     for (const name of messageTypes)
       handlers.push(describeHandler(`onMessage.${name}`, onMessage[name]));
     for (const name of timerNames) handlers.push(describeHandler(`onTimer.${name}`, onTimer[name]));
-    if (topology !== undefined && topology !== 'ring')
-      fail('definition', `Unknown topology ${quote(topology)}.`, "Use 'ring', or remove the key.");
-    const properties = readList('properties', program.properties, PROPERTIES);
-    const heartbeats = readList('heartbeats', program.heartbeats, messageTypes);
     if (call.failure !== null) throw new Error();
-    const isRing = topology === 'ring';
     const keys = Object.keys(program).map((key) => [key, typeof program[key]]);
-    const manifest = { messageTypes, timerNames, handlers, properties, heartbeats, isRing };
+    const declared = {
+      messageTypes,
+      timerNames,
+      handlers,
+      properties: passList(program.properties),
+      heartbeats: passList(program.heartbeats),
+      topology: topology === undefined ? topology : pass(topology),
+    };
     return JSON.stringify({
-      manifest,
+      declared,
       keys,
       exports: Object.keys(exports),
       warnings: call.warnings,
     });
   };
 
-  /** @type {(state: any, key: string, problem: string, hint: string) => never} */
-  const rejectField = (state, key, problem, hint) =>
-    fail(
-      'invalidState',
-      `\`state.${key}\` is ${quote(state[key])}${problem}.`,
-      hint,
-      findWrite(state, key),
-    );
-
   /** @param {any} state Returns the variables that the simulator reads. */
-  const readStatus = (state) => {
-    const { leader, term = null, role = null } = state;
-    if (leader !== null && !call.all.includes(leader)) {
-      rejectStringId('invalidState', '`state.leader`', leader, findWrite(state, 'leader'));
-      const hint = `Set it to null, or to one of the numbers ${call.all.join(', ')}.`;
-      rejectField(state, 'leader', ', which is not the ID of a node', hint);
-    }
-    if (term !== null && !(Number.isSafeInteger(term) && term >= 0))
-      rejectField(state, 'term', '', 'Use an integer that is 0 or greater.');
-    const isName =
-      typeof role === 'string' && NAME.test(role) && role.toLowerCase() !== 'constructor';
-    if (role !== null && !isName)
-      rejectField(
-        state,
-        'role',
-        '',
-        "Use a short name, such as 'candidate'. Give an enum string values.",
-      );
-    // A program may use `parent` for something else, so any other value is ignored.
-    const parent = typeof state.parent === 'number' ? state.parent : undefined;
-    return { leader, term, role: role?.toLowerCase() ?? null, parent };
-  };
+  const readStatus = ({ leader, term = null, role = null, parent }) => ({
+    leader: pass(leader),
+    term: pass(term),
+    role: pass(role),
+    parent: typeof parent === 'number' ? parent : undefined,
+  });
 
   /** @type {(result: unknown) => unknown} */
   const rejectPromise = (result) =>
@@ -409,19 +329,20 @@ export function createRuntime(limits, tags, createValues, installGlobals, readCl
       const hint = 'Return an object, as in init: () => ({ leader: null }).';
       fail('invalidState', `init returned ${quote(state)} instead of the node's state.`, hint);
     }
-    serialize(state, 'state', limits.stateCharacters);
+    serialize(state, 'state');
     for (const [key, { get }] of Object.entries(Object.getOwnPropertyDescriptors(state)))
       if (get !== undefined) warn('getter', [key]);
   };
 
-  /** @param {string} input Runs one event, and returns a `GuestResult` as JSON. */
+  /** @param {string} input Runs one event, and returns a `GuestReply` as JSON. */
   const step = (input) => {
     call = createCall();
     const [mode, id, all, neighbors, isInitiator, encoded, kind, name, from, message] =
       JSON.parse(input);
     const hasTags = input.includes('{"@');
     const data = hasTags ? values.decode(encoded) : encoded;
-    call.isLocating = mode === 'locate';
+    if (Array.isArray(mode)) [call.culprit] = mode;
+    call.isLocating = mode === 'locate' || typeof call.culprit === 'string';
     const keepsInstance = mode === true;
     if (mode === 'trace') call.accesses = [];
     if (keepsInstance && (kind === 'start' || !keptInstances.has(id)))
@@ -452,7 +373,9 @@ export function createRuntime(limits, tags, createValues, installGlobals, readCl
       checkHandlerResult(program.onMessage[name](watch(state), node, body, from), state, body);
     }
     if (call.accesses !== null) return JSON.stringify(call.accesses);
-    const json = serialize(state, 'state', limits.stateCharacters);
+    if (typeof call.culprit === 'string')
+      fail('invalidState', '', '', findWrite(state, call.culprit));
+    const json = serialize(state, 'state');
     const status = readStatus(state);
     if (call.failure !== null) throw new Error();
     const { effects, logs, warnings } = call;
@@ -461,7 +384,7 @@ export function createRuntime(limits, tags, createValues, installGlobals, readCl
 
   /** @param {any} thrown Returns a `GuestFailure` as JSON. */
   const explain = (thrown) => {
-    const { failure, handler, logs } = call;
+    const { failure, handler, logs, effects } = call;
     const error =
       thrown instanceof Error
         ? {
@@ -470,7 +393,7 @@ export function createRuntime(limits, tags, createValues, installGlobals, readCl
             stack: `${thrown.stack}`,
           }
         : { name: '', message: quote(thrown), stack: '' };
-    return JSON.stringify({ ...(failure ?? error), handler, logs });
+    return JSON.stringify({ ...(failure ?? error), handler, logs, effects });
   };
 
   installGlobals({ values, fail, warn, log, random, getTime });

@@ -1,8 +1,9 @@
-/** Completion and hover help for the program API. It recognizes `node` and `state` by the names that the handlers give them. */
-import type { Completion, CompletionContext, CompletionResult } from '@codemirror/autocomplete';
+/** JavaScript in the editor. Its help recognizes `node` and `state` by the names that the handlers give them. */
+import type { Completion, CompletionContext } from '@codemirror/autocomplete';
+import { javascript, typescriptLanguage } from '@codemirror/lang-javascript';
 import { syntaxTree } from '@codemirror/language';
 import type { EditorState } from '@codemirror/state';
-import { hoverTooltip } from '@codemirror/view';
+import { createApiHelp, toCompletion, toOptions } from './apiHelp';
 import { API } from './apiMembers';
 import type { ApiMember } from './apiMembers';
 
@@ -33,14 +34,6 @@ function findApiType(state: EditorState, variable: string | undefined): ApiType 
   return found;
 }
 
-const toCompletion = ({ name, signature, doc, isMethod }: ApiMember): Completion => ({
-  label: name,
-  detail: signature.slice(name.length),
-  info: doc,
-  type: isMethod ? 'method' : 'property',
-  boost: 1,
-});
-
 /** Lists the keys of the object that is the value of `key`, such as the message types in `onMessage`. */
 function listHandlerNames(state: EditorState, key: string): readonly string[] {
   const names: string[] = [];
@@ -56,8 +49,6 @@ function listHandlerNames(state: EditorState, key: string): readonly string[] {
 }
 
 function listOptions({ state, pos }: CompletionContext, before: string): readonly Completion[] {
-  const toOptions = (names: Iterable<string>, type: string): Completion[] =>
-    [...names].map((label) => ({ label, type }));
   if (/\.(broadcast\(|send\([^,]+,)\s*['"]$/.test(before))
     return toOptions(listHandlerNames(state, 'onMessage'), 'constant');
   if (/\.(set|cancel)Timer\(\s*['"]$/.test(before))
@@ -81,23 +72,16 @@ function listOptions({ state, pos }: CompletionContext, before: string): readonl
   return isProgramKey ? API.Program.map(toCompletion) : [];
 }
 
-export function completeApi(context: CompletionContext): CompletionResult | null {
-  const { state, pos } = context;
-  const from = context.matchBefore(/\w*/)?.from ?? pos;
-  const options = listOptions(context, state.sliceDoc(state.doc.lineAt(pos).from, from));
-  return options.length === 0 ? null : { from, options, validFor: /^\w*$/ };
+function findMember(
+  state: EditorState,
+  owner: string | undefined,
+  name: string,
+): ApiMember | undefined {
+  const type = findApiType(state, owner);
+  return type && API[type].find((one) => one.name === name);
 }
 
-export const apiHoverHelp = hoverTooltip(({ state }, pos) => {
-  const word = state.wordAt(pos);
-  if (word === null) return null;
-  const owner = /\b(\w+)\.$/.exec(state.sliceDoc(state.doc.lineAt(pos).from, word.from));
-  const type = findApiType(state, owner?.[1]);
-  const name = state.sliceDoc(word.from, word.to);
-  const member = type && API[type].find((one) => one.name === name);
-  if (member === undefined) return null;
-  const dom = document.createElement('div');
-  dom.className = 'cm-api-help';
-  dom.textContent = `${member.signature}\n${member.doc}`;
-  return { pos: word.from, end: word.to, above: true, create: () => ({ dom }) };
-});
+export const javaScriptSupport = [
+  javascript({ typescript: true }),
+  createApiHelp(typescriptLanguage, listOptions, findMember),
+];

@@ -74,12 +74,6 @@ export class SyntaxTree {
     return node ? this.source.slice(node.from, node.to) : '';
   }
 
-  /** Lines and columns start at 1. */
-  getPosition(offset: number): { line: number; column: number } {
-    const lines = this.source.slice(0, offset).split('\n');
-    return { line: lines.length, column: (lines.at(-1)?.length ?? 0) + 1 };
-  }
-
   /** Returns the declaration of a variable, and the function or block in which it is visible. */
   findDefinition(use: SyntaxNode): { node: SyntaxNode; scope: SyntaxNode } | undefined {
     return this.definitions

@@ -1,7 +1,7 @@
 /** Turns what the sandbox noticed into warnings. The sandbox only sends a code, because events pay for their output. */
-import type { ProgramWarning } from '../lib/programWarnings';
-import { findClosestWord } from '../scenario/fuzzyMatch';
-import type { Program } from './api';
+import type { ProgramWarning } from '../../lib/programWarnings';
+import { findClosestWord } from '../../scenario/fuzzyMatch';
+import type { Program } from '../api';
 
 const TEXTS = {
   arrayKey: ([name, key]) => ({

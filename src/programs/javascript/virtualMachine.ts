@@ -2,16 +2,19 @@
 import variant from '@jitl/quickjs-singlefile-browser-release-sync';
 import { newQuickJSWASMModuleFromVariant, newVariant } from 'quickjs-emscripten-core';
 import type { QuickJSContext, QuickJSHandle, QuickJSWASMModule } from 'quickjs-emscripten-core';
-import { ProgramError } from '../lib/programError';
-import { VALUE_TAGS } from '../lib/programValues';
-import { monitorCall, reportCallProgress } from './callMonitor';
-import type { CallSite } from './callMonitor';
-import { RESOURCE_ERRORS, describeFailure } from './describeFailure';
+import { ProgramError } from '../../lib/programError';
+import { VALUE_TAGS } from '../../lib/programValues';
+import { monitorCall, reportCallProgress } from '../callMonitor';
+import type { CallSite } from '../callMonitor';
+import { HandlerError, NO_INPUTS } from '../interpreter';
+import type { EventInputs } from '../interpreter';
+import { RESOURCE_ERRORS } from '../resourceErrors';
+import { describeFailure } from './describeFailure';
 import type { GuestFailure } from './describeFailure';
 import guestGlobals from './guestGlobals.js?raw';
 import guestRuntime from './guestRuntime.js?raw';
 import guestValues from './guestValues.js?raw';
-import { PROGRAM_LIMITS } from './limits';
+import { PROGRAM_LIMITS } from '../limits';
 import { locateInSource } from './locateInSource';
 
 /** This module is compiled without the DOM's or Node's types. */
@@ -28,14 +31,6 @@ const MAX_TICKS = PROGRAM_LIMITS.operations / 10_000 + 1;
 const FIRST_ATTEMPT_TICKS = 3;
 /** Each crash leaks a runtime and a part of the WebAssembly stack. */
 const MAX_CRASHES = 16;
-
-/** The inputs of an event that a program reads on demand. Each must return the same value throughout the event. */
-export interface EventInputs {
-  readClock(): number;
-  drawSeed(): number;
-}
-
-const NO_INPUTS: EventInputs = { readClock: () => 0, drawSeed: () => 0 };
 
 interface Guest {
   readonly context: QuickJSContext;
@@ -227,6 +222,7 @@ export class VirtualMachine {
     const failure = text === '' ? null : (JSON.parse(text) as GuestFailure);
     const isMemoryFull = this.getMemoryBytes() > 0.9 * PROGRAM_LIMITS.memoryMiB * 1024 * 1024;
     const details = describeFailure(failure, site, { isInterrupted, isMemoryFull });
-    return new ProgramError(locateInSource(details, this.compiled, this.source));
+    const located = locateInSource(details, this.compiled, this.source);
+    return new HandlerError(located, failure?.effects ?? []);
   }
 }

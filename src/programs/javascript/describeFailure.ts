@@ -1,7 +1,8 @@
 /** Turns an exception in the sandbox into an error with a position and a hint. */
-import type { ProgramErrorDetails, ProgramErrorKind } from '../lib/programError';
-import type { CallSite } from './callMonitor';
-import { PROGRAM_LIMITS } from './limits';
+import type { ProgramErrorDetails, ProgramErrorKind } from '../../lib/programError';
+import type { CallSite } from '../callMonitor';
+import type { RequestedEffect } from '../interpreter';
+import { RESOURCE_ERRORS } from '../resourceErrors';
 
 /** A misuse of the API, which has a `kind` and a `hint`, or an exception, which has a `name`. */
 export interface GuestFailure {
@@ -15,30 +16,8 @@ export interface GuestFailure {
   /** Set while a node starts, to tell `init` from `onStart`. */
   readonly handler: string;
   readonly logs: readonly string[];
+  readonly effects: readonly RequestedEffect[];
 }
-
-export const RESOURCE_ERRORS = {
-  stepLimit: {
-    kind: 'stepLimit',
-    message: `The program did not finish within ${PROGRAM_LIMITS.operations / 1_000_000} million steps, which is ${PROGRAM_LIMITS.operations / 2_000_000} million iterations of a simple loop.`,
-    hint: 'Look for an endless loop. A handler cannot wait: it must return before any message arrives or time passes.',
-  },
-  recursion: {
-    kind: 'recursion',
-    message: 'The call stack overflowed.',
-    hint: 'Look for functions that call themselves or each other without end.',
-  },
-  memory: {
-    kind: 'memory',
-    message: `The program used more than ${PROGRAM_LIMITS.memoryMiB} MiB of memory.`,
-    hint: 'Look for an array or a string that keeps growing.',
-  },
-  async: {
-    kind: 'async',
-    message: 'The program uses a promise or import(), which would never continue.',
-    hint: 'Remove async, await and then(). To wait, call node.setTimer() and continue in onTimer.',
-  },
-} as const satisfies Record<string, ProgramErrorDetails>;
 
 export const SYNTAX_HINT =
   'Look for a typo, or a missing bracket or comma, at or before this position.';

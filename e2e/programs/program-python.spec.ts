@@ -1,0 +1,51 @@
+/** Writing a program in Python: the language switch, the editor's help, the tests and a share link. */
+import { readFileSync } from 'node:fs';
+import { ConclavePage } from '../support/conclavePageObject';
+import { expect, FULL, test } from '../support/playwrightFixtures';
+import { ProgramEditorPage } from '../support/programEditorPageObject';
+
+const SOLUTION = readFileSync(
+  new URL('../../examples/programs/chang_roberts.py', import.meta.url),
+  'utf8',
+);
+
+test('an assignment is solved in Python, and its link replays', FULL, async ({ page, context }) => {
+  const [conclave, editor] = [new ConclavePage(page), new ProgramEditorPage(page)];
+  const downloads: string[] = [];
+  page.on('request', (request) => downloads.push(request.url()));
+  await editor.openAssignment('ring');
+  expect(downloads.join()).not.toContain('pythonInterpreter');
+  await editor.code.press('ControlOrMeta+End');
+  await page.keyboard.insertText('// My note');
+
+  await editor.language('Python').click();
+  await expect(editor.code).toContainText('class Ring(Node):');
+  await expect(editor.panel).toContainText('self.leader is None until');
+  await editor.code.press('ControlOrMeta+End');
+  await editor.code.press('ArrowUp');
+  await editor.code.press('End');
+  await page.keyboard.type('\nmatch sender:\nself.set');
+  await expect(editor.completion('set_timer')).toBeVisible();
+  await expect(editor.code).toContainText(`${' '.repeat(12)}self.set`, { useInnerText: true });
+  await expect(editor.error).toContainText('This Python has no match statement.');
+
+  await editor.language('JavaScript').click();
+  await expect(editor.code).toContainText('// My note');
+  await editor.run(
+    SOLUTION.replace('self.leader = self.id', 'self.leader = self.id; print("I won")'),
+  );
+  await expect(editor.language('Python')).toHaveAttribute('aria-pressed', 'true');
+  await conclave.expectLeader('24');
+  await editor.openTab('Console');
+  await editor.consoleLine('I won').click();
+  await expect(editor.handlerLines.first()).toContainText('@on_message("ELECTION")');
+  const { event } = await conclave.waitForUrlPosition();
+  const link = page.url();
+  await editor.runTests.click();
+  await expect(editor.testSummary('Ring election')).toContainText('All', { timeout: 60_000 });
+
+  const recipient = new ConclavePage(await context.newPage());
+  await recipient.page.goto(link);
+  await new ProgramEditorPage(recipient.page).consent.run.click();
+  await expect(recipient.notices).toContainText(`reproduced exactly, up to event ${event}.`);
+});

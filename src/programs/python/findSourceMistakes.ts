@@ -1,0 +1,182 @@
+/** Finds the mistakes that a Python program's source shows: errors that would mislead when run, and warnings. */
+import type { ProgramErrorDetails } from '../../lib/programError';
+import { mergeWarnings } from '../../lib/programWarnings';
+import type { ProgramWarning } from '../../lib/programWarnings';
+import { findClosestWord } from '../../scenario/fuzzyMatch';
+import { API_NAMES, STATUS_NAMES, isAssigned } from './pythonSource';
+import type { Method, PythonSource, SyntaxNode } from './pythonSource';
+
+export const WAIT_HINT =
+  'A handler must return before time passes. Call self.set_timer(name, ms), and continue in a method marked with @on_timer(name).';
+
+const CLASS_KEYS = ['properties', 'heartbeats', 'topology'];
+
+const isInside = (inner: SyntaxNode, outer: SyntaxNode): boolean =>
+  outer.from <= inner.from && inner.to <= outer.to;
+
+/** Returns the parameters with which Conclave calls the method, or null if it is no handler. */
+function listPassedParameters({ name, decorators }: Method): readonly string[] | null {
+  if (decorators.some((text) => /^@(conclave\.)?on_message\b/.test(text)))
+    return ['self', 'sender'];
+  if (decorators.some((text) => /^@(conclave\.)?on_timer\b/.test(text))) return ['self'];
+  return name === 'on_start' ? ['self', 'saved'] : null;
+}
+
+function checkHandler(source: PythonSource, method: Method): ProgramErrorDetails | null {
+  const { name, parameters, hasRest, node } = method;
+  const passed = listPassedParameters(method);
+  if (passed === null) return null;
+  const line = source.getLine(node);
+  if (source.list('yield').some((one) => isInside(one, node)))
+    return {
+      kind: 'async',
+      message: `${name} uses \`yield\`, so it would never run.`,
+      hint: WAIT_HINT,
+      line,
+    };
+  const isMessage = passed.includes('sender');
+  const required = parameters.filter(({ isRequired }) => isRequired).length;
+  const usesSelf = source.attributes.some((one) => isInside(one.node, node));
+  const lacksSelf =
+    parameters[0]?.name !== 'self' && (usesSelf || parameters.length < passed.length);
+  const problem = lacksSelf
+    ? 'has no parameter `self`'
+    : parameters.length < passed.length && !hasRest
+      ? `has no parameter \`${passed.at(-1)}\``
+      : required > passed.length && !isMessage
+        ? `has the parameter \`${parameters[passed.length]?.name}\`, which nothing passes`
+        : null;
+  if (problem === null) return null;
+  const fields = isMessage ? ', and add a parameter for each field of the message' : '';
+  const hint = `Write def ${name}(${passed.join(', ')})${fields}.`;
+  return { kind: 'definition', message: `The handler ${name} ${problem}.`, hint, line };
+}
+
+export function findSourceError(source: PythonSource): ProgramErrorDetails | null {
+  const [keyword] = [...source.list('async'), ...source.list('await')];
+  if (keyword !== undefined) {
+    const message = 'A program cannot use `async` or `await`.';
+    return { kind: 'async', message, hint: WAIT_HINT, line: source.getLine(keyword) };
+  }
+  return source.methods.map((method) => checkHandler(source, method)).find(Boolean) ?? null;
+}
+
+/** `leader = sender` in a method makes a local variable, and loses the change. */
+function findLostAssignments(source: PythonSource): ProgramWarning[] {
+  const variables = [...STATUS_NAMES, ...source.attributes.map(({ name }) => name)];
+  return source.methods.flatMap((method) => {
+    const names = source.list('VariableName').filter((one) => isInside(one, method.node));
+    // The name of a keyword argument is no use of the variable.
+    const isRead = (name: string): boolean =>
+      names.some(
+        (one) =>
+          source.getText(one) === name && one.nextSibling?.name !== 'AssignOp' && !isAssigned(one),
+      );
+    return names.filter(isAssigned).flatMap((node): ProgramWarning[] => {
+      const name = source.getText(node);
+      if (!variables.includes(name) || isRead(name)) return [];
+      const message = `\`${name}\` is a local variable here, so this value is lost when the method returns.`;
+      return [
+        { kind: 'lostChange', message, hint: `Write self.${name}.`, line: source.getLine(node) },
+      ];
+    });
+  });
+}
+
+/** An attribute that is assigned in one place and never read, and that resembles another. */
+function findMisspelledAttributes(source: PythonSource): ProgramWarning[] {
+  const { attributes } = source;
+  const count = (name: string): number => attributes.filter((one) => one.name === name).length;
+  const established = [
+    ...STATUS_NAMES,
+    ...attributes.map(({ name }) => name).filter((name) => count(name) > 1),
+  ];
+  return attributes.flatMap(({ node, name, isAssigned: isWrite }): ProgramWarning[] => {
+    const isUnread = attributes.every((one) => one.name !== name || one.isAssigned);
+    if (!isWrite || !isUnread || STATUS_NAMES.includes(name)) return [];
+    const meant = findClosestWord(
+      name,
+      established.filter((other) => other !== name),
+    );
+    if (meant === null || (count(name) > 1 && count(meant) > 0)) return [];
+    const message = `\`self.${name}\` is assigned, but nothing reads it.`;
+    return [
+      {
+        kind: 'unknownName',
+        message,
+        hint: `Did you mean \`self.${meant}\`?`,
+        line: source.getLine(node),
+      },
+    ];
+  });
+}
+
+function findMisspelledKeys(source: PythonSource): ProgramWarning[] {
+  const names = source.classAttributes.map((node) => source.getText(node));
+  const missing = CLASS_KEYS.filter((key) => !names.includes(key));
+  return source.classAttributes.flatMap((node, index): ProgramWarning[] => {
+    const name = names[index] ?? '';
+    const meant =
+      findClosestWord(name.replace(/y$/, 'ies'), missing) ?? findClosestWord(name, missing);
+    const isUsed = source.list('PropertyName').some((one) => source.getText(one) === name);
+    if (meant === null || isUsed) return [];
+    const message = `Conclave does not read \`${name}\`, so it is ignored.`;
+    return [
+      {
+        kind: 'unknownName',
+        message,
+        hint: `Did you mean \`${meant}\`?`,
+        line: source.getLine(node),
+      },
+    ];
+  });
+}
+
+/** Statements that do nothing, or whose effect is lost. */
+function findIdleStatements(source: PythonSource): ProgramWarning[] {
+  const methods = [
+    ...source.methods.map(({ name }) => name),
+    ...API_NAMES.slice(API_NAMES.indexOf('send')),
+  ];
+  return source.attributes.flatMap(({ node, name }): ProgramWarning[] => {
+    const line = source.getLine(node);
+    const statement = node.parent?.name === 'BinaryExpression' ? node.parent : node;
+    if (statement.parent?.name === 'ExpressionStatement' && statement.from === node.from) {
+      if (statement === node && methods.includes(name)) {
+        const message = `\`self.${name}\` is not called, so nothing happens.`;
+        return [{ kind: 'ignored', message, hint: `Write self.${name}().`, line }];
+      }
+      if (source.getText(node.nextSibling) === '==')
+        return [
+          {
+            kind: 'lostChange',
+            message: `This compares \`self.${name}\`, and changes nothing.`,
+            hint: 'To assign, write one equals sign.',
+            line,
+          },
+        ];
+    }
+    const isChanged = /^\.(append|extend|insert|remove|pop|clear)\(/.test(
+      source.text.slice(node.to, node.to + 10),
+    );
+    if (!isChanged || !['all', 'peers', 'neighbors'].includes(name)) return [];
+    const message = `\`self.${name}\` is read-only, so this change is lost after the event.`;
+    return [
+      {
+        kind: 'lostChange',
+        message,
+        hint: `Keep a copy, as in self.alive = list(self.${name}).`,
+        line,
+      },
+    ];
+  });
+}
+
+export function findSourceWarnings(source: PythonSource): readonly ProgramWarning[] {
+  return mergeWarnings([
+    ...findLostAssignments(source),
+    ...findMisspelledAttributes(source),
+    ...findMisspelledKeys(source),
+    ...findIdleStatements(source),
+  ]);
+}

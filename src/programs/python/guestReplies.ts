@@ -1,0 +1,150 @@
+/**
+ * Reads what the Python guest returns. A program can reach the guest's functions and replace them, so every reply is
+ * checked for its shape.
+ */
+import { ProgramError } from '../../lib/programError';
+import { VALUE_TAGS } from '../../lib/programValues';
+import type { Access } from '../callObserver';
+import type { Argument, Declarations, EventReply, RequestedEffect } from '../interpreter';
+import { PROGRAM_LIMITS } from '../limits';
+import type { GuestMisuse } from './describeMisuse';
+
+/** The guest's own tags add up to three levels to each level of a value. */
+const MAX_DEPTH = 4 * PROGRAM_LIMITS.jsonDepth + 8;
+
+function reject(): never {
+  throw new ProgramError({
+    kind: 'exception',
+    message: "The program has changed Conclave's own functions.",
+    hint: 'Use only the attributes and methods of self.',
+  });
+}
+
+function parseList(text: string): readonly unknown[] {
+  try {
+    return readList(JSON.parse(text));
+  } catch {
+    return reject();
+  }
+}
+
+const readList = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : reject());
+const readText = (value: unknown): string => (typeof value === 'string' ? value : reject());
+const readFields = (value: unknown): object =>
+  typeof value === 'object' && value !== null && !Array.isArray(value) ? value : reject();
+
+function readArgument(value: unknown): Argument {
+  if (Array.isArray(value)) return [readText(value[0]).slice(0, 60)];
+  return value === null || typeof value === 'number' ? value : readText(value).slice(0, 100);
+}
+
+function compareItems(a: string, b: string): number {
+  // An item is a value or a pair, and numbers keep their order.
+  const difference = parseFloat(a.replace('[', '')) - parseFloat(b.replace('[', ''));
+  return difference || (a < b ? -1 : Number(a > b));
+}
+
+/** MicroPython's dicts and sets have no order, so equal values get the same JSON only by sorting them. */
+function stringify(value: unknown, depth = 0, isUnordered = false): string {
+  if (typeof value !== 'object' || value === null) return JSON.stringify(value) ?? reject();
+  if (depth > MAX_DEPTH) reject();
+  if (Array.isArray(value)) {
+    const items = value.map((item) => stringify(item, depth + 1));
+    return `[${(isUnordered ? items.sort(compareItems) : items).join(',')}]`;
+  }
+  const fields = Object.entries(value)
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([key, item]) => {
+      const isCollection = key === VALUE_TAGS.set || key === VALUE_TAGS.map;
+      if (key === VALUE_TAGS.map) readList(item).forEach(readList);
+      return `${JSON.stringify(key)}:${stringify(item, depth + 1, isCollection)}`;
+    });
+  return `{${fields.join(',')}}`;
+}
+
+function readEffect(value: unknown): RequestedEffect {
+  const [kind, first, second, third] = readList(value);
+  switch (kind) {
+    case 'send':
+      return [kind, readArgument(first), readArgument(second), stringify(readFields(third))];
+    case 'setTimer':
+      return [kind, readArgument(first), readArgument(second), readArgument(third)];
+    case 'cancelTimer':
+      return [kind, readArgument(first)];
+    default:
+      return kind === 'persist' ? [kind, stringify(first)] : reject();
+  }
+}
+
+function readEffects(value: unknown): readonly RequestedEffect[] {
+  const effects = readList(value).map(readEffect);
+  return effects.filter(([kind]) => kind === 'persist').length > 1 ? reject() : effects;
+}
+
+function readLogs(value: unknown): readonly string[] {
+  const { logLines, logCharacters } = PROGRAM_LIMITS;
+  return readList(value)
+    .slice(0, logLines + 1)
+    .map((line, index) =>
+      index === logLines ? '(further output omitted)' : readText(line).slice(0, logCharacters),
+    );
+}
+
+export function readEventReply(text: string): EventReply {
+  const [state, status, effects, logs] = parseList(text);
+  const [leader = null, term = null, role = null, parent = null] =
+    readList(status).map(readArgument);
+  const json = stringify(readFields(state));
+  return { json, leader, term, role, parent, effects: readEffects(effects), logs: readLogs(logs) };
+}
+
+export const readAccesses = (text: string): readonly (readonly [Access['kind'], string])[] =>
+  parseList(text).map((access) => readList(access).map(readText) as [Access['kind'], string]);
+
+/** What had happened when a call failed. */
+export interface GuestReport {
+  readonly misuse: GuestMisuse | null;
+  readonly isInInit: boolean;
+  readonly effects: readonly RequestedEffect[];
+  readonly logs: readonly string[];
+}
+
+/** `text` is null if there was no memory left for the report. */
+export function readReport(text: string | null): GuestReport {
+  const [misuse = null, isInInit, effects = [], logs = []] = parseList(text ?? '[]');
+  const readDetail = (one: unknown): string | string[] =>
+    Array.isArray(one) ? one.map(readText) : String(readArgument(one));
+  return {
+    misuse: misuse === null ? null : (readList(misuse).map(readDetail) as unknown as GuestMisuse),
+    isInInit: isInInit === true,
+    effects: readEffects(effects),
+    logs: readLogs(logs),
+  };
+}
+
+interface GuestDeclarations extends Pick<Declarations, 'properties' | 'heartbeats' | 'topology'> {
+  /** The decorators, in order. */
+  readonly marked: readonly (readonly [
+    kind: 'onMessage' | 'onTimer',
+    name: string,
+    method: string,
+  ])[];
+  readonly hasOutput: boolean;
+}
+
+export function readDeclarations(text: string): GuestDeclarations {
+  const [marked, lists, topology, hasOutput] = parseList(text);
+  const [properties = null, heartbeats = null] = readList(lists).map((list) =>
+    list === null ? null : readList(list).map(readArgument),
+  );
+  return {
+    marked: readList(marked).map((one) => {
+      const [kind, name, method] = readList(one);
+      return [kind === 'onTimer' ? kind : 'onMessage', readText(name), readText(method)];
+    }),
+    properties,
+    heartbeats,
+    ...(topology !== null && { topology: readArgument(topology) }),
+    hasOutput: hasOutput === true,
+  };
+}

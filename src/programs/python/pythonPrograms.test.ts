@@ -1,0 +1,148 @@
+/** Python programs behave like JavaScript ones, and keep their values between events. */
+import { describe, expect, it } from 'vitest';
+import { translateApiNames } from '../../lib/programApiNames';
+import { findLanguage } from '../../lib/programLanguage';
+import { getProgramHandlers, getProgramOutput } from '../../session/programEventDetails';
+import type { Session } from '../../session/types';
+import { PROGRAM_EXAMPLES, PYTHON_EXAMPLES } from '../examples';
+import { withPythonStart } from '../testing/pythonProgram';
+import { loadProgramDocument, runProgram, withOnStart } from '../testing/runProgram';
+
+/** The examples name their fields differently. */
+const listMessages = (run: Session) =>
+  Array.from({ length: run.trace.sends }, (_, index) => {
+    const { from, to, sentUs } = run.trace.sent(index);
+    return [
+      from,
+      to,
+      sentUs,
+      ...Object.values(run.message(index) ?? {})
+        .map(String)
+        .sort(),
+    ];
+  });
+
+function listOutput(run: Session): string[] {
+  expect(run.ended?.programError).toBeUndefined();
+  return Array.from({ length: run.trace.length }, (_, event) =>
+    getProgramOutput(run, event),
+  ).flat();
+}
+
+const FAILOVER = {
+  nodes: 5,
+  untilMs: 2000,
+  commands: [
+    { atMs: 600, do: 'crash', node: 'leader' },
+    { atMs: 1200, do: 'restart', node: 'crashed' },
+  ],
+};
+
+it.each([
+  ['chang-roberts', { nodes: [3, 17, 5, 24, 1], network: { fifo: true } }],
+  ['echo-election', { nodes: 9, topology: { kind: 'grid' }, params: { initiators: ['n2', 'n7'] } }],
+  ['bully', FAILOVER],
+  ['raft-election', { ...FAILOVER, network: { loss: 0.1, duplicate: 0.1 }, disk: { writeMs: 3 } }],
+] as const)(
+  '%s sends the same messages at the same times in both languages',
+  async (id, settings) => {
+    const expected = listMessages(await runProgram(PROGRAM_EXAMPLES[id], settings));
+    const python = await runProgram(PYTHON_EXAMPLES[id], { ...settings, language: 'python' });
+    expect(expected.length).toBeGreaterThan(10);
+    expect(listMessages(python)).toEqual(expected);
+  },
+);
+
+it('has the same node, clock and random numbers as JavaScript', async () => {
+  const settings = { nodes: [7, 3, 9, 4], topology: { kind: 'line' }, params: { initiators: [3] } };
+  const javaScript = withOnStart(
+    "console.log([node.id, node.next, node.previous, ...node.all, ...node.peers, ...node.neighbors, +node.isInitiator, node.now, node.random(1, 1e6), Math.floor(Math.random() * 1e6)].join(' '));",
+  );
+  const python = withPythonStart(
+    'print(self.id, self.next, self.previous, *(self.all + self.peers + self.neighbors + [int(self.is_initiator), int(self.now), self.random(1, 10**6), int(random.random() * 1e6)]))',
+    'import random',
+  );
+  expect(listOutput(await runProgram(python, settings))).toEqual(
+    listOutput(await runProgram(javaScript, settings)),
+  );
+});
+
+it('keeps every kind of value in the state, in a message and on disk', async () => {
+  const top = `from collections import Counter, defaultdict
+from enum import *
+from typing import *
+class Role(Enum):
+    WAITING = auto()
+class Kind(str, Enum):
+    VALUE = "VALUE"
+def create():
+    groups = defaultdict(set)
+    groups[1].add((2, "b"))
+    return [{3, 10}, (1, [2]), {4: None, "@Set": 1.5}, Role.WAITING, float("inf"), 2**70, groups, Counter("aab")]
+def compare(value):
+    print([type(a) is type(b) and (dict(a.items()) == dict(b.items()) if isinstance(a, dict) else a == b) for a, b in zip(value, create())] == [True] * 8, value[6][9], value[7]["z"])`;
+  const body = `if saved: compare(saved)
+self.value, self.role = create(), Role.WAITING
+self.persist(self.value)
+if not saved: self.send(1, Kind.VALUE, type=self.value)`;
+  const handler =
+    '@on_message(Kind.VALUE)\ndef on_value(self, sender, type):\n compare(type)\n compare(self.value)';
+  const commands = ['crash', 'restart'].map((action, at) => ({
+    atMs: 100 + at,
+    do: action,
+    node: 'n1',
+  }));
+  const run = await runProgram(withPythonStart(body, top, handler), { nodes: 1, commands });
+  expect(listOutput(run)).toEqual(Array(3).fill('True set() 0'));
+  expect(run.world.node('n1').state).toMatchObject({ role: 'waiting' });
+});
+
+it('gives equal states the same JSON, and sorts stably', async () => {
+  const body = `ids = [17, 1, 9, 33, 2][:: 1 if self.id == 1 else -1]
+self.seen, self.by_id = set(ids), {one: 0 for one in ids}
+print(sorted("bB aA bC aD".split(), key=lambda word: word[0], reverse=True))`;
+  const run = await runProgram(withPythonStart(body), { nodes: 2 });
+  const [first, second] = ['n1', 'n2'].map((id) => run.world.node(id).state);
+  expect(first).toMatchObject({ json: expect.stringContaining('{"@Set":[1,2,9,17,33]}') });
+  expect(second).toMatchObject({ json: (first as unknown as { json: string }).json });
+  expect(listOutput(run)[0]).toBe("['bB', 'bC', 'aA', 'aD']");
+});
+
+it('marks the lines of the handler that ran, with Windows line ends too', async () => {
+  const source = withPythonStart('self.set_timer("tick", 5)', '', '\n# A comment');
+  const run = await runProgram(source.replaceAll('\n', '\r\n'), { nodes: 1 });
+  expect(getProgramHandlers(run, 1)).toMatchObject([
+    { id: '@on_timer("tick")', sourceLines: { from: 9, to: 11 } },
+  ]);
+});
+
+describe('the language', () => {
+  it('is shown by the code, and else by the name of the file', () => {
+    for (const source of Object.values(PROGRAM_EXAMPLES))
+      expect(findLanguage(source, 'a.py')).toBe('javascript');
+    for (const source of Object.values(PYTHON_EXAMPLES))
+      expect(findLanguage(source, 'a.js')).toBe('python');
+    expect(findLanguage(withOnStart('', '/*\ndef start(self):\n*/'))).toBe('javascript');
+    expect(findLanguage(withPythonStart('pass  # export default {}'))).toBe('python');
+    expect(['a.PY', 'a.js', ''].map((name) => findLanguage('print(1)', name))).toEqual([
+      'python',
+      'javascript',
+      'javascript',
+    ]);
+  });
+
+  it('is the one that a scenario names', async () => {
+    const loaded = await loadProgramDocument(PROGRAM_EXAMPLES.bully, { language: 'python' });
+    expect(loaded).toMatchObject({
+      problems: [{ problem: expect.stringContaining('This is JavaScript') }],
+    });
+  });
+
+  it("decides the API's names in a text", () => {
+    const text =
+      'Set `state.leader` to `null` in `onStart`. Use `node.all.length` and node.setTimer(). See the node.';
+    expect(translateApiNames(text, 'python')).toBe(
+      'Set `self.leader` to `None` in `on_start`. Use `len(self.all)` and self.set_timer(). See the node.',
+    );
+  });
+});
