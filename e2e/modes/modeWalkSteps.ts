@@ -1,6 +1,7 @@
 /** The steps of the random walk. Each one acts as a user would, and says which mode it must lead to. */
 import type { Page } from 'playwright/test';
 import type { Scenario } from '../../src/scenario/types';
+import { getAlgorithmPicker } from '../support/algorithmPicker';
 import { ConclavePage } from '../support/conclavePageObject';
 import { dropFile } from '../support/dropFile';
 import { ErrorPage } from '../support/errorPageObject';
@@ -212,6 +213,10 @@ export const STEPS: { readonly [name: string]: Step } = {
     run: async (tab) => {
       await setUrlFragment(tab.page, '#assignment=bully');
       await expect(new ProgramEditorPage(tab.page).panel).toContainText('Bully election');
+      // An unchanged starter runs by itself, once the sandbox has loaded.
+      const stored = Object.values(await tab.modes.readStorage());
+      if (!stored.some((one) => one.includes('"assignment":"bully"') && one.includes('note-')))
+        await expect(getAlgorithmPicker(tab.page)).toContainText('Program', { timeout: 30_000 });
       await tab.waitForUrlWrites();
       expect(new URL(tab.page.url()).hash).toBe('#assignment=bully');
       return 'program';

@@ -143,19 +143,19 @@ function readMessagesInFlight(
   const tails = strokes
     .filter(({ dash }) => dash[0] === 1 && dash[1] === 4)
     .flatMap((one) => one.lines);
-  const getEndX = (line: readonly number[]): number => {
+  // A message and its duplicate can arrive together and wait for different times, so each tail is used once.
+  const takeEndX = (line: readonly number[]): number => {
     const [x, y] = [line.at(-2) ?? 0, line.at(-1) ?? 0];
-    const tail = tails.find(
+    const at = tails.findIndex(
       ([tx = 0, ty = 0]) => Math.abs(tx - x) < 0.01 && Math.abs(ty + 7 - y) < 0.01,
     );
-    return tail?.[2] ?? x;
+    return at < 0 ? x : (tails.splice(at, 1)[0]?.[2] ?? x);
   };
+  const spans = lines.map((line) => ({ from: line[0] ?? 0, y1: line[1] ?? 0, to: takeEndX(line) }));
   return rows.map(({ id: node, y }): UiClaim => {
-    const own = lines.filter(([, y1 = 0]) => Math.abs(y1 - y) < TOLERANCE_PX);
-    const crossing = own.filter(
-      (line) => (line[0] ?? 0) <= headX + 1 && getEndX(line) >= headX - 1,
-    );
-    const sure = crossing.filter((line) => (line[0] ?? 0) < headX - 1 && getEndX(line) > headX + 1);
+    const own = spans.filter(({ y1 }) => Math.abs(y1 - y) < TOLERANCE_PX);
+    const crossing = own.filter(({ from, to }) => from <= headX + 1 && to >= headX - 1);
+    const sure = crossing.filter(({ from, to }) => from < headX - 1 && to > headX + 1);
     return { by: 'timeline', on: 'sent', node, least: sure.length, most: crossing.length };
   });
 }

@@ -207,7 +207,9 @@ export const sharedBallotCaptionClaims: readonly CaptionStatementCheck[] = [
 const singleDecreeClaims: readonly CaptionStatementCheck[] = [
   {
     words: createGlobalRegex(`^It is ${NODE_ID_PATTERN}’s turn to propose`),
-    holds: (context, node = '') => self(context) === node && isProposer(context, node),
+    // The `timeout` command can give any node a turn.
+    holds: (context, node = '') =>
+      self(context) === node && (isProposer(context, node) || context.step?.byHand === true),
   },
   {
     words: createGlobalRegex(`^${NODE_ID_PATTERN} times out without a decision`),
