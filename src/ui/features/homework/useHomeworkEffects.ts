@@ -90,6 +90,8 @@ export function useWithheldRun(isWithheld: boolean): void {
   useEffect(() => {
     if (!isWithheld) return undefined;
     const closePanels = (): void => {
+      // The next mode opens its panel before React ends this effect.
+      if (stores.lesson.getState().active === null) return;
       const { panel, timeline } = stores.view.getState();
       if (panel !== null || timeline) stores.view.setState({ panel: null, timeline: false });
     };
