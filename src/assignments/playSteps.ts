@@ -278,7 +278,7 @@ class StepPlayer {
     }
     if (this.failure !== null) return;
     if (since === null) {
-      const expected = `Within ${timeLimitMs} ms, ${describeExpectedAgreement(agreement, rules, kernel.view.candidates.length)}. The agreement then lasts for ${formatMs(holdUs)}${holdUs > (step.forMs ?? 0) * 1000 ? ', a time that depends on the timeouts of the program' : ''}.`;
+      const expected = `Within ${timeLimitMs} ms, ${describeExpectedAgreement(agreement, rules, kernel.view.candidates.length)}. The agreement then lasts for ${formatMs(holdUs)}${holdUs > (step.forMs ?? 0) * 1000 ? ', or longer in a program with longer timeouts' : ''}.`;
       const isFlapping = firstBreak !== null && lastChange.us > (fromUs + deadlineUs) / 2;
       if (isFlapping && firstBreak !== null)
         return this.fail(expected, firstBreak.text, firstBreak);

@@ -3,6 +3,7 @@ import {
   ABRIDGED_NOTE,
   formatCluster,
   formatFinalState,
+  formatFinalStatesHeading,
   listStepDetails,
 } from '../explanation/formatDetails';
 import { formatTime } from '../explanation/formatValues';
@@ -55,13 +56,13 @@ export function formatExplanation(
       formatSteps(explanation, width),
     ),
     ...section(
-      'At the end:',
+      `${formatFinalStatesHeading(explanation)}:`,
       finalStates.flatMap((state) => wrapText(formatFinalState(state), width, '  ')),
     ),
     ...section(
       code.length < explanation.code.length
-        ? 'Code that ran, besides that shown above:'
-        : 'Code that ran:',
+        ? 'Code of the main steps, besides that shown above:'
+        : 'Code of the main steps:',
       formatCode(code),
     ),
   ];

@@ -6,6 +6,11 @@ import type { ExplainedStep, Explanation, FinalNodeState, Variable, VariableChan
 
 export const ABRIDGED_NOTE = 'More remote causes are left out. The replay has every event.';
 
+const CHANGE_VERBS: { readonly [kind in ExplainedStep['kind']]?: string } = {
+  start: 'Sets',
+  restart: 'Compared with before the crash, changes',
+};
+
 const formatLine = (line: number | null | undefined): string => (line ? ` (line ${line})` : '');
 
 const formatVariables = (variables: readonly Variable[]): string =>
@@ -37,8 +42,7 @@ export function listStepDetails(step: ExplainedStep): readonly string[] {
     .join(' and ');
   return [
     `Runs ${handler.name}${formatLine(handler.lines?.from)}${read}.`,
-    changes.length > 0 &&
-      `${step.kind === 'start' ? 'Sets' : 'Changes'} ${formatChanges(changes)}.`,
+    changes.length > 0 && `${CHANGE_VERBS[step.kind] ?? 'Changes'} ${formatChanges(changes)}.`,
     ...effects.map(({ text, line }) => `${text}${formatLine(line)}.`),
     missing !== '' && step.kind === 'message' && !handler.hasFailed && `It ${missing}.`,
     repeats !== null &&
@@ -62,8 +66,16 @@ export function formatCluster({ nodes, steps }: Explanation): string {
   );
   const all = nodes.length === 1 ? 'one node' : `${nodes.length} nodes`;
   const graph =
-    edges.length === 0 ? '' : ` The nodes in these steps have the edges ${formatFullList(edges)}.`;
+    edges.length === 0
+      ? ''
+      : ` The nodes that take these steps have the edges ${formatFullList(edges)}.`;
   return `The run has ${all}: ${formatFullList(names)}.${graph}`;
+}
+
+/** Crashed nodes are left out, and so are the last nodes of a large cluster. */
+export function formatFinalStatesHeading({ nodes, finalStates }: Explanation): string {
+  const isPartial = finalStates.length < nodes.length;
+  return `State of ${isPartial ? `${finalStates.length} of the ${nodes.length}` : 'the'} nodes at the end`;
 }
 
 export function formatFinalState({ node, variables, timers }: FinalNodeState): string {

@@ -2,6 +2,5 @@
 export const programStepsTexts = {
   'violation.tag.decisive': 'Decisive step',
   'violation.cause': 'Cause',
-  'violation.finalStates': 'State of the nodes at the end',
-  'violation.code': 'Code that ran',
+  'violation.code': 'Code of the main steps',
 };

@@ -4,6 +4,7 @@ import { useTranslation } from 'react-i18next';
 import {
   ABRIDGED_NOTE,
   formatFinalState,
+  formatFinalStatesHeading,
   listStepDetails,
 } from '../../../explanation/formatDetails';
 import type { Explanation } from '../../../explanation/types';
@@ -43,7 +44,7 @@ export function ProgramSteps({ violation, cause }: ProgramStepsProps): ReactNode
       {isAbridged && <p className="violation__property">{ABRIDGED_NOTE}</p>}
       {finalStates.length > 0 && (
         <details className="violation__rules">
-          <summary>{t('violation.finalStates')}</summary>
+          <summary>{formatFinalStatesHeading(cause)}</summary>
           {finalStates.map((state) => (
             <p key={state.node}>{formatFinalState(state)}</p>
           ))}
