@@ -2,7 +2,15 @@
 import { translateApiNames } from '../lib/programApiNames';
 import type { Explanation } from './types';
 
-const LITERALS: Readonly<Record<string, string>> = { null: 'None', true: 'True', false: 'False' };
+const LITERALS: Readonly<Record<string, string>> = {
+  null: 'None',
+  true: 'True',
+  false: 'False',
+  'Set {}': 'set()',
+  'Set {': '{',
+  'Map {': '{',
+  ' => ': ': ',
+};
 
 /** The keys that hold sentences or values. */
 const TEXT_KEYS: readonly string[] = ['text', 'value', 'before'];
@@ -15,7 +23,7 @@ const translate = (text: string): string =>
       index % 2 === 1
         ? part
         : translateApiNames(part, 'python').replaceAll(
-            /\b(null|true|false)\b/g,
+            /\b(null|true|false)\b|\b(Set \{\}|Set \{|Map \{)| => /g,
             (word) => LITERALS[word] ?? word,
           ),
     )

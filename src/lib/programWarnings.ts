@@ -5,6 +5,7 @@ export type ProgramWarningKind =
   | 'lostValue'
   | 'unknownName'
   | 'indexAsId'
+  | 'timeUnit'
   | 'async'
   | 'hiddenException'
   | 'ignored';

@@ -77,6 +77,18 @@ function createMessage(type: string, json: string): AnyMessage {
   return isObject && !('type' in body) && !('body' in body) ? { type, ...body } : { type, body };
 }
 
+function findTimerInSeconds(effects: readonly Effect[]): ProgramWarning | null {
+  for (const effect of effects) {
+    // A timer that waits for a computed deadline can be arbitrarily short, but is rarely this round.
+    if (effect[0] !== 'setTimer' || effect[3] >= 1000 || effect[3] === 0 || effect[3] % 50 !== 0)
+      continue;
+    const [, name, , maxUs] = effect;
+    const message = `The timer ${name} is set to only ${maxUs / 1000} ms.`;
+    return { kind: 'timeUnit', message, hint: `Times are in milliseconds. Did you mean ${maxUs}?` };
+  }
+  return null;
+}
+
 /** Its methods throw `Misuse`. */
 export class ReplyChecker {
   private culprit: Culprit | null = null;
@@ -99,8 +111,10 @@ export class ReplyChecker {
   }
 
   checkReply(reply: EventReply): StepResult {
-    const { json, parent, logs, warnings } = reply;
+    const { json, parent, logs } = reply;
     const effects = this.checkEffects(reply.effects);
+    const short = findTimerInSeconds(effects);
+    const warnings = short === null ? reply.warnings : [...(reply.warnings ?? []), short];
     this.culprit = null;
     this.checkSize('`state`', json, PROGRAM_LIMITS.stateCharacters);
     return {

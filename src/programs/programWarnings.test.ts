@@ -156,6 +156,14 @@ describe('warnings from a run', () => {
     );
   });
 
+  it('takes a very short timer for seconds', async () => {
+    const source = `export default {
+      init: () => ({ leader: null }), onStart: (s, node) => node.setTimer('wait', 0.15),
+      onMessage: {}, onTimer: { wait() {} },
+    };`;
+    expect(await runForWarnings(source)).toEqual(expectLines(/only 0.15 ms.*Did you mean 150/));
+  });
+
   it('reports only what its own run reaches', async () => {
     const source = withOnStart('if (node.id === 7) state.votes = Array(2);');
     expect(await runForWarnings(source, { nodes: 7 })).toEqual(expectLines(/Line 4: .*gaps/));

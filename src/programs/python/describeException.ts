@@ -53,6 +53,14 @@ const OTHER_SPELLINGS: Readonly<Record<string, string>> = {
 
 const HINTS: readonly (readonly [RegExp, string])[] = [
   [
+    /^unsupported types? for __or__: '(type|NoneType)'/,
+    'In this Python, only annotations can join types with |. For an alias, use typing.Optional or typing.Union.',
+  ],
+  [
+    /^arg is an empty sequence/,
+    'max() or min() was given nothing to compare. Add default=None, or check for an empty list first.',
+  ],
+  [
     /^unsupported types for .*'NoneType'/,
     'One of the values is None. Check `is not None` first, or start with a number.',
   ],
@@ -67,11 +75,11 @@ const HINTS: readonly (readonly [RegExp, string])[] = [
   [/^unsupported types for .*'dict_view'/, 'In this Python, keys() is no set. Write set(my_dict).'],
   [
     /^'type' object isn't subscriptable/,
-    'In this Python, only annotations can subscript a type. For an alias, use typing.List. For an enum, write getattr(Role, name).',
+    'In this Python, only annotations can subscript a type. For an alias, use typing.List. For an enum such as Role, write getattr(Role, name).',
   ],
   [
     /^'type' object isn't iterable|'type' has no len/,
-    'In this Python, an enum cannot be iterated. Write Role.__members__.values().',
+    'In this Python, an enum cannot be iterated. Add .__members__.values() to its name.',
   ],
   [
     /^__init__\(\) takes/,
@@ -93,10 +101,13 @@ const HINTS: readonly (readonly [RegExp, string])[] = [
   [/^'dict' object has no attribute 'add'/, '{} is an empty dict. For an empty set, write set().'],
   [/^'list' object has no attribute '(add|push)'/, 'Call append().'],
   [
-    /^'(str|int|float|deque)' object has no attribute/,
+    /^'(int|float|deque)' object has no attribute/,
+    'Check the spelling and the type. This Python also lacks some methods, such as int.bit_count(), so you may have to write this one yourself.',
+  ],
+  [
+    /^'str' object has no attribute/,
     'Check the spelling and the type. This Python also lacks some methods, such as str.title() and str.ljust(): use an f-string.',
   ],
-  [/^type object '\w+' has no attribute/, 'Check the spelling.'],
   [
     /^'\w+' object isn't callable/,
     'Remove the parentheses, or check whether a variable has the same name as a method.',
@@ -147,6 +158,13 @@ function findHint({ name, message, lines: [at] }: Traceback, source: PythonSourc
       (members.includes(quoted) ? null : suggest(quoted, members, 'self.')) ??
       `Set self.${quoted} in on_start, before anything reads it.`
     );
+  if (message.startsWith('type object')) {
+    const names = source.classAttributes.map((node) => source.getText(node));
+    return suggest(quoted, names) ?? 'Check the spelling.';
+  }
+  if (name === 'TypeError' && line.includes('.__dict__'))
+    return 'In this Python, __dict__ is read-only. Call setattr().';
+  if (quoted === 'cached_property') return 'Write @property instead.';
   if (name === 'ImportError' || /^'?module/.test(message))
     return /\bconclave\b/.test(line)
       ? (suggest(quoted, EXPORTS) ?? `conclave has only ${EXPORTS.join(', ')}.`)

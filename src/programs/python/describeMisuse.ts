@@ -15,7 +15,7 @@ export const MODULES: readonly string[] =
     ' ',
   );
 
-const RECORD_HINT = 'Use a dict, such as {"term": 1}, or a tuple.';
+const RECORD_HINT = 'Use a dict, such as {"term": 1}, a tuple or a collections.namedtuple.';
 const VALUE_HINT =
   'Use only numbers, strings, booleans, None, lists, tuples, sets, dicts and members of an Enum.';
 
@@ -29,7 +29,7 @@ const IMPORT_HINTS: readonly (readonly [RegExp, string])[] = [
     'Send with self.send(to, type, field=value), and receive in a method marked with @on_message(type).',
   ],
   [
-    /^(dataclasses|attrs?|pydantic|typing\.)/,
+    /^(dataclasses|attrs?|pydantic|types$|typing\.)/,
     `${RECORD_HINT} A message's fields are keyword arguments of self.send().`,
   ],
   [/^(logging|pprint|traceback|warnings)\b/, 'Call print(). Its output is attached to the event.'],
@@ -42,7 +42,6 @@ const IMPORT_HINTS: readonly (readonly [RegExp, string])[] = [
     /^(uuid|secrets|numpy)\b/,
     'Use self.random(min, max) or the module random, which follow the seed.',
   ],
-  [/^collections\.abc$/, 'Import the same names from typing.'],
 ];
 
 function describeImport(name: string): ProgramErrorDetails {
@@ -148,7 +147,7 @@ export function describeMisuse(
         : {
             kind: 'invalidCall',
             message: `self.${first}() was given too few arguments.`,
-            hint: `Write ${usage}. Only the fields have names.`,
+            hint: `Write ${usage}.`,
           };
     }
     case 'range':

@@ -16,10 +16,10 @@ const CAUSES: readonly (readonly [RegExp, Explanation])[] = [
     lacks('`{**other}`', 'Write dict(other, key=value), or first | second.'),
   ],
   [
-    /(?<=[[{]([^()]*,)?\s*|(\b(return|in)|=)\s*([^()]*,)?\s*|^\s*)\*[\w(]/,
+    /(?<=[[{]([^()]*,)?\s*|(\b(return|in)|[=,])\s*\(\s*([^()]*,)?\s*|(\b(return|in)|=)\s*([^()]*,)?\s*|^\s*)\*[\w(]/,
     lacks(
       '`*` inside a list, a set or a tuple',
-      'Write list(first) + [item], or set(first) | {item}.',
+      'Write list(first) + [item], tuple(first) + (item,), or set(first) | {item}.',
     ),
   ],
   [/^\s*def .*[(,]\s*\/\s*[,)]/, lacks('positional-only parameters', 'Remove the `/`.')],

@@ -83,6 +83,51 @@ function findLostAssignments(source: PythonSource): ProgramWarning[] {
   });
 }
 
+/** Built-in names that a node's members also use. */
+const BUILT_INS = [
+  'id',
+  'all',
+  'next',
+  'type',
+  'round',
+  'hash',
+  'min',
+  'max',
+  'sum',
+  'set',
+  'list',
+];
+
+/** A member's name without `self.`, which nothing in the file defines. Running it would raise a NameError. */
+function findMissingSelf(source: PythonSource): ProgramWarning[] {
+  const members = source.listMemberNames().filter((name) => !BUILT_INS.includes(name));
+  const names = source.list('VariableName');
+  const isOwnName = (node: SyntaxNode): boolean =>
+    source.classAttributes.includes(node) ||
+    source.methods.some((method) => method.node.getChild('VariableName')?.from === node.from);
+  const isKeyword = (node: SyntaxNode): boolean =>
+    node.parent?.name === 'ArgList' && node.nextSibling?.name === 'AssignOp';
+  // Any other use may define the name, as a parameter, a loop or an import does.
+  const isPlainRead = (node: SyntaxNode): boolean =>
+    /^(Call|Member|Binary|Unary|Conditional)Expression$|^(If|While|Return)Statement$|^FormatReplacement$/.test(
+      node.parent?.name ?? '',
+    ) ||
+    (node.parent?.name === 'ArgList' && node.parent.getChild('for') === null);
+  const uses = names.filter((node) => !isOwnName(node) && !isKeyword(node));
+  const defined = new Set(
+    uses.filter((one) => !isPlainRead(one)).map((one) => source.getText(one)),
+  );
+  return uses.flatMap((node): ProgramWarning[] => {
+    const name = source.getText(node);
+    const isInBody = source.methods.some((one) => isInside(node, one.node.lastChild ?? one.node));
+    if (!members.includes(name) || defined.has(name) || !isInBody) return [];
+    const message = `\`${name}\` is not defined here.`;
+    return [
+      { kind: 'unknownName', message, hint: `Write self.${name}.`, line: source.getLine(node) },
+    ];
+  });
+}
+
 /** An attribute that is assigned in one place and never read, and that resembles another. */
 function findMisspelledAttributes(source: PythonSource): ProgramWarning[] {
   const { attributes } = source;
@@ -175,6 +220,7 @@ function findIdleStatements(source: PythonSource): ProgramWarning[] {
 export function findSourceWarnings(source: PythonSource): readonly ProgramWarning[] {
   return mergeWarnings([
     ...findLostAssignments(source),
+    ...findMissingSelf(source),
     ...findMisspelledAttributes(source),
     ...findMisspelledKeys(source),
     ...findIdleStatements(source),

@@ -3,6 +3,8 @@
 # The members of all enums, by their qualified names.
 members = {}
 auto_count = 0
+# The types that `namedtuple` has made, by their names.
+records = {}
 
 
 def name_member(member: "Enum") -> str:
@@ -10,7 +12,9 @@ def name_member(member: "Enum") -> str:
 
 
 class Enum:
-    def __new__(cls: type, value: object) -> "Enum":
+    def __new__(cls: type, value: object, names: object = None) -> object:
+        if names is not None:
+            return create_enum(value, cls, names)
         for member in cls.__members__.values():
             if member.value == value:
                 return member
@@ -51,6 +55,23 @@ class ValueEnum(Enum):
         return str(self.value)
 
 
+class IntEnum(ValueEnum):
+    def __int__(self) -> int:
+        return self.value
+
+
+def add_arithmetic(name: str, compute: object) -> None:
+    setattr(IntEnum, "__" + name + "__", lambda self, other: compute(self.value, other))
+    setattr(IntEnum, "__r" + name + "__", lambda self, other: compute(other, self.value))
+
+
+add_arithmetic("add", lambda a, b: a + b)
+add_arithmetic("sub", lambda a, b: a - b)
+add_arithmetic("mul", lambda a, b: a * b)
+add_arithmetic("truediv", lambda a, b: a / b)
+add_arithmetic("floordiv", lambda a, b: a // b)
+
+
 class StrEnum(ValueEnum):
     pass
 
@@ -76,12 +97,25 @@ def add_members(cls: type) -> None:
         setattr(cls, name, member)
 
 
+def create_enum(name: str, base: type, names: object) -> type:
+    """Implements the call `Enum("Role", "FOLLOWER LEADER")`."""
+    global auto_count
+    require_top_level("An enum")
+    auto_count = 0
+    if type(names) is str:
+        names = names.replace(",", " ").split()
+    values = names if type(names) is dict else {one: auto() for one in names}
+    cls = type(name, (base,), values)
+    add_members(cls)
+    return cls
+
+
 def build_class(body: object, name: str, *bases: type, **options: object) -> type:
     global auto_count
     if options:
         fail("metaclass")
     if Enum in bases and (str in bases or int in bases):
-        bases = (ValueEnum,)
+        bases = (IntEnum if int in bases else ValueEnum,)
     is_enum = any(type(base) is type and issubclass(base, Enum) for base in bases)
     if is_enum:
         require_top_level("An enum")
@@ -160,6 +194,7 @@ def sort_stably(items: object, key: object = None, reverse: bool = False) -> lis
 
 
 def draw_integer(low: int, high: int) -> int:
+    low, high = [int(one) if isinstance(one, IntEnum) else one for one in (low, high)]
     if not (type(low) is int and type(high) is int and low <= high):
         fail("range", repr(low), repr(high))
     return low + int(draw_random() * (high - low + 1))
@@ -191,8 +226,11 @@ def read_nanoseconds() -> int:
     return round(read_clock() * 1000) * 1000
 
 
-def import_module(name: str, *_context: object) -> object:
-    return modules[name] if name in modules else fail("import", name)
+def import_module(name: str, *context: object) -> object:
+    if name not in modules:
+        fail("import", name)
+    # Without a list of names, `import a.b` binds `a`.
+    return modules[name if len(context) > 2 and context[2] else name.split(".")[0]]
 
 
 def add_module(name: str, **contents: object) -> None:
@@ -209,18 +247,24 @@ def add_module(name: str, **contents: object) -> None:
 def add_modules() -> None:
     import collections
 
+    def namedtuple(name: str, fields: object) -> type:
+        require_top_level("A named tuple")
+        names = fields.replace(",", " ") if type(fields) is str else fields
+        records[name] = collections.namedtuple(name, names)
+        return records[name]
+
     add_module("__future__", annotations=None)
     add_module(
         "collections",
         defaultdict=defaultdict,
         Counter=Counter,
         deque=lambda items=(), maxlen=None: collections.deque(items, maxlen or 10_000),
-        namedtuple=collections.namedtuple,
+        namedtuple=namedtuple,
         OrderedDict=collections.OrderedDict,
     )
     on_message, on_timer = create_decorator("onMessage"), create_decorator("onTimer")
     add_module("conclave", Node=Node, on_message=on_message, on_timer=on_timer)
-    add_module("enum", Enum=Enum, IntEnum=ValueEnum, StrEnum=StrEnum, auto=auto, unique=AnyType())
+    add_module("enum", Enum=Enum, IntEnum=IntEnum, StrEnum=StrEnum, auto=auto, unique=AnyType())
     add_module(
         "random",
         random=draw_random,
@@ -245,6 +289,7 @@ def add_modules() -> None:
     names = "Any Callable ClassVar Dict Final Iterable List Optional Set Tuple Union".split()
     types = {name: AnyType() for name in names}
     add_module("typing", TYPE_CHECKING=False, cast=lambda _, to: to, __getattr__=find_type, **types)
+    modules["collections.abc"] = modules["collections"].abc = modules["typing"]
     for name in ("abc", "copy", "functools", "heapq", "itertools", "json", "math", "operator", "re"):
         modules[name] = __import__(name)
 

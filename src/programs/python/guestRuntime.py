@@ -91,7 +91,9 @@ def add_effect(effect: list) -> None:
 
 
 def send(method: str, targets: list, arguments: tuple, fields: dict) -> None:
-    if len(arguments) != 1:
+    if not arguments and "type" in fields:
+        arguments = (fields.pop("type"),)
+    if len(arguments) != 1 or not targets and method == "send":
         fail("sendArguments", method, len(arguments))
     kind, body = pass_name(arguments[0]), encode_fields(fields, "message")
     for to in targets:
@@ -140,6 +142,8 @@ class Node:
         return ids
 
     def send(self, *arguments: object, **fields: object) -> None:
+        if not arguments and "to" in fields:
+            arguments = (fields.pop("to"),)
         send("send", arguments[:1], arguments[1:], fields)
 
     def broadcast(self, *arguments: object, **fields: object) -> None:

@@ -19,7 +19,7 @@ def pass_value(value: object) -> object:
     kind = type(value)
     if value is None or kind is str or (kind is int or kind is float) and abs(value) <= MAX_INTEGER:
         return value
-    return [repr(value)[:60]]
+    return pass_value(value.value) if isinstance(value, IntEnum) else [repr(value)[:60]]
 
 
 def pass_name(value: object) -> object:
@@ -51,6 +51,8 @@ def encode(value: object, path: object, depth: int) -> object:
         return tag("tuple", items) if kind is tuple else {SET: items}
     if kind is dict and not [key for key in value if type(key) is not str or key.startswith("@")]:
         return {key: encode(item, path, depth) for key, item in value.items()}
+    if records.get(kind.__name__) is kind:
+        return tag("namedtuple(" + kind.__name__ + ")", [encode(item, path, depth) for item in value])
     if kind is defaultdict and value.default_factory in FACTORIES.values():
         name = value.default_factory.__name__
     elif kind is not dict and kind is not Counter:
@@ -101,7 +103,10 @@ def decode_python(kind: str, payload: object) -> object:
         return Counter(decode(payload))
     if kind in FACTORIES:
         return FACTORIES[kind](payload)
-    return defaultdict(FACTORIES[kind[len("defaultdict(") : -1]], decode(payload))
+    family, name = kind[:-1].split("(")
+    if family == "namedtuple":
+        return records[name](*decode(payload))
+    return defaultdict(FACTORIES[name], decode(payload))
 
 
 def get_contents(value: object) -> object:

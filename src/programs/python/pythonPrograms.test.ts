@@ -97,6 +97,22 @@ if not saved: self.send(1, Kind.VALUE, type=self.value)`;
   expect(run.world.node('n1').state).toMatchObject({ role: 'waiting' });
 });
 
+it('supports named tuples, integer enums and keyword arguments of send', async () => {
+  const top = `from collections import namedtuple
+from collections.abc import Sequence
+from enum import Enum, IntEnum
+Vote = namedtuple("Vote", "term, node")
+Step = Enum("Step", "FIRST SECOND")
+class Wait(IntEnum):
+    SHORT = 7`;
+  const body = `self.set_timer("tick", Wait.SHORT)
+print(2 * Wait.SHORT + int(Wait.SHORT), self.random(Wait.SHORT, 7), Step.SECOND.value)
+self.send(to=1, type="VOTE", vote=Vote(3, self.id))`;
+  const handler = '@on_message("VOTE")\ndef on_vote(self, sender, vote): print(vote.term)';
+  const run = await runProgram(withPythonStart(body, top, handler), { nodes: 1 });
+  expect(listOutput(run)).toEqual(['21 7 2', '3']);
+});
+
 it('gives equal states the same JSON, and sorts stably', async () => {
   const body = `ids = [17, 1, 9, 33, 2][:: 1 if self.id == 1 else -1]
 self.seen, self.by_id = set(ids), {one: 0 for one in ids}
