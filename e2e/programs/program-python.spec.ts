@@ -28,6 +28,12 @@ test('an assignment is solved in Python, and its link replays', FULL, async ({ p
   await expect(editor.completion('set_timer')).toBeVisible();
   await expect(editor.code).toContainText(`${' '.repeat(12)}self.set`, { useInnerText: true });
   await expect(editor.error).toContainText('This Python has no match statement.');
+  await page.keyboard.type('up = self.id');
+  await expect(editor.completion('id').first()).toBeVisible();
+  // CodeMirror ignores Enter in the first 75 ms of a completion list.
+  await page.waitForTimeout(100);
+  await page.keyboard.type('\nnext_line');
+  await expect(editor.code).toContainText(/self\.id\s+next_line/, { useInnerText: true });
 
   await editor.language('JavaScript').click();
   await expect(editor.code).toContainText('// My note');

@@ -2,7 +2,7 @@
 export const counterexampleTexts = {
   'breakIt.title': 'Try to break it',
   'breakIt.intro':
-    'Choose a property and the allowed faults. Conclave runs {{name}} with your settings many times. If a run violates the property, Conclave shrinks it to a small counterexample and explains it.',
+    'Choose a property and the allowed faults. Conclave runs the algorithm with your settings many times. If a run violates the property, Conclave shrinks it to a small counterexample and explains it.',
   'breakIt.inLesson': 'Leave the lesson to search for a counterexample.',
   'breakIt.bug': 'With this bug:',
   'breakIt.property': 'Property to break',

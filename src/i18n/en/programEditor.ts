@@ -57,7 +57,8 @@ export const programEditorTexts = {
   'editor.tools': 'Output and help',
   'editor.tab.console': 'Console',
   'editor.tab.api': 'API',
-  'editor.console.empty': 'Output from console.log appears here. Select a line to go to its event.',
+  'editor.console.empty':
+    'Play or step the run, and output from console.log appears here. Select a line to go to its event.',
   'editor.console.earlier_one': '{{count}} earlier line is hidden. Seek back to see it.',
   'editor.console.earlier_other': '{{count}} earlier lines are hidden. Seek back to see them.',
   'editor.api.Program': 'The default export',
@@ -67,9 +68,9 @@ export const programEditorTexts = {
   'editor.api.Variables': 'The variables that Conclave reads',
   'editor.api.Class': 'The class',
   'editor.api.intro.python':
-    'Write one subclass of Node. Every node runs the same program. Keep all variables in attributes of self, because globals and class attributes are constants.',
+    'Write one subclass of Node. Every node runs the same program. Keep all variables in attributes of self, because globals and class attributes are constants. This is MicroPython: it has no match statement and no dataclasses, and a dict does not keep the order of insertion.',
   'editor.api.intro.javascript':
     'Write JavaScript or TypeScript. Every node runs the same program. Keep all variables in state, because top-level variables are reset for every event.',
   'editor.api.keys':
-    'Ctrl+Enter runs, Ctrl+Shift+Enter runs the tests, Ctrl+Space completes and Ctrl+F searches. Escape and then Tab leaves the editor.',
+    'Ctrl+Enter runs, Ctrl+Shift+Enter runs the tests, Tab completes and Ctrl+F searches. Escape and then Tab leaves the editor.',
 } as const;

@@ -13,6 +13,7 @@ export type StorageKey =
   | 'kept'
   | 'lessons'
   | 'name'
+  | 'programLanguage'
   | 'ownHomework'
   | `homework.${string}`
   | `lesson.${string}`

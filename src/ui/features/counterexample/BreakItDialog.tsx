@@ -20,7 +20,6 @@ import { Button } from '../../components/Button';
 import { Checkbox } from '../../components/Checkbox';
 import type { App } from '../../state/context/appContext';
 import { useMainApp } from '../../state/context/currentMode';
-import { getAlgorithmName } from '../../state/context/algorithmName';
 import type { SearchStatus } from './searchStore';
 import { cancelSearch, getSearchedScenario, searchStore, startSearch } from './searchStore';
 import './breakItDialog.css';
@@ -54,8 +53,7 @@ function SearchForm(props: { readonly app: App; readonly target: SearchTarget })
   const { app, target } = props;
   const { t } = useTranslation();
   const status = useStore(searchStore, (state) => state.status);
-  const { id, bug } = target.algorithm;
-  const name = getAlgorithmName(app.algorithms, id);
+  const { bug } = target.algorithm;
   const [properties] = useState(() => listSearchableProperties(target));
   const [property, setProperty] = useState(bug?.property ?? ANY_PROPERTY);
   const [faults, setFaults] = useState<readonly SearchFault[]>(SEARCH_FAULTS);
@@ -82,7 +80,7 @@ function SearchForm(props: { readonly app: App; readonly target: SearchTarget })
       : { label: t('breakIt.start'), onPress: () => void startSearch(app, { property, faults }) };
   return (
     <>
-      <p className="dialog__intro">{t('breakIt.intro', { name })}</p>
+      <p className="dialog__intro">{t('breakIt.intro')}</p>
       {bug !== undefined && (
         <p>
           <b>{t('breakIt.bug')}</b> {bug.question}

@@ -5,6 +5,7 @@ import { useStore } from 'zustand';
 import { LANGUAGE_NAMES, PROGRAM_LANGUAGES, recognizeLanguage } from '../../../lib/programLanguage';
 import type { ProgramLanguage } from '../../../lib/programLanguage';
 import { Button } from '../../components/Button';
+import { writeLocalStorage } from '../../lib/browserStorage';
 import { useApp } from '../../state/context/appContext';
 import type { App } from '../../state/context/appContext';
 import { showNotice } from '../../state/stores/noticeStore';
@@ -25,6 +26,8 @@ import { useDraftLanguage } from './useDraftLanguage';
 function switchLanguage(app: App, language: ProgramLanguage): void {
   const { draft } = draftStore.getState();
   const { choice } = assignmentStore.getState();
+  // An unedited template is not stored, so it cannot tell the next visit.
+  writeLocalStorage('programLanguage', language);
   if (getDraftLanguage(draft) === language) return;
   if (recognizeLanguage(draft.source) === null)
     return updateDraft({ name: nameForLanguage(draft.name, language) });

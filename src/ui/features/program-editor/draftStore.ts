@@ -7,7 +7,11 @@ import { LANGUAGE_EXTENSIONS, PROGRAM_EXTENSION, findLanguage } from '../../../l
 import type { ProgramLanguage } from '../../../lib/programLanguage';
 import { EXAMPLES_BY_LANGUAGE, PROGRAM_EXAMPLES } from '../../../programs/examples';
 import type { ExampleId } from '../../../programs/examples';
-import { readSessionStorage, writeSessionStorage } from '../../lib/browserStorage';
+import {
+  readLocalStorage,
+  readSessionStorage,
+  writeSessionStorage,
+} from '../../lib/browserStorage';
 import { generateRandomId } from '../../lib/randomId';
 import { showNotice } from '../../state/stores/noticeStore';
 import {
@@ -47,7 +51,8 @@ function findInitialDraft(): Draft {
   const drafts = listDrafts();
   const id = readSessionStorage('draft');
   const found = drafts.find((draft) => draft.id === id) ?? drafts[0];
-  return found ?? createDraft(DEFAULT_NAME, PROGRAM_EXAMPLES.template);
+  const language = readLocalStorage('programLanguage') === 'python' ? 'python' : 'javascript';
+  return found ?? createDraft(DEFAULT_NAME, EXAMPLES_BY_LANGUAGE[language].template);
 }
 
 migrateUnsavedDrafts();

@@ -4,12 +4,15 @@ import {
   autocompletion,
   closeBrackets,
   closeBracketsKeymap,
+  closeCompletion,
+  selectedCompletion,
+  selectedCompletionIndex,
 } from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
 import { bracketMatching, indentOnInput } from '@codemirror/language';
 import { linter } from '@codemirror/lint';
 import { searchKeymap } from '@codemirror/search';
-import { Compartment, Prec, StateEffect, StateField } from '@codemirror/state';
+import { Compartment, Prec, StateEffect, StateField, countColumn } from '@codemirror/state';
 import type { Extension, Text } from '@codemirror/state';
 import { Decoration, EditorView, keymap, lineNumbers } from '@codemirror/view';
 import type { DecorationSet } from '@codemirror/view';
@@ -26,6 +29,9 @@ export interface LineMark {
   readonly from: number;
   readonly to: number;
 }
+
+/** More would leave no room for the text on a phone. */
+const MAX_HANGING_COLUMNS = 16;
 
 export const setLineMarks = StateEffect.define<readonly LineMark[]>();
 
@@ -61,6 +67,30 @@ const replaceSelectionOnInput = EditorView.domEventHandlers({
     return true;
   },
 });
+
+/** Enter after a finished word starts a new line. It accepts only a completion that the user chose, or that continues the word. */
+function closeUnwantedCompletion(view: EditorView): false {
+  const { state } = view;
+  const { head } = state.selection.main;
+  const [word = ''] = /[\w$]*$/.exec(state.sliceDoc(state.doc.lineAt(head).from, head)) ?? [];
+  const label = selectedCompletion(state)?.label ?? word;
+  const isWanted =
+    selectedCompletionIndex(state) !== 0 || (label !== word && label.startsWith(word));
+  if (!isWanted) closeCompletion(view);
+  return false;
+}
+
+/** Indents the continuation of a wrapped line further than its start, so that it does not look like the end of a block. */
+const hangingIndent = EditorView.decorations.compute(['doc'], ({ doc, tabSize }) =>
+  Decoration.set(
+    Array.from({ length: doc.lines }, (_, index) => {
+      const { from, text } = doc.line(index + 1);
+      const columns = countColumn(text, tabSize, Math.max(0, text.search(/\S/)));
+      const style = `--hang: ${Math.min(columns, MAX_HANGING_COLUMNS) + 2}ch`;
+      return Decoration.line({ attributes: { style } }).range(from);
+    }),
+  ),
+);
 
 const LANGUAGE_SUPPORT = { javascript: javaScriptSupport, python: pythonSupport } as const;
 const languageSlot = new Compartment();
@@ -102,6 +132,7 @@ export function createExtensions({
     indentOnInput(),
     bracketMatching(),
     closeBrackets(),
+    Prec.highest(keymap.of([{ key: 'Enter', run: closeUnwantedCompletion }])),
     autocompletion({ icons: false }),
     languageSlot.of(LANGUAGE_SUPPORT[getLanguage()]),
     checkSyntax,
@@ -109,6 +140,7 @@ export function createExtensions({
     replaceSelectionOnInput,
     editorTheme,
     EditorView.lineWrapping,
+    hangingIndent,
     EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
     // The panel handles Ctrl+Enter, and the page opens dropped files.
     Prec.highest(keymap.of([{ key: 'Mod-Enter', run: () => true, shift: () => true }])),

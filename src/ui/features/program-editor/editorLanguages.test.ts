@@ -1,8 +1,13 @@
 /** What the editor shows in each language comes from the tutorial's file and from the stub. */
+import { closeBrackets, insertBracket } from '@codemirror/autocomplete';
+import { insertNewlineAndIndent } from '@codemirror/commands';
+import { EditorState } from '@codemirror/state';
+import type { Transaction } from '@codemirror/state';
 import { expect, it } from 'vitest';
 import tutorial from '../../../../docs/writing-an-algorithm.md?raw';
 import { API_NAMES } from '../../../programs/python/pythonSource';
 import { API, PYTHON_API } from './apiMembers';
+import { pythonSupport } from './pythonSupport';
 import { selectTutorialLanguage } from './selectTutorialLanguage';
 
 it("the stub has the members of JavaScript's node", () => {
@@ -23,6 +28,24 @@ it("the stub has the members of JavaScript's node", () => {
       'on_timer(name: str)',
     ]),
   );
+});
+
+/** Types as a user would, with automatic brackets and indentation. */
+function typePython(keys: string): string {
+  let state = EditorState.create({ extensions: [closeBrackets(), pythonSupport] });
+  const dispatch = (transaction: Transaction) => void (state = transaction.state);
+  for (const key of keys) {
+    if (key === '\n') insertNewlineAndIndent({ state, dispatch });
+    else dispatch(insertBracket(state, key) ?? state.update(state.replaceSelection(key)));
+  }
+  return state.doc.toString();
+}
+
+it('typed Python gets no extra quotes, and a block ends after return', () => {
+  expect(typePython('def f(x):\n"""Doc."""\nif x:\nreturn f("a")\nx = 1')).toBe(
+    'def f(x):\n    """Doc."""\n    if x:\n        return f("a")\n    x = 1',
+  );
+  expect(typePython('def f(x):\nreturn max(x,\n1)')).toMatch(/\n {4,}1\)$/);
 });
 
 it('the tutorial shows one language', () => {

@@ -21,7 +21,11 @@ const theme = EditorView.theme({
   '.cm-content': { caretColor: 'var(--ink)' },
   '.cm-gutters': { border: 'none', color: 'var(--muted)', backgroundColor: 'var(--surface)' },
   '.cm-lineNumbers .cm-gutterElement': { padding: '0 0.5em 0 0.75em' },
-  '.cm-line': { borderLeft: '3px solid transparent' },
+  '.cm-line': {
+    borderLeft: '3px solid transparent',
+    paddingLeft: 'calc(6px + var(--hang))',
+    textIndent: 'calc(-1 * var(--hang))',
+  },
   '.cm-line.cm-handler': { borderColor: 'var(--blue)', backgroundColor: 'var(--ground)' },
   '.cm-line.cm-warning': { borderColor: 'var(--lead-rim)', backgroundColor: 'var(--lead-soft)' },
   '.cm-line.cm-error': { borderColor: 'var(--alarm)', backgroundColor: 'var(--alarm-soft)' },

@@ -1,7 +1,7 @@
 /** Python in the editor: highlighting, indentation, and help for `self` and the decorators. */
 import type { Completion, CompletionContext } from '@codemirror/autocomplete';
 import { python, pythonLanguage } from '@codemirror/lang-python';
-import { indentUnit, syntaxTree } from '@codemirror/language';
+import { indentService, indentUnit, syntaxTree } from '@codemirror/language';
 import type { EditorState } from '@codemirror/state';
 import { createApiHelp, toCompletion, toOptions } from './apiHelp';
 import { PYTHON_API } from './apiMembers';
@@ -42,8 +42,23 @@ function findMember(
   return members.find((one) => one.name === name);
 }
 
+/** A block ends with these statements. */
+const dedentAfterExit = indentService.of((context, pos) => {
+  const { text, from } = context.lineAt(pos, -1);
+  const isExit = /^\s+(return|raise|pass|break|continue)\b/.test(text);
+  const statement = syntaxTree(context.state).resolveInner(pos, 0).name;
+  if (context.simulatedBreak !== pos || !isExit || !/Statement$|^(Body|Script)$/.test(statement))
+    return undefined;
+  return Math.max(0, context.lineIndent(from) - context.unit);
+});
+
 export const pythonSupport = [
+  // Closing triple quotes automatically would leave two extra quotes after a docstring that is typed in full.
+  pythonLanguage.data.of({
+    closeBrackets: { brackets: ['(', '[', '{', "'", '"'], stringPrefixes: ['f', 'r', 'b'] },
+  }),
   python(),
+  dedentAfterExit,
   indentUnit.of('    '),
   createApiHelp(pythonLanguage, listOptions, findMember),
 ];

@@ -8,7 +8,7 @@ import { loadProgramWithWorkload } from '../../../scenario/loadWorkload';
 import type { App } from '../../state/context/appContext';
 import { approveProgram } from '../../state/programs/approvedPrograms';
 import { tryProgram } from '../../state/programs/tryProgram';
-import { showNotice } from '../../state/stores/noticeStore';
+import { closeNotice, noticeStore, showNotice } from '../../state/stores/noticeStore';
 import { listAssignments, selectAssignment } from './assignmentStore';
 import { buildAssignmentScenario } from './buildAssignmentScenario';
 import { buildProgramScenario } from './buildProgramScenario';
@@ -104,6 +104,8 @@ export async function runDraft(app: App, options: RunDraftOptions = {}): Promise
   const { draft } = draftStore.getState();
   const { id, source } = draft;
   runStore.setState({ isStarting: true, failure: null });
+  const stale = noticeStore.getState().notices.find(({ key }) => key === 'editor.notStarted');
+  if (stale !== undefined) closeNotice(stale.id);
   draftIds.set(source, id);
   try {
     await openRun(app, source, getDraftLanguage(draft), options);
