@@ -46,7 +46,7 @@ export interface Subcommand {
 
 const SCENARIO: CliParameterSpec = [
   '<scenario>',
-  'a scenario file, a program (.js, .mjs or .ts), a library ID, a share link in quotes, or - for stdin',
+  'a scenario file, a program (.js, .mjs, .ts or .py), a library ID, a share link in quotes, or - for stdin',
 ];
 const LESSON: CliParameterSpec = [
   '<lesson>',

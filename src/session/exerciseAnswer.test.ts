@@ -274,6 +274,12 @@ describe('several elections', () => {
     );
   });
 
+  it('do not include a retry that starts just before the node learns that it has won', async () => {
+    const params = { proposeAtMs: [0, 3], retryMs: 8 };
+    const answer = await solveDocument({ algorithm: 'paxos', nodes: 3, params });
+    expect(answer.elections).toHaveLength(1);
+  });
+
   it('still have one total and one time from the first message to the last', async () => {
     const answer = await solveDocument({ ...bully, commands: [startAt(0, 2), restartAt(9)] });
     expect(answer).toMatchObject({ winner: '4', total: 9, delays: 10 });

@@ -93,8 +93,15 @@ export function groupByElection(
         fact.event > last.sentBy &&
         fact.event <= sentBy,
     );
-    const wasWon = run.reigns.some(({ fromUs }) => fromUs > first.sentUs && fromUs <= sentUs);
-    return hasStarted && (wasWon || wasIdleBeforeCommand(run, sentUs));
+    if (!hasStarted) return false;
+    // A command comes before the other events of its time, but a node's own timeout does not foresee them.
+    const { event, byHand } = run.step(sentBy);
+    const isRetry = event.kind === 'timer' && !byHand;
+    const wasWon = run.reigns.some(
+      ({ fromUs, fromEvent }) =>
+        fromUs > first.sentUs && (isRetry ? fromEvent <= sentBy : fromUs <= sentUs),
+    );
+    return wasWon || wasIdleBeforeCommand(run, sentUs);
   };
   for (const send of sends) {
     const current = groups.at(-1);

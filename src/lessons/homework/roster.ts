@@ -10,7 +10,7 @@ import { decodeAnswersFile } from '../submissions/decodeAnswersFile';
 import { startsWithHtml } from '../submissions/htmlToText';
 import { normalizeStudentId } from '../templates/instanceIdentity';
 import type { RosterRow, RosterTable } from './rosterCells';
-import { isIdOrEmail, isMostly } from './rosterCells';
+import { SMALL_NUMBER, getIdFormat, isIdOrEmail, isMostly } from './rosterCells';
 import {
   findIdentifierColumns,
   findNameColumns,
@@ -69,8 +69,15 @@ function removeRemarks(table: RosterTable, idAt: number): RosterTable {
   const areCodes = isMostly(rows, (row) => isIdOrEmail(getId(row)));
   const areWords = areCodes && isMostly(rows, (row) => !getId(row).includes(' '));
   const isWide = isMostly(rows, (row) => countFilled(row) > 2);
+  // "Sum" and "Mean" are also surnames.
+  const isTotal = (row: RosterRow): boolean =>
+    /^(?:total|sum|count|average|mean):?$/i.test(row.cells.find(Boolean) ?? '') &&
+    (SMALL_NUMBER.test(getId(row)) ||
+      !rows.some(
+        (other) => other !== row && getIdFormat(getId(other)) === getIdFormat(getId(row)),
+      ));
   const isRemark = (row: RosterRow): boolean =>
-    (areCodes && /^(?:total|sum|count|average|mean):?$/i.test(row.cells.find(Boolean) ?? '')) ||
+    (areCodes && isTotal(row)) ||
     (areCodes && getIdentifierKind(getId(row)) !== null) ||
     (areWords &&
       countFilled(row) <= (isWide ? 2 : 1) &&

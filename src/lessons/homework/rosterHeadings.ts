@@ -5,7 +5,7 @@ import { isMostly } from './rosterCells';
 /** Words that are common in headings and rare in names, unlike "List" and "Summer". */
 const HEADING_WORD = new RegExp(
   '^(?:rosters?|students|class|course|participants|attendance|enroll?ment|semester|seminar|tutorial|lecture|section|group|usernames|distributed|systems|computing|algorithms|' +
-    'teilnehme\\p{L}+|studierende|\\p{L}*liste|kurs|gruppe|vorlesung|systeme|[ée]tudiants|groupe|estudiantes|alumnos|grupo)$',
+    'teilnehme\\p{L}+|studierende|(?:studierenden|namens|kurs|klassen|anwesenheits|teilnahme)?liste|kurs|gruppe|vorlesung|systeme|[ée]tudiants|groupe|estudiantes|alumnos|grupo)$',
   'iu',
 );
 /** A heading such as "Monday:", or a count such as "Total: 30". */
@@ -40,7 +40,9 @@ export function findHeadingsAmongNames(rows: readonly RosterRow[]): RosterRow[] 
     (text) => !isHeading(text) && !TITLE_SIGN.test(text) && !(areUsernames && text.includes(' ')),
   );
   const start = Math.max(first, countLinesSetApart(rows));
-  const isRemark = (text: string, y: number): boolean => y < start || isHeading(text);
+  // Among the names, such a word is more likely a surname, unless it comes first.
+  const isRemark = (text: string, y: number): boolean =>
+    y < start || LABEL.test(text) || isHeading(text.split(' ')[0] ?? '');
   const names = texts.filter((text, y) => !isRemark(text, y));
   const areNames = names.length >= start && isMostly(names, (text) => !/[\d@]/.test(text));
   return areNames ? rows.filter((row, y) => isRemark(getText(row), y)) : [];

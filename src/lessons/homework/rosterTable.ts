@@ -39,7 +39,8 @@ function isStudentRow({ cells }: RosterRow, above: readonly RosterRow[]): boolea
   const isUsernames = [cells, ...above.map((row) => row.cells)].every(([first = '']) =>
     looksLikeUsername(first),
   );
-  return cells.some((cell) => /^\w?\d+$/.test(cell)) || (above.length > 0 && isUsernames);
+  const couldBeLogin = isUsernames && (cells[0] ?? '').length <= 3;
+  return cells.some((cell) => /^\w?\d+$/.test(cell)) || (above.length > 0 && couldBeLogin);
 }
 
 /**

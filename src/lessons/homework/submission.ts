@@ -55,7 +55,7 @@ const computeChecksum = (fields: readonly unknown[]): string =>
   hashText(JSON.stringify(fields)).toString(36);
 
 /** Follows the answers. The first release wrote no such field, and ignores it. */
-const SIMULATOR_REVISION = 2;
+export const SIMULATOR_REVISION = 2;
 
 /** Positional fields keep the link short. The checksum is the last field. */
 function pack(submission: HomeworkSubmission): readonly unknown[] {

@@ -74,8 +74,9 @@ function createColumn(
   { metric, values, ongoing }: Omit<ComparisonMetricColumn, 'best'>,
   isEligible: (cluster: number) => boolean,
 ): ComparisonMetricColumn {
+  const scale = metric === 'duration' ? 10 : 1;
   const displayed = values.map((value, at) =>
-    value === null ? null : Math.round(value) + (ongoing[at] === true ? 0.5 : 0),
+    value === null ? null : Math.round(value * scale) + (ongoing[at] === true ? 0.5 : 0),
   );
   const known = displayed.filter((value) => value !== null);
   const [min, max] = [Math.min(...known), Math.max(...known)];

@@ -19,6 +19,7 @@ import { useApp } from '../../state/context/appContext';
 import {
   findSavedWork,
   homeworkStore,
+  hasFirstReleaseWork,
   markSubmissionExported,
 } from '../../state/stores/homeworkStore';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
@@ -55,6 +56,7 @@ function buildSubmission({ lesson, scenes }: LoadedLesson): HomeworkSubmission {
     ...(name && { name }),
     ...(createdAtMs > 0 && { createdAtMs }),
     answers,
+    ...(hasFirstReleaseWork(scenes) && { isFromFirstRelease: true }),
   };
 }
 

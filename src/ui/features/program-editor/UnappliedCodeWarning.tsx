@@ -21,7 +21,10 @@ export function UnappliedCodeWarning({ onApplied }: { readonly onApplied: () => 
   // A closed editor's draft matters only if the running program came from it.
   if (draft.source === program || (!isEditorOpen && draft.ranSource !== program)) return null;
   const apply = async (): Promise<void> => {
-    if (!(await runDraft(app))) return openProgramEditor(app);
+    if (!(await runDraft(app))) {
+      if (runStore.getState().failure !== null) openProgramEditor(app);
+      return;
+    }
     pageStore.setState({ dialog: 'share' });
     onApplied();
   };

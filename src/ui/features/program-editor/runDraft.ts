@@ -52,12 +52,13 @@ function unwrap<T>(result: Result<T>): T {
   throw new Error(result.problems.map(({ problem, hint }) => `${problem} ${hint}`).join(' '));
 }
 
+/** Returns false if the user has opened something else in the meantime. */
 async function openRun(
   app: App,
   source: string,
   language: ProgramLanguage,
   { setup, historyMode = 'push' }: RunDraftOptions,
-): Promise<void> {
+): Promise<boolean> {
   const { session, runAccess, controls } = app;
   const isStillOpen = watchOpenRun(app);
   const shown = runAccess.content(false).scenario;
@@ -82,7 +83,7 @@ async function openRun(
   const scenario = unwrap(built.scenario);
   const error = await tryProgram({ scenario });
   if (error?.kind === 'timeout') throw new ProgramError(error);
-  if (!isStillOpen()) return;
+  if (!isStillOpen()) return false;
   await runAccess.openScenario(scenario, 'start', { cause: 'revise', historyMode });
   if (built.dropped > 0)
     showNotice({
@@ -96,6 +97,7 @@ async function openRun(
     session.computeTo(Math.ceil((error.atMs ?? 0) * 1000) + 1, error.event + 1);
     controls.changed('moved');
   }
+  return true;
 }
 
 /** Returns false if the run could not start. Calling this is the user's consent. */
@@ -108,7 +110,7 @@ export async function runDraft(app: App, options: RunDraftOptions = {}): Promise
   if (stale !== undefined) closeNotice(stale.id);
   draftIds.set(source, id);
   try {
-    await openRun(app, source, getDraftLanguage(draft), options);
+    if (!(await openRun(app, source, getDraftLanguage(draft), options))) return false;
     if (draftStore.getState().draft.id === id) updateDraft({ ranSource: source });
     return true;
   } catch (thrown) {

@@ -8,6 +8,7 @@ import {
   findSavedWork,
   findStudentProfile,
   homeworkStore,
+  hasFirstReleaseWork,
   loadStudentWork,
   markSubmissionExported,
   saveAttempt,
@@ -123,4 +124,7 @@ it('opens the name, position and work that the released version stored', () => {
   expect(findStudentProfile(lesson, 'AB1')).toEqual({ name: 'Ada', at: 1 });
   loadStudentWork(lesson, { id: 'AB1', name: 'Ada' });
   expect(findSavedWork(scene)).toEqual(work);
+  expect(hasFirstReleaseWork([scene, otherScene])).toBe(true);
+  saveWork(scene, { response });
+  expect(hasFirstReleaseWork([scene, otherScene])).toBe(false);
 });

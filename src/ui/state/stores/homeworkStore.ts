@@ -5,6 +5,7 @@
 import { createStore } from 'zustand/vanilla';
 import type { Lesson, LoadedLessonScene, QuestionResponse } from '../../../lessons';
 import { normalizeStudentId } from '../../../lessons';
+import { SIMULATOR_REVISION } from '../../../lessons/homework/submission';
 import type { Command } from '../../../scenario/types';
 import type { Playhead } from '../../../session/types';
 import type { StorageKey } from '../../lib/browserStorage';
@@ -28,6 +29,8 @@ export interface SceneWork {
   readonly response?: QuestionResponse | undefined;
   readonly attempt?: TaskAttempt | undefined;
   readonly changedAtMs?: number;
+  /** Missing from work that was done with the first release, in which some runs had another outcome. */
+  readonly revision?: number;
 }
 
 type WorkByScene = { readonly [scene: string]: SceneWork };
@@ -135,6 +138,12 @@ export function findSavedWork(
   return work[getSceneKey(scene)] ?? {};
 }
 
+export function hasFirstReleaseWork(scenes: readonly LoadedLessonScene[]): boolean {
+  return scenes
+    .map((scene) => findSavedWork(scene))
+    .some(({ response, attempt, revision }) => (response ?? attempt) && revision === undefined);
+}
+
 /** Picks up answers that the student gave in another tab. */
 export function reloadWork(): void {
   const { storageKey } = homeworkStore.getState();
@@ -146,7 +155,12 @@ export function saveWork(scene: LoadedLessonScene, change: SceneWork): void {
   const { storageKey, work: before } = homeworkStore.getState();
   const work = {
     ...before,
-    [getSceneKey(scene)]: { ...findSavedWork(scene), ...change, changedAtMs: Date.now() },
+    [getSceneKey(scene)]: {
+      ...findSavedWork(scene),
+      ...change,
+      changedAtMs: Date.now(),
+      revision: SIMULATOR_REVISION,
+    },
   };
   const isUnsaved = storageKey !== null && !saveOrHoldWork(storageKey, JSON.stringify(work), true);
   homeworkStore.setState({ work, isUnsaved });
