@@ -17,6 +17,7 @@ const SOLUTION = readFileSync(join(ROOT, 'examples/programs/bully.js'), 'utf8');
 const example = JSON.parse(readFileSync(join(ROOT, 'examples/assignment.json'), 'utf8'));
 const FILES = {
   'short.json': JSON.stringify({ ...example, tests: example.tests.slice(0, 1) }),
+  'class/.mypy_cache/index.json': '{}',
   'class/=empty.js': '',
   'class/Ada_1_assignsubmission_file/src/main.js': Buffer.from(`\ufeff${SOLUTION}`, 'utf16le'),
   'class/Ada_1_assignsubmission_file/notes.js': '// No program.',

@@ -120,7 +120,7 @@ const DEFINITIONS: Readonly<Record<AssignmentPropertyId, Definition>> = {
         const before = isStart(step) ? null : (decisions.get(node) ?? null);
         decisions.set(node, leader);
         if (before === null || before === leader) return null;
-        return formatClause`${node} changed its leader from ${before} to ${leader ?? 'null'}`;
+        return formatClause`${node} changed its leader from ${before} to ${leader ?? '`null`'}`;
       };
     },
   },

@@ -56,6 +56,17 @@ it('a node that takes IDs from self.all fails, in the words of Python', async ()
   });
 });
 
+it('a lost term is explained if `term` is a property', async () => {
+  const program = PYTHON_EXAMPLES['raft-election']
+    .replaceAll('self.term', 'self.current')
+    .replace('    def on_start(', '    term = property(lambda self: self.current)\n$&')
+    .replace(/self\.persist\(.*\)/, 'pass');
+  const assignment = getAssignment('raft-election');
+  const test = assignment.tests.findIndex(({ name }) => name === 'Crashes and restarts');
+  const result = await runAssignmentTest({ assignment, program, test });
+  expect(JSON.stringify(result)).toContain('where `current` went from');
+});
+
 it.each([
   ['ring', 'chang-roberts'],
   ['echo-election', 'echo-election'],

@@ -36,10 +36,18 @@ async function listEntries(folder: string): Promise<readonly Dirent[]> {
     .sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
+async function holdsProgram(folder: string, entry: Dirent): Promise<boolean> {
+  if (!entry.isDirectory()) return PROGRAM_FILE.test(entry.name);
+  return (await listProgramFiles(folder, entry.name, MAX_FOLDER_DEPTH)).length > 0;
+}
+
+/** A hidden file or folder is a tool's, unless it holds a program. */
 export async function listSubmissions(
   folder: string,
 ): Promise<{ names: string[]; skipped: string[] }> {
-  const entries = await listEntries(folder);
+  const entries: Dirent[] = [];
+  for (const entry of await listEntries(folder))
+    if (!entry.name.startsWith('.') || (await holdsProgram(folder, entry))) entries.push(entry);
   const skipped = entries
     .filter((one) => one.isFile() && COURSE_FILE.test(one.name))
     .map(({ name }) => name);

@@ -137,10 +137,14 @@ export function findDoubleVote(
 
 export function findLostTerm(call: HandlerCall): Finding | null {
   if (!call.isStart || (call.term ?? 0) >= (call.previous?.term ?? 0)) return null;
-  const change = call.previous?.findLast(({ changed }) => changed.includes('term')) as HandlerCall;
+  const change = call.previous?.findLast((one) => one.term !== one.previous?.term);
+  // In Python, `term` may be a property that reads another variable.
+  const names = change?.changed.filter((one) => change.after.get(one) === change.term) ?? [];
+  const name = names.includes('term') ? 'term' : names[0];
+  if (!change || name === undefined) return null;
   return {
     pattern: 'lostInRestart',
     decisive: change,
-    clause: clause`${nameNode(call)} entered term ${change.term ?? 0} in ${change}. ${describeLoss(call, 'term')}`,
+    clause: clause`${nameNode(call)} entered term ${change.term ?? 0} in ${change}. ${describeLoss(call, name)}`,
   };
 }

@@ -164,6 +164,8 @@ function findHint({ name, message, lines: [at] }: Traceback, source: PythonSourc
   }
   if (name === 'TypeError' && line.includes('.__dict__'))
     return 'In this Python, __dict__ is read-only. Call setattr().';
+  if (/\bdict\(/.test(line) && /isn't iterable|wrong length/.test(message))
+    return 'In this Python, dict() cannot copy a defaultdict or a Counter directly. Pass its .items().';
   if (quoted === 'cached_property') return 'Write @property instead.';
   if (name === 'ImportError' || /^'?module/.test(message))
     return /\bconclave\b/.test(line)

@@ -89,6 +89,12 @@ export function describeMisuse(
       return describeImport(first);
     case 'hiddenState':
       return describeHiddenState(first, source);
+    case 'iterator':
+      return {
+        ...describeHiddenState(first, source),
+        message: `\`${first}\` is an iterator outside the node's state, so it would start again in every event.`,
+        hint: 'Count in an attribute of self, or make it a list.',
+      };
     case 'noStart':
       return describeMissingStart(source);
     case 'classes':

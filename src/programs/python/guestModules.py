@@ -29,6 +29,9 @@ class Enum:
     def __hash__(self) -> int:
         return hash(self.name)
 
+    def __deepcopy__(self, _memo: dict) -> "Enum":
+        return self
+
 
 class ValueEnum(Enum):
     """An enum whose members compare like their values, as those of IntEnum and StrEnum do."""
@@ -53,6 +56,9 @@ class ValueEnum(Enum):
 
     def __str__(self) -> str:
         return str(self.value)
+
+    def __bool__(self) -> bool:
+        return bool(self.value)
 
 
 class IntEnum(ValueEnum):
@@ -93,6 +99,8 @@ def add_members(cls: type) -> None:
             value = name.lower() if issubclass(cls, StrEnum) else value.value
         member.name, member.value = name, value
         member._encoded_ = tag("enum", name_member(member))
+        # A second name for a value is an alias.
+        member = ([one for one in cls.__members__.values() if one.value == value] + [member])[0]
         members[name_member(member)] = cls.__members__[name] = member
         setattr(cls, name, member)
 
@@ -142,6 +150,14 @@ class defaultdict(dict):
             self[key] = self.default_factory()
         return super().__getitem__(key)
 
+    def copy(self) -> "defaultdict":
+        return defaultdict(self.default_factory, self.items())
+
+    def __deepcopy__(self, memo: dict) -> "defaultdict":
+        return defaultdict(self.default_factory, modules["copy"].deepcopy(list(self.items()), memo))
+
+    __copy__ = copy
+
 
 class Counter(dict):
     def __init__(self, items: object = ()) -> None:
@@ -160,6 +176,11 @@ class Counter(dict):
 
     def total(self) -> int:
         return sum(self.values())
+
+    def copy(self, _memo: object = None) -> "Counter":
+        return Counter(self)
+
+    __copy__ = __deepcopy__ = copy
 
 
 class AnyType:

@@ -117,6 +117,8 @@ def get_contents(value: object) -> object:
 
 def watch(name: str, value: object) -> None:
     is_own = value in classes if type(value) is type else type(value) in classes
+    if type(value) is not type and hasattr(value, "__next__"):
+        fail("iterator", name)
     if type(value) is tuple:
         for item in value:
             watch(name, item)

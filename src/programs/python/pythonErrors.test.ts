@@ -127,6 +127,8 @@ describe('a mistake in the definition', () => {
     ['pass', 'import random; X = random.random()', '', 'hiddenState', 2, /top level/],
     ['pass', 'import threading', '', 'import', 2, /one event at a time.*self\.set_timer/],
     ['Role.LEDER', 'class Role: LEADER = 1', '', 'exception', 5, /Did you mean `LEADER`/],
+    ['pass', 'import itertools; ids = itertools.count()', '', 'hiddenState', 2, /start again/],
+    ['dict(Counter([1]))', 'from collections import Counter', '', 'exception', 5, /\.items\(\)/],
     ['pass', 'import socket', '', 'import', 2, /self\.send/],
     ['pass', 'from dataclasses import dataclass', '', 'import', 2, /Use a dict/],
     ['pass', 'from conclave import on_mesage', '', 'import', 2, /Did you mean `on_message`/],

@@ -98,19 +98,23 @@ if not saved: self.send(1, Kind.VALUE, type=self.value)`;
 });
 
 it('supports named tuples, integer enums and keyword arguments of send', async () => {
-  const top = `from collections import namedtuple
+  const top = `import copy
+from collections import defaultdict, namedtuple
 from collections.abc import Sequence
 from enum import Enum, IntEnum
 Vote = namedtuple("Vote", "term, node")
 Step = Enum("Step", "FIRST SECOND")
 class Wait(IntEnum):
-    SHORT = 7`;
+    NONE = 0
+    SHORT = 7
+    BRIEF = 7`;
   const body = `self.set_timer("tick", Wait.SHORT)
 print(2 * Wait.SHORT + int(Wait.SHORT), self.random(Wait.SHORT, 7), Step.SECOND.value)
+print(bool(Wait.NONE), copy.deepcopy([Wait.BRIEF])[0] is Wait.SHORT, copy.deepcopy(defaultdict(int)).copy()[1])
 self.send(to=1, type="VOTE", vote=Vote(3, self.id))`;
   const handler = '@on_message("VOTE")\ndef on_vote(self, sender, vote): print(vote.term)';
   const run = await runProgram(withPythonStart(body, top, handler), { nodes: 1 });
-  expect(listOutput(run)).toEqual(['21 7 2', '3']);
+  expect(listOutput(run)).toEqual(['21 7 2', 'False True 0', '3']);
 });
 
 it('gives equal states the same JSON, and sorts stably', async () => {
@@ -137,7 +141,7 @@ describe('the language', () => {
     for (const source of Object.values(PROGRAM_EXAMPLES))
       expect(findLanguage(source, 'a.py')).toBe('javascript');
     for (const source of Object.values(PYTHON_EXAMPLES))
-      expect(findLanguage(source, 'a.js')).toBe('python');
+      expect(findLanguage(`"""No export default here."""\n${source}`, 'a.js')).toBe('python');
     expect(findLanguage(withOnStart('', '/*\ndef start(self):\n*/'))).toBe('javascript');
     expect(findLanguage(withPythonStart('pass  # export default {}'))).toBe('python');
     expect(['a.PY', 'a.js', ''].map((name) => findLanguage('print(1)', name))).toEqual([
