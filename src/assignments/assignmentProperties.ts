@@ -68,12 +68,14 @@ const defineDefersTo = (end: WinningId, comparative: string): Definition => ({
       const { event, world } = step;
       if (event.kind === 'restart') restartsUs.set(node, event.us);
       if (!isNewLeader || leader !== node) return null;
-      const better = candidates.find(
+      const rivals = candidates.filter(
         (id) =>
           outranks(end, rank(id), rank(node)) &&
           world.node(id).up &&
           event.us - (restartsUs.get(id) ?? -Infinity) > RESTART_GRACE_TIMEOUTS * timeoutUs,
       );
+      // The explanation is about the node that should have won.
+      const better = rivals.find((id) => !rivals.some((one) => outranks(end, rank(one), rank(id))));
       return better ? formatClause`${node} became the leader although ${better} was up` : null;
     };
   },

@@ -83,7 +83,7 @@ function findTimerInSeconds(effects: readonly Effect[]): ProgramWarning | null {
     if (effect[0] !== 'setTimer' || effect[3] >= 1000 || effect[3] === 0 || effect[3] % 50 !== 0)
       continue;
     const [, name, , maxUs] = effect;
-    const message = `The timer ${name} is set to only ${maxUs / 1000} ms.`;
+    const message = `The timer \`${name}\` is set to only ${maxUs / 1000} ms.`;
     return { kind: 'timeUnit', message, hint: `Times are in milliseconds. Did you mean ${maxUs}?` };
   }
   return null;

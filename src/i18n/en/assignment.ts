@@ -44,7 +44,7 @@ export const assignmentTexts = {
   'assignment.status.waiting': 'Not run',
   'assignment.expected': 'Expected',
   'assignment.actual': 'Actual',
-  'assignment.showRun': 'Show the run',
+  'assignment.showRun': 'Show the run and its steps',
   'assignment.replay': 'Replay with the current code',
   'assignment.steps': 'How did this happen?',
 } as const;

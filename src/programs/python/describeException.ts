@@ -62,7 +62,7 @@ const HINTS: readonly (readonly [RegExp, string])[] = [
   ],
   [
     /^unsupported types for .*'NoneType'/,
-    'One of the values is None. Check `is not None` first, or start with a number.',
+    'One of the values is None, as a variable is until you set it. Start it with a number, or handle None first, as in `best is None or value > best`.',
   ],
   [
     /^'NoneType' object isn't subscriptable|^'NoneType' object has no attribute 'get'/,
@@ -166,6 +166,8 @@ function findHint({ name, message, lines: [at] }: Traceback, source: PythonSourc
     return 'In this Python, __dict__ is read-only. Call setattr().';
   if (/\bdict\(/.test(line) && /isn't iterable|wrong length/.test(message))
     return 'In this Python, dict() cannot copy a defaultdict or a Counter directly. Pass its .items().';
+  if (name === 'TypeError' && line.includes('namedtuple('))
+    return 'In this Python, namedtuple takes only a name and its fields. Pass every field when you create one.';
   if (quoted === 'cached_property') return 'Write @property instead.';
   if (name === 'ImportError' || /^'?module/.test(message))
     return /\bconclave\b/.test(line)
@@ -178,6 +180,26 @@ function findHint({ name, message, lines: [at] }: Traceback, source: PythonSourc
     'Fix the cause of the exception, or catch it.'
   );
 }
+
+const OPERATORS: Readonly<Record<string, string>> = {
+  lt: '<',
+  le: '<=',
+  gt: '>',
+  ge: '>=',
+  add: '+',
+  sub: '-',
+  iadd: '+=',
+  isub: '-=',
+  mul: '*',
+  or: '|',
+};
+
+/** MicroPython names an operator by its method. */
+const nameOperator = (message: string): string =>
+  message.replace(
+    /(?<=^unsupported types for )__(\w+)__/,
+    (method, name: string) => OPERATORS[name] ?? method,
+  );
 
 export function describeException(
   traceback: Traceback,
@@ -195,7 +217,7 @@ export function describeException(
   if (pasted !== null) return pasted;
   return {
     kind: name === 'ImportError' ? 'import' : 'exception',
-    message: message === '' ? `${name}.` : `${name}: ${message.replace(/\.?$/, '.')}`,
+    message: message === '' ? `${name}.` : `${name}: ${nameOperator(message).replace(/\.?$/, '.')}`,
     hint: findHint(traceback, source),
   };
 }

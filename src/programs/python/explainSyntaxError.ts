@@ -12,15 +12,8 @@ const notPython = (what: string, hint: string): Explanation => [`Python has no $
 const CAUSES: readonly (readonly [RegExp, Explanation])[] = [
   [/^\s*(match|case)\b[^=]*:\s*$/, lacks('`match` statement', 'Write if, elif and else instead.')],
   [
-    /(\{([^()]*,)?|^)\s*\*\*/,
-    lacks('`{**other}`', 'Write dict(other, key=value), or first | second.'),
-  ],
-  [
-    /(?<=[[{]([^()]*,)?\s*|(\b(return|in)|[=,])\s*\(\s*([^()]*,)?\s*|(\b(return|in)|=)\s*([^()]*,)?\s*|^\s*)\*[\w(]/,
-    lacks(
-      '`*` inside a list, a set or a tuple',
-      'Write list(first) + [item], tuple(first) + (item,), or set(first) | {item}.',
-    ),
+    /(\b(return|in)|=)\s*([^()]*,)?\s*\*[\w(]/,
+    lacks('`*` in a tuple without parentheses', 'Put the tuple in parentheses.'),
   ],
   [/^\s*def .*[(,]\s*\/\s*[,)]/, lacks('positional-only parameters', 'Remove the `/`.')],
   [/^\s*with\s*\(/, lacks('parentheses around the items of `with`', 'Remove them.')],
@@ -66,6 +59,18 @@ function findOpenBracket(code: readonly string[], line: number): number | undefi
   return open.at(-1);
 }
 
+/** MicroPython reports the statement before the line whose indentation matches no outer block. */
+function findUnmatchedIndent(code: readonly string[], reported: number): number {
+  const indents = code.map(getIndent);
+  const index = indents.findIndex((indent, at) => {
+    if (at < reported - 1 || indent < 0 || findOpenBracket(code, at + 1) !== undefined)
+      return false;
+    const earlier = indents.slice(0, at).filter((one) => one >= 0);
+    return indent < (earlier.at(-1) ?? 0) && earlier.findLast((one) => one <= indent) !== indent;
+  });
+  return index < 0 ? reported : index + 1;
+}
+
 function explainLine(source: PythonSource, line: number, text: string): [Explanation, number] {
   const code = source.text
     .replaceAll(/("""|''')[^]*?\1/g, (string) => `x${string.replaceAll(/[^\n]/g, '')}`)
@@ -77,20 +82,18 @@ function explainLine(source: PythonSource, line: number, text: string): [Explana
   const open = findOpenBracket(code, line);
   if (/indent/i.test(text)) {
     const hint = 'Indent the lines of a block by the same number of spaces, and use no tabs.';
-    return [[`IndentationError: ${text}.`, hint], line];
+    const at = text.startsWith('unindent') ? findUnmatchedIndent(code, line) : line;
+    return [[`IndentationError: ${text}.`, hint], at];
   }
   if (/:\s*$/.test(previous) && open === undefined && getIndent(own) <= getIndent(previous)) {
     const hint = 'Indent the next line. If the block has only a comment so far, add `pass`.';
     return [['The block after this line is empty.', hint], before + 1];
   }
-  // The compiler reports `*` at the start of its statement, which may span several lines.
-  const statement = text.startsWith('*') ? code.slice(line - 1, line + 20) : [own];
-  const at = statement.findIndex((one) => CAUSES.some(([pattern]) => pattern.test(one)));
-  const cause = CAUSES.find(([pattern]) => pattern.test(statement[at] ?? ''))?.[1];
+  const cause = CAUSES.find(([pattern]) => pattern.test(own))?.[1];
   const startsStatement = /^\s*(def |class |@|if |for |return\b|self\.|$)/.test(own);
   if (open !== undefined && (cause === undefined ? startsStatement : /colon/.test(cause[0])))
     return [['A bracket on this line is never closed.', 'Add the closing bracket.'], open];
-  if (cause !== undefined) return [cause, line + at];
+  if (cause !== undefined) return [cause, line];
   const hint = 'Look for a typo, or a missing bracket or comma, on or before this line.';
   return [[`SyntaxError: ${text}.`, hint], line];
 }

@@ -214,6 +214,12 @@ def sort_stably(items: object, key: object = None, reverse: bool = False) -> lis
     return [items[sign * index] for _, index in order]
 
 
+def unpack(kind: int, *parts: object) -> object:
+    """The host rewrites `[*a, b]` as `_unpack_(0, a, (b,))`."""
+    create = (list, tuple, set, dict)[kind]
+    return create([item for part in parts for item in (part.items() if create is dict else part)])
+
+
 def draw_integer(low: int, high: int) -> int:
     low, high = [int(one) if isinstance(one, IntEnum) else one for one in (low, high)]
     if not (type(low) is int and type(high) is int and low <= high):
@@ -322,6 +328,7 @@ def replace_builtins() -> None:
     builtins.__import__ = import_module
     builtins.__build_class__ = build_class
     builtins.print = log
+    builtins._unpack_ = unpack
     builtins.sorted = sort_stably
     builtins.open = builtins.execfile = lambda *_, **__: fail("builtIn", "open")
     builtins.input = lambda *_: fail("builtIn", "input")

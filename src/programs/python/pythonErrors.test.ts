@@ -68,7 +68,7 @@ describe('a mistake in a handler', () => {
     ['Maybe = int | None', 'exception', /typing\.Optional/],
     ['self.__dict__.update(term=1)', 'exception', /setattr/],
     ['self.send(type="PING")', 'invalidCall', /too few arguments/],
-    ['1 < self.leader', 'exception', /is not None/],
+    ['1 < self.leader', 'exception', /types for <: .*handle None first/],
     ['saved["term"]', 'exception', /if saved else/],
     ['self.id = 5', 'invalidState', /`self.id` belongs to Conclave/],
     ['self.log = []', 'invalidState', /another name/],
@@ -154,9 +154,8 @@ describe('a mistake in the definition', () => {
 describe('the check while typing', () => {
   it.each([
     ['match saved:\n case 1: pass', 5, /no `match` statement. Write if/],
-    ['x = {**saved, "a": 1}', 5, /Write dict\(other/],
-    ['x = [\n *self.peers]', 6, /Write list\(first\)/],
-    ['self.broadcast("PING", n=(*self.peers, 1))', 5, /tuple\(first\)/],
+    ['x = 1, *self.peers', 5, /in parentheses/],
+    ['x = [*self.peers, 1\nself.y = 2', 5, /never closed/],
     ['if self.id = 1: pass', 5, /write ==/],
     ['if self.id == 1\n pass', 5, /colon/],
     ['if a && b: pass', 5, /Write and, or and not/],
@@ -165,6 +164,7 @@ describe('the check while typing', () => {
     ['x = “a”', 5, /typographic quote/],
     ['# Later', 4, /add `pass`/],
     ['x = 1\n  y = 2', 6, /same number of spaces/],
+    ['if x:\n    y = 1\n\n  z = 2', 8, /unindent/],
   ])('explains %j', async (body, line, text) => {
     const { error } = await checkPython(withPythonStart(body));
     expect(error).toMatchObject({ kind: 'syntax', line });

@@ -39,6 +39,7 @@ import { MicroPython } from './microPython';
 import type { HostValues } from './microPython';
 import { PythonSource } from './pythonSource';
 import type { Method } from './pythonSource';
+import { rewriteUnpacking } from './rewriteUnpacking';
 
 const GUEST = `LIMITS = ${JSON.stringify(PROGRAM_LIMITS)}
 TAGS = ${JSON.stringify(VALUE_TAGS)}
@@ -198,7 +199,7 @@ function loadOrThrow(
   source: PythonSource,
 ): string {
   return monitorCall({}, () => {
-    const reply = machine.call(entry, source.text);
+    const reply = machine.call(entry, rewriteUnpacking(source));
     if (reply === null) throw new ProgramError(readFailure(machine, source, true).details);
     return reply;
   });

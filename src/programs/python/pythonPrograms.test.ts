@@ -117,6 +117,18 @@ self.send(to=1, type="VOTE", vote=Vote(3, self.id))`;
   expect(listOutput(run)).toEqual(['21 7 2', 'False True 0', '3']);
 });
 
+it('unpacks with * and ** in lists, tuples, sets and dicts', async () => {
+  const body = `a = [1, 2]
+[first, *rest] = [*a,  # A comment
+  [*a], 2 * 3,]
+for (x, *y) in[(*a, *range(9999))]: print(first, rest, x, len(y), f"{len({*a, 1})}")
+print(sorted({"a": 0, **{"a": 1, "b": 1}, "b": [*a]}.items()))`;
+  expect(listOutput(await runProgram(withPythonStart(body), { nodes: 1 }))).toEqual([
+    '1 [2, [1, 2], 6] 1 10000 2',
+    "[('a', 1), ('b', [1, 2])]",
+  ]);
+});
+
 it('gives equal states the same JSON, and sorts stably', async () => {
   const body = `ids = [17, 1, 9, 33, 2][:: 1 if self.id == 1 else -1]
 self.seen, self.by_id = set(ids), {one: 0 for one in ids}
