@@ -2,10 +2,12 @@
 export const getOptionLetter = (index: number): string => String.fromCharCode(65 + index);
 
 /**
- * Returns the index of the option that a letter or digit key chooses, or -1 for any other key. F is
- * left to Present, because a first answer cannot be taken back.
+ * Returns the keys that choose an option: its letter and its position. If options are numbers, a digit
+ * means that number instead. F is left to Present, because a first answer cannot be taken back.
  */
-export function getOptionIndexForKey(key: string): number {
-  if (/^[1-8]$/.test(key)) return Number(key) - 1;
-  return /^[a-egh]$/i.test(key) ? key.toUpperCase().charCodeAt(0) - 65 : -1;
+export function listOptionKeys(texts: readonly string[], index: number): readonly string[] {
+  const digit = texts.some((text) => /^\d+$/.test(text)) ? texts[index] : String(index + 1);
+  return [getOptionLetter(index), digit ?? ''].filter((key, at) =>
+    at === 0 ? key !== 'F' : /^\d$/.test(key),
+  );
 }

@@ -140,7 +140,7 @@ export const algorithm = defineAlgorithm({
       'word.REQUEST': 'Alive?',
       'word.REPLY': 'Alive',
       'column.suspected': 'Suspects',
-      'column.timeoutMs': 'Timeout (ms)',
+      'column.timeoutMs': 'Timeout',
       'elected.default': 'it knows of no live node with a higher ID',
       'why.timeout': 'it no longer suspects a node with a higher ID',
       toWin: 'A node trusts itself once it suspects every node with a higher ID.',

@@ -3,6 +3,8 @@ export const batchRunTexts = {
   'many.title': 'Run many times',
   'many.intro':
     'Repeat the current run with many different seeds, so that message delays and timeouts vary from run to run.',
+  'many.intro.differs':
+    'The clusters marked “Different setup” solve another exercise, so their results are not directly comparable.',
   'many.intro.exercise':
     'Repeat this exercise with many different seeds. Its setup and timing stay the same from run to run, so only random choices can vary.',
   'many.runs': 'Runs',
@@ -82,6 +84,7 @@ export const batchRunTexts = {
   'many.none': 'The leader survived in every run, so there is no election to measure.',
   'many.table': 'Percentiles',
   'many.what': 'Metric',
+  'many.cluster': 'Cluster',
   'many.p50': 'Median',
   'many.p95': '95th percentile',
   'many.max': 'Max',

@@ -17,6 +17,8 @@ import { pageStore } from '../../state/stores/globalUiStore';
 import { RUN_LIMIT_TEXT } from '../../../session/runEndReasonAndTime';
 import type { App } from '../../state/context/appContext';
 import { useApp } from '../../state/context/appContext';
+import { useComparison } from '../../state/context/currentMode';
+import { listExerciseDifferences } from '../compare/exerciseDifferences';
 import { Button } from '../../components/Button';
 import { downloadText } from '../../lib/download';
 import { runExportAndReportErrors } from '../../state/actions/runExportAndReportErrors';
@@ -60,9 +62,16 @@ async function openRun(
 export function BatchRunDialog(): ReactNode {
   const { t } = useTranslation();
   const isExercise = useApp().session.scenario.timing === 'textbook';
+  const runs = useComparison()?.sides.map(({ app }) => app.session) ?? [];
+  const isSameSetup = runs.every(
+    (run) => listExerciseDifferences(runs[0] ?? run, run).length === 0,
+  );
   return (
     <div className="many">
-      <p className="dialog__intro">{t(isExercise ? 'many.intro.exercise' : 'many.intro')}</p>
+      <p className="dialog__intro">
+        {t(isExercise ? 'many.intro.exercise' : 'many.intro')}
+        {!isSameSetup && <strong> {t('many.intro.differs')}</strong>}
+      </p>
       <ExperimentForm />
       <ExperimentResults />
       <FormulaResults />
@@ -235,7 +244,9 @@ function Summary({ lines }: { readonly lines: readonly SummaryRow[] }): ReactNod
       <caption>{t('many.table')}</caption>
       <thead>
         <tr>
-          <th scope="col">{t('many.what')}</th>
+          <th scope="col">
+            {t(lines[0]?.metric === lines[1]?.metric ? 'many.cluster' : 'many.what')}
+          </th>
           <PercentileHeaders hasCensored={hasCensored} />
         </tr>
       </thead>

@@ -48,7 +48,8 @@ export function layoutDotPlot(
   const stepPx = Math.min(size, heightPx / tallest);
   const counts = new Map<number, number>();
   return {
-    radius: size / 2,
+    // A single thin stack would hide behind the median's line.
+    radius: (new Set(positions).size === 1 ? MAX_DOT_PX : size) / 2,
     stepPx,
     dots: sorted.map(({ index }, at) => {
       const stack = Math.floor((positions[at] ?? 0) / size);

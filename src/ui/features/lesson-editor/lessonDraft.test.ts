@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import type { LessonScene } from '../../../lessons';
 import { evaluateAnswerOptions, readLesson, getAvailablePlaceholderNames } from '../../../lessons';
-import { getOptionIndexForKey } from '../../../lessons/answerOptionLetters';
+import { listOptionKeys } from '../../../lessons/answerOptionLetters';
 import { RandomStream } from '../../../lib/seededRandomStream';
 import { createTestTranslator } from '../../../narration/testing/testTranslator';
 import { findScenarioLibraryEntry } from '../../../scenario/scenarioLibrary';
@@ -177,7 +177,9 @@ it.each([
 });
 
 it('leaves the key F to Present, and chooses the sixth option by its number', () => {
-  expect(['e', 'f', 'F', '6', 'g'].map(getOptionIndexForKey)).toEqual([4, -1, -1, 5, 6]);
+  const listKeys = (texts: string[]) => texts.map((_, at) => listOptionKeys(texts, at).join(''));
+  expect(listKeys([...'uvwxyz'])).toEqual(['A1', 'B2', 'C3', 'D4', 'E5', '6']);
+  expect(listKeys(['0', '6', '12', 'None'])).toEqual(['A0', 'B6', 'C', 'D']);
 });
 
 describe('a scene that starts at 0 ms with an initial leader', () => {

@@ -20,7 +20,6 @@ import { answerQuestion, goToLessonScene } from './lessonController';
 import { LessonEndScreen } from './LessonEndScreen';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { LessonHeader } from './LessonHeader';
-import { getOptionIndexForKey } from '../../../lessons/answerOptionLetters';
 import { AnotherOneButton, PracticeStatus } from './PracticeControls';
 import { savePracticeProgress } from './practiceUrl';
 import { SceneBody } from './SceneBody';
@@ -107,7 +106,9 @@ function handleKeyDown(app: ReturnType<typeof useApp>, event: KeyboardEvent<HTML
   const options = [...event.currentTarget.querySelectorAll<HTMLElement>('[data-option]')];
   if (active?.phase !== 'stands' || options.length === 0) return;
   const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-  const chosen = getOptionIndexForKey(event.key);
+  const chosen = options.findIndex((option) =>
+    option.getAttribute('aria-keyshortcuts')?.split(' ').includes(event.key.toUpperCase()),
+  );
   if (step !== undefined) {
     const now = options.findIndex((option) => option === document.activeElement);
     options[(now + step + options.length) % options.length]?.focus();

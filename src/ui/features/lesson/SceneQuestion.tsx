@@ -26,7 +26,7 @@ import type { QuestionProps as Props } from './SceneBody';
 import { isSheetShown, usesExerciseSheet } from './sceneDisplayRules';
 import { PlaySceneButton, scrollLessonTo } from './PlaySceneButton';
 import { LessonText } from './LessonText';
-import { getOptionIndexForKey, getOptionLetter } from '../../../lessons/answerOptionLetters';
+import { getOptionLetter, listOptionKeys } from '../../../lessons/answerOptionLetters';
 import { AnswerVerdict } from './AnswerVerdict';
 
 export function LessonSceneQuestion({ standing, run, ask }: Props): ReactNode {
@@ -164,25 +164,30 @@ function Options({
   options,
 }: Pick<Props, 'run'> & { readonly options: readonly AnswerOption[] }): ReactNode {
   const app = useApp();
+  const texts = options.map(({ text }) => run.fill(text));
+  const isCompact = texts.length > 4 && texts.every(({ length }) => length <= 12);
   return (
-    <ol className="lesson__options" aria-labelledby="lesson-ask" aria-describedby="lesson-say">
-      {options.map(({ text }, index) => (
+    <ol
+      className="lesson__options"
+      data-compact={isCompact}
+      aria-labelledby="lesson-ask"
+      aria-describedby="lesson-say"
+    >
+      {texts.map((text, index) => (
         <li key={index}>
           <button
             dir="auto"
             type="button"
             className="lesson__option"
             data-option
-            aria-keyshortcuts={[getOptionLetter(index), String(index + 1)]
-              .filter((key) => getOptionIndexForKey(key) === index)
-              .join(' ')}
+            aria-keyshortcuts={listOptionKeys(texts, index).join(' ')}
             onClick={() => void answerQuestion(app, { type: 'choice', value: index })}
           >
             <span className="lesson__letter" aria-hidden>
               {getOptionLetter(index)}
             </span>
             <span>
-              <LessonText noGlossary text={run.fill(text)} />
+              <LessonText noGlossary text={text} />
             </span>
           </button>
         </li>
