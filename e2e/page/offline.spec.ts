@@ -206,6 +206,7 @@ test('Python is cached on its first use, and then runs offline', FULL, async ({ 
     await expect(editor.panel).toContainText('The cluster is running this code.', {
       timeout: 30_000,
     });
+    await conclave.play();
     await conclave.expectLeader(`n${id}`);
   };
   await editor.open();

@@ -48,7 +48,9 @@ test('an assignment is solved in Python, and its link replays', FULL, async ({ p
   const { event } = await conclave.waitForUrlPosition();
   const link = page.url();
   await editor.runTests.click();
-  await expect(editor.testSummary('Ring election')).toContainText('All', { timeout: 60_000 });
+  await expect(editor.testSummary('Ring election')).toContainText('all 7 tests passed', {
+    timeout: 60_000,
+  });
 
   const recipient = new ConclavePage(await context.newPage());
   await recipient.page.goto(link);
