@@ -41,7 +41,8 @@ async function expectMode(tab: Tab): Promise<void> {
   const isComparedScene = mode === 'lesson' && tab.scene === COMPARED_SCENE;
   const parts = isComparedScene ? ['comparison', 'lesson'] : PARTS[mode];
   await expect.poll(() => modes.listParts(), `the parts of a ${mode}`).toEqual(parts);
-  if (!tab.isInLesson) await expect(conclave.nodes.first()).toBeVisible();
+  // An empty panel holds a lesson's place while it loads.
+  await expect(tab.isInLesson ? modes.exitLesson : conclave.nodes.first()).toBeVisible();
   expect(await modes.listFailures()).toEqual([]);
   await expect(conclave.dialog).toHaveCount(0);
   if (mode === 'lesson' && tab.isLessonFromFile) return;

@@ -4,7 +4,7 @@ export const batchRunTexts = {
   'many.intro':
     'Repeat the current run with many different seeds, so that message delays and timeouts vary from run to run.',
   'many.intro.differs':
-    'The clusters marked “Different setup” solve another exercise, so their results are not directly comparable.',
+    'The setup is different for {{names, list}}, so the results are not directly comparable.',
   'many.intro.exercise':
     'Repeat this exercise with many different seeds. Its setup and timing stay the same from run to run, so only random choices can vary.',
   'many.runs': 'Runs',

@@ -62,15 +62,17 @@ async function openRun(
 export function BatchRunDialog(): ReactNode {
   const { t } = useTranslation();
   const isExercise = useApp().session.scenario.timing === 'textbook';
-  const runs = useComparison()?.sides.map(({ app }) => app.session) ?? [];
-  const isSameSetup = runs.every(
-    (run) => listExerciseDifferences(runs[0] ?? run, run).length === 0,
-  );
+  const [first, ...others] = useComparison()?.sides ?? [];
+  const names = others
+    .filter(
+      ({ app }) => first && listExerciseDifferences(first.app.session, app.session).length > 0,
+    )
+    .map(({ name }) => name);
   return (
     <div className="many">
       <p className="dialog__intro">
         {t(isExercise ? 'many.intro.exercise' : 'many.intro')}
-        {!isSameSetup && <strong> {t('many.intro.differs')}</strong>}
+        {names.length > 0 && <strong> {t('many.intro.differs', { names })}</strong>}
       </p>
       <ExperimentForm />
       <ExperimentResults />
