@@ -1,4 +1,4 @@
-/** Types Vite's `?raw` imports of scripts for the projects that are compiled without `vite/client`. */
+/** Types the imports of files as text, for the projects that are compiled without `vite/client`. */
 declare module '*.js?raw' {
   const text: string;
   export default text;

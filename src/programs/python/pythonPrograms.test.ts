@@ -80,7 +80,8 @@ def create():
     groups[1].add((2, "b"))
     return [{3, 10}, (1, [2]), {4: None, "@Set": 1.5}, Role.WAITING, float("inf"), 2**70, groups, Counter("aab")]
 def compare(value):
-    print([type(a) is type(b) and (dict(a.items()) == dict(b.items()) if isinstance(a, dict) else a == b) for a, b in zip(value, create())] == [True] * 8, value[6][9], value[7]["z"])`;
+    same = [type(a) is type(b) and (dict(a.items()) == dict(b.items()) if isinstance(a, dict) else a == b) for a, b in zip(value, create())]
+    print(same == [True] * 8, value[6][9], value[7]["z"])`;
   const body = `if saved: compare(saved)
 self.value, self.role = create(), Role.WAITING
 self.persist(self.value)

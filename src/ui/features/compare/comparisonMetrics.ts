@@ -7,7 +7,7 @@ import { getExerciseProgress, isExercise } from '../../../session/exerciseAnswer
 import type { RunMetricName } from '../../../session/runMetrics';
 import { listMetricNames, getMetricOverRange } from '../../../session/runMetrics';
 import type { RunView } from '../../../session/types';
-import { listExerciseDifferences } from './exerciseDifferences';
+import { listExerciseDifferences } from '../../../session/exerciseDifferences';
 import { hasTwoEffectiveLeaders, hasViolatedSafety } from './safetyViolations';
 
 /** Metrics that every run has, in column order. */

@@ -20,7 +20,7 @@ import {
   getDefaultComparisonChoice,
 } from './comparisonScenarioBuilder';
 import { seekToAllAnswers } from './comparisonStepControls';
-import { listExerciseDifferences } from './exerciseDifferences';
+import { listExerciseDifferences } from '../../../session/exerciseDifferences';
 
 const RING: Scenario = {
   v: 2,

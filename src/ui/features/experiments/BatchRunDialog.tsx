@@ -18,7 +18,7 @@ import { RUN_LIMIT_TEXT } from '../../../session/runEndReasonAndTime';
 import type { App } from '../../state/context/appContext';
 import { useApp } from '../../state/context/appContext';
 import { useComparison } from '../../state/context/currentMode';
-import { listExerciseDifferences } from '../compare/exerciseDifferences';
+import { listExerciseDifferences } from '../../../session/exerciseDifferences';
 import { Button } from '../../components/Button';
 import { downloadText } from '../../lib/download';
 import { runExportAndReportErrors } from '../../state/actions/runExportAndReportErrors';

@@ -18,11 +18,9 @@ it('gives every value one dot, in ascending order and within the plot', () => {
 
 it('uses large dots for few values and overlaps many equal ones', () => {
   expect(layoutDotPlot([1, 2, 3], half, 100).radius).toBe(5);
-  const crowd = layoutDotPlot(
-    Array.from({ length: 5000 }, () => 7),
-    half,
-    100,
-  );
+  const equal = Array.from({ length: 5000 }, () => 7);
+  expect(layoutDotPlot(equal, half, 100).radius, 'a single stack').toBe(5);
+  const crowd = layoutDotPlot([...equal, 90], half, 100);
   expect(crowd.radius).toBe(1);
   expect(Math.min(...crowd.dots.map(({ y }) => y))).toBeGreaterThan(0);
 });

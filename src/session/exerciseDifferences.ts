@@ -1,9 +1,9 @@
 /** Finds how a compared cluster's exercise differs from the first one, which makes a ranking unfair. */
-import type { Scenario } from '../../../scenario/types';
-import { findStarters } from '../../../session/alignComparedExercises';
-import { formatNodesInSentence } from '../../../session/describeExercise';
-import { isExercise } from '../../../session/exerciseAnswer';
-import type { RunView } from '../../../session/types';
+import type { Scenario } from '../scenario/types';
+import { findStarters } from './alignComparedExercises';
+import { formatNodesInSentence } from './describeExercise';
+import { isExercise } from './exerciseAnswer';
+import type { RunView } from './types';
 
 /** A key below `compare.differs`, and the values for its text. */
 export interface ExerciseDifference {
