@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { extname, join } from 'node:path';
 import type { Locator, Page } from 'playwright/test';
 import { build } from 'vite';
+import { createMeteredWasmPlugin } from '../../scripts/lib/meteredWasm.mjs';
 import { parseNodeIdFromAriaLabel } from './conclavePageObject';
 
 const ROOT = join(import.meta.dirname, '../..');
@@ -19,6 +20,8 @@ export async function openTwoClusters(page: Page, folder: string): Promise<void>
     configFile: false,
     base: './',
     logLevel: 'error',
+    plugins: [createMeteredWasmPlugin()],
+    worker: { format: 'es', plugins: () => [createMeteredWasmPlugin()] },
     build: { outDir: folder, emptyOutDir: true, modulePreload: { polyfill: false } },
   });
   await page.route('**/stages/**', async (route) => {
