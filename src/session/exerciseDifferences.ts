@@ -57,7 +57,10 @@ function findDifferences(first: RunView, run: RunView): readonly ExerciseDiffere
       down.filter((id) => !firstDown.includes(id)),
     ),
   );
-  if (starters.toSorted().join() !== firstStarters.toSorted().join()) {
+  if (
+    starters.length !== firstStarters.length ||
+    starters.some((id) => !firstStarters.includes(id))
+  ) {
     if (starters.length === 0) differences.push({ key: 'noStart' });
     else if (starters.length === candidates.length - down.length)
       differences.push({ key: 'allStart' });
