@@ -7,6 +7,7 @@ import { downloadFile } from '../support/fileTransfer';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
 import { FULL, expect, test } from '../support/playwrightFixtures';
 import { createShareLink } from '../support/runMomentShareLinks';
+import { Library } from '../support/libraryPageObject';
 
 test('runs are plotted, opened, stopped and swept over a parameter', FULL, async ({ page }) => {
   test.slow();
@@ -93,4 +94,15 @@ test('split brain that never ends is shown as never recovered', FULL, async ({ p
   expect(svg).toContain('Faults: Partition the network');
   const csv = (await downloadFile(batch.saveCsv)).text;
   expect(csv.match(/^Bully,.*,never recovered/gm)).toHaveLength(100);
+
+  await test.step('another comparison says which setup differs, and that the results are old', async () => {
+    await expect(batch.dialog).not.toContainText(/last experiment|different setup/);
+    await page.keyboard.press('Escape');
+    await new ComparisonPage(conclave).exit.click();
+    await new Library(conclave).openScenario('Ring of eight, started by 17');
+    await new ComparisonPage(conclave).start('FloodMax');
+    await batch.open();
+    await expect(batch.dialog).toContainText('FloodMax has a different setup from Ring');
+    await expect(batch.dialog).toContainText('your last experiment, with Raft and Bully.');
+  });
 });

@@ -3,8 +3,12 @@ export const batchRunTexts = {
   'many.title': 'Run many times',
   'many.intro':
     'Repeat the current run with many different seeds, so that message delays and timeouts vary from run to run.',
-  'many.intro.differs':
-    'The setup is different for {{names, list}}, so the results are not directly comparable.',
+  'many.intro.differs_one':
+    '{{names, list}} has a different setup from {{first}}, so the results are not directly comparable.',
+  'many.intro.differs_other':
+    '{{names, list}} have a different setup from {{first}}, so the results are not directly comparable.',
+  'many.earlier':
+    'The results below are from your last experiment, with {{names, list}}. The open scenario has changed since then.',
   'many.intro.exercise':
     'Repeat this exercise with many different seeds. Its setup and timing stay the same from run to run, so only random choices can vary.',
   'many.runs': 'Runs',

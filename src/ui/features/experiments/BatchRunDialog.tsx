@@ -37,6 +37,8 @@ import { ExperimentForm } from './ExperimentForm';
 import { FormulaResults } from './FormulaResults';
 import { PropertyResults } from './PropertyResults';
 import { PercentileCells, PercentileHeaders } from './PercentileColumns';
+import type { ExperimentCluster } from './planExperiment';
+import { useClusters } from './useClusters';
 import { useMetricNameFormatter } from './useMetricFormatters';
 import '../../../styles/batchRuns.css';
 
@@ -72,12 +74,35 @@ export function BatchRunDialog(): ReactNode {
     <div className="many">
       <p className="dialog__intro">
         {t(isExercise ? 'many.intro.exercise' : 'many.intro')}
-        {names.length > 0 && <strong> {t('many.intro.differs', { names })}</strong>}
+        {names.length > 0 && (
+          <strong>
+            {' '}
+            {t('many.intro.differs', { names, count: names.length, first: first?.name })}
+          </strong>
+        )}
       </p>
       <ExperimentForm />
+      <EarlierResultsNote />
       <ExperimentResults />
       <FormulaResults />
     </div>
+  );
+}
+
+const serializeScenarios = (clusters: readonly ExperimentCluster[]): string =>
+  JSON.stringify(clusters.map(({ scenario }) => scenario));
+
+/** Results outlive the run that they were measured for. */
+function EarlierResultsNote(): ReactNode {
+  const { t } = useTranslation();
+  const measured = useStore(experimentStore, (state) => state.clusters);
+  const open = useClusters();
+  if (measured.length === 0 || serializeScenarios(measured) === serializeScenarios(open))
+    return null;
+  return (
+    <p>
+      <strong>{t('many.earlier', { names: measured.map(({ name }) => name) })}</strong>
+    </p>
   );
 }
 

@@ -10,15 +10,12 @@ import { isNodeCount, parseSweepValues } from '../../../lab/parseAndApplySweepVa
 import { formatSweepValues, listSweepSuggestions } from '../../../lab/sweepSuggestions';
 import { MAX_NODES } from '../../../scenario/limits';
 import { Button } from '../../components/Button';
-import { getAlgorithmName } from '../../state/context/algorithmName';
 import { useApp } from '../../state/context/appContext';
-import { useComparison } from '../../state/context/currentMode';
 import { getSweepLabel } from './experimentLabels';
 import { experimentStore, runExperiment, stopExperiment } from './experimentStore';
 import { formulaPlotRequestStore } from './formulaPlotRequest';
-import type { ExperimentCluster } from './planExperiment';
 import { canShuffleNodes } from './planExperiment';
-import { buildSeedIndependentScript } from './seedIndependentScript';
+import { useClusters } from './useClusters';
 
 const RUN_COUNT_OPTIONS = [100, 1000, 10_000];
 /**
@@ -29,34 +26,6 @@ const MAX_SWEEP_VALUES = 12;
 /** The sweep over the node count that measures only the formulas. No parameter can have this name. */
 const FORMULAS_ONLY = 'nodes:formulas';
 const FORMULA_NODE_COUNTS: readonly Json[] = [3, 5, 8, 12, 16, 20, 25];
-
-/** Returns the open run and, in a comparison, the other clusters, which get the same faults. */
-function useClusters(): readonly ExperimentCluster[] {
-  const { session, algorithms } = useApp();
-  const sides = useComparison()?.sides;
-  if (sides === undefined) {
-    const { algorithm } = session;
-    const name = getAlgorithmName(algorithms, algorithm.id);
-    return [
-      {
-        name,
-        algorithm,
-        scenario: { ...session.toScenario(), commands: buildSeedIndependentScript(session) },
-      },
-    ];
-  }
-  return sides.map(({ name, app }) => {
-    // Drop `shiftMs`, the delay that makes faults wait for a first leader. It depends on the seed,
-    // so it is recomputed for each run.
-    const { shiftMs: _, ...scenario } = app.session.toScenario();
-    const { algorithm } = app.session;
-    return {
-      name,
-      algorithm,
-      scenario: { ...scenario, commands: buildSeedIndependentScript(app.session) },
-    };
-  });
-}
 
 export function ExperimentForm(): ReactNode {
   const { t, i18n } = useTranslation();

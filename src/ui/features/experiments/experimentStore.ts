@@ -31,6 +31,8 @@ export interface ClusterFormulas {
 }
 
 export interface ExperimentState {
+  /** The clusters that were open when the experiment began. */
+  readonly clusters: readonly ExperimentCluster[];
   /** Fraction of the work that is done, or null if no experiment is running. */
   readonly progress: number | null;
   readonly points: readonly ExperimentResultGroup[];
@@ -47,6 +49,7 @@ export interface ExperimentState {
 }
 
 const EMPTY_STATE: ExperimentState = {
+  clusters: [],
   progress: null,
   points: [],
   over: null,
@@ -104,7 +107,12 @@ export async function runExperiment(
     if (activePool === pool) experimentStore.setState({ progress: done / jobs });
   });
   activePool = pool;
-  experimentStore.setState({ ...EMPTY_STATE, over: request.over?.name ?? null, progress: 0 });
+  experimentStore.setState({
+    ...EMPTY_STATE,
+    clusters: request.clusters,
+    over: request.over?.name ?? null,
+    progress: 0,
+  });
   try {
     for (const group of groups) {
       const scenarios = group.map(({ scenario }) => scenario);
