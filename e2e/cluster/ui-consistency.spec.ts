@@ -107,11 +107,15 @@ async function findPausedMismatches(
   return addContext(randomRun, snapshot, messages);
 }
 
-/** Plays the run briefly and returns the differences between the page and the simulation. */
-async function findPlayingMismatches(page: Page, randomRun: RandomRun): Promise<readonly string[]> {
+/** Plays the run briefly and returns the differences from the simulation, or null if playback had ended. */
+async function findPlayingMismatches(
+  page: Page,
+  randomRun: RandomRun,
+): Promise<readonly string[] | null> {
   const snapshot = await capturePageDuringPlayback(page);
-  const messages = findUiMismatchesInPlayback(snapshot, randomRun.run, randomRun.verifier) ?? [];
+  const messages = findUiMismatchesInPlayback(snapshot, randomRun.run, randomRun.verifier);
   await page.clock.runFor(UI_SETTLE_MS);
+  if (messages === null) return null;
   return addContext(
     randomRun,
     snapshot,
@@ -133,7 +137,7 @@ function addContext(
 }
 
 /** Checks a run at several times, with the Node panel and with the Overview. */
-async function findMismatchesInRun(conclave: ConclavePage, seed: number): Promise<string[]> {
+async function findMismatchesInRun(conclave: ConclavePage, seed: number) {
   const { page } = conclave;
   const overview = new OverviewPanel(conclave);
   const randomRun = await generateRandomRun(seed);
@@ -152,7 +156,7 @@ async function findMismatchesInRun(conclave: ConclavePage, seed: number): Promis
     if (sample < TIMES_CHECKED_PER_RANDOM_RUN)
       await seekRandomly(conclave, snapshot, randomRun.draws);
   }
-  return [...mismatches, ...(await findPlayingMismatches(page, randomRun))];
+  return { paused: mismatches, playing: await findPlayingMismatches(page, randomRun) };
 }
 
 for (let first = 0; first < SEEDS.length; first += RUNS_PER_TEST) {
@@ -161,8 +165,11 @@ for (let first = 0; first < SEEDS.length; first += RUNS_PER_TEST) {
   test(title, FULL, async ({ page }) => {
     test.slow();
     const conclave = await openAll(page);
-    const mismatches: string[] = [];
-    for (const seed of seeds) mismatches.push(...(await findMismatchesInRun(conclave, seed)));
+    const runs = [];
+    for (const seed of seeds) runs.push(await findMismatchesInRun(conclave, seed));
+    // A run can end before it is compared during playback, but not all of a full group.
+    if (first === 0) expect(runs.filter(({ playing }) => playing !== null)).not.toEqual([]);
+    const mismatches = runs.flatMap(({ paused, playing }) => [...paused, ...(playing ?? [])]);
     expect(mismatches.slice(0, 60).join('\n'), `${mismatches.length} claims are false`).toBe('');
   });
 }

@@ -99,9 +99,10 @@ test(
     await expect(view.resetZoom).toBeVisible();
     await expect(view.name('n20')).toBeVisible();
     expect(await view.getSmallestFontSize()).toBeGreaterThanOrEqual(MIN_FONT_PX);
-    expect(JSON.stringify(conclave.getLinkInUrl()?.document ?? {})).not.toContain('zoom');
     await page.keyboard.press('c');
     await conclave.expectCrashed('n1');
+    await expect.poll(() => conclave.getUserCommands()).toHaveLength(1);
+    expect(JSON.stringify(conclave.getLinkInUrl()!.document)).not.toContain('zoom');
     await page.keyboard.press('u');
     await conclave.expectCrashed('n1', false);
     await expect(view.resetZoom, 'undo keeps the zoom').toBeVisible();

@@ -54,7 +54,7 @@ const NODE_FAULTS: readonly Fault[] = [
   {
     path: ['Client request', 'get x'],
     expectedCommand: { do: 'request', node: NODE, op: { get: 'x' } },
-    seen: { says: /n2/ },
+    seen: { says: /A client asks n2 for the value of “x”/ },
   },
   {
     path: ['One-way partition', 'Drop incoming messages'],
@@ -134,7 +134,7 @@ const MESSAGE_FAULTS = [
   { button: 'Duplicate', expectedCommand: { do: 'duplicate' }, says: /is duplicated/ },
   { button: 'Delay by', expectedCommand: { do: 'delay', byMs: 50 }, says: /is delayed by 50 ms/ },
   { button: 'Drop', expectedCommand: { do: 'drop' }, says: /dropped manually/ },
-  { button: 'Deliver now', expectedCommand: { do: 'deliver' }, says: /n\d/ },
+  { button: 'Deliver now', expectedCommand: { do: 'deliver' }, says: /arrives immediately/ },
 ] as const;
 
 /** The ways in which one input device reaches the faults. */

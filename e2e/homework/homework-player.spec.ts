@@ -228,6 +228,9 @@ test.describe('on a phone', () => {
       await expect(page).not.toHaveURL(url);
       await page.goto('#practice');
       await expect(practice.practiceTopic(/^Bully/)).toBeVisible();
+      await page.goto('#practice=bully');
+      await expect(page).toHaveURL(/#practice=bully&instance=/);
+      await expect(practice.choice('None')).toBeVisible();
     },
   );
 

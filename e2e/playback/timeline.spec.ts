@@ -231,7 +231,9 @@ test('has no axe violations, and draws in forced colors', FULL, async ({ page })
   await timeline.listToggle.click();
   await timeline.filterToggle.click();
   await expectNoAxeViolations(page, 'the timeline with its list and filter');
+  const picture = await timeline.picture();
   await page.emulateMedia({ forcedColors: 'active' });
+  await expect.poll(async () => (await timeline.picture()) === picture).toBe(false);
   await expect.poll(() => timeline.lines()).toBeGreaterThan(20);
 });
 

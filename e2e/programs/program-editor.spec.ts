@@ -98,6 +98,11 @@ test('each bad program gives a clear error, and its text stays', FULL, async ({ 
     await editor.expectSource(source);
   }
 
+  await page.reload();
+  await conclave.title.waitFor();
+  await editor.open();
+  await editor.expectSource(createProgram(HANG));
+
   // Only a later seed reaches this hang.
   await editor.run(createProgram(`state.leader = 2; if (node.random(1, 50) === 7) ${HANG}`));
   await conclave.expectLeader('n2');

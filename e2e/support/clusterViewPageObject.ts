@@ -2,6 +2,7 @@
 import type { JSHandle, Locator, Page } from 'playwright/test';
 import type { ConclavePage } from './conclavePageObject';
 import type { Box, Point } from './geometry';
+import { getBoxes } from './geometry';
 import { drag } from './gestures';
 import { getMenuItem, openNodeMenuByKeyboard } from './menuHelpers';
 import { expect } from './playwrightFixtures';
@@ -114,13 +115,8 @@ export class ClusterView {
     return Math.hypot(one.x - two.x, one.y - two.y);
   }
 
-  getNodeBoxes(): Promise<Box[]> {
-    return this.conclave.nodes.evaluateAll((all) =>
-      all.map((node) => {
-        const { x, y, width, height } = node.getBoundingClientRect();
-        return { x, y, width, height };
-      }),
-    );
+  getNodeBoxes(): Promise<readonly Box[]> {
+    return getBoxes(this.conclave.nodes);
   }
 
   /** Turns the mouse wheel over a point. A negative `delta` zooms in. */

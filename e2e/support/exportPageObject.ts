@@ -70,7 +70,7 @@ export class ExportPage {
     return this.conclave.dialog.getByRole('button', { name: BUTTONS[kind], exact: true });
   }
 
-  async chooseContent(content: ExportableView | 'comparison'): Promise<void> {
+  async chooseContent(content: ExportableView): Promise<void> {
     await this.conclave.dialog.getByLabel('Content').selectOption(content);
   }
 

@@ -14,13 +14,7 @@ import {
   getFirstLeaderDeadlineMs,
 } from './serviceTestSettings';
 
-export const TEST_CLUSTER_STATES = [
-  'rest',
-  'election',
-  'partitioned',
-  'two-leaders',
-  'crashed',
-] as const;
+const TEST_CLUSTER_STATES = ['rest', 'election', 'partitioned', 'two-leaders', 'crashed'] as const;
 
 export type TestClusterStateName = (typeof TEST_CLUSTER_STATES)[number];
 

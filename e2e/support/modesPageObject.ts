@@ -4,6 +4,7 @@ import { CommandPalettePage } from './commandPalettePageObject';
 import { ComparisonPage } from './comparisonPageObject';
 import type { ConclavePage } from './conclavePageObject';
 import { ExplanationPanel, WhatIfPage } from './counterexamplePageObject';
+import { clearFocus } from './keyboardFocus';
 import { LessonPage } from './lessonPageObject';
 import { expect } from './playwrightFixtures';
 import { ProgramEditorPage } from './programEditorPageObject';
@@ -63,24 +64,18 @@ export class ModesPage {
   }
 
   /** Shortcuts work only with the focus outside any field. */
-  private blur(): Promise<void> {
-    return this.conclave.page.evaluate(() =>
-      (document.activeElement as HTMLElement | null)?.blur(),
-    );
-  }
-
   async press(key: string): Promise<void> {
-    await this.blur();
+    await clearFocus(this.conclave.page);
     await this.conclave.page.keyboard.press(key);
   }
 
   async runCommand(name: string): Promise<void> {
-    await this.blur();
+    await clearFocus(this.conclave.page);
     await new CommandPalettePage(this.conclave).run(name);
   }
 
   async compare(): Promise<void> {
-    await this.blur();
+    await clearFocus(this.conclave.page);
     await new ComparisonPage(this.conclave).start(null);
   }
 

@@ -92,6 +92,10 @@ export class TimelinePage {
     return Number(await this.region.locator('canvas').getAttribute('data-lines'));
   }
 
+  picture(): Promise<string> {
+    return this.region.locator('canvas').evaluate((one: HTMLCanvasElement) => one.toDataURL());
+  }
+
   /** Returns the visible loop markers, such as `AB`. */
   async loop(): Promise<string> {
     return (await this.region.locator('canvas').getAttribute('data-loop-marks')) ?? '';

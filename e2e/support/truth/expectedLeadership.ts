@@ -202,7 +202,7 @@ function getCutLinks({ ids, linked }: WorldView): ReadonlySet<string> {
  * message that announces the sender's vote gives `either`, because the receiver may or may not
  * agree.
  */
-export function classifyVoteReply(message: AnyMessage): 'yes' | 'no' | 'either' | null {
+function classifyVoteReply(message: AnyMessage): 'yes' | 'no' | 'either' | null {
   const type = getBaseType(message);
   if (type === 'NOTIFICATION') return 'either';
   if (isRejectionMessage(message)) return 'no';
