@@ -1,5 +1,5 @@
 /** Types for "What if?" switches: deliberate bugs that a scenario turns on with its `bug` key. */
-import type { Algorithm, Json } from './protocol';
+import type { Json } from './valueTypes';
 
 /** What users are told about a bug, and which scenarios can use it. */
 export interface BugDescription {
@@ -25,9 +25,4 @@ export interface BugDescription {
   readonly variants?: readonly string[];
   /** The parameter values that a scenario must have to use the bug. */
   readonly params?: { readonly [name: string]: Json };
-}
-
-export interface Bug extends BugDescription {
-  /** Returns a copy of the algorithm with the bug in its handlers, pseudocode and captions. */
-  readonly inject: (algorithm: Algorithm) => Algorithm;
 }

@@ -1,5 +1,5 @@
-/** The type with which an algorithm declares its parameters. Re-exported by the protocol module. */
-import type { Json } from './protocol';
+/** The type with which an algorithm declares its parameters. */
+import type { Json } from './valueTypes';
 
 /**
  * Metadata for one parameter, used by the settings form, the `describe` subcommand and validation.

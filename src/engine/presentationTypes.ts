@@ -2,16 +2,10 @@
  * Types with which an algorithm describes how it is drawn and captioned. The UI reads only this
  * data, so it does not need to know which algorithm is running.
  */
-import type {
-  AnyMessage,
-  Fact,
-  Json,
-  NodeId,
-  LayerState,
-  Step,
-  Micros,
-  WorldView,
-} from './protocol';
+import type { LayerState } from './layerTypes';
+import type { AnyMessage } from './messageTypes';
+import type { Fact, Step, WorldView } from './runRecordTypes';
+import type { Json, Micros, NodeId } from './valueTypes';
 
 /**
  * The symbols that show a node's role without relying on color. `keeps` marks a special role other

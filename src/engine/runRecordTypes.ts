@@ -3,9 +3,11 @@
  * protocol module.
  */
 import type { Topology } from '../lib/topologyTypes';
-import type { AnyMessage, Attempt, Json, NodeId, LayerState, Micros } from './protocol';
 import type { CommandSkipReason } from './skipReasons';
 import type { CommandAction, HeldEventKind, NetworkLinkSettings } from '../scenario/types';
+import type { LayerState } from './layerTypes';
+import type { AnyMessage } from './messageTypes';
+import type { Attempt, Json, Micros, NodeId, RuleConditionValues } from './valueTypes';
 
 /**
  * The kinds of event. `arrive`: a message reached a busy or paused node and is queued in its inbox
@@ -135,9 +137,6 @@ export type StepEffect =
   | { readonly do: 'attempt'; readonly key: Attempt }
   | { readonly do: 'rule'; readonly id: string; readonly part: string }
   | { readonly do: 'note'; readonly text: string };
-
-/** The named values that a rule condition examined. */
-export type RuleConditionValues = { readonly [name: string]: Json };
 
 /**
  * The result of one rule condition, as recorded by a handler. `given` is a preliminary condition,

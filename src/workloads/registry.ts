@@ -1,5 +1,5 @@
 /** The registry of all workloads. Each is loaded when a scenario uses it. */
-import type { Workload } from './types';
+import type { Workload } from '../engine/protocol';
 
 /** The exports of a workload's index file. */
 export interface WorkloadModule {

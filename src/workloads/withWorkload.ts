@@ -9,8 +9,9 @@ import type {
   VariantOverrides,
   Json,
   NodeKind,
+  ScenarioParams,
+  Workload,
 } from '../engine/protocol';
-import type { ScenarioParams, Workload } from './types';
 
 /** The name of the workload's protocol layer, on candidates and on the workload's own nodes. */
 export const WORKLOAD_LAYER_NAME = 'app';

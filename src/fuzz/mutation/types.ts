@@ -2,8 +2,7 @@
  * Types for mutants: plausible bugs that are injected to prove that the property checkers detect
  * them.
  */
-import type { Algorithm } from '../../engine/protocol';
-import type { Workload } from '../../workloads/types';
+import type { Algorithm, Workload } from '../../engine/protocol';
 
 /** An injected bug and the checks that must detect it. */
 export interface Mutant {

@@ -2,7 +2,7 @@
  * The orchestrator workload: workers monitor API servers, and the leader monitors the workers. It
  * shows why monitors need monitoring too. Start reading at the worker's handlers; see README.md.
  */
-import type { Workload } from '../types';
+import type { Workload } from '../../engine/protocol';
 import { presentation } from './presentation/visuals';
 import { computeOrchestratorMetrics, listStillGrowingMetrics } from './metrics';
 import {

@@ -3,7 +3,7 @@
  * charge. It shows why leader election is needed, and why it is not enough. Start reading at the
  * server's handlers; see README.md.
  */
-import type { Workload } from '../types';
+import type { Workload } from '../../engine/protocol';
 import { customerProtocolLayer } from './protocol/customer';
 import { presentation } from './presentation/visuals';
 import { computePaymentMetrics } from './metrics';

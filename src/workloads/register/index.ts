@@ -3,7 +3,7 @@
  * partition costs either availability or consistency. Start reading at the server's handlers; see
  * README.md.
  */
-import type { Workload } from '../types';
+import type { Workload } from '../../engine/protocol';
 import { presentation } from './presentation/visuals';
 import { computeRegisterMetrics, listStillGrowingMetrics } from './metrics';
 import {

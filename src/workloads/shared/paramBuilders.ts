@@ -1,6 +1,5 @@
 /** Helpers for declaring workload parameters and reading their values. */
-import type { NonCandidateNode, ParamSpec, Micros } from '../../engine/protocol';
-import type { ScenarioParams } from '../types';
+import type { NonCandidateNode, ParamSpec, Micros, ScenarioParams } from '../../engine/protocol';
 
 /** Four hours: the longest duration that a scenario may specify. */
 const MAX_DURATION_MS = 14_400_000;

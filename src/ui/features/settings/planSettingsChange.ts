@@ -3,7 +3,13 @@
  * or restart with a new scenario) and validates the result.
  */
 import { findBugConflict, switchBugOff } from '../../../scenario/bugSettings';
-import type { Algorithm, BugDescription, NodeId, TopologyKind } from '../../../engine/protocol';
+import type {
+  Algorithm,
+  BugDescription,
+  NodeId,
+  TopologyKind,
+  Workload,
+} from '../../../engine/protocol';
 import { getNonCandidateNodeIds } from '../../../scenario/buildRunSpec';
 import { getCandidateIds, omitNodeParams } from '../../../scenario/expandNodeList';
 import { numberNodesByPriority } from '../../../scenario/numberNodesByPriority';
@@ -11,7 +17,6 @@ import { isTimerParamOff } from '../../../scenario/textbookTiming';
 import { validateScenario } from '../../../scenario/validateScenario';
 import type { Problem, Scenario, WorkloadConfig } from '../../../scenario/types';
 import { fillWorkloadDefaults, addWorkloadToAlgorithm } from '../../../workloads/withWorkload';
-import type { Workload } from '../../../workloads/types';
 import type { RunInitialConditions } from '../../state/player/editScenario';
 import { editScenario } from '../../state/player/editScenario';
 import type { FormParamSpec, ParamValues } from './paramFormValues';

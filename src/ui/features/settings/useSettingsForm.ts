@@ -7,12 +7,11 @@ import { applyProgramPolicy } from '../../../scenario/programPolicy';
 import type { ProgramLoadOptions } from '../../../scenario/programPolicy';
 import type { Scenario } from '../../../scenario/types';
 import { loadAlgorithm } from '../../../algorithms/registry';
-import type { Algorithm, TopologyKind } from '../../../engine/protocol';
+import type { Algorithm, TopologyKind, Workload } from '../../../engine/protocol';
 import { getParamsAtPlayhead } from '../../../session/currentParams';
 import { fillWorkloadDefaults } from '../../../workloads/withWorkload';
 import type { WorkloadRegistryEntry } from '../../../workloads/registry';
 import { workloadRegistry } from '../../../workloads/registry';
-import type { Workload } from '../../../workloads/types';
 import { useApp } from '../../state/context/appContext';
 import type { ParamDrafts } from './paramFormValues';
 import {

@@ -2,11 +2,10 @@
  * The orchestrator's rule table: pseudocode, conditions and captions. The handlers decide which
  * rules apply. Rules that run on a candidate are prefixed with the name of their layer (`app:OR1`).
  */
-import type { NodeId, RuleConditionValues } from '../../../engine/protocol';
+import type { NodeId, RuleConditionValues, WithWorkloadParams } from '../../../engine/protocol';
 import { formatPseudocodeValue } from '../../../sdk/ruleConditionHelpers';
 import type { RuleCondition, RuleTable, RuleCaptionContext } from '../../../sdk/ruleTable';
 import { buildWorkloadRules } from '../../shared/workloadRules';
-import type { WithWorkloadParams } from '../../types';
 import type { OrchestratorParams } from '../protocol/types';
 
 const RESTART_SOURCE = 'our choice: unresponsive nodes are restarted';

@@ -10,8 +10,9 @@ import type {
   LayerState,
   TranslatablePhrase,
   WorldView,
+  WithWorkloadParams,
+  WorkloadPresentation,
 } from '../../../engine/protocol';
-import type { WithWorkloadParams, WorkloadPresentation } from '../../types';
 import { ruleTexts, sentences } from './rules';
 import { orchestratorEnglishTexts } from './texts';
 import type {

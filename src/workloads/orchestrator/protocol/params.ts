@@ -1,7 +1,12 @@
 /**
  * The orchestrator's scenario parameters, and their conversion to the values that handlers read.
  */
-import type { NonCandidateNode, ParamSpec } from '../../../engine/protocol';
+import type {
+  NonCandidateNode,
+  ParamSpec,
+  HostAlgorithmInfo,
+  ScenarioParams,
+} from '../../../engine/protocol';
 import {
   createCountParam,
   createBooleanParam,
@@ -9,7 +14,6 @@ import {
   createDurationParam,
   readDurationParamUs,
 } from '../../shared/paramBuilders';
-import type { HostAlgorithmInfo, ScenarioParams } from '../../types';
 import type { OrchestratorParams } from './types';
 
 const OWN_CHOICE_PREFIX = 'our choice: ';

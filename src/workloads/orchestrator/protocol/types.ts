@@ -3,8 +3,13 @@
  * monitors the workers, and unresponsive nodes are restarted. Types only, so that checkers can
  * import them.
  */
-import type { Context, MessageContext, NodeId, Micros } from '../../../engine/protocol';
-import type { WithWorkloadParams } from '../../types';
+import type {
+  Context,
+  MessageContext,
+  NodeId,
+  Micros,
+  WithWorkloadParams,
+} from '../../../engine/protocol';
 
 /** Resolved parameters, as handlers read them. */
 export interface OrchestratorParams {

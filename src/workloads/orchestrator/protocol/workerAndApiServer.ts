@@ -3,8 +3,12 @@
  * leader also checks the other workers. Nodes that do not reply in time are restarted. Only the
  * election detects a failed leader.
  */
-import type { LeaderBeliefChange, NodeId, ProtocolLayer } from '../../../engine/protocol';
-import type { WithWorkloadParams } from '../../types';
+import type {
+  LeaderBeliefChange,
+  NodeId,
+  ProtocolLayer,
+  WithWorkloadParams,
+} from '../../../engine/protocol';
 import type {
   ApiServerHandlerContext,
   MonitoredApiServerState,

@@ -12,9 +12,10 @@ import type {
   NodeDecoration,
   LayerState,
   WorldView,
+  WithWorkloadParams,
+  WorkloadPresentation,
 } from '../../../engine/protocol';
 import { EMPTY_CHUNKED_COUNTS, getCountAt, sumCounts } from '../../../lib/immutableCounterArray';
-import type { WithWorkloadParams, WorkloadPresentation } from '../../types';
 import { getInvoiceNumber } from '../protocol/customer';
 import { countDuplicateCharges } from '../metrics';
 import { ruleTexts, sentences } from './rules';

@@ -3,13 +3,12 @@
  * fencing by rejecting tokens lower than the highest it has seen. The check and the effect are
  * atomic, and the highest token survives a crash (Burrows 2006, 2.4; Kleppmann 2016).
  */
-import type { ProtocolLayer } from '../../../engine/protocol';
+import type { ProtocolLayer, WithWorkloadParams } from '../../../engine/protocol';
 import {
   EMPTY_CHUNKED_COUNTS,
   getCountAt,
   incrementCountAt,
 } from '../../../lib/immutableCounterArray';
-import type { WithWorkloadParams } from '../../types';
 import {
   BANK_MESSAGE_SCHEMAS,
   INVOICE_DATABASE_MESSAGE_SCHEMAS,

@@ -2,8 +2,7 @@
  * A customer has one open invoice at a time. It does not know the leader, so it sends the order to
  * every server and retries until one confirms payment. Invoice numbers are unique across customers.
  */
-import type { ProtocolLayer } from '../../../engine/protocol';
-import type { WithWorkloadParams } from '../../types';
+import type { ProtocolLayer, WithWorkloadParams } from '../../../engine/protocol';
 import { CUSTOMER_MESSAGE_SCHEMAS, PAYMENT_SERVER_MESSAGE_SCHEMAS } from './messages';
 import type {
   CustomerHandlerContext,

@@ -1,5 +1,10 @@
 /** The payments scenario parameters, and their conversion to the values that handlers read. */
-import type { NonCandidateNode, ParamSpec } from '../../../engine/protocol';
+import type {
+  NonCandidateNode,
+  ParamSpec,
+  HostAlgorithmInfo,
+  ScenarioParams,
+} from '../../../engine/protocol';
 import {
   createChoiceParam,
   createCountParam,
@@ -8,7 +13,6 @@ import {
   createDurationParam,
   readDurationParamUs,
 } from '../../shared/paramBuilders';
-import type { HostAlgorithmInfo, ScenarioParams } from '../../types';
 import type { FencingMode, PaymentsParams } from './types';
 
 const OWN_CHOICE_PREFIX = 'our choice: ';

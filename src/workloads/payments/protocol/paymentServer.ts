@@ -4,9 +4,12 @@
  * the order is accepted, not again before the charge; that gap is the point of the workload
  * (Kleppmann 2016).
  */
-import type { LeaderBeliefChange, ProtocolLayer } from '../../../engine/protocol';
+import type {
+  LeaderBeliefChange,
+  ProtocolLayer,
+  WithWorkloadParams,
+} from '../../../engine/protocol';
 import { recordConditionForRules } from '../../../sdk/ruleConditionHelpers';
-import type { WithWorkloadParams } from '../../types';
 import {
   BANK_MESSAGE_SCHEMAS,
   CUSTOMER_MESSAGE_SCHEMAS,

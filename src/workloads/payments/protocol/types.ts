@@ -3,9 +3,15 @@
  * bank moves the money and the database records paid invoices. Types only, so that checkers can
  * import them.
  */
-import type { Context, MessageContext, MessagesOf, Micros, NodeId } from '../../../engine/protocol';
+import type {
+  Context,
+  MessageContext,
+  MessagesOf,
+  Micros,
+  NodeId,
+  WithWorkloadParams,
+} from '../../../engine/protocol';
 import type { ChunkedCounts } from '../../../lib/immutableCounterArray';
-import type { WithWorkloadParams } from '../../types';
 import type {
   BANK_MESSAGE_SCHEMAS,
   CUSTOMER_MESSAGE_SCHEMAS,

@@ -2,11 +2,10 @@
  * The register's rule table: pseudocode, conditions and captions. The handlers decide which rules
  * apply. Rules that run on a candidate are prefixed with the name of their layer (`app:RL1`).
  */
-import type { RuleConditionValues } from '../../../engine/protocol';
+import type { RuleConditionValues, WithWorkloadParams } from '../../../engine/protocol';
 import { formatPseudocodeValue } from '../../../sdk/ruleConditionHelpers';
 import type { RuleCondition, RuleTable, RuleCaptionContext } from '../../../sdk/ruleTable';
 import { buildWorkloadRules } from '../../shared/workloadRules';
-import type { WithWorkloadParams } from '../../types';
 import type { RegisterParams } from '../protocol/types';
 import { MAX_REDIRECTS } from '../protocol/userClient';
 

@@ -8,9 +8,10 @@ import type {
   Json,
   MessageStyle,
   NodeDecoration,
+  WithWorkloadParams,
+  WorkloadPresentation,
 } from '../../../engine/protocol';
 import { getListItem } from '../../../lib/persistentList';
-import type { WithWorkloadParams, WorkloadPresentation } from '../../types';
 import { ruleTexts, sentences } from './rules';
 import { registerEnglishTexts } from './texts';
 import type { RegisterParams, RegisterServerState, RegisterUserState } from '../protocol/types';

@@ -3,9 +3,13 @@
  * value from a majority, and acknowledges a write only once a majority has stored it. Followers
  * redirect users to the leader, unless reads are local. Start reading at `onLeads`.
  */
-import type { LeaderBeliefChange, NodeId, ProtocolLayer } from '../../../engine/protocol';
+import type {
+  LeaderBeliefChange,
+  NodeId,
+  ProtocolLayer,
+  WithWorkloadParams,
+} from '../../../engine/protocol';
 import { recordConditionForRules } from '../../../sdk/ruleConditionHelpers';
-import type { WithWorkloadParams } from '../../types';
 import {
   tryFollowLeader,
   storeValueIfNewer,

@@ -2,9 +2,15 @@
  * State, message and parameter types of the register. Users read and write one value, servers store
  * copies, and the leader orders the writes. Types only, so that checkers can import them.
  */
-import type { Context, MessageContext, MessagesOf, Micros, NodeId } from '../../../engine/protocol';
+import type {
+  Context,
+  MessageContext,
+  MessagesOf,
+  Micros,
+  NodeId,
+  WithWorkloadParams,
+} from '../../../engine/protocol';
 import type { PersistentList } from '../../../lib/persistentList';
-import type { WithWorkloadParams } from '../../types';
 import type { REGISTER_SERVER_MESSAGE_SCHEMAS, REGISTER_USER_MESSAGE_SCHEMAS } from './messages';
 
 /** Determines which servers may answer a read, and what they must confirm first. */

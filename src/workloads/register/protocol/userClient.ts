@@ -3,9 +3,8 @@
  * timeout it gives up and sends its next operation to the next server. It never retries a write, so
  * the outcome of a timed-out write is unknown.
  */
-import type { NodeId, ProtocolLayer } from '../../../engine/protocol';
+import type { NodeId, ProtocolLayer, WithWorkloadParams } from '../../../engine/protocol';
 import { appendToList, emptyList } from '../../../lib/persistentList';
-import type { WithWorkloadParams } from '../../types';
 import { REGISTER_SERVER_MESSAGE_SCHEMAS, REGISTER_USER_MESSAGE_SCHEMAS } from './messages';
 import type {
   RegisterReadReply,

@@ -1,25 +1,18 @@
 /**
- * Types that define a workload, which is an application that runs on top of leader election. A
- * workload adds a protocol layer to every candidate, and has its own kinds of nodes. It can run on
- * any algorithm and never checks which one it is.
+ * A workload is an application that runs on top of leader election. It adds a protocol layer to every
+ * candidate, and has its own kinds of nodes. It can run on any algorithm and never checks which one it is.
  */
 import type {
-  NonCandidateNode,
-  Presentation,
-  RuleConditionTable,
-  Json,
   LeadershipRule,
-  NodeId,
-  NodeKind,
-  WorkloadRuntimeInfo,
-  NodeDecoration,
-  ProtocolLayer,
-  LayerState,
-  TranslatablePhrase,
+  NonCandidateNode,
   ScenarioPreset,
-  PseudocodeRule,
-  WorldView,
-} from '../engine/protocol';
+  WorkloadRuntimeInfo,
+} from './algorithmTypes';
+import type { LayerState, NodeKind, ProtocolLayer } from './layerTypes';
+import type { NodeDecoration, Presentation, TranslatablePhrase } from './presentationTypes';
+import type { PseudocodeRule, RuleConditionTable } from './ruleTypes';
+import type { WorldView } from './runRecordTypes';
+import type { Json, NodeId } from './valueTypes';
 
 /** Parameters as written in a scenario, with defaults filled in. Times are in milliseconds. */
 export type ScenarioParams = { readonly [name: string]: Json };
