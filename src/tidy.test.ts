@@ -136,7 +136,7 @@ describe('file contents', () => {
   });
 });
 
-const REQUIRED_FILES = 'index.ts types.ts rules.ts visuals.ts scenarios.ts README.md'.split(' ');
+const REQUIRED_FILES = 'index.ts types.ts rules.ts scenarios.ts README.md'.split(' ');
 
 describe('algorithm folders', () => {
   describe.each(COMPLETE_ALGORITHMS)('%s', (name) => {

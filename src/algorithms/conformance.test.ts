@@ -25,11 +25,7 @@ import {
   createFaultyRunSpec,
   listParamVariations,
 } from './testing/conformanceRuns';
-import {
-  getAlgorithmPresets,
-  hasOwnPresetScenarios,
-  getAlgorithmAndPresetTexts,
-} from '../scenario/loadAlgorithmPresets';
+import { getAlgorithmPresets } from '../scenario/loadAlgorithmPresets';
 
 describe.each(allAlgorithmVariants.map((one) => [one.name, one] as const))('%s', (_, one) => {
   const { algorithm } = one;
@@ -185,20 +181,12 @@ describe.each(allAlgorithmVariants.map((one) => [one.name, one] as const))('%s',
   });
 
   it('has scenarios with titles and descriptions', () => {
-    const presetTexts = getAlgorithmAndPresetTexts(algorithm);
     expect(getAlgorithmPresets(algorithm).length).toBeGreaterThanOrEqual(
       isRequiredToHaveAllDocsAndTests(algorithm.id) ? 4 : 1,
     );
-    // Skip algorithms that have only the default scenarios, whose texts are inline rather than
-    // translation keys.
-    if (!hasOwnPresetScenarios(algorithm.id)) return;
-    for (const preset of getAlgorithmPresets(algorithm)) {
-      expect(presetTexts[preset.title], preset.id).toBeTypeOf('string');
-      expect(presetTexts[preset.watch], preset.id).toBeTypeOf('string');
+    for (const { id, title, watch } of getAlgorithmPresets(algorithm)) {
+      expect(title, id).not.toBe('');
+      expect(watch, id).not.toBe('');
     }
   });
 });
-
-function isOptionalField(kind: MessageFieldKind | undefined): boolean {
-  return typeof kind === 'object' && 'maybe' in kind;
-}

@@ -2,6 +2,7 @@
 import type { ProgramLanguage } from '../lib/programLanguage';
 import type { ProgramWarningLog } from '../lib/programWarnings';
 import type { GraphLayoutFunction, GraphSize, Topology, TopologySpec } from '../lib/topologyTypes';
+import type { ScenarioHighlight } from '../scenario/types';
 import type { BugDescription } from './bugTypes';
 import type { NodeKind } from './layerTypes';
 import type { AnyMessage } from './messageTypes';
@@ -274,10 +275,10 @@ export interface Citation {
 /** A named example scenario, with a hint on what to watch. `scenario` is a scenario document. */
 export interface ScenarioPreset {
   readonly id: string;
-  /** The translation key of the scenario's title. */
   readonly title: string;
   readonly watch: string;
   readonly scenario: Json;
+  readonly highlight?: ScenarioHighlight;
   /** A released scenario that another has replaced. It still opens by ID, but appears in no list. */
   readonly unlisted?: true;
   /** Set for the scenarios of the Textbook collection. */

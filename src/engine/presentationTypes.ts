@@ -199,6 +199,9 @@ export type NodeDecoration =
       readonly alarm?: boolean;
     };
 
+/** English texts by translation key. They are i18next templates with `{{name}}` placeholders. */
+export type Texts = { readonly [key: string]: string };
+
 /** An untranslated sentence: the translation key of its template and the placeholder values. */
 export interface TranslatablePhrase {
   /** Key in the presentation's texts or in the UI's text catalog. */
@@ -530,11 +533,7 @@ export interface Presentation {
   readonly treeParent?: (state: LayerState) => NodeId | null;
   /** True if candidates wait in a queue for leadership. They are then drawn in queue order. */
   readonly hasQueue?: true;
-  /**
-   * The algorithm's UI texts, by language and then by key. They are i18next templates with
-   * `{{name}}` placeholders.
-   */
-  readonly texts: { readonly en: { readonly [key: string]: string } };
+  readonly texts: { readonly en: Texts };
 }
 
 /** Describes a step, including the messages that it sends, in the summary of a round. */

@@ -23,3 +23,6 @@ export type Json =
 
 /** The named values that a rule condition examined. */
 export type RuleConditionValues = { readonly [name: string]: Json };
+
+/** Parameters as written in a scenario. Times are in milliseconds. */
+export type ScenarioParams = { readonly [name: string]: Json };

@@ -12,10 +12,7 @@ import type { LayerState, NodeKind, ProtocolLayer } from './layerTypes';
 import type { NodeDecoration, Presentation, TranslatablePhrase } from './presentationTypes';
 import type { PseudocodeRule, RuleConditionTable } from './ruleTypes';
 import type { WorldView } from './runRecordTypes';
-import type { Json, NodeId } from './valueTypes';
-
-/** Parameters as written in a scenario, with defaults filled in. Times are in milliseconds. */
-export type ScenarioParams = { readonly [name: string]: Json };
+import type { NodeId, ScenarioParams } from './valueTypes';
 
 /** The information that a workload may use about the underlying algorithm. */
 export interface HostAlgorithmInfo {

@@ -9,7 +9,6 @@ import { loadProperties } from '../properties/registry';
 import { algorithmRegistry } from '../algorithms/registry';
 import { isRequiredToHaveAllDocsAndTests } from '../algorithms/testing/completeAlgorithms';
 import { loadScenarioLibrary } from '../scenario/scenarioLibrary';
-import { getPresetHighlights } from '../scenario/loadPresetHighlights';
 import type { Scenario } from '../scenario/types';
 import { buildStageScene } from '../scene/buildScene';
 import { createTestViewOptions } from '../scene/testing/fixtures';
@@ -217,13 +216,8 @@ async function openScenario(id: string, change: Partial<Scenario> = {}): Promise
 }
 
 describe('highlights of library scenarios', () => {
-  it('defines a highlight for every scenario and for no unknown ones', () => {
-    const ids = all.map(({ id }) => id);
-    const owners = [...new Set(ids.map((id) => id.slice(0, id.indexOf('/'))))];
-    const highlightIds = owners.flatMap((owner) =>
-      Object.keys(getPresetHighlights(owner)).map((example) => `${owner}/${example}`),
-    );
-    expect(new Set(highlightIds)).toEqual(new Set(ids));
+  it('defines a highlight for every scenario', () => {
+    expect(all.filter(({ point }) => point === '').map(({ id }) => id)).toEqual([]);
   });
 
   it.each(all.map(({ id }) => id))('%s', async (id) => {

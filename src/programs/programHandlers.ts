@@ -3,7 +3,7 @@ import type { AnyMessage, Context, MessageContext, Micros, NodeId } from '../eng
 import { ProgramError } from '../lib/programError';
 import { nameHandler, translateApiNames } from '../lib/programApiNames';
 import type { ProgramWarningLog } from '../lib/programWarnings';
-import type { ElectionState } from '../sdk/types';
+import type { ElectionState } from '../sdk/inferStatus';
 import type { Id } from './api';
 import type { CallSite } from './callMonitor';
 import type { ProgramManifest } from './checkDeclarations';

@@ -1,9 +1,9 @@
-/** Loads the `listing.ts` of every algorithm and workload that has one. */
+/** Loads the `listing` from the `scenarios.ts` of every algorithm and workload. */
 import { findModuleByFolderId } from '../lib/findGlobbedModule';
 import type { LibraryListing } from './types';
 
-const files = import.meta.glob<{ readonly listing: LibraryListing }>(
-  '../{algorithms,workloads}/*/listing.ts',
+const files = import.meta.glob<{ readonly listing?: LibraryListing }>(
+  '../{algorithms,workloads}/*/scenarios.ts',
   { eager: true },
 );
 

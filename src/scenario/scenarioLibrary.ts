@@ -40,11 +40,15 @@ export interface ScenarioLibraryEntry {
 }
 
 function loadPreset(
-  { id, scenario: example }: ScenarioPreset,
+  { id, scenario: example, highlight }: ScenarioPreset,
   owner: string,
   algorithm: Algorithm,
 ): Result<{ readonly scenario: Scenario; readonly algorithm: Algorithm }> {
-  const document = { ...(example as object), ...getPresetHighlightField(owner, id) };
+  const document = {
+    ...(example as object),
+    ...getPresetHighlightField(owner, id),
+    ...(highlight && { point: highlight }),
+  };
   // Use the strict `link` mode: built-in scenarios must not contain unknown keys.
   const scenario = validateScenario(document, algorithm, 'link');
   if (!scenario.ok) return scenario;
@@ -67,7 +71,7 @@ function createEntry(
     variant: typeof variant === 'string' ? variant : null,
     title: texts[preset.title] ?? preset.title,
     watch: texts[preset.watch] ?? preset.watch,
-    point: getPresetHighlightField(owner, preset.id).point?.say ?? '',
+    point: preset.highlight?.say ?? getPresetHighlightField(owner, preset.id).point?.say ?? '',
     question: getScenarioTopic(scenario),
     level: getScenarioDifficulty(scenario),
     ...(preset.citation && { citation: preset.citation }),

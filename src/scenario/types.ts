@@ -327,7 +327,7 @@ export interface PresetHighlights {
   readonly [example: string]: ScenarioHighlight;
 }
 
-/** How the library lists an algorithm or workload. Exported by the optional `listing.ts` in its folder. */
+/** How the library lists an algorithm or workload. Its `scenarios.ts` may export one as `listing`. */
 export interface LibraryListing {
   /** Extra search terms for the algorithm or workload, such as authors and abbreviations. */
   readonly names?: readonly string[];

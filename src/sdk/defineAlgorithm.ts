@@ -1,30 +1,64 @@
-/** Builds a complete algorithm from its handlers. See docs/adding-an-algorithm.md. */
+/** Builds a complete algorithm from its declarations. See docs/adding-an-algorithm.md. */
+/* oxlint-disable conclave/no-restricted-syntax -- the first kind of node and the first variant are the defaults */
 import type {
   Algorithm,
   ElectionPropertyChecks,
   ElectionMessages,
+  MessageSchema,
+  NodeEnv,
   Presentation,
+  RuleConditionTable,
+  ScenarioParams,
   Step,
 } from '../engine/protocol';
-import { findLeaderWithMostFollowers } from './findLeaderWithMostFollowers';
-import {
-  createParamResolver,
-  createParamSpecs,
-  inferHeartbeatAndDetectionTimes,
-} from './expandParamDefinitions';
-import { createDefaultPresentation } from './defaultPresentation';
-import { createProtocolLayer, mapValues } from './createProtocolLayer';
+import { mapValues } from '../lib/mapValues';
+import { buildPresentation } from './buildPresentation';
 import { createTopologySupport } from './createTopologySupport';
+import { defineLayer } from './defineLayer';
+import type { Schemas } from './defineLayer';
+import { findLeaderWithMostFollowers } from './findLeaderWithMostFollowers';
+import { getNodeTerm } from './inferStatus';
+import type { ElectionState } from './inferStatus';
+import {
+  buildNodeKind,
+  getElectionLayer,
+  listEmbeddedProtocols,
+  listNodes,
+  listOwnLayers,
+} from './nodeKinds';
+import { createParamResolver, createParamSpecs } from './params';
+import type { ParamDefinitions } from './params';
 import { buildRuleConditionEvaluators, buildPseudocode } from './ruleTable';
 import type {
-  AlgorithmDefinition,
-  AnyDefinition,
-  ElectionState,
-  ParamDefinitions,
-  Schemas,
+  DefinitionWithVariants,
+  EngineOptions,
+  LayeredDefinition,
+  SimpleDefinition,
 } from './types';
 
 export type { NodeContext, NodeState } from './types';
+
+type AnySimpleDefinition = SimpleDefinition<
+  ElectionState,
+  string,
+  Schemas,
+  string,
+  ParamDefinitions
+>;
+
+/** A catch-all message schema. All fields of a message are hashed, sorted by name. */
+const ANY_FIELDS: MessageSchema = { '*': 'json' };
+
+const ENGINE_OPTIONS = [
+  'recovers',
+  'forwardsDuplicates',
+  'rejoinsBy',
+  'quorum',
+  'voters',
+  'ranksNodes',
+  'storeLeader',
+  'textbookTiming',
+] as const satisfies readonly (keyof EngineOptions)[];
 
 /**
  * By default, a leader must be elected within this multiple of the failure detection time. The
@@ -40,20 +74,19 @@ const GRAPH_TRAVERSALS = 6;
  * election algorithm should have.
  */
 function createChecks(
-  { checks }: AnyDefinition,
+  { checks }: LayeredDefinition,
   periods: Presentation['periods'],
 ): ElectionPropertyChecks {
   // By default, assume that a message round trip is no longer than the algorithm's shortest
   // periodic interval.
-  const { maxDelayUs = (params: object) => periods(params).routineUs / 2 } = (checks ??
-    {}) as Partial<ElectionPropertyChecks>;
+  const { maxDelayUs = (params: object) => periods(params).routineUs / 2 } = checks ?? {};
   return {
     properties: ['eventualLeader', 'agreement', 'stability'],
     timeLimitUs: (params, { nodes, diameter }) =>
       TIME_LIMIT_FACTOR * periods(params).detectionUs +
       (diameter > 1 ? GRAPH_TRAVERSALS * nodes * maxDelayUs(params) : 0),
     maxDelayUs,
-    ...(checks as Partial<ElectionPropertyChecks> | undefined),
+    ...checks,
   };
 }
 
@@ -71,64 +104,148 @@ const isDuringElection = (message: unknown, step: Step): boolean =>
  * new leader's first ones. If the algorithm declares no heartbeats, any message might be periodic,
  * so messages count only while there is no agreed leader.
  */
-function inferElectionMessages({ onMessage, heartbeats }: AnyDefinition): ElectionMessages {
-  return mapValues(onMessage, (_, type) => {
+function inferElectionMessages({ nodeKinds, heartbeats }: LayeredDefinition): ElectionMessages {
+  const schemas: Schemas = Object.assign(
+    {},
+    ...listOwnLayers(nodeKinds).map(({ messages }) => messages),
+  );
+  return mapValues(schemas, (_, type) => {
     if (heartbeats === undefined) return isDuringElection;
     return heartbeats.includes(type) ? announcesLeader : 'always';
   });
 }
 
-/** Defines an algorithm in which all nodes run the same handlers. Only `id`, `onStart` and `onMessage` are required. */
+/** Moves the handlers into one layer, which is named after the algorithm. */
+function toLayered(definition: AnySimpleDefinition): LayeredDefinition {
+  const { id, checks, messages, onMessage, initialState } = definition;
+  const {
+    copyState,
+    onStart,
+    onRestart,
+    onInitialState,
+    onRequest,
+    actions,
+    onTimer,
+    failureTimer,
+  } = definition;
+  const createState = (env: NodeEnv<never>): object => {
+    const state = initialState?.(env) ?? {};
+    if (
+      checks?.properties?.includes('oneLeaderPerTerm') === true &&
+      getNodeTerm(state) === undefined
+    )
+      throw new Error(`${id} checks oneLeaderPerTerm, but its initial state has no term.`);
+    return state;
+  };
+  const layer = defineLayer({
+    messages: mapValues(onMessage, (_, type) => messages?.[type] ?? ANY_FIELDS),
+    initialState: createState,
+    copyState,
+    onStart,
+    onRestart,
+    onMessage,
+    onTimer,
+    failureTimer,
+    ...(onInitialState && { onInitialState }),
+    ...(onRequest && { onRequest }),
+    ...(actions && { actions }),
+  } as never);
+  return {
+    ...(definition as Omit<LayeredDefinition, 'nodeKinds'>),
+    nodeKinds: { replica: { layers: { [id]: layer } } },
+  };
+}
+
+function pickEngineOptions(options: EngineOptions): EngineOptions {
+  return Object.fromEntries(
+    ENGINE_OPTIONS.flatMap((name) => (options[name] === undefined ? [] : [[name, options[name]]])),
+  );
+}
+
+/** Builds the parts of an algorithm that each variant has its own copy of. */
+function buildVariant(definition: LayeredDefinition) {
+  const { nodeKinds, params = {}, deriveParams, getParamWarnings, rules = {} } = definition;
+  const [candidates = '', ...others] = Object.keys(nodeKinds);
+  const unlisted = others.find((kind) => nodeKinds[kind]?.nodes === undefined);
+  if (unlisted !== undefined)
+    throw new Error(
+      `The kind ${unlisted} of ${definition.id} needs \`nodes\`, which lists its IDs.`,
+    );
+  const resolve = createParamResolver(params);
+  return {
+    leadershipRule: definition.leadershipRule ?? 'component',
+    params: createParamSpecs(params),
+    resolveParams: (given: ScenarioParams): object => {
+      const resolved = resolve(given);
+      return { ...resolved, ...deriveParams?.(resolved, given) };
+    },
+    ...(getParamWarnings && { getParamWarnings }),
+    kinds: mapValues(nodeKinds, buildNodeKind),
+    candidates,
+    ...(others.length > 0 && {
+      otherNodes: (given: ScenarioParams) => listNodes(nodeKinds, given),
+    }),
+    authority: definition.authority ?? findLeaderWithMostFollowers,
+    electionMessages: definition.electionMessages ?? inferElectionMessages(definition),
+    rules: [
+      ...buildPseudocode(rules),
+      ...listEmbeddedProtocols(nodeKinds).flatMap((one) => one.rules),
+    ],
+    presentation: buildPresentation(definition),
+  };
+}
+
+function listGuards({
+  nodeKinds,
+  rules = {},
+  presentation,
+}: LayeredDefinition): readonly RuleConditionTable[] {
+  const own = buildRuleConditionEvaluators(rules, presentation?.formatRuleValue);
+  return [own, ...listEmbeddedProtocols(nodeKinds).map(({ guards }) => guards)];
+}
+
+function buildAlgorithm(
+  shared: LayeredDefinition,
+  variants: DefinitionWithVariants['variants'] = {},
+): Algorithm {
+  const definitions = Object.values(variants).map((variant) => ({ ...shared, ...variant }));
+  const [first = shared] = definitions;
+  const base = buildVariant(first);
+  // A variant that replaces nothing is the algorithm itself.
+  const overrides = Object.entries(variants)
+    .filter(([, variant], index) => index > 0 || Object.keys(variant).length > 0)
+    .map(([name, variant]) => [
+      name,
+      { ...buildVariant({ ...shared, ...variant }), ...pickEngineOptions(variant) },
+    ]);
+  const hasChecks = shared.checks !== undefined || getElectionLayer(first.nodeKinds).infersStatus;
+  return {
+    id: shared.id,
+    version: shared.version ?? 1,
+    idea: shared.description ?? 'The nodes exchange messages to elect a leader.',
+    variantNames: Object.keys(variants),
+    ...(overrides.length > 0 && { variants: Object.fromEntries(overrides) }),
+    ...base,
+    ...pickEngineOptions(shared),
+    guards: Object.assign({}, ...[first, ...definitions.slice(1)].flatMap(listGuards)),
+    ...(hasChecks && { checks: createChecks(shared, base.presentation.periods) }),
+    ...(shared.topology && { topology: createTopologySupport(shared.topology) }),
+  };
+}
+
+/** Defines an algorithm from `nodeKinds` or `variants`. */
+export function defineAlgorithm(definition: LayeredDefinition | DefinitionWithVariants): Algorithm;
+/** Defines an algorithm in which all nodes run the same handlers. Only `id` and `onMessage` are required. */
 export function defineAlgorithm<
   Type extends string,
   S extends Partial<ElectionState> & { readonly [name: string]: unknown } = Record<never, never>,
   const M extends Schemas = Record<never, never>,
   Timer extends string = never,
   const P extends ParamDefinitions = Record<never, never>,
->(options: AlgorithmDefinition<S, Type, M, Timer, P>): Algorithm {
-  const definition = options as unknown as AnyDefinition;
-  const {
-    id,
-    rules = {},
-    recovers,
-    forwardsDuplicates,
-    rejoinsBy,
-    topology,
-    quorum,
-    voters,
-    getParamWarnings,
-    ranksNodes,
-    textbookTiming,
-  } = definition;
-  const params = createParamSpecs(definition.params ?? {});
-  const presentation = createDefaultPresentation(
-    definition,
-    inferHeartbeatAndDetectionTimes(params),
-  );
-  return {
-    id,
-    version: definition.version ?? 1,
-    idea: definition.description ?? 'The nodes exchange messages to elect a leader.',
-    leadershipRule: definition.leadershipRule ?? 'component',
-    variantNames: [],
-    params,
-    resolveParams: createParamResolver(params),
-    kinds: { replica: { parts: { [id]: createProtocolLayer(definition) }, order: [id] } },
-    candidates: 'replica',
-    authority: definition.authority ?? findLeaderWithMostFollowers,
-    electionMessages: definition.electionMessages ?? inferElectionMessages(definition),
-    rules: buildPseudocode(rules),
-    guards: buildRuleConditionEvaluators(rules),
-    presentation,
-    checks: createChecks(definition, presentation.periods),
-    ...(recovers === false && { recovers }),
-    ...(forwardsDuplicates && { forwardsDuplicates }),
-    ...(rejoinsBy && { rejoinsBy }),
-    ...(topology && { topology: createTopologySupport(topology) }),
-    ...(quorum && { quorum }),
-    ...(voters && { voters }),
-    ...(getParamWarnings && { getParamWarnings }),
-    ...(ranksNodes && { ranksNodes }),
-    ...(textbookTiming && { textbookTiming }),
-  };
+>(definition: SimpleDefinition<S, Type, M, Timer, P>): Algorithm;
+export function defineAlgorithm(definition: object): Algorithm {
+  if ('onMessage' in definition)
+    return buildAlgorithm(toLayered(definition as AnySimpleDefinition));
+  const { variants, ...shared } = definition as LayeredDefinition & Partial<DefinitionWithVariants>;
+  return buildAlgorithm(shared, variants);
 }

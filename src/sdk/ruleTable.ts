@@ -167,7 +167,7 @@ const isEvenNumberList = (values: readonly Json[]): values is readonly number[] 
  * Formats a recorded value. An algorithm can supply its own for numbers that are unreadable in raw
  * form.
  */
-type ValueFormatter = (value: Json | undefined) => string;
+export type ValueFormatter = (value: Json | undefined) => string;
 
 const formatTuple = (values: readonly number[], format: ValueFormatter): string =>
   values.length === 1 ? format(values[0]) : `(${values.map(format).join(', ')})`;

@@ -1,81 +1,36 @@
 /** The options of `defineAlgorithm()`, and the types that it infers from them. */
 import type {
   Algorithm,
-  AnyMessage,
   Context,
+  DeviationFromSource,
   ElectionPropertyChecks,
-  NodeEnv,
-  Presentation,
-  MessageFieldsOf,
   Json,
-  MessageStyle as MessageFace,
+  LayerState,
+  MessageFieldsOf,
   MessageOf,
+  Method,
+  NodeDecoration,
+  NodeEnv,
   NodeId,
-  ClientOperation,
-  ParamSpec,
-  MessageSchema,
-  InitialState,
+  Presentation,
+  ScenarioParams,
+  Texts,
+  WorldView,
 } from '../engine/protocol';
 import type { TopologyOptions } from './createTopologySupport';
-import type { TypedRuleTable } from './ruleTable';
-
-/** The variables that the simulator reads after every handler. */
-export interface ElectionState {
-  /** The node that this node considers the leader, which may be itself. Initially null. */
-  leader: NodeId | null;
-  /** The term, ballot or round number, if the algorithm has one. */
-  term?: number;
-  /**
-   * The node's role. Defaults to `leader` while the node considers itself the leader, and to
-   * `follower` otherwise.
-   */
-  role?: string;
-  /** The variables that `ctx.persist()` writes to disk. Only these survive a crash. */
-  stable?: object;
-}
+import type { LifecycleHandlers } from './defineLayer';
+import type { ElectionState } from './inferStatus';
+import type { NodeKinds } from './nodeKinds';
+import type { ParamDefinitions, ResolvedParams } from './params';
+import type { CommonCaptionValuesGetter, TypedRuleTable, ValueFormatter } from './ruleTable';
+import type { Badge, StyleOptions, Variables } from './styles';
 
 /** A node's state: the variables from `initialState`, plus `leader`. */
 export type NodeState<S = object> = Omit<S, 'leader'> & Pick<ElectionState, 'leader'>;
 
-export type Schemas = { readonly [type: string]: MessageSchema };
-
 /** The fields of each message type. A type without a schema may have any JSON fields. */
 export type Messages<Type extends string, M> = {
   [K in Type]: K extends keyof M ? MessageFieldsOf<M[K]> : { readonly [field: string]: Json };
-};
-
-type ParamValue = number | boolean | string | readonly [min: number, max: number];
-
-/**
- * A parameter's default value, alone or with more details. `label` and `help` are English text. A
- * default of null declares a number that is off unless the scenario sets it, and `[]` a list of
- * whole numbers.
- */
-export type ParamDefinition =
-  | ParamValue
-  | ({ readonly default: ParamValue | null | readonly []; readonly label?: string } & Partial<
-      Omit<ParamSpec, 'name' | 'default'>
-    >);
-
-export type ParamDefinitions = { readonly [name: string]: ParamDefinition };
-
-type ParamType<D> = D extends { readonly default: infer Value }
-  ? ParamType<Value> | (D extends { readonly shape: 'choiceOrNodes' } ? readonly NodeId[] : never)
-  : D extends null
-    ? number | null
-    : D extends readonly []
-      ? readonly number[]
-      : D extends number
-        ? number
-        : D extends boolean
-          ? boolean
-          : D extends string
-            ? string
-            : readonly [min: number, max: number];
-
-/** The parameters as handlers read them: `timeoutMs` becomes `timeoutUs`, in microseconds. */
-export type Params<P> = {
-  readonly [K in keyof P as K extends `${infer Name}Ms` ? `${Name}Us` : K]: ParamType<P[K]>;
 };
 
 /**
@@ -86,87 +41,77 @@ export type NodeContext<
   P = object,
   Timer extends string = string,
   M extends { readonly [type: string]: object } = Messages<string, object>,
-> = Omit<Context<M, Timer, Params<P>>, 'becomes' | 'believes' | 'attempt' | 'down' | 'up'>;
+> = Omit<Context<M, Timer, ResolvedParams<P>>, 'becomes' | 'believes' | 'attempt' | 'down' | 'up'>;
 
-type MessageStyle = Partial<MessageFace>;
-
-/** Overrides for the default presentation. Roles, messages, timers and texts are merged entry by entry. */
-export interface PresentationOptions<S = never> extends Partial<
-  Omit<
-    Presentation,
-    'roles' | 'messages' | 'waits' | 'texts' | 'about' | 'badge' | 'variables' | 'treeParent'
-  >
-> {
-  readonly roles?: { readonly [role: string]: Partial<Presentation['roles'][string]> };
-  readonly messages?: {
-    readonly [type: string]: MessageStyle | ((message: AnyMessage) => MessageStyle);
-  };
-  readonly timers?: { readonly [timer: string]: Partial<Presentation['waits'][string]> };
-  readonly badge?: (state: S) => ReturnType<Presentation['badge']>;
+/** Overrides for the default presentation. `S` is the candidates' state, and `P` the resolved parameters. */
+export interface PresentationOptions<S = LayerState, P = object>
+  extends
+    StyleOptions,
+    Partial<
+      Omit<
+        Presentation,
+        | keyof StyleOptions
+        | 'waits'
+        | 'texts'
+        | 'about'
+        | 'deviations'
+        | 'sentences'
+        | 'badge'
+        | 'variables'
+        | 'decorations'
+        | 'treeParent'
+        | 'periods'
+      >
+    > {
+  readonly badge?: Method<[state: S], Badge>;
+  readonly variables?: Method<[state: S], Variables>;
+  readonly decorations?: Method<
+    [state: S, world: WorldView, node: NodeId],
+    readonly NodeDecoration[]
+  >;
   /** Returns the node's parent in the spanning tree, which the page draws as it grows. */
-  readonly treeParent?: (state: S) => NodeId | null;
-  readonly variables?: (state: S) => ReturnType<Presentation['variables']>;
-  /**
-   * English UI text by translation key, such as `role.<role>` for a role's name, `word.<message
-   * type>` for a message label, `wait.<timer>` for a timer's name, and `toWin` for how a node wins.
-   */
-  readonly texts?: { readonly [key: string]: string };
+  readonly treeParent?: Method<[state: S], NodeId | null>;
+  /** By default, the shortest duration parameter is the period of routine traffic, and the longest the detection time. */
+  readonly periods?: Method<[params: P], ReturnType<Presentation['periods']>>;
+  readonly getCaptionValues?: CommonCaptionValuesGetter;
+  readonly formatRuleValue?: ValueFormatter;
+  /** The texts that no declaration holds, such as `toWin` for how a node wins. */
+  readonly texts?: Texts;
+}
+
+/** Descriptive text about the algorithm, shown in the UI's Why panel. */
+export interface About {
+  readonly assumptions?: readonly string[];
+  /** How the simulation differs from its source. With `appliesTo`, the user is told in the runs that it affects. */
+  readonly differences?: readonly (
+    | string
+    | (Omit<DeviationFromSource, 'key'> & { readonly text: string })
+  )[];
 }
 
 /** Options that are passed to the engine unchanged. */
-type EngineOptions = Partial<
+export type EngineOptions = Partial<
   Pick<
     Algorithm,
-    | 'version'
-    | 'authority'
-    | 'electionMessages'
     | 'recovers'
     | 'forwardsDuplicates'
     | 'rejoinsBy'
     | 'quorum'
     | 'voters'
-    | 'getParamWarnings'
     | 'ranksNodes'
+    | 'storeLeader'
     | 'textbookTiming'
   >
 >;
 
-/**
- * Handlers for node startup, client requests and actions. `S` is the node state, and `Ctx` is the
- * handler context.
- */
-interface LifecycleHandlers<S, Ctx> {
-  readonly onStart: (state: S, ctx: Ctx) => void;
-  /** Runs after a crash, on the initial state with the persisted `stable`. Default: `onStart`. */
-  readonly onRestart?: (state: S, ctx: Ctx) => void;
-  /**
-   * Runs instead of `onStart` if the scenario names an initial leader. If this handler is missing,
-   * such scenarios are rejected.
-   */
-  readonly onInitialState?: (state: S, initial: InitialState, ctx: Ctx) => void;
-  /** Handles a client request that a scenario sends with the `request` command. */
-  readonly onRequest?: (state: S, request: ClientOperation, ctx: Ctx) => void;
-  /** Handlers for the scenario's `act` command, keyed by action name. */
-  readonly actions?: { readonly [name: string]: (state: S, args: Json, ctx: Ctx) => void };
-}
-
-/**
- * The argument of `defineAlgorithm()`. Its type parameters are inferred from `initialState`,
- * `onMessage`, `messages`, `onTimer` and `params`.
- */
-export interface AlgorithmDefinition<S, Type extends string, M, Timer extends string, P>
-  extends
-    EngineOptions,
-    LifecycleHandlers<NodeState<S>, NoInfer<NodeContext<P, Timer, Messages<Type, M>>>> {
+/** The options of every algorithm. `S` is the candidates' state, and `P` the resolved parameters. */
+interface CommonOptions<S, P>
+  extends EngineOptions, Partial<Pick<Algorithm, 'version' | 'authority' | 'electionMessages'>> {
   /** The algorithm's ID, which must match its entry in the algorithm registry. */
   readonly id: string;
   /** How the algorithm works, in one sentence. */
   readonly description?: string;
-  /** Descriptive text about the algorithm, shown in the UI's Why panel. */
-  readonly about?: {
-    readonly assumptions?: readonly string[];
-    readonly differences?: readonly string[];
-  };
+  readonly about?: About;
   /**
    * Decides when a leader counts as elected. The default, `component`, requires that every node the
    * leader can reach follows it.
@@ -177,10 +122,67 @@ export interface AlgorithmDefinition<S, Type extends string, M, Timer extends st
    * `ring`, `default` is that kind unless it is given.
    */
   readonly topology?: TopologyOptions;
+  /** Returns the text keys of warnings about parameter values. The scenario still runs. */
+  readonly getParamWarnings?: Method<[params: P], readonly string[]>;
+  /** Pseudocode and captions for the rules that handlers cite with `ctx.when()` and `ctx.rule()`. */
+  readonly rules?: TypedRuleTable<S, P>;
+  readonly presentation?: PresentationOptions<S, P>;
+  /**
+   * Selects the generic properties to check. The defaults are `eventualLeader`, `agreement` and `stability`, or none
+   * if the candidates' layer has `manualStatus`.
+   */
+  readonly checks?: Partial<ElectionPropertyChecks<P>>;
+}
+
+/** An algorithm whose handlers are in layers from `defineLayer()`. */
+export interface LayeredDefinition extends CommonOptions<LayerState, object> {
+  readonly nodeKinds: NodeKinds;
+  readonly params?: ParamDefinitions;
+  /** Computes further values that handlers find in `ctx.params`. `given` holds the scenario's own values. */
+  readonly deriveParams?: Method<[params: object, given: ScenarioParams], object>;
+  /** Message types that are sent periodically in a healthy cluster, including the replies to them. */
+  readonly heartbeats?: readonly string[];
+}
+
+/** The options that one variant replaces. */
+export type VariantDefinition = Partial<
+  Pick<
+    LayeredDefinition,
+    | 'about'
+    | 'authority'
+    | 'deriveParams'
+    | 'electionMessages'
+    | 'getParamWarnings'
+    | 'heartbeats'
+    | 'leadershipRule'
+    | 'nodeKinds'
+    | 'params'
+    | 'presentation'
+    | 'quorum'
+    | 'recovers'
+    | 'rules'
+    | 'textbookTiming'
+  >
+>;
+
+/** An algorithm with variants, which a scenario selects with the parameter `variant`. The first is the default. */
+export interface DefinitionWithVariants extends Omit<LayeredDefinition, 'nodeKinds'> {
+  readonly nodeKinds?: NodeKinds;
+  readonly variants: { readonly [name: string]: VariantDefinition };
+}
+
+/**
+ * An algorithm in which all nodes run the same handlers. Its type parameters are inferred from `initialState`,
+ * `onMessage`, `messages`, `onTimer` and `params`.
+ */
+export interface SimpleDefinition<S, Type extends string, M, Timer extends string, P>
+  extends
+    CommonOptions<NodeState<NoInfer<S>>, ResolvedParams<NoInfer<P>>>,
+    LifecycleHandlers<NodeState<S>, NoInfer<NodeContext<P, Timer, Messages<Type, M>>>> {
   /** The parameters that a scenario can set. A parameter whose name ends in `Ms` is a duration. */
   readonly params?: P;
   /** Returns the initial values of a node's variables, which must be JSON values. */
-  readonly initialState?: (env: NodeEnv<Params<NoInfer<P>>>) => S;
+  readonly initialState?: (env: NodeEnv<ResolvedParams<NoInfer<P>>>) => S;
   /**
    * By default, nested values are copied before every handler, so handlers may mutate them. An algorithm that
    * only ever replaces nested values can pass a shallow copy of the state and of `stable`, which is faster.
@@ -216,21 +218,4 @@ export interface AlgorithmDefinition<S, Type extends string, M, Timer extends st
    * the first timer in `onTimer`.
    */
   readonly failureTimer?: NoInfer<Timer>;
-  /** Pseudocode and captions for the rules that handlers cite with `ctx.when()` and `ctx.rule()`. */
-  readonly rules?: TypedRuleTable<NodeState<NoInfer<S>>, Params<NoInfer<P>>>;
-  readonly presentation?: PresentationOptions<NodeState<NoInfer<S>>>;
-  /**
-   * Selects the correctness properties to check. The defaults are `eventualLeader`, `agreement` and
-   * `stability`.
-   */
-  readonly checks?: Partial<ElectionPropertyChecks<Params<NoInfer<P>>>>;
 }
-
-/** A definition whose inferred types have been erased. */
-export type AnyDefinition = AlgorithmDefinition<
-  ElectionState,
-  string,
-  Schemas,
-  string,
-  ParamDefinitions
->;

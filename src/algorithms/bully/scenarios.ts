@@ -6,6 +6,15 @@ import type { ScenarioPreset } from '../../engine/protocol';
 import { buildPresetTexts, buildPresets } from '../../sdk/presetTable';
 import { textbookScenarios } from './scenarios/textbook';
 import { scenarioTexts as coreTexts } from './presentation/scenarioTexts';
+import type { LibraryListing } from '../../scenario/types';
+
+export const listing: LibraryListing = {
+  names: ['Garcia-Molina'],
+  variantBooks: {
+    textbook: ['Coulouris', 'Tanenbaum'],
+  },
+  essentials: ['leader-crashes', 'lowest-notices', 'two-leaders'],
+};
 
 function createPreset(id: string, scenario: ScenarioPreset['scenario']): ScenarioPreset {
   return { id, title: `preset.${id}.title`, watch: `preset.${id}.watch`, scenario };

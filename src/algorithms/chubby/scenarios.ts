@@ -3,6 +3,12 @@
  * failures.
  */
 import type { Json, ScenarioPreset } from '../../engine/protocol';
+import type { LibraryListing } from '../../scenario/types';
+
+export const listing: LibraryListing = {
+  names: ['Burrows', 'Google'],
+  essentials: ['typical'],
+};
 
 /** Session timings at one tenth of the paper's values, so that expiry is quick enough to watch. */
 const FAST_PARAMS = {

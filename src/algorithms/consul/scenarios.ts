@@ -1,5 +1,10 @@
 /** Built-in Consul scenarios: a typical failover, the best and worst cases, and failure modes. */
 import type { Json, ScenarioPreset } from '../../engine/protocol';
+import type { LibraryListing } from '../../scenario/types';
+
+export const listing: LibraryListing = {
+  names: ['HashiCorp'],
+};
 
 export { scenarioTexts } from './presentation/scenarioTexts';
 

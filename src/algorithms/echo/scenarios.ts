@@ -2,6 +2,12 @@
 import { buildPresets, buildPresetTexts } from '../../sdk/presetTable';
 import type { PresetTable } from '../../sdk/presetTable';
 import { EXAMPLE_GRAPH } from '../shared/exampleGraph';
+import type { LibraryListing } from '../../scenario/types';
+
+export const listing: LibraryListing = {
+  names: ['Fokkink', 'Tel', 'wave', 'spanning tree'],
+  essentials: ['one-wave', 'extinction'],
+};
 
 const base = { algorithm: 'echo', seed: '1', network: { delayMs: [8, 12] } };
 

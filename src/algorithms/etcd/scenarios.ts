@@ -1,5 +1,11 @@
 /** Built-in etcd scenarios: a typical failover, the best and worst cases, and failure modes. */
 import type { Json, ScenarioPreset } from '../../engine/protocol';
+import type { LibraryListing } from '../../scenario/types';
+
+export const listing: LibraryListing = {
+  names: ['CoreOS', 'clientv3'],
+  essentials: ['typical'],
+};
 
 export { scenarioTexts } from './presentation/scenarioTexts';
 

@@ -2,6 +2,12 @@
 import { buildPresets, buildPresetTexts } from '../../sdk/presetTable';
 import type { PresetTable } from '../../sdk/presetTable';
 import { EXAMPLE_GRAPH } from '../shared/exampleGraph';
+import type { LibraryListing } from '../../scenario/types';
+
+export const listing: LibraryListing = {
+  names: ['OptFloodMax', 'Lynch', 'flooding'],
+  essentials: ['eight-nodes', 'diameter-too-small'],
+};
 
 const base = { algorithm: 'floodmax', seed: '1', network: { delayMs: 10 } };
 const grid = { ...base, nodes: 25, topology: { kind: 'grid' } };

@@ -1,6 +1,9 @@
 /** The built-in scenarios of Franklin's algorithm. */
 import { buildPresetTexts, buildPresets } from '../../sdk/presetTable';
 import type { PresetTable } from '../../sdk/presetTable';
+import type { LibraryListing } from '../../scenario/types';
+
+export const listing: LibraryListing = { names: ['undirected ring', 'local maximum'] };
 
 const base = { algorithm: 'franklin', nodes: [3, 8, 1, 5, 2, 7, 4, 6], network: { delayMs: 10 } };
 

@@ -1,6 +1,11 @@
 /** The built-in Itai-Rodeh scenarios. Nodes have letters as names, which suggest no ranking. */
 import { buildPresetTexts, buildPresets } from '../../sdk/presetTable';
 import type { PresetTable } from '../../sdk/presetTable';
+import type { LibraryListing } from '../../scenario/types';
+
+export const listing: LibraryListing = {
+  names: ['anonymous ring', 'symmetry breaking', 'Angluin', 'Las Vegas'],
+};
 
 const NAMES = [...'ABCDEFGHIJKLMNOPQRSTUVWXY'];
 const base = { algorithm: 'itai-rodeh', network: { delayMs: 10 } };

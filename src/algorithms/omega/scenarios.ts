@@ -1,6 +1,11 @@
 /** The built-in Ω scenarios. */
 import { buildPresetTexts, buildPresets } from '../../sdk/presetTable';
 import type { PresetTable } from '../../sdk/presetTable';
+import type { LibraryListing } from '../../scenario/types';
+
+export const listing: LibraryListing = {
+  names: ['Ω', 'Cachin', 'Guerraoui', 'Chandra', 'Toueg'],
+};
 
 const algorithm = 'omega';
 

@@ -18,6 +18,9 @@ import type {
   PseudocodeRule,
   WorldView,
 } from '../../engine/protocol';
+import { embedAlgorithm } from '../shared/embedAlgorithm';
+import type { EmbeddedAlgorithm } from '../shared/embedAlgorithm';
+import { algorithm } from './index';
 import { getListItem } from '../../lib/persistentList';
 import { membershipRules } from './presentation/membershipRules';
 import { raftLogs, raftPresentation } from './presentation/visuals';
@@ -211,6 +214,17 @@ const UNUSED_RULES: ReadonlySet<string> = new Set([
   'PV4',
   'PV7',
 ]);
+
+/** Packages Raft to run in the nodes of this kind, below their own layer. */
+export function embedRaft(kind: string): EmbeddedAlgorithm {
+  return embedAlgorithm(algorithm, {
+    spec: createRaftEmbedding(kind),
+    layer: embeddedRaftLayer,
+    title: 'Raft',
+    unusedRules: [...UNUSED_RULES],
+    reword: (text, key) => qualifyRaftLeaderInCaption(key, text),
+  });
+}
 
 /**
  * Returns Raft's pseudocode rules for an algorithm that embeds Raft. Each rule ID is prefixed with

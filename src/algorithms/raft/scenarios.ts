@@ -13,6 +13,12 @@ import { staleReadScenarios } from './scenarios/staleReads';
 import { textbookScenarios } from './scenarios/textbook';
 import { tickTimerScenarios } from './scenarios/tickTimers';
 import { leadershipTransferScenarios } from './scenarios/leadershipTransfer';
+import type { LibraryListing } from '../../scenario/types';
+
+export const listing: LibraryListing = {
+  names: ['Ongaro', 'Ousterhout'],
+  essentials: ['leader-crashes', 'split-vote', 'old-leader', 'majority-lost', 'returning-pre-vote'],
+};
 
 const ALL_NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];
 

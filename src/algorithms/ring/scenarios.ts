@@ -6,6 +6,20 @@ import type { Json, ScenarioPreset } from '../../engine/protocol';
 import { buildPresetTexts, buildPresets } from '../../sdk/presetTable';
 import { releasedScenarios } from './releasedScenarios';
 import { textbookScenarios } from './scenarios/textbook';
+import type { LibraryListing } from '../../scenario/types';
+
+export const listing: LibraryListing = {
+  names: [],
+  variantNames: {
+    'chang-roberts': ['LCR'],
+    passive: ['Merz'],
+    list: ['Le Lann', 'LeLann'],
+    'hirschberg-sinclair': ['HS', 'bidirectional'],
+    peterson: ['Dolev', 'Klawe', 'Rodeh', 'DKR'],
+  },
+  variantBooks: { 'chang-roberts': ['Coulouris'], list: ['Tanenbaum'] },
+  essentials: ['all-initiators', 'descending', 'doubling-probes'],
+};
 
 function createPreset(
   id: string,

@@ -49,7 +49,10 @@ export const algorithm = defineAlgorithm({
 
   presentation: {
     roles: { asleep: {}, awake: {}, reported: {} },
-    messages: { TOKEN: ({ id }) => ({ carries: Number(id), shape: 'answer', color: 'quiet' }) },
+    messages: {
+      WAKEUP: {},
+      TOKEN: ({ id }) => ({ carries: Number(id), shape: 'answer', color: 'quiet' }),
+    },
     timers: { initiate: { arc: false } },
     stopsAtEveryMessage: true,
     keyVariables: ['highest', 'parent'],

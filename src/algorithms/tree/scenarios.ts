@@ -1,6 +1,11 @@
 /** The built-in scenarios of the election in a tree. */
 import { buildPresets, buildPresetTexts } from '../../sdk/presetTable';
 import type { PresetTable } from '../../sdk/presetTable';
+import type { LibraryListing } from '../../scenario/types';
+
+export const listing: LibraryListing = {
+  names: ['Tel', 'saturation', 'wake-up', 'acyclic'],
+};
 
 const base = { algorithm: 'tree', seed: '1', network: { delayMs: [8, 12] } };
 

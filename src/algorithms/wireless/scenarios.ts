@@ -1,6 +1,11 @@
 /** The built-in scenarios of the wireless election. */
 import { buildPresets, buildPresetTexts } from '../../sdk/presetTable';
 import type { PresetTable } from '../../sdk/presetTable';
+import type { LibraryListing } from '../../scenario/types';
+
+export const listing: LibraryListing = {
+  names: ['Tanenbaum', 'Vasudevan', 'ad hoc', 'capacity', 'battery'],
+};
 
 const base = { algorithm: 'wireless', seed: '1', network: { delayMs: [8, 12] } };
 

@@ -4,6 +4,12 @@
 import type { Json, ScenarioPreset } from '../../engine/protocol';
 import { buildPresetTexts, buildPresets } from '../../sdk/presetTable';
 import { textbookScenarios } from './scenarios/textbook';
+import type { LibraryListing } from '../../scenario/types';
+
+export const listing: LibraryListing = {
+  names: ['ZAB', 'ZK', 'Apache', 'Junqueira', 'Reed', 'Serafini'],
+  essentials: ['longest-log'],
+};
 
 function createPreset(id: string, scenario: { readonly [key: string]: Json }): ScenarioPreset {
   return {

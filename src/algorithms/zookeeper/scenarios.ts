@@ -3,6 +3,12 @@
  * effect, and split brain.
  */
 import type { Json, ScenarioPreset } from '../../engine/protocol';
+import type { LibraryListing } from '../../scenario/types';
+
+export const listing: LibraryListing = {
+  names: ['ZK', 'Apache', 'Curator', 'recipe', 'Hunt'],
+  essentials: ['herd'],
+};
 
 function createPreset(id: string, scenario: { readonly [key: string]: Json }): ScenarioPreset {
   return {

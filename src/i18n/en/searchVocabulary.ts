@@ -8,7 +8,7 @@ export const searchStopWords: readonly string[] =
 /**
  * Synonyms for the scenario search, separated by `|`. Phrases after `>` match in one direction
  * only: searching for a synonym finds them, but not the reverse. Algorithm and author names are in
- * each algorithm's `listing.ts`.
+ * each algorithm's `listing`.
  */
 export const searchSynonyms: readonly string[] = [
   'split brain|splitbrain|two leaders|multiple leaders|dual leaders|two masters|two coordinators|two primaries',

@@ -15,9 +15,12 @@ interface MutantModule {
   readonly seeds?: number;
 }
 
-const files = import.meta.glob<MutantModule>('../../{algorithms,workloads}/*/fuzz/mutants.ts', {
-  eager: true,
-});
+const files = import.meta.glob<MutantModule>(
+  '../../{algorithms,workloads}/*/{fuzz,tests}/mutants.ts',
+  {
+    eager: true,
+  },
+);
 
 const getMutantModule = (id: string): MutantModule | undefined => findModuleByFolderId(files, id);
 

@@ -3,6 +3,12 @@
  * repeated under each safeguard, so that the safeguards can be compared.
  */
 import type { Json, ScenarioPreset } from '../../engine/protocol';
+import type { LibraryListing } from '../../scenario/types';
+
+export const listing: LibraryListing = {
+  names: ['Kleppmann'],
+  essentials: ['twice', 'fenced-bank'],
+};
 
 type JsonObject = { readonly [key: string]: Json };
 

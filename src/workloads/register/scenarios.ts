@@ -1,5 +1,10 @@
 /** Built-in register scenarios, which compare read modes under a partition and under load. */
 import type { Json, ScenarioPreset } from '../../engine/protocol';
+import type { LibraryListing } from '../../scenario/types';
+
+export const listing: LibraryListing = {
+  names: ['key-value store'],
+};
 
 type JsonObject = { readonly [key: string]: Json };
 

@@ -2,7 +2,8 @@
 import type { NodeId } from '../../../engine/protocol';
 import type { NodeContext, NodeState } from '../../../sdk/defineAlgorithm';
 import { INITIATORS } from '../../../sdk/initiators';
-import type { Messages, Params } from '../../../sdk/types';
+import type { ResolvedParams } from '../../../sdk/params';
+import type { Messages } from '../../../sdk/types';
 
 export const params = { initiators: INITIATORS } as const;
 
@@ -23,7 +24,7 @@ export const initialState = () => ({
 });
 
 export type State = NodeState<ReturnType<typeof initialState>>;
-export type EchoParams = Params<typeof params>;
+export type EchoParams = ResolvedParams<typeof params>;
 type Context = NodeContext<
   typeof params,
   'initiate',

@@ -1,7 +1,8 @@
 /** The state and the rounds of FloodMax. The IDs in `ctx.when()` and `ctx.rule()` refer to rules.ts. */
 import type { NodeEnv, NodeId } from '../../../engine/protocol';
 import type { NodeContext, NodeState } from '../../../sdk/defineAlgorithm';
-import type { Messages, Params } from '../../../sdk/types';
+import type { ResolvedParams } from '../../../sdk/params';
+import type { Messages } from '../../../sdk/types';
 
 export const params = {
   assumedDiameter: {
@@ -48,7 +49,7 @@ export const initialState = ({ rank, self }: NodeEnv) => ({
 });
 
 export type State = NodeState<ReturnType<typeof initialState>>;
-export type FloodMaxParams = Params<typeof params>;
+export type FloodMaxParams = ResolvedParams<typeof params>;
 type Context = NodeContext<typeof params, 'round', Messages<'MAX', typeof messages>>;
 
 const getCurrentMessages = ({ inbox, rounds }: State): readonly ReceivedId[] =>

@@ -3,14 +3,9 @@
  * only describes the rules; the protocol handlers implement them.
  */
 import type { Json, RuleConditionValues } from '../../../engine/protocol';
-import { buildPseudocode } from '../../../sdk/ruleTable';
 import type { TypedRuleTable, RuleCaptionContext } from '../../../sdk/ruleTable';
-import { getNodeIdFromHolderIdentity } from '../protocol/candidateHandlers';
-import type {
-  KubernetesCandidateState,
-  KubernetesParams,
-  KubernetesApiServerState,
-} from '../protocol/types';
+import { getNodeOfIdentity } from '../protocol/candidate';
+import type { CandidateState, Params, ServerState } from '../protocol/types';
 
 const TRY_ACQUIRE_SOURCE = 'client-go, leaderelection.go: tryAcquireOrRenew';
 const RENEW_LOOP_SOURCE = 'client-go, leaderelection.go: acquire, renew';
@@ -20,7 +15,7 @@ const toMilliseconds = (us: number): number => Math.round(us) / 1000;
 
 /** Converts a lease holder's process identity to its node ID, which is what captions show. */
 const getHolderNode = (holder: Json | undefined): Json =>
-  typeof holder === 'string' ? getNodeIdFromHolderIdentity(holder) : null;
+  typeof holder === 'string' ? getNodeOfIdentity(holder) : null;
 const getHolderValues = ({
   values,
 }: RuleCaptionContext<unknown, unknown>): RuleConditionValues => ({
@@ -185,7 +180,7 @@ const candidateRules = {
     do: 'step down',
     caption: '{{node}} receives the reply to its release request and only now steps down.',
   },
-} satisfies TypedRuleTable<KubernetesCandidateState, KubernetesParams>;
+} satisfies TypedRuleTable<CandidateState, Params>;
 
 const onUpdate = { group: 'On Update', source: API_SERVER_SOURCE };
 const onCreate = { group: 'On Create', source: API_SERVER_SOURCE };
@@ -250,8 +245,6 @@ const serverRules = {
     do: 'else: reject with a conflict',
     caption: '{{node}} rejects {{from}}’s Update, because its resourceVersion is out of date.',
   },
-} satisfies TypedRuleTable<KubernetesApiServerState, KubernetesParams>;
+} satisfies TypedRuleTable<ServerState, Params>;
 
-export const kubernetesRuleTable = { ...candidateRules, ...serverRules };
-export const kubernetesPseudocodeRules = buildPseudocode(kubernetesRuleTable);
-export type KubernetesRuleId = keyof typeof kubernetesRuleTable;
+export const rules = { ...candidateRules, ...serverRules };

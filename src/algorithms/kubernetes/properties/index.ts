@@ -1,21 +1,12 @@
-/**
- * The checked properties of Kubernetes leader election, loaded by algorithm ID. The checkers read
- * only states and messages and do not depend on the handlers.
- */
-import {
-  kubernetesEventualLeaderProperty,
-  kubernetesSingleLeaderProperty,
-  stepsDownByDeadlineProperty,
-  waitsForLeaseExpiryProperty,
-} from './candidateProperties';
-import { compareAndSwapProperty, leaderTransitionCountProperty } from './leaseRecordProperties';
-import type { Property } from '../../../properties/types';
+/** The properties of Kubernetes leader election. They read only states and messages, never the handlers. */
+import { eventualLeader, singleLeader, stepsDownInTime, waitsForExpiry } from './candidate';
+import { compareAndSwap, countsTransitions } from './leaseRecord';
 
-export const properties: readonly Property[] = [
-  compareAndSwapProperty,
-  waitsForLeaseExpiryProperty,
-  leaderTransitionCountProperty,
-  stepsDownByDeadlineProperty,
-  kubernetesEventualLeaderProperty,
-  kubernetesSingleLeaderProperty,
+export const properties = [
+  compareAndSwap,
+  waitsForExpiry,
+  countsTransitions,
+  stepsDownInTime,
+  eventualLeader,
+  singleLeader,
 ];

@@ -2,14 +2,15 @@
  * The API server, which stores one Lease object and updates it by compare-and-swap on its version.
  * It does not track candidates, read a clock or expire the lease.
  */
-import type {
-  CreateLeaseRequest,
-  LeaseRecord,
-  GetLeaseRequest,
-  KubernetesApiServerState,
-  UpdateLeaseRequest,
-} from './types';
-import type { KubernetesServerContext, KubernetesServerMessageContext } from './types';
+import type { MessageContext } from '../../../engine/protocol';
+import { defineLayer } from '../../../sdk/defineLayer';
+import { REPLIES, REQUESTS } from './messages';
+import type { LeaseRecord, Messages, ServerState, Update } from './types';
+
+/** The only API server. Its replicated backing store is modeled as a single store on this node. */
+export const API_SERVER_ID = 's1';
+
+type ServerContext = MessageContext<Messages, never>;
 
 /** The field values sent in a reply when no record exists. */
 const EMPTY_RECORD: LeaseRecord = {
@@ -21,35 +22,12 @@ const EMPTY_RECORD: LeaseRecord = {
 };
 
 /** Copies only the Lease record fields, dropping any other fields of a message. */
-export function pickLeaseRecordFields(source: LeaseRecord): LeaseRecord {
+export function pickRecord(source: LeaseRecord): LeaseRecord {
   const { holder, leaseDuration, acquireTime, renewTime, leaderTransitions } = source;
   return { holder, leaseDuration, acquireTime, renewTime, leaderTransitions };
 }
 
-export function createKubernetesApiServerState(): KubernetesApiServerState {
-  return { stable: { record: null, resourceVersion: 0 } };
-}
-
-export function copyKubernetesApiServerState(
-  s: KubernetesApiServerState,
-): KubernetesApiServerState {
-  return { stable: { ...s.stable } };
-}
-
-/** Handles both start and restart. The stored record survives a restart. */
-export function onKubernetesApiServerStart(
-  _s: KubernetesApiServerState,
-  ctx: KubernetesServerContext,
-): void {
-  ctx.rule('AS0');
-  ctx.becomes('server', 'started');
-}
-
-export function onGetLease(
-  s: KubernetesApiServerState,
-  { number }: GetLeaseRequest,
-  ctx: KubernetesServerMessageContext,
-): void {
+function onGet(s: ServerState, { number }: Messages['Get'], ctx: ServerContext): void {
   ctx.rule('AS1');
   const { record, resourceVersion } = s.stable;
   ctx.reply({
@@ -57,15 +35,11 @@ export function onGetLease(
     number,
     found: record !== null,
     resourceVersion,
-    ...pickLeaseRecordFields(record ?? EMPTY_RECORD),
+    ...pickRecord(record ?? EMPTY_RECORD),
   });
 }
 
-export function onCreateLease(
-  s: KubernetesApiServerState,
-  m: CreateLeaseRequest,
-  ctx: KubernetesServerMessageContext,
-): void {
+function onCreate(s: ServerState, m: Messages['Create'], ctx: ServerContext): void {
   const { number } = m;
   const isFree = s.stable.record === null;
   const { holder, leaderTransitions: transitions } = m;
@@ -75,11 +49,7 @@ export function onCreateLease(
   ctx.reply({ type: 'CreateReply', number, done: isFree, resourceVersion });
 }
 
-export function onUpdateLease(
-  s: KubernetesApiServerState,
-  m: UpdateLeaseRequest,
-  ctx: KubernetesServerMessageContext,
-): void {
+function onUpdate(s: ServerState, m: Update, ctx: ServerContext): void {
   const { number, resourceVersion: read, holder, leaderTransitions: transitions } = m;
   const { record, resourceVersion: version } = s.stable;
   const isVersionCurrent = record !== null && version === read;
@@ -90,12 +60,21 @@ export function onUpdateLease(
   ctx.reply({ type: 'UpdateReply', number, done: isVersionCurrent, resourceVersion });
 }
 
-function storeRecord(
-  s: KubernetesApiServerState,
-  m: LeaseRecord,
-  ctx: KubernetesServerMessageContext,
-): void {
-  s.stable.record = pickLeaseRecordFields(m);
+function storeRecord(s: ServerState, m: LeaseRecord, ctx: ServerContext): void {
+  s.stable.record = pickRecord(m);
   s.stable.resourceVersion += 1;
   ctx.persist();
 }
+
+export const apiServer = defineLayer({
+  manualStatus: true,
+  messages: REQUESTS,
+  sends: REPLIES,
+  refuse: ({ number }) => ({ type: 'Reset', number }),
+  initialState: (): ServerState => ({ stable: { record: null, resourceVersion: 0 } }),
+  onStart(_s, ctx) {
+    ctx.rule('AS0');
+    ctx.becomes('server', 'started');
+  },
+  onMessage: { Get: onGet, Create: onCreate, Update: onUpdate },
+});

@@ -9,7 +9,7 @@ import { textOrNull } from '../../../lib/nullableMessageFields';
  * The Lease record (client-go: `LeaderElectionRecord`). Its timestamps come from the writer's clock
  * and are never compared with any clock.
  */
-export const LEASE_RECORD_FIELDS = {
+export const RECORD_FIELDS = {
   /**
    * The identity of the holding process (not its node), generated at each start. Null if the lease
    * was released.
@@ -23,19 +23,19 @@ export const LEASE_RECORD_FIELDS = {
 } as const;
 
 /** Messages that the API server receives. */
-export const KUBERNETES_REQUEST_SCHEMAS = {
+export const REQUESTS = {
   Get: { number: 'int' },
-  Create: { number: 'int', ...LEASE_RECORD_FIELDS },
-  Update: { number: 'int', resourceVersion: 'int', ...LEASE_RECORD_FIELDS },
+  Create: { number: 'int', ...RECORD_FIELDS },
+  Update: { number: 'int', resourceVersion: 'int', ...RECORD_FIELDS },
 } as const;
 
 /** `done` is false on a conflict: the record already exists, or has changed since it was read. */
 const WRITE_REPLY_FIELDS = { number: 'int', done: 'bool', resourceVersion: 'int' } as const;
 
 /** Messages that candidates receive. */
-export const KUBERNETES_REPLY_SCHEMAS = {
+export const REPLIES = {
   /** If `found` is false, no record exists and the record fields are empty. */
-  GetReply: { number: 'int', found: 'bool', resourceVersion: 'int', ...LEASE_RECORD_FIELDS },
+  GetReply: { number: 'int', found: 'bool', resourceVersion: 'int', ...RECORD_FIELDS },
   CreateReply: WRITE_REPLY_FIELDS,
   UpdateReply: WRITE_REPLY_FIELDS,
   /**
@@ -49,9 +49,7 @@ export const KUBERNETES_REPLY_SCHEMAS = {
  * Only writes that try to acquire the lease count as election messages. Polls and renewals act as
  * heartbeats.
  */
-export const KUBERNETES_ELECTION_MESSAGES: ElectionMessages<
-  keyof typeof KUBERNETES_REQUEST_SCHEMAS | keyof typeof KUBERNETES_REPLY_SCHEMAS
-> = {
+export const electionMessages: ElectionMessages<keyof (typeof REQUESTS & typeof REPLIES)> = {
   Create: 'always',
   CreateReply: 'always',
   Update: ({ holder, acquireTime, renewTime }) => holder !== null && acquireTime === renewTime,

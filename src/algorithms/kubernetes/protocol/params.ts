@@ -1,60 +1,55 @@
-/**
- * Parameters of Kubernetes leader election, and the single API server that every scenario includes.
- */
-import type { NonCandidateNode, Json, ParamSpec, Micros } from '../../../engine/protocol';
-import type { KubernetesParams } from './types';
+/** The parameters of Kubernetes leader election. Durations are measured on each node's own clock. */
+import type { Micros } from '../../../engine/protocol';
+import type { DerivedParams, ParamDefinitions, ResolvedParams } from '../../../sdk/params';
 
-/** Four hours, the longest time a scenario may ask for. */
-const MAX_DURATION_MS = 14_400_000;
-
-function createDurationParam(name: string, ms: number, source: string): ParamSpec {
-  return {
-    name,
-    unit: 'ms',
-    shape: 'number',
-    default: ms,
-    min: 0.001,
-    max: MAX_DURATION_MS,
-    source,
-    help: `param.${name}`,
-  };
-}
-
-export const kubernetesParamSpecs: readonly ParamSpec[] = [
-  createDurationParam('leaseDurationMs', 15_000, 'client-go, leaderelection.go: 15 s by default'),
-  {
-    ...createDurationParam(
-      'renewDeadlineMs',
-      10_000,
-      'client-go, leaderelection.go: 10 s by default',
-    ),
-    perNode: true,
+export const params = {
+  leaseDurationMs: {
+    default: 15_000,
+    label: 'Lease duration',
+    help: 'How long a candidate waits for the Lease object to change before taking over the lease. The Lease stores this value in whole seconds.',
+    source: 'client-go, leaderelection.go: 15 s by default',
   },
-  {
-    ...createDurationParam('retryPeriodMs', 2000, 'client-go, leaderelection.go: 2 s by default'),
+  renewDeadlineMs: {
+    default: 10_000,
     perNode: true,
+    label: 'Renew deadline',
+    help: 'How long the leader keeps retrying a renewal before it steps down. Each round of retries starts one retry period after the last successful renewal.',
+    source: 'client-go, leaderelection.go: 10 s by default',
   },
-  {
-    name: 'careful',
+  retryPeriodMs: {
+    default: 2000,
     perNode: true,
-    unit: 'flag',
-    shape: 'flag',
+    label: 'Retry period',
+    help: 'How often the leader renews the lease. The other candidates poll at random intervals of 1 to 2.2 times this period.',
+    source: 'client-go, leaderelection.go: 2 s by default',
+  },
+  careful: {
     default: false,
-    help: 'param.careful',
+    perNode: true,
+    label: 'Stop work before releasing the lease',
+    help: 'When on, a leader that is shutting down stops its work before releasing the lease, as the client-go documentation requires. When off, it keeps working until the release completes.',
     source:
       'client-go, ReleaseOnCancel: work guarded by the lease must finish before the context is canceled',
   },
-];
+} as const satisfies ParamDefinitions;
 
-/**
- * The node ID of the only API server. Its replicated backing store is modeled as a single store on
- * this node.
- */
-export const API_SERVER_ID = 's1';
+const SECOND_US = 1_000_000;
 
-export function createApiServerNodes(): readonly NonCandidateNode[] {
-  return [{ id: API_SERVER_ID, kind: 'replica' }];
+export function deriveParams(given: ResolvedParams<typeof params>) {
+  return {
+    /** The lease duration as the record stores it: in whole seconds, and at least one. */
+    leaseUs: Math.max(1, Math.floor(given.leaseDurationUs / SECOND_US)) * SECOND_US,
+    /**
+     * How long a leader may keep leading after one successful renewal. The next renewal starts one
+     * retry period later, and has its own deadline.
+     */
+    actUs: given.retryPeriodUs + given.renewDeadlineUs,
+    /** In client-go, leader election requests time out after half of the renew deadline. */
+    callUs: Math.max(1, Math.floor(given.renewDeadlineUs / 2)),
+  };
 }
+
+export type Params = DerivedParams<typeof params, typeof deriveParams>;
 
 /**
  * The maximum jitter added to a retry period, in tenths of the period (client-go: JitterFactor
@@ -66,45 +61,18 @@ export const MAX_RETRY_JITTER_TENTHS = 12;
  * The longest wait between two attempts of a candidate, excluding the duration of the attempt
  * itself.
  */
-export function getMaxRetryInterval({ retryUs }: KubernetesParams): Micros {
-  return retryUs + Math.floor((retryUs * MAX_RETRY_JITTER_TENTHS) / 10);
-}
-
-const SECOND_US = 1_000_000;
-
-/** The Lease record stores its duration in whole seconds, with a minimum of one. */
-function floorToWholeSeconds(leaseUs: Micros): Micros {
-  return Math.max(1, Math.floor(leaseUs / SECOND_US)) * SECOND_US;
+export function getMaxRetryInterval({ retryPeriodUs }: Params): Micros {
+  return retryPeriodUs + Math.floor((retryPeriodUs * MAX_RETRY_JITTER_TENTHS) / 10);
 }
 
 /**
  * Returns warning keys for settings that client-go rejects, or that it accepts although they allow
  * two leaders.
  */
-export function getKubernetesParamWarnings(kubernetesParamSpecs: object): readonly string[] {
-  const { leaseUs, askedUs, deadlineUs, retryUs, actUs } = kubernetesParamSpecs as KubernetesParams;
-  if (askedUs <= deadlineUs) return ['doubt.lease'];
-  if (leaseUs <= deadlineUs) return ['doubt.seconds'];
-  if (deadlineUs * 10 <= retryUs * MAX_RETRY_JITTER_TENTHS) return ['doubt.retry'];
+export function getParamWarnings(resolved: Params): readonly string[] {
+  const { leaseUs, leaseDurationUs, renewDeadlineUs, retryPeriodUs, actUs } = resolved;
+  if (leaseDurationUs <= renewDeadlineUs) return ['doubt.lease'];
+  if (leaseUs <= renewDeadlineUs) return ['doubt.seconds'];
+  if (renewDeadlineUs * 10 <= retryPeriodUs * MAX_RETRY_JITTER_TENTHS) return ['doubt.retry'];
   return leaseUs <= actUs ? ['doubt.round'] : [];
-}
-
-/** Converts the parameters from milliseconds to microseconds, once at the start of a run. */
-export function resolveKubernetesParams(given: {
-  readonly [name: string]: Json;
-}): KubernetesParams {
-  const us = (name: string): Micros => Math.round(Number(given[name]) * 1000);
-  const deadlineUs = us('renewDeadlineMs');
-  const askedUs = us('leaseDurationMs');
-  const retryUs = us('retryPeriodMs');
-  return {
-    askedUs,
-    leaseUs: floorToWholeSeconds(askedUs),
-    deadlineUs,
-    retryUs,
-    actUs: retryUs + deadlineUs,
-    careful: given['careful'] === true,
-    // In client-go, leader election requests time out after half of the renew deadline.
-    callUs: Math.max(1, Math.floor(deadlineUs / 2)),
-  };
 }

@@ -3,19 +3,15 @@
  * after the ID of the result it checks.
  */
 import { describe, expect, it } from 'vitest';
-import {
-  getKubernetesParamWarnings,
-  kubernetesParamSpecs,
-  resolveKubernetesParams,
-} from '../protocol/params';
+import { algorithm } from '../index';
+import { getParamWarnings } from '../protocol/params';
 import { countMaxConcurrentLeaders } from '../../shared/testing/serviceTestRun';
 import { runKubernetesScenarioDocument } from './runScenario';
 import type { KubernetesTestRun } from './runScenario';
-import type { LeaseRecord } from '../protocol/types';
+import type { LeaseRecord, Params } from '../protocol/types';
 
-const defaultParams = Object.fromEntries(
-  kubernetesParamSpecs.map((spec) => [spec.name, spec.default]),
-);
+const resolve = algorithm.resolveParams as (given: object) => Params;
+const defaultParams = Object.fromEntries(algorithm.params.map((spec) => [spec.name, spec.default]));
 
 function play(overrides: object): KubernetesTestRun {
   return runKubernetesScenarioDocument({
@@ -49,9 +45,9 @@ describe('O-L25', () => {
       retryPeriodMs: 2000,
       careful: false,
     });
-    const { leaseUs, deadlineUs, retryUs } = resolveKubernetesParams(defaultParams);
-    expect(leaseUs).toBeGreaterThan(deadlineUs);
-    expect(deadlineUs).toBeGreaterThan(1.2 * retryUs);
+    const { leaseUs, renewDeadlineUs, retryPeriodUs } = resolve(defaultParams);
+    expect(leaseUs).toBeGreaterThan(renewDeadlineUs);
+    expect(renewDeadlineUs).toBeGreaterThan(1.2 * retryPeriodUs);
   });
 
   it.each([
@@ -65,9 +61,7 @@ describe('O-L25', () => {
   ])(
     'O-L25: warns about settings that NewLeaderElector rejects or that allow two leaders: %o',
     (given, warnings) => {
-      expect(
-        getKubernetesParamWarnings(resolveKubernetesParams({ ...defaultParams, ...given })),
-      ).toEqual(warnings);
+      expect(getParamWarnings(resolve({ ...defaultParams, ...given }))).toEqual(warnings);
     },
   );
 
@@ -153,7 +147,7 @@ describe('API server outage', () => {
    * two retry periods.
    */
   function countStepDowns(given: object, outageMs: number, fault: object, repair: object): number {
-    const retryMs = resolveKubernetesParams({ ...defaultParams, ...given }).retryUs / 1000;
+    const retryMs = resolve({ ...defaultParams, ...given }).retryPeriodUs / 1000;
     return Array.from({ length: 40 }, (_, index) => {
       const atMs = retryMs + (index * retryMs) / 20;
       return play({

@@ -2,15 +2,15 @@
 import type { Algorithm, NodeId } from '../../../engine/protocol';
 import { ServiceTestRun, parseScenarioOrThrow } from '../../shared/testing/serviceTestRun';
 import { algorithm as kubernetes } from '../index';
-import type { KubernetesCandidateState, ApiServerStore } from '../protocol/types';
+import type { CandidateState, Store } from '../protocol/types';
 
 export class KubernetesTestRun extends ServiceTestRun {
-  candidate(node: NodeId): KubernetesCandidateState {
-    return this.view.node(node).state as KubernetesCandidateState;
+  candidate(node: NodeId): CandidateState {
+    return this.view.node(node).state as CandidateState;
   }
 
-  stored(): ApiServerStore {
-    return this.view.node('s1').durable as ApiServerStore;
+  stored(): Store {
+    return this.view.node('s1').durable as Store;
   }
 }
 

@@ -2,7 +2,8 @@
 import type { NodeEnv, NodeId } from '../../../engine/protocol';
 import type { NodeContext, NodeState } from '../../../sdk/defineAlgorithm';
 import { INITIATORS } from '../../../sdk/initiators';
-import type { Messages, Params } from '../../../sdk/types';
+import type { ResolvedParams } from '../../../sdk/params';
+import type { Messages } from '../../../sdk/types';
 
 export const params = { initiators: INITIATORS } as const;
 
@@ -21,7 +22,7 @@ export const initialState = ({ self, neighbors, rank }: NodeEnv) => ({
 });
 
 export type State = NodeState<ReturnType<typeof initialState>>;
-export type TreeParams = Params<typeof params>;
+export type TreeParams = ResolvedParams<typeof params>;
 type Context = NodeContext<
   typeof params,
   'initiate',

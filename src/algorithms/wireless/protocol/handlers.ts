@@ -2,7 +2,8 @@
 import type { NodeEnv, NodeId } from '../../../engine/protocol';
 import type { NodeContext, NodeState } from '../../../sdk/defineAlgorithm';
 import { INITIATORS } from '../../../sdk/initiators';
-import type { Messages, Params } from '../../../sdk/types';
+import type { ResolvedParams } from '../../../sdk/params';
+import type { Messages } from '../../../sdk/types';
 import { getCapacity } from './capacity';
 
 export const params = {
@@ -43,7 +44,7 @@ export function initialState(env: NodeEnv) {
 }
 
 export type State = NodeState<ReturnType<typeof initialState>>;
-export type WirelessParams = Params<typeof params>;
+export type WirelessParams = ResolvedParams<typeof params>;
 type WirelessMessages = Messages<keyof typeof messages, typeof messages>;
 type Context = NodeContext<typeof params, 'initiate', WirelessMessages>;
 type MessageContext = Context & { readonly from: NodeId };

@@ -2,11 +2,7 @@
  * Test checks that verify the Kubernetes election's captions against the Lease object, resource
  * versions and messages.
  */
-import type {
-  KubernetesCandidateState,
-  KubernetesParams,
-  KubernetesApiServerState,
-} from '../../protocol/types';
+import type { CandidateState, Params, ServerState } from '../../protocol/types';
 import type { AnyMessage } from '../../../../engine/protocol';
 import type {
   CaptionStatementCheck,
@@ -24,14 +20,10 @@ const MS = String.raw`(\d+(?:\.\d+)?) ms`;
 const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 
 const receivedMessage = ({ step }: CaptionCheckContext): AnyMessage | null => step?.message ?? null;
-const after = ({ step }: CaptionCheckContext): KubernetesCandidateState =>
-  step?.after as KubernetesCandidateState;
-const before = ({ step }: CaptionCheckContext): KubernetesCandidateState =>
-  step?.before as KubernetesCandidateState;
-const stored = ({ step }: CaptionCheckContext) =>
-  (step!.after as unknown as KubernetesApiServerState).stable;
-const params = ({ step }: CaptionCheckContext): KubernetesParams =>
-  step?.params as KubernetesParams;
+const after = ({ step }: CaptionCheckContext): CandidateState => step?.after as CandidateState;
+const before = ({ step }: CaptionCheckContext): CandidateState => step?.before as CandidateState;
+const stored = ({ step }: CaptionCheckContext) => (step!.after as unknown as ServerState).stable;
+const params = ({ step }: CaptionCheckContext): Params => step?.params as Params;
 const parseMsToUs = (ms: string): number => Math.round(Number(ms) * 1000);
 const now = ({ step }: CaptionCheckContext): number =>
   step?.world.node(step.node ?? '').clock.localUs ?? 0;
@@ -54,8 +46,8 @@ const SPAN = String.raw`(\d+(?:\.\d)?) (ms|s)\.`;
  */
 function matchesRemainingTime(context: CaptionCheckContext, span: string, unit: string): boolean {
   const { deadline } = after(context);
-  const { retryUs, deadlineUs } = params(context);
-  const until = (before(context).pending?.sentUs ?? 0) + retryUs + deadlineUs;
+  const { retryPeriodUs, renewDeadlineUs } = params(context);
+  const until = (before(context).pending?.sentUs ?? 0) + retryPeriodUs + renewDeadlineUs;
   const [usPerUnit, toleranceUs] = unit === 's' ? [1_000_000, 50_000] : [1000, 500];
   return (
     deadline === until && Math.abs(until - now(context) - Number(span) * usPerUnit) <= toleranceUs
@@ -184,7 +176,7 @@ const candidateClaims: readonly CaptionStatementCheck[] = [
     ),
     holds: (context, node = '', ms = '') =>
       isStepOf(context, node) &&
-      params(context).retryUs + params(context).deadlineUs === parseMsToUs(ms) &&
+      params(context).retryPeriodUs + params(context).renewDeadlineUs === parseMsToUs(ms) &&
       now(context) >= (before(context).deadline ?? Infinity) &&
       getNodeSnapshot(context.now, node).leader === null,
   },

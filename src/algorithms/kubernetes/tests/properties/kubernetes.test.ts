@@ -4,7 +4,7 @@
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { algorithm } from '../../index';
-import type { KubernetesCandidateState, KubernetesApiServerState } from '../../protocol/types';
+import type { CandidateState, ServerState } from '../../protocol/types';
 import type { Algorithm, ProtocolLayer } from '../../../../engine/protocol';
 import type { Command, Scenario } from '../../../../scenario/types';
 import { runToEnd } from '../../../../session/runToEnd';
@@ -111,7 +111,7 @@ describe('detection of injected bugs', () => {
       on: {
         ...part.on,
         Update: (s, m, ctx) => {
-          const { resourceVersion } = (s as KubernetesApiServerState).stable;
+          const { resourceVersion } = (s as ServerState).stable;
           part.on['Update']?.(s, { ...m, resourceVersion }, ctx);
         },
       },
@@ -131,7 +131,7 @@ describe('detection of injected bugs', () => {
       on: {
         ...part.on,
         GetReply: (s, m, ctx) => {
-          const state = s as KubernetesCandidateState;
+          const state = s as CandidateState;
           if (state.observedTime !== null) state.observedTime -= 1_000_000;
           part.on['GetReply']?.(s, m, ctx);
         },
@@ -165,7 +165,7 @@ describe('detection of injected bugs', () => {
         ...part.on,
         UpdateReply: (s, m, ctx) => {
           part.on['UpdateReply']?.(s, m, ctx);
-          const state = s as KubernetesCandidateState;
+          const state = s as CandidateState;
           if (state.deadline !== null) state.deadline = ctx.now + 100_000_000;
         },
       },
@@ -181,7 +181,7 @@ describe('detection of injected bugs', () => {
       timeouts: {
         ...part.timeouts,
         retry: (s, ctx, key) => {
-          if ((s as KubernetesCandidateState).leading) part.timeouts['retry']?.(s, ctx, key);
+          if ((s as CandidateState).leading) part.timeouts['retry']?.(s, ctx, key);
           else ctx.setTimer('retry', 500_000);
         },
       },

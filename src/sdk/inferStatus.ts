@@ -1,22 +1,27 @@
 /**
- * Wraps the handlers passed to `defineAlgorithm()` in the protocol layer interface that the
- * simulation engine calls.
+ * Lets handlers report their role, leader and term by changing their state. The wrappers compare the state before and
+ * after each handler, and tell the engine.
  */
-/* oxlint-disable conclave/no-restricted-syntax -- handlers are looked up by name, and copies keep their key order */
-import type { Context, ProtocolLayer, LayerState, MessageSchema } from '../engine/protocol';
-import type { AnyDefinition, ElectionState } from './types';
+/* oxlint-disable conclave/no-restricted-syntax -- copies keep their key order */
+import type { Context, LayerState, NodeId, ProtocolLayer } from '../engine/protocol';
+import { mapValues } from '../lib/mapValues';
+
+/** The variables that the simulator reads after every handler. */
+export interface ElectionState {
+  /** The node that this node considers the leader, which may be itself. Initially null. */
+  leader: NodeId | null;
+  /** The term, ballot or round number, if the algorithm has one. */
+  term?: number;
+  /**
+   * The node's role. Defaults to `leader` while the node considers itself the leader, and to
+   * `follower` otherwise.
+   */
+  role?: string;
+  /** The variables that `ctx.persist()` writes to disk. Only these survive a crash. */
+  stable?: object;
+}
 
 type State = ElectionState & LayerState;
-
-/** A catch-all message schema. All fields of a message are hashed, sorted by name. */
-const ANY_FIELDS: MessageSchema = { '*': 'json' };
-
-export function mapValues<T, U>(
-  record: { readonly [key: string]: T },
-  map: (value: T, key: string) => U,
-): { [key: string]: U } {
-  return Object.fromEntries(Object.entries(record).map(([key, value]) => [key, map(value, key)]));
-}
 
 function copyDeep<T>(value: T): T {
   if (typeof value !== 'object' || value === null) return value;
@@ -29,10 +34,6 @@ function copyDeep<T>(value: T): T {
   const copy = { ...value };
   for (const key in copy) copy[key] = copyDeep(copy[key]);
   return copy;
-}
-
-function copyShallow(state: LayerState): LayerState {
-  return { ...state, stable: { ...state.stable } };
 }
 
 /**
@@ -69,24 +70,15 @@ function reportChanges(before: Status | null, after: Status, cause: string, ctx:
   }
 }
 
-export function getFailureDetectionTimerName({
-  failureTimer,
-  onTimer = {},
-}: AnyDefinition): string {
-  return failureTimer ?? Object.keys(onTimer)[0] ?? '';
-}
-
-export function createProtocolLayer(definition: AnyDefinition): ProtocolLayer {
-  const { id, initialState, copyState, messages, onMessage, onTimer = {}, checks } = definition;
-  const { onStart, onRestart = onStart, onInitialState, onRequest, actions } = definition;
-  // Copy deeply by default, because the engine shares nested values with past states, the disk and
-  // messages in flight.
-  const isolate = copyState === undefined ? copyDeep : <T>(value: T): T => value;
-
-  /**
-   * Returns a function that runs a handler and then tells the engine about any change of role,
-   * leader or term.
-   */
+/**
+ * Wraps the layer's handlers. With `copiesDeeply`, they may mutate nested values, which the engine otherwise shares with
+ * past states, the disk and messages in flight.
+ */
+export function inferStatus(layer: ProtocolLayer, copiesDeeply: boolean): ProtocolLayer {
+  const { init, onStart, onRestart, on, timeouts, onInitialState, onRequest, actions } = layer;
+  if (layer.calls ?? layer.ups ?? layer.onLeads ?? layer.onConnect)
+    throw new Error('A layer with calls, ups, onLeads or onConnect needs manualStatus.');
+  const isolate = copiesDeeply ? copyDeep : <T>(value: T): T => value;
   const createRunner =
     (isStart: boolean) =>
     (cause: string, layerState: LayerState, ctx: Context, handle: (state: State) => void): void => {
@@ -99,48 +91,36 @@ export function createProtocolLayer(definition: AnyDefinition): ProtocolLayer {
   const run = createRunner(false);
 
   return {
-    messages: mapValues(onMessage, (_, type) => messages?.[type] ?? ANY_FIELDS),
-    timers: Object.keys(onTimer),
-    suspect: getFailureDetectionTimerName(definition),
-    init: (env) => {
-      const state = { leader: null, stable: {}, ...initialState?.(env as never) };
-      if (
-        checks?.properties?.includes('oneLeaderPerTerm') === true &&
-        getNodeTerm(state) === undefined
-      ) {
-        throw new Error(`${id} checks oneLeaderPerTerm, but its initial state has no term.`);
-      }
-      return state;
-    },
-    copyState: (copyState as ProtocolLayer['copyState'] | undefined) ?? copyShallow,
-    onStart: (s, ctx) => start('start', s, ctx, (state) => onStart(state, ctx as never)),
-    onRestart: (s, ctx) => start('restart', s, ctx, (state) => onRestart(state, ctx as never)),
+    ...layer,
+    init: (env) => ({ leader: null, stable: {}, ...(init(env) as object) }),
+    onStart: (s, ctx) => start('start', s, ctx, (state) => onStart(state, ctx)),
+    onRestart: (s, ctx) => start('restart', s, ctx, (state) => onRestart(state, ctx)),
     on: mapValues(
-      onMessage,
+      on,
       (handle, type): ProtocolLayer['on'][string] =>
         (s, message, ctx) =>
-          run(type, s, ctx, (state) => handle(state, isolate(message) as never, ctx as never)),
+          run(type, s, ctx, (state) => handle(state, isolate(message), ctx)),
     ),
     timeouts: mapValues(
-      onTimer,
+      timeouts,
       (handle, name): ProtocolLayer['timeouts'][string] =>
         (s, ctx, key) =>
-          run(name, s, ctx, (state) => handle(state, ctx as never, key)),
+          run(name, s, ctx, (state) => handle(state, ctx, key)),
     ),
     ...(onInitialState && {
       onInitialState: (s, initial, ctx) =>
-        start('start', s, ctx, (state) => onInitialState(state, isolate(initial), ctx as never)),
+        start('start', s, ctx, (state) => onInitialState(state, isolate(initial), ctx)),
     }),
     ...(onRequest && {
       onRequest: (s, request, ctx) =>
-        run('request', s, ctx, (state) => onRequest(state, isolate(request), ctx as never)),
+        run('request', s, ctx, (state) => onRequest(state, isolate(request), ctx)),
     }),
     ...(actions && {
       actions: mapValues(
         actions,
         (handle, name): NonNullable<ProtocolLayer['actions']>[string] =>
           (s, args, ctx) =>
-            run(name, s, ctx, (state) => handle(state, isolate(args), ctx as never)),
+            run(name, s, ctx, (state) => handle(state, isolate(args), ctx)),
       ),
     }),
   };

@@ -3,29 +3,31 @@
  * one request per step, and measures lease expiry on its own clock from when it last saw the record
  * change.
  */
-import type { NodeEnv, Micros } from '../../../engine/protocol';
-import { MAX_RETRY_JITTER_TENTHS, API_SERVER_ID, getMaxRetryInterval } from './params';
-import { pickLeaseRecordFields } from './apiServer';
+import type { Context, Micros, NodeEnv, NodeId, WorldView } from '../../../engine/protocol';
+import { defineLayer } from '../../../sdk/defineLayer';
+import { API_SERVER_ID, pickRecord } from './apiServer';
+import { REPLIES, REQUESTS } from './messages';
+import { MAX_RETRY_JITTER_TENTHS, getMaxRetryInterval } from './params';
 import type {
-  KubernetesCandidateContext,
-  KubernetesCandidateMessageContext,
-  KubernetesCandidateState,
-  GetLeaseReply,
-  KubernetesParams,
+  CandidateState,
+  GetReply,
   LeaseRecord,
-  PendingLeaseRequest,
-  ConnectionResetMessage,
-  LeaseWriteReply,
+  Messages,
+  Params,
+  PendingRequest,
+  Store,
+  WriteReply,
 } from './types';
 
+/** `retry` starts the next attempt, `call` is the request timeout, and `renewDeadline` makes the leader step down. */
+type CandidateContext = Context<Messages, 'retry' | 'call' | 'renewDeadline', Params>;
+
 /** A process identity has the form `<node>_<random number>`. */
-export function getNodeIdFromHolderIdentity(identity: string): string {
+export function getNodeOfIdentity(identity: string): string {
   return identity.split('_', 1)[0] ?? '';
 }
 
-export function createKubernetesCandidateState(
-  env: NodeEnv<KubernetesParams>,
-): KubernetesCandidateState {
+function initialState(env: NodeEnv<Params>): CandidateState {
   return {
     stable: { id: env.self },
     identity: env.self,
@@ -40,20 +42,11 @@ export function createKubernetesCandidateState(
   };
 }
 
-export function copyKubernetesCandidateState(
-  s: KubernetesCandidateState,
-): KubernetesCandidateState {
-  return { ...s, stable: { ...s.stable } };
-}
-
 /**
  * Each start creates a new process with a fresh identity, which immediately tries to acquire the
  * lease.
  */
-export function onKubernetesCandidateStart(
-  s: KubernetesCandidateState,
-  ctx: KubernetesCandidateContext,
-): void {
+function onStart(s: CandidateState, ctx: CandidateContext): void {
   ctx.rule('CA0');
   const randomSuffix = ctx.random.between(10_000, 99_999);
   s.identity = `${ctx.self}_${randomSuffix}`;
@@ -65,17 +58,14 @@ export function onKubernetesCandidateStart(
 }
 
 /** True if the last observed record names this process as the holder. */
-export function isLeaseHolder({ observed, identity }: KubernetesCandidateState): boolean {
+export function isLeaseHolder({ observed, identity }: CandidateState): boolean {
   return observed !== null && observed.holder === identity;
 }
 
 /**
  * Returns the local time at which the observed lease expires, or 0 if no record has been observed.
  */
-function getLeaseExpiry(
-  { observedTime }: KubernetesCandidateState,
-  { leaseUs }: KubernetesParams,
-): Micros {
+function getLeaseExpiry({ observedTime }: CandidateState, { leaseUs }: Params): Micros {
   return observedTime === null ? 0 : observedTime + leaseUs;
 }
 
@@ -83,10 +73,7 @@ function getLeaseExpiry(
  * Runs before every handler, so a leader that missed its renew deadline steps down before doing
  * anything else.
  */
-export function stepDownIfRenewalOverdue(
-  s: KubernetesCandidateState,
-  ctx: KubernetesCandidateContext,
-): void {
+function stepDownIfOverdue(s: CandidateState, ctx: CandidateContext): void {
   const { leading, deadline } = s;
   if (!ctx.given('RD1', leading && deadline !== null) || deadline === null) return;
   const { now } = ctx;
@@ -95,7 +82,7 @@ export function stepDownIfRenewalOverdue(
   ctx.setTimer('retry', 0);
 }
 
-function stepDown(s: KubernetesCandidateState, why: string, ctx: KubernetesCandidateContext): void {
+function stepDown(s: CandidateState, why: string, ctx: CandidateContext): void {
   s.leading = false;
   s.deadline = null;
   s.pending = null;
@@ -105,16 +92,11 @@ function stepDown(s: KubernetesCandidateState, why: string, ctx: KubernetesCandi
   ctx.believes(null, null);
 }
 
-// Starts the next attempt to acquire or renew the lease, unless a request is still pending.
-
-export function onLeaseRetryTimer(
-  s: KubernetesCandidateState,
-  ctx: KubernetesCandidateContext,
-): void {
+function onRetryTimer(s: CandidateState, ctx: CandidateContext): void {
   if (s.pending === null) tryAcquireOrRenew(s, ctx);
 }
 
-function tryAcquireOrRenew(s: KubernetesCandidateState, ctx: KubernetesCandidateContext): void {
+function tryAcquireOrRenew(s: CandidateState, ctx: CandidateContext): void {
   s.triedUs = ctx.now;
   ctx.cancelTimer('retry');
   const { now } = ctx;
@@ -126,7 +108,7 @@ function tryAcquireOrRenew(s: KubernetesCandidateState, ctx: KubernetesCandidate
   sendGet(s, ctx);
 }
 
-function sendGet(s: KubernetesCandidateState, ctx: KubernetesCandidateContext): void {
+function sendGet(s: CandidateState, ctx: CandidateContext): void {
   ctx.rule('TR2');
   const number = startRequest(s, 'read', null, ctx);
   ctx.send(API_SERVER_ID, { type: 'Get', number });
@@ -134,10 +116,10 @@ function sendGet(s: KubernetesCandidateState, ctx: KubernetesCandidateContext): 
 
 /** Records a pending request, starts its timeout and returns the request number. */
 function startRequest(
-  s: KubernetesCandidateState,
-  what: PendingLeaseRequest['what'],
+  s: CandidateState,
+  what: PendingRequest['what'],
   record: LeaseRecord | null,
-  ctx: KubernetesCandidateContext,
+  ctx: CandidateContext,
 ): number {
   s.number += 1;
   s.pending = { number: s.number, what, sentUs: ctx.now, record };
@@ -146,20 +128,17 @@ function startRequest(
 }
 
 function sendUpdate(
-  s: KubernetesCandidateState,
+  s: CandidateState,
   what: 'fast' | 'write',
   record: LeaseRecord,
-  ctx: KubernetesCandidateContext,
+  ctx: CandidateContext,
 ): void {
   const number = startRequest(s, what, record, ctx);
   ctx.send(API_SERVER_ID, { type: 'Update', number, resourceVersion: s.version, ...record });
 }
 
 /** A renewal updates `renewTime` but keeps `acquireTime` and `leaderTransitions`. */
-function buildRenewedRecord(
-  s: KubernetesCandidateState,
-  ctx: KubernetesCandidateContext,
-): LeaseRecord {
+function buildRenewedRecord(s: CandidateState, ctx: CandidateContext): LeaseRecord {
   const fresh = { holder: s.identity, leaseDuration: ctx.params.leaseUs, renewTime: ctx.wallTime };
   const { acquireTime = ctx.wallTime, leaderTransitions = 0 } = s.observed ?? {};
   return { ...fresh, acquireTime, leaderTransitions };
@@ -177,10 +156,10 @@ function isSameRecord(a: LeaseRecord | null, b: LeaseRecord): boolean {
 }
 
 function observe(
-  s: KubernetesCandidateState,
+  s: CandidateState,
   record: LeaseRecord,
   version: number,
-  ctx: KubernetesCandidateContext,
+  ctx: CandidateContext,
 ): void {
   s.version = version;
   if (isSameRecord(s.observed, record)) return;
@@ -189,15 +168,11 @@ function observe(
 }
 
 /** True if `number` identifies the pending request. */
-function isAwaited({ pending }: KubernetesCandidateState, number: number): boolean {
+function isAwaited({ pending }: CandidateState, number: number): boolean {
   return pending !== null && pending.number === number;
 }
 
-export function onGetLeaseReply(
-  s: KubernetesCandidateState,
-  m: GetLeaseReply,
-  ctx: KubernetesCandidateMessageContext,
-): void {
+function onGetReply(s: CandidateState, m: GetReply, ctx: CandidateContext): void {
   if (!isAwaited(s, m.number)) return;
   if (ctx.when('TR3', !m.found)) {
     ctx.attempt(0);
@@ -208,14 +183,14 @@ export function onGetLeaseReply(
     ctx.send(API_SERVER_ID, { type: 'Create', number, ...record });
     return;
   }
-  observe(s, pickLeaseRecordFields(m), m.resourceVersion, ctx);
+  observe(s, pickRecord(m), m.resourceVersion, ctx);
   const { holder } = m;
   const end = getLeaseExpiry(s, ctx.params);
   // Lease expiry is checked against the time at which the attempt started.
   const { triedUs: began } = s;
   const isHeldByOther = ctx.given('TR4', holder !== null && !isLeaseHolder(s), { holder });
   if (isHeldByOther && ctx.when('TR4', began < end, { began, end })) {
-    const holderNode = getNodeIdFromHolderIdentity(s.observed?.holder ?? '');
+    const holderNode = getNodeOfIdentity(s.observed?.holder ?? '');
     // If the lease record names an earlier process on this same node, that process has exited, so
     // there is no leader.
     const isGone = holderNode === ctx.self;
@@ -238,11 +213,7 @@ export function onGetLeaseReply(
   );
 }
 
-export function onLeaseWriteReply(
-  s: KubernetesCandidateState,
-  m: LeaseWriteReply,
-  ctx: KubernetesCandidateMessageContext,
-): void {
+function onWriteReply(s: CandidateState, m: WriteReply, ctx: CandidateContext): void {
   const { pending } = s;
   if (pending === null || !isAwaited(s, m.number) || pending.record === null) return;
   if (ctx.when('RC3', pending.what === 'release')) {
@@ -258,30 +229,19 @@ export function onLeaseWriteReply(
   handleAttemptSuccess(s, pending, ctx);
 }
 
-export function onLeaseRequestTimeout(
-  s: KubernetesCandidateState,
-  ctx: KubernetesCandidateContext,
-): void {
+function onCallTimeout(s: CandidateState, ctx: CandidateContext): void {
   if (s.pending === null) return;
   ctx.rule('TR8');
   abandonRequest(s, s.pending, ctx);
 }
 
-export function onConnectionReset(
-  s: KubernetesCandidateState,
-  m: ConnectionResetMessage,
-  ctx: KubernetesCandidateMessageContext,
-): void {
+function onReset(s: CandidateState, m: Messages['Reset'], ctx: CandidateContext): void {
   const { pending } = s;
   const isPending = pending !== null && (m.number === undefined || m.number === pending.number);
   if (ctx.when('TR9', isPending) && pending !== null) abandonRequest(s, pending, ctx);
 }
 
-function abandonRequest(
-  s: KubernetesCandidateState,
-  { what }: PendingLeaseRequest,
-  ctx: KubernetesCandidateContext,
-): void {
+function abandonRequest(s: CandidateState, { what }: PendingRequest, ctx: CandidateContext): void {
   if (what === 'release') finishRelease(s, ctx);
   else if (what === 'fast') sendGet(s, ctx);
   else handleAttemptFailure(s, ctx);
@@ -291,24 +251,25 @@ function abandonRequest(
  * Schedules the next attempt. A leader retries at a fixed rate, measured from the start of the
  * failed attempt. A standby waits one retry period plus jitter.
  */
-function handleAttemptFailure(s: KubernetesCandidateState, ctx: KubernetesCandidateContext): void {
+function handleAttemptFailure(s: CandidateState, ctx: CandidateContext): void {
   s.pending = null;
   ctx.cancelTimer('call');
-  const { retryUs } = ctx.params;
+  const { retryPeriodUs } = ctx.params;
   const waitUs = s.leading
-    ? Math.max(0, s.triedUs + retryUs - ctx.now)
-    : retryUs + ctx.random.between(0, Math.floor((retryUs * MAX_RETRY_JITTER_TENTHS) / 10));
+    ? Math.max(0, s.triedUs + retryPeriodUs - ctx.now)
+    : retryPeriodUs +
+      ctx.random.between(0, Math.floor((retryPeriodUs * MAX_RETRY_JITTER_TENTHS) / 10));
   ctx.setTimer('retry', waitUs);
 }
 
 function handleAttemptSuccess(
-  s: KubernetesCandidateState,
-  { sentUs, record }: PendingLeaseRequest,
-  ctx: KubernetesCandidateContext,
+  s: CandidateState,
+  { sentUs, record }: PendingRequest,
+  ctx: CandidateContext,
 ): void {
   s.pending = null;
   ctx.cancelTimer('call');
-  ctx.setTimer('retry', ctx.params.retryUs);
+  ctx.setTimer('retry', ctx.params.retryPeriodUs);
   const { now } = ctx;
   const deadline = sentUs + ctx.params.actUs;
   const transitions = record?.leaderTransitions ?? 0;
@@ -326,13 +287,10 @@ function handleAttemptSuccess(
 }
 
 /**
- * Sets the deadline timer again in case it fired early. `stepDownIfRenewalOverdue` has already
+ * Sets the deadline timer again in case it fired early. `stepDownIfOverdue` has already
  * handled an expired deadline.
  */
-export function onRenewDeadline(
-  s: KubernetesCandidateState,
-  ctx: KubernetesCandidateContext,
-): void {
+function onRenewDeadline(s: CandidateState, ctx: CandidateContext): void {
   if (s.deadline !== null) ctx.setTimer('renewDeadline', s.deadline - ctx.now);
 }
 
@@ -341,11 +299,7 @@ export function onRenewDeadline(
  * reports the loss of leadership only after the release completes. With the `careful` parameter on,
  * the leader stops its work first.
  */
-export function releaseLease(
-  s: KubernetesCandidateState,
-  _args: unknown,
-  ctx: KubernetesCandidateContext,
-): void {
+function releaseLease(s: CandidateState, ctx: CandidateContext): void {
   const { observed } = s;
   if (!ctx.given('RC1', s.leading) || !ctx.given('RC1', isLeaseHolder(s)) || observed === null)
     return ctx.refuse('nothingHeld');
@@ -369,9 +323,66 @@ export function releaseLease(
  * Ends the simulated program after it releases the lease. The program restarts after the longest
  * retry interval, so that the other candidates poll first.
  */
-function finishRelease(s: KubernetesCandidateState, ctx: KubernetesCandidateContext): void {
+function finishRelease(s: CandidateState, ctx: CandidateContext): void {
   stepDown(s, 'released', ctx);
   s.observed = null;
   s.observedTime = null;
   ctx.setTimer('retry', getMaxRetryInterval(ctx.params));
+}
+
+/** Wraps a message handler so that a leader checks its renew deadline first. */
+function checked<M>(
+  handle: (s: CandidateState, m: M, ctx: CandidateContext) => void,
+): typeof handle {
+  return (s, m, ctx) => {
+    stepDownIfOverdue(s, ctx);
+    handle(s, m, ctx);
+  };
+}
+
+function checkedTimer(handle: typeof stepDownIfOverdue): typeof handle {
+  return (s, ctx) => {
+    stepDownIfOverdue(s, ctx);
+    handle(s, ctx);
+  };
+}
+
+export const candidate = defineLayer({
+  manualStatus: true,
+  messages: REPLIES,
+  sends: REQUESTS,
+  connection: {
+    closed: 'Reset',
+    isOpen: (s, other) => other === API_SERVER_ID && s.pending !== null,
+  },
+  initialState,
+  onStart,
+  onMessage: {
+    GetReply: checked(onGetReply),
+    CreateReply: checked(onWriteReply),
+    UpdateReply: checked(onWriteReply),
+    Reset: checked(onReset),
+  },
+  onTimer: {
+    retry: checkedTimer(onRetryTimer),
+    call: checkedTimer(onCallTimeout),
+    renewDeadline: checkedTimer(onRenewDeadline),
+  },
+  actions: { release: checked((s, _args, ctx) => releaseLease(s, ctx)) },
+});
+
+/**
+ * Returns the holder according to the stored record, which the next writer must have read, and the
+ * transition count. Null if there is no holder, or if its process no longer exists.
+ */
+export function findLeaseHolder(
+  world: WorldView,
+): { readonly leader: NodeId; readonly token: number } | null {
+  const { record } = world.node(API_SERVER_ID).durable as Store;
+  if (record === null || record.holder === null) return null;
+  const leader = getNodeOfIdentity(record.holder);
+  if (!world.candidates.includes(leader)) return null;
+  const { up, state } = world.node(leader);
+  if (!up || (state as CandidateState).identity !== record.holder) return null;
+  return { leader, token: record.leaderTransitions };
 }

@@ -3,10 +3,7 @@
  * versions.
  */
 import type { Algorithm, Context, MessageContext } from '../../../engine/protocol';
-import type {
-  getKubernetesCandidateTransition,
-  getApiServerTransition,
-} from '../properties/stateAccessors';
+import type { CandidateState, ServerState } from '../protocol/types';
 import type { Mutant } from '../../../fuzz/mutation/types';
 import {
   castLayerState,
@@ -16,12 +13,6 @@ import {
 } from '../../../fuzz/mutation/mutationHelpers';
 import type { LayerMutation } from '../../../fuzz/mutation/mutationHelpers';
 import { createMutantFactory } from '../../../fuzz/mutation/mutantFactories';
-
-type StateAfterStep<Of extends (...step: never) => { readonly after: object } | null> = NonNullable<
-  ReturnType<Of>
->['after'];
-type ServerState = StateAfterStep<typeof getApiServerTransition>;
-type CandidateState = StateAfterStep<typeof getKubernetesCandidateTransition>;
 
 const createMutant = createMutantFactory('kubernetes');
 

@@ -1,7 +1,0 @@
-/** Chubby's entry in the scenario library: its search keywords and its most important scenarios. */
-import type { LibraryListing } from '../../scenario/types';
-
-export const listing: LibraryListing = {
-  names: ['Burrows', 'Google'],
-  essentials: ['typical'],
-};

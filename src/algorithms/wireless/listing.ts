@@ -1,6 +1,0 @@
-/** The wireless election's entry in the scenario library: extra search terms. */
-import type { LibraryListing } from '../../scenario/types';
-
-export const listing: LibraryListing = {
-  names: ['Tanenbaum', 'Vasudevan', 'ad hoc', 'capacity', 'battery'],
-};

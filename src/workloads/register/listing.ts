@@ -1,9 +1,0 @@
-/**
- * The register workload's entry in the scenario library: its search keywords and its most important
- * scenarios.
- */
-import type { LibraryListing } from '../../scenario/types';
-
-export const listing: LibraryListing = {
-  names: ['key-value store'],
-};
