@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { pageStore } from '../../state/stores/globalUiStore';
-import type { ShortcutGroup } from '../../state/actions/pageActions';
+import type { ShortcutGroup } from '../../state/actions/pageActionTypes';
 import { pageActionList } from '../../state/actions/pageActions';
 import { isSingleKeyShortcut, formatShortcut } from '../../lib/keyboardShortcuts';
 import { LeaderBarLegend } from '../playback/LeaderBarLegend';

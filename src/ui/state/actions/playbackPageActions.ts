@@ -1,0 +1,191 @@
+/** The page actions that move through time and set the speed. */
+import {
+  Crown,
+  Dices,
+  ListOrdered,
+  Minus,
+  OctagonPause,
+  Plus,
+  SkipBack,
+  SkipForward,
+  StepBack,
+  StepForward,
+} from 'lucide-react';
+import { getSelectableSpeeds } from '../../../narration/autoPlaybackSpeed';
+import type { App } from '../context/appContext';
+import { isAtRunEnd } from '../player/isAtRunEnd';
+import { isAwaitingAnswer, isAtLessonSceneEnd } from '../stores/lessonStore';
+import { setLoopMarker, togglePlaybackDialog } from '../stores/timeNavigationStore';
+import { toggleEventHold } from './clusterShortcutHandlers';
+import type { PageActionTable } from './pageActionTypes';
+
+const getAtStartReason = ({ session }: App): string | null =>
+  session.playhead.event === 0 ? 'time.atStart' : null;
+
+function getAtEndReason({ session, stores }: App): string | null {
+  const lesson = stores.lesson.getState();
+  if (!isAtRunEnd(session) && !isAtLessonSceneEnd(lesson, session.playhead)) return null;
+  const { active } = lesson;
+  if (active !== null) return isAwaitingAnswer(active) ? 'time.atQuestion' : 'time.atSceneEnd';
+  return session.ended?.reason === 'held' ? 'time.held' : 'time.atEnd';
+}
+
+const createLoopMarker =
+  (which: 'fromUs' | 'toUs') =>
+  (app: App): void => {
+    setLoopMarker(app.stores.time, which, app.session.playhead.us);
+    app.frames.invalidate();
+  };
+
+export const PLAYBACK_PAGE_ACTIONS = {
+  toggle: {
+    group: 'time',
+    words: 'Play or pause',
+    keys: ['Space'],
+    blocked: getAtEndReason,
+    go: ({ controls }) => controls.toggle(),
+  },
+  storyBack: {
+    group: 'time',
+    words: 'Step back, skipping background events',
+    button: 'Step back',
+    keys: ['ArrowLeft'],
+    go: ({ controls }) => controls.storyBack(),
+  },
+  storyForward: {
+    group: 'time',
+    words: 'Step forward, skipping background events',
+    button: 'Step forward',
+    keys: ['ArrowRight'],
+    go: ({ controls }) => controls.storyForward(),
+  },
+  eventBack: {
+    group: 'time',
+    words: 'Previous event',
+    keys: [','],
+    icon: StepBack,
+    blocked: getAtStartReason,
+    go: ({ controls }) => controls.eventBack(),
+  },
+  eventForward: {
+    group: 'time',
+    words: 'Next event',
+    keys: ['.'],
+    icon: StepForward,
+    blocked: getAtEndReason,
+    go: ({ controls }) => controls.eventForward(),
+  },
+  beatBack: {
+    group: 'time',
+    words: 'Previous key event',
+    keys: ['Shift+ArrowLeft', 'PageUp'],
+    icon: SkipBack,
+    blocked: getAtStartReason,
+    go: ({ controls }) => controls.beatBack(),
+  },
+  beatForward: {
+    group: 'time',
+    words: 'Next key event',
+    keys: ['Shift+ArrowRight', 'PageDown'],
+    icon: SkipForward,
+    blocked: getAtEndReason,
+    go: ({ controls }) => controls.beatForward(),
+  },
+  nextReign: {
+    group: 'time',
+    words: 'Skip to the next leader',
+    keys: ['n'],
+    icon: Crown,
+    blocked: getAtEndReason,
+    go: ({ controls }) => controls.nextReign(),
+  },
+  toStart: {
+    group: 'time',
+    words: 'Go to the start',
+    keys: ['Home'],
+    go: ({ controls }) => controls.toStart(),
+  },
+  toEnd: {
+    group: 'time',
+    words: 'Go to the furthest point played, then to the end of the run',
+    button: 'Go to the end',
+    keys: ['End'],
+    go: ({ controls }) => controls.toEnd(),
+  },
+  faster: {
+    group: 'time',
+    words: 'Faster',
+    keys: ['+'],
+    aliases: ['Shift++', '=', 'NumpadAdd'],
+    icon: Plus,
+    blocked: ({ session, stores }) =>
+      stores.player.getState().pace === getSelectableSpeeds(session).at(-1) ? 'pace.fastest' : null,
+    go: ({ controls }) => controls.faster(),
+  },
+  slower: {
+    group: 'time',
+    words: 'Slower',
+    keys: ['-'],
+    aliases: ['NumpadSubtract'],
+    icon: Minus,
+    blocked: ({ session, stores }) =>
+      stores.player.getState().pace === getSelectableSpeeds(session)[0] ? 'pace.slowest' : null,
+    go: ({ controls }) => controls.slower(),
+  },
+  autoPace: {
+    group: 'time',
+    words: 'Automatic speed',
+    button: 'Automatic',
+    keys: ['Digit0'],
+    aliases: ['Numpad0'],
+    go: ({ controls }) => controls.setPace('auto'),
+  },
+  goTo: {
+    group: 'time',
+    words: 'Go to an event or time',
+    keys: ['g'],
+    go: ({ stores }) => togglePlaybackDialog(stores.time, 'go'),
+  },
+  loopFrom: {
+    group: 'time',
+    words: 'Set the loop start at the playhead',
+    button: 'Set start',
+    keys: ['['],
+    go: createLoopMarker('fromUs'),
+  },
+  loopTo: {
+    group: 'time',
+    words: 'Set the loop end at the playhead',
+    button: 'Set end',
+    keys: [']'],
+    go: createLoopMarker('toUs'),
+  },
+  stops: {
+    group: 'time',
+    words: 'Breakpoints and loop',
+    keys: ['b'],
+    icon: OctagonPause,
+    go: ({ stores }) => togglePlaybackDialog(stores.time, 'stops'),
+  },
+  hold: {
+    group: 'time',
+    words: 'Choose what happens next, or release all events',
+    button: 'Choose what happens next',
+    keys: ['w'],
+    icon: ListOrdered,
+    go: toggleEventHold,
+  },
+  replay: {
+    group: 'time',
+    words: 'Replay from the start',
+    keys: ['r'],
+    go: ({ controls }) => controls.replay(),
+  },
+  newSeed: {
+    group: 'time',
+    words: 'New seed',
+    keys: ['Shift+r'],
+    icon: Dices,
+    go: ({ controls }) => controls.newSeed(),
+  },
+} satisfies PageActionTable;
