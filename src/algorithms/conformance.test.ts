@@ -190,3 +190,7 @@ describe.each(allAlgorithmVariants.map((one) => [one.name, one] as const))('%s',
     }
   });
 });
+
+function isOptionalField(kind: MessageFieldKind | undefined): boolean {
+  return typeof kind === 'object' && 'maybe' in kind;
+}
