@@ -16,7 +16,7 @@ import { mapValues } from '../lib/mapValues';
 export type Variables = ReturnType<Presentation['variables']>;
 export type Badge = ReturnType<Presentation['badge']>;
 
-/** `label` is the English name. Give `word` instead to use a text key that something else defines. */
+/** `label` is the English name. `word` replaces its default text key, and without `label` names a text defined elsewhere. */
 type Labeled<Style> = Partial<Style> & { readonly label?: string };
 
 export interface KindOptions extends Labeled<Pick<NodeKindStyle, 'glyph' | 'word' | 'place'>> {
@@ -108,6 +108,7 @@ export function buildStyles(
     fallback: string,
   ) => {
     if (style.word === undefined) texts[prefix + key] = label ?? fallback;
+    else if (label !== undefined) texts[style.word] = label;
     return { word: prefix + key, ...style };
   };
   const messages = addMissing(
