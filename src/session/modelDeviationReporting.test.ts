@@ -39,14 +39,14 @@ const release: Command = { atMs: 2100, do: 'act', node: 'leader', action: 'relea
 const put: Command = { atMs: 2100, do: 'request', node: 'leader', op: { put: ['x', '1'] } };
 
 const CASES: readonly (readonly [string, Setup, readonly Command[], readonly string[]])[] = [
-  ['Consul, stuck disk', consul, [stickDisk('store-leader'), release], ['disk']],
+  ['Consul, stuck disk', consul, [stickDisk('store-leader'), release], ['5']],
   ['Consul, crashed lock holder', consul, [crash('leader')], ['2']],
-  ['Consul, wiped server', consul, [wipe('s1')], ['wipe']],
+  ['Consul, wiped server', consul, [wipe('s1')], ['6']],
   [
     'etcd, lease expiry after a failover',
     etcd,
     [crash('leader'), { atMs: 2000, do: 'pause', node: 'store-leader', forMs: 5000 }],
-    ['silence', '3'],
+    ['5', '3'],
   ],
   ['ZooKeeper, stuck disk', zookeeper, [stickDisk('store-leader'), crash('leader')], ['disk']],
   ['ZooKeeper FLE, stuck disk', fle, [stickDisk('leader'), put], ['disk']],
@@ -76,7 +76,7 @@ describe('a deviation', () => {
   });
 
   it('is reported for disks that are slow from the start', async () => {
-    expect(listKeys(await play({ ...consul, disk: { writeMs: 120 } }))).toEqual(['disk']);
+    expect(listKeys(await play({ ...consul, disk: { writeMs: 120 } }))).toEqual(['5']);
   });
 
   it('is reported when a Bully node answers a late ELECTION without starting an election', async () => {

@@ -1,48 +1,38 @@
 /**
  * etcd: a Raft-replicated store with leases, whose clients elect a leader by the creation order of
- * their keys. Start with the protocol layers, then the server and client handlers. The README lists
+ * their keys. Start reading at `protocol/server.ts` and `protocol/layer.ts`. The README lists
  * the guarantees and limits.
  */
-import type { Algorithm } from '../../engine/protocol';
-import { getEmbeddedRaftRuleConditions, embeddedRaftLayer } from '../raft/embedded';
-import {
-  ETCD_RAFT_EMBEDDING,
-  findEtcdElectionLeader,
-  findEtcdRaftLeader,
-} from './protocol/effectiveLeader';
-import { presentation } from './presentation/visuals';
-import { ETCD_ELECTION_MESSAGES } from './protocol/messages';
-import { createEtcdServerNodes, etcdParamSpecs, resolveEtcdParams } from './protocol/params';
-import { etcdClientLayer, etcdServerLayer } from './protocol/handlerTables';
-import { buildRuleConditionEvaluators } from '../../sdk/ruleTable';
-import { etcdPseudocodeRules, etcdRuleTable } from './presentation/rules';
+import { defineAlgorithm } from '../../sdk/defineAlgorithm';
+import { findEmbeddedRaftLeader } from '../raft/embedded';
+import { listServers } from '../shared/raftStore/params';
+import { about } from './presentation/about';
+import { presentation } from './presentation/index';
+import { rules } from './presentation/rules';
+import { findLeader } from './protocol/database';
+import { client } from './protocol/layer';
+import { electionMessages } from './protocol/messages';
+import { deriveParams, params } from './protocol/params';
+import { raft, server } from './protocol/server';
 
-export const algorithm: Algorithm = {
+export const algorithm = defineAlgorithm({
   id: 'etcd',
   version: 3,
-  idea: 'Each candidate creates a key with a lease and watches its predecessor. The oldest key wins. Based on etcd 3.5 and later.',
+  description:
+    'Each candidate creates a key with a lease and watches its predecessor. The oldest key wins. Based on etcd 3.5 and later.',
+  about,
   leadershipRule: 'granted',
   // An application that does not watch `session.Done()` gets a new session only by restarting.
   rejoinsBy: ({ careful }) => (careful === true ? null : 'restart'),
-  variantNames: [],
-  params: etcdParamSpecs,
-  kinds: {
-    candidate: { parts: { client: etcdClientLayer }, order: ['client'] },
-    replica: {
-      parts: { store: etcdServerLayer, raft: embeddedRaftLayer },
-      order: ['store', 'raft'],
-    },
+  authority: findLeader,
+  storeLeader: (world) => findEmbeddedRaftLeader(world, raft.spec),
+  params,
+  deriveParams,
+  nodeKinds: {
+    candidate: { layers: { client } },
+    replica: { layers: { store: server }, embeds: raft, nodes: listServers },
   },
-  candidates: 'candidate',
-  otherNodes: createEtcdServerNodes,
-  resolveParams: resolveEtcdParams,
-  authority: findEtcdElectionLeader,
-  storeLeader: findEtcdRaftLeader,
-  electionMessages: ETCD_ELECTION_MESSAGES,
-  rules: etcdPseudocodeRules,
+  electionMessages,
+  rules,
   presentation,
-  guards: {
-    ...buildRuleConditionEvaluators(etcdRuleTable),
-    ...getEmbeddedRaftRuleConditions(ETCD_RAFT_EMBEDDING),
-  },
-};
+});

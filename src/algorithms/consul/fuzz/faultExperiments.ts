@@ -7,7 +7,7 @@ import {
   violatesProperty,
   isLeaderlessAtEndOfRun,
 } from '../../../fuzz/coverage/finishedRunQueries';
-import type { FaultExperiment } from '../../../fuzz/coverage/types';
+import { defineFaultExperiments } from '../../../fuzz/coverage/defineFaultExperiments';
 
 /** Properties that hold in every Consul fault experiment. */
 const SAFETY_PROPERTIES = ['K1', 'K2', 'K3', 'K4', 'K5'];
@@ -39,80 +39,6 @@ function createScenario(
   };
 }
 
-function defineExperiment(
-  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'mustHold'> & Partial<FaultExperiment>,
-): FaultExperiment {
-  return {
-    algorithm: 'consul',
-    properties: SAFETY_PROPERTIES,
-    mustHold: SAFETY_PROPERTIES,
-    ...rest,
-  };
-}
-
-const partitionedLeader = defineExperiment({
-  id: 'consul/cut-off',
-  what: 'Split brain occurs because the old leader is never told that its session renewal failed.',
-  fault: 'the leader is partitioned with “careful” off (control: with “careful” on)',
-  properties: [...SAFETY_PROPERTIES, 'K7'],
-  scenario: (seed, isFaulty) =>
-    createScenario(
-      seed,
-      8000,
-      [{ atMs: [2000, 2400], do: 'partition', groups: [['leader'], ['rest']] }],
-      {
-        careful: !isFaulty,
-      },
-    ),
-  showsEffect: (run) => violatesProperty(run, 'K7'),
-});
-
-const pause = defineExperiment({
-  id: 'consul/pause',
-  what: 'Split brain occurs because the old leader’s session expires while it is paused.',
-  fault: 'the leader is paused for more than four TTLs (control: for about a third of a TTL)',
-  properties: [...SAFETY_PROPERTIES, 'K7'],
-  scenario: (seed, isFaulty) =>
-    createScenario(seed, 8000, [
-      { atMs: [2000, 2400], do: 'pause', node: 'leader', forMs: isFaulty ? 4500 : 300 },
-    ]),
-  showsEffect: (run) => violatesProperty(run, 'K7'),
-});
-
-const drift = defineExperiment({
-  id: 'consul/drift',
-  what: 'Split brain occurs because the old leader’s slow clock shows that its session is still valid.',
-  fault:
-    'the partitioned leader’s clock is 50% slow and the server’s is 50% fast, with no lock-delay (control: 10% each)',
-  properties: [...SAFETY_PROPERTIES, 'K7'],
-  scenario: (seed, isFaulty) =>
-    createScenario(
-      seed,
-      6000,
-      [
-        { atMs: 1500, do: 'clock', node: 'leader', ppm: isFaulty ? -500_000 : -100_000 },
-        { atMs: 1500, do: 'clock', node: 's1', ppm: isFaulty ? 500_000 : 100_000 },
-        { atMs: [2500, 2900], do: 'partition', groups: [['leader'], ['rest']] },
-      ],
-      { lockDelayMs: 0 },
-    ),
-  showsEffect: (run) => violatesProperty(run, 'K7'),
-});
-
-const noMajority = defineExperiment({
-  id: 'consul/no-majority',
-  what: 'There is no leader, because sessions cannot be renewed without a Raft leader.',
-  fault: 'two of three servers are down (control: one)',
-  scenario: (seed, isFaulty) =>
-    createScenario(
-      seed,
-      6000,
-      [{ atMs: [2000, 2400], do: 'crash', node: isFaulty ? ['s1', 's2'] : ['s1'] }],
-      { replicas: 3 },
-    ),
-  showsEffect: (run) => isLeaderlessAtEndOfRun(run),
-});
-
 /**
  * Builds a scenario in which the leader learns from a query reply that it has lost the lock. Its
  * renewals are blocked, so its session expires while its slow clock still shows the session as
@@ -140,9 +66,58 @@ export function createCrashDuringElectionScenario(seed: string): Scenario {
   );
 }
 
-export const faultExperiments: readonly FaultExperiment[] = [
-  partitionedLeader,
-  pause,
-  drift,
-  noMajority,
-];
+export const faultExperiments = defineFaultExperiments('consul', SAFETY_PROPERTIES, {
+  'cut-off': {
+    what: 'Split brain occurs because the old leader is never told that its session renewal failed.',
+    fault: 'the leader is partitioned with “careful” off (control: with “careful” on)',
+    mayViolate: ['K7'],
+    scenario: (seed, isFaulty) =>
+      createScenario(
+        seed,
+        8000,
+        [{ atMs: [2000, 2400], do: 'partition', groups: [['leader'], ['rest']] }],
+        { careful: !isFaulty },
+      ),
+    showsEffect: (run) => violatesProperty(run, 'K7'),
+  },
+  pause: {
+    what: 'Split brain occurs because the old leader’s session expires while it is paused.',
+    fault: 'the leader is paused for more than four TTLs (control: for about a third of a TTL)',
+    mayViolate: ['K7'],
+    scenario: (seed, isFaulty) =>
+      createScenario(seed, 8000, [
+        { atMs: [2000, 2400], do: 'pause', node: 'leader', forMs: isFaulty ? 4500 : 300 },
+      ]),
+    showsEffect: (run) => violatesProperty(run, 'K7'),
+  },
+  drift: {
+    what: 'Split brain occurs because the old leader’s slow clock shows that its session is still valid.',
+    fault:
+      'the partitioned leader’s clock is 50% slow and the server’s is 50% fast, with no lock-delay (control: 10% each)',
+    mayViolate: ['K7'],
+    scenario: (seed, isFaulty) =>
+      createScenario(
+        seed,
+        6000,
+        [
+          { atMs: 1500, do: 'clock', node: 'leader', ppm: isFaulty ? -500_000 : -100_000 },
+          { atMs: 1500, do: 'clock', node: 's1', ppm: isFaulty ? 500_000 : 100_000 },
+          { atMs: [2500, 2900], do: 'partition', groups: [['leader'], ['rest']] },
+        ],
+        { lockDelayMs: 0 },
+      ),
+    showsEffect: (run) => violatesProperty(run, 'K7'),
+  },
+  'no-majority': {
+    what: 'There is no leader, because sessions cannot be renewed without a Raft leader.',
+    fault: 'two of three servers are down (control: one)',
+    scenario: (seed, isFaulty) =>
+      createScenario(
+        seed,
+        6000,
+        [{ atMs: [2000, 2400], do: 'crash', node: isFaulty ? ['s1', 's2'] : ['s1'] }],
+        { replicas: 3 },
+      ),
+    showsEffect: isLeaderlessAtEndOfRun,
+  },
+});

@@ -2,11 +2,9 @@
  * The Consul server and client rules by ID, with pseudocode, conditions and captions. The handlers
  * decide which rule applies. The Raft rules come from the embedded Raft layer.
  */
-import type { Json, PseudocodeRule, RuleConditionValues } from '../../../engine/protocol';
-import { getEmbeddedRaftRules } from '../../raft/embedded';
-import { buildPseudocode } from '../../../sdk/ruleTable';
+import type { PseudocodeRule, RuleConditionValues } from '../../../engine/protocol';
 import type { TypedRuleTable, RuleCaptionContext } from '../../../sdk/ruleTable';
-import type { ConsulClientState, ConsulParams, ConsulServerState } from '../protocol/types';
+import type { ClientState, Params, ServerState } from '../protocol/types';
 
 const SERVER = 'hashicorp/consul agent/consul/leader.go';
 const TTL = 'hashicorp/consul agent/consul/session_ttl.go';
@@ -17,15 +15,11 @@ const SESSION = 'hashicorp/consul api/session.go';
 
 const toMs = (us: number): number => Math.round(us) / 1000;
 
-type ServerRuleInput = RuleCaptionContext<ConsulServerState, ConsulParams>;
+type ServerRuleInput = RuleCaptionContext<ServerState, Params>;
 
 const getSessionLifetimeValue = ({ params }: ServerRuleInput): RuleConditionValues => ({
   wholeMs: 2 * toMs(params.ttlUs),
 });
-
-function getRequestTypeValue({ step }: ServerRuleInput): RuleConditionValues {
-  return { what: step.message?.type ?? 'a request' };
-}
 
 /** Describes the last entry applied in this step that acquired or freed the lock. */
 function getLockChangeValues({ step }: ServerRuleInput): RuleConditionValues {
@@ -84,7 +78,7 @@ const serverRules = {
     ...onAny,
     do: 'else, if the request is a write: append it to the log',
     caption: '{{node}} receives {{what}} from {{from}} and appends it to the Raft log.',
-    getValues: getRequestTypeValue,
+    getValues: ({ step }) => ({ what: step.message?.type ?? 'a request' }),
   },
   AP1: {
     ...onApplied,
@@ -164,12 +158,14 @@ const serverRules = {
     do: 'reply with the unchanged key',
     caption: 'A blocking query times out, so {{node}} replies that the lock has not changed.',
   },
-} satisfies TypedRuleTable<ConsulServerState, ConsulParams>;
+} satisfies TypedRuleTable<ServerState, Params>;
 
-type ClientRuleInput = RuleCaptionContext<ConsulClientState, ConsulParams>;
+type ClientRuleInput = RuleCaptionContext<ClientState, Params>;
 
-const store = ({ after }: ClientRuleInput): RuleConditionValues => ({ store: after.store });
-const ttlMs = ({ params }: ClientRuleInput): Json => toMs(params.ttlUs);
+const getStoreValue = ({ after }: ClientRuleInput): RuleConditionValues => ({ store: after.store });
+const getTtlValue = ({ params }: ClientRuleInput): RuleConditionValues => ({
+  ttlMs: toMs(params.ttlUs),
+});
 
 const onRenewed = { group: 'On SessionRenewReply', source: SESSION };
 const onAcquired = { group: 'On AcquireReply', source: LOCK };
@@ -203,7 +199,7 @@ const clientRules = {
     do: 'sessionEnd := tSend + ttlMs',
     caption:
       '{{node}}’s renewal succeeded, so its session is valid for {{ttlMs}} ms from when it sent the request.',
-    getValues: (input) => ({ ttlMs: ttlMs(input) }),
+    getValues: getTtlValue,
   },
   CL5: {
     ...onRenewed,
@@ -228,7 +224,7 @@ const clientRules = {
     ],
     caption:
       '{{node}} has been unable to renew its session for {{ttlMs}} ms by its own clock, so it abandons the session.',
-    getValues: (input) => ({ ttlMs: ttlMs(input) }),
+    getValues: getTtlValue,
   },
   CL7: {
     group: 'Before every step',
@@ -240,14 +236,14 @@ const clientRules = {
       unknown:
         '{{node}}’s session was invalidated, but the client library does not report this. {{node}} keeps acting as leader.',
     },
-    getValues: (input) => ({ ttlMs: ttlMs(input) }),
+    getValues: getTtlValue,
   },
   CN1: {
     group: 'On request timeout',
     source: SESSION,
     do: 'resend the request to the next server',
     caption: '{{node}}’s request times out, so it retries with {{store}}.',
-    getValues: store,
+    getValues: getStoreValue,
   },
   CN2: {
     group: 'On NotLeader{leader}',
@@ -255,7 +251,7 @@ const clientRules = {
     if: 'my server names another server as the Raft leader',
     do: 'resend the request to that server',
     caption: '{{node}} learns that {{store}} is the Raft leader and resends its request there.',
-    getValues: store,
+    getValues: getStoreValue,
   },
   CN3: {
     group: 'On Closed',
@@ -263,7 +259,7 @@ const clientRules = {
     if: 'a request to that server is pending',
     do: 'resend the request to the next server',
     caption: '{{from}} has crashed, so {{node}} retries with {{store}}.',
-    getValues: store,
+    getValues: getStoreValue,
   },
   LK1: {
     ...onAcquired,
@@ -362,15 +358,15 @@ const clientRules = {
     do: 'send SessionCreate',
     caption: '{{node}} learns that its session has been destroyed and requests a new one.',
   },
-} satisfies TypedRuleTable<ConsulClientState, ConsulParams>;
+} satisfies TypedRuleTable<ClientState, Params>;
 
-export const consulRuleTable = { ...serverRules, ...clientRules };
+export const rules = { ...serverRules, ...clientRules };
 
 /**
  * Adjusts the text of rule CQ1, because Consul's Raft leader checks its quorum twice as often as
  * standard Raft.
  */
-function withLeaderLeaseText(rule: PseudocodeRule): PseudocodeRule {
+export function withLeaderLeaseText(rule: PseudocodeRule): PseudocodeRule {
   if (rule.id !== 'raft:CQ1') return rule;
   const [, ...rest] = rule.lines;
   const source = 'hashicorp/raft: LeaderLeaseTimeout';
@@ -380,9 +376,3 @@ function withLeaderLeaseText(rule: PseudocodeRule): PseudocodeRule {
     lines: ['if checkQuorum: as leader, every half of the minimum election timeout:', ...rest],
   };
 }
-
-export const consulPseudocodeRules = [
-  ...buildPseudocode(consulRuleTable),
-  ...getEmbeddedRaftRules().map(withLeaderLeaseText),
-];
-export type ConsulRuleId = keyof typeof consulRuleTable;

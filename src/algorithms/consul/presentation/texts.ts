@@ -1,46 +1,24 @@
-/** English UI text for Consul. The embedded Raft layer supplies its own text. */
-export const consulEnglishTexts: { readonly [key: string]: string } = {
-  'kind.replica': 'server',
-  'kind.candidate': 'candidate',
+/** The texts that no other declaration holds. */
+import type { Texts } from '../../../engine/protocol';
+import { storeTexts } from '../../shared/raftStore/presentation';
 
-  'role.outside': 'no session',
-  'role.standby': 'standby',
-  'role.leader': 'leader',
-  'role.storeFollower': 'Raft follower',
-  'role.storeCandidate': 'Raft candidate',
-  'role.storeLeader': 'Raft leader',
+export const texts: Texts = {
+  ...storeTexts,
 
-  'word.SessionCreate': 'New session',
   'word.SessionCreateReply': 'Session created',
-  'word.SessionRenew': 'Renew',
   'word.SessionRenewReply': 'Renewed',
   'word.SessionRenewReply.gone': 'No such session',
   'word.SessionDestroy': 'End session',
   'word.SessionDestroyReply': 'Session ended',
-  'word.Acquire': 'Request lock',
   'word.AcquireReply.yes': 'Lock granted',
   'word.AcquireReply.no': 'Lock denied',
-  'word.Release': 'Release',
   'word.ReleaseReply': 'Released',
   'word.ReleaseReply.no': 'Not the holder',
   'word.Query': 'Who has the lock?',
   'word.Query.blocking': 'Wait for a change',
   'word.QueryReply': 'Held by',
   'word.QueryReply.free': 'Lock is free',
-  'quiet.word.NotLeader':
-    '{{node}}’s request was rejected because {{from}} was not the Raft leader.',
-  'quiet.word.NotLeader.alone':
-    '{{node}}’s request was rejected because {{from}} was not ready yet.',
-  'word.NotLeader': 'Not Raft leader',
-  'word.Closed': 'Connection closed',
 
-  'wait.session': 'session timer',
-  'wait.block': 'query timer',
-  'wait.answer': 'request timer',
-  'wait.renew': 'renewal timer',
-  'wait.sessionEnd': 'session TTL timer',
-  'wait.retry': 'retry timer',
-  'wait.connection': 'TCP timer',
   'until.retry': 'time until the next attempt to get the lock',
 
   'attempt.lock': 'LockIndex',
@@ -55,67 +33,13 @@ export const consulEnglishTexts: { readonly [key: string]: string } = {
   'mark.session': 'session time left (outer ring: server, inner ring: client)',
   'mark.lockDelay': 'time until the lock-delay ends',
   'mark.lock': 'LockIndex (higher is newer)',
-  'mark.tie': 'connection to a server',
 
-  'param.ttlMs.label': 'Session TTL',
-  'param.ttlMs':
-    'How long a session is guaranteed to last without a renewal. The servers actually wait twice this long before invalidating it.',
-  'param.lockDelayMs.label': 'Lock delay',
-  'param.lockDelayMs':
-    'How long the lock stays unavailable after the session that held it is invalidated.',
-  'param.behavior.label': 'When a session is invalidated',
-  'param.behavior':
-    'What happens to a locked key when its session is invalidated. Consul either releases the lock and keeps the key, or deletes the key.',
-  'param.behavior.release': 'release the lock',
-  'param.behavior.delete': 'delete the key',
-  'param.replicas.label': 'Number of servers',
-  'param.replicas': 'The number of servers in the Consul cluster, usually 1, 3 or 5.',
-  'param.careful.label': 'Step down if renewal fails',
-  'param.careful':
-    'When on, a leader steps down if it cannot renew its session within the TTL, as the Consul documentation recommends. When off, it relies on the client library, which detects a lost lock only when a blocking query returns or fails.',
-  'param.retryMs.label': 'Lock retry interval',
-  'param.retryMs': 'How long a client waits before trying again after it is denied the lock.',
-  'param.electionTimeoutMs.label': 'Raft election timeout',
-  'param.electionTimeoutMs':
-    'How long a server waits to hear from the Raft leader before starting an election.',
-  'param.heartbeatMs.label': 'Raft heartbeat interval',
-  'param.heartbeatMs': 'The time between heartbeats from the Raft leader.',
   'doubt.noLeader':
     'The heartbeat interval is at least half the minimum election timeout, which is how often the Raft leader checks its quorum. Every Raft leader will fail that check and step down. Consul sends ten heartbeats per election timeout.',
-  'param.checkQuorum.label': 'CheckQuorum',
-  'param.checkQuorum':
-    'When on, a Raft leader steps down if it has not heard from a majority for half the minimum election timeout.',
-  'param.preVote.label': 'PreVote',
-  'param.preVote':
-    'When on, a server checks that it could win a Raft election before starting a new term.',
-
-  'about.assumes.1':
-    'A majority of the servers are up and connected, with their disks intact. Sessions expire according to the Raft leader’s clock.',
-  'about.assumes.2':
-    'Avoiding split brain requires that “careful” is on, that the leader never pauses for long, and that client and server clock rates differ by less than a factor of two. “careful” is off by default, to match Consul’s client library.',
-  'about.differs.disk':
-    'In this simulation, a server that is waiting for its disk neither sends nor answers heartbeats, which can trigger an election. Consul (hashicorp/raft) handles heartbeats independently of the disk, so a Raft leader with a stalled disk keeps its leadership even though it cannot write.',
-  'about.differs.wipe':
-    'In this simulation, the current Raft leader never resends entries that a wiped server had acknowledged. In Consul, the Raft leader brings such a server up to date.',
-  'about.differs.backoff':
-    'Heartbeat back-off is not modeled. In Consul, the Raft leader waits longer after each failed heartbeat, which in early versions let a restarted server time out and start an election (Consul issue 1674).',
-  'about.differs.1':
-    'In this simulation, clients contact the Raft leader directly. In Consul, a local agent and the other servers forward their requests.',
-  'about.differs.2':
-    'In this simulation, a session ends only when it expires or is destroyed manually. Consul also invalidates a session when a health check fails or gossip declares its node dead, so it may release a failed holder’s lock earlier.',
-  'about.differs.3':
-    'The simulation has only one key and one lock. Two timeouts that are fixed in practice scale with the TTL here. A blocking query waits for one TTL (15 s), and TCP abandons a dead connection after 20 TTLs (5 min).',
-  'about.differs.4':
-    'When a key is deleted, its LockIndex restarts at 1. With the “delete” behavior, the simulation therefore uses the index at which the lock was acquired as the fencing token.',
 
   'action.release': 'Release the lock',
   'action.destroy': 'Destroy its session',
 
-  'why.start': 'it started',
-  'why.restart': 'it restarted',
-  'why.raft': 'its Raft role changed',
-  'why.started': 'it started',
-  'why.session': 'it has a session',
   'why.locked': 'it holds the lock',
   'why.lockLost': 'it no longer holds the lock',
   'why.queryFailed': 'it lost its connection',
@@ -127,9 +51,6 @@ export const consulEnglishTexts: { readonly [key: string]: string } = {
   'column.session': 'Session',
   'column.holder': 'Lock holder',
   'column.lockIndex': 'LockIndex',
-  'var.id': 'This node’s ID.',
-  'var.storeLeader': 'The current Raft leader, as far as this server knows.',
-  'var.applied': 'The number of log entries applied to this server’s database.',
   'var.ready':
     'Whether this server is the Raft leader and has applied all entries committed in earlier terms.',
   'var.index': 'A counter that increases with every change to the database.',

@@ -1,32 +1,19 @@
-/**
- * Properties of Consul sessions and locks, plus the Raft properties applied to the servers. Loaded
- * by algorithm ID.
- */
-import {
-  consulEventualLeaderProperty,
-  consulSingleLeaderProperty,
-  leaderHasValidSessionProperty,
-} from './clientLeadershipProperties';
-import {
-  noEarlySessionExpiryProperty,
-  lockDelayProperty,
-  consistentDatabasesProperty,
-  increasingFencingTokenProperty,
-} from './sessionAndLockSafety';
+/** The properties of Consul's sessions and lock, and those of Raft applied to the servers. */
 import {
   adaptPropertiesToEmbeddedLayer,
   createRaftEmbedding,
 } from '../../../properties/embeddedLayerProperties';
 import { properties as raft } from '../../raft/properties';
-import type { Property } from '../../../properties/types';
+import { eventualLeader, leaderHasSession, singleLeader } from './client';
+import { consistentDatabases, increasingTokens, lockDelay, noEarlyExpiry } from './server';
 
-export const properties: readonly Property[] = [
-  consistentDatabasesProperty,
-  noEarlySessionExpiryProperty,
-  lockDelayProperty,
-  increasingFencingTokenProperty,
-  leaderHasValidSessionProperty,
-  consulEventualLeaderProperty,
-  consulSingleLeaderProperty,
+export const properties = [
+  consistentDatabases,
+  noEarlyExpiry,
+  lockDelay,
+  increasingTokens,
+  leaderHasSession,
+  eventualLeader,
+  singleLeader,
   ...adaptPropertiesToEmbeddedLayer(raft, createRaftEmbedding('replica')),
 ];

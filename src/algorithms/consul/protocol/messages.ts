@@ -9,7 +9,7 @@ import { idOrNull, intOrNull } from '../../../lib/nullableMessageFields';
 const SESSION_REQUEST_FIELDS = { number: 'int', session: 'int' } as const;
 
 /** Messages that servers receive. */
-export const CONSUL_REQUEST_SCHEMAS = {
+export const REQUESTS = {
   SessionCreate: { number: 'int', ttl: 'int', behavior: 'text' },
   SessionRenew: SESSION_REQUEST_FIELDS,
   SessionDestroy: SESSION_REQUEST_FIELDS,
@@ -31,7 +31,7 @@ const SESSION_REPLY_FIELDS = { ...SESSION_REQUEST_FIELDS, done: 'bool' } as cons
 const LOCK_KEY_FIELDS = { lockIndex: 'int', lockedAt: 'int', modifyIndex: 'int' } as const;
 
 /** Messages that clients receive. */
-export const CONSUL_REPLY_SCHEMAS = {
+export const REPLIES = {
   SessionCreateReply: SESSION_REPLY_FIELDS,
   SessionRenewReply: SESSION_REPLY_FIELDS,
   SessionDestroyReply: SESSION_REPLY_FIELDS,
@@ -48,9 +48,7 @@ export const CONSUL_REPLY_SCHEMAS = {
  * Messages counted as election traffic. A `QueryReply` counts only if a key change caused it, not a
  * poll or a query timeout.
  */
-export const CONSUL_ELECTION_MESSAGES: ElectionMessages<
-  keyof typeof CONSUL_REQUEST_SCHEMAS | keyof typeof CONSUL_REPLY_SCHEMAS
-> = {
+export const electionMessages: ElectionMessages<keyof (typeof REQUESTS & typeof REPLIES)> = {
   Acquire: 'always',
   AcquireReply: 'always',
   QueryReply: (_message, { event, message }) => event.kind !== 'timer' && message?.type !== 'Query',

@@ -5,14 +5,14 @@
 import { describe, expect, it } from 'vitest';
 import type { Command } from '../../../scenario/types';
 import { countMaxConcurrentLeaders } from '../../shared/testing/serviceTestRun';
-import { consulParamSpecs, resolveConsulParams } from '../protocol/params';
-import { runConsulScenarioDocument } from './runScenario';
+import { algorithm } from '../index';
+import { runScenarioDocument } from './runScenario';
 import type { ConsulTestRun } from './runScenario';
 
-const defaults = Object.fromEntries(consulParamSpecs.map((spec) => [spec.name, spec.default]));
+const defaults = Object.fromEntries(algorithm.params.map((spec) => [spec.name, spec.default]));
 
 function createRun(commands: readonly Command[], overrides: object = {}): ConsulTestRun {
-  return runConsulScenarioDocument({
+  return runScenarioDocument({
     v: 2,
     algorithm: 'consul',
     nodes: 2,
@@ -106,7 +106,7 @@ describe('a client that was denied the lock', () => {
 
 describe('default timing', () => {
   it('matches raft_multiplier 5, with PreVote on as in hashicorp/raft 1.7', () => {
-    expect(resolveConsulParams(defaults)).toMatchObject({
+    expect(algorithm.resolveParams(defaults)).toMatchObject({
       electionTimeoutUsMin: 5_000_000,
       electionTimeoutUsMax: 10_000_000,
       heartbeatUs: 500_000,

@@ -3,19 +3,16 @@
  * after the ID of the result that it checks.
  */
 import { describe, expect, it } from 'vitest';
-import {
-  EMPTY_CONSUL_DATABASE,
-  applyConsulDatabaseCommand,
-} from '../protocol/replicatedStateMachine';
-import { consulParamSpecs, resolveConsulParams } from '../protocol/params';
-import { runConsulScenarioDocument } from './runScenario';
+import { EMPTY_DATABASE, applyCommand } from '../protocol/database';
+import { algorithm } from '../index';
+import { runScenarioDocument } from './runScenario';
 import type { ConsulTestRun } from './runScenario';
-import type { ConsulLogCommand, ConsulDatabase } from '../protocol/types';
+import type { Command, Database, Params } from '../protocol/types';
 
-const defaults = Object.fromEntries(consulParamSpecs.map((spec) => [spec.name, spec.default]));
+const defaults = Object.fromEntries(algorithm.params.map((spec) => [spec.name, spec.default]));
 
 function createRun(overrides: object): ConsulTestRun {
-  return runConsulScenarioDocument({
+  return runScenarioDocument({
     v: 2,
     algorithm: 'consul',
     nodes: 2,
@@ -27,17 +24,17 @@ function createRun(overrides: object): ConsulTestRun {
 
 /** Applies the commands in order and returns the database and whether each succeeded. */
 function applyCommands(commands: readonly object[]): {
-  database: ConsulDatabase;
+  database: Database;
   done: readonly boolean[];
 } {
-  let database = EMPTY_CONSUL_DATABASE;
+  let database = EMPTY_DATABASE;
   const done: boolean[] = [];
   for (const [number, command] of commands.entries()) {
-    const outcome = applyConsulDatabaseCommand(database, {
+    const outcome = applyCommand(database, {
       from: 'n1',
       number,
       ...command,
-    } as ConsulLogCommand);
+    } as Command);
     database = outcome.database;
     done.push(outcome.done);
   }
@@ -67,7 +64,8 @@ describe('O-L21', () => {
     const [lost = 0] = run.applied('LD2');
     const next = run.leaderRoleStarts()[1]?.[1] ?? 0;
     expect(next - lost).toBeGreaterThan(15_000);
-    expect(next - lost).toBeLessThan(15_000 + resolveConsulParams(defaults).retryUs / 1000 + 20);
+    const { retryUs } = algorithm.resolveParams(defaults) as Params;
+    expect(next - lost).toBeLessThan(15_000 + retryUs / 1000 + 20);
   });
 });
 
@@ -132,7 +130,7 @@ describe('C-K8', () => {
         CREATE_SESSION,
         acquire(1),
       ]).database;
-      const { database, lost } = applyConsulDatabaseCommand(before, {
+      const { database, lost } = applyCommand(before, {
         ...createRequestFields(9),
         op: 'destroy',
         session: 1,

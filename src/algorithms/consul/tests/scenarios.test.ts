@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { countMaxConcurrentLeaders } from '../../shared/testing/serviceTestRun';
 import { algorithm } from '../index';
-import { runConsulScenarioDocument } from './runScenario';
+import { runScenarioDocument } from './runScenario';
 import type { ConsulTestRun } from './runScenario';
 import { getAlgorithmPresets } from '../../../scenario/loadAlgorithmPresets';
 
@@ -10,7 +10,7 @@ import { getAlgorithmPresets } from '../../../scenario/loadAlgorithmPresets';
 function runPreset(id: string, overrides: object = {}): ConsulTestRun {
   const found = getAlgorithmPresets(algorithm).find((one) => one.id === id)?.scenario;
   const { params, ...rest } = found as { readonly params: object };
-  return runConsulScenarioDocument({ ...rest, params: { ...params, ...overrides } });
+  return runScenarioDocument({ ...rest, params: { ...params, ...overrides } });
 }
 
 /** Returns the start of the second leadership period, in milliseconds. */

@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { formatGoldenTrace } from '../../../engine/testing/formatGoldenTrace';
 import type { Command } from '../../../scenario/types';
-import { runConsulScenarioDocument } from './runScenario';
+import { runScenarioDocument } from './runScenario';
 
 const TRACES: readonly (readonly [string, readonly Command[], number, number])[] = [
   ['first-lock', [], 700, 1],
@@ -15,7 +15,7 @@ const TRACES: readonly (readonly [string, readonly Command[], number, number])[]
 
 describe('golden traces', () => {
   it.each(TRACES)('%s', async (name, commands, untilMs, replicas) => {
-    const { steps, facts } = runConsulScenarioDocument({
+    const { steps, facts } = runScenarioDocument({
       v: 2,
       algorithm: 'consul',
       nodes: 2,

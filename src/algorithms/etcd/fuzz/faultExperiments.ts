@@ -12,7 +12,7 @@ import {
   isLeaderlessAtEndOfRun,
   getSelfDeclaredLeadersAtEnd,
 } from '../../../fuzz/coverage/finishedRunQueries';
-import type { FaultExperiment } from '../../../fuzz/coverage/types';
+import { defineFaultExperiments } from '../../../fuzz/coverage/defineFaultExperiments';
 
 /** Properties that hold in every etcd fault experiment. */
 const SAFETY_PROPERTIES = ['K1', 'K2', 'K3', 'K4', 'K9'];
@@ -34,12 +34,6 @@ function createScenario(
   };
 }
 
-function defineExperiment(
-  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'mustHold'> & Partial<FaultExperiment>,
-): FaultExperiment {
-  return { algorithm: 'etcd', properties: SAFETY_PROPERTIES, mustHold: SAFETY_PROPERTIES, ...rest };
-}
-
 /**
  * True if two clients both act as leader for well over a second. Shorter overlaps are ignored,
  * because a client notices lease expiry up to a second late.
@@ -55,98 +49,6 @@ function hasProlongedSplitBrain({ facts, kernel }: PropertyCheckedRun): boolean 
   }
   return isLong(kernel.us);
 }
-
-const pause = defineExperiment({
-  id: 'etcd/pause',
-  what: 'Split brain occurs because the old leader’s lease expires while it is paused.',
-  fault: 'the leader pauses for longer than its lease TTL (control: for less than the TTL)',
-  scenario: (seed, isFaulty) =>
-    createScenario(seed, 11_000, [
-      { atMs: [4000, 5000], do: 'pause', node: 'leader', forMs: isFaulty ? 6000 : 1000 },
-    ]),
-  showsEffect: hasProlongedSplitBrain,
-});
-
-const drift = defineExperiment({
-  id: 'etcd/drift',
-  what: 'Split brain lasts a long time because the old leader’s slow clock shows that its lease is still valid.',
-  fault: 'the partitioned leader’s clock runs at half speed (control: at normal speed)',
-  scenario: (seed, isFaulty) =>
-    createScenario(seed, 11_000, [
-      { atMs: 4000, do: 'clock', node: 'leader', ppm: isFaulty ? -500_000 : 0 },
-      { atMs: [4500, 5000], do: 'partition', groups: [['leader'], ['rest']] },
-    ]),
-  showsEffect: hasProlongedSplitBrain,
-});
-
-const ignoresSessionEnd = defineExperiment({
-  id: 'etcd/heedless',
-  what: 'Split brain lasts indefinitely because the application never notices that its session has ended.',
-  fault: 'the leader is partitioned and does not watch session.Done() (control: with “careful” on)',
-  scenario: (seed, isFaulty) =>
-    createScenario(
-      seed,
-      12_000,
-      [{ atMs: [4500, 5000], do: 'partition', groups: [['leader'], ['rest']] }],
-      {
-        careful: !isFaulty,
-      },
-    ),
-  showsEffect: (run) => getSelfDeclaredLeadersAtEnd(run).length > 1,
-});
-
-const skipsKeyCheck = defineExperiment({
-  id: 'etcd/unchecked',
-  what: 'A candidate becomes the leader although its key has been deleted.',
-  fault:
-    'a candidate’s session expires during a pause, and then the leader crashes (control: with “checkKey” on)',
-  properties: [...SAFETY_PROPERTIES, 'K5'],
-  scenario: (seed, isFaulty) => ({
-    ...createScenario(
-      seed,
-      14_000,
-      [
-        { atMs: [4000, 4500], do: 'pause', node: 'n2', forMs: 4500 },
-        { atMs: 9500, do: 'crash', node: ['n1', 'n3'] },
-      ],
-      { careful: false, checkKey: !isFaulty },
-    ),
-    // With a constant network delay, n1 is always first in the election queue and n2 second.
-    network: { delayMs: 10 },
-  }),
-  showsEffect: (run) => violatesProperty(run, 'K5'),
-});
-
-const noMajority = defineExperiment({
-  id: 'etcd/no-majority',
-  what: 'There is no leader, because etcd cannot renew leases or delete keys without a majority of its servers.',
-  fault: 'two of three servers are down (control: one)',
-  scenario: (seed, isFaulty) =>
-    createScenario(
-      seed,
-      14_000,
-      [{ atMs: [4000, 4500], do: 'crash', node: isFaulty ? ['s1', 's2'] : ['s1'] }],
-      { replicas: 3 },
-    ),
-  showsEffect: (run) => isLeaderlessAtEndOfRun(run),
-});
-
-const leasesResetOnFailover = defineExperiment({
-  id: 'etcd/leases-anew',
-  what: 'A crashed leader’s lease lasts longer because a new Raft leader resets it to its full TTL.',
-  fault: 'the Raft leader crashes two seconds after the leader (control: the Raft leader stays up)',
-  scenario: (seed, isFaulty) =>
-    createScenario(
-      seed,
-      9000,
-      [
-        { atMs: 4000, do: 'crash', node: 'leader' },
-        ...(isFaulty ? [{ atMs: 6000, do: 'crash' as const, node: 'store-leader' }] : []),
-      ],
-      { replicas: 3 },
-    ),
-  showsEffect: (run) => isLeaderlessAtEndOfRun(run),
-});
 
 /**
  * A server crashes during a Raft election, and candidates crash as they join the queue. All of them
@@ -184,11 +86,85 @@ export function createLateProclaimScenario(seed: string): Scenario {
   ]);
 }
 
-export const faultExperiments: readonly FaultExperiment[] = [
-  pause,
-  drift,
-  ignoresSessionEnd,
-  skipsKeyCheck,
-  noMajority,
-  leasesResetOnFailover,
-];
+export const faultExperiments = defineFaultExperiments('etcd', SAFETY_PROPERTIES, {
+  pause: {
+    what: 'Split brain occurs because the old leader’s lease expires while it is paused.',
+    fault: 'the leader pauses for longer than its lease TTL (control: for less than the TTL)',
+    scenario: (seed, isFaulty) =>
+      createScenario(seed, 11_000, [
+        { atMs: [4000, 5000], do: 'pause', node: 'leader', forMs: isFaulty ? 6000 : 1000 },
+      ]),
+    showsEffect: hasProlongedSplitBrain,
+  },
+  drift: {
+    what: 'Split brain lasts a long time because the old leader’s slow clock shows that its lease is still valid.',
+    fault: 'the partitioned leader’s clock runs at half speed (control: at normal speed)',
+    scenario: (seed, isFaulty) =>
+      createScenario(seed, 11_000, [
+        { atMs: 4000, do: 'clock', node: 'leader', ppm: isFaulty ? -500_000 : 0 },
+        { atMs: [4500, 5000], do: 'partition', groups: [['leader'], ['rest']] },
+      ]),
+    showsEffect: hasProlongedSplitBrain,
+  },
+  heedless: {
+    what: 'Split brain lasts indefinitely because the application never notices that its session has ended.',
+    fault:
+      'the leader is partitioned and does not watch session.Done() (control: with “careful” on)',
+    scenario: (seed, isFaulty) =>
+      createScenario(
+        seed,
+        12_000,
+        [{ atMs: [4500, 5000], do: 'partition', groups: [['leader'], ['rest']] }],
+        { careful: !isFaulty },
+      ),
+    showsEffect: (run) => getSelfDeclaredLeadersAtEnd(run).length > 1,
+  },
+  unchecked: {
+    what: 'A candidate becomes the leader although its key has been deleted.',
+    fault:
+      'a candidate’s session expires during a pause, and then the leader crashes (control: with “checkKey” on)',
+    mayViolate: ['K5'],
+    scenario: (seed, isFaulty) => ({
+      ...createScenario(
+        seed,
+        14_000,
+        [
+          { atMs: [4000, 4500], do: 'pause', node: 'n2', forMs: 4500 },
+          { atMs: 9500, do: 'crash', node: ['n1', 'n3'] },
+        ],
+        { careful: false, checkKey: !isFaulty },
+      ),
+      // With a constant network delay, n1 is always first in the election queue and n2 second.
+      network: { delayMs: 10 },
+    }),
+    showsEffect: (run) => violatesProperty(run, 'K5'),
+  },
+  'no-majority': {
+    what: 'There is no leader, because etcd cannot renew leases or delete keys without a majority of its servers.',
+    fault: 'two of three servers are down (control: one)',
+    scenario: (seed, isFaulty) =>
+      createScenario(
+        seed,
+        14_000,
+        [{ atMs: [4000, 4500], do: 'crash', node: isFaulty ? ['s1', 's2'] : ['s1'] }],
+        { replicas: 3 },
+      ),
+    showsEffect: isLeaderlessAtEndOfRun,
+  },
+  'leases-anew': {
+    what: 'A crashed leader’s lease lasts longer because a new Raft leader resets it to its full TTL.',
+    fault:
+      'the Raft leader crashes two seconds after the leader (control: the Raft leader stays up)',
+    scenario: (seed, isFaulty) =>
+      createScenario(
+        seed,
+        9000,
+        [
+          { atMs: 4000, do: 'crash', node: 'leader' },
+          ...(isFaulty ? [{ atMs: 6000, do: 'crash' as const, node: 'store-leader' }] : []),
+        ],
+        { replicas: 3 },
+      ),
+    showsEffect: isLeaderlessAtEndOfRun,
+  },
+});

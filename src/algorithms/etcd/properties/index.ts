@@ -1,36 +1,27 @@
-/**
- * Properties of etcd's servers and clients, plus the Raft properties applied to the servers. Loaded
- * by algorithm ID.
- */
+/** The properties of etcd's servers and clients, and those of Raft applied to the servers. */
 import {
   adaptPropertiesToEmbeddedLayer,
   createRaftEmbedding,
 } from '../../../properties/embeddedLayerProperties';
-import {
-  leaderKeyExistsProperty,
-  leaderIsFirstInQueueProperty,
-  etcdEventualLeaderProperty,
-  etcdSingleLeaderProperty,
-  stepsDownOnSessionEndProperty,
-} from './clientLeadershipProperties';
-import {
-  guardedWritesProperty,
-  consistentDatabasesProperty,
-  electionQueueOrderProperty,
-  noEarlyLeaseExpiryProperty,
-} from './serverSafety';
 import { properties as raft } from '../../raft/properties';
-import type { Property } from '../../../properties/types';
+import {
+  eventualLeader,
+  leaderHasKey,
+  leaderIsFirst,
+  singleLeader,
+  stepsDownOnSessionEnd,
+} from './client';
+import { consistentDatabases, guardedWrites, noEarlyExpiry, queueOrder } from './server';
 
-export const properties: readonly Property[] = [
-  consistentDatabasesProperty,
-  noEarlyLeaseExpiryProperty,
-  electionQueueOrderProperty,
-  guardedWritesProperty,
-  leaderKeyExistsProperty,
-  etcdEventualLeaderProperty,
-  etcdSingleLeaderProperty,
-  stepsDownOnSessionEndProperty,
-  leaderIsFirstInQueueProperty,
+export const properties = [
+  consistentDatabases,
+  noEarlyExpiry,
+  queueOrder,
+  guardedWrites,
+  leaderHasKey,
+  eventualLeader,
+  singleLeader,
+  stepsDownOnSessionEnd,
+  leaderIsFirst,
   ...adaptPropertiesToEmbeddedLayer(raft, createRaftEmbedding('replica')),
 ];

@@ -4,54 +4,44 @@
  * client/v3/concurrency/{election,key}.go.
  */
 import type { Json } from '../../../engine/protocol';
-import {
-  clearPendingRequest,
-  beginRequest,
-  replaceEtcdSession,
-  isPendingRequest,
-  sendToEtcdServer,
-} from './clientSessionHelpers';
+import { clearPendingRequest } from '../../shared/raftStore/client';
+import { beginRequest, isAwaited, replaceSession, send } from './session';
 import type {
   CampaignReply,
-  EtcdClientContext,
-  EtcdClientMessageContext,
-  EtcdClientState,
-  KeyDeletedNotification,
-  GuardedWriteReply,
-  LeaderNotification,
-  NumberedReply,
+  ClientContext,
+  ClientState,
+  Messages,
   RangeReply,
+  ReplyContext,
+  RevokeReply,
+  WriteReply,
 } from './types';
 
 /** Starts campaigning once the session's lease is granted. */
-export function joinEtcdElection(s: EtcdClientState, ctx: EtcdClientContext): void {
+export function joinElection(s: ClientState, ctx: ClientContext): void {
   s.role = 'campaigning';
   ctx.becomes('campaigning', 'session');
   campaign(s, ctx);
 }
 
-function campaign(s: EtcdClientState, ctx: EtcdClientContext): void {
+function campaign(s: ClientState, ctx: ClientContext): void {
   if (s.lease === null) return;
   ctx.rule('EL1');
   s.wanted ??= s.value === '' ? ctx.self : s.value;
   const number = beginRequest(s, 'create', ctx);
-  sendToEtcdServer(s, { type: 'Campaign', number, lease: s.lease, value: s.wanted }, ctx);
+  send(s, { type: 'Campaign', number, lease: s.lease, value: s.wanted }, ctx);
 }
 
 /**
  * Handles the reply to `Campaign`, which gives the revision of the client's election key. Revision
  * 0 means that the client's lease no longer exists.
  */
-export function onCampaignReply(
-  s: EtcdClientState,
-  m: CampaignReply,
-  ctx: EtcdClientMessageContext,
-): void {
-  if (!isPendingRequest(s, 'create', m.number) || s.lease === null) return;
+export function onCampaignReply(s: ClientState, m: CampaignReply, ctx: ReplyContext): void {
+  if (!isAwaited(s, 'create', m.number) || s.lease === null) return;
   clearPendingRequest(s, ctx);
   if (!ctx.when('EL2', m.rev > 0, { rev: m.rev })) {
     ctx.rule('DO3');
-    replaceEtcdSession(s, 'revoked', ctx);
+    replaceSession(s, 'revoked', ctx);
     return;
   }
   s.rev = m.rev;
@@ -63,33 +53,29 @@ export function onCampaignReply(
 }
 
 /** Asks the server for the key directly ahead of this client's key. */
-function queryPredecessor(s: EtcdClientState, ctx: EtcdClientContext): void {
+function queryPredecessor(s: ClientState, ctx: ClientContext): void {
   if (s.lease === null || s.rev === null) return;
   ctx.rule('EL3');
   s.before = null;
   const number = beginRequest(s, 'range', ctx);
-  sendToEtcdServer(s, { type: 'Range', number, lease: s.lease, rev: s.rev }, ctx);
+  send(s, { type: 'Range', number, lease: s.lease, rev: s.rev }, ctx);
 }
 
-export function onRangeReply(
-  s: EtcdClientState,
-  m: RangeReply,
-  ctx: EtcdClientMessageContext,
-): void {
-  if (!isPendingRequest(s, 'range', m.number) || s.rev === null) return;
+export function onRangeReply(s: ClientState, m: RangeReply, ctx: ReplyContext): void {
+  if (!isAwaited(s, 'range', m.number) || s.rev === null) return;
   clearPendingRequest(s, ctx);
   const { mine, before } = m;
   if (ctx.when('EL4', before > 0, { before })) {
     s.before = { rev: before, owner: m.owner ?? '' };
     s.role = 'waiting';
     ctx.becomes('waiting', 'behind');
-    sendToEtcdServer(s, { type: 'Watch', rev: before }, ctx);
+    send(s, { type: 'Watch', rev: before }, ctx);
     return;
   }
   // etcd's `Mutex` API checks that the client's own key still exists, but its `Election` API does
   // not. The `checkKey` parameter turns that check on.
   if (ctx.given('EL5', ctx.params.checkKey) && ctx.when('EL5', !mine)) {
-    replaceEtcdSession(s, 'keyGone', ctx);
+    replaceSession(s, 'keyGone', ctx);
     return;
   }
   ctx.rule('EL6', { rev: s.rev });
@@ -102,11 +88,7 @@ export function onRangeReply(
  * The watched key was deleted. Other keys may still be ahead, so the client queries the queue
  * again.
  */
-export function onWatchedKeyDeleted(
-  s: EtcdClientState,
-  m: KeyDeletedNotification,
-  ctx: EtcdClientMessageContext,
-): void {
+export function onDeleted(s: ClientState, m: Messages['Deleted'], ctx: ReplyContext): void {
   if (s.before === null || s.before.rev !== m.rev || s.awaited !== null) return;
   queryPredecessor(s, ctx);
 }
@@ -115,11 +97,7 @@ export function onWatchedKeyDeleted(
  * Records the leader that the server reports through etcd's Observe API. A client that believes it
  * is the leader does not step down because of this report.
  */
-export function onLeaderNotification(
-  s: EtcdClientState,
-  m: LeaderNotification,
-  ctx: EtcdClientMessageContext,
-): void {
+export function onLeader(s: ClientState, m: Messages['Leader'], ctx: ReplyContext): void {
   if (ctx.from !== s.store) return;
   ctx.rule('OB2');
   s.observed = m.owner === null ? null : { rev: m.rev, owner: m.owner, value: m.value };
@@ -131,28 +109,28 @@ export function onLeaderNotification(
 }
 
 /** Publishes a new value to all observers, provided the key's create revision is unchanged. */
-function proclaim(s: EtcdClientState, ctx: EtcdClientContext): void {
+function proclaim(s: ClientState, ctx: ClientContext): void {
   if (s.lease === null || s.rev === null || s.wanted === null) return;
   ctx.rule('PR1', { value: s.wanted });
   const number = beginRequest(s, 'proclaim', ctx);
   const { lease, rev, wanted: value } = s;
-  sendToEtcdServer(s, { type: 'Proclaim', number, lease, rev, value }, ctx);
+  send(s, { type: 'Proclaim', number, lease, rev, value }, ctx);
 }
 
-function resign(s: EtcdClientState, ctx: EtcdClientContext): void {
+function resign(s: ClientState, ctx: ClientContext): void {
   if (s.lease === null || s.rev === null) return;
   const number = beginRequest(s, 'resign', ctx);
   const { lease, rev, value } = s;
-  sendToEtcdServer(s, { type: 'Resign', number, lease, rev, value }, ctx);
+  send(s, { type: 'Resign', number, lease, rev, value }, ctx);
 }
 
-function closeSession(s: EtcdClientState, ctx: EtcdClientContext): void {
+function closeSession(s: ClientState, ctx: ClientContext): void {
   if (s.lease === null) return;
   const number = beginRequest(s, 'close', ctx);
-  sendToEtcdServer(s, { type: 'LeaseRevoke', number, lease: s.lease }, ctx);
+  send(s, { type: 'LeaseRevoke', number, lease: s.lease }, ctx);
 }
 
-export function resendPendingRequest(s: EtcdClientState, ctx: EtcdClientContext): void {
+export function resendPendingRequest(s: ClientState, ctx: ClientContext): void {
   switch (s.awaited?.what) {
     case 'create':
       return campaign(s, ctx);
@@ -168,16 +146,12 @@ export function resendPendingRequest(s: EtcdClientState, ctx: EtcdClientContext)
   }
 }
 
-export function onProclaimReply(
-  s: EtcdClientState,
-  m: GuardedWriteReply,
-  ctx: EtcdClientMessageContext,
-): void {
-  if (!isPendingRequest(s, 'proclaim', m.number)) return;
+export function onProclaimReply(s: ClientState, m: WriteReply, ctx: ReplyContext): void {
+  if (!isAwaited(s, 'proclaim', m.number)) return;
   clearPendingRequest(s, ctx);
   if (!ctx.when('PR2', m.done)) {
     ctx.rule('PR3', { rev: s.rev });
-    replaceEtcdSession(s, 'deposed', ctx);
+    replaceSession(s, 'deposed', ctx);
     return;
   }
   s.value = s.wanted ?? s.value;
@@ -188,12 +162,8 @@ export function onProclaimReply(
 }
 
 /** After resigning, the client campaigns again from the back of the queue. */
-export function onResignReply(
-  s: EtcdClientState,
-  m: GuardedWriteReply,
-  ctx: EtcdClientMessageContext,
-): void {
-  if (!isPendingRequest(s, 'resign', m.number)) return;
+export function onResignReply(s: ClientState, m: WriteReply, ctx: ReplyContext): void {
+  if (!isAwaited(s, 'resign', m.number)) return;
   ctx.rule('RE2');
   clearPendingRequest(s, ctx);
   s.rev = null;
@@ -201,18 +171,14 @@ export function onResignReply(
 }
 
 /** The lease and its key are gone, so the client starts a new session. */
-export function onLeaseRevokeReply(
-  s: EtcdClientState,
-  m: NumberedReply,
-  ctx: EtcdClientMessageContext,
-): void {
-  if (!isPendingRequest(s, 'close', m.number)) return;
+export function onRevokeReply(s: ClientState, m: RevokeReply, ctx: ReplyContext): void {
+  if (!isAwaited(s, 'close', m.number)) return;
   ctx.rule('DO3');
-  replaceEtcdSession(s, 'closed', ctx);
+  replaceSession(s, 'closed', ctx);
 }
 
 /** Stops leading or waiting. This must happen before the server is notified. */
-function withdraw(s: EtcdClientState, why: string, ctx: EtcdClientContext): void {
+function withdraw(s: ClientState, why: string, ctx: ClientContext): void {
   const wasLeader = s.role === 'leader';
   s.role = 'campaigning';
   s.before = null;
@@ -220,8 +186,8 @@ function withdraw(s: EtcdClientState, why: string, ctx: EtcdClientContext): void
   if (wasLeader) ctx.believes(null, null);
 }
 
-/** Handles the resign action. The client steps down before it sends Resign. */
-export function onResignAction(s: EtcdClientState, _args: Json, ctx: EtcdClientContext): void {
+/** The client steps down before it sends Resign. */
+export function onResignAction(s: ClientState, _args: Json, ctx: ClientContext): void {
   if (s.rev === null) return ctx.refuse('nothingHeld');
   if (s.awaited !== null) return ctx.refuse('awaitingReply');
   ctx.rule('RE1');
@@ -229,8 +195,8 @@ export function onResignAction(s: EtcdClientState, _args: Json, ctx: EtcdClientC
   resign(s, ctx);
 }
 
-/** Handles the action that closes the session by revoking its lease. */
-export function onCloseSession(s: EtcdClientState, _args: Json, ctx: EtcdClientContext): void {
+/** Closes the session by revoking its lease. */
+export function onCloseAction(s: ClientState, _args: Json, ctx: ClientContext): void {
   if (s.lease === null) return ctx.refuse('noSession');
   if (s.awaited !== null) return ctx.refuse('awaitingReply');
   ctx.rule('RE1');
@@ -239,9 +205,9 @@ export function onCloseSession(s: EtcdClientState, _args: Json, ctx: EtcdClientC
 }
 
 /**
- * Handles the campaign action. Campaigning again with the same lease only changes the key's value.
+ * Campaigning again with the same lease only changes the key's value.
  */
-export function onCampaignAction(s: EtcdClientState, args: Json, ctx: EtcdClientContext): void {
+export function onCampaignAction(s: ClientState, args: Json, ctx: ClientContext): void {
   if (s.lease === null) return ctx.refuse('noSession');
   if (s.rev === null) return ctx.refuse('nothingHeld');
   if (s.awaited !== null) return ctx.refuse('awaitingReply');

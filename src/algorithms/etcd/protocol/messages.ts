@@ -10,7 +10,7 @@ const GUARDED_WRITE_FIELDS = { number: 'int', lease: 'int', rev: 'int', value: '
 const GUARDED_REPLY_FIELDS = { number: 'int', done: 'bool', rev: 'int' } as const;
 
 /** Messages that servers receive. */
-export const ETCD_REQUEST_SCHEMAS = {
+export const REQUESTS = {
   LeaseGrant: { number: 'int', ttl: 'int' },
   /**
    * Renews a lease and the client's watches. `waits` is the create revision of the key that the
@@ -29,7 +29,7 @@ export const ETCD_REQUEST_SCHEMAS = {
 } as const;
 
 /** Messages that clients receive. */
-export const ETCD_REPLY_SCHEMAS = {
+export const REPLIES = {
   LeaseGrantReply: { number: 'int', lease: 'int', ttl: 'int' },
   /** `ttl` is 0 if the lease no longer exists. */
   LeaseKeepAliveReply: { lease: 'int', ttl: 'int' },
@@ -55,9 +55,7 @@ export const ETCD_REPLY_SCHEMAS = {
  * Messages counted as election traffic: campaigns and their notifications, but not lease
  * maintenance.
  */
-export const ETCD_ELECTION_MESSAGES: ElectionMessages<
-  keyof typeof ETCD_REQUEST_SCHEMAS | keyof typeof ETCD_REPLY_SCHEMAS
-> = {
+export const electionMessages: ElectionMessages<keyof (typeof REQUESTS & typeof REPLIES)> = {
   Campaign: 'always',
   CampaignReply: 'always',
   Range: 'always',

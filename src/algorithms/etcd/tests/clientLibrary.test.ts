@@ -5,8 +5,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Command, Scenario } from '../../../scenario/types';
 import { countMaxConcurrentLeaders } from '../../shared/testing/serviceTestRun';
-import { etcdParamSpecs, resolveEtcdParams } from '../protocol/params';
-import { runEtcdScenario } from './runScenario';
+import { algorithm } from '../index';
+import { runScenario } from './runScenario';
 import type { EtcdTestRun } from './runScenario';
 import { listSeeds } from '../../../lib/testing/testDepth';
 
@@ -17,7 +17,7 @@ function createRun(
   paramOverrides: Params = {},
   overrides: Partial<Scenario> = {},
 ): EtcdTestRun {
-  return runEtcdScenario({
+  return runScenario({
     v: 2,
     algorithm: 'etcd',
     nodes: 3,
@@ -158,9 +158,9 @@ describe('a clock jump', () => {
 
 it('enables PreVote by default, as etcd does since 3.5.0', () => {
   const defaults = Object.fromEntries(
-    etcdParamSpecs.map(({ name, default: value }) => [name, value]),
+    algorithm.params.map(({ name, default: value }) => [name, value]),
   );
-  expect(resolveEtcdParams(defaults)).toMatchObject({
+  expect(algorithm.resolveParams(defaults)).toMatchObject({
     preVote: true,
     checkQuorum: true,
     careful: false,

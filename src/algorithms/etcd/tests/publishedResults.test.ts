@@ -4,18 +4,13 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Command, Scenario } from '../../../scenario/types';
-import {
-  EMPTY_ETCD_DATABASE,
-  applyEtcdDatabaseCommand,
-  getElectionQueueHead,
-  getElectionQueue,
-} from '../protocol/replicatedStateMachine';
-import { etcdParamSpecs, resolveEtcdParams } from '../protocol/params';
-import { runEtcdScenario } from './runScenario';
-import type { EtcdLogCommand as LogCommand, EtcdDatabase, KeyValueEntry } from '../protocol/types';
+import { EMPTY_DATABASE, applyCommand, getQueueHead, getQueue } from '../protocol/database';
+import { algorithm } from '../index';
+import { runScenario } from './runScenario';
+import type { Command as LogCommand, Database, KeyValueEntry } from '../protocol/types';
 
 const defaults = Object.fromEntries(
-  etcdParamSpecs.map(({ name, default: value }) => [name, value]),
+  algorithm.params.map(({ name, default: value }) => [name, value]),
 );
 
 function createScenario(commands: readonly Command[], overrides: Partial<Scenario> = {}): Scenario {
@@ -34,11 +29,11 @@ function createScenario(commands: readonly Command[], overrides: Partial<Scenari
 /** Applies the commands in order as requests from n1 and returns the database. */
 function applyCommands(
   commands: readonly Partial<LogCommand>[],
-  from: EtcdDatabase = EMPTY_ETCD_DATABASE,
-): EtcdDatabase {
-  return commands.reduce<EtcdDatabase>(
+  from: Database = EMPTY_DATABASE,
+): Database {
+  return commands.reduce<Database>(
     (database, command, number) =>
-      applyEtcdDatabaseCommand(database, { from: 'n1', number, ...command } as LogCommand).database,
+      applyCommand(database, { from: 'n1', number, ...command } as LogCommand).database,
     from,
   );
 }
@@ -52,17 +47,17 @@ const create = (lease: number, value: string): Partial<LogCommand> => ({
 
 describe('published values', () => {
   it('O-L16: grants no lease shorter than 1.5 election timeouts, rounded up to whole seconds', () => {
-    expect(resolveEtcdParams(defaults).ttlLeastUs).toBe(2_000_000);
+    expect(algorithm.resolveParams(defaults)).toHaveProperty('ttlLeastUs', 2_000_000);
     const quick = { ...defaults, electionTimeoutMs: [150, 300] };
-    expect(resolveEtcdParams(quick).ttlLeastUs).toBe(1_000_000);
-    const run = runEtcdScenario(createScenario([], { params: { ttlMs: 500 } })).to(4000);
+    expect(algorithm.resolveParams(quick)).toHaveProperty('ttlLeastUs', 1_000_000);
+    const run = runScenario(createScenario([], { params: { ttlMs: 500 } })).to(4000);
     expect(run.client('n1').leaseLengthUs).toBe(2_000_000);
   });
 
   it('O-L17: revokes a lease within 500 ms after it expires, and never earlier', () => {
     for (let seed = 1; seed <= 20; seed++) {
       const crash: Command = { atMs: [4000, 5000], do: 'crash', node: 'leader' };
-      const run = runEtcdScenario(createScenario([crash], { seed: `${seed}` })).to(10_000);
+      const run = runScenario(createScenario([crash], { seed: `${seed}` })).to(10_000);
       const step = run.steps.find(({ effects }) =>
         effects.some((effect) => effect.do === 'rule' && effect.id === 'LE1'),
       );
@@ -77,7 +72,7 @@ describe('published values', () => {
   it('O-L19: notifies only one candidate when the leader crashes, and the next create revision leads', () => {
     for (const nodes of [3, 5, 10]) {
       const crash: Command = { atMs: 5000, do: 'crash', node: 'leader' };
-      const run = runEtcdScenario(createScenario([crash], { nodes })).to(10_000);
+      const run = runScenario(createScenario([crash], { nodes })).to(10_000);
       expect(run.delivered('Deleted'), `${nodes} nodes`).toHaveLength(1);
       expect(
         run.establishedLeaders().map(([, rev]) => rev),
@@ -87,8 +82,8 @@ describe('published values', () => {
   });
 
   it('O-L20: a session lasts 60 s by default', () => {
-    expect(resolveEtcdParams(defaults).ttlUs).toBe(60_000_000);
-    const run = runEtcdScenario(createScenario([], { params: {} })).to(4000);
+    expect(algorithm.resolveParams(defaults)).toHaveProperty('ttlUs', 60_000_000);
+    const run = runScenario(createScenario([], { params: {} })).to(4000);
     expect(run.client('n1').leaseLengthUs).toBe(60_000_000);
   });
 });
@@ -96,7 +91,7 @@ describe('published values', () => {
 describe('published test cases', () => {
   it('C-K1: reports the next leader to observers when the leader closes its session', () => {
     const close: Command = { atMs: 5000, do: 'act', node: 'leader', action: 'close' };
-    const run = runEtcdScenario(createScenario([close])).to(6000);
+    const run = runScenario(createScenario([close])).to(6000);
     const [first, second] = run.establishedLeaders();
     expect(second?.[2]).toBeLessThan(5200);
     const third = ['n1', 'n2', 'n3'].find((id) => id !== first?.[0] && id !== second?.[0]) ?? '';
@@ -105,9 +100,9 @@ describe('published test cases', () => {
 
   it('C-K2: changes the value but not the create revision when the same lease campaigns again', () => {
     const twice = applyCommands([GRANT, create(1, 'abc'), create(1, 'def')]);
-    expect(getElectionQueueHead(twice)).toEqual({ rev: 1, owner: 'n1', value: 'abc' });
+    expect(getQueueHead(twice)).toEqual({ rev: 1, owner: 'n1', value: 'abc' });
     const proclaimed = applyCommands([{ op: 'proclaim', lease: 1, rev: 1, value: 'def' }], twice);
-    expect(getElectionQueueHead(proclaimed)).toEqual({ rev: 1, owner: 'n1', value: 'def' });
+    expect(getQueueHead(proclaimed)).toEqual({ rev: 1, owner: 'n1', value: 'def' });
     const again: Command = {
       atMs: 5000,
       do: 'act',
@@ -115,7 +110,7 @@ describe('published test cases', () => {
       action: 'campaign',
       args: 'def',
     };
-    const run = runEtcdScenario(createScenario([again])).to(6000);
+    const run = runScenario(createScenario([again])).to(6000);
     expect(run.store('s1').database.keys[0]).toMatchObject({ createRev: 1, value: 'def' });
     expect(run.establishedLeaders()).toHaveLength(1);
   });
@@ -131,11 +126,11 @@ describe('published test cases', () => {
       owner: 'n9',
     };
     const database = applyCommands([GRANT, create(1, 'abc')], {
-      ...EMPTY_ETCD_DATABASE,
+      ...EMPTY_DATABASE,
       revision: 1,
       keys: [unrelatedKey],
     });
-    expect(getElectionQueue(database)).toHaveLength(1);
-    expect(getElectionQueueHead(database)).toMatchObject({ rev: 2, owner: 'n1' });
+    expect(getQueue(database)).toHaveLength(1);
+    expect(getQueueHead(database)).toMatchObject({ rev: 2, owner: 'n1' });
   });
 });

@@ -4,15 +4,15 @@ import type { Scenario } from '../../../scenario/types';
 import type { RaftState } from '../../raft/protocol/types';
 import { ServiceTestRun, parseScenarioOrThrow } from '../../shared/testing/serviceTestRun';
 import { algorithm as etcd } from '../index';
-import type { EtcdClientState, EtcdServerState } from '../protocol/types';
+import type { ClientState, ServerState } from '../protocol/types';
 
 export class EtcdTestRun extends ServiceTestRun {
-  store(node: NodeId): EtcdServerState {
-    return this.view.node(node).state as EtcdServerState;
+  store(node: NodeId): ServerState {
+    return this.view.node(node).state as ServerState;
   }
 
-  client(node: NodeId): EtcdClientState {
-    return this.view.node(node).state as EtcdClientState;
+  client(node: NodeId): ClientState {
+    return this.view.node(node).state as ClientState;
   }
 
   raft(node: NodeId): RaftState {
@@ -28,6 +28,6 @@ export function runEtcdScenarioDocument(
   return new EtcdTestRun(parseScenarioOrThrow(document, algorithm), algorithm);
 }
 
-export function runEtcdScenario(scenario: Scenario, algorithm: Algorithm = etcd): EtcdTestRun {
+export function runScenario(scenario: Scenario, algorithm: Algorithm = etcd): EtcdTestRun {
   return new EtcdTestRun(scenario, algorithm);
 }

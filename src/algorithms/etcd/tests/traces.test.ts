@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { formatGoldenTrace } from '../../../engine/testing/formatGoldenTrace';
 import type { Command, Scenario } from '../../../scenario/types';
-import { runEtcdScenario } from './runScenario';
+import { runScenario } from './runScenario';
 
 function createScenario(replicas: number, commands: readonly Command[]): Scenario {
   return {
@@ -31,7 +31,7 @@ const TRACES: readonly (readonly [string, Scenario, number])[] = [
 
 describe('golden traces', () => {
   it.each(TRACES)('%s', async (name, scenario, untilMs) => {
-    const { steps, facts } = runEtcdScenario(scenario).to(untilMs);
+    const { steps, facts } = runScenario(scenario).to(untilMs);
     await expect(formatGoldenTrace(steps, facts)).toMatchFileSnapshot(`traces/${name}.txt`);
   });
 });

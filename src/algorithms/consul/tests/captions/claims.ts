@@ -2,7 +2,7 @@
  * Test checks that verify Consul's captions against sessions, the lock and messages. Captions of
  * the embedded Raft layer are verified with Raft.
  */
-import type { ConsulClientState, ConsulParams, ConsulServerState } from '../../protocol/types';
+import type { ClientState, Params, ServerState } from '../../protocol/types';
 import type { AnyMessage } from '../../../../engine/protocol';
 import type {
   CaptionStatementCheck,
@@ -20,15 +20,13 @@ const MS = String.raw`(\d+(?:\.\d+)?) ms`;
 const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 
 const receivedMessage = ({ step }: CaptionCheckContext): AnyMessage | null => step?.message ?? null;
-const clientAfter = ({ step }: CaptionCheckContext): ConsulClientState =>
-  step?.after as ConsulClientState;
-const clientBefore = ({ step }: CaptionCheckContext): ConsulClientState =>
-  step?.before as ConsulClientState;
-const serverAfter = ({ step }: CaptionCheckContext): ConsulServerState =>
-  step?.after as unknown as ConsulServerState;
-const serverBefore = ({ step }: CaptionCheckContext): ConsulServerState =>
-  step?.before as unknown as ConsulServerState;
-const params = ({ step }: CaptionCheckContext): ConsulParams => step?.params as ConsulParams;
+const clientAfter = ({ step }: CaptionCheckContext): ClientState => step?.after as ClientState;
+const clientBefore = ({ step }: CaptionCheckContext): ClientState => step?.before as ClientState;
+const serverAfter = ({ step }: CaptionCheckContext): ServerState =>
+  step?.after as unknown as ServerState;
+const serverBefore = ({ step }: CaptionCheckContext): ServerState =>
+  step?.before as unknown as ServerState;
+const params = ({ step }: CaptionCheckContext): Params => step?.params as Params;
 const parseMsToUs = (ms: string): number => Math.round(Number(ms) * 1000);
 const now = ({ step }: CaptionCheckContext): number =>
   step?.world.node(step.node ?? '').clock.localUs ?? 0;

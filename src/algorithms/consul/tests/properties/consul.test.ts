@@ -4,7 +4,7 @@
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { algorithm } from '../../index';
-import type { ConsulClientState, ConsulServerState } from '../../protocol/types';
+import type { ClientState, ServerState } from '../../protocol/types';
 import type { Algorithm, Json, ProtocolLayer } from '../../../../engine/protocol';
 import { PropertyCheckedRun } from '../../../../fuzz/propertyCheckedRun';
 import { buildRunSpec } from '../../../../scenario/buildRunSpec';
@@ -143,7 +143,7 @@ describe('bug detection', () => {
       timeouts: {
         ...part.timeouts,
         session: (s, ctx, key) => {
-          const state = s as ConsulServerState;
+          const state = s as ServerState;
           state.timers = state.timers.map((one) => ({ ...one, endUs: ctx.now }));
           part.timeouts['session']?.(s, ctx, key);
         },
@@ -170,7 +170,7 @@ describe('bug detection', () => {
       on: {
         ...part.on,
         Acquire: (s, m, ctx) => {
-          (s as ConsulServerState).freeAt = null;
+          (s as ServerState).freeAt = null;
           part.on['Acquire']?.(s, m, ctx);
         },
       },
@@ -190,7 +190,7 @@ describe('bug detection', () => {
         ...part.on,
         SessionRenewReply: (s, m, ctx) => {
           part.on['SessionRenewReply']?.(s, m, ctx);
-          const state = s as ConsulClientState;
+          const state = s as ClientState;
           if (state.sessionEnd !== null) state.sessionEnd = ctx.now + 2_000_000;
         },
       },

@@ -3,11 +3,11 @@
  * embedded Raft layer are verified with Raft.
  */
 import type {
-  EtcdClientState,
-  EtcdParams,
+  ClientState,
+  Params,
   LeaseExpiry,
   KeyValueEntry,
-  EtcdServerState,
+  ServerState,
 } from '../../protocol/types';
 import type { AnyMessage } from '../../../../engine/protocol';
 import type {
@@ -27,19 +27,17 @@ const MS = String.raw`(\d+(?:\.\d+)?) ms`;
 const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 
 const receivedMessage = ({ step }: CaptionCheckContext): AnyMessage | null => step?.message ?? null;
-const clientAfter = ({ step }: CaptionCheckContext): EtcdClientState =>
-  step?.after as EtcdClientState;
-const clientBefore = ({ step }: CaptionCheckContext): EtcdClientState =>
-  step?.before as EtcdClientState;
-const storeAfter = ({ step }: CaptionCheckContext): EtcdServerState =>
-  step?.after as unknown as EtcdServerState;
-const storeBefore = ({ step }: CaptionCheckContext): EtcdServerState =>
-  step?.before as unknown as EtcdServerState;
+const clientAfter = ({ step }: CaptionCheckContext): ClientState => step?.after as ClientState;
+const clientBefore = ({ step }: CaptionCheckContext): ClientState => step?.before as ClientState;
+const storeAfter = ({ step }: CaptionCheckContext): ServerState =>
+  step?.after as unknown as ServerState;
+const storeBefore = ({ step }: CaptionCheckContext): ServerState =>
+  step?.before as unknown as ServerState;
 /** Returns the current time on the local clock of the node that ran this step. */
 const now = ({ step }: CaptionCheckContext): number => {
   if (step === null) return 0;
   const { kind, clock } = step.world.node(step.node ?? '');
-  const { wallClock } = step.params as EtcdParams;
+  const { wallClock } = step.params as Params;
   return kind === 'replica' && wallClock ? clock.wallUs : clock.localUs;
 };
 const field = (context: CaptionCheckContext, name: string): unknown =>

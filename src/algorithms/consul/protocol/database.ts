@@ -2,9 +2,11 @@
  * Consul's replicated state machine: pure functions that apply a command to the database. Based on
  * hashicorp/consul agent/consul/state/kvs.go and session.go.
  */
-import type { ConsulLogCommand, ConsulDatabase, LockKeyEntry } from './types';
+import type { NodeId, WorldView } from '../../../engine/protocol';
+import { findLatestDatabase } from '../../shared/raftStore/server';
+import type { Command, Database, LockKey, Params } from './types';
 
-export const EMPTY_CONSUL_DATABASE: ConsulDatabase = {
+export const EMPTY_DATABASE: Database = {
   index: 0,
   lastSession: 0,
   sessions: [],
@@ -13,7 +15,7 @@ export const EMPTY_CONSUL_DATABASE: ConsulDatabase = {
 };
 
 /** Default field values for a key that does not exist. */
-export const EMPTY_LOCK_KEY: LockKeyEntry = {
+export const EMPTY_LOCK_KEY: LockKey = {
   session: null,
   holder: null,
   lockIndex: 0,
@@ -22,26 +24,19 @@ export const EMPTY_LOCK_KEY: LockKeyEntry = {
 };
 
 /** The result of applying a command. `lost` is true if the session that held the lock ended. */
-export interface DatabaseCommandOutcome {
-  readonly database: ConsulDatabase;
+export interface Outcome {
+  readonly database: Database;
   /** The session that the reply refers to. */
   readonly session: number;
   readonly done: boolean;
   readonly lost: boolean;
 }
 
-function createOutcome(
-  database: ConsulDatabase,
-  session: number,
-  done: boolean,
-): DatabaseCommandOutcome {
+function createOutcome(database: Database, session: number, done: boolean): Outcome {
   return { database, session, done, lost: false };
 }
 
-export function applyConsulDatabaseCommand(
-  database: ConsulDatabase,
-  command: ConsulLogCommand,
-): DatabaseCommandOutcome {
+export function applyCommand(database: Database, command: Command): Outcome {
   switch (command.op) {
     case 'create': {
       const session = database.lastSession + 1;
@@ -65,7 +60,7 @@ export function applyConsulDatabaseCommand(
  * Acquiring a free lock increments the LockIndex, and re-acquiring it does not. Fails if another
  * session holds the lock or the session does not exist.
  */
-function applyAcquire(database: ConsulDatabase, session: number): DatabaseCommandOutcome {
+function applyAcquire(database: Database, session: number): Outcome {
   const owner = database.sessions.find((one) => one.session === session);
   const { key } = database;
   if (owner === undefined) return createOutcome(database, session, false);
@@ -76,7 +71,7 @@ function applyAcquire(database: ConsulDatabase, session: number): DatabaseComman
   }
   if (key !== null && key.session !== null) return createOutcome(database, session, false);
   const index = database.index + 1;
-  const held: LockKeyEntry = {
+  const held: LockKey = {
     session,
     holder: owner.client,
     lockIndex: (key?.lockIndex ?? 0) + 1,
@@ -87,11 +82,11 @@ function applyAcquire(database: ConsulDatabase, session: number): DatabaseComman
 }
 
 /** Only the holding session can release the lock. The LockIndex is unchanged. */
-function applyRelease(database: ConsulDatabase, session: number): DatabaseCommandOutcome {
+function applyRelease(database: Database, session: number): Outcome {
   const { key } = database;
   if (key === null || key.session !== session) return createOutcome(database, session, false);
   const index = database.index + 1;
-  const free: LockKeyEntry = { ...key, session: null, holder: null };
+  const free: LockKey = { ...key, session: null, holder: null };
   return createOutcome({ ...database, index, key: free, modifyIndex: index }, session, true);
 }
 
@@ -99,10 +94,7 @@ function applyRelease(database: ConsulDatabase, session: number): DatabaseComman
  * Removes the given sessions. If one of them holds the lock, that session's `behavior` decides
  * whether the lock is released or the key is deleted.
  */
-function removeSessions(
-  database: ConsulDatabase,
-  sessionIds: readonly number[],
-): DatabaseCommandOutcome {
+function removeSessions(database: Database, sessionIds: readonly number[]): Outcome {
   const session = sessionIds[0] ?? 0;
   const ended = database.sessions.filter((one) => sessionIds.includes(one.session));
   if (ended.length === 0) return createOutcome(database, session, false);
@@ -113,8 +105,31 @@ function removeSessions(
   if (key === null || holderSession === undefined) {
     return createOutcome({ ...database, index, sessions }, session, true);
   }
-  const remainingKey: LockKeyEntry | null =
+  const remainingKey: LockKey | null =
     holderSession.behavior === 'delete' ? null : { ...key, session: null, holder: null };
   const changed = { ...database, index, sessions, key: remainingKey, modifyIndex: index };
   return { database: changed, session, done: true, lost: true };
+}
+
+/**
+ * Returns the fencing token, which is normally the key's LockIndex. If an ended session deletes the
+ * key, the LockIndex resets, so the index at which the lock was acquired is used instead.
+ */
+export function getFencingToken(
+  m: { readonly lockIndex: number; readonly lockedAt: number },
+  { behavior }: Params,
+): number {
+  return behavior === 'delete' ? m.lockedAt : m.lockIndex;
+}
+
+/**
+ * Returns the true leader and its fencing token: the lock holder in the most up-to-date database. There is none if all
+ * servers are down.
+ */
+export function findLockHolder(
+  world: WorldView,
+): { readonly leader: NodeId; readonly token: number } | null {
+  const key = findLatestDatabase<Database>(world)?.key ?? null;
+  if (key === null || key.holder === null) return null;
+  return { leader: key.holder, token: getFencingToken(key, world.params as Params) };
 }

@@ -3,47 +3,48 @@
  * expires leases (as etcd's "primary lessor"). Based on etcd-io/etcd server/lease/lessor.go
  * (leases, expiry, promotion) and server/etcdserver (proposals).
  */
-import type { Micros } from '../../../engine/protocol';
+import type { Context, MessageContext, Micros, NodeEnv, NodeId } from '../../../engine/protocol';
+import { defineLayer } from '../../../sdk/defineLayer';
+import { embedRaft } from '../../raft/embedded';
+import type { ApplyEntryUpcall, RoleChangeUpcall } from '../../raft/embedded';
 import {
-  STORE_REPLICA_ROLE_NAMES,
-  takePendingRequest,
-  proposeRaftCommand,
-  applyRaftRoleChange,
-} from '../../shared/raftStoreReplicaHelpers';
-import {
-  applyEtcdDatabaseCommand,
-  getElectionQueueHead,
-  getElectionQueue,
-} from './replicatedStateMachine';
-import type { EtcdCommandResult } from './replicatedStateMachine';
+  applyRoleChange,
+  createFollowerState,
+  propose,
+  startRaft,
+  takeWaitingRequest,
+} from '../../shared/raftStore/server';
+import type { RequestId } from '../../shared/raftStore/server';
+import { EMPTY_DATABASE, applyCommand, getQueueHead, isInQueue } from './database';
+import type { Result } from './database';
+import { REPLIES, REQUESTS } from './messages';
 import type {
-  EtcdLogCommand,
-  EtcdDatabase,
+  ClientCommand,
+  Command,
+  Database,
   LeaseExpiry,
-  LeaseKeepAliveRequest,
+  Messages,
   ObservedLeader,
-  EtcdServerContext,
-  EtcdServerMessageContext,
-  EtcdServerState,
-  WatchRequest,
+  Params,
+  ServerState,
 } from './types';
 
+type ServerContext = Context<Messages, 'expiry', Params>;
+type RequestContext = MessageContext<Messages, 'expiry', Params>;
+
 /** Only the Raft log survives a crash. All other state is rebuilt from it. */
-export function createServerStartHandler(call: 'start' | 'restart') {
-  return (_s: EtcdServerState, ctx: EtcdServerContext): void => {
-    ctx.rule('SV1');
-    ctx.becomes(STORE_REPLICA_ROLE_NAMES.follower, call);
-    ctx.down({ call });
-  };
+function start(call: 'start' | 'restart', ctx: ServerContext): void {
+  ctx.rule('SV1');
+  startRaft(call, ctx);
 }
 
 /** Starts or stops tracking lease expiry, which only the Raft leader does. */
-export function onEtcdRaftRoleChange(
-  s: EtcdServerState,
-  update: object,
-  ctx: EtcdServerContext,
+function onRoleChange(
+  s: ServerState,
+  update: Readonly<RoleChangeUpcall>,
+  ctx: ServerContext,
 ): void {
-  const change = applyRaftRoleChange(s, update, ctx);
+  const change = applyRoleChange(s, update, ctx);
   if (change === 'won') {
     ctx.rule('SV2');
     // Only the previous Raft leader knew the last renewal times, so every lease gets its full TTL
@@ -67,7 +68,7 @@ function createExpiry(lease: number, ttlUs: Micros, now: Micros): LeaseExpiry {
  * Returns true if this server is the Raft leader. Otherwise it replies `NotLeader` and, if it can
  * name the leader, drops the client's watches.
  */
-function ensureRaftLeader(s: EtcdServerState, ctx: EtcdServerMessageContext): boolean {
+function ensureRaftLeader(s: ServerState, ctx: RequestContext): boolean {
   if (!ctx.when('SV4', s.role !== 'leader')) return true;
   if (s.leader !== null) {
     s.observers = s.observers.filter((client) => client !== ctx.from);
@@ -77,28 +78,20 @@ function ensureRaftLeader(s: EtcdServerState, ctx: EtcdServerMessageContext): bo
   return false;
 }
 
-/** Creates a handler that proposes a request to Raft and replies once it is applied. */
-export function createReplicatedRequestHandler<M extends { readonly number: number }>(
-  op: Exclude<EtcdLogCommand['op'], 'expire'>,
-) {
-  return (s: EtcdServerState, m: M, ctx: EtcdServerMessageContext): void => {
+/** Any request that goes through the log. Each has `number` and some of the other fields. */
+type LoggedRequest = Pick<Messages['Proclaim'], 'number'> &
+  Partial<Messages['Proclaim'] & Messages['LeaseGrant']>;
+
+/** Creates a handler that proposes a request to Raft. The reply follows once the command is applied. */
+function proposeAs(op: ClientCommand['op']) {
+  return (s: ServerState, m: LoggedRequest, ctx: RequestContext): void => {
     if (!ensureRaftLeader(s, ctx)) return;
     ctx.rule('SV5');
     // A client that requests a new lease knows of no leader yet, which revision 0 indicates.
     registerObserver(s, op === 'grant' ? 0 : null, ctx);
-    const { lease, rev, value, ttl } = m as Partial<{
-      readonly lease: number;
-      readonly rev: number;
-      readonly value: string;
-      readonly ttl: Micros;
-    }>;
+    const { number, lease, rev, value, ttl } = m;
     const ttlUs = ttl === undefined ? undefined : Math.max(ttl, ctx.params.ttlLeastUs);
-    const fields = { lease, rev, value, ttlUs };
-    proposeRaftCommand(
-      s,
-      { op, from: ctx.from, number: m.number, ...fields } as EtcdLogCommand,
-      ctx,
-    );
+    propose(s, { op, from: ctx.from, number, lease, rev, value, ttlUs }, ctx);
   };
 }
 
@@ -107,80 +100,56 @@ export function createReplicatedRequestHandler<M extends { readonly number: numb
  * one. `seen` is the revision of the leader that the client knows: 0 for none, or null if not
  * reported.
  */
-function registerObserver(
-  s: EtcdServerState,
-  seen: number | null,
-  ctx: EtcdServerMessageContext,
-): void {
+function registerObserver(s: ServerState, seen: number | null, ctx: RequestContext): void {
   const isKnown = s.observers.includes(ctx.from);
   if (!isKnown) s.observers = [...s.observers, ctx.from];
-  const rev = getElectionQueueHead(s.database)?.rev ?? 0;
+  const rev = getQueueHead(s.database)?.rev ?? 0;
   if (isKnown ? seen !== null && seen !== rev : seen !== rev) sendLeaderUpdate(s, [ctx.from], ctx);
 }
 
-function sendLeaderUpdate(
-  s: EtcdServerState,
-  clients: readonly string[],
-  ctx: EtcdServerContext,
-): void {
-  const first = getElectionQueueHead(s.database);
+function sendLeaderUpdate(s: ServerState, clients: readonly NodeId[], ctx: ServerContext): void {
+  const first = getQueueHead(s.database);
   const update = { rev: first?.rev ?? 0, owner: first?.owner ?? null, value: first?.value ?? '' };
   for (const client of clients) ctx.send(client, { type: 'Leader', ...update });
 }
 
 /** Applies one committed Raft log entry. */
-export function onEtcdApplyLogEntry(
-  s: EtcdServerState,
-  entry: object,
-  ctx: EtcdServerContext,
-): void {
-  const { command: text } = entry as { readonly command: string | null };
+function onApply(s: ServerState, entry: Readonly<ApplyEntryUpcall>, ctx: ServerContext): void {
   s.applied += 1;
   ctx.rule('AP1');
-  if (text === null) return;
-  const command = JSON.parse(text) as EtcdLogCommand;
+  if (entry.command === null) return;
+  const command = JSON.parse(entry.command) as Command;
   const previous = s.database;
-  const { database, result } = applyEtcdDatabaseCommand(previous, command);
+  const { database, result } = applyCommand(previous, command);
   s.database = database;
   if (s.role === 'leader') {
     if (result.op === 'grant') {
       s.expiries = [...s.expiries, createExpiry(result.lease, result.ttlUs, ctx.now)];
     }
-    if (takePendingRequest(s, command)) replyToCommand(command, result, ctx);
+    if (command.op !== 'expire' && takeWaitingRequest(s, command)) reply(command, result, ctx);
   }
   if (ctx.when('LE2', database.leases.length < previous.leases.length)) handleRevokedLeases(s, ctx);
   notifyWatchers(s, previous, ctx);
 }
 
-function replyToCommand(
-  command: EtcdLogCommand,
-  result: EtcdCommandResult,
-  ctx: EtcdServerContext,
-): void {
-  if (command.op === 'expire') return;
-  const { from: to, number } = command;
+function reply({ from: to, number }: RequestId, result: Result, ctx: ServerContext): void {
   switch (result.op) {
-    case 'grant':
-      ctx.send(to, { type: 'LeaseGrantReply', number, lease: result.lease, ttl: result.ttlUs });
-      return;
+    case 'grant': {
+      const { lease, ttlUs: ttl } = result;
+      return ctx.send(to, { type: 'LeaseGrantReply', number, lease, ttl });
+    }
     case 'create':
-      ctx.send(to, { type: 'CampaignReply', number, rev: result.rev, value: result.value });
-      return;
+      return ctx.send(to, { type: 'CampaignReply', number, rev: result.rev, value: result.value });
     case 'range': {
-      const { before, mine } = result;
-      const owner = before?.owner ?? null;
-      ctx.send(to, { type: 'RangeReply', number, before: before?.createRev ?? 0, owner, mine });
-      return;
+      const { createRev: before = 0, owner = null } = result.before ?? {};
+      return ctx.send(to, { type: 'RangeReply', number, before, owner, mine: result.mine });
     }
     case 'proclaim':
-      ctx.send(to, { type: 'ProclaimReply', number, done: result.done, rev: result.rev });
-      return;
+      return ctx.send(to, { type: 'ProclaimReply', number, done: result.done, rev: result.rev });
     case 'resign':
-      ctx.send(to, { type: 'ResignReply', number, done: result.done, rev: result.rev });
-      return;
+      return ctx.send(to, { type: 'ResignReply', number, done: result.done, rev: result.rev });
     case 'close':
-      ctx.send(to, { type: 'LeaseRevokeReply', number });
-      return;
+      return ctx.send(to, { type: 'LeaseRevokeReply', number });
     case 'expire':
       return;
   }
@@ -189,7 +158,7 @@ function replyToCommand(
 /**
  * Stops tracking revoked leases and rejects the keep-alives that were waiting for the revocation.
  */
-function handleRevokedLeases(s: EtcdServerState, ctx: EtcdServerContext): void {
+function handleRevokedLeases(s: ServerState, ctx: ServerContext): void {
   const isGone = (lease: number): boolean => !s.database.leases.some((one) => one.lease === lease);
   s.expiries = s.expiries.filter(({ lease }) => !isGone(lease));
   for (const { from, lease } of s.parked.filter((one) => isGone(one.lease))) {
@@ -202,19 +171,14 @@ function handleRevokedLeases(s: EtcdServerState, ctx: EtcdServerContext): void {
  * Notifies the clients that watch a deleted key. If the first key in the election queue changed,
  * also notifies all clients that observe the leader.
  */
-function notifyWatchers(s: EtcdServerState, previous: EtcdDatabase, ctx: EtcdServerContext): void {
-  const woken = s.watchers.filter(({ rev }) => isGone(s.database, rev));
+function notifyWatchers(s: ServerState, previous: Database, ctx: ServerContext): void {
+  const woken = s.watchers.filter(({ rev }) => !isInQueue(s.database, rev));
   if (ctx.when('WA2', woken.length > 0)) {
-    s.watchers = s.watchers.filter(({ rev }) => !isGone(s.database, rev));
+    s.watchers = s.watchers.filter(({ rev }) => isInQueue(s.database, rev));
     for (const { client, rev } of woken) ctx.send(client, { type: 'Deleted', rev });
   }
-  if (!hasLeaderChanged(getElectionQueueHead(previous), getElectionQueueHead(s.database))) return;
+  if (!hasLeaderChanged(getQueueHead(previous), getQueueHead(s.database))) return;
   if (ctx.when('OB1', s.observers.length > 0)) sendLeaderUpdate(s, s.observers, ctx);
-}
-
-/** True if no election key has this create revision. */
-function isGone(database: EtcdDatabase, rev: number): boolean {
-  return !getElectionQueue(database).some(({ createRev }) => createRev === rev);
 }
 
 /** True if the election leader or its value changed. */
@@ -226,11 +190,7 @@ function hasLeaderChanged(
 }
 
 /** Only the Raft leader renews leases, because expiry is measured on its clock. */
-export function onLeaseKeepAlive(
-  s: EtcdServerState,
-  m: LeaseKeepAliveRequest,
-  ctx: EtcdServerMessageContext,
-): void {
+function onKeepAlive(s: ServerState, m: Messages['LeaseKeepAlive'], ctx: RequestContext): void {
   if (!ensureRaftLeader(s, ctx)) return;
   const { lease } = m;
   registerObserver(s, m.seen, ctx);
@@ -254,32 +214,59 @@ export function onLeaseKeepAlive(
 }
 
 /** Runs every 500 ms and proposes revoking all expired leases in a single revision. */
-export function onLeaseExpiryCheck(s: EtcdServerState, ctx: EtcdServerContext): void {
+function onExpiryCheck(s: ServerState, ctx: ServerContext): void {
   if (s.role !== 'leader') return;
   ctx.setTimer('expiry', ctx.params.checkUs);
   const expired = s.expiries.filter((one) => !one.revoking && ctx.now >= one.endUs);
   if (!ctx.when('LE1', expired.length > 0, { count: expired.length })) return;
   s.expiries = s.expiries.map((one) => (expired.includes(one) ? { ...one, revoking: true } : one));
-  proposeRaftCommand(
-    s,
-    { op: 'expire', leases: expired.map(({ lease }) => lease) } as EtcdLogCommand,
-    ctx,
-  );
+  propose<Command>(s, { op: 'expire', leases: expired.map(({ lease }) => lease) }, ctx);
 }
 
 /** Any server can serve a watch from the entries it has applied. */
-export function onWatchRequest(
-  s: EtcdServerState,
-  m: WatchRequest,
-  ctx: EtcdServerMessageContext,
-): void {
+function onWatch(s: ServerState, m: Messages['Watch'], ctx: RequestContext): void {
   registerObserver(s, null, ctx);
   registerWatch(s, m.rev, ctx);
 }
 
 /** Watches a key for deletion. Replies immediately if the key is already gone. */
-function registerWatch(s: EtcdServerState, rev: number, ctx: EtcdServerMessageContext): void {
+function registerWatch(s: ServerState, rev: number, ctx: RequestContext): void {
   s.watchers = s.watchers.filter(({ client }) => client !== ctx.from);
-  if (ctx.when('WA1', isGone(s.database, rev), { rev })) ctx.reply({ type: 'Deleted', rev });
+  if (ctx.when('WA1', !isInQueue(s.database, rev), { rev })) ctx.reply({ type: 'Deleted', rev });
   else s.watchers = [...s.watchers, { client: ctx.from, rev }];
 }
+
+export const raft = embedRaft('replica');
+
+/** The layer above Raft. Client messages arrive in order, as on a gRPC stream. */
+export const server = defineLayer({
+  manualStatus: true,
+  messages: REQUESTS,
+  sends: REPLIES,
+  ordered: true,
+  wallClock: ({ wallClock }) => wallClock,
+  initialState: (env: NodeEnv<Params>): ServerState => ({
+    ...createFollowerState(env.self),
+    database: EMPTY_DATABASE,
+    waiting: [],
+    expiries: [],
+    parked: [],
+    observers: [],
+    watchers: [],
+  }),
+  onStart: (_s, ctx) => start('start', ctx),
+  onRestart: (_s, ctx) => start('restart', ctx),
+  onMessage: {
+    LeaseGrant: proposeAs('grant'),
+    LeaseKeepAlive: onKeepAlive,
+    LeaseRevoke: proposeAs('close'),
+    Campaign: proposeAs('create'),
+    Range: proposeAs('range'),
+    Proclaim: proposeAs('proclaim'),
+    Resign: proposeAs('resign'),
+    Watch: onWatch,
+  },
+  onTimer: { expiry: onExpiryCheck },
+  failureTimer: null,
+  ups: { role: onRoleChange, apply: onApply },
+});

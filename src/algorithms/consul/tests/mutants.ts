@@ -3,20 +3,11 @@
  * tokens.
  */
 import type { Algorithm } from '../../../engine/protocol';
-import type {
-  getConsulClientTransition,
-  getConsulServerTransition,
-} from '../properties/stateAccessors';
+import type { ClientState, ServerState } from '../protocol/types';
 import type { Mutant } from '../../../fuzz/mutation/types';
 import { castLayerState, wrapMessageHandler } from '../../../fuzz/mutation/mutationHelpers';
 import type { LayerMutation } from '../../../fuzz/mutation/mutationHelpers';
 import { createMutantFactory } from '../../../fuzz/mutation/mutantFactories';
-
-type StateAfterStep<Of extends (...step: never) => { readonly after: object } | null> = NonNullable<
-  ReturnType<Of>
->['after'];
-type ServerState = StateAfterStep<typeof getConsulServerTransition>;
-type ClientState = StateAfterStep<typeof getConsulClientTransition>;
 
 const defineClientMutant = createMutantFactory('consul');
 

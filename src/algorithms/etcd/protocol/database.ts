@@ -2,24 +2,21 @@
  * etcd's replicated state machine: pure functions that apply a command to the database. Based on
  * etcd-io/etcd client/v3/concurrency/{election,key}.go and server/lease/lessor.go.
  */
-import type { EtcdLogCommand, EtcdDatabase, KeyValueEntry, ObservedLeader } from './types';
+import type { NodeId, WorldView } from '../../../engine/protocol';
+import { findLatestDatabase } from '../../shared/raftStore/server';
+import type { Command, Database, KeyValueEntry, ObservedLeader } from './types';
 
 /** The trailing slash keeps keys such as "electionist" out of the election. */
-export const ELECTION_KEY_PREFIX = 'election/';
+const ELECTION_KEY_PREFIX = 'election/';
 
-export const EMPTY_ETCD_DATABASE: EtcdDatabase = {
-  revision: 0,
-  lastLease: 0,
-  leases: [],
-  keys: [],
-};
+export const EMPTY_DATABASE: Database = { revision: 0, lastLease: 0, leases: [], keys: [] };
 
-export function getElectionKeyName(lease: number): string {
+function getKeyName(lease: number): string {
   return `${ELECTION_KEY_PREFIX}${lease.toString(16)}`;
 }
 
 /** Returns the keys under the election prefix, in creation order. */
-export function getElectionQueue({ keys }: EtcdDatabase): readonly KeyValueEntry[] {
+export function getQueue({ keys }: Database): readonly KeyValueEntry[] {
   return keys.filter(({ key }) => key.startsWith(ELECTION_KEY_PREFIX));
 }
 
@@ -27,19 +24,24 @@ export function getElectionQueue({ keys }: EtcdDatabase): readonly KeyValueEntry
  * Returns the election leader, whose key has the lowest create revision, or null if the queue is
  * empty.
  */
-export function getElectionQueueHead(database: EtcdDatabase): ObservedLeader | null {
-  const first = getElectionQueue(database)[0];
+export function getQueueHead(database: Database): ObservedLeader | null {
+  const first = getQueue(database)[0];
   return first === undefined
     ? null
     : { rev: first.createRev, owner: first.owner, value: first.value };
 }
 
-export function findKeyByLease({ keys }: EtcdDatabase, lease: number): KeyValueEntry | undefined {
-  const name = getElectionKeyName(lease);
+/** True if an election key has this create revision. */
+export function isInQueue(database: Database, rev: number | null): boolean {
+  return getQueue(database).some(({ createRev }) => createRev === rev);
+}
+
+function findKeyByLease({ keys }: Database, lease: number): KeyValueEntry | undefined {
+  const name = getKeyName(lease);
   return keys.find(({ key }) => key === name);
 }
 
-export type EtcdCommandResult =
+export type Result =
   | { readonly op: 'grant'; readonly lease: number; readonly ttlUs: number }
   | { readonly op: 'create'; readonly rev: number; readonly value: string }
   | { readonly op: 'range'; readonly before: KeyValueEntry | null; readonly mine: boolean }
@@ -47,11 +49,11 @@ export type EtcdCommandResult =
   | { readonly op: 'close' | 'expire' };
 
 interface Outcome {
-  readonly database: EtcdDatabase;
-  readonly result: EtcdCommandResult;
+  readonly database: Database;
+  readonly result: Result;
 }
 
-export function applyEtcdDatabaseCommand(database: EtcdDatabase, command: EtcdLogCommand): Outcome {
+export function applyCommand(database: Database, command: Command): Outcome {
   switch (command.op) {
     case 'grant': {
       const lease = database.lastLease + 1;
@@ -65,8 +67,7 @@ export function applyEtcdDatabaseCommand(database: EtcdDatabase, command: EtcdLo
     case 'create':
       return applyCreate(database, command.lease, command.value);
     case 'range': {
-      const found =
-        getElectionQueue(database).findLast(({ createRev }) => createRev < command.rev) ?? null;
+      const found = getQueue(database).findLast(({ createRev }) => createRev < command.rev) ?? null;
       const mine = findKeyByLease(database, command.lease)?.createRev === command.rev;
       return { database, result: { op: 'range', before: found, mine } };
     }
@@ -81,7 +82,7 @@ export function applyEtcdDatabaseCommand(database: EtcdDatabase, command: EtcdLo
 }
 
 /** Creates the lease's key at the back of the queue, or reads the key if it already exists. */
-function applyCreate(database: EtcdDatabase, lease: number, value: string): Outcome {
+function applyCreate(database: Database, lease: number, value: string): Outcome {
   const known = findKeyByLease(database, lease);
   const held = database.leases.find((one) => one.lease === lease);
   if (known !== undefined || held === undefined) {
@@ -90,7 +91,7 @@ function applyCreate(database: EtcdDatabase, lease: number, value: string): Outc
   }
   const rev = database.revision + 1;
   const key: KeyValueEntry = {
-    key: getElectionKeyName(lease),
+    key: getKeyName(lease),
     value,
     createRev: rev,
     modRev: rev,
@@ -106,8 +107,8 @@ function applyCreate(database: EtcdDatabase, lease: number, value: string): Outc
 
 /** Updates or deletes the key only if its create revision still matches. */
 function applyGuardedWrite(
-  database: EtcdDatabase,
-  command: Extract<EtcdLogCommand, { readonly op: 'proclaim' | 'resign' }>,
+  database: Database,
+  command: Extract<Command, { readonly op: 'proclaim' | 'resign' }>,
 ): Outcome {
   const { op, lease, rev, value } = command;
   const known = findKeyByLease(database, lease);
@@ -123,9 +124,21 @@ function applyGuardedWrite(
 }
 
 /** Removes the leases and deletes their keys in a single revision. */
-function revokeLeases(database: EtcdDatabase, leaseIds: readonly number[]): EtcdDatabase {
+function revokeLeases(database: Database, leaseIds: readonly number[]): Database {
   const leases = database.leases.filter(({ lease }) => !leaseIds.includes(lease));
   const keys = database.keys.filter(({ lease }) => !leaseIds.includes(lease));
   const isChanged = keys.length < database.keys.length;
   return { ...database, revision: database.revision + (isChanged ? 1 : 0), leases, keys };
+}
+
+/**
+ * Returns the true leader and its fencing token: the owner and create revision of the first key in the most up-to-date
+ * database. There is none if all servers are down.
+ */
+export function findLeader(
+  world: WorldView,
+): { readonly leader: NodeId; readonly token: number } | null {
+  const database = findLatestDatabase<Database>(world);
+  const first = database === null ? null : getQueueHead(database);
+  return first === null ? null : { leader: first.owner, token: first.rev };
 }

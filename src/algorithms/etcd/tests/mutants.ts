@@ -3,11 +3,7 @@
  * sessions.
  */
 import type { Algorithm, ProtocolLayer } from '../../../engine/protocol';
-import type {
-  getEtcdClientTransition,
-  getEtcdParams,
-  getEtcdServerTransition,
-} from '../properties/stateAccessors';
+import type { ClientState, Params, ServerState } from '../protocol/types';
 import type { Mutant } from '../../../fuzz/mutation/types';
 import {
   castLayerState,
@@ -18,13 +14,6 @@ import {
 } from '../../../fuzz/mutation/mutationHelpers';
 import type { LayerMutation } from '../../../fuzz/mutation/mutationHelpers';
 import { createMutantFactory } from '../../../fuzz/mutation/mutantFactories';
-
-type StateAfterStep<Of extends (...step: never) => { readonly after: object } | null> = NonNullable<
-  ReturnType<Of>
->['after'];
-type StoreState = StateAfterStep<typeof getEtcdServerTransition>;
-type ClientState = StateAfterStep<typeof getEtcdClientTransition>;
-type EtcdParams = ReturnType<typeof getEtcdParams>;
 
 const defineClientMutant = createMutantFactory('etcd');
 
@@ -72,30 +61,30 @@ function onApply(
  * election, and runs would only stall.
  */
 const expiresLeasesEarly = wrapTimerHandler('expiry', (handle) => (state, ctx, key) => {
-  const { ttlUs } = ctx.params as EtcdParams;
+  const { ttlUs } = ctx.params as Params;
   handle(state, overrideHandlerContext(ctx, { now: ctx.now + Math.floor(ttlUs / 3) }), key);
 });
 
 const keepsKeys = onApply((handle) => (state, entry, ctx) => {
-  const s = castLayerState<StoreState>(state);
+  const s = castLayerState<ServerState>(state);
   const previousKeys = s.database.keys;
   handle(state, entry, ctx);
-  const { database } = castLayerState<StoreState>(state);
+  const { database } = castLayerState<ServerState>(state);
   if (database.leases.length > 0 && database.keys.length < previousKeys.length) {
-    castLayerState<StoreState>(state).database = { ...database, keys: previousKeys };
+    castLayerState<ServerState>(state).database = { ...database, keys: previousKeys };
   }
 });
 
 /** Server s2 numbers revisions differently, so the same log yields different databases. */
 const divergesRevisions = onApply((handle) => (state, entry, ctx) => {
   handle(state, entry, ctx);
-  const s = castLayerState<StoreState>(state);
+  const s = castLayerState<ServerState>(state);
   if (ctx.self === 's2') s.database = { ...s.database, revision: s.database.revision + 1 };
 });
 
 const reversesKeyOrder = onApply((handle) => (state, entry, ctx) => {
   handle(state, entry, ctx);
-  const s = castLayerState<StoreState>(state);
+  const s = castLayerState<ServerState>(state);
   s.database = { ...s.database, keys: s.database.keys.slice().reverse() };
 });
 

@@ -3,43 +3,48 @@
  * session timers and blocking queries. Based on hashicorp/consul agent/consul/session_ttl.go,
  * kvs_endpoint.go and rpc.go.
  */
+import type { Context, MessageContext, NodeEnv } from '../../../engine/protocol';
+import { defineLayer } from '../../../sdk/defineLayer';
+import { embedRaft } from '../../raft/embedded';
+import type { ApplyEntryUpcall, RoleChangeUpcall } from '../../raft/embedded';
 import {
-  STORE_REPLICA_ROLE_NAMES,
-  takePendingRequest,
-  proposeRaftCommand as propose,
-  applyRaftRoleChange,
-} from '../../shared/raftStoreReplicaHelpers';
-import { EMPTY_LOCK_KEY, applyConsulDatabaseCommand } from './replicatedStateMachine';
-import type { DatabaseCommandOutcome } from './replicatedStateMachine';
+  applyRoleChange,
+  createFollowerState,
+  propose,
+  startRaft,
+  takeWaitingRequest,
+} from '../../shared/raftStore/server';
+import { EMPTY_DATABASE, EMPTY_LOCK_KEY, applyCommand } from './database';
+import type { Outcome } from './database';
+import { REPLIES, REQUESTS } from './messages';
 import type {
   BlockingQuery,
-  ConsulLogCommand,
-  NumberedRequest,
+  ClientCommand,
+  Command,
+  Messages,
+  Params,
+  ServerState,
   SessionRequest,
-  LockQueryRequest,
-  ConsulServerContext,
-  ConsulServerMessageContext,
-  ConsulServerState,
-  SessionCreateRequest,
-  UncommittedRequest,
 } from './types';
 
+/** There is one `session` timer per session, which expires it, and one `block` timer per blocking query, which times it out. */
+type ServerTimer = 'session' | 'block';
+type ServerContext = Context<Messages, ServerTimer, Params>;
+type RequestContext = MessageContext<Messages, ServerTimer, Params>;
+
 /** Only the Raft log survives a crash. All other state is rebuilt from it. */
-export function createServerStartHandler(call: 'start' | 'restart') {
-  return (_s: ConsulServerState, ctx: ConsulServerContext): void => {
-    ctx.rule('SV1', { call });
-    ctx.becomes(STORE_REPLICA_ROLE_NAMES.follower, call);
-    ctx.down({ call });
-  };
+function start(call: 'start' | 'restart', ctx: ServerContext): void {
+  ctx.rule('SV1', { call });
+  startRaft(call, ctx);
 }
 
 /** Session timers run only on the Raft leader, so they start and stop with its leadership. */
-export function onConsulRaftRoleChange(
-  s: ConsulServerState,
-  update: object,
-  ctx: ConsulServerContext,
+function onRoleChange(
+  s: ServerState,
+  update: Readonly<RoleChangeUpcall>,
+  ctx: ServerContext,
 ): void {
-  const change = applyRaftRoleChange(s, update, ctx);
+  const change = applyRoleChange(s, update, ctx);
   if (change === 'won') establishLeadership(s, ctx);
   if (change === 'lost') stepDown(s, ctx);
 }
@@ -48,7 +53,7 @@ export function onConsulRaftRoleChange(
  * Starts serving once an entry of the current term is applied, which proves that the database is up
  * to date.
  */
-function establishLeadership(s: ConsulServerState, ctx: ConsulServerContext): void {
+function establishLeadership(s: ServerState, ctx: ServerContext): void {
   const { appliedTerm, term } = s;
   if (!ctx.when('SV2', appliedTerm === term, { appliedTerm, term })) return;
   s.ready = true;
@@ -58,7 +63,7 @@ function establishLeadership(s: ConsulServerState, ctx: ConsulServerContext): vo
 }
 
 /** Cancels the session timers and rejects pending blocking queries. */
-function stepDown(s: ConsulServerState, ctx: ConsulServerContext): void {
+function stepDown(s: ServerState, ctx: ServerContext): void {
   ctx.rule('SV3');
   s.ready = false;
   for (const { session } of s.timers) ctx.cancelTimer('session', String(session));
@@ -71,7 +76,7 @@ function stepDown(s: ConsulServerState, ctx: ConsulServerContext): void {
 }
 
 /** The server keeps a session for twice its TTL, because the TTL is only a lower bound. */
-function resetSessionTimer(s: ConsulServerState, session: number, ctx: ConsulServerContext): void {
+function resetSessionTimer(s: ServerState, session: number, ctx: ServerContext): void {
   const wholeUs = 2 * ctx.params.ttlUs;
   const others = s.timers.filter((one) => one.session !== session);
   const timer = { session, fromUs: ctx.now, endUs: ctx.now + wholeUs, ending: false };
@@ -80,111 +85,74 @@ function resetSessionTimer(s: ConsulServerState, session: number, ctx: ConsulSer
 }
 
 /** True for a Raft leader that has applied all entries committed in earlier terms. */
-export function isReadyToServeRequests({ role, ready }: ConsulServerState): boolean {
+function isServing({ role, ready }: ServerState): boolean {
   return role === 'leader' && ready;
 }
 
 /**
  * Returns true if this server can serve the request. Otherwise replies NotLeader and returns false.
  */
-function ensureServing(
-  s: ConsulServerState,
-  { number }: NumberedRequest,
-  ctx: ConsulServerMessageContext,
-): boolean {
+function ensureServing(s: ServerState, number: number, ctx: RequestContext): boolean {
   const { role } = s;
   const leader = role === 'leader' ? null : s.leader;
-  if (!ctx.when('SV4', !isReadyToServeRequests(s), { role, leader })) return true;
+  if (!ctx.when('SV4', !isServing(s), { role, leader })) return true;
   ctx.reply({ type: 'NotLeader', number, leader });
   return false;
 }
 
-function proposeCommand(
-  s: ConsulServerState,
-  command: ConsulLogCommand,
-  ctx: ConsulServerContext,
-): void {
-  propose(s, command as Partial<UncommittedRequest>, ctx);
-}
-
-export function onSessionCreate(
-  s: ConsulServerState,
-  m: SessionCreateRequest,
-  ctx: ConsulServerMessageContext,
-): void {
-  if (!ensureServing(s, m, ctx)) return;
+function onSessionCreate(s: ServerState, m: Messages['SessionCreate'], ctx: RequestContext): void {
+  if (!ensureServing(s, m.number, ctx)) return;
   ctx.rule('SV5');
   const behavior = m.behavior === 'delete' ? 'delete' : 'release';
   const fields = { from: ctx.from, number: m.number, ttlUs: m.ttl, behavior } as const;
-  proposeCommand(s, { op: 'create', ...fields }, ctx);
+  propose<Command>(s, { op: 'create', ...fields }, ctx);
 }
 
 /** Creates a handler that appends a session's request to the log and replies once it is applied. */
-export function createReplicatedRequestHandler(op: 'release' | 'destroy') {
-  return (s: ConsulServerState, m: SessionRequest, ctx: ConsulServerMessageContext): void => {
-    if (!ensureServing(s, m, ctx)) return;
+function proposeAs(op: 'release' | 'destroy') {
+  return (s: ServerState, m: SessionRequest, ctx: RequestContext): void => {
+    if (!ensureServing(s, m.number, ctx)) return;
     ctx.rule('SV5');
-    proposeSessionCommand(s, op, m, ctx);
+    propose<Command>(s, { op, from: ctx.from, number: m.number, session: m.session }, ctx);
   };
-}
-
-function proposeSessionCommand(
-  s: ConsulServerState,
-  op: 'acquire' | 'release' | 'destroy',
-  { number, session }: SessionRequest,
-  ctx: ConsulServerMessageContext,
-): void {
-  proposeCommand(s, { op, from: ctx.from, number, session }, ctx);
 }
 
 /**
  * The lock-delay is checked before the request is logged, so that applying the log never depends on
  * a clock.
  */
-export function onConsulAcquireLock(
-  s: ConsulServerState,
-  m: SessionRequest,
-  ctx: ConsulServerMessageContext,
-): void {
-  if (!ensureServing(s, m, ctx)) return;
+function onAcquire(s: ServerState, m: SessionRequest, ctx: RequestContext): void {
+  if (!ensureServing(s, m.number, ctx)) return;
+  const { number, session } = m;
   const { now } = ctx;
   const { freeAt } = s;
   if (ctx.when('LD1', freeAt !== null && now < freeAt, { now, freeAt })) {
-    const { number, session } = m;
     ctx.reply({ type: 'AcquireReply', number, session, done: false, ...getKeyFields(s) });
     return;
   }
   ctx.rule('SV5');
-  proposeSessionCommand(s, 'acquire', m, ctx);
+  propose<Command>(s, { op: 'acquire', from: ctx.from, number, session }, ctx);
 }
 
-function getKeyFields({ database }: ConsulServerState) {
+function getKeyFields({ database }: ServerState) {
   const { lockIndex, lockedAt } = database.key ?? EMPTY_LOCK_KEY;
   return { lockIndex, lockedAt, modifyIndex: database.modifyIndex };
 }
 
 /** Applies one committed Raft log entry. */
-export function onConsulApplyLogEntry(
-  s: ConsulServerState,
-  entry: object,
-  ctx: ConsulServerContext,
-): void {
-  const { command: text, term } = entry as {
-    readonly command: string | null;
-    readonly term: number;
-  };
+function onApply(s: ServerState, entry: Readonly<ApplyEntryUpcall>, ctx: ServerContext): void {
   s.applied += 1;
-  s.appliedTerm = term;
-  if (text === null) ctx.rule('AP1');
-  else execute(s, text, ctx);
+  s.appliedTerm = entry.term;
+  if (entry.command === null) ctx.rule('AP1');
+  else execute(s, entry.command, ctx);
   if (s.role === 'leader' && !s.ready) establishLeadership(s, ctx);
 }
 
 /** Every server applies the command. Only the serving Raft leader replies. */
-function execute(s: ConsulServerState, text: string, ctx: ConsulServerContext): void {
-  const command = JSON.parse(text) as ConsulLogCommand;
+function execute(s: ServerState, text: string, ctx: ServerContext): void {
+  const command = JSON.parse(text) as Command;
   const previous = s.database;
-  const outcome = applyConsulDatabaseCommand(previous, command);
+  const outcome = applyCommand(previous, command);
   s.database = outcome.database;
   const { holder, lockIndex } = outcome.database.key ?? EMPTY_LOCK_KEY;
   ctx.rule('AP1', { held: previous.key?.holder ?? null, holder, lockIndex, lost: outcome.lost });
@@ -193,16 +161,16 @@ function execute(s: ConsulServerState, text: string, ctx: ConsulServerContext): 
   } else if (command.op === 'acquire' && outcome.done) {
     s.freeAt = null;
   }
-  if (!isReadyToServeRequests(s)) return;
+  if (!isServing(s)) return;
   pruneSessionTimers(s, ctx);
   if (command.op === 'create') resetSessionTimer(s, outcome.session, ctx);
-  if (takePendingRequest(s, command)) replyToCommand(s, command, outcome, ctx);
+  if (command.op !== 'expire' && takeWaitingRequest(s, command)) reply(s, command, outcome, ctx);
   if (ctx.given('BQ3', s.database.modifyIndex !== previous.modifyIndex))
     notifyBlockedQueries(s, ctx);
 }
 
 /** Cancels the timers of sessions that no longer exist. */
-function pruneSessionTimers(s: ConsulServerState, ctx: ConsulServerContext): void {
+function pruneSessionTimers(s: ServerState, ctx: ServerContext): void {
   const gone = s.timers.filter(
     ({ session }) => !s.database.sessions.some((one) => one.session === session),
   );
@@ -211,38 +179,24 @@ function pruneSessionTimers(s: ConsulServerState, ctx: ConsulServerContext): voi
   s.timers = s.timers.filter((one) => !gone.includes(one));
 }
 
-function replyToCommand(
-  s: ConsulServerState,
-  command: ConsulLogCommand,
-  outcome: DatabaseCommandOutcome,
-  ctx: ConsulServerContext,
-): void {
-  if (command.op === 'expire') return;
-  const { from: to, number } = command;
-  const { session, done } = outcome;
-  switch (command.op) {
+function reply(s: ServerState, command: ClientCommand, outcome: Outcome, ctx: ServerContext): void {
+  const { op, from: to, number } = command;
+  const fields = { number, session: outcome.session, done: outcome.done };
+  switch (op) {
     case 'create':
-      ctx.send(to, { type: 'SessionCreateReply', number, session, done });
-      return;
+      return ctx.send(to, { type: 'SessionCreateReply', ...fields });
     case 'destroy':
-      ctx.send(to, { type: 'SessionDestroyReply', number, session, done });
-      return;
+      return ctx.send(to, { type: 'SessionDestroyReply', ...fields });
     case 'release':
-      ctx.send(to, { type: 'ReleaseReply', number, session, done });
-      return;
+      return ctx.send(to, { type: 'ReleaseReply', ...fields });
     case 'acquire':
-      ctx.send(to, { type: 'AcquireReply', number, session, done, ...getKeyFields(s) });
-      return;
+      return ctx.send(to, { type: 'AcquireReply', ...fields, ...getKeyFields(s) });
   }
 }
 
 /** A renewal changes only the Raft leader's memory and is not logged. */
-export function onSessionRenew(
-  s: ConsulServerState,
-  m: SessionRequest,
-  ctx: ConsulServerMessageContext,
-): void {
-  if (!ensureServing(s, m, ctx)) return;
+function onSessionRenew(s: ServerState, m: SessionRequest, ctx: RequestContext): void {
+  if (!ensureServing(s, m.number, ctx)) return;
   const { number, session } = m;
   // The renewal succeeds if the session exists and has not expired.
   const done = s.timers.some((one) => one.session === session && !one.ending);
@@ -252,12 +206,8 @@ export function onSessionRenew(
 }
 
 /** Proposes invalidating a session that has not been renewed for twice its TTL. */
-export function onSessionExpiryTimer(
-  s: ConsulServerState,
-  ctx: ConsulServerContext,
-  key: string,
-): void {
-  if (!isReadyToServeRequests(s)) return;
+function onSessionTimer(s: ServerState, ctx: ServerContext, key: string): void {
+  if (!isServing(s)) return;
   const timer = s.timers.find((one) => String(one.session) === key && !one.ending);
   if (timer === undefined) return;
   const { now } = ctx;
@@ -267,19 +217,17 @@ export function onSessionExpiryTimer(
     return;
   }
   s.timers = s.timers.map((one) => (one === timer ? { ...one, ending: true } : one));
-  proposeCommand(s, { op: 'expire', sessions: [timer.session] }, ctx);
+  propose<Command>(s, { op: 'expire', sessions: [timer.session] }, ctx);
 }
 
-function getQueryTimerKey({ client, number }: Pick<BlockingQuery, 'client' | 'number'>): string {
+type QueryId = Pick<BlockingQuery, 'client' | 'number'>;
+
+function getQueryTimerKey({ client, number }: QueryId): string {
   return `${client}.${number}`;
 }
 
-export function onBlockingQuery(
-  s: ConsulServerState,
-  m: LockQueryRequest,
-  ctx: ConsulServerMessageContext,
-): void {
-  if (!ensureServing(s, m, ctx)) return;
+function onQuery(s: ServerState, m: Messages['Query'], ctx: RequestContext): void {
+  if (!ensureServing(s, m.number, ctx)) return;
   const { number, index, wait } = m;
   const { modifyIndex } = s.database;
   if (ctx.when('BQ1', index === 0 || modifyIndex !== index, { index, modifyIndex })) {
@@ -296,17 +244,13 @@ export function onBlockingQuery(
   ctx.setTimer('block', wait, getQueryTimerKey(blocked));
 }
 
-function sendQueryReply(
-  s: ConsulServerState,
-  { client, number }: { readonly client: string; readonly number: number },
-  ctx: ConsulServerContext,
-): void {
+function sendQueryReply(s: ServerState, { client, number }: QueryId, ctx: ServerContext): void {
   const { session, holder } = s.database.key ?? EMPTY_LOCK_KEY;
   ctx.send(client, { type: 'QueryReply', number, session, holder, ...getKeyFields(s) });
 }
 
 /** Answers all blocking queries after the key has changed. */
-function notifyBlockedQueries(s: ConsulServerState, ctx: ConsulServerContext): void {
+function notifyBlockedQueries(s: ServerState, ctx: ServerContext): void {
   if (!ctx.when('BQ3', s.blocked.length > 0)) return;
   for (const one of s.blocked) {
     ctx.cancelTimer('block', getQueryTimerKey(one));
@@ -316,13 +260,41 @@ function notifyBlockedQueries(s: ConsulServerState, ctx: ConsulServerContext): v
 }
 
 /** Answers a timed-out blocking query with the unchanged key. */
-export function onBlockingQueryTimeout(
-  s: ConsulServerState,
-  ctx: ConsulServerContext,
-  key: string,
-): void {
+function onQueryTimeout(s: ServerState, ctx: ServerContext, key: string): void {
   const one = s.blocked.find((query) => getQueryTimerKey(query) === key);
   if (!ctx.when('BQ4', one !== undefined) || one === undefined) return;
   s.blocked = s.blocked.filter((query) => query !== one);
   sendQueryReply(s, one, ctx);
 }
+
+export const raft = embedRaft('replica');
+
+/** The layer above Raft. */
+export const server = defineLayer({
+  manualStatus: true,
+  messages: REQUESTS,
+  sends: REPLIES,
+  initialState: (env: NodeEnv<Params>): ServerState => ({
+    ...createFollowerState(env.self),
+    appliedTerm: 0,
+    ready: false,
+    database: EMPTY_DATABASE,
+    waiting: [],
+    timers: [],
+    blocked: [],
+    freeAt: null,
+  }),
+  onStart: (_s, ctx) => start('start', ctx),
+  onRestart: (_s, ctx) => start('restart', ctx),
+  onMessage: {
+    SessionCreate: onSessionCreate,
+    SessionRenew: onSessionRenew,
+    SessionDestroy: proposeAs('destroy'),
+    Acquire: onAcquire,
+    Release: proposeAs('release'),
+    Query: onQuery,
+  },
+  onTimer: { session: onSessionTimer, block: onQueryTimeout },
+  failureTimer: null,
+  ups: { role: onRoleChange, apply: onApply },
+});

@@ -4,22 +4,16 @@
  * client/v3/concurrency/session.go.
  */
 import type { Micros, NodeId } from '../../../engine/protocol';
-import { joinEtcdElection, resendPendingRequest } from './election';
-import {
-  clearPendingRequest,
-  requestEtcdLease,
-  markSessionDone,
-  isPendingRequest,
-  sendToEtcdServer,
-} from './clientSessionHelpers';
+import { clearPendingRequest, getNextServer, startClient } from '../../shared/raftStore/client';
+import { joinElection, resendPendingRequest } from './election';
+import { isAwaited, markSessionDone, requestLease, send } from './session';
 import type {
-  EtcdClientContext,
-  EtcdClientMessageContext,
-  EtcdClientState,
-  ConnectionClosedMessage,
-  LeaseGrantReply,
-  LeaseKeepAliveReply,
-  NotLeaderReply,
+  ClientContext,
+  ClientState,
+  GrantReply,
+  KeepAliveReply,
+  Messages,
+  ReplyContext,
 } from './types';
 
 /** Delay before an unanswered keep-alive is resent or a broken keep-alive stream is reopened. */
@@ -29,42 +23,30 @@ const EXPIRY_CHECK_INTERVAL_US: Micros = 1_000_000;
 /** How long the library waits for the first keep-alive reply, regardless of the TTL. */
 const FIRST_KEEP_ALIVE_TIMEOUT_US: Micros = 5_000_000;
 
-/** Request numbers start at a random offset, so that replies from before a restart do not match. */
-export function onEtcdClientStart(s: EtcdClientState, ctx: EtcdClientContext): void {
+export function onStart(s: ClientState, ctx: ClientContext): void {
   ctx.rule('SE1');
-  s.number = ctx.random.between(0, 999) * 1000;
-  s.store = ctx.of('replica')[0] ?? null;
+  startClient(s, ctx);
   s.wanted = ctx.self;
-  ctx.becomes('outside', 'started');
-  requestEtcdLease(s, ctx);
+  requestLease(s, ctx);
 }
 
 /** The server did not reply in time. It may be down, partitioned or unable to commit. */
-export function onEtcdRequestTimeout(s: EtcdClientState, ctx: EtcdClientContext): void {
+export function onRequestTimeout(s: ClientState, ctx: ClientContext): void {
   if (s.awaited === null) return;
   ctx.rule('CN1');
   connect(s, getNextServer(s, ctx), ctx);
 }
 
-function getNextServer(s: EtcdClientState, ctx: EtcdClientContext): NodeId | null {
-  const replicas = ctx.of('replica');
-  return replicas[(replicas.indexOf(s.store ?? '') + 1) % replicas.length] ?? null;
-}
-
 /** Switches to another server and resends the pending request and the keep-alive or watch. */
-function connect(s: EtcdClientState, to: NodeId | null, ctx: EtcdClientContext): void {
+function connect(s: ClientState, to: NodeId | null, ctx: ClientContext): void {
   s.store = to;
-  if (s.awaited?.what === 'grant') requestEtcdLease(s, ctx);
+  if (s.awaited?.what === 'grant') requestLease(s, ctx);
   else if (s.awaited !== null) resendPendingRequest(s, ctx);
   if (s.isRenewing) sendKeepAlive(s, ctx);
-  else if (s.before !== null) sendToEtcdServer(s, { type: 'Watch', rev: s.before.rev }, ctx);
+  else if (s.before !== null) send(s, { type: 'Watch', rev: s.before.rev }, ctx);
 }
 
-export function onEtcdNotLeaderReply(
-  s: EtcdClientState,
-  m: NotLeaderReply,
-  ctx: EtcdClientMessageContext,
-): void {
+export function onNotLeader(s: ClientState, m: Messages['NotLeader'], ctx: ReplyContext): void {
   const { leader } = m;
   const isRedirect = ctx.from === s.store && leader !== null && leader !== ctx.from;
   if (ctx.when('CN2', isRedirect, { leader })) connect(s, leader, ctx);
@@ -74,35 +56,27 @@ export function onEtcdNotLeaderReply(
  * The server crashed. Requests and watches move to the next server immediately, and keep-alives
  * follow after a delay.
  */
-export function onEtcdConnectionClosed(
-  s: EtcdClientState,
-  _m: ConnectionClosedMessage,
-  ctx: EtcdClientMessageContext,
-): void {
+export function onClosed(s: ClientState, _m: object, ctx: ReplyContext): void {
   if (!ctx.when('CN3', ctx.from === s.store)) return;
   if (s.isRenewing) ctx.setTimer('renew', KEEP_ALIVE_RETRY_US);
   s.isRenewing = false;
   connect(s, getNextServer(s, ctx), ctx);
 }
 
-export function onLeaseGrantReply(
-  s: EtcdClientState,
-  m: LeaseGrantReply,
-  ctx: EtcdClientMessageContext,
-): void {
-  if (!isPendingRequest(s, 'grant', m.number)) return;
+export function onGrantReply(s: ClientState, m: GrantReply, ctx: ReplyContext): void {
+  if (!isAwaited(s, 'grant', m.number)) return;
   ctx.rule('SE2');
   clearPendingRequest(s, ctx);
   s.lease = m.lease;
   s.leaseLengthUs = m.ttl;
   s.looksFromUs ??= ctx.now;
   setLeaseDeadline(s, ctx.now + FIRST_KEEP_ALIVE_TIMEOUT_US, ctx);
-  joinEtcdElection(s, ctx);
+  joinElection(s, ctx);
   sendKeepAlive(s, ctx);
 }
 
 /** The library checks the deadline only once a second, so it notices expiry up to a second late. */
-function setLeaseDeadline(s: EtcdClientState, end: Micros, ctx: EtcdClientContext): void {
+function setLeaseDeadline(s: ClientState, end: Micros, ctx: ClientContext): void {
   s.leaseEnd = end;
   const sinceUs = end - (s.looksFromUs ?? end);
   ctx.setTimer(
@@ -112,11 +86,11 @@ function setLeaseDeadline(s: EtcdClientState, end: Micros, ctx: EtcdClientContex
 }
 
 /** Returns the configured keep-alive interval, capped at a third of the TTL. */
-function getKeepAliveDelayUs(ttl: Micros, ctx: EtcdClientContext): Micros {
+function getKeepAliveDelayUs(ttl: Micros, ctx: ClientContext): Micros {
   return Math.max(1, Math.min(ctx.params.keepAliveUs, Math.floor(ttl / 3)));
 }
 
-export function onKeepAliveTimer(s: EtcdClientState, ctx: EtcdClientContext): void {
+export function onKeepAliveTimer(s: ClientState, ctx: ClientContext): void {
   if (s.lease === null) return;
   if (ctx.when('SE3', !s.isRenewing)) {
     sendKeepAlive(s, ctx);
@@ -127,7 +101,7 @@ export function onKeepAliveTimer(s: EtcdClientState, ctx: EtcdClientContext): vo
 }
 
 /** Each keep-alive also re-registers the watch, in case the server no longer has it. */
-function sendKeepAlive(s: EtcdClientState, ctx: EtcdClientContext): void {
+function sendKeepAlive(s: ClientState, ctx: ClientContext): void {
   if (s.lease === null) return;
   s.isRenewing = true;
   ctx.setTimer('renew', KEEP_ALIVE_RETRY_US);
@@ -135,14 +109,10 @@ function sendKeepAlive(s: EtcdClientState, ctx: EtcdClientContext): void {
   // Do not report the known leader while a request is pending, because the server already sends the
   // current leader in response to that request.
   const seen = s.awaited === null ? (s.observed?.rev ?? 0) : null;
-  sendToEtcdServer(s, { type: 'LeaseKeepAlive', lease: s.lease, waits, seen }, ctx);
+  send(s, { type: 'LeaseKeepAlive', lease: s.lease, waits, seen }, ctx);
 }
 
-export function onLeaseKeepAliveReply(
-  s: EtcdClientState,
-  m: LeaseKeepAliveReply,
-  ctx: EtcdClientMessageContext,
-): void {
+export function onKeepAliveReply(s: ClientState, m: KeepAliveReply, ctx: ReplyContext): void {
   if (s.lease !== m.lease || s.isDone) return;
   if (ctx.when('SE4', m.ttl === 0)) {
     markSessionDone(s, 'revoked', ctx);
@@ -159,7 +129,7 @@ export function onLeaseKeepAliveReply(
  * Ends the session after a full TTL without a keep-alive reply, regardless of the lease's state on
  * the server.
  */
-export function onLeaseDeadlineCheck(s: EtcdClientState, ctx: EtcdClientContext): void {
+export function onLeaseDeadlineCheck(s: ClientState, ctx: ClientContext): void {
   const { leaseEnd: end } = s;
   if (end === null) return;
   const { now } = ctx;

@@ -1,0 +1,161 @@
+/**
+ * Properties of Consul servers: consistent databases (K1), no early session expiry (K2), the
+ * lock-delay (K3) and increasing fencing tokens (K4).
+ */
+import type { LayerState, Micros, NodeId, Step } from '../../../engine/protocol';
+import { formatClause } from '../../../lib/nodeNames';
+import { defineProperty } from '../../../properties/defineProperty';
+import { DURABLE_DISKS } from '../../../properties/raftStoreChecks';
+import { createRewindableMap, createRewindableValue } from '../../../properties/rewindableState';
+import type { RewindableMap } from '../../../properties/rewindableState';
+import { findSentMessages } from '../../../properties/stepAccessors';
+import type { NodeTransition } from '../../../properties/stepAccessors';
+import type { AcquireReply, Params, ServerState, SessionReply } from '../protocol/types';
+import { getServerTransition, isStartOrRestart } from './stateAccessors';
+
+export const consistentDatabases = defineProperty({
+  id: 'K1',
+  claim: 'Servers that have applied the same number of log entries hold the same data.',
+  ...DURABLE_DISKS,
+  source: 'consul agent/consul/fsm: one deterministic state machine',
+  memory: () => ({ databases: createRewindableMap<number, string>() }),
+  holds(step, { databases }) {
+    const transition = getServerTransition(step);
+    if (transition === null || transition.before.applied === transition.after.applied) return true;
+    const { applied, database } = transition.after;
+    if (applied === 0) return true;
+    const text = JSON.stringify(database);
+    const known = databases.get(applied);
+    if (known === undefined) databases.set(applied, text);
+    if (known === undefined || known === text) return true;
+    return formatClause`${transition.node}’s database after ${applied} entries differs from the one previously seen at that point`;
+  },
+});
+
+/**
+ * Returns the local time at which a server decided what it does in this step. A disk write can delay the effects to a
+ * later step, so `began` records when each server's last write began.
+ */
+function trackDecisionTime(began: RewindableMap<NodeId, Micros>, step: Step, node: NodeId): Micros {
+  const now = step.world.node(node).clock.localUs;
+  if (step.event.kind === 'written') return began.get(node) ?? now;
+  if (step.effects.some((effect) => effect.do === 'persist')) began.set(node, now);
+  return now;
+}
+
+const findSessionTimer = ({ timers }: ServerState, session: number) =>
+  timers.find((one) => one.session === session);
+
+export const noEarlyExpiry = defineProperty({
+  id: 'K2',
+  isInternal: true,
+  claim: 'A session never expires before twice its TTL has elapsed on the server’s clock.',
+  source: 'consul agent/consul/session_ttl.go: the timer is twice the TTL',
+  memory: () => ({
+    /** When each session's timer was last reset, keyed by server and session. */
+    since: createRewindableMap<string, Micros>(),
+    began: createRewindableMap<NodeId, Micros>(),
+  }),
+  holds(step, { since, began }) {
+    const transition = getServerTransition(step);
+    if (transition === null) return true;
+    const { node, before, after } = transition;
+    const now = trackDecisionTime(began, step, node);
+    const recordRenewal = (session: number): void => since.set(`${node} ${session}`, now);
+    if (!before.ready && after.ready) {
+      for (const { session } of after.timers) recordRenewal(session);
+    }
+    for (const { message } of findSentMessages<SessionReply>(step, 'SessionCreateReply'))
+      recordRenewal(message.session);
+    for (const { message } of findSentMessages<SessionReply>(step, 'SessionRenewReply')) {
+      if (message.done) recordRenewal(message.session);
+    }
+    const { timer } = step.event;
+    const firedKey = timer?.name === 'session' ? timer.key : null;
+    for (const { session } of before.timers.filter(({ ending }) => !ending)) {
+      // Skip the session unless this timer caused it to expire, meaning that its removal is in
+      // the log or already applied.
+      if (firedKey !== String(session) || findSessionTimer(after, session)?.ending === false)
+        continue;
+      const waitedUs = now - (since.get(`${node} ${session}`) ?? now);
+      if (waitedUs >= 2 * (step.params as Params).ttlUs) continue;
+      return formatClause`${node} invalidated session ${session} after only ${waitedUs / 1000} ms`;
+    }
+    return true;
+  },
+});
+
+function getRaftLogLength(states: readonly LayerState[] | null | undefined): number {
+  const stable = states?.[1]?.stable as { readonly log: { readonly length: number } } | undefined;
+  return stable?.log.length ?? 0;
+}
+
+/** True if this step removed the session that held the lock and left the lock free. */
+function losesLock({ before, after }: NodeTransition<ServerState>): boolean {
+  const held = before.database.key?.session ?? null;
+  if (held === null || (after.database.key?.session ?? null) !== null) return false;
+  return !after.database.sessions.some(({ session }) => session === held);
+}
+
+export const lockDelay = defineProperty({
+  id: 'K3',
+  isInternal: true,
+  claim:
+    'After the lock holder’s session is invalidated, no candidate can acquire the lock until the lock-delay has passed.',
+  source:
+    'consul agent/consul/kvs_endpoint.go: the lock-delay is checked before the request is logged',
+  memory: () => ({
+    /** When each server learned that the lock holder's session had ended. */
+    lostAt: createRewindableMap<NodeId, Micros>(),
+    began: createRewindableMap<NodeId, Micros>(),
+  }),
+  holds(step, { lostAt, began }) {
+    const transition = getServerTransition(step);
+    if (transition === null) return true;
+    const { node, after } = transition;
+    const now = trackDecisionTime(began, step, node);
+    if (isStartOrRestart(step)) lostAt.delete(node);
+    const since = lostAt.get(node);
+    if (losesLock(transition)) lostAt.set(node, now);
+    else if ((after.database.key?.session ?? null) !== null) lostAt.delete(node);
+    if (step.event.kind !== 'deliver' || step.message?.type !== 'Acquire') return true;
+    if (getRaftLogLength(step.within?.after) <= getRaftLogLength(step.within?.before)) return true;
+    const { lockDelayUs } = step.params as Params;
+    if (since === undefined || now - since >= lockDelayUs) return true;
+    return formatClause`${node} accepted an Acquire from ${step.from ?? ''} only ${(now - since) / 1000} ms into the lock-delay`;
+  },
+});
+
+export const increasingTokens = defineProperty({
+  id: 'K4',
+  claim: 'Each new lock holder gets a higher fencing token than the previous holder.',
+  ...DURABLE_DISKS,
+  source: 'consul agent/consul/state/kvs.go: kvsLockTxn',
+  memory: () => ({
+    sessionOf: createRewindableMap<number, number>(),
+    /** The newest fencing token, and the index at which its lock was acquired. */
+    newest: createRewindableValue({ token: 0, lockedAt: 0 }),
+  }),
+  holds(step, { sessionOf, newest }) {
+    const transition = getServerTransition(step);
+    if (transition === null) return true;
+    const isDelete = (step.params as Params).behavior === 'delete';
+    for (const { to, message } of findSentMessages<AcquireReply>(step, 'AcquireReply')) {
+      if (!message.done) continue;
+      const { session, lockIndex, lockedAt } = message;
+      const token = isDelete ? lockedAt : lockIndex;
+      const first = sessionOf.get(token);
+      if (first === undefined) sessionOf.set(token, session);
+      const nodes = [transition.node, to];
+      if (first !== undefined && first !== session) {
+        const why = formatClause`token ${token} was issued to both session ${first} and session ${session}`;
+        return { why, nodes };
+      }
+      if (lockedAt <= newest.now.lockedAt) continue;
+      if (token <= newest.now.token)
+        return { why: `token ${token} was issued after token ${newest.now.token}`, nodes };
+      newest.now = { token, lockedAt };
+    }
+    return true;
+  },
+});

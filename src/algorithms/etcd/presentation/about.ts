@@ -1,0 +1,45 @@
+/** The assumptions, and the differences from etcd. */
+import type { Step } from '../../../engine/protocol';
+import type { About } from '../../../sdk/types';
+import type { RaftState } from '../../raft/protocol/types';
+import { didStepApplyRule, didStepWipeLog } from '../../shared/stepPredicates';
+import type { ClientState } from '../protocol/types';
+
+/** True if a lease expires on a Raft leader after the first term. */
+function expiresAfterFailover(step: Step): boolean {
+  if (step.node === null || !didStepApplyRule(step, 'LE1')) return false;
+  return (step.world.part(step.node, 'raft') as RaftState).stable.currentTerm > 1;
+}
+
+/** True if a client switches away from a server that is down, paused or unreachable. */
+function leavesSilentReplica({ event, node, before, after, world }: Step): boolean {
+  if (event.timer?.part !== 'client' || node === null) return false;
+  const { store } = before as ClientState;
+  if (store === null || store === (after as ClientState).store) return false;
+  const { up, paused } = world.node(store);
+  return !up || paused || !world.linked(node, store) || !world.linked(store, node);
+}
+
+export const about: About = {
+  assumptions: [
+    'Leases require all clocks to run at nearly the same rate. The clocks do not need to be synchronized.',
+    'A majority of the servers are up and connected, and their disks do not lose data.',
+  ],
+  differences: [
+    'In this simulation, a follower redirects clients to the Raft leader. A real etcd follower forwards their requests instead.',
+    'In this simulation, reads go through the Raft log, just like writes. etcd uses the ReadIndex protocol instead.',
+    {
+      text: 'In this simulation, a new Raft leader resets every lease to its full TTL. etcd also adds one election timeout, so real leases expire that much later.',
+      appliesTo: expiresAfterFailover,
+    },
+    'Each keep-alive also re-registers the client’s watch, because the simulated network can lose individual messages and a real gRPC stream cannot.',
+    {
+      text: 'In this simulation, a client switches to the next server after half an election timeout without a reply. The real client stays on an unresponsive connection until gRPC keepalive probes fail, and those probes are off by default.',
+      appliesTo: leavesSilentReplica,
+    },
+    {
+      text: 'In this simulation, a wiped server restarts under its old identity. A real etcd member that has lost its data must be removed from the cluster and added again.',
+      appliesTo: didStepWipeLog,
+    },
+  ],
+};

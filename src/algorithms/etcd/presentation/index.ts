@@ -1,0 +1,236 @@
+/**
+ * Defines how etcd is drawn, using only data and pure functions. Servers appear above the
+ * candidates, each candidate has a line to its server, and each lease is two countdown arcs. The
+ * queue of election keys is also shown. Raft draws its own details.
+ */
+import type {
+  AnyMessage,
+  BlockingLease,
+  Deadline,
+  LeaderlessExplanation,
+  MessageStyle,
+  NodeDecoration,
+  NodeId,
+  TranslatablePhrase,
+  WorldView,
+} from '../../../engine/protocol';
+import { formatMs } from '../../../sdk/styles';
+import type { Variables } from '../../../sdk/styles';
+import type { PresentationOptions } from '../../../sdk/types';
+import {
+  ANSWER,
+  REFUSAL,
+  ROUTINE,
+  connectionMessages,
+  listNodeVariables,
+  serverKind,
+  serverRoles,
+} from '../../shared/raftStore/presentation';
+import { findLatestDatabase, listLiveServers } from '../../shared/raftStore/server';
+import { getQueue, isInQueue } from '../protocol/database';
+import { raft } from '../protocol/server';
+import type { ClientState, Database, Params, ServerState } from '../protocol/types';
+import { texts } from './texts';
+
+const styleWriteReply =
+  (type: string, initial: string) =>
+  ({ done }: AnyMessage): MessageStyle =>
+    done === true
+      ? { word: `word.${type}.yes`, initial, ...ANSWER }
+      : { word: `word.${type}.no`, initial, ...REFUSAL };
+
+const messages: NonNullable<PresentationOptions['messages']> = {
+  LeaseGrant: { label: 'Request lease', initial: 'LG' },
+  LeaseGrantReply: { label: 'Lease granted', initial: 'LGR', ...ANSWER },
+  LeaseKeepAlive: { label: 'Keep-alive', initial: 'KA', ...ROUTINE },
+  LeaseKeepAliveReply: ({ ttl }) =>
+    ttl === 0
+      ? { word: 'word.LeaseKeepAliveReply.gone', initial: 'KAR', ...REFUSAL }
+      : { initial: 'KAR', ...ROUTINE },
+  LeaseRevoke: { label: 'Revoke lease', initial: 'LR' },
+  LeaseRevokeReply: { label: 'Revoked', initial: 'LRR', ...ANSWER },
+  Campaign: { label: 'Join queue', initial: 'C' },
+  CampaignReply: ({ rev }) =>
+    rev === 0
+      ? { word: 'word.CampaignReply.gone', initial: 'CR', ...REFUSAL }
+      : { initial: 'CR', ...ANSWER },
+  Range: { label: 'Who is ahead?', initial: 'RG' },
+  RangeReply: ({ before, mine, owner }) => {
+    if (mine !== true) return { word: 'word.RangeReply.gone', initial: 'RGR', ...REFUSAL };
+    return before === 0
+      ? { word: 'word.RangeReply.first', initial: 'RGR', shape: 'grant', color: 'lead' }
+      : { initial: 'RGR', ...ANSWER, carries: String(owner) };
+  },
+  Proclaim: { label: 'Update value', initial: 'P' },
+  ProclaimReply: styleWriteReply('ProclaimReply', 'PR'),
+  Resign: { label: 'Resign', initial: 'RS' },
+  ResignReply: styleWriteReply('ResignReply', 'RSR'),
+  Watch: { label: 'Watch', initial: 'W' },
+  Deleted: { label: 'Key deleted', initial: 'D', shape: 'announce', color: 'lead' },
+  Leader: ({ owner }) => {
+    const style = { initial: 'L', shape: 'announce', color: 'quiet' } as const;
+    if (owner === null) return { ...style, word: 'word.Leader.none' };
+    return { ...style, carries: String(owner) };
+  },
+  ...connectionMessages,
+};
+
+/**
+ * Returns when a lease expires on the Raft leader's clock, or null if no running server tracks it.
+ */
+function findServerLeaseExpiry(lease: number | null, world: WorldView): Deadline | null {
+  const { wallClock } = world.params as Params;
+  for (const id of listLiveServers(world)) {
+    const { state, clock } = world.node(id);
+    const found = (state as ServerState).expiries.find((one) => one.lease === lease);
+    const aheadUs = wallClock ? clock.wallUs - clock.localUs : 0;
+    if (found !== undefined) return { untilUs: found.endUs - aheadUs, clock: id };
+  }
+  return null;
+}
+
+/**
+ * While there is no leader, finds a former leader's lease that keeps its key at the front of the
+ * queue.
+ */
+function findLingeringLease(world: WorldView): BlockingLease | null {
+  const database = findLatestDatabase<Database>(world);
+  const first = database === null ? undefined : getQueue(database)[0];
+  const until = first === undefined ? null : findServerLeaseExpiry(first.lease, world);
+  if (first === undefined || until === null) return null;
+  const { owner: of, lease } = first;
+  const { up, state } = world.node(of);
+  const ownerUsesLease = up && (state as ClientState).lease === lease;
+  // The lease's owner is first in the election queue and is about to learn that it is the leader.
+  if (ownerUsesLease) return null;
+  const wholeUs = database?.leases.find((one) => one.lease === lease)?.ttlUs ?? 0;
+  return { what: 'held.lease', of, isOld: up, until, wholeUs, label: 'mark.held' };
+}
+
+/** Explains a missing leader when the candidate that is or will be first in the queue is paused. */
+function describePausedSuccessor(world: WorldView): LeaderlessExplanation | null {
+  const database = findLatestDatabase<Database>(world);
+  const held = findLingeringLease(world);
+  const next = (database === null ? [] : getQueue(database))[held === null ? 0 : 1]?.owner;
+  if (next === undefined || !world.node(next).paused) return null;
+  if (held?.of === next) return null;
+  if (held === null) return { key: 'awaits.first', values: { next } };
+  return { key: 'awaits.next', values: { of: held.of ?? '', next }, until: held.until };
+}
+
+/** Reports a candidate that is still waiting although its key was deleted with its lease. */
+function describeDroppedCandidate(world: WorldView, leader: NodeId): TranslatablePhrase | null {
+  const database = findLatestDatabase<Database>(world);
+  if (database === null) return null;
+  const node = world.candidates.find((id) => {
+    const { up, role, state } = world.node(id);
+    return up && role === 'waiting' && !isInQueue(database, (state as ClientState).rev);
+  });
+  return node === undefined ? null : { key: 'under.dropped', values: { leader, node } };
+}
+
+function getClientDecorations(
+  s: ClientState,
+  world: WorldView,
+  node: NodeId,
+): readonly NodeDecoration[] {
+  const decorations: NodeDecoration[] = [];
+  if (s.store !== null) decorations.push({ kind: 'tie', to: s.store, label: 'mark.tie' });
+  const database = findLatestDatabase<Database>(world);
+  const keys = database === null ? [] : getQueue(database);
+  const place = keys.findIndex(({ createRev }) => createRev === s.rev);
+  if (s.rev !== null && place > 0) {
+    decorations.push({ kind: 'queue', place: place + 1, label: 'mark.queue' });
+  } else if (s.rev !== null) {
+    const spent = database !== null && place < 0;
+    decorations.push({ kind: 'token', value: s.rev, spent, label: 'mark.key' });
+  }
+  if (s.before !== null && s.before.owner !== node && world.ids.includes(s.before.owner)) {
+    decorations.push({ kind: 'sight', to: s.before.owner, label: 'mark.sight' });
+  }
+  if (s.lease !== null && s.leaseEnd !== null) {
+    decorations.push({
+      kind: 'lease',
+      wholeUs: s.leaseLengthUs,
+      holder: { untilUs: s.leaseEnd, clock: node },
+      service: findServerLeaseExpiry(s.lease, world),
+      label: 'mark.lease',
+    });
+  }
+  return decorations;
+}
+
+function describeSession({ lease, isDone }: ClientState): string | null {
+  if (lease === null) return null;
+  return isDone ? 'ended (not noticed)' : 'active';
+}
+
+function getClientVariables(s: ClientState): Variables {
+  return listNodeVariables(s, {
+    store: s.store,
+    lease: s.lease,
+    session: describeSession(s),
+    leaseEnd: formatMs(s.leaseEnd),
+    rev: s.rev,
+    value: s.value,
+    wanted: s.wanted,
+    before: s.before && `${s.before.rev}: ${s.before.owner}`,
+    observed: s.observed && `${s.observed.rev}: ${s.observed.owner}`,
+    awaited: s.awaited?.what ?? null,
+  });
+}
+
+function getServerVariables(s: ServerState): Variables {
+  const { database } = s;
+  return listNodeVariables(s, {
+    storeLeader: s.leader,
+    applied: s.applied,
+    revision: database.revision,
+    keys: getQueue(database).map((key) => `${key.createRev}: ${key.owner} "${key.value}"`),
+    leases: database.leases.map(({ lease, owner }) => `${lease}: ${owner}`),
+    expiries: s.expiries.map(({ lease, endUs }) => `${lease}: ${formatMs(endUs)}`),
+    waiting: s.waiting.map(({ from }) => from),
+    watchers: s.watchers.map(({ client, rev }) => `${client}: ${rev}`),
+  });
+}
+
+export const presentation: PresentationOptions = {
+  roles: {
+    outside: { label: 'not in the queue' },
+    campaigning: { label: 'joining or leaving the queue', glyph: 'hand' },
+    waiting: { label: 'in the queue', glyph: 'waiting' },
+    leader: { glyph: 'crown' },
+    ...serverRoles,
+  },
+  kinds: {
+    replica: { ...serverKind, variables: getServerVariables },
+    candidate: { glyph: 'client' },
+  },
+  messages,
+  routine: ({ type, ttl }) =>
+    (type === 'LeaseKeepAlive' || type === 'LeaseKeepAliveReply') && ttl !== 0,
+  timers: {
+    leaseEnd: { label: 'lease timer', arc: false },
+    answer: { label: 'request timer' },
+    renew: { label: 'keep-alive timer' },
+    expiry: { label: 'lease check timer' },
+  },
+  periods: ({ keepAliveUs, ttlUs, ttlLeastUs, checkUs, electionTimeoutUsMax }: Params) => ({
+    routineUs: keepAliveUs,
+    detectionUs: Math.max(ttlUs, ttlLeastUs) + checkUs + electionTimeoutUsMax,
+  }),
+  attemptWord: 'badge.revision',
+  leadsBy: 'why.first',
+  heldBy: findLingeringLease,
+  explainNoLeader: describePausedSuccessor,
+  underLeader: describeDroppedCandidate,
+  variables: getClientVariables,
+  keyVariables: ['lease', 'rev', 'revision'],
+  summaryVariables: ['lease', 'rev', 'raft.currentTerm', 'raft.votedFor'],
+  decorations: (state, world, node) =>
+    world.node(node).kind === 'replica'
+      ? raft.decorations(world, node)
+      : getClientDecorations(state as ClientState, world, node),
+  hasQueue: true,
+  texts,
+};

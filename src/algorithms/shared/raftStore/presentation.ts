@@ -1,0 +1,47 @@
+/** The styles and texts that the stores on Raft have in common. */
+import type { Json, Texts } from '../../../engine/protocol';
+import { listVariables } from '../../../sdk/styles';
+import type { Variables } from '../../../sdk/styles';
+import type { StoreClientState } from './client';
+import type { StoreServerState } from './server';
+
+export const serverRoles = {
+  storeFollower: { label: 'Raft follower' },
+  storeCandidate: { label: 'Raft candidate', glyph: 'electing' },
+  storeLeader: { label: 'Raft leader', glyph: 'keeps' },
+} as const;
+
+export const serverKind = { label: 'server', glyph: 'store', place: 'service' } as const;
+
+export const ANSWER = { shape: 'answer', color: 'yes' } as const;
+export const REFUSAL = { shape: 'refusal', color: 'no' } as const;
+export const ROUTINE = { shape: 'routine', color: 'quiet' } as const;
+
+export const connectionMessages = {
+  NotLeader: { label: 'Not Raft leader', initial: 'NL', ...REFUSAL },
+  Closed: { label: 'Connection closed', initial: 'CLD', ...REFUSAL },
+} as const;
+
+/** Lists the node's ID, which is the only variable that it stores outside Raft, and then the given values. */
+export function listNodeVariables(
+  { stable }: StoreClientState | StoreServerState,
+  values: { readonly [name: string]: Json },
+): Variables {
+  return [...listVariables({ id: stable.id }, { durable: true }), ...listVariables(values)];
+}
+
+export const storeTexts: Texts = {
+  'quiet.word.NotLeader':
+    '{{node}}’s request was rejected because {{from}} was not the Raft leader.',
+  'quiet.word.NotLeader.alone':
+    '{{node}}’s request was rejected because {{from}} was not ready yet.',
+  'why.start': 'it started',
+  'why.restart': 'it restarted',
+  'why.raft': 'its Raft role changed',
+  'why.started': 'it started',
+  'why.session': 'it has a session',
+  'mark.tie': 'connection to a server',
+  'var.id': 'This node’s ID.',
+  'var.storeLeader': 'The current Raft leader, as far as this server knows.',
+  'var.applied': 'The number of log entries applied to this server’s database.',
+};

@@ -1,0 +1,100 @@
+/**
+ * What the servers of a store on Raft, such as etcd or Consul, have in common. They track the Raft leader, propose
+ * requests as commands and remember which requests await a reply. Each store defines its own commands and messages.
+ */
+import type { Context, LayerState, NodeId, WorldView } from '../../../engine/protocol';
+
+/** Identifies the client request that a command answers once it is applied. */
+export interface RequestId {
+  readonly from: NodeId;
+  readonly number: number;
+}
+
+/** A server's state outside Raft. It is lost in a crash and rebuilt from the log. */
+export interface StoreServerState<Database = unknown> extends LayerState {
+  stable: { readonly id: NodeId };
+  role: 'follower' | 'candidate' | 'leader';
+  leader: NodeId | null;
+  term: number;
+  /** The number of log entries applied to the database. */
+  applied: number;
+  database: Database;
+  /** On the Raft leader: the requests whose commands have been proposed but not yet applied. */
+  waiting: readonly RequestId[];
+}
+
+type ServerContext = Pick<Context, 'down' | 'becomes'>;
+
+/** Named so as not to clash with the roles of the clients. */
+const ROLE_NAMES = {
+  follower: 'storeFollower',
+  candidate: 'storeCandidate',
+  leader: 'storeLeader',
+} as const;
+
+export function createFollowerState(id: NodeId) {
+  return { stable: { id }, role: 'follower', leader: null, term: 0, applied: 0 } as const;
+}
+
+export function startRaft(call: 'start' | 'restart', ctx: ServerContext): void {
+  ctx.becomes(ROLE_NAMES.follower, call);
+  ctx.down({ call });
+}
+
+/** Proposes a command to the Raft log. If the command has `from` and `number`, its request is recorded as waiting. */
+export function propose<Command extends object>(
+  s: StoreServerState,
+  command: Command,
+  ctx: ServerContext,
+): void {
+  const { from, number } = command as Partial<RequestId>;
+  if (from !== undefined && number !== undefined) s.waiting = [...s.waiting, { from, number }];
+  ctx.down({ call: 'propose', command });
+}
+
+/**
+ * Removes the client request that is waiting for this command, so that it is answered only once.
+ * Returns true if there was one, meaning that this server received it as the current Raft leader.
+ */
+export function takeWaitingRequest(s: StoreServerState, { from, number }: RequestId): boolean {
+  const found = s.waiting.find((request) => request.from === from && request.number === number);
+  if (found === undefined) return false;
+  s.waiting = s.waiting.filter((request) => request !== found);
+  return true;
+}
+
+/** Records the role that Raft reports. Returns whether the server won or lost Raft leadership, or null if neither. */
+export function applyRoleChange(
+  s: StoreServerState,
+  {
+    role,
+    leader,
+    term,
+  }: { readonly role: string; readonly leader: NodeId | null; readonly term: number },
+  ctx: ServerContext,
+): 'won' | 'lost' | null {
+  const previousRole = s.role;
+  s.role = role === 'leader' || role === 'follower' ? role : 'candidate';
+  s.leader = leader;
+  s.term = term;
+  if (previousRole === s.role) return null;
+  ctx.becomes(ROLE_NAMES[s.role], 'raft');
+  if (s.role === 'leader') return 'won';
+  if (previousRole !== 'leader') return null;
+  s.waiting = [];
+  return 'lost';
+}
+
+export function listLiveServers(world: WorldView): readonly NodeId[] {
+  return world.ids.filter((id) => world.node(id).kind === 'replica' && world.node(id).up);
+}
+
+/** Returns the database of the live server that has applied the most entries, or null if all are down. */
+export function findLatestDatabase<Database>(world: WorldView): Database | null {
+  let latest: StoreServerState<Database> | null = null;
+  for (const id of listLiveServers(world)) {
+    const server = world.node(id).state as StoreServerState<Database>;
+    if (latest === null || server.applied > latest.applied) latest = server;
+  }
+  return latest?.database ?? null;
+}
