@@ -66,7 +66,7 @@ const CASES: readonly (readonly [string, Setup, readonly Command[], readonly str
     [{ atMs: 5000, do: 'pause', node: 'leader', forMs: 30_000 }],
     ['1'],
   ],
-  ['ring, restart', { algorithm: 'ring' }, [crash('n1'), restart(2100)], ['restart']],
+  ['ring, restart', { algorithm: 'ring' }, [crash('n1'), restart(2100)], ['3']],
 ];
 
 describe('a deviation', () => {

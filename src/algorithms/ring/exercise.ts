@@ -1,19 +1,20 @@
-/** Ring exercises: the form's fields, the conventions in which books differ, and the formulas. */
+/**
+ * Ring exercises: the form's fields, the conventions in which books differ, the formulas, and how a
+ * student would calculate the messages and rounds.
+ */
+import { groupBy } from '../../lib/groupBy';
 import type {
   AskedTopics,
   Convention,
+  Derivation,
   ExerciseDefinition,
   ExerciseDefinitions,
   MessageFormula,
+  SolvedExercise,
 } from '../../scenario/types';
 import { TO_CRASHED_NODES } from '../shared/countingConventions';
-import {
-  deriveChangRobertsMessages,
-  deriveChangRobertsRounds,
-  deriveListMessages,
-  deriveListRounds,
-} from './derivations';
-import type { RingParams } from './protocol/types';
+import { deriveSum, formatCount } from '../shared/derivations';
+import type { Params } from './protocol/types';
 
 const WINNER: Convention = {
   id: 'winner',
@@ -35,7 +36,7 @@ const PETERSON_LEADER: Convention = {
 
 /** The rules in which the books' versions of a variant differ. */
 function describeVariant(
-  { variant, winner }: RingParams,
+  { variant, winner }: Params,
   { asksRounds, counts, starters }: AskedTopics,
 ): readonly (string | false)[] {
   const worse = winner === 'min' ? 'higher' : 'lower';
@@ -58,7 +59,7 @@ function describeVariant(
 }
 
 function describeRules(resolved: object, asked: AskedTopics): readonly (string | false)[] {
-  const params = resolved as RingParams;
+  const params = resolved as Params;
   const { ackWaitUs, winner } = params;
   const skipping = ackWaitUs !== null && [
     `For every message, a node tries its successor first. If no ACK arrives${asked.asksRounds ? ` within ${ackWaitUs / 1000} rounds of sending` : ''}, it tries the next node.`,
@@ -71,6 +72,77 @@ function describeRules(resolved: object, asked: AskedTopics): readonly (string |
       'The node with that ID becomes the leader, not the last active node.',
     ...(asked.asksCost ? [...describeVariant(params, asked), ...(skipping || [])] : []),
   ];
+}
+
+/** Counts the hops of each ID. */
+function deriveChangRobertsMessages(
+  { ids, down, messages }: SolvedExercise,
+  type?: string,
+): Derivation<number> | null {
+  if (down.length > 0 || type === 'ELECTED') return null;
+  const elections = messages.filter((one) => one.type === 'ELECTION');
+  const trips = [...groupBy(elections, ({ fields }) => String(fields['id']))].map(([id, hops]) => {
+    const [start, end] = [hops[0]?.from, hops.at(-1)?.to];
+    const fate = start === end ? 'around the whole ring' : `to node ${end}, which discards it`;
+    return [hops.length, `ID ${id} makes ${formatCount(hops.length, 'hop')}, ${fate}.`] as const;
+  });
+  const announcement = [ids.length, `ELECTED makes ${formatCount(ids.length, 'hop')}.`] as const;
+  return deriveSum(type === undefined ? [...trips, announcement] : trips);
+}
+
+function deriveChangRobertsRounds({
+  ids,
+  down,
+  starters,
+  winner,
+}: SolvedExercise): Derivation<number> | null {
+  if (down.length > 0 || winner === null) return null;
+  const n = ids.length;
+  const getDistance = (id: string): number => (ids.indexOf(winner) - ids.indexOf(id) + n) % n;
+  const [nearest = winner] = starters.toSorted((a, b) => getDistance(a) - getDistance(b));
+  const hops = getDistance(nearest);
+  const wait = `The election reaches node ${winner} from initiator ${nearest} in ${formatCount(hops, 'round')}.`;
+  return deriveSum([
+    ...(hops > 0 ? [[hops, wait] as const] : []),
+    [
+      n,
+      `Node ${winner} ${hops > 0 ? 'then sends its ID' : 'is an initiator and sends its ID at once'}. The ID returns after ${n} rounds.`,
+    ],
+    [n, `ELECTED goes around the ring in ${n} more rounds.`],
+  ]);
+}
+
+function deriveListMessages(
+  { ids, down, starters, messages }: SolvedExercise,
+  type?: string,
+): Derivation<number> {
+  const live = ids.length - down.length;
+  const toCrashed = messages.some(({ to }) => down.includes(to)) ? down.length : 0;
+  const trip = live + toCrashed;
+  const result = starters.length * trip * (type === undefined ? 2 : 1);
+  const parts =
+    toCrashed > 0
+      ? `: ${live} to live nodes and ${toCrashed} to ${toCrashed > 1 ? 'crashed nodes' : 'the crashed node'}`
+      : '';
+  const trips = type === undefined ? ' × 2 trips (ELECTION and COORDINATOR)' : '';
+  const steps = [
+    `One trip around the ring takes ${trip} messages${parts}.`,
+    `Total: ${formatCount(starters.length, 'initiator')}${trips} × ${trip} = ${result}.`,
+  ];
+  return { steps, result };
+}
+
+function deriveListRounds({ ids, down, params }: SolvedExercise): Derivation<number> {
+  const live = ids.length - down.length;
+  const timeout = ((params as Params).ackWaitUs ?? 0) / 1000;
+  const trip = live + down.length * timeout;
+  const steps = [
+    down.length === 0
+      ? `One trip around the ring takes ${trip} rounds.`
+      : `One trip has ${live} hops to live nodes and ${formatCount(down.length, 'timeout')}: ${live} + ${down.length} × ${timeout} = ${trip} rounds.`,
+    `ELECTION and COORDINATOR make one trip each: 2 × ${trip} = ${2 * trip}.`,
+  ];
+  return { steps, result: 2 * trip };
 }
 
 /** Hirschberg-Sinclair and Peterson cannot skip a crashed node. */

@@ -1,113 +1,98 @@
 /**
  * Leader election on a ring, where each node sends only to its neighbors: two variants of
  * Chang-Roberts, the circulating list, Hirschberg-Sinclair and Peterson. Start reading at
- * `changRobertsLayer`. README.md lists the guarantees and limits.
+ * `protocol/changRoberts.ts`. README.md lists the guarantees and limits.
  */
-import type { Algorithm, VariantOverrides, ProtocolLayer } from '../../engine/protocol';
-import { findLeaderWithMostFollowers } from '../../sdk/findLeaderWithMostFollowers';
-import { buildRuleConditionEvaluators, buildPseudocode } from '../../sdk/ruleTable';
-import type { RuleTable } from '../../sdk/ruleTable';
+import type { Algorithm, TextbookTiming } from '../../engine/protocol';
+import { defineAlgorithm } from '../../sdk/defineAlgorithm';
+import { about } from './presentation/about';
 import {
   changRobertsPresentation,
   hirschbergSinclairPresentation,
-  circulatingListPresentation,
-  passiveChangRobertsPresentation,
+  listPresentation,
   petersonPresentation,
-} from './presentation/visuals';
-import { RING_ELECTION_MESSAGES } from './protocol/messages';
-import { createRingParamSpecs, resolveRingParams } from './protocol/params';
-import {
-  changRobertsLayer,
-  hirschbergSinclairLayer,
-  circulatingListLayer,
-  petersonLayer,
-} from './protocol/handlerTables';
+} from './presentation/index';
 import {
   changRobertsRules,
   hirschbergSinclairRules,
-  circulatingListRules,
-  passiveChangRobertsRules,
+  listRules,
+  passiveRules,
   petersonRules,
 } from './presentation/rules';
+import { changRoberts } from './protocol/changRoberts';
+import { hirschbergSinclair } from './protocol/hirschbergSinclair';
+import { circulatingList } from './protocol/list';
+import { electionMessages } from './protocol/messages';
+import { deriveParams, intactRingParams, listParams, params } from './protocol/params';
+import { peterson } from './protocol/peterson';
 
-function createVariant(
-  layer: ProtocolLayer,
-  table: RuleTable,
-  presentation: Algorithm['presentation'],
-  skipsCrashedNodes: Parameters<typeof createRingParamSpecs>[0],
-): VariantOverrides {
-  return {
-    kinds: { replica: { parts: { ring: layer }, order: ['ring'] } },
-    params: createRingParamSpecs(skipsCrashedNodes),
-    rules: buildPseudocode(table),
-    presentation,
-    textbookTiming: {
-      // An ACK takes two delays, and must arrive before its timeout.
-      params: { initiators: 'detector', ...(skipsCrashedNodes === 'always' && { ackWaitMs: 3 }) },
-      backgroundTimers: ['ping', 'restart'],
-      timerParams: {
-        pingEveryMs: { starts: ['ping'], implies: { pingWaitMs: 3 } },
-        pingWaitMs: { needs: 'pingEveryMs' },
-        restartMs: { starts: ['restart'] },
-      },
-    },
-  };
-}
+const textbookTiming: TextbookTiming = {
+  params: { initiators: 'detector' },
+  backgroundTimers: ['ping', 'restart'],
+  timerParams: {
+    pingEveryMs: { starts: ['ping'], implies: { pingWaitMs: 3 } },
+    pingWaitMs: { needs: 'pingEveryMs' },
+    restartMs: { starts: ['restart'] },
+  },
+};
 
-const changRoberts = createVariant(
-  changRobertsLayer,
-  changRobertsRules,
-  changRobertsPresentation,
-  'can',
-);
-
-export const algorithm: Algorithm = {
+const definition = defineAlgorithm({
   id: 'ring',
   version: 2,
-  idea: 'Nodes pass IDs around a ring. The node whose ID travels all the way around becomes the coordinator (leader).',
-  leadershipRule: 'component',
+  description:
+    'Nodes pass IDs around a ring. The node whose ID travels all the way around becomes the coordinator (leader).',
   ranksNodes: true,
-  topology: { requires: 'ring' },
   // A ring election may never finish: a message can be lost, or circulate forever because the node
   // that would stop it is down.
   recovers: false,
   forwardsDuplicates: true,
-  variantNames: ['chang-roberts', 'passive', 'list', 'hirschberg-sinclair', 'peterson'],
+  params,
+  deriveParams,
+  heartbeats: ['PING', 'PONG', 'ACK'],
+  electionMessages,
   variants: {
-    'chang-roberts': changRoberts,
-    passive: createVariant(
-      changRobertsLayer,
-      passiveChangRobertsRules,
-      passiveChangRobertsPresentation,
-      'can',
-    ),
-    list: createVariant(
-      circulatingListLayer,
-      circulatingListRules,
-      circulatingListPresentation,
-      'always',
-    ),
-    'hirschberg-sinclair': createVariant(
-      hirschbergSinclairLayer,
-      hirschbergSinclairRules,
-      hirschbergSinclairPresentation,
-      'never',
-    ),
-    peterson: createVariant(petersonLayer, petersonRules, petersonPresentation, 'never'),
+    'chang-roberts': {
+      nodeKinds: { replica: { layers: { ring: changRoberts } } },
+      rules: changRobertsRules,
+      about: about.changRoberts,
+      presentation: changRobertsPresentation,
+      textbookTiming,
+    },
+    passive: {
+      nodeKinds: { replica: { layers: { ring: changRoberts } } },
+      rules: passiveRules,
+      about: about.passive,
+      presentation: changRobertsPresentation,
+      textbookTiming,
+    },
+    list: {
+      nodeKinds: { replica: { layers: { ring: circulatingList } } },
+      params: listParams,
+      rules: listRules,
+      about: about.list,
+      presentation: listPresentation,
+      // An ACK takes two delays, and must arrive before its timeout.
+      textbookTiming: { ...textbookTiming, params: { ...textbookTiming.params, ackWaitMs: 3 } },
+    },
+    'hirschberg-sinclair': {
+      nodeKinds: { replica: { layers: { ring: hirschbergSinclair } } },
+      params: intactRingParams,
+      rules: hirschbergSinclairRules,
+      about: about.hirschbergSinclair,
+      presentation: hirschbergSinclairPresentation,
+      textbookTiming,
+    },
+    peterson: {
+      nodeKinds: { replica: { layers: { ring: peterson } } },
+      params: intactRingParams,
+      rules: petersonRules,
+      about: about.peterson,
+      presentation: petersonPresentation,
+      textbookTiming,
+    },
   },
-  params: createRingParamSpecs('can'),
-  kinds: changRoberts.kinds ?? {},
-  candidates: 'replica',
-  resolveParams: resolveRingParams,
-  authority: findLeaderWithMostFollowers,
-  electionMessages: RING_ELECTION_MESSAGES,
-  rules: buildPseudocode(changRobertsRules),
-  presentation: changRobertsPresentation,
-  guards: buildRuleConditionEvaluators({
-    ...changRobertsRules,
-    ...passiveChangRobertsRules,
-    ...circulatingListRules,
-    ...hirschbergSinclairRules,
-    ...petersonRules,
-  }),
-};
+});
+
+// The `topology` option of the SDK would remove all other network links. This ring is only logical:
+// pings and skipped nodes need the full mesh.
+export const algorithm: Algorithm = { ...definition, topology: { requires: 'ring' } };

@@ -6,21 +6,16 @@ import {
   overrideConditions,
 } from '../../../fuzz/mutation/defineBug';
 import { castLayerState, wrapMessageHandler } from '../../../fuzz/mutation/mutationHelpers';
-import { getRingCaptionValues } from '../presentation/captionValues';
+import { getCaptionValues } from '../presentation/captionValues';
 import { changRobertsRules } from '../presentation/rules';
-import { acknowledgeAndDeduplicate } from '../protocol/messageForwarding';
-import { adoptLeaderByNumericId } from '../protocol/roleTransitions';
-import { getOwnNumericId } from '../protocol/topology';
-import type {
-  ElectedMessage,
-  RingMessageContext,
-  RingNodeState,
-  RingParams,
-} from '../protocol/types';
+import { acknowledgeAndDeduplicate } from '../protocol/forwarding';
+import { adoptLeaderById } from '../protocol/roles';
+import { getOwnId } from '../protocol/ids';
+import type { ChangRobertsMessages, RingMessageContext, State, Params } from '../protocol/types';
 
-const defineBug = createBugFactory<RingNodeState, RingParams>({
+const defineBug = createBugFactory<State, Params>({
   table: changRobertsRules,
-  getCaptionValues: getRingCaptionValues,
+  getCaptionValues,
   variants: ['chang-roberts'],
 });
 
@@ -102,14 +97,14 @@ export const electedNotForwarded = defineBug({
   property: 'G2',
   consequence: 'Some nodes never learn who won',
   mutate: wrapMessageHandler('ELECTED', () => (state, message, context) => {
-    const s = castLayerState<RingNodeState>(state);
-    const m = message as ElectedMessage;
+    const s = castLayerState<State>(state);
+    const m = message as ChangRobertsMessages['ELECTED'];
     const ctx = context as unknown as RingMessageContext;
     if (!acknowledgeAndDeduplicate(s, m, ctx)) return;
-    const own = getOwnNumericId(ctx);
+    const own = getOwnId(ctx);
     if (ctx.when('CR8', m.id === own, { id: m.id, own })) return;
     ctx.rule('CR7');
-    adoptLeaderByNumericId(s, m.id, 'announced', ctx);
+    adoptLeaderById(s, m.id, 'announced', ctx);
   }),
   changes: {
     CR7: {

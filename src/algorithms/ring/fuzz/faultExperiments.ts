@@ -9,36 +9,18 @@ import {
   getSelfDeclaredLeadersAtEnd,
   hadSplitBrain,
 } from '../../../fuzz/coverage/finishedRunQueries';
-import type { FaultExperiment } from '../../../fuzz/coverage/types';
+import { defineFaultExperiments } from '../../../fuzz/coverage/defineFaultExperiments';
 
 /** IDs of the properties that must hold under any fault. */
 const INVARIANTS = ['G1', 'G5'];
 
 type Params = NonNullable<Scenario['params']>;
 
-/** Five nodes with n5 as the initial leader. */
-function createFiveNodeScenario(
-  seed: string,
-  untilMs: number,
-  params: Params,
-  commands: readonly Command[],
-): Scenario {
-  return {
-    v: 2,
-    algorithm: 'ring',
-    nodes: 5,
-    seed,
-    commands,
-    untilMs,
-    params,
-    initial: { leader: 'n5' },
-  };
-}
+const FIVE_NODES = { v: 2, algorithm: 'ring', nodes: 5 } as const;
 
-function createExperiment(
-  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'mustHold'> & Partial<FaultExperiment>,
-): FaultExperiment {
-  return { algorithm: 'ring', properties: INVARIANTS, mustHold: INVARIANTS, ...rest };
+/** Five nodes with n5 as the initial leader. */
+function createScenario(seed: string, params: Params, commands: readonly Command[]): Scenario {
+  return { ...FIVE_NODES, seed, commands, untilMs: 4000, params, initial: { leader: 'n5' } };
 }
 
 /** The leader crashes, and a follower then suspects it. */
@@ -49,93 +31,59 @@ const LEADER_FAILURE: readonly Command[] = [
 
 const RECOVERY_PARAMS: Params = { ackWaitMs: 50, restartMs: 600 };
 
-const brokenRing = createExperiment({
-  id: 'ring/broken',
-  what: 'The election stalls forever, and no node believes it is the coordinator.',
-  fault: 'the crashed coordinator cannot be skipped (control: acknowledgments are enabled)',
-  scenario: (seed, isFaulty) =>
-    createFiveNodeScenario(seed, 4000, isFaulty ? {} : RECOVERY_PARAMS, LEADER_FAILURE),
-  showsEffect: (run) => isLeaderlessAtEndOfRun(run) && !hadSplitBrain(run),
-});
-
-const messageLoss = createExperiment({
-  id: 'ring/loss',
-  what: 'A lost message goes undetected, so the election never finishes.',
-  fault: 'half of all messages are lost',
-  scenario: (seed, isFaulty) => ({
-    v: 2,
-    algorithm: 'ring',
-    nodes: 5,
-    seed,
-    network: { loss: isFaulty ? 0.5 : 0 },
-    untilMs: 900,
-  }),
-  showsEffect: (run) => isLeaderlessAtEndOfRun(run),
-});
-
-const partition = createExperiment({
-  id: 'ring/partition',
-  what: 'Each side skips the nodes it cannot reach, which results in two rings with two coordinators.',
-  fault: 'the network is partitioned',
-  scenario: (seed, isFaulty) =>
-    createFiveNodeScenario(
+export const faultExperiments = defineFaultExperiments('ring', INVARIANTS, {
+  broken: {
+    what: 'The election stalls forever, and no node believes it is the coordinator.',
+    fault: 'the crashed coordinator cannot be skipped (control: acknowledgments are enabled)',
+    scenario: (seed, isFaulty) =>
+      createScenario(seed, isFaulty ? {} : RECOVERY_PARAMS, LEADER_FAILURE),
+    showsEffect: (run) => isLeaderlessAtEndOfRun(run) && !hadSplitBrain(run),
+  },
+  loss: {
+    what: 'A lost message goes undetected, so the election never finishes.',
+    fault: 'half of all messages are lost',
+    scenario: (seed, isFaulty) => ({
+      ...FIVE_NODES,
       seed,
-      4000,
-      { variant: 'list', pingEveryMs: 300 },
-      isFaulty ? [{ atMs: [300, 500], do: 'partition', groups: [['n4', 'n5'], ['rest']] }] : [],
-    ),
-  showsEffect: (run) => getSelfDeclaredLeadersAtEnd(run).length > 1,
+      network: { loss: isFaulty ? 0.5 : 0 },
+      untilMs: 900,
+    }),
+    showsEffect: isLeaderlessAtEndOfRun,
+  },
+  partition: {
+    what: 'Each side skips the nodes it cannot reach, which results in two rings with two coordinators.',
+    fault: 'the network is partitioned',
+    scenario: (seed, isFaulty) =>
+      createScenario(
+        seed,
+        { variant: 'list', pingEveryMs: 300 },
+        isFaulty ? [{ atMs: [300, 500], do: 'partition', groups: [['n4', 'n5'], ['rest']] }] : [],
+      ),
+    showsEffect: (run) => getSelfDeclaredLeadersAtEnd(run).length > 1,
+  },
+  'winner-dies': {
+    what: 'No node can win, because the node whose ID eliminated all the others crashed before that ID returned.',
+    fault: 'n5 crashes while its ID is circulating (control: no crash)',
+    scenario: (seed, isFaulty) => ({
+      ...FIVE_NODES,
+      seed,
+      network: { delayMs: 10 },
+      params: { ackWaitMs: 50, pingEveryMs: 10_000 },
+      // Crash n5 when its ID has passed every node on the ring except the last one.
+      commands: isFaulty ? [{ atMs: [41, 49], do: 'crash', node: 'n5' }] : [],
+      untilMs: 3000,
+    }),
+    showsEffect: isLeaderlessAtEndOfRun,
+  },
+  'slow-acknowledgement': {
+    what: 'A node skips all the other nodes and becomes a second coordinator.',
+    fault: 'acknowledgments take twice as long as the ACK timeout',
+    scenario: (seed, isFaulty) => ({
+      ...createScenario(seed, { variant: 'list', pingEveryMs: 10_000 }, [
+        { atMs: [400, 500], do: 'timeout', node: 'n2' },
+      ]),
+      network: { delayMs: isFaulty ? 50 : 10 },
+    }),
+    showsEffect: (run) => hadSplitBrain(run),
+  },
 });
-
-const winnerCrash = createExperiment({
-  id: 'ring/winner-dies',
-  what: 'No node can win, because the node whose ID eliminated all the others crashed before that ID returned.',
-  fault: 'n5 crashes while its ID is circulating (control: no crash)',
-  scenario: (seed, isFaulty) => ({
-    v: 2,
-    algorithm: 'ring',
-    nodes: 5,
-    seed,
-    network: { delayMs: 10 },
-    params: { ackWaitMs: 50, pingEveryMs: 10_000 },
-    // Crash n5 when its ID has passed every node on the ring except the last one.
-    commands: isFaulty ? [{ atMs: [41, 49], do: 'crash', node: 'n5' }] : [],
-    untilMs: 3000,
-  }),
-  showsEffect: (run) => isLeaderlessAtEndOfRun(run),
-});
-
-const slowAcknowledgment = createExperiment({
-  id: 'ring/slow-acknowledgement',
-  what: 'A node skips all the other nodes and becomes a second coordinator.',
-  fault: 'acknowledgments take twice as long as the ACK timeout',
-  scenario: (seed, isFaulty) => ({
-    ...createFiveNodeScenario(seed, 4000, { variant: 'list', pingEveryMs: 10_000 }, [
-      { atMs: [400, 500], do: 'timeout', node: 'n2' },
-    ]),
-    network: { delayMs: isFaulty ? 50 : 10 },
-  }),
-  showsEffect: (run) => hadSplitBrain(run),
-});
-
-/** A scenario in which a PING from n1 reaches n3 only after n3 has started following n4. */
-export function createLatePingScenario(seed: string): Scenario {
-  return {
-    v: 2,
-    algorithm: 'ring',
-    nodes: 4,
-    seed,
-    initial: { leader: 'n3' },
-    untilMs: 1500,
-    network: { delayMs: [5, 15], links: { 'n1>n3': { delayMs: 400 } } },
-    commands: [{ atMs: [990, 999], do: 'timeout', node: 'n4' }],
-  };
-}
-
-export const faultExperiments: readonly FaultExperiment[] = [
-  brokenRing,
-  messageLoss,
-  partition,
-  winnerCrash,
-  slowAcknowledgment,
-];

@@ -1,10 +1,10 @@
 /** Extracts the placeholder values for ring election captions from a step. */
 import type { NodeId, RuleConditionValues } from '../../../engine/protocol';
 import type { RuleCaptionContext } from '../../../sdk/ruleTable';
-import type { RingParams, RingNodeState } from '../protocol/types';
+import type { Params, State } from '../protocol/types';
 import { formatClause } from '../../../lib/nodeNames';
 
-type RingStep = RuleCaptionContext<RingNodeState, RingParams>;
+type RuleStep = RuleCaptionContext<State, Params>;
 
 /** The words that captions use for a winning ID, for each value of the `winner` parameter. */
 const COMPARISON_WORDS = {
@@ -13,13 +13,13 @@ const COMPARISON_WORDS = {
 } as const;
 
 /** Returns the first message that this step sent around the ring. ACK messages are ignored. */
-export function findFirstSentRingMessage({ step }: RingStep) {
+export function findFirstSent({ step }: RuleStep) {
   const sends = step.effects.filter((effect) => effect.do === 'send');
   return sends.find(({ message }) => message.type !== 'ACK');
 }
 
 /** Returns the values for the `{{placeholders}}` that any ring election caption may use. */
-export function getRingCaptionValues(ruleStep: RingStep): RuleConditionValues {
+export function getCaptionValues(ruleStep: RuleStep): RuleConditionValues {
   const { step, before, params } = ruleStep;
   const { world, node, message } = step;
   const id = (message?.['id'] ?? null) as number | null;
@@ -30,17 +30,17 @@ export function getRingCaptionValues(ruleStep: RingStep): RuleConditionValues {
     id,
     type: message?.type ?? '',
     holder: world.candidates.find((other) => world.node(other).priority === id) ?? id,
-    next: findFirstSentRingMessage(ruleStep)?.to ?? '',
+    next: findFirstSent(ruleStep)?.to ?? '',
   };
 }
 
-export function describeLeaderSuspicionCause({ step, before }: RingStep): RuleConditionValues {
+export function describeSuspicion({ step, before }: RuleStep): RuleConditionValues {
   if (before.leader === null || before.leader === step.node) return { cause: 'forced' };
   return { cause: before.awaitingPong ? 'silent' : 'suspects' };
 }
 
 /** Names the message that an ACK acknowledges. */
-export function describeAcknowledgedMessage({ message, before }: RingStep): RuleConditionValues {
+export function describeAcknowledgedMessage({ message, before }: RuleStep): RuleConditionValues {
   const token = before.unacked.find(
     (pending) =>
       pending.token.origin === message['origin'] && pending.token.number === message['number'],
@@ -54,7 +54,7 @@ export function describeAcknowledgedMessage({ message, before }: RingStep): Rule
   };
 }
 
-export function formatCirculatingNodeList({ message }: RingStep): string {
+export function formatList({ message }: RuleStep): string {
   const list = message['list'] as readonly NodeId[];
   return list.length <= 6 ? list.join(', ') : `${list.slice(0, 3).join(', ')} … ${list.at(-1)}`;
 }

@@ -4,7 +4,7 @@
  * which rule applies.
  */
 import { formatPseudocodeValue } from '../../../sdk/ruleConditionHelpers';
-import type { RuleCondition, RuleDefinition, TypedRuleTable } from '../../../sdk/ruleTable';
+import type { RuleCondition, TypedRuleTable } from '../../../sdk/ruleTable';
 import {
   createRuleCondition,
   createEqualsCondition,
@@ -13,16 +13,16 @@ import {
 } from '../../shared/ruleConditionFormatters';
 import { didStepApplyRule } from '../../shared/stepPredicates';
 import { createPingRules } from '../../shared/pingDetectorRuleTable';
-import type { RingParams, RingNodeState } from '../protocol/types';
+import type { Params, State } from '../protocol/types';
 import {
   describeAcknowledgedMessage,
-  describeLeaderSuspicionCause,
-  findFirstSentRingMessage,
-  formatCirculatingNodeList,
-  getRingCaptionValues,
+  describeSuspicion,
+  findFirstSent,
+  formatList,
+  getCaptionValues,
 } from './captionValues';
 
-type RingRules = TypedRuleTable<RingNodeState, RingParams>;
+type Rules = TypedRuleTable<State, Params>;
 
 const CHANG = 'Chang, Roberts 1979; Coulouris et al., ring-based election';
 const MERZ = 'S. Merz, TLA+ specification ChangRoberts';
@@ -33,12 +33,10 @@ const CONCLAVE_SOURCE = 'Conclave’s choice (not specified in the sources)';
 
 const START = 'On start, restart or suspected failure';
 const START_ELECTION = 'Starting an election';
-const ELECTION = 'On ELECTION';
+const ON_ELECTION = 'On ELECTION';
 const ON_ELECTED = 'On ELECTED';
 
-/**
- * Builds a displayed condition that shows the received ID next to the node's own or temporary ID.
- */
+/** Builds a displayed condition that shows the received ID next to the node's own or temporary ID. */
 const withIds = (text: string, name = 'own'): RuleCondition =>
   createRuleCondition(
     text,
@@ -56,7 +54,7 @@ const IS_NOT_OWN = withIds('x ≠ id');
 const compareIds =
   (operators: { max: string; min: string }): RuleCondition =>
   ({ id, own }, { params }) => ({
-    text: `x ${operators[(params as RingParams).winner]} id`,
+    text: `x ${operators[(params as Params).winner]} id`,
     value: `${formatPseudocodeValue(id)} ${Number(id) < Number(own) ? '<' : '>'} ${formatPseudocodeValue(own)}`,
   });
 
@@ -70,7 +68,7 @@ const withUnacked =
   (text: string): RuleCondition =>
   (_, { before }) => ({
     text,
-    value: formatPseudocodeValue((before as RingNodeState).unacked.map(({ to }) => to)),
+    value: formatPseudocodeValue((before as State).unacked.map(({ to }) => to)),
   });
 
 const withPhase = (text: string): RuleCondition =>
@@ -80,7 +78,7 @@ const withPhase = (text: string): RuleCondition =>
       `phase ${formatPseudocodeValue(phase)}, now ${formatPseudocodeValue(currentPhase)}; ${formatPseudocodeValue(status)}`,
   );
 
-// Caption fragment that several ring variants share.
+// Caption fragments that several ring variants share.
 
 const SENDS_ID = 'sends ELECTION({{own}}) to its successor, {{next}}.';
 const DISCARDS = '{{node}} discards ID {{id}}, because its own ID is {{better}}.';
@@ -92,10 +90,8 @@ const LEARNS =
 const COMPLETES = 'The {{type}} message returns to {{node}}, which completes the election.';
 const UNEXPECTED = '{{node}} ignores the {{type}} message, which it was not expecting.';
 
-/**
- * Builds the rules that start an election. The text `action` is appended to each rule's caption.
- */
-function createStartRules(action: string): RingRules {
+/** Builds the rules that start an election. The text `action` is appended to each rule's caption. */
+function createStartRules(action: string): Rules {
   return {
     ST1: {
       group: START,
@@ -141,7 +137,7 @@ function createStartRules(action: string): RingRules {
         suspects: `{{node}} suspects that {{leader}} has crashed and initiates an election. It ${action}`,
         forced: `{{node}} initiates an election. It ${action}`,
       },
-      getValues: describeLeaderSuspicionCause,
+      getValues: describeSuspicion,
     },
     SU2: {
       group: START,
@@ -161,7 +157,7 @@ const pingRules = createPingRules({
 
 const FORWARDING = { group: 'Forwarding and acknowledgments', source: LIST };
 
-const forwardingRules: RingRules = {
+const forwardingRules: Rules = {
   PA1: {
     ...FORWARDING,
     if: 'acknowledgments are enabled',
@@ -208,7 +204,7 @@ const forwardingRules: RingRules = {
 };
 
 /** Builds the rule table of a variant that can skip crashed nodes and retry an election. */
-function addRecoveryRules(action: string, own: RingRules): RingRules {
+function addRecoveryRules(action: string, own: Rules): Rules {
   return {
     ...createStartRules(action),
     SU3: {
@@ -228,7 +224,7 @@ function addRecoveryRules(action: string, own: RingRules): RingRules {
 
 const { CR2, CR4, CR5, CR7, CR8 } = {
   CR2: {
-    group: ELECTION,
+    group: ON_ELECTION,
     source: CHANG,
     else: { of: 'CR5', if: IS_NOT_OWN },
     if: OUTRANKS,
@@ -236,7 +232,7 @@ const { CR2, CR4, CR5, CR7, CR8 } = {
     caption: '{{node}} forwards ID {{id}} to {{next}}, because that ID is {{better}} than its own.',
   },
   CR4: {
-    group: ELECTION,
+    group: ON_ELECTION,
     source: CHANG,
     else: { of: 'CR2', if: IS_OUTRANKED },
     if: 'i is a participant',
@@ -244,7 +240,7 @@ const { CR2, CR4, CR5, CR7, CR8 } = {
     caption: DISCARDS,
   },
   CR5: {
-    group: ELECTION,
+    group: ON_ELECTION,
     source: CHANG,
     if: IS_OWN,
     lines: ['if x = id: leader := i; send ELECTED(id) to successor'],
@@ -264,7 +260,7 @@ const { CR2, CR4, CR5, CR7, CR8 } = {
     lines: ['on ELECTED(id): the election is complete'],
     caption: COMPLETES,
   },
-} satisfies Record<string, RuleDefinition>;
+} satisfies Rules;
 
 export const changRobertsRules = addRecoveryRules(SENDS_ID, {
   CR1: {
@@ -274,7 +270,7 @@ export const changRobertsRules = addRecoveryRules(SENDS_ID, {
   },
   CR2,
   CR3: {
-    group: ELECTION,
+    group: ON_ELECTION,
     source: CHANG,
     else: { of: 'CR4', if: 'i is not a participant' },
     lines: ['if id outranks x and i is not a participant: send ELECTION(id)'],
@@ -287,7 +283,7 @@ export const changRobertsRules = addRecoveryRules(SENDS_ID, {
   CR8,
 });
 
-export const passiveChangRobertsRules = addRecoveryRules(SENDS_ID, {
+export const passiveRules = addRecoveryRules(SENDS_ID, {
   CR1: {
     group: START_ELECTION,
     source: MERZ,
@@ -297,7 +293,7 @@ export const passiveChangRobertsRules = addRecoveryRules(SENDS_ID, {
   CR4: { ...CR4, source: MERZ, lines: ['if id outranks x and i is a candidate: discard x'] },
   CR5,
   CR9: {
-    group: ELECTION,
+    group: ON_ELECTION,
     source: CONCLAVE_SOURCE,
     // This branch is reached only by a candidate or the leader, because rule CR6 handles all other
     // nodes.
@@ -305,7 +301,7 @@ export const passiveChangRobertsRules = addRecoveryRules(SENDS_ID, {
       of: 'CR4',
       if: (_, { before }) => ({
         text: 'i is the leader',
-        value: `leader ${formatPseudocodeValue((before as RingNodeState).leader)}`,
+        value: `leader ${formatPseudocodeValue((before as State).leader)}`,
       }),
     },
     lines: ['if id outranks x and i is the leader: discard x; send ELECTED(id)'],
@@ -313,7 +309,7 @@ export const passiveChangRobertsRules = addRecoveryRules(SENDS_ID, {
       '{{node}} discards ID {{id}}, because its own ID is {{better}}. It is already the coordinator, so it resends ELECTED.',
   },
   CR6: {
-    group: ELECTION,
+    group: ON_ELECTION,
     source: MERZ,
     else: { of: 'CR5', if: IS_NOT_OWN },
     if: 'i is neither a candidate nor the leader',
@@ -324,14 +320,12 @@ export const passiveChangRobertsRules = addRecoveryRules(SENDS_ID, {
   CR8,
 });
 
-// Rule table of the circulating list election.
-
-export const circulatingListRules = addRecoveryRules(
+export const listRules = addRecoveryRules(
   'sends ELECTION to {{next}}, with only itself on the list.',
   {
     LI1: { group: START_ELECTION, source: LIST, lines: ['send ELECTION(i, [i]) to successor'] },
     LI2: {
-      group: ELECTION,
+      group: ON_ELECTION,
       source: LIST,
       else: { of: 'LI4', if: 'i is not on the list' },
       lines: ['if i is not on the list: append i; forward the message'],
@@ -342,11 +336,11 @@ export const circulatingListRules = addRecoveryRules(
           '{{node}} adds itself to the list started by {{initiator}} and forwards ELECTION to {{next}}. It does not yet know that {{next}} is down.',
       },
       getValues: (ruleStep) => ({
-        isNextUp: ruleStep.step.world.node(findFirstSentRingMessage(ruleStep)?.to ?? '').up,
+        isNextUp: ruleStep.step.world.node(findFirstSent(ruleStep)?.to ?? '').up,
       }),
     },
     LI3: {
-      group: ELECTION,
+      group: ON_ELECTION,
       source: LIST,
       if: withInitiator('i is the initiator'),
       lines: [
@@ -356,12 +350,12 @@ export const circulatingListRules = addRecoveryRules(
       caption:
         'The list ({{list}}) returns to {{node}}, and {{leader}} has the {{best}} ID on it. Now {{node}} sends COORDINATOR to {{next}}.',
       getValues: (ruleStep) => ({
-        list: formatCirculatingNodeList(ruleStep),
+        list: formatList(ruleStep),
         leader: ruleStep.after.leader,
       }),
     },
     LI4: {
-      group: ELECTION,
+      group: ON_ELECTION,
       source: CONCLAVE_SOURCE,
       if: [withInitiator('i is not the initiator'), 'i is on the list'],
       lines: ['if i is on the list but is not the initiator: discard the message'],
@@ -391,12 +385,10 @@ export const circulatingListRules = addRecoveryRules(
   },
 );
 
-// The heading and citation that the UI shows for the Hirschberg-Sinclair rules that handle PROBE.
-
 const ON_PROBE = { group: 'On PROBE(x, phase, hops)', source: HIRSCHBERG };
 const ON_REPLY = { group: 'On REPLY(x, phase)', source: HIRSCHBERG };
 
-export const hirschbergSinclairRules: RingRules = {
+export const hirschbergSinclairRules: Rules = {
   ...createStartRules('sends PROBE({{own}}) to both of its neighbors.'),
   HS1: {
     group: START_ELECTION,
@@ -440,7 +432,7 @@ export const hirschbergSinclairRules: RingRules = {
       other: '{{node}} forwards the REPLY for {{holder}} to {{next}}.',
     },
     getValues: (ruleStep) => {
-      const { holder, next } = getRingCaptionValues(ruleStep);
+      const { holder, next } = getCaptionValues(ruleStep);
       return { isLastHop: holder === next };
     },
   },
@@ -459,7 +451,7 @@ export const hirschbergSinclairRules: RingRules = {
     },
     getValues: (ruleStep) => ({
       advances: ruleStep.after.phase > ruleStep.before.phase,
-      hops: Number(findFirstSentRingMessage(ruleStep)?.message['hopsLeft'] ?? 0),
+      hops: Number(findFirstSent(ruleStep)?.message['hopsLeft'] ?? 0),
     }),
   },
   HS8: {
@@ -485,11 +477,9 @@ export const hirschbergSinclairRules: RingRules = {
   ...pingRules,
 };
 
-// The heading and citation that the UI shows for Peterson's rules that handle ELECTION.
+const ON_PETERSON_ELECTION = { group: ON_ELECTION, source: PETERSON };
 
-const ON_ELECTION = { group: ELECTION, source: PETERSON };
-
-export const petersonRules: RingRules = {
+export const petersonRules: Rules = {
   ...createStartRules(SENDS_ID),
   PD1: {
     group: START_ELECTION,
@@ -497,14 +487,14 @@ export const petersonRules: RingRules = {
     lines: ['tid := id; send ELECTION(tid, first) to successor'],
   },
   PD2: {
-    ...ON_ELECTION,
+    ...ON_PETERSON_ELECTION,
     else: { of: 'PD6', if: withIds('x ≠ tid', 'tid') },
     lines: ['on ELECTION(x, first), x ≠ tid: ntid := x; send ELECTION(x, second)'],
     caption:
       '{{node}}, whose temporary ID is {{tid}}, receives ELECTION({{id}}) from the previous candidate and forwards it to {{next}}.',
   },
   PD3: {
-    ...ON_ELECTION,
+    ...ON_PETERSON_ELECTION,
     else: { of: 'PD8', if: 'the first message of this phase has arrived' },
     if: 'ntid outranks both tid and x',
     lines: [
@@ -515,27 +505,27 @@ export const petersonRules: RingRules = {
       'ID {{ntid}} is {{better}} than both {{tid}} and {{id}}, so {{node}} adopts it as its temporary ID and sends ELECTION({{ntid}}) to {{next}}.',
   },
   PD4: {
-    ...ON_ELECTION,
+    ...ON_PETERSON_ELECTION,
     else: { of: 'PD3', if: 'ntid does not outrank both tid and x' },
     lines: ['  else: become a relay'],
     caption:
       'ID {{ntid}} is not {{better}} than both {{tid}} and {{id}}, so {{node}} drops out. From now on, it only relays messages.',
   },
   PD5: {
-    ...ON_ELECTION,
+    ...ON_PETERSON_ELECTION,
     if: createEqualsCondition('status', 'outbid'),
     lines: ['if i is a relay: forward the message'],
     caption: RELAYS,
   },
   PD6: {
-    ...ON_ELECTION,
+    ...ON_PETERSON_ELECTION,
     if: withIds('x = tid', 'tid'),
     lines: ['on ELECTION(x, first), x = tid: x has won; send ELECTED(x)'],
     caption:
       '{{node}} receives its temporary ID back in ELECTION({{id}}), so {{holder}} has won. It sends ELECTED({{id}}) to {{next}}.',
   },
   PD8: {
-    ...ON_ELECTION,
+    ...ON_PETERSON_ELECTION,
     if: 'the first message of this phase has not arrived',
     lines: ['on ELECTION(x, second) with no preceding first: ignore it'],
     // Even an unexpected message makes a non-participant join the election.

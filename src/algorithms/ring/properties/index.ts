@@ -1,16 +1,11 @@
-/**
- * Lists the correctness properties of the ring elections. The checkers read only states and
- * messages, so they are independent of the handlers.
- */
-import { forwardingRulesProperty, winRequiresFullLapProperty } from './nodeRuleProperties';
-import { ringMessageCountProperty } from './messageCountProperty';
-import { singleWinnerProperty, ringElectionTerminatesProperty } from './electionOutcomeProperties';
-import type { Property } from '../../../properties/types';
+/** The properties of the ring elections. They read only states and messages, never the handlers. */
+import { forwardingRules, winRequiresFullLap } from './nodeRules';
+import { messageCount, singleWinner, terminates } from './outcome';
 
-export const properties: readonly Property[] = [
-  winRequiresFullLapProperty,
-  singleWinnerProperty,
-  ringElectionTerminatesProperty,
-  ringMessageCountProperty,
-  forwardingRulesProperty,
+export const properties = [
+  winRequiresFullLap,
+  singleWinner,
+  terminates,
+  messageCount,
+  forwardingRules,
 ];

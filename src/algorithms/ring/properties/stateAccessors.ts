@@ -1,32 +1,18 @@
-/**
- * Helpers that the ring property checkers use to read states and messages from a step. They do not
- * depend on the handlers.
- */
-import type { RingParams, RingNodeState } from '../protocol/types';
+/** Typed access to the states and messages in a step. */
+import type { Params, State } from '../protocol/types';
 import type { AnyMessage, Step } from '../../../engine/protocol';
 import { readNodeTransition } from '../../../properties/stepAccessors';
-import type { NodeTransition as SteppedNode } from '../../../properties/stepAccessors';
+import type { NodeTransition } from '../../../properties/stepAccessors';
 
-/** A node with its state before and after a step. */
-export type RingNodeTransition = SteppedNode<RingNodeState>;
+export type Transition = NodeTransition<State>;
 
-/**
- * Returns the ring node that ran in this step with its state before and after, or null if no node
- * ran.
- */
-export const getRingNodeTransition = readNodeTransition<RingNodeState>;
+export const getTransition = readNodeTransition<State>;
 
-export function getRingParams(step: Step): RingParams {
-  return step.params as RingParams;
+export function getParams(step: Step): Params {
+  return step.params as Params;
 }
 
-const RING_MESSAGE_TYPES: readonly string[] = [
-  'ELECTION',
-  'ELECTED',
-  'COORDINATOR',
-  'PROBE',
-  'REPLY',
-];
+const RING_MESSAGE_TYPES = ['ELECTION', 'ELECTED', 'COORDINATOR', 'PROBE', 'REPLY'];
 
 /** True for messages that travel around the ring, and false for ACK, PING and PONG. */
 export function isRingMessage(message: AnyMessage | null): boolean {
@@ -34,12 +20,12 @@ export function isRingMessage(message: AnyMessage | null): boolean {
 }
 
 /** True for a message that announces the leader. */
-export function isLeaderAnnouncement({ type }: AnyMessage): boolean {
+export function isAnnouncement({ type }: AnyMessage): boolean {
   return type === 'ELECTED' || type === 'COORDINATOR';
 }
 
 /** The ring messages sent in this step, excluding duplicates created by the network. */
-export function getSentRingMessages(step: Step): readonly AnyMessage[] {
+export function getSentMessages(step: Step): readonly AnyMessage[] {
   const found: AnyMessage[] = [];
   for (const effect of step.effects) {
     if (effect.do !== 'send' || !isRingMessage(effect.message)) continue;
@@ -49,7 +35,7 @@ export function getSentRingMessages(step: Step): readonly AnyMessage[] {
 }
 
 /** Returns null if the step did not handle a ring message. */
-export function getReceivedRingMessage(step: Step): AnyMessage | null {
+export function getReceivedMessage(step: Step): AnyMessage | null {
   const { event, message, node } = step;
   return event.kind !== 'drop' && node !== null && isRingMessage(message) ? message : null;
 }
@@ -59,6 +45,6 @@ export function hasStartedElection(step: Step): boolean {
   return step.effects.some((effect) => effect.do === 'attempt');
 }
 
-export function isElectionParticipant({ status }: RingNodeState): boolean {
+export function isParticipant({ status }: State): boolean {
   return status === 'running' || status === 'outbid';
 }

@@ -5,37 +5,31 @@
  * al.), a non-participant replaces a worse ID with its own. In the `passive` variant, from the TLA+
  * specification by S. Merz, a node that is not an initiator only forwards messages.
  */
-import {
-  becomeRelay,
-  becomeCandidate,
-  adoptLeaderByNumericId,
-  isElectionParticipant,
-} from './roleTransitions';
-import { outranksId, getOwnNumericId } from './topology';
-import { forwardMessage, acknowledgeAndDeduplicate, sendNewRingMessage } from './messageForwarding';
+import { defineLayer } from '../../../sdk/defineLayer';
+import { onPing, onPong } from '../../shared/pingFailureDetector';
+import { forward, acknowledgeAndDeduplicate, onAck, originate } from './forwarding';
+import { outranks, getOwnId } from './ids';
+import { createRecoveringLifecycle } from './lifecycle';
+import { CHANG_ROBERTS_SCHEMAS } from './messages';
+import { becomeRelay, becomeCandidate, adoptLeaderById, isParticipant } from './roles';
 import type {
-  ElectedMessage,
-  ElectionMessage,
-  RingHandlerContext,
+  ChangRobertsMessages as Messages,
+  RingContext,
   RingMessageContext,
-  RingNodeState,
+  State,
 } from './types';
 
 /** Becomes a candidate and sends the node's own ID to its successor. */
-export function startElection(s: RingNodeState, why: string, ctx: RingHandlerContext): void {
+function startElection(s: State, why: string, ctx: RingContext): void {
   ctx.rule('CR1');
   becomeCandidate(s, why, ctx);
-  sendNewRingMessage(s, { type: 'ELECTION', id: getOwnNumericId(ctx) }, 'right', ctx);
+  originate(s, { type: 'ELECTION', id: getOwnId(ctx) }, ctx);
 }
 
-export function onElectionMessage(
-  s: RingNodeState,
-  m: ElectionMessage,
-  ctx: RingMessageContext,
-): void {
+function onElection(s: State, m: Messages['ELECTION'], ctx: RingMessageContext): void {
   if (!acknowledgeAndDeduplicate(s, m, ctx)) return;
   const { id } = m;
-  const own = getOwnNumericId(ctx);
+  const own = getOwnId(ctx);
   if (ctx.when('CR5', id === own, { id, own })) {
     becomeLeader(s, ctx);
     return;
@@ -43,16 +37,16 @@ export function onElectionMessage(
   const { status } = s;
   const isPassiveRelay =
     ctx.params.variant === 'passive' && ctx.when('CR6', !isCandidateOrLeader(s, ctx), { status });
-  if (isPassiveRelay || ctx.when('CR2', outranksId(id, own, ctx), { id, own })) {
+  if (isPassiveRelay || ctx.when('CR2', outranks(id, own, ctx), { id, own })) {
     becomeRelay(s, isPassiveRelay ? 'passive' : 'better', ctx);
-    forwardMessage(s, { type: 'ELECTION', id }, m, 'right', ctx);
+    forward(s, { type: 'ELECTION', id }, m, ctx);
     return;
   }
   s.swallowed = id;
-  if (!ctx.when('CR4', isElectionParticipant(s), { status })) respondToWorseId(s, ctx);
+  if (!ctx.when('CR4', isParticipant(s), { status })) respondToWorseId(s, ctx);
 }
 
-function isCandidateOrLeader(s: RingNodeState, ctx: RingHandlerContext): boolean {
+function isCandidateOrLeader(s: State, ctx: RingContext): boolean {
   return s.status === 'running' || s.leader === ctx.self;
 }
 
@@ -60,35 +54,37 @@ function isCandidateOrLeader(s: RingNodeState, ctx: RingHandlerContext): boolean
  * Handles a received ID that loses to this node's ID, when this node is not in the election. In the
  * passive variant, only the leader does this.
  */
-function respondToWorseId(s: RingNodeState, ctx: RingHandlerContext): void {
-  const id = getOwnNumericId(ctx);
+function respondToWorseId(s: State, ctx: RingContext): void {
+  const id = getOwnId(ctx);
   if (ctx.params.variant === 'passive') {
     ctx.rule('CR9');
-    sendNewRingMessage(s, { type: 'ELECTED', id }, 'right', ctx);
+    originate(s, { type: 'ELECTED', id }, ctx);
     return;
   }
   ctx.rule('CR3');
   becomeCandidate(s, 'asked', ctx);
-  sendNewRingMessage(s, { type: 'ELECTION', id }, 'right', ctx);
+  originate(s, { type: 'ELECTION', id }, ctx);
 }
 
 /** Called when the node's own ID has traveled all the way around the ring. */
-function becomeLeader(s: RingNodeState, ctx: RingMessageContext): void {
-  const id = getOwnNumericId(ctx);
-  adoptLeaderByNumericId(s, id, 'ownId', ctx);
-  sendNewRingMessage(s, { type: 'ELECTED', id }, 'right', ctx);
+function becomeLeader(s: State, ctx: RingMessageContext): void {
+  const id = getOwnId(ctx);
+  adoptLeaderById(s, id, 'ownId', ctx);
+  originate(s, { type: 'ELECTED', id }, ctx);
 }
 
-export function onElectedMessage(
-  s: RingNodeState,
-  m: ElectedMessage,
-  ctx: RingMessageContext,
-): void {
+function onElected(s: State, m: Messages['ELECTED'], ctx: RingMessageContext): void {
   if (!acknowledgeAndDeduplicate(s, m, ctx)) return;
   const { id } = m;
-  const own = getOwnNumericId(ctx);
+  const own = getOwnId(ctx);
   if (ctx.when('CR8', id === own, { id, own })) return;
   ctx.rule('CR7');
-  adoptLeaderByNumericId(s, id, 'announced', ctx);
-  forwardMessage(s, { type: 'ELECTED', id }, m, 'right', ctx);
+  adoptLeaderById(s, id, 'announced', ctx);
+  forward(s, { type: 'ELECTED', id }, m, ctx);
 }
+
+export const changRoberts = defineLayer({
+  ...createRecoveringLifecycle(startElection),
+  messages: CHANG_ROBERTS_SCHEMAS,
+  onMessage: { ELECTION: onElection, ELECTED: onElected, ACK: onAck, PING: onPing, PONG: onPong },
+});

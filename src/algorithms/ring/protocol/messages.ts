@@ -1,7 +1,4 @@
-/**
- * Message schemas of the ring elections. Field order matters, because messages are hashed field by
- * field.
- */
+/** The message schemas of each protocol. Fields are listed in the order in which they are hashed. */
 import type { ElectionMessages } from '../../../engine/protocol';
 import { idOrNull, intOrNull } from '../../../lib/nullableMessageFields';
 
@@ -10,23 +7,23 @@ import { idOrNull, intOrNull } from '../../../lib/nullableMessageFields';
  * detection. The tag is kept when the message is forwarded. Both fields are null if acknowledgments
  * are off.
  */
-export const DEDUPLICATION_TAG_FIELDS = { origin: idOrNull, number: intOrNull } as const;
+export const TAG_FIELDS = { origin: idOrNull, number: intOrNull } as const;
 const PING_SCHEMAS = { PING: {}, PONG: {} } as const;
 const SHARED_SCHEMAS = { ACK: { origin: 'id', number: 'int' }, ...PING_SCHEMAS } as const;
 
-export const CHANG_ROBERTS_MESSAGE_SCHEMAS = {
-  ELECTION: { id: 'int', ...DEDUPLICATION_TAG_FIELDS },
-  ELECTED: { id: 'int', ...DEDUPLICATION_TAG_FIELDS },
+export const CHANG_ROBERTS_SCHEMAS = {
+  ELECTION: { id: 'int', ...TAG_FIELDS },
+  ELECTED: { id: 'int', ...TAG_FIELDS },
   ...SHARED_SCHEMAS,
 } as const;
 
-export const CIRCULATING_LIST_MESSAGE_SCHEMAS = {
-  ELECTION: { initiator: 'id', list: { list: 'id' }, ...DEDUPLICATION_TAG_FIELDS },
-  COORDINATOR: { initiator: 'id', leader: 'id', list: { list: 'id' }, ...DEDUPLICATION_TAG_FIELDS },
+export const LIST_SCHEMAS = {
+  ELECTION: { initiator: 'id', list: { list: 'id' }, ...TAG_FIELDS },
+  COORDINATOR: { initiator: 'id', leader: 'id', list: { list: 'id' }, ...TAG_FIELDS },
   ...SHARED_SCHEMAS,
 } as const;
 
-export const HIRSCHBERG_SINCLAIR_MESSAGE_SCHEMAS = {
+export const HIRSCHBERG_SINCLAIR_SCHEMAS = {
   /** `right` is true if the message travels in the order of the node list. */
   PROBE: { id: 'int', phase: 'int', hopsLeft: 'int', right: 'bool' },
   REPLY: { id: 'int', phase: 'int', right: 'bool' },
@@ -34,7 +31,7 @@ export const HIRSCHBERG_SINCLAIR_MESSAGE_SCHEMAS = {
   ...PING_SCHEMAS,
 } as const;
 
-export const PETERSON_MESSAGE_SCHEMAS = {
+export const PETERSON_SCHEMAS = {
   /**
    * `second` is true for the second message of a phase, which forwards the ID received in the
    * first.
@@ -49,10 +46,10 @@ export const PETERSON_MESSAGE_SCHEMAS = {
 } as const;
 
 /** The message types that count as election messages, across all variants. */
-export const RING_ELECTION_MESSAGES: ElectionMessages<
-  | keyof typeof CHANG_ROBERTS_MESSAGE_SCHEMAS
-  | keyof typeof CIRCULATING_LIST_MESSAGE_SCHEMAS
-  | keyof typeof HIRSCHBERG_SINCLAIR_MESSAGE_SCHEMAS
+export const electionMessages: ElectionMessages<
+  | keyof typeof CHANG_ROBERTS_SCHEMAS
+  | keyof typeof LIST_SCHEMAS
+  | keyof typeof HIRSCHBERG_SINCLAIR_SCHEMAS
 > = {
   ELECTION: 'always',
   ELECTED: 'always',

@@ -5,43 +5,32 @@
  * algorithm for the circular extrema problem", TOPLAS 4(4), 1982; also D. Dolev, M. Klawe, M.
  * Rodeh, Journal of Algorithms 3(3), 1982.
  */
-import {
-  becomeRelay,
-  becomeCandidate,
-  adoptLeaderByNumericId,
-  isElectionParticipant,
-} from './roleTransitions';
-import { outranksId, getOwnNumericId } from './topology';
-import { sendToNeighbor } from './messageForwarding';
-import type {
-  PetersonElectedMessage,
-  PetersonElectionMessage,
-  RingHandlerContext,
-  RingMessageContext,
-  RingNodeState,
-} from './types';
+import { defineLayer } from '../../../sdk/defineLayer';
+import { onPing, onPong } from '../../shared/pingFailureDetector';
+import { sendToNeighbor } from './forwarding';
+import { outranks, getOwnId } from './ids';
+import { createLifecycle } from './lifecycle';
+import { PETERSON_SCHEMAS } from './messages';
+import { becomeRelay, becomeCandidate, adoptLeaderById, isParticipant } from './roles';
+import type { PetersonMessages as Messages, RingContext, RingMessageContext, State } from './types';
 
 /** Becomes a candidate with the node's own ID as its temporary ID. */
-export function startElection(s: RingNodeState, why: string, ctx: RingHandlerContext): void {
+function startElection(s: State, why: string, ctx: RingContext): void {
   ctx.rule('PD1');
   becomeCandidate(s, why, ctx);
-  startPhase(s, getOwnNumericId(ctx), ctx);
+  startPhase(s, getOwnId(ctx), ctx);
 }
 
 /** Starts a phase by sending the temporary ID `tid` to the successor. */
-function startPhase(s: RingNodeState, tid: number, ctx: RingHandlerContext): void {
+function startPhase(s: State, tid: number, ctx: RingContext): void {
   s.tid = tid;
   s.ntid = null;
   sendToNeighbor({ type: 'ELECTION', id: tid, second: false }, 'right', ctx);
 }
 
-export function onElectionMessage(
-  s: RingNodeState,
-  m: PetersonElectionMessage,
-  ctx: RingMessageContext,
-): void {
+function onElection(s: State, m: Messages['ELECTION'], ctx: RingMessageContext): void {
   // A non-participant joins the election before it handles its first message.
-  if (!isElectionParticipant(s)) startElection(s, 'asked', ctx);
+  if (!isParticipant(s)) startElection(s, 'asked', ctx);
   const { id, second } = m;
   if (ctx.when('PD5', s.status === 'outbid', { status: s.status })) {
     sendToNeighbor({ type: 'ELECTION', id, second }, 'right', ctx);
@@ -52,7 +41,7 @@ export function onElectionMessage(
     return;
   }
   if (ctx.when('PD6', id === s.tid, { id, tid: s.tid })) {
-    adoptLeaderByNumericId(s, id, id === getOwnNumericId(ctx) ? 'ownId' : 'idReturned', ctx);
+    adoptLeaderById(s, id, id === getOwnId(ctx) ? 'ownId' : 'idReturned', ctx);
     sendToNeighbor({ type: 'ELECTED', id, by: ctx.self }, 'right', ctx);
     return;
   }
@@ -65,12 +54,12 @@ export function onElectionMessage(
  * Decides whether this node stays a candidate. It does only if the previous candidate's ID beats
  * both this node's temporary ID and `nntid`, the ID of the candidate two places back.
  */
-function advanceOrDropOut(s: RingNodeState, nntid: number, ctx: RingMessageContext): void {
+function advanceOrDropOut(s: State, nntid: number, ctx: RingMessageContext): void {
   const { tid, ntid } = s;
   const isUnexpected = tid === null || ntid === null;
   ctx.when('PD8', isUnexpected, { ntid });
   if (isUnexpected) return;
-  const isWorse = outranksId(tid, ntid, ctx) || outranksId(nntid, ntid, ctx);
+  const isWorse = outranks(tid, ntid, ctx) || outranks(nntid, ntid, ctx);
   if (ctx.when('PD3', !isWorse, { ntid, tid, x: nntid })) {
     startPhase(s, ntid, ctx);
     return;
@@ -82,14 +71,18 @@ function advanceOrDropOut(s: RingNodeState, nntid: number, ctx: RingMessageConte
   becomeRelay(s, 'better', ctx);
 }
 
-export function onElectedMessage(
-  s: RingNodeState,
-  m: PetersonElectedMessage,
-  ctx: RingMessageContext,
-): void {
+function onElected(s: State, m: Messages['ELECTED'], ctx: RingMessageContext): void {
   const { id, by } = m;
   if (ctx.when('PD9', by === ctx.self, { by })) return;
   ctx.rule('PD7');
-  adoptLeaderByNumericId(s, id, id === getOwnNumericId(ctx) ? 'ownId' : 'announced', ctx);
+  adoptLeaderById(s, id, id === getOwnId(ctx) ? 'ownId' : 'announced', ctx);
   sendToNeighbor({ type: 'ELECTED', id, by }, 'right', ctx);
 }
+
+export const peterson = defineLayer({
+  ...createLifecycle(startElection),
+  messages: PETERSON_SCHEMAS,
+  // Peterson needs FIFO links, because it compares the first message of a phase with the second.
+  ordered: true,
+  onMessage: { ELECTION: onElection, ELECTED: onElected, PING: onPing, PONG: onPong },
+});

@@ -9,7 +9,7 @@ import { buildRunSpec } from '../../../scenario/buildRunSpec';
 import { validateScenario } from '../../../scenario/validateScenario';
 import type { Command, Scenario } from '../../../scenario/types';
 import { algorithm } from '../index';
-import type { RingNodeState } from '../protocol/types';
+import type { State } from '../protocol/types';
 
 /** Options for a test ring. `ids` are listed in ring order. */
 export interface RingRunOptions {
@@ -27,7 +27,7 @@ export interface RingTestRun {
   readonly steps: readonly Step[];
   readonly facts: readonly Fact[];
   to(ms: number): RingTestRun;
-  state(node: NodeId): RingNodeState;
+  state(node: NodeId): State;
   /** The number of messages sent so far by type, excluding PING, PONG and ACK. */
   counts(): { readonly [type: string]: number };
   /** The leader according to each live node. */
@@ -66,7 +66,7 @@ export function startScenarioRun(scenario: Scenario): RingTestRun {
       }
       return run;
     },
-    state: (node) => view.node(node).state as RingNodeState,
+    state: (node) => view.node(node).state as State,
     counts: () => {
       const counts: { [type: string]: number } = {};
       for (const { effects, node } of steps) {

@@ -2,7 +2,7 @@
  * Checks that each statement in a ring election caption matches the run's actual IDs, messages and
  * timeouts.
  */
-import type { RingParams, RingNodeState } from '../../protocol/types';
+import type { Params, State } from '../../protocol/types';
 import type { AnyMessage } from '../../../../engine/protocol';
 import type {
   CaptionStatementCheck,
@@ -24,9 +24,9 @@ const TOKENS = ['ELECTION', 'ELECTED', 'COORDINATOR', 'PROBE', 'REPLY'];
 
 const self = ({ step }: CaptionCheckContext): string => step?.node ?? '';
 const from = ({ step }: CaptionCheckContext): string => step?.from ?? '';
-const params = ({ step }: CaptionCheckContext): RingParams => step?.params as RingParams;
-const before = ({ step }: CaptionCheckContext): RingNodeState => step?.before as RingNodeState;
-const after = ({ step }: CaptionCheckContext): RingNodeState => step?.after as RingNodeState;
+const params = ({ step }: CaptionCheckContext): Params => step?.params as Params;
+const before = ({ step }: CaptionCheckContext): State => step?.before as State;
+const after = ({ step }: CaptionCheckContext): State => step?.after as State;
 const ownId = (context: CaptionCheckContext): number => context.rank(self(context));
 const receivedMessage = ({ step }: CaptionCheckContext): AnyMessage | null => step?.message ?? null;
 
@@ -56,7 +56,7 @@ function forwardsTo(context: CaptionCheckContext, to: string): boolean {
   return TOKENS.some((type) => getMessageRecipients(context, type).includes(to));
 }
 
-function isParticipant({ status }: RingNodeState): boolean {
+function isParticipant({ status }: State): boolean {
   return status === 'running' || status === 'outbid';
 }
 

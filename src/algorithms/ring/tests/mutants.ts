@@ -3,7 +3,7 @@
  * make when implementing the papers.
  */
 import type { MessageContext } from '../../../engine/protocol';
-import * as bugs from './bugs';
+import * as bugs from '../fuzz/bugs';
 import type { Mutant } from '../../../fuzz/mutation/types';
 import { overrideHandlerContext, wrapMessageHandler } from '../../../fuzz/mutation/mutationHelpers';
 import { createMutantFactory } from '../../../fuzz/mutation/mutantFactories';

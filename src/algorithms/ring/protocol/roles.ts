@@ -4,14 +4,14 @@
  */
 import type { NodeId } from '../../../engine/protocol';
 import { stopPinging, startPinging } from '../../shared/pingFailureDetector';
-import { findNodeByNumericId } from './topology';
-import type { RingHandlerContext, RingNodeState } from './types';
+import { findNodeById } from './ids';
+import type { RingContext, State } from './types';
 
 /**
  * Joins the election with the node's own ID. `why` is the reason that the UI shows for the role
  * change.
  */
-export function becomeCandidate(s: RingNodeState, why: string, ctx: RingHandlerContext): void {
+export function becomeCandidate(s: State, why: string, ctx: RingContext): void {
   recordAttempt(s, ctx);
   stopPinging(s, ctx);
   s.status = 'running';
@@ -22,7 +22,7 @@ export function becomeCandidate(s: RingNodeState, why: string, ctx: RingHandlerC
 }
 
 /** Makes the node a participant that forwards messages but does not compete. */
-export function becomeRelay(s: RingNodeState, why: string, ctx: RingHandlerContext): void {
+export function becomeRelay(s: State, why: string, ctx: RingContext): void {
   if (s.status === 'outbid') return;
   stopPinging(s, ctx);
   s.status = 'outbid';
@@ -32,12 +32,7 @@ export function becomeRelay(s: RingNodeState, why: string, ctx: RingHandlerConte
 }
 
 /** Ends the node's part in the election and makes it the leader or a follower. */
-export function adoptLeader(
-  s: RingNodeState,
-  leader: NodeId | null,
-  why: string,
-  ctx: RingHandlerContext,
-): void {
+export function adoptLeader(s: State, leader: NodeId | null, why: string, ctx: RingContext): void {
   stopPinging(s, ctx);
   if (ctx.params.restartUs !== null) ctx.cancelTimer('restart');
   s.status = 'settled';
@@ -52,26 +47,12 @@ export function adoptLeader(
 }
 
 /** Adopts the node with the given numeric ID as the leader. */
-export function adoptLeaderByNumericId(
-  s: RingNodeState,
-  id: number,
-  why: string,
-  ctx: RingHandlerContext,
-): void {
-  adoptLeader(s, findNodeByNumericId(id, ctx), why, ctx);
-}
-
-/**
- * Called when no other node acknowledges a message, so this node assumes that it is alone on the
- * ring.
- */
-export function becomeLeaderAsLastLiveNode(s: RingNodeState, ctx: RingHandlerContext): void {
-  s.members = [ctx.self];
-  adoptLeader(s, ctx.self, 'alone', ctx);
+export function adoptLeaderById(s: State, id: number, why: string, ctx: RingContext): void {
+  adoptLeader(s, findNodeById(id, ctx), why, ctx);
 }
 
 /** True while the node is a candidate or a relay in an election. */
-export function isElectionParticipant(s: RingNodeState): boolean {
+export function isParticipant(s: State): boolean {
   return s.status === 'running' || s.status === 'outbid';
 }
 
@@ -79,7 +60,7 @@ export function isElectionParticipant(s: RingNodeState): boolean {
  * Assigns this election a number for display, because ring elections have no terms. The number is
  * unique across nodes and is never sent in a message.
  */
-function recordAttempt(s: RingNodeState, ctx: RingHandlerContext): void {
+function recordAttempt(s: State, ctx: RingContext): void {
   ctx.attempt(s.bids * ctx.all.length + ctx.all.indexOf(ctx.self) + 1);
   s.bids += 1;
 }

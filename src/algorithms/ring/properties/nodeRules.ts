@@ -1,20 +1,21 @@
 /**
  * Checks the rules that every ring node must follow under any fault (properties G1 and G5). The
- * checks inspect states and messages, and do not trust the rule IDs that handlers report.
+ * checks inspect states and messages, and do not trust the rule IDs that handlers report. Each
+ * `check` function describes the violation, or returns null if there is none.
  */
 import type { NodeId, Step } from '../../../engine/protocol';
 import { formatClause } from '../../../lib/nodeNames';
-import { createViolation, createStatelessChecker } from '../../../properties/rewindableState';
-import type { Violation, Property, CheckerRunInfo } from '../../../properties/types';
+import { defineProperty } from '../../../properties/defineProperty';
+import type { CheckerRunInfo } from '../../../properties/types';
 import {
   hasStartedElection,
-  getReceivedRingMessage,
-  isLeaderAnnouncement,
-  getRingParams,
-  getSentRingMessages,
-  getRingNodeTransition,
+  getReceivedMessage,
+  isAnnouncement,
+  getParams,
+  getSentMessages,
+  getTransition,
 } from './stateAccessors';
-import type { RingNodeTransition } from './stateAccessors';
+import type { Transition } from './stateAccessors';
 
 type Rank = CheckerRunInfo['rank'];
 
@@ -22,15 +23,11 @@ type Rank = CheckerRunInfo['rank'];
  * True if the node's own message has returned after a full lap, which entitles the node to announce
  * a leader.
  */
-function hasOwnMessageReturned(
-  step: Step,
-  { node, before }: RingNodeTransition,
-  rank: Rank,
-): boolean {
-  const message = getReceivedRingMessage(step);
+function hasOwnMessageReturned(step: Step, { node, before }: Transition, rank: Rank): boolean {
+  const message = getReceivedMessage(step);
   if (message === null) return false;
   const own = rank(node);
-  switch (getRingParams(step).variant) {
+  switch (getParams(step).variant) {
     case 'list':
       return message.type === 'ELECTION' && message['initiator'] === node;
     case 'hirschberg-sinclair':
@@ -47,33 +44,24 @@ function hasOwnMessageReturned(
 }
 
 /** A node may announce a leader only after its own message has traveled around the ring. */
-function checkAnnouncement(
-  step: Step,
-  transition: RingNodeTransition,
-  rank: Rank,
-): Violation | null {
-  const message = getReceivedRingMessage(step);
-  if (message !== null && isLeaderAnnouncement(message)) return null;
+function checkAnnouncement(step: Step, transition: Transition, rank: Rank): string | null {
+  const message = getReceivedMessage(step);
+  if (message !== null && isAnnouncement(message)) return null;
   // A resend after an ACK timeout is not a new announcement.
   if (step.event.kind === 'timer' && step.event.timer?.name === 'ackWait') return null;
-  const announced = getSentRingMessages(step).find(isLeaderAnnouncement);
+  const announced = getSentMessages(step).find(isAnnouncement);
   // The current leader may repeat its announcement.
   const isAlreadyLeader =
     transition.before.leader === transition.node && transition.after.leader === transition.node;
   if (announced === undefined || isAlreadyLeader || hasOwnMessageReturned(step, transition, rank))
     return null;
-  return createViolation(
-    step,
-    formatClause`${transition.node} announced a coordinator before its own message had returned`,
-    [transition.node],
-  );
+  return formatClause`${transition.node} announced a coordinator before its own message had returned`;
 }
 
 /** In the list variant, the announced leader must be the top-ranked node on the list. */
-function checkListWinner(step: Step, { node }: RingNodeTransition, rank: Rank): Violation | null {
-  const { variant, winner } = getRingParams(step);
-  const announced =
-    variant === 'list' ? getSentRingMessages(step).find(isLeaderAnnouncement) : undefined;
+function checkListWinner(step: Step, { node }: Transition, rank: Rank): string | null {
+  const { variant, winner } = getParams(step);
+  const announced = variant === 'list' ? getSentMessages(step).find(isAnnouncement) : undefined;
   if (announced === undefined || step.message?.type !== 'ELECTION') return null;
   const list = announced['list'] as readonly NodeId[];
   const leader = announced['leader'] as NodeId;
@@ -81,81 +69,60 @@ function checkListWinner(step: Step, { node }: RingNodeTransition, rank: Rank): 
     winner === 'max' ? rank(member) > rank(leader) : rank(member) < rank(leader),
   );
   if (better === undefined) return null;
-  return createViolation(
-    step,
-    formatClause`${node} announced ${leader} as coordinator even though ${better} is on the list and outranks it`,
-    [node],
-  );
+  return formatClause`${node} announced ${leader} as coordinator even though ${better} is on the list and outranks it`;
 }
 
 /**
  * A node may become the leader only if it won, was announced, is the scenario's initial leader, or
  * found no other live node.
  */
-function checkBecomesLeader(
-  step: Step,
-  transition: RingNodeTransition,
-  rank: Rank,
-): Violation | null {
+function checkBecomesLeader(step: Step, transition: Transition, rank: Rank): string | null {
   const { node, before, after } = transition;
   if (after.leader !== node || before.leader === node) return null;
-  const message = getReceivedRingMessage(step);
+  const message = getReceivedMessage(step);
   const isNamed =
     message !== null &&
-    isLeaderAnnouncement(message) &&
+    isAnnouncement(message) &&
     (message['leader'] === node || message['id'] === rank(node));
   const isAlone = step.event.kind === 'timer' || step.event.kind === 'start';
   if (isNamed || isAlone || hasOwnMessageReturned(step, transition, rank)) return null;
   // Skip a timeout that the user fired manually. It appears as a command without a message.
   if (step.event.kind === 'command' && message === null) return null;
-  return createViolation(
-    step,
-    formatClause`${node} became the coordinator before its ID had returned`,
-    [node],
-  );
+  return formatClause`${node} became the coordinator before its ID had returned`;
 }
 
-export const winRequiresFullLapProperty: Property = {
+export const winRequiresFullLap = defineProperty({
   id: 'G1',
-  kind: 'MUST',
   isInternal: true,
   claim:
     'A coordinator is announced only after its ID, or the list, has traveled all the way around the ring.',
-  assumes: '',
   source: 'Chang, Roberts 1979; S. Merz, TLA+ specification: Correctness',
-  start: ({ rank }) =>
-    createStatelessChecker((step) => {
-      const transition = getRingNodeTransition(step);
-      if (transition === null) return null;
-      return (
-        checkAnnouncement(step, transition, rank) ??
-        checkListWinner(step, transition, rank) ??
-        checkBecomesLeader(step, transition, rank)
-      );
-    }),
-};
+  memory: ({ rank }) => ({ rank }),
+  holds(step, { rank }) {
+    const transition = getTransition(step);
+    if (transition === null) return true;
+    return (
+      checkAnnouncement(step, transition, rank) ??
+      checkListWinner(step, transition, rank) ??
+      checkBecomesLeader(step, transition, rank) ??
+      true
+    );
+  },
+});
 
 /** A candidate must not forward an ID that loses to its own. */
-function checkDiscardsWorseId(
-  step: Step,
-  { node, before }: RingNodeTransition,
-  rank: Rank,
-): Violation | null {
-  const { variant, winner } = getRingParams(step);
+function checkDiscardsWorseId(step: Step, { node, before }: Transition, rank: Rank): string | null {
+  const { variant, winner } = getParams(step);
   const type = variant === 'hirschberg-sinclair' ? 'PROBE' : 'ELECTION';
   const mayForwardAll = variant === 'list' || variant === 'peterson';
   const isRelay = variant === 'passive' && before.status !== 'running' && before.leader !== node;
-  if (mayForwardAll || isRelay || getReceivedRingMessage(step)?.type !== type) return null;
+  if (mayForwardAll || isRelay || getReceivedMessage(step)?.type !== type) return null;
   const own = rank(node);
-  for (const message of getSentRingMessages(step)) {
+  for (const message of getSentMessages(step)) {
     const id = Number(message['id']);
     const isWorse = winner === 'max' ? id < own : id > own;
     if (message.type !== type || !isWorse) continue;
-    return createViolation(
-      step,
-      formatClause`${node} forwarded ID ${id} even though its own ID, ${own}, outranks it`,
-      [node],
-    );
+    return formatClause`${node} forwarded ID ${id} even though its own ID, ${own}, outranks it`;
   }
   return null;
 }
@@ -164,34 +131,27 @@ function checkDiscardsWorseId(
  * A node forwards at most one message per message received, unless it starts an election or a new
  * phase.
  */
-function checkNoExtraMessages(
-  step: Step,
-  { node, before, after }: RingNodeTransition,
-): Violation | null {
+function checkNoExtraMessages(step: Step, { node, before, after }: Transition): string | null {
   if (hasStartedElection(step) || after.phase > before.phase) return null;
   const isResend = step.event.kind === 'timer' || step.event.kind === 'command';
-  const receivedCount = getReceivedRingMessage(step) !== null || isResend ? 1 : 0;
-  const sentCount = getSentRingMessages(step).length;
+  const receivedCount = getReceivedMessage(step) !== null || isResend ? 1 : 0;
+  const sentCount = getSentMessages(step).length;
   if (sentCount <= receivedCount) return null;
-  return createViolation(
-    step,
-    formatClause`${node} sent more ring messages (${sentCount}) than it received (${receivedCount})`,
-    [node],
-  );
+  return formatClause`${node} sent more ring messages (${sentCount}) than it received (${receivedCount})`;
 }
 
-export const forwardingRulesProperty: Property = {
+export const forwardingRules = defineProperty({
   id: 'G5',
-  kind: 'MUST',
   isInternal: true,
   claim:
     'No node forwards an ID that it should discard, and forwarding never creates extra messages.',
-  assumes: '',
   source: 'Chang, Roberts 1979; Hirschberg, Sinclair 1980',
-  start: ({ rank }) =>
-    createStatelessChecker((step) => {
-      const transition = getRingNodeTransition(step);
-      if (transition === null) return null;
-      return checkDiscardsWorseId(step, transition, rank) ?? checkNoExtraMessages(step, transition);
-    }),
-};
+  memory: ({ rank }) => ({ rank }),
+  holds(step, { rank }) {
+    const transition = getTransition(step);
+    if (transition === null) return true;
+    return (
+      checkDiscardsWorseId(step, transition, rank) ?? checkNoExtraMessages(step, transition) ?? true
+    );
+  },
+});

@@ -6,12 +6,14 @@
 import type { NodeId, StrandedNodes, WorldView } from '../../../engine/protocol';
 import { getRingNeighbor } from '../../shared/ringNeighbor';
 
-/**
- * Creates a function that finds nodes that will never learn of the leader. Set `isBidirectional` if
- * elections use both directions of the ring. Set `canReelect` if a new election started by the
- * leader would reach those nodes and complete.
- */
-export function createStrandedNodeDetector(isBidirectional: boolean, canReelect: boolean) {
+interface Options {
+  /** True if elections use both directions of the ring. */
+  readonly isBidirectional: boolean;
+  /** True if a new election started by the leader would reach the stranded nodes and complete. */
+  readonly canReelect: boolean;
+}
+
+export function createStrandedNodeDetector({ isBidirectional, canReelect }: Options) {
   return ({ candidates, node, linked }: WorldView, leader: NodeId): StrandedNodes | null => {
     const leaderless = candidates.filter((id) => node(id).up && node(id).belief.leader === null);
     const isIdle = (id: NodeId): boolean => {

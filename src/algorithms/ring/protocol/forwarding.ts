@@ -5,28 +5,22 @@
  * forwards it twice. Otherwise every late ACK would duplicate the message, and a message whose
  * originator has crashed would circulate forever.
  */
-import { becomeLeaderAsLastLiveNode } from './roleTransitions';
+import type { MessageOf } from '../../../engine/protocol';
 import { getRingNeighbor } from '../../shared/ringNeighbor';
+import { adoptLeader } from './roles';
 import type {
-  AckMessage,
-  MessageDeduplicationTag,
-  IntactRingProtocolMessage,
-  RingHandlerContext,
+  Direction,
+  HirschbergSinclairMessages,
+  PetersonMessages,
+  RingContext,
   RingMessageContext,
-  RingNodeState,
-  TaggedRingMessage,
-  RingDirection,
+  State,
+  Tag,
+  TaggedMessage,
 } from './types';
 
-/**
- * A ring message before it is sent. Sending adds the tag that identifies the message for duplicate
- * detection.
- */
-export type UntaggedRingMessage = TaggedRingMessage extends infer T
-  ? T extends TaggedRingMessage
-    ? Omit<T, keyof MessageDeduplicationTag>
-    : never
-  : never;
+/** A message before it is sent. Sending adds the tag that identifies it for duplicate detection. */
+type Untagged<M = TaggedMessage> = M extends Tag ? Omit<M, keyof Tag> : never;
 
 /**
  * The number of recent messages that a node remembers for duplicate detection. One election among
@@ -39,104 +33,63 @@ const MAX_SEEN_TAGS = 128;
  */
 const MAX_INITIAL_SERIAL = 1_000_000_000;
 
-function formatTag({ origin, number }: MessageDeduplicationTag): string {
+function formatTag({ origin, number }: Tag): string {
   return `${origin}/${number}`;
 }
 
 /** Sends a message without expecting an ACK, for protocols that assume an intact ring. */
 export function sendToNeighbor(
-  token: IntactRingProtocolMessage,
-  direction: RingDirection,
-  ctx: RingHandlerContext,
+  token: MessageOf<HirschbergSinclairMessages> | MessageOf<PetersonMessages>,
+  direction: Direction,
+  ctx: RingContext,
 ): void {
   ctx.send(getRingNeighbor(ctx.all, ctx.self, direction), token);
 }
 
-/**
- * Sends a new message around the ring. If acknowledgments are on, the message gets a unique tag for
- * duplicate detection.
- */
-export function sendNewRingMessage(
-  s: RingNodeState,
-  token: UntaggedRingMessage,
-  direction: RingDirection,
-  ctx: RingHandlerContext,
-): void {
+/** Sends a new message around the ring. If acknowledgments are on, the message gets a unique tag. */
+export function originate(s: State, message: Untagged, ctx: RingContext): void {
   if (ctx.params.ackWaitUs === null) {
-    sendAndAwaitAck(
-      s,
-      { ...token, origin: null, number: null } as TaggedRingMessage,
-      direction,
-      ctx,
-    );
+    forward(s, message, { origin: null, number: null }, ctx);
     return;
   }
   s.serial = s.serial === 0 ? ctx.random.between(1, MAX_INITIAL_SERIAL) : s.serial + 1;
-  sendAndAwaitAck(
-    s,
-    { ...token, origin: ctx.self, number: s.serial } as TaggedRingMessage,
-    direction,
-    ctx,
-  );
+  forward(s, message, { origin: ctx.self, number: s.serial }, ctx);
 }
 
-/**
- * Forwards a received message to the next node. The message keeps its duplicate detection tag, even
- * if its contents changed.
- */
-export function forwardMessage(
-  s: RingNodeState,
-  token: UntaggedRingMessage,
-  { origin, number }: MessageDeduplicationTag,
-  direction: RingDirection,
-  ctx: RingHandlerContext,
+/** Sends a message to the successor. A received message keeps its tag, even if its contents changed. */
+export function forward(
+  s: State,
+  message: Untagged,
+  { origin, number }: Tag,
+  ctx: RingContext,
 ): void {
-  sendAndAwaitAck(s, { ...token, origin, number } as TaggedRingMessage, direction, ctx);
-}
-
-function sendAndAwaitAck(
-  s: RingNodeState,
-  token: TaggedRingMessage,
-  direction: RingDirection,
-  ctx: RingHandlerContext,
-): void {
-  const to = getRingNeighbor(ctx.all, ctx.self, direction);
+  const token: TaggedMessage = { ...message, origin, number };
+  const to = getRingNeighbor(ctx.all, ctx.self, 'right');
   ctx.send(to, token);
   const { ackWaitUs } = ctx.params;
-  if (ackWaitUs === null || token.origin === null || to === ctx.self) return;
-  s.unacked = [...s.unacked, { to, way: direction, token }];
+  if (ackWaitUs === null || origin === null || to === ctx.self) return;
+  s.unacked = [...s.unacked, { to, way: 'right', token }];
   ctx.setTimer('ackWait', ackWaitUs, formatTag(token));
 }
 
 /** Acknowledges a message. Returns false if it is a duplicate and must be discarded. */
-export function acknowledgeAndDeduplicate(
-  s: RingNodeState,
-  m: MessageDeduplicationTag,
-  ctx: RingMessageContext,
-): boolean {
+export function acknowledgeAndDeduplicate(s: State, m: Tag, ctx: RingMessageContext): boolean {
   sendAck(m, ctx);
-  return recordMessageIfUnseen(s, m, ctx);
+  return recordIfNew(s, m, ctx);
 }
 
 /**
  * Replies with ACK if acknowledgments are on, which is the case when the message has an origin and
  * a sequence number.
  */
-export function sendAck(
-  { origin, number }: MessageDeduplicationTag,
-  ctx: RingMessageContext,
-): void {
+export function sendAck({ origin, number }: Tag, ctx: RingMessageContext): void {
   const isTagged = origin !== null && number !== null;
   ctx.when('PA1', isTagged);
   if (isTagged) ctx.reply({ type: 'ACK', origin, number });
 }
 
 /** Records a message as seen. Returns false if it was seen before and must be discarded. */
-export function recordMessageIfUnseen(
-  s: RingNodeState,
-  { origin, number }: MessageDeduplicationTag,
-  ctx: RingMessageContext,
-): boolean {
+export function recordIfNew(s: State, { origin, number }: Tag, ctx: RingMessageContext): boolean {
   const tag = origin === null || number === null ? null : formatTag({ origin, number });
   if (ctx.when('PA6', tag !== null && s.seen.includes(tag), { origin })) return false;
   if (tag !== null) s.seen = [...s.seen, tag].slice(-MAX_SEEN_TAGS);
@@ -144,7 +97,7 @@ export function recordMessageIfUnseen(
 }
 
 /** Cancels the ACK timeout once the successor has confirmed receipt. */
-export function onAck(s: RingNodeState, m: AckMessage, ctx: RingMessageContext): void {
+export function onAck(s: State, m: Tag, ctx: RingMessageContext): void {
   const tag = formatTag(m);
   const isAwaited = s.unacked.some(
     (pending) => formatTag(pending.token) === tag && pending.to === ctx.from,
@@ -158,16 +111,19 @@ export function onAck(s: RingNodeState, m: AckMessage, ctx: RingMessageContext):
 }
 
 /** Handles the ACK timeout by skipping the unresponsive node and resending to its successor. */
-export function onAckTimeout(s: RingNodeState, ctx: RingHandlerContext, key: string): void {
+export function onAckTimeout(s: State, ctx: RingContext, key: string): void {
   const unanswered = s.unacked.find((pending) => formatTag(pending.token) === key);
   const { ackWaitUs } = ctx.params;
-  if (unanswered === undefined || ackWaitUs === null) return; // No message is awaiting this ACK, which happens only if the user fired the timer manually.
+  // If no message is awaiting this ACK, the user fired the timer manually.
+  if (unanswered === undefined || ackWaitUs === null) return;
   const { to: silent, way: direction, token } = unanswered;
   const to = getRingNeighbor(ctx.all, silent, direction);
   const others = s.unacked.filter((pending) => pending !== unanswered);
   if (ctx.when('PA5', to === ctx.self, { successor: to })) {
     s.unacked = others;
-    becomeLeaderAsLastLiveNode(s, ctx);
+    // No other node has acknowledged the message, so this node assumes that it is alone on the ring.
+    s.members = [ctx.self];
+    adoptLeader(s, ctx.self, 'alone', ctx);
     return;
   }
   ctx.rule('PA3', { silent });

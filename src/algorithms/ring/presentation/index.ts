@@ -1,0 +1,190 @@
+/**
+ * Describes how the UI draws the ring elections: the ID that each node represents, the ID it last
+ * discarded, and the ID in each message. Contains only data and pure functions of node state.
+ */
+import type {
+  AnyMessage,
+  Json,
+  LayerState,
+  MessageStyle,
+  NodeId,
+  NodeDecoration,
+  WorldView,
+} from '../../../engine/protocol';
+import { createParamTexts } from '../../../sdk/params';
+import { listVariables } from '../../../sdk/styles';
+import type { Variables } from '../../../sdk/styles';
+import type { PresentationOptions } from '../../../sdk/types';
+import { getRingNeighbor } from '../../shared/ringNeighbor';
+import { params as allParams } from '../protocol/params';
+import type { Params, State } from '../protocol/types';
+import { getCaptionValues } from './captionValues';
+import { createStrandedNodeDetector } from './strandedNodes';
+import { texts } from './texts';
+
+type Style = Partial<MessageStyle>;
+
+/** Extends a message style to show the ID that the message carries. */
+function withCarriedId(style: Style): (message: AnyMessage) => Style {
+  return ({ id }) => ({ ...style, carries: Number(id) });
+}
+
+const ANNOUNCEMENT: Style = { word: 'word.elected', shape: 'announce', color: 'lead' };
+const ELECTED = withCarriedId({ ...ANNOUNCEMENT, initial: 'ED' });
+const ACK = { word: 'word.ack', initial: 'ACK' };
+const PING = { label: 'Alive?', word: 'word.ping', initial: 'PI' };
+const PONG = { label: 'Alive', word: 'word.pong', initial: 'PO' };
+
+/**
+ * Builds the badge drawn on a node, which shows the ID that the node represents and the ID it last
+ * discarded.
+ */
+function getDecorations(s: State, world: WorldView, node: NodeId): readonly NodeDecoration[] {
+  const { status, tid, swallowed } = s;
+  const value = tid ?? world.node(node).priority;
+  const isRunning = status === 'running';
+  return [
+    {
+      kind: 'token',
+      value,
+      label: tid !== null && isRunning ? 'ring.standsFor' : 'ring.id',
+      ...(swallowed !== null && isRunning && { swallowed }),
+      ...(String(value) === node && !(tid !== null && isRunning) && { isName: true }),
+    },
+  ];
+}
+
+/**
+ * Returns the node that this node currently sends to. That is the node whose ACK it awaits, if any,
+ * or else the next node on the ring. Crashed nodes are passed over if the algorithm skips them.
+ */
+function getCurrentSuccessor(state: LayerState, world: WorldView, node: NodeId): NodeId {
+  const { ackWaitUs } = world.params as Params;
+  const all = world.candidates;
+  const awaited = (state as State).unacked.at(-1);
+  if (awaited !== undefined) return awaited.to;
+  let to = getRingNeighbor(all, node, 'right');
+  if (ackWaitUs === null) return to;
+  while (to !== node && !world.node(to).up) to = getRingNeighbor(all, to, 'right');
+  return to;
+}
+
+/** `own` holds the variables that only one variant uses. */
+function getVariables(s: State, own: { readonly [name: string]: Json } = {}): Variables {
+  const { status, leader, swallowed, awaitingPong, bids } = s;
+  const unacked = s.unacked.map(({ to, token }) => `${token.type} to ${to}`);
+  return [
+    ...listVariables({ id: s.stable.id }, { durable: true }),
+    ...listVariables({ status, leader, swallowed, unacked, awaitingPong, bids, ...own }),
+  ];
+}
+
+const shared: PresentationOptions = {
+  roles: {
+    idle: { label: 'non-participant' },
+    running: { label: 'candidate', glyph: 'hand' },
+    outbid: { label: 'relay', glyph: 'waiting' },
+    follower: {},
+    leader: { glyph: 'crown' },
+  },
+  timers: {
+    ping: { label: 'ping timer', detection: true },
+    pingWait: { label: 'ping timeout', detection: false, until: 'until.pingWait' },
+    ackWait: { label: 'ACK timeout' },
+    restart: { label: 'election timeout' },
+  },
+  periods: ({ pingEveryUs, pingWaitUs }: Params) => ({
+    routineUs: pingEveryUs,
+    detectionUs: pingEveryUs + pingWaitUs,
+  }),
+  electedBy: ({ node, world, params, began }) => {
+    const { winner } = params as Params;
+    const ranks = world.candidates.map((id) => world.node(id).priority);
+    const best = winner === 'max' ? Math.max(...ranks) : Math.min(...ranks);
+    if (world.node(node).priority === best) return `why.top.${winner}`;
+    return began ? null : `why.won.${winner}`;
+  },
+  getCaptionValues,
+  joinReason: 'asked',
+  stopsAtEveryMessage: true,
+  roundClauses: {
+    CR2: 'round.forwards',
+    CR3: 'round.replaces',
+    CR4: 'round.discards',
+    CR6: 'round.forwards',
+    HS4: 'round.discards',
+    LI2: 'round.adds',
+    LI3: 'round.announces',
+    LI5: 'round.passesOn',
+    LI6: 'round.completes',
+    PA2: { text: 'round.acknowledged', isMinor: true },
+    PA3: 'round.skips',
+  },
+  variables: getVariables,
+  keyVariables: ['swallowed'],
+  summaryVariables: ['leader'],
+  decorations: getDecorations,
+  layout: 'ring',
+  ring: { bothWays: () => false, next: getCurrentSuccessor },
+  stranded: createStrandedNodeDetector({ isBidirectional: false, canReelect: true }),
+  // Every variant has the labels of all parameters, including those that it cannot set.
+  texts: { ...createParamTexts(allParams), ...texts },
+};
+
+export const changRobertsPresentation: PresentationOptions = {
+  ...shared,
+  messages: {
+    ELECTION: withCarriedId({ word: 'word.election', initial: 'E' }),
+    ELECTED,
+    ACK,
+    PING,
+    PONG,
+  },
+};
+
+export const listPresentation: PresentationOptions = {
+  ...shared,
+  messages: {
+    ELECTION: ({ list }) => ({ word: 'word.list', initial: 'E', contents: String(list) }),
+    COORDINATOR: ({ leader }) => ({ ...ANNOUNCEMENT, initial: 'C', carries: String(leader) }),
+    ACK,
+    PING,
+    PONG,
+  },
+  variables: (s: State) => getVariables(s, { members: [...s.members] }),
+};
+
+export const hirschbergSinclairPresentation: PresentationOptions = {
+  ...shared,
+  messages: {
+    PROBE: withCarriedId({ word: 'word.probe', initial: 'PR' }),
+    REPLY: withCarriedId({ word: 'word.reply', initial: 'R', shape: 'grant', color: 'yes' }),
+    ELECTED,
+    PING,
+    PONG,
+  },
+  variables: (s: State) => getVariables(s, { phase: s.phase, answered: [...s.answered] }),
+  ring: { bothWays: () => true, next: getCurrentSuccessor },
+  stranded: createStrandedNodeDetector({ isBidirectional: true, canReelect: true }),
+};
+
+export const petersonPresentation: PresentationOptions = {
+  ...shared,
+  messages: {
+    ELECTION: ({ id, second }) => ({
+      word: second === true ? 'word.second' : 'word.first',
+      initial: 'E',
+      carries: Number(id),
+    }),
+    ELECTED,
+    PING,
+    PONG,
+  },
+  variables: (s: State) => getVariables(s, { tid: s.tid, ntid: s.ntid }),
+  // IDs move between nodes, so a node that only relays gets no badge. Otherwise, an ID would appear twice.
+  decorations: (s: State, world, node) =>
+    s.status === 'outbid' ? [] : getDecorations(s, world, node),
+  // Do not suggest a new election. A waiting node would mistake the new election's first ID for
+  // part of its stalled phase.
+  stranded: createStrandedNodeDetector({ isBidirectional: false, canReelect: false }),
+};
