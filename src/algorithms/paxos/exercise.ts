@@ -2,7 +2,7 @@
 import type { AskedTopics, ExerciseDefinitions } from '../../scenario/types';
 import { TO_CRASHED_NODES } from '../shared/countingConventions';
 import { describeHeartbeats } from '../shared/derivations';
-import type { MultiPaxosParams } from './protocol/types';
+import type { MultiParams, SingleParams } from './protocol/types';
 
 const ONE_PROPOSER = {
   case: 'best',
@@ -22,7 +22,7 @@ export const exercises: ExerciseDefinitions = {
     describeRules: (params, asked) => [
       describeRetries(asked),
       asked.asksCost &&
-        ((params as { learners: string }).learners === 'all'
+        ((params as SingleParams).learners === 'all'
           ? 'An acceptor sends Accepted to all nodes.'
           : 'An acceptor sends Accepted only to the proposer, which then sends Chosen.'),
     ],
@@ -51,7 +51,7 @@ export const exercises: ExerciseDefinitions = {
     variantLabel: 'Multi-Paxos',
     describeRules: (params, asked) => [
       describeRetries(asked),
-      asked.runsTimer('heartbeat') && describeHeartbeats((params as MultiPaxosParams).heartbeatUs),
+      asked.runsTimer('heartbeat') && describeHeartbeats((params as MultiParams).heartbeatUs),
     ],
     fields: ['leader', 'down', 'starters', 'logs'],
     majority: 'votes',

@@ -1,31 +1,87 @@
 /**
- * Paxos: consensus through ballots and majorities. The variants are single-decree Paxos (the chosen
- * value is the leader), Multi-Paxos with a distinguished leader, and PaxosLease. Start with the
- * single-decree protocol layer. The README lists the guarantees and limits.
+ * Paxos: consensus through ballots and majorities, in three variants. Start reading at
+ * `protocol/single/layer.ts`. README.md lists the guarantees and limits.
  */
-import type { Algorithm } from '../../engine/protocol';
-import { buildRuleConditionEvaluators } from '../../sdk/ruleTable';
-import { leaseRuleTable } from './presentation/lease/rules';
-import { multiPaxosRuleTable } from './presentation/multi/rules';
-import { singleDecreeRuleTable } from './presentation/single/rules';
-import { paxosLeaseVariant } from './variants/paxosLease';
-import { multiPaxosVariant } from './variants/multiPaxos';
-import { singleDecreeVariant } from './variants/singleDecree';
+import { defineAlgorithm } from '../../sdk/defineAlgorithm';
+import type { VariantDefinition } from '../../sdk/types';
+import { leaseAbout, multiAbout, singleAbout } from './presentation/about';
+import { presentation as leasePresentation } from './presentation/lease/index';
+import { rules as leaseRules } from './presentation/lease/rules';
+import { presentation as multiPresentation } from './presentation/multi/index';
+import { rules as multiRules } from './presentation/multi/rules';
+import { presentation as singlePresentation } from './presentation/single/index';
+import { rules as singleRules } from './presentation/single/rules';
+import { findLeaseholder } from './protocol/lease/findLeaseholder';
+import { layer as leaseLayer } from './protocol/lease/layer';
+import { electionMessages as leaseElectionMessages } from './protocol/lease/messages';
+import { findLeaderWithQuorum } from './protocol/multi/leader';
+import { layer as multiLayer } from './protocol/multi/layer';
+import { electionMessages as multiElectionMessages } from './protocol/multi/messages';
+import { leaseParams, multiParams, singleParams } from './protocol/params';
+import { layer as singleLayer } from './protocol/single/layer';
+import { electionMessages as singleElectionMessages } from './protocol/single/messages';
 
-/** These settings apply only to single-decree Paxos, so the other variants must not inherit them. */
-const { recovers: _, textbookTiming: _timing, ...shared } = singleDecreeVariant;
+/** Single-decree Paxos: one final decision on which node is the leader. */
+const single: VariantDefinition = {
+  about: singleAbout,
+  // The chosen leader is never replaced, even if it crashes, and a node that missed the decision
+  // may never learn it.
+  recovers: false,
+  params: singleParams,
+  deriveParams: () => ({ variant: 'single' }),
+  nodeKinds: { replica: { layers: { paxos: singleLayer } } },
+  electionMessages: singleElectionMessages,
+  rules: singleRules,
+  presentation: singlePresentation,
+  // A nonzero `proposeAtMs` makes each proposer wait for its `propose` timer, which does not start.
+  textbookTiming: {
+    params: { proposeAtMs: [1] },
+    backgroundTimers: ['propose', 'retry'],
+    timerParams: { proposeAtMs: { starts: ['propose'] }, retryMs: { starts: ['retry'] } },
+  },
+};
 
-export const algorithm: Algorithm = {
+/** Multi-Paxos: a distinguished leader replicates a log of commands. */
+const multi: VariantDefinition = {
+  about: multiAbout,
+  leadershipRule: 'majority',
+  authority: findLeaderWithQuorum,
+  heartbeats: ['Heartbeat', 'HeartbeatReply'],
+  params: multiParams,
+  deriveParams: () => ({ variant: 'multi' }),
+  nodeKinds: { replica: { layers: { paxos: multiLayer } } },
+  electionMessages: multiElectionMessages,
+  rules: multiRules,
+  presentation: multiPresentation,
+  textbookTiming: {
+    params: {},
+    backgroundTimers: ['retry', 'heartbeat'],
+    timerParams: {
+      retryMs: { starts: ['retry'], implies: { heartbeatMs: 2 } },
+      heartbeatMs: { starts: ['heartbeat'] },
+    },
+  },
+};
+
+/** PaxosLease: a majority grants leadership for a limited time, and acceptors store nothing on disk. */
+const lease: VariantDefinition = {
+  about: leaseAbout,
+  leadershipRule: 'granted',
+  authority: findLeaseholder,
+  // Acquiring the lease requires replies from a majority of acceptors.
+  quorum: true,
+  params: leaseParams,
+  deriveParams: () => ({ variant: 'lease' }),
+  nodeKinds: { replica: { layers: { paxos: leaseLayer } } },
+  electionMessages: leaseElectionMessages,
+  rules: leaseRules,
+  presentation: leasePresentation,
+};
+
+export const algorithm = defineAlgorithm({
   id: 'paxos',
   version: 2,
-  idea: 'A proposer collects promises from a majority, then asks a majority to accept a value.',
-  variantNames: ['single', 'multi', 'lease'],
-  variants: { single: singleDecreeVariant, multi: multiPaxosVariant, lease: paxosLeaseVariant },
-  ...shared,
-  candidates: 'replica',
-  guards: buildRuleConditionEvaluators({
-    ...singleDecreeRuleTable,
-    ...multiPaxosRuleTable,
-    ...leaseRuleTable,
-  }),
-};
+  description:
+    'A proposer collects promises from a majority, then asks a majority to accept a value.',
+  variants: { single, multi, lease },
+});

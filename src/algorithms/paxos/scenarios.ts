@@ -1,9 +1,8 @@
-/** The built-in scenarios of all Paxos variants. */
-import type { ScenarioPreset } from '../../engine/protocol';
-import { paxosLeaseScenarios } from './scenarios/paxosLease';
-import { multiPaxosScenarios } from './scenarios/multiPaxos';
-import { singleDecreeScenarios } from './scenarios/singleDecree';
+/** The library scenarios of all Paxos variants. */
 import type { LibraryListing } from '../../scenario/types';
+import { leaseScenarios } from './scenarios/lease';
+import { multiScenarios } from './scenarios/multi';
+import { singleScenarios } from './scenarios/single';
 
 export const listing: LibraryListing = {
   names: ['Lamport'],
@@ -15,10 +14,4 @@ export const listing: LibraryListing = {
   essentials: ['duel', 'multi-typical'],
 };
 
-export { scenarioTexts } from './presentation/scenarioTexts';
-
-export const scenarios: readonly ScenarioPreset[] = [
-  ...singleDecreeScenarios,
-  ...multiPaxosScenarios,
-  ...paxosLeaseScenarios,
-];
+export const scenarios = [...singleScenarios, ...multiScenarios, ...leaseScenarios];

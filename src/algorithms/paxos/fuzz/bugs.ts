@@ -17,19 +17,20 @@ import {
   wrapMessageHandler,
 } from '../../../fuzz/mutation/mutationHelpers';
 import type { LayerMutation, MessageHandler } from '../../../fuzz/mutation/mutationHelpers';
-import { getPaxosCaptionValues } from '../presentation/captionValues';
-import { singleDecreeRuleTable } from '../presentation/single/rules';
-import type { AcceptMessage, SingleDecreeNodeState, SingleDecreeParams } from '../protocol/types';
+import { getCaptionValues } from '../presentation/rules';
+import { rules } from '../presentation/single/rules';
+import type { Messages, SingleState } from '../protocol/single/types';
+import type { SingleParams } from '../protocol/types';
 import { chosenValueAnnotations } from './chosenValueAnnotations';
 
-const defineBug = createBugFactory<SingleDecreeNodeState, SingleDecreeParams>({
-  table: singleDecreeRuleTable,
-  getCaptionValues: getPaxosCaptionValues,
+const defineBug = createBugFactory<SingleState, SingleParams>({
+  table: rules,
+  getCaptionValues,
   variants: ['single'],
   annotations: chosenValueAnnotations,
 });
 
-const { AC1 } = singleDecreeRuleTable;
+const { AC1 } = rules;
 const TWO_VALUES = { property: 'P1', consequence: 'Two values are chosen' };
 const NEVER_REACHED = { lines: ['(never reached)'] };
 
@@ -104,7 +105,7 @@ export const ignoresAcceptedValues = defineBug({
     PM1: {
       caption: {
         by: 'vVal',
-        null: singleDecreeRuleTable.PM1.caption,
+        null: rules.PM1.caption,
         other:
           '{{node}} needs {{needed}} promises for ballot {{b}} and has {{yes}} so far. It ignores the report that the value {{vVal}} was accepted in ballot {{vBal}}.',
       },
@@ -136,14 +137,14 @@ export const acceptsLowerBallot = defineBug({
     'An acceptor rejects every ballot below the one it has promised. Once a majority has promised a new ballot, an older ballot cannot gain a majority without the new proposer hearing of its value.',
   ...TWO_VALUES,
   mutate: wrapMessageHandler('Accept', (handle) => (state, m, ctx) => {
-    const { stable } = castLayerState<SingleDecreeNodeState>(state);
-    stable.maxBal = Math.min(stable.maxBal, (m as AcceptMessage).b);
+    const { stable } = castLayerState<SingleState>(state);
+    stable.maxBal = Math.min(stable.maxBal, (m as Messages['Accept']).b);
     handle(state, m, overrideConditions(ctx, 'when', { AC1: applyUnconditionally(ctx, 'AC1') }));
   }),
   changes: {
     PP1: {
       caption: {
-        ...singleDecreeRuleTable.PP1.caption,
+        ...rules.PP1.caption,
         empty: '{{node}} sends Promise({{b}}) to {{from}}. It has not accepted a value yet.',
       },
     },
@@ -194,7 +195,7 @@ export const majorityOffByOne = defineBug({
       if: ['promises >= half', 'no value is reported'],
       lines: [
         '  if at least half have promised and no value is reported:',
-        ...singleDecreeRuleTable.PM2.lines.slice(1),
+        ...rules.PM2.lines.slice(1),
       ],
       caption:
         '{{node}} has the {{needed}} promises it needs for ballot {{b}}, and none reported a value. It sends Accept with itself as the value.',
@@ -203,14 +204,14 @@ export const majorityOffByOne = defineBug({
       if: ['promises >= half', 'a value is reported'],
       lines: [
         '  if at least half have promised and a value is reported:',
-        ...singleDecreeRuleTable.PM3.lines.slice(1),
+        ...rules.PM3.lines.slice(1),
       ],
       caption:
         '{{node}} has the {{needed}} promises it needs for ballot {{b}}. The latest value reported is {{v}}, so it must propose {{v}}.',
     },
     AD1: {
       getValues: (context) => ({
-        ...singleDecreeRuleTable.AD1.getValues(context),
+        ...rules.AD1.getValues(context),
         needed: getHalf(context.step.world.candidates.length),
       }),
     },

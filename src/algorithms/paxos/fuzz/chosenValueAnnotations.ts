@@ -1,9 +1,8 @@
 /** Marks the acceptance that makes a value chosen, which no node can see when it happens. */
 import type { NodeId } from '../../../engine/protocol';
 import type { BugAnnotations } from '../../../fuzz/mutation/defineBug';
-import { createChosenValueTracker } from '../properties/chosenValueTracker';
-import { getAcceptedProposals, getSentMessages } from '../properties/stateAccessors';
-import type { AcceptMessage } from '../protocol/types';
+import { createChosenValueTracker, trackChosenValues } from '../properties/chosenValueTracker';
+import { getAcceptedProposals, getSentProposals } from '../properties/stateAccessors';
 
 export const chosenValueAnnotations: BugAnnotations = {
   texts: {
@@ -18,11 +17,10 @@ export const chosenValueAnnotations: BugAnnotations = {
     return (step) => {
       const { node, event } = step;
       if (node === null) return null;
-      for (const message of getSentMessages(step, 'Accept'))
-        proposals.set((message as unknown as AcceptMessage).b, event.number);
+      for (const { ballot } of getSentProposals(step)) proposals.set(ballot, event.number);
       for (const { ballot } of getAcceptedProposals(step))
         acceptances.push({ ballot, node, event: event.number });
-      const [proposal] = tracker.see(step);
+      const [proposal] = trackChosenValues(step, tracker);
       if (proposal === undefined || chosen.has(proposal.value)) return null;
       chosen.add(proposal.value);
       const majority = acceptances.filter(({ ballot }) => ballot === proposal.ballot);

@@ -5,7 +5,7 @@
  */
 import type { Command, Scenario } from '../../../scenario/types';
 import { hadSplitBrain } from '../../../fuzz/coverage/finishedRunQueries';
-import type { FaultExperiment } from '../../../fuzz/coverage/types';
+import { defineFaultExperiments } from '../../../fuzz/coverage/defineFaultExperiments';
 
 /** Properties that hold in every PaxosLease fault experiment. */
 const SAFETY_PROPERTIES = ['PL3', 'PL4', 'PL5', 'PL6', 'PL7'];
@@ -32,67 +32,14 @@ function createThreeNodeScenario(
   };
 }
 
-function defineExperiment(
-  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'mustHold'> & Partial<FaultExperiment>,
-): FaultExperiment {
-  return {
-    algorithm: 'paxos',
-    properties: SAFETY_PROPERTIES,
-    mustHold: SAFETY_PROPERTIES,
-    ...rest,
-  };
-}
-
 const ISOLATE_HOLDER: Command = { atMs: [1200, 1800], do: 'partition', groups: [['n1'], ['rest']] };
-
-const noRestartWait = defineExperiment({
-  id: 'paxos/lease-restart',
-  what: 'Two nodes hold the lease at the same time because the acceptors forgot that they granted it.',
-  fault: 'restarted acceptors reply immediately (control: they wait for M)',
-  scenario: (seed, isFaulty) =>
-    createThreeNodeScenario(seed, { restartWaitMs: isFaulty ? null : 10_000 }, [
-      ISOLATE_HOLDER,
-      { atMs: [1900, 2500], do: 'crash', node: ['n2', 'n3'] },
-      { atMs: [2600, 3000], do: 'restart', node: ['n2', 'n3'] },
-    ]),
-  showsEffect: (run) => hadSplitBrain(run),
-});
-
-const drift = defineExperiment({
-  id: 'paxos/lease-drift',
-  what: 'Two nodes hold the lease at the same time because it expires on the acceptors before it expires on the holder.',
-  fault: 'the holder’s clock runs 20% slow and the other clocks run 20% fast',
-  scenario: (seed, isFaulty) =>
-    createThreeNodeScenario(seed, {}, [ISOLATE_HOLDER], {
-      clocks: isFaulty ? { n1: { ppm: -200_000 }, n2: { ppm: 200_000 }, n3: { ppm: 200_000 } } : {},
-    }),
-  showsEffect: (run) => hadSplitBrain(run),
-});
-
-const pause = defineExperiment({
-  id: 'paxos/lease-pause',
-  what: 'A paused holder believes it is still the leader long after another node has legitimately acquired the lease.',
-  fault: 'the holder pauses for twice the lease duration',
-  properties: [...SAFETY_PROPERTIES, 'PL1'],
-  mustHold: [...SAFETY_PROPERTIES, 'PL1'],
-  scenario: (seed, isFaulty) =>
-    createThreeNodeScenario(
-      seed,
-      {},
-      isFaulty
-        ? [
-            {
-              atMs: [1200, 1800],
-              do: 'pause',
-              node: 'n1',
-              forMs: 14_000,
-              resumeFirst: 'messages',
-            },
-          ]
-        : [],
-    ),
-  showsEffect: (run) => hadSplitBrain(run),
-});
+const PAUSE_HOLDER: Command = {
+  atMs: [1200, 1800],
+  do: 'pause',
+  node: 'n1',
+  forMs: 14_000,
+  resumeFirst: 'messages',
+};
 
 /**
  * Creates a scenario in which a delayed reply outlasts an acceptor's restart. Acceptor n3 promises
@@ -138,20 +85,43 @@ function createLateReplyScenario(seed: string, restartWaitMs: number): Scenario 
   };
 }
 
-const lateReply = defineExperiment({
-  id: 'paxos/lease-late-answer',
-  what: 'A delayed reply lets two nodes hold the lease at the same time, even though M is longer than the lease.',
-  fault: 'M is only slightly longer than the lease (control: the lease plus the retry timeout)',
-  scenario: (seed, isFaulty) => createLateReplyScenario(seed, isFaulty ? 1100 : 1900),
-  showsEffect: (run) => hadSplitBrain(run),
+export const leaseFaultExperiments = defineFaultExperiments('paxos', SAFETY_PROPERTIES, {
+  'lease-restart': {
+    what: 'Two nodes hold the lease at the same time because the acceptors forgot that they granted it.',
+    fault: 'restarted acceptors reply immediately (control: they wait for M)',
+    scenario: (seed, isFaulty) =>
+      createThreeNodeScenario(seed, { restartWaitMs: isFaulty ? null : 10_000 }, [
+        ISOLATE_HOLDER,
+        { atMs: [1900, 2500], do: 'crash', node: ['n2', 'n3'] },
+        { atMs: [2600, 3000], do: 'restart', node: ['n2', 'n3'] },
+      ]),
+    showsEffect: hadSplitBrain,
+  },
+  'lease-drift': {
+    what: 'Two nodes hold the lease at the same time because it expires on the acceptors before it expires on the holder.',
+    fault: 'the holder’s clock runs 20% slow and the other clocks run 20% fast',
+    scenario: (seed, isFaulty) =>
+      createThreeNodeScenario(seed, {}, [ISOLATE_HOLDER], {
+        clocks: isFaulty
+          ? { n1: { ppm: -200_000 }, n2: { ppm: 200_000 }, n3: { ppm: 200_000 } }
+          : {},
+      }),
+    showsEffect: hadSplitBrain,
+  },
+  'lease-pause': {
+    what: 'A paused holder believes it is still the leader long after another node has legitimately acquired the lease.',
+    fault: 'the holder pauses for twice the lease duration',
+    mustHold: [...SAFETY_PROPERTIES, 'PL1'],
+    scenario: (seed, isFaulty) => createThreeNodeScenario(seed, {}, isFaulty ? [PAUSE_HOLDER] : []),
+    showsEffect: hadSplitBrain,
+  },
+  'lease-late-answer': {
+    what: 'A delayed reply lets two nodes hold the lease at the same time, even though M is longer than the lease.',
+    fault: 'M is only slightly longer than the lease (control: the lease plus the retry timeout)',
+    scenario: (seed, isFaulty) => createLateReplyScenario(seed, isFaulty ? 1100 : 1900),
+    showsEffect: hadSplitBrain,
+  },
 });
-
-export const leaseFaultExperiments: readonly FaultExperiment[] = [
-  noRestartWait,
-  drift,
-  pause,
-  lateReply,
-];
 
 /**
  * Creates a scenario in which the leaseholder is asked twice to release its lease, the first time

@@ -1,25 +1,34 @@
 /**
- * Lists the safety and liveness properties of all Paxos variants. The checkers read only states and
- * messages, so they are independent of the handlers.
+ * The properties of all Paxos variants. They read only states and messages, never the handlers. P1 to P7 are also listed
+ * in PaxosLease runs, but check nothing there.
  */
+import { keepsPromises, noConflictingAccept, oneValuePerBallot } from './ballotInvariants';
+import { agreement, learnsOnlyChosenValues, validity } from './consensusSafety';
+import { acquiresLease } from './lease/liveness';
+import { singleBeliever, singleHolder } from './lease/mutualExclusion';
 import {
-  paxosAgreementProperty,
-  learnsOnlyChosenValuesProperty,
-  paxosValidityProperty,
-} from './consensusSafety';
-import { noConflictingAcceptProperty, oneValuePerBallotProperty } from './ballotInvariants';
-import { leaseProperties } from './lease/properties';
-import { paxosLivenessProperty } from './liveness';
-import { promisesKeptProperty } from './acceptorKeepsPromises';
-import type { Property } from '../../../properties/types';
+  keepsPromisesAndGrants,
+  leaseEndsWithTimer,
+  requiresMajority,
+  uniqueBallots,
+  waitsAfterRestart,
+} from './lease/nodeInvariants';
+import { progress } from './liveness';
 
-export const properties: readonly Property[] = [
-  paxosAgreementProperty,
-  paxosValidityProperty,
-  learnsOnlyChosenValuesProperty,
-  promisesKeptProperty,
-  oneValuePerBallotProperty,
-  noConflictingAcceptProperty,
-  paxosLivenessProperty,
-  ...leaseProperties,
+export const properties = [
+  agreement,
+  validity,
+  learnsOnlyChosenValues,
+  keepsPromises,
+  oneValuePerBallot,
+  noConflictingAccept,
+  progress,
+  singleHolder,
+  singleBeliever,
+  leaseEndsWithTimer,
+  waitsAfterRestart,
+  keepsPromisesAndGrants,
+  uniqueBallots,
+  requiresMajority,
+  acquiresLease,
 ];

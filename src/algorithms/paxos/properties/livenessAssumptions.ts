@@ -50,14 +50,14 @@ export function describeQuorumProblem(world: WorldView): string {
  * Describes how user intervention or clock drift distorted the run's timing. Returns an empty
  * string if neither did.
  */
-export function describeTimingInterference(world: WorldView, ledger: FaultStats): string {
+export function describeTimingInterference(world: WorldView, faultStats: FaultStats): string {
   if (world.holding.length > 0) return 'messages or timers are being held manually';
-  if (ledger.byHand > 0) return 'messages or timers were scheduled manually';
-  if (ledger.fastestPpm * 10 > ledger.slowestPpm * 11) return 'clocks drifted';
+  if (faultStats.byHand > 0) return 'messages or timers were scheduled manually';
+  if (faultStats.fastestPpm * 10 > faultStats.slowestPpm * 11) return 'clocks drifted';
   return '';
 }
 
 /** Upper bound on a round trip, including disk writes. */
-export function getMaxRoundTripUs(ledger: FaultStats): Micros {
-  return 2 * ledger.delayUsMax + 3 * ledger.writeUsMax;
+export function getMaxRoundTripUs(faultStats: FaultStats): Micros {
+  return 2 * faultStats.delayUsMax + 3 * faultStats.writeUsMax;
 }

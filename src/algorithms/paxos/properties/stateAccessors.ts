@@ -2,29 +2,22 @@
  * Helpers that tell the property checkers what a step proposed, promised, accepted and learned.
  * Single-decree Paxos is treated as a log with only slot 0. The helpers do not use the handlers.
  */
-import type {
-  MultiPaxosPersistentState,
-  MultiPaxosNodeState,
-  SingleDecreePersistentState,
-  SingleDecreeNodeState,
-} from '../protocol/types';
 import type { AnyMessage, NodeId, Step, WorldView } from '../../../engine/protocol';
 import { getListItem } from '../../../lib/persistentList';
-import type { FaultStats } from '../../../properties/types';
 import { describeWipe } from '../../../properties/describeFaults';
+import type { FaultStats } from '../../../properties/types';
+import type { MultiState } from '../protocol/multi/types';
+import type { SingleState } from '../protocol/single/types';
 
-export const DURABLE_DISK_ASSUMPTION =
-  'No disk is wiped, so promises and accepted values survive every crash.';
+export const assumesDurableDisks = {
+  assumes: 'No disk is wiped, so promises and accepted values survive every crash.',
+  unless: (faultStats: FaultStats, world: WorldView): string =>
+    describeWipe(faultStats, world.candidates, 'so an acceptor forgot its promises'),
+};
 
-/** Returns an explanation if a disk was wiped in this run, and an empty string otherwise. */
-export function describeDiskLoss(faultStats: FaultStats, world: WorldView): string {
-  return describeWipe(faultStats, world.candidates, 'so an acceptor forgot its promises');
-}
-
-/** Returns null for PaxosLease, which these checkers do not cover. */
-export function getPaxosConsensusVariant(params: object): 'single' | 'multi' | null {
-  const { variant } = params as { readonly variant?: string };
-  return variant === 'single' || variant === 'multi' ? variant : null;
+/** Returns the variant of a step or run. Each variant's `deriveParams` adds it to the parameters. */
+export function getVariant(source: { readonly params: object }): string {
+  return (source.params as { readonly variant: string }).variant;
 }
 
 /**
@@ -37,7 +30,7 @@ export interface SlotProposal {
   readonly value: string | null;
 }
 
-export function formatProposalValue(value: string | null): string {
+export function formatValue(value: string | null): string {
   if (value === null) return 'a no-op';
   // A bare number would read as a node.
   return /^\d+$/.test(value) ? `value ${value}` : value;
@@ -55,18 +48,13 @@ export function getSentMessages(step: Step, type: string): readonly AnyMessage[]
   return found ?? [];
 }
 
-function getSlot(message: AnyMessage): number {
-  const slot = message['slot'];
-  return typeof slot === 'number' ? slot : 0;
-}
-
-function getValue(message: AnyMessage): string | null {
-  const value = message['v'] ?? message['command'];
-  return typeof value === 'string' ? value : null;
-}
-
-function toSlotProposal(message: AnyMessage): SlotProposal {
-  return { slot: getSlot(message), ballot: Number(message['b']), value: getValue(message) };
+function toSlotProposal({ slot, b, v, command }: AnyMessage): SlotProposal {
+  const value = v ?? command;
+  return {
+    slot: typeof slot === 'number' ? slot : 0,
+    ballot: Number(b),
+    value: typeof value === 'string' ? value : null,
+  };
 }
 
 /** Returns the proposals in the Accept messages that the step sent. */
@@ -81,8 +69,8 @@ export function getSentProposals(step: Step): readonly SlotProposal[] {
 export function getAcceptedProposals(step: Step): readonly SlotProposal[] {
   const messages = getSentMessages(step, 'Accepted');
   if (messages.length === 0 || step.node === null) return [];
-  if (getPaxosConsensusVariant(step.params) === 'single') return messages.map(toSlotProposal);
-  const { stable } = step.world.node(step.node).state as MultiPaxosNodeState;
+  if (getVariant(step) === 'single') return messages.map(toSlotProposal);
+  const { stable } = step.world.node(step.node).state as MultiState;
   return messages.map((message) => {
     const one = toSlotProposal(message);
     return { ...one, value: getListItem(stable.accepted, one.slot - 1)?.command ?? null };
@@ -91,30 +79,26 @@ export function getAcceptedProposals(step: Step): readonly SlotProposal[] {
 
 /** Returns the promised ballot that is currently on the node's disk. */
 export function getPersistedPromisedBallot(step: Step, node: NodeId): number {
-  return (step.world.node(node).durable as SingleDecreePersistentState | MultiPaxosPersistentState)
-    .maxBal;
+  return (step.world.node(node).durable as (SingleState | MultiState)['stable']).maxBal;
 }
 
 /** Returns the ballot of the slot's accepted value on the node's disk, or 0 if there is none. */
 export function getPersistedAcceptedBallot(step: Step, node: NodeId, slot: number): number {
   const { durable } = step.world.node(node);
-  if (getPaxosConsensusVariant(step.params) === 'single')
-    return (durable as SingleDecreePersistentState).maxVBal;
-  return getListItem((durable as MultiPaxosPersistentState).accepted, slot - 1)?.bal ?? 0;
+  if (getVariant(step) === 'single') return (durable as SingleState['stable']).maxVBal;
+  return getListItem((durable as MultiState['stable']).accepted, slot - 1)?.bal ?? 0;
 }
 
 /** Returns the values that the node learned in this step. */
 export function getLearnedValues(step: Step): readonly Omit<SlotProposal, 'ballot'>[] {
   const { before, after } = step;
   if (before === null || after === null) return [];
-  if (getPaxosConsensusVariant(step.params) === 'single') {
-    const value = (after as SingleDecreeNodeState).chosen;
-    return value === null || (before as SingleDecreeNodeState).chosen === value
-      ? []
-      : [{ slot: 0, value }];
+  if (getVariant(step) === 'single') {
+    const value = (after as SingleState).chosen;
+    return value === null || (before as SingleState).chosen === value ? [] : [{ slot: 0, value }];
   }
-  const { stable: previous } = before as MultiPaxosNodeState;
-  const { stable: current } = after as MultiPaxosNodeState;
+  const { stable: previous } = before as MultiState;
+  const { stable: current } = after as MultiState;
   const found: Omit<SlotProposal, 'ballot'>[] = [];
   for (let slot = previous.ledger.length + 1; slot <= current.ledger.length; slot++) {
     found.push({ slot, value: getListItem(current.ledger, slot - 1)?.command ?? null });
@@ -127,7 +111,6 @@ export function getLearnedValues(step: Step): readonly Omit<SlotProposal, 'ballo
  * unless this step starts a node.
  */
 export function getInitiallyChosenValue(step: Step): NodeId | null {
-  if (step.event.kind !== 'start' || getPaxosConsensusVariant(step.params) !== 'single')
-    return null;
-  return (step.after as SingleDecreeNodeState | null)?.chosen ?? null;
+  if (step.event.kind !== 'start' || getVariant(step) !== 'single') return null;
+  return (step.after as SingleState | null)?.chosen ?? null;
 }

@@ -1,10 +1,9 @@
 /**
- * Ballot numbering and proposer selection. "Different proposers choose their numbers from disjoint
- * sets of numbers" (Paxos Made Simple, section 2.2). Here the sets are the residues modulo the
- * cluster size.
+ * Ballot numbering. "Different proposers choose their numbers from disjoint sets of numbers" (Paxos
+ * Made Simple, section 2.2). Here the sets are the residues modulo the cluster size.
  */
 import type { NodeId } from '../../../engine/protocol';
-import type { Ballot, CommonPaxosParams } from './types';
+import type { Ballot } from './types';
 
 /** Returns the only node that may use this ballot. `ballot` must be at least 1. */
 export function getBallotOwner(ballot: Ballot, all: readonly NodeId[]): NodeId {
@@ -17,15 +16,4 @@ export function getNextBallot(above: Ballot, self: NodeId, all: readonly NodeId[
   if (above < first) return first;
   const rounds = Math.floor((above - first) / all.length) + 1;
   return first + rounds * all.length;
-}
-
-/** Returns the nodes that start proposing without user action, in node list order. */
-export function selectProposers(
-  { proposers }: Pick<CommonPaxosParams, 'proposers'>,
-  all: readonly NodeId[],
-  rank: (id: NodeId) => number,
-): readonly NodeId[] {
-  if (proposers === 'all') return all;
-  if (proposers !== 'one') return all.filter((id) => proposers.includes(id));
-  return all.filter((id) => all.every((other) => rank(other) <= rank(id)));
 }

@@ -1,171 +1,112 @@
-/**
- * Parameter definitions for the Paxos variants and their conversion to the values that handlers
- * read.
- */
-import type { Json, ParamSpec } from '../../../engine/protocol';
-import type { CommonPaxosParams, MultiPaxosParams, SingleDecreeParams } from './types';
+/** The parameters of the three variants. Durations are measured on each node's own clock. */
+import type { ParamDefinitions, ResolvedParams } from '../../../sdk/params';
 
-/** Four hours, the longest duration a scenario may specify. */
-const MAX_DURATION_MS = 14_400_000;
+export const proposers = {
+  default: 'all',
+  shape: 'choiceOrNodes',
+  choices: { all: 'all', one: 'highest priority' },
+  label: 'Proposers',
+  help: 'The nodes that propose automatically: all nodes, the highest-priority node, or a list. Every node is also an acceptor and a learner.',
+  source:
+    'Lamport 2001, section 2.2: any process may propose; section 2.4: a distinguished proposer',
+} as const;
 
-/** Parameters as written in a scenario, with times in milliseconds. */
-export type RawScenarioParams = { readonly [name: string]: Json };
+/** Failover needs a second proposer, so Multi-Paxos and PaxosLease do not offer the choice `one`. */
+const proposersWithFailover = { ...proposers, choices: { all: proposers.choices.all } } as const;
 
-/** Defines a duration parameter that can be changed during a run. */
-export function defineDurationParam(name: string, ms: number, source: string): ParamSpec {
-  return {
-    name,
-    unit: 'ms',
-    shape: 'number',
-    default: ms,
-    min: 0.001,
-    max: MAX_DURATION_MS,
-    live: true,
-    source,
-    help: `param.${name}`,
-  };
-}
+const proposeAtMs = {
+  default: [0],
+  shape: 'numbers',
+  min: 0,
+  advanced: true,
+  label: 'First proposal times',
+  help: 'The time of each proposer’s first proposal, in node order. The last value applies to all remaining proposers.',
+  source: 'Conclave default; the paper does not specify timing',
+} as const;
 
-/**
- * Defines the parameter that selects which nodes propose. The choice `one` suits only variants that
- * need no failover.
- */
-export function defineProposersParam(choices: readonly string[] = ['all', 'one']): ParamSpec {
-  return {
-    name: 'proposers',
-    unit: 'choice',
-    shape: 'choiceOrNodes',
-    choices,
-    default: 'all',
-    source:
-      'Lamport 2001, section 2.2: any process may propose; section 2.4: a distinguished proposer',
-    help: 'param.proposers',
-  };
-}
+const retryMs = {
+  default: [150, 300],
+  live: true,
+  perNode: true,
+  label: 'Retry timeout',
+  help: 'How long a proposer waits after sending Prepare before it retries with a higher ballot. A range gives a random timeout for each ballot. With a fixed timeout, proposers can duel forever.',
+  source: 'Raft paper, section 9.3; randomized to break up dueling proposers',
+} as const;
 
-/** Defines the parameter that sets when each proposer first proposes. */
-export function defineFirstProposalTimeParam(): ParamSpec {
-  return {
-    name: 'proposeAtMs',
-    advanced: true,
-    unit: 'ms',
-    shape: 'numbers',
-    default: [0],
-    min: 0,
-    max: MAX_DURATION_MS,
-    source: 'Conclave default; the paper does not specify timing',
-    help: 'param.proposeAtMs',
-  };
-}
+const nack = {
+  default: true,
+  advanced: true,
+  label: 'Reject old ballots with a Nack',
+  help: 'When on, an acceptor that has promised a higher ballot replies with a Nack. When off, it does not reply, and the proposer times out.',
+  source: 'Lamport 2001, section 2.2: a recommended optimization',
+} as const;
 
-/** Defines the parameter that sets how long a proposer waits before retrying. */
-export function defineRetryTimeoutParam(ms: readonly [number, number], source: string): ParamSpec {
-  return {
-    name: 'retryMs',
-    unit: 'ms',
-    shape: 'range',
-    default: ms,
-    min: 0.001,
-    max: MAX_DURATION_MS,
-    live: true,
-    perNode: true,
-    source,
-    help: 'param.retryMs',
-  };
-}
-
-/** Defines the parameter that sets whether acceptors send a Nack when they reject a ballot. */
-export function defineNackParam(): ParamSpec {
-  return {
-    name: 'nack',
-    advanced: true,
-    unit: 'flag',
-    shape: 'flag',
-    default: true,
-    source: 'Lamport 2001, section 2.2: a recommended optimization',
-    help: 'param.nack',
-  };
-}
-
-const RETRY_MS = [150, 300] as const;
-const HEARTBEAT_MS = 50;
-const RETRY_SOURCE = 'Raft paper, section 9.3; randomized to break up dueling proposers';
-
-export const singleDecreeParamSpecs: readonly ParamSpec[] = [
-  defineProposersParam(),
-  defineFirstProposalTimeParam(),
-  defineRetryTimeoutParam(RETRY_MS, RETRY_SOURCE),
-  defineNackParam(),
-  {
-    name: 'learners',
-    advanced: true,
-    unit: 'choice',
-    shape: 'choice',
-    choices: ['distinguished', 'all'],
+export const singleParams = {
+  proposers,
+  proposeAtMs,
+  retryMs,
+  nack,
+  learners: {
     default: 'distinguished',
+    choices: { distinguished: 'the proposer', all: 'every node' },
+    advanced: true,
+    label: 'Send Accepted to',
+    help: 'Where acceptors send Accepted: only to the proposer, which then announces the result, or to every node.',
     source: 'Lamport 2001, section 2.3: both approaches are described',
-    help: 'param.learners',
   },
-];
+} as const satisfies ParamDefinitions;
 
-export const multiPaxosParamSpecs: readonly ParamSpec[] = [
-  defineProposersParam(['all']),
-  defineRetryTimeoutParam(RETRY_MS, RETRY_SOURCE),
-  defineNackParam(),
-  {
-    ...defineDurationParam(
-      'heartbeatMs',
-      HEARTBEAT_MS,
-      'Conclave default: one third of the shortest retry timeout',
-    ),
+export const multiParams = {
+  proposers: proposersWithFailover,
+  retryMs,
+  nack,
+  heartbeatMs: {
+    default: 50,
+    live: true,
     perNode: true,
+    label: 'Heartbeat interval',
+    help: 'How often the leader sends a Heartbeat to the other nodes.',
+    source: 'Conclave default: one third of the shortest retry timeout',
   },
-];
+} as const satisfies ParamDefinitions;
 
-function toUs(ms: Json | undefined, defaultMs: number): number {
-  return Math.round(Number(ms ?? defaultMs) * 1000);
-}
+/** The lease duration plus the longest retry timeout plus a margin. */
+const RESTART_WAIT_MS = 10_000;
 
-/**
- * Converts the parameters that all Paxos variants share to the form that handlers use. `retryMs` is
- * the variant's default retry timeout.
- */
-export function resolveCommonPaxosParams(
-  given: RawScenarioParams,
-  retryMs: readonly [number, number],
-): CommonPaxosParams {
-  const { proposers: who, retryMs: retrying } = given;
-  const [lo, hi] = Array.isArray(retrying)
-    ? (retrying as readonly Json[])
-    : [retrying ?? retryMs[0], retrying ?? retryMs[1]];
-  return {
-    proposers: Array.isArray(who) ? (who as readonly string[]) : who === 'one' ? 'one' : 'all',
-    retryUsMin: toUs(lo, retryMs[0]),
-    retryUsMax: toUs(hi, retryMs[1]),
-    nack: given['nack'] !== false,
-  };
-}
+export const leaseParams = {
+  proposers: {
+    ...proposersWithFailover,
+    help: 'The nodes that compete for the lease: all nodes or a list. Every node is also an acceptor.',
+  },
+  proposeAtMs: {
+    ...proposeAtMs,
+    label: 'First attempt times',
+    help: 'The time of each proposer’s first attempt, in node order. The last value applies to all remaining proposers.',
+  },
+  retryMs: {
+    ...retryMs,
+    default: [2000, 2500],
+    source: 'Keyspace: 2000 ms; PaxosLease, section 5: randomized to break up dueling proposers',
+  },
+  nack,
+  leaseMs: {
+    default: 7000,
+    live: true,
+    label: 'Lease duration',
+    help: 'The lease duration, T. The holder and each acceptor measure it on their own clocks.',
+    source: 'Keyspace uses a 7000 ms lease',
+  },
+  restartWaitMs: {
+    default: RESTART_WAIT_MS,
+    shape: 'numberOrNull',
+    typical: RESTART_WAIT_MS,
+    label: 'Wait after a restart',
+    help: 'How long a restarted acceptor waits before replying (M). It should exceed the lease duration plus the longest retry timeout. When off, the acceptor replies immediately even though it has lost its state.',
+    source: 'PaxosLease, section 3: M > T; here M > T + retry',
+  },
+} as const satisfies ParamDefinitions;
 
-/** Converts the times of the first proposals to microseconds. */
-export function resolveFirstProposalTimesUs({ proposeAtMs }: RawScenarioParams): readonly number[] {
-  return Array.isArray(proposeAtMs)
-    ? (proposeAtMs as readonly Json[]).map((ms) => toUs(ms, 0))
-    : [0];
-}
-
-export function resolveSingleDecreeParams(given: RawScenarioParams): SingleDecreeParams {
-  return {
-    variant: 'single',
-    ...resolveCommonPaxosParams(given, RETRY_MS),
-    proposeAtUs: resolveFirstProposalTimesUs(given),
-    learners: given['learners'] === 'all' ? 'all' : 'distinguished',
-  };
-}
-
-export function resolveMultiPaxosParams(given: RawScenarioParams): MultiPaxosParams {
-  return {
-    variant: 'multi',
-    ...resolveCommonPaxosParams(given, RETRY_MS),
-    heartbeatUs: toUs(given['heartbeatMs'], HEARTBEAT_MS),
-  };
-}
+export type SingleParams = ResolvedParams<typeof singleParams>;
+export type MultiParams = ResolvedParams<typeof multiParams>;
+export type LeaseParams = ResolvedParams<typeof leaseParams>;
+export type CommonParams = Pick<SingleParams, 'proposers' | 'retryUs' | 'nack'>;

@@ -1,6 +1,7 @@
 /** Tests ballot numbering and proposer selection. */
 import { describe, expect, it } from 'vitest';
-import { getNextBallot, getBallotOwner, selectProposers } from '../protocol/ballotNumbering';
+import { getNextBallot, getBallotOwner } from '../protocol/ballotNumbering';
+import { selectProposers } from '../protocol/proposer';
 
 const ALL = ['n1', 'n2', 'n3', 'n4', 'n5'];
 

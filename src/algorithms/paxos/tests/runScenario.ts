@@ -9,7 +9,8 @@ import { buildRunSpec } from '../../../scenario/buildRunSpec';
 import { validateScenario } from '../../../scenario/validateScenario';
 import type { Scenario } from '../../../scenario/types';
 import { algorithm } from '../index';
-import type { MultiPaxosNodeState, SingleDecreeNodeState } from '../protocol/types';
+import type { MultiState } from '../protocol/multi/types';
+import type { SingleState } from '../protocol/single/types';
 import { getAlgorithmPresets } from '../../../scenario/loadAlgorithmPresets';
 
 export interface PaxosTestRun {
@@ -20,8 +21,8 @@ export interface PaxosTestRun {
   to(ms: number): PaxosTestRun;
   /** Advances the run to `ms`, excluding the events at that time. */
   before(ms: number): PaxosTestRun;
-  single(node: NodeId): SingleDecreeNodeState;
-  multi(node: NodeId): MultiPaxosNodeState;
+  single(node: NodeId): SingleState;
+  multi(node: NodeId): MultiState;
   /** Counts the messages sent so far by type, excluding those that a node sends to itself. */
   counts(): { readonly [type: string]: number };
   /** Returns the leader according to each live node. */
@@ -68,8 +69,8 @@ export function runScenario(scenario: Scenario): PaxosTestRun {
       until(ms * 1000 - 1);
       return run;
     },
-    single: (node) => view.node(node).state as SingleDecreeNodeState,
-    multi: (node) => view.node(node).state as MultiPaxosNodeState,
+    single: (node) => view.node(node).state as SingleState,
+    multi: (node) => view.node(node).state as MultiState,
     counts: () => {
       const counts: { [type: string]: number } = {};
       for (const { effects, node } of steps) {

@@ -5,20 +5,18 @@
  */
 import type { Json, Step, RuleConditionValues } from '../../../../engine/protocol';
 import { formatPseudocodeValue } from '../../../../sdk/ruleConditionHelpers';
-import { buildPseudocode } from '../../../../sdk/ruleTable';
 import type { RuleCondition, TypedRuleTable, RuleCaptionContext } from '../../../../sdk/ruleTable';
 import { didStepApplyRule } from '../../../shared/stepPredicates';
-import { formatLeaseBallot } from '../../protocol/lease/ballotEncoding';
-import type { LeaseParams, PaxosLeaseNodeState } from '../../protocol/lease/types';
-import { defineRuleCondition } from '../ruleConditionFormatters';
-import { findTimerDurationMs, getPaxosCaptionValues } from '../captionValues';
+import { formatBallot } from '../../protocol/lease/ballotEncoding';
+import type { LeaseState } from '../../protocol/lease/types';
+import type { LeaseParams } from '../../protocol/types';
+import { DESIGN_CHOICE, defineCondition, findTimerDurationMs, getCaptionValues } from '../rules';
 
 const BASIC = 'PaxosLease, section 3';
 const RELEASING = 'PaxosLease, section 7: releasing leases';
 const LIVENESS = 'PaxosLease, section 5: liveness';
 const KEYSPACE = 'PaxosLease, section 6: extending leases; timing from Keyspace';
 const HINTS = 'PaxosLease, section 3: learn messages are hints';
-const DESIGN_CHOICE = 'Conclave design choice; not specified in the paper';
 
 const START = 'On start or restart';
 const START_ROUND = 'Proposer: starting a round';
@@ -30,29 +28,29 @@ const ACCEPT = 'Acceptor';
 const LEARN = 'Learner: hints';
 const RELEASE = 'Release';
 
-type LeaseStep = RuleCaptionContext<PaxosLeaseNodeState, LeaseParams>;
+type LeaseStep = RuleCaptionContext<LeaseState, LeaseParams>;
 
-const formatBallot = (ballot: Json | undefined, { world }: Step): string =>
-  formatLeaseBallot(Number(ballot), world.candidates);
+const formatRecordedBallot = (ballot: Json | undefined, { world }: Step): string =>
+  formatBallot(Number(ballot), world.candidates);
 
 const formatTimeLeft = (us: Json | undefined): string => `${Number(us) / 1000} ms left`;
 
 const formatRound = ({ b, ballot, phase }: RuleConditionValues, step: Step): string =>
-  `${formatBallot(b, step)}, ${formatBallot(ballot, step)} ${formatPseudocodeValue(phase)}`;
+  `${formatRecordedBallot(b, step)}, ${formatRecordedBallot(ballot, step)} ${formatPseudocodeValue(phase)}`;
 
 const formatAcceptance = ({ b, phase, leftUs }: RuleConditionValues, step: Step): string =>
-  `${formatBallot(b, step)}, ${phase === 'propose' ? formatTimeLeft(leftUs) : formatPseudocodeValue(phase)}`;
+  `${formatRecordedBallot(b, step)}, ${phase === 'propose' ? formatTimeLeft(leftUs) : formatPseudocodeValue(phase)}`;
 
 const formatRelease = ({ accepted, b }: RuleConditionValues, step: Step): string =>
-  `${formatBallot(accepted, step)}, ${formatBallot(b, step)}`;
+  `${formatRecordedBallot(accepted, step)}, ${formatRecordedBallot(b, step)}`;
 
 const formatLearn = ({ holder, phase, leftUs }: RuleConditionValues): string =>
   `${holder === true ? 'holder' : formatPseudocodeValue(phase)}, ${formatTimeLeft(leftUs)}`;
 
 function compareBallots(text: string): RuleCondition {
-  return defineRuleCondition(text, ({ b, promised }, step) => {
+  return defineCondition(text, ({ b, promised }, step) => {
     const sign = b === promised ? '=' : Number(b) < Number(promised) ? '<' : '>';
-    return `${formatBallot(b, step)} ${sign} ${formatBallot(promised, step)}`;
+    return `${formatRecordedBallot(b, step)} ${sign} ${formatRecordedBallot(promised, step)}`;
   });
 }
 
@@ -65,7 +63,7 @@ export function getLeaseCaptionValues(
 ): RuleConditionValues {
   const { from, node } = input.step;
   const [asker, whom] = from === node ? ['itself', 'itself'] : [from, node];
-  return { ...getPaxosCaptionValues(input), from, asker, whom };
+  return { ...getCaptionValues(input), from, asker, whom };
 }
 
 const getStartsRoundValue = ({ step }: LeaseStep): RuleConditionValues => ({
@@ -79,7 +77,7 @@ function classifyIgnoredReply({ step, before, message }: LeaseStep): string {
   return before.accepts.some((node) => node === step.from) ? 'duplicate' : 'late';
 }
 
-export const leaseRuleTable = {
+export const rules = {
   LST1: {
     group: START,
     source: BASIC,
@@ -160,7 +158,7 @@ export const leaseRuleTable = {
     source: BASIC,
     lines: ['if the reply is empty or names i as the owner: count it as open'],
     if: [
-      defineRuleCondition('the reply is for the current round', formatRound),
+      defineCondition('the reply is for the current round', formatRound),
       'the reply is not a duplicate',
       'the retry timeout has not expired',
       'the reply is empty or names i',
@@ -218,14 +216,14 @@ export const leaseRuleTable = {
     group: PREPARED,
     source: DESIGN_CHOICE,
     lines: ['if the reply is from another round, a duplicate or late: ignore it'],
-    if: defineRuleCondition('the reply is from another round, a duplicate or late', formatRound),
+    if: defineCondition('the reply is from another round, a duplicate or late', formatRound),
     caption: '{{node}} ignores a late PrepareReply from {{asker}}.',
   },
   LPP1: {
     group: PROPOSED,
     source: BASIC,
     lines: ['count the acceptance'],
-    if: defineRuleCondition(
+    if: defineCondition(
       'the reply is current, not a duplicate, and at least T/14 is left',
       formatAcceptance,
     ),
@@ -258,7 +256,7 @@ export const leaseRuleTable = {
     lines: ['if stale, a duplicate, or less than T/14 is left: ignore it'],
     else: {
       of: 'LPP1',
-      if: defineRuleCondition('the reply is stale, a duplicate or too late', formatAcceptance),
+      if: defineCondition('the reply is stale, a duplicate or too late', formatAcceptance),
     },
     caption: {
       by: 'reply',
@@ -291,7 +289,7 @@ export const leaseRuleTable = {
       'when the lease timer expires: give up the lease,',
       '  or drop the proposal if it is still pending',
     ],
-    if: defineRuleCondition('i holds the lease or has a pending proposal', ({ holder, phase }) =>
+    if: defineCondition('i holds the lease or has a pending proposal', ({ holder, phase }) =>
       holder === true ? 'holds the lease' : formatPseudocodeValue(phase),
     ),
     caption: {
@@ -374,7 +372,7 @@ export const leaseRuleTable = {
     ],
     else: {
       of: 'LLN2',
-      if: defineRuleCondition(
+      if: defineCondition(
         'i is neither the holder nor proposing, and the Learn is current',
         formatLearn,
       ),
@@ -386,7 +384,7 @@ export const leaseRuleTable = {
     group: LEARN,
     source: HINTS,
     lines: ['  ignore it if i is the holder or is proposing, or if it is stale or late'],
-    if: defineRuleCondition(
+    if: defineCondition(
       'i is the holder or is proposing, or the Learn is stale or late',
       formatLearn,
     ),
@@ -423,14 +421,14 @@ export const leaseRuleTable = {
     group: RELEASE,
     source: RELEASING,
     lines: ['on Release(b), if the accepted ballot is b: accepted := empty'],
-    if: defineRuleCondition('the accepted ballot is b', formatRelease),
+    if: defineCondition('the accepted ballot is b', formatRelease),
     caption: '{{node}} receives Release from {{asker}} and now considers the lease free.',
   },
   LAC6: {
     group: RELEASE,
     source: RELEASING,
     lines: ['on any other Release: ignore it'],
-    else: { of: 'LAC5', if: defineRuleCondition('the accepted ballot is not b', formatRelease) },
+    else: { of: 'LAC5', if: defineCondition('the accepted ballot is not b', formatRelease) },
     caption: '{{node}} ignores Release from {{asker}} because it has no record of that lease.',
   },
   LLN4: {
@@ -445,7 +443,4 @@ export const leaseRuleTable = {
     },
     getValues: getStartsRoundValue,
   },
-} satisfies TypedRuleTable<PaxosLeaseNodeState, LeaseParams>;
-
-export const leasePseudocodeRules = buildPseudocode(leaseRuleTable);
-export type PaxosLeaseRuleId = keyof typeof leaseRuleTable;
+} satisfies TypedRuleTable<LeaseState, LeaseParams>;

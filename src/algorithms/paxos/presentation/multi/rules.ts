@@ -4,19 +4,19 @@
  */
 import type { Json, Step, RuleConditionValues } from '../../../../engine/protocol';
 import { formatPseudocodeValue } from '../../../../sdk/ruleConditionHelpers';
-import { buildPseudocode } from '../../../../sdk/ruleTable';
 import type { TypedRuleTable } from '../../../../sdk/ruleTable';
-import type { MultiPaxosParams, MultiPaxosNodeState, NumberedLogEntry } from '../../protocol/types';
+import type { MultiState, NumberedLogEntry } from '../../protocol/multi/types';
+import type { MultiParams } from '../../protocol/types';
 import {
-  NACKS_DISABLED_CONDITION,
-  defineRuleCondition,
-  defineEqualityCondition,
+  DESIGN_CHOICE,
+  NACK_IS_OFF,
+  defineCondition,
+  defineEquality,
   formatNackSetting,
-} from '../ruleConditionFormatters';
+} from '../rules';
 
 const PROMISES = 'Lamport, Paxos Made Simple, section 2.2';
 const LOG = 'Lamport, Paxos Made Simple, section 3';
-const DESIGN_CHOICE = 'Conclave design choice; not specified in the paper';
 
 const START = 'On start and restart';
 const PHASE_1A = 'Leader election: phase 1';
@@ -26,7 +26,7 @@ const PHASE_2B = 'Acceptor: phase 2';
 const LEARN = 'Learner';
 const HEARTBEATS = 'Heartbeats';
 
-const UNANSWERED = defineRuleCondition('b >= maxBal, or nack is off', ({ b, maxBal, nack }) =>
+const UNANSWERED = defineCondition('b >= maxBal, or nack is off', ({ b, maxBal, nack }) =>
   Number(b) >= Number(maxBal)
     ? `${formatPseudocodeValue(b)} >= ${formatPseudocodeValue(maxBal)}`
     : formatNackSetting(nack),
@@ -59,7 +59,7 @@ function formatSlotRange(slots: readonly number[]): string {
   return first === last ? `slot ${first}` : `slots ${first} to ${last}`;
 }
 
-export const multiPaxosRuleTable = {
+export const rules = {
   MST1: {
     group: START,
     source: DESIGN_CHOICE,
@@ -120,7 +120,7 @@ export const multiPaxosRuleTable = {
     group: PHASE_1A,
     source: DESIGN_CHOICE,
     lines: ['when the retry timer fires, if i is the leader: do nothing'],
-    else: { of: 'MRT1', if: defineEqualityCondition('role', 'leader') },
+    else: { of: 'MRT1', if: defineEquality('role', 'leader') },
     caption: '{{node}} is already the leader, so it ignores the election timeout.',
   },
   MPP1: {
@@ -170,7 +170,7 @@ export const multiPaxosRuleTable = {
     group: PHASE_1A,
     source: LOG,
     lines: ['on Promise(b, slots) for the current phase 1: count it'],
-    if: ['b = ballot', defineEqualityCondition('role', 'preparing')],
+    if: ['b = ballot', defineEquality('role', 'preparing')],
     caption: '{{node}} needs {{needed}} promises for ballot {{b}} and has {{yes}} so far.',
     getValues: ({ after }) => ({ yes: after.promises.length }),
   },
@@ -190,7 +190,7 @@ export const multiPaxosRuleTable = {
       '      with the value of the highest ballot reported for it;',
       '      fill any gaps with no-ops',
     ],
-    if: defineRuleCondition(
+    if: defineCondition(
       'some slots are reported',
       ({ reported }) => `${formatPseudocodeValue(reported)} reported`,
     ),
@@ -222,7 +222,7 @@ export const multiPaxosRuleTable = {
     group: PHASE_1A,
     source: PROMISES,
     lines: ['on Nack(b, maxBal) for the current phase 1: count it'],
-    if: ['b = ballot', defineEqualityCondition('role', 'preparing')],
+    if: ['b = ballot', defineEquality('role', 'preparing')],
     caption:
       '{{node}} receives a Nack for ballot {{b}} from {{from}}. The acceptor has already promised ballot {{maxBal}}.',
   },
@@ -237,7 +237,7 @@ export const multiPaxosRuleTable = {
     group: PHASE_2A,
     source: PROMISES,
     lines: ['on Nack(b, maxBal), if i is the leader of ballot b: step down'],
-    if: [defineEqualityCondition('role', 'leader'), 'b = ballot'],
+    if: [defineEquality('role', 'leader'), 'b = ballot'],
     caption:
       '{{node}} steps down because a Nack from {{from}} reports ballot {{maxBal}}, which is higher than its own ballot {{b}}.',
   },
@@ -256,7 +256,7 @@ export const multiPaxosRuleTable = {
       'on a client request, if i is the leader:',
       '  send Accept(b, next free slot, request) to all',
     ],
-    if: defineEqualityCondition('role', 'leader'),
+    if: defineEquality('role', 'leader'),
     caption:
       'The leader, {{node}}, assigns the request to slot {{slot}} and sends Accept to all acceptors.',
     getValues: ({ before }) => ({ slot: before.nextSlot }),
@@ -304,7 +304,7 @@ export const multiPaxosRuleTable = {
     source: PROMISES,
     lines: ['on Accept(b), if b < maxBal and nack is off: ignore it'],
     else: { of: 'MAC1', if: 'b < maxBal' },
-    if: NACKS_DISABLED_CONDITION,
+    if: NACK_IS_OFF,
     caption:
       '{{node}} silently ignores the Accept for slot {{slot}} in ballot {{b}} because it has already promised ballot {{maxBal}}.',
   },
@@ -312,7 +312,7 @@ export const multiPaxosRuleTable = {
     group: PHASE_2A,
     source: LOG,
     lines: ['on Accepted(b, slot), if i is the leader of b and slot is pending: count it'],
-    if: defineRuleCondition('i is the leader of b and slot is pending', formatPending),
+    if: defineCondition('i is the leader of b and slot is pending', formatPending),
     caption: '{{node}} needs {{needed}} acceptances for slot {{slot}} and has {{yes}} so far.',
     getValues: ({ after, message }) => ({
       yes: after.proposals.find(({ slot }) => slot === message['slot'])?.from.length ?? 0,
@@ -342,7 +342,7 @@ export const multiPaxosRuleTable = {
     lines: ['on any other Accepted: ignore it'],
     else: {
       of: 'MAD1',
-      if: defineRuleCondition('i is not the leader of b, or slot is not pending', formatPending),
+      if: defineCondition('i is not the leader of b, or slot is not pending', formatPending),
     },
     caption: '{{node}} ignores a late Accepted message for slot {{slot}}.',
   },
@@ -374,7 +374,7 @@ export const multiPaxosRuleTable = {
     group: HEARTBEATS,
     source: DESIGN_CHOICE,
     lines: ['every heartbeatMs, if i is the leader: send Heartbeat(b, ledger) to all'],
-    if: defineEqualityCondition('role', 'leader'),
+    if: defineEquality('role', 'leader'),
     caption:
       '{{node}} sends a Heartbeat to the other nodes so that none of them starts a new ballot.',
   },
@@ -439,7 +439,4 @@ export const multiPaxosRuleTable = {
     caption:
       '{{node}} ignores a HeartbeatReply because it is no longer the leader in ballot {{b}}.',
   },
-} satisfies TypedRuleTable<MultiPaxosNodeState, MultiPaxosParams>;
-
-export const multiPaxosRules = buildPseudocode(multiPaxosRuleTable);
-export type MultiPaxosRuleId = keyof typeof multiPaxosRuleTable;
+} satisfies TypedRuleTable<MultiState, MultiParams>;

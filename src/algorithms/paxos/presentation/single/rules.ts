@@ -4,22 +4,22 @@
  * value is a node ID.
  */
 import { isWaitingForDisk } from '../../../../sdk/ruleConditionHelpers';
-import { buildPseudocode } from '../../../../sdk/ruleTable';
 import type { TypedRuleTable } from '../../../../sdk/ruleTable';
-import type { SingleDecreeParams, SingleDecreeNodeState } from '../../protocol/types';
+import type { SingleState } from '../../protocol/single/types';
+import type { SingleParams } from '../../protocol/types';
 import {
-  NACKS_DISABLED_CONDITION,
-  defineRuleCondition,
-  defineEqualityCondition,
+  DESIGN_CHOICE,
+  NACK_IS_OFF,
+  defineCondition,
+  defineEquality,
+  findTimerDurationMs,
   formatNackSetting,
-} from '../ruleConditionFormatters';
-import { findTimerDurationMs } from '../captionValues';
+} from '../rules';
 
 const SIMPLE = 'Lamport, Paxos Made Simple, section 2.2';
 const LEARNING = 'Lamport, Paxos Made Simple, section 2.3';
 const PROGRESS = 'Lamport, Paxos Made Simple, section 2.4';
 const TLA = 'TLA+ specification of Paxos';
-const DESIGN_CHOICE = 'Conclave design choice; not specified in the paper';
 
 const START = 'On start and restart';
 const PHASE_1A = 'Proposer: phase 1';
@@ -31,7 +31,7 @@ const LEARN = 'Learner';
 const KNOWS = 'i knows the chosen value';
 const DOES_NOT_KNOW = 'i does not know the chosen value';
 
-export const singleDecreeRuleTable = {
+export const rules = {
   ST1: {
     group: START,
     source: DESIGN_CHOICE,
@@ -175,7 +175,7 @@ export const singleDecreeRuleTable = {
     source: TLA,
     lines: ['on any other Prepare: ignore it'],
     else: { of: 'PP1', if: 'b <= maxBal' },
-    if: defineRuleCondition('b = maxBal, or nack is off', ({ b, maxBal, nack }) =>
+    if: defineCondition('b = maxBal, or nack is off', ({ b, maxBal, nack }) =>
       b === maxBal ? 'already promised' : formatNackSetting(nack),
     ),
     caption:
@@ -185,7 +185,7 @@ export const singleDecreeRuleTable = {
     group: PHASE_2A,
     source: SIMPLE,
     lines: ['on Promise(b, vBal, vVal) for the current phase 1: count it'],
-    if: ['b = ballot', defineEqualityCondition('phase', 'preparing')],
+    if: ['b = ballot', defineEquality('phase', 'preparing')],
     caption: '{{node}} needs {{needed}} promises for ballot {{b}} and has {{yes}} so far.',
     getValues: ({ after }) => ({ yes: after.promises.length }),
   },
@@ -257,7 +257,7 @@ export const singleDecreeRuleTable = {
     source: TLA,
     lines: ['on Accept(b, v), if b < maxBal and nack is off: ignore it'],
     else: { of: 'AC1', if: 'b < maxBal' },
-    if: NACKS_DISABLED_CONDITION,
+    if: NACK_IS_OFF,
     caption:
       '{{node}} silently ignores the value {{v}} in ballot {{b}} because it has already promised ballot {{maxBal}}.',
   },
@@ -346,7 +346,4 @@ export const singleDecreeRuleTable = {
     else: { of: 'CH2', if: KNOWS },
     caption: '{{node}} already knows that {{chosen}} was chosen.',
   },
-} satisfies TypedRuleTable<SingleDecreeNodeState, SingleDecreeParams>;
-
-export const singleDecreeRules = buildPseudocode(singleDecreeRuleTable);
-export type SingleDecreeRuleId = keyof typeof singleDecreeRuleTable;
+} satisfies TypedRuleTable<SingleState, SingleParams>;

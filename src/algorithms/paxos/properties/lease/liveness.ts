@@ -2,77 +2,73 @@
  * Liveness property PL8: without faults or competition, a proposer acquires the lease within two
  * round trips.
  */
-import type { LeaseParams, PaxosLeaseNodeState } from '../../protocol/types';
-import type { NodeId, Micros } from '../../../../engine/protocol';
+import type { Micros, NodeId } from '../../../../engine/protocol';
 import { formatClause } from '../../../../lib/nodeNames';
-import {
-  createRewindableValue,
-  createStatefulChecker,
-} from '../../../../properties/rewindableState';
-import type { Violation, FaultStats, Property } from '../../../../properties/types';
-import { usToMs, restrictToLeaseVariant, findSentMessage } from './stateAccessors';
+import { defineProperty } from '../../../../properties/defineProperty';
 import { describeLongestPause } from '../../../../properties/describeFaults';
+import { createRewindableValue } from '../../../../properties/rewindableState';
+import type { CheckerRunInfo, FaultStats } from '../../../../properties/types';
+import type { LeaseState } from '../../protocol/lease/types';
+import type { LeaseParams } from '../../protocol/types';
+import { findSentMessage, isLeaseRun } from './stateAccessors';
 
-const ASSUMPTIONS =
-  'Only one node requests the lease, no node crashes or pauses, no link is cut, no message is lost or held, and the lease outlasts the message delays.';
-
-function findDisturbance(ledger: FaultStats): string {
-  if (ledger.crashes > 0) return 'a node crashed';
-  if (ledger.pauseUsMax > 0) return describeLongestPause(ledger);
-  if (ledger.lost > 0) return 'a message was lost';
-  if (ledger.cut > 0 || ledger.cutNow) return 'a link was cut';
-  if (ledger.blocked > 0) return 'a message was blocked';
-  if (ledger.byHand > 0) return 'messages or timers were scheduled manually';
-  if (ledger.fastestPpm !== ledger.slowestPpm) return 'clocks drifted';
+function findDisturbance(faultStats: FaultStats): string {
+  if (faultStats.crashes > 0) return 'a node crashed';
+  if (faultStats.pauseUsMax > 0) return describeLongestPause(faultStats);
+  if (faultStats.lost > 0) return 'a message was lost';
+  if (faultStats.cut > 0 || faultStats.cutNow) return 'a link was cut';
+  if (faultStats.blocked > 0) return 'a message was blocked';
+  if (faultStats.byHand > 0) return 'messages or timers were scheduled manually';
+  if (faultStats.fastestPpm !== faultStats.slowestPpm) return 'clocks drifted';
   return '';
 }
 
-export const leaseLivenessProperty: Property = restrictToLeaseVariant({
+const getMaxDelayUs = (run: CheckerRunInfo, faultStats: FaultStats): Micros =>
+  Math.max(faultStats.delayUsMax, run.delayUs.max);
+
+export const acquiresLease = defineProperty({
   id: 'PL8',
+  appliesTo: isLeaseRun,
   kind: 'IF',
   liveness: true,
   claim: 'An uncontested proposer acquires the lease within four message delays.',
-  assumes: ASSUMPTIONS,
+  assumes:
+    'Only one node requests the lease, no node crashes or pauses, no link is cut, no message is lost or held, and the lease outlasts the message delays.',
   source: 'PaxosLease, section 3: two round trips',
-  start: (run) => {
-    const leaseParams = run.params as LeaseParams;
-    const tried = createRewindableValue<readonly NodeId[]>([]);
-    const first = createRewindableValue<Micros | null>(null);
-    const held = createRewindableValue(false);
-    const getMaxDelayUs = (ledger: FaultStats): Micros =>
-      Math.max(ledger.delayUsMax, run.delayUs.max);
-    return createStatefulChecker([tried, first, held], {
-      see: (step) => {
-        const { node, event } = step;
-        const { held: lease = null } = (step.after as PaxosLeaseNodeState | null) ?? {};
-        if (lease !== null) held.now = true;
-        if (node === null || findSentMessage(step, 'Prepare') === null) return null;
-        first.now ??= event.us;
-        if (!tried.now.includes(node)) tried.now = [...tried.now, node];
-        return null;
-      },
-      judge: (world, ledger): Violation | null => {
-        const since = first.now;
-        if (held.now || since === null || world.us - since <= 4 * getMaxDelayUs(ledger))
-          return null;
-        const why = formatClause`no node has acquired the lease ${usToMs(world.us - since)} ms after ${tried.now.join(', ')} first requested it`;
-        return { event: world.events - 1, us: world.us, why, nodes: tried.now };
-      },
-      assumed: (ledger, world) => {
-        const delayUs = getMaxDelayUs(ledger);
-        const { retryUsMin } = world.node(tried.now[0] ?? run.candidates[0] ?? '')
-          .params as LeaseParams;
-        const why =
-          findDisturbance(ledger) ||
-          (world.holding.length > 0 ? 'messages or timers are being held manually' : '') ||
-          (tried.now.length > 1
-            ? formatClause`${tried.now.join(', ')} competed for the lease`
-            : '') ||
-          (2 * delayUs >= retryUsMin ? 'the proposer retries before any reply can arrive' : '') ||
-          (3 * delayUs >= leaseParams.leaseUs ? 'the lease expires before it can be acquired' : '');
-        return { held: why === '', why };
-      },
-      remark: () => (first.now === null ? 'no node requested the lease' : ''),
-    });
+  memory: (run) => ({
+    run,
+    requesters: createRewindableValue<readonly NodeId[]>([]),
+    firstRequestUs: createRewindableValue<Micros | null>(null),
+    wasAcquired: createRewindableValue(false),
+  }),
+  holds(step, { requesters, firstRequestUs, wasAcquired }) {
+    const { node, event, after } = step;
+    if ((after as LeaseState | null)?.held) wasAcquired.now = true;
+    if (node === null || findSentMessage(step, 'Prepare') === null) return true;
+    firstRequestUs.now ??= event.us;
+    if (!requesters.now.includes(node)) requesters.now = [...requesters.now, node];
+    return true;
   },
+  judge({ run, requesters, firstRequestUs, wasAcquired }, world, faultStats) {
+    if (wasAcquired.now || firstRequestUs.now === null) return null;
+    const waitedUs = world.us - firstRequestUs.now;
+    if (waitedUs <= 4 * getMaxDelayUs(run, faultStats)) return null;
+    const why = formatClause`no node has acquired the lease ${waitedUs / 1000} ms after ${requesters.now.join(', ')} first requested it`;
+    return { event: world.events - 1, us: world.us, why, nodes: requesters.now };
+  },
+  findUnmetAssumption({ run, requesters }, faultStats, world) {
+    const disturbance = findDisturbance(faultStats);
+    if (disturbance !== '') return disturbance;
+    if (world.holding.length > 0) return 'messages or timers are being held manually';
+    if (requesters.now.length > 1)
+      return formatClause`${requesters.now.join(', ')} competed for the lease`;
+    const delayUs = getMaxDelayUs(run, faultStats);
+    const proposer = world.node(requesters.now[0] ?? run.candidates[0] ?? '');
+    const [minRetryUs] = (proposer.params as LeaseParams).retryUs;
+    if (2 * delayUs >= minRetryUs) return 'the proposer retries before any reply can arrive';
+    const { leaseUs } = run.params as LeaseParams;
+    return 3 * delayUs >= leaseUs ? 'the lease expires before it can be acquired' : '';
+  },
+  remark: ({ firstRequestUs }) =>
+    firstRequestUs.now === null ? 'no node requested the lease' : '',
 });

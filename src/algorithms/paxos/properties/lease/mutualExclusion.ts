@@ -3,57 +3,91 @@
  * still running. PL2 counts nodes that believe they hold the lease, which a paused node may do
  * after its lease expires.
  */
-import type { LeaseParams } from '../../protocol/types';
-import type { Fact, NodeId } from '../../../../engine/protocol';
+import type { Fact, NodeId, Step } from '../../../../engine/protocol';
 import { formatClause } from '../../../../lib/nodeNames';
-import {
-  createViolation,
-  createRewindableValue,
-  createStatefulChecker,
-} from '../../../../properties/rewindableState';
-import type { Violation, Property } from '../../../../properties/types';
-import {
-  LEASE_ASSUMPTIONS_TEXT,
-  evaluateLeaseAssumptions,
-  createLeaseAssumptionTracker,
-} from './assumptionTracker';
-import {
-  usToMs,
-  restrictToLeaseVariant,
-  findRunningLeaseTimer,
-  getLeaseNodeTransition,
-} from './stateAccessors';
-import { describeLongestPause } from '../../../../properties/describeFaults';
+import { defineProperty } from '../../../../properties/defineProperty';
+import { describeLongestPause, describeWipe } from '../../../../properties/describeFaults';
+import { createRewindableValue } from '../../../../properties/rewindableState';
+import type { CheckerRunInfo, FaultStats } from '../../../../properties/types';
+import type { LeaseParams } from '../../protocol/types';
+import { findRunningLeaseTimer, getTransition, isLeaseRun } from './stateAccessors';
 
-export const singleLeaseholderProperty: Property = restrictToLeaseVariant({
+const ASSUMPTIONS =
+  'Clocks run at the same rate, and a restarted acceptor waits long enough before replying.';
+
+/** Acceptor timers that are unsafe to fire early. */
+const ACCEPTOR_TIMERS: readonly string[] = ['accepted', 'silence'];
+
+/** Creates what is needed to decide whether a run has met the assumptions. */
+function createAssumptionMemory(run: CheckerRunInfo) {
+  const { leaseUs, retryUs, restartWaitUs } = run.params as LeaseParams;
+  return {
+    restartWaitUs,
+    earlyTimerReason: createRewindableValue(''),
+    hasRestarted: createRewindableValue(false),
+    /** The largest lease duration and retry timeout so far. Both can change during a run. */
+    maxLeaseUs: createRewindableValue(leaseUs),
+    maxRetryUs: createRewindableValue(retryUs[1]),
+  };
+}
+
+type AssumptionMemory = ReturnType<typeof createAssumptionMemory>;
+
+function trackAssumptions(step: Step, memory: AssumptionMemory): void {
+  const { event, node, byHand } = step;
+  if (event.kind === 'restart') memory.hasRestarted.now = true;
+  const name = event.timer?.name ?? '';
+  if (event.kind === 'timer' && byHand && ACCEPTOR_TIMERS.includes(name)) {
+    memory.earlyTimerReason.now = formatClause`an acceptor timer on ${node ?? ''} expired early`;
+  }
+  const { leaseUs, retryUs } = step.params as LeaseParams;
+  memory.maxLeaseUs.now = Math.max(memory.maxLeaseUs.now, leaseUs);
+  memory.maxRetryUs.now = Math.max(memory.maxRetryUs.now, retryUs[1]);
+}
+
+/** Describes the assumption that this run broke, or returns an empty string if all held. */
+function findUnmetAssumption(memory: AssumptionMemory, faultStats: FaultStats): string {
+  const { restartWaitUs, earlyTimerReason, hasRestarted, maxLeaseUs, maxRetryUs } = memory;
+  if (earlyTimerReason.now !== '') return earlyTimerReason.now;
+  const wipe = describeWipe(faultStats);
+  if (wipe !== '') return wipe;
+  // The holder and each acceptor measure the lease duration on their own clocks, so safety is
+  // guaranteed only if all clocks run at the same rate.
+  if (faultStats.fastestPpm !== faultStats.slowestPpm) return 'clocks drifted';
+  if (!hasRestarted.now) return '';
+  const neededUs = maxLeaseUs.now + maxRetryUs.now;
+  if (restartWaitUs !== null && restartWaitUs >= neededUs) return '';
+  const found =
+    restartWaitUs === null ? 'does not wait' : formatClause`waits only ${restartWaitUs / 1000} ms`;
+  return formatClause`a restarted acceptor ${found}, but a lease plus the retry timeout can last ${neededUs / 1000} ms`;
+}
+
+export const singleHolder = defineProperty({
   id: 'PL1',
+  appliesTo: isLeaseRun,
   kind: 'IF',
   claim: 'Two nodes never hold the lease at the same time.',
-  assumes: LEASE_ASSUMPTIONS_TEXT,
+  assumes: ASSUMPTIONS,
   source: 'PaxosLease, section 4: the lease invariant',
-  start: (run) => {
-    const assumptions = createLeaseAssumptionTracker(run.params as LeaseParams);
-    return createStatefulChecker(assumptions.memory, {
-      see: (step, facts): Violation | null => {
-        assumptions.see(step, facts);
-        const transition = getLeaseNodeTransition(step);
-        // Two leases can start to overlap only in a step that changes a node's lease.
-        if (transition === null || transition.after.held === transition.before.held) return null;
-        const timer = findRunningLeaseTimer(step.world, transition.node);
-        if (timer === null) return null;
-        for (const other of run.candidates) {
-          const otherTimer =
-            other === transition.node ? null : findRunningLeaseTimer(step.world, other);
-          if (otherTimer === null) continue;
-          const leftUs = Math.min(timer.dueUs, otherTimer.dueUs) - step.event.us;
-          const why = formatClause`${transition.node} and ${other} both hold the lease for another ${usToMs(leftUs)} ms`;
-          return createViolation(step, why, [transition.node, other]);
-        }
-        return null;
-      },
-      assumed: (ledger) => evaluateLeaseAssumptions(assumptions, ledger),
-    });
+  memory: (run) => ({ ...createAssumptionMemory(run), candidates: run.candidates }),
+  holds(step, memory) {
+    trackAssumptions(step, memory);
+    const transition = getTransition(step);
+    // Two leases can start to overlap only in a step that changes a node's lease.
+    if (transition === null || transition.after.held === transition.before.held) return true;
+    const timer = findRunningLeaseTimer(step.world, transition.node);
+    if (timer === null) return true;
+    for (const other of memory.candidates) {
+      const otherTimer =
+        other === transition.node ? null : findRunningLeaseTimer(step.world, other);
+      if (otherTimer === null) continue;
+      const leftUs = Math.min(timer.dueUs, otherTimer.dueUs) - step.event.us;
+      const why = formatClause`${transition.node} and ${other} both hold the lease for another ${leftUs / 1000} ms`;
+      return { why, nodes: [transition.node, other] };
+    }
+    return true;
   },
+  findUnmetAssumption,
 });
 
 /** Returns the updated list of nodes that believe they hold the lease, given the step's events. */
@@ -68,38 +102,30 @@ function updateBelievers(now: readonly NodeId[], facts: readonly Fact[]): readon
   return found;
 }
 
-export const singleSelfBelievedHolderProperty: Property = restrictToLeaseVariant({
+export const singleBeliever = defineProperty({
   id: 'PL2',
+  appliesTo: isLeaseRun,
   kind: 'IF',
   claim: 'Two nodes never believe at the same time that they hold the lease.',
-  assumes: `${LEASE_ASSUMPTIONS_TEXT} No node pauses, and no messages or timers are held.`,
+  assumes: `${ASSUMPTIONS} No node pauses, and no messages or timers are held.`,
   source: 'PaxosLease, section 4; M. Kleppmann, How to do distributed locking: pauses',
-  start: (run) => {
-    const assumptions = createLeaseAssumptionTracker(run.params as LeaseParams);
-    const believers = createRewindableValue<readonly NodeId[]>([]);
-    const holds = createRewindableValue(false);
-    return createStatefulChecker([...assumptions.memory, believers, holds], {
-      see: (step, facts): Violation | null => {
-        assumptions.see(step, facts);
-        if (step.world.holding.length > 0) holds.now = true;
-        if (facts.length === 0) return null;
-        believers.now = updateBelievers(believers.now, facts);
-        if (believers.now.length < 2) return null;
-        const names = believers.now.join(' and ');
-        return createViolation(
-          step,
-          formatClause`${names} both believe that they hold the lease`,
-          believers.now,
-        );
-      },
-      assumed: (ledger) => {
-        const unsafe = assumptions.describeBrokenAssumption(ledger);
-        const why =
-          unsafe ||
-          describeLongestPause(ledger) ||
-          (holds.now ? 'messages or timers were held manually' : '');
-        return { held: why === '', why };
-      },
-    });
+  memory: (run) => ({
+    ...createAssumptionMemory(run),
+    believers: createRewindableValue<readonly NodeId[]>([]),
+    wereEventsHeld: createRewindableValue(false),
+  }),
+  holds(step, memory, facts) {
+    const { believers, wereEventsHeld } = memory;
+    trackAssumptions(step, memory);
+    if (step.world.holding.length > 0) wereEventsHeld.now = true;
+    if (facts.length === 0) return true;
+    believers.now = updateBelievers(believers.now, facts);
+    if (believers.now.length < 2) return true;
+    const why = formatClause`${believers.now.join(' and ')} both believe that they hold the lease`;
+    return { why, nodes: believers.now };
   },
+  findUnmetAssumption: (memory, faultStats) =>
+    findUnmetAssumption(memory, faultStats) ||
+    describeLongestPause(faultStats) ||
+    (memory.wereEventsHeld.now ? 'messages or timers were held manually' : ''),
 });

@@ -2,48 +2,39 @@
  * Checks the invariants that each PaxosLease node keeps under any fault (PL3 to PL7). The checks
  * inspect timers, states and messages, and do not trust the rule IDs that handlers report.
  */
-import type { NodeId, Step, Micros } from '../../../../engine/protocol';
+import type { Micros, NodeId, Step, WorldView } from '../../../../engine/protocol';
 import { formatClause } from '../../../../lib/nodeNames';
+import { defineProperty } from '../../../../properties/defineProperty';
+import { describeWipe } from '../../../../properties/describeFaults';
+import { createRewindableMap } from '../../../../properties/rewindableState';
+import { getMajoritySize } from '../../../../properties/stepAccessors';
+import type { NodeTransition } from '../../../../properties/stepAccessors';
+import type { CheckerRunInfo, FaultStats } from '../../../../properties/types';
+import type { LeaseState } from '../../protocol/lease/types';
+import type { LeaseParams } from '../../protocol/types';
 import {
-  createViolation,
-  createRewindableMap,
-  createStatefulChecker,
-  createStatelessChecker,
-} from '../../../../properties/rewindableState';
-import type { Violation, Property } from '../../../../properties/types';
-import {
-  getHandledMessage,
-  usToMs,
-  restrictToLeaseVariant,
   findRunningLeaseTimer,
-  getLeaseParams,
+  findSentMessage,
   getBallotProposerPosition,
   getBallotRestartCounter,
-  findSentMessage,
-  getLeaseNodeTransition,
+  getHandledMessage,
+  getTransition,
+  isLeaseRun,
 } from './stateAccessors';
-import type { LeaseNodeTransition } from './stateAccessors';
-import { getMajoritySize } from '../../../../properties/stepAccessors';
-import { describeWipe } from '../../../../properties/describeFaults';
+
+type Transition = NodeTransition<LeaseState>;
 
 /**
  * The proposer must start its lease timer, for the proposed duration, before it sends the first
  * Propose.
  */
-function checkTimerStartsBeforePropose(
-  step: Step,
-  { node }: LeaseNodeTransition,
-): Violation | null {
+function checkTimerStartsBeforePropose(step: Step, { node }: Transition): string | null {
   let startedUs: Micros = 0;
   for (const effect of step.effects) {
     if (effect.do === 'setTimer' && effect.name === 'lease') startedUs = effect.us;
     if (effect.do !== 'send' || effect.message.type !== 'Propose') continue;
     if (startedUs === effect.message['forUs']) return null;
-    return createViolation(
-      step,
-      formatClause`${node} sends Propose before starting its lease timer`,
-      [node],
-    );
+    return formatClause`${node} sends Propose before starting its lease timer`;
   }
   return null;
 }
@@ -52,80 +43,64 @@ function checkTimerStartsBeforePropose(
  * A node may acquire the lease only while its lease timer is running, and must give it up when the
  * timer fires.
  */
-function checkLeaseEndsWithTimer(
-  step: Step,
-  { node, before, after }: LeaseNodeTransition,
-): Violation | null {
+function checkLeaseEndsWithTimer(step: Step, { node, before, after }: Transition): string | null {
   if (after.held === null) return null;
   const { event, world } = step;
   const isEnd =
     event.kind === 'timer' &&
     event.timer?.name === 'lease' &&
     event.timer.key === before.held?.timer;
-  if (isEnd && after.held === before.held) {
-    return createViolation(
-      step,
-      formatClause`${node} still holds the lease after its lease timer has expired`,
-      [node],
-    );
-  }
+  if (isEnd && after.held === before.held)
+    return formatClause`${node} still holds the lease after its lease timer has expired`;
   if (after.held === before.held || findRunningLeaseTimer(world, node) !== null) return null;
-  return createViolation(
-    step,
-    formatClause`${node} acquires the lease while its lease timer is not running`,
-    [node],
-  );
+  return formatClause`${node} acquires the lease while its lease timer is not running`;
 }
 
-export const leaseEndsWithTimerProperty: Property = restrictToLeaseVariant({
+export const leaseEndsWithTimer = defineProperty({
   id: 'PL3',
-  kind: 'MUST',
+  appliesTo: isLeaseRun,
   isInternal: true,
   claim:
     'A proposer starts its lease timer before sending Propose and steps down when the timer expires.',
-  assumes: '',
   source: 'PaxosLease, section 3, steps 3 to 5',
-  start: () =>
-    createStatelessChecker((step) => {
-      const transition = getLeaseNodeTransition(step);
-      return transition === null
-        ? null
-        : (checkTimerStartsBeforePropose(step, transition) ??
-            checkLeaseEndsWithTimer(step, transition));
-    }),
+  holds(step) {
+    const transition = getTransition(step);
+    if (transition === null) return true;
+    return (
+      checkTimerStartsBeforePropose(step, transition) ??
+      checkLeaseEndsWithTimer(step, transition) ??
+      true
+    );
+  },
 });
 
 const REPLY_TYPES: readonly string[] = ['PrepareReply', 'ProposeReply', 'Nack'];
 
-export const acceptorWaitsAfterRestartProperty: Property = restrictToLeaseVariant({
+export const waitsAfterRestart = defineProperty({
   id: 'PL4',
-  kind: 'MUST',
+  appliesTo: isLeaseRun,
   isInternal: true,
   claim: 'A restarted acceptor does not reply until the configured wait (M) has elapsed.',
-  assumes: '',
   source: 'PaxosLease, section 3: acceptors wait M before they rejoin',
-  start: () => {
+  memory: () => ({
     /** The end of each node's restart wait, on its local clock. */
-    const until = createRewindableMap<NodeId, Micros>();
-    return createStatefulChecker([until], {
-      see: (step) => {
-        const { event, node, world } = step;
-        if (node === null || step.after === null) return null;
-        const { localUs } = world.node(node).clock;
-        const { restartWaitUs } = getLeaseParams(step);
-        if (event.kind === 'restart' && restartWaitUs !== null) {
-          until.set(node, localUs + restartWaitUs);
-        }
-        if (event.kind === 'timer' && event.timer?.name === 'silence' && step.byHand) {
-          until.delete(node);
-        }
-        const dueUs = until.get(node);
-        const answer = REPLY_TYPES.find((type) => findSentMessage(step, type) !== null);
-        if (dueUs === undefined || answer === undefined || localUs >= dueUs) return null;
-        const why = formatClause`${node} sends a ${answer} ${usToMs(dueUs - localUs)} ms before its restart wait ends`;
-        return createViolation(step, why, [node]);
-      },
-    });
+    until: createRewindableMap<NodeId, Micros>(),
+  }),
+  holds(step, { until }) {
+    const { event, node, world } = step;
+    if (node === null || step.after === null) return true;
+    const { localUs } = world.node(node).clock;
+    const { restartWaitUs } = step.params as LeaseParams;
+    if (event.kind === 'restart' && restartWaitUs !== null) {
+      until.set(node, localUs + restartWaitUs);
+    }
+    if (event.kind === 'timer' && event.timer?.name === 'silence' && step.byHand) {
+      until.delete(node);
+    }
+    const dueUs = until.get(node);
+    const answer = REPLY_TYPES.find((type) => findSentMessage(step, type) !== null);
+    if (dueUs === undefined || answer === undefined || localUs >= dueUs) return true;
+    return formatClause`${node} sends a ${answer} ${(dueUs - localUs) / 1000} ms before its restart wait ends`;
   },
 });
 
@@ -133,174 +108,141 @@ export const acceptorWaitsAfterRestartProperty: Property = restrictToLeaseVarian
  * Checks that an acceptor never lowers its promised ballot or replies against its promise. It may
  * drop an accepted proposal only when the proposal is replaced, released or expired.
  */
-function checkPromiseKept(
-  step: Step,
-  { node, before, after }: LeaseNodeTransition,
-): Violation | null {
+function checkPromiseKept(step: Step, { node, before, after }: Transition): string | null {
   if (step.event.kind === 'restart') return null;
-  if (after.promised < before.promised) {
-    return createViolation(step, formatClause`${node} lowers its promised ballot`, [node]);
-  }
+  if (after.promised < before.promised) return formatClause`${node} lowers its promised ballot`;
   const asked = getHandledMessage(step, 'Prepare') ?? getHandledMessage(step, 'Propose');
   const answer = findSentMessage(step, 'PrepareReply') ?? findSentMessage(step, 'ProposeReply');
-  if (asked !== null && answer !== null && Number(asked['b']) < before.promised) {
-    return createViolation(
-      step,
-      formatClause`${node} agrees to a ballot lower than the one it promised`,
-      [node],
-    );
-  }
-  if (findSentMessage(step, 'ProposeReply') !== null && after.promised < Number(asked?.['b'])) {
-    return createViolation(step, formatClause`${node} accepts a ballot without promising it`, [
-      node,
-    ]);
-  }
+  if (asked !== null && answer !== null && Number(asked['b']) < before.promised)
+    return formatClause`${node} agrees to a ballot lower than the one it promised`;
+  if (findSentMessage(step, 'ProposeReply') !== null && after.promised < Number(asked?.['b']))
+    return formatClause`${node} accepts a ballot without promising it`;
   if (before.accepted === null || after.accepted === before.accepted) return null;
   const isReplaced = getHandledMessage(step, 'Propose') !== null;
   const isReleased = getHandledMessage(step, 'Release')?.['b'] === before.accepted.ballot;
   const isOver = step.event.kind === 'timer' && step.event.timer?.name === 'accepted';
   if (isReplaced || isReleased || isOver) return null;
-  return createViolation(
-    step,
-    formatClause`${node} discards an accepted proposal before it expires`,
-    [node],
-  );
+  return formatClause`${node} discards an accepted proposal before it expires`;
 }
 
 /** An acceptor must keep an accepted proposal for at least the proposed duration. */
-function checkGrantDuration(step: Step, { node }: LeaseNodeTransition): Violation | null {
+function checkGrantDuration(step: Step, { node }: Transition): string | null {
   const proposal = getHandledMessage(step, 'Propose');
   if (proposal === null || findSentMessage(step, 'ProposeReply') === null) return null;
   const isKept = step.effects.some(
     (one) =>
       one.do === 'setTimer' && one.name === 'accepted' && one.us >= Number(proposal['forUs']),
   );
-  return isKept
-    ? null
-    : createViolation(
-        step,
-        formatClause`${node} grants the lease for less time than was proposed`,
-        [node],
-      );
+  return isKept ? null : formatClause`${node} grants the lease for less time than was proposed`;
 }
 
-export const acceptorKeepsPromisesProperty: Property = restrictToLeaseVariant({
+export const keepsPromisesAndGrants = defineProperty({
   id: 'PL5',
-  kind: 'MUST',
+  appliesTo: isLeaseRun,
   isInternal: true,
   claim: 'An acceptor never breaks a promise or revokes a lease before it expires.',
-  assumes: '',
   source: 'PaxosLease, sections 3 and 7',
-  start: () =>
-    createStatelessChecker((step) => {
-      const transition = getLeaseNodeTransition(step);
-      return transition === null
-        ? null
-        : (checkPromiseKept(step, transition) ?? checkGrantDuration(step, transition));
-    }),
-});
-
-export const uniqueBallotsProperty: Property = restrictToLeaseVariant({
-  id: 'PL6',
-  kind: 'MUST',
-  isInternal: true,
-  claim: 'No ballot is ever used twice.',
-  assumes: '',
-  unless: (faultStats, world) =>
-    describeWipe(faultStats, world.candidates, 'which erased the restart counter'),
-  source: 'PaxosLease, section 2: ballot numbers are globally unique',
-  start: (run) => {
-    /** The highest ballot sent, keyed by message type, proposer and restart counter. */
-    const highest = createRewindableMap<string, number>();
-    return createStatefulChecker([highest], {
-      see: (step) => {
-        const { node } = step;
-        if (node === null) return null;
-        for (const type of ['Prepare', 'Propose']) {
-          const b = findSentMessage(step, type)?.['b'];
-          if (typeof b !== 'number') continue;
-          if (run.candidates[getBallotProposerPosition(b) - 1] !== node) {
-            return createViolation(step, formatClause`${node} uses another proposer’s ballot`, [
-              node,
-            ]);
-          }
-          const key = `${type} ${node} ${getBallotRestartCounter(b)}`;
-          if (b <= (highest.get(key) ?? 0)) {
-            return createViolation(step, formatClause`${node} reuses one of its ballots`, [node]);
-          }
-          highest.set(key, b);
-        }
-        return null;
-      },
-    });
+  holds(step) {
+    const transition = getTransition(step);
+    if (transition === null) return true;
+    return checkPromiseKept(step, transition) ?? checkGrantDuration(step, transition) ?? true;
   },
 });
 
-export const leaseRequiresMajorityProperty: Property = restrictToLeaseVariant({
+const describeErasedCounter = (faultStats: FaultStats, world: WorldView): string =>
+  describeWipe(faultStats, world.candidates, 'which erased the restart counter');
+
+export const uniqueBallots = defineProperty({
+  id: 'PL6',
+  appliesTo: isLeaseRun,
+  isInternal: true,
+  claim: 'No ballot is ever used twice.',
+  unless: describeErasedCounter,
+  source: 'PaxosLease, section 2: ballot numbers are globally unique',
+  memory: ({ candidates }) => ({
+    candidates,
+    /** The highest ballot sent, keyed by message type, proposer and restart counter. */
+    highest: createRewindableMap<string, number>(),
+  }),
+  holds(step, { candidates, highest }) {
+    const { node } = step;
+    if (node === null) return true;
+    for (const type of ['Prepare', 'Propose']) {
+      const b = findSentMessage(step, type)?.['b'];
+      if (typeof b !== 'number') continue;
+      if (candidates[getBallotProposerPosition(b) - 1] !== node)
+        return formatClause`${node} uses another proposer’s ballot`;
+      const key = `${type} ${node} ${getBallotRestartCounter(b)}`;
+      if (b <= (highest.get(key) ?? 0)) return formatClause`${node} reuses one of its ballots`;
+      highest.set(key, b);
+    }
+    return true;
+  },
+});
+
+const createReplyMemory = (run: CheckerRunInfo) => ({
+  needed: getMajoritySize(run.candidates),
+  /**
+   * The acceptors that replied yes, keyed by message type and ballot. Only each proposer's latest
+   * ballot is kept.
+   */
+  positiveReplies: createRewindableMap<string, readonly NodeId[]>(),
+  current: createRewindableMap<NodeId, number>(),
+});
+
+type ReplyMemory = ReturnType<typeof createReplyMemory>;
+
+function recordReply(type: string, step: Step, { positiveReplies, current }: ReplyMemory): void {
+  const message = getHandledMessage(step, type);
+  const { from, node } = step;
+  if (message === null || from === null || node === null) return;
+  const { b, owner = null } = message;
+  if (b !== current.get(node) || (owner !== null && owner !== node)) return;
+  const key = `${type} ${String(b)}`;
+  const known = positiveReplies.get(key) ?? [];
+  if (!known.includes(from)) positiveReplies.set(key, [...known, from]);
+}
+
+/** Discards the replies to a proposer's previous round when it starts a new one. */
+function trackNewRound(step: Step, node: NodeId, { positiveReplies, current }: ReplyMemory): void {
+  const b = findSentMessage(step, 'Prepare')?.['b'];
+  if (typeof b !== 'number') return;
+  const last = current.get(node);
+  if (last !== undefined) {
+    positiveReplies.delete(`PrepareReply ${last}`);
+    positiveReplies.delete(`ProposeReply ${last}`);
+  }
+  current.set(node, b);
+}
+
+export const requiresMajority = defineProperty({
   id: 'PL7',
-  kind: 'MUST',
+  appliesTo: isLeaseRun,
   isInternal: true,
   claim: 'No node acquires the lease without a majority.',
-  assumes: '',
-  unless: (faultStats, world) =>
-    describeWipe(faultStats, world.candidates, 'which erased the restart counter'),
+  unless: describeErasedCounter,
   source: 'PaxosLease, section 3, steps 3 and 5; section 6',
-  start: (run) => {
-    const needed = getMajoritySize(run.candidates);
-    /**
-     * The acceptors that replied yes, keyed by message type and ballot. Only each proposer's latest
-     * ballot is kept.
-     */
-    const positiveReplies = createRewindableMap<string, readonly NodeId[]>();
-    const current = createRewindableMap<NodeId, number>();
+  memory: createReplyMemory,
+  holds(step, memory) {
+    const transition = getTransition(step);
+    if (transition === null) return true;
+    const { node, before, after } = transition;
+    const { needed, positiveReplies } = memory;
     const count = (type: string, b: number): number =>
       positiveReplies.get(`${type} ${b}`)?.length ?? 0;
-    const recordReply = (type: string, step: Step): void => {
-      const message = getHandledMessage(step, type);
-      const { from, node } = step;
-      if (message === null || from === null || node === null) return;
-      const { b, owner = null } = message;
-      if (b !== current.get(node) || (owner !== null && owner !== node)) return;
-      const key = `${type} ${String(b)}`;
-      const known = positiveReplies.get(key) ?? [];
-      if (!known.includes(from)) positiveReplies.set(key, [...known, from]);
-    };
-    return createStatefulChecker([positiveReplies, current], {
-      see: (step) => {
-        const transition = getLeaseNodeTransition(step);
-        if (transition === null) return null;
-        const { node, before, after } = transition;
-        recordReply('PrepareReply', step);
-        recordReply('ProposeReply', step);
-        const b = findSentMessage(step, 'Propose')?.['b'];
-        if (typeof b === 'number' && count('PrepareReply', b) < needed) {
-          const why = formatClause`${node} sends Propose although it needs ${needed} positive replies and has only ${count('PrepareReply', b)}`;
-          return createViolation(step, why, [node]);
-        }
-        const { held } = after;
-        const isInitialState = step.event.kind === 'start';
-        if (held !== null && held !== before.held && !isInitialState) {
-          const accepted = count('ProposeReply', held.ballot);
-          if (accepted < needed) {
-            const why = formatClause`${node} acquires the lease although it needs ${needed} acceptances and has only ${accepted}`;
-            return createViolation(step, why, [node]);
-          }
-        }
-        trackNewRound(step, node);
-        return null;
-      },
-    });
-
-    /** Discards the replies to a proposer's previous round when it starts a new one. */
-    function trackNewRound(step: Step, node: NodeId): void {
-      const b = findSentMessage(step, 'Prepare')?.['b'];
-      if (typeof b !== 'number') return;
-      const last = current.get(node);
-      if (last !== undefined) {
-        positiveReplies.delete(`PrepareReply ${last}`);
-        positiveReplies.delete(`ProposeReply ${last}`);
-      }
-      current.set(node, b);
+    recordReply('PrepareReply', step, memory);
+    recordReply('ProposeReply', step, memory);
+    const b = findSentMessage(step, 'Propose')?.['b'];
+    if (typeof b === 'number' && count('PrepareReply', b) < needed)
+      return formatClause`${node} sends Propose although it needs ${needed} positive replies and has only ${count('PrepareReply', b)}`;
+    const { held } = after;
+    const isInitialState = step.event.kind === 'start';
+    if (held !== null && held !== before.held && !isInitialState) {
+      const accepted = count('ProposeReply', held.ballot);
+      if (accepted < needed)
+        return formatClause`${node} acquires the lease although it needs ${needed} acceptances and has only ${accepted}`;
     }
+    trackNewRound(step, node, memory);
+    return true;
   },
 });

@@ -2,29 +2,16 @@
  * Reads the states, messages and timers of a PaxosLease step for the property checkers, without
  * using the handlers.
  */
-import type { LeaseParams, PaxosLeaseNodeState } from '../../protocol/types';
-import type {
-  AnyMessage,
-  NodeId,
-  Step,
-  TimerView,
-  Micros,
-  WorldView,
-} from '../../../../engine/protocol';
-import type { Property } from '../../../../properties/types';
+import type { AnyMessage, NodeId, Step, TimerView, WorldView } from '../../../../engine/protocol';
 import { readNodeTransition } from '../../../../properties/stepAccessors';
-import type { NodeTransition as SteppedNode } from '../../../../properties/stepAccessors';
-import { checkPropertyOnlyIf } from '../../../../properties/conditionalProperties';
+import type { CheckerRunInfo } from '../../../../properties/types';
+import type { LeaseState } from '../../protocol/lease/types';
+import { getVariant } from '../stateAccessors';
 
-/** A node's state before and after a step. */
-export type LeaseNodeTransition = SteppedNode<PaxosLeaseNodeState>;
+export const isLeaseRun = (run: CheckerRunInfo): boolean => getVariant(run) === 'lease';
 
 /** Returns null if no node took part in the step. */
-export const getLeaseNodeTransition = readNodeTransition<PaxosLeaseNodeState>;
-
-export function getLeaseParams(step: Step): LeaseParams {
-  return step.params as LeaseParams;
-}
+export const getTransition = readNodeTransition<LeaseState>;
 
 /** Returns the message that the step handled if it has this type, and null otherwise. */
 export function getHandledMessage(step: Step, type: string): AnyMessage | null {
@@ -58,17 +45,8 @@ export function getBallotRestartCounter(ballot: number): number {
  */
 export function findRunningLeaseTimer(world: WorldView, id: NodeId): TimerView | null {
   const node = world.node(id);
-  const held = node.up ? ((node.state as PaxosLeaseNodeState | null)?.held ?? null) : null;
+  const held = node.up ? ((node.state as LeaseState | null)?.held ?? null) : null;
   if (held === null) return null;
   const timer = node.timers.find(({ name, key }) => name === 'lease' && key === held.timer);
   return timer !== undefined && timer.dueUs > world.us ? timer : null;
-}
-
-export function usToMs(us: Micros): number {
-  return us / 1000;
-}
-
-/** Wraps a property so that it is checked only in PaxosLease runs. */
-export function restrictToLeaseVariant(property: Property): Property {
-  return checkPropertyOnlyIf((run) => (run.params as LeaseParams).variant === 'lease', property);
 }

@@ -3,23 +3,16 @@
  * and, for the lease duration, one proposal. Neither is on disk, so a restarted acceptor stays
  * silent until anything it accepted has expired.
  */
+import { listProposers } from '../proposer';
 import { ballotToAttemptNumber, getBallotRunCounter } from './ballotEncoding';
-import { startPrepareRound, getMinUsableLeaseUs, listProposers } from './proposer';
-import type {
-  LeaseHandlerContext,
-  LeaseLearnMessage,
-  LeaseMessageContext,
-  LeasePrepareMessage,
-  LeaseProposeMessage,
-  LeaseReleaseMessage,
-  PaxosLeaseNodeState,
-} from './types';
+import { getMinUsableLeaseUs, startPrepareRound } from './proposer';
+import type { Ctx, LeaseState, MessageCtx, Messages } from './types';
 
 /**
  * Ensures that this node's next ballot exceeds every ballot it has seen, even during the restart
  * wait.
  */
-function observeBallot(s: PaxosLeaseNodeState, ballot: number): void {
+function observeBallot(s: LeaseState, ballot: number): void {
   s.run = Math.max(s.run, getBallotRunCounter(ballot));
 }
 
@@ -29,9 +22,9 @@ function observeBallot(s: PaxosLeaseNodeState, ballot: number): void {
  */
 function admitBallot(
   rule: 'LAC1' | 'LAC3',
-  { promised }: PaxosLeaseNodeState,
+  { promised }: LeaseState,
   b: number,
-  ctx: LeaseMessageContext,
+  ctx: MessageCtx,
 ): boolean {
   if (ctx.when('LAC2', b < promised, { b, promised }) && ctx.params.nack) {
     ctx.reply({ type: 'Nack', b, maxBal: promised });
@@ -39,11 +32,7 @@ function admitBallot(
   return ctx.when(rule, b >= promised, { b, promised });
 }
 
-export function onPrepare(
-  s: PaxosLeaseNodeState,
-  m: LeasePrepareMessage,
-  ctx: LeaseMessageContext,
-): void {
+export function onPrepare(s: LeaseState, m: Messages['Prepare'], ctx: MessageCtx): void {
   const { b } = m;
   observeBallot(s, b);
   if (ctx.when('LAC7', s.silent)) return;
@@ -53,11 +42,7 @@ export function onPrepare(
   ctx.reply({ type: 'PrepareReply', b, accepted: ballot, owner, extends: m.extends });
 }
 
-export function onPropose(
-  s: PaxosLeaseNodeState,
-  m: LeaseProposeMessage,
-  ctx: LeaseMessageContext,
-): void {
+export function onPropose(s: LeaseState, m: Messages['Propose'], ctx: MessageCtx): void {
   const { b, owner, forUs } = m;
   observeBallot(s, b);
   if (ctx.when('LAC7', s.silent)) return;
@@ -69,20 +54,16 @@ export function onPropose(
 }
 
 /** Drops the expired proposal but keeps the promised ballot (rule LAC4). */
-export function onAcceptedProposalExpired(s: PaxosLeaseNodeState, ctx: LeaseHandlerContext): void {
+export function onAcceptedExpired(s: LeaseState, ctx: Ctx): void {
   if (ctx.when('LAC4', s.accepted !== null, { owner: s.accepted?.owner ?? null }))
     s.accepted = null;
 }
 
-export function onRestartWaitExpired(s: PaxosLeaseNodeState, ctx: LeaseHandlerContext): void {
+export function onRestartWaitExpired(s: LeaseState, ctx: Ctx): void {
   if (ctx.when('LAC8', s.silent)) s.silent = false;
 }
 
-export function onLeaseReleased(
-  s: PaxosLeaseNodeState,
-  { b }: LeaseReleaseMessage,
-  ctx: LeaseMessageContext,
-): void {
+export function onRelease(s: LeaseState, { b }: Messages['Release'], ctx: MessageCtx): void {
   if (!ctx.when('LAC7', s.silent)) {
     const accepted = s.accepted?.ballot ?? null;
     if (ctx.when('LAC5', accepted === b, { accepted, b })) {
@@ -102,11 +83,7 @@ export function onLeaseReleased(
  * Records that another node holds the lease. This is only a hint, which affects when this node next
  * tries to acquire it.
  */
-export function onLearnLeaseholder(
-  s: PaxosLeaseNodeState,
-  m: LeaseLearnMessage,
-  ctx: LeaseMessageContext,
-): void {
+export function onLearn(s: LeaseState, m: Messages['Learn'], ctx: MessageCtx): void {
   observeBallot(s, m.b);
   const hintUs = m.forUs - getMinUsableLeaseUs(ctx.params.leaseUs);
   const isBusy = s.held !== null || s.phase === 'propose';
@@ -124,13 +101,13 @@ export function onLearnLeaseholder(
   if (isNewHolder) ctx.believes(ctx.from, ballotToAttemptNumber(m.first));
 }
 
-export function onLeaseholderHintExpired(s: PaxosLeaseNodeState, ctx: LeaseHandlerContext): void {
+export function onHintExpired(s: LeaseState, ctx: Ctx): void {
   if (!ctx.when('LLN3', s.hint !== null, { owner: s.hint?.owner ?? null })) return;
   clearHint(s, 'hintEnded', ctx);
 }
 
 /** Forgets the known leaseholder. A proposer immediately starts a new round. */
-function clearHint(s: PaxosLeaseNodeState, why: string, ctx: LeaseHandlerContext): void {
+function clearHint(s: LeaseState, why: string, ctx: Ctx): void {
   s.hint = null;
   ctx.believes(null, null);
   const proposers = listProposers(ctx);

@@ -11,7 +11,7 @@ import type { NodeId } from '../../../../engine/protocol';
 const RESTART_RADIX = 10_000;
 const PROPOSER_RADIX = 64;
 
-export interface LeaseBallotFields {
+interface BallotFields {
   readonly run: number;
   readonly restarts: number;
   readonly proposer: NodeId;
@@ -19,7 +19,7 @@ export interface LeaseBallotFields {
 
 /** Packs a ballot into an integer. A larger integer is a higher ballot. */
 export function encodeBallot(
-  { run, restarts, proposer }: LeaseBallotFields,
+  { run, restarts, proposer }: BallotFields,
   all: readonly NodeId[],
 ): number {
   return (run * RESTART_RADIX + restarts) * PROPOSER_RADIX + all.indexOf(proposer) + 1;
@@ -35,7 +35,7 @@ export function getBallotProposerPosition(ballot: number): number {
 }
 
 /** Formats a ballot as `3.n2`, or `3.1.n2` if the proposer has restarted. Ballot 0 is `none`. */
-export function formatLeaseBallot(ballot: number, all: readonly NodeId[]): string {
+export function formatBallot(ballot: number, all: readonly NodeId[]): string {
   if (ballot === 0) return 'none';
   const restarts = Math.floor(ballot / PROPOSER_RADIX) % RESTART_RADIX;
   const proposer = all[getBallotProposerPosition(ballot) - 1] ?? '';

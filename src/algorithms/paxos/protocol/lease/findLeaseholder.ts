@@ -4,7 +4,7 @@
  */
 import type { NodeId, WorldView } from '../../../../engine/protocol';
 import { ballotToAttemptNumber } from './ballotEncoding';
-import type { PaxosLeaseNodeState } from './types';
+import type { LeaseState } from './types';
 
 /**
  * True if the node holds the lease and its lease timer has not expired, even if the node is paused.
@@ -12,7 +12,7 @@ import type { PaxosLeaseNodeState } from './types';
 export function holdsLease(world: WorldView, id: NodeId): boolean {
   const node = world.node(id);
   if (!node.up) return false;
-  const held = (node.state as PaxosLeaseNodeState | null)?.held ?? null;
+  const held = (node.state as LeaseState | null)?.held ?? null;
   if (held === null) return false;
   return node.timers.some(
     ({ name, key, dueUs }) => name === 'lease' && key === held.timer && dueUs > world.us,
@@ -29,7 +29,7 @@ export function findLeaseholder(
   let best: { readonly leader: NodeId; readonly token: number } | null = null;
   for (const id of world.candidates) {
     if (!holdsLease(world, id)) continue;
-    const { held } = world.node(id).state as PaxosLeaseNodeState;
+    const { held } = world.node(id).state as LeaseState;
     const token = ballotToAttemptNumber(held?.first ?? 0);
     if (best === null || token > best.token) best = { leader: id, token };
   }

@@ -4,8 +4,9 @@
  */
 import type { AnyMessage, ElectionMessages } from '../../../../engine/protocol';
 import { idOrNull, intOrNull } from '../../../../lib/nullableMessageFields';
+import { NACK } from '../messages';
 
-export const LEASE_MESSAGE_SCHEMAS = {
+export const MESSAGES = {
   Prepare: { b: 'int', extends: 'bool' },
   /**
    * `accepted` and `owner` are the ballot and owner of the accepted proposal, or null if there is
@@ -15,8 +16,7 @@ export const LEASE_MESSAGE_SCHEMAS = {
   /** `forUs` is the lease duration T. */
   Propose: { b: 'int', owner: 'id', forUs: 'int', extends: 'bool' },
   ProposeReply: { b: 'int', extends: 'bool' },
-  /** `maxBal` is the higher ballot that the acceptor has promised. */
-  Nack: { b: 'int', maxBal: 'int' },
+  Nack: NACK,
   Release: { b: 'int' },
   /**
    * Announces the leaseholder. `first` is the ballot that acquired the lease, and `forUs` is the
@@ -28,7 +28,7 @@ export const LEASE_MESSAGE_SCHEMAS = {
 const isAcquiring = (message: AnyMessage): boolean => message['extends'] === false;
 
 /** The messages that count as election traffic. Messages that only extend a lease are excluded. */
-export const PAXOS_LEASE_ELECTION_MESSAGES: ElectionMessages<keyof typeof LEASE_MESSAGE_SCHEMAS> = {
+export const electionMessages: ElectionMessages<keyof typeof MESSAGES> = {
   Prepare: isAcquiring,
   PrepareReply: isAcquiring,
   Propose: isAcquiring,

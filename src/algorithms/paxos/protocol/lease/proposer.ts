@@ -4,19 +4,11 @@
  * See M. Trencseni, A. Gazso, H. Reinhardt, "PaxosLease", 2012, sections 3, 6 and 7. The extension
  * timing and the minimum usable lease come from Keyspace.
  */
-import type { NodeEnv, Micros, NodeId } from '../../../../engine/protocol';
+import type { Micros } from '../../../../engine/protocol';
 import { getMajoritySize } from '../../../shared/quorum';
-import { selectProposers } from '../ballotNumbering';
+import { listProposers, startRetryTimer } from '../proposer';
 import { ballotToAttemptNumber, encodeBallot, getBallotRunCounter } from './ballotEncoding';
-import type {
-  LeaseHandlerContext,
-  LeaseMessageContext,
-  LeaseNack,
-  LeaseParams,
-  LeasePrepareReply,
-  LeaseProposeReply,
-  PaxosLeaseNodeState,
-} from './types';
+import type { Ctx, LeaseState, MessageCtx, Messages } from './types';
 
 /**
  * Returns the least remaining time for which a lease is worth claiming. Other nodes also forget the
@@ -30,34 +22,17 @@ export function getMinUsableLeaseUs(leaseUs: Micros): Micros {
  * Returns how long the holder waits before extending its lease: one seventh of the remaining time,
  * as in Keyspace.
  */
-export function getLeaseExtensionDelayUs(remainingUs: Micros): Micros {
+export function getExtensionDelayUs(remainingUs: Micros): Micros {
   return Math.floor(remainingUs / 7);
-}
-
-/** The nodes that compete for the lease. */
-export function listProposers({ all, rank, params }: NodeEnv<LeaseParams>): readonly NodeId[] {
-  return selectProposers(params, all, rank);
-}
-
-/** Starts the retry timer with a new random timeout, and returns that timeout. */
-export function startRetryTimer(ctx: LeaseHandlerContext): Micros {
-  const { retryUsMin, retryUsMax } = ctx.params;
-  const waitUs = ctx.random.between(retryUsMin, retryUsMax);
-  ctx.setTimer('retry', waitUs);
-  return waitUs;
 }
 
 /**
  * Starts a round with a ballot above all ballots seen (rule LPR1). `why` is the reason shown for
  * the role change.
  */
-export function startPrepareRound(
-  s: PaxosLeaseNodeState,
-  why: string,
-  ctx: LeaseHandlerContext,
-): void {
+export function startPrepareRound(s: LeaseState, why: string, ctx: Ctx): void {
   ctx.rule('LPR1');
-  abortLeaseProposal(s, ctx);
+  abortProposal(s, ctx);
   const isHolder = s.held !== null;
   s.run += 1;
   s.ballot = encodeBallot({ run: s.run, restarts: s.stable.restarts, proposer: ctx.self }, ctx.all);
@@ -74,7 +49,7 @@ export function startPrepareRound(
 }
 
 /** Ends the current round and cancels the lease timer of a pending proposal. */
-export function abortLeaseProposal(s: PaxosLeaseNodeState, ctx: LeaseHandlerContext): void {
+function abortProposal(s: LeaseState, ctx: Ctx): void {
   if (s.phase === 'propose') ctx.cancelTimer('lease', s.timer);
   s.phase = 'none';
 }
@@ -83,13 +58,13 @@ export function abortLeaseProposal(s: PaxosLeaseNodeState, ctx: LeaseHandlerCont
  * Stops competing for the lease until the next retry. The node still remembers which node holds the
  * lease.
  */
-function abandonRound(s: PaxosLeaseNodeState, why: string, ctx: LeaseHandlerContext): void {
-  abortLeaseProposal(s, ctx);
+function abandonRound(s: LeaseState, why: string, ctx: Ctx): void {
+  abortProposal(s, ctx);
   if (s.held === null) ctx.becomes(s.hint === null ? 'waiting' : 'follower', why);
 }
 
 /** Counts a rejection. If a majority is no longer possible, the node waits for its retry timer. */
-function countRejection(s: PaxosLeaseNodeState, why: string, ctx: LeaseMessageContext): void {
+function countRejection(s: LeaseState, why: string, ctx: MessageCtx): void {
   s.against = [...s.against, ctx.from];
   const acceptors = ctx.all.length - s.against.length;
   const needed = getMajoritySize(ctx.all.length);
@@ -97,9 +72,9 @@ function countRejection(s: PaxosLeaseNodeState, why: string, ctx: LeaseMessageCo
 }
 
 export function onPrepareReply(
-  s: PaxosLeaseNodeState,
-  { b, owner }: LeasePrepareReply,
-  ctx: LeaseMessageContext,
+  s: LeaseState,
+  { b, owner }: Messages['PrepareReply'],
+  ctx: MessageCtx,
 ): void {
   const { from, self, all, now } = ctx;
   const { ballot, phase } = s;
@@ -122,7 +97,7 @@ export function onPrepareReply(
  * Starts the lease timer before sending Propose, so that it expires before any acceptor's timer
  * (rule LPR3).
  */
-function propose(s: PaxosLeaseNodeState, ctx: LeaseHandlerContext): void {
+function propose(s: LeaseState, ctx: Ctx): void {
   const { leaseUs } = ctx.params;
   s.phase = 'propose';
   s.against = [];
@@ -135,9 +110,9 @@ function propose(s: PaxosLeaseNodeState, ctx: LeaseHandlerContext): void {
 }
 
 export function onProposeReply(
-  s: PaxosLeaseNodeState,
-  { b }: LeaseProposeReply,
-  ctx: LeaseMessageContext,
+  s: LeaseState,
+  { b }: Messages['ProposeReply'],
+  ctx: MessageCtx,
 ): void {
   const { from, all, now, params } = ctx;
   const remainingUs = s.untilUs - now;
@@ -159,7 +134,7 @@ export function onProposeReply(
  * Makes this node the leaseholder until the timer that it started before sending Propose expires
  * (rule LPP2).
  */
-function acquireLease(s: PaxosLeaseNodeState, remainingUs: Micros, ctx: LeaseHandlerContext): void {
+function acquireLease(s: LeaseState, remainingUs: Micros, ctx: Ctx): void {
   const { held } = s;
   if (held !== null) ctx.cancelTimer('lease', held.timer);
   const first = held?.first ?? s.ballot;
@@ -168,7 +143,7 @@ function acquireLease(s: PaxosLeaseNodeState, remainingUs: Micros, ctx: LeaseHan
   s.hint = null;
   ctx.cancelTimer('hint');
   ctx.cancelTimer('retry');
-  ctx.setTimer('extend', getLeaseExtensionDelayUs(remainingUs));
+  ctx.setTimer('extend', getExtensionDelayUs(remainingUs));
   if (held === null) {
     ctx.becomes('leader', 'accepted');
     ctx.believes(ctx.self, ballotToAttemptNumber(first));
@@ -179,11 +154,7 @@ function acquireLease(s: PaxosLeaseNodeState, remainingUs: Micros, ctx: LeaseHan
 /**
  * An acceptor has promised a higher ballot, so this node's next ballot must exceed it (rule LNK1).
  */
-export function onNack(
-  s: PaxosLeaseNodeState,
-  { b, maxBal }: LeaseNack,
-  ctx: LeaseMessageContext,
-): void {
+export function onNack(s: LeaseState, { b, maxBal }: Messages['Nack'], ctx: MessageCtx): void {
   s.run = Math.max(s.run, getBallotRunCounter(maxBal));
   const isCurrentRound = s.phase !== 'none' && b === s.ballot;
   if (ctx.when('LNK1', isCurrentRound && !s.against.includes(ctx.from)))
@@ -194,22 +165,18 @@ export function onNack(
 /**
  * Starts a proposer's first or next round. Firing the timer manually starts a round immediately.
  */
-export function onRetryTimer(s: PaxosLeaseNodeState, ctx: LeaseHandlerContext): void {
+export function onRetryTimer(s: LeaseState, ctx: Ctx): void {
   const proposers = listProposers(ctx);
   if (ctx.when('LRT1', proposers.includes(ctx.self), { proposers }))
     startPrepareRound(s, 'tries', ctx);
 }
 
-export function onExtendLeaseTimer(s: PaxosLeaseNodeState, ctx: LeaseHandlerContext): void {
+export function onExtendTimer(s: LeaseState, ctx: Ctx): void {
   if (ctx.when('LEX1', s.held !== null)) startPrepareRound(s, 'tries', ctx);
 }
 
 /** Handles the expiry of the lease, or of a proposal that a majority did not accept in time. */
-export function onLeaseExpired(
-  s: PaxosLeaseNodeState,
-  ctx: LeaseHandlerContext,
-  key: string,
-): void {
+export function onLeaseExpired(s: LeaseState, ctx: Ctx, key: string): void {
   const isLease = s.held?.timer === key;
   const isProposal = s.phase === 'propose' && s.timer === key;
   // A manually fired timer may belong to neither the lease nor a pending proposal.
@@ -219,7 +186,7 @@ export function onLeaseExpired(
 }
 
 /** Stops holding the lease. A round in progress continues. */
-function giveUpLease(s: PaxosLeaseNodeState, why: string, ctx: LeaseHandlerContext): void {
+function giveUpLease(s: LeaseState, why: string, ctx: Ctx): void {
   s.held = null;
   ctx.cancelTimer('extend');
   const { phase } = s;
@@ -232,7 +199,7 @@ function giveUpLease(s: PaxosLeaseNodeState, why: string, ctx: LeaseHandlerConte
 }
 
 /** Gives up the lease voluntarily. The holder steps down before it sends Release (rule LRE1). */
-export function releaseLease(s: PaxosLeaseNodeState, ctx: LeaseHandlerContext): void {
+export function releaseLease(s: LeaseState, ctx: Ctx): void {
   const { held } = s;
   if (!ctx.when('LRE1', held !== null) || held === null) {
     ctx.rule('LRE2');
@@ -242,7 +209,7 @@ export function releaseLease(s: PaxosLeaseNodeState, ctx: LeaseHandlerContext): 
   ctx.cancelTimer('lease', held.timer);
   // Acceptors may already have accepted a pending extension, so release that ballot too.
   const ballots = s.phase === 'propose' ? [held.ballot, s.ballot] : [held.ballot];
-  abortLeaseProposal(s, ctx);
+  abortProposal(s, ctx);
   giveUpLease(s, 'released', ctx);
   for (const b of ballots) for (const to of ctx.all) ctx.send(to, { type: 'Release', b });
 }

@@ -3,33 +3,17 @@
  * restart counter is written to disk.
  */
 import type { InitialState } from '../../../../engine/protocol';
-import { selectProposers } from '../ballotNumbering';
+import { getFirstProposalDelayUs, listProposers, startRetryTimer } from '../proposer';
 import { ballotToAttemptNumber, encodeBallot } from './ballotEncoding';
-import {
-  startPrepareRound,
-  getLeaseExtensionDelayUs,
-  getMinUsableLeaseUs,
-  listProposers,
-  startRetryTimer,
-} from './proposer';
-import type { LeaseHandlerContext, PaxosLeaseNodeState } from './types';
+import { getExtensionDelayUs, getMinUsableLeaseUs, startPrepareRound } from './proposer';
+import type { Ctx, LeaseState } from './types';
 
-/**
- * Returns how long a proposer waits before its first round. If `proposeAtUs` has fewer values than
- * there are proposers, the last value is reused.
- */
-function getFirstRoundDelayUs({ self, all, rank, params }: LeaseHandlerContext): number {
-  const { proposeAtUs } = params;
-  const position = selectProposers(params, all, rank).indexOf(self);
-  return proposeAtUs[Math.min(position, proposeAtUs.length - 1)] ?? 0;
-}
-
-export function onLeaseNodeStart(s: PaxosLeaseNodeState, ctx: LeaseHandlerContext): void {
+export function onStart(s: LeaseState, ctx: Ctx): void {
   ctx.becomes('waiting', 'started');
   const proposers = listProposers(ctx);
   // A node that is not a proposer only replies to requests.
   if (!ctx.when('LST1', proposers.includes(ctx.self), { proposers })) return;
-  const waitUs = getFirstRoundDelayUs(ctx);
+  const waitUs = getFirstProposalDelayUs(ctx);
   if (waitUs > 0) ctx.setTimer('retry', waitUs);
   else startPrepareRound(s, 'tries', ctx);
 }
@@ -38,7 +22,7 @@ export function onLeaseNodeStart(s: PaxosLeaseNodeState, ctx: LeaseHandlerContex
  * A restarted acceptor has lost its state, so it does not reply until the restart wait has passed.
  * The new restart counter is persisted before any ballot uses it.
  */
-export function onLeaseNodeRestart(s: PaxosLeaseNodeState, ctx: LeaseHandlerContext): void {
+export function onRestart(s: LeaseState, ctx: Ctx): void {
   const { restartWaitUs } = ctx.params;
   ctx.becomes('waiting', 'returned');
   ctx.rule('LST4');
@@ -53,13 +37,9 @@ export function onLeaseNodeRestart(s: PaxosLeaseNodeState, ctx: LeaseHandlerCont
 }
 
 /** Starts the node as if the scenario's initial leader had just acquired the lease (rule LST6). */
-export function applyLeaseInitialState(
-  s: PaxosLeaseNodeState,
-  { leader }: InitialState,
-  ctx: LeaseHandlerContext,
-): void {
+export function onInitialState(s: LeaseState, { leader }: InitialState, ctx: Ctx): void {
   if (!ctx.when('LST6', leader !== null) || leader === null) {
-    onLeaseNodeStart(s, ctx);
+    onStart(s, ctx);
     return;
   }
   const { leaseUs } = ctx.params;
@@ -73,7 +53,7 @@ export function applyLeaseInitialState(
     s.ballot = ballot;
     s.held = { ballot, first: ballot, timer: 'a' };
     ctx.setTimer('lease', leaseUs, 'a');
-    ctx.setTimer('extend', getLeaseExtensionDelayUs(leaseUs));
+    ctx.setTimer('extend', getExtensionDelayUs(leaseUs));
   } else {
     s.hint = { owner: leader, ballot };
     ctx.setTimer('hint', Math.max(1, leaseUs - getMinUsableLeaseUs(leaseUs)));

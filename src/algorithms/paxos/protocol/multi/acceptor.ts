@@ -3,28 +3,25 @@
  * Both are persisted before replying. See L. Lamport, "Paxos Made Simple" (2001), sections 2.2 and
  * 3.
  */
-import type { MultiPaxosRuleId } from '../../presentation/multi/rules';
-import type {
-  Ballot,
-  MultiPaxosAccept,
-  MultiPaxosMessageContext,
-  MultiPaxosPrepare,
-  MultiPaxosNodeState,
-} from '../types';
+import { appendToList, getListItem, sliceList, truncateList } from '../../../../lib/persistentList';
+import { rejectBallot } from '../acceptor';
 import {
-  setKnownLeader,
   followLeader,
   isBallotUpToDate,
-  stepDown,
   resetElectionTimer,
-} from './leaderTrackingAndTimeout';
-import { listAcceptedFromSlot, copyLogWithSlot } from './logSlotHelpers';
+  setKnownLeader,
+  stepDown,
+} from './follower';
+import type {
+  AcceptedLog,
+  LogEntry,
+  MessageCtx,
+  Messages,
+  MultiState,
+  NumberedLogEntry,
+} from './types';
 
-export function onPrepare(
-  s: MultiPaxosNodeState,
-  m: MultiPaxosPrepare,
-  ctx: MultiPaxosMessageContext,
-): void {
+export function onPrepare(s: MultiState, m: Messages['Prepare'], ctx: MessageCtx): void {
   const { maxBal } = s.stable;
   if (!ctx.when('MPP1', m.b > maxBal, { b: m.b, maxBal })) {
     rejectBallot(s, m.b, 'MPP2', 'MPP3', ctx);
@@ -41,11 +38,7 @@ export function onPrepare(
   ctx.reply({ type: 'Promise', b: m.b, slots: listAcceptedFromSlot(s.stable.accepted, m.first) });
 }
 
-export function onAccept(
-  s: MultiPaxosNodeState,
-  m: MultiPaxosAccept,
-  ctx: MultiPaxosMessageContext,
-): void {
+export function onAccept(s: MultiState, m: Messages['Accept'], ctx: MessageCtx): void {
   const { maxBal } = s.stable;
   if (!ctx.when('MAC1', m.b >= maxBal, { b: m.b, maxBal })) {
     rejectBallot(s, m.b, 'MAC2', 'MAC3', ctx);
@@ -58,20 +51,20 @@ export function onAccept(
   ctx.reply({ type: 'Accepted', b: m.b, slot: m.slot });
 }
 
-/**
- * Sends a Nack if the ballot is lower than the promised one and the `nack` option is on. A
- * duplicate Prepare gets no reply.
- */
-export function rejectBallot(
-  s: MultiPaxosNodeState,
-  b: Ballot,
-  nackRule: MultiPaxosRuleId,
-  ignoreRule: MultiPaxosRuleId,
-  ctx: MultiPaxosMessageContext,
-): void {
-  const { maxBal } = s.stable;
-  const { nack } = ctx.params;
-  const sendsNack = ctx.given(nackRule, b < maxBal, { b, maxBal }) && ctx.when(nackRule, nack);
-  if (ctx.when(ignoreRule, !sendsNack, { b, maxBal, nack })) return;
-  ctx.reply({ type: 'Nack', b, maxBal });
+/** Returns a copy of the list with the 1-based `slot` set. Skipped slots are filled with null. */
+function copyLogWithSlot(accepted: AcceptedLog, slot: number, value: LogEntry): AcceptedLog {
+  const gap = Array.from({ length: Math.max(0, slot - 1 - accepted.length) }, () => null);
+  const before = appendToList(truncateList(accepted, slot - 1), ...gap);
+  return appendToList(before, value, ...sliceList(accepted, slot, accepted.length));
+}
+
+/** Returns the accepted values in slot `first` and later, with their slot numbers. */
+function listAcceptedFromSlot(accepted: AcceptedLog, first: number): readonly NumberedLogEntry[] {
+  const found: NumberedLogEntry[] = [];
+  for (let slot = first; slot <= accepted.length; slot++) {
+    const value = getListItem(accepted, slot - 1);
+    if (value !== null && value !== undefined)
+      found.push({ slot, bal: value.bal, command: value.command });
+  }
+  return found;
 }

@@ -3,49 +3,30 @@
  * sends heartbeats. See L. Lamport, "Paxos Made Simple" (2001), section 3. Heartbeats and
  * retransmission are Conclave's additions.
  */
-import type { NodeId, ClientOperation } from '../../../../engine/protocol';
+import type { ClientOperation, MessageOf, NodeId } from '../../../../engine/protocol';
 import { sliceList } from '../../../../lib/persistentList';
-import { getMajoritySize } from '../../../shared/quorum';
-import type {
-  HeartbeatReply,
-  MultiPaxosAccepted,
-  MultiPaxosHandlerContext,
-  MultiPaxosMessageContext,
-  MultiPaxosMessages,
-  MultiPaxosNodeState,
-  PendingProposal,
-} from '../types';
+import { createQuorumLeaderFinder, getMajoritySize } from '../../../shared/quorum';
+import { sendToAll } from '../messages';
 import { recordChosenValue } from './learner';
+import type { Ctx, MessageCtx, Messages, MultiState, PendingProposal } from './types';
 
 /** The maximum number of log slots that the leader resends in one batch. */
 const MAX_RESEND_BATCH = 32;
 
-type AcceptMessage = { readonly type: 'Accept' } & MultiPaxosMessages['Accept'];
-
-function createAccept(s: MultiPaxosNodeState, { slot, command }: PendingProposal): AcceptMessage {
+function createAccept(s: MultiState, { slot, command }: PendingProposal): MessageOf<Messages> {
   return { type: 'Accept', b: s.ballot, slot, command };
 }
 
 /** Sends Accept to all acceptors for the next free slot. */
-export function proposeCommand(
-  s: MultiPaxosNodeState,
-  command: string | null,
-  ctx: MultiPaxosHandlerContext,
-): void {
+export function proposeCommand(s: MultiState, command: string | null, ctx: Ctx): void {
   const proposal: PendingProposal = { slot: s.nextSlot, command, from: [] };
   s.nextSlot += 1;
   s.proposals = [...s.proposals, proposal];
-  const accept = createAccept(s, proposal);
-  ctx.broadcast(accept);
-  ctx.send(ctx.self, accept);
+  sendToAll(createAccept(s, proposal), ctx);
 }
 
 /** Handles a client request. Only the leader can assign it a slot. */
-export function onClientRequest(
-  s: MultiPaxosNodeState,
-  op: ClientOperation,
-  ctx: MultiPaxosHandlerContext,
-): void {
+export function onRequest(s: MultiState, op: ClientOperation, ctx: Ctx): void {
   if (!ctx.when('MCR1', s.role === 'leader', { role: s.role })) {
     ctx.rule('MCR2');
     ctx.note(s.leader === null ? 'refused: no leader known' : `refused: ask ${s.leader}`);
@@ -55,11 +36,7 @@ export function onClientRequest(
   proposeCommand(s, JSON.stringify(op), ctx);
 }
 
-export function onAccepted(
-  s: MultiPaxosNodeState,
-  m: MultiPaxosAccepted,
-  ctx: MultiPaxosMessageContext,
-): void {
+export function onAccepted(s: MultiState, m: Messages['Accepted'], ctx: MessageCtx): void {
   const proposal =
     s.role === 'leader' && m.b === s.ballot
       ? s.proposals.find(({ slot }) => slot === m.slot)
@@ -88,7 +65,7 @@ function addUnique(nodes: readonly NodeId[], node: NodeId): readonly NodeId[] {
 /**
  * Sends a heartbeat, and resends every proposal that was already pending at the previous heartbeat.
  */
-export function onHeartbeatDue(s: MultiPaxosNodeState, ctx: MultiPaxosHandlerContext): void {
+export function onHeartbeatDue(s: MultiState, ctx: Ctx): void {
   // The timer can be fired manually on a node that is not the leader.
   if (!ctx.when('MHB1', s.role === 'leader', { role: s.role })) return;
   const overdue = s.proposals.filter(({ slot }) => slot <= s.beatSlot);
@@ -101,7 +78,7 @@ export function onHeartbeatDue(s: MultiPaxosNodeState, ctx: MultiPaxosHandlerCon
   }
 }
 
-export function sendHeartbeat(s: MultiPaxosNodeState, ctx: MultiPaxosHandlerContext): void {
+export function sendHeartbeat(s: MultiState, ctx: Ctx): void {
   ctx.setTimer('heartbeat', ctx.params.heartbeatUs);
   s.beatSlot = s.nextSlot - 1;
   s.beatLedger = s.stable.ledger.length;
@@ -113,9 +90,9 @@ export function sendHeartbeat(s: MultiPaxosNodeState, ctx: MultiPaxosHandlerCont
  * heartbeat are sent.
  */
 export function onHeartbeatReply(
-  s: MultiPaxosNodeState,
-  m: HeartbeatReply,
-  ctx: MultiPaxosMessageContext,
+  s: MultiState,
+  m: Messages['HeartbeatReply'],
+  ctx: MessageCtx,
 ): void {
   const { role, ballot, beatLedger } = s;
   if (ctx.when('MHR3', role !== 'leader' || m.b !== ballot, { role, b: m.b, ballot })) return;
@@ -126,3 +103,12 @@ export function onHeartbeatReply(
     ctx.reply({ type: 'Chosen', b: bal, slot: m.chosen + 1 + i, command });
   });
 }
+
+/** Finds the leader that can still get a command chosen, and its ballot. */
+export const findLeaderWithQuorum = createQuorumLeaderFinder({
+  leads: (state) => {
+    const { role, ballot } = state as MultiState;
+    return role === 'leader' ? ballot : null;
+  },
+  agreedTo: (state) => (state as MultiState).stable.maxBal,
+});

@@ -3,17 +3,11 @@
  * after a gap. Also handles heartbeats on followers.
  */
 import { appendToList } from '../../../../lib/persistentList';
-import type {
-  HeartbeatMessage,
-  MultiPaxosChosenMessage,
-  MultiPaxosMessageContext,
-  MultiPaxosNodeState,
-  NumberedLogEntry,
-} from '../types';
-import { rejectBallot } from './acceptor';
-import { followLeader, isBallotUpToDate } from './leaderTrackingAndTimeout';
+import { rejectBallot } from '../acceptor';
+import { followLeader, isBallotUpToDate } from './follower';
+import type { MessageCtx, Messages, MultiState, NumberedLogEntry } from './types';
 
-export function isSlotLearned(s: MultiPaxosNodeState, slot: number): boolean {
+function isSlotLearned(s: MultiState, slot: number): boolean {
   return slot <= s.stable.ledger.length || s.beyond.some((one) => one.slot === slot);
 }
 
@@ -21,7 +15,7 @@ export function isSlotLearned(s: MultiPaxosNodeState, slot: number): boolean {
  * Records a chosen value without writing to disk, because a lost value can be learned again. The
  * next promise or acceptance persists it.
  */
-export function recordChosenValue(s: MultiPaxosNodeState, chosen: NumberedLogEntry): void {
+export function recordChosenValue(s: MultiState, chosen: NumberedLogEntry): void {
   if (isSlotLearned(s, chosen.slot)) return;
   let beyond = [...s.beyond, chosen].sort((a, b) => a.slot - b.slot);
   let { ledger } = s.stable;
@@ -33,32 +27,16 @@ export function recordChosenValue(s: MultiPaxosNodeState, chosen: NumberedLogEnt
   s.beyond = beyond;
 }
 
-export function onValueChosen(
-  s: MultiPaxosNodeState,
-  m: MultiPaxosChosenMessage,
-  ctx: MultiPaxosMessageContext,
-): void {
-  if (
-    !ctx.when('MCH1', !isSlotLearned(s, m.slot), {
-      slot: m.slot,
-      ledger: s.stable.ledger.length,
-    })
-  ) {
-    ctx.rule('MCH2');
-    return;
-  }
-  recordChosenValue(s, { slot: m.slot, bal: m.b, command: m.command });
+export function onChosen(s: MultiState, m: Messages['Chosen'], ctx: MessageCtx): void {
+  const { slot, b: bal, command } = m;
+  if (ctx.when('MCH1', !isSlotLearned(s, slot), { slot, ledger: s.stable.ledger.length }))
+    recordChosenValue(s, { slot, bal, command });
+  else ctx.rule('MCH2');
 }
 
-export function onHeartbeat(
-  s: MultiPaxosNodeState,
-  m: HeartbeatMessage,
-  ctx: MultiPaxosMessageContext,
-): void {
-  const { maxBal } = s.stable;
-  if (
-    !ctx.when('MHB3', isBallotUpToDate(s, m.b), { b: m.b, maxBal, leaderBallot: s.leaderBallot })
-  ) {
+export function onHeartbeat(s: MultiState, m: Messages['Heartbeat'], ctx: MessageCtx): void {
+  const values = { b: m.b, maxBal: s.stable.maxBal, leaderBallot: s.leaderBallot };
+  if (!ctx.when('MHB3', isBallotUpToDate(s, m.b), values)) {
     rejectBallot(s, m.b, 'MHB4', 'MHB5', ctx);
     return;
   }

@@ -3,20 +3,11 @@
  * replying. See L. Lamport, "Paxos Made Simple" (2001), section 2.2, and the TLA+ specification
  * Paxos: Phase1b needs a strictly higher ballot, Phase2b one at least as high.
  */
-import type { SingleDecreeRuleId } from '../../presentation/single/rules';
-import type {
-  AcceptMessage,
-  Ballot,
-  PrepareMessage,
-  SingleDecreeMessageContext,
-  SingleDecreeNodeState,
-} from '../types';
+import { rejectBallot } from '../acceptor';
+import { sendToAll } from '../messages';
+import type { MessageCtx, Messages, SingleState } from './types';
 
-export function onPrepare(
-  s: SingleDecreeNodeState,
-  m: PrepareMessage,
-  ctx: SingleDecreeMessageContext,
-): void {
+export function onPrepare(s: SingleState, m: Messages['Prepare'], ctx: MessageCtx): void {
   const { maxBal } = s.stable;
   if (!ctx.when('PP1', m.b > maxBal, { b: m.b, maxBal })) {
     rejectBallot(s, m.b, 'PP2', 'PP3', ctx);
@@ -27,11 +18,7 @@ export function onPrepare(
   ctx.reply({ type: 'Promise', b: m.b, vBal: s.stable.maxVBal, vVal: s.stable.maxVal });
 }
 
-export function onAccept(
-  s: SingleDecreeNodeState,
-  m: AcceptMessage,
-  ctx: SingleDecreeMessageContext,
-): void {
+export function onAccept(s: SingleState, m: Messages['Accept'], ctx: MessageCtx): void {
   const { maxBal } = s.stable;
   if (!ctx.when('AC1', m.b >= maxBal, { b: m.b, maxBal })) {
     rejectBallot(s, m.b, 'AC2', 'AC3', ctx);
@@ -42,28 +29,6 @@ export function onAccept(
   s.stable.maxVal = m.v;
   ctx.persist();
   const accepted = { type: 'Accepted', b: m.b, v: m.v } as const;
-  if (ctx.params.learners === 'distinguished') {
-    ctx.reply(accepted);
-    return;
-  }
-  ctx.broadcast(accepted);
-  ctx.send(ctx.self, accepted);
-}
-
-/**
- * Sends a Nack if the ballot is lower than the promised one and the `nack` option is on. A
- * duplicate Prepare gets no reply.
- */
-function rejectBallot(
-  s: SingleDecreeNodeState,
-  b: Ballot,
-  nackRule: SingleDecreeRuleId,
-  ignoreRule: SingleDecreeRuleId,
-  ctx: SingleDecreeMessageContext,
-): void {
-  const { maxBal } = s.stable;
-  const { nack } = ctx.params;
-  const sendsNack = ctx.given(nackRule, b < maxBal, { b, maxBal }) && ctx.when(nackRule, nack);
-  if (ctx.when(ignoreRule, !sendsNack, { b, maxBal, nack })) return;
-  ctx.reply({ type: 'Nack', b, maxBal });
+  if (ctx.params.learners === 'all') sendToAll(accepted, ctx);
+  else ctx.reply(accepted);
 }

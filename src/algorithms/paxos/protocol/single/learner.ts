@@ -5,15 +5,8 @@
  */
 import type { NodeId } from '../../../../engine/protocol';
 import { getMajoritySize } from '../../../shared/quorum';
-import type {
-  AcceptedMessage,
-  BallotAcceptances,
-  Ballot,
-  ChosenMessage,
-  SingleDecreeHandlerContext,
-  SingleDecreeMessageContext,
-  SingleDecreeNodeState,
-} from '../types';
+import type { Ballot } from '../types';
+import type { BallotAcceptances, Ctx, MessageCtx, Messages, SingleState } from './types';
 
 /**
  * The maximum number of ballots for which a learner counts acceptances. The lowest ballots are
@@ -21,11 +14,7 @@ import type {
  */
 const MAX_TRACKED_BALLOTS = 32;
 
-export function onAccepted(
-  s: SingleDecreeNodeState,
-  m: AcceptedMessage,
-  ctx: SingleDecreeMessageContext,
-): void {
+export function onAccepted(s: SingleState, m: Messages['Accepted'], ctx: MessageCtx): void {
   if (!ctx.when('AD1', s.chosen === null, { chosen: s.chosen })) {
     ctx.rule('AD3');
     return;
@@ -53,25 +42,19 @@ function addAcceptance(
   return all.sort((a, b) => a.ballot - b.ballot).slice(-MAX_TRACKED_BALLOTS);
 }
 
-export function onValueChosen(
-  s: SingleDecreeNodeState,
-  m: ChosenMessage,
-  ctx: SingleDecreeMessageContext,
-): void {
-  if (!ctx.when('CH2', s.chosen === null, { chosen: s.chosen })) {
-    ctx.rule('CH3');
-    return;
-  }
-  recordChosenValue(s, m.b, m.v, 'told', ctx);
+export function onChosen(s: SingleState, m: Messages['Chosen'], ctx: MessageCtx): void {
+  if (ctx.when('CH2', s.chosen === null, { chosen: s.chosen }))
+    recordChosenValue(s, m.b, m.v, 'told', ctx);
+  else ctx.rule('CH3');
 }
 
 /** Records the chosen leader and stops proposing. The decision is final. */
 export function recordChosenValue(
-  s: SingleDecreeNodeState,
+  s: SingleState,
   ballot: Ballot,
   value: NodeId,
   why: string,
-  ctx: SingleDecreeHandlerContext,
+  ctx: Ctx,
 ): void {
   s.chosen = value;
   s.phase = 'idle';

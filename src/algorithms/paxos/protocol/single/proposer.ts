@@ -6,43 +6,15 @@
 import type { NodeId } from '../../../../engine/protocol';
 import { getMajoritySize } from '../../../shared/quorum';
 import { getNextBallot } from '../ballotNumbering';
-import type {
-  NackMessage,
-  ReceivedPromise,
-  PromiseMessage,
-  SingleDecreeHandlerContext,
-  SingleDecreeMessageContext,
-  SingleDecreeMessages,
-  SingleDecreeNodeState,
-} from '../types';
-
-type Message = {
-  [K in keyof SingleDecreeMessages]: { readonly type: K } & SingleDecreeMessages[K];
-};
-
-/** Sends to the other nodes and then to the proposer itself, which is also an acceptor. */
-export function sendToAllAcceptors(
-  message: Message[keyof Message],
-  ctx: SingleDecreeHandlerContext,
-): void {
-  ctx.broadcast(message);
-  ctx.send(ctx.self, message);
-}
-
-/** Starts the randomized timeout after which the proposer tries a new ballot. */
-export function startRetryTimer(ctx: SingleDecreeHandlerContext): void {
-  ctx.setTimer('retry', ctx.random.between(ctx.params.retryUsMin, ctx.params.retryUsMax));
-}
+import { sendToAll } from '../messages';
+import { startRetryTimer } from '../proposer';
+import type { Ctx, MessageCtx, Messages, ReceivedPromise, SingleState } from './types';
 
 /**
  * Runs phase 1a with a ballot above all ballots seen. `why` is the reason shown for the role
  * change.
  */
-export function beginBallot(
-  s: SingleDecreeNodeState,
-  why: string,
-  ctx: SingleDecreeHandlerContext,
-): void {
+export function beginBallot(s: SingleState, why: string, ctx: Ctx): void {
   ctx.rule('BB1');
   const { lastTried, maxBal } = s.stable;
   const ballot = getNextBallot(Math.max(lastTried, maxBal, s.heard), ctx.self, ctx.all);
@@ -57,27 +29,20 @@ export function beginBallot(
   // Persist first, so that the ballot is never reused, even after a crash.
   ctx.persist();
   startRetryTimer(ctx);
-  sendToAllAcceptors({ type: 'Prepare', b: ballot }, ctx);
+  sendToAll({ type: 'Prepare', b: ballot }, ctx);
 }
 
-/**
- * Creates the handler that starts a ballot when the first proposal is due or the previous ballot
- * times out.
- */
-export function createProposeTimerHandler(
-  why: 'turn' | 'timeout',
-): (s: SingleDecreeNodeState, ctx: SingleDecreeHandlerContext) => void {
-  return (s, ctx) => {
-    if (ctx.when('RT1', s.chosen === null, { chosen: s.chosen })) beginBallot(s, why, ctx);
-    else ctx.rule('RT2');
-  };
+/** Starts a ballot when the first proposal is due or the previous ballot times out. */
+export function proposeIfUndecided(s: SingleState, why: 'turn' | 'timeout', ctx: Ctx): void {
+  if (ctx.when('RT1', s.chosen === null, { chosen: s.chosen })) beginBallot(s, why, ctx);
+  else ctx.rule('RT2');
 }
 
 /**
  * Returns the value of the highest ballot reported in the promises, or null if no acceptor reported
  * one.
  */
-export function findHighestAcceptedValue(promises: readonly ReceivedPromise[]): NodeId | null {
+function findHighestAcceptedValue(promises: readonly ReceivedPromise[]): NodeId | null {
   let highest = 0;
   let value: NodeId | null = null;
   for (const { vBal, vVal } of promises) {
@@ -88,11 +53,7 @@ export function findHighestAcceptedValue(promises: readonly ReceivedPromise[]): 
   return value;
 }
 
-export function onPromiseMessage(
-  s: SingleDecreeNodeState,
-  m: PromiseMessage,
-  ctx: SingleDecreeMessageContext,
-): void {
+export function onPromise(s: SingleState, m: Messages['Promise'], ctx: MessageCtx): void {
   const { ballot, phase } = s;
   const isCurrent =
     ctx.given('PM1', m.b === ballot, { b: m.b, ballot }) &&
@@ -113,18 +74,14 @@ export function onPromiseMessage(
   s.value = reported ?? ctx.self;
   s.refusals = [];
   ctx.becomes('accepting', isFree ? 'free' : 'bound');
-  sendToAllAcceptors({ type: 'Accept', b: s.ballot, v: s.value }, ctx);
+  sendToAll({ type: 'Accept', b: s.ballot, v: s.value }, ctx);
 }
 
 /**
  * An acceptor has promised a higher ballot, so the current ballot may fail and the next one must
  * exceed it.
  */
-export function onNack(
-  s: SingleDecreeNodeState,
-  m: NackMessage,
-  ctx: SingleDecreeMessageContext,
-): void {
+export function onNack(s: SingleState, m: Messages['Nack'], ctx: MessageCtx): void {
   if (m.maxBal > s.heard) s.heard = m.maxBal;
   const { ballot, phase } = s;
   const isCurrent =

@@ -5,11 +5,11 @@
 import { describe, expect, it } from 'vitest';
 import {
   ballotToAttemptNumber,
-  formatLeaseBallot,
+  formatBallot,
   encodeBallot,
   getBallotRunCounter,
 } from '../../protocol/lease/ballotEncoding';
-import { getLeaseExtensionDelayUs, getMinUsableLeaseUs } from '../../protocol/lease/proposer';
+import { getExtensionDelayUs, getMinUsableLeaseUs } from '../../protocol/lease/proposer';
 import { createLeaseRun } from './runScenario';
 
 const ALL = ['n1', 'n2', 'n3'];
@@ -26,7 +26,7 @@ describe('ballots', () => {
       encode(2, 0, 'n1'),
     ];
     expect([...rising].sort((a, b) => a - b)).toEqual(rising);
-    expect(rising.map((one) => formatLeaseBallot(one, ALL))).toEqual([
+    expect(rising.map((one) => formatBallot(one, ALL))).toEqual([
       '1.n1',
       '1.n3',
       '1.1.n1',
@@ -71,7 +71,7 @@ describe('the proposer', () => {
     // and retries with a higher ballot.
     expect(run.rulesAt('n1')).toContain('LNK1');
     expect(run.rulesAt('n1')).toContain('LPR5');
-    expect(formatLeaseBallot(run.state('n1').ballot, ALL)).toBe('2.n1');
+    expect(formatBallot(run.state('n1').ballot, ALL)).toBe('2.n1');
   });
 
   it('gives up the lease when its timer expires, even while partitioned', () => {
@@ -144,7 +144,7 @@ describe('hints', () => {
 
 describe('O-P13: Keyspace constants', () => {
   it('extends a 7000 ms lease after a seventh of the time left and needs 500 ms left to claim it', () => {
-    expect(getLeaseExtensionDelayUs(7_000_000)).toBe(1_000_000);
+    expect(getExtensionDelayUs(7_000_000)).toBe(1_000_000);
     expect(getMinUsableLeaseUs(7_000_000)).toBe(500_000);
     const run = createLeaseRun({ params: { proposers: ['n1'] } }).to(1100);
     // The lease is acquired at 40 ms with 6980 ms left. The holder starts extending it after one

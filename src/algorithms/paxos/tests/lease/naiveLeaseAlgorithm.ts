@@ -6,18 +6,12 @@
 import type { Algorithm, ProtocolLayer } from '../../../../engine/protocol';
 import { algorithm } from '../../index';
 import { encodeBallot } from '../../protocol/lease/ballotEncoding';
-import { paxosLeaseVariant } from '../../variants/paxosLease';
-import { leaseLayer } from '../../protocol/lease/handlerTable';
-import { startRetryTimer } from '../../protocol/lease/proposer';
-import type {
-  LeaseHandlerContext,
-  LeaseMessages,
-  LeaseParams,
-  PaxosLeaseNodeState,
-  PaxosLeaseTimerName,
-} from '../../protocol/lease/types';
+import { layer } from '../../protocol/lease/layer';
+import type { Ctx, LeaseState, Messages } from '../../protocol/lease/types';
+import { startRetryTimer } from '../../protocol/proposer';
+import type { LeaseParams } from '../../protocol/types';
 
-function proposeWithoutPrepare(s: PaxosLeaseNodeState, ctx: LeaseHandlerContext): void {
+function proposeWithoutPrepare(s: LeaseState, ctx: Ctx): void {
   if (s.held !== null) return;
   const { leaseUs } = ctx.params;
   s.run += 1;
@@ -31,12 +25,11 @@ function proposeWithoutPrepare(s: PaxosLeaseNodeState, ctx: LeaseHandlerContext)
   for (const to of ctx.all) ctx.send(to, { type: 'Propose', ...proposal });
 }
 
-const naiveLayer: ProtocolLayer<
-  PaxosLeaseNodeState,
-  LeaseMessages,
-  PaxosLeaseTimerName,
-  LeaseParams
-> = {
+type LeaseLayer = ProtocolLayer<LeaseState, Messages, string, LeaseParams>;
+
+const leaseLayer = layer as unknown as LeaseLayer;
+
+const naiveLayer: LeaseLayer = {
   ...leaseLayer,
   onStart: proposeWithoutPrepare,
   on: {
@@ -63,7 +56,7 @@ export const naiveLeaseAlgorithm: Algorithm = {
   variants: {
     ...algorithm.variants,
     lease: {
-      ...paxosLeaseVariant,
+      ...algorithm.variants?.['lease'],
       kinds: { replica: { parts: { paxos: naiveLayer }, order: ['paxos'] } },
     },
   },

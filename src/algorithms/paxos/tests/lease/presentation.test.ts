@@ -1,13 +1,16 @@
 /** Tests the PaxosLease presentation: lease timers, the restart wait and replies to a proposer. */
 import { describe, expect, it } from 'vitest';
 import type { NodeDecoration } from '../../../../engine/protocol';
-import { leasePresentation } from '../../presentation/lease/visuals';
+import { applyAlgorithmVariant } from '../../../../engine/algorithmVariants';
+import { algorithm } from '../../index';
 import { createLeaseRun, runLeasePreset } from './runScenario';
 import type { LeaseTestRun } from './runScenario';
 
+const { presentation } = applyAlgorithmVariant(algorithm, 'lease');
+
 function getDecorations(run: LeaseTestRun, node: string): readonly NodeDecoration[] {
   const { view } = run.paxos.kernel;
-  return leasePresentation.decorations(run.state(node), view, node);
+  return presentation.decorations(run.state(node), view, node);
 }
 
 describe('decorations', () => {
@@ -66,14 +69,14 @@ describe('decorations', () => {
 
 describe('message styles', () => {
   it('treats extension messages as routine, but not acquisition messages', () => {
-    expect(leasePresentation.routine({ type: 'Prepare', b: 640_001, extends: true })).toBe(true);
-    expect(leasePresentation.routine({ type: 'Prepare', b: 640_001, extends: false })).toBe(false);
-    expect(leasePresentation.routine({ type: 'Learn', b: 640_001, first: 640_001 })).toBe(false);
-    expect(leasePresentation.routine({ type: 'Learn', b: 1_280_001, first: 640_001 })).toBe(true);
+    expect(presentation.routine({ type: 'Prepare', b: 640_001, extends: true })).toBe(true);
+    expect(presentation.routine({ type: 'Prepare', b: 640_001, extends: false })).toBe(false);
+    expect(presentation.routine({ type: 'Learn', b: 640_001, first: 640_001 })).toBe(false);
+    expect(presentation.routine({ type: 'Learn', b: 1_280_001, first: 640_001 })).toBe(true);
   });
 
   it('labels a ballot with its run counter and proposer position', () => {
-    const style = leasePresentation.messages['Prepare']?.({
+    const style = presentation.messages['Prepare']?.({
       type: 'Prepare',
       b: 640_002,
       extends: false,

@@ -4,13 +4,12 @@
  */
 import { describe, expect, it } from 'vitest';
 import { withMutatedLayer } from '../../../../fuzz/mutation/mutationHelpers';
-import { lateLeaseTimerMutation } from '../../fuzz/leaseMutants';
+import { lateLeaseTimerMutation } from '../leaseMutants';
 import { Kernel } from '../../../../engine/kernel';
 import type { Algorithm, NodeId } from '../../../../engine/protocol';
 import { buildRunSpec } from '../../../../scenario/buildRunSpec';
 import type { Scenario } from '../../../../scenario/types';
 import { algorithm } from '../../index';
-import { paxosLeaseVariant } from '../../variants/paxosLease';
 import { naiveLeaseAlgorithm } from './naiveLeaseAlgorithm';
 import { createLeaseRun, runLeasePreset } from './runScenario';
 
@@ -88,10 +87,11 @@ describe('O-P11: the timer is started on acceptance instead of before Propose', 
       { atMs: 700, do: 'partition', groups: [['n1'], ['rest']] },
     ],
   };
-  const variant = withMutatedLayer({ ...algorithm, ...paxosLeaseVariant }, lateLeaseTimerMutation);
+  const lease = algorithm.variants?.['lease'];
+  const variant = withMutatedLayer({ ...algorithm, ...lease }, lateLeaseTimerMutation);
   const mutated: Algorithm = {
     ...algorithm,
-    variants: { ...algorithm.variants, lease: { ...paxosLeaseVariant, kinds: variant.kinds } },
+    variants: { ...algorithm.variants, lease: { ...lease, kinds: variant.kinds } },
   };
 
   it('allows two holders even though all clocks run at the same rate', () => {

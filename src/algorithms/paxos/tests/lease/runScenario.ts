@@ -6,7 +6,7 @@ import type { Json, NodeId } from '../../../../engine/protocol';
 import type { Command, Scenario } from '../../../../scenario/types';
 import { runScenarioDocument, runPreset } from '../runScenario';
 import type { PaxosTestRun as PlayedPaxos } from '../runScenario';
-import type { PaxosLeaseNodeState } from '../../protocol/lease/types';
+import type { LeaseState } from '../../protocol/lease/types';
 
 /** Options for a test run. Message delays default to 10 ms. */
 export interface LeaseRunOptions {
@@ -26,7 +26,7 @@ export interface LeaseTestRun {
   readonly paxos: PlayedPaxos;
   /** Advances the run to `ms`, including the events at that time. */
   to(ms: number): LeaseTestRun;
-  state(node: NodeId): PaxosLeaseNodeState;
+  state(node: NodeId): LeaseState;
   /** Live nodes that believe that they hold the lease. */
   holders(): readonly NodeId[];
   holdings(): readonly LeasePeriod[];
@@ -59,7 +59,7 @@ export function toLeaseTestRun(paxos: PlayedPaxos): LeaseTestRun {
       paxos.to(ms);
       return run;
     },
-    state: (node) => view.node(node).state as PaxosLeaseNodeState,
+    state: (node) => view.node(node).state as LeaseState,
     holders: () =>
       view.candidates.filter((id) => view.node(id).up && view.node(id).belief.leader === id),
     holdings,

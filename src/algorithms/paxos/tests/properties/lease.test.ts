@@ -4,7 +4,7 @@
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { algorithm } from '../../index';
-import { acceptWithoutPromisingMutation, lateLeaseTimerMutation } from '../../fuzz/leaseMutants';
+import { acceptWithoutPromisingMutation, lateLeaseTimerMutation } from '../leaseMutants';
 import { mutateAlgorithmVariants } from '../../../../fuzz/mutation/mutationHelpers';
 import type { Algorithm, Json } from '../../../../engine/protocol';
 import type { Scenario } from '../../../../scenario/types';

@@ -2,7 +2,8 @@
  * Checks that each statement in a PaxosLease caption matches the run's actual ballots, timers and
  * messages.
  */
-import type { LeaseParams, PaxosLeaseNodeState } from '../../../protocol/types';
+import type { LeaseState } from '../../../protocol/lease/types';
+import type { LeaseParams } from '../../../protocol/types';
 import type { AnyMessage } from '../../../../../engine/protocol';
 import type {
   CaptionStatementCheck,
@@ -23,10 +24,8 @@ const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 const self = ({ step }: CaptionCheckContext): string => step?.node ?? '';
 const from = ({ step }: CaptionCheckContext): string => step?.from ?? '';
 const receivedMessage = ({ step }: CaptionCheckContext): AnyMessage | null => step?.message ?? null;
-const before = ({ step }: CaptionCheckContext): PaxosLeaseNodeState =>
-  step?.before as PaxosLeaseNodeState;
-const after = ({ step }: CaptionCheckContext): PaxosLeaseNodeState =>
-  step?.after as PaxosLeaseNodeState;
+const before = ({ step }: CaptionCheckContext): LeaseState => step?.before as LeaseState;
+const after = ({ step }: CaptionCheckContext): LeaseState => step?.after as LeaseState;
 const params = ({ step }: CaptionCheckContext): LeaseParams => step?.params as LeaseParams;
 const kind = ({ step }: CaptionCheckContext): string => step?.event.kind ?? '';
 const timer = ({ step }: CaptionCheckContext): string => step?.event.timer?.name ?? '';

@@ -2,7 +2,7 @@
  * Checks that each statement in a Multi-Paxos caption matches the run's actual messages, node
  * states and chosen values.
  */
-import type { MultiPaxosNodeState } from '../../../protocol/types';
+import type { MultiState } from '../../../protocol/multi/types';
 import type {
   CaptionStatementCheck,
   CaptionCheckContext,
@@ -26,10 +26,8 @@ import {
   countSentMessages,
 } from '../single/claims';
 
-const stateAfter = ({ step }: CaptionCheckContext): MultiPaxosNodeState =>
-  step?.after as MultiPaxosNodeState;
-const stateBefore = ({ step }: CaptionCheckContext): MultiPaxosNodeState =>
-  step?.before as MultiPaxosNodeState;
+const stateAfter = ({ step }: CaptionCheckContext): MultiState => step?.after as MultiState;
+const stateBefore = ({ step }: CaptionCheckContext): MultiState => step?.before as MultiState;
 
 /** Parses the slots that a caption names, such as `3` or `2 to 5`. */
 function parseSlots(text: string): readonly number[] {

@@ -2,7 +2,8 @@
  * Checks that each statement in a single-decree Paxos caption matches the run's actual messages,
  * node states and timers. Some checks are shared with Multi-Paxos.
  */
-import type { CommonPaxosParams, SingleDecreeNodeState } from '../../../protocol/types';
+import type { SingleState } from '../../../protocol/single/types';
+import type { CommonParams } from '../../../protocol/types';
 import type { AnyMessage } from '../../../../../engine/protocol';
 import type {
   CaptionStatementCheck,
@@ -24,10 +25,8 @@ export const createGlobalRegex = (source: string): RegExp => new RegExp(source, 
 const self = ({ step }: CaptionCheckContext): string => step?.node ?? '';
 export const getMessageSender = ({ step }: CaptionCheckContext): string => step?.from ?? '';
 const receivedMessage = ({ step }: CaptionCheckContext): AnyMessage | null => step?.message ?? null;
-const before = ({ step }: CaptionCheckContext): SingleDecreeNodeState =>
-  step?.before as SingleDecreeNodeState;
-const after = ({ step }: CaptionCheckContext): SingleDecreeNodeState =>
-  step?.after as SingleDecreeNodeState;
+const before = ({ step }: CaptionCheckContext): SingleState => step?.before as SingleState;
+const after = ({ step }: CaptionCheckContext): SingleState => step?.after as SingleState;
 
 /**
  * True if `whom` names the sender of the message handled in this step. `whom` is a node ID or the
@@ -77,7 +76,7 @@ function setsTimer({ step }: CaptionCheckContext, timer: string, ms: string): bo
 }
 
 function isProposer({ step, ids, rank }: CaptionCheckContext, node: string): boolean {
-  const { proposers } = step!.params as CommonPaxosParams;
+  const { proposers } = step!.params as CommonParams;
   if (proposers === 'all') return true;
   if (proposers !== 'one') return proposers.includes(node);
   return ids.every((id) => rank(id) <= rank(node));

@@ -3,7 +3,7 @@
  * mistake that is easy to make when implementing the paper.
  */
 import type { AnyMessage, Context, MessageContext } from '../../../engine/protocol';
-import * as bugs from './bugs';
+import * as bugs from '../fuzz/bugs';
 import type { Mutant } from '../../../fuzz/mutation/types';
 import type { LayerMutation } from '../../../fuzz/mutation/mutationHelpers';
 import {

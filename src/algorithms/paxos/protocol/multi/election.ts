@@ -4,23 +4,16 @@
  * (2001), section 3.
  */
 import { getMajoritySize } from '../../../shared/quorum';
-import type { MultiPaxosRuleId } from '../../presentation/multi/rules';
 import { getNextBallot } from '../ballotNumbering';
-import type {
-  Ballot,
-  MultiPaxosHandlerContext,
-  MultiPaxosMessageContext,
-  MultiPaxosMessages,
-  MultiPaxosPromiseMessage,
-  MultiPaxosNodeState,
-  NackMessage,
-} from '../types';
-import { setKnownLeader, stepDown, resetElectionTimer } from './leaderTrackingAndTimeout';
+import { sendToAll } from '../messages';
+import { startRetryTimer } from '../proposer';
+import type { Ballot } from '../types';
+import { setKnownLeader, stepDown } from './follower';
 import { proposeCommand, sendHeartbeat } from './leader';
-import { mergeByHighestBallot } from './logSlotHelpers';
+import type { Ctx, MessageCtx, Messages, MultiState, NumberedLogEntry } from './types';
 
 /** Starts a ballot when the node has not heard from a leader or its previous ballot timed out. */
-export function onElectionTimeout(s: MultiPaxosNodeState, ctx: MultiPaxosHandlerContext): void {
+export function onElectionTimeout(s: MultiState, ctx: Ctx): void {
   if (!ctx.when('MRT1', s.role !== 'leader', { role: s.role })) {
     ctx.rule('MRT2');
     return;
@@ -39,33 +32,18 @@ export function onElectionTimeout(s: MultiPaxosNodeState, ctx: MultiPaxosHandler
   ctx.attempt(ballot);
   // Persist first, so that the ballot is never reused, even after a crash.
   ctx.persist();
-  ctx.setTimer('retry', ctx.random.between(ctx.params.retryUsMin, ctx.params.retryUsMax));
-  const prepare: { readonly type: 'Prepare' } & MultiPaxosMessages['Prepare'] = {
-    type: 'Prepare',
-    b: ballot,
-    first: s.firstSlot,
-  };
-  ctx.broadcast(prepare);
-  ctx.send(ctx.self, prepare);
+  startRetryTimer(ctx);
+  sendToAll({ type: 'Prepare', b: ballot, first: s.firstSlot }, ctx);
 }
 
 /** Returns true and records the rule if this node is running phase 1 for ballot `b`. */
-function whenPreparing(
-  rule: MultiPaxosRuleId,
-  { ballot, role }: MultiPaxosNodeState,
-  b: Ballot,
-  ctx: MultiPaxosHandlerContext,
-): boolean {
+function whenPreparing(rule: string, { ballot, role }: MultiState, b: Ballot, ctx: Ctx): boolean {
   return (
     ctx.given(rule, b === ballot, { b, ballot }) && ctx.when(rule, role === 'preparing', { role })
   );
 }
 
-export function onPromiseMessage(
-  s: MultiPaxosNodeState,
-  m: MultiPaxosPromiseMessage,
-  ctx: MultiPaxosMessageContext,
-): void {
+export function onPromise(s: MultiState, m: Messages['Promise'], ctx: MessageCtx): void {
   const isCurrent = whenPreparing('MPM1', s, m.b, ctx);
   if (ctx.when('MPM5', !isCurrent, { b: m.b, ballot: s.ballot, role: s.role })) return;
   if (!s.promises.includes(ctx.from)) s.promises = [...s.promises, ctx.from];
@@ -75,8 +53,24 @@ export function onPromiseMessage(
   if (ctx.when('MPM2', promises >= needed, { promises, needed })) becomeLeader(s, ctx);
 }
 
+/**
+ * Merges two lists of accepted log entries, sorted by slot. If both have an entry for a slot, the
+ * one with the higher ballot wins.
+ */
+function mergeByHighestBallot(
+  known: readonly NumberedLogEntry[],
+  more: readonly NumberedLogEntry[],
+): readonly NumberedLogEntry[] {
+  const best = new Map(known.map((one) => [one.slot, one]));
+  for (const one of more) {
+    const existing = best.get(one.slot);
+    if (existing === undefined || one.bal > existing.bal) best.set(one.slot, one);
+  }
+  return [...best.values()].sort((a, b) => a.slot - b.slot);
+}
+
 /** Completes phase 1. Every later command needs only phase 2. */
-function becomeLeader(s: MultiPaxosNodeState, ctx: MultiPaxosHandlerContext): void {
+function becomeLeader(s: MultiState, ctx: Ctx): void {
   const { reported, firstSlot } = s;
   s.role = 'leader';
   s.promises = [];
@@ -96,11 +90,7 @@ function becomeLeader(s: MultiPaxosNodeState, ctx: MultiPaxosHandlerContext): vo
 }
 
 /** A Nack means that an acceptor has promised a higher ballot. */
-export function onNack(
-  s: MultiPaxosNodeState,
-  m: NackMessage,
-  ctx: MultiPaxosMessageContext,
-): void {
+export function onNack(s: MultiState, m: Messages['Nack'], ctx: MessageCtx): void {
   if (m.maxBal > s.heard) s.heard = m.maxBal;
   const { role, ballot } = s;
   if (
@@ -116,18 +106,4 @@ export function onNack(
   const acceptors = ctx.all.length - s.refusals.length;
   const needed = getMajoritySize(ctx.all.length);
   if (ctx.when('MNK2', acceptors < needed, { acceptors, needed })) stepDown(s, 'refused', ctx);
-}
-
-/**
- * Creates the handler for a first start or a restart. In both cases the node becomes a follower.
- */
-export function createNodeStartHandler(
-  rule: MultiPaxosRuleId,
-  why: string,
-): (s: MultiPaxosNodeState, ctx: MultiPaxosHandlerContext) => void {
-  return (_s, ctx) => {
-    ctx.rule(rule);
-    ctx.becomes('follower', why);
-    resetElectionTimer(ctx);
-  };
 }

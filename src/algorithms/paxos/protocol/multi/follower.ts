@@ -4,24 +4,21 @@
  * (2001), section 3.
  */
 import type { NodeId } from '../../../../engine/protocol';
-import { getBallotOwner, selectProposers } from '../ballotNumbering';
-import type { Ballot, MultiPaxosHandlerContext, MultiPaxosNodeState } from '../types';
-
-export function isProposer({ self, all, rank, params }: MultiPaxosHandlerContext): boolean {
-  return selectProposers(params, all, rank).includes(self);
-}
+import { getBallotOwner } from '../ballotNumbering';
+import { listProposers, startRetryTimer } from '../proposer';
+import type { Ballot } from '../types';
+import type { Ctx, MultiState } from './types';
 
 /** Restarts the randomized election timeout. Does nothing on a node that is not a proposer. */
-export function resetElectionTimer(ctx: MultiPaxosHandlerContext): void {
-  if (!isProposer(ctx)) return;
-  ctx.setTimer('retry', ctx.random.between(ctx.params.retryUsMin, ctx.params.retryUsMax));
+export function resetElectionTimer(ctx: Ctx): void {
+  if (listProposers(ctx).includes(ctx.self)) startRetryTimer(ctx);
 }
 
 export function setKnownLeader(
-  s: MultiPaxosNodeState,
+  s: MultiState,
   leader: NodeId | null,
   ballot: Ballot,
-  ctx: MultiPaxosHandlerContext,
+  ctx: Ctx,
 ): void {
   if (s.leader === leader && s.leaderBallot === ballot) return;
   s.leader = leader;
@@ -30,7 +27,7 @@ export function setKnownLeader(
 }
 
 /** Turns a leader or proposer into a follower. `why` is the reason shown for the role change. */
-export function stepDown(s: MultiPaxosNodeState, why: string, ctx: MultiPaxosHandlerContext): void {
+export function stepDown(s: MultiState, why: string, ctx: Ctx): void {
   if (s.role === 'follower') return;
   const wasLeader = s.role === 'leader';
   s.role = 'follower';
@@ -46,16 +43,12 @@ export function stepDown(s: MultiPaxosNodeState, why: string, ctx: MultiPaxosHan
 }
 
 /** True if the ballot is at least as high as the promised ballot and the known leader's ballot. */
-export function isBallotUpToDate(s: MultiPaxosNodeState, ballot: Ballot): boolean {
+export function isBallotUpToDate(s: MultiState, ballot: Ballot): boolean {
   return ballot >= s.stable.maxBal && ballot >= s.leaderBallot;
 }
 
 /** Follows the owner of this ballot and restarts the election timeout. */
-export function followLeader(
-  s: MultiPaxosNodeState,
-  ballot: Ballot,
-  ctx: MultiPaxosHandlerContext,
-): void {
+export function followLeader(s: MultiState, ballot: Ballot, ctx: Ctx): void {
   const leader = getBallotOwner(ballot, ctx.all);
   if (leader === ctx.self) return;
   if (ballot > s.ballot) stepDown(s, 'deposed', ctx);

@@ -1,6 +1,6 @@
 /**
- * Applies the scenario's initial logs, promises and leader. Each number in an initial log is the
- * ballot of a no-op entry, so the logs cannot conflict.
+ * Starts a Multi-Paxos node: as a follower, or with the scenario's initial logs, promises and leader.
+ * Each number in an initial log is the ballot of a no-op entry, so the logs cannot conflict.
  */
 import type { InitialState, InitialStateProblem, NodeId } from '../../../../engine/protocol';
 import { getOwnProperty } from '../../../../lib/getOwnProperty';
@@ -13,9 +13,15 @@ import {
 } from '../../../shared/initialTerms';
 import { getMajoritySize } from '../../../shared/quorum';
 import { getBallotOwner, getNextBallot } from '../ballotNumbering';
-import type { MultiPaxosHandlerContext, MultiPaxosNodeState, PaxosLogEntry } from '../types';
-import { setKnownLeader, resetElectionTimer } from './leaderTrackingAndTimeout';
+import { setKnownLeader, resetElectionTimer } from './follower';
 import { proposeCommand, sendHeartbeat } from './leader';
+import type { Ctx, LogEntry, MultiState } from './types';
+
+export function startAsFollower(rule: string, why: string, ctx: Ctx): void {
+  ctx.rule(rule);
+  ctx.becomes('follower', why);
+  resetElectionTimer(ctx);
+}
 
 /** Returns the lowest ballot that the initial leader can have, or else the highest in any log. */
 function computeBallotFromLogs(initial: InitialState, all: readonly NodeId[]): number {
@@ -53,15 +59,11 @@ export function checkInitialBallots(
   return [{ path: ['terms'], problem, hint }];
 }
 
-export function applyMultiPaxosInitialState(
-  s: MultiPaxosNodeState,
-  initial: InitialState,
-  ctx: MultiPaxosHandlerContext,
-): void {
+export function onInitialState(s: MultiState, initial: InitialState, ctx: Ctx): void {
   ctx.rule('MST3');
   const { logs } = initial;
   const longest = Math.max(...ctx.all.map((node) => getOwnProperty(logs, node)?.length ?? 0));
-  const own = (getOwnProperty(logs, ctx.self) ?? []).map((bal): PaxosLogEntry => ({
+  const own = (getOwnProperty(logs, ctx.self) ?? []).map((bal): LogEntry => ({
     bal,
     command: null,
   }));
@@ -70,7 +72,7 @@ export function applyMultiPaxosInitialState(
   const ballot = getPromise(ctx.self);
   // Only the nodes whose latest promise is to the leader follow it.
   const leader = ballot === elected ? initial.leader : null;
-  s.stable.accepted = appendToList(emptyList<PaxosLogEntry | null>(), ...own);
+  s.stable.accepted = appendToList(emptyList<LogEntry | null>(), ...own);
   s.stable.maxBal = ballot;
   // Treat the initial ballots as used, so that no node starts one of them again.
   const used = [

@@ -3,7 +3,7 @@
  * about or that is easy to overlook.
  */
 import type { AnyMessage, MessageContext, LayerState } from '../../../engine/protocol';
-import type { LeaseNodeTransition } from '../properties/lease/stateAccessors';
+import type { LeaseState } from '../protocol/lease/types';
 import type { Mutant } from '../../../fuzz/mutation/types';
 import {
   castLayerState,
@@ -15,8 +15,6 @@ import type { LayerMutation } from '../../../fuzz/mutation/mutationHelpers';
 import { createMutantFactory } from '../../../fuzz/mutation/mutantFactories';
 
 const defineMutant = createMutantFactory('paxos', { variants: ['lease'] });
-
-type LeaseState = LeaseNodeTransition['after'];
 
 /** Reads a numeric field from an untyped message. */
 function readNumberField(message: object, name: string): number {
