@@ -5,8 +5,9 @@
  */
 import { explainForAnyParams, listParamSets } from '../paramHistory';
 import type { Micros, NodeId, WorldView } from '../../engine/protocol';
+import { defineProperty } from '../defineProperty';
 import { isMessageLossStep } from '../livenessConditionHelpers';
-import { createRewindableValue, createStatefulChecker } from '../rewindableState';
+import { createRewindableValue } from '../rewindableState';
 import type { FaultStats, Property } from '../types';
 
 /** `P` is the type of the algorithm's resolved parameters. */
@@ -37,39 +38,29 @@ export function createFailoverProperty<P extends object>({
   manualControlTexts = MANUAL_CONTROL_TEXTS,
   ...description
 }: FailoverOptions<P>): Property {
-  return {
+  return defineProperty({
     ...description,
     kind: 'IF',
     liveness: true,
-    start: (run) => {
-      const lastLossUs = createRewindableValue<Micros>(0);
-      const explainOutage = (world: WorldView): string =>
-        findAvailabilityProblem(world, run.candidates);
-      return createStatefulChecker([lastLossUs], {
-        see: (step) => {
-          if (isMessageLossStep(step)) lastLossUs.now = step.event.us;
-          return null;
-        },
-        judge: (world, faultStats) => {
-          if (world.leaderships.length > 0 || explainOutage(world) !== '') return null;
-          const waitedUs = world.us - Math.max(faultStats.lastFaultUs ?? 0, lastLossUs.now);
-          if (listParamSets<P>(world).some((one) => waitedUs <= getTimeLimitUs(one, faultStats)))
-            return null;
-          const why = formatViolation(waitedUs / 1000);
-          return { event: world.events - 1, us: world.us, why, nodes: [] };
-        },
-        assumed: (faultStats, world) => {
-          const why =
-            explainOutage(world) ||
-            (world.holding.length > 0 ? manualControlTexts.holding : '') ||
-            (faultStats.byHand > 0 ? manualControlTexts.scheduled : '') ||
-            explainForAnyParams(listParamSets<P>(world), (one) =>
-              findTimingProblem(one, faultStats),
-            );
-          return { held: why === '', why };
-        },
-        remark: explainOutage,
-      });
+    memory: ({ candidates }) => ({ candidates, lastLossUs: createRewindableValue<Micros>(0) }),
+    holds(step, { lastLossUs }) {
+      if (isMessageLossStep(step)) lastLossUs.now = step.event.us;
+      return true;
     },
-  };
+    judge({ candidates, lastLossUs }, world, faultStats) {
+      if (world.leaderships.length > 0 || findAvailabilityProblem(world, candidates) !== '')
+        return null;
+      const waitedUs = world.us - Math.max(faultStats.lastFaultUs ?? 0, lastLossUs.now);
+      if (listParamSets<P>(world).some((one) => waitedUs <= getTimeLimitUs(one, faultStats)))
+        return null;
+      const why = formatViolation(waitedUs / 1000);
+      return { event: world.events - 1, us: world.us, why, nodes: [] };
+    },
+    findUnmetAssumption: ({ candidates }, faultStats, world) =>
+      findAvailabilityProblem(world, candidates) ||
+      (world.holding.length > 0 ? manualControlTexts.holding : '') ||
+      (faultStats.byHand > 0 ? manualControlTexts.scheduled : '') ||
+      explainForAnyParams(listParamSets<P>(world), (one) => findTimingProblem(one, faultStats)),
+    remark: ({ candidates }, world) => findAvailabilityProblem(world, candidates),
+  });
 }
