@@ -2,11 +2,7 @@
 import { groupBy } from '../../lib/groupBy';
 import type { Derivation, ExerciseDefinitions, SolvedExercise } from '../../scenario/types';
 import { deriveSum, formatCount } from '../shared/derivations';
-
-interface Params {
-  readonly optimized: boolean;
-  readonly assumedDiameter: number | null;
-}
+import type { Params } from './protocol/types';
 
 function describeRules(params: object): readonly string[] {
   const { optimized, assumedDiameter } = params as Params;

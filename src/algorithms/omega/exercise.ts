@@ -1,6 +1,7 @@
 /** Ω exercises: one heartbeat period, and its cost. */
 import type { ExerciseDefinitions } from '../../scenario/types';
 import { TO_CRASHED_NODES } from '../shared/countingConventions';
+import type { Params } from './protocol/types';
 
 export const exercises: ExerciseDefinitions = {
   default: {
@@ -10,7 +11,7 @@ export const exercises: ExerciseDefinitions = {
     nameInSentence: 'the eventual leader detector Ω',
     describedParams: ['timeoutMs', 'stopAfter'],
     describeRules: (params, { asksRounds }) => {
-      const { timeoutUs, stopAfter } = params as { timeoutUs: number; stopAfter: number | null };
+      const { timeoutUs, stopAfter } = params as Params;
       return [
         'Each node trusts the highest ID that it does not suspect, and at first it suspects none.',
         'In each heartbeat period, it sends REQUEST to all other nodes, and then suspects those that do not send a REPLY.',

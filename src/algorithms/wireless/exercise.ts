@@ -1,7 +1,7 @@
 /** Exercises for the wireless election: the form's fields and the message formulas. */
 import type { Derivation, ExerciseDefinitions, SolvedExercise } from '../../scenario/types';
 import { deriveFloodWithoutParents, deriveSum } from '../shared/derivations';
-import { getCapacity } from './protocol/capacity';
+import { getCapacity } from './protocol/params';
 
 function deriveMessages({ graph }: SolvedExercise, type?: string): Derivation<number> | null {
   const flood = deriveFloodWithoutParents(graph);

@@ -1,11 +1,7 @@
-/** The state and the waves of the echo algorithm with extinction. Rule IDs refer to rules.ts. */
-import type { NodeId } from '../../../engine/protocol';
+/** The state and the waves of the echo algorithm with extinction. Rule IDs refer to presentation/rules.ts. */
+import type { MessagesOf, NodeId } from '../../../engine/protocol';
 import type { NodeContext, NodeState } from '../../../sdk/defineAlgorithm';
-import { INITIATORS } from '../../../sdk/initiators';
-import type { ResolvedParams } from '../../../sdk/params';
-import type { Messages } from '../../../sdk/types';
-
-export const params = { initiators: INITIATORS } as const;
+import type { params } from './params';
 
 export const messages = {
   WAVE: { wave: 'int' },
@@ -24,12 +20,7 @@ export const initialState = () => ({
 });
 
 export type State = NodeState<ReturnType<typeof initialState>>;
-export type EchoParams = ResolvedParams<typeof params>;
-type Context = NodeContext<
-  typeof params,
-  'initiate',
-  Messages<keyof typeof messages, typeof messages>
->;
+type Context = NodeContext<typeof params, 'initiate', MessagesOf<typeof messages>>;
 type MessageContext = Context & { readonly from: NodeId };
 
 function announce(state: State, leader: NodeId, ctx: Context): void {

@@ -2,16 +2,16 @@
 import type { WorldView } from '../../../engine/protocol';
 import { findDistances, getGraphSize } from '../../../lib/graphSearch';
 import { formatClause } from '../../../lib/nodeNames';
+import { defineProperty } from '../../../properties/defineProperty';
 import {
   createMessageCountProperty,
   createRightWinnerProperty,
   createTerminationProperty,
   describeCrashOrLoss,
 } from '../../../properties/election/singleElectionProperties';
-import { createStatelessChecker, createViolation } from '../../../properties/rewindableState';
 import { readNodeTransition } from '../../../properties/stepAccessors';
-import type { Checker, CheckerRunInfo, FaultStats, Property } from '../../../properties/types';
-import type { FloodMaxParams, State } from '../protocol/types';
+import type { CheckerRunInfo, FaultStats, Property } from '../../../properties/types';
+import type { Params, State } from '../protocol/types';
 
 const source = 'Lynch, Distributed Algorithms, section 4.1';
 const SYNCHRONY =
@@ -23,7 +23,7 @@ function describeBrokenRounds(
   world: WorldView,
   run: CheckerRunInfo,
 ): string {
-  const { optimized, roundUs } = world.params as FloodMaxParams;
+  const { optimized, roundUs } = world.params as Params;
   const { lastFaultUs, slowestPpm, fastestPpm } = faultStats;
   if (!optimized) return '';
   if (run.delayUs.max > roundUs) return 'a message can take longer than a round';
@@ -33,56 +33,48 @@ function describeBrokenRounds(
 
 function describeWrongDiameter({ params, candidates, topology }: WorldView): string {
   const { diameter } = getGraphSize(candidates.length, topology);
-  const assumed = (params as FloodMaxParams).assumedDiameter ?? diameter;
+  const assumed = (params as Params).assumedDiameter ?? diameter;
   return assumed < diameter ? `the nodes assume diameter ${assumed}, but it is ${diameter}` : '';
 }
 
-const checkRoundInvariant: Checker['see'] = (step) => {
-  const transition = readNodeTransition<State>(step);
-  if (transition === null || transition.after.rounds === transition.before.rounds) return null;
-  const { node, after } = transition;
-  const { world } = step;
-  const distances = findDistances(
-    node,
-    (id) => world.topology?.neighbors.get(id) ?? world.candidates,
-  );
-  const nearby = [...distances].filter(([, hops]) => hops <= after.rounds);
-  const highest = Math.max(...nearby.map(([id]) => world.node(id).priority));
-  if (after.maxId === highest) return null;
-  const why = formatClause`${node} has maximum ${after.maxId} after round ${after.rounds}, but the highest ID within that many hops is ${highest}`;
-  return createViolation(step, why, [node]);
-};
+const roundInvariant = defineProperty({
+  id: 'roundInvariant',
+  isInternal: true,
+  claim: 'After r rounds, a node’s maximum is the highest ID within r hops.',
+  assumes: SYNCHRONY,
+  unless: describeBrokenRounds,
+  source,
+  holds(step) {
+    const transition = readNodeTransition<State>(step);
+    if (transition === null || transition.after.rounds === transition.before.rounds) return true;
+    const { node, after } = transition;
+    const { world } = step;
+    const distances = findDistances(
+      node,
+      (id) => world.topology?.neighbors.get(id) ?? world.candidates,
+    );
+    const nearby = [...distances].filter(([, hops]) => hops <= after.rounds);
+    const highest = Math.max(...nearby.map(([id]) => world.node(id).priority));
+    if (after.maxId === highest) return true;
+    return formatClause`${node} has maximum ${after.maxId} after round ${after.rounds}, but the highest ID within that many hops is ${highest}`;
+  },
+});
 
 export const properties: readonly Property[] = [
   createRightWinnerProperty({
-    claim: 'Only the node with the highest ID can become the leader.',
     among: 'all',
     assumes: `The assumed diameter is not too small. ${SYNCHRONY}`,
     unless: (faultStats, world, run) =>
       describeWrongDiameter(world) || describeBrokenRounds(faultStats, world, run),
     source,
   }),
-  {
-    id: 'roundInvariant',
-    kind: 'MUST',
-    isInternal: true,
-    claim: 'After r rounds, a node’s maximum is the highest ID within r hops.',
-    assumes: SYNCHRONY,
-    unless: describeBrokenRounds,
-    source,
-    start: () => createStatelessChecker(checkRoundInvariant),
-  },
-  createTerminationProperty({
-    claim: 'Every node completes its last round and decides.',
-    assumes: 'No node crashes, and no message is lost.',
-    unless: describeCrashOrLoss,
-    source,
-  }),
+  roundInvariant,
+  createTerminationProperty({ claim: 'Every node completes its last round and decides.', source }),
   createMessageCountProperty({
     claim:
       'Each round sends one message in each direction of each of the m edges, so D rounds take 2mD messages. OptFloodMax takes at most that many.',
     getBounds: ({ edges, diameter, params }) => {
-      const { assumedDiameter, optimized } = params as FloodMaxParams;
+      const { assumedDiameter, optimized } = params as Params;
       const total = 2 * edges * (assumedDiameter ?? diameter);
       return [optimized ? 2 * edges : total, total];
     },

@@ -1,33 +1,7 @@
-/** The state and the rounds of FloodMax. The IDs in `ctx.when()` and `ctx.rule()` refer to rules.ts. */
-import type { NodeEnv, NodeId } from '../../../engine/protocol';
+/** The state and the rounds of FloodMax. Rule IDs refer to presentation/rules.ts. */
+import type { MessagesOf, NodeEnv, NodeId } from '../../../engine/protocol';
 import type { NodeContext, NodeState } from '../../../sdk/defineAlgorithm';
-import type { ResolvedParams } from '../../../sdk/params';
-import type { Messages } from '../../../sdk/types';
-
-export const params = {
-  assumedDiameter: {
-    default: null,
-    typical: 3,
-    min: 1,
-    max: 100,
-    label: 'Assumed diameter',
-    help: 'How many rounds the nodes run. When this is off, they know the true diameter of the network.',
-    source: 'Lynch, section 4.1: the nodes know the diameter, or an upper bound on it',
-  },
-  optimized: {
-    default: false,
-    label: 'OptFloodMax',
-    help: 'A node sends only when it has learned a higher ID. Rounds then end on a timer, because a node cannot wait for a neighbor that may stay silent.',
-    source: 'Lynch, section 4.1',
-  },
-  roundMs: {
-    default: 50,
-    min: 0.001,
-    advanced: true,
-    label: 'Round length',
-    help: 'The length of a round in OptFloodMax. It must be at least the longest message delay.',
-  },
-} as const;
+import type { params } from './params';
 
 export const messages = { MAX: { id: 'int', round: 'int' } } as const;
 
@@ -49,8 +23,7 @@ export const initialState = ({ rank, self }: NodeEnv) => ({
 });
 
 export type State = NodeState<ReturnType<typeof initialState>>;
-export type FloodMaxParams = ResolvedParams<typeof params>;
-type Context = NodeContext<typeof params, 'round', Messages<'MAX', typeof messages>>;
+type Context = NodeContext<typeof params, 'round', MessagesOf<typeof messages>>;
 
 const getCurrentMessages = ({ inbox, rounds }: State): readonly ReceivedId[] =>
   inbox.filter(({ round }) => round === rounds + 1);
@@ -64,7 +37,7 @@ function decide(state: State, ctx: Context): void {
 }
 
 /** Starts the next round, or decides if the last round is over. */
-export function startRound(state: State, hasNewId: boolean, ctx: Context): void {
+function startRound(state: State, hasNewId: boolean, ctx: Context): void {
   const { assumedDiameter, optimized, roundUs } = ctx.params;
   const { rounds, maxId } = state;
   if (rounds >= (assumedDiameter ?? ctx.diameter)) return decide(state, ctx);
@@ -88,6 +61,11 @@ function endRound(state: State, ctx: Context): void {
 
 function endRoundIfComplete(state: State, ctx: Context): void {
   if (getCurrentMessages(state).length === ctx.neighbors.length) endRound(state, ctx);
+}
+
+export function start(state: State, ctx: Context): void {
+  ctx.rule('FM1');
+  startRound(state, true, ctx);
 }
 
 export function receiveId(state: State, received: ReceivedId, ctx: Context): void {

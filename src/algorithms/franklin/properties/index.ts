@@ -3,25 +3,14 @@ import {
   createMessageCountProperty,
   createRightWinnerProperty,
   createTerminationProperty,
-  describeCrashOrLoss,
 } from '../../../properties/election/singleElectionProperties';
 import type { Property } from '../../../properties/types';
 
 const source = 'Franklin 1982';
 
 export const properties: readonly Property[] = [
-  createRightWinnerProperty({
-    claim: 'Only the initiator with the highest ID can become the leader.',
-    among: 'initiators',
-    assumes: '',
-    source,
-  }),
-  createTerminationProperty({
-    claim: 'When the last message has arrived, every node knows the leader.',
-    assumes: 'No node crashes, and no message is lost.',
-    unless: describeCrashOrLoss,
-    source,
-  }),
+  createRightWinnerProperty({ among: 'initiators', assumes: '', source }),
+  createTerminationProperty({ source }),
   createMessageCountProperty({
     claim:
       'With k initiators, there are at most ⌊log₂ k⌋ + 1 phases of 2n messages each. The announcement takes n more.',

@@ -1,25 +1,18 @@
 /** The properties of Ω: eventual leadership, and the timeout rule that leads to it. */
-import type { Micros, NodeId } from '../../../engine/protocol';
+import type { Micros } from '../../../engine/protocol';
 import { formatClause } from '../../../lib/nodeNames';
+import { defineProperty } from '../../../properties/defineProperty';
 import { createLivenessProperty } from '../../../properties/election/createLivenessProperty';
-import { createStatelessChecker, createViolation } from '../../../properties/rewindableState';
+import { readNodeTransition } from '../../../properties/stepAccessors';
 import type { Property } from '../../../properties/types';
-
-interface Params {
-  readonly timeoutUs: Micros;
-  readonly growTimeout: boolean;
-  readonly stopAfter: number | null;
-}
-
-interface State {
-  readonly suspected: readonly NodeId[];
-  readonly timeoutUs: Micros;
-}
+import type { Params, State } from '../protocol/types';
 
 /** "Eventually" cannot be checked in a finite run, so the check allows this many initial timeouts. */
 const TIME_LIMIT_FACTOR = 40;
 /** A node needs up to three periods to forget the last fault, so longer ones exceed the limit. */
 const MAX_TIMEOUT_FACTOR = 13;
+
+const getTimeoutUs = (state: object): Micros => (state as State).timeoutUs;
 
 const eventualLeadership = createLivenessProperty(
   {
@@ -42,7 +35,7 @@ const eventualLeadership = createLivenessProperty(
       const { timeoutUs, stopAfter } = params as Params;
       if (stopAfter !== null) return 'the detector was stopped';
       const slow = candidates.find(
-        (id) => (node(id).state as never as State).timeoutUs > MAX_TIMEOUT_FACTOR * timeoutUs,
+        (id) => getTimeoutUs(node(id).state) > MAX_TIMEOUT_FACTOR * timeoutUs,
       );
       return slow === undefined
         ? ''
@@ -51,26 +44,23 @@ const eventualLeadership = createLivenessProperty(
   },
 );
 
-const timeoutGrows: Property = {
+const timeoutGrows = defineProperty({
   id: 'timeoutGrows',
-  kind: 'MUST',
   isInternal: true,
   claim:
     'If timeouts may grow, a node increases its timeout exactly when it withdraws a suspicion.',
-  assumes: '',
   source: 'Cachin, Guerraoui and Rodrigues, Algorithm 2.7',
-  start: () =>
-    createStatelessChecker((step) => {
-      const { event, node, params } = step;
-      if (event.kind !== 'timer' || node === null || !(params as Params).growTimeout) return null;
-      const [before, after] = [step.before, step.after] as never as readonly [State, State];
-      const wasWrong = before.suspected.some((id) => !after.suspected.includes(id));
-      if (Math.sign(after.timeoutUs - before.timeoutUs) === (wasWrong ? 1 : 0)) return null;
-      const why = wasWrong
-        ? formatClause`${node} withdrew a suspicion without increasing its timeout`
-        : formatClause`${node} changed its timeout without withdrawing a suspicion`;
-      return createViolation(step, why, [node]);
-    }),
-};
+  holds(step) {
+    if (step.event.kind !== 'timer' || !(step.params as Params).growTimeout) return true;
+    const transition = readNodeTransition<State>(step);
+    if (transition === null) return true;
+    const { node, before, after } = transition;
+    const wasWrong = before.suspected.some((id) => !after.suspected.includes(id));
+    if (Math.sign(after.timeoutUs - before.timeoutUs) === (wasWrong ? 1 : 0)) return true;
+    return wasWrong
+      ? formatClause`${node} withdrew a suspicion without increasing its timeout`
+      : formatClause`${node} changed its timeout without withdrawing a suspicion`;
+  },
+});
 
 export const properties: readonly Property[] = [eventualLeadership, timeoutGrows];

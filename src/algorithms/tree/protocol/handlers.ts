@@ -1,11 +1,7 @@
-/** The state and the two phases of the election in a tree. Rule IDs refer to rules.ts. */
-import type { NodeEnv, NodeId } from '../../../engine/protocol';
+/** The state and the two phases of the election in a tree. Rule IDs refer to presentation/rules.ts. */
+import type { MessagesOf, NodeEnv, NodeId } from '../../../engine/protocol';
 import type { NodeContext, NodeState } from '../../../sdk/defineAlgorithm';
-import { INITIATORS } from '../../../sdk/initiators';
-import type { ResolvedParams } from '../../../sdk/params';
-import type { Messages } from '../../../sdk/types';
-
-export const params = { initiators: INITIATORS } as const;
+import type { params } from './params';
 
 export const messages = { WAKEUP: {}, TOKEN: { id: 'int' } } as const;
 
@@ -22,12 +18,7 @@ export const initialState = ({ self, neighbors, rank }: NodeEnv) => ({
 });
 
 export type State = NodeState<ReturnType<typeof initialState>>;
-export type TreeParams = ResolvedParams<typeof params>;
-type Context = NodeContext<
-  typeof params,
-  'initiate',
-  Messages<keyof typeof messages, typeof messages>
->;
+type Context = NodeContext<typeof params, 'initiate', MessagesOf<typeof messages>>;
 
 /** Applies the rule, if any, that the number of missing tokens calls for. */
 function sendTokens(state: State, ctx: Context): void {

@@ -5,22 +5,15 @@ import {
   createRightWinnerProperty,
   createSpanningTreeProperty,
   createTerminationProperty,
-  describeCrashOrLoss,
-  describeRestart,
 } from '../../../properties/election/singleElectionProperties';
 import type { Property } from '../../../properties/types';
-import type { State, WirelessParams } from '../protocol/types';
+import type { Params, State } from '../protocol/types';
 
 const source = 'van Steen and Tanenbaum, Distributed Systems, “Elections in wireless environments”';
-const safety = {
-  source,
-  assumes: 'No node restarts. Crashes, partitions and lost or duplicated messages are allowed.',
-  unless: describeRestart,
-};
 
 /** Restates the parameter's documented default, because checkers share no code with the protocol. */
 const readCapacity = ({ params, priority }: NodeView): number =>
-  (params as WirelessParams).capacity ?? (43 * priority) % 100;
+  (params as Params).capacity ?? (43 * priority) % 100;
 
 /** Counts the nodes that rank below this one by capacity, and then by ID. */
 function countWeakerNodes(world: WorldView, id: NodeId): number {
@@ -38,22 +31,17 @@ export const properties: readonly Property[] = [
       'Only the node with the highest capacity can become the leader. Between equal capacities, the higher ID wins.',
     among: 'all',
     getScore: countWeakerNodes,
-    ...safety,
+    source,
   }),
   createSpanningTreeProperty({
     claim:
       'When a source announces the leader, the parents form a spanning tree with it as the root.',
-    getParent: (state) => (state as unknown as State).parent,
+    getParent: ({ parent }: State) => parent,
     completesTree: ({ effects, message }) =>
       message?.type === 'ACK' && effects.some((effect) => effect.do === 'believes'),
-    ...safety,
-  }),
-  createTerminationProperty({
-    claim: 'When the last message has arrived, every node knows the leader.',
-    assumes: 'No node crashes, and no message is lost.',
-    unless: describeCrashOrLoss,
     source,
   }),
+  createTerminationProperty({ source }),
   createMessageCountProperty({
     claim:
       'With m edges, the election that finishes takes 2m − n + 1 ELECTION messages and as many ACKs, no other election takes more, and the announcement takes n − 1.',

@@ -1,23 +1,8 @@
-/** The state and the handlers of the wireless election. Rule IDs refer to rules.ts. */
-import type { NodeEnv, NodeId } from '../../../engine/protocol';
+/** The state and the handlers of the wireless election. Rule IDs refer to presentation/rules.ts. */
+import type { MessagesOf, NodeEnv, NodeId } from '../../../engine/protocol';
 import type { NodeContext, NodeState } from '../../../sdk/defineAlgorithm';
-import { INITIATORS } from '../../../sdk/initiators';
-import type { ResolvedParams } from '../../../sdk/params';
-import type { Messages } from '../../../sdk/types';
-import { getCapacity } from './capacity';
-
-export const params = {
-  initiators: { ...INITIATORS, default: 'first' },
-  capacity: {
-    default: null,
-    typical: 5,
-    label: 'Capacity',
-    min: 0,
-    max: 9999,
-    perNode: true,
-    help: 'A node’s resources, such as its battery life. Set it per node. If it is not set, it is 43 × ID mod 100.',
-  },
-} as const;
+import { getCapacity } from './params';
+import type { params } from './params';
 
 export const messages = {
   ELECTION: { election: 'int' },
@@ -44,9 +29,8 @@ export function initialState(env: NodeEnv) {
 }
 
 export type State = NodeState<ReturnType<typeof initialState>>;
-export type WirelessParams = ResolvedParams<typeof params>;
-type WirelessMessages = Messages<keyof typeof messages, typeof messages>;
-type Context = NodeContext<typeof params, 'initiate', WirelessMessages>;
+type Messages = MessagesOf<typeof messages>;
+type Context = NodeContext<typeof params, 'initiate', Messages>;
 type MessageContext = Context & { readonly from: NodeId };
 
 function announce(state: State, leader: NodeId, ctx: Context): void {
@@ -87,7 +71,7 @@ export function receiveElection(state: State, election: number, ctx: MessageCont
   if (ctx.when('WE4', ctx.from !== state.parent)) ctx.send(ctx.from, { type: 'ACK', election });
 }
 
-export function receiveAck(state: State, ack: WirelessMessages['ACK'], ctx: MessageContext): void {
+export function receiveAck(state: State, ack: Messages['ACK'], ctx: MessageContext): void {
   const { election, best, capacity = 0 } = ack;
   if (ctx.when('WE5', election !== state.election, { election, current: state.election })) return;
   if (!ctx.when('WE6', state.waitingFor.includes(ctx.from))) return;

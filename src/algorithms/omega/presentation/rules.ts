@@ -1,18 +1,12 @@
 /** The pseudocode and captions of Ω. */
-import type { NodeId } from '../../engine/protocol';
-import type { TypedRuleTable } from '../../sdk/ruleTable';
-
-interface State {
-  readonly leader: NodeId | null;
-  readonly suspected: readonly NodeId[];
-  readonly timeoutUs: number;
-}
+import type { TypedRuleTable } from '../../../sdk/ruleTable';
+import type { Params, State } from '../protocol/types';
 
 const DETECTOR = 'Cachin, Guerraoui and Rodrigues, Algorithm 2.7';
 const LEADER = 'Cachin, Guerraoui and Rodrigues, Algorithm 2.8';
 const ON_TIMEOUT = 'On timeout';
 
-export const rules: TypedRuleTable<State, object> = {
+export const rules: TypedRuleTable<State, Params> = {
   OM1: {
     group: 'On start',
     source: LEADER,
@@ -88,25 +82,4 @@ export const rules: TypedRuleTable<State, object> = {
     do: 'add the sender to alive',
     caption: '{{node}} notes that {{from}} is alive.',
   },
-};
-
-export const roundClauses = {
-  OM1: 'round.trusts',
-  OM5: 'round.switches',
-  OM6: 'round.asks',
-  OM7: 'round.replies',
-  OM8: 'round.hears',
-};
-
-export const roundTexts = {
-  'round.trusts_one': 'trusts {{leader}}',
-  'round.trusts_other': 'trust {{leader}}',
-  'round.switches_one': 'times out and now trusts {{highest}}',
-  'round.switches_other': 'time out and now trust {{highest}}',
-  'round.asks_one': 'sends REQUEST to all other nodes',
-  'round.asks_other': 'send REQUEST to all other nodes',
-  'round.replies_one': 'replies to each REQUEST',
-  'round.replies_other': 'reply to each REQUEST',
-  'round.hears_one': 'receives REPLY from {{peers}}',
-  'round.hears_other': 'receive REPLY from {{peers}}',
 };

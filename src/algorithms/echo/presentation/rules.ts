@@ -1,12 +1,12 @@
 /** The pseudocode and captions of the echo algorithm with extinction. */
-import { formatNameList } from '../../lib/formatNameList';
-import type { TypedRuleTable } from '../../sdk/ruleTable';
-import type { EchoParams, State } from './protocol/types';
+import { formatNameList } from '../../../lib/formatNameList';
+import type { TypedRuleTable } from '../../../sdk/ruleTable';
+import type { Params, State } from '../protocol/types';
 
 const source = 'Fokkink, Distributed Algorithms, section 9.3';
 const group = 'On WAVE(id) or ECHO(id)';
 
-export const rules: TypedRuleTable<State, EchoParams> = {
+export const rules: TypedRuleTable<State, Params> = {
   EE1: {
     group: 'To initiate',
     source,

@@ -1,11 +1,14 @@
 /** Deliberately buggy versions of Ω. */
+import type { LayerState } from '../../../engine/protocol';
 import { createMutantFactory } from '../../../fuzz/mutation/mutantFactories';
 import {
+  castLayerState,
   overrideHandlerContext,
   wrapMessageHandler,
   wrapTimerHandler,
 } from '../../../fuzz/mutation/mutationHelpers';
 import type { Mutant } from '../../../fuzz/mutation/types';
+import type { State } from '../protocol/types';
 
 const createMutant = createMutantFactory('omega');
 
@@ -24,7 +27,7 @@ export const mutants: readonly Mutant[] = [
     'A node ignores replies from the nodes that it suspects.',
     ['eventualLeadership', 'liveness'],
     wrapMessageHandler('REPLY', (handle) => (state, message, ctx) => {
-      const { suspected } = state as never as { readonly suspected: readonly string[] };
+      const { suspected } = castLayerState<State & LayerState>(state);
       if (!suspected.includes(ctx.from)) handle(state, message, ctx);
     }),
   ),

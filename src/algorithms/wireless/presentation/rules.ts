@@ -1,13 +1,13 @@
 /** The pseudocode and captions of the wireless election. */
-import { formatNameList } from '../../lib/formatNameList';
-import type { TypedRuleTable } from '../../sdk/ruleTable';
-import type { State, WirelessParams } from './protocol/types';
+import { formatNameList } from '../../../lib/formatNameList';
+import type { TypedRuleTable } from '../../../sdk/ruleTable';
+import type { Params, State } from '../protocol/types';
 
 const source = 'van Steen and Tanenbaum, Distributed Systems, “Elections in wireless environments”';
 const onElection = 'On ELECTION(id)';
 const onAck = 'On ACK(id, best node)';
 
-export const rules: TypedRuleTable<State, WirelessParams> = {
+export const rules: TypedRuleTable<State, Params> = {
   WE1: {
     group: 'To start an election as its source',
     source,

@@ -1,8 +1,8 @@
 /** The pseudocode and captions of the election in a tree. */
-import type { Step } from '../../engine/protocol';
-import { formatNameList } from '../../lib/formatNameList';
-import type { TypedRuleTable } from '../../sdk/ruleTable';
-import type { State, TreeParams } from './protocol/types';
+import type { Step } from '../../../engine/protocol';
+import { formatNameList } from '../../../lib/formatNameList';
+import type { TypedRuleTable } from '../../../sdk/ruleTable';
+import type { Params, State } from '../protocol/types';
 
 const source = 'Fokkink, Distributed Algorithms, section 9.2';
 const afterWakeup = 'After the last WAKEUP, and after each token';
@@ -10,7 +10,7 @@ const afterWakeup = 'After the last WAKEUP, and after each token';
 const isLeaf = ({ world, node }: Step): boolean =>
   (world.topology?.neighbors.get(node ?? '')?.length ?? 1) === 1;
 
-export const rules: TypedRuleTable<State, TreeParams> = {
+export const rules: TypedRuleTable<State, Params> = {
   TE1: {
     group: 'To initiate',
     source,

@@ -1,19 +1,19 @@
 /** The pseudocode and captions of FloodMax. */
-import type { Step } from '../../engine/protocol';
-import type { RuleCaptionContext, TypedRuleTable } from '../../sdk/ruleTable';
-import type { FloodMaxParams, State } from './protocol/types';
+import type { Step } from '../../../engine/protocol';
+import type { RuleCaptionContext, TypedRuleTable } from '../../../sdk/ruleTable';
+import type { Params, State } from '../protocol/types';
 
 const source = 'Lynch, Distributed Algorithms, section 4.1';
 const ROUNDS_SOURCE = 'Conclave’s implementation of synchronous rounds';
 
 const hasSent = ({ effects }: Step): boolean => effects.some((effect) => effect.do === 'send');
 
-function describeRoundEnd({ step, before, after }: RuleCaptionContext<State, FloodMaxParams>) {
+function describeRoundEnd({ step, before, after }: RuleCaptionContext<State, Params>) {
   const outcome = after.maxId > before.maxId ? 'learns' : hasSent(step) ? 'repeats' : 'silent';
   return { outcome, round: after.rounds, maxId: after.maxId };
 }
 
-export const rules: TypedRuleTable<State, FloodMaxParams> = {
+export const rules: TypedRuleTable<State, Params> = {
   FM1: {
     group: 'On start',
     source,

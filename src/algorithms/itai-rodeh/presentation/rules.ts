@@ -1,14 +1,10 @@
-/** The pseudocode, captions and round summaries of the Itai-Rodeh election. */
-import type { RuleCaptionContext, TypedRuleTable } from '../../sdk/ruleTable';
-
-interface State {
-  readonly phase: number;
-  readonly number: number;
-}
+/** The pseudocode and captions of the Itai-Rodeh election. */
+import type { RuleCaptionContext, TypedRuleTable } from '../../../sdk/ruleTable';
+import type { Params, State } from '../protocol/types';
 
 const source = 'Itai and Rodeh 1990, as presented by Fokkink and Pang';
 
-function getValues({ message, before, after }: RuleCaptionContext<State, object>) {
+function getValues({ message, before, after }: RuleCaptionContext<State, Params>) {
   const { phase = 0, number = 0 } = message as Partial<State>;
   return { phase, number, own: after.number, next: after.phase, samePhase: phase === before.phase };
 }
@@ -16,7 +12,7 @@ function getValues({ message, before, after }: RuleCaptionContext<State, object>
 const ELECTION = { group: 'On ELECTION(phase, number, hops, dirty)', source, getValues };
 const ELECTED = { group: 'On ELECTED', source: 'Added so that every node learns the result' };
 
-export const rules: TypedRuleTable<State, object> = {
+export const rules: TypedRuleTable<State, Params> = {
   IR1: {
     group: 'On start',
     source,
@@ -94,28 +90,4 @@ export const rules: TypedRuleTable<State, object> = {
     do: 'else: discard it',
     caption: '{{node}} already knows that the election is over, and discards the announcement.',
   },
-};
-
-export const roundClauses = {
-  IR1: 'round.draws',
-  IR2: 'round.forwards',
-  IR4: 'round.dropsOut',
-  IR5: 'round.discards',
-  IR6: 'round.marks',
-  IR7: 'round.drawsAgain',
-};
-
-export const roundTexts = {
-  'round.draws_one': 'draws {{own}}',
-  'round.draws_other': 'draw {{own}}',
-  'round.forwards_one': 'forwards number {{number}}',
-  'round.forwards_other': 'forward number {{number}}',
-  'round.dropsOut_one': 'becomes passive and forwards number {{number}}',
-  'round.dropsOut_other': 'become passive and forward number {{number}}',
-  'round.discards_one': 'discards number {{number}}',
-  'round.discards_other': 'discard number {{number}}',
-  'round.marks_one': 'marks number {{number}} as a tie',
-  'round.marks_other': 'mark number {{number}} as a tie',
-  'round.drawsAgain_one': 'learns of the tie and draws {{own}} for phase {{next}}',
-  'round.drawsAgain_other': 'learn of the tie and draw {{own}} for phase {{next}}',
 };

@@ -1,5 +1,6 @@
-/** The pseudocode, captions and round summaries of Franklin's algorithm. */
-import type { TypedRuleTable } from '../../sdk/ruleTable';
+/** The pseudocode and captions of Franklin's algorithm. */
+import type { TypedRuleTable } from '../../../sdk/ruleTable';
+import type { Params, State } from '../protocol/types';
 
 const source = 'Franklin 1982; Fokkink, Distributed Algorithms';
 const START = { group: 'On start', source };
@@ -10,7 +11,7 @@ const ELECTED = {
   source: 'Added so that every node learns the result',
 };
 
-export const rules: TypedRuleTable<{ readonly phase: number }, object> = {
+export const rules: TypedRuleTable<State, Params> = {
   FR1: {
     ...START,
     if: 'this node is an initiator',
@@ -82,28 +83,4 @@ export const rules: TypedRuleTable<{ readonly phase: number }, object> = {
     do: 'else: the election is over',
     caption: '{{node}} gets its announcement back, so the election is over.',
   },
-};
-
-export const roundClauses = {
-  FR1: 'round.starts',
-  FR3: 'round.forwards',
-  FR4: { text: 'round.receives', isMinor: true },
-  FR6: 'round.stays',
-  FR7: 'round.dropsOut',
-  FR8: 'round.wins',
-} as const;
-
-export const roundTexts = {
-  'round.starts_one': 'sends its ID both ways',
-  'round.starts_other': 'send their IDs both ways',
-  'round.forwards_one': 'forwards ID {{id}}',
-  'round.forwards_other': 'forward ID {{id}}',
-  'round.receives_one': 'receives ID {{id}} and waits for the other side',
-  'round.receives_other': 'receive ID {{id}} and wait for the other side',
-  'round.stays_one': 'stays active and starts phase {{next}}',
-  'round.stays_other': 'stay active and start phase {{next}}',
-  'round.dropsOut_one': 'becomes passive',
-  'round.dropsOut_other': 'become passive',
-  'round.wins_one': 'has its own ID from both sides and becomes the leader',
-  'round.wins_other': 'have their own IDs from both sides and become leaders',
 };

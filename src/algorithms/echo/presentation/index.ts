@@ -1,0 +1,80 @@
+/** How the echo algorithm with extinction is described and drawn. */
+import { INITIATE_TIMER } from '../../../sdk/initiators';
+import type { About, PresentationOptions } from '../../../sdk/types';
+import type { Params, State } from '../protocol/types';
+
+export const about: About = {
+  assumptions: [
+    'Every node has a unique ID and knows only its neighbors. Message delays need no bound.',
+    'The network is connected, no node crashes and no message is lost. The election runs once.',
+  ],
+  differences: [
+    'The source has one kind of message. Here, the one that a node sends to its parent is called ECHO, which also tells the parent who its children are.',
+    'The source ends when the winner decides. Here, the winner also sends LEADER down the spanning tree, which takes n − 1 more messages.',
+    'In Tel’s version, the lowest ID wins. Here, as in Fokkink’s, the highest ID wins.',
+    'Tel’s version floods the announcement over every edge in both directions, which takes 2m messages instead of n − 1.',
+  ],
+};
+
+export const presentation: PresentationOptions<State, Params> = {
+  roles: {
+    candidate: { label: 'initiator' },
+    idle: { label: 'in no wave' },
+    relay: { label: 'in another node’s wave' },
+  },
+  messages: {
+    WAVE: ({ wave }) => ({ carries: Number(wave) }),
+    ECHO: ({ wave }) => ({ carries: Number(wave), shape: 'answer', color: 'quiet' }),
+    LEADER: ({ leader }) => ({ carries: String(leader), shape: 'announce', color: 'lead' }),
+  },
+  timers: { initiate: INITIATE_TIMER },
+  stopsAtEveryMessage: true,
+  keyVariables: ['wave', 'parent'],
+  treeParent: ({ parent }) => parent,
+  decorations: ({ wave }) =>
+    wave === null ? [] : [{ kind: 'token', value: wave, label: 'token.wave' }],
+  roundClauses: {
+    EE1: 'round.starts',
+    'EE2.joinsAndEchoes': 'round.joinsAndEchoes',
+    'EE2.switchesAndEchoes': 'round.joinsAndEchoes',
+    'EE2.switches': 'round.switches',
+    EE2: 'round.joins',
+    EE3: { text: 'round.discards', isMinor: true },
+    EE4: { text: 'round.counts', isMinor: true },
+    EE5: 'round.echoes',
+    EE6: 'round.leads',
+    'EE7.inner': 'round.announces',
+    'EE7.leaf': 'round.learns',
+  },
+  texts: {
+    'word.WAVE': 'Join wave',
+    'word.ECHO': 'Echo',
+    'word.LEADER': 'Leader is',
+    'token.wave': 'current wave',
+    'column.wave': 'Wave',
+    'column.parent': 'Parent',
+    'elected.default': 'its wave completed',
+    toWin: 'An initiator wins when all its neighbors have answered its wave.',
+    'quiet.wait.initiate': '{{node}} is already in a wave, so it cannot start one of its own.',
+    'round.starts_one': 'starts a wave',
+    'round.starts_other': 'start their own waves',
+    'round.joins_one': 'joins wave {{wave}}',
+    'round.joins_other': 'join wave {{wave}}',
+    'round.switches_one': 'switches to wave {{wave}}',
+    'round.switches_other': 'switch to wave {{wave}}',
+    'round.joinsAndEchoes_one': 'joins wave {{wave}} and echoes it',
+    'round.joinsAndEchoes_other': 'join wave {{wave}} and echo it',
+    'round.discards_one': 'discards wave {{wave}}',
+    'round.discards_other': 'discard wave {{wave}}',
+    'round.counts_one': 'hears from {{peers}}',
+    'round.counts_other': 'hear from {{peers}}',
+    'round.echoes_one': 'echoes wave {{wave}} to {{parent}}',
+    'round.echoes_other': 'echo wave {{wave}} to {{parent}}',
+    'round.announces_one': 'passes LEADER({{leader}}) down the tree',
+    'round.announces_other': 'pass LEADER({{leader}}) down the tree',
+    'round.learns_one': 'receives LEADER({{leader}})',
+    'round.learns_other': 'receive LEADER({{leader}})',
+    'round.leads_one': 'completes its wave and becomes the leader',
+    'round.leads_other': 'complete their waves and become leaders',
+  },
+};

@@ -1,0 +1,59 @@
+/** How FloodMax is described and drawn. */
+import type { About, PresentationOptions } from '../../../sdk/types';
+import type { Params, State } from '../protocol/types';
+
+export const about: About = {
+  assumptions: [
+    'Every node has a unique ID and knows the diameter of the network: the most hops that any two nodes are apart.',
+    'The network is connected, no node crashes and no message is lost. The election runs once.',
+  ],
+  differences: [
+    'The source assumes synchronous rounds. Here, each message carries its round number, and a node ends a round when it has heard from every neighbor, so delays do not change the result.',
+    'OptFloodMax ends its rounds on a timer. It assumes that all nodes start together and that every message arrives within one round.',
+    'The source allows one-way edges. Here, every edge works in both directions.',
+  ],
+};
+
+export const presentation: PresentationOptions<State, Params> = {
+  roles: {
+    candidate: { label: 'has seen no higher ID' },
+    relay: { label: 'has seen a higher ID' },
+  },
+  messages: { MAX: ({ id }) => ({ carries: Number(id) }) },
+  timers: { round: { arc: false, deadlineRule: 'FM5' } },
+  stopsAtEveryMessage: true,
+  keyVariables: ['maxId', 'rounds'],
+  decorations: ({ maxId }) => [{ kind: 'token', label: 'token.max', value: maxId }],
+  roundClauses: {
+    FM1: 'round.starts',
+    FM4: { text: 'round.receives', isMinor: true },
+    'FM6.learns': 'round.learns',
+    'FM6.repeats': 'round.repeats',
+    'FM6.silent': { text: 'round.silent', isMinor: true },
+    FM7: 'round.leads',
+    FM8: 'round.follows',
+  },
+  texts: {
+    'word.MAX': 'Highest so far',
+    'token.max': 'highest ID seen',
+    'column.maxId': 'Highest ID seen',
+    'column.rounds': 'Rounds completed',
+    'elected.default': 'it saw no higher ID in any round',
+    toWin: 'After the last round, a node that has seen no ID above its own becomes the leader.',
+    'quiet.wait.round': '{{node}} has no round timer running, so nothing happens.',
+    'round.starts_one': 'sends its ID to its neighbors',
+    'round.starts_other': 'send their IDs to their neighbors',
+    'round.receives_one': 'hears from {{peers}}',
+    'round.receives_other': 'hear from {{peers}}',
+    'round.learns_one': 'learns ID {{maxId}} and sends it on',
+    'round.learns_other': 'learn ID {{maxId}} and send it on',
+    'round.repeats_one': 'sends ID {{maxId}} again',
+    'round.repeats_other': 'send ID {{maxId}} again',
+    'round.silent_one': 'stays silent',
+    'round.silent_other': 'stay silent',
+    'round.leads_one': 'becomes the leader',
+    'round.leads_other': 'each become the leader',
+    'round.follows_one': 'follows {{leader}}',
+    'round.follows_other': 'follow {{leader}}',
+  },
+};

@@ -1,0 +1,73 @@
+/** How the Itai-Rodeh election is described and drawn. */
+import type { About, PresentationOptions } from '../../../sdk/types';
+import type { Params, State } from '../protocol/types';
+
+export const about: About = {
+  assumptions: [
+    'The nodes are anonymous. Their names are only labels for you, and no node uses a name in any decision.',
+    'The nodes form a ring, send only clockwise, and know the size of the ring.',
+    'No node crashes and no message is lost. A leader is then elected with probability 1, but there is no time limit.',
+  ],
+  differences: [
+    'Books call a phase an election round, and the drawn number an ID. In Conclave, a round is one message delay.',
+    'The winner announces the result, which adds n messages. ELECTED carries its label only so that Conclave can show whom the nodes follow.',
+    'Every node is an initiator. Fokkink also allows nodes that start passive.',
+  ],
+};
+
+export const presentation: PresentationOptions<State, Params> = {
+  layout: 'ring',
+  stopsAtEveryMessage: true,
+  roles: { candidate: { label: 'active' }, passive: { glyph: 'waiting' } },
+  messages: {
+    ELECTION: ({ number, dirty }) =>
+      dirty === true
+        ? {
+            word: 'word.dirty',
+            initial: 'T',
+            shape: 'answer',
+            color: 'quiet',
+            carries: `${Number(number)}=`,
+          }
+        : { initial: 'E', carries: Number(number) },
+    ELECTED: { label: 'Elected', initial: 'L', shape: 'announce', color: 'lead' },
+  },
+  keyVariables: ['phase', 'number'],
+  decorations: ({ role, phase, number }) => {
+    if (phase === 0 || (role !== 'candidate' && role !== 'leader')) return [];
+    return [
+      { kind: 'token', value: number, label: 'legend.number', overIcon: role === 'candidate' },
+      { kind: 'count', word: 'phase', value: phase },
+    ];
+  },
+  roundClauses: {
+    IR1: 'round.draws',
+    IR2: 'round.forwards',
+    IR4: 'round.dropsOut',
+    IR5: 'round.discards',
+    IR6: 'round.marks',
+    IR7: 'round.drawsAgain',
+  },
+  texts: {
+    phase: 'phase',
+    'column.phase': 'Phase',
+    'column.number': 'Number',
+    'legend.number': 'drawn number',
+    'word.ELECTION': 'Number',
+    'word.dirty': 'Tie',
+    'elected.default': 'it alone drew the highest number of the last phase',
+    toWin: 'A node wins when its number comes back around the ring without a tie.',
+    'round.draws_one': 'draws {{own}}',
+    'round.draws_other': 'draw {{own}}',
+    'round.forwards_one': 'forwards number {{number}}',
+    'round.forwards_other': 'forward number {{number}}',
+    'round.dropsOut_one': 'becomes passive and forwards number {{number}}',
+    'round.dropsOut_other': 'become passive and forward number {{number}}',
+    'round.discards_one': 'discards number {{number}}',
+    'round.discards_other': 'discard number {{number}}',
+    'round.marks_one': 'marks number {{number}} as a tie',
+    'round.marks_other': 'mark number {{number}} as a tie',
+    'round.drawsAgain_one': 'learns of the tie and draws {{own}} for phase {{next}}',
+    'round.drawsAgain_other': 'learn of the tie and draw {{own}} for phase {{next}}',
+  },
+};

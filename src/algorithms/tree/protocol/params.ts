@@ -1,0 +1,7 @@
+/** The parameters of the election in a tree. */
+import { LABELED_INITIATORS } from '../../../sdk/initiators';
+import type { ParamDefinitions, ResolvedParams } from '../../../sdk/params';
+
+export const params = { initiators: LABELED_INITIATORS } as const satisfies ParamDefinitions;
+
+export type Params = ResolvedParams<typeof params>;

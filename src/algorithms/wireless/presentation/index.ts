@@ -1,0 +1,94 @@
+/** How the wireless election is described and drawn. */
+import { INITIATE_TIMER } from '../../../sdk/initiators';
+import type { About, PresentationOptions } from '../../../sdk/types';
+import type { Params, State } from '../protocol/types';
+
+export const about: About = {
+  assumptions: [
+    'Every node has a unique ID and a capacity, and knows only its neighbors. Message delays need no bound.',
+    'The network is connected and does not change, no node crashes and no message is lost. The election runs once.',
+  ],
+  differences: [
+    'A radio broadcast reaches all neighbors at once. Here it counts as one message per neighbor.',
+    'The book leaves some details open. Here, an election is identified by its source’s ID, the higher ID wins between equal capacities, and the result travels down the spanning tree.',
+    'The full protocol by Vasudevan, Kurose and Towsley also handles nodes that move, and networks that split and merge. This version does not.',
+  ],
+};
+
+export const presentation: PresentationOptions<State, Params> = {
+  roles: {
+    candidate: { label: 'source' },
+    idle: { label: 'in no election' },
+    collecting: { label: 'waiting for ACKs' },
+    reported: { label: 'has reported' },
+  },
+  messages: {
+    ELECTION: ({ election }) => ({ carries: Number(election) }),
+    ACK: ({ best, capacity }) =>
+      best === undefined
+        ? { shape: 'answer', color: 'quiet' }
+        : {
+            word: 'word.report',
+            shape: 'grant',
+            color: 'yes',
+            carries: Number(capacity),
+            contents: `${String(best)}: ${String(capacity)}`,
+          },
+    LEADER: ({ leader }) => ({ carries: String(leader), shape: 'announce', color: 'lead' }),
+  },
+  timers: { initiate: INITIATE_TIMER },
+  stopsAtEveryMessage: true,
+  keyVariables: ['capacity', 'parent', 'best'],
+  treeParent: ({ parent }) => parent,
+  decorations: ({ capacity }) => [{ kind: 'token', value: capacity, label: 'token.capacity' }],
+  roundClauses: {
+    WE1: 'round.starts',
+    'WE2.joinsAsLeaf': 'round.joinsAndReports',
+    'WE2.switchesAsLeaf': 'round.joinsAndReports',
+    'WE2.switches': 'round.switches',
+    WE2: 'round.joins',
+    WE3: { text: 'round.discards', isMinor: true },
+    WE4: 'round.acknowledges',
+    WE5: { text: 'round.discards', isMinor: true },
+    WE6: { text: 'round.counts', isMinor: true },
+    WE7: 'round.reports',
+    WE8: 'round.announces',
+    'WE9.winner': 'round.leads',
+    WE9: 'round.learns',
+  },
+  texts: {
+    'word.ELECTION': 'Election',
+    'word.ACK': 'Empty ACK',
+    'word.report': 'Best capacity',
+    'word.LEADER': 'Leader is',
+    'token.capacity': 'capacity, such as battery life',
+    'column.capacity': 'Capacity',
+    'column.parent': 'Parent',
+    'column.best': 'Best node',
+    'elected.default': 'no node has a higher capacity',
+    toWin: 'The node with the highest capacity wins, whichever node is the source.',
+    'quiet.wait.initiate': '{{node}} is already in an election, so it cannot start its own.',
+    'round.starts_one': 'starts an election',
+    'round.starts_other': 'start their own elections',
+    'round.joins_one': 'joins election {{election}}',
+    'round.joins_other': 'join election {{election}}',
+    'round.switches_one': 'switches to election {{election}}',
+    'round.switches_other': 'switch to election {{election}}',
+    'round.joinsAndReports_one': 'joins election {{election}} and reports its capacity',
+    'round.joinsAndReports_other': 'join election {{election}} and report their capacities',
+    'round.discards_one': 'discards a message of election {{election}}',
+    'round.discards_other': 'discard messages of election {{election}}',
+    'round.acknowledges_one': 'sends an empty ACK to {{peers}}',
+    'round.acknowledges_other': 'send an empty ACK to {{peers}}',
+    'round.counts_one': 'counts the ACK from {{peers}}',
+    'round.counts_other': 'count the ACK from {{peers}}',
+    'round.reports_one': 'reports {{best}} (capacity {{capacity}}) to {{parent}}',
+    'round.reports_other': 'report {{best}} (capacity {{capacity}}) to {{parent}}',
+    'round.announces_one': 'announces {{best}} as the leader',
+    'round.announces_other': 'announce {{best}} as the leader',
+    'round.learns_one': 'receives LEADER({{leader}})',
+    'round.learns_other': 'receive LEADER({{leader}})',
+    'round.leads_one': 'becomes the leader',
+    'round.leads_other': 'become leaders',
+  },
+};
