@@ -5,7 +5,7 @@
  * @module-tag full
  */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { bullyLayer } from '../algorithms/bully/protocol/handlerTable';
+import { layer as bullyLayer } from '../algorithms/bully/protocol/election';
 import { loadAlgorithm } from '../algorithms/registry';
 import type { Algorithm } from '../engine/protocol';
 import { loadProperties, getLoadedProperties } from '../properties/registry';

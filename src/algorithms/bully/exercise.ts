@@ -6,7 +6,7 @@ import type {
   MessageFormula,
 } from '../../scenario/types';
 import { COUNTED_OR_NOT, TO_CRASHED_NODES } from '../shared/countingConventions';
-import type { BullyParams } from './protocol/types';
+import type { Params } from './protocol/types';
 
 const formatOffset = (offset: number): string => (offset === 0 ? '' : ` − ${-offset}`);
 
@@ -49,7 +49,7 @@ function describeRules(
   params: object,
   { asksCost, asksRounds, counts }: AskedTopics,
 ): readonly (string | false)[] {
-  const { okWaitUs, shortcut, announceTo } = params as BullyParams;
+  const { okWaitUs, shortcut, announceTo } = params as Params;
   return [
     asksCost &&
       'A node sends ELECTION to all nodes with higher IDs, even to a coordinator that it suspects. Each receiver replies OK. It also starts its own election, unless it has already done so.',

@@ -23,14 +23,15 @@ export interface PingParams {
 type PingMessages = { PING: object; PONG: object };
 type PingTimer = 'ping' | 'pingWait';
 type PingContext = Context<PingMessages, PingTimer, PingParams>;
+type PingMessageContext = MessageContext<PingMessages, PingTimer, PingParams>;
 
 export function startPinging(ctx: PingContext): void {
   ctx.setTimer('ping', ctx.params.pingEveryUs);
 }
 
 /** Cancels the ping timer and stops waiting for any pending PONG. */
-export function stopPinging(s: PingState, ctx: PingContext): void {
-  s.awaitingPong = false;
+export function stopPinging(state: PingState, ctx: PingContext): void {
+  state.awaitingPong = false;
   ctx.cancelTimer('ping');
   ctx.cancelTimer('pingWait');
 }
@@ -40,38 +41,31 @@ function followsAnother({ leader }: PingState, ctx: PingContext): boolean {
 }
 
 /** Rule PI1: pings the leader when the ping interval elapses. */
-export function onPingDue(s: PingState, ctx: PingContext): void {
-  const { leader } = s;
-  if (!ctx.when('PI1', followsAnother(s, ctx), { leader })) return; // Only a follower pings, but the user can fire this timer on any node.
+export function onPingDue(state: PingState, ctx: PingContext): void {
+  const { leader } = state;
+  // Only a follower pings, but the user can fire this timer on any node.
+  if (!ctx.when('PI1', followsAnother(state, ctx), { leader })) return;
   ctx.send(leader as NodeId, { type: 'PING' });
   // An unanswered PING keeps its original deadline, however soon the next PING is due.
-  if (!s.awaitingPong) ctx.setTimer('pingWait', ctx.params.pingWaitUs);
-  s.awaitingPong = true;
+  if (!state.awaitingPong) ctx.setTimer('pingWait', ctx.params.pingWaitUs);
+  state.awaitingPong = true;
   ctx.setTimer('ping', ctx.params.pingEveryUs);
 }
 
 /** Replies to PING with PONG, unless this node follows another leader (rules PI2 and PI3). */
-export function onPing(
-  s: PingState,
-  _m: object,
-  ctx: MessageContext<PingMessages, PingTimer, PingParams>,
-): void {
-  if (ctx.when('PI3', followsAnother(s, ctx), { leader: s.leader })) return;
+export function onPing(state: PingState, _message: object, ctx: PingMessageContext): void {
+  if (ctx.when('PI3', followsAnother(state, ctx), { leader: state.leader })) return;
   ctx.rule('PI2');
   ctx.reply({ type: 'PONG' });
 }
 
 /** Rules PO1 and PO2: accepts the expected PONG and ignores any other. */
-export function onPong(
-  s: PingState,
-  _m: object,
-  ctx: MessageContext<PingMessages, PingTimer, PingParams>,
-): void {
-  const { awaitingPong, leader } = s;
+export function onPong(state: PingState, _message: object, ctx: PingMessageContext): void {
+  const { awaitingPong, leader } = state;
   if (!ctx.when('PO1', awaitingPong && ctx.from === leader, { awaitingPong, leader })) {
     ctx.rule('PO2');
     return;
   }
-  s.awaitingPong = false;
+  state.awaitingPong = false;
   ctx.cancelTimer('pingWait');
 }

@@ -7,16 +7,16 @@ import {
 } from '../../../fuzz/mutation/mutationHelpers';
 import type { Context, MessageContext } from '../../../engine/protocol';
 import type { CaptionVariants } from '../../../sdk/ruleTable';
-import { bullyRules, getBullyCaptionValues } from '../presentation/rules';
-import type { BullyParams, BullyState } from '../protocol/types';
+import { getCaptionValues, rules } from '../presentation/rules';
+import type { Params, State } from '../protocol/types';
 
-const defineBug = createBugFactory<BullyState, BullyParams>({
-  table: bullyRules,
-  getCaptionValues: getBullyCaptionValues,
+const defineBug = createBugFactory<State, Params>({
+  table: rules,
+  getCaptionValues,
   variants: ['textbook'],
 });
 
-const getCaptions = (rule: string): CaptionVariants => bullyRules[rule]?.caption as CaptionVariants;
+const getCaptions = (rule: string): CaptionVariants => rules[rule]?.caption as CaptionVariants;
 
 /** The correct caption says that the coordinator has announced itself. */
 const UNANNOUNCED_ER3 = {
@@ -87,10 +87,10 @@ export const noElectionOnRestart = defineBug({
     'A restarted node sends COORDINATOR if it has the highest ID, and otherwise starts an election. Either way, all nodes end up following the highest live node, as long as messages arrive in time.',
   property: 'B1',
   consequence: 'The nodes disagree about the coordinator',
-  mutate: (part) => ({
-    ...part,
+  mutate: (layer) => ({
+    ...layer,
     onRestart: (s, ctx) =>
-      part.onRestart(s, overrideHandlerContext(ctx, { send: () => undefined })),
+      layer.onRestart(s, overrideHandlerContext(ctx, { send: () => undefined })),
   }),
   changes: {
     ST1: {

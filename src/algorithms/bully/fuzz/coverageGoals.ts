@@ -19,7 +19,7 @@ function isHighestPreemptingLeader(run: CheckerRunInfo, step: Step): boolean {
   return isHighestRestart && step.world.leaderships.some(({ node }) => node !== step.node);
 }
 
-const bullyObserver: CoverageObserver = (run, reportGoal) => {
+const electionObserver: CoverageObserver = (run, reportGoal) => {
   const roles = new NodeRoleTracker();
   return (step, facts) => {
     if (isHighestPreemptingLeader(run, step)) reportGoal('highest-returns');
@@ -32,7 +32,7 @@ const bullyObserver: CoverageObserver = (run, reportGoal) => {
 };
 
 export const coverageGoals: AlgorithmCoverageGoals = {
-  observers: [twoLeadersCoverageObserver, bullyObserver],
+  observers: [twoLeadersCoverageObserver, electionObserver],
   goals: [
     createCoverageGoal('elections-at-once', 'Two nodes hold elections at the same time'),
     createCoverageGoal(

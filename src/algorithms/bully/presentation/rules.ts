@@ -13,9 +13,9 @@ import {
 } from '../../shared/ruleConditionFormatters';
 import { didStepApplyRule } from '../../shared/stepPredicates';
 import { createPingRules } from '../../shared/pingDetectorRuleTable';
-import type { BullyParams, BullyState } from '../protocol/types';
+import type { Params, State } from '../protocol/types';
 
-type BullyStep = RuleCaptionContext<BullyState, BullyParams>;
+type CaptionContext = RuleCaptionContext<State, Params>;
 
 const TEXTBOOK = 'Coulouris et al., elections, bully algorithm';
 
@@ -45,7 +45,7 @@ const withAnnouncement =
   ({ status, announcedUs, nowUs }, step) => {
     const age =
       announcedUs === null ? 'never' : `${(Number(nowUs) - Number(announcedUs)) / 1000} ms ago`;
-    const okMs = (step.params as BullyParams).okWaitUs / 1000;
+    const okMs = (step.params as Params).okWaitUs / 1000;
     return { text, value: `${age}; okWait ${okMs} ms; ${toUpperCase(status)}` };
   };
 
@@ -69,8 +69,8 @@ function findRecipients({ effects }: Step, type: string): readonly NodeId[] {
   return [...new Set(nodes)];
 }
 
-/** Returns the values for the `{{placeholders}}` that any Bully caption may use. */
-export function getBullyCaptionValues({ step, before, params }: BullyStep): RuleConditionValues {
+/** Returns the values for the `{{placeholders}}` that any caption may use. */
+export function getCaptionValues({ step, before, params }: CaptionContext): RuleConditionValues {
   // The first timeout of a run may be shorter than the configured one.
   const okWait = step.effects.find(
     (effect) => effect.do === 'setTimer' && effect.name === 'okWait',
@@ -104,12 +104,12 @@ function getOutcome(step: Step): string {
  * Returns how long the node waited before its timeout fired, on its own clock. Never negative, even
  * if the clock was set back.
  */
-function getWaitedMs({ before, after }: BullyStep): number {
+function getWaitedMs({ before, after }: CaptionContext): number {
   const nowUs = after.leader === null ? after.waitingSinceUs : (after.announcedUs ?? 0);
   return roundToMs(Math.max(0, nowUs - before.waitingSinceUs));
 }
 
-function describeSuspicion({ step, before }: BullyStep): RuleConditionValues {
+function describeSuspicion({ step, before }: CaptionContext): RuleConditionValues {
   if (before.leader === null) {
     const outcome = getOutcome(step);
     return { case: outcome === 'busy' ? outcome : `leaderless.${outcome}` };
@@ -122,7 +122,7 @@ function describeSuspicion({ step, before }: BullyStep): RuleConditionValues {
   return { case: `${before.leader === step.node ? 'self' : cause}.${getOutcome(step)}` };
 }
 
-function describeIgnoredOk({ step, before }: BullyStep): RuleConditionValues {
+function describeIgnoredOk({ step, before }: CaptionContext): RuleConditionValues {
   const { world, node, from } = step;
   if (before.status === 'waiting') return { case: 'again' };
   if (node === null || from === null || before.leader !== node) return { case: 'follower' };
@@ -132,18 +132,18 @@ function describeIgnoredOk({ step, before }: BullyStep): RuleConditionValues {
   if (!sender.up) return { case: 'late', lateMs };
   if (sender.belief.leader === from) return { case: 'lateBoth', lateMs };
   return {
-    case: (sender.state as BullyState).status === 'electing' ? 'lateRival' : 'late',
+    case: (sender.state as State).status === 'electing' ? 'lateRival' : 'late',
     lateMs,
   };
 }
 
-function describeAnnouncement({ step, before, after }: BullyStep): RuleConditionValues {
+function describeAnnouncement({ step, before, after }: CaptionContext): RuleConditionValues {
   if (before.leader === step.node) return { case: 'stepsDown' };
   if (before.leader === after.leader) return { case: 'again' };
   return { case: before.leader === null ? 'accepts' : 'switches', old: before.leader };
 }
 
-export const bullyRules: TypedRuleTable<BullyState, BullyParams> = {
+export const rules: TypedRuleTable<State, Params> = {
   ST1: {
     ...START,
     else: { of: 'ST3', if: NO_INITIAL_LEADER_TEXT },
@@ -354,9 +354,9 @@ export const bullyRules: TypedRuleTable<BullyState, BullyParams> = {
       forcedAlone:
         '{{node}} times out early while waiting for an OK and declares itself coordinator. There is no node with a lower ID to notify.',
     },
-    getValues: (ruleStep) => ({
-      case: markIfAlone(ruleStep.step.byHand ? 'forced' : 'expired', ruleStep.step),
-      okMs: getWaitedMs(ruleStep),
+    getValues: (context) => ({
+      case: markIfAlone(context.step.byHand ? 'forced' : 'expired', context.step),
+      okMs: getWaitedMs(context),
     }),
   },
   CW1: {
@@ -371,9 +371,9 @@ export const bullyRules: TypedRuleTable<BullyState, BullyParams> = {
       forced:
         '{{node}} times out early while waiting for a COORDINATOR message. It resends ELECTION to every higher node ({{higher}}).',
     },
-    getValues: (ruleStep) => ({
-      case: ruleStep.step.byHand ? 'forced' : 'expired',
-      coordMs: getWaitedMs(ruleStep),
+    getValues: (context) => ({
+      case: context.step.byHand ? 'forced' : 'expired',
+      coordMs: getWaitedMs(context),
     }),
   },
   CO1: {

@@ -3,32 +3,26 @@
  * Garcia-Molina variant, and the rest to both. The checkers read only states and messages, so they
  * are independent of the handlers.
  */
+import { followsProcedures } from './garciaMolinaProcedures';
 import {
-  leaderPerPartitionProperty,
-  stableLeaderAgreementProperty,
-  timelyLeaderAgreementProperty,
+  agreement,
+  eventualAgreement,
+  eventuallyNormal,
+  leaderPerPartition,
 } from './leaderAgreement';
-import { bullyNodeRulesProperty } from './nodeRulesProperty';
-import { bullyMessageCountProperty } from './messageCountProperty';
-import {
-  allNodesNormalProperty,
-  electionCallCountProperty,
-  sameCoordinatorProperty,
-} from './garciaMolinaGuarantees';
-import { boundedLeaderOverlapProperty } from './leaderOverlapProperty';
-import { garciaMolinaProceduresProperty } from './garciaMolinaProcedureProperty';
-import { restrictToBullyVariant } from './stateAccessors';
-import type { Property } from '../../../properties/types';
+import { briefOverlap, sameCoordinator } from './leaderOverlap';
+import { callCount, messageCount } from './messageCounts';
+import { followsRules } from './nodeRules';
 
-export const properties: readonly Property[] = [
-  stableLeaderAgreementProperty,
-  timelyLeaderAgreementProperty,
-  boundedLeaderOverlapProperty,
-  restrictToBullyVariant('textbook', bullyNodeRulesProperty),
-  leaderPerPartitionProperty,
-  restrictToBullyVariant('textbook', bullyMessageCountProperty),
-  sameCoordinatorProperty,
-  allNodesNormalProperty,
-  garciaMolinaProceduresProperty,
-  electionCallCountProperty,
+export const properties = [
+  agreement,
+  eventualAgreement,
+  briefOverlap,
+  followsRules,
+  leaderPerPartition,
+  messageCount,
+  sameCoordinator,
+  eventuallyNormal,
+  followsProcedures,
+  callCount,
 ];

@@ -1,29 +1,24 @@
 /**
- * Checks that Bully nodes agree on the leader. In a stable cluster they all follow the highest live
- * node (B1), and they agree within a time bound (B2). Each side of a partition follows its own
- * highest node (B5).
+ * The nodes agree on the leader. In a stable cluster they all follow the highest live node (B1), and they agree within
+ * a time bound (B2, and B8 for the Garcia-Molina variant). Each side of a partition follows its own highest node (B5).
  */
-import type { Fact, NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
+import type { Fact, Micros, NodeId, Step, WorldView } from '../../../engine/protocol';
 import { formatClause } from '../../../lib/nodeNames';
+import { defineProperty } from '../../../properties/defineProperty';
+import type { Outcome } from '../../../properties/defineProperty';
+import { createRewindableValue } from '../../../properties/rewindableState';
+import type { CheckerRunInfo, FaultStats, Violation } from '../../../properties/types';
 import {
-  createViolation,
-  createRewindableMap,
-  createStatefulChecker,
-} from '../../../properties/rewindableState';
-import type { Violation, Property, CheckerRunInfo } from '../../../properties/types';
-import {
-  BULLY_ASSUMPTIONS_TEXT,
-  checkBullyAssumptions,
-  findUnmetAssumptionIgnoringPartitions,
-  createBullyAssumptionTracker,
-} from './assumptionChecks';
-import {
-  getMaxCrashDetectionUs,
-  findHighestLiveNode,
-  isElectionMessageType,
-  getMaxConvergenceUs,
-} from './stateAccessors';
-import type { AnyBullyParams } from './stateAccessors';
+  ASSUMPTIONS,
+  createAssumptionMemory,
+  findUnmetAssumption,
+  findUnmetAssumptionExceptPartitions,
+  trackAssumptions,
+} from './assumptions';
+import type { AssumptionMemory } from './assumptions';
+import { getGarciaMolinaState, isElectionMessage, isGarciaMolina } from './stateAccessors';
+import type { AnyParams, Rank } from './stateAccessors';
+import { getMaxConvergenceUs, getMaxDetectionUs } from './timeBounds';
 
 /** Kinds of recorded events after which the nodes need time to agree on a leader again. */
 const DISRUPTIVE_FACTS: readonly Fact['fact'][] = ['crashed', 'up', 'paused', 'resumed', 'links'];
@@ -36,21 +31,31 @@ function hasDisruption(facts: readonly Fact[]): boolean {
 }
 
 function hasElectionActivityOrFault(step: Step, facts: readonly Fact[]): boolean {
-  if (isElectionMessageType(step.message?.type) || hasDisruption(facts)) return true;
+  if (isElectionMessage(step.message?.type) || hasDisruption(facts)) return true;
   if (facts.some((fact) => fact.fact === 'belief')) return true;
   return step.effects.some(
-    (effect) => effect.do === 'send' && isElectionMessageType(effect.message.type),
+    (effect) => effect.do === 'send' && isElectionMessage(effect.message.type),
   );
 }
 
-/**
- * A live node that does not follow the expected leader, which is the live node with the highest ID
- * in its partition.
- */
-export interface LeaderDisagreement {
+/** A live node that does not follow the highest live node of its partition. */
+interface Disagreement {
   readonly node: NodeId;
   readonly believedLeader: NodeId | null;
   readonly highest: NodeId;
+}
+
+/** Returns null if every node in the group is down. */
+function findHighestLiveNode(
+  world: WorldView,
+  group: readonly NodeId[],
+  rank: Rank,
+): NodeId | null {
+  let best: NodeId | null = null;
+  for (const id of group) {
+    if (world.node(id).up && (best === null || rank(id) > rank(best))) best = id;
+  }
+  return best;
 }
 
 /**
@@ -71,10 +76,10 @@ function findDisagreement(
   world: WorldView,
   group: readonly NodeId[],
   run: CheckerRunInfo,
-): LeaderDisagreement | null {
+): Disagreement | null {
   const highest = findHighestLiveNode(world, group, run.rank);
   if (highest === null) return null;
-  const { waitsToStart } = run.params as AnyBullyParams;
+  const { waitsToStart } = run.params as AnyParams;
   for (const node of group) {
     const { up, belief } = world.node(node);
     if (!up || belief.leader === highest) continue;
@@ -89,67 +94,123 @@ function isLeader(world: WorldView, id: NodeId): boolean {
   return up && belief.leader === id;
 }
 
+/** The cluster counts as stable once it has been idle for longer than the failure detection time. */
+function isStable(world: WorldView, idleUs: Micros, { longest }: AssumptionMemory): boolean {
+  return idleUs > getMaxDetectionUs(longest.now, world.candidates.length);
+}
+
+function describeLastingDisagreement(
+  world: WorldView,
+  changeUs: Micros,
+  memory: AssumptionMemory,
+): string {
+  const { run, inFlight } = memory;
+  if (!isStable(world, world.us - changeUs, memory) || inFlight.now > 0) return '';
+  const found = findDisagreement(world, run.candidates, run);
+  // A node that is still holding an election is not stable yet. Slow elections are reported by
+  // the time-bound property (B2).
+  if (found === null || found.believedLeader === null) return '';
+  const leaders = run.candidates.filter((id) => isLeader(world, id));
+  if (leaders.length === 2) {
+    return formatClause`${leaders.join(' and ')} both remain coordinators, and neither is aware of the other`;
+  }
+  return formatClause`${found.node} follows ${found.believedLeader}, even though ${found.highest} is up and has a higher ID`;
+}
+
+export const agreement = defineProperty({
+  id: 'B1',
+  kind: 'IF',
+  claim:
+    'Once the cluster is stable, all live nodes agree that the live node with the highest ID is the coordinator.',
+  assumes: ASSUMPTIONS,
+  source: 'Garcia-Molina 1982; Coulouris et al., election properties E1 and E2',
+  memory: (run) => ({
+    ...createAssumptionMemory(run),
+    changeUs: createRewindableValue(0),
+    /** The last `changeUs` that was checked. Prevents checking the same idle period twice. */
+    checkedUs: createRewindableValue<Micros | null>(null),
+  }),
+  holds(step, memory, facts) {
+    trackAssumptions(step, memory);
+    const { world, event } = step;
+    const { run, changeUs, checkedUs } = memory;
+    if (hasElectionActivityOrFault(step, facts)) changeUs.now = event.us;
+    if (checkedUs.now === changeUs.now) return true;
+    if (!isStable(world, event.us - changeUs.now, memory)) return true;
+    checkedUs.now = changeUs.now;
+    const why = describeLastingDisagreement(world, changeUs.now, memory);
+    return why === '' || { why, nodes: run.candidates };
+  },
+  judge(memory, world) {
+    const why = describeLastingDisagreement(world, memory.changeUs.now, memory);
+    return toFinalViolation(why, world, memory.run);
+  },
+  findUnmetAssumption,
+});
+
+/** Reports `why` for all nodes at the last event of the run, unless it is empty. */
+function toFinalViolation(why: string, world: WorldView, run: CheckerRunInfo): Violation | null {
+  return why === '' ? null : { event: world.events - 1, us: world.us, why, nodes: run.candidates };
+}
+
+/** The memory of a property that requires `find` to return null soon after the last fault. */
+function createConvergenceMemory(
+  run: CheckerRunInfo,
+  find: (world: WorldView) => Disagreement | null,
+) {
+  return {
+    ...createAssumptionMemory(run),
+    find,
+    faultUs: createRewindableValue(0),
+    /** The number of crashes since the nodes last agreed. Each extends the time bound. */
+    crashes: createRewindableValue(0),
+    changeEvent: createRewindableValue(0),
+    /** The last `changeEvent` that was checked. */
+    checkedEvent: createRewindableValue<number | null>(null),
+  };
+}
+
+type ConvergenceMemory = ReturnType<typeof createConvergenceMemory>;
+
+function isOverdue(world: WorldView, nowUs: Micros, memory: ConvergenceMemory): boolean {
+  const { longest, faultUs, crashes } = memory;
+  const limitUs = getMaxConvergenceUs(longest.now, crashes.now, world.candidates.length);
+  return nowUs - faultUs.now > limitUs;
+}
+
 function describeLeaderBelief(node: NodeId, believedLeader: NodeId | null): string {
   if (believedLeader === node) return 'considers itself the coordinator';
   return believedLeader === null ? 'has no coordinator' : formatClause`follows ${believedLeader}`;
 }
 
-/**
- * Property B1: all nodes follow the highest live node. Checked once the cluster has been idle for
- * longer than the failure detection time.
- */
-export const stableLeaderAgreementProperty: Property = {
-  id: 'B1',
-  kind: 'IF',
-  claim:
-    'Once the cluster is stable, all live nodes agree that the live node with the highest ID is the coordinator.',
-  assumes: BULLY_ASSUMPTIONS_TEXT,
-  source: 'Garcia-Molina 1982; Coulouris et al., election properties E1 and E2',
-  start: (run) => {
-    const tracker = createBullyAssumptionTracker(run.params as AnyBullyParams);
-    const lastChange = createRewindableMap<'us', Micros>();
-    /**
-     * The time of the last cluster change that was checked. Prevents checking the same idle period
-     * twice.
-     */
-    const lastChecked = createRewindableMap<'us', Micros>();
-    const describeDisagreement = (world: WorldView): string => {
-      const quietUs = getMaxCrashDetectionUs(tracker.timeouts.longest(), world.candidates.length);
-      const isQuiet = world.us - (lastChange.get('us') ?? 0) > quietUs;
-      if (!isQuiet || tracker.countInFlight() > 0) return '';
-      const found = findDisagreement(world, run.candidates, run);
-      // A node that is still holding an election is not stable yet. Slow elections are reported by
-      // the time-bound property (B2).
-      if (found === null || found.believedLeader === null) return '';
-      const leaders = run.candidates.filter((id) => isLeader(world, id));
-      if (leaders.length === 2) {
-        return formatClause`${leaders.join(' and ')} both remain coordinators, and neither is aware of the other`;
-      }
-      return formatClause`${found.node} follows ${found.believedLeader}, even though ${found.highest} is up and has a higher ID`;
-    };
-    return createStatefulChecker([...tracker.memory, lastChange, lastChecked], {
-      see: (step, facts) => {
-        tracker.see(step);
-        if (hasElectionActivityOrFault(step, facts)) lastChange.set('us', step.event.us);
-        const since = lastChange.get('us') ?? 0;
-        const quietUs = getMaxCrashDetectionUs(
-          tracker.timeouts.longest(),
-          step.world.candidates.length,
-        );
-        if (lastChecked.get('us') === since || step.event.us - since <= quietUs) return null;
-        lastChecked.set('us', since);
-        const why = describeDisagreement(step.world);
-        return why === '' ? null : createViolation(step, why, run.candidates);
-      },
-      judge: (world) => {
-        const why = describeDisagreement(world);
-        const event = world.events - 1;
-        return why === '' ? null : { event, us: world.us, why, nodes: run.candidates };
-      },
-      assumed: (faultStats) => checkBullyAssumptions(faultStats, tracker),
-    });
-  },
-};
+function describeNonConvergence(
+  world: WorldView,
+  nowUs: Micros,
+  memory: ConvergenceMemory,
+): string {
+  const found = isOverdue(world, nowUs, memory) ? memory.find(world) : null;
+  if (found === null) return '';
+  const waitedUs = nowUs - memory.faultUs.now;
+  const { node, believedLeader, highest } = found;
+  return formatClause`${node} still ${describeLeaderBelief(node, believedLeader)} after ${Math.round(waitedUs / 1000)} ms without a fault, even though ${highest} is up and has the highest ID`;
+}
+
+function convergesInTime(step: Step, memory: ConvergenceMemory, facts: readonly Fact[]): Outcome {
+  trackAssumptions(step, memory);
+  const { world, event } = step;
+  const { run, find, faultUs, crashes, changeEvent, checkedEvent } = memory;
+  if (hasDisruption(facts)) {
+    faultUs.now = event.us;
+    crashes.now += facts.filter(({ fact }) => fact === 'crashed').length;
+  }
+  if (hasElectionActivityOrFault(step, facts)) changeEvent.now = event.number;
+  const hasNewStatus = facts.some(({ fact }) => fact === 'belief' || fact === 'role');
+  if (hasNewStatus && find(world) === null) crashes.now = 0;
+  if (!isOverdue(world, event.us, memory) || checkedEvent.now === changeEvent.now) return true;
+  checkedEvent.now = changeEvent.now;
+  const why = describeNonConvergence(world, world.us, memory);
+  return why === '' || { why, nodes: run.candidates };
+}
 
 /** True if a node is waiting for an announcement and has no timer that could end the wait. */
 function hasDeadlockedNode(world: WorldView): boolean {
@@ -159,99 +220,32 @@ function hasDeadlockedNode(world: WorldView): boolean {
   });
 }
 
-/**
- * Creates a checker that reports a violation when connected nodes take too long to agree on a
- * leader after a fault.
- */
-export function createLeaderConvergenceChecker(
-  run: CheckerRunInfo,
-  getGroups: (world: WorldView) => readonly (readonly NodeId[])[],
-  findInGroup: typeof findDisagreement = findDisagreement,
-) {
-  const tracker = createBullyAssumptionTracker(run.params as AnyBullyParams);
-  const progress = createRewindableMap<'since' | 'crashes' | 'looked' | 'change', number>();
-  const getProgress = (): { readonly since: Micros; readonly crashes: number } => {
-    return { since: progress.get('since') ?? 0, crashes: progress.get('crashes') ?? 0 };
-  };
-  const findFirstDisagreement = (world: WorldView): LeaderDisagreement | null => {
-    for (const group of getGroups(world)) {
-      const found = findInGroup(world, group, run);
-      if (found !== null) return found;
-    }
-    return null;
-  };
-  const describeNonConvergence = (world: WorldView, nowUs = world.us): string => {
-    const { since, crashes } = getProgress();
-    const waitedUs = nowUs - since;
-    if (
-      waitedUs <= getMaxConvergenceUs(tracker.timeouts.longest(), crashes, world.candidates.length)
-    )
-      return '';
-    const found = findFirstDisagreement(world);
-    if (found === null) return '';
-    const { node, believedLeader, highest } = found;
-    return formatClause`${node} still ${describeLeaderBelief(node, believedLeader)} after ${Math.round(waitedUs / 1000)} ms without a fault, even though ${highest} is up and has the highest ID`;
-  };
-  const see = (step: Step, facts: readonly Fact[]): Violation | null => {
-    tracker.see(step);
-    if (hasDisruption(facts)) {
-      progress.set('since', step.event.us);
-      const newCrashes = facts.filter((fact) => fact.fact === 'crashed').length;
-      if (newCrashes > 0) progress.set('crashes', getProgress().crashes + newCrashes);
-    }
-    if (hasElectionActivityOrFault(step, facts)) progress.set('change', step.event.number);
-    // Once all nodes agree again, earlier crashes no longer extend the time bound.
-    const isSettled =
-      facts.some(({ fact }) => fact === 'belief' || fact === 'role') &&
-      findFirstDisagreement(step.world) === null;
-    if (isSettled) progress.set('crashes', 0);
-    const change = progress.get('change') ?? 0;
-    const allowedUs = getMaxConvergenceUs(
-      tracker.timeouts.longest(),
-      getProgress().crashes,
-      step.world.candidates.length,
-    );
-    const isLate = step.event.us - getProgress().since > allowedUs;
-    if (!isLate || progress.get('looked') === change) return null;
-    progress.set('looked', change);
-    const why = describeNonConvergence(step.world);
-    return why === '' ? null : createViolation(step, why, run.candidates);
-  };
-  const judge = (world: WorldView, _faultStats?: unknown, us = world.us): Violation | null => {
-    // A deadlock produces no more events, so its duration is measured to the end of the run.
-    const why = describeNonConvergence(world, hasDeadlockedNode(world) ? us : world.us);
-    const event = world.events - 1;
-    return why === '' ? null : { event, us: world.us, why, nodes: run.candidates };
-  };
-  return { around: tracker, memory: [...tracker.memory, progress], see, judge };
+function judgeConvergence(
+  memory: ConvergenceMemory,
+  world: WorldView,
+  _faultStats: FaultStats,
+  endUs = world.us,
+): Violation | null {
+  // A deadlock produces no more events, so its duration is measured to the end of the run.
+  const why = describeNonConvergence(world, hasDeadlockedNode(world) ? endUs : world.us, memory);
+  return toFinalViolation(why, world, memory.run);
 }
 
-/**
- * Checks that nodes agree on a leader in time (B2). The limit is the failure detection time, plus
- * one OK timeout and one COORDINATOR timeout per crash during the election.
- */
-export const timelyLeaderAgreementProperty: Property = {
+/** The limit is the failure detection time, plus one OK timeout and one COORDINATOR timeout per crash during the election. */
+export const eventualAgreement = defineProperty({
   id: 'B2',
   kind: 'IF',
   liveness: true,
   claim: 'Soon after the last fault, all live nodes agree on a coordinator.',
-  assumes: BULLY_ASSUMPTIONS_TEXT,
+  assumes: ASSUMPTIONS,
   source:
     'Coulouris et al., bully algorithm: every reply arrives within T = 2 × delay + processing time',
-  start: (run) => {
-    const {
-      around: tracker,
-      memory,
-      see,
-      judge,
-    } = createLeaderConvergenceChecker(run, () => [run.candidates]);
-    return createStatefulChecker(memory, {
-      see,
-      judge,
-      assumed: (faultStats) => checkBullyAssumptions(faultStats, tracker),
-    });
-  },
-};
+  memory: (run) =>
+    createConvergenceMemory(run, (world) => findDisagreement(world, run.candidates, run)),
+  holds: convergesInTime,
+  judge: judgeConvergence,
+  findUnmetAssumption,
+});
 
 /**
  * True if the network is split cleanly: every link within a partition is up, and every link between
@@ -268,42 +262,69 @@ function isCleanPartition(world: WorldView): boolean {
   );
 }
 
+function findDisagreementOnAnySide(world: WorldView, run: CheckerRunInfo): Disagreement | null {
+  for (const group of world.groups) {
+    const side = group.filter((id) => run.candidates.includes(id));
+    const found = findDisagreement(world, side, run);
+    if (found !== null) return found;
+  }
+  return null;
+}
+
 /**
- * Checks that each side of a partition follows its own highest node (B5). Applies only to a run's
- * first partition, and only if no link crosses it.
+ * Applies only to a run's first partition, and only if no link crosses it. In a later partition, nodes may still follow
+ * leaders elected during an earlier one.
  */
-export const leaderPerPartitionProperty: Property = {
+export const leaderPerPartition = defineProperty({
   id: 'B5',
   kind: 'IF',
   liveness: true,
   claim: 'During a network partition, each side elects its own highest live node.',
   assumes: 'The partition does not change, and there are no faults within any side.',
   source: 'Follows from the rules, because a node cannot distinguish a partition from a crash',
-  start: (run) => {
-    const partitions = createRewindableMap<'changes' | 'now', number>();
-    const getSides = (world: WorldView): readonly (readonly NodeId[])[] => {
-      // Check only the first partition. In a later one, nodes may still follow leaders elected
-      // during an earlier one.
-      if (partitions.get('now') !== 1 || partitions.get('changes') !== 1) return [];
-      return world.groups.map((group) => group.filter((id) => run.candidates.includes(id)));
-    };
-    const { around: tracker, memory, see, judge } = createLeaderConvergenceChecker(run, getSides);
-    return createStatefulChecker([...memory, partitions], {
-      see: (step, facts) => {
-        if (facts.some((fact) => fact.fact === 'links')) {
-          const isPartitioned = step.world.groups.length > 1 && isCleanPartition(step.world);
-          partitions.set('changes', (partitions.get('changes') ?? 0) + 1);
-          partitions.set('now', isPartitioned ? 1 : 0);
-        }
-        return see(step, facts);
-      },
-      judge,
-      assumed: (faultStats) => {
-        const why = findUnmetAssumptionIgnoringPartitions(faultStats, tracker);
-        return { held: why === '', why };
-      },
-      remark: () =>
-        partitions.get('changes') === undefined ? 'the network was never partitioned' : '',
-    });
+  memory(run) {
+    const linkChanges = createRewindableValue(0);
+    const isPartitioned = createRewindableValue(false);
+    const find = (world: WorldView): Disagreement | null =>
+      isPartitioned.now && linkChanges.now === 1 ? findDisagreementOnAnySide(world, run) : null;
+    return { ...createConvergenceMemory(run, find), linkChanges, isPartitioned };
   },
-};
+  holds(step, memory, facts) {
+    if (facts.some(({ fact }) => fact === 'links')) {
+      memory.linkChanges.now += 1;
+      memory.isPartitioned.now = step.world.groups.length > 1 && isCleanPartition(step.world);
+    }
+    return convergesInTime(step, memory, facts);
+  },
+  judge: judgeConvergence,
+  findUnmetAssumption: findUnmetAssumptionExceptPartitions,
+  remark: ({ linkChanges }) => (linkChanges.now === 0 ? 'the network was never partitioned' : ''),
+});
+
+/** Returns the first live node that is not in the NORMAL state under the highest live node. */
+function findNodeNotNormal(world: WorldView, run: CheckerRunInfo): Disagreement | null {
+  const highest = findHighestLiveNode(world, run.candidates, run.rank);
+  if (highest === null) return null;
+  for (const node of run.candidates) {
+    const { s, c } = getGarciaMolinaState(world, node);
+    if (!world.node(node).up || (s === 'NORMAL' && c === highest)) continue;
+    return { node, believedLeader: s === 'NORMAL' ? c : null, highest };
+  }
+  return null;
+}
+
+export const eventuallyNormal = defineProperty({
+  id: 'B8',
+  kind: 'IF',
+  liveness: true,
+  claim:
+    'Soon after the last fault, all live nodes are in the NORMAL state, with the highest live node as their coordinator.',
+  assumes: ASSUMPTIONS,
+  source:
+    'Garcia-Molina 1982, Bully algorithm, second assertion; the time bound is derived from the number of calls',
+  appliesTo: (run) => isGarciaMolina(run.params),
+  memory: (run) => createConvergenceMemory(run, (world) => findNodeNotNormal(world, run)),
+  holds: convergesInTime,
+  judge: judgeConvergence,
+  findUnmetAssumption,
+});

@@ -1,10 +1,7 @@
-/**
- * Message schemas of both Bully variants. Field order matters, because messages are hashed field by
- * field.
- */
+/** The messages of textbook Bully. The simulator supplies the sender, so it is not a field. */
 import type { ElectionMessages } from '../../../engine/protocol';
 
-export const BULLY_MESSAGE_SCHEMAS = {
+export const MESSAGES = {
   ELECTION: {},
   OK: {},
   COORDINATOR: {
@@ -15,44 +12,11 @@ export const BULLY_MESSAGE_SCHEMAS = {
   PONG: {},
 } as const;
 
-/**
- * The fields that every call and reply has. There is no sender field, because the simulator
- * supplies the sender.
- */
-const CALL_FIELDS = { call: 'int' } as const;
+export const heartbeats = ['PING', 'PONG'];
 
-export const GARCIA_MOLINA_MESSAGE_SCHEMAS = {
-  AreYouThere: CALL_FIELDS,
-  AreYouThereReply: CALL_FIELDS,
-  AreYouNormal: CALL_FIELDS,
-  AreYouNormalReply: { ...CALL_FIELDS, normal: 'bool' },
-  Halt: CALL_FIELDS,
-  HaltReply: CALL_FIELDS,
-  NewCoordinator: CALL_FIELDS,
-  NewCoordinatorReply: CALL_FIELDS,
-  Ready: { ...CALL_FIELDS, d: { list: 'id' } },
-  ReadyReply: CALL_FIELDS,
-} as const;
-
-export const BULLY_ELECTION_MESSAGES: ElectionMessages<keyof typeof BULLY_MESSAGE_SCHEMAS> = {
+/** The messages that count toward the cost of an election. */
+export const electionMessages: ElectionMessages<keyof typeof MESSAGES> = {
   ELECTION: 'always',
   OK: 'always',
   COORDINATOR: 'always',
-};
-
-/**
- * A follower also uses `AreYouThere` to ping its coordinator. Those pings do not count as election
- * messages.
- */
-export const GARCIA_MOLINA_ELECTION_MESSAGES: ElectionMessages<
-  keyof typeof GARCIA_MOLINA_MESSAGE_SCHEMAS
-> = {
-  AreYouThere: (_message, { after }) => (after as { stage?: string } | null)?.stage === 'higher',
-  AreYouThereReply: 'reply',
-  Halt: 'always',
-  HaltReply: 'always',
-  NewCoordinator: 'always',
-  NewCoordinatorReply: 'always',
-  Ready: 'always',
-  ReadyReply: 'always',
 };

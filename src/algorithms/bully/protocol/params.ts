@@ -1,126 +1,82 @@
-/**
- * The parameters that a scenario can set for Bully, and their conversion to the values that
- * handlers read.
- */
-import type { Json, ParamSpec } from '../../../engine/protocol';
-import type { BullyParams, GarciaMolinaParams } from './types';
+/** The parameters of textbook Bully. Durations are measured on each node's own clock. */
+import type { ScenarioParams, TextbookTiming } from '../../../engine/protocol';
+import type { DerivedParams, ParamDefinitions } from '../../../sdk/params';
 
-/** Four hours, the longest duration that a scenario may specify. */
-const MAX_DURATION_MS = 14_400_000;
-
-function createDurationParam(name: string, ms: number, source: string): ParamSpec {
-  return {
-    name,
-    unit: 'ms',
-    shape: 'number',
-    default: ms,
-    min: 0.001,
-    max: MAX_DURATION_MS,
+export const params = {
+  okWaitMs: {
+    default: 50,
     live: true,
     perNode: true,
-    source,
-    help: `param.${name}`,
-  };
-}
-
-export const bullyParamSpecs: readonly ParamSpec[] = [
-  createDurationParam(
-    'okWaitMs',
-    50,
-    'Coulouris et al.: T = 2 × maximum delay + processing time. The default allows for 15 ms delays plus a margin',
-  ),
-  createDurationParam(
-    'coordinatorWaitMs',
-    150,
-    'Coulouris et al.: at least T + message delay + processing time. The default is 3T',
-  ),
-  createDurationParam(
-    'pingEveryMs',
-    1000,
-    'Conclave’s default. The algorithm does not specify a failure detector',
-  ),
-  createDurationParam(
-    'pingWaitMs',
-    50,
-    'Coulouris et al.: the same timeout T as for any other reply',
-  ),
-  {
-    name: 'shortcut',
-    advanced: true,
-    unit: 'flag',
-    shape: 'flag',
+    label: 'OK timeout',
+    help: 'How long a node waits for an OK before it declares itself coordinator. To be safe, this must be at least one round trip (two message delays).',
+    source:
+      'Coulouris et al.: T = 2 × maximum delay + processing time. The default allows for 15 ms delays plus a margin',
+  },
+  coordinatorWaitMs: {
+    default: 150,
+    live: true,
+    perNode: true,
+    label: 'COORDINATOR timeout',
+    help: 'How long a node that has received an OK waits for a COORDINATOR message before it starts a new election.',
+    source: 'Coulouris et al.: at least T + message delay + processing time. The default is 3T',
+  },
+  pingEveryMs: {
+    default: 1000,
+    live: true,
+    perNode: true,
+    label: 'Ping interval',
+    help: 'How often each follower pings the coordinator.',
+    source: 'Conclave’s default. The algorithm does not specify a failure detector',
+  },
+  pingWaitMs: {
+    default: 50,
+    live: true,
+    perNode: true,
+    label: 'Ping timeout',
+    help: 'How long a follower waits for a PONG before it suspects that the coordinator has crashed.',
+    source: 'Coulouris et al.: the same timeout T as for any other reply',
+  },
+  shortcut: {
     default: false,
+    advanced: true,
+    label: 'Second-highest node skips the election',
+    help: 'If the suspected coordinator is the only node with a higher ID, a node declares itself coordinator without sending ELECTION.',
     source:
       'Coulouris et al.: in the best case, the node with the second-highest ID detects the failure and elects itself immediately',
-    help: 'param.shortcut',
   },
-  {
-    name: 'announceTo',
-    advanced: true,
-    unit: 'choice',
-    shape: 'choice',
-    choices: ['lower', 'all'],
+  announceTo: {
     default: 'lower',
+    choices: { lower: 'nodes with lower IDs', all: 'all nodes' },
+    advanced: true,
+    label: 'Announce the winner to',
+    help: 'Which nodes receive the COORDINATOR message: only those with lower IDs, or all nodes.',
     source:
       'Coulouris et al. send COORDINATOR to all processes with lower IDs. Some versions send it to every process',
-    help: 'param.announceTo',
   },
-  {
-    name: 'incumbent',
-    advanced: true,
-    unit: 'choice',
-    shape: 'choice',
-    choices: ['election', 'coordinator'],
+  incumbent: {
     default: 'election',
+    choices: { election: 'hold a new election', coordinator: 'reply with COORDINATOR' },
+    advanced: true,
+    label: 'Coordinator’s response to ELECTION',
+    help: 'How the current coordinator responds to ELECTION: by holding a new election, or by simply replying with COORDINATOR.',
     source:
       'Coulouris et al.: any process that receives ELECTION starts an election. Replying with COORDINATOR is a common optimization',
-    help: 'param.incumbent',
   },
-];
+} as const satisfies ParamDefinitions;
 
-/** Converts validated parameters from milliseconds to microseconds and fills in defaults. */
-export function resolveBullyParams(values: { readonly [name: string]: Json }): BullyParams {
-  const toMicros = (name: string, defaultMs: number): number =>
-    Math.round(Number(values[name] ?? defaultMs) * 1000);
+export function deriveParams(_resolved: object, given: ScenarioParams) {
   return {
-    okWaitUs: toMicros('okWaitMs', 50),
-    coordinatorWaitUs: toMicros('coordinatorWaitMs', 150),
-    pingEveryUs: toMicros('pingEveryMs', 1000),
-    pingWaitUs: toMicros('pingWaitMs', 50),
-    shortcut: values['shortcut'] === true,
-    announceTo: values['announceTo'] === 'all' ? 'all' : 'lower',
-    incumbent: values['incumbent'] === 'coordinator' ? 'coordinator' : 'election',
-    ...(values['timing'] === 'textbook' && { waitsToStart: true }),
+    /** Under textbook timing, a node holds no election when it first starts. */
+    waitsToStart: given['timing'] === 'textbook',
   };
 }
 
-/** Parameters of the Garcia-Molina variant, which has timing settings only. */
-export const garciaMolinaParamSpecs: readonly ParamSpec[] = [
-  createDurationParam(
-    'okWaitMs',
-    50,
-    'Garcia-Molina: T = 2 × maximum delay + processing time. The default allows for 15 ms delays plus a margin',
-  ),
-  createDurationParam(
-    'coordinatorWaitMs',
-    150,
-    'Not specified in the paper. The default is three call timeouts',
-  ),
-  createDurationParam('pingEveryMs', 1000, 'Not specified in the paper. Conclave uses one second'),
-  createDurationParam('pingWaitMs', 50, 'Garcia-Molina: the same timeout T as for any other call'),
-];
+export type Params = DerivedParams<typeof params, typeof deriveParams>;
 
-export function resolveGarciaMolinaParams(values: {
-  readonly [name: string]: Json;
-}): GarciaMolinaParams {
-  const { okWaitUs, coordinatorWaitUs, pingEveryUs, pingWaitUs, waitsToStart } =
-    resolveBullyParams(values);
-  return {
-    variant: 'garcia-molina',
-    okWaitUs,
-    coordinatorWaitUs,
-    pingEveryUs,
-    pingWaitUs,
-    ...(waitsToStart && { waitsToStart }),
-  };
-}
+/** The settings for exercises, in which every message takes 1 ms. */
+export const textbookTiming: TextbookTiming = {
+  // A reply takes one round trip. COORDINATOR can take a round trip more.
+  params: { okWaitMs: 2, coordinatorWaitMs: 4, pingWaitMs: 2 },
+  backgroundTimers: ['ping'],
+  timerParams: { pingEveryMs: { starts: ['ping'] }, pingWaitMs: { needs: 'pingEveryMs' } },
+};

@@ -8,10 +8,10 @@ import { selectAlgorithmVariant } from '../../../engine/algorithmVariants';
 import type { Algorithm, Step } from '../../../engine/protocol';
 import { findLeaderWithMostFollowers } from '../../../sdk/findLeaderWithMostFollowers';
 import { algorithm } from '../index';
-import { bullyLayer } from '../protocol/handlerTable';
+import { layer } from './singleNodeHarness';
 import { startPresetRun, startScenarioRun } from './runScenario';
-import type { BullyTestRun } from './runScenario';
-import type { BullyMessageContext, BullyState } from '../protocol/types';
+import type { TestRun } from './runScenario';
+import type { MessageContext, State } from '../protocol/types';
 import { getAlgorithmPresets } from '../../../scenario/loadAlgorithmPresets';
 import { listSeeds } from '../../../lib/testing/testDepth';
 
@@ -35,10 +35,10 @@ describe('reordered COORDINATOR messages', () => {
 
   it('would leave the node with a stale leader forever if every live node replied to pings (B1)', () => {
     const alwaysReplies = {
-      ...bullyLayer,
+      ...layer,
       on: {
-        ...bullyLayer.on,
-        PING: (_s: BullyState, _m: object, ctx: BullyMessageContext) => ctx.reply({ type: 'PONG' }),
+        ...layer.on,
+        PING: (_s: State, _m: object, ctx: MessageContext) => ctx.reply({ type: 'PONG' }),
       },
     };
     const changed: Algorithm = {
@@ -183,7 +183,7 @@ describe('captions', () => {
   it('cover every role change reason and include no unused text', () => {
     const reasons = new Set<string>();
     const keys = new Set<string>();
-    const collectKeys = (run: BullyTestRun): void => {
+    const collectKeys = (run: TestRun): void => {
       for (const step of run.steps) {
         for (const effect of step.effects) {
           if (effect.do === 'becomes') reasons.add(`why.${effect.why}`);

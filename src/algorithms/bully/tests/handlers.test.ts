@@ -3,7 +3,7 @@
  * timeout, and checks its state and effects.
  */
 import { describe, expect, it } from 'vitest';
-import { createBullyTestNode } from './singleNodeHarness';
+import { createTestNode } from './singleNodeHarness';
 
 const follower = { leader: 'n5' } as const;
 const leading = { leader: 'n3' } as const;
@@ -12,8 +12,8 @@ const waiting = { status: 'waiting', leader: null } as const;
 
 describe('ST: start and restart', () => {
   it('ST1 the highest node announces itself without sending ELECTION', () => {
-    expect(createBullyTestNode({ self: 'n5', nodes: 3 }).effects).toEqual([]);
-    expect(createBullyTestNode({ self: 'n3', nodes: 3 }).start().effects).toEqual([
+    expect(createTestNode({ self: 'n5', nodes: 3 }).effects).toEqual([]);
+    expect(createTestNode({ self: 'n3', nodes: 3 }).start().effects).toEqual([
       'ST1',
       'attempt 3',
       'becomes leader (highest)',
@@ -24,7 +24,7 @@ describe('ST: start and restart', () => {
   });
 
   it('ST2 any other node sends ELECTION to the higher nodes only', () => {
-    expect(createBullyTestNode({ self: 'n3' }).start().effects).toEqual([
+    expect(createTestNode({ self: 'n3' }).start().effects).toEqual([
       'ST2',
       'EL2',
       'attempt 3',
@@ -38,31 +38,29 @@ describe('ST: start and restart', () => {
 
   it('compares nodes by rank, not by list position', () => {
     const reversedRank = (id: string): number => 10 - Number(id.slice(1));
-    const sent = createBullyTestNode({ self: 'n3', rank: reversedRank })
-      .start()
-      .effects.slice(-3, -1);
+    const sent = createTestNode({ self: 'n3', rank: reversedRank }).start().effects.slice(-3, -1);
     expect(sent).toEqual(['send n1 ELECTION', 'send n2 ELECTION']);
   });
 
   it('ST3 nodes adopt the initial leader without sending messages, and followers start the ping timer', () => {
-    expect(createBullyTestNode({ self: 'n5' }).startWithLeader('n5').effects).toEqual([
+    expect(createTestNode({ self: 'n5' }).startWithLeader('n5').effects).toEqual([
       'ST3',
       'becomes leader (seated)',
       'believes n5',
     ]);
-    expect(createBullyTestNode({ self: 'n1' }).startWithLeader('n5').effects).toEqual([
+    expect(createTestNode({ self: 'n1' }).startWithLeader('n5').effects).toEqual([
       'ST3',
       'becomes follower (seated)',
       'believes n5',
       'set ping 1000',
     ]);
-    expect(createBullyTestNode({ self: 'n1' }).startWithLeader(null).effects[0]).toBe('ST2');
+    expect(createTestNode({ self: 'n1' }).startWithLeader(null).effects[0]).toBe('ST2');
   });
 });
 
 describe('ER: ELECTION', () => {
   it('ER1 replies OK and starts its own election', () => {
-    const { effects, s } = createBullyTestNode({ self: 'n4', state: follower }).receive(
+    const { effects, s } = createTestNode({ self: 'n4', state: follower }).receive(
       'n2',
       'ELECTION',
     );
@@ -76,7 +74,7 @@ describe('ER: ELECTION', () => {
     ['electing', electing],
     ['waiting', waiting],
   ])('EL1 only replies OK while %s', (_, state) => {
-    expect(createBullyTestNode({ self: 'n4', state }).receive('n2', 'ELECTION').effects).toEqual([
+    expect(createTestNode({ self: 'n4', state }).receive('n2', 'ELECTION').effects).toEqual([
       'ER1',
       'send n2 OK',
       'EL1',
@@ -84,7 +82,7 @@ describe('ER: ELECTION', () => {
   });
 
   it('EL3 the highest node wins immediately and notifies all nodes', () => {
-    const { effects } = createBullyTestNode({ self: 'n3', nodes: 3, state: leading }).receive(
+    const { effects } = createTestNode({ self: 'n3', nodes: 3, state: leading }).receive(
       'n1',
       'ELECTION',
     );
@@ -102,34 +100,34 @@ describe('ER: ELECTION', () => {
   });
 
   it('ER3 an ELECTION sent before the last announcement does not start an election', () => {
-    const informed = createBullyTestNode({ self: 'n4' }).receive('n5', 'COORDINATOR');
+    const informed = createTestNode({ self: 'n4' }).receive('n5', 'COORDINATOR');
     informed.receive('n2', 'ELECTION');
     expect(informed.effects.slice(-2)).toEqual(['ER3', 'send n2 OK']);
 
     // The local time in these tests is 0. An ELECTION more than one OK timeout after the
     // announcement is not stale.
-    const tie = createBullyTestNode({ self: 'n4', state: { ...follower, announcedUs: -50_000 } });
+    const tie = createTestNode({ self: 'n4', state: { ...follower, announcedUs: -50_000 } });
     expect(tie.receive('n2', 'ELECTION').effects).toContain('ER3');
-    const later = createBullyTestNode({ self: 'n4', state: { ...follower, announcedUs: -50_001 } });
+    const later = createTestNode({ self: 'n4', state: { ...follower, announcedUs: -50_001 } });
     expect(later.receive('n2', 'ELECTION').effects).toContain('EL2');
     // Setting the clock back must not stop a node from holding elections.
-    const setBack = createBullyTestNode({ self: 'n4', state: { ...follower, announcedUs: 1 } });
+    const setBack = createTestNode({ self: 'n4', state: { ...follower, announcedUs: 1 } });
     expect(setBack.receive('n2', 'ELECTION').effects).toContain('EL2');
   });
 
   it('ER2 the leader replies with COORDINATOR if incumbent is "coordinator"', () => {
     const params = { incumbent: 'coordinator' } as const;
-    const leader = createBullyTestNode({ self: 'n3', state: leading, params });
+    const leader = createTestNode({ self: 'n3', state: leading, params });
     expect(leader.receive('n1', 'ELECTION').effects).toEqual(['ER2', 'send n1 COORDINATOR']);
 
-    const other = createBullyTestNode({ self: 'n3', state: follower, params });
+    const other = createTestNode({ self: 'n3', state: follower, params });
     expect(other.receive('n1', 'ELECTION').effects[0]).toBe('ER1');
   });
 });
 
 describe('OK: replies to ELECTION', () => {
   it('OK1 an OK ends the candidacy', () => {
-    const { effects, s } = createBullyTestNode({ self: 'n2', state: electing }).receive('n4', 'OK');
+    const { effects, s } = createTestNode({ self: 'n2', state: electing }).receive('n4', 'OK');
 
     expect(effects).toEqual(['OK1', 'becomes waiting (answered)', 'set coordWait 150']);
     expect(s).toMatchObject({ status: 'waiting', leader: null });
@@ -140,15 +138,13 @@ describe('OK: replies to ELECTION', () => {
     ['leading', { leader: 'n2' }],
     ['following', follower],
   ])('OK2 ignores an OK while %s', (_, state) => {
-    expect(createBullyTestNode({ self: 'n2', state }).receive('n4', 'OK').effects).toEqual(['OK2']);
+    expect(createTestNode({ self: 'n2', state }).receive('n4', 'OK').effects).toEqual(['OK2']);
   });
 });
 
 describe('WN, CW: timeouts', () => {
   it('WN1 wins if no higher node replies, and notifies the lower nodes', () => {
-    expect(
-      createBullyTestNode({ self: 'n3', state: electing }).fireTimer('okWait').effects,
-    ).toEqual([
+    expect(createTestNode({ self: 'n3', state: electing }).fireTimer('okWait').effects).toEqual([
       'WN1',
       'becomes leader (silence)',
       'believes n3',
@@ -158,7 +154,7 @@ describe('WN, CW: timeouts', () => {
   });
 
   it('WN1 notifies all nodes if announceTo is "all"', () => {
-    const { effects } = createBullyTestNode({
+    const { effects } = createTestNode({
       self: 'n3',
       state: electing,
       params: { announceTo: 'all' },
@@ -167,7 +163,7 @@ describe('WN, CW: timeouts', () => {
   });
 
   it('CW1 starts a new election if no COORDINATOR arrives', () => {
-    const { effects } = createBullyTestNode({
+    const { effects } = createTestNode({
       self: 'n3',
       state: { ...waiting, bids: 1 },
     }).fireTimer('coordWait');
@@ -180,15 +176,11 @@ describe('WN, CW: timeouts', () => {
   });
 
   it('ignores a timeout that does not apply to the current status', () => {
-    expect(
-      createBullyTestNode({ self: 'n3', state: follower }).fireTimer('okWait').effects,
-    ).toEqual([]);
-    expect(
-      createBullyTestNode({ self: 'n3', state: electing }).fireTimer('coordWait').effects,
-    ).toEqual([]);
-    expect(createBullyTestNode({ self: 'n3', state: leading }).fireTimer('ping').effects).toEqual(
+    expect(createTestNode({ self: 'n3', state: follower }).fireTimer('okWait').effects).toEqual([]);
+    expect(createTestNode({ self: 'n3', state: electing }).fireTimer('coordWait').effects).toEqual(
       [],
     );
+    expect(createTestNode({ self: 'n3', state: leading }).fireTimer('ping').effects).toEqual([]);
   });
 });
 
@@ -199,7 +191,7 @@ describe('CO: announcements', () => {
     ['electing', electing],
     ['waiting', waiting],
   ])('CO1 accepts COORDINATOR from a higher node while %s', (_, state) => {
-    const { effects, s } = createBullyTestNode({ self: 'n3', state }).receive('n5', 'COORDINATOR');
+    const { effects, s } = createTestNode({ self: 'n3', state }).receive('n5', 'COORDINATOR');
 
     expect(effects).toEqual([
       'CO1',
@@ -211,7 +203,7 @@ describe('CO: announcements', () => {
   });
 
   it('CO2 starts an election on COORDINATOR from a lower node', () => {
-    const { effects } = createBullyTestNode({ self: 'n3', state: follower }).receive(
+    const { effects } = createTestNode({ self: 'n3', state: follower }).receive(
       'n2',
       'COORDINATOR',
     );
@@ -219,7 +211,7 @@ describe('CO: announcements', () => {
   });
 
   it('CO2 the highest node immediately overrides a lower coordinator', () => {
-    const { effects } = createBullyTestNode({ self: 'n5', state: { leader: 'n5' } }).receive(
+    const { effects } = createTestNode({ self: 'n5', state: { leader: 'n5' } }).receive(
       'n2',
       'COORDINATOR',
     );
@@ -230,13 +222,13 @@ describe('CO: announcements', () => {
 
 describe('PI, PO, SU: failure detection', () => {
   it('PI1 pings the leader and starts the ping timeout', () => {
-    const node = createBullyTestNode({ self: 'n1', state: follower }).fireTimer('ping');
+    const node = createTestNode({ self: 'n1', state: follower }).fireTimer('ping');
     expect(node.effects).toEqual(['PI1', 'send n5 PING', 'set pingWait 50', 'set ping 1000']);
     expect(node.s.awaitingPong).toBe(true);
   });
 
   it('PI1 a second ping does not extend the deadline of the first', () => {
-    const node = createBullyTestNode({
+    const node = createTestNode({
       self: 'n1',
       state: { ...follower, awaitingPong: true },
     }).fireTimer('ping');
@@ -248,25 +240,25 @@ describe('PI, PO, SU: failure detection', () => {
     ['holds an election', electing, 'PI2'],
     ['follows another', follower, 'PI3'],
   ])('on PING, a node that %s applies rule %s', (_, state, rule) => {
-    const { effects } = createBullyTestNode({ self: 'n3', state }).receive('n1', 'PING');
+    const { effects } = createTestNode({ self: 'n3', state }).receive('n1', 'PING');
     expect(effects).toEqual(rule === 'PI2' ? ['PI2', 'send n1 PONG'] : ['PI3']);
   });
 
   it('PO1 accepts a PONG only from the leader and only while waiting for one', () => {
     const expecting = { ...follower, awaitingPong: true };
-    const node = createBullyTestNode({ self: 'n1', state: expecting }).receive('n5', 'PONG');
+    const node = createTestNode({ self: 'n1', state: expecting }).receive('n5', 'PONG');
     expect(node.effects).toEqual(['PO1']);
     expect(node.s.awaitingPong).toBe(false);
-    expect(
-      createBullyTestNode({ self: 'n1', state: expecting }).receive('n4', 'PONG').effects,
-    ).toEqual(['PO2']);
-    expect(
-      createBullyTestNode({ self: 'n1', state: follower }).receive('n5', 'PONG').effects,
-    ).toEqual(['PO2']);
+    expect(createTestNode({ self: 'n1', state: expecting }).receive('n4', 'PONG').effects).toEqual([
+      'PO2',
+    ]);
+    expect(createTestNode({ self: 'n1', state: follower }).receive('n5', 'PONG').effects).toEqual([
+      'PO2',
+    ]);
   });
 
   it('SU1 suspects a silent leader but still sends it ELECTION', () => {
-    const { effects, s } = createBullyTestNode({
+    const { effects, s } = createTestNode({
       self: 'n3',
       state: { ...follower, awaitingPong: true },
     }).fireTimer('pingWait');
@@ -277,9 +269,7 @@ describe('PI, PO, SU: failure detection', () => {
 
   it('SU2 with the shortcut, the second-highest node wins without sending ELECTION', () => {
     const params = { shortcut: true };
-    const second = createBullyTestNode({ self: 'n4', state: follower, params }).fireTimer(
-      'pingWait',
-    );
+    const second = createTestNode({ self: 'n4', state: follower, params }).fireTimer('pingWait');
     expect(second.effects.slice(0, 4)).toEqual([
       'SU1',
       'SU2',
@@ -287,11 +277,9 @@ describe('PI, PO, SU: failure detection', () => {
       'becomes leader (onlyDeadAbove)',
     ]);
     expect(
-      createBullyTestNode({ self: 'n3', state: follower, params }).fireTimer('pingWait').effects,
+      createTestNode({ self: 'n3', state: follower, params }).fireTimer('pingWait').effects,
     ).not.toContain('SU2');
-    const other = createBullyTestNode({ self: 'n4', state: electing, params }).fireTimer(
-      'pingWait',
-    );
+    const other = createTestNode({ self: 'n4', state: electing, params }).fireTimer('pingWait');
     expect(other.effects).toEqual(['SU1', 'EL1']);
   });
 });

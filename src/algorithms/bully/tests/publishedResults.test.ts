@@ -102,8 +102,8 @@ describe('O-B9: restart of the highest node', () => {
       expect(after['OK']).toBe(before['OK']);
       const restart = cluster.facts.findLast((fact) => fact.fact === 'up');
       expect(getAgreementTimeMs(cluster, `n${n}`)).toBe((restart?.us ?? 0) / 1000 + DELAY_MS);
-      const unseated = cluster.facts.findLast((fact) => fact.fact === 'unseated');
-      expect(unseated).toMatchObject({ node: `n${n - 1}`, why: 'steppedDown' });
+      const stepDown = cluster.facts.findLast((fact) => fact.fact === 'unseated');
+      expect(stepDown).toMatchObject({ node: `n${n - 1}`, why: 'steppedDown' });
     },
   );
 });
@@ -128,12 +128,12 @@ describe('O-B12: a partition', () => {
     const low = Array.from({ length: size }, (_, i) => `n${i + 1}`);
     const cluster = new TestClusterDriver(algorithm, { nodes: n, leader: `n${n}`, timers: true });
     cluster.do({ do: 'partition', groups: [low, ['rest']] }).advance(3_000_000);
-    const seats = cluster.kernel.view.leaderships.map((seat) => seat.node);
-    expect(seats).toEqual([`n${n}`, `n${size}`]);
+    const leaders = cluster.kernel.view.leaderships.map(({ node }) => node);
+    expect(leaders).toEqual([`n${n}`, `n${size}`]);
 
     cluster.heal().advance(300_000_000);
 
-    expect(cluster.kernel.view.leaderships.map((seat) => seat.node)).toEqual(seats);
+    expect(cluster.kernel.view.leaderships.map(({ node }) => node)).toEqual(leaders);
     for (const id of cluster.kernel.view.candidates) {
       const leader = low.includes(id) ? `n${size}` : `n${n}`;
       expect(cluster.kernel.view.node(id).belief.leader).toBe(leader);
@@ -145,7 +145,7 @@ describe('O-B12: a partition', () => {
     cluster.do({ do: 'partition', groups: [['n1', 'n2'], ['rest']] }).advance(3_000_000);
     cluster.heal().hup('n1').advance(1_000_000);
 
-    expect(cluster.kernel.view.leaderships.map((seat) => seat.node)).toEqual(['n5']);
+    expect(cluster.kernel.view.leaderships.map(({ node }) => node)).toEqual(['n5']);
   });
 });
 

@@ -13,18 +13,18 @@ import { buildRunSpec } from '../../../scenario/buildRunSpec';
 import { validateScenario } from '../../../scenario/validateScenario';
 import type { Scenario } from '../../../scenario/types';
 import { algorithm as bully } from '../index';
-import type { BullyState } from '../protocol/types';
+import type { State } from '../protocol/types';
 import { getAlgorithmPresets } from '../../../scenario/loadAlgorithmPresets';
 
 /** A simulation run that a test can advance and inspect. */
-export interface BullyTestRun {
+export interface TestRun {
   readonly kernel: Kernel;
   readonly steps: readonly Step[];
   readonly facts: readonly Fact[];
   readonly monitor: PropertyMonitor;
   /** Advances the run to the given time in ms. */
-  to(ms: number): BullyTestRun;
-  state(node: NodeId): BullyState;
+  to(ms: number): TestRun;
+  state(node: NodeId): State;
   /** The nodes that have the given role, in list order. */
   nodesInRole(role: string): readonly NodeId[];
   /** Each live node and the leader it follows, in list order, formatted as `n1>n5`. */
@@ -78,10 +78,7 @@ function createMonitor(spec: RunSpec, trace: Trace, checked: readonly Property[]
 }
 
 /** Creates a run from a specification. Properties are checked on every step. */
-export function createBullyTestRun(
-  spec: RunSpec,
-  checked: readonly Property[] = properties,
-): BullyTestRun {
+export function createTestRun(spec: RunSpec, checked: readonly Property[] = properties): TestRun {
   const kernel = new Kernel(spec);
   const steps: Step[] = [];
   const facts: Fact[] = [];
@@ -100,7 +97,7 @@ export function createBullyTestRun(
   const findings = (): readonly PropertyResult[] =>
     monitor.findings(view, kernel.us, kernel.flights()[0]?.sentUs ?? null);
   const at = (us: number): string => `@${us / 1000}`;
-  const run: BullyTestRun = {
+  const run: TestRun = {
     kernel,
     steps,
     facts,
@@ -111,7 +108,7 @@ export function createBullyTestRun(
       }
       return run;
     },
-    state: (node) => view.node(node).state as BullyState,
+    state: (node) => view.node(node).state as State,
     nodesInRole: (role) => view.candidates.filter((id) => view.node(id).role === role),
     beliefs: () =>
       view.candidates
@@ -134,12 +131,12 @@ export function createBullyTestRun(
 }
 
 /** Creates a run from a scenario, optionally with a modified version of Bully. */
-export function startScenarioRun(scenario: Scenario, algorithm: Algorithm = bully): BullyTestRun {
-  return createBullyTestRun(buildRunSpec(scenario, algorithm));
+export function startScenarioRun(scenario: Scenario, algorithm: Algorithm = bully): TestRun {
+  return createTestRun(buildRunSpec(scenario, algorithm));
 }
 
 /** Creates a run from a preset, after validating it like any other scenario. */
-export function startPresetRun(id: string): BullyTestRun {
+export function startPresetRun(id: string): TestRun {
   const preset = getAlgorithmPresets(bully).find((one) => one.id === id);
   const checked = validateScenario(preset?.scenario, bully, 'link');
   if (!checked.ok) throw new Error(JSON.stringify(checked.problems));

@@ -143,7 +143,7 @@ describe('presets', () => {
     const run = startPresetRun('two-leaders').to(2499);
     const split = ['n1>n3', 'n2>n3', 'n3>n3', 'n4>n5', 'n5>n5'];
     expect(run.beliefs()).toEqual(split);
-    expect(run.kernel.view.leaderships.map((seat) => seat.node)).toEqual(['n5', 'n3']);
+    expect(run.kernel.view.leaderships.map(({ node }) => node)).toEqual(['n5', 'n3']);
     expect(run.finding('B5')).toMatchObject({ verdict: 'holds', assumed: true });
     const elections = run.sends('ELECTION').length;
 
@@ -152,7 +152,7 @@ describe('presets', () => {
     expect(run.kernel.view.groups).toHaveLength(1);
     expect(run.beliefs()).toEqual(split);
     expect(run.sends('ELECTION')).toHaveLength(elections);
-    expect(run.kernel.view.leaderships.map((seat) => seat.node)).toEqual(['n5', 'n3']);
+    expect(run.kernel.view.leaderships.map(({ node }) => node)).toEqual(['n5', 'n3']);
   });
 
   it('highest-returns: n5 replaces the healthy n4 without sending ELECTION', () => {

@@ -2,23 +2,20 @@
  * A test harness for a single Bully node. It starts from a given state, handles one message or
  * timeout at a time, and records the effects in a mock context.
  */
-import type { AnyMessage, NodeId } from '../../../engine/protocol';
-import { resolveBullyParams } from '../protocol/params';
-import { bullyLayer } from '../protocol/handlerTable';
-import type {
-  BullyMessageContext,
-  BullyMessages,
-  BullyParams,
-  BullyState,
-  BullyTimer,
-} from '../protocol/types';
+import type { AnyMessage, NodeId, ProtocolLayer } from '../../../engine/protocol';
+import { algorithm } from '../index';
+import { layer as untypedLayer } from '../protocol/election';
+import type { MessageContext, Messages, Params, State, Timer } from '../protocol/types';
+
+/** The layer with its exact types, for tests that call its handlers. */
+export const layer = untypedLayer as unknown as ProtocolLayer<State, Messages, Timer, Params>;
 
 /** The node under test is `self`, in a cluster of nodes n1 to nN. */
-export interface BullyTestNodeOptions {
+export interface TestNodeOptions {
   readonly self: NodeId;
   readonly nodes?: number;
-  readonly state?: Partial<BullyState>;
-  readonly params?: Partial<BullyParams>;
+  readonly state?: Partial<State>;
+  readonly params?: Partial<Params>;
   readonly rank?: (id: NodeId) => number;
 }
 
@@ -26,16 +23,16 @@ export interface BullyTestNodeOptions {
  * A node under test. `effects` lists what its handlers did, in order, such as `send n2 ELECTION` or
  * `set okWait 50`.
  */
-export interface BullyTestNode {
-  readonly s: BullyState;
+export interface TestNode {
+  readonly s: State;
   readonly effects: readonly string[];
-  start(): BullyTestNode;
-  startWithLeader(leader: NodeId | null): BullyTestNode;
-  receive(from: NodeId, type: keyof BullyMessages): BullyTestNode;
-  fireTimer(timer: BullyTimer): BullyTestNode;
+  start(): TestNode;
+  startWithLeader(leader: NodeId | null): TestNode;
+  receive(from: NodeId, type: keyof Messages): TestNode;
+  fireTimer(timer: Timer): TestNode;
 }
 
-export function createBullyTestNode(options: BullyTestNodeOptions): BullyTestNode {
+export function createTestNode(options: TestNodeOptions): TestNode {
   const { self, nodes = 5 } = options;
   const all = Array.from({ length: nodes }, (_, i) => `n${i + 1}`);
   const env = {
@@ -46,13 +43,13 @@ export function createBullyTestNode(options: BullyTestNodeOptions): BullyTestNod
     diameter: 1,
     of: () => all,
     rank: options.rank ?? ((id: NodeId) => Number(id.slice(1))),
-    params: { ...resolveBullyParams({}), ...options.params },
+    params: { ...(algorithm.resolveParams({}) as Params), ...options.params },
   };
-  const s: BullyState = { ...bullyLayer.init(env), ...options.state };
+  const s: State = { ...layer.init(env), ...options.state };
   const effects: string[] = [];
   const record = (line: string): void => void effects.push(line);
   const send = (to: NodeId, message: AnyMessage): void => record(`send ${to} ${message.type}`);
-  const createContext = (from: NodeId): BullyMessageContext => ({
+  const createContext = (from: NodeId): MessageContext => ({
     ...env,
     from,
     now: 0,
@@ -79,25 +76,25 @@ export function createBullyTestNode(options: BullyTestNodeOptions): BullyTestNod
     spawn: () => undefined,
     refuse: () => undefined,
   });
-  const node: BullyTestNode = {
+  const node: TestNode = {
     s,
     effects,
     start: () => {
-      bullyLayer.onStart(s, createContext(''));
+      layer.onStart(s, createContext(''));
       return node;
     },
     startWithLeader: (leader) => {
-      bullyLayer.onInitialState?.(s, { leader, logs: {} }, createContext(''));
+      layer.onInitialState?.(s, { leader, logs: {} }, createContext(''));
       return node;
     },
     receive: (from, type) => {
       const ctx = createContext(from);
-      if (type === 'COORDINATOR') bullyLayer.on.COORDINATOR(s, { leader: from }, ctx);
-      else bullyLayer.on[type](s, {}, ctx);
+      if (type === 'COORDINATOR') layer.on.COORDINATOR(s, { leader: from }, ctx);
+      else layer.on[type](s, {}, ctx);
       return node;
     },
     fireTimer: (timer) => {
-      bullyLayer.timeouts[timer](s, createContext(''), '');
+      layer.timeouts[timer](s, createContext(''), '');
       return node;
     },
   };

@@ -14,9 +14,9 @@ import {
   NO_INITIAL_LEADER_TEXT,
 } from '../../../shared/ruleConditionFormatters';
 import { didStepApplyRule } from '../../../shared/stepPredicates';
-import type { GarciaMolinaParams, GarciaMolinaState } from '../../protocol/types';
+import type { Params, State } from '../../protocol/garcia-molina/types';
 
-type GarciaMolinaStep = RuleCaptionContext<GarciaMolinaState, GarciaMolinaParams>;
+type CaptionContext = RuleCaptionContext<State, Params>;
 
 const PAPER = 'Garcia-Molina 1982, Bully algorithm';
 
@@ -64,11 +64,8 @@ const lastCallOr =
       ? { text: noNode, value: formatPseudocodeValue(nodes) }
       : { text: LAST_CALL, value: formatPseudocodeValue(calling) };
 
-/** Returns the values for the `{{placeholders}}` that any Garcia-Molina caption may use. */
-export function getGarciaMolinaCaptionValues({
-  before,
-  after,
-}: GarciaMolinaStep): RuleConditionValues {
+/** Returns the values for the `{{placeholders}}` that any caption may use. */
+export function getCaptionValues({ before, after }: CaptionContext): RuleConditionValues {
   return {
     c: before.c ?? after.c,
     s: before.s,
@@ -114,7 +111,7 @@ function buildCaptionsByCause(
  * Returns why the node started an election in this step. The cause is `silence` if the node
  * continues an election because no higher node replied.
  */
-function findCause({ step, before }: GarciaMolinaStep): RuleConditionValues {
+function findCause({ step, before }: CaptionContext): RuleConditionValues {
   const roleChange = step.effects.find((effect) => effect.do === 'becomes');
   const why = roleChange?.why ?? '';
   if (why === 'recovered') return { cause: step.event.kind === 'restart' ? 'again' : 'first' };
@@ -123,7 +120,7 @@ function findCause({ step, before }: GarciaMolinaStep): RuleConditionValues {
   return { cause: before.stage === 'asking' && !step.byHand ? 'silentCoordinator' : 'doubts' };
 }
 
-export const garciaMolinaRules: TypedRuleTable<GarciaMolinaState, GarciaMolinaParams> = {
+export const rules: TypedRuleTable<State, Params> = {
   RC1: {
     ...RECOVERY,
     else: { of: 'RC2', if: NO_INITIAL_LEADER_TEXT },
@@ -265,8 +262,8 @@ export const garciaMolinaRules: TypedRuleTable<GarciaMolinaState, GarciaMolinaPa
       allReady:
         '{{from}} is the last node to acknowledge Ready. Normal operation begins with {{node}} as coordinator.',
     },
-    getValues: (ruleStep) =>
-      didStepApplyRule(ruleStep.step, 'HA3') ? { cause: 'lowerSilent' } : findCause(ruleStep),
+    getValues: (context) =>
+      didStepApplyRule(context.step, 'HA3') ? { cause: 'lowerSilent' } : findCause(context),
   },
   AN1: {
     ...CALLED,

@@ -1,162 +1,111 @@
 /**
- * The Election procedure of the original Bully algorithm (H. Garcia-Molina, "Elections in a
- * Distributed Computing System", 1982). A node checks that no higher node is alive, halts all lower
- * nodes, and only then becomes the coordinator and distributes the task. Start reading at
- * `startGarciaMolinaElection`.
+ * The paper's Election procedure. A node checks that no higher node is alive, halts all lower nodes, and only then
+ * becomes the coordinator and distributes the task. Each step calls a list of nodes, and the last reply or timeout
+ * starts the next step. `why` is the reason that the UI shows for a role change.
  */
 import type { NodeId } from '../../../../engine/protocol';
-import type {
-  RemoteCallMessage,
-  GarciaMolinaContext,
-  GarciaMolinaMessageContext,
-  GarciaMolinaState,
-  GarciaMolinaTimer,
-} from '../types';
-import {
-  startSequentialCalls,
-  callNextNodeOrFinishStage,
-  acceptReplyToPendingCall,
-  cancelPendingCalls,
-} from './remoteCalls';
-import { getRoleWhenNoCallPending, startTimerForCurrentState } from './idleRoleAndTimer';
+import { getHigherNodes, getLowerNodes } from '../ranks';
+import { acceptReply, callNextOrFinish, cancelCalls, startCalls } from './caller';
+import { getIdleRole, startIdleTimer, stopCallsAndTimers } from './idle';
+import type { Call, Context, MessageContext, State } from './types';
 
-const TIMERS: readonly GarciaMolinaTimer[] = [
-  'callWait',
-  'pingWait',
-  'silence',
-  'coordWait',
-  'check',
-];
-
-function sortByRank(nodes: readonly NodeId[], ctx: GarciaMolinaContext): readonly NodeId[] {
-  return nodes.slice().sort((a, b) => ctx.rank(a) - ctx.rank(b));
+function sortByRank(nodes: readonly NodeId[], ctx: Context): readonly NodeId[] {
+  return nodes.toSorted((a, b) => ctx.rank(a) - ctx.rank(b));
 }
 
-export function stopCallsAndTimers(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
-  cancelPendingCalls(s, ctx);
-  for (const timer of TIMERS) ctx.cancelTimer(timer);
-}
-
-/**
- * Step 1 of Election(): check whether any higher node is alive. `why` is the reason that the UI
- * shows for the role change.
- */
-export function startGarciaMolinaElection(
-  s: GarciaMolinaState,
-  why: string,
-  ctx: GarciaMolinaContext,
-): void {
-  stopCallsAndTimers(s, ctx);
-  // Number this election for display, because the algorithm has no terms. The number is never sent
-  // in a message.
-  ctx.attempt(s.bids * ctx.all.length + ctx.all.indexOf(ctx.self) + 1);
-  s.bids += 1;
-  const higherNodes = ctx.peers.filter((peer) => ctx.rank(peer) > ctx.rank(ctx.self));
+/** Step 1: check whether any higher node is alive. */
+export function startElection(state: State, why: string, ctx: Context): void {
+  stopCallsAndTimers(state, ctx);
+  // The algorithm has no terms, so the UI shows this number instead. It is never sent.
+  ctx.attempt(state.bids * ctx.all.length + ctx.all.indexOf(ctx.self) + 1);
+  state.bids += 1;
+  const higherNodes = getHigherNodes(ctx);
   if (!ctx.when('AS1', higherNodes.length > 0, { nodes: higherNodes.length })) {
     ctx.rule('HA1');
-    haltLowerNodes(s, why, ctx);
+    haltLowerNodes(state, why, ctx);
     return;
   }
   ctx.becomes('asking', why);
-  startSequentialCalls(s, 'higher', sortByRank(higherNodes, ctx), ctx);
+  startCalls(state, 'higher', sortByRank(higherNodes, ctx), ctx);
 }
 
-/**
- * Step 2: no higher node is alive, so the node halts itself and then the lower nodes in descending
- * order.
- */
-function haltLowerNodes(s: GarciaMolinaState, why: string, ctx: GarciaMolinaContext): void {
-  s.s = 'ELECTION';
-  s.h = ctx.self;
-  s.c = null;
-  s.up = [];
+/** Leaves the election to the higher node that replied. If it does not take over, the next timeout starts a new election. */
+export function yieldToHigherNode(state: State, ctx: Context): void {
+  cancelCalls(state, ctx);
+  ctx.becomes(getIdleRole(state, ctx), 'answered');
+  startIdleTimer(state, ctx);
+}
+
+/** Step 2: no higher node is alive, so the node halts itself and then the lower nodes in descending order. */
+function haltLowerNodes(state: State, why: string, ctx: Context): void {
+  state.s = 'ELECTION';
+  state.h = ctx.self;
+  state.c = null;
+  state.up = [];
   ctx.becomes('halting', why);
-  const lowerNodes = ctx.peers.filter((peer) => ctx.rank(peer) < ctx.rank(ctx.self));
+  const lowerNodes = getLowerNodes(ctx);
   if (ctx.when('NC1', lowerNodes.length === 0, { nodes: lowerNodes.length })) {
-    becomeCoordinator(s, ctx);
+    becomeCoordinator(state, ctx);
     return;
   }
   ctx.believes(null, null);
-  startSequentialCalls(s, 'halting', sortByRank(lowerNodes, ctx).toReversed(), ctx);
+  startCalls(state, 'halting', sortByRank(lowerNodes, ctx).toReversed(), ctx);
+}
+
+export function onHaltReply(state: State, reply: Call, ctx: MessageContext): void {
+  if (!acceptReply('HA2', state, reply, ctx)) return;
+  ctx.rule('HA2');
+  state.up = [...state.up, ctx.from];
+  if (callNextOrFinish('NC1', state, ctx)) becomeCoordinator(state, ctx);
 }
 
 /** Step 3: all live lower nodes have halted, so this node becomes the coordinator. */
-function becomeCoordinator(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
-  s.c = ctx.self;
-  s.s = 'REORGANIZATION';
+function becomeCoordinator(state: State, ctx: Context): void {
+  const { up } = state;
+  state.c = ctx.self;
+  state.s = 'REORGANIZATION';
   ctx.becomes('appointing', 'haltedAll');
   ctx.believes(ctx.self, ctx.rank(ctx.self));
-  if (ctx.when('RD1', s.up.length === 0, { nodes: s.up.length })) distributeTask(s, ctx);
-  else startSequentialCalls(s, 'informing', s.up, ctx);
+  if (ctx.when('RD1', up.length === 0, { nodes: up.length })) distributeTask(state, ctx);
+  else startCalls(state, 'informing', up, ctx);
 }
 
-/**
- * Step 4 of the election: the new coordinator sends each node its task. In this simulation, the
- * task is the list of nodes that the coordinator believes are up.
- */
-function distributeTask(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
-  s.d = [ctx.self, ...s.up];
-  if (ctx.when('NO1', s.up.length === 0, { nodes: s.up.length })) enterNormalState(s, ctx);
-  else startSequentialCalls(s, 'readying', s.up, ctx);
-}
-
-/** Step 5 of the election: the coordinator enters the NORMAL state. */
-function enterNormalState(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
-  s.s = 'NORMAL';
-  cancelPendingCalls(s, ctx);
-  ctx.becomes('leader', 'allReady');
-  startTimerForCurrentState(s, ctx);
-}
-
-/**
- * Leaves the election to the higher node that replied. If that node does not take over, the next
- * timeout starts a new election.
- */
-export function onHigherNodeAlive(s: GarciaMolinaState, ctx: GarciaMolinaMessageContext): void {
-  cancelPendingCalls(s, ctx);
-  ctx.becomes(getRoleWhenNoCallPending(s, ctx), 'answered');
-  startTimerForCurrentState(s, ctx);
-}
-
-export function onHaltReply(
-  s: GarciaMolinaState,
-  m: RemoteCallMessage,
-  ctx: GarciaMolinaMessageContext,
-): void {
-  if (!acceptReplyToPendingCall('HA2', s, m, ctx)) return;
-  ctx.rule('HA2');
-  s.up = [...s.up, ctx.from];
-  if (callNextNodeOrFinishStage('NC1', s, ctx)) becomeCoordinator(s, ctx);
-}
-
-export function onNewCoordinatorReply(
-  s: GarciaMolinaState,
-  m: RemoteCallMessage,
-  ctx: GarciaMolinaMessageContext,
-): void {
-  if (!acceptReplyToPendingCall('NC2', s, m, ctx)) return;
+export function onNewCoordinatorReply(state: State, reply: Call, ctx: MessageContext): void {
+  if (!acceptReply('NC2', state, reply, ctx)) return;
   ctx.rule('NC2');
-  if (callNextNodeOrFinishStage('RD1', s, ctx)) distributeTask(s, ctx);
+  if (callNextOrFinish('RD1', state, ctx)) distributeTask(state, ctx);
 }
 
-export function onReadyReply(
-  s: GarciaMolinaState,
-  m: RemoteCallMessage,
-  ctx: GarciaMolinaMessageContext,
-): void {
-  if (!acceptReplyToPendingCall('RD2', s, m, ctx)) return;
+/** Step 4: the new coordinator sends each node its task. */
+function distributeTask(state: State, ctx: Context): void {
+  const { up } = state;
+  state.d = [ctx.self, ...up];
+  if (ctx.when('NO1', up.length === 0, { nodes: up.length })) becomeNormal(state, ctx);
+  else startCalls(state, 'readying', up, ctx);
+}
+
+export function onReadyReply(state: State, reply: Call, ctx: MessageContext): void {
+  if (!acceptReply('RD2', state, reply, ctx)) return;
   ctx.rule('RD2');
-  if (callNextNodeOrFinishStage('NO1', s, ctx)) enterNormalState(s, ctx);
+  if (callNextOrFinish('NO1', state, ctx)) becomeNormal(state, ctx);
 }
 
-/** Handles an unanswered call during an election by assuming that the callee is down. */
-export function onElectionCallTimeout(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
-  const { stage } = s;
+/** Step 5: every node has its task, so the coordinator starts normal operation. */
+function becomeNormal(state: State, ctx: Context): void {
+  state.s = 'NORMAL';
+  cancelCalls(state, ctx);
+  ctx.becomes('leader', 'allReady');
+  startIdleTimer(state, ctx);
+}
+
+/** A call in one of the steps went unanswered, so the callee is assumed to be down. */
+export function onElectionCallTimeout(state: State, ctx: Context): void {
+  const { stage } = state;
   if (ctx.when('AS3', stage === 'higher', { stage })) {
-    if (callNextNodeOrFinishStage('HA1', s, ctx)) haltLowerNodes(s, 'silence', ctx);
+    if (callNextOrFinish('HA1', state, ctx)) haltLowerNodes(state, 'silence', ctx);
   } else if (ctx.when('HA3', stage === 'halting', { stage })) {
-    if (callNextNodeOrFinishStage('NC1', s, ctx)) becomeCoordinator(s, ctx);
+    if (callNextOrFinish('NC1', state, ctx)) becomeCoordinator(state, ctx);
   } else if (ctx.when('NC3', stage === 'informing' || stage === 'readying', { stage })) {
-    startGarciaMolinaElection(s, 'lostOne', ctx);
+    startElection(state, 'lostOne', ctx);
   }
 }

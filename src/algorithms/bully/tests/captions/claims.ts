@@ -2,7 +2,7 @@
  * Checks that each statement in a Bully caption matches the run's actual messages, node IDs and
  * timeouts.
  */
-import type { BullyState } from '../../protocol/types';
+import type { State } from '../../protocol/types';
 import type {
   CaptionStatementCheck,
   CaptionCheckContext,
@@ -21,8 +21,8 @@ const L = `(${NODE_LIST_PATTERN})`;
 const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 
 const self = ({ step }: CaptionCheckContext): string => step?.node ?? '';
-const before = ({ step }: CaptionCheckContext): BullyState => step?.before as BullyState;
-const after = ({ step }: CaptionCheckContext): BullyState => step?.after as BullyState;
+const before = ({ step }: CaptionCheckContext): State => step?.before as State;
+const after = ({ step }: CaptionCheckContext): State => step?.after as State;
 const from = ({ step }: CaptionCheckContext): string => step?.from ?? '';
 const getHigherNodes = ({ ids, rank }: CaptionCheckContext, id: string): readonly string[] =>
   ids.filter((other) => rank(other) > rank(id));

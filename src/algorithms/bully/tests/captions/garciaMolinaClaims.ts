@@ -2,7 +2,7 @@
  * Checks that each statement in a Garcia-Molina caption matches the run's actual calls, node IDs
  * and states.
  */
-import type { AreYouNormalReply, GarciaMolinaState } from '../../protocol/types';
+import type { AreYouNormalReply, State } from '../../protocol/garcia-molina/types';
 import type {
   CaptionStatementCheck,
   CaptionCheckContext,
@@ -18,10 +18,8 @@ const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 
 const self = ({ step }: CaptionCheckContext): string => step?.node ?? '';
 const from = ({ step }: CaptionCheckContext): string => step?.from ?? '';
-const before = ({ step }: CaptionCheckContext): GarciaMolinaState =>
-  step?.before as GarciaMolinaState;
-const after = ({ step }: CaptionCheckContext): GarciaMolinaState =>
-  step?.after as GarciaMolinaState;
+const before = ({ step }: CaptionCheckContext): State => step?.before as State;
+const after = ({ step }: CaptionCheckContext): State => step?.after as State;
 
 /** Returns true if the step handled a message of this type from this node. */
 function receivedFrom(context: CaptionCheckContext, type: string, whom: string): boolean {

@@ -3,16 +3,16 @@
  * reply or timeout, and checks its state and effects.
  */
 import { describe, expect, it } from 'vitest';
-import type { GarciaMolinaState } from '../../protocol/types';
-import { createGarciaMolinaTestNode } from './singleNodeHarness';
+import type { State } from '../../protocol/garcia-molina/types';
+import { createTestNode } from './singleNodeHarness';
 
-const follower: Partial<GarciaMolinaState> = { s: 'NORMAL', c: 'n5', h: 'n5' };
-const leading: Partial<GarciaMolinaState> = { s: 'NORMAL', c: 'n3', h: 'n3' };
-const halted: Partial<GarciaMolinaState> = { s: 'ELECTION', h: 'n4' };
+const follower: Partial<State> = { s: 'NORMAL', c: 'n5', h: 'n5' };
+const leading: Partial<State> = { s: 'NORMAL', c: 'n3', h: 'n3' };
+const halted: Partial<State> = { s: 'ELECTION', h: 'n4' };
 
 describe('Recovery and Election()', () => {
   it('RC1 AS1 calls the higher nodes one at a time, in ascending order', () => {
-    const node = createGarciaMolinaTestNode({ self: 'n3' }).start();
+    const node = createTestNode({ self: 'n3' }).start();
     expect(node.effects).toEqual([
       'RC1',
       'attempt 3',
@@ -25,14 +25,12 @@ describe('Recovery and Election()', () => {
   });
 
   it('AS2 leaves the election to a higher node that replies', () => {
-    const node = createGarciaMolinaTestNode({ self: 'n3' })
-      .start()
-      .receiveReply('n4', 'AreYouThereReply');
+    const node = createTestNode({ self: 'n3' }).start().receiveReply('n4', 'AreYouThereReply');
     expect(node.effectsSince(6)).toEqual(['AS2', 'becomes halted (answered)', 'set coordWait 150']);
   });
 
   it('AS3 calls the next higher node after a timeout, and halts the lower nodes when none is left', () => {
-    const node = createGarciaMolinaTestNode({ self: 'n3' }).start().fireTimer('callWait');
+    const node = createTestNode({ self: 'n3' }).start().fireTimer('callWait');
     expect(node.effectsSince(6)).toEqual(['AS3', 'send n5 AreYouThere', 'set callWait 50']);
     expect(node.fireTimer('callWait').effectsSince(9)).toEqual([
       'AS3',
@@ -46,7 +44,7 @@ describe('Recovery and Election()', () => {
   });
 
   it('HA2 HA3 NC1 records halted nodes and skips unresponsive ones before becoming the coordinator', () => {
-    const node = createGarciaMolinaTestNode({ self: 'n3', nodes: 3 }).start();
+    const node = createTestNode({ self: 'n3', nodes: 3 }).start();
     node.receiveReply('n2', 'HaltReply');
     expect(node.s).toMatchObject({ up: ['n2'], c: null, s: 'ELECTION' });
     node.fireTimer('callWait');
@@ -62,7 +60,7 @@ describe('Recovery and Election()', () => {
   });
 
   it('RD1 NO1 distributes the task and enters the NORMAL state last', () => {
-    const node = createGarciaMolinaTestNode({ self: 'n2', nodes: 2 }).start();
+    const node = createTestNode({ self: 'n2', nodes: 2 }).start();
     node.receiveReply('n1', 'HaltReply').receiveReply('n1', 'NewCoordinatorReply');
     expect(node.s).toMatchObject({ s: 'REORGANIZATION', d: ['n2', 'n1'], stage: 'readying' });
     node.receiveReply('n1', 'ReadyReply');
@@ -76,7 +74,7 @@ describe('Recovery and Election()', () => {
   });
 
   it('NC3 restarts the election when a halted node stops replying', () => {
-    const node = createGarciaMolinaTestNode({ self: 'n2', nodes: 2 })
+    const node = createTestNode({ self: 'n2', nodes: 2 })
       .start()
       .receiveReply('n1', 'HaltReply')
       .fireTimer('callWait');
@@ -91,7 +89,7 @@ describe('Recovery and Election()', () => {
   });
 
   it('a single node enters the NORMAL state immediately', () => {
-    const { effects, s } = createGarciaMolinaTestNode({ self: 'n1', nodes: 1 }).start();
+    const { effects, s } = createTestNode({ self: 'n1', nodes: 1 }).start();
     expect(effects.filter((line) => line.length === 3)).toEqual([
       'RC1',
       'HA1',
@@ -105,7 +103,7 @@ describe('Recovery and Election()', () => {
 
 describe('incoming calls', () => {
   it('HL1 halts a coordinator or a candidate', () => {
-    const node = createGarciaMolinaTestNode({ self: 'n3', state: leading }).call('n4', 'Halt');
+    const node = createTestNode({ self: 'n3', state: leading }).call('n4', 'Halt');
     expect(node.effects).toEqual([
       'HL1',
       'becomes halted (halted)',
@@ -113,7 +111,7 @@ describe('incoming calls', () => {
       'send n4 HaltReply',
       'set coordWait 150',
     ]);
-    const candidate = createGarciaMolinaTestNode({ self: 'n3' }).start().call('n5', 'Halt');
+    const candidate = createTestNode({ self: 'n3' }).start().call('n5', 'Halt');
     expect(candidate.s).toMatchObject({ stage: null, h: 'n5', s: 'ELECTION' });
   });
 
@@ -125,56 +123,50 @@ describe('incoming calls', () => {
   ] as const)(
     '%s on NewCoordinator from %s: accepts only the node that halted it',
     (rule, from, state) => {
-      const node = createGarciaMolinaTestNode({ self: 'n2', state }).call(from, 'NewCoordinator');
+      const node = createTestNode({ self: 'n2', state }).call(from, 'NewCoordinator');
       expect(node.effects.slice(0, 2)).toEqual([`send ${from} NewCoordinatorReply`, rule]);
-      expect(node.s.c).toBe(
-        rule === 'NC4' ? 'n4' : ((state as Partial<GarciaMolinaState>).c ?? null),
-      );
+      expect(node.s.c).toBe(rule === 'NC4' ? 'n4' : ((state as Partial<State>).c ?? null));
     },
   );
 
   it('RD3 accepts a task from the coordinator, and RD4 ignores one from another node', () => {
     const state = { s: 'REORGANIZATION', c: 'n4', h: 'n4' } as const;
-    const node = createGarciaMolinaTestNode({ self: 'n2', state }).call('n4', 'Ready', {
+    const node = createTestNode({ self: 'n2', state }).call('n4', 'Ready', {
       d: ['n4', 'n2'],
     });
     expect(node.effects).toContain('RD3');
     expect(node.s).toMatchObject({ s: 'NORMAL', d: ['n4', 'n2'] });
-    expect(
-      createGarciaMolinaTestNode({ self: 'n2', state }).call('n5', 'Ready', { d: [] }).effects,
-    ).toContain('RD4');
+    expect(createTestNode({ self: 'n2', state }).call('n5', 'Ready', { d: [] }).effects).toContain(
+      'RD4',
+    );
   });
 
   it('AN1 AN2 replies in any state and reports whether it is NORMAL', () => {
+    expect(createTestNode({ self: 'n2', state: halted }).call('n1', 'AreYouThere').effects).toEqual(
+      ['AN1', 'send n1 AreYouThereReply'],
+    );
     expect(
-      createGarciaMolinaTestNode({ self: 'n2', state: halted }).call('n1', 'AreYouThere').effects,
-    ).toEqual(['AN1', 'send n1 AreYouThereReply']);
-    expect(
-      createGarciaMolinaTestNode({ self: 'n2', state: halted }).call('n1', 'AreYouNormal').effects,
+      createTestNode({ self: 'n2', state: halted }).call('n1', 'AreYouNormal').effects,
     ).toEqual(['AN2', 'send n1 AreYouNormalReply no']);
     // A call from the coordinator resets the inactivity timeout.
     expect(
-      createGarciaMolinaTestNode({ self: 'n2', state: follower }).call('n5', 'AreYouNormal')
-        .effects,
+      createTestNode({ self: 'n2', state: follower }).call('n5', 'AreYouNormal').effects,
     ).toEqual(['AN2', 'send n5 AreYouNormalReply yes', 'set silence 1050']);
   });
 
   it('LA1 ignores a reply with an old call ID, from the wrong node or with no pending call', () => {
-    const node = createGarciaMolinaTestNode({ self: 'n3' }).start();
+    const node = createTestNode({ self: 'n3' }).start();
     expect(node.receiveReply('n4', 'AreYouThereReply', { call: -1 }).effects.at(-1)).toBe('LA1');
     expect(node.receiveReply('n5', 'AreYouThereReply').effects.at(-1)).toBe('LA1');
     expect(
-      createGarciaMolinaTestNode({ self: 'n3', state: follower }).receiveReply('n4', 'HaltReply')
-        .effects,
+      createTestNode({ self: 'n3', state: follower }).receiveReply('n4', 'HaltReply').effects,
     ).toEqual(['LA1']);
   });
 });
 
 describe('Check and Timeout', () => {
   it('CK1 to CK4: a not-NORMAL reply triggers an election, but a timeout does not', () => {
-    const node = createGarciaMolinaTestNode({ self: 'n3', nodes: 3, state: leading }).fireTimer(
-      'check',
-    );
+    const node = createTestNode({ self: 'n3', nodes: 3, state: leading }).fireTimer('check');
     expect(node.effects).toEqual([
       'set check 1000',
       'CK1',
@@ -187,7 +179,7 @@ describe('Check and Timeout', () => {
     expect(node.effects).toContain('CK3');
     expect(node.s.stage).toBe('halting');
 
-    const healthy = createGarciaMolinaTestNode({
+    const healthy = createTestNode({
       self: 'n2',
       nodes: 2,
       state: { ...leading, c: 'n2' },
@@ -198,14 +190,14 @@ describe('Check and Timeout', () => {
   });
 
   it('TO1 TO2 calls a silent coordinator and keeps it if it replies', () => {
-    const node = createGarciaMolinaTestNode({ self: 'n2', state: follower }).fireTimer('silence');
+    const node = createTestNode({ self: 'n2', state: follower }).fireTimer('silence');
     expect(node.effects).toEqual(['TO1', 'send n5 AreYouThere', 'set pingWait 50']);
     node.receiveReply('n5', 'AreYouThereReply');
     expect(node.effects.slice(3)).toEqual(['TO2', 'set silence 1050']);
   });
 
   it('TO3 starts an election if the coordinator does not reply, unless one is in progress', () => {
-    const node = createGarciaMolinaTestNode({ self: 'n2', state: follower })
+    const node = createTestNode({ self: 'n2', state: follower })
       .fireTimer('silence')
       .fireTimer('pingWait');
     expect(node.effects.slice(3, 6)).toEqual(['TO3', 'attempt 2', 'AS1']);
@@ -213,18 +205,16 @@ describe('Check and Timeout', () => {
   });
 
   it('TO4 a stalled node starts its own election', () => {
-    expect(
-      createGarciaMolinaTestNode({ self: 'n2', state: halted }).fireTimer('coordWait').effects[0],
-    ).toBe('TO4');
+    expect(createTestNode({ self: 'n2', state: halted }).fireTimer('coordWait').effects[0]).toBe(
+      'TO4',
+    );
     const stuck = { s: 'REORGANIZATION', c: 'n2', h: 'n2' } as const;
-    expect(
-      createGarciaMolinaTestNode({ self: 'n2', state: stuck }).fireTimer('coordWait').effects[0],
-    ).toBe('TO4');
-    expect(
-      createGarciaMolinaTestNode({ self: 'n2', state: follower }).fireTimer('coordWait').effects,
-    ).toEqual([]);
-    expect(
-      createGarciaMolinaTestNode({ self: 'n3', state: leading }).fireTimer('silence').effects,
-    ).toEqual([]);
+    expect(createTestNode({ self: 'n2', state: stuck }).fireTimer('coordWait').effects[0]).toBe(
+      'TO4',
+    );
+    expect(createTestNode({ self: 'n2', state: follower }).fireTimer('coordWait').effects).toEqual(
+      [],
+    );
+    expect(createTestNode({ self: 'n3', state: leading }).fireTimer('silence').effects).toEqual([]);
   });
 });

@@ -4,18 +4,18 @@ import type { NodeId } from '../../../../engine/protocol';
 import { RandomStream } from '../../../../lib/seededRandomStream';
 import type { Command, Scenario } from '../../../../scenario/types';
 import { algorithm as bully } from '../../index';
-import type { BullyTestRun } from '../runScenario';
+import type { TestRun } from '../runScenario';
 import { startPresetRun, startScenarioRun } from '../runScenario';
-import type { GarciaMolinaState } from '../../protocol/types';
-import { garciaMolinaPresentation } from '../../presentation/garcia-molina/visuals';
+import type { State } from '../../protocol/garcia-molina/types';
+import { applyAlgorithmVariant } from '../../../../engine/algorithmVariants';
 import { getAlgorithmPresets } from '../../../../scenario/loadAlgorithmPresets';
 
-function getState(run: BullyTestRun, node: NodeId): GarciaMolinaState {
-  return run.kernel.view.node(node).state as GarciaMolinaState;
+function getState(run: TestRun, node: NodeId): State {
+  return run.kernel.view.node(node).state as State;
 }
 
 /** The largest number of live nodes that believed they were the leader at the same time. */
-function countMaxConcurrentLeaders(run: BullyTestRun): number {
+function countMaxConcurrentLeaders(run: TestRun): number {
   const leaders = new Set<NodeId>();
   let max = 0;
   for (const fact of run.facts) {
@@ -127,14 +127,15 @@ describe('Garcia-Molina presets', () => {
 
 describe('Garcia-Molina captions', () => {
   it('cover every role change reason and rule, and include no unused text', () => {
-    const texts = garciaMolinaPresentation.texts.en;
+    const { presentation } = applyAlgorithmVariant(bully, 'garcia-molina');
+    const texts = presentation.texts.en;
     const usedKeys = new Set<string>();
-    const collectKeys = ({ steps }: BullyTestRun): void => {
+    const collectKeys = ({ steps }: TestRun): void => {
       for (const step of steps) {
         for (const effect of step.effects) {
           if (effect.do === 'becomes') usedKeys.add(`why.${effect.why}`);
           if (effect.do !== 'rule') continue;
-          const phrase = garciaMolinaPresentation.sentences[effect.id]?.(step) ?? null;
+          const phrase = presentation.sentences[effect.id]?.(step) ?? null;
           if (phrase !== null) usedKeys.add(phrase.key);
         }
       }
@@ -184,6 +185,6 @@ function createRandomFaultScenario(nodes: number, seed: number): Scenario {
   };
 }
 
-function hasRule(effects: BullyTestRun['steps'][number]['effects'], rule: string): boolean {
+function hasRule(effects: TestRun['steps'][number]['effects'], rule: string): boolean {
   return effects.some((effect) => effect.do === 'rule' && effect.id === rule);
 }

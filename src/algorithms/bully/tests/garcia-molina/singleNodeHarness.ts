@@ -2,21 +2,25 @@
  * A test harness for a single Garcia-Molina node. It starts from a given state, handles one call,
  * reply or timeout at a time, and records the effects in a mock context.
  */
-import type { AnyMessage, NodeId } from '../../../../engine/protocol';
-import { resolveGarciaMolinaParams } from '../../protocol/params';
+import type { AnyMessage, NodeId, ProtocolLayer } from '../../../../engine/protocol';
+import { applyAlgorithmVariant } from '../../../../engine/algorithmVariants';
+import { algorithm } from '../../index';
 import type {
-  GarciaMolinaMessageContext,
-  GarciaMolinaMessages,
-  GarciaMolinaState,
-  GarciaMolinaTimer,
-} from '../../protocol/types';
-import { garciaMolinaLayer } from '../../protocol/garcia-molina/handlerTable';
+  MessageContext,
+  Messages,
+  Params,
+  State,
+  Timer,
+} from '../../protocol/garcia-molina/types';
+import { layer as untypedLayer } from '../../protocol/garcia-molina/layer';
+
+const layer = untypedLayer as unknown as ProtocolLayer<State, Messages, Timer, Params>;
 
 /** The node under test is `self`, in a cluster of nodes n1 to nN. */
-export interface GarciaMolinaTestNodeOptions {
+export interface TestNodeOptions {
   readonly self: NodeId;
   readonly nodes?: number;
-  readonly state?: Partial<GarciaMolinaState>;
+  readonly state?: Partial<State>;
 }
 
 type Fields = { readonly [field: string]: unknown };
@@ -25,25 +29,19 @@ type Fields = { readonly [field: string]: unknown };
  * A node under test. `effects` lists what its handlers did, in order, such as `send n2 Halt` or
  * `set callWait 50`.
  */
-export interface GarciaMolinaTestNode {
-  readonly s: GarciaMolinaState;
+export interface TestNode {
+  readonly s: State;
   readonly effects: readonly string[];
   /** Returns the effects after the first `lines` entries. */
   effectsSince(lines: number): readonly string[];
-  start(): GarciaMolinaTestNode;
-  call(from: NodeId, type: keyof GarciaMolinaMessages, fields?: Fields): GarciaMolinaTestNode;
+  start(): TestNode;
+  call(from: NodeId, type: keyof Messages, fields?: Fields): TestNode;
   /** Delivers a reply to the pending call, unless `fields` overrides the call ID. */
-  receiveReply(
-    from: NodeId,
-    type: keyof GarciaMolinaMessages,
-    fields?: Fields,
-  ): GarciaMolinaTestNode;
-  fireTimer(timer: GarciaMolinaTimer): GarciaMolinaTestNode;
+  receiveReply(from: NodeId, type: keyof Messages, fields?: Fields): TestNode;
+  fireTimer(timer: Timer): TestNode;
 }
 
-export function createGarciaMolinaTestNode(
-  options: GarciaMolinaTestNodeOptions,
-): GarciaMolinaTestNode {
+export function createTestNode(options: TestNodeOptions): TestNode {
   const { self, nodes = 5 } = options;
   const all = Array.from({ length: nodes }, (_, i) => `n${i + 1}`);
   const env = {
@@ -54,9 +52,9 @@ export function createGarciaMolinaTestNode(
     diameter: 1,
     of: () => all,
     rank: (id: NodeId) => Number(id.slice(1)),
-    params: resolveGarciaMolinaParams({}),
+    params: applyAlgorithmVariant(algorithm, 'garcia-molina').resolveParams({}) as Params,
   };
-  const s: GarciaMolinaState = { ...garciaMolinaLayer.init(env), ...options.state };
+  const s: State = { ...layer.init(env), ...options.state };
   const effects: string[] = [];
   const record = (line: string): void => void effects.push(line);
   const send = (to: NodeId, message: AnyMessage): void => {
@@ -64,7 +62,7 @@ export function createGarciaMolinaTestNode(
     const suffix = normal === undefined ? '' : normal === true ? ' yes' : ' no';
     record(`send ${to} ${type}${suffix}`);
   };
-  const createContext = (from: NodeId): GarciaMolinaMessageContext => ({
+  const createContext = (from: NodeId): MessageContext => ({
     ...env,
     from,
     now: 0,
@@ -91,31 +89,23 @@ export function createGarciaMolinaTestNode(
     spawn: () => undefined,
     refuse: () => undefined,
   });
-  const deliver = (
-    from: NodeId,
-    type: keyof GarciaMolinaMessages,
-    message: object,
-  ): GarciaMolinaTestNode => {
-    const handle = garciaMolinaLayer.on[type] as (
-      state: GarciaMolinaState,
-      message: object,
-      ctx: GarciaMolinaMessageContext,
-    ) => void;
+  const deliver = (from: NodeId, type: keyof Messages, message: object): TestNode => {
+    const handle = layer.on[type] as (state: State, message: object, ctx: MessageContext) => void;
     handle(s, message, createContext(from));
     return node;
   };
-  const node: GarciaMolinaTestNode = {
+  const node: TestNode = {
     s,
     effects,
     effectsSince: (lines) => effects.slice(lines),
     start: () => {
-      garciaMolinaLayer.onStart(s, createContext(''));
+      layer.onStart(s, createContext(''));
       return node;
     },
     call: (from, type, fields) => deliver(from, type, { call: 7, ...fields }),
     receiveReply: (from, type, fields) => deliver(from, type, { call: s.call, ...fields }),
     fireTimer: (timer) => {
-      garciaMolinaLayer.timeouts[timer](s, createContext(''), '');
+      layer.timeouts[timer](s, createContext(''), '');
       return node;
     },
   };

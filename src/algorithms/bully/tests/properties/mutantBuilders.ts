@@ -1,16 +1,16 @@
 /** Test helpers that build buggy versions of Bully and list the property violations in a run. */
 import { algorithm as bully } from '../../index';
-import { bullyLayer as part } from '../../protocol/handlerTable';
-import type { BullyTestRun } from '../runScenario';
-import type { BullyContext, BullyMessageContext, BullyState } from '../../protocol/types';
+import { layer } from '../singleNodeHarness';
+import type { TestRun } from '../runScenario';
+import type { Context, MessageContext, State } from '../../protocol/types';
 import type { Algorithm, ProtocolLayer } from '../../../../engine/protocol';
 import type { Scenario } from '../../../../scenario/types';
 
-export const BASE_BULLY_TEST_SCENARIO = { v: 2, algorithm: 'bully', nodes: 5, seed: '1' } as const;
+export const BASE_SCENARIO = { v: 2, algorithm: 'bully', nodes: 5, seed: '1' } as const;
 
 /** Returns Bully with some members of its protocol layer replaced. */
-export function createBullyMutant(change: Partial<ProtocolLayer>): Algorithm {
-  const mutated = { ...(part as ProtocolLayer), ...change };
+export function createMutant(change: Partial<ProtocolLayer>): Algorithm {
+  const mutated = { ...(layer as ProtocolLayer), ...change };
   return { ...bully, kinds: { replica: { parts: { bully: mutated }, order: ['bully'] } } };
 }
 
@@ -19,8 +19,8 @@ export function createMutantWithHandlers(
   on: ProtocolLayer['on'],
   timeouts: ProtocolLayer['timeouts'] = {},
 ): Algorithm {
-  const { on: defaultHandlers, timeouts: defaultTimeouts } = part as ProtocolLayer;
-  return createBullyMutant({
+  const { on: defaultHandlers, timeouts: defaultTimeouts } = layer as ProtocolLayer;
+  return createMutant({
     on: { ...defaultHandlers, ...on },
     timeouts: { ...defaultTimeouts, ...timeouts },
   });
@@ -33,35 +33,35 @@ export function createMutantWithHandlers(
 export function createMutantWithTimers(
   change: (name: string, us: number) => number | null,
 ): Algorithm {
-  const overrideTimers = <C extends BullyContext>(ctx: C): C => {
-    const setTimer: BullyContext['setTimer'] = (name, us, key) => {
+  const overrideTimers = <C extends Context>(ctx: C): C => {
+    const setTimer: Context['setTimer'] = (name, us, key) => {
       const changed = change(name, us);
       if (changed !== null) ctx.setTimer(name, changed, key);
     };
     return Object.create(ctx, { setTimer: { value: setTimer } }) as C;
   };
-  const { on, timeouts } = part;
+  const { on, timeouts } = layer;
   return createMutantWithHandlers(
     {
-      ELECTION: (s: BullyState, m: object, ctx: BullyMessageContext) =>
+      ELECTION: (s: State, m: object, ctx: MessageContext) =>
         on.ELECTION(s, m, overrideTimers(ctx)),
-      OK: (s: BullyState, m: object, ctx: BullyMessageContext) => on.OK(s, m, overrideTimers(ctx)),
+      OK: (s: State, m: object, ctx: MessageContext) => on.OK(s, m, overrideTimers(ctx)),
     },
     {
-      pingWait: (s: BullyState, ctx: BullyContext) => timeouts.pingWait(s, overrideTimers(ctx), ''),
+      pingWait: (s: State, ctx: Context) => timeouts.pingWait(s, overrideTimers(ctx), ''),
     },
   );
 }
 
 /** Five nodes follow n5, which then crashes. */
 export const LEADER_CRASH_SCENARIO: Scenario = {
-  ...BASE_BULLY_TEST_SCENARIO,
+  ...BASE_SCENARIO,
   initial: { leader: 'n5' },
   commands: [{ atMs: 300, do: 'crash', node: 'n5' }],
 };
 
 /** Returns the ID and verdict of each violated property, such as `B1 bug`. */
-export function listViolations(run: BullyTestRun): readonly string[] {
+export function listViolations(run: TestRun): readonly string[] {
   return run
     .findings()
     .filter((finding) => finding.breach !== null)

@@ -7,16 +7,16 @@
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../../index';
-import { bullyLayer as part } from '../../protocol/handlerTable';
-import { createBullyTestRun, startScenarioRun } from '../runScenario';
-import type { BullyMessageContext, BullyState } from '../../protocol/types';
+import { layer } from '../singleNodeHarness';
+import { createTestRun, startScenarioRun } from '../runScenario';
+import type { MessageContext, State } from '../../protocol/types';
 import type { Context, ProtocolLayer } from '../../../../engine/protocol';
 import { RandomStream } from '../../../../lib/seededRandomStream';
 import { buildRunSpec } from '../../../../scenario/buildRunSpec';
 import type { Command, Scenario } from '../../../../scenario/types';
 import { properties } from '../../properties/index';
 import {
-  BASE_BULLY_TEST_SCENARIO,
+  BASE_SCENARIO,
   listViolations,
   LEADER_CRASH_SCENARIO,
   createMutantWithHandlers,
@@ -77,7 +77,7 @@ describe('when all assumptions hold', () => {
     let overlaps = 0;
     for (let seed = 0; seed < 40; seed++) {
       const run = startScenarioRun({
-        ...BASE_BULLY_TEST_SCENARIO,
+        ...BASE_SCENARIO,
         seed: String(seed),
         initial: { leader: 'n5' },
         commands: [
@@ -96,7 +96,7 @@ describe('when all assumptions hold', () => {
 describe('when assumptions are not met', () => {
   it('a partition causes an expected violation of B1, while B5 holds on each side', () => {
     const run = startScenarioRun({
-      ...BASE_BULLY_TEST_SCENARIO,
+      ...BASE_SCENARIO,
       initial: { leader: 'n5' },
       commands: [{ atMs: 300, do: 'partition', groups: [['n1', 'n4'], ['rest']] }],
     }).to(8000);
@@ -135,7 +135,7 @@ describe('when assumptions are not met', () => {
     const seeds = Array.from({ length: 20 }, (__, i) => String(i));
     const found = seeds.flatMap((seed) => {
       const run = startScenarioRun({
-        ...BASE_BULLY_TEST_SCENARIO,
+        ...BASE_SCENARIO,
         seed,
         initial: { leader: 'n5' },
         commands,
@@ -151,7 +151,7 @@ describe('when assumptions are not met', () => {
 
   it('a pause longer than the OK timeout causes split brain, reported as an expected violation', () => {
     const run = startScenarioRun({
-      ...BASE_BULLY_TEST_SCENARIO,
+      ...BASE_SCENARIO,
       initial: { leader: 'n5' },
       commands: [
         { atMs: 300, do: 'pause', node: 'n5', forMs: 900 },
@@ -167,7 +167,7 @@ describe('when assumptions are not met', () => {
 
   it('a manually fired timeout is reported as the unmet assumption', () => {
     const run = startScenarioRun({
-      ...BASE_BULLY_TEST_SCENARIO,
+      ...BASE_SCENARIO,
       commands: [{ atMs: 5, do: 'timeout', node: 'n3', timer: 'okWait' }],
     }).to(1000);
 
@@ -189,7 +189,7 @@ describe('timeouts changed during a run', () => {
 
   it('a timeout shorter than a round trip causes an expected violation of B7 in the Garcia-Molina variant', () => {
     const run = startScenarioRun({
-      ...BASE_BULLY_TEST_SCENARIO,
+      ...BASE_SCENARIO,
       params: garciaMolina,
       network,
       initial: { leader: 'n5' },
@@ -206,7 +206,7 @@ describe('timeouts changed during a run', () => {
     const restoreTimeout: Command = { atMs: 1000, do: 'set', params: { okWaitMs: 50 } };
     const commands = [...shorter, restoreTimeout];
     const run = startScenarioRun({
-      ...BASE_BULLY_TEST_SCENARIO,
+      ...BASE_SCENARIO,
       network,
       initial: { leader: 'n5' },
       commands,
@@ -219,7 +219,7 @@ describe('timeouts changed during a run', () => {
     'a longer ping interval extends the allowed detection time: %j',
     (params) => {
       const run = startScenarioRun({
-        ...BASE_BULLY_TEST_SCENARIO,
+        ...BASE_SCENARIO,
         params,
         initial: { leader: 'n5' },
         commands: [
@@ -271,13 +271,13 @@ describe('each checker detects a bug', () => {
 
   it('B3: a leader that ignores COORDINATOR from a higher node never steps down', () => {
     const neverStepsDown = createMutantWithHandlers({
-      COORDINATOR: (s: BullyState, m: { leader: string }, ctx: BullyMessageContext) => {
-        if (s.leader !== ctx.self) part.on.COORDINATOR(s, m, ctx);
+      COORDINATOR: (s: State, m: { leader: string }, ctx: MessageContext) => {
+        if (s.leader !== ctx.self) layer.on.COORDINATOR(s, m, ctx);
       },
     });
     const run = startScenarioRun(
       {
-        ...BASE_BULLY_TEST_SCENARIO,
+        ...BASE_SCENARIO,
         initial: { leader: 'n4' },
         commands: [
           { atMs: 100, do: 'crash', node: 'n5' },
@@ -295,7 +295,7 @@ describe('each checker detects a bug', () => {
     const neverSuspects = createMutantWithHandlers({}, { pingWait: () => undefined });
     const run = startScenarioRun(
       {
-        ...BASE_BULLY_TEST_SCENARIO,
+        ...BASE_SCENARIO,
         initial: { leader: 'n5' },
         commands: [{ atMs: 300, do: 'partition', groups: [['n1', 'n2'], ['rest']] }],
       },
@@ -310,8 +310,8 @@ describe('each checker detects a bug', () => {
 
   it('B6: an extra OK breaks the message count', () => {
     const twice = createMutantWithHandlers({
-      ELECTION: (s: BullyState, m: object, ctx: BullyMessageContext) => {
-        part.on.ELECTION(s, m, ctx);
+      ELECTION: (s: State, m: object, ctx: MessageContext) => {
+        layer.on.ELECTION(s, m, ctx);
         const lowest = ctx.all.find((id) => id !== ctx.self && ctx.rank(id) < ctx.rank(ctx.from));
         if (lowest !== undefined) ctx.send(lowest, { type: 'OK' });
       },
@@ -326,7 +326,7 @@ describe('each checker detects a bug', () => {
 describe('mark and rewind', () => {
   it('a rewound checker reports the same results when the steps are replayed', () => {
     const scenario: Scenario = {
-      ...BASE_BULLY_TEST_SCENARIO,
+      ...BASE_SCENARIO,
       initial: { leader: 'n5' },
       network: { delayMs: 10, links: { 'n4>n3': { delayMs: 60 } } },
       commands: [
@@ -336,7 +336,7 @@ describe('mark and rewind', () => {
         { atMs: 1500, do: 'partition', groups: [['n1', 'n2'], ['rest']] },
       ],
     };
-    const run = createBullyTestRun(buildRunSpec(scenario, bully)).to(6000);
+    const run = createTestRun(buildRunSpec(scenario, bully)).to(6000);
     const results = run.findings();
     expect(results.some((finding) => finding.breach !== null)).toBe(true);
 
@@ -389,7 +389,7 @@ describe('the Garcia-Molina variant', () => {
   it('lists only the properties that apply to each variant', () => {
     const listed = (params: object): readonly string[] =>
       startScenarioRun({
-        ...BASE_BULLY_TEST_SCENARIO,
+        ...BASE_SCENARIO,
         params: { ...params },
         initial: { leader: 'n5' },
       })
@@ -422,7 +422,7 @@ describe('the Garcia-Molina variant', () => {
     const changed = { ...variant, kinds: { replica: { ...kind, parts: { bully: twice } } } };
     const run = startScenarioRun(
       {
-        ...BASE_BULLY_TEST_SCENARIO,
+        ...BASE_SCENARIO,
         params: garciaMolina,
         initial: { leader: 'n5' },
         commands: [{ atMs: 300, do: 'crash', node: 'n5' }],

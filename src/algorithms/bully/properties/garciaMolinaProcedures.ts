@@ -3,35 +3,23 @@
  * B9). The check inspects states and messages, and does not trust the rule IDs that handlers
  * report.
  */
-import type {
-  RemoteCallMessage,
-  AreYouNormalReply,
-  GarciaMolinaParams,
-  GarciaMolinaState,
-} from '../protocol/types';
-import type { Fact, NodeId, Step, Micros } from '../../../engine/protocol';
+import type { NodeId, Step } from '../../../engine/protocol';
 import { formatClause } from '../../../lib/nodeNames';
-import {
-  createViolation,
-  createRewindableMap,
-  createStatefulChecker,
-} from '../../../properties/rewindableState';
+import { defineProperty } from '../../../properties/defineProperty';
+import { createRewindableMap } from '../../../properties/rewindableState';
 import type { RewindableMap } from '../../../properties/rewindableState';
-import type { Violation, Property, CheckerRunInfo } from '../../../properties/types';
-import {
-  isDeliveryOf,
-  restrictToBullyVariant,
-  getMessageRecipients,
-  getGarciaMolinaTransition,
-} from './stateAccessors';
+import { readNodeTransition } from '../../../properties/stepAccessors';
+import type { NodeTransition } from '../../../properties/stepAccessors';
+import type { AreYouNormalReply, Call, Params, State } from '../protocol/garcia-molina/types';
+import { getRecipients, isDeliveryOf, isGarciaMolina } from './stateAccessors';
+import type { PendingReply, Rank, RuleViolation } from './stateAccessors';
 
-type Transition = NonNullable<ReturnType<typeof getGarciaMolinaTransition>>;
-type Rank = CheckerRunInfo['rank'];
+type Transition = NodeTransition<State>;
 
 /** True if the step handles the reply to the node's pending call. */
-function isExpectedReply(step: Step, before: GarciaMolinaState, type: string): boolean {
+function isExpectedReply(step: Step, before: State, type: string): boolean {
   if (!isDeliveryOf(step, type) || before.stage === null) return false;
-  const { call } = step.message as unknown as RemoteCallMessage;
+  const { call } = step.message as unknown as Call;
   return call === before.call && step.from === before.calling[0];
 }
 
@@ -57,88 +45,60 @@ function checkCalledAllNodes(
   step: Step,
   { node, before, after }: Transition,
   called: RewindableMap<NodeId, readonly NodeId[]>,
-): Violation | null {
+): RuleViolation {
   const isNew = after.c === node && before.c !== node && step.event.kind !== 'start';
-  const isAnnouncing = after.c === node && getMessageRecipients(step, 'NewCoordinator').length > 0;
+  const isAnnouncing = after.c === node && getRecipients(step, 'NewCoordinator').length > 0;
   if (!isNew && !(isAnnouncing && before.stage === 'halting')) return null;
   if (after.h !== node)
-    return createViolation(
-      step,
-      formatClause`${node} became the coordinator without halting itself (h = ${after.h ?? 'none'})`,
-      [node],
-    );
+    return formatClause`${node} became the coordinator without halting itself (h = ${after.h ?? 'none'})`;
   const calledNodes = called.get(node) ?? [];
   const uncalledNode = step.world.candidates.find((id) => id !== node && !calledNodes.includes(id));
   if (uncalledNode === undefined) return null;
-  return createViolation(
-    step,
-    formatClause`${node} became the coordinator without calling ${uncalledNode}`,
-    [node, uncalledNode],
-  );
+  const why = formatClause`${node} became the coordinator without calling ${uncalledNode}`;
+  return { why, nodes: [node, uncalledNode] };
 }
 
 /** A candidate must abandon its election when a higher node replies. */
-function checkYieldsToHigherNode(
-  step: Step,
-  { node, before, after }: Transition,
-): Violation | null {
+function checkYieldsToHigherNode(step: Step, { node, before, after }: Transition): RuleViolation {
   const hasHigherReply =
     before.stage === 'higher' && isExpectedReply(step, before, 'AreYouThereReply');
   if (!hasHigherReply || (after.stage === null && after.s === before.s)) return null;
-  return createViolation(
-    step,
-    formatClause`${node} continued its election even though ${step.from ?? ''} replied to AreYouThere`,
-    [node],
-  );
+  return formatClause`${node} continued its election even though ${step.from ?? ''} replied to AreYouThere`;
 }
 
 /**
  * Checks that a node stops when it receives Halt. Afterward it may accept only the sender as
  * coordinator, and a task only from its coordinator.
  */
-function checkObeysHaltingNode(step: Step, { node, before, after }: Transition): Violation | null {
+function checkObeysHaltingNode(step: Step, { node, before, after }: Transition): RuleViolation {
   const { from } = step;
   if (step.event.kind === 'start') return null;
   const isNew = after.c !== before.c && after.c !== null && after.c !== node;
   const mayAccept =
     isDeliveryOf(step, 'NewCoordinator') && before.h === from && before.s === 'ELECTION';
-  if (isNew && !(mayAccept && after.c === from)) {
-    return createViolation(
-      step,
-      formatClause`${node} accepted ${after.c ?? ''} as coordinator without having been halted by that node`,
-      [node],
-    );
-  }
+  if (isNew && !(mayAccept && after.c === from))
+    return formatClause`${node} accepted ${after.c ?? ''} as coordinator without having been halted by that node`;
   const becomesNormal = after.s === 'NORMAL' && before.s !== 'NORMAL' && after.c !== node;
   const mayBecomeNormal =
     isDeliveryOf(step, 'Ready') && before.c === from && before.s === 'REORGANIZATION';
   if (becomesNormal && !mayBecomeNormal)
-    return createViolation(
-      step,
-      formatClause`${node} entered the NORMAL state without a task from its coordinator`,
-      [node],
-    );
+    return formatClause`${node} entered the NORMAL state without a task from its coordinator`;
   if (!isDeliveryOf(step, 'Halt')) return null;
   const yields = after.s === 'ELECTION' && after.h === from && after.c === null;
-  return yields
-    ? null
-    : createViolation(
-        step,
-        formatClause`${node} received Halt from ${from ?? ''} but did not stop`,
-        [node],
-      );
+  return yields ? null : formatClause`${node} received Halt from ${from ?? ''} but did not stop`;
 }
 
 /** The type of a reply is the type of its call followed by `Reply`. */
 const CALL_TYPES = ['AreYouThere', 'AreYouNormal', 'Halt', 'NewCoordinator', 'Ready'];
 
 /** A node must reply to every call immediately and report its state truthfully. */
-function checkRepliesCorrectly(step: Step, { node, before }: Transition): Violation | null {
+function checkRepliesCorrectly(step: Step, { node, before }: Transition): RuleViolation {
   const type = CALL_TYPES.find((callType) => isDeliveryOf(step, callType));
   const { from } = step;
   if (type === undefined || from === null) return null;
-  if (!getMessageRecipients(step, `${type}Reply`).includes(from)) {
-    return createViolation(step, formatClause`${node} did not reply to ${from}`, [node, from]);
+  if (!getRecipients(step, `${type}Reply`).includes(from)) {
+    const why = formatClause`${node} did not reply to ${from}`;
+    return { why, nodes: [node, from] };
   }
   if (type !== 'AreYouNormal') return null;
   const isMisreported = step.effects.some((effect) => {
@@ -147,82 +107,54 @@ function checkRepliesCorrectly(step: Step, { node, before }: Transition): Violat
     return normal !== (before.s === 'NORMAL');
   });
   return isMisreported
-    ? createViolation(step, formatClause`${node} misreported its state in reply to AreYouNormal`, [
-        node,
-      ])
+    ? formatClause`${node} misreported its state in reply to AreYouNormal`
     : null;
 }
 
-/**
- * Halt may be sent only to lower nodes, and NewCoordinator and Ready only to nodes that have
- * halted.
- */
-function checkRecipients(step: Step, { node, after }: Transition, rank: Rank): Violation | null {
-  const up = getMessageRecipients(step, 'Halt').find((to) => rank(to) > rank(node));
-  if (up !== undefined)
-    return createViolation(step, formatClause`${node} sent Halt to ${up}, which has a higher ID`, [
-      node,
-      up,
-    ]);
-  const notified = [
-    ...getMessageRecipients(step, 'NewCoordinator'),
-    ...getMessageRecipients(step, 'Ready'),
-  ];
+/** Halt may be sent only to lower nodes, and NewCoordinator and Ready only to nodes that have halted. */
+function checkRecipients(step: Step, { node, after }: Transition, rank: Rank): RuleViolation {
+  const higher = getRecipients(step, 'Halt').find((to) => rank(to) > rank(node));
+  if (higher !== undefined) {
+    const why = formatClause`${node} sent Halt to ${higher}, which has a higher ID`;
+    return { why, nodes: [node, higher] };
+  }
+  const notified = [...getRecipients(step, 'NewCoordinator'), ...getRecipients(step, 'Ready')];
   const unhaltedNode = notified.find((to) => !after.up.includes(to));
   if (unhaltedNode === undefined) return null;
-  return createViolation(
-    step,
-    formatClause`${node} acted as coordinator of ${unhaltedNode} without halting it first`,
-    [node, unhaltedNode],
-  );
+  const why = formatClause`${node} acted as coordinator of ${unhaltedNode} without halting it first`;
+  return { why, nodes: [node, unhaltedNode] };
 }
 
 /** A coordinator that learns that a node is not NORMAL must start an election. */
-function checkElectsIfNotNormal(step: Step, { node, before }: Transition): Violation | null {
+function checkElectsIfNotNormal(step: Step, { node, before }: Transition): RuleViolation {
   if (!isExpectedReply(step, before, 'AreYouNormalReply')) return null;
   const { normal } = step.message as unknown as AreYouNormalReply;
   if (normal || step.effects.some((effect) => effect.do === 'attempt')) return null;
-  return createViolation(
-    step,
-    formatClause`${node} learned that ${step.from ?? ''} is not in the NORMAL state but did not start an election`,
-    [node],
-  );
+  return formatClause`${node} learned that ${step.from ?? ''} is not in the NORMAL state but did not start an election`;
 }
 
 /** Returns the timer that must be running in this state, so that the node never waits forever. */
-function getExpectedTimer({ stage, s, c }: GarciaMolinaState, node: NodeId): string {
+function getExpectedTimer({ stage, s, c }: State, node: NodeId): string {
   if (stage !== null) return stage === 'asking' ? 'pingWait' : 'callWait';
   if (s === 'ELECTION' || (c === node && s === 'REORGANIZATION')) return 'coordWait';
   return c === node ? 'check' : 'silence';
 }
 
-function checkTimerIsRunning(step: Step, { node, after }: Transition): Violation | null {
+function checkTimerIsRunning(step: Step, { node, after }: Transition): RuleViolation {
   const expectedTimer = getExpectedTimer(after, node);
   if (expectedTimer === 'check' && step.world.candidates.length === 1) return null;
   // Under textbook timing, only a pending call has a timer.
-  if (after.stage === null && (step.params as GarciaMolinaParams).waitsToStart) return null;
+  if (after.stage === null && (step.params as Params).waitsToStart) return null;
   if (step.world.node(node).timers.some(({ name }) => name === expectedTimer)) return null;
-  return createViolation(
-    step,
-    formatClause`${node} will wait forever because its ${expectedTimer} timer is not running`,
-    [node],
-  );
+  return formatClause`${node} will wait forever because its ${expectedTimer} timer is not running`;
 }
 
-/** The local time at which a node made a call, and how long it must wait for the reply. */
-interface PendingCall {
-  readonly localUs: Micros;
-  readonly waitUs: Micros;
-}
-
-/**
- * A node must wait for the full call timeout before giving up, unless the timer is fired manually.
- */
+/** A node must wait for the full call timeout before giving up, unless the timer is fired manually. */
 function checkFullTimeoutElapsed(
   step: Step,
   { node, before }: Transition,
-  pendingCalls: RewindableMap<NodeId, PendingCall>,
-): Violation | null {
+  pendingCalls: RewindableMap<NodeId, PendingReply>,
+): RuleViolation {
   const { event } = step;
   const pending = pendingCalls.get(node);
   const isEnd = event.kind === 'timer' && event.timer?.name === 'callWait';
@@ -230,57 +162,53 @@ function checkFullTimeoutElapsed(
   if (!isEnd || !isOpen || step.byHand || pending === undefined) return null;
   const waitedUs = step.world.node(node).clock.localUs - pending.localUs;
   if (waitedUs >= pending.waitUs) return null;
-  const why = formatClause`${node} gave up on a call after only ${waitedUs / 1000} ms instead of ${pending.waitUs / 1000} ms`;
-  return createViolation(step, why, [node]);
+  return formatClause`${node} gave up on a call after only ${waitedUs / 1000} ms instead of ${pending.waitUs / 1000} ms`;
 }
 
 function trackPendingCalls(
   step: Step,
   { node, after }: Transition,
-  pendingCalls: RewindableMap<NodeId, PendingCall>,
+  pendingCalls: RewindableMap<NodeId, PendingReply>,
 ): void {
   const calls = step.effects.some(
     (effect) => effect.do === 'send' && CALL_TYPES.includes(effect.message.type),
   );
   if (after.stage === null || step.event.kind === 'start') pendingCalls.delete(node);
   else if (calls) {
-    const { okWaitUs } = step.params as GarciaMolinaParams;
+    const { okWaitUs } = step.params as Params;
     pendingCalls.set(node, { localUs: step.world.node(node).clock.localUs, waitUs: okWaitUs });
   }
 }
 
-export const garciaMolinaProceduresProperty: Property = restrictToBullyVariant('original', {
+export const followsProcedures = defineProperty({
   id: 'B9',
-  kind: 'MUST',
   isInternal: true,
   claim:
     'No node becomes the coordinator until it has checked every higher node and halted every lower node.',
-  assumes: '',
   source: 'Garcia-Molina 1982, procedures of the Bully algorithm',
-  start: ({ rank }) => {
-    const called = createRewindableMap<NodeId, readonly NodeId[]>();
-    const pendingCalls = createRewindableMap<NodeId, PendingCall>();
-    const forget = (fact: Fact): void => {
+  appliesTo: (run) => isGarciaMolina(run.params),
+  memory: ({ rank }) => ({
+    rank,
+    called: createRewindableMap<NodeId, readonly NodeId[]>(),
+    pendingCalls: createRewindableMap<NodeId, PendingReply>(),
+  }),
+  holds(step, { rank, called, pendingCalls }, facts) {
+    for (const fact of facts) {
       if (fact.fact === 'crashed' || fact.fact === 'clock') pendingCalls.delete(fact.node);
-    };
-    return createStatefulChecker([called, pendingCalls], {
-      see: (step, facts) => {
-        facts.forEach(forget);
-        const transition = getGarciaMolinaTransition(step);
-        if (transition === null) return null;
-        trackCalledNodes(step, transition.node, called);
-        const found =
-          checkCalledAllNodes(step, transition, called) ??
-          checkYieldsToHigherNode(step, transition) ??
-          checkObeysHaltingNode(step, transition) ??
-          checkRepliesCorrectly(step, transition) ??
-          checkRecipients(step, transition, rank) ??
-          checkElectsIfNotNormal(step, transition) ??
-          checkFullTimeoutElapsed(step, transition, pendingCalls) ??
-          checkTimerIsRunning(step, transition);
-        trackPendingCalls(step, transition, pendingCalls);
-        return found;
-      },
-    });
+    }
+    const transition = readNodeTransition<State>(step);
+    if (transition === null) return true;
+    trackCalledNodes(step, transition.node, called);
+    const violation =
+      checkCalledAllNodes(step, transition, called) ??
+      checkYieldsToHigherNode(step, transition) ??
+      checkObeysHaltingNode(step, transition) ??
+      checkRepliesCorrectly(step, transition) ??
+      checkRecipients(step, transition, rank) ??
+      checkElectsIfNotNormal(step, transition) ??
+      checkFullTimeoutElapsed(step, transition, pendingCalls) ??
+      checkTimerIsRunning(step, transition);
+    trackPendingCalls(step, transition, pendingCalls);
+    return violation ?? true;
   },
 });

@@ -3,12 +3,12 @@
  * each.
  */
 import { describe, expect, it } from 'vitest';
-import { bullyLayer as part } from '../../protocol/handlerTable';
+import { layer } from '../singleNodeHarness';
 import { startScenarioRun } from '../runScenario';
-import type { BullyContext, BullyMessageContext, BullyState } from '../../protocol/types';
+import type { Context, MessageContext, State } from '../../protocol/types';
 import type { Command } from '../../../../scenario/types';
 import {
-  BASE_BULLY_TEST_SCENARIO,
+  BASE_SCENARIO,
   listViolations,
   LEADER_CRASH_SCENARIO,
   createMutantWithHandlers,
@@ -28,7 +28,7 @@ describe('violations of each B4 rule', () => {
 
   it('B4: detects a node that accepts a lower coordinator', () => {
     const acceptsAnyLeader = createMutantWithHandlers({
-      COORDINATOR: (s: BullyState, m: { leader: string }, ctx: BullyMessageContext) => {
+      COORDINATOR: (s: State, m: { leader: string }, ctx: MessageContext) => {
         s.status = 'normal';
         s.leader = m.leader;
         ctx.believes(m.leader, 1);
@@ -36,7 +36,7 @@ describe('violations of each B4 rule', () => {
     });
     const run = startScenarioRun(
       {
-        ...BASE_BULLY_TEST_SCENARIO,
+        ...BASE_SCENARIO,
         params: { announceTo: 'all' },
         network: { delayMs: 30 },
         initial: { leader: 'n5' },
@@ -73,11 +73,11 @@ describe('violations of each B4 rule', () => {
 
   it('B4: detects a node that replies OK without starting an election', () => {
     const repliesOnly = createMutantWithHandlers({
-      ELECTION: (_s: BullyState, _m: object, ctx: BullyMessageContext) => ctx.reply({ type: 'OK' }),
+      ELECTION: (_s: State, _m: object, ctx: MessageContext) => ctx.reply({ type: 'OK' }),
     });
     const commands: readonly Command[] = [{ atMs: 300, do: 'timeout', node: 'n3' }];
     const run = startScenarioRun(
-      { ...BASE_BULLY_TEST_SCENARIO, initial: { leader: 'n5' }, commands },
+      { ...BASE_SCENARIO, initial: { leader: 'n5' }, commands },
       repliesOnly,
     ).to(3000);
 
@@ -88,16 +88,15 @@ describe('violations of each B4 rule', () => {
     const noPingTimeout = createMutantWithHandlers(
       {},
       {
-        ping: (s: BullyState, ctx: BullyContext) => {
+        ping: (s: State, ctx: Context) => {
           s.awaitingPong = true;
           ctx.send('n5', { type: 'PING' });
         },
       },
     );
-    const run = startScenarioRun(
-      { ...BASE_BULLY_TEST_SCENARIO, initial: { leader: 'n5' } },
-      noPingTimeout,
-    ).to(3000);
+    const run = startScenarioRun({ ...BASE_SCENARIO, initial: { leader: 'n5' } }, noPingTimeout).to(
+      3000,
+    );
 
     expect(run.finding('B4')?.why).toMatch(/is waiting for a PONG with no timeout/);
   });
@@ -106,7 +105,7 @@ describe('violations of each B4 rule', () => {
     const broadcastsElection = createMutantWithHandlers(
       {},
       {
-        pingWait: (s: BullyState, ctx: BullyContext) => {
+        pingWait: (s: State, ctx: Context) => {
           s.status = 'electing';
           ctx.setTimer('okWait', 50_000);
           ctx.broadcast({ type: 'ELECTION' });
@@ -120,13 +119,13 @@ describe('violations of each B4 rule', () => {
 
   it('B4: detects a node that ignores COORDINATOR from a lower node', () => {
     const ignoresLowerLeader = createMutantWithHandlers({
-      COORDINATOR: (s: BullyState, m: { leader: string }, ctx: BullyMessageContext) => {
-        if (ctx.rank(m.leader) > ctx.rank(ctx.self)) part.on.COORDINATOR(s, m, ctx);
+      COORDINATOR: (s: State, m: { leader: string }, ctx: MessageContext) => {
+        if (ctx.rank(m.leader) > ctx.rank(ctx.self)) layer.on.COORDINATOR(s, m, ctx);
       },
     });
     const run = startScenarioRun(
       {
-        ...BASE_BULLY_TEST_SCENARIO,
+        ...BASE_SCENARIO,
         params: { announceTo: 'all' },
         network: { delayMs: 10, links: { 'n5>n3': { delayMs: 90 }, 'n4>n3': { delayMs: 90 } } },
         initial: { leader: 'n5' },

@@ -4,7 +4,7 @@
  */
 import type { Context, MessageContext } from '../../../engine/protocol';
 import { garciaMolinaMutants } from './mutantsGarciaMolina';
-import * as bugs from './bugs';
+import * as bugs from '../fuzz/bugs';
 import type { Mutant } from '../../../fuzz/mutation/types';
 import {
   overrideHandlerContext,
