@@ -60,13 +60,14 @@ export function findStaleServerCause(params: RaftParams, faultStats: FaultStats)
   return isSlow ? 'messages or disk writes were too slow for the Raft election timeout' : '';
 }
 
-/** If a leader took this step, checks that no other live candidate believes it is the leader. */
+/** If a leader took this step, checks that no other live node among `candidates` believes it is the leader. */
 export function checkSingleLeader(
   step: Step,
+  candidates: readonly NodeId[],
 ): true | { readonly why: string; readonly nodes: readonly NodeId[] } {
   type Client = { readonly role?: string };
   if (readNodeTransitionOfKind<Client>(step, 'candidate')?.after.role !== 'leader') return true;
-  const nodes = step.world.candidates.filter((id) => {
+  const nodes = candidates.filter((id) => {
     const { up, state } = step.world.node(id);
     return up && (state as Client).role === 'leader';
   });

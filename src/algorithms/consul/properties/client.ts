@@ -106,7 +106,9 @@ export const singleLeader = defineProperty({
   assumes:
     '“careful” is on, so a leader steps down when it cannot renew its session. Clocks run at similar rates, no node pauses for long, and no server is partitioned.',
   source: 'consul docs, sessions: the TTL is a lower bound, and the server waits twice as long',
-  holds: checkSingleLeader,
+  // The run may be evaluated again for only some of the candidates.
+  memory: ({ candidates }) => ({ candidates }),
+  holds: (step, { candidates }) => checkSingleLeader(step, candidates),
   findUnmetAssumption: (_memory, faultStats, world) =>
     explainForAnyParams(listParamSets<Params>(world), (params) =>
       findSplitBrainCause(faultStats, params, world),

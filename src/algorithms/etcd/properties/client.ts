@@ -141,7 +141,7 @@ export const singleLeader = defineProperty({
   memory: () => ({ unaware: createRewindableValue<NodeId | null>(null) }),
   holds(step, { unaware }) {
     recordUnawareClient(unaware, step);
-    const outcome = checkSingleLeader(step);
+    const outcome = checkSingleLeader(step, step.world.candidates);
     if (outcome === true) return true;
     // A client's session may have ended before this checker started.
     unaware.now ??= outcome.nodes.find((id) => isSessionDone(step.world, id)) ?? null;
