@@ -171,7 +171,7 @@ describe('the determinism rules', () => {
   const keyed = ['engine', 'algorithms/raft/index.ts'].map((location) =>
     addSnippet(location, keys),
   );
-  const unkeyed = ['algorithms/raft/presentation/visuals.ts', 'scenario'].map((location) =>
+  const unkeyed = ['algorithms/raft/presentation/index.ts', 'scenario'].map((location) =>
     addSnippet(location, keys),
   );
   it('reject Object.keys in the engine and handlers, but not in presentation code', () => {

@@ -53,3 +53,16 @@ export interface ParamSpec {
    */
   readonly help: string;
 }
+
+/**
+ * Published measurements to compare with a sweep over one parameter. An algorithm exports them as
+ * `publishedCurves` from `presentation/publishedCurves.ts`.
+ */
+export interface PublishedCurve {
+  readonly param: string;
+  readonly measure: 'downtimeMs';
+  /** A sentence that names the source and the setup for which the curve is valid. */
+  readonly description: string;
+  /** The measured `value` for each value of the parameter. */
+  readonly points: readonly { readonly at: Json; readonly value: number }[];
+}

@@ -1,38 +1,23 @@
-/**
- * Published measurements to compare with a parameter sweep. Each curve is valid only
- * for the setup described with it.
- */
-import type { Json } from '../engine/protocol';
+/** Finds the published measurements that an algorithm declares, to compare with a parameter sweep. */
+import type { Json, PublishedCurve } from '../engine/protocol';
+import { findModuleByFolderId } from '../lib/findGlobbedModule';
 import type { Scenario } from '../scenario/types';
 
-export interface PublishedReferenceCurve {
-  readonly id: 'raftFigure16';
-  readonly measure: 'downtimeMs';
-  /** Returns the curve's value for a swept value, or null if the curve has none. */
-  readonly at: (value: Json) => number | null;
-}
-
-/**
- * Median downtime in milliseconds by election timeout range, from the upper graph of Figure 16 in
- * the extended Raft paper. Read from `leaderelection/benchmarks-randomness.svg` in
- * github.com/ongardie/dissertation (1,000 crashes each).
- */
-const FIGURE_16: { readonly [range: string]: number } = {
-  '[150,151]': 1199,
-  '[150,155]': 287,
-  '[150,175]': 141,
-  '[150,200]': 147,
-  '[150,300]': 171,
-};
+const files = import.meta.glob<{ readonly publishedCurves: readonly PublishedCurve[] }>(
+  '../algorithms/*/presentation/publishedCurves.ts',
+  { eager: true },
+);
 
 /** Returns the curves that apply to a sweep of this scenario over the parameter `over`. */
 export function findPublishedReferenceCurves(
   { algorithm }: Scenario,
   over: string,
-): readonly PublishedReferenceCurve[] {
-  if (algorithm === 'raft' && over === 'electionTimeoutMs') {
-    const at = (value: Json): number | null => FIGURE_16[JSON.stringify(value)] ?? null;
-    return [{ id: 'raftFigure16', measure: 'downtimeMs', at }];
-  }
-  return [];
+): readonly PublishedCurve[] {
+  const curves = findModuleByFolderId(files, algorithm)?.publishedCurves ?? [];
+  return curves.filter(({ param }) => param === over);
+}
+
+/** Returns the curve's value for a swept value, or null if the curve has none. */
+export function getCurveValue({ points }: PublishedCurve, swept: Json): number | null {
+  return points.find(({ at }) => JSON.stringify(at) === JSON.stringify(swept))?.value ?? null;
 }

@@ -50,7 +50,7 @@ const CASES: readonly (readonly [string, Setup, readonly Command[], readonly str
   ],
   ['ZooKeeper, stuck disk', zookeeper, [stickDisk('store-leader'), crash('leader')], ['disk']],
   ['ZooKeeper FLE, stuck disk', fle, [stickDisk('leader'), put], ['disk']],
-  ['Raft, wiped server', { algorithm: 'raft' }, [wipe('n1')], ['wipe']],
+  ['Raft, wiped server', { algorithm: 'raft' }, [wipe('n1')], ['5']],
   [
     'Kubernetes, a former leader leads again',
     { algorithm: 'kubernetes', nodes: 1, untilMs: 90_000 },

@@ -1,43 +1,41 @@
 /**
  * Raft as a protocol layer inside another algorithm's node (the host). It wraps the standalone Raft
  * layer and reports state changes to the layer above. Downcalls: `start`, `restart`, `propose`.
- * Upcalls: `role` (the leader and term) and `apply` (one committed entry). Also provides the rules
- * and presentation that a host needs.
+ * Upcalls: `role` (the leader and term) and `apply` (one committed entry).
  */
-/* oxlint-disable conclave/no-restricted-syntax -- these are lookup tables, so key order cannot affect a run */
-import { projectStepOntoEmbeddedLayer, getEmbeddedLayerWorldView } from '../../engine/embeddedView';
+import { getEmbeddedLayerWorldView, projectStepOntoEmbeddedLayer } from '../../engine/embeddedView';
 import type { EmbeddedLayerSpec } from '../../engine/embeddedView';
 import type {
-  Presentation,
-  RuleConditionTable,
-  Json,
+  ClientOperation,
+  Context,
+  LayerState,
+  LogPresentation,
+  NodeDecoration,
   NodeEnv,
   NodeId,
-  NodeDecoration,
+  Presentation,
   ProtocolLayer,
   PseudocodeRule,
+  RuleConditionTable,
   WorldView,
 } from '../../engine/protocol';
+import { mapValues } from '../../lib/mapValues';
+import { buildRuleConditionEvaluators } from '../../sdk/ruleTable';
 import { embedAlgorithm } from '../shared/embedAlgorithm';
 import type { EmbeddedAlgorithm } from '../shared/embedAlgorithm';
-import { algorithm } from './index';
-import { getListItem } from '../../lib/persistentList';
-import { membershipRules } from './presentation/membershipRules';
-import { raftLogs, raftPresentation } from './presentation/visuals';
-import { resolveRaftScenarioParams } from './protocol/params';
-import { raftLayer } from './protocol/handlerTableAndStartup';
-import { getInitialTermAndVote } from './protocol/initialTermsAndVotes';
-import { clientReadRules } from './presentation/clientReadRules';
-import { onClientRequest } from './protocol/leaderReplication';
 import { qualifyRaftLeaderInCaption } from '../shared/qualifyRaftLeaderInCaption';
-import { buildRuleConditionEvaluators } from '../../sdk/ruleTable';
-import { raftPseudocodeRules, raftRuleTable } from './presentation/rules';
-import { snapshotMessageStyles, snapshotRules } from './presentation/snapshotRules';
-import {
-  leadershipTransferMessageStyles,
-  leadershipTransferRules,
-} from './presentation/leadershipTransferRules';
-import type { RaftHandlerContext, RaftParams, RaftState } from './protocol/types';
+import { algorithm } from './index';
+import { rules } from './presentation/rules';
+import { membershipRules } from './presentation/rules/membership';
+import { readRules } from './presentation/rules/reads';
+import { snapshotRules } from './presentation/rules/snapshots';
+import { transferRules } from './presentation/rules/transfer';
+import { getInitialTermAndVote } from './protocol/initialCluster';
+import { layer } from './protocol/layer';
+import { getEntry } from './protocol/log';
+import { MESSAGES } from './protocol/messages';
+import { resolveParams } from './protocol/params';
+import type { RaftParams, RaftState, Role } from './protocol/types';
 
 /**
  * Notifies the algorithm that embeds Raft of a change of role, term or leader. `leader` is null if
@@ -45,7 +43,7 @@ import type { RaftHandlerContext, RaftParams, RaftState } from './protocol/types
  */
 export interface RoleChangeUpcall {
   readonly call: 'role';
-  readonly role: RaftState['role'];
+  readonly role: Role;
   readonly leader: NodeId | null;
   readonly term: number;
 }
@@ -61,108 +59,68 @@ export interface ApplyEntryUpcall {
   readonly command: string | null;
 }
 
-/**
- * Runs a Raft handler, then notifies the algorithm that embeds Raft of newly applied entries and
- * role changes.
- */
-function runWithUpcalls<R>(s: RaftState, ctx: RaftHandlerContext, handle: () => R): R {
+/** Runs a Raft handler, then notifies the host of newly applied entries and role changes. */
+function runWithUpcalls(state: LayerState, ctx: Context, handle: () => void): null {
+  const s = state as RaftState;
   const { role, leaderHint, lastApplied } = s;
   const { currentTerm } = s.stable;
-  const result = handle();
-  for (let i = lastApplied; i < s.lastApplied; i++) {
-    const entry = getListItem(s.stable.log, i);
+  handle();
+  for (let index = lastApplied + 1; index <= s.lastApplied; index++) {
+    const entry = getEntry(s.stable.log, index);
     if (entry === undefined) break;
-    ctx.up({ call: 'apply', index: i + 1, term: entry.term, command: entry.command });
+    ctx.up({ call: 'apply', index, term: entry.term, command: entry.command });
   }
   if (role !== s.role || leaderHint !== s.leaderHint || currentTerm !== s.stable.currentTerm) {
     ctx.up({ call: 'role', role: s.role, leader: s.leaderHint, term: s.stable.currentTerm });
   }
-  return result;
+  return null;
 }
 
-type Handlers = ProtocolLayer['on'];
-type Timeouts = ProtocolLayer['timeouts'];
-type Call = (s: never, call: never, ctx: never) => Json;
+// The host handles the scenario's initial state, requests and actions. It does not use leadership
+// transfer, snapshots or leader leases.
+const { onInitialState: _initial, onRequest: _request, actions: _actions, ...baseLayer } = layer;
+const { TimeoutNow: _transfer, InstallSnapshot: _snapshot, ...messages } = MESSAGES;
 
-function wrapMessageHandlers(on: Handlers): Handlers {
-  return Object.fromEntries(
-    Object.entries(on).map(([type, handle]) => [
-      type,
-      (s: RaftState, m: object, ctx: RaftHandlerContext) =>
-        runWithUpcalls(s, ctx, () => handle(s, m, ctx as never)),
-    ]),
-  ) as Handlers;
-}
-
-function wrapTimerHandlers(timeouts: Timeouts): Timeouts {
-  return Object.fromEntries(
-    Object.entries(timeouts).map(([name, handle]) => [
-      name,
-      (s: RaftState, ctx: RaftHandlerContext, key: string) =>
-        runWithUpcalls(s, ctx, () => handle(s, ctx, key)),
-    ]),
-  ) as Timeouts;
-}
-
-/**
- * Algorithms that embed Raft do not use leadership transfer, snapshots or leader leases, so those
- * messages and timers are left out.
- */
-const messages = Object.fromEntries(
-  Object.entries(raftLayer.messages).filter(
-    ([type]) => !(type in leadershipTransferMessageStyles || type in snapshotMessageStyles),
-  ),
-);
-const timers = raftLayer.timers.filter((name) => name !== 'transfer' && name !== 'lease');
-const {
-  onInitialState: _seat,
-  onRequest: _request,
-  actions: _actions,
-  ...baseLayer
-} = raftLayer as ProtocolLayer;
-
-/** The functions that the algorithm embedding Raft can call through `ctx.down`. */
-const calls: { readonly [name: string]: Call } = {
-  start: (s: RaftState, _call: object, ctx: RaftHandlerContext) => {
-    runWithUpcalls(s, ctx, () => raftLayer.onStart(s, ctx));
-    return null;
-  },
-  restart: (s: RaftState, _call: object, ctx: RaftHandlerContext) => {
-    runWithUpcalls(s, ctx, () => raftLayer.onRestart(s, ctx));
-    return null;
-  },
-  /** Appends a command and returns its log index, or null if this server is not the leader. */
-  propose: (s: RaftState, { command }: { command: object }, ctx: RaftHandlerContext) => {
-    if (s.role !== 'leader') return null;
-    const index = s.stable.log.length + 1;
-    // The log can store any JSON command, but Raft's request type does not cover the embedding
-    // algorithm's commands, hence the cast.
-    runWithUpcalls(s, ctx, () => onClientRequest(s, command as never, ctx));
-    return index;
-  },
-};
-
-/**
- * Raft packaged for use inside another algorithm. That algorithm must list it as a node's innermost
- * protocol layer, named `raft`.
- */
 export const embeddedRaftLayer: ProtocolLayer = {
   ...baseLayer,
   messages,
-  timers,
+  timers: layer.timers.filter((name) => name !== 'transfer' && name !== 'lease'),
   loadInitialDisk: (s: RaftState, initial, env: NodeEnv<RaftParams>) => {
     Object.assign(s.stable, getInitialTermAndVote(initial, env, env.self));
   },
-  on: wrapMessageHandlers(raftLayer.on as Handlers),
-  timeouts: wrapTimerHandlers(raftLayer.timeouts as Timeouts),
-  calls: calls as NonNullable<ProtocolLayer['calls']>,
+  on: mapValues(
+    layer.on,
+    (handle): ProtocolLayer['on'][string] =>
+      (s, m, ctx) =>
+        runWithUpcalls(s, ctx, () => handle(s, m, ctx)),
+  ),
+  timeouts: mapValues(
+    layer.timeouts,
+    (handle): ProtocolLayer['timeouts'][string] =>
+      (s, ctx, key) =>
+        runWithUpcalls(s, ctx, () => handle(s, ctx, key)),
+  ),
+  calls: {
+    start: (s, _call, ctx) => runWithUpcalls(s, ctx, () => layer.onStart(s, ctx)),
+    restart: (s, _call, ctx) => runWithUpcalls(s, ctx, () => layer.onRestart(s, ctx)),
+    /** Appends a command and returns its log index, or null if this server is not the leader. */
+    propose: (s, call, ctx) => {
+      const { role, stable } = s as RaftState;
+      if (role !== 'leader') return null;
+      const index = stable.log.length + 1;
+      // The log can store any JSON command, but Raft's request type does not cover the host's
+      // commands, hence the cast.
+      runWithUpcalls(s, ctx, () => layer.onRequest?.(s, call['command'] as ClientOperation, ctx));
+      return index;
+    },
+  },
 };
 
 /**
  * Extracts Raft's parameters from the parameters of an algorithm that embeds Raft. That algorithm
  * must use Raft's parameter names, such as `electionTimeoutMs`.
  */
-export const resolveRaftParams = resolveRaftScenarioParams;
+export const resolveRaftParams = resolveParams;
 
 /** Declares that nodes of the given kind run Raft as their second protocol layer. */
 export function createRaftEmbedding(kind: string): EmbeddedLayerSpec {
@@ -193,19 +151,13 @@ export function findEmbeddedRaftLeader(
   return best?.node ?? null;
 }
 
-const PREFIX = 'raft:';
-
 /**
  * Raft rules that never apply when Raft is embedded in another algorithm. They cover initial state,
  * leadership transfer, membership changes, log compaction, reads and leader leases.
  */
-const UNUSED_RULES: ReadonlySet<string> = new Set([
-  ...Object.keys({
-    ...leadershipTransferRules,
-    ...clientReadRules,
-    ...membershipRules,
-    ...snapshotRules,
-  }),
+const UNUSED_RULES = [
+  // oxlint-disable-next-line conclave/no-restricted-syntax -- only membership in this list matters
+  ...Object.keys({ ...transferRules, ...readRules, ...membershipRules, ...snapshotRules }),
   'ST2',
   'CR2',
   'CR3',
@@ -213,7 +165,7 @@ const UNUSED_RULES: ReadonlySet<string> = new Set([
   'LL2',
   'PV4',
   'PV7',
-]);
+];
 
 /** Packages Raft to run in the nodes of this kind, below their own layer. */
 export function embedRaft(kind: string): EmbeddedAlgorithm {
@@ -221,18 +173,23 @@ export function embedRaft(kind: string): EmbeddedAlgorithm {
     spec: createRaftEmbedding(kind),
     layer: embeddedRaftLayer,
     title: 'Raft',
-    unusedRules: [...UNUSED_RULES],
+    unusedRules: UNUSED_RULES,
     reword: (text, key) => qualifyRaftLeaderInCaption(key, text),
   });
 }
+
+// The exports below are for hosts that do not use `embedRaft`.
+/* oxlint-disable conclave/no-restricted-syntax -- these are lookup tables, so key order cannot affect a run */
+const PREFIX = 'raft:';
+const own = algorithm.presentation;
 
 /**
  * Returns Raft's pseudocode rules for an algorithm that embeds Raft. Each rule ID is prefixed with
  * the path of the Raft layer.
  */
 export function getEmbeddedRaftRules(): readonly PseudocodeRule[] {
-  return raftPseudocodeRules
-    .filter(({ id }) => !UNUSED_RULES.has(id))
+  return algorithm.rules
+    .filter(({ id }) => !UNUSED_RULES.includes(id))
     .map((rule) => ({ ...rule, id: PREFIX + rule.id, group: `Raft: ${rule.group}` }));
 }
 
@@ -242,8 +199,8 @@ export function getEmbeddedRaftRules(): readonly PseudocodeRule[] {
  */
 export function getEmbeddedRaftRuleConditions(embedding: EmbeddedLayerSpec): RuleConditionTable {
   return Object.fromEntries(
-    Object.entries(buildRuleConditionEvaluators(raftRuleTable))
-      .filter(([id]) => !UNUSED_RULES.has(id))
+    Object.entries(buildRuleConditionEvaluators(rules))
+      .filter(([id]) => !UNUSED_RULES.includes(id))
       .map(([id, evaluate]) => [
         PREFIX + id,
         (step: Parameters<typeof evaluate>[0]) =>
@@ -259,26 +216,26 @@ export function getEmbeddedRaftRuleConditions(embedding: EmbeddedLayerSpec): Rul
 export function createEmbeddedRaftPresentation(embedding: EmbeddedLayerSpec) {
   const key = (text: string): string => `raft.${text}`;
   const sentences: { [rule: string]: Presentation['sentences'][string] } = {};
-  for (const [id, buildCaption] of Object.entries(raftPresentation.sentences)) {
-    if (UNUSED_RULES.has(id)) continue;
+  for (const [id, buildCaption] of Object.entries(own.sentences)) {
+    if (UNUSED_RULES.includes(id)) continue;
     sentences[PREFIX + id] = (step) => {
       const caption = buildCaption(projectStepOntoEmbeddedLayer(step, embedding));
       return caption === null ? null : { ...caption, key: key(caption.key) };
     };
   }
   const messages: { [type: string]: Presentation['messages'][string] } = {};
-  for (const [type, getStyle] of Object.entries(raftPresentation.messages)) {
+  for (const [type, getStyle] of Object.entries(own.messages)) {
     messages[`raft/${type}`] = (message) => {
       const style = getStyle({ ...message, type });
       return { ...style, word: key(style.word) };
     };
   }
   const texts: { [key: string]: string } = {};
-  for (const [name, text] of Object.entries(raftPresentation.texts.en)) {
+  for (const [name, text] of Object.entries(own.texts.en)) {
     texts[key(name)] = qualifyRaftLeaderInCaption(name, text);
   }
   const waits: { [timer: string]: Presentation['waits'][string] } = {};
-  for (const [timer, wait] of Object.entries(raftPresentation.waits)) {
+  for (const [timer, wait] of Object.entries(own.waits)) {
     const { word, arc, until } = wait;
     waits[timer] = { word: key(word), arc, ...(until !== undefined && { until: key(until) }) };
   }
@@ -287,14 +244,14 @@ export function createEmbeddedRaftPresentation(embedding: EmbeddedLayerSpec) {
     messages,
     texts,
     waits,
-    logs: { ...raftLogs, kind: embedding.kind },
+    logs: { ...(own.logs as LogPresentation), kind: embedding.kind },
     routine: (message: Parameters<Presentation['routine']>[0]): boolean =>
       message.type.startsWith('raft/') &&
-      raftPresentation.routine({ ...message, type: message.type.slice('raft/'.length) }),
+      own.routine({ ...message, type: message.type.slice('raft/'.length) }),
     variables: (state: RaftState): ReturnType<Presentation['variables']> =>
-      raftPresentation.variables(state).map((item) => ({ ...item, help: key(item.help ?? '') })),
+      own.variables(state).map((item) => ({ ...item, help: key(item.help ?? '') })),
     decorations: (world: WorldView, node: NodeId): readonly NodeDecoration[] =>
-      raftPresentation
+      own
         .decorations(world.part(node, 'raft'), getEmbeddedLayerWorldView(world, embedding), node)
         .map((item) =>
           'label' in item ? { ...item, label: key(item.label) } : item,

@@ -1,32 +1,32 @@
 /**
  * Raft (D. Ongaro, J. Ousterhout, "In Search of an Understandable Consensus Algorithm", USENIX ATC
- * 2014): leader election, log replication and the commit rule of Figure 2. Start reading at the
- * protocol layer, then the election handlers. README.md lists the guarantees and omissions.
+ * 2014): leader election, log replication and the commit rule of Figure 2. Start reading at
+ * `protocol/layer.ts`, then `protocol/election.ts`. README.md lists the guarantees and omissions.
  */
-import type { Algorithm } from '../../engine/protocol';
-import { findRaftLeaderWithQuorum, getVoterGroups } from './protocol/effectiveLeader';
-import { raftPresentation } from './presentation/visuals';
-import { RAFT_ELECTION_MESSAGES } from './protocol/messages';
-import { raftParamSpecs, resolveRaftScenarioParams } from './protocol/params';
-import { raftLayer } from './protocol/handlerTableAndStartup';
-import { buildRuleConditionEvaluators } from '../../sdk/ruleTable';
-import { raftPseudocodeRules, raftRuleTable } from './presentation/rules';
+import { defineAlgorithm } from '../../sdk/defineAlgorithm';
+import { about } from './presentation/about';
+import { presentation } from './presentation/index';
+import { rules } from './presentation/rules';
+import { findLeaderWithQuorum, getVoterGroups } from './protocol/effectiveLeader';
+import { layer } from './protocol/layer';
+import { electionMessages } from './protocol/messages';
+import { deriveParams, params } from './protocol/params';
 
-export const algorithm: Algorithm = {
+export const algorithm = defineAlgorithm({
   id: 'raft',
   version: 4,
-  idea: 'A majority elects at most one leader per term, and only a candidate with an up-to-date log can win.',
+  description:
+    'A majority elects at most one leader per term, and only a candidate with an up-to-date log can win.',
+  about,
   leadershipRule: 'majority',
-  variantNames: [],
-  params: raftParamSpecs,
-  kinds: { replica: { parts: { raft: raftLayer }, order: ['raft'] } },
-  candidates: 'replica',
-  resolveParams: resolveRaftScenarioParams,
-  authority: findRaftLeaderWithQuorum,
+  authority: findLeaderWithQuorum,
   voters: getVoterGroups,
-  electionMessages: RAFT_ELECTION_MESSAGES,
-  rules: raftPseudocodeRules,
-  presentation: raftPresentation,
+  params,
+  deriveParams,
+  nodeKinds: { replica: { layers: { raft: layer } } },
+  electionMessages,
+  rules,
+  presentation,
   textbookTiming: {
     params: {},
     backgroundTimers: ['election', 'heartbeat', 'quorum', 'lease'],
@@ -37,5 +37,4 @@ export const algorithm: Algorithm = {
       tickMs: { needs: 'electionTimeoutMs' },
     },
   },
-  guards: buildRuleConditionEvaluators(raftRuleTable),
-};
+});

@@ -1,19 +1,15 @@
 /**
- * The built-in Raft scenarios. Core scenarios are defined here, and those for optional features are
- * imported. Tests check that each scenario still behaves as its description says.
+ * The library scenarios. Those for Figure 2 of the paper are defined here, and the others in
+ * `scenarios/`. Tests check that each scenario behaves as its description says.
  */
-import { buildPresetTexts, buildPresets } from '../../sdk/presetTable';
-import type { PresetTable } from '../../sdk/presetTable';
-import { checkQuorumScenarios } from './scenarios/checkQuorum';
-import { diskFaultScenarios } from './scenarios/diskFaults';
+import type { LibraryListing } from '../../scenario/types';
+import { defineScenarios } from '../../sdk/defineScenarios';
+import { BASE } from './scenarios/builders';
+import { featureScenarios } from './scenarios/features';
 import { createFigure7Logs } from './scenarios/figure7Logs';
 import { membershipScenarios } from './scenarios/membership';
-import { preVoteScenarios } from './scenarios/preVote';
-import { staleReadScenarios } from './scenarios/staleReads';
 import { textbookScenarios } from './scenarios/textbook';
-import { tickTimerScenarios } from './scenarios/tickTimers';
-import { leadershipTransferScenarios } from './scenarios/leadershipTransfer';
-import type { LibraryListing } from '../../scenario/types';
+import { timerAndDiskScenarios } from './scenarios/timersAndDisks';
 
 export const listing: LibraryListing = {
   names: ['Ongaro', 'Ousterhout'],
@@ -42,15 +38,18 @@ const STAGGERED_LOGS = {
   n5: [1],
 };
 
-const coreScenarios: PresetTable = {
+const coreScenarios = defineScenarios(BASE, {
   'leader-crashes': {
     title: 'Leader crash',
-    watch:
+    description:
       'The leader crashes and its heartbeats stop. The first follower to time out starts an election for the next term and needs three of the five votes to win. The old leader later rejoins as a follower.',
+    highlight: {
+      when: 'seated',
+      node: 'n1',
+      afterMs: 1000,
+      say: 'With three of the five votes, n1 has a majority and becomes the new leader.',
+    },
     scenario: {
-      algorithm: 'raft',
-      nodes: 5,
-      seed: '1',
       commands: [
         { atMs: 1000, do: 'crash', node: 'leader' },
         { atMs: 2500, do: 'restart', node: 'crashed' },
@@ -59,12 +58,16 @@ const coreScenarios: PresetTable = {
   },
   'old-leader': {
     title: 'Stale leader after a partition',
-    watch:
+    description:
       'n1 still believes it is the leader of term 1, but it can reach only n2, so its new entry stays uncommitted. The majority side elects a leader in a higher term. When the partition heals, n1 steps down and its entry is overwritten.',
+    highlight: {
+      when: 'applies',
+      rule: 'T1',
+      node: 'n1',
+      afterMs: 2000,
+      say: 'n1 sees the higher term and steps down, leaving n5 as the only leader.',
+    },
     scenario: {
-      algorithm: 'raft',
-      nodes: 5,
-      seed: '1',
       initial: { leader: 'n1' },
       commands: [
         {
@@ -83,12 +86,16 @@ const coreScenarios: PresetTable = {
   },
   'split-vote': {
     title: 'Split vote',
-    watch:
+    description:
       'n1 and n2 become candidates at the same moment, and each gets two of the three votes it needs. Term 2 ends without a leader. Randomized timeouts break the tie: the next node to time out starts a new election and wins.',
+    highlight: {
+      when: 'applies',
+      rule: 'RVR2',
+      nth: 6,
+      afterMs: 430,
+      say: 'The vote is split. n1 and n2 each have two of the three votes they need, so there is no leader.',
+    },
     scenario: {
-      algorithm: 'raft',
-      nodes: 5,
-      seed: '1',
       network: { delayMs: 10, links: CROSSED_LINK_DELAYS },
       initial: { leader: 'n5' },
       commands: [
@@ -100,12 +107,15 @@ const coreScenarios: PresetTable = {
   },
   'majority-lost': {
     title: 'Loss of quorum',
-    watch:
+    description:
       'Only two of the five nodes are still up. They start one election after another and the term keeps rising, but neither can win. Once a third node restarts, a leader is elected.',
+    highlight: {
+      when: 'seated',
+      node: 'n3',
+      afterMs: 2400,
+      say: 'A third node is back, which restores the majority. n3 is elected leader.',
+    },
     scenario: {
-      algorithm: 'raft',
-      nodes: 5,
-      seed: '1',
       initial: { leader: 'n1' },
       commands: [
         { atMs: 400, do: 'crash', node: ['n1', 'n2', 'n3'] },
@@ -115,12 +125,16 @@ const coreScenarios: PresetTable = {
   },
   'restart-all': {
     title: 'Full cluster restart',
-    watch:
+    description:
       'All five nodes crash and restart. Each recovers its term, vote and log from disk, but not the identity of the leader or the commit index. The new leader commits the old entries together with the first entry of its own term.',
+    highlight: {
+      when: 'applies',
+      rule: 'C1',
+      node: 'n5',
+      afterMs: 2200,
+      say: 'n5, the new leader, commits the old entries together with the first entry of its own term.',
+    },
     scenario: {
-      algorithm: 'raft',
-      nodes: 5,
-      seed: '1',
       initial: { leader: 'n1' },
       commands: [
         { atMs: 200, do: 'request', node: 'leader', op: { put: ['x', '1'] } },
@@ -133,12 +147,16 @@ const coreScenarios: PresetTable = {
   },
   'log-repair': {
     title: 'Log repair',
-    watch:
+    description:
       'The nodes start with the seven logs from Figure 7 of the Raft paper. n1 is elected for term 8 even though n4 and n5 vote against it. For each follower, n1 backs up to the last matching entry and replaces everything after it with its own entries.',
+    highlight: {
+      when: 'applies',
+      rule: 'AE5',
+      node: 'n7',
+      say: 'n7 replaces its conflicting entries with those of the leader, n1.',
+    },
     scenario: {
-      algorithm: 'raft',
       nodes: 7,
-      seed: '1',
       params: { noop: true },
       initial: { logs: createFigure7Logs() },
       commands: [{ atMs: 100, do: 'timeout', node: 'n1' }],
@@ -146,8 +164,14 @@ const coreScenarios: PresetTable = {
   },
   'published-downtime': {
     title: 'Downtime after a leader crash',
-    watch:
+    description:
       'The authors of the Raft paper (extended version, section 9.3, Figure 16) crashed the leader of a five-node cluster 1,000 times. With timeouts of 150 to 155 ms, several nodes often time out together and split the vote, and the median downtime was 287 ms. This run shows one such crash, in which the first election fails and the second succeeds. The median over 1,000 seeds here is also 287 ms, but only because we fitted the split between network and disk delay, which the paper does not give.',
+    highlight: {
+      when: 'seated',
+      node: 'n2',
+      afterMs: 44,
+      say: 'The first election had no winner. n2 wins the second and becomes the leader.',
+    },
     scenario: {
       name: 'Downtime after a leader crash: the experiment from the Raft paper',
       about:
@@ -156,8 +180,6 @@ const coreScenarios: PresetTable = {
         'once, then crashes at a random point in the heartbeat interval. The paper gives a broadcast time of ' +
         '15 ms, modeled here as 2.5 ms of network delay each way and a 10 ms disk write. Replies to the old ' +
         'leader are blocked so that it cannot repair the logs first.',
-      algorithm: 'raft',
-      nodes: 5,
       seed: '8',
       params: { electionTimeoutMs: [150, 155], heartbeatMs: 75 },
       network: { delayMs: 2.5 },
@@ -173,15 +195,18 @@ const coreScenarios: PresetTable = {
   },
   'first-timeout': {
     title: 'Earliest of four timeouts',
-    watch:
+    description:
       'Four election timers start together, each with a random timeout between 150 and 300 ms. The Raft thesis (section 9.1) shows that the earliest fires, on average, a fifth of the way through that range, at 180 ms. Over 1,000 seeds here, the mean time without a leader is 180.7 ms.',
+    highlight: {
+      when: 'seated',
+      node: 'n5',
+      afterMs: 1,
+      say: "n5's election timer fired first of the four, so n5 won the election.",
+    },
     scenario: {
       about:
         'Based on section 9.1 of the Raft thesis. All election timers start together, and the experiment measures how ' +
         'long it takes for the first to fire. Network delay is negligible, so it does not affect the result.',
-      algorithm: 'raft',
-      nodes: 5,
-      seed: '1',
       network: { delayMs: 0.1 },
       initial: { leader: 'n1' },
       commands: [{ atMs: 1, do: 'crash', node: 'n1' }],
@@ -189,18 +214,12 @@ const coreScenarios: PresetTable = {
       shiftMs: 0,
     },
   },
-};
+});
 
-const allScenarios: PresetTable = {
+export const scenarios = [
   ...coreScenarios,
-  ...preVoteScenarios,
-  ...checkQuorumScenarios,
-  ...staleReadScenarios,
-  ...leadershipTransferScenarios,
-  ...tickTimerScenarios,
-  ...diskFaultScenarios,
+  ...featureScenarios,
+  ...timerAndDiskScenarios,
   ...membershipScenarios,
   ...textbookScenarios,
-};
-export const scenarios = buildPresets(allScenarios);
-export const scenarioTexts = buildPresetTexts(allScenarios);
+];

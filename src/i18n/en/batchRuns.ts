@@ -100,8 +100,6 @@ export const batchRunTexts = {
     'Each line shows the median of one cluster. Its band contains the middle 50% of runs.',
   'many.notSwept':
     '{{name}} does not take these values of {{over}}, so it runs with its own settings.',
-  'many.curve.raftFigure16':
-    'The dashed line shows the median from Figure 16 of the extended Raft paper (five servers on a local network).',
   'many.over.formulas': 'Number of nodes, against formulas',
   'many.values.nodes': 'Enter whole numbers of nodes from 1 to {{most}}, separated by commas.',
   'many.formulas.title': '{{name}}: measured messages against the formulas',

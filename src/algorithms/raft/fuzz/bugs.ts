@@ -6,6 +6,7 @@ import {
   withQuorumMark,
   withVolatileVariables,
 } from '../../../fuzz/mutation/defineBug';
+import type { BugAnnotations } from '../../../fuzz/mutation/defineBug';
 import {
   castLayerState,
   createContextWithoutPersistence,
@@ -13,9 +14,8 @@ import {
   wrapMessageHandler,
 } from '../../../fuzz/mutation/mutationHelpers';
 import { getOwnProperty } from '../../../lib/getOwnProperty';
-import { raftRuleTable } from '../presentation/rules';
-import { getCommonCaptionValues } from '../presentation/visuals';
-import { getLogTermAt, isLogUpToDate } from '../protocol/log';
+import { getCaptionValues, rules } from '../presentation/rules';
+import { getLastIndex, getLastTerm, getTermAt, isUpToDate } from '../protocol/log';
 import type {
   AppendEntriesReply,
   RaftParams,
@@ -23,15 +23,37 @@ import type {
   RequestVote,
   RequestVoteReply,
 } from '../protocol/types';
-import { voteAnnotations } from './voteAnnotations';
+
+/** Explains the surprising votes in which a server supports a candidate that lacks one of its entries. */
+const annotations: BugAnnotations = {
+  texts: {
+    'note.newerLog':
+      "The log check allows this vote: {{candidate}}'s last entry is from term {{theirs}}, which is later than {{node}}'s, from term {{own}}.",
+  },
+  createAnnotator:
+    () =>
+    ({ node, message, before, effects }) => {
+      const isGranted = effects.some((effect) => effect.do === 'rule' && effect.id === 'RV4');
+      if (!isGranted || node === null || before === null || message?.type !== 'RequestVote')
+        return null;
+      const { candidate, lastLogIndex, lastLogTerm: theirs } = message as unknown as RequestVote;
+      const { log } = castLayerState<RaftState>(before).stable;
+      const own = getLastTerm(log);
+      if (theirs <= own || lastLogIndex > getLastIndex(log)) return null;
+      return {
+        note: { key: 'note.newerLog', values: { node, candidate, theirs, own } },
+        causes: [],
+      };
+    },
+};
 
 const defineBug = createBugFactory<RaftState, RaftParams>({
-  table: raftRuleTable,
-  getCaptionValues: getCommonCaptionValues,
-  annotations: voteAnnotations,
+  table: rules,
+  getCaptionValues,
+  annotations,
 });
 
-const { C1, RV4, RVR2, RVR3, T1 } = raftRuleTable;
+const { C1, RV4, RVR2, RVR3, T1 } = rules;
 const TWO_LEADERS = { property: 'R1', consequence: 'Two leaders in one term' };
 const OVERWRITABLE_LOG_TEXTS = {
   'var.log': 'The log entries, each with its index, command and term.',
@@ -65,7 +87,7 @@ export const voteNotDurable = defineBug({
     },
     RS1: {
       caption: {
-        ...raftRuleTable.RS1.caption,
+        ...rules.RS1.caption,
         nothing:
           '{{node}} restarts and finds nothing on its disk. It starts in term {{term}} and remembers no vote.',
       },
@@ -140,7 +162,7 @@ export const noUpToDateCheck = defineBug({
       },
       getValues: (context) => {
         const { lastLogIndex, lastLogTerm } = context.message as unknown as RequestVote;
-        return isLogUpToDate(lastLogIndex, lastLogTerm, context.before.stable.log)
+        return isUpToDate(lastLogIndex, lastLogTerm, context.before.stable.log)
           ? RV4.getValues(context)
           : { how: 'stale' };
       },
@@ -290,7 +312,7 @@ export const commitsOldTermEntry = defineBug({
       },
       getValues: (context) => {
         const { log, currentTerm } = context.after.stable;
-        const entryTerm = getLogTermAt(log, Number(context.values['index']));
+        const entryTerm = getTermAt(log, Number(context.values['index']));
         return entryTerm === currentTerm ? C1.getValues(context) : { how: 'old', entryTerm };
       },
     },

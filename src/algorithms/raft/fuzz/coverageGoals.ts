@@ -3,21 +3,17 @@
  * repair.
  */
 import type { Json, NodeId } from '../../../engine/protocol';
-import type { Command, Scenario } from '../../../scenario/types';
 import {
-  NodeRoleTracker,
-  hasAppliedRule,
   createCoverageGoal,
+  hasAppliedRule,
+  NodeRoleTracker,
   twoLeadersCoverageObserver,
 } from '../../../fuzz/coverage/coverageObserverHelpers';
-import type { CoverageObserver, AlgorithmCoverageGoals } from '../../../fuzz/coverage/types';
-import { createMinorityPartitionScenario } from './faultExperiments';
-import {
-  createRequestDuringTransferScenario,
-  createDuplicateTimeoutNowScenario,
-} from './optionalFeatureFaultExperiments';
+import type { AlgorithmCoverageGoals, CoverageObserver } from '../../../fuzz/coverage/types';
+import type { Command, Scenario } from '../../../scenario/types';
+import { createFeatureScenario, createScenario, put, WRITE_TO_MINORITY } from './faultExperiments';
 
-const raftObserver: CoverageObserver = (_run, markReached) => {
+const termObserver: CoverageObserver = (_run, markReached) => {
   const roles = new NodeRoleTracker();
   /** The nodes that were candidates in each term. */
   const candidatesByTerm = new Map<number, Set<NodeId>>();
@@ -40,81 +36,79 @@ const raftObserver: CoverageObserver = (_run, markReached) => {
   };
 };
 
+function act(atMs: number, node: string, action: string, args: Json): Command {
+  return { atMs, do: 'act', node, action, args };
+}
+
 /**
  * Covers a learner that has not caught up, a learner crash, a change of several voters at once, and
  * removal of the leader.
  */
 function createMembershipScenario(seed: string): Scenario {
-  const change = (atMs: number, action: string, args: Json): Command => ({
-    atMs,
-    do: 'act',
-    node: 'leader',
-    action,
-    args,
-  });
-  return {
-    v: 2,
-    algorithm: 'raft',
-    nodes: 6,
-    seed,
-    initial: { leader: 'n1' },
-    untilMs: 4000,
-    params: { members: 3 },
-    commands: [
-      { atMs: [100, 150], do: 'cut', from: 'n4', to: 'rest' },
-      change(200, 'addLearner', 'n4'),
-      change(300, 'promote', 'n4'),
-      { atMs: 400, do: 'heal' },
-      { atMs: 500, do: 'crash', node: ['n4', 'n6'] },
-      { atMs: 600, do: 'restart', node: ['n4', 'n6'] },
-      change(1200, 'change', { add: ['n4', 'n5'], remove: 'n2' }),
-      change(1201, 'remove', 'n3'),
-      change(2000, 'remove', 'n1'),
-    ],
-  };
+  const scenario = createScenario(seed, 4000, [
+    { atMs: [100, 150], do: 'cut', from: 'n4', to: 'rest' },
+    act(200, 'leader', 'addLearner', 'n4'),
+    act(300, 'leader', 'promote', 'n4'),
+    { atMs: 400, do: 'heal' },
+    { atMs: 500, do: 'crash', node: ['n4', 'n6'] },
+    { atMs: 600, do: 'restart', node: ['n4', 'n6'] },
+    act(1200, 'leader', 'change', { add: ['n4', 'n5'], remove: 'n2' }),
+    act(1201, 'leader', 'remove', 'n3'),
+    act(2000, 'leader', 'remove', 'n1'),
+  ]);
+  return { ...scenario, nodes: 6, params: { members: 3 } };
 }
 
 /** The leader crashes before it has committed a membership change. */
 function createInterruptedChangeScenario(seed: string): Scenario {
-  return {
-    v: 2,
-    algorithm: 'raft',
-    nodes: 4,
-    seed,
-    initial: { leader: 'n1' },
-    untilMs: 2000,
-    params: { members: 3 },
-    commands: [
-      { atMs: 100, do: 'request', node: 'n1', op: { put: ['x', '1'] } },
-      { atMs: 300, do: 'act', node: 'n1', action: 'addLearner', args: 'n4' },
-      { atMs: 301, do: 'crash', node: 'n1' },
-    ],
-  };
+  const scenario = createScenario(seed, 2000, [
+    put(100, 'n1', '1'),
+    act(300, 'n1', 'addLearner', 'n4'),
+    { atMs: 301, do: 'crash', node: 'n1' },
+  ]);
+  return { ...scenario, nodes: 4, params: { members: 3 } };
 }
 
 /** n3 is in a later term than the one that n1 asks about. Random trials never enable this defect. */
 function createStalePreVoteScenario(seed: string): Scenario {
   return {
-    v: 2,
-    algorithm: 'raft',
+    ...createScenario(seed, 100, [{ atMs: 0, do: 'timeout', node: 'n1' }]),
     nodes: 3,
-    seed,
     initial: { terms: { n3: 5 } },
-    untilMs: 100,
     params: { preVote: true, ignoreStalePreVote: true },
-    commands: [{ atMs: 0, do: 'timeout', node: 'n1' }],
   };
 }
 
+/** A client request arrives during a leadership transfer. */
+function createRequestDuringTransferScenario(seed: string): Scenario {
+  return createFeatureScenario(seed, {}, [
+    { atMs: [200, 300], do: 'partition', groups: [['n3'], ['rest']] },
+    act(400, 'n1', 'transfer', { to: 'n3' }),
+    put(450, 'n1', 'refused'),
+  ]);
+}
+
+/**
+ * The transfer target receives TimeoutNow twice, and is already in a higher term the second time.
+ */
+function createDuplicateTimeoutNowScenario(seed: string): Scenario {
+  return createFeatureScenario(seed, {}, [
+    { atMs: 300, do: 'set', network: { duplicate: 1 } },
+    act(400, 'n1', 'transfer', { to: 'n3' }),
+    { atMs: 450, do: 'set', network: { duplicate: 0 } },
+  ]);
+}
+
 export const coverageGoals: AlgorithmCoverageGoals = {
-  observers: [twoLeadersCoverageObserver, raftObserver],
+  observers: [twoLeadersCoverageObserver, termObserver],
   goals: [
     createCoverageGoal(
       'two-leaders',
       'Two leaders in different terms at the same time, after the old leader is isolated (R12)',
       {
         share: 0.3,
-        where: (seed) => createMinorityPartitionScenario(seed, 1700),
+        where: (seed) =>
+          createScenario(seed, 2000, [...WRITE_TO_MINORITY, { atMs: 1700, do: 'heal' }]),
       },
     ),
     createCoverageGoal('split-vote', 'A term with several candidates and no winner'),

@@ -22,7 +22,7 @@ export const roundClauses: NonNullable<Presentation['roundClauses']> = {
   C1: { text: 'round.commits', replacesEarlier: true },
 };
 
-export const roundClauseTexts = {
+export const roundTexts = {
   'round.refusesOldTerm_one': 'refuses to vote for {{peers}}, whose term is out of date',
   'round.refusesOldTerm_other': 'refuse to vote for {{peers}}, whose term is out of date',
   'round.refusesLog_one': 'refuses to vote for {{peers}}, because its own log is more up-to-date',

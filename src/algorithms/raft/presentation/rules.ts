@@ -1,27 +1,37 @@
 /**
- * Collects all Raft rules as numbered pseudocode. The rules from Figure 2 of the paper come first,
- * followed by those of the additional features.
+ * Raft as numbered pseudocode, with conditions and captions. The rules from Figure 2 of the paper come
+ * first, followed by those of the optional features.
  */
-import { buildPseudocode } from '../../../sdk/ruleTable';
-import { membershipRules } from './membershipRules';
-import { checkQuorumAndLeaseRules } from './checkQuorumAndLeaseRules';
-import { raftElectionRules } from './electionRules';
-import { preVoteRules } from './preVoteRules';
-import { clientReadRules } from './clientReadRules';
-import { replicationRules } from './replicationRules';
-import { snapshotRules } from './snapshotRules';
-import { leadershipTransferRules } from './leadershipTransferRules';
+import type { RuleConditionValues } from '../../../engine/protocol';
+import { getMajoritySize } from '../../shared/quorum';
+import { checkQuorumAndLeaseRules } from './rules/checkQuorumAndLease';
+import { electionRules } from './rules/election';
+import { membershipRules } from './rules/membership';
+import { preVoteRules } from './rules/preVote';
+import { readRules } from './rules/reads';
+import { replicationRules } from './rules/replication';
+import { snapshotRules } from './rules/snapshots';
+import { transferRules } from './rules/transfer';
+import type { RuleStep } from './rules/types';
 
-export const raftRuleTable = {
-  ...raftElectionRules,
+export const rules = {
+  ...electionRules,
   ...replicationRules,
   ...preVoteRules,
   ...checkQuorumAndLeaseRules,
-  ...clientReadRules,
-  ...leadershipTransferRules,
+  ...readRules,
+  ...transferRules,
   ...membershipRules,
   ...snapshotRules,
 };
-export type RaftRuleId = keyof typeof raftRuleTable;
 
-export const raftPseudocodeRules = buildPseudocode(raftRuleTable);
+/** Returns the values for the `{{placeholders}}` that any Raft caption may use. */
+export function getCaptionValues({ after }: RuleStep): RuleConditionValues {
+  const { voters, old } = after.members;
+  return {
+    term: after.stable.currentTerm,
+    voters: voters.length,
+    majority: getMajoritySize(voters.length),
+    isJoint: old !== null,
+  };
+}

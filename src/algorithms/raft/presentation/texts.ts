@@ -1,31 +1,36 @@
-/**
- * General English UI text for Raft. Text for a specific feature is defined with that feature's
- * rules.
- */
-import { buildCaptionTexts } from '../../../sdk/ruleTable';
-import { membershipTexts } from './membershipRules';
-import { checkQuorumAndLeaseTexts } from './checkQuorumAndLeaseRules';
-import { raftElectionTexts } from './electionRules';
-import { preVoteTexts } from './preVoteRules';
-import { clientReadTexts } from './clientReadRules';
-import { replicationTexts } from './replicationRules';
-import { roundClauseTexts } from './roundClauses';
-import { raftRuleTable } from './rules';
-import { snapshotTexts } from './snapshotRules';
-import { leadershipTransferTexts } from './leadershipTransferRules';
+/** The texts that no other declaration holds. */
+import type { Texts } from '../../../engine/protocol';
+import { roundTexts } from './roundClauses';
+import { statusTexts } from './status';
 
-const clusterViewTexts = {
-  'role.follower': 'follower',
-  'role.candidate': 'candidate',
-  'role.leader': 'leader',
-  'badge.term': 'term',
-  'wait.election': 'election timer',
-  'wait.heartbeat': 'heartbeat timer',
-  'mark.candidate': 'candidate: requests votes',
+export const texts: Texts = {
+  'word.requestVote': 'Vote for me?',
+  'word.yes': 'Yes',
+  'word.no': 'No',
+  'word.heartbeat': 'heartbeat',
+  'word.entries': 'entries',
+  'word.ok': 'OK',
+  'word.goBack': 'Log mismatch',
+  'word.oldTerm': 'Stale term',
+  'word.preVote': 'Could I win?',
+  'word.would': 'Would vote',
+  'word.wouldNot': 'Would not vote',
+  'word.timeoutNow': 'Take over',
+  'word.snapshot': 'snapshot',
+
   'until.election': 'election timeout',
-};
+  'until.transfer': 'leadership transfer timeout',
+  'badge.term': 'term',
+  'count.old': 'old votes',
+  'count.new': 'new votes',
+  'mark.candidate': 'candidate: requests votes',
+  'mark.precandidate': 'pre-candidate: requests pre-votes',
+  'mark.preVotes': 'pre-votes received',
+  'mark.lease': "time left on the leader's lease",
+  'mark.learner': 'learner: receives the log, does not vote',
+  'mark.outside': 'not a cluster member',
+  'mark.snapshot': 'snapshot up to this log index',
 
-const roleChangeReasons = {
   'why.start': 'it started',
   'why.restart': 'it restarted',
   'why.seated': 'the scenario specifies it',
@@ -35,21 +40,21 @@ const roleChangeReasons = {
   'why.majority': 'a majority voted for it',
   'why.elected': 'it won a majority of the votes',
   'why.refused': 'too many voters rejected it',
-};
+  'why.preVoted': 'it won the pre-vote',
+  'why.noQuorum': 'it lost contact with a majority',
+  'why.leaseOver': 'its lease expired',
+  'why.told': 'the leader is transferring leadership to it',
+  'why.members': 'the membership changed',
+  'why.removed': 'it is no longer a voter',
 
-const helpTexts = {
-  'param.electionTimeoutMs.label': 'Election timeout',
-  'param.electionTimeoutMs':
-    'How long a follower waits to hear from a leader before starting an election. Each timeout is chosen at random from this range.',
-  'param.heartbeatMs.label': 'Heartbeat interval',
-  'param.heartbeatMs':
-    'How often the leader sends heartbeats. This should be well below the election timeout.',
-  'param.noop.label': 'New leader appends a no-op entry',
-  'param.noop':
-    'A new leader immediately appends a no-op entry, so that entries from earlier terms can be committed.',
-  'param.tickMs.label': 'Timer tick length',
-  'param.tickMs':
-    "Timers count ticks of this length, as in etcd, and the nodes' ticks are not synchronized. When off, timers run continuously.",
+  'action.transfer': 'transfer leadership',
+  'action.add': 'add as a voter',
+  'action.addLearner': 'add as a learner',
+  'action.promote': 'promote to voter',
+  'action.demote': 'demote to learner',
+  'action.remove': 'remove from the cluster',
+  'action.change': 'change several members at once',
+
   'column.votedFor': 'Voted for',
   'var.currentTerm': 'The latest term this node has seen. It never decreases.',
   'var.votedFor':
@@ -66,42 +71,20 @@ const helpTexts = {
   'var.nextIndex': 'For each follower, the index of the next log entry to send.',
   'var.matchIndex':
     'For each follower, the index of the highest log entry known to be replicated there.',
-};
+  'var.active': 'The nodes that have responded since the last quorum check.',
+  'var.round': 'The sequence number of the latest round of heartbeats.',
+  'var.answeredRound':
+    'For each follower, the latest round of heartbeats that it has acknowledged.',
+  'var.leaseUntil': "When the lease expires, in milliseconds on this node's clock.",
+  'var.machine':
+    'The state machine: the key-value pairs that result from applying the log up to lastApplied.',
+  'var.reading': 'Reads that this node has accepted but not yet served.',
+  'var.answered': 'The reads that this node served most recently.',
+  'var.transferee': 'The target of the leadership transfer in progress.',
+  'var.members': "The cluster membership according to the latest configuration in this node's log.",
+  'var.snapshot':
+    'The last log index that the snapshot covers. Entries up to this index have been discarded.',
 
-/**
- * The assumptions of this implementation and its differences from the paper. The README has the
- * details.
- */
-const aboutTexts = {
-  'about.assumes.1':
-    'Safety does not depend on timing. Messages may be lost, duplicated, delayed or reordered, and nodes may crash, as long as data on disk survives.',
-  'about.assumes.2':
-    'Liveness requires a majority of nodes that are up and can communicate in both directions, and message delays well below the election timeout.',
-  'about.differs.wipe':
-    'In this simulation, a wiped server restarts with the initial membership, so it can vote and campaign immediately. A real server starts with no membership and waits to be added.',
-  'about.differs.1':
-    'Heartbeats carry no entries. The leader sends entries when it appends them, and resends them when a follower rejects them or falls behind. A message carries at most 64 entries.',
-  'about.differs.2':
-    'A rejected AppendEntries tells the leader how far to back up. The leader announces each commit immediately instead of waiting for the next heartbeat.',
-  'about.differs.3':
-    'A candidate that has been rejected by too many voters to win reverts to follower in the same term.',
-  'about.differs.4':
-    'A node that is not the leader rejects client requests and names the leader, if it knows one. Client sessions are not modeled.',
-};
-
-export const raftEnglishTexts: { readonly [key: string]: string } = {
-  ...roundClauseTexts,
-  ...clusterViewTexts,
-  ...roleChangeReasons,
-  ...helpTexts,
-  ...aboutTexts,
-  ...raftElectionTexts,
-  ...replicationTexts,
-  ...preVoteTexts,
-  ...checkQuorumAndLeaseTexts,
-  ...clientReadTexts,
-  ...leadershipTransferTexts,
-  ...membershipTexts,
-  ...snapshotTexts,
-  ...buildCaptionTexts(raftRuleTable),
+  ...roundTexts,
+  ...statusTexts,
 };

@@ -10,10 +10,10 @@ import type {
   WorldView,
 } from '../../../engine/protocol';
 import { getOwnProperty } from '../../../lib/getOwnProperty';
-import { countMatchingVoters, isVoter } from '../protocol/clusterConfiguration';
-import { getLastLogIndex, getLastLogTerm, isLogUpToDate } from '../protocol/log';
+import { countVoters, isVoter } from '../protocol/configuration';
+import { getLastIndex, getLastTerm, isUpToDate } from '../protocol/log';
 import { hasRecentLeaderContact } from '../protocol/timers';
-import type { RaftLog, RaftParams, RaftState } from '../protocol/types';
+import type { Log, RaftParams, RaftState } from '../protocol/types';
 
 const texts = {
   'raftVote.running': '{{candidate}} is a candidate in term {{term}}.',
@@ -51,12 +51,12 @@ function getState(world: WorldView, node: NodeId): RaftState {
 }
 
 /** The election restriction (Raft §5.4.1). The protocol decides, and this only explains the decision. */
-function compareLogs(own: RaftLog, asked: RaftLog): Answer {
-  const isGranted = isLogUpToDate(getLastLogIndex(asked), getLastLogTerm(asked), own);
-  const terms = { own: getLastLogTerm(own), asked: getLastLogTerm(asked) };
+function compareLogs(own: Log, asked: Log): Answer {
+  const isGranted = isUpToDate(getLastIndex(asked), getLastTerm(asked), own);
+  const terms = { own: getLastTerm(own), asked: getLastTerm(asked) };
   if (terms.own !== terms.asked)
     return [isGranted, isGranted ? 'lowerLastTerm' : 'higherLastTerm', terms];
-  const lengths = { own: getLastLogIndex(own), asked: getLastLogIndex(asked) };
+  const lengths = { own: getLastIndex(own), asked: getLastIndex(asked) };
   if (lengths.own === lengths.asked) return [isGranted, 'equal'];
   return [isGranted, isGranted ? 'shorter' : 'longer', lengths];
 }
@@ -108,7 +108,7 @@ function predictAnswer(world: WorldView, voter: NodeId, candidate: NodeId, term:
   if (term === currentTerm && votedFor !== null && votedFor !== candidate) {
     // A scenario's initial leader or logs imply such votes, although the user never entered them.
     const hasLed =
-      own.leaderHint === votedFor || getLastLogTerm(getState(world, votedFor).stable.log) === term;
+      own.leaderHint === votedFor || getLastTerm(getState(world, votedFor).stable.log) === term;
     return [false, hasLed ? 'termHadLeader' : 'votedForOther', { other: votedFor }];
   }
   return reply === false ? [false, 'refused'] : answer;
@@ -117,7 +117,7 @@ function predictAnswer(world: WorldView, voter: NodeId, candidate: NodeId, term:
 function canWinNewTerm(world: WorldView, servers: readonly NodeId[], candidate: NodeId): boolean {
   const { members } = getState(world, candidate);
   const term = 1 + Math.max(...servers.map((node) => getState(world, node).stable.currentTerm));
-  const { have, needed } = countMatchingVoters(
+  const { have, needed } = countVoters(
     members,
     (voter) => servers.includes(voter) && predictAnswer(world, voter, candidate, term)[0],
   );
@@ -136,15 +136,15 @@ function predict(world: WorldView, servers: readonly NodeId[], candidate: NodeId
     const [isGranted, reason, values] = predictAnswer(world, node, candidate, term);
     return { node, isGranted, reason: createPhrase(reason, values) };
   });
-  const { have: granted, needed } = countMatchingVoters(members, (voter) =>
+  const { have: granted, needed } = countVoters(members, (voter) =>
     votes.some(({ node, isGranted }) => node === voter && isGranted),
   );
-  const canStand = isRunning || isVoter(members, candidate);
-  const canWin = canStand && granted >= needed;
+  const mayCampaign = isRunning || isVoter(members, candidate);
+  const canWin = mayCampaign && granted >= needed;
   const condition = role === 'leader' ? 'ifLeaderRan' : 'ifStarted';
   const premise = isRunning ? 'running' : world.node(candidate).up ? condition : 'ifRestarted';
   const defeat = canWinNewTerm(world, servers, candidate) ? 'winsLater' : 'loses';
-  const outcome = canWin ? 'wins' : canStand ? defeat : 'outside';
+  const outcome = canWin ? 'wins' : mayCampaign ? defeat : 'outside';
   return {
     premise: createPhrase(premise),
     votes,

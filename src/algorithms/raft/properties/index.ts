@@ -3,43 +3,38 @@
  * independent of the handlers.
  */
 import {
-  commitsOnlyOwnTermProperty,
-  durableCommitProperty,
-  leaderCompletenessProperty,
-  appliesOnlyCommittedProperty,
-  stateMachineSafetyProperty,
+  appliesOnlyCommitted,
+  commitsOnlyOwnTerm,
+  durableCommit,
+  leaderCompleteness,
+  stateMachineSafety,
 } from './commitSafety';
-import { raftMessageCountProperty } from './messageCountProperty';
-import {
-  electionRestrictionProperty,
-  electionSafetyProperty,
-  oneVotePerTermProperty,
-} from './electionSafety';
-import { raftLivenessProperty } from './liveness';
-import { leaderAppendOnlyProperty, logMatchingProperty } from './logSafety';
-import { safeMembershipChangeProperty, usesLatestConfigurationProperty } from './membershipSafety';
-import { checkQuorumProperty, preVoteProperty } from './preVoteCheckQuorumProperties';
-import { noStaleReadsProperty } from './noStaleReads';
-import { snapshotConsistencyProperty } from './snapshotConsistency';
-import type { Property } from '../../../properties/types';
+import { electionRestriction, electionSafety, oneVotePerTerm } from './electionSafety';
+import { liveness } from './liveness';
+import { leaderAppendOnly, logMatching } from './logSafety';
+import { safeMembershipChange, usesLatestConfiguration } from './membershipSafety';
+import { messageCount } from './messageCount';
+import { noStaleReads } from './noStaleReads';
+import { checkQuorum, preVote } from './optionalFeatures';
+import { snapshotConsistency } from './snapshotConsistency';
 
-export const properties: readonly Property[] = [
-  electionSafetyProperty,
-  leaderAppendOnlyProperty,
-  logMatchingProperty,
-  leaderCompletenessProperty,
-  stateMachineSafetyProperty,
-  oneVotePerTermProperty,
-  appliesOnlyCommittedProperty,
-  commitsOnlyOwnTermProperty,
-  durableCommitProperty,
-  electionRestrictionProperty,
-  raftLivenessProperty,
-  raftMessageCountProperty,
-  noStaleReadsProperty,
-  preVoteProperty,
-  checkQuorumProperty,
-  usesLatestConfigurationProperty,
-  safeMembershipChangeProperty,
-  snapshotConsistencyProperty,
+export const properties = [
+  electionSafety,
+  leaderAppendOnly,
+  logMatching,
+  leaderCompleteness,
+  stateMachineSafety,
+  oneVotePerTerm,
+  appliesOnlyCommitted,
+  commitsOnlyOwnTerm,
+  durableCommit,
+  electionRestriction,
+  liveness,
+  messageCount,
+  noStaleReads,
+  preVote,
+  checkQuorum,
+  usesLatestConfiguration,
+  safeMembershipChange,
+  snapshotConsistency,
 ];

@@ -3,33 +3,29 @@
  * well below the election timeout. The checker decides from the run itself whether these
  * assumptions held.
  */
-import type { Fact, NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
-import type { RaftParams, RaftState } from '../protocol/types';
-import {
-  createViolation,
-  createRewindableMap,
-  createStatefulChecker,
-} from '../../../properties/rewindableState';
+import type { Fact, Micros, NodeId, Step, WorldView } from '../../../engine/protocol';
+import { getOwnProperty } from '../../../lib/getOwnProperty';
+import { formatClause } from '../../../lib/nodeNames';
+import { defineProperty } from '../../../properties/defineProperty';
 import {
   findLargestLiveGroup,
   isMessageLossStep,
 } from '../../../properties/livenessConditionHelpers';
-import type { RewindableMap } from '../../../properties/rewindableState';
-import type {
-  PropertyAssumptionStatus,
-  Violation,
-  FaultStats,
-  Property,
-} from '../../../properties/types';
-import { getOwnProperty } from '../../../lib/getOwnProperty';
-import { formatClause } from '../../../lib/nodeNames';
-import { isMoreThanIdleHeartbeat } from './skipIdleHeartbeats';
-import { getNewLeaderTransition, getRaftNodeTransition } from './stateAccessors';
-import { getMajoritySize } from '../../../properties/stepAccessors';
 import { explainForAnyParams, listParamSets } from '../../../properties/paramHistory';
+import {
+  createRewindableMap,
+  createRewindableValue,
+  createViolation,
+} from '../../../properties/rewindableState';
+import { getMajoritySize } from '../../../properties/stepAccessors';
+import type { CheckerRunInfo, FaultStats, Violation } from '../../../properties/types';
+import type { RaftParams, RaftState } from '../protocol/types';
+import { isMoreThanIdleHeartbeat } from './skipIdleHeartbeats';
+import { getLastTerm, getNewLeaderTransition, getTransition } from './stateAccessors';
 
 /** The time limit for electing a leader, as a multiple of the maximum election timeout. */
 const TIMEOUTS_TO_ELECT = 50;
+
 /**
  * The minimum election timeout must be at least this many times the longest message delay or disk
  * write.
@@ -43,6 +39,8 @@ interface PendingRequest {
   readonly index: number;
   readonly us: Micros;
 }
+
+const getState = (world: WorldView, id: NodeId): RaftState => world.node(id).state as RaftState;
 
 /**
  * Explains why these connected servers cannot be expected to keep a leader. Returns an empty string
@@ -76,7 +74,7 @@ function explainUnstableGroup(
  */
 function findAuthoritativeState(states: readonly RaftState[]): RaftState | undefined {
   const rank = ({ role, stable: { currentTerm, log } }: RaftState): readonly number[] =>
-    role === 'leader' ? [1, currentTerm, 0] : [0, log.chunks.at(-1)?.at(-1)?.term ?? 0, log.length];
+    role === 'leader' ? [1, currentTerm, 0] : [0, getLastTerm(log), log.length];
   const isHigher = (a: readonly number[], b: readonly number[]): boolean => {
     const place = a.findIndex((one, at) => one !== b[at]);
     return place >= 0 && (a[place] ?? 0) > (b[place] ?? 0);
@@ -90,14 +88,16 @@ function findAuthoritativeState(states: readonly RaftState[]): RaftState | undef
  * Explains why a cluster with changed or partial membership cannot be expected to keep a leader.
  * Returns an empty string if it can, and null if all nodes have always been members.
  */
-function explainUnstableMembership(world: WorldView, ids: readonly NodeId[]): string | null {
-  const getState = (id: NodeId): RaftState => world.node(id).state as RaftState;
+function explainUnstableMembership(world: WorldView): string | null {
+  const { candidates: ids } = world;
   const isStaticMembership = ids.every((id) => {
-    const { index, voters } = getState(id).members;
+    const { index, voters } = getState(world, id).members;
     return index === 0 && voters.length === ids.length;
   });
   if (isStaticMembership) return null;
-  const best = findAuthoritativeState(ids.filter((id) => world.node(id).up).map(getState));
+  const best = findAuthoritativeState(
+    ids.filter((id) => world.node(id).up).map((id) => getState(world, id)),
+  );
   if (best === undefined) return 'no node is up';
   const { members, commitIndex } = best;
   const { voters, old } = members;
@@ -105,12 +105,19 @@ function explainUnstableMembership(world: WorldView, ids: readonly NodeId[]): st
   /** True for a non-voter that may still request votes. */
   const mayDisrupt = (id: NodeId): boolean => {
     if (voters.includes(id) || !world.node(id).up) return false;
-    const { members: own, commitIndex: known } = getState(id);
+    const { members: own, commitIndex: known } = getState(world, id);
     return own.index > known || [...own.voters, ...(own.old ?? [])].includes(id);
   };
   if (ids.some(mayDisrupt)) return 'a node does not know that it is no longer a voter';
   const core = findLargestLiveGroup(world).filter((id) => voters.includes(id));
   return explainUnstableGroup(world, core, voters);
+}
+
+function explainUnstableCluster(world: WorldView, servers: readonly NodeId[]): string {
+  return (
+    explainUnstableMembership(world) ??
+    explainUnstableGroup(world, findLargestLiveGroup(world), servers)
+  );
 }
 
 /**
@@ -119,13 +126,13 @@ function explainUnstableMembership(world: WorldView, ids: readonly NodeId[]): st
  */
 function describeLostLog(world: WorldView, ids: readonly NodeId[], { wiped }: FaultStats): string {
   if (!wiped.some((id) => world.candidates.includes(id))) return '';
-  const getState = (id: NodeId): RaftState => world.node(id).state as RaftState;
+
   const live = ids.filter((id) => world.node(id).up);
-  for (const { members, matchIndex } of live.map(getState)) {
+  for (const { members, matchIndex } of live.map((id) => getState(world, id))) {
     const voter = live.find(
       (id) =>
         members.voters.includes(id) &&
-        (getOwnProperty(matchIndex, id) ?? 0) > getState(id).stable.log.length,
+        (getOwnProperty(matchIndex, id) ?? 0) > getState(world, id).stable.log.length,
     );
     if (voter !== undefined) {
       return formatClause`${voter} lost entries that it had acknowledged, and was not removed and added again`;
@@ -181,11 +188,7 @@ function explainBrokenTimingAssumption(params: RaftParams, faultStats: FaultStat
  * Returns the actual timer durations. A tick-based timer can be up to one tick shorter than
  * configured, because its first tick may occur immediately.
  */
-function getEffectiveTimeouts(params: RaftParams): {
-  readonly leastUs: Micros;
-  readonly mostUs: Micros;
-  readonly heartbeatUs: Micros;
-} {
+function getEffectiveTimeouts(params: RaftParams) {
   const { electionTimeoutUsMin, electionTimeoutUsMax, heartbeatUs, tickUs } = params;
   if (tickUs === null) {
     return { leastUs: electionTimeoutUsMin, mostUs: electionTimeoutUsMax, heartbeatUs };
@@ -203,7 +206,7 @@ function getEffectiveTimeouts(params: RaftParams): {
 /** Raft relies on every rejection to carry the voter's term. */
 function explainIgnoredPreVotes(world: WorldView): string {
   const sets = listParamSets<RaftParams>(world);
-  return sets.some((one) => one.ignoreStalePreVote === true) && sets.some((one) => one.preVote)
+  return sets.some((one) => one.ignoreStalePreVote) && sets.some((one) => one.preVote)
     ? 'a server does not reply to PreVote requests from earlier terms'
     : '';
 }
@@ -213,51 +216,52 @@ function withSlowestHeartbeat(own: RaftParams, all: readonly RaftParams[]): Raft
   return { ...own, heartbeatUs: Math.max(...all.map(({ heartbeatUs }) => heartbeatUs)) };
 }
 
-interface CheckerState {
-  /** The time of the last fault or manual action. */
-  readonly quietSince: RewindableMap<'us', Micros>;
-  /** The time at which each node last became a leader backed by a majority. */
-  readonly establishedAt: RewindableMap<NodeId, Micros>;
-  readonly pending: RewindableMap<'request', PendingRequest>;
-  /**
-   * The violation recorded for the first leader that lost its leadership although no fault
-   * occurred.
-   */
-  readonly deposed: RewindableMap<'first', Violation>;
+function createMemory({ candidates }: CheckerRunInfo) {
+  return {
+    servers: candidates,
+    /** The time of the last fault or manual action. */
+    quietSince: createRewindableValue<Micros>(0),
+    /** The time at which each node last became a leader backed by a majority. */
+    establishedAt: createRewindableMap<NodeId, Micros>(),
+    pending: createRewindableValue<PendingRequest | null>(null),
+    /** The first leader that lost its leadership although no fault occurred. */
+    deposed: createRewindableValue<Violation | null>(null),
+  };
 }
 
+type Memory = ReturnType<typeof createMemory>;
+
 /** Tracks the oldest request that a leader has appended but not yet committed. */
-function trackPendingRequest({ pending }: CheckerState, step: Step): void {
-  const transition = getRaftNodeTransition(step);
+function trackPendingRequest({ pending }: Memory, step: Step): void {
+  const transition = getTransition(step);
   if (transition === null || transition.after.role !== 'leader') return;
   const { node, after } = transition;
   const { currentTerm, log } = after.stable;
-  const open = pending.get('request');
+  const open = pending.now;
   const isDone = open?.node === node && after.commitIndex >= open.index;
   // Terms are not compared here because, after a disk wipe, a new leadership can reuse an old term.
-  if (isDone || getNewLeaderTransition(step) !== null) pending.delete('request');
-  if (pending.get('request') !== undefined || step.event.kind !== 'request') return;
+  if (isDone || getNewLeaderTransition(step) !== null) pending.now = null;
+  if (pending.now !== null || step.event.kind !== 'request') return;
   if (after.commitIndex >= log.length) return;
   // A lease read appends nothing, and entries of earlier terms cannot be committed on their own.
-  if (log.chunks.at(-1)?.at(-1)?.term !== currentTerm) return;
-  pending.set('request', { node, term: currentTerm, index: log.length, us: step.event.us });
+  if (getLastTerm(log) !== currentTerm) return;
+  pending.now = { node, term: currentTerm, index: log.length, us: step.event.us };
 }
 
 /**
  * Returns a violation if an established leader should have committed the pending request by now.
  */
 function findOverdueRequest(
-  { pending }: CheckerState,
+  { pending }: Memory,
   world: WorldView,
   since: Micros,
 ): Violation | null {
-  const open = pending.get('request');
-  if (open === undefined) return null;
-  const { node, term, index, us } = open;
+  if (pending.now === null) return null;
+  const { node, term, index, us } = pending.now;
   const isEstablished = world.leaderships.some(
     (leadership) => leadership.node === node && leadership.attempt === term,
   );
-  const isDone = (world.node(node).state as RaftState).commitIndex >= index;
+  const isDone = getState(world, node).commitIndex >= index;
   const waitedUs = world.us - Math.max(us, since);
   const { electionTimeoutUsMax } = world.node(node).params as RaftParams;
   if (!isEstablished || isDone || waitedUs <= electionTimeoutUsMax) return null;
@@ -266,13 +270,8 @@ function findOverdueRequest(
 }
 
 /** Records the first leader that was deposed although no fault occurred during its leadership. */
-function trackLeaderships(
-  checkerState: CheckerState,
-  step: Step,
-  facts: readonly Fact[],
-  canKeepLeader: (world: WorldView) => boolean,
-): void {
-  const { quietSince, establishedAt, deposed } = checkerState;
+function trackLeaderships(memory: Memory, step: Step, facts: readonly Fact[]): void {
+  const { servers, quietSince, establishedAt, deposed } = memory;
   const { us } = step.event;
   const { electionTimeoutUsMin } = step.params as RaftParams;
   for (const fact of facts) {
@@ -282,11 +281,11 @@ function trackLeaderships(
     // in flight.
     const from = establishedAt.get(fact.node) ?? us;
     const isSettled = us - from > electionTimeoutUsMin;
-    if (!isSettled || (quietSince.get('us') ?? 0) >= from) continue;
-    if (deposed.get('first') !== undefined || !canKeepLeader(step.world)) continue;
+    if (!isSettled || quietSince.now >= from) continue;
+    if (deposed.now !== null || explainUnstableCluster(step.world, servers) !== '') continue;
     const ms = (us - from) / 1000;
     const why = formatClause`${fact.node} was deposed after ${ms} ms as the leader of term ${fact.attempt}, although no fault occurred in that time`;
-    deposed.set('first', createViolation(step, why, [fact.node]));
+    deposed.now = createViolation(step, why, [fact.node]);
   }
 }
 
@@ -299,7 +298,7 @@ function isDisturbed(step: Step, facts: readonly Fact[]): boolean {
   );
 }
 
-export const raftLivenessProperty: Property = {
+export const liveness = defineProperty({
   id: 'R11',
   kind: 'IF',
   liveness: true,
@@ -308,61 +307,38 @@ export const raftLivenessProperty: Property = {
     'A majority of nodes is up and fully connected, no messages are lost or held, and message delays are short.',
   source: 'Raft §5.6: broadcastTime << electionTimeout << MTBF',
   subscribesTo: isMoreThanIdleHeartbeat,
-  start: (run) => {
-    const checkerState: CheckerState = {
-      quietSince: createRewindableMap(),
-      establishedAt: createRewindableMap(),
-      pending: createRewindableMap(),
-      deposed: createRewindableMap(),
-    };
-    const explainUnstableCluster = (world: WorldView): string =>
-      explainUnstableMembership(world, world.candidates) ??
-      explainUnstableGroup(world, findLargestLiveGroup(world), run.candidates);
-    const { quietSince, establishedAt, pending, deposed } = checkerState;
-    return createStatefulChecker([quietSince, establishedAt, pending, deposed], {
-      see: (step, facts) => {
-        if (isDisturbed(step, facts)) quietSince.set('us', step.event.us);
-        if (facts.length > 0)
-          trackLeaderships(
-            checkerState,
-            step,
-            facts,
-            (world) => explainUnstableCluster(world) === '',
-          );
-        trackPendingRequest(checkerState, step);
-        return null;
-      },
-      judge: (world, faultStats) => {
-        const first = deposed.get('first');
-        if (first !== undefined) return first;
-        if (explainUnstableCluster(world) !== '') return null;
-        const since = Math.max(faultStats.lastFaultUs ?? 0, quietSince.get('us') ?? 0);
-        const waitedUs = world.us - since;
-        const longest = Math.max(
-          ...listParamSets<RaftParams>(world).map((one) =>
-            Math.max(one.electionTimeoutUsMax, getEffectiveTimeouts(one).mostUs),
-          ),
-        );
-        const timeLimitUs = TIMEOUTS_TO_ELECT * longest;
-        if (world.leaderships.length === 0 && waitedUs > timeLimitUs) {
-          const why = formatClause`there has been no leader for ${waitedUs / 1000} ms, although a majority is up and connected`;
-          return { event: world.events - 1, us: world.us, why, nodes: [] };
-        }
-        return findOverdueRequest(checkerState, world, since);
-      },
-      assumed: (faultStats, world): PropertyAssumptionStatus => {
-        const slow = explainForAnyParams(listParamSets(world, withSlowestHeartbeat), (params) =>
-          explainBrokenTimingAssumption(params, faultStats),
-        );
-        const why =
-          explainUnstableCluster(world) ||
-          describeLostLog(world, run.candidates, faultStats) ||
-          explainManualControl(world, faultStats) ||
-          explainIgnoredPreVotes(world) ||
-          slow;
-        return { held: why === '', why };
-      },
-      remark: explainUnstableCluster,
-    });
+  memory: createMemory,
+  holds(step, memory, facts) {
+    if (isDisturbed(step, facts)) memory.quietSince.now = step.event.us;
+    if (facts.length > 0) trackLeaderships(memory, step, facts);
+    trackPendingRequest(memory, step);
+    return true;
   },
-};
+  judge(memory, world, faultStats) {
+    const { servers, quietSince, deposed } = memory;
+    if (deposed.now !== null) return deposed.now;
+    if (explainUnstableCluster(world, servers) !== '') return null;
+    const since = Math.max(faultStats.lastFaultUs ?? 0, quietSince.now);
+    const waitedUs = world.us - since;
+    const longest = Math.max(
+      ...listParamSets<RaftParams>(world).map((one) =>
+        Math.max(one.electionTimeoutUsMax, getEffectiveTimeouts(one).mostUs),
+      ),
+    );
+    const timeLimitUs = TIMEOUTS_TO_ELECT * longest;
+    if (world.leaderships.length === 0 && waitedUs > timeLimitUs) {
+      const why = formatClause`there has been no leader for ${waitedUs / 1000} ms, although a majority is up and connected`;
+      return { event: world.events - 1, us: world.us, why, nodes: [] };
+    }
+    return findOverdueRequest(memory, world, since);
+  },
+  findUnmetAssumption: ({ servers }, faultStats, world) =>
+    explainUnstableCluster(world, servers) ||
+    describeLostLog(world, servers, faultStats) ||
+    explainManualControl(world, faultStats) ||
+    explainIgnoredPreVotes(world) ||
+    explainForAnyParams(listParamSets(world, withSlowestHeartbeat), (params) =>
+      explainBrokenTimingAssumption(params, faultStats),
+    ),
+  remark: ({ servers }, world) => explainUnstableCluster(world, servers),
+});

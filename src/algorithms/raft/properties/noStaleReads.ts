@@ -2,23 +2,20 @@
  * Raft's read property (R14): a read either reflects everything committed before it was requested,
  * or gets no reply.
  */
-import type { NodeId, WorldView } from '../../../engine/protocol';
+import type { WorldView } from '../../../engine/protocol';
 import { formatClause } from '../../../lib/nodeNames';
-import type { RaftParams } from '../protocol/types';
-import {
-  createViolation,
-  createRewindableValue,
-  createRewindableMap,
-  createStatefulChecker,
-} from '../../../properties/rewindableState';
-import type { PropertyAssumptionStatus, FaultStats, Property } from '../../../properties/types';
-import { explainBrokenSafetyAssumption } from './safetyAssumptions';
-import { getRaftNodeTransition } from './stateAccessors';
-import { explainForAnyParams, listParamSets } from '../../../properties/paramHistory';
+import { defineProperty } from '../../../properties/defineProperty';
 import { describeLongestPause } from '../../../properties/describeFaults';
+import { explainForAnyParams, listParamSets } from '../../../properties/paramHistory';
+import { createRewindableMap, createRewindableValue } from '../../../properties/rewindableState';
+import type { FaultStats } from '../../../properties/types';
+import type { RaftParams } from '../protocol/types';
+import { explainBrokenSafetyAssumption } from './safetyAssumptions';
+import { getTransition } from './stateAccessors';
 
 /** The largest ratio between two clock rates at which a leader lease is safe (11 to 10). */
 const MAX_CLOCK_RATIO = { of: 11, to: 10 } as const;
+
 /**
  * The minimum election timeout must exceed the longest message delay by this factor. Otherwise a
  * vote request sent before the lease began could still be in flight.
@@ -65,45 +62,38 @@ function explainUnequalTimeouts({ paramHistory }: WorldView): string {
   return isUnequal ? 'the servers had different minimum election timeouts' : '';
 }
 
-export const noStaleReadsProperty: Property = {
+export const noStaleReads = defineProperty({
   id: 'R14',
   kind: 'IF',
   claim: 'A read never returns a stale value.',
   assumes:
     'The leader confirms its leadership with a majority before serving a read. Alternatively, it holds a lease, clocks run at nearly the same rate, and no node pauses or restarts.',
   source: 'Raft §8; Raft thesis §6.4',
-  start: () => {
+  memory: () => ({
     /** The highest index that any server knows to be committed. */
-    const committed = createRewindableValue(0);
+    committed: createRewindableValue(0),
     /** The highest committed index when each read was requested, keyed by server and read ID. */
-    const commitIndexAtRequest = createRewindableMap<string, number>();
-    const keyOf = (node: NodeId, read: number): string => `${node} ${read}`;
-    return createStatefulChecker([committed, commitIndexAtRequest], {
-      see: (step) => {
-        const transition = getRaftNodeTransition(step);
-        if (transition === null) return null;
-        const { node, before, after } = transition;
-        for (let read = before.readsTaken + 1; read <= after.readsTaken; read++) {
-          commitIndexAtRequest.set(keyOf(node, read), committed.now);
-        }
-        if (after.commitIndex > committed.now) committed.now = after.commitIndex;
-        if (after.answered === before.answered) return null;
-        for (const { id, key, index } of after.answered) {
-          const minIndex = commitIndexAtRequest.get(keyOf(node, id)) ?? 0;
-          commitIndexAtRequest.delete(keyOf(node, id));
-          if (index >= minIndex) continue;
-          const why = formatClause`${node} served a stale read of key ${key}: it had applied only ${index} of ${minIndex} committed entries`;
-          return createViolation(step, why, [node]);
-        }
-        return null;
-      },
-      assumed: (faultStats, world): PropertyAssumptionStatus => {
-        const why =
-          explainForAnyParams(listParamSets<RaftParams>(world), (one) =>
-            explainPossibleStaleRead(one, faultStats, world),
-          ) || explainUnequalTimeouts(world);
-        return { held: why === '', why };
-      },
-    });
+    commitIndexAtRequest: createRewindableMap<string, number>(),
+  }),
+  holds(step, { committed, commitIndexAtRequest }) {
+    const transition = getTransition(step);
+    if (transition === null) return true;
+    const { node, before, after } = transition;
+    for (let read = before.readsTaken + 1; read <= after.readsTaken; read++) {
+      commitIndexAtRequest.set(`${node} ${read}`, committed.now);
+    }
+    if (after.commitIndex > committed.now) committed.now = after.commitIndex;
+    if (after.answered === before.answered) return true;
+    for (const { id, key, index } of after.answered) {
+      const minIndex = commitIndexAtRequest.get(`${node} ${id}`) ?? 0;
+      commitIndexAtRequest.delete(`${node} ${id}`);
+      if (index >= minIndex) continue;
+      return formatClause`${node} served a stale read of key ${key}: it had applied only ${index} of ${minIndex} committed entries`;
+    }
+    return true;
   },
-};
+  findUnmetAssumption: (_memory, faultStats, world) =>
+    explainForAnyParams(listParamSets<RaftParams>(world), (one) =>
+      explainPossibleStaleRead(one, faultStats, world),
+    ) || explainUnequalTimeouts(world),
+});

@@ -3,12 +3,9 @@
  * safety rules. No cluster-wide property holds if a server loses its vote or log, or if two
  * majorities do not overlap.
  */
-import type { FaultStats } from '../../../properties/types';
-import { describeWipe } from '../../../properties/describeFaults';
 import type { WorldView } from '../../../engine/protocol';
-
-export const RAFT_SAFETY_ASSUMPTIONS_TEXT =
-  'No disk is wiped, so currentTerm, votedFor and the log survive every crash. Membership changes follow the safety rules.';
+import { describeWipe } from '../../../properties/describeFaults';
+import type { FaultStats } from '../../../properties/types';
 
 /**
  * Returns the reason why the safety assumptions do not hold in this run, or an empty string if they
@@ -21,3 +18,9 @@ export function explainBrokenSafetyAssumption(faultStats: FaultStats, world: Wor
     ? 'an unsafe membership change was made, so two majorities may not overlap'
     : '';
 }
+
+export const SAFETY_ASSUMPTIONS = {
+  assumes:
+    'No disk is wiped, so currentTerm, votedFor and the log survive every crash. Membership changes follow the safety rules.',
+  unless: explainBrokenSafetyAssumption,
+};

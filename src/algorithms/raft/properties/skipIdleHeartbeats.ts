@@ -1,7 +1,7 @@
 /** Lets Raft's checkers skip idle heartbeats, which are nearly all events of a long run. */
 import type { AnyMessage, Fact, Step } from '../../../engine/protocol';
-import { getRaftNodeTransition } from './stateAccessors';
-import type { RaftNodeTransition } from './stateAccessors';
+import { getTransition } from './stateAccessors';
+import type { Transition } from './stateAccessors';
 
 function isReplication({ type }: AnyMessage): boolean {
   return type === 'AppendEntries' || type === 'AppendEntriesReply';
@@ -11,7 +11,7 @@ function isReplication({ type }: AnyMessage): boolean {
  * True if the step changed any state field that a checker depends on. Nested values are immutable,
  * so comparing references is enough.
  */
-function hasStateChanged({ before, after }: RaftNodeTransition): boolean {
+function hasStateChanged({ before, after }: Transition): boolean {
   return (
     before.role !== after.role ||
     before.commitIndex !== after.commitIndex ||
@@ -31,7 +31,7 @@ function hasStateChanged({ before, after }: RaftNodeTransition): boolean {
 export function isMoreThanIdleHeartbeat(step: Step, facts: readonly Fact[]): boolean {
   const { kind } = step.event;
   if (facts.length > 0 || step.byHand || kind === 'drop') return true;
-  const seen = getRaftNodeTransition(step);
+  const seen = getTransition(step);
   if (seen === null) return false;
   if (kind !== 'deliver' && kind !== 'timer') return true;
   if (hasStateChanged(seen) || (step.message !== null && !isReplication(step.message))) return true;

@@ -2,17 +2,14 @@
  * Raft's snapshot property (R19), checked by replaying the applied entries and comparing the result
  * with the snapshot.
  */
-import type { KeyValueStore, ActiveClusterConfiguration } from '../protocol/types';
-import {
-  createViolation,
-  createRewindableMap,
-  createStatefulChecker,
-} from '../../../properties/rewindableState';
-import type { Property } from '../../../properties/types';
-import { RAFT_SAFETY_ASSUMPTIONS_TEXT, explainBrokenSafetyAssumption } from './safetyAssumptions';
-import { isMoreThanIdleHeartbeat } from './skipIdleHeartbeats';
-import { getLogEntry, getRaftNodeTransition } from './stateAccessors';
 import { formatClause } from '../../../lib/nodeNames';
+import { defineProperty } from '../../../properties/defineProperty';
+import { createRewindableMap } from '../../../properties/rewindableState';
+import type { RewindableMap } from '../../../properties/rewindableState';
+import type { Configuration } from '../protocol/types';
+import { SAFETY_ASSUMPTIONS } from './safetyAssumptions';
+import { isMoreThanIdleHeartbeat } from './skipIdleHeartbeats';
+import { getEntry, getTransition } from './stateAccessors';
 
 const serializeSorted = (value: { readonly [key: string]: unknown }): string =>
   Object.keys(value)
@@ -20,61 +17,52 @@ const serializeSorted = (value: { readonly [key: string]: unknown }): string =>
     .map((key) => `${key}=${JSON.stringify(value[key])}`)
     .join();
 
-export const snapshotConsistencyProperty: Property = {
+/**
+ * Returns the state machine and configuration after `index` entries, or null if some of those
+ * entries were not observed.
+ */
+function replayUpTo(applied: RewindableMap<number, string>, index: number) {
+  const machine = new Map<string, string>();
+  let members: Configuration | null = null;
+  for (let at = 1; at <= index; at++) {
+    const command = applied.get(at);
+    if (command === undefined) return null;
+    const entry = JSON.parse(command) as { put?: [string, string]; members?: Configuration } | null;
+    if (entry?.put !== undefined) machine.set(...entry.put);
+    if (entry?.members !== undefined) members = entry.members;
+  }
+  return { machine: Object.fromEntries(machine), members };
+}
+
+export const snapshotConsistency = defineProperty({
   id: 'R19',
-  kind: 'MUST',
   isInternal: true,
   claim: 'A snapshot matches the state produced by applying the entries it covers.',
-  assumes: RAFT_SAFETY_ASSUMPTIONS_TEXT,
-  unless: explainBrokenSafetyAssumption,
+  ...SAFETY_ASSUMPTIONS,
   source: 'Raft thesis §5.1',
   subscribesTo: isMoreThanIdleHeartbeat,
-  start: () => {
+  memory: () => ({
     /** The command at each index, taken from the first server that applied it. */
-    const applied = createRewindableMap<number, string>();
-
-    /**
-     * Returns the state machine and configuration after `index` entries, or null if some of those
-     * entries were not observed.
-     */
-    const replayUpTo = (index: number) => {
-      const machine = new Map<string, string>();
-      let members: Omit<ActiveClusterConfiguration, 'index'> | null = null;
-      for (let at = 1; at <= index; at++) {
-        const command = applied.get(at);
-        if (command === undefined) return null;
-        const entry = JSON.parse(command) as {
-          put?: [string, string];
-          members?: Omit<ActiveClusterConfiguration, 'index'>;
-        } | null;
-        if (entry?.put !== undefined) machine.set(...entry.put);
-        if (entry?.members !== undefined) members = entry.members;
-      }
-      return { machine: Object.fromEntries(machine) as KeyValueStore, members };
-    };
-
-    return createStatefulChecker([applied], {
-      see: (step) => {
-        const transition = getRaftNodeTransition(step);
-        if (transition === null) return null;
-        const { node, before, after: now } = transition;
-        for (let index = before.lastApplied + 1; index <= now.lastApplied; index++) {
-          const entry = getLogEntry(now.stable.log, index) ?? getLogEntry(before.stable.log, index);
-          if (entry === undefined || applied.get(index) !== undefined) continue;
-          applied.set(index, entry.command ?? 'null');
-        }
-        const { snapshot } = now.stable;
-        if (snapshot === null || snapshot === before.stable.snapshot) return null;
-        const expected = replayUpTo(snapshot.index);
-        if (expected === null) return null;
-        const { voters } = expected.members ?? snapshot.members;
-        const isConsistent =
-          serializeSorted(snapshot.machine) === serializeSorted(expected.machine) &&
-          snapshot.members.voters.join() === voters.join();
-        if (isConsistent) return null;
-        const why = formatClause`${node}'s snapshot does not match the state after applying the log up to index ${snapshot.index}`;
-        return createViolation(step, why, [node]);
-      },
-    });
+    applied: createRewindableMap<number, string>(),
+  }),
+  holds(step, { applied }) {
+    const transition = getTransition(step);
+    if (transition === null) return true;
+    const { node, before, after } = transition;
+    for (let index = before.lastApplied + 1; index <= after.lastApplied; index++) {
+      const entry = getEntry(after.stable.log, index) ?? getEntry(before.stable.log, index);
+      if (entry === undefined || applied.get(index) !== undefined) continue;
+      applied.set(index, entry.command ?? 'null');
+    }
+    const { snapshot } = after.stable;
+    if (snapshot === null || snapshot === before.stable.snapshot) return true;
+    const expected = replayUpTo(applied, snapshot.index);
+    if (expected === null) return true;
+    const { voters } = expected.members ?? snapshot.members;
+    const isConsistent =
+      serializeSorted(snapshot.machine) === serializeSorted(expected.machine) &&
+      snapshot.members.voters.join() === voters.join();
+    if (isConsistent) return true;
+    return formatClause`${node}'s snapshot does not match the state after applying the log up to index ${snapshot.index}`;
   },
-};
+});

@@ -4,36 +4,33 @@
  */
 import type { AnyMessage, Step } from '../../../engine/protocol';
 import { getListItem } from '../../../lib/persistentList';
-import type {
-  ClusterConfiguration,
-  LogEntry,
-  RaftLog,
-  RaftMessages,
-  RaftPersistentState,
-  RaftState,
-} from '../protocol/types';
 import {
   findSentMessages,
   getMajoritySize,
   readNodeTransition,
 } from '../../../properties/stepAccessors';
+import type { NodeTransition, SentMessageFinder } from '../../../properties/stepAccessors';
 import type {
-  SentMessageFinder,
-  NodeTransition as SteppedNode,
-} from '../../../properties/stepAccessors';
+  Configuration,
+  Log,
+  LogEntry,
+  Messages,
+  PersistentState,
+  RaftState,
+} from '../protocol/types';
 
 /** A server's state before and after a step. */
-export type RaftNodeTransition = SteppedNode<RaftState>;
+export type Transition = NodeTransition<RaftState>;
 
 /**
  * The most recently requested step. Its result is cached, because every checker asks for the same
  * step.
  */
 let lastStep: Step | null = null;
-let lastTransition: RaftNodeTransition | null = null;
+let lastTransition: Transition | null = null;
 
 /** Returns null if the step did not run on a server. */
-export function getRaftNodeTransition(step: Step): RaftNodeTransition | null {
+export function getTransition(step: Step): Transition | null {
   if (step === lastStep) return lastTransition;
   lastStep = step;
   lastTransition = readNodeTransition<RaftState>(step);
@@ -44,50 +41,55 @@ export function getRaftNodeTransition(step: Step): RaftNodeTransition | null {
  * Returns the server's state before and after this step if it became the leader in the step.
  * Otherwise returns null.
  */
-export function getNewLeaderTransition(step: Step): RaftNodeTransition | null {
-  const transition = getRaftNodeTransition(step);
+export function getNewLeaderTransition(step: Step): Transition | null {
+  const transition = getTransition(step);
   if (transition === null || transition.after.role !== 'leader') return null;
   const wasLeader = transition.before.role === 'leader';
   const sameTerm = transition.before.stable.currentTerm === transition.after.stable.currentTerm;
   return wasLeader && sameTerm ? null : transition;
 }
 
-export function getDurableState(step: Step, node: string): RaftPersistentState {
-  return step.world.node(node).durable as RaftPersistentState;
+export function isStartOrRestart({ event }: Step): boolean {
+  return event.kind === 'start' || event.kind === 'restart';
+}
+
+export function getDurableState(step: Step, node: string): PersistentState {
+  return step.world.node(node).durable as PersistentState;
 }
 
 /** Returns the message handled in this step if it has the given type, otherwise null. */
-export function getHandledMessage<T extends keyof RaftMessages & string>(
+export function getHandledMessage<T extends keyof Messages & string>(
   step: Step,
   type: T,
-): RaftMessages[T] | null {
+): Messages[T] | null {
   if (step.message === null || step.message.type !== type || step.after === null) return null;
-  return step.message as AnyMessage & RaftMessages[T];
+  return step.message as AnyMessage & Messages[T];
 }
 
 /** Returns the messages of the given type that the step sent, with their recipients. */
-export const getSentMessages: SentMessageFinder<RaftMessages> = findSentMessages;
+export const getSentMessages: SentMessageFinder<Messages> = findSentMessages;
 
 /** Returns the log entry at `index`, which is 1-based as in the Raft paper. */
-export function getLogEntry(log: RaftLog, index: number): LogEntry | undefined {
+export function getEntry(log: Log, index: number): LogEntry | undefined {
   return getListItem(log, index - 1);
 }
 
+/** Returns the term of the last entry, or 0 if the log is empty. */
+export function getLastTerm(log: Log): number {
+  return log.chunks.at(-1)?.at(-1)?.term ?? 0;
+}
+
 /** True if the entry is within the log's length but has been replaced by a snapshot. */
-export function isLogEntryCompacted(log: RaftLog, index: number): boolean {
-  return index >= 1 && index <= log.length && getLogEntry(log, index) === undefined;
+export function isCompacted(log: Log, index: number): boolean {
+  return index >= 1 && index <= log.length && getEntry(log, index) === undefined;
 }
 
 /** True if the log has this entry at `index` or has compacted that index. */
-export function hasLogEntryOrCompactedIt(
-  log: RaftLog,
-  index: number,
-  entry: LogEntry | undefined,
-): boolean {
-  return isLogEntryCompacted(log, index) || isSameLogEntry(getLogEntry(log, index), entry);
+export function hasOrCompacted(log: Log, index: number, entry: LogEntry | undefined): boolean {
+  return isCompacted(log, index) || isSameEntry(getEntry(log, index), entry);
 }
 
-export function isSameLogEntry(a: LogEntry | undefined, b: LogEntry | undefined): boolean {
+export function isSameEntry(a: LogEntry | undefined, b: LogEntry | undefined): boolean {
   return a !== undefined && b !== undefined && a.term === b.term && a.command === b.command;
 }
 
@@ -95,7 +97,7 @@ export function isSameLogEntry(a: LogEntry | undefined, b: LogEntry | undefined)
  * Returns the length of the common prefix of two logs. An entry that either log has compacted
  * counts as equal. Storage chunks that the logs share are skipped for speed.
  */
-export function getCommonLogPrefixLength(a: RaftLog, b: RaftLog): number {
+export function getCommonPrefixLength(a: Log, b: Log): number {
   if (a === b) return a.length;
   let shared = 0;
   for (let c = 0; c < a.chunks.length; c++) {
@@ -109,7 +111,7 @@ export function getCommonLogPrefixLength(a: RaftLog, b: RaftLog): number {
     for (let i = 0; i < left.length; i++) {
       const [a, b] = [left[i] ?? null, right[i] ?? null];
       const isGone = i < right.length && (a === null || b === null);
-      if (a !== b && !isGone && !isSameLogEntry(left[i], right[i])) return shared;
+      if (a !== b && !isGone && !isSameEntry(left[i], right[i])) return shared;
       shared += 1;
     }
     if (left.length !== right.length) return shared;
@@ -118,11 +120,7 @@ export function getCommonLogPrefixLength(a: RaftLog, b: RaftLog): number {
 }
 
 /** Returns all voters and learners. During joint consensus, a voter may be listed twice. */
-export function listClusterMembers({
-  voters,
-  old,
-  learners,
-}: ClusterConfiguration): readonly string[] {
+export function listMembers({ voters, old, learners }: Configuration): readonly string[] {
   return [...voters, ...(old ?? []), ...learners];
 }
 
@@ -130,7 +128,7 @@ export function listClusterMembers({
  * The number of votes obtained and needed for a majority. During joint consensus, it describes
  * whichever set of voters (old or new) is further from a majority.
  */
-export interface QuorumCount {
+interface QuorumCount {
   readonly have: number;
   readonly needed: number;
   readonly voters: number;
@@ -140,14 +138,12 @@ export interface QuorumCount {
  * Counts the given nodes that are voters, and returns that count with the number needed for a
  * majority.
  */
-export function countQuorumProgress(
-  { voters, old }: ClusterConfiguration,
-  nodes: readonly string[],
-): QuorumCount {
-  const [first, second] = [voters, old ?? voters].map((group): QuorumCount => {
+export function countQuorum({ voters, old }: Configuration, nodes: readonly string[]): QuorumCount {
+  const count = (group: readonly string[]): QuorumCount => {
     const have = group.filter((id) => nodes.includes(id)).length;
     return { have, needed: getMajoritySize(group), voters: group.length };
-  }) as [QuorumCount, QuorumCount];
+  };
+  const [first, second] = [count(voters), count(old ?? voters)];
   return second.have - second.needed < first.have - first.needed ? second : first;
 }
 

@@ -4,7 +4,8 @@
  */
 import type { NodeId, VoterGroups, WorldView } from '../../../engine/protocol';
 import { createQuorumLeaderFinder } from '../../shared/quorum';
-import type { ActiveClusterConfiguration, RaftState } from './types';
+import { getLastTerm } from './log';
+import type { ActiveConfiguration, RaftState } from './types';
 
 const getState = (world: WorldView, node: NodeId): RaftState => world.node(node).state as RaftState;
 
@@ -19,7 +20,7 @@ function findMostUpToDateServer(world: WorldView): NodeId | null {
   for (const id of world.candidates) {
     if (!world.node(id).up) continue; // A crashed server is skipped: it reads its log only when it restarts.
     const { log } = getState(world, id).stable;
-    const term = log.chunks.at(-1)?.at(-1)?.term ?? 0;
+    const term = getLastTerm(log);
     if (term < bestTerm || (term === bestTerm && log.length <= bestLength)) continue;
     [best, bestTerm, bestLength] = [id, term, log.length];
   }
@@ -30,9 +31,7 @@ function findMostUpToDateServer(world: WorldView): NodeId | null {
  * Returns the cluster's current membership, taken from the leader with the highest term. Without a
  * leader, it is taken from the server with the most up-to-date log.
  */
-export function getCurrentClusterConfiguration(
-  world: WorldView,
-): ActiveClusterConfiguration | null {
+export function getCurrentConfiguration(world: WorldView): ActiveConfiguration | null {
   let leader: NodeId | null = null;
   let highestTerm = -1;
   for (const id of world.candidates) {
@@ -45,15 +44,14 @@ export function getCurrentClusterConfiguration(
 }
 
 export function getVoterGroups(world: WorldView, node: NodeId | null): VoterGroups | null {
-  const members =
-    node === null ? getCurrentClusterConfiguration(world) : getState(world, node).members;
+  const members = node === null ? getCurrentConfiguration(world) : getState(world, node).members;
   if (members === null) return null;
   const { voters: now, old } = members;
   if (old !== null) return [now, old];
   return now.length === world.candidates.length ? null : [now];
 }
 
-export const findRaftLeaderWithQuorum = createQuorumLeaderFinder({
+export const findLeaderWithQuorum = createQuorumLeaderFinder({
   leads: (state) => {
     const { role, stable } = state as RaftState;
     return role === 'leader' ? stable.currentTerm : null;

@@ -13,7 +13,7 @@ const CANDIDATE_FIELDS = {
   lastLogTerm: 'int',
 } as const;
 
-export const RAFT_MESSAGE_SCHEMAS = {
+export const MESSAGES = {
   /**
    * `transfer` is set only when the leader requested this election, in which case voters must not
    * ignore it.
@@ -74,7 +74,7 @@ export const RAFT_MESSAGE_SCHEMAS = {
  * The messages that count as election traffic. Raft has no message that announces a leader, because
  * followers learn of it from heartbeats.
  */
-export const RAFT_ELECTION_MESSAGES: ElectionMessages<keyof typeof RAFT_MESSAGE_SCHEMAS> = {
+export const electionMessages: ElectionMessages<keyof typeof MESSAGES> = {
   PreVote: 'always',
   PreVoteReply: 'always',
   RequestVote: 'always',

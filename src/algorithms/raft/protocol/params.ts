@@ -1,191 +1,147 @@
-/**
- * The Raft parameters that a scenario can set, and their conversion to the values that handlers
- * read.
- */
-import type { Json, ParamSpec } from '../../../engine/protocol';
-import type { RaftParams, ReadMode, TimerResetMode } from './types';
+/** The parameters of Raft. Durations are measured on each server's own clock. */
+import type { Micros, ScenarioParams } from '../../../engine/protocol';
+import { createParamResolver } from '../../../sdk/params';
+import type { DerivedParams, ParamDefinitions, ResolvedParams } from '../../../sdk/params';
 
-/** Four hours, the longest time a scenario may ask for. */
-const MAX_DURATION_MS = 14_400_000;
-
-const READ_MODES: readonly ReadMode[] = ['log', 'local', 'leader', 'lease', 'readIndex'];
-const TIMER_RESET_MODES: readonly TimerResetMode[] = ['paper', 'etcd', 'hashicorp'];
-
-export const raftParamSpecs: readonly ParamSpec[] = [
-  {
-    name: 'electionTimeoutMs',
-    perNode: true,
-    unit: 'ms',
-    shape: 'range',
+export const params = {
+  electionTimeoutMs: {
     default: [150, 300],
-    min: 0.001,
-    max: MAX_DURATION_MS,
     live: true,
-    source: 'Raft (USENIX ATC 2014), section 9.3: timeouts of 150 to 300 ms are recommended',
-    help: 'param.electionTimeoutMs',
-  },
-  {
-    name: 'heartbeatMs',
     perNode: true,
-    unit: 'ms',
-    shape: 'number',
+    label: 'Election timeout',
+    help: 'How long a follower waits to hear from a leader before starting an election. Each timeout is chosen at random from this range.',
+    source: 'Raft (USENIX ATC 2014), section 9.3: timeouts of 150 to 300 ms are recommended',
+  },
+  heartbeatMs: {
     default: 50,
-    min: 0.001,
-    max: MAX_DURATION_MS,
     live: true,
+    perNode: true,
+    label: 'Heartbeat interval',
+    help: 'How often the leader sends heartbeats. This should be well below the election timeout.',
     source:
       'Raft section 5.2 requires less than the election timeout; the default is a third of the minimum',
-    help: 'param.heartbeatMs',
   },
-  {
-    name: 'noop',
-    advanced: true,
-    unit: 'flag',
-    shape: 'flag',
+  noop: {
     default: false,
+    advanced: true,
+    label: 'New leader appends a no-op entry',
+    help: 'A new leader immediately appends a no-op entry, so that entries from earlier terms can be committed.',
     source: 'Raft section 8: a new leader commits a no-op entry; not part of Figure 2',
-    help: 'param.noop',
   },
-  {
-    name: 'preVote',
-    perNode: true,
-    unit: 'flag',
-    shape: 'flag',
+  preVote: {
     default: false,
+    perNode: true,
+    label: 'Poll before an election (PreVote)',
+    help: 'Before starting a new term, a node checks that a majority would vote for it. This keeps a rejoining node from disrupting the cluster.',
     source: 'Raft thesis, section 9.6; off by default as in etcd-io/raft',
-    help: 'param.preVote',
   },
-  {
-    name: 'preVoteReading',
+  preVoteReading: {
+    default: 'thesis',
+    choices: ['thesis', 'etcd'],
     perNode: true,
     advanced: true,
-    unit: 'choice',
-    shape: 'choice',
-    choices: ['thesis', 'etcd'],
-    default: 'thesis',
+    label: 'PreVote rules',
+    help: "What a voter checks before granting a pre-vote. With “thesis”, it checks the candidate's log and whether it has recently heard from a leader. With “etcd”, it checks only the log.",
     source:
       'Raft thesis, section 9.6 requires both checks; etcd-io/raft makes the second part of CheckQuorum',
-    help: 'param.preVoteReading',
   },
-  {
-    name: 'ignoreStalePreVote',
+  ignoreStalePreVote: {
+    default: false,
     perNode: true,
     advanced: true,
-    unit: 'flag',
-    shape: 'flag',
-    default: false,
     reproducesDefect: true,
+    label: 'Ignore PreVote from earlier terms',
+    help: 'Reproduces a bug that etcd has fixed. A voter does not reply to a PreVote from an earlier term, so the sender never learns the current term.',
     source: 'etcd issue 8501: the behavior of the Raft library before pull request 8525',
-    help: 'param.ignoreStalePreVote',
   },
-  {
-    name: 'electionTimerReset',
+  electionTimerReset: {
+    default: 'paper',
+    choices: ['paper', 'etcd', 'hashicorp'],
     perNode: true,
     advanced: true,
-    unit: 'choice',
-    shape: 'choice',
-    choices: TIMER_RESET_MODES,
-    default: 'paper',
     reproducesDefect: true,
+    label: 'Election timer rules',
+    help: 'What resets the election timer. With “paper”, granting a vote or hearing from the leader does. With “etcd”, so does any higher term or a lost election, which lets a node with a stale log delay the others. With “hashicorp”, a higher term resets only a candidate’s timer.',
     source: 'Raft, Figure 2; etcd-io/raft, becomeFollower; hashicorp/raft, runFollower',
-    help: 'param.electionTimerReset',
   },
-  {
-    name: 'checkQuorum',
-    perNode: true,
-    unit: 'flag',
-    shape: 'flag',
+  checkQuorum: {
     default: false,
+    perNode: true,
+    label: 'Step down without a quorum (CheckQuorum)',
+    help: 'A leader steps down if it loses contact with a majority, and voters ignore candidates while they are in contact with a leader.',
     source:
       'etcd-io/raft, CheckQuorum; Raft thesis, section 4.2.3; off by default as in etcd-io/raft',
-    help: 'param.checkQuorum',
   },
-  {
-    name: 'leaderLease',
-    advanced: true,
-    unit: 'flag',
-    shape: 'flag',
+  leaderLease: {
     default: false,
+    advanced: true,
+    label: 'Leader lease',
+    help: 'The leader holds a lease that is renewed whenever a majority acknowledges its heartbeats. It steps down when the lease expires.',
     source:
       'Raft thesis, section 6.4.1; the leader steps down when its lease expires, as in hashicorp/raft',
-    help: 'param.leaderLease',
   },
-  {
-    name: 'reads',
-    advanced: true,
-    unit: 'choice',
-    shape: 'choice',
-    choices: READ_MODES,
+  reads: {
     default: 'log',
-    source: 'Raft section 8; Raft thesis, section 6.4',
-    help: 'param.reads',
-  },
-  {
-    name: 'tickMs',
+    choices: {
+      log: 'the log',
+      local: 'any node',
+      leader: 'the leader',
+      lease: 'the leader, with a lease',
+      readIndex: 'the leader, with ReadIndex',
+    },
     advanced: true,
-    unit: 'ms',
-    shape: 'numberOrNull',
+    label: 'Reads are served by',
+    help: 'How reads are served: through the log (log), by any node (local), by any node that believes it is the leader (leader), or by a leader that has confirmed its leadership (lease, readIndex).',
+    source: 'Raft section 8; Raft thesis, section 6.4',
+  },
+  tickMs: {
     default: null,
     min: 1,
-    max: MAX_DURATION_MS,
     typical: 25,
-    source: 'etcd-io/raft counts ticks, and etcd ticks every 100 ms; null means continuous timers',
-    help: 'param.tickMs',
-  },
-  {
-    name: 'members',
     advanced: true,
-    unit: 'count',
-    shape: 'numberOrNull',
+    label: 'Timer tick length',
+    help: "Timers count ticks of this length, as in etcd, and the nodes' ticks are not synchronized. When off, timers run continuously.",
+    source: 'etcd-io/raft counts ticks, and etcd ticks every 100 ms; null means continuous timers',
+  },
+  members: {
     default: null,
     min: 1,
     max: 50,
+    advanced: true,
+    label: 'Limit the initial members',
+    help: 'How many nodes are initially members of the cluster, starting with the first node. The rest can be added later. When off, all nodes are members.',
     source:
       'Raft thesis, chapter 4: the other nodes can be added later; null means that all nodes are members',
-    help: 'param.members',
   },
-  {
-    name: 'snapshotAfter',
-    perNode: true,
-    advanced: true,
-    unit: 'count',
-    shape: 'numberOrNull',
+  snapshotAfter: {
     default: null,
     min: 1,
     max: 1_000_000,
     typical: 3,
+    perNode: true,
+    advanced: true,
+    label: 'Entries per snapshot',
+    help: 'After applying this many entries, a node takes a snapshot and discards them. A follower that needs them receives the snapshot instead. When off, logs are never compacted.',
     source: 'Raft thesis, section 5.1; null means that the log is never compacted',
-    help: 'param.snapshotAfter',
   },
-];
+} as const satisfies ParamDefinitions;
 
-/** Converts validated parameters from milliseconds to microseconds and fills in defaults. */
-export function resolveRaftScenarioParams(given: { readonly [name: string]: Json }): RaftParams {
-  const [shortest, longest] = toRange(given['electionTimeoutMs'] ?? [150, 300]);
-  return {
-    electionTimeoutUsMin: toMicroseconds(shortest),
-    electionTimeoutUsMax: toMicroseconds(longest),
-    heartbeatUs: toMicroseconds(Number(given['heartbeatMs'] ?? 50)),
-    noop: given['noop'] === true,
-    preVote: given['preVote'] === true,
-    preVoteReading: given['preVoteReading'] === 'etcd' ? 'etcd' : 'thesis',
-    ignoreStalePreVote: given['ignoreStalePreVote'] === true,
-    electionTimerReset:
-      TIMER_RESET_MODES.find((mode) => mode === given['electionTimerReset']) ?? 'paper',
-    checkQuorum: given['checkQuorum'] === true,
-    leaderLease: given['leaderLease'] === true,
-    reads: READ_MODES.find((mode) => mode === given['reads']) ?? 'log',
-    members: typeof given['members'] === 'number' ? given['members'] : null,
-    snapshotAfter: typeof given['snapshotAfter'] === 'number' ? given['snapshotAfter'] : null,
-    tickUs: typeof given['tickMs'] === 'number' ? toMicroseconds(given['tickMs']) : null,
-  };
+export function deriveParams({ electionTimeoutUs: [min, max] }: ResolvedParams<typeof params>) {
+  return { electionTimeoutUsMin: min, electionTimeoutUsMax: max };
 }
 
-function toMicroseconds(ms: number): number {
-  return Math.round(ms * 1000);
+export interface RaftParams extends Omit<
+  DerivedParams<typeof params, typeof deriveParams>,
+  'electionTimeoutUs'
+> {
+  /** The interval between quorum checks, which Consul sets. Defaults to the minimum election timeout. */
+  readonly quorumUs?: Micros;
 }
 
-function toRange(value: Json): readonly [number, number] {
-  if (Array.isArray(value)) return [Number(value[0]), Number(value[1])];
-  return [Number(value), Number(value)];
+const resolveDeclaredParams = createParamResolver(params);
+
+/** Fills in the defaults of a scenario's validated values, and converts milliseconds to microseconds. */
+export function resolveParams(given: ScenarioParams): RaftParams {
+  const resolved = resolveDeclaredParams(given);
+  return { ...resolved, ...deriveParams(resolved) };
 }

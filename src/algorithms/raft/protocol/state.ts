@@ -4,31 +4,14 @@
  */
 import type { NodeEnv } from '../../../engine/protocol';
 import { emptyList } from '../../../lib/persistentList';
-import { getInitialMembers } from './clusterConfiguration';
-import type {
-  ServedRead,
-  LogAppendTimestamp,
-  NumberByPeer,
-  FlagByPeer,
-  KeyValueStore,
-  PendingRead,
-  RaftParams,
-  RaftState,
-  HeartbeatRound,
-  VotesByNode,
-} from './types';
+import { getInitialMembers } from './configuration';
+import type { RaftParams, RaftState } from './types';
 
-export const EMPTY_VOTE_MAP: VotesByNode = {};
-export const EMPTY_PEER_NUMBER_MAP: NumberByPeer = {};
-export const EMPTY_PEER_FLAG_MAP: FlagByPeer = {};
-export const EMPTY_HEARTBEAT_ROUNDS: readonly HeartbeatRound[] = [];
-export const EMPTY_PENDING_READS: readonly PendingRead[] = [];
-export const EMPTY_APPEND_RECORDS: readonly LogAppendTimestamp[] = [];
-const NO_ANSWERS: readonly ServedRead[] = [];
-const EMPTY_MACHINE: KeyValueStore = {};
+export const EMPTY_MAP: { readonly [key: string]: never } = {};
+export const EMPTY_LIST: readonly never[] = [];
 
 /** Returns the state of a server that has never run: term 0, no vote and an empty log. */
-export function createRaftState(env: NodeEnv<RaftParams>): RaftState {
+export function initialState(env: NodeEnv<RaftParams>): RaftState {
   return {
     stable: { currentTerm: 0, votedFor: null, log: emptyList(), snapshot: null },
     role: 'follower',
@@ -39,30 +22,31 @@ export function createRaftState(env: NodeEnv<RaftParams>): RaftState {
     wanted: null,
     electionTimeoutUs: 0,
     waitingSinceUs: 0,
-    votes: EMPTY_VOTE_MAP,
-    nextIndex: EMPTY_PEER_NUMBER_MAP,
-    matchIndex: EMPTY_PEER_NUMBER_MAP,
-    overdue: EMPTY_PEER_FLAG_MAP,
-    removedAt: EMPTY_PEER_NUMBER_MAP,
-    recentAppends: EMPTY_APPEND_RECORDS,
-    machine: EMPTY_MACHINE,
+    votes: EMPTY_MAP,
+    nextIndex: EMPTY_MAP,
+    matchIndex: EMPTY_MAP,
+    overdue: EMPTY_MAP,
+    removedAt: EMPTY_MAP,
+    recentAppends: EMPTY_LIST,
+    machine: EMPTY_MAP,
     tickedUs: 0,
     heardLeaderUs: null,
-    active: EMPTY_PEER_FLAG_MAP,
+    active: EMPTY_MAP,
     round: 0,
-    answeredRound: EMPTY_PEER_NUMBER_MAP,
-    openRounds: EMPTY_HEARTBEAT_ROUNDS,
+    answeredRound: EMPTY_MAP,
+    openRounds: EMPTY_LIST,
     leaseUntilUs: 0,
     leaseLengthUs: 0,
     transferee: null,
     handedOver: false,
     readsTaken: 0,
-    reading: EMPTY_PENDING_READS,
-    answered: NO_ANSWERS,
+    reading: EMPTY_LIST,
+    answered: EMPTY_LIST,
   };
 }
 
-export function copyRaftState(s: RaftState): RaftState {
+/** Runs before every handler. Listing the fields is faster than spreading them. */
+export function copyState(s: RaftState): RaftState {
   const { currentTerm, votedFor, log, snapshot } = s.stable;
   return {
     stable: { currentTerm, votedFor, log, snapshot },

@@ -20,8 +20,3 @@ function applyCommand(machine: KeyValueStore, command: string): KeyValueStore {
   const op = JSON.parse(command) as { readonly put?: readonly [string, string] };
   return op.put === undefined ? machine : { ...machine, [op.put[0]]: op.put[1] };
 }
-
-/** Returns null if the key was never written. */
-export function getStateMachineValue(machine: KeyValueStore, key: string): string | null {
-  return Object.hasOwn(machine, key) ? (machine[key] ?? null) : null;
-}

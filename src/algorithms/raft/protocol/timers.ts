@@ -3,59 +3,18 @@
  * (etcd-io/raft, `tickElection`). A wait of n ticks is simulated by a single timer set for the nth
  * tick. Servers do not tick in sync.
  */
-import type { Context, Micros } from '../../../engine/protocol';
-import type {
-  RaftHandlerContext,
-  RaftMessages,
-  RaftParams,
-  RaftState,
-  RaftTimerName,
-} from './types';
+import type { Micros } from '../../../engine/protocol';
+import type { Ctx, RaftParams, RaftState, TimerName } from './types';
 
-/**
- * The highest ratio between two clock rates at which leases are safe (thesis 6.4.1, driftBound).
- */
-export const MAX_CLOCK_RATE_RATIO = { of: 11, to: 10 } as const;
-
-type Timing = Pick<RaftParams, 'electionTimeoutUsMin' | 'electionTimeoutUsMax' | 'tickUs'>;
-
-/** Converts microseconds to the nearest number of ticks, with a minimum of one. */
-export function toTickCount(us: Micros, tickUs: Micros): number {
-  return Math.max(1, Math.round(us / tickUs));
-}
-
-/**
- * Returns the election timeout range in ticks. A configured range of [E, 2E] becomes E to 2E - 1
- * ticks.
- */
-export function getElectionTickRange(
-  { electionTimeoutUsMin, electionTimeoutUsMax }: Timing,
-  tickUs: Micros,
-) {
-  const least = toTickCount(electionTimeoutUsMin, tickUs);
-  return { least, most: Math.max(least, toTickCount(electionTimeoutUsMax, tickUs) - 1) };
-}
-
-/**
- * Gives this server's ticks a random offset, so that tick times do not depend on its clock's value.
- * Applies only to tick-based timers.
- */
-export function randomizeTickPhase(s: RaftState, ctx: RaftHandlerContext): void {
-  const { tickUs } = ctx.params;
-  if (tickUs !== null) s.tickedUs = ctx.now - ctx.random.between(0, tickUs - 1);
-}
-
-/**
- * Returns the time until this server has ticked `count` more times, in microseconds on its own
- * clock.
- */
-function getTimeUntilTick(s: RaftState, count: number, tickUs: Micros, now: Micros): Micros {
-  const sinceLastTickUs = (((now - s.tickedUs) % tickUs) + tickUs) % tickUs;
-  return count * tickUs - sinceLastTickUs;
+/** Arms the election timer with a new random timeout (Raft §5.2). */
+export function resetElectionTimer(s: RaftState, ctx: Ctx): void {
+  s.electionTimeoutUs = pickElectionTimeout(s, ctx);
+  s.waitingSinceUs = ctx.now;
+  ctx.setTimer('election', s.electionTimeoutUs);
 }
 
 /** Returns a random election timeout, in microseconds from now. */
-export function pickRandomElectionTimeout(s: RaftState, ctx: RaftHandlerContext): Micros {
+export function pickElectionTimeout(s: RaftState, ctx: Ctx): Micros {
   const { electionTimeoutUsMin, electionTimeoutUsMax, tickUs } = ctx.params;
   if (tickUs === null) return ctx.random.between(electionTimeoutUsMin, electionTimeoutUsMax);
   const { least, most } = getElectionTickRange(ctx.params, tickUs);
@@ -63,30 +22,10 @@ export function pickRandomElectionTimeout(s: RaftState, ctx: RaftHandlerContext)
 }
 
 /** Sets a timer for a fixed duration, rounded to whole ticks if ticks are enabled. */
-export function setRaftTimer(
-  s: RaftState,
-  name: RaftTimerName,
-  us: Micros,
-  ctx: Context<RaftMessages, RaftTimerName, RaftParams>,
-): void {
+export function startTimer(s: RaftState, name: TimerName, us: Micros, ctx: Ctx): void {
   const { tickUs } = ctx.params;
-  ctx.setTimer(
-    name,
-    tickUs === null ? us : getTimeUntilTick(s, toTickCount(us, tickUs), tickUs, ctx.now),
-  );
-}
-
-/** True if less than the minimum election timeout has passed since the local time `sinceUs`. */
-export function isWithinMinElectionTimeout(
-  s: RaftState,
-  sinceUs: Micros,
-  now: Micros,
-  params: RaftParams,
-): boolean {
-  const { electionTimeoutUsMin, tickUs } = params;
-  if (tickUs === null) return now - sinceUs < electionTimeoutUsMin;
-  const tickAt = (us: Micros): number => Math.floor((us - s.tickedUs) / tickUs);
-  return tickAt(now) - tickAt(sinceUs) < toTickCount(electionTimeoutUsMin, tickUs);
+  if (tickUs === null) ctx.setTimer(name, us);
+  else ctx.setTimer(name, getTimeUntilTick(s, toTickCount(us, tickUs), tickUs, ctx.now));
 }
 
 /**
@@ -103,23 +42,47 @@ export function hasRecentLeaderContact(s: RaftState, now: Micros, params: RaftPa
   );
 }
 
-/**
- * Returns how long a lease lasts on the leader's clock. This is the minimum election timeout,
- * during which followers refuse to vote, reduced to allow for clock drift (`MAX_CLOCK_RATE_RATIO`).
- */
-export function getLeaseDurationUs({ electionTimeoutUsMin, tickUs }: RaftParams): Micros {
-  // The first tick of a timeout may occur immediately, so it does not count.
-  const guaranteedUs =
-    tickUs === null
-      ? electionTimeoutUsMin
-      : (toTickCount(electionTimeoutUsMin, tickUs) - 1) * tickUs;
-  return Math.floor((guaranteedUs * MAX_CLOCK_RATE_RATIO.to) / MAX_CLOCK_RATE_RATIO.of);
+/** True if less than the minimum election timeout has passed since the local time `sinceUs`. */
+export function isWithinMinElectionTimeout(
+  s: RaftState,
+  sinceUs: Micros,
+  now: Micros,
+  params: RaftParams,
+): boolean {
+  const { electionTimeoutUsMin, tickUs } = params;
+  if (tickUs === null) return now - sinceUs < electionTimeoutUsMin;
+  const tickAt = (us: Micros): number => Math.floor((us - s.tickedUs) / tickUs);
+  return tickAt(now) - tickAt(sinceUs) < toTickCount(electionTimeoutUsMin, tickUs);
+}
+
+/** Converts microseconds to the nearest number of ticks, with a minimum of one. */
+export function toTickCount(us: Micros, tickUs: Micros): number {
+  return Math.max(1, Math.round(us / tickUs));
 }
 
 /**
- * True if the leader lease is enabled and its duration is not zero. The duration is zero when the
- * election timeout is a single tick.
+ * Returns the election timeout range in ticks. A configured range of [E, 2E] becomes E to 2E - 1
+ * ticks.
  */
-export function usesLeaderLease(params: RaftParams): boolean {
-  return params.leaderLease && getLeaseDurationUs(params) > 0;
+export function getElectionTickRange(params: RaftParams, tickUs: Micros) {
+  const least = toTickCount(params.electionTimeoutUsMin, tickUs);
+  return { least, most: Math.max(least, toTickCount(params.electionTimeoutUsMax, tickUs) - 1) };
+}
+
+/**
+ * Gives this server's ticks a random offset, so that tick times do not depend on its clock's value.
+ * Applies only to tick-based timers.
+ */
+export function randomizeTickPhase(s: RaftState, ctx: Ctx): void {
+  const { tickUs } = ctx.params;
+  if (tickUs !== null) s.tickedUs = ctx.now - ctx.random.between(0, tickUs - 1);
+}
+
+/**
+ * Returns the time until this server has ticked `count` more times, in microseconds on its own
+ * clock.
+ */
+function getTimeUntilTick(s: RaftState, count: number, tickUs: Micros, now: Micros): Micros {
+  const sinceLastTickUs = (((now - s.tickedUs) % tickUs) + tickUs) % tickUs;
+  return count * tickUs - sinceLastTickUs;
 }

@@ -4,11 +4,13 @@
  * Algorithm", USENIX ATC 2014, Figure 2.
  */
 import type { Context, MessageContext, MessagesOf, Micros, NodeId } from '../../../engine/protocol';
-import type { RAFT_MESSAGE_SCHEMAS } from './messages';
 import type { PersistentList } from '../../../lib/persistentList';
-import type { RaftRuleId } from '../presentation/rules';
+import type { MESSAGES } from './messages';
+import type { RaftParams } from './params';
 
-export type RaftRole = 'follower' | 'precandidate' | 'candidate' | 'leader';
+export type { RaftParams };
+
+export type Role = 'follower' | 'precandidate' | 'candidate' | 'leader';
 
 /** An entry's index is its 1-based position in the log. */
 export interface LogEntry {
@@ -21,34 +23,34 @@ export interface LogEntry {
   readonly command: string | null;
 }
 
-export type RaftLog = PersistentList<LogEntry>;
+export type Log = PersistentList<LogEntry>;
 
 /**
  * A snapshot that replaces the compacted start of the log. Its last entry stays in the log, so that
  * AppendEntries can still check the entry that follows.
  */
-export interface RaftSnapshot {
+export interface Snapshot {
   /** Index of the last entry that the snapshot covers. */
   readonly index: number;
   readonly machine: KeyValueStore;
-  readonly members: ActiveClusterConfiguration;
+  readonly members: ActiveConfiguration;
 }
 
 /** State that must be on disk before the server replies to a message. It survives crashes. */
-export interface RaftPersistentState {
+export interface PersistentState {
   /** The latest term this server has seen. Starts at 0 and never decreases. */
   currentTerm: number;
   /**
    * The candidate that received this server's vote in `currentTerm`, or null if it has not voted.
    */
   votedFor: NodeId | null;
-  log: RaftLog;
+  log: Log;
   /** Null if the log has never been compacted. */
-  snapshot: RaftSnapshot | null;
+  snapshot: Snapshot | null;
 }
 
 /** The members of the cluster. Stored as a log entry. */
-export interface ClusterConfiguration {
+export interface Configuration {
   /** The servers whose votes and log copies count toward a majority. */
   readonly voters: readonly NodeId[];
   /**
@@ -63,23 +65,12 @@ export interface ClusterConfiguration {
 /**
  * The configuration that a server uses: the last one in its log, whether or not it is committed.
  */
-export interface ActiveClusterConfiguration extends ClusterConfiguration {
+export interface ActiveConfiguration extends Configuration {
   /** Log index of the configuration entry, or 0 for the initial configuration. */
   readonly index: number;
 }
 
-export interface NumberByPeer {
-  readonly [node: NodeId]: number;
-}
-
-/** Whether each voter granted its vote. Only a voter's first reply is recorded. */
-export interface VotesByNode {
-  readonly [node: NodeId]: boolean;
-}
-
-export interface FlagByPeer {
-  readonly [node: NodeId]: boolean;
-}
+export type ByNode<T> = { readonly [node: NodeId]: T };
 
 /** The state machine, which maps each key to its most recently written value. */
 export interface KeyValueStore {
@@ -120,7 +111,7 @@ export interface HeartbeatRound {
 }
 
 /** Records when the leader appended an entry. */
-export interface LogAppendTimestamp {
+export interface AppendTime {
   readonly index: number;
   /** Append time on the leader's clock. */
   readonly us: Micros;
@@ -128,8 +119,8 @@ export interface LogAppendTimestamp {
 
 /** A server's complete state. Everything outside `stable` is lost in a crash. */
 export interface RaftState {
-  stable: RaftPersistentState;
-  role: RaftRole;
+  stable: PersistentState;
+  role: Role;
   /** Index of the highest entry known to be committed, or 0 if there is none. */
   commitIndex: number;
   /** Index of the highest applied entry. It catches up with `commitIndex` immediately. */
@@ -140,39 +131,39 @@ export interface RaftState {
    * The membership as far as this server knows. It is derived from the log, so it can be restored
    * after a crash.
    */
-  members: ActiveClusterConfiguration;
+  members: ActiveConfiguration;
   /**
    * A cluster configuration that the leader will append once an entry from its own term is
    * committed. Null if no change is waiting.
    */
-  wanted: ClusterConfiguration | null;
+  wanted: Configuration | null;
   /** Duration of the current election timer on the local clock, or 0 if none is set. */
   electionTimeoutUs: Micros;
   /** Local time at which the election timer was set. Used only in captions. */
   waitingSinceUs: Micros;
-  /** Candidate only: the votes received in this term, including its own. Empty otherwise. */
-  votes: VotesByNode;
+  /** Candidate only: the first reply of each voter in this term, including its own vote. Empty otherwise. */
+  votes: ByNode<boolean>;
   /** Leader only: index of the next entry to send to each peer. Empty otherwise. */
-  nextIndex: NumberByPeer;
+  nextIndex: ByNode<number>;
   /**
    * Leader only: index of the highest entry known to be replicated on each peer. Empty otherwise.
    */
-  matchIndex: NumberByPeer;
+  matchIndex: ByNode<number>;
   /**
    * The peers that had unacknowledged entries at the leader's last heartbeat. If such a peer
    * replies and still lacks them, the leader resends them.
    */
-  overdue: FlagByPeer;
+  overdue: ByNode<boolean>;
   /**
    * Leader only: for each peer removed in this term, the index of the configuration that removed
    * it.
    */
-  removedAt: NumberByPeer;
+  removedAt: ByNode<number>;
   /**
    * The append times of the entries from about the last election timeout, oldest first. Kept only
    * by a leader that has learners.
    */
-  recentAppends: readonly LogAppendTimestamp[];
+  recentAppends: readonly AppendTime[];
   /** The state machine after applying the log in order up to `lastApplied`. */
   machine: KeyValueStore;
   /**
@@ -188,7 +179,7 @@ export interface RaftState {
    * The peers that have replied since the last quorum check. Empty unless this server is the leader
    * and CheckQuorum is on.
    */
-  active: FlagByPeer;
+  active: ByNode<boolean>;
   /**
    * The number of the latest heartbeat round, or 0 before the first. Used only by a leader with a
    * lease or ReadIndex.
@@ -198,7 +189,7 @@ export interface RaftState {
    * The highest heartbeat round that each peer has acknowledged. Empty unless this server is a
    * leader with a lease or ReadIndex.
    */
-  answeredRound: NumberByPeer;
+  answeredRound: ByNode<number>;
   /**
    * The heartbeat rounds that a majority has not acknowledged yet, oldest first. Used only by a
    * leader with a lease.
@@ -226,76 +217,19 @@ export interface RaftState {
   answered: readonly ServedRead[];
 }
 
-export type RaftMessages = MessagesOf<typeof RAFT_MESSAGE_SCHEMAS>;
-export type RequestVote = RaftMessages['RequestVote'];
-export type RequestVoteReply = RaftMessages['RequestVoteReply'];
-export type PreVote = RaftMessages['PreVote'];
-export type PreVoteReply = RaftMessages['PreVoteReply'];
-export type TimeoutNow = RaftMessages['TimeoutNow'];
-export type AppendEntries = RaftMessages['AppendEntries'];
-export type AppendEntriesReply = RaftMessages['AppendEntriesReply'];
-export type InstallSnapshot = RaftMessages['InstallSnapshot'];
+export type Messages = MessagesOf<typeof MESSAGES>;
+export type RequestVote = Messages['RequestVote'];
+export type RequestVoteReply = Messages['RequestVoteReply'];
+export type PreVote = Messages['PreVote'];
+export type PreVoteReply = Messages['PreVoteReply'];
+export type TimeoutNow = Messages['TimeoutNow'];
+export type AppendEntries = Messages['AppendEntries'];
+export type AppendEntriesReply = Messages['AppendEntriesReply'];
+export type InstallSnapshot = Messages['InstallSnapshot'];
 
-export type RaftTimerName = 'election' | 'heartbeat' | 'quorum' | 'lease' | 'transfer';
+export type TimerName = 'election' | 'heartbeat' | 'quorum' | 'lease' | 'transfer';
 
-/** Determines which servers can serve a read and what they must confirm first. */
-export type ReadMode = 'log' | 'local' | 'leader' | 'lease' | 'readIndex';
-
-/**
- * What resets the election timer besides granting a vote and hearing from the leader. With `etcd`, a
- * higher term and a lost election do. With `hashicorp`, a higher term does if it ends a candidacy.
- */
-export type TimerResetMode = 'paper' | 'etcd' | 'hashicorp';
-
-/** Resolved parameters. Durations are in microseconds on the local clock. */
-export interface RaftParams {
-  /** The number of initial members, taken from the start of the node list. Null means all nodes. */
-  readonly members: number | null;
-  /**
-   * The number of applied entries after which a server takes a snapshot and compacts its log. Null
-   * means never.
-   */
-  readonly snapshotAfter: number | null;
-  /** Each election timeout is chosen uniformly from [min, max]. */
-  readonly electionTimeoutUsMin: Micros;
-  readonly electionTimeoutUsMax: Micros;
-  readonly heartbeatUs: Micros;
-  /** If true, a new leader appends a no-op entry in its term. */
-  readonly noop: boolean;
-  /**
-   * If true, a server asks whether the others would vote for it before starting a term (thesis
-   * 9.6).
-   */
-  readonly preVote: boolean;
-  /**
-   * Selects the PreVote behavior. With `thesis`, a voter that recently heard from a leader rejects
-   * a pre-vote. With `etcd`, the voter checks only the candidate's log.
-   */
-  readonly preVoteReading: 'thesis' | 'etcd';
-  /** True if a PreVote from an earlier term gets no reply, as in etcd issue 8501. */
-  readonly ignoreStalePreVote?: boolean;
-  readonly electionTimerReset: TimerResetMode;
-  /**
-   * Enables CheckQuorum: a leader steps down when a majority stops replying. Servers that hear from
-   * a leader also ignore vote requests.
-   */
-  readonly checkQuorum: boolean;
-  /** The interval between quorum checks. Defaults to the minimum election timeout. */
-  readonly quorumUs?: Micros;
-  /**
-   * If true, the leader holds a lease, renewed by each round that a majority acknowledges, and
-   * steps down when it expires.
-   */
-  readonly leaderLease: boolean;
-  readonly reads: ReadMode;
-  /** The tick length for tick-based timers, or null for continuous timers. */
-  readonly tickUs: Micros | null;
-}
-
-export type RaftHandlerContext = Context<RaftMessages, RaftTimerName, RaftParams, RaftRuleId>;
-export type RaftMessageContext = MessageContext<
-  RaftMessages,
-  RaftTimerName,
-  RaftParams,
-  RaftRuleId
->;
+/** What a handler uses to send messages, set timers, write to disk and cite rules. */
+export type Ctx = Context<Messages, TimerName, RaftParams>;
+/** The context of a message handler, which also has `from` and `reply`. */
+export type MessageCtx = MessageContext<Messages, TimerName, RaftParams>;

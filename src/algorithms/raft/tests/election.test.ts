@@ -3,9 +3,9 @@
  * resulting state and effects. The cases labeled C-E3 to C-E6 come from published test tables.
  */
 import { describe, expect, it } from 'vitest';
+import { createTestServer } from './singleServerHarness';
+import type { TestServerOptions, TestServer } from './singleServerHarness';
 import type { RequestVote } from '../protocol/types';
-import { createRaftTestServer } from './singleServerHarness';
-import type { RaftTestServerOptions, RaftTestServer } from './singleServerHarness';
 
 const createVoteRequest = (
   term: number,
@@ -19,8 +19,8 @@ const createVoteRequest = (
   lastLogTerm,
 });
 
-function candidate(nodes: number): RaftTestServer {
-  return createRaftTestServer({ nodes }).fireTimer('election');
+function candidate(nodes: number): TestServer {
+  return createTestServer({ nodes }).fireTimer('election');
 }
 
 const createHeartbeat = (term: number, leader = 'n2') => ({
@@ -34,7 +34,7 @@ const createHeartbeat = (term: number, leader = 'n2') => ({
 
 describe('E: election timeout', () => {
   it('E1 starts a new term, votes for itself, resets the timer and requests votes from all peers (Raft §5.2)', () => {
-    const node = createRaftTestServer({ term: 3, votedFor: 'n2', log: [1, 3] });
+    const node = createTestServer({ term: 3, votedFor: 'n2', log: [1, 3] });
 
     node.fireTimer('election');
 
@@ -54,7 +54,7 @@ describe('E: election timeout', () => {
   });
 
   it('E3 ignores an election timeout on the leader', () => {
-    const node = createRaftTestServer({ term: 2, role: 'leader', votedFor: 'n1' });
+    const node = createTestServer({ term: 2, role: 'leader', votedFor: 'n1' });
 
     node.fireTimer('election');
 
@@ -65,18 +65,14 @@ describe('E: election timeout', () => {
 
 describe('RV: RequestVote', () => {
   it('RV1 rejects a stale term and replies with the current term (Raft Figure 2)', () => {
-    const node = createRaftTestServer({ term: 5 }).receive(
-      'n2',
-      'RequestVote',
-      createVoteRequest(4),
-    );
+    const node = createTestServer({ term: 5 }).receive('n2', 'RequestVote', createVoteRequest(4));
 
     expect(node.did).toEqual(['RV1', 'send n2 RequestVoteReply']);
     expect(node.last).toMatchObject({ term: 5, granted: false });
   });
 
   it('RV3 rejects a second vote in the same term without resetting the timer (Raft §5.2)', () => {
-    const node = createRaftTestServer({ term: 1, votedFor: 'n3' }).receive(
+    const node = createTestServer({ term: 1, votedFor: 'n3' }).receive(
       'n2',
       'RequestVote',
       createVoteRequest(1),
@@ -87,18 +83,14 @@ describe('RV: RequestVote', () => {
   });
 
   it('RV4 resets the timer and persists the vote before granting it (Raft §5.2)', () => {
-    const node = createRaftTestServer({ term: 1 }).receive(
-      'n2',
-      'RequestVote',
-      createVoteRequest(1),
-    );
+    const node = createTestServer({ term: 1 }).receive('n2', 'RequestVote', createVoteRequest(1));
 
     expect(node.did).toEqual(['RV4', 'set election', 'persist', 'send n2 RequestVoteReply']);
     expect(node.s.stable.votedFor).toBe('n2');
   });
 
   it('T1 persists a higher term even when it rejects the vote', () => {
-    const node = createRaftTestServer({ term: 1, log: [1, 1] }).receive(
+    const node = createTestServer({ term: 1, log: [1, 1] }).receive(
       'n2',
       'RequestVote',
       createVoteRequest(2, 1, 1),
@@ -178,7 +170,7 @@ describe('C-E4 one vote per term', () => {
     ['n2', 'n3', false],
     ['n3', 'n2', false],
   ])('after voting for %s, replies to %s with granted = %s', (votedFor, requester, granted) => {
-    const node = createRaftTestServer({ term: 1, votedFor });
+    const node = createTestServer({ term: 1, votedFor });
 
     node.receive(requester, 'RequestVote', createVoteRequest(1, 0, 0, requester));
 
@@ -201,7 +193,7 @@ describe('C-E5 up-to-date check', () => {
   ])(
     'a voter with log %j replies to a candidate ending in (term %i, index %i) with granted = %s',
     (log, term, index, granted) => {
-      const node = createRaftTestServer({ term: 3, log });
+      const node = createTestServer({ term: 3, log });
 
       node.receive('n2', 'RequestVote', createVoteRequest(3, index, term));
 
@@ -212,7 +204,7 @@ describe('C-E5 up-to-date check', () => {
   it.each(['candidate', 'leader'] as const)(
     'a %s rejects a vote request for its own term',
     (role) => {
-      const node = createRaftTestServer({ term: 3, votedFor: 'n1', role });
+      const node = createTestServer({ term: 3, votedFor: 'n1', role });
 
       node.receive('n2', 'RequestVote', createVoteRequest(3, 9, 3));
 
@@ -223,7 +215,7 @@ describe('C-E5 up-to-date check', () => {
 });
 
 describe('C-E6 term rules', () => {
-  const roles: readonly (readonly [string, RaftTestServerOptions])[] = [
+  const roles: readonly (readonly [string, TestServerOptions])[] = [
     ['follower', { term: 1, state: { leaderHint: 'n3' } }],
     ['candidate', { term: 1, votedFor: 'n1', role: 'candidate', state: { votes: { n1: true } } }],
     ['leader', { term: 2, votedFor: 'n1', role: 'leader', state: { leaderHint: 'n1' } }],
@@ -232,7 +224,7 @@ describe('C-E6 term rules', () => {
   it.each(roles)(
     'a %s that receives a vote request for term 3 becomes a follower with no known leader',
     (_, given) => {
-      const node = createRaftTestServer(given).receive('n2', 'RequestVote', createVoteRequest(3));
+      const node = createTestServer(given).receive('n2', 'RequestVote', createVoteRequest(3));
 
       expect(node.s).toMatchObject({
         role: 'follower',
@@ -245,7 +237,7 @@ describe('C-E6 term rules', () => {
   );
 
   it.each(roles)('a %s that receives AppendEntries for term 3 follows the sender', (_, given) => {
-    const node = createRaftTestServer(given).receive('n2', 'AppendEntries', createHeartbeat(3));
+    const node = createTestServer(given).receive('n2', 'AppendEntries', createHeartbeat(3));
 
     expect(node.s).toMatchObject({ role: 'follower', leaderHint: 'n2' });
     expect(node.s.stable).toMatchObject({ currentTerm: 3, votedFor: null });
@@ -254,7 +246,7 @@ describe('C-E6 term rules', () => {
   });
 
   it('a leader that steps down starts a new election timer', () => {
-    const node = createRaftTestServer({ term: 2, role: 'leader' });
+    const node = createTestServer({ term: 2, role: 'leader' });
 
     node.receive('n2', 'AppendEntriesReply', {
       term: 3,
@@ -281,7 +273,7 @@ describe('C-E6 term rules', () => {
   });
 
   it('a leader ignores a second leader of the same term instead of throwing', () => {
-    const node = createRaftTestServer({ term: 2, role: 'leader' }).receive(
+    const node = createTestServer({ term: 2, role: 'leader' }).receive(
       'n2',
       'AppendEntries',
       createHeartbeat(2),

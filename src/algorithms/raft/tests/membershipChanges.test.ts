@@ -12,7 +12,7 @@ import {
 } from './membershipFixtures';
 import { runRaftScenario } from './runScenario';
 import type { RaftTestRun } from './runScenario';
-import { describeUnusualClusterStatus } from '../presentation/unusualStatusCaptions';
+import { describeUnusualStatus } from '../presentation/status';
 
 function put(atMs: number): Command {
   return { atMs, do: 'request', node: 'n1', op: { put: ['x', `${atMs}`] } };
@@ -41,7 +41,7 @@ function delayLinksTo(node: string, delayMs: number): Partial<Scenario> {
 }
 
 function findCaption(run: RaftTestRun, leader = 'n1'): string | undefined {
-  return describeUnusualClusterStatus(run.kernel.view, leader)?.key;
+  return describeUnusualStatus(run.kernel.view, leader)?.key;
 }
 
 describe('a server that is wiped, removed and added again', () => {

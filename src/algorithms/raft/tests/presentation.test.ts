@@ -7,13 +7,13 @@
 import { describe, expect, it } from 'vitest';
 import type { TranslatablePhrase, Step } from '../../../engine/protocol';
 import type { Command, Scenario } from '../../../scenario/types';
-import { findRaftLeaderWithQuorum } from '../protocol/effectiveLeader';
 import { algorithm } from '../index';
 import { createLogFromTerms } from './singleServerHarness';
 import { MEMBERSHIP_TEST_SCENARIOS } from './membershipFixtures';
 import { runRaftScenario } from './runScenario';
-import type { RaftState } from '../protocol/types';
 import { getAlgorithmPresets } from '../../../scenario/loadAlgorithmPresets';
+import { findLeaderWithQuorum } from '../protocol/effectiveLeader';
+import type { RaftState } from '../protocol/types';
 
 const { presentation } = algorithm;
 const texts = presentation.texts.en;
@@ -372,14 +372,14 @@ describe('authoritative leader', () => {
 
   it('is the leader with a majority, then null during the failover, then the new leader', () => {
     const run = runRaftScenario(cut);
-    expect(findRaftLeaderWithQuorum(run.to(399).kernel.view)).toEqual({ leader: 'n1', token: 1 });
-    expect(findRaftLeaderWithQuorum(run.to(400).kernel.view)).toBeNull();
+    expect(findLeaderWithQuorum(run.to(399).kernel.view)).toEqual({ leader: 'n1', token: 1 });
+    expect(findLeaderWithQuorum(run.to(400).kernel.view)).toBeNull();
 
     run.to(2000);
     const next = run.in('leader').find((node) => node !== 'n1') as string;
     const term = run.state(next).stable.currentTerm;
     expect(run.in('leader')).toContain('n1');
-    expect(findRaftLeaderWithQuorum(run.kernel.view)).toEqual({ leader: next, token: term });
+    expect(findLeaderWithQuorum(run.kernel.view)).toEqual({ leader: next, token: term });
   });
 
   it('is null once a majority is in a higher term, even before the leader learns of it', () => {
@@ -389,9 +389,9 @@ describe('authoritative leader', () => {
       commands: [{ atMs: 400, do: 'timeout', node: 'n2' }],
     });
 
-    expect(findRaftLeaderWithQuorum(run.to(409).kernel.view)).toEqual({ leader: 'n1', token: 1 });
-    expect(findRaftLeaderWithQuorum(run.to(410).kernel.view)).toBeNull();
+    expect(findLeaderWithQuorum(run.to(409).kernel.view)).toEqual({ leader: 'n1', token: 1 });
+    expect(findLeaderWithQuorum(run.to(410).kernel.view)).toBeNull();
     run.to(421);
-    expect(findRaftLeaderWithQuorum(run.kernel.view)).toEqual({ leader: 'n2', token: 2 });
+    expect(findLeaderWithQuorum(run.kernel.view)).toEqual({ leader: 'n2', token: 2 });
   });
 });

@@ -7,7 +7,7 @@ import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../../engine/protocol';
 import { createRaftTestCluster } from './testCluster';
 import type { RaftTestCluster } from './testCluster';
-import type { RaftPersistentState } from '../protocol/types';
+import type { PersistentState } from '../protocol/types';
 
 describe('C-E1 basic election', () => {
   it('elects n1, whose no-op entry is then stored and committed on all servers', () => {
@@ -40,7 +40,7 @@ describe('C-E1 basic election', () => {
       ['written', 'n3'],
     ]);
     for (const node of ['n2', 'n3']) {
-      const disk = c.kernel.view.node(node).durable as RaftPersistentState;
+      const disk = c.kernel.view.node(node).durable as PersistentState;
       expect(disk).toMatchObject({ currentTerm: 1, votedFor: 'n1' });
     }
   });

@@ -4,10 +4,10 @@
  */
 import { describe, expect, it } from 'vitest';
 import { listToArray } from '../../../lib/persistentList';
-import { MAX_ENTRIES_PER_MESSAGE } from '../protocol/sendAppendEntries';
+import { createLogFromTerms, createTestServer } from './singleServerHarness';
+import type { TestServer } from './singleServerHarness';
+import { MAX_ENTRIES_PER_MESSAGE } from '../protocol/replication';
 import type { AppendEntries, LogEntry } from '../protocol/types';
-import { createLogFromTerms, createRaftTestServer } from './singleServerHarness';
-import type { RaftTestServer } from './singleServerHarness';
 
 const entries = (...terms: readonly number[]): readonly LogEntry[] =>
   terms.map((term) => ({ term, command: null }));
@@ -37,15 +37,15 @@ const createRejectionReply = (term: number, hint: number) => ({
   hint,
 });
 
-function terms(node: RaftTestServer): readonly number[] {
+function terms(node: TestServer): readonly number[] {
   return listToArray(node.s.stable.log).map((entry) => entry.term);
 }
 
 /** Creates a leader with the given log that has not yet heard from its followers. */
-function createLeader(term: number, log: readonly number[], nodes = 3): RaftTestServer {
+function createLeader(term: number, log: readonly number[], nodes = 3): TestServer {
   const next = log.length + 1;
   const peers = Array.from({ length: nodes - 1 }, (_, i) => `n${i + 2}`);
-  return createRaftTestServer({
+  return createTestServer({
     nodes,
     term,
     log,
@@ -61,7 +61,7 @@ function createLeader(term: number, log: readonly number[], nodes = 3): RaftTest
 
 describe('AE: AppendEntries on a follower', () => {
   it('AE1 rejects a stale leader without following it or resetting the timer', () => {
-    const node = createRaftTestServer({ term: 5 }).receive(
+    const node = createTestServer({ term: 5 }).receive(
       'n2',
       'AppendEntries',
       createAppendEntries(4),
@@ -80,7 +80,7 @@ describe('AE: AppendEntries on a follower', () => {
   ])(
     'AE4 a follower whose log %j lacks (index %i, term %i) rejects with hint %i',
     (log, prevIndex, prevTerm, hint) => {
-      const node = createRaftTestServer({ term: 3, log });
+      const node = createTestServer({ term: 3, log });
 
       node.receive('n2', 'AppendEntries', createAppendEntries(3, { prevIndex, prevTerm }));
 
@@ -91,7 +91,7 @@ describe('AE: AppendEntries on a follower', () => {
   );
 
   it('AE5, AE6 deletes only conflicting entries and persists before replying', () => {
-    const node = createRaftTestServer({ term: 4, log: [1, 1, 2, 2], state: { leaderHint: 'n2' } });
+    const node = createTestServer({ term: 4, log: [1, 1, 2, 2], state: { leaderHint: 'n2' } });
 
     node.receive(
       'n2',
@@ -112,7 +112,7 @@ describe('AE: AppendEntries on a follower', () => {
   });
 
   it('keeps later entries when an old, shorter message arrives late', () => {
-    const node = createRaftTestServer({ term: 2, log: [1, 2, 2] });
+    const node = createTestServer({ term: 2, log: [1, 2, 2] });
 
     node.receive('n2', 'AppendEntries', createAppendEntries(2, { entries: entries(1, 2) }));
 
@@ -129,7 +129,7 @@ describe('AE: AppendEntries on a follower', () => {
   ])(
     'AE7 leaderCommit %i with two matching entries sets commitIndex to %i',
     (leaderCommit, commitIndex) => {
-      const node = createRaftTestServer({ term: 2, log: [1, 2, 2] });
+      const node = createTestServer({ term: 2, log: [1, 2, 2] });
 
       node.receive(
         'n2',
@@ -142,7 +142,7 @@ describe('AE: AppendEntries on a follower', () => {
   );
 
   it('AE7 never decreases the commit index', () => {
-    const node = createRaftTestServer({
+    const node = createTestServer({
       term: 2,
       log: [1, 2],
       state: { commitIndex: 2, lastApplied: 2 },
@@ -302,7 +302,7 @@ describe('CR: client requests', () => {
   });
 
   it('CR2 a follower rejects the request and redirects to the known leader', () => {
-    const node = createRaftTestServer({ term: 2, state: { leaderHint: 'n3' } }).request('x', '1');
+    const node = createTestServer({ term: 2, state: { leaderHint: 'n3' } }).request('x', '1');
 
     expect(node.did).toEqual(['CR2', 'note rejected: redirected to n3']);
     expect(node.s.stable.log).toEqual(createLogFromTerms());
@@ -311,7 +311,7 @@ describe('CR: client requests', () => {
 
 describe('L: a new leader', () => {
   it('L2 persists its no-op entry after becoming the leader and sending the entry', () => {
-    const node = createRaftTestServer({ term: 1, log: [1], params: { noop: true } }).fireTimer(
+    const node = createTestServer({ term: 1, log: [1], params: { noop: true } }).fireTimer(
       'election',
     );
 

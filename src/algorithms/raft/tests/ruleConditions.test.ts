@@ -7,9 +7,9 @@ import type { Step } from '../../../engine/protocol';
 import { TestClusterDriver } from '../../../engine/testing/clusterDriver';
 import { buildRuleConditionEvaluators } from '../../../sdk/ruleTable';
 import { algorithm } from '../index';
-import { raftRuleTable } from '../presentation/rules';
+import { rules } from '../presentation/rules';
 
-const ruleConditions = buildRuleConditionEvaluators(raftRuleTable);
+const ruleConditions = buildRuleConditionEvaluators(rules);
 const STALE_LOG_CONDITION =
   "candidate's (lastLogTerm, lastLogIndex) < voter's (lastLogTerm, lastLogIndex)";
 

@@ -7,11 +7,11 @@ import type { Algorithm, Fact, NodeId, Step } from '../../../engine/protocol';
 import type { RunSpec } from '../../../engine/runSpec';
 import { Trace } from '../../../engine/packedTrace';
 import { listToArray } from '../../../lib/persistentList';
-import { properties } from '../properties';
 import type { Violation, Checker, CheckerRunInfo } from '../../../properties/types';
 import { buildRunSpec } from '../../../scenario/buildRunSpec';
 import type { Scenario } from '../../../scenario/types';
 import { algorithm as raft } from '../index';
+import { properties } from '../properties/index';
 import type { RaftState } from '../protocol/types';
 
 /** A violation and the ID of the violated property. */

@@ -7,10 +7,10 @@ import { getListItem } from '../../../lib/persistentList';
 import { validateScenario } from '../../../scenario/validateScenario';
 import type { Fact } from '../../../engine/protocol';
 import { algorithm } from '../index';
-import { getLastLogTerm } from '../protocol/log';
 import { runRaftScenario } from './runScenario';
 import type { RaftTestRun } from './runScenario';
 import { getAlgorithmPresets } from '../../../scenario/loadAlgorithmPresets';
+import { getLastTerm } from '../protocol/log';
 
 function runPreset(id: string): RaftTestRun {
   const preset = getAlgorithmPresets(algorithm).find((one) => one.id === id);
@@ -92,8 +92,7 @@ describe('presets', () => {
   it('forgotten-terms: a committed entry is overwritten', () => {
     const run = runPreset('forgotten-terms').to(1100);
     expect(run.state('n1')).toMatchObject({ role: 'leader', commitIndex: 4 });
-    const lastTerms = () =>
-      ['n1', 'n2', 'n3'].map((id) => getLastLogTerm(run.state(id).stable.log));
+    const lastTerms = () => ['n1', 'n2', 'n3'].map((id) => getLastTerm(run.state(id).stable.log));
     expect(lastTerms()).toEqual([1, 5, 1]);
     run.to(3000);
     expect(run.state('n2').role).toBe('leader');

@@ -4,19 +4,28 @@
  */
 import type { AnyMessage, NodeId } from '../../../engine/protocol';
 import { appendToList, emptyList } from '../../../lib/persistentList';
-import { raftParamSpecs as specs, resolveRaftScenarioParams } from '../protocol/params';
-import { raftLayer } from '../protocol/handlerTableAndStartup';
+import type { ProtocolLayer } from '../../../engine/protocol';
+import { layer } from '../protocol/layer';
+import { resolveParams } from '../protocol/params';
 import type {
-  RaftLog,
-  RaftMessageContext,
-  RaftMessages,
+  Log,
+  MessageCtx,
+  Messages,
   RaftParams,
   RaftState,
-  RaftTimerName,
+  TimerName,
 } from '../protocol/types';
 
+/** Raft's layer with the types of its handlers, which `defineLayer` erases. */
+export const typedLayer = layer as unknown as ProtocolLayer<
+  RaftState,
+  Messages,
+  TimerName,
+  RaftParams
+>;
+
 /** Overrides for the test server's default state and parameters. */
-export interface RaftTestServerOptions {
+export interface TestServerOptions {
   readonly nodes?: number;
   readonly term?: number;
   readonly votedFor?: NodeId | null;
@@ -27,7 +36,7 @@ export interface RaftTestServerOptions {
   readonly params?: Partial<RaftParams>;
 }
 
-export function createLogFromTerms(...terms: readonly number[]): RaftLog {
+export function createLogFromTerms(...terms: readonly number[]): Log {
   return appendToList(emptyList(), ...terms.map((term) => ({ term, command: null })));
 }
 
@@ -35,25 +44,25 @@ export function createLogFromTerms(...terms: readonly number[]): RaftLog {
  * A server under test. `did` lists the handlers' effects in order as short strings, such as `send
  * n2 RequestVote` or `persist`.
  */
-export interface RaftTestServer {
+export interface TestServer {
   readonly s: RaftState;
   readonly did: readonly string[];
   readonly sent: readonly { readonly to: NodeId; readonly message: AnyMessage }[];
-  receive<T extends keyof RaftMessages & string>(
+  receive<T extends keyof Messages & string>(
     from: NodeId,
     type: T,
-    message: RaftMessages[T],
-  ): RaftTestServer;
-  fireTimer(timer: RaftTimerName): RaftTestServer;
-  request(key: string, value: string): RaftTestServer;
+    message: Messages[T],
+  ): TestServer;
+  fireTimer(timer: TimerName): TestServer;
+  request(key: string, value: string): TestServer;
   /** The last message sent. */
   readonly last: AnyMessage | undefined;
 }
 
 /** Creates server n1 in a cluster of n1 to nN. */
-export function createRaftTestServer(options: RaftTestServerOptions = {}): RaftTestServer {
+export function createTestServer(options: TestServerOptions = {}): TestServer {
   const all = Array.from({ length: options.nodes ?? 3 }, (_, i) => `n${i + 1}`);
-  const defaults = Object.fromEntries(specs.map((spec) => [spec.name, spec.default]));
+
   const env = {
     self: 'n1',
     all,
@@ -62,10 +71,10 @@ export function createRaftTestServer(options: RaftTestServerOptions = {}): RaftT
     diameter: 1,
     of: () => all,
     rank: () => 0,
-    params: { ...resolveRaftScenarioParams(defaults), ...options.params },
+    params: { ...resolveParams({}), ...options.params },
   };
   const s: RaftState = {
-    ...raftLayer.init(env),
+    ...typedLayer.init(env),
     role: options.role ?? 'follower',
     ...options.state,
   };
@@ -82,7 +91,7 @@ export function createRaftTestServer(options: RaftTestServerOptions = {}): RaftT
     sent.push({ to, message });
     did.push(`send ${to} ${message.type}`);
   };
-  const createContext = (from: NodeId): RaftMessageContext => ({
+  const createContext = (from: NodeId): MessageCtx => ({
     ...env,
     now: 0,
     wallTime: 0,
@@ -110,20 +119,20 @@ export function createRaftTestServer(options: RaftTestServerOptions = {}): RaftT
     refuse: () => undefined,
   });
 
-  const testServer: RaftTestServer = {
+  const testServer: TestServer = {
     s,
     did,
     sent,
     receive: (from, type, message) => {
-      raftLayer.on[type](s, message, createContext(from));
+      typedLayer.on[type](s, message, createContext(from));
       return testServer;
     },
     fireTimer: (timer) => {
-      raftLayer.timeouts[timer](s, createContext(''), '');
+      typedLayer.timeouts[timer](s, createContext(''), '');
       return testServer;
     },
     request: (key, value) => {
-      raftLayer.onRequest?.(s, { put: [key, value] }, createContext(''));
+      typedLayer.onRequest?.(s, { put: [key, value] }, createContext(''));
       return testServer;
     },
     get last() {

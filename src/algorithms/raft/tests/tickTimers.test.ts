@@ -6,13 +6,13 @@ import { describe, expect, it } from 'vitest';
 import type { Context } from '../../../engine/protocol';
 import { RandomStream } from '../../../lib/seededRandomStream';
 import { runRaftScenario } from './runScenario';
-import { resolveRaftScenarioParams } from '../protocol/params';
-import { raftLayer } from '../protocol/handlerTableAndStartup';
-import { pickRandomElectionTimeout, getElectionTickRange } from '../protocol/timers';
-import type { RaftHandlerContext, RaftParams } from '../protocol/types';
+import { typedLayer } from './singleServerHarness';
+import { resolveParams } from '../protocol/params';
+import { getElectionTickRange, pickElectionTimeout } from '../protocol/timers';
+import type { Ctx, RaftParams } from '../protocol/types';
 
 /** etcd's defaults: 100 ms ticks, ten ticks for the election timeout and one for the heartbeat. */
-const ETCD_PARAMS = resolveRaftScenarioParams({
+const ETCD_PARAMS = resolveParams({
   electionTimeoutMs: [1000, 2000],
   heartbeatMs: 100,
   tickMs: 100,
@@ -33,10 +33,10 @@ function createTimeoutSampler(seed: string, params: RaftParams = ETCD_PARAMS): (
     rank: () => 0,
     params,
   };
-  const s = raftLayer.init(env);
+  const s = typedLayer.init(env);
   const random = { between: (lo: number, hi: number) => stream.between(lo, hi) };
-  const ctx = { ...env, now: 0, random } as unknown as Context as RaftHandlerContext;
-  return () => pickRandomElectionTimeout(s, ctx) / TICK_US;
+  const ctx = { ...env, now: 0, random } as unknown as Context as Ctx;
+  return () => pickElectionTimeout(s, ctx) / TICK_US;
 }
 
 describe('O-E10, O-E15 election timeouts in ticks', () => {

@@ -6,7 +6,7 @@ import { scaleLinear } from 'd3';
 import type { ReactNode } from 'react';
 import { useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import { findPublishedReferenceCurves } from '../../../lab/publishedReferenceCurves';
+import { findPublishedReferenceCurves, getCurveValue } from '../../../lab/publishedReferenceCurves';
 import { groupBy } from '../../../lib/groupBy';
 import { useElementWidth } from '../leader-bar/leaderBarHooks';
 import { formatSweepValue } from './experimentLabels';
@@ -67,7 +67,7 @@ export function SweepChart({ points, over, sweepLabel, metric }: Props): ReactNo
   const curve =
     scenario &&
     findPublishedReferenceCurves(scenario, over).find((one) => one.measure === metric.id);
-  const published = xTicks.map(({ value }) => curve?.at(value) ?? null);
+  const published = xTicks.map(({ value }) => (curve ? getCurveValue(curve, value) : null));
   const max = Math.max(
     1,
     ...spreads.map(({ p5, p25, p50, p75, p95 }) => p95 ?? p75 ?? p50 ?? p25 ?? p5 ?? 0),
@@ -181,8 +181,7 @@ export function SweepChart({ points, over, sweepLabel, metric }: Props): ReactNo
         </g>
       </svg>
       <p className="many__told">
-        {t(isComparison ? 'many.bands.compared' : 'many.bands.how')}{' '}
-        {curve && t(`many.curve.${curve.id}`)}
+        {t(isComparison ? 'many.bands.compared' : 'many.bands.how')} {curve?.description}
       </p>
       {lines.map(({ name, reports }) => (
         <table key={name} className="many__table">

@@ -2,7 +2,6 @@
  * Test checks for Raft's captions about membership changes and snapshots, and helpers that read the
  * current voters from a node's log.
  */
-import type { ClusterConfiguration, LogEntry, RaftState } from '../../protocol/types';
 import type {
   CaptionStatementCheck,
   CaptionCheckContext,
@@ -12,6 +11,7 @@ import {
   doesCaptionListMatchNodes,
   getMessageRecipients,
 } from '../../../../narration/testing/captionClaimHelpers';
+import type { Configuration, LogEntry, RaftState } from '../../protocol/types';
 
 const N = String.raw`(n\d+)`;
 const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
@@ -29,11 +29,11 @@ const majoritySize = (group: readonly string[]): number => Math.floor(group.leng
 export function getLatestConfiguration(
   { stable: { log, snapshot } }: RaftState,
   context: CaptionCheckContext,
-): ClusterConfiguration {
+): Configuration {
   const entries = log.chunks.flat() as readonly (LogEntry | null)[];
   const last = entries.findLast((entry) => entry?.command?.startsWith('{"members"') === true);
   if (last !== undefined && last !== null) {
-    return (JSON.parse(last.command ?? '') as { members: ClusterConfiguration }).members;
+    return (JSON.parse(last.command ?? '') as { members: Configuration }).members;
   }
   if (snapshot !== null) return snapshot.members;
   const params = context.step?.params as { members?: number | null } | undefined;

@@ -4,7 +4,6 @@
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../../index';
-import { diskFaultScenarios } from '../../scenarios/diskFaults';
 import { createMembershipTestScenario } from '../membershipFixtures';
 import { createCheckerRunInfo } from '../runScenario';
 import { Kernel } from '../../../../engine/kernel';
@@ -13,7 +12,6 @@ import { Trace } from '../../../../engine/packedTrace';
 import { buildRunSpec } from '../../../../scenario/buildRunSpec';
 import type { Command, Scenario } from '../../../../scenario/types';
 import { PropertyMonitor } from '../../../../properties/propertyMonitor';
-import { properties } from '../../properties/index';
 import type { PropertyResult } from '../../../../properties/types';
 import {
   createContextWithoutPersistence,
@@ -22,7 +20,9 @@ import {
   createScriptedScenario,
   createMutantWithMessageHandlers,
 } from './mutantBuilders';
-import { raftLayer as part } from '../../protocol/handlerTableAndStartup';
+import { typedLayer } from '../singleServerHarness';
+import { properties } from '../../properties/index';
+import { scenarios } from '../../scenarios';
 
 function checkProperties(
   scenario: Scenario,
@@ -95,8 +95,8 @@ describe('a wiped disk', () => {
   });
 
   it('blames the leader that lacks the entry, not a leader from before the terms were lost', () => {
-    const { scenario } = diskFaultScenarios['forgotten-terms'] ?? {};
-    const r4 = checkProperties({ v: 2, ...scenario } as Scenario).find(({ id }) => id === 'R4');
+    const { scenario } = scenarios.find(({ id }) => id === 'forgotten-terms') ?? {};
+    const r4 = checkProperties(scenario as unknown as Scenario).find(({ id }) => id === 'R4');
     expect(r4?.breach?.why).toBe(
       'n2 became the leader of term 2 without entry 4 from term 1, which was committed in term 1',
     );
@@ -144,7 +144,8 @@ describe('a wiped disk', () => {
 
   it('does not excuse a violation that happened before the wipe', () => {
     const skipsPersist = createMutantWithMessageHandlers({
-      RequestVote: (s, m, ctx) => part.on.RequestVote(s, m, createContextWithoutPersistence(ctx)),
+      RequestVote: (s, m, ctx) =>
+        typedLayer.on.RequestVote(s, m, createContextWithoutPersistence(ctx)),
     });
     const late = { ...createDoubleVoteScenario('crash') };
     const wiped = { ...late, commands: [...(late.commands ?? []), WIPE_LATER] };

@@ -4,7 +4,6 @@
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../../index';
-import { raftLayer as part } from '../../protocol/handlerTableAndStartup';
 import {
   runWithPropertyCheckers,
   createCheckerRunInfo,
@@ -13,7 +12,6 @@ import {
 import type { Algorithm } from '../../../../engine/protocol';
 import { buildRunSpec } from '../../../../scenario/buildRunSpec';
 import type { Scenario } from '../../../../scenario/types';
-import { properties } from '../../properties/index';
 import type { FaultStats } from '../../../../properties/types';
 import {
   createContextWithoutPersistence,
@@ -21,6 +19,8 @@ import {
   createPutCommand,
   createMutantWithMessageHandlers,
 } from './mutantBuilders';
+import { typedLayer } from '../singleServerHarness';
+import { properties } from '../../properties/index';
 
 /** The fault statistics of a run without faults. */
 const NO_FAULTS: FaultStats = {
@@ -92,7 +92,7 @@ describe('R11', () => {
 
   it('detects that a leader without heartbeats is deposed', () => {
     const noHeartbeats = createRaftMutant({
-      timeouts: { ...part.timeouts, heartbeat: () => undefined },
+      timeouts: { ...typedLayer.timeouts, heartbeat: () => undefined },
     });
 
     expect(evaluateProperty('R11', quiet, noHeartbeats, 5000).breach?.why).toMatch(
@@ -209,9 +209,9 @@ describe('R13', () => {
       'sends every RequestVote twice',
       createRaftMutant({
         timeouts: {
-          ...part.timeouts,
+          ...typedLayer.timeouts,
           election: (s, ctx, key) => {
-            part.timeouts.election(s, ctx, key);
+            typedLayer.timeouts.election(s, ctx, key);
             const term = s.stable.currentTerm;
             const request = { type: 'RequestVote', candidate: ctx.self } as const;
             ctx.broadcast({ ...request, term, lastLogIndex: 0, lastLogTerm: 0 });
@@ -224,10 +224,10 @@ describe('R13', () => {
       'skips a follower',
       createRaftMutant({
         timeouts: {
-          ...part.timeouts,
+          ...typedLayer.timeouts,
           heartbeat: (s, ctx, key) => {
             const peers = ctx.peers.slice(1);
-            part.timeouts.heartbeat(s, Object.create(ctx, { peers: { value: peers } }), key);
+            typedLayer.timeouts.heartbeat(s, Object.create(ctx, { peers: { value: peers } }), key);
           },
         },
       }),
@@ -241,13 +241,13 @@ describe('mark and rewind', () => {
   it('every checker reports the same violations after being rewound to an earlier event', () => {
     const buggyRaft = createMutantWithMessageHandlers({
       RequestVote: (s, m, ctx) =>
-        part.on.RequestVote(
+        typedLayer.on.RequestVote(
           s,
           { ...m, lastLogIndex: 1000, lastLogTerm: 1000 },
           createContextWithoutPersistence(ctx),
         ),
       AppendEntries: (s, m, ctx) =>
-        part.on.AppendEntries(s, m, createContextWithoutPersistence(ctx)),
+        typedLayer.on.AppendEntries(s, m, createContextWithoutPersistence(ctx)),
     });
     const scenario: Scenario = {
       v: 2,

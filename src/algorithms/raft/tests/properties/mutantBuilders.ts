@@ -3,26 +3,26 @@
  * checkers detect violations.
  */
 import { algorithm as raft } from '../../index';
-import { raftLayer as part } from '../../protocol/handlerTableAndStartup';
 import { runRaftScenario } from '../runScenario';
-import type { RaftHandlerContext } from '../../protocol/types';
 import type { Algorithm } from '../../../../engine/protocol';
 import type { Command, Scenario } from '../../../../scenario/types';
+import { typedLayer } from '../singleServerHarness';
+import type { Ctx } from '../../protocol/types';
 
-type RaftLayer = typeof part;
+type RaftLayer = typeof typedLayer;
 
 /** Returns Raft with some handlers replaced. */
 export function createRaftMutant(changes: Partial<RaftLayer>): Algorithm {
-  const parts = { raft: { ...part, ...changes } };
+  const parts = { raft: { ...typedLayer, ...changes } };
   return { ...raft, kinds: { replica: { parts, order: ['raft'] } } };
 }
 
 export function createMutantWithMessageHandlers(on: Partial<RaftLayer['on']>): Algorithm {
-  return createRaftMutant({ on: { ...part.on, ...on } });
+  return createRaftMutant({ on: { ...typedLayer.on, ...on } });
 }
 
 /** Returns the same context with `persist` disabled. */
-export function createContextWithoutPersistence<C extends RaftHandlerContext>(ctx: C): C {
+export function createContextWithoutPersistence<C extends Ctx>(ctx: C): C {
   return Object.create(ctx, { persist: { value: () => undefined } }) as C;
 }
 

@@ -4,10 +4,10 @@
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../../index';
-import { raftLayer as part } from '../../protocol/handlerTableAndStartup';
-import type { RaftHandlerContext } from '../../protocol/types';
 import type { Command, Scenario } from '../../../../scenario/types';
 import { findViolatedProperties, createRaftMutant, createPutCommand } from './mutantBuilders';
+import { typedLayer } from '../singleServerHarness';
+import type { Ctx } from '../../protocol/types';
 
 const get = (atMs: number, node: string): Command => ({
   atMs,
@@ -44,7 +44,7 @@ function createStaleReadScenario(params: NonNullable<Scenario['params']>): Scena
 const skipsLeadershipCheck = createRaftMutant({
   onRequest: (s, op, ctx) => {
     const params = { value: { ...ctx.params, reads: 'leader' } };
-    part.onRequest?.(s, op, Object.create(ctx, { params }) as RaftHandlerContext);
+    typedLayer.onRequest?.(s, op, Object.create(ctx, { params }) as Ctx);
   },
 });
 

@@ -4,13 +4,8 @@
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../../index';
-import { getLastLogIndex, getLogTermAt } from '../../protocol/log';
-import { raftLayer as part } from '../../protocol/handlerTableAndStartup';
-import { commitAndApplyUpTo } from '../../protocol/stateMachine';
-import { becomeLeader } from '../../protocol/leaderReplication';
 import { createLogFromTerms } from '../singleServerHarness';
 import { runRaftScenario } from '../runScenario';
-import type { RaftMessageContext } from '../../protocol/types';
 import { getHighestReachedByMajority } from '../../../shared/quorum';
 import type { Scenario } from '../../../../scenario/types';
 import {
@@ -24,6 +19,11 @@ import {
   createMutantWithMessageHandlers,
 } from './mutantBuilders';
 import { getAlgorithmPresets } from '../../../../scenario/loadAlgorithmPresets';
+import { typedLayer } from '../singleServerHarness';
+import { becomeLeader } from '../../protocol/leader';
+import { getLastIndex, getTermAt } from '../../protocol/log';
+import { commitAndApplyUpTo } from '../../protocol/stateMachine';
+import type { MessageCtx } from '../../protocol/types';
 
 /** n3 votes for n1, restarts, and receives a vote request from n2 in the same term. */
 const DOUBLE_VOTE_SCENARIO = createScriptedScenario(3, [
@@ -106,7 +106,8 @@ const SPLIT_VOTE_SCENARIO = getAlgorithmPresets(raft).find((preset) => preset.id
 describe('R1 and R6', () => {
   it('detect two leaders in one term when a vote is not persisted', () => {
     const forgetsVotes = createMutantWithMessageHandlers({
-      RequestVote: (s, m, ctx) => part.on.RequestVote(s, m, createContextWithoutPersistence(ctx)),
+      RequestVote: (s, m, ctx) =>
+        typedLayer.on.RequestVote(s, m, createContextWithoutPersistence(ctx)),
     });
 
     const ids = findViolatedProperties(DOUBLE_VOTE_SCENARIO, forgetsVotes, 100);
@@ -119,7 +120,7 @@ describe('R1 and R6', () => {
   it('detect two leaders in one term, as does R10, when the majority is one vote too small', () => {
     const countsWrong = createMutantWithMessageHandlers({
       RequestVoteReply: (s, m, ctx) => {
-        part.on.RequestVoteReply(s, m, ctx);
+        typedLayer.on.RequestVoteReply(s, m, ctx);
         const yes = ctx.all.filter((voter) => s.votes[voter] === true).length;
         if (s.role === 'candidate' && 2 * yes >= ctx.all.length - 1) {
           becomeLeader(s, 'majority', ctx);
@@ -137,7 +138,7 @@ describe('R1 and R6', () => {
     const startsOver = createRaftMutant({
       onRestart: (s, ctx) => {
         s.stable = { currentTerm: 0, votedFor: null, log: createLogFromTerms(), snapshot: null };
-        part.onRestart(s, ctx);
+        typedLayer.onRestart(s, ctx);
         ctx.persist();
       },
     });
@@ -156,7 +157,7 @@ describe('R1 and R6', () => {
     const forgetsAll = createRaftMutant({
       onRestart: (s, ctx) => {
         s.stable = { currentTerm: 0, votedFor: null, log: createLogFromTerms(), snapshot: null };
-        part.onRestart(s, ctx);
+        typedLayer.onRestart(s, ctx);
       },
     });
     expect(findViolatedProperties(sequentialLeaders, forgetsAll, 100)).toContain('R1');
@@ -168,8 +169,8 @@ describe('R2', () => {
   it('detects a leader that rewrites its log', () => {
     const rewrites = createRaftMutant({
       onRequest: (s, op, ctx) => {
-        part.onRequest?.(s, op, ctx);
-        if (getLastLogIndex(s.stable.log) === 2) s.stable.log = createLogFromTerms(1, 1);
+        typedLayer.onRequest?.(s, op, ctx);
+        if (getLastIndex(s.stable.log) === 2) s.stable.log = createLogFromTerms(1, 1);
       },
     });
     const twoRequests = createScriptedScenario(
@@ -189,9 +190,9 @@ describe('R3', () => {
   it('detects a follower that skips the consistency check', () => {
     const skipsConsistencyCheck = createMutantWithMessageHandlers({
       AppendEntries: (s, m, ctx) => {
-        const prevIndex = Math.min(m.prevIndex, getLastLogIndex(s.stable.log));
-        const prevTerm = getLogTermAt(s.stable.log, prevIndex);
-        part.on.AppendEntries(s, { ...m, prevIndex, prevTerm }, ctx);
+        const prevIndex = Math.min(m.prevIndex, getLastIndex(s.stable.log));
+        const prevTerm = getTermAt(s.stable.log, prevIndex);
+        typedLayer.on.AppendEntries(s, { ...m, prevIndex, prevTerm }, ctx);
       },
     });
 
@@ -204,7 +205,7 @@ describe('R4 and R5', () => {
   it('detect a leader that lacks a committed entry when voters do not compare logs', () => {
     const skipsLogCheck = createMutantWithMessageHandlers({
       RequestVote: (s, m, ctx) =>
-        part.on.RequestVote(s, { ...m, lastLogIndex: 1000, lastLogTerm: 1000 }, ctx),
+        typedLayer.on.RequestVote(s, { ...m, lastLogIndex: 1000, lastLogTerm: 1000 }, ctx),
     });
 
     const ids = findViolatedProperties(STALE_CANDIDATE_SCENARIO, skipsLogCheck, 200);
@@ -215,11 +216,11 @@ describe('R4 and R5', () => {
 
   it('detect the Figure 8 bug, after R8 reports a commit by counting replicas of an old entry', () => {
     const countsAll = createMutantWithMessageHandlers({
-      AppendEntriesReply: (s, m, ctx: RaftMessageContext) => {
-        part.on.AppendEntriesReply(s, m, ctx);
+      AppendEntriesReply: (s, m, ctx: MessageCtx) => {
+        typedLayer.on.AppendEntriesReply(s, m, ctx);
         if (s.role !== 'leader') return;
         const reached = ctx.peers.map((peer) => s.matchIndex[peer] ?? 0);
-        const index = getHighestReachedByMajority([...reached, getLastLogIndex(s.stable.log)]);
+        const index = getHighestReachedByMajority([...reached, getLastIndex(s.stable.log)]);
         if (index > s.commitIndex) commitAndApplyUpTo(s, index);
       },
     });
@@ -273,7 +274,7 @@ describe('R7', () => {
   ])('detects a follower that moves its commit index %s', (_, by) => {
     const drifts = createMutantWithMessageHandlers({
       AppendEntries: (s, m, ctx) => {
-        part.on.AppendEntries(s, m, ctx);
+        typedLayer.on.AppendEntries(s, m, ctx);
         if (s.commitIndex > 0) s.commitIndex += by;
       },
     });
@@ -295,7 +296,7 @@ describe('R9', () => {
   it('detects a follower that replies without persisting', () => {
     const volatile = createMutantWithMessageHandlers({
       AppendEntries: (s, m, ctx) =>
-        part.on.AppendEntries(s, m, createContextWithoutPersistence(ctx)),
+        typedLayer.on.AppendEntries(s, m, createContextWithoutPersistence(ctx)),
     });
 
     expect(findViolatedProperties(commits, volatile, 100)).toContain('R9');
@@ -304,7 +305,8 @@ describe('R9', () => {
 
   it('detects a leader that commits before persisting its own copy', () => {
     const commitsBeforePersisting = createRaftMutant({
-      onRequest: (s, op, ctx) => part.onRequest?.(s, op, createContextWithoutPersistence(ctx)),
+      onRequest: (s, op, ctx) =>
+        typedLayer.onRequest?.(s, op, createContextWithoutPersistence(ctx)),
     });
 
     expect(findViolatedProperties(commits, commitsBeforePersisting, 100)).toContain('R9');

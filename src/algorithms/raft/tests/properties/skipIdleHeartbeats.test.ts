@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { generateFuzzTrial } from '../../../../fuzz/generateTrial';
 import { runFuzzTrial } from '../../../../fuzz/runTrial';
-import { mutants } from '../../fuzz/mutants';
 import { algorithm as raft } from '../../index';
+import { mutants } from '../mutants';
 import { properties } from '../../properties/index';
 
 const unfiltered = properties.map(({ subscribesTo: _subscribesTo, ...property }) => property);

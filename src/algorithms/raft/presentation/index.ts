@@ -1,0 +1,118 @@
+/** Defines how Raft is drawn, using only data and pure functions of node state. */
+import type { AnyMessage, LogPresentation, NodeId, WorldView } from '../../../engine/protocol';
+import type { PresentationOptions } from '../../../sdk/types';
+import { getFollowerRole } from '../protocol/configuration';
+import { getCurrentConfiguration } from '../protocol/effectiveLeader';
+import { getEntry, getLastIndex } from '../protocol/log';
+import type { AppendEntries, RaftParams, RaftState } from '../protocol/types';
+import { getDecorations } from './decorations';
+import { roundClauses } from './roundClauses';
+import { getCaptionValues } from './rules';
+import { describeUnusualStatus } from './status';
+import { texts } from './texts';
+import { getVariables } from './variables';
+
+const isHeartbeat = (m: AnyMessage): boolean =>
+  (m as AnyMessage & AppendEntries).entries.length === 0;
+
+const GRANT = { shape: 'grant', color: 'yes' } as const;
+const REFUSAL = { shape: 'refusal', color: 'no' } as const;
+const FROM_LEADER = { shape: 'announce', color: 'lead' } as const;
+
+const messages: NonNullable<PresentationOptions['messages']> = {
+  RequestVote: { word: 'word.requestVote', initial: 'RV' },
+  RequestVoteReply: ({ granted }) =>
+    granted === true
+      ? { word: 'word.yes', initial: 'RVR', ...GRANT }
+      : { word: 'word.no', initial: 'RVR', ...REFUSAL },
+  AppendEntries: (message) =>
+    isHeartbeat(message)
+      ? { word: 'word.heartbeat', initial: 'AE', shape: 'routine', color: 'lead' }
+      : { word: 'word.entries', initial: 'AE', ...FROM_LEADER },
+  AppendEntriesReply: ({ success, hint }) =>
+    success === true
+      ? { word: 'word.ok', initial: 'AER', shape: 'answer', color: 'quiet' }
+      : { word: hint === null ? 'word.oldTerm' : 'word.goBack', initial: 'AER', ...REFUSAL },
+  PreVote: { word: 'word.preVote', initial: 'PV' },
+  PreVoteReply: ({ granted }) =>
+    granted === true
+      ? { word: 'word.would', initial: 'PVR', ...GRANT }
+      : { word: 'word.wouldNot', initial: 'PVR', ...REFUSAL },
+  TimeoutNow: { word: 'word.timeoutNow', initial: 'TN', ...FROM_LEADER },
+  InstallSnapshot: { word: 'word.snapshot', initial: 'IS', ...FROM_LEADER },
+};
+
+/** The UI offers a membership action only for the nodes with one of these statuses. */
+const hasStatus =
+  (...statuses: readonly ReturnType<typeof getFollowerRole>[]) =>
+  (world: WorldView, node: NodeId): boolean => {
+    const members = getCurrentConfiguration(world);
+    return members !== null && statuses.includes(getFollowerRole(members, node));
+  };
+
+const logs: LogPresentation = {
+  kind: 'replica',
+  part: 'raft',
+  unit: 'term',
+  loadVotePredictor: () => import('./votePredictor'),
+  read: (state) => {
+    const { stable, role, commitIndex } = state as RaftState;
+    return {
+      lastIndex: getLastIndex(stable.log),
+      snapshotIndex: stable.snapshot?.index,
+      isLeader: role === 'leader',
+      getEntry: (index) => {
+        const entry = getEntry(stable.log, index);
+        return entry && { term: entry.term, isCommitted: index <= commitIndex };
+      },
+    };
+  },
+};
+
+export const presentation: PresentationOptions = {
+  roles: {
+    follower: {},
+    precandidate: { label: 'pre-candidate', glyph: 'electing', does: 'mark.precandidate' },
+    candidate: { glyph: 'hand', does: 'mark.candidate' },
+    leader: { glyph: 'crown' },
+    learner: { passive: true },
+    outside: { label: 'non-member', outside: true, passive: true },
+  },
+  messages,
+  routine: (m) =>
+    m.type === 'AppendEntries'
+      ? isHeartbeat(m)
+      : m.type === 'AppendEntriesReply' && m['success'] === true,
+  timers: {
+    election: { until: 'until.election' },
+    heartbeat: { heartbeat: true },
+    quorum: { label: 'CheckQuorum timer' },
+    lease: { label: 'lease' },
+    transfer: { arc: true, until: 'until.transfer' },
+  },
+  periods: ({ heartbeatUs, electionTimeoutUsMax }: RaftParams) => ({
+    routineUs: heartbeatUs,
+    detectionUs: electionTimeoutUsMax,
+  }),
+  electedBy: ({ began }) => (began ? null : 'why.elected'),
+  underLeader: describeUnusualStatus,
+  aboutNodes: {
+    add: hasStatus('outside'),
+    addLearner: hasStatus('outside'),
+    promote: hasStatus('learner'),
+    demote: hasStatus('follower'),
+    remove: hasStatus('follower', 'learner'),
+    // Never offer the `change` action on a single node. It affects several nodes, so only scenarios
+    // can use it.
+    change: () => false,
+  },
+  badge: ({ stable }: RaftState) => ({ word: 'badge.term', value: stable.currentTerm }),
+  roundClauses,
+  getCaptionValues,
+  variables: getVariables,
+  keyVariables: ['votedFor'],
+  summaryVariables: ['currentTerm', 'votedFor', 'members'],
+  logs,
+  decorations: getDecorations,
+  texts,
+};

@@ -1,0 +1,354 @@
+/** The rules for startup, terms and voting (Raft §5.1, §5.2, §5.4.1). */
+import type { RuleConditionValues } from '../../../../engine/protocol';
+import { getOwnProperty } from '../../../../lib/getOwnProperty';
+import { isWaitingForDisk } from '../../../../sdk/ruleConditionHelpers';
+import { getLastIndex } from '../../protocol/log';
+import type { Role } from '../../protocol/types';
+import type { Rules, RuleStep } from './types';
+
+const FIGURE_2 = 'Raft, Figure 2';
+
+/**
+ * Returns the role that a server leaves in this step, or `follower` if its role does not change.
+ */
+function getAbandonedRole({ before, after }: RuleStep): Role {
+  return before.role === after.role ? 'follower' : before.role;
+}
+
+const onStart = { group: 'On start' };
+
+/**
+ * Selects the caption for a server that sees a higher term. The term change gets its own caption
+ * only if it arrives in a reply, or makes a candidate or leader follow another server. Otherwise
+ * another rule's caption describes the step.
+ */
+function describeTermChange(ruleStep: RuleStep): RuleConditionValues {
+  const role = getAbandonedRole(ruleStep);
+  const type = ruleStep.step.message?.type;
+  if (type === 'RequestVote' || type === 'TimeoutNow') return { news: 'none' };
+  if (type !== 'AppendEntries') return { news: role };
+  return { news: ruleStep.before.role === 'follower' ? 'none' : `${role} follows` };
+}
+
+const startupRules = {
+  ST1: {
+    ...onStart,
+    source: 'Raft §5.2',
+    do: [
+      'become follower in term 0',
+      'start the election timer with a random timeout in [min, max]',
+    ],
+    caption: '{{node}} starts as a follower and waits to hear from a leader.',
+  },
+  ST2: {
+    ...onStart,
+    source: 'scenario',
+    lines: [
+      'if the scenario specifies an initial state:',
+      '  log := the specified log; currentTerm := the specified term, or the highest in any log',
+      '  the leader sends AppendEntries to all other servers, which follow it',
+    ],
+    caption: {
+      by: 'leader',
+      self: '{{node}} starts as the leader of term {{term}}.',
+      null: '{{node}} starts as a follower in term {{term}}, with the log specified in the scenario.',
+      other: '{{node}} starts as a follower of {{leader}} in term {{term}}.',
+    },
+    getValues: ({ after }) => ({ leader: after.role === 'leader' ? 'self' : after.leaderHint }),
+  },
+  RS1: {
+    group: 'On restart',
+    source: FIGURE_2,
+    do: [
+      'load currentTerm, votedFor and log from disk',
+      'become follower; commitIndex := 0',
+      'start the election timer with a random timeout in [min, max]',
+    ],
+    caption: {
+      by: 'kept',
+      // Nothing is recovered if nothing was persisted or the disk was wiped.
+      nothing:
+        '{{node}} restarts with an empty disk. It starts in term {{term}}, with no vote and an empty log.',
+      term_one:
+        '{{node}} restarts and recovers term {{term}} and {{count}} log entry from disk. It does not know the leader yet.',
+      term_other:
+        '{{node}} restarts and recovers term {{term}} and {{count}} log entries from disk. It does not know the leader yet.',
+      snapshot:
+        '{{node}} restarts and recovers term {{term}}, a snapshot up to index {{first}} and the rest of its log. It does not know the leader yet.',
+      vote_one:
+        '{{node}} restarts and recovers term {{term}}, its vote for {{votedFor}} and {{count}} log entry from disk. It does not know the leader yet.',
+      vote_other:
+        '{{node}} restarts and recovers term {{term}}, its vote for {{votedFor}} and {{count}} log entries from disk. It does not know the leader yet.',
+    },
+    getValues: ({ after, step }) => {
+      const { log, currentTerm, votedFor, snapshot } = after.stable;
+      if (snapshot !== null) return { kept: 'snapshot', first: snapshot.index };
+      const count = getLastIndex(log);
+      if (count === 0 && currentTerm === 0) return { kept: 'nothing' };
+      if (votedFor === null) return { kept: 'term', count };
+      return { kept: 'vote', votedFor: votedFor === step.node ? 'itself' : votedFor, count };
+    },
+  },
+  T1: {
+    group: 'On any message',
+    source: 'Raft §5.1',
+    if: 'message.term > currentTerm',
+    do: [
+      'currentTerm := message.term; votedFor := none',
+      'become follower',
+      'if electionTimerReset says so: reset the election timer',
+    ],
+    priority: 4,
+    caption: {
+      by: 'news',
+      follower: '{{node}} learns of term {{term}} from {{from}} and updates its own term.',
+      leader: '{{node}} learns of term {{term}} from {{from}}, so it steps down as leader.',
+      candidate: '{{node}} learns of term {{term}} from {{from}}, so it abandons its election.',
+      precandidate: '{{node}} learns of term {{term}} from {{from}}, so it abandons its pre-vote.',
+      'leader follows':
+        '{{node}} receives AppendEntries from {{from}} with a higher term ({{term}}), so it steps down as leader.',
+      'candidate follows':
+        '{{node}} receives AppendEntries from {{from}} with a higher term ({{term}}), so it abandons its election.',
+      'precandidate follows':
+        '{{node}} receives AppendEntries from {{from}} with a higher term ({{term}}), so it abandons its pre-vote.',
+    },
+    getValues: describeTermChange,
+  },
+} satisfies Rules;
+
+const onTimer = { group: 'On election timeout', source: 'Raft §5.2' };
+
+/**
+ * A timer counts as on time if it fires within this many microseconds of its deadline, on the
+ * node's own clock.
+ */
+const TIMER_TOLERANCE_US = 10;
+
+/**
+ * Caption values for how long the server waited, and whether its timer fired early, on time or
+ * late.
+ */
+function describeElectionTimeout({ step, before, after }: RuleStep): RuleConditionValues {
+  const waitedUs = after.waitingSinceUs - before.waitingSinceUs;
+  const waitedMs = Math.round(waitedUs / 1000);
+  // The timer fires early if the user fired it manually or the scenario randomized the first timer.
+  const earlyUs = before.electionTimeoutUs - waitedUs;
+  // A timeout at time 0 is the premise of an exercise, not an intervention.
+  if (earlyUs > 0)
+    return { how: step.byHand && step.event.us > 0 ? 'early' : 'by its clock', waitedMs };
+  const how = before.role === 'candidate' ? 'again' : 'first';
+  // The timer fires late if the server was paused or the timer was held. The caption then reports
+  // the wait on the local clock.
+  return { how: earlyUs < -TIMER_TOLERANCE_US ? `${how}, late` : how, waitedMs };
+}
+
+const candidacyRules = {
+  E1: {
+    ...onTimer,
+    do: [
+      'if not leader (with preVote, only after winning the pre-vote):',
+      '  currentTerm := currentTerm + 1; become candidate',
+      '  votedFor := self',
+      '  reset the election timer to a random timeout in [min, max]',
+    ],
+    caption: {
+      by: 'how',
+      first:
+        '{{node}} has not heard from a leader for {{waitedMs}} ms, so it starts an election for term {{term}}.',
+      again:
+        '{{node}} has not won a majority after {{waitedMs}} ms, so it starts a new election for term {{term}}.',
+      'first, late':
+        '{{node}} has not heard from a leader for {{waitedMs}} ms on its own clock, so it starts an election for term {{term}}.',
+      'again, late':
+        '{{node}} has not won a majority after {{waitedMs}} ms on its own clock, so it starts a new election for term {{term}}.',
+      early:
+        "{{node}}'s election timer expires early, after {{waitedMs}} ms, so it starts an election for term {{term}}.",
+      'by its clock':
+        '{{node}} times out without hearing from a leader and starts an election for term {{term}}.',
+    },
+    getValues: describeElectionTimeout,
+  },
+  E2: {
+    ...onTimer,
+    do: [
+      '  send RequestVote(lastLogIndex, lastLogTerm) to all other servers',
+      '  persist currentTerm and votedFor before counting any reply',
+    ],
+  },
+  E3: {
+    ...onTimer,
+    if: 'leader',
+    do: 'do nothing',
+    caption: '{{node}} ignores the election timeout because it is the leader of term {{term}}.',
+  },
+} satisfies Rules;
+
+const onVote = { group: 'On RequestVote' };
+
+/**
+ * Selects the caption for a granted vote. Captions differ for a first vote, a repeated vote, a vote
+ * by a former candidate or leader, and a vote that waits for a disk write.
+ */
+function describeGrantedVote(ruleStep: RuleStep): RuleConditionValues {
+  const { currentTerm, votedFor } = ruleStep.before.stable;
+  const { term, candidate } = ruleStep.message;
+  if (currentTerm === term && votedFor === candidate) return { how: 'again' };
+  const role = getAbandonedRole(ruleStep);
+  if (role === 'leader' || role === 'candidate') return { how: role };
+  return { how: isWaitingForDisk(ruleStep.step) ? 'written' : 'first' };
+}
+
+const votingRules = {
+  RV1: {
+    ...onVote,
+    source: FIGURE_2,
+    if: 'message.term < currentTerm',
+    do: 'reject; reply with currentTerm',
+    caption:
+      "{{node}} rejects {{from}}'s vote request for term {{asked}} because it is already in term {{term}}.",
+  },
+  RV2: {
+    ...onVote,
+    source: 'Raft §5.4.1',
+    if: "candidate's (lastLogTerm, lastLogIndex) < voter's (lastLogTerm, lastLogIndex)",
+    do: ['reject'],
+    caption: {
+      by: 'role',
+      leader:
+        "{{node}} sees term {{term}} and steps down as leader. It rejects {{from}}'s vote request because its own log is more up-to-date.",
+      candidate:
+        "{{node}} sees term {{term}} and abandons its election. It rejects {{from}}'s vote request because its own log is more up-to-date.",
+      other:
+        "{{node}} rejects {{from}}'s vote request because its own log is more up-to-date (term {{ownTerm}}, index {{ownIndex}} vs. term {{askedTerm}}, index {{askedIndex}}).",
+    },
+    getValues: (ruleStep) => ({ role: getAbandonedRole(ruleStep) }),
+  },
+  RV3: {
+    ...onVote,
+    source: 'Raft §5.2',
+    if: 'votedFor is another server',
+    do: 'reject',
+    caption: {
+      by: 'whom',
+      self: "{{node}} rejects {{from}}'s vote request because it has already voted for itself in term {{term}}.",
+      other:
+        "{{node}} rejects {{from}}'s vote request because it has already voted for {{votedFor}} in term {{term}}.",
+    },
+    getValues: ({ step, values }) => ({
+      whom: values['votedFor'] === step.node ? 'self' : 'other',
+    }),
+  },
+  RV4: {
+    ...onVote,
+    source: 'Raft §5.2, §5.4.1',
+    do: [
+      'else: votedFor := the candidate; reset the election timer',
+      '  persist currentTerm and votedFor, then grant the vote',
+    ],
+    caption: {
+      by: 'how',
+      first: '{{node}} has not voted in term {{term}} yet, so it votes for {{from}}.',
+      written:
+        '{{node}} votes for {{from}} in term {{term}} and writes the vote to disk before replying.',
+      leader: '{{node}} sees term {{term}}, steps down as leader and votes for {{from}}.',
+      candidate: '{{node}} sees term {{term}}, abandons its election and votes for {{from}}.',
+      again:
+        '{{node}} has already voted for {{from}} in term {{term}}, so it grants the same vote again.',
+    },
+    getValues: describeGrantedVote,
+  },
+} satisfies Rules;
+
+/**
+ * Returns the vote counts to show in a caption. During joint consensus, old and new voters are
+ * counted separately.
+ */
+export function getVoteCountCaptionValues({
+  after,
+  before,
+  step,
+  values,
+}: RuleStep): RuleConditionValues {
+  const { members } = after;
+  const { granted } = values;
+  if (members.old === null) return { how: String(granted) };
+  const votes = {
+    ...before.votes,
+    [step.from ?? '']: getOwnProperty(before.votes, step.from ?? '') ?? granted,
+  };
+  const yes = (group: readonly string[]): number =>
+    group.filter((id) => getOwnProperty(votes, id) === true).length;
+  return {
+    how: 'joint',
+    oldYes: yes(members.old),
+    oldVoters: members.old.length,
+    newYes: yes(members.voters),
+    newVoters: members.voters.length,
+  };
+}
+
+const onReply = { group: 'On RequestVoteReply', source: 'Raft §5.2' };
+
+const voteCountingRules = {
+  RVR1: {
+    ...onReply,
+    source: FIGURE_2,
+    if: 'not candidate, or message.term < currentTerm',
+    do: 'ignore',
+    caption: {
+      by: 'role',
+      leader:
+        '{{node}} is already the leader of term {{term}}, so it ignores the reply from {{from}}.',
+      other:
+        '{{node}} is no longer a candidate in term {{asked}}, so it ignores the reply from {{from}}.',
+    },
+  },
+  RVR2: {
+    ...onReply,
+    do: 'count the first reply from each voter in this term',
+    caption: {
+      by: 'how',
+      true: "{{node}} receives {{from}}'s vote, but it needs {{majority}} votes and has only {{yes}} so far.",
+      false:
+        '{{from}} has denied the vote request. {{node}} needs {{majority}} votes and has only {{yes}} so far.',
+      joint:
+        "After {{from}}'s reply, {{node}} has votes from {{oldYes}} of {{oldVoters}} old voters and {{newYes}} of {{newVoters}} new voters. It needs a majority of each group.",
+    },
+    getValues: getVoteCountCaptionValues,
+  },
+  RVR3: {
+    ...onReply,
+    if: 'votes granted >= majority',
+    lines: ['if a majority of voters have granted their vote: become leader'],
+    priority: 1,
+    caption: {
+      by: 'isJoint',
+      true: '{{node}} is elected leader for term {{term}} by majorities of both the old and the new voters.',
+      other:
+        '{{node}} is elected leader for term {{term}} with {{yes}} of {{voters}} votes and announces itself with AppendEntries.',
+    },
+  },
+  RVR4: {
+    ...onReply,
+    source: 'not in the paper; etcd does the same',
+    if: 'voters that have not rejected < majority',
+    lines: [
+      'if rejections have made a majority impossible:',
+      '  become follower in the same term',
+      '  if electionTimerReset = etcd: reset the election timer',
+    ],
+    caption: {
+      by: 'isJoint',
+      true: '{{node}} can no longer win majorities of both the old and the new voters in term {{term}}, so it reverts to follower.',
+      other:
+        '{{no}} of {{voters}} voters have rejected {{node}}, so it cannot win term {{term}} and reverts to follower.',
+    },
+  },
+} satisfies Rules;
+
+export const electionRules = {
+  ...startupRules,
+  ...candidacyRules,
+  ...votingRules,
+  ...voteCountingRules,
+};

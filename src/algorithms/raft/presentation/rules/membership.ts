@@ -1,0 +1,179 @@
+/** The rules for membership changes (Raft §6; thesis, chapter 4). */
+import type { NodeId, RuleConditionValues } from '../../../../engine/protocol';
+import { getMajoritySize } from '../../../shared/quorum';
+import { getMemberStatus } from '../../protocol/membership';
+import type { Rules, RuleStep } from './types';
+
+const onChange = { group: 'On a membership change request' };
+
+const onCommit = { group: 'When a configuration is committed' };
+
+/** Returns the voters after the step, as placeholder values for captions. */
+function getVoterValues({ after }: RuleStep): RuleConditionValues {
+  const { voters: now, old } = after.members;
+  return {
+    members: now.join(', '),
+    count: now.length,
+    majority: getMajoritySize(now.length),
+    ...(old !== null && { oldCount: old.length, oldMajority: getMajoritySize(old.length) }),
+  };
+}
+
+/**
+ * Classifies a membership change for its caption, and names the affected server if there is exactly
+ * one.
+ */
+function describeChange({ before, after }: RuleStep): RuleConditionValues {
+  if (after.members.old !== null) return { what: 'joint' };
+  const getStatuses = (id: NodeId) => [before, after].map((s) => getMemberStatus(s.members, id));
+  const ids = [before, after].flatMap(({ members }) => [...members.voters, ...members.learners]);
+  const affected = [...new Set(ids)].filter((id) => new Set(getStatuses(id)).size > 1);
+  const [who = ''] = affected;
+  if (affected.length !== 1) return { what: 'several' };
+  const [from, to] = getStatuses(who);
+  if (to === 'voter') return { who, what: from === 'learner' ? 'promoted' : 'added' };
+  if (to === 'learner') return { who, what: from === 'voter' ? 'demoted' : 'learner' };
+  return { who, what: from === 'voter' ? 'removed' : 'dropped' };
+}
+
+export const membershipRules = {
+  MC1: {
+    ...onChange,
+    source: 'Raft thesis §4.1',
+    if: 'unknown server, not leader, no change, or no voters would remain',
+    do: 'do nothing',
+    caption: {
+      by: 'why',
+      unknownNode:
+        '{{node}} rejects the membership change because it names a server that does not exist.',
+      notLeader: '{{node}} is not the leader, so it cannot change the cluster membership.',
+      noVotersLeft:
+        '{{node}} rejects the membership change because it would leave the cluster with no voters.',
+      noChange:
+        '{{node}} ignores the membership change because the configuration would stay the same.',
+    },
+    getValues: ({ values: { invalid } }) => ({ why: String(invalid) }),
+  },
+  MC2: {
+    ...onChange,
+    source: 'Raft thesis §3.10, §4.1; etcd-io/raft',
+    if: 'a leadership transfer or another membership change is in progress',
+    do: 'reject',
+    caption: {
+      by: 'transferee',
+      null: '{{node}} rejects the membership change because the previous one is not committed yet. Only one is allowed at a time.',
+      other:
+        '{{node}} rejects the membership change because it is transferring leadership to {{transferee}}.',
+    },
+  },
+  MC3: {
+    ...onChange,
+    source: 'Raft thesis §4.2.1; etcd',
+    if: 'a learner to be promoted is missing a committed entry older than one election timeout',
+    do: 'reject',
+    caption: '{{node}} refuses to promote {{behind}}, which has not caught up with the log yet.',
+  },
+  MC4: {
+    ...onChange,
+    source: 'hashicorp/raft',
+    if: 'no entry from currentTerm is committed',
+    do: [
+      'append a no-op entry, unless the log has an entry from currentTerm',
+      'make the change once that entry is committed',
+    ],
+    priority: 2,
+    caption:
+      '{{node}} must commit an entry from its current term ({{term}}) before it can change the membership.',
+  },
+  MC5: {
+    ...onChange,
+    source: 'Raft §6; thesis §4.1, §4.3',
+    do: [
+      'else: append the new configuration, which takes effect immediately',
+      '  if more than one voter changes: append a joint configuration, which requires',
+      '  a majority of the old voters and a majority of the new voters',
+      '  for each new server: matchIndex := 0; CheckQuorum counts it as active',
+      '  replicate the configuration to all of its members',
+    ],
+    priority: 3,
+    caption: {
+      by: 'what',
+      added:
+        '{{node}} adds {{who}} as a voter. A majority is now {{majority}} of {{count}} voters.',
+      promoted:
+        '{{node}} promotes {{who}} to voter. A majority is now {{majority}} of {{count}} voters.',
+      removed_one:
+        '{{node}} removes {{who}} from the cluster, leaving {{members}} as the only voter.',
+      removed_other:
+        '{{node}} removes {{who}} from the cluster. A majority is now {{majority}} of {{count}} voters.',
+      demoted_one: '{{node}} demotes {{who}} to learner, leaving {{members}} as the only voter.',
+      demoted_other:
+        '{{node}} demotes {{who}} to learner. A majority is now {{majority}} of {{count}} voters.',
+      learner: '{{node}} adds {{who}} as a learner, which receives log entries but does not vote.',
+      dropped:
+        '{{node}} removes the learner {{who}} from the cluster and stops sending it log entries.',
+      joint:
+        '{{node}} enters joint consensus. Decisions now need {{oldMajority}} of the {{oldCount}} old voters and {{majority}} of the {{count}} new voters ({{members}}).',
+      other:
+        '{{node}} makes several membership changes at once. The voters are now {{members}}, and a majority is {{majority}}.',
+    },
+    getValues: (ruleStep) => ({
+      ...getVoterValues(ruleStep),
+      ...describeChange(ruleStep),
+    }),
+  },
+  MC6: {
+    ...onCommit,
+    source: 'Raft §6; thesis §4.3',
+    do: [
+      'if it is joint, an entry from currentTerm is committed and no transfer is in progress:',
+      '  append the new configuration on its own',
+    ],
+    priority: 3,
+    caption:
+      'The joint configuration is committed, so {{node}} switches to the new configuration ({{members}}).',
+    getValues: getVoterValues,
+  },
+  MC7: {
+    ...onCommit,
+    source: 'Raft thesis §4.2.2',
+    do: 'if the leader is not a voter in that configuration: step down',
+    priority: 4,
+    caption:
+      'The new configuration is committed and {{node}} is no longer a voter, so it steps down.',
+  },
+  MC8: {
+    group: 'When the log changes',
+    source: 'Raft thesis §4.1',
+    do: 'use the latest configuration in the log, whether or not it is committed',
+    priority: 2,
+    caption: {
+      by: 'how',
+      cut: "{{node}} deletes entries that conflict with {{from}}'s log, including a configuration. Its list of voters is now {{members}}.",
+      joint:
+        '{{node}} stores a joint configuration, which requires majorities of both the old and the new voters.',
+      other: '{{node}} stores a new configuration. Its list of voters is now {{members}}.',
+    },
+    getValues: (ruleStep) => {
+      const stored = ruleStep.after.members.old === null ? '' : 'joint';
+      return {
+        ...getVoterValues(ruleStep),
+        how: ruleStep.values['isCut'] === true ? 'cut' : stored,
+      };
+    },
+  },
+  MC9: {
+    group: 'On election timeout',
+    source: 'etcd-io/raft; Raft thesis §4.2.2',
+    if: 'not a voter in the latest configuration, and not needed to commit it',
+    do: 'wait for a message from a leader',
+    caption:
+      '{{node}} is not a voter, so it does not start an election. It waits for a leader to contact it.',
+  },
+  MC10: {
+    group: 'On becoming leader during a membership change',
+    source: 'Raft §8; thesis §4.2.2',
+    if: 'the last configuration is joint, or not known to be committed',
+    do: 'append a no-op entry even if noop is off; committing it completes the change',
+  },
+} satisfies Rules;

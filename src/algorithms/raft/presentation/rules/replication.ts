@@ -1,0 +1,266 @@
+/** The rules for log replication (Raft §5.3, §5.4.2, §8). */
+import type { RuleConditionValues } from '../../../../engine/protocol';
+import { getOwnProperty } from '../../../../lib/getOwnProperty';
+import { getMajoritySize } from '../../../shared/quorum';
+import { isNewAcknowledgment } from '../../protocol/progress';
+import type { Rules, RuleStep } from './types';
+
+const FIGURE_2 = 'Raft, Figure 2';
+
+const onBecomingLeader = { group: 'On becoming leader' };
+
+const leaderRules = {
+  L1: {
+    ...onBecomingLeader,
+    source: 'Raft §5.3',
+    do: [
+      'for each follower: nextIndex := last log index + 1; matchIndex := 0',
+      'send AppendEntries to all other servers immediately',
+    ],
+  },
+  L2: {
+    ...onBecomingLeader,
+    source: 'Raft §8',
+    if: 'noop',
+    do: 'append a no-op entry in currentTerm',
+  },
+  L3: {
+    group: 'When the heartbeat timer fires',
+    source: 'Raft §5.2',
+    do: ['send an empty AppendEntries to all other servers', 'reset the heartbeat timer'],
+    caption: {
+      by: 'isAlone',
+      true: '{{node}} is the leader of a single-node cluster, so it has no heartbeats to send.',
+      other:
+        '{{node}}, the leader of term {{term}}, sends heartbeats to keep its followers from starting an election.',
+    },
+    getValues: ({ step, after: { members } }) => ({
+      isAlone: [...members.voters, ...members.learners, ...(members.old ?? [])].every(
+        (id) => id === step.node,
+      ),
+    }),
+  },
+} satisfies Rules;
+
+const onEntries = { group: 'On AppendEntries', source: 'Raft §5.3' };
+
+const followerRules = {
+  AE1: {
+    ...onEntries,
+    source: FIGURE_2,
+    if: 'message.term < currentTerm',
+    lines: [
+      'if message.term < currentTerm: reject; reply with currentTerm',
+      '  (the stale leader adopts that term, which lets a server stuck in a higher term rejoin)',
+    ],
+    caption:
+      '{{node}} rejects AppendEntries from {{from}}, the stale leader of term {{asked}}, because it is already in term {{term}}.',
+  },
+  AE2: {
+    ...onEntries,
+    source: 'Raft §5.2',
+    if: 'candidate or pre-candidate',
+    do: 'become follower, since this term already has a leader',
+    priority: 3,
+    caption: {
+      by: 'role',
+      precandidate:
+        '{{node}} learns that {{from}} is the leader of term {{term}}, so it abandons its pre-vote and becomes a follower.',
+      other:
+        '{{node}} learns that {{from}} is the leader of term {{term}}, so it abandons its election and becomes a follower.',
+    },
+  },
+  AE3: {
+    ...onEntries,
+    source: 'Raft §5.2',
+    do: ['leader := the sender', 'reset the election timer to a random timeout in [min, max]'],
+    caption: {
+      by: 'isNews',
+      true: '{{node}} recognizes {{from}} as the leader of term {{term}}.',
+      false: '{{node}} hears from the leader, {{from}}, and resets its election timer.',
+    },
+  },
+  AE4: {
+    ...onEntries,
+    if: 'the log has no entry at prevIndex with term prevTerm',
+    do: ['reject with hint min(last log index, prevIndex - 1)'],
+    caption: {
+      by: 'found',
+      '-1': '{{node}} rejects AppendEntries because it has no entry at index {{prevIndex}}, so {{from}} must send earlier entries first.',
+      other:
+        '{{node}} rejects AppendEntries because its entry {{prevIndex}} is from term {{found}}, not term {{prevTerm}}. The leader must send earlier entries first.',
+    },
+  },
+  AE5: {
+    ...onEntries,
+    if: 'an existing entry conflicts with a new one',
+    do: 'delete the existing entry and all that follow it',
+    priority: 2,
+    caption:
+      "{{node}} deletes its conflicting entries from index {{first}} onward and stores {{from}}'s entries up to index {{last}}.",
+  },
+  AE6: {
+    ...onEntries,
+    do: 'append any entries not already in the log; persist the log, then reply',
+    priority: 1,
+    caption: '{{node}} stores the entries from the leader, {{from}}, up to index {{last}}.',
+  },
+  AE7: {
+    ...onEntries,
+    source: FIGURE_2,
+    if: 'min(leaderCommit, index of the last new entry) > commitIndex',
+    lines: ['commitIndex := min(leaderCommit, index of the last new entry), if that is higher'],
+    caption: '{{node}} learns that the entries up to index {{index}} are committed.',
+  },
+} satisfies Rules;
+
+const onReply = { group: 'On AppendEntriesReply', source: 'Raft §5.3' };
+
+function describeAcknowledgment({ step, before, message }: RuleStep): RuleConditionValues {
+  const index = Number(message['matchIndex']);
+  const sendsMore = step.effects.some((effect) => effect.do === 'send');
+  const isNews = isNewAcknowledgment(before, step.from ?? '', index);
+  return { index, what: sendsMore ? 'rest' : isNews ? 'news' : 'nothing' };
+}
+
+function describeRejection({ step, before, after }: RuleStep): RuleConditionValues {
+  const from = step.from ?? '';
+  const next = getOwnProperty(after.nextIndex, from) ?? 0;
+  return { next, isLate: next === getOwnProperty(before.nextIndex, from) };
+}
+
+const onCommit = { group: 'Commit' };
+
+const replyRules = {
+  AER1: {
+    ...onReply,
+    source: FIGURE_2,
+    if: 'not leader, or message.term is stale, or the sender is not a member',
+    do: 'ignore',
+    caption: {
+      by: 'why',
+      leader: '{{node}} ignores the reply from {{from}} because it belongs to an earlier term.',
+      removed: '{{node}} ignores the reply from {{from}}, which is no longer a member.',
+      other: '{{node}} is no longer the leader, so it ignores the reply from {{from}}.',
+    },
+    getValues: ({ values: { role = null, asked, currentTerm } }) => ({
+      why: role === 'leader' && asked === currentTerm ? 'removed' : role,
+    }),
+  },
+  AER2: {
+    ...onReply,
+    if: 'success',
+    lines: [
+      'if success: advance matchIndex and nextIndex for the follower',
+      '  if the last message hit the size limit: send the next batch of entries',
+      '  if the follower was already behind at the last heartbeat: resend the missing entries',
+    ],
+    priority: -1,
+    caption: {
+      by: 'what',
+      rest: '{{from}} has acknowledged the entries up to index {{index}}, so {{node}} sends the ones that follow.',
+      news: "{{from}} has acknowledged {{node}}'s entries up to index {{index}}.",
+      nothing: '{{node}} receives an acknowledgment from its follower {{from}}.',
+    },
+    getValues: describeAcknowledgment,
+  },
+  AER3: {
+    ...onReply,
+    do: 'if rejected: lower nextIndex for the follower to hint + 1 and retry',
+    priority: -1,
+    caption: {
+      by: 'isLate',
+      true: 'The rejection from {{from}} is out of date, so {{node}} leaves nextIndex unchanged.',
+      false:
+        "{{from}}'s log fails the consistency check, so {{node}} backs up and retries from index {{next}}.",
+    },
+    getValues: describeRejection,
+  },
+  C1: {
+    ...onCommit,
+    source: 'Raft §5.3, §5.4.2',
+    if: ['N > commitIndex', 'log[N].term = currentTerm'],
+    lines: [
+      'N := the highest index stored on a majority',
+      'if N > commitIndex and log[N].term = currentTerm:',
+      '  commitIndex := N; apply the entries; notify all followers immediately',
+    ],
+    caption: {
+      by: 'how',
+      alone:
+        '{{node}} is the only voter, so entry {{index}} is committed as soon as it is on disk.',
+      joint:
+        'Entry {{index}} is stored on majorities of both the old and the new voters, so {{node}} commits it.',
+      other:
+        'Entry {{index}} is stored on at least {{majority}} of {{voters}} voters, so {{node}} commits the log up to that entry.',
+    },
+    getValues: ({ before, after, step }) => {
+      // Use the cluster configuration from before the step, because a commit can make the leader
+      // append a new one in the same step.
+      const { voters, old } = (step.message === null ? after : before).members;
+      const isAlone = voters.length === 1 && voters[0] === step.node;
+      return {
+        how: old !== null ? 'joint' : isAlone ? 'alone' : 'many',
+        voters: voters.length,
+        majority: getMajoritySize(voters.length),
+      };
+    },
+  },
+  C2: {
+    ...onCommit,
+    source: 'Raft §5.4.2, Figure 8',
+    do: 'if log[N].term < currentTerm: do not commit yet; the entry could still be overwritten',
+    caption: {
+      by: 'isJoint',
+      true: 'Entries from earlier terms have reached both majorities, but {{node}} cannot commit them until it commits one from term {{term}}.',
+      other:
+        'Entries from earlier terms have reached {{majority}} nodes, but {{node}} cannot commit them until it commits one from term {{term}}.',
+    },
+  },
+} satisfies Rules;
+
+const onRequest = { group: 'On a client request', source: 'Raft §8' };
+
+const clientRequestRules = {
+  CR1: {
+    ...onRequest,
+    source: 'Raft §5.3',
+    do: [
+      'if leader: append (currentTerm, request) to the log',
+      '  send AppendEntries to all other servers immediately',
+    ],
+    priority: 1,
+    caption:
+      '{{node}} appends the request to its log at index {{index}} in term {{term}} and starts replicating it.',
+  },
+  CR2: {
+    ...onRequest,
+    if: 'not leader',
+    do: 'reject and redirect to the leader, if known',
+    caption: {
+      by: 'leader',
+      null: '{{node}} rejects the request because it is not the leader. It does not know where to redirect the client.',
+      other:
+        '{{node}} rejects the request because it is not the leader. It redirects the client to {{leader}}.',
+    },
+  },
+  CR3: {
+    ...onRequest,
+    source: 'Raft thesis §3.10',
+    if: 'a leadership transfer is in progress',
+    do: 'reject',
+    caption: '{{node}} rejects the request because it is transferring leadership to {{target}}.',
+  },
+  CR4: {
+    ...onRequest,
+    if: 'pending requests > 0',
+    lines: ['on stepping down: fail all pending requests with “leadership lost”'],
+  },
+} satisfies Rules;
+
+export const replicationRules = {
+  ...leaderRules,
+  ...followerRules,
+  ...replyRules,
+  ...clientRequestRules,
+};

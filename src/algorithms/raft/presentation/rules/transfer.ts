@@ -1,0 +1,78 @@
+/** The rules for leadership transfer (Raft thesis §3.10). */
+import type { Rules } from './types';
+
+const onTransfer = { group: 'Leadership transfer', source: 'Raft thesis §3.10' };
+
+const onTimeoutNow = { group: 'On TimeoutNow' };
+
+export const transferRules = {
+  TL1: {
+    ...onTransfer,
+    source: 'etcd-io/raft',
+    if: 'not leader, or the target is not an eligible voter, or the same transfer is in progress',
+    do: 'do nothing',
+    caption: {
+      by: 'why',
+      follows: '{{node}} is not the leader, so it cannot transfer leadership.',
+      nobody:
+        '{{node}} remains the leader. It can only transfer leadership to another voter that is not being removed or demoted.',
+      same: '{{node}} is already transferring leadership to {{transferee}}.',
+    },
+    getValues: ({ before: { role, transferee } }) => ({
+      why: role !== 'leader' ? 'follows' : transferee === null ? 'nobody' : 'same',
+      transferee,
+    }),
+  },
+  TL2: {
+    ...onTransfer,
+    do: [
+      'else: reject requests and membership changes for up to the minimum election timeout',
+      '  send the target any entries it is missing',
+    ],
+    priority: 4,
+    caption: {
+      by: 'hasAll',
+      true: '{{node}} transfers leadership to {{target}}, whose log is up-to-date, by sending it TimeoutNow.',
+      false:
+        '{{node}} starts transferring leadership to {{target}}. First it sends any entries that {{target}} may be missing.',
+    },
+  },
+  TL3: {
+    ...onTransfer,
+    do: "when the target's log is up-to-date, including any accepted change: send it TimeoutNow",
+    priority: 3,
+    caption:
+      "{{from}}'s log is now up-to-date, so {{node}} sends it TimeoutNow to make it start an election.",
+  },
+  TL4: {
+    ...onTransfer,
+    do: 'when the transfer times out: abort it and accept requests again',
+    caption:
+      '{{target}} has not taken over in time, so {{node}} aborts the transfer and accepts requests again.',
+  },
+  TN1: {
+    ...onTimeoutNow,
+    source: 'etcd-io/raft',
+    if: 'message.term is stale, or already leader, or not a voter',
+    do: 'ignore',
+    caption: {
+      by: 'why',
+      nonVoter: '{{node}} is not a voter, so it ignores TimeoutNow from {{from}}.',
+      leader:
+        '{{node}} is already the leader of term {{term}}, so it ignores TimeoutNow from {{from}}.',
+      other:
+        '{{node}} is already in term {{term}}, so it ignores the outdated TimeoutNow from {{from}}.',
+    },
+    getValues: ({ values: { role = null, asked, currentTerm } }) => ({
+      why: role !== 'leader' && asked === currentTerm ? 'nonVoter' : role,
+    }),
+  },
+  TN2: {
+    ...onTimeoutNow,
+    source: 'Raft thesis §3.10',
+    do: 'else: start an election (E1) immediately, skipping PreVote, and mark it as a transfer',
+    priority: 1,
+    caption:
+      '{{node}} receives TimeoutNow from {{from}} and immediately starts an election for term {{term}}.',
+  },
+} satisfies Rules;
