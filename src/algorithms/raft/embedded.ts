@@ -3,29 +3,22 @@
  * layer and reports state changes to the layer above. Downcalls: `start`, `restart`, `propose`.
  * Upcalls: `role` (the leader and term) and `apply` (one committed entry).
  */
-import { getEmbeddedLayerWorldView, projectStepOntoEmbeddedLayer } from '../../engine/embeddedView';
+import { getEmbeddedLayerWorldView } from '../../engine/embeddedView';
 import type { EmbeddedLayerSpec } from '../../engine/embeddedView';
 import type {
   ClientOperation,
   Context,
   LayerState,
-  LogPresentation,
-  NodeDecoration,
   NodeEnv,
   NodeId,
-  Presentation,
   ProtocolLayer,
-  PseudocodeRule,
-  RuleConditionTable,
   WorldView,
 } from '../../engine/protocol';
 import { mapValues } from '../../lib/mapValues';
-import { buildRuleConditionEvaluators } from '../../sdk/ruleTable';
 import { embedAlgorithm } from '../shared/embedAlgorithm';
 import type { EmbeddedAlgorithm } from '../shared/embedAlgorithm';
 import { qualifyRaftLeaderInCaption } from '../shared/qualifyRaftLeaderInCaption';
 import { algorithm } from './index';
-import { rules } from './presentation/rules';
 import { membershipRules } from './presentation/rules/membership';
 import { readRules } from './presentation/rules/reads';
 import { snapshotRules } from './presentation/rules/snapshots';
@@ -81,7 +74,7 @@ function runWithUpcalls(state: LayerState, ctx: Context, handle: () => void): nu
 const { onInitialState: _initial, onRequest: _request, actions: _actions, ...baseLayer } = layer;
 const { TimeoutNow: _transfer, InstallSnapshot: _snapshot, ...messages } = MESSAGES;
 
-export const embeddedRaftLayer: ProtocolLayer = {
+const embeddedLayer: ProtocolLayer = {
   ...baseLayer,
   messages,
   timers: layer.timers.filter((name) => name !== 'transfer' && name !== 'lease'),
@@ -171,90 +164,9 @@ const UNUSED_RULES = [
 export function embedRaft(kind: string): EmbeddedAlgorithm {
   return embedAlgorithm(algorithm, {
     spec: createRaftEmbedding(kind),
-    layer: embeddedRaftLayer,
+    layer: embeddedLayer,
     title: 'Raft',
     unusedRules: UNUSED_RULES,
     reword: (text, key) => qualifyRaftLeaderInCaption(key, text),
   });
-}
-
-// The exports below are for hosts that do not use `embedRaft`.
-/* oxlint-disable conclave/no-restricted-syntax -- these are lookup tables, so key order cannot affect a run */
-const PREFIX = 'raft:';
-const own = algorithm.presentation;
-
-/**
- * Returns Raft's pseudocode rules for an algorithm that embeds Raft. Each rule ID is prefixed with
- * the path of the Raft layer.
- */
-export function getEmbeddedRaftRules(): readonly PseudocodeRule[] {
-  return algorithm.rules
-    .filter(({ id }) => !UNUSED_RULES.includes(id))
-    .map((rule) => ({ ...rule, id: PREFIX + rule.id, group: `Raft: ${rule.group}` }));
-}
-
-/**
- * Returns, for each rule of the embedded Raft, the conditions that the UI shows to explain why the
- * rule did or did not apply.
- */
-export function getEmbeddedRaftRuleConditions(embedding: EmbeddedLayerSpec): RuleConditionTable {
-  return Object.fromEntries(
-    Object.entries(buildRuleConditionEvaluators(rules))
-      .filter(([id]) => !UNUSED_RULES.includes(id))
-      .map(([id, evaluate]) => [
-        PREFIX + id,
-        (step: Parameters<typeof evaluate>[0]) =>
-          evaluate(projectStepOntoEmbeddedLayer(step, embedding)),
-      ]),
-  );
-}
-
-/**
- * Returns Raft's display settings and texts for an algorithm that embeds Raft. Text keys get the
- * prefix `raft.`.
- */
-export function createEmbeddedRaftPresentation(embedding: EmbeddedLayerSpec) {
-  const key = (text: string): string => `raft.${text}`;
-  const sentences: { [rule: string]: Presentation['sentences'][string] } = {};
-  for (const [id, buildCaption] of Object.entries(own.sentences)) {
-    if (UNUSED_RULES.includes(id)) continue;
-    sentences[PREFIX + id] = (step) => {
-      const caption = buildCaption(projectStepOntoEmbeddedLayer(step, embedding));
-      return caption === null ? null : { ...caption, key: key(caption.key) };
-    };
-  }
-  const messages: { [type: string]: Presentation['messages'][string] } = {};
-  for (const [type, getStyle] of Object.entries(own.messages)) {
-    messages[`raft/${type}`] = (message) => {
-      const style = getStyle({ ...message, type });
-      return { ...style, word: key(style.word) };
-    };
-  }
-  const texts: { [key: string]: string } = {};
-  for (const [name, text] of Object.entries(own.texts.en)) {
-    texts[key(name)] = qualifyRaftLeaderInCaption(name, text);
-  }
-  const waits: { [timer: string]: Presentation['waits'][string] } = {};
-  for (const [timer, wait] of Object.entries(own.waits)) {
-    const { word, arc, until } = wait;
-    waits[timer] = { word: key(word), arc, ...(until !== undefined && { until: key(until) }) };
-  }
-  return {
-    sentences,
-    messages,
-    texts,
-    waits,
-    logs: { ...(own.logs as LogPresentation), kind: embedding.kind },
-    routine: (message: Parameters<Presentation['routine']>[0]): boolean =>
-      message.type.startsWith('raft/') &&
-      own.routine({ ...message, type: message.type.slice('raft/'.length) }),
-    variables: (state: RaftState): ReturnType<Presentation['variables']> =>
-      own.variables(state).map((item) => ({ ...item, help: key(item.help ?? '') })),
-    decorations: (world: WorldView, node: NodeId): readonly NodeDecoration[] =>
-      own
-        .decorations(world.part(node, 'raft'), getEmbeddedLayerWorldView(world, embedding), node)
-        .map((item) =>
-          'label' in item ? { ...item, label: key(item.label) } : item,
-        ) as NodeDecoration[],
-  };
 }

@@ -20,7 +20,7 @@ const REFUSAL = { shape: 'refusal', color: 'no' } as const;
 const FROM_LEADER = { shape: 'announce', color: 'lead' } as const;
 
 const messages: NonNullable<PresentationOptions['messages']> = {
-  RequestVote: { word: 'word.requestVote', initial: 'RV' },
+  RequestVote: { label: 'Vote for me?', word: 'word.requestVote', initial: 'RV' },
   RequestVoteReply: ({ granted }) =>
     granted === true
       ? { word: 'word.yes', initial: 'RVR', ...GRANT }
@@ -33,13 +33,13 @@ const messages: NonNullable<PresentationOptions['messages']> = {
     success === true
       ? { word: 'word.ok', initial: 'AER', shape: 'answer', color: 'quiet' }
       : { word: hint === null ? 'word.oldTerm' : 'word.goBack', initial: 'AER', ...REFUSAL },
-  PreVote: { word: 'word.preVote', initial: 'PV' },
+  PreVote: { label: 'Could I win?', word: 'word.preVote', initial: 'PV' },
   PreVoteReply: ({ granted }) =>
     granted === true
       ? { word: 'word.would', initial: 'PVR', ...GRANT }
       : { word: 'word.wouldNot', initial: 'PVR', ...REFUSAL },
-  TimeoutNow: { word: 'word.timeoutNow', initial: 'TN', ...FROM_LEADER },
-  InstallSnapshot: { word: 'word.snapshot', initial: 'IS', ...FROM_LEADER },
+  TimeoutNow: { label: 'Take over', word: 'word.timeoutNow', initial: 'TN', ...FROM_LEADER },
+  InstallSnapshot: { label: 'snapshot', word: 'word.snapshot', initial: 'IS', ...FROM_LEADER },
 };
 
 /** The UI offers a membership action only for the nodes with one of these statuses. */

@@ -4,7 +4,6 @@ import { roundTexts } from './roundClauses';
 import { statusTexts } from './status';
 
 export const texts: Texts = {
-  'word.requestVote': 'Vote for me?',
   'word.yes': 'Yes',
   'word.no': 'No',
   'word.heartbeat': 'heartbeat',
@@ -12,11 +11,8 @@ export const texts: Texts = {
   'word.ok': 'OK',
   'word.goBack': 'Log mismatch',
   'word.oldTerm': 'Stale term',
-  'word.preVote': 'Could I win?',
   'word.would': 'Would vote',
   'word.wouldNot': 'Would not vote',
-  'word.timeoutNow': 'Take over',
-  'word.snapshot': 'snapshot',
 
   'until.election': 'election timeout',
   'until.transfer': 'leadership transfer timeout',
