@@ -15,9 +15,7 @@ export const coverageGoals: AlgorithmCoverageGoals = {
     createCoverageGoal(
       'two-leaders',
       'Two simultaneous leaders in different epochs, caused by a slow clock',
-      {
-        where: createSlowLeaderClockScenario,
-      },
+      { where: createSlowLeaderClockScenario },
     ),
   ],
   scenarioOverrides: { 'rule:AE2': createPrematureElectionScenario },

@@ -5,19 +5,17 @@
  * time.
  */
 import type { NodeId } from '../../../engine/protocol';
-import type { PropertyCheckedRun } from '../../../fuzz/propertyCheckedRun';
-import type { Command, Scenario } from '../../../scenario/types';
+import { defineFaultExperiments } from '../../../fuzz/coverage/defineFaultExperiments';
 import {
-  violatesProperty,
   countStepDowns,
-  isLeaderlessAtEndOfRun,
   getSelfDeclaredLeadersAtEnd,
   hadSplitBrain,
+  isLeaderlessAtEndOfRun,
+  violatesProperty,
 } from '../../../fuzz/coverage/finishedRunQueries';
-import type { FaultExperiment } from '../../../fuzz/coverage/types';
-import type { FleServerTransition } from '../properties/stateAccessors';
-
-type FleState = FleServerTransition['after'];
+import type { PropertyCheckedRun } from '../../../fuzz/propertyCheckedRun';
+import type { Command, Scenario } from '../../../scenario/types';
+import type { State } from '../protocol/types';
 
 const SAFETY_PROPERTIES = ['F1', 'F2', 'F3', 'F4', 'F5', 'F6', 'F8', 'F9', 'F10', 'F11'];
 
@@ -45,17 +43,6 @@ function createScenarioWithLeader(
   return createScenario(seed, untilMs, commands, { initial: { leader: 'n5' }, ...overrides });
 }
 
-function createExperiment(
-  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'mustHold'> & Partial<FaultExperiment>,
-): FaultExperiment {
-  return {
-    algorithm: 'zookeeper-fle',
-    properties: SAFETY_PROPERTIES,
-    mustHold: SAFETY_PROPERTIES,
-    ...rest,
-  };
-}
-
 /**
  * True if two live servers were ever LEADING at the same time, whether only elected or already
  * active.
@@ -80,15 +67,6 @@ function didFollowCrashedServer(run: PropertyCheckedRun): boolean {
   });
 }
 
-const electedServerCrashes = createExperiment({
-  id: 'zookeeper-fle/elected-dies',
-  what: 'The servers elect a server that has already crashed, so leader activation never completes.',
-  fault: 'n5 crashes while the others wait for better votes',
-  scenario: (seed, isFaulty) =>
-    createScenario(seed, 1500, isFaulty ? [{ atMs: [60, 180], do: 'crash', node: 'n5' }] : []),
-  showsEffect: didFollowCrashedServer,
-});
-
 /**
  * Link delays under which n4 quickly receives the votes of n1 and n2, which hear from n5 soon
  * afterward. Messages from n5 to n4, and between n1 and n2, are slow.
@@ -106,18 +84,6 @@ const UNEVEN_NETWORK: NonNullable<Scenario['network']> = {
     'n5>n4': { delayMs: [140, 160] },
   },
 };
-
-const twoElected = createExperiment({
-  id: 'zookeeper-fle/two-elected',
-  what: 'Two servers are elected at the same time, but only one can gather a quorum for its epoch.',
-  fault: 'servers wait 1 ms for better votes (control: 200 ms)',
-  scenario: (seed, isFaulty) =>
-    createScenario(seed, 1500, [], {
-      params: { finalizeWaitMs: isFaulty ? 1 : 200 },
-      network: UNEVEN_NETWORK,
-    }),
-  showsEffect: hadTwoElectedServers,
-});
 
 /**
  * Builds a scenario in which the vote of the server with the longest log arrives too late. The
@@ -139,64 +105,6 @@ export function createPrematureElectionScenario(seed: string, finalizeWaitMs = 1
   });
 }
 
-const staleLogElected = createExperiment({
-  id: 'zookeeper-fle/worse-elected',
-  what: 'The elected server does not have the most recent log, which leader activation detects.',
-  fault: 'servers wait 1 ms for better votes (control: 200 ms)',
-  scenario: (seed, isFaulty) => createPrematureElectionScenario(seed, isFaulty ? 1 : 200),
-  showsEffect: (run) => run.rules.has('AE2'),
-});
-
-const diskWiped = createExperiment({
-  id: 'zookeeper-fle/disk-lost',
-  what: 'A server with a wiped disk helps elect a leader that is missing a committed transaction (F8).',
-  fault: 'a server’s disk is wiped before it restarts',
-  properties: ['F8'],
-  mustHold: [],
-  scenario: (seed, isFaulty) =>
-    createScenarioWithLeader(
-      seed,
-      2500,
-      [
-        { atMs: 100, do: 'crash', node: 'n1' },
-        { atMs: [150, 250], do: 'request', node: 'n3', op: { put: ['x', '1'] } },
-        { atMs: 400, do: 'crash', node: ['n2', 'n3'] },
-        ...(isFaulty ? [{ atMs: 410, do: 'wipe', node: 'n2' } as const] : []),
-        { atMs: 420, do: 'restart', node: ['n1', 'n2'] },
-      ],
-      { nodes: 3, initial: { leader: 'n3' } },
-    ),
-  showsEffect: (run) => violatesProperty(run, 'F8'),
-});
-
-const majorityDown = createExperiment({
-  id: 'zookeeper-fle/majority-down',
-  what: 'There is no leader, because too few servers remain to form a quorum.',
-  fault: 'three of five servers crash (control: two)',
-  scenario: (seed, isFaulty) =>
-    createScenarioWithLeader(seed, 4500, [
-      { atMs: [200, 400], do: 'crash', node: isFaulty ? ['n5', 'n4', 'n3'] : ['n5', 'n4'] },
-    ]),
-  showsEffect: isLeaderlessAtEndOfRun,
-});
-
-const minorityLeader = createExperiment({
-  id: 'zookeeper-fle/minority-waits',
-  what: 'A request sent to a leader without a quorum is never committed and is lost.',
-  fault: 'the leader is partitioned with one follower before it receives the request',
-  scenario: (seed, isFaulty) =>
-    createScenarioWithLeader(seed, 3000, [
-      ...(isFaulty
-        ? [{ atMs: [300, 400], do: 'partition', groups: [['n5', 'n1'], ['rest']] } as const]
-        : []),
-      { atMs: [500, 900], do: 'request', node: 'n5', op: { put: ['x', '1'] } },
-    ]),
-  showsEffect: ({ kernel }) => {
-    const { stable, committed } = kernel.view.node('n5').state as FleState;
-    return stable.log.length > 0 && committed === 0;
-  },
-});
-
 /**
  * The leader is partitioned, and its clock runs at a different rate from the other servers' clocks.
  */
@@ -205,46 +113,100 @@ export function createSlowLeaderClockScenario(seed: string, ppm = -500_000): Sce
   return createScenarioWithLeader(seed, 3500, commands, { clocks: { n5: { ppm } } });
 }
 
-const slowClock = createExperiment({
-  id: 'zookeeper-fle/slow-clock',
-  what: 'Two servers act as leader in different epochs, because the old leader times out too late.',
-  fault: 'the partitioned leader’s clock runs at half speed',
-  scenario: (seed, isFaulty) => createSlowLeaderClockScenario(seed, isFaulty ? -500_000 : 0),
-  showsEffect: (run) => hadSplitBrain(run),
+export const faultExperiments = defineFaultExperiments('zookeeper-fle', SAFETY_PROPERTIES, {
+  'elected-dies': {
+    what: 'The servers elect a server that has already crashed, so leader activation never completes.',
+    fault: 'n5 crashes while the others wait for better votes',
+    scenario: (seed, isFaulty) =>
+      createScenario(seed, 1500, isFaulty ? [{ atMs: [60, 180], do: 'crash', node: 'n5' }] : []),
+    showsEffect: didFollowCrashedServer,
+  },
+  'two-elected': {
+    what: 'Two servers are elected at the same time, but only one can gather a quorum for its epoch.',
+    fault: 'servers wait 1 ms for better votes (control: 200 ms)',
+    scenario: (seed, isFaulty) =>
+      createScenario(seed, 1500, [], {
+        params: { finalizeWaitMs: isFaulty ? 1 : 200 },
+        network: UNEVEN_NETWORK,
+      }),
+    showsEffect: hadTwoElectedServers,
+  },
+  'worse-elected': {
+    what: 'The elected server does not have the most recent log, which leader activation detects.',
+    fault: 'servers wait 1 ms for better votes (control: 200 ms)',
+    scenario: (seed, isFaulty) => createPrematureElectionScenario(seed, isFaulty ? 1 : 200),
+    showsEffect: (run) => run.rules.has('AE2'),
+  },
+  'disk-lost': {
+    what: 'A server with a wiped disk helps elect a leader that is missing a committed transaction (F8).',
+    fault: 'a server’s disk is wiped before it restarts',
+    mustHold: [],
+    mayViolate: ['F8'],
+    scenario: (seed, isFaulty) =>
+      createScenarioWithLeader(
+        seed,
+        2500,
+        [
+          { atMs: 100, do: 'crash', node: 'n1' },
+          { atMs: [150, 250], do: 'request', node: 'n3', op: { put: ['x', '1'] } },
+          { atMs: 400, do: 'crash', node: ['n2', 'n3'] },
+          ...(isFaulty ? [{ atMs: 410, do: 'wipe', node: 'n2' } as const] : []),
+          { atMs: 420, do: 'restart', node: ['n1', 'n2'] },
+        ],
+        { nodes: 3, initial: { leader: 'n3' } },
+      ),
+    showsEffect: (run) => violatesProperty(run, 'F8'),
+  },
+  'majority-down': {
+    what: 'There is no leader, because too few servers remain to form a quorum.',
+    fault: 'three of five servers crash (control: two)',
+    scenario: (seed, isFaulty) =>
+      createScenarioWithLeader(seed, 4500, [
+        { atMs: [200, 400], do: 'crash', node: isFaulty ? ['n5', 'n4', 'n3'] : ['n5', 'n4'] },
+      ]),
+    showsEffect: isLeaderlessAtEndOfRun,
+  },
+  'minority-waits': {
+    what: 'A request sent to a leader without a quorum is never committed and is lost.',
+    fault: 'the leader is partitioned with one follower before it receives the request',
+    scenario: (seed, isFaulty) =>
+      createScenarioWithLeader(seed, 3000, [
+        ...(isFaulty
+          ? [{ atMs: [300, 400], do: 'partition', groups: [['n5', 'n1'], ['rest']] } as const]
+          : []),
+        { atMs: [500, 900], do: 'request', node: 'n5', op: { put: ['x', '1'] } },
+      ]),
+    showsEffect: ({ kernel }) => {
+      const { stable, committed } = kernel.view.node('n5').state as State;
+      return stable.log.length > 0 && committed === 0;
+    },
+  },
+  'slow-clock': {
+    what: 'Two servers act as leader in different epochs, because the old leader times out too late.',
+    fault: 'the partitioned leader’s clock runs at half speed',
+    scenario: (seed, isFaulty) => createSlowLeaderClockScenario(seed, isFaulty ? -500_000 : 0),
+    showsEffect: (run) => hadSplitBrain(run),
+  },
+  'paused-leader': {
+    what: 'The paused leader resumes and still believes it is the leader, although it has been replaced.',
+    fault: 'the leader pauses for two seconds',
+    scenario: (seed, isFaulty) =>
+      createScenarioWithLeader(
+        seed,
+        3000,
+        isFaulty ? [{ atMs: [200, 300], do: 'pause', node: 'n5', forMs: 2000 }] : [],
+      ),
+    showsEffect: (run) => hadSplitBrain(run) && getSelfDeclaredLeadersAtEnd(run).length === 1,
+  },
+  'slow-messages': {
+    what: 'Followers abandon a healthy leader because its pings arrive too late.',
+    fault: 'message delays rise to between one and two seconds, while syncLimit is one second',
+    scenario: (seed, isFaulty) =>
+      createScenarioWithLeader(
+        seed,
+        4000,
+        isFaulty ? [{ atMs: 500, do: 'set', network: { delayMs: [1000, 2000] } }] : [],
+      ),
+    showsEffect: (run) => countStepDowns(run) > 0 || isLeaderlessAtEndOfRun(run),
+  },
 });
-
-const pausedLeader = createExperiment({
-  id: 'zookeeper-fle/paused-leader',
-  what: 'The paused leader resumes and still believes it is the leader, although it has been replaced.',
-  fault: 'the leader pauses for two seconds',
-  scenario: (seed, isFaulty) =>
-    createScenarioWithLeader(
-      seed,
-      3000,
-      isFaulty ? [{ atMs: [200, 300], do: 'pause', node: 'n5', forMs: 2000 }] : [],
-    ),
-  showsEffect: (run) => hadSplitBrain(run) && getSelfDeclaredLeadersAtEnd(run).length === 1,
-});
-
-const slowMessages = createExperiment({
-  id: 'zookeeper-fle/slow-messages',
-  what: 'Followers abandon a healthy leader because its pings arrive too late.',
-  fault: 'message delays rise to between one and two seconds, while syncLimit is one second',
-  scenario: (seed, isFaulty) =>
-    createScenarioWithLeader(seed, 4000, [
-      ...(isFaulty ? [{ atMs: 500, do: 'set', network: { delayMs: [1000, 2000] } } as const] : []),
-    ]),
-  showsEffect: (run) => countStepDowns(run) > 0 || isLeaderlessAtEndOfRun(run),
-});
-
-export const faultExperiments: readonly FaultExperiment[] = [
-  electedServerCrashes,
-  twoElected,
-  staleLogElected,
-  diskWiped,
-  majorityDown,
-  minorityLeader,
-  slowClock,
-  pausedLeader,
-  slowMessages,
-];

@@ -1,16 +1,16 @@
 /**
  * Pseudocode and captions for Fast Leader Election, in execution order from server start to the
- * decision. `leaderActivationRules` covers the steps after the decision.
+ * decision. `activationRules` covers the steps after the decision.
  */
 import type { RuleConditionValues } from '../../../engine/protocol';
-import type { TypedRuleTable, RuleCaptionContext } from '../../../sdk/ruleTable';
-import type { FleParams, FleServerState } from '../protocol/types';
+import type { RuleCaptionContext, TypedRuleTable } from '../../../sdk/ruleTable';
+import type { Params, State } from '../protocol/types';
 
 const FLE = 'FastLeaderElection.java, lookForLeader';
 const WORKER = 'FastLeaderElection.java, WorkerReceiver';
 const RUN = 'QuorumPeer.java, run';
 
-type RuleStep = RuleCaptionContext<FleServerState, FleParams>;
+type RuleStep = RuleCaptionContext<State, Params>;
 
 const isFromSelf = ({ step }: RuleStep): boolean => step.from === step.node;
 /** Selects the caption variant by whether the server elected itself or another server. */
@@ -18,7 +18,21 @@ const classifyDecision = ({ step, after }: RuleStep): RuleConditionValues => ({
   whom: after.vote.leader === step.node ? 'self' : 'other',
 });
 
-const starting = {
+/** Classifies a received vote as the server's own, the same as its current vote, or worse. */
+function classifyVote(ruleStep: RuleStep): RuleConditionValues {
+  if (isFromSelf(ruleStep)) return { vote: 'own' };
+  return { vote: ruleStep.message['leader'] === ruleStep.after.vote.leader ? 'same' : 'worse' };
+}
+
+const onAny = { group: 'On NOTIFICATION n, in any state', source: WORKER };
+const onFinalizing = { group: 'On NOTIFICATION n, while finalizing', source: FLE };
+const onLooking = { group: 'On NOTIFICATION n from a LOOKING server, while LOOKING', source: FLE };
+const onFollowingOrLeading = {
+  group: 'On NOTIFICATION n from a FOLLOWING or LEADING server, while LOOKING',
+  source: FLE,
+};
+
+export const electionRules: TypedRuleTable<State, Params> = {
   ST1: {
     group: 'On start',
     source: RUN,
@@ -82,12 +96,6 @@ const starting = {
     if: 'LOOKING',
     do: 'resend my vote, in case it was lost with the old connection',
   },
-} satisfies TypedRuleTable<FleServerState, FleParams>;
-
-const onAny = { group: 'On NOTIFICATION n, in any state', source: WORKER };
-const onFinalizing = { group: 'On NOTIFICATION n, while finalizing', source: FLE };
-
-const waiting = {
   WR1: {
     ...onAny,
     if: ['state is not LOOKING', 'the sender is LOOKING'],
@@ -118,17 +126,6 @@ const waiting = {
     getValues: (ruleStep) => ({ whose: classifyVote(ruleStep)['vote'] ?? '' }),
   },
   FW2: { ...onFinalizing, do: 'else: stop finalizing and process the notification as below' },
-} satisfies TypedRuleTable<FleServerState, FleParams>;
-
-const onLooking = { group: 'On NOTIFICATION n from a LOOKING server, while LOOKING', source: FLE };
-
-/** Classifies a received vote as the server's own, the same as its current vote, or worse. */
-function classifyVote(ruleStep: RuleStep): RuleConditionValues {
-  if (isFromSelf(ruleStep)) return { vote: 'own' };
-  return { vote: ruleStep.message['leader'] === ruleStep.after.vote.leader ? 'same' : 'worse' };
-}
-
-const reading = {
   NO3: {
     ...onLooking,
     if: 'n.round < round',
@@ -182,14 +179,6 @@ const reading = {
     caption:
       '{{count}} of {{voters}} servers vote for {{leader}}, forming a quorum. Before deciding, {{node}} waits {{finalizeMs}} ms for a better vote.',
   },
-} satisfies TypedRuleTable<FleServerState, FleParams>;
-
-const onFollowingOrLeading = {
-  group: 'On NOTIFICATION n from a FOLLOWING or LEADING server, while LOOKING',
-  source: FLE,
-};
-
-const deciding = {
   NO6: {
     ...onFollowingOrLeading,
     if: [
@@ -275,6 +264,4 @@ const deciding = {
       '  become LOOKING if no reply arrives within initLimit',
     ],
   },
-} satisfies TypedRuleTable<FleServerState, FleParams>;
-
-export const fleElectionRuleTable = { ...starting, ...waiting, ...reading, ...deciding };
+};

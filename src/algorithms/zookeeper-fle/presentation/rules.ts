@@ -2,24 +2,27 @@
  * Combines the election, activation and broadcast rules into numbered pseudocode, in execution
  * order, and defines the values available to all captions.
  */
-import type { RuleConditionValues } from '../../../engine/protocol';
-import { getMajoritySize } from '../../shared/quorum';
-import { buildPseudocode } from '../../../sdk/ruleTable';
+import type { Json, RuleConditionValues } from '../../../engine/protocol';
+import { formatPseudocodeValue } from '../../../sdk/ruleConditionHelpers';
 import type { RuleCaptionContext } from '../../../sdk/ruleTable';
-import { fleLeaderActivationRuleTable } from './leaderActivationRules';
-import { fleElectionRuleTable } from './electionRules';
-import { fleBroadcastAndPingRuleTable } from './broadcastAndPingRules';
-import type { FleParams, FleServerState } from '../protocol/types';
-import { getLastZxid, formatZxid } from '../protocol/zxid';
+import { getMajoritySize } from '../../shared/quorum';
+import type { Params, State } from '../protocol/types';
+import { ZXIDS_PER_EPOCH, formatZxid, getLastZxid } from '../protocol/zxid';
+import { activationRules } from './activationRules';
+import { electionRules } from './electionRules';
+import { normalOperationRules } from './normalOperationRules';
 
-export const fleRuleTable = {
-  ...fleElectionRuleTable,
-  ...fleLeaderActivationRuleTable,
-  ...fleBroadcastAndPingRuleTable,
-};
-export type FleRuleId = keyof typeof fleRuleTable;
+export const rules = { ...electionRules, ...activationRules, ...normalOperationRules };
 
-export const flePseudocodeRules = buildPseudocode(fleRuleTable);
+/**
+ * Formats a value recorded by a rule condition. Numbers large enough to be a zxid are shown as
+ * `epoch.counter`.
+ */
+export function formatRuleValue(value: Json | undefined): string {
+  return typeof value === 'number' && value >= ZXIDS_PER_EPOCH
+    ? formatZxid(value)
+    : formatPseudocodeValue(value);
+}
 
 const toMs = (us: number): number => Math.round(us / 1000);
 
@@ -27,13 +30,8 @@ const toMs = (us: number): number => Math.round(us / 1000);
  * Returns the placeholder values available to every caption in addition to those a rule records.
  * Most describe the server after the step.
  */
-export function getCommonFleCaptionValues({
-  step,
-  before,
-  after,
-  message,
-  params,
-}: RuleCaptionContext<FleServerState, FleParams>): RuleConditionValues {
+export function getCaptionValues(context: RuleCaptionContext<State, Params>): RuleConditionValues {
+  const { step, before, after, message, params } = context;
   const voters = step.world.candidates.length;
   const named = typeof message['leader'] === 'string' ? message['leader'] : null;
   const isOwnChoice = after.vote.leader === step.node;

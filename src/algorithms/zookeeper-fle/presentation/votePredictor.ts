@@ -10,8 +10,8 @@ import type {
   WorldView,
 } from '../../../engine/protocol';
 import { getMajoritySize } from '../../shared/quorum';
-import type { FleServerState, FleVote } from '../protocol/types';
-import { createSelfVote, isBetterVote } from '../protocol/voteComparison';
+import type { State, Vote } from '../protocol/types';
+import { createSelfVote, isBetterVote } from '../protocol/votes';
 import { formatZxid } from '../protocol/zxid';
 
 const texts = {
@@ -39,8 +39,7 @@ type Answer = readonly [isGranted: boolean, reason: string, values?: Values];
 
 function predict(world: WorldView, servers: readonly NodeId[], candidate: NodeId): VotePrediction {
   const getRank = (node: NodeId): number => world.node(node).priority;
-  const getVote = (node: NodeId): FleVote =>
-    createSelfVote(world.part(node, 'fle') as FleServerState, node);
+  const getVote = (node: NodeId): Vote => createSelfVote(world.part(node, 'fle') as State, node);
   const createPhrase = (name: string, values: Values = {}): TranslatablePhrase => ({
     key: `fleVote.${name}`,
     values: { candidate, ...values },
@@ -89,7 +88,7 @@ export const votePredictor: VotePredictor = {
   predict,
   // Every LOOKING server is a candidate, so only an elected server counts as one here.
   isCandidate: (state) => {
-    const { state: peerState, zab } = state as FleServerState;
+    const { state: peerState, zab } = state as State;
     return peerState === 'LEADING' && zab !== 'BROADCAST';
   },
   texts,

@@ -1,38 +1,29 @@
 /**
  * The safety and liveness properties of ZooKeeper FLE, loaded by algorithm ID. The checkers read
- * only states and messages and do not depend on the handlers.
+ * only states and messages. They compare votes and logs with their own code, to stay independent of
+ * the handlers.
  */
+import { electedByQuorum, joinsOnlyConfirmedLeader, waitsForBetterVotes } from './decisions';
 import {
-  leaderActivatedByQuorumProperty,
-  oneAckPerEpochProperty,
-  oneLeaderPerEpochProperty,
-  epochsNeverDecreaseProperty,
+  activatedByQuorum,
+  epochsNeverDecrease,
+  oneAckPerEpoch,
+  oneLeaderPerEpoch,
 } from './epochSafety';
-import {
-  bestVoteWithQuorumProperty,
-  joinsOnlyConfirmedLeaderProperty,
-  waitsForBetterVotesProperty,
-} from './leaderDecisionProperties';
-import { eventualStableLeaderProperty } from './liveness';
-import {
-  leaderCompletenessProperty,
-  transactionTotalOrderProperty,
-  commitsNeverRolledBackProperty,
-  commitRequiresQuorumProperty,
-} from './logSafety';
-import type { Property } from '../../../properties/types';
+import { eventualStableLeader } from './liveness';
+import { commitsAreFinal, committedByQuorum, leaderCompleteness, totalOrder } from './logSafety';
 
-export const properties: readonly Property[] = [
-  oneLeaderPerEpochProperty,
-  epochsNeverDecreaseProperty,
-  oneAckPerEpochProperty,
-  leaderActivatedByQuorumProperty,
-  bestVoteWithQuorumProperty,
-  joinsOnlyConfirmedLeaderProperty,
-  waitsForBetterVotesProperty,
-  leaderCompletenessProperty,
-  transactionTotalOrderProperty,
-  commitsNeverRolledBackProperty,
-  commitRequiresQuorumProperty,
-  eventualStableLeaderProperty,
+export const properties = [
+  oneLeaderPerEpoch,
+  epochsNeverDecrease,
+  oneAckPerEpoch,
+  activatedByQuorum,
+  electedByQuorum,
+  joinsOnlyConfirmedLeader,
+  waitsForBetterVotes,
+  leaderCompleteness,
+  totalOrder,
+  commitsAreFinal,
+  committedByQuorum,
+  eventualStableLeader,
 ];

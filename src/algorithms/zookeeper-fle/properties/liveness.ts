@@ -2,19 +2,19 @@
  * Property F12: liveness. It assumes a live, connected majority, no recent faults, and delays well
  * below the timeouts. These assumptions are checked against the recorded run.
  */
-import type { FleParams, FleServerState } from '../protocol/types';
-import type { Fact, NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
+import type { Fact, Micros, NodeId, Step, WorldView } from '../../../engine/protocol';
 import { formatClause } from '../../../lib/nodeNames';
-import {
-  createViolation,
-  createRewindableValue,
-  createRewindableMap,
-  createStatefulChecker,
-} from '../../../properties/rewindableState';
+import { defineProperty } from '../../../properties/defineProperty';
 import { findLargestLiveGroup } from '../../../properties/livenessConditionHelpers';
-import type { Violation, FaultStats, Property } from '../../../properties/types';
-import { getMajoritySize } from '../../../properties/stepAccessors';
 import { explainForAnyParams, listParamSets } from '../../../properties/paramHistory';
+import {
+  createRewindableMap,
+  createRewindableValue,
+  createViolation,
+} from '../../../properties/rewindableState';
+import { getMajoritySize } from '../../../properties/stepAccessors';
+import type { FaultStats, Violation } from '../../../properties/types';
+import type { Params, State } from '../protocol/types';
 
 /**
  * The shortest timeout must be at least this many times the longest message delay or disk write.
@@ -47,7 +47,7 @@ function findConnectivityProblem(world: WorldView, voters: readonly NodeId[]): s
 
 /** Returns the violated timing assumption, or an empty string if all hold. */
 function findTimingProblem(
-  { finalizeWaitUs, syncLimitUs, initLimitUs }: FleParams,
+  { finalizeWaitUs, syncLimitUs, initLimitUs }: Params,
   faultStats: FaultStats,
 ): string {
   const shortest = Math.min(finalizeWaitUs, syncLimitUs, initLimitUs);
@@ -77,19 +77,19 @@ function isDisturbed(step: Step, facts: readonly Fact[]): boolean {
  * resend timeout.
  */
 function computeElectionDeadline(
-  params: FleParams,
+  params: Params,
   world: WorldView,
   voters: readonly NodeId[],
 ): Micros {
   const { finalizeWaitUs, initLimitUs, syncLimitUs } = params;
   let silence = 0;
   for (const id of voters) {
-    silence = Math.max(silence, (world.node(id).state as FleServerState).notTimeoutUs);
+    silence = Math.max(silence, (world.node(id).state as State).notTimeoutUs);
   }
   return MAX_FAILED_ELECTIONS * (finalizeWaitUs + initLimitUs + syncLimitUs) + 2 * silence;
 }
 
-export const eventualStableLeaderProperty: Property = {
+export const eventualStableLeader = defineProperty({
   id: 'F12',
   kind: 'IF',
   liveness: true,
@@ -97,56 +97,50 @@ export const eventualStableLeaderProperty: Property = {
   assumes:
     'A majority of the servers are up and can reach each other, no messages are lost or held back, and message delays are short.',
   source: 'ZooKeeper Internals, Leader Activation',
-  start: (run) => {
-    const quietSince = createRewindableValue<Micros>(0);
-    const leaderSince = createRewindableMap<NodeId, Micros>();
-    const stepDownViolation = createRewindableValue<Violation | null>(null);
-    return createStatefulChecker([quietSince, leaderSince, stepDownViolation], {
-      see: (step, facts) => {
-        const { us } = step.event;
-        if (isDisturbed(step, facts)) quietSince.now = us;
-        for (const fact of facts) {
-          if (fact.fact === 'seated') leaderSince.set(fact.node, us);
-          if (fact.fact !== 'unseated' || fact.why !== 'steppedDown') continue;
-          const from = leaderSince.get(fact.node) ?? us;
-          const isQuiet = quietSince.now < from && us > from;
-          if (
-            stepDownViolation.now !== null ||
-            !isQuiet ||
-            findConnectivityProblem(step.world, run.candidates) !== ''
-          )
-            continue;
-          const why = formatClause`${fact.node} stepped down in epoch ${fact.attempt} after ${(us - from) / 1000} ms without any fault`;
-          stepDownViolation.now = createViolation(step, why, [fact.node]);
-        }
-        return null;
-      },
-      judge: (world, faultStats) => {
-        if (stepDownViolation.now !== null) return stepDownViolation.now;
-        if (findConnectivityProblem(world, run.candidates) !== '' || world.leaderships.length > 0)
-          return null;
-        const waitedUs = world.us - Math.max(faultStats.lastFaultUs ?? 0, quietSince.now);
-        const longest = Math.max(
-          ...listParamSets<FleParams>(world).map((params) =>
-            computeElectionDeadline(params, world, run.candidates),
-          ),
-        );
-        if (waitedUs <= longest) return null;
-        const why = formatClause`there was no leader for ${waitedUs / 1000} ms although a majority was up and connected`;
-        return { event: world.events - 1, us: world.us, why, nodes: [] };
-      },
-      assumed: (faultStats, world) => {
-        const manual =
-          world.holding.length > 0 || faultStats.byHand > 0
-            ? 'messages or timers were controlled manually'
-            : '';
-        const slow = explainForAnyParams(listParamSets<FleParams>(world), (params) =>
-          findTimingProblem(params, faultStats),
-        );
-        const why = findConnectivityProblem(world, run.candidates) || manual || slow;
-        return { held: why === '', why };
-      },
-      remark: (world) => findConnectivityProblem(world, run.candidates),
-    });
+  memory: ({ candidates }) => ({
+    candidates,
+    quietSince: createRewindableValue<Micros>(0),
+    leaderSince: createRewindableMap<NodeId, Micros>(),
+    stepDownViolation: createRewindableValue<Violation | null>(null),
+  }),
+  holds(step, { candidates, quietSince, leaderSince, stepDownViolation }, facts) {
+    const { us } = step.event;
+    if (isDisturbed(step, facts)) quietSince.now = us;
+    for (const fact of facts) {
+      if (fact.fact === 'seated') leaderSince.set(fact.node, us);
+      if (fact.fact !== 'unseated' || fact.why !== 'steppedDown') continue;
+      const from = leaderSince.get(fact.node) ?? us;
+      const isQuiet = quietSince.now < from && us > from;
+      if (stepDownViolation.now !== null || !isQuiet) continue;
+      if (findConnectivityProblem(step.world, candidates) !== '') continue;
+      const why = formatClause`${fact.node} stepped down in epoch ${fact.attempt} after ${(us - from) / 1000} ms without any fault`;
+      stepDownViolation.now = createViolation(step, why, [fact.node]);
+    }
+    return true;
   },
-};
+  judge({ candidates, quietSince, stepDownViolation }, world, faultStats) {
+    if (stepDownViolation.now !== null) return stepDownViolation.now;
+    if (findConnectivityProblem(world, candidates) !== '' || world.leaderships.length > 0)
+      return null;
+    const waitedUs = world.us - Math.max(faultStats.lastFaultUs ?? 0, quietSince.now);
+    const longest = Math.max(
+      ...listParamSets<Params>(world).map((params) =>
+        computeElectionDeadline(params, world, candidates),
+      ),
+    );
+    if (waitedUs <= longest) return null;
+    const why = formatClause`there was no leader for ${waitedUs / 1000} ms although a majority was up and connected`;
+    return { event: world.events - 1, us: world.us, why, nodes: [] };
+  },
+  findUnmetAssumption({ candidates }, faultStats, world) {
+    const manual =
+      world.holding.length > 0 || faultStats.byHand > 0
+        ? 'messages or timers were controlled manually'
+        : '';
+    const slow = explainForAnyParams(listParamSets<Params>(world), (params) =>
+      findTimingProblem(params, faultStats),
+    );
+    return findConnectivityProblem(world, candidates) || manual || slow;
+  },
+  remark: ({ candidates }, world) => findConnectivityProblem(world, candidates),
+});

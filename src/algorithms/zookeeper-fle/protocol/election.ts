@@ -1,39 +1,36 @@
 /**
  * Fast Leader Election: handles NOTIFICATION, waits for better votes and decides on a leader.
  * Source: FastLeaderElection.java, lookForLeader and Messenger. Activation continues in
- * `startLeaderActivation` and `startFollowingElectedServer`.
+ * `startActivation` and `startFollowing`.
  */
 import type { RuleConditionValues } from '../../../engine/protocol';
-import { getMajoritySize } from '../../shared/quorum';
 import { getOwnProperty } from '../../../lib/getOwnProperty';
-import { startFollowingElectedServer } from './follower';
-import { startLeaderActivation } from './leaderActivation';
+import { getMajoritySize } from '../../shared/quorum';
+import { startFollowing } from './follower';
+import { startActivation } from './leaderActivation';
 import { broadcastVote } from './startElection';
-import { MAX_VOTE_RESEND_INTERVAL_US } from './params';
-import { EMPTY_VOTE_MAP } from './state';
+import type {
+  Context,
+  MessageContext,
+  ReceivedVote,
+  State,
+  VoteNotification,
+  Votes,
+} from './types';
 import {
-  toReceivedVote,
+  countMatchingVotes,
+  createSelfVote,
+  getComparedValues,
+  getOutgoingVote,
   isBetterVote,
   isVotedLeaderConfirmed,
-  createSelfVote,
-  getVoteComparisonValues,
-  countMatchingVotes,
-  getOutgoingVote,
-} from './voteComparison';
-import type {
-  FleHandlerContext,
-  FleMessageContext,
-  FleServerState,
-  ReceivedVote,
-  VoteNotification,
-  VotesByServer,
-} from './types';
+  toReceivedVote,
+} from './votes';
 
-export function onVoteNotification(
-  s: FleServerState,
-  m: VoteNotification,
-  ctx: FleMessageContext,
-): void {
+/** The limit of the exponential backoff between notifications. Source: maxNotificationInterval. */
+const MAX_RESEND_US = 60_000_000;
+
+export function onNotification(s: State, m: VoteNotification, ctx: MessageContext): void {
   const isLooking = m.state === 'LOOKING';
   if (ctx.given('WR1', s.state !== 'LOOKING', { state: s.state })) {
     if (!ctx.when('WR1', isLooking, { state: m.state })) return;
@@ -45,13 +42,8 @@ export function onVoteNotification(
     ctx.reply({ type: 'NOTIFICATION', ...getOutgoingVote(s) });
   }
   if (s.finalizing) {
-    if (
-      ctx.when(
-        'FW1',
-        !isBetterVote(m, s.vote, ctx.rank),
-        getVoteComparisonValues(m, s.vote, ctx.rank),
-      )
-    ) {
+    const isBetter = isBetterVote(m, s.vote, ctx.rank);
+    if (ctx.when('FW1', !isBetter, getComparedValues(m, s.vote, ctx.rank))) {
       ctx.setTimer('finalize', ctx.params.finalizeWaitUs);
       return;
     }
@@ -64,24 +56,24 @@ export function onVoteNotification(
   if (s.state === 'LOOKING' && !s.finalizing) ctx.setTimer('resend', s.notTimeoutUs);
 }
 
-const getRoundValues = (s: FleServerState, m: VoteNotification): RuleConditionValues => ({
+const getRoundValues = (s: State, m: VoteNotification): RuleConditionValues => ({
   its: m.round,
   own: s.round,
 });
 
 /** Handles a vote from a server that is also LOOKING. */
-function onLookingVote(s: FleServerState, m: VoteNotification, ctx: FleMessageContext): void {
+function onLookingVote(s: State, m: VoteNotification, ctx: MessageContext): void {
   if (ctx.when('NO3', m.round < s.round, getRoundValues(s, m))) return;
   const isNewer = ctx.when('NO1', m.round > s.round, getRoundValues(s, m));
   if (isNewer) {
     s.round = m.round;
-    s.recvset = EMPTY_VOTE_MAP;
+    s.recvset = {};
     s.vote = createSelfVote(s, ctx.self);
   }
   const isBetterThanOwn = isBetterVote(m, s.vote, ctx.rank);
   const isAdopted = isNewer
     ? isBetterThanOwn
-    : ctx.when('NO2', isBetterThanOwn, getVoteComparisonValues(m, s.vote, ctx.rank));
+    : ctx.when('NO2', isBetterThanOwn, getComparedValues(m, s.vote, ctx.rank));
   if (isAdopted) s.vote = { leader: m.leader, zxid: m.zxid, peerEpoch: m.peerEpoch };
   ctx.rule('NO4');
   s.recvset = { ...s.recvset, [ctx.from]: toReceivedVote(m) };
@@ -95,11 +87,7 @@ function onLookingVote(s: FleServerState, m: VoteNotification, ctx: FleMessageCo
 }
 
 /** Handles a vote from a server that is already FOLLOWING or LEADING. */
-function onFollowingOrLeadingVote(
-  s: FleServerState,
-  m: VoteNotification,
-  ctx: FleMessageContext,
-): void {
+function onFollowingOrLeadingVote(s: State, m: VoteNotification, ctx: MessageContext): void {
   const received = toReceivedVote(m);
   const isSameRound = ctx.given('NO6', m.round === s.round, getRoundValues(s, m));
   if (isSameRound) s.recvset = { ...s.recvset, [ctx.from]: received };
@@ -119,10 +107,10 @@ function onFollowingOrLeadingVote(
  */
 function isLeaderConfirmedByQuorum(
   rule: 'NO6' | 'NO8',
-  votes: VotesByServer,
+  votes: Votes,
   received: ReceivedVote,
-  { round }: FleServerState,
-  ctx: FleMessageContext,
+  { round }: State,
+  ctx: MessageContext,
 ): boolean {
   const count = countMatchingVotes(votes, received, ctx.all);
   const quorum = getMajoritySize(ctx.all.length);
@@ -132,10 +120,10 @@ function isLeaderConfirmedByQuorum(
 }
 
 /** Resends the vote when no notification arrived in time, and doubles the timeout. */
-export function onResendVoteTimer(s: FleServerState, ctx: FleHandlerContext): void {
-  if (s.state !== 'LOOKING' || s.finalizing) return; // The early return above is needed because the user can fire this timer in any state.
+export function onResendTimer(s: State, ctx: Context): void {
+  if (s.state !== 'LOOKING' || s.finalizing) return;
   ctx.rule('LK2');
-  s.notTimeoutUs = Math.min(2 * s.notTimeoutUs, MAX_VOTE_RESEND_INTERVAL_US);
+  s.notTimeoutUs = Math.min(2 * s.notTimeoutUs, MAX_RESEND_US);
   ctx.setTimer('resend', s.notTimeoutUs);
   broadcastVote(s, ctx);
 }
@@ -144,18 +132,18 @@ export function onResendVoteTimer(s: FleServerState, ctx: FleHandlerContext): vo
  * Ends the election with the server's current vote, because no better vote arrived during the final
  * waiting period.
  */
-export function onFinalizeElectionTimer(s: FleServerState, ctx: FleHandlerContext): void {
-  if (s.state !== 'LOOKING' || !s.finalizing) return; // The early return above is needed because the user can fire this timer in any state.
+export function onFinalizeTimer(s: State, ctx: Context): void {
+  if (s.state !== 'LOOKING' || !s.finalizing) return;
   ctx.rule('FW3');
   decide(s, ctx);
 }
 
-function decide(s: FleServerState, ctx: FleHandlerContext): void {
-  s.recvset = EMPTY_VOTE_MAP;
-  s.outofelection = EMPTY_VOTE_MAP;
+function decide(s: State, ctx: Context): void {
+  s.recvset = {};
+  s.outofelection = {};
   s.finalizing = false;
   ctx.cancelTimer('resend');
   const { leader } = s.vote;
-  if (ctx.when('DE1', leader === ctx.self, { leader })) startLeaderActivation(s, ctx);
-  else startFollowingElectedServer(s, ctx);
+  if (ctx.when('DE1', leader === ctx.self, { leader })) startActivation(s, ctx);
+  else startFollowing(s, ctx);
 }

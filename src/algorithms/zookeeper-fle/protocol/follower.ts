@@ -5,34 +5,18 @@
  */
 import type { NodeId } from '../../../engine/protocol';
 import { appendToList } from '../../../lib/persistentList';
-import { startFleElection } from './startElection';
+import { startElection } from './startElection';
+import type { Context, Log, MessageContext, Messages, State } from './types';
 import {
-  getZxidEpoch,
-  getLastZxid,
   countEntriesUpToZxid,
+  getLastZxid,
   getNextZxid,
+  getZxidEpoch,
   replaceLogSuffix,
 } from './zxid';
-import type {
-  ZabCommitMessage,
-  FleHandlerContext,
-  FleMessageContext,
-  FleServerState,
-  LeaderInfoMessage,
-  TransactionLog,
-  NewLeaderMessage,
-  ZabProposalMessage,
-  UpToDateMessage,
-} from './types';
-
-/**
- * The number of times a follower tries to connect before giving up. Source:
- * Learner.connectToLeader.
- */
-export const MAX_CONNECT_ATTEMPTS = 5;
 
 /** Connects to the elected server, after another server won the election (rule DE2). */
-export function startFollowingElectedServer(s: FleServerState, ctx: FleHandlerContext): void {
+export function startFollowing(s: State, ctx: Context): void {
   ctx.rule('DE2');
   s.state = 'FOLLOWING';
   s.zab = 'DISCOVERY';
@@ -45,34 +29,30 @@ export function startFollowingElectedServer(s: FleServerState, ctx: FleHandlerCo
  * Opens a connection to the leader. ZooKeeper's `initLimit` timeout applies to connecting and to
  * each reply of the handshake.
  */
-function sendFollowerInfo(s: FleServerState, ctx: FleHandlerContext): void {
+function sendFollowerInfo(s: State, ctx: Context): void {
   ctx.setTimer('initLimit', ctx.params.initLimitUs);
   const { acceptedEpoch } = s.stable;
   ctx.send(s.vote.leader, { type: 'FOLLOWERINFO', acceptedEpoch });
 }
 
 /** Retries a refused connection after the retry delay. */
-export function onLeaderConnectRetry(s: FleServerState, ctx: FleHandlerContext): void {
-  if (s.state !== 'FOLLOWING' || s.zab !== 'DISCOVERY') return; // The early return above is needed because the user can fire this timer in any state.
+export function onConnectTimer(s: State, ctx: Context): void {
+  if (s.state !== 'FOLLOWING' || s.zab !== 'DISCOVERY') return;
   ctx.rule('CN1');
   s.tries += 1;
   sendFollowerInfo(s, ctx);
 }
 
 /** True if `from` is this follower's leader and the follower is in the given Zab phase. */
-function isFromLeaderInPhase(s: FleServerState, from: NodeId, zab: FleServerState['zab']): boolean {
+function isFromLeaderInPhase(s: State, from: NodeId, zab: State['zab']): boolean {
   return s.state === 'FOLLOWING' && s.vote.leader === from && s.zab === zab;
 }
 
-export function onLeaderInfo(
-  s: FleServerState,
-  m: LeaderInfoMessage,
-  ctx: FleMessageContext,
-): void {
+export function onLeaderInfo(s: State, m: Messages['LEADERINFO'], ctx: MessageContext): void {
   if (!isFromLeaderInPhase(s, ctx.from, 'DISCOVERY')) return;
   const { acceptedEpoch, currentEpoch, log } = s.stable;
   if (ctx.when('BR1', m.epoch < acceptedEpoch, { epoch: m.epoch, acceptedEpoch })) {
-    startFleElection(s, 'oldEpoch', ctx);
+    startElection(s, 'oldEpoch', ctx);
     return;
   }
   s.zab = 'SYNCHRONIZATION';
@@ -89,31 +69,22 @@ export function onLeaderInfo(
   ctx.reply({ type: 'ACKEPOCH', currentEpoch, zxid });
 }
 
-/** Returns the log after applying NEWLEADER, or null if the log lacks the transaction `m.after`. */
-function computeSyncedLog(log: TransactionLog, m: NewLeaderMessage): TransactionLog | null {
-  return replaceLogSuffix(log, m.after, m.entries);
-}
-
 /**
  * True if this NEWLEADER message is stale, because it would remove log entries that the same leader
  * sent later. TCP would not reorder messages, but the user can delay one in the simulator.
  */
-function isOutdated(log: TransactionLog, m: NewLeaderMessage): boolean {
-  const after = computeSyncedLog(log, m);
+function isOutdated(log: Log, m: Messages['NEWLEADER']): boolean {
+  const after = replaceLogSuffix(log, m.after, m.entries);
   return after !== null && getZxidEpoch(getLastZxid(log)) === m.epoch && after.length < log.length;
 }
 
-export function onNewLeaderMessage(
-  s: FleServerState,
-  m: NewLeaderMessage,
-  ctx: FleMessageContext,
-): void {
+export function onNewLeader(s: State, m: Messages['NEWLEADER'], ctx: MessageContext): void {
   if (!isFromLeaderInPhase(s, ctx.from, 'SYNCHRONIZATION') || m.epoch !== s.stable.acceptedEpoch)
     return;
   if (isOutdated(s.stable.log, m)) return;
-  const log = computeSyncedLog(s.stable.log, m);
+  const log = replaceLogSuffix(s.stable.log, m.after, m.entries);
   if (ctx.when('BR1', log === null, { after: m.after }) || log === null) {
-    startFleElection(s, 'gap', ctx);
+    startElection(s, 'gap', ctx);
     return;
   }
   ctx.rule('NL1');
@@ -126,11 +97,7 @@ export function onNewLeaderMessage(
   ctx.reply({ type: 'ACK', epoch: m.epoch, zxid: getLastZxid(log) });
 }
 
-export function onUpToDateMessage(
-  s: FleServerState,
-  m: UpToDateMessage,
-  ctx: FleMessageContext,
-): void {
+export function onUpToDate(s: State, m: Messages['UPTODATE'], ctx: MessageContext): void {
   if (!isFromLeaderInPhase(s, ctx.from, 'SYNCHRONIZATION') || !s.synced) return;
   if (m.epoch !== s.stable.currentEpoch) return;
   ctx.rule('UD1');
@@ -145,23 +112,20 @@ export function onUpToDateMessage(
 }
 
 /** True if this follower has synchronized its log with `from` in the given epoch. */
-export function isSyncedWithLeader(s: FleServerState, from: NodeId, epoch: number): boolean {
+export function isSyncedWithLeader(s: State, from: NodeId, epoch: number): boolean {
   const isJoined = s.state === 'FOLLOWING' && s.vote.leader === from && s.synced;
   return isJoined && epoch === s.stable.currentEpoch;
 }
 
-export function onZabProposal(
-  s: FleServerState,
-  m: ZabProposalMessage,
-  ctx: FleMessageContext,
-): void {
+export function onProposal(s: State, m: Messages['PROPOSAL'], ctx: MessageContext): void {
   if (!isSyncedWithLeader(s, ctx.from, m.epoch)) return;
   resetSyncLimitTimer(s, ctx);
   const { log } = s.stable;
-  if (m.zxid <= getLastZxid(log)) return; // The early return above skips a proposal that the follower already received in the NEWLEADER message.
+  // NEWLEADER may already have carried this proposal.
+  if (m.zxid <= getLastZxid(log)) return;
   const next = getNextZxid(log, m.epoch);
   if (ctx.when('BR1', m.zxid !== next, { its: m.zxid, next })) {
-    startFleElection(s, 'gap', ctx);
+    startElection(s, 'gap', ctx);
     return;
   }
   ctx.rule('PR1');
@@ -170,12 +134,12 @@ export function onZabProposal(
   ctx.reply({ type: 'ACK', epoch: m.epoch, zxid: m.zxid });
 }
 
-export function onZabCommit(s: FleServerState, m: ZabCommitMessage, ctx: FleMessageContext): void {
+export function onCommit(s: State, m: Messages['COMMIT'], ctx: MessageContext): void {
   if (!isSyncedWithLeader(s, ctx.from, m.epoch)) return;
   resetSyncLimitTimer(s, ctx);
   const last = getLastZxid(s.stable.log);
   if (ctx.when('BR1', m.zxid > last, { its: m.zxid, last })) {
-    startFleElection(s, 'gap', ctx);
+    startElection(s, 'gap', ctx);
     return;
   }
   ctx.rule('CM1');
@@ -183,13 +147,13 @@ export function onZabCommit(s: FleServerState, m: ZabCommitMessage, ctx: FleMess
 }
 
 /** Commits up to `zxid` if the log contains it. The commit point never decreases. */
-export function commitUpTo(s: FleServerState, zxid: number): void {
+export function commitUpTo(s: State, zxid: number): void {
   const known = countEntriesUpToZxid(s.stable.log, zxid) >= 0 ? zxid : 0;
   s.committed = Math.max(s.committed, known);
 }
 
 /** Restarts the leader timeout after a message from the leader. */
-export function resetSyncLimitTimer(s: FleServerState, ctx: FleHandlerContext): void {
+export function resetSyncLimitTimer(s: State, ctx: Context): void {
   if (s.zab !== 'BROADCAST') return;
   ctx.setTimer('syncLimit', ctx.params.syncLimitUs);
 }
@@ -198,8 +162,8 @@ export function resetSyncLimitTimer(s: FleServerState, ctx: FleHandlerContext): 
  * Starts an election because the leader timed out. Also runs when the user makes this server
  * suspect its leader.
  */
-export function onSyncLimitTimeout(s: FleServerState, ctx: FleHandlerContext): void {
-  if (s.state !== 'FOLLOWING') return; // The early return above is needed because the user can fire this timer in any state.
+export function onSyncLimitTimeout(s: State, ctx: Context): void {
+  if (s.state !== 'FOLLOWING') return;
   ctx.rule('SL1');
-  startFleElection(s, 'silence', ctx);
+  startElection(s, 'silence', ctx);
 }

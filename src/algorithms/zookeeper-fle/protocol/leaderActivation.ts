@@ -4,39 +4,30 @@
  * ZooKeeper Internals, Leader Activation.
  */
 import type { NodeId } from '../../../engine/protocol';
-import { getMajoritySize } from '../../shared/quorum';
 import { getOwnProperty } from '../../../lib/getOwnProperty';
+import { getMajoritySize } from '../../shared/quorum';
 import {
-  countLearners,
-  isLogAhead,
-  getMissingEntries,
   computeNextEpoch,
-  setLearner,
+  filterLearners,
+  getMissingEntries,
   getQuorumZxid,
+  hasSynchronized,
+  isLogAhead,
   removeLearner,
-} from './learnerTable';
-import { EMPTY_LEARNER_TABLE } from './state';
+  setLearner,
+} from './learners';
+import type { Context, Learner, MessageContext, Messages, State } from './types';
 import { getLastZxid } from './zxid';
-import type { FleRuleId } from '../presentation/rules';
-import type {
-  ZabAckMessage,
-  AckEpochMessage,
-  FleHandlerContext,
-  FleMessageContext,
-  FleServerState,
-  FollowerInfoMessage,
-  LearnerRecord,
-} from './types';
 
 /**
  * Called when this server wins the election (rule DE1). It becomes the active leader only after a
  * quorum joins it.
  */
-export function startLeaderActivation(s: FleServerState, ctx: FleHandlerContext): void {
+export function startActivation(s: State, ctx: Context): void {
   s.state = 'LEADING';
   s.zab = 'DISCOVERY';
   s.epoch = 0;
-  s.learners = EMPTY_LEARNER_TABLE;
+  s.learners = {};
   s.pings = 0;
   ctx.becomes('elected', 'decided');
   ctx.setTimer('initLimit', ctx.params.initLimitUs);
@@ -45,11 +36,7 @@ export function startLeaderActivation(s: FleServerState, ctx: FleHandlerContext)
   ctx.send(ctx.self, { type: 'FOLLOWERINFO', acceptedEpoch: s.stable.acceptedEpoch });
 }
 
-export function onFollowerInfo(
-  s: FleServerState,
-  m: FollowerInfoMessage,
-  ctx: FleMessageContext,
-): void {
+export function onFollowerInfo(s: State, m: Messages['FOLLOWERINFO'], ctx: MessageContext): void {
   if (ctx.when('FI1', s.state !== 'LEADING', { state: s.state })) {
     ctx.reply({ type: 'CLOSE' });
     return;
@@ -74,7 +61,8 @@ export function onFollowerInfo(
   const { currentEpoch, log } = s.stable;
   s.stable.acceptedEpoch = s.epoch;
   ctx.persist();
-  forEachLearner(s, ctx, (peer) => ctx.send(peer, { type: 'LEADERINFO', epoch: s.epoch }));
+  for (const peer of listFollowers(s, ctx, () => true))
+    ctx.send(peer, { type: 'LEADERINFO', epoch: s.epoch });
   ctx.send(ctx.self, { type: 'ACKEPOCH', currentEpoch, zxid: getLastZxid(log) });
 }
 
@@ -83,26 +71,26 @@ export function onFollowerInfo(
  * that the UI can show why `rule` applied.
  */
 function checkQuorum(
-  rule: FleRuleId,
-  { learners }: FleServerState,
-  predicate: (one: LearnerRecord) => boolean,
-  ctx: FleHandlerContext,
+  rule: string,
+  { learners }: State,
+  predicate: (one: Learner) => boolean,
+  ctx: Context,
 ): boolean {
-  const count = countLearners(learners, ctx.all, predicate);
+  const count = filterLearners(learners, ctx.all, predicate).length;
   const quorum = getMajoritySize(ctx.all.length);
   return ctx.when(rule, count >= quorum, { count, quorum });
 }
 
-/** Calls `callback` for every connected server except this one, in node order. */
-function forEachLearner(
-  s: FleServerState,
-  ctx: FleHandlerContext,
-  callback: (peer: NodeId) => void,
-): void {
-  for (const peer of ctx.peers) if (getOwnProperty(s.learners, peer) !== undefined) callback(peer);
+/** Returns the connected servers other than this one that match `predicate`, in node order. */
+export function listFollowers(
+  s: State,
+  ctx: Context,
+  predicate: (one: Learner) => boolean,
+): readonly NodeId[] {
+  return filterLearners(s.learners, ctx.peers, predicate);
 }
 
-export function onAckEpoch(s: FleServerState, m: AckEpochMessage, ctx: FleMessageContext): void {
+export function onAckEpoch(s: State, m: Messages['ACKEPOCH'], ctx: MessageContext): void {
   const learner = getOwnProperty(s.learners, ctx.from);
   if (s.state !== 'LEADING' || s.epoch === 0 || learner === undefined) return;
   const isOpen = s.zab === 'DISCOVERY';
@@ -125,9 +113,7 @@ export function onAckEpoch(s: FleServerState, m: AckEpochMessage, ctx: FleMessag
   s.zab = 'SYNCHRONIZATION';
   s.stable.currentEpoch = s.epoch;
   ctx.persist();
-  forEachLearner(s, ctx, (peer) => {
-    if (getOwnProperty(s.learners, peer)?.zxid !== null) sendNewLeader(s, peer, ctx);
-  });
+  for (const peer of listFollowers(s, ctx, (one) => one.zxid !== null)) sendNewLeader(s, peer, ctx);
   ctx.send(ctx.self, { type: 'ACK', epoch: s.epoch, zxid: getLastZxid(s.stable.log) });
 }
 
@@ -135,7 +121,7 @@ export function onAckEpoch(s: FleServerState, m: AckEpochMessage, ctx: FleMessag
  * True if a server that accepted the epoch has a more recent log, so this server should not have
  * been elected.
  */
-function isFollowerAhead(s: FleServerState, m: AckEpochMessage, ctx: FleHandlerContext): boolean {
+function isFollowerAhead(s: State, m: Messages['ACKEPOCH'], ctx: Context): boolean {
   if (!ctx.given('AE2', m.currentEpoch !== null) || m.currentEpoch === null) return false;
   const its = { epoch: m.currentEpoch, last: m.zxid };
   const own = { epoch: s.stable.currentEpoch, last: getLastZxid(s.stable.log) };
@@ -144,7 +130,7 @@ function isFollowerAhead(s: FleServerState, m: AckEpochMessage, ctx: FleHandlerC
 }
 
 /** Sends NEWLEADER with the transactions that the follower is missing. */
-function sendNewLeader(s: FleServerState, peer: NodeId, ctx: FleHandlerContext): void {
+function sendNewLeader(s: State, peer: NodeId, ctx: Context): void {
   const learner = getOwnProperty(s.learners, peer);
   if (learner === undefined || learner.zxid === null) return;
   s.learners = setLearner(s.learners, peer, { ...learner, told: true });
@@ -157,7 +143,7 @@ function sendNewLeader(s: FleServerState, peer: NodeId, ctx: FleHandlerContext):
  * until the leader's first broadcast, so that a scenario that crashes the leader early still has
  * the logs that it specified.
  */
-export function sendBacklogsToLaggingFollowers(s: FleServerState, ctx: FleHandlerContext): void {
+export function sendBacklogs(s: State, ctx: Context): void {
   for (const peer of ctx.peers) {
     const learner = getOwnProperty(s.learners, peer);
     if (learner?.hasBacklog !== true) continue;
@@ -176,7 +162,7 @@ export function sendBacklogsToLaggingFollowers(s: FleServerState, ctx: FleHandle
  * True if the ACK is for this leader's epoch and comes from the leader itself or a follower that
  * was sent NEWLEADER.
  */
-function isAwaitedAck(s: FleServerState, m: ZabAckMessage, from: NodeId, self: NodeId): boolean {
+function isAwaitedAck(s: State, m: Messages['ACK'], from: NodeId, self: NodeId): boolean {
   const learner = getOwnProperty(s.learners, from);
   const isOpen = s.zab === 'SYNCHRONIZATION' || s.zab === 'BROADCAST';
   if (s.state !== 'LEADING' || !isOpen || m.epoch !== s.epoch || learner === undefined)
@@ -184,7 +170,7 @@ function isAwaitedAck(s: FleServerState, m: ZabAckMessage, from: NodeId, self: N
   return learner.told || from === self;
 }
 
-export function onZabAck(s: FleServerState, m: ZabAckMessage, ctx: FleMessageContext): void {
+export function onAck(s: State, m: Messages['ACK'], ctx: MessageContext): void {
   const learner = getOwnProperty(s.learners, ctx.from);
   if (learner === undefined || !isAwaitedAck(s, m, ctx.from, ctx.self)) return;
   ctx.rule('AK1');
@@ -192,7 +178,7 @@ export function onZabAck(s: FleServerState, m: ZabAckMessage, ctx: FleMessageCon
   const acked = Math.max(learner.acked ?? 0, m.zxid);
   s.learners = setLearner(s.learners, ctx.from, { ...learner, acked, heardAt: s.pings });
   if (s.zab === 'SYNCHRONIZATION') {
-    if (checkQuorum('AK2', s, ({ acked: upTo }) => upTo !== null, ctx)) activate(s, ctx);
+    if (checkQuorum('AK2', s, hasSynchronized, ctx)) activate(s, ctx);
     return;
   }
   if (ctx.when('AK3', isFirst && ctx.from !== ctx.self)) {
@@ -202,7 +188,7 @@ export function onZabAck(s: FleServerState, m: ZabAckMessage, ctx: FleMessageCon
 }
 
 /** Starts serving as leader, because a quorum has stored this server's log and epoch (rule AK2). */
-function activate(s: FleServerState, ctx: FleHandlerContext): void {
+function activate(s: State, ctx: Context): void {
   s.zab = 'BROADCAST';
   s.vote = { ...s.vote, peerEpoch: s.epoch };
   s.committed = Math.max(s.committed, getQuorumZxid(s.learners, ctx.all));
@@ -210,23 +196,19 @@ function activate(s: FleServerState, ctx: FleHandlerContext): void {
   ctx.believes(ctx.self, s.epoch);
   ctx.cancelTimer('initLimit');
   ctx.setTimer('ping', ctx.params.pingEveryUs);
-  forEachLearner(s, ctx, (peer) => {
-    if (getOwnProperty(s.learners, peer)?.acked === null) return;
+  for (const peer of listFollowers(s, ctx, hasSynchronized))
     ctx.send(peer, { type: 'UPTODATE', epoch: s.epoch, committed: s.committed });
-  });
 }
 
 /**
  * Commits the transactions that a quorum has stored, and sends COMMIT to every follower that was
  * sent NEWLEADER (rule CO1).
  */
-export function advanceCommitPoint(s: FleServerState, ctx: FleHandlerContext): void {
+export function advanceCommitPoint(s: State, ctx: Context): void {
   const stored = getQuorumZxid(s.learners, ctx.all);
   if (!ctx.when('CO1', stored > s.committed, { stored, known: s.committed })) return;
   s.committed = stored;
-  sendBacklogsToLaggingFollowers(s, ctx);
-  forEachLearner(s, ctx, (peer) => {
-    if (getOwnProperty(s.learners, peer)?.told !== true) return;
+  sendBacklogs(s, ctx);
+  for (const peer of listFollowers(s, ctx, (one) => one.told))
     ctx.send(peer, { type: 'COMMIT', epoch: s.epoch, zxid: stored });
-  });
 }

@@ -5,7 +5,7 @@
 import type { ElectionMessages } from '../../../engine/protocol';
 import { intOrNull, textOrNull } from '../../../lib/nullableMessageFields';
 
-export const FLE_MESSAGE_SCHEMAS = {
+export const MESSAGES = {
   /** The sender's vote (candidate, last zxid and epoch), election round and state. */
   NOTIFICATION: { leader: 'id', zxid: 'int', peerEpoch: 'int', round: 'int', state: 'text' },
   FOLLOWERINFO: { acceptedEpoch: 'int' },
@@ -41,7 +41,7 @@ export const FLE_MESSAGE_SCHEMAS = {
  * The messages that count toward the cost of an election: the votes and the new leader's handshake.
  * An `ACK` counts only if it answers `NEWLEADER`.
  */
-export const FLE_ELECTION_MESSAGES: ElectionMessages<keyof typeof FLE_MESSAGE_SCHEMAS> = {
+export const electionMessages: ElectionMessages<keyof typeof MESSAGES> = {
   NOTIFICATION: 'always',
   FOLLOWERINFO: 'always',
   LEADERINFO: 'always',

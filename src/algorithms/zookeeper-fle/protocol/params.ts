@@ -1,75 +1,58 @@
 /**
- * Parameter definitions for ZooKeeper FLE and their conversion for the handlers. Sources refer to
- * ZooKeeper 3.9.3 and later. `finalizeWaitMs` and `resendMs` control the election, and the others
- * control leader activation.
+ * The parameters of ZooKeeper FLE. `finalizeWaitMs` and `resendMs` control the election, and the
+ * others control leader activation. Durations are measured on each server's own clock.
  */
-import type { Json, ParamSpec } from '../../../engine/protocol';
-import type { FleParams } from './types';
+import type { ParamDefinitions, ResolvedParams } from '../../../sdk/params';
 
-/** Four hours, the longest duration a scenario may specify. */
-const MAX_DURATION_MS = 14_400_000;
+const VERSION = 'ZooKeeper 3.9.3';
+const LIVE_PER_NODE = { live: true, perNode: true } as const;
 
-/**
- * Upper limit for the exponential backoff between notifications. Source: maxNotificationInterval.
- */
-export const MAX_VOTE_RESEND_INTERVAL_US = 60_000_000;
-
-function createDurationParam(name: string, ms: number, source: string): ParamSpec {
-  return {
-    name,
-    unit: 'ms',
-    shape: 'number',
-    default: ms,
-    min: 0.001,
-    max: MAX_DURATION_MS,
-    live: true,
-    perNode: true,
-    source: `ZooKeeper 3.9.3, ${source}`,
-    help: `param.${name}`,
-  };
-}
-
-export const fleParamSpecs: readonly ParamSpec[] = [
-  createDurationParam('finalizeWaitMs', 200, 'FastLeaderElection.java, finalizeWait'),
-  {
-    ...createDurationParam(
-      'resendMs',
-      200,
-      'FastLeaderElection.java, minNotificationInterval; doubled up to 60 s',
-    ),
-    advanced: true,
+export const params = {
+  finalizeWaitMs: {
+    ...LIVE_PER_NODE,
+    default: 200,
+    label: 'Wait for a better vote',
+    help: 'How long a server waits for a better vote after a quorum agrees with its current vote.',
+    source: `${VERSION}, FastLeaderElection.java, finalizeWait`,
   },
-  {
-    ...createDurationParam('connectMs', 100, 'zookeeper.leaderConnectDelayDuringRetryMs'),
+  resendMs: {
+    ...LIVE_PER_NODE,
+    default: 200,
     advanced: true,
+    label: 'Vote resend interval',
+    help: 'How long a LOOKING server waits for a notification before resending its vote. The interval doubles each time, up to one minute.',
+    source: `${VERSION}, FastLeaderElection.java, minNotificationInterval; doubled up to 60 s`,
   },
-  createDurationParam(
-    'pingEveryMs',
-    100,
-    'Leader.java: half of tickTime; a tick here is 200 ms, one tenth of the value in zoo_sample.cfg',
-  ),
-  {
-    ...createDurationParam(
-      'initLimitMs',
-      2000,
-      'zoo_sample.cfg: initLimit, 10 ticks for each phase of leader activation (Leader.java)',
-    ),
+  connectMs: {
+    ...LIVE_PER_NODE,
+    default: 100,
     advanced: true,
+    label: 'Connection retry interval',
+    help: 'How long a follower waits before retrying its connection to the leader.',
+    source: `${VERSION}, zookeeper.leaderConnectDelayDuringRetryMs`,
   },
-  createDurationParam('syncLimitMs', 1000, 'zoo_sample.cfg: syncLimit, 5 ticks'),
-];
+  pingEveryMs: {
+    ...LIVE_PER_NODE,
+    default: 100,
+    label: 'Ping interval',
+    help: 'How often a leader pings its followers.',
+    source: `${VERSION}, Leader.java: half of tickTime; a tick here is 200 ms, one tenth of the value in zoo_sample.cfg`,
+  },
+  initLimitMs: {
+    ...LIVE_PER_NODE,
+    default: 2000,
+    advanced: true,
+    label: 'Leader activation timeout',
+    help: 'The timeout for each phase of leader activation: connecting, agreeing on the epoch, and synchronizing the log.',
+    source: `${VERSION}, zoo_sample.cfg: initLimit, 10 ticks for each phase of leader activation (Leader.java)`,
+  },
+  syncLimitMs: {
+    ...LIVE_PER_NODE,
+    default: 1000,
+    label: 'Failure detection timeout',
+    help: 'How long a leader or follower can be silent before the other side considers it failed.',
+    source: `${VERSION}, zoo_sample.cfg: syncLimit, 5 ticks`,
+  },
+} as const satisfies ParamDefinitions;
 
-/** Converts validated parameters from milliseconds to the microseconds that handlers use. */
-export function resolveFleParams(given: { readonly [name: string]: Json }): FleParams {
-  const number = (name: string): number =>
-    Number(given[name] ?? fleParamSpecs.find((one) => one.name === name)?.default);
-  const us = (name: string): number => Math.round(number(name) * 1000);
-  return {
-    finalizeWaitUs: us('finalizeWaitMs'),
-    resendUs: us('resendMs'),
-    connectUs: us('connectMs'),
-    pingEveryUs: us('pingEveryMs'),
-    initLimitUs: us('initLimitMs'),
-    syncLimitUs: us('syncLimitMs'),
-  };
-}
+export type Params = ResolvedParams<typeof params>;

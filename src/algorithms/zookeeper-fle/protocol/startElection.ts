@@ -4,12 +4,11 @@
  */
 import type { NodeId } from '../../../engine/protocol';
 import { getOwnProperty } from '../../../lib/getOwnProperty';
-import { EMPTY_LEARNER_TABLE, EMPTY_VOTE_MAP } from './state';
-import { createSelfVote, getOutgoingVote } from './voteComparison';
-import type { FleHandlerContext, FleMessageContext, FleServerState } from './types';
+import type { Context, MessageContext, State } from './types';
+import { createSelfVote, getOutgoingVote } from './votes';
 
 /** Sends this server's vote to all servers, including itself. */
-export function broadcastVote(s: FleServerState, ctx: FleHandlerContext): void {
+export function broadcastVote(s: State, ctx: Context): void {
   ctx.broadcast({ type: 'NOTIFICATION', ...getOutgoingVote(s) });
   ctx.send(ctx.self, { type: 'NOTIFICATION', ...getOutgoingVote(s) });
 }
@@ -18,7 +17,7 @@ export function broadcastVote(s: FleServerState, ctx: FleHandlerContext): void {
  * True if this server and `peer` have a leader-follower connection, which is separate from the
  * connection used for votes.
  */
-export function hasLeaderFollowerConnection(s: FleServerState, peer: NodeId): boolean {
+export function isConnectedTo(s: State, peer: NodeId): boolean {
   return s.state === 'FOLLOWING'
     ? s.vote.leader === peer
     : getOwnProperty(s.learners, peer) !== undefined;
@@ -28,7 +27,7 @@ export function hasLeaderFollowerConnection(s: FleServerState, peer: NodeId): bo
  * Resends the latest vote on a new election connection, because the vote may have been lost with
  * the previous connection.
  */
-export function resendVoteOnNewConnection(s: FleServerState, ctx: FleMessageContext): void {
+export function onConnect(s: State, ctx: MessageContext): void {
   if (!ctx.when('LK3', s.state === 'LOOKING', { state: s.state })) return;
   ctx.reply({ type: 'NOTIFICATION', ...getOutgoingVote(s) });
 }
@@ -38,16 +37,15 @@ export function resendVoteOnNewConnection(s: FleServerState, ctx: FleMessageCont
  * this server (rule LK1). `closedBy` is a peer that has already closed its connection and needs no
  * CLOSE.
  */
-export function startFleElection(
-  s: FleServerState,
+export function startElection(
+  s: State,
   reason: string,
-  ctx: FleHandlerContext,
+  ctx: Context,
   closedBy: NodeId | null = null,
 ): void {
   ctx.rule('LK1');
   for (const peer of ctx.peers) {
-    if (peer !== closedBy && hasLeaderFollowerConnection(s, peer))
-      ctx.send(peer, { type: 'CLOSE' });
+    if (peer !== closedBy && isConnectedTo(s, peer)) ctx.send(peer, { type: 'CLOSE' });
   }
   const hadLeader = s.state === 'LEADING' ? s.zab === 'BROADCAST' : s.synced;
   for (const timer of ['finalize', 'connect', 'initLimit', 'syncLimit', 'ping'] as const) {
@@ -58,12 +56,12 @@ export function startFleElection(
   s.tries = 0;
   s.synced = false;
   s.epoch = 0;
-  s.learners = EMPTY_LEARNER_TABLE;
+  s.learners = {};
   s.pings = 0;
   s.round += 1;
   s.vote = createSelfVote(s, ctx.self);
-  s.recvset = EMPTY_VOTE_MAP;
-  s.outofelection = EMPTY_VOTE_MAP;
+  s.recvset = {};
+  s.outofelection = {};
   s.finalizing = false;
   ctx.becomes('looking', reason);
   if (hadLeader) ctx.believes(null, null);

@@ -3,25 +3,33 @@
  * checkers can read states without importing handlers. Names follow Apache ZooKeeper
  * (FastLeaderElection, Vote, Leader, Learner, and the "Internals" page).
  */
-import type { Context, MessageContext, MessagesOf, Micros, NodeId } from '../../../engine/protocol';
-import type { FLE_MESSAGE_SCHEMAS } from './messages';
-import type { FleRuleId } from '../presentation/rules';
+import type {
+  Context as BaseContext,
+  MessageContext as BaseMessageContext,
+  MessagesOf,
+  Micros,
+  NodeId,
+} from '../../../engine/protocol';
 import type { PersistentList } from '../../../lib/persistentList';
+import type { MESSAGES } from './messages';
+import type { Params } from './params';
+
+export type { Params };
 
 /** A server's election state: looking for a leader, following one, or leading. */
-export type ServerElectionState = 'LOOKING' | 'FOLLOWING' | 'LEADING';
+type ElectionState = 'LOOKING' | 'FOLLOWING' | 'LEADING';
 
 /**
  * The Zab phase: electing a leader, agreeing on the epoch, synchronizing the log, or serving
  * requests.
  */
-export type ZabPhase = 'ELECTION' | 'DISCOVERY' | 'SYNCHRONIZATION' | 'BROADCAST';
+type ZabPhase = 'ELECTION' | 'DISCOVERY' | 'SYNCHRONIZATION' | 'BROADCAST';
 
 /**
  * The role shown in the UI. `elected` and `joining` are a leader and a follower that have not
  * finished activation.
  */
-export type FleRole = 'looking' | 'joining' | 'following' | 'elected' | 'leading';
+export type Role = 'looking' | 'joining' | 'following' | 'elected' | 'leading';
 
 /**
  * A transaction ID: the proposing leader's epoch times 2^32, plus a counter that starts at 1 in
@@ -30,16 +38,16 @@ export type FleRole = 'looking' | 'joining' | 'following' | 'elected' | 'leading
 export type Zxid = number;
 
 /** A transaction in the log. */
-export interface ZabLogEntry {
+export interface LogEntry {
   readonly zxid: Zxid;
   /** The client request as JSON, or null for entries from the scenario's initial state. */
   readonly command: string | null;
 }
 
-export type TransactionLog = PersistentList<ZabLogEntry>;
+export type Log = PersistentList<LogEntry>;
 
 /** A vote for a candidate, with the position of that candidate's log. */
-export interface FleVote {
+export interface Vote {
   readonly leader: NodeId;
   /** The candidate's last zxid. */
   readonly zxid: Zxid;
@@ -48,18 +56,18 @@ export interface FleVote {
 }
 
 /** A vote together with its sender's election round and state. */
-export interface ReceivedVote extends FleVote {
+export interface ReceivedVote extends Vote {
   readonly round: number;
-  readonly state: ServerElectionState;
+  readonly state: ElectionState;
 }
 
 /** The latest vote received from each server, by server ID. */
-export interface VotesByServer {
+export interface Votes {
   readonly [node: NodeId]: ReceivedVote;
 }
 
 /** The leader's record of a connected server. The leader also keeps one for itself. */
-export interface LearnerRecord {
+export interface Learner {
   /** The highest epoch that this follower had accepted when it connected to the leader. */
   readonly acceptedEpoch: number;
   /**
@@ -91,34 +99,34 @@ export interface LearnerRecord {
   readonly heardAt: number;
 }
 
-export interface LearnerTable {
-  readonly [node: NodeId]: LearnerRecord;
+export interface Learners {
+  readonly [node: NodeId]: Learner;
 }
 
 /** The persistent state, which survives a crash. */
-export interface FlePersistentState {
+export interface StableState {
   /** The highest epoch this server has accepted from a prospective leader. */
   acceptedEpoch: number;
   /** The epoch of the last leader this server synchronized its log with. */
   currentEpoch: number;
-  log: TransactionLog;
+  log: Log;
 }
 
 /** A server's complete state. Everything outside `stable` is lost in a crash. */
-export interface FleServerState {
-  stable: FlePersistentState;
-  state: ServerElectionState;
+export interface State {
+  stable: StableState;
+  state: ElectionState;
   zab: ZabPhase;
   /** The election's logical clock, which increases with each election this server takes part in. */
   round: number;
   /** This server's current vote. While FOLLOWING or LEADING, the vote that won the election. */
-  vote: FleVote;
+  vote: Vote;
   /** While LOOKING, the votes received in this round. */
-  recvset: VotesByServer;
+  recvset: Votes;
   /**
    * While LOOKING, the votes from servers that are already FOLLOWING or LEADING, from any round.
    */
-  outofelection: VotesByServer;
+  outofelection: Votes;
   /** While LOOKING, true if a quorum agrees and the server is waiting for better votes. */
   finalizing: boolean;
   /** While LOOKING, how long the server waits for a notification before resending its vote. */
@@ -134,41 +142,19 @@ export interface FleServerState {
    */
   epoch: number;
   /** While LEADING, the connected servers, including this one. */
-  learners: LearnerTable;
+  learners: Learners;
   /** While LEADING, the number of ping rounds sent. */
   pings: number;
   /** The last zxid known to be committed, or 0 if there is none. */
   committed: Zxid;
 }
 
-export type FleMessages = MessagesOf<typeof FLE_MESSAGE_SCHEMAS>;
-export type VoteNotification = FleMessages['NOTIFICATION'] & {
-  readonly state: ServerElectionState;
+export type Messages = MessagesOf<typeof MESSAGES>;
+export type VoteNotification = Messages['NOTIFICATION'] & {
+  readonly state: ElectionState;
 };
-export type FollowerInfoMessage = FleMessages['FOLLOWERINFO'];
-export type LeaderInfoMessage = FleMessages['LEADERINFO'];
-export type AckEpochMessage = FleMessages['ACKEPOCH'];
-export type NewLeaderMessage = FleMessages['NEWLEADER'];
-export type ZabAckMessage = FleMessages['ACK'];
-export type UpToDateMessage = FleMessages['UPTODATE'];
-export type ZabProposalMessage = FleMessages['PROPOSAL'];
-export type ZabCommitMessage = FleMessages['COMMIT'];
-export type ZabPingMessage = FleMessages['PING'];
 
-export type FleTimerName = 'resend' | 'finalize' | 'connect' | 'initLimit' | 'syncLimit' | 'ping';
+type Timer = 'resend' | 'finalize' | 'connect' | 'initLimit' | 'syncLimit' | 'ping';
 
-/** Resolved parameters. Durations are in microseconds on the local clock. */
-export interface FleParams {
-  readonly finalizeWaitUs: Micros;
-  readonly resendUs: Micros;
-  readonly connectUs: Micros;
-  /** The interval between a leader's pings. */
-  readonly pingEveryUs: Micros;
-  /** The timeout for each phase of leader activation. */
-  readonly initLimitUs: Micros;
-  /** How long a leader or follower may be silent before its peer considers it failed. */
-  readonly syncLimitUs: Micros;
-}
-
-export type FleHandlerContext = Context<FleMessages, FleTimerName, FleParams, FleRuleId>;
-export type FleMessageContext = MessageContext<FleMessages, FleTimerName, FleParams, FleRuleId>;
+export type Context = BaseContext<Messages, Timer, Params>;
+export type MessageContext = BaseMessageContext<Messages, Timer, Params>;

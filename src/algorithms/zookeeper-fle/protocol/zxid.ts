@@ -2,13 +2,11 @@
  * Pure helpers for zxids (transaction IDs) and log lookups. A zxid packs an epoch and a counter
  * into one number, so comparing zxids compares their epochs first.
  */
-import type { Json } from '../../../engine/protocol';
 import { appendToList, getListItem, truncateList } from '../../../lib/persistentList';
-import { formatPseudocodeValue } from '../../../sdk/ruleConditionHelpers';
-import type { ZabLogEntry, TransactionLog, Zxid } from './types';
+import type { Log, LogEntry, Zxid } from './types';
 
 /** ZooKeeper keeps the epoch in the upper and the counter in the lower 32 bits. */
-const ZXIDS_PER_EPOCH = 4_294_967_296;
+export const ZXIDS_PER_EPOCH = 4_294_967_296;
 
 export function createZxid(epoch: number, counter: number): Zxid {
   return epoch * ZXIDS_PER_EPOCH + counter;
@@ -18,7 +16,7 @@ export function getZxidEpoch(zxid: Zxid): number {
   return Math.floor(zxid / ZXIDS_PER_EPOCH);
 }
 
-export function getZxidCounter(zxid: Zxid): number {
+function getZxidCounter(zxid: Zxid): number {
   return zxid - getZxidEpoch(zxid) * ZXIDS_PER_EPOCH;
 }
 
@@ -27,18 +25,8 @@ export function formatZxid(zxid: Zxid): string {
   return zxid === 0 ? 'none' : `${getZxidEpoch(zxid)}.${getZxidCounter(zxid)}`;
 }
 
-/**
- * Formats a value recorded by a rule condition. Numbers large enough to be a zxid are shown as
- * `epoch.counter`.
- */
-export function formatFleRuleValue(value: Json | undefined): string {
-  return typeof value === 'number' && value >= ZXIDS_PER_EPOCH
-    ? formatZxid(value)
-    : formatPseudocodeValue(value);
-}
-
 /** Returns the ID of the last transaction in the log, or 0 if the log is empty. */
-export function getLastZxid(log: TransactionLog): Zxid {
+export function getLastZxid(log: Log): Zxid {
   return getListItem(log, log.length - 1)?.zxid ?? 0;
 }
 
@@ -46,7 +34,7 @@ export function getLastZxid(log: TransactionLog): Zxid {
  * Returns the number of entries up to and including `zxid`: 0 for zxid 0, or -1 if the log does not
  * contain it.
  */
-export function countEntriesUpToZxid(log: TransactionLog, zxid: Zxid): number {
+export function countEntriesUpToZxid(log: Log, zxid: Zxid): number {
   if (zxid === 0) return 0;
   for (let length = log.length; length > 0; length--) {
     if (getListItem(log, length - 1)?.zxid === zxid) return length;
@@ -55,13 +43,13 @@ export function countEntriesUpToZxid(log: TransactionLog, zxid: Zxid): number {
 }
 
 /** Returns the zxid that the leader of `epoch` assigns to its next transaction. */
-export function getNextZxid(log: TransactionLog, epoch: number): Zxid {
+export function getNextZxid(log: Log, epoch: number): Zxid {
   const last = getLastZxid(log);
   return getZxidEpoch(last) === epoch ? last + 1 : createZxid(epoch, 1);
 }
 
 /** Creates one log entry per item of `epochs`, numbering the entries from 1 within each epoch. */
-export function createLogEntriesFromEpochs(epochs: readonly number[]): ZabLogEntry[] {
+export function createLogEntries(epochs: readonly number[]): LogEntry[] {
   const counters = new Map<number, number>();
   return epochs.map((epoch) => {
     const counter = (counters.get(epoch) ?? 0) + 1;
@@ -74,11 +62,7 @@ export function createLogEntriesFromEpochs(epochs: readonly number[]): ZabLogEnt
  * Truncates the log after the zxid `after` and appends `entries`. Returns null if the log does not
  * contain `after`.
  */
-export function replaceLogSuffix(
-  log: TransactionLog,
-  after: Zxid,
-  entries: readonly ZabLogEntry[],
-): TransactionLog | null {
+export function replaceLogSuffix(log: Log, after: Zxid, entries: readonly LogEntry[]): Log | null {
   const kept = countEntriesUpToZxid(log, after);
   return kept < 0 ? null : appendToList(truncateList(log, kept), ...entries);
 }

@@ -9,26 +9,26 @@ import type { Algorithm, ProtocolLayer } from '../../../engine/protocol';
 import { TestClusterDriver } from '../../../engine/testing/clusterDriver';
 import { listToArray } from '../../../lib/persistentList';
 import { algorithm } from '../index';
-import { fleLayer } from '../protocol/handlerTableAndStartup';
-import { startFleRun, startFleRunFromDocument } from './runScenario';
-import type { FleTestRun } from './runScenario';
+import { layer } from '../protocol/layer';
+import { startRun, startRunFromDocument } from './runScenario';
+import type { TestRun } from './runScenario';
 import {
-  createLogEntriesFromEpochs,
   countEntriesUpToZxid,
+  createLogEntries,
+  createZxid,
+  formatZxid,
   getNextZxid,
   replaceLogSuffix,
-  formatZxid,
-  createZxid,
 } from '../protocol/zxid';
 import { appendToList, emptyList } from '../../../lib/persistentList';
-import type { FleServerState } from '../protocol/types';
+import type { State } from '../protocol/types';
 
 const put = (atMs: number, node = 'n3', value = '1') =>
   ({ atMs, do: 'request', node, op: { put: ['x', value] } }) as const;
 
 describe('zxids', () => {
   it('restart their counter in each epoch', () => {
-    const entries = createLogEntriesFromEpochs([1, 1, 2, 2, 2, 4]);
+    const entries = createLogEntries([1, 1, 2, 2, 2, 4]);
     expect(entries.map(({ zxid }) => formatZxid(zxid))).toEqual([
       '1.1',
       '1.2',
@@ -43,14 +43,14 @@ describe('zxids', () => {
     expect(countEntriesUpToZxid(log, createZxid(2, 2))).toBe(4);
     expect(countEntriesUpToZxid(log, createZxid(3, 1))).toBe(-1);
     expect(replaceLogSuffix(log, createZxid(3, 1), [])).toBeNull();
-    const cut = replaceLogSuffix(log, createZxid(1, 1), createLogEntriesFromEpochs([7]));
+    const cut = replaceLogSuffix(log, createZxid(1, 1), createLogEntries([7]));
     expect(cut && listToArray(cut).map(({ zxid }) => formatZxid(zxid))).toEqual(['1.1', '7.1']);
   });
 });
 
 describe('a broken connection', () => {
   it('BR1: a follower detects a lost proposal on the next ping and rejoins', () => {
-    const run = startFleRun({
+    const run = startRun({
       nodes: 3,
       initial: { leader: 'n3' },
       commands: [put(50), { atMs: 55, do: 'drop', message: 'n3>n1#1', type: 'PROPOSAL' }],
@@ -65,7 +65,7 @@ describe('a broken connection', () => {
   });
 
   it('a ping reply makes up for a lost ACK', () => {
-    const run = startFleRun({
+    const run = startRun({
       nodes: 3,
       initial: { leader: 'n3' },
       commands: [
@@ -81,7 +81,7 @@ describe('a broken connection', () => {
   });
 
   it('CL1: the leader removes a follower that closes its connection', () => {
-    const run = startFleRun({
+    const run = startRun({
       nodes: 3,
       initial: { leader: 'n3' },
       commands: [
@@ -101,14 +101,14 @@ describe('a broken connection', () => {
       initial: { leader: 'n2', logs: { n2: [1, 2] } },
     };
     // The first ping is due before NEWLEADER is acknowledged (55 ms).
-    const run = startFleRun(joining).to(45);
+    const run = startRun(joining).to(45);
     expect(run.rules('n2').slice(-1)).toEqual(['PI1']);
     expect(run.state('n2').learners['n1']).toMatchObject({ acked: null });
     run.to(900);
     expect(run.beliefs()).toEqual(['n2', 'n2']);
     expect(run.rules('n2')).not.toContain('LK1');
     const crash = { atMs: 40, do: 'crash', node: 'n1', how: 'power' } as const;
-    const silent = startFleRun({ ...joining, commands: [crash] });
+    const silent = startRun({ ...joining, commands: [crash] });
     expect(silent.to(2000).rules('n2')).not.toContain('PI2');
     expect(silent.to(2200).rules('n2')).toContain('PI2');
   });
@@ -123,13 +123,13 @@ describe('a broken connection', () => {
       driver.fire('n1', 'connect').settle();
     }
     expect(driver.role('n1')).toBe('looking');
-    expect(driver.state<FleServerState>('n1').round).toBe(2);
+    expect(driver.state<State>('n1').round).toBe(2);
   });
 });
 
 describe('a server crash', () => {
   const crash = (how?: 'power') =>
-    startFleRunFromDocument({
+    startRunFromDocument({
       v: 2,
       algorithm: 'zookeeper-fle',
       nodes: 5,
@@ -139,7 +139,7 @@ describe('a server crash', () => {
       untilMs: 4000,
     }).to(4000);
   /** The time in milliseconds from n5's crash until another leader is serving. */
-  const getLeaderlessMs = ({ facts }: FleTestRun): number =>
+  const getLeaderlessMs = ({ facts }: TestRun): number =>
     (facts.findLast(({ fact }) => fact === 'seated')?.us ?? 0) / 1000 - 300;
 
   it('CL3: followers notice after one message delay and start an election immediately', () => {
@@ -157,7 +157,7 @@ describe('a server crash', () => {
   });
 
   it('CL1, PI2: a leader removes crashed followers and steps down at the next ping', () => {
-    const run = startFleRun({
+    const run = startRun({
       initial: { leader: 'n5' },
       commands: [{ atMs: 310, do: 'crash', node: ['n1', 'n2', 'n3'] }],
     }).to(2000);
@@ -177,20 +177,20 @@ describe('an initial leader with lagging followers', () => {
     leader: 'n3',
     logs: { n1: FULL, n2: FULL, n3: FULL, n4: log, n5: log },
   });
-  const findLeaders = ({ facts }: FleTestRun) =>
+  const findLeaders = ({ facts }: TestRun) =>
     facts.flatMap((fact) => (fact.fact === 'seated' ? [[fact.node, fact.us / 1000] as const] : []));
 
   it.each(LAGGING)('is replaced within 0.3 s of a crash: %s', (_, log) => {
     for (const atMs of [0, 1, 50]) {
       const commands = [{ atMs, do: 'crash', node: ['n3', 'n5'] } as const];
-      const run = startFleRun({ initial: start(log), commands }).to(1000);
+      const run = startRun({ initial: start(log), commands }).to(1000);
       expect(findLeaders(run).at(-1)).toEqual(['n2', atMs + 280]);
     }
   });
 
   it.each(LAGGING)('brings them up to date without an election: %s', (_, log) => {
     for (const commands of [[], [put(20, 'n3')]]) {
-      const run = startFleRun({ initial: start(log), commands }).to(500);
+      const run = startRun({ initial: start(log), commands }).to(500);
       const [leader, follower] = ['n3', 'n4'].map((id) => run.kernel.view.node(id));
       expect(follower?.durable).toEqual(leader?.durable);
       expect(follower?.role).toBe('following');
@@ -201,7 +201,7 @@ describe('an initial leader with lagging followers', () => {
 
 describe('a server that crashes before it is elected', () => {
   const findGiveUpMs = (how?: 'power') =>
-    startFleRun({ commands: [{ atMs: 150, do: 'crash', node: 'n5', ...(how && { how }) }] })
+    startRun({ commands: [{ atMs: 150, do: 'crash', node: 'n5', ...(how && { how }) }] })
       .to(3000)
       .roles('n1')
       .find(([ms, role]) => ms > 0 && role === 'looking')?.[0];
@@ -222,7 +222,7 @@ describe('a new connection', () => {
   const countWinsByOthers = (algorithm?: Algorithm): number => {
     let count = 0;
     for (let seed = 1; seed <= 300; seed++) {
-      const { facts } = startFleRunFromDocument(
+      const { facts } = startRunFromDocument(
         {
           v: 2,
           algorithm: 'zookeeper-fle',
@@ -244,7 +244,7 @@ describe('a new connection', () => {
 
   it('LK3: resends the latest vote, so votes lost in a partition do not change the result', () => {
     expect(countWinsByOthers()).toBe(0);
-    const { onConnect: _, ...layerWithoutResend } = fleLayer;
+    const { onConnect: _, ...layerWithoutResend } = layer;
     const parts = { fle: layerWithoutResend as ProtocolLayer };
     const without = { ...algorithm, kinds: { replica: { parts, order: ['fle'] } } };
     expect(countWinsByOthers(without)).toBe(95);
@@ -254,7 +254,7 @@ describe('a new connection', () => {
 describe('slow links', () => {
   /** Runs for one minute and returns the final leaders and the number of leadership periods. */
   const summarizeLeadership = (delayMs: number) => {
-    const { facts, kernel } = startFleRun({ network: { delayMs }, untilMs: 60_000 }).to(60_000);
+    const { facts, kernel } = startRun({ network: { delayMs }, untilMs: 60_000 }).to(60_000);
     const times = facts.filter(({ fact }) => fact === 'seated').length;
     return { leaders: kernel.view.leaderships.map(({ node }) => node), times };
   };
@@ -264,7 +264,7 @@ describe('slow links', () => {
   });
 
   it('IL1: a server gives up initLimit after the start of an unanswered phase', () => {
-    const run = startFleRun({
+    const run = startRun({
       nodes: 3,
       commands: [{ atMs: 0, do: 'block', types: ['NEWLEADER'] }],
     }).to(3000);
@@ -278,7 +278,7 @@ describe('slow links', () => {
 
 describe('stale messages', () => {
   it('WR2, NO3, NO1: a server in an older round receives a reply and catches up', () => {
-    const run = startFleRun({
+    const run = startRun({
       nodes: 3,
       initial: { leader: 'n3' },
       commands: [
@@ -298,14 +298,14 @@ describe('stale messages', () => {
     const driver = new TestClusterDriver(algorithm, { nodes: 3, leader: 'n3' });
     driver.do({ do: 'crash', node: 'n1' });
     driver.do({ do: 'restart', node: 'n1' }).settle();
-    const { learners } = driver.state<FleServerState>('n3');
+    const { learners } = driver.state<State>('n3');
     expect(Object.keys(learners).sort()).toEqual(['n1', 'n2', 'n3']);
   });
 });
 
 describe('requests', () => {
   it('RQ1, PR1, CO1, CM1: all servers commit a request once a quorum has stored it', () => {
-    const run = startFleRun({
+    const run = startRun({
       nodes: 3,
       initial: { leader: 'n3' },
       commands: [put(50), put(52, 'n3', '2')],
@@ -321,9 +321,7 @@ describe('requests', () => {
   });
 
   it('RQ2: a follower rejects a request and names its leader', () => {
-    const run = startFleRun({ nodes: 3, initial: { leader: 'n3' }, commands: [put(50, 'n1')] }).to(
-      90,
-    );
+    const run = startRun({ nodes: 3, initial: { leader: 'n3' }, commands: [put(50, 'n1')] }).to(90);
     expect(run.rules('n1')).toContain('RQ2');
     const notes = run.steps.flatMap(({ effects }) =>
       effects.flatMap((effect) => (effect.do === 'note' ? [effect.text] : [])),
@@ -335,7 +333,7 @@ describe('requests', () => {
 
 describe('write ordering', () => {
   it('persists the epoch before sending ACKEPOCH and the log before sending ACK', () => {
-    const run = startFleRun({ nodes: 3, disk: { writeMs: 5 } }).to(600);
+    const run = startRun({ nodes: 3, disk: { writeMs: 5 } }).to(600);
     for (const { effects, node, world, event } of run.steps) {
       for (const effect of effects) {
         if (effect.do !== 'send') continue;

@@ -5,13 +5,13 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeId, NodeDecoration } from '../../../engine/protocol';
 import { algorithm } from '../index';
-import type { FleTestRun } from './runScenario';
-import { startFleRun } from './runScenario';
+import type { TestRun } from './runScenario';
+import { startRun } from './runScenario';
 import { createZxid } from '../protocol/zxid';
 
 const { presentation } = algorithm;
 
-function getDecorations({ kernel }: FleTestRun, node: NodeId): readonly NodeDecoration[] {
+function getDecorations({ kernel }: TestRun, node: NodeId): readonly NodeDecoration[] {
   return presentation.decorations(kernel.view.node(node).state, kernel.view, node);
 }
 
@@ -19,7 +19,7 @@ function getDecorations({ kernel }: FleTestRun, node: NodeId): readonly NodeDeco
  * Formats the votes drawn around a node as text, such as `n1 yes, n2 no`. Returns an empty string
  * if none are drawn.
  */
-function formatVoterRing(run: FleTestRun, node: NodeId): string {
+function formatVoterRing(run: TestRun, node: NodeId): string {
   const found = getDecorations(run, node).find(({ kind }) => kind === 'voters');
   if (found?.kind !== 'voters') return '';
   return found.voters.map((one) => `${one.node} ${one.vote}`).join(', ');
@@ -27,7 +27,7 @@ function formatVoterRing(run: FleTestRun, node: NodeId): string {
 
 describe('the voter ring', () => {
   const logs = { n1: [1], n2: [1], n3: [1] };
-  const run = startFleRun({ nodes: 3, initial: { logs } });
+  const run = startRun({ nodes: 3, initial: { logs } });
 
   it('shows matching votes, then the finalize wait, then the followers that have joined', () => {
     run.to(5);
@@ -76,7 +76,7 @@ describe('message styles', () => {
 
 describe('the Node panel', () => {
   it('marks persistent variables and formats zxids as epoch.counter', () => {
-    const run = startFleRun({
+    const run = startRun({
       nodes: 3,
       initial: { leader: 'n3', logs: { n1: [2], n2: [2], n3: [2] } },
     });

@@ -5,24 +5,22 @@
 import { describe, expect, it } from 'vitest';
 import { TestClusterDriver } from '../../../engine/testing/clusterDriver';
 import { freezeDeep } from '../../../engine/testing/freezeDeep';
-import type { NodeEnv, Json, MessageContext, NodeId } from '../../../engine/protocol';
+import type { NodeEnv, Json, NodeId } from '../../../engine/protocol';
 import { resolveTestParams } from '../../../engine/testing/clusterDriver';
 import { algorithm } from '../index';
-import { fleLayer } from '../protocol/handlerTableAndStartup';
-import { startFleRun, startFleRunFromDocument } from './runScenario';
+import { onNotification } from '../protocol/election';
+import { onInitLimitTimeout } from '../protocol/normalOperation';
+import { layer } from '../protocol/layer';
+import { startRun, startRunFromDocument } from './runScenario';
 import type {
-  FleMessages,
-  FleParams,
-  FleServerState,
+  MessageContext,
+  Params,
   ReceivedVote,
+  State,
   VoteNotification,
-  VotesByServer,
+  Votes,
 } from '../protocol/types';
-import {
-  isBetterVote,
-  isVotedLeaderConfirmed,
-  countMatchingVotes,
-} from '../protocol/voteComparison';
+import { countMatchingVotes, isBetterVote, isVotedLeaderConfirmed } from '../protocol/votes';
 
 const createNodeIds = (count: number): readonly NodeId[] =>
   Array.from({ length: count }, (_, i) => `n${i + 1}`);
@@ -57,7 +55,7 @@ const createVote = (leader: NodeId, more: Partial<ReceivedVote> = {}): ReceivedV
 function createIsolatedServer(self: NodeId, count: number) {
   const sent: { to: NodeId; type: string; state: unknown }[] = [];
   const all = createNodeIds(count);
-  const env: NodeEnv<FleParams> = {
+  const env: NodeEnv<Params> = {
     self,
     all,
     peers: all.filter((id) => id !== self),
@@ -65,9 +63,9 @@ function createIsolatedServer(self: NodeId, count: number) {
     diameter: 1,
     of: () => all,
     rank,
-    params: resolveTestParams(algorithm) as FleParams,
+    params: resolveTestParams(algorithm) as Params,
   };
-  const state = fleLayer.init(env);
+  const state = layer.init(env) as State;
   const noop = () => undefined;
   const armed = new Set<string>();
   const send = (to: NodeId, message: { readonly type: string }): void => {
@@ -97,10 +95,10 @@ function createIsolatedServer(self: NodeId, count: number) {
     given: (_: string, holds: boolean) => holds,
     down: (): Json => null,
     up: noop,
-  } as unknown as MessageContext<FleMessages, 'resend' | 'finalize', FleParams>;
-  const receive = (sender: NodeId, received: VoteNotification): FleServerState => {
+  } as unknown as MessageContext;
+  const receive = (sender: NodeId, received: VoteNotification): State => {
     from = sender;
-    fleLayer.on.NOTIFICATION(state, freezeDeep(received), ctx);
+    onNotification(state, freezeDeep(received), ctx);
     return state;
   };
   return { state, ctx, hear: receive, sent, armed };
@@ -108,7 +106,7 @@ function createIsolatedServer(self: NodeId, count: number) {
 
 describe('C-Z2: votes from servers that have left the election (FLEOutOfElectionTest)', () => {
   const all = createNodeIds(5);
-  const votes = (...received: (readonly [NodeId, ReceivedVote])[]): VotesByServer =>
+  const votes = (...received: (readonly [NodeId, ReceivedVote])[]): Votes =>
     Object.fromEntries(received);
 
   it('counts four votes for the same leader and epoch as a quorum, regardless of zxid and round', () => {
@@ -139,7 +137,7 @@ describe('C-Z2: votes from servers that have left the election (FLEOutOfElection
 
   it('a late joiner in round 1 follows the leader of round 10 once that leader confirms', () => {
     const { state, ctx, hear: receive } = createIsolatedServer('n1', 5);
-    fleLayer.onStart(state, ctx);
+    layer.onStart(state, ctx);
     const received = { zxid: 0, peerEpoch: 2, round: 10, leader: 'n5' };
     for (const id of ['n2', 'n3']) receive(id, { ...received, state: 'FOLLOWING' });
     expect(receive('n4', { ...received, state: 'FOLLOWING' }).state).toBe('LOOKING');
@@ -161,10 +159,10 @@ describe('C-Z3: the round never decreases (FLEBackwardElectionRoundTest)', () =>
       round: 1,
       state: 'FOLLOWING',
     };
-    fleLayer.onStart(state, ctx);
+    layer.onStart(state, ctx);
     receive('n2', old);
     expect(receive('n3', old)).toMatchObject({ state: 'LEADING', round: 1 });
-    fleLayer.timeouts.initLimit(state, ctx, '');
+    onInitLimitTimeout(state, ctx);
     expect(state).toMatchObject({ state: 'LOOKING', round: 2 });
     receive('n2', old);
     receive('n3', old);
@@ -174,7 +172,7 @@ describe('C-Z3: the round never decreases (FLEBackwardElectionRoundTest)', () =>
 
 describe('C-Z4: a lost message (FLELostMessageTest)', () => {
   it('n2 becomes the leader of three servers within 5 s although n1’s vote for it is lost', () => {
-    const run = startFleRun({
+    const run = startRun({
       nodes: 3,
       commands: [
         { atMs: 0, do: 'crash', node: 'n3' },
@@ -189,7 +187,7 @@ describe('C-Z4: a lost message (FLELostMessageTest)', () => {
 
 describe('C-Z5: rejoin and new epoch (FLENewEpochTest, FLERestartTest)', () => {
   it('n1 and n2 agree on a leader within 10 s after the leader n3 stops and n1 starts', () => {
-    const run = startFleRun({
+    const run = startRun({
       nodes: 3,
       commands: [
         { atMs: 0, do: 'crash', node: 'n1' },
@@ -207,7 +205,7 @@ describe('C-Z5: rejoin and new epoch (FLENewEpochTest, FLERestartTest)', () => {
   it.each(['n1', 'n2', 'n3'])(
     'all three servers converge when %s restarts right after the election',
     (node) => {
-      const run = startFleRun({
+      const run = startRun({
         nodes: 3,
         commands: [
           { atMs: 225, do: 'crash', node },
@@ -224,7 +222,7 @@ describe('C-Z5: rejoin and new epoch (FLENewEpochTest, FLERestartTest)', () => {
 describe('O-L12: election timing', () => {
   it('each server decides 200 ms after the last vote it received', () => {
     for (const seed of ['1', '2', '3', '4', '5']) {
-      const run = startFleRun({ seed, network: { delayMs: [1, 40] } }).to(1000);
+      const run = startRun({ seed, network: { delayMs: [1, 40] } }).to(1000);
       for (const id of createNodeIds(5)) {
         const votesHeard = run.steps.filter(
           ({ node, event, message }) =>
@@ -238,7 +236,7 @@ describe('O-L12: election timing', () => {
   });
 
   it('LK2: an isolated server resends its vote with exponential backoff from 200 ms to 60 s', () => {
-    const run = startFleRunFromDocument({
+    const run = startRunFromDocument({
       v: 2,
       algorithm: 'zookeeper-fle',
       nodes: 3,
@@ -257,7 +255,7 @@ describe('O-L12: election timing', () => {
 
   it('a better vote during the finalize wait cancels the pending decision', () => {
     const { state, ctx, hear: receive, armed } = createIsolatedServer('n2', 3);
-    fleLayer.onStart(state, ctx);
+    layer.onStart(state, ctx);
     const vote = { zxid: 0, peerEpoch: 0, round: 1, state: 'LOOKING', leader: 'n2' } as const;
     receive('n2', vote);
     expect(receive('n1', vote).finalizing).toBe(true);

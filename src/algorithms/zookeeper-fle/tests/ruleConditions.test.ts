@@ -5,11 +5,10 @@
 import { expect, it } from 'vitest';
 import type { Step } from '../../../engine/protocol';
 import { buildRuleConditionEvaluators } from '../../../sdk/ruleTable';
-import { fleRuleTable } from '../presentation/rules';
-import { startFleRun, startFlePresetRun } from './runScenario';
-import { formatFleRuleValue } from '../protocol/zxid';
+import { formatRuleValue, rules } from '../presentation/rules';
+import { startRun, startPresetRun } from './runScenario';
 
-const guards = buildRuleConditionEvaluators(fleRuleTable, formatFleRuleValue);
+const guards = buildRuleConditionEvaluators(rules, formatRuleValue);
 
 /** Formats each condition as `+ condition | values` if it holds, or with `-` if it does not. */
 function formatConditions(step: Step | undefined, rule: string): readonly string[] | null {
@@ -21,7 +20,7 @@ function formatConditions(step: Step | undefined, rule: string): readonly string
 const didApplyRule = (step: Step, rule: string): boolean =>
   step.effects.some((effect) => effect.do === 'rule' && effect.id === rule);
 
-const firstElection = startFleRun({ nodes: 3 }).to(500);
+const firstElection = startRun({ nodes: 3 }).to(500);
 
 it('shows the comparison of two votes by epoch, zxid and ID', () => {
   const step = firstElection.steps.find(({ node, from }) => node === 'n1' && from === 'n2');
@@ -45,7 +44,7 @@ it('shows which server a decision elects', () => {
 });
 
 it('shows both log positions when a follower is ahead of the elected server', () => {
-  const { steps } = startFlePresetRun('hasty').to(1000);
+  const { steps } = startPresetRun('hasty').to(1000);
   const step = steps.find((one) => one.node === 'n3' && didApplyRule(one, 'AE2'));
   expect(formatConditions(step, 'AE2')).toEqual([
     '+ NEWLEADER has not been sent | ',
@@ -56,7 +55,7 @@ it('shows both log positions when a follower is ahead of the elected server', ()
 });
 
 it('shows the responsive server count when a leader steps down', () => {
-  const { steps } = startFlePresetRun('cut-off').to(1500);
+  const { steps } = startPresetRun('cut-off').to(1500);
   const step = steps.find((one) => one.node === 'n5' && didApplyRule(one, 'PI2'));
   expect(formatConditions(step, 'PI2')).toEqual(['+ responsive servers < quorum | 2 < 3']);
   expect(formatConditions(step, 'PI1')).toBeNull();

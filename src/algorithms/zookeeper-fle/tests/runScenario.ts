@@ -8,15 +8,15 @@ import { Trace } from '../../../engine/packedTrace';
 import { buildRunSpec } from '../../../scenario/buildRunSpec';
 import { validateScenario } from '../../../scenario/validateScenario';
 import { algorithm as whole } from '../index';
-import type { FleServerState } from '../protocol/types';
+import type { State } from '../protocol/types';
 import { getAlgorithmPresets } from '../../../scenario/loadAlgorithmPresets';
 
-export interface FleTestRun {
+export interface TestRun {
   readonly kernel: Kernel;
   readonly steps: readonly Step[];
   readonly facts: readonly Fact[];
-  to(ms: number): FleTestRun;
-  state(node: NodeId): FleServerState;
+  to(ms: number): TestRun;
+  state(node: NodeId): State;
   /** Counts the messages sent so far by type, excluding those a server sends to itself. */
   counts(): { readonly [type: string]: number };
   /** Returns the leader that each live node believes in. */
@@ -28,10 +28,7 @@ export interface FleTestRun {
 }
 
 /** Validates a scenario with the strict rules used for shared URLs, then starts a run from it. */
-export function startFleRunFromDocument(
-  document: unknown,
-  algorithm: Algorithm = whole,
-): FleTestRun {
+export function startRunFromDocument(document: unknown, algorithm: Algorithm = whole): TestRun {
   const checked = validateScenario(document, algorithm, 'link');
   if (!checked.ok) throw new Error(JSON.stringify(checked.problems));
   const spec = buildRunSpec(checked.value, algorithm);
@@ -41,7 +38,7 @@ export function startFleRunFromDocument(
   const trace = new Trace(spec.actors.map(({ id }) => id));
   kernel.observe({ trace, facts, reasons: true, onStep: (step) => void steps.push(step) });
   const { view } = kernel;
-  const run: FleTestRun = {
+  const run: TestRun = {
     kernel,
     steps,
     facts,
@@ -51,7 +48,7 @@ export function startFleRunFromDocument(
       }
       return run;
     },
-    state: (node) => view.node(node).state as FleServerState,
+    state: (node) => view.node(node).state as State,
     counts: () => {
       const counts: { [type: string]: number } = {};
       for (const { effects, node } of steps) {
@@ -78,8 +75,8 @@ export function startFleRunFromDocument(
 }
 
 /** Starts a run that defaults to five servers and a constant 10 ms message delay. */
-export function startFleRun(scenario: { readonly [key: string]: unknown }): FleTestRun {
-  return startFleRunFromDocument({
+export function startRun(scenario: { readonly [key: string]: unknown }): TestRun {
+  return startRunFromDocument({
     v: 2,
     algorithm: 'zookeeper-fle',
     nodes: 5,
@@ -89,6 +86,6 @@ export function startFleRun(scenario: { readonly [key: string]: unknown }): FleT
   });
 }
 
-export function startFlePresetRun(id: string): FleTestRun {
-  return startFleRunFromDocument(getAlgorithmPresets(whole).find((one) => one.id === id)?.scenario);
+export function startPresetRun(id: string): TestRun {
+  return startRunFromDocument(getAlgorithmPresets(whole).find((one) => one.id === id)?.scenario);
 }

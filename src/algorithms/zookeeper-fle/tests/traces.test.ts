@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { formatGoldenTrace } from '../../../engine/testing/formatGoldenTrace';
-import { startFleRun } from './runScenario';
+import { startRun } from './runScenario';
 
 const TRACES: readonly (readonly [string, { readonly [key: string]: unknown }, number])[] = [
   [
@@ -47,7 +47,7 @@ const TRACES: readonly (readonly [string, { readonly [key: string]: unknown }, n
 
 describe('golden traces', () => {
   it.each(TRACES)('%s', async (name, scenario, untilMs) => {
-    const run = startFleRun(scenario).to(untilMs);
+    const run = startRun(scenario).to(untilMs);
 
     await expect(formatGoldenTrace(run.steps, run.facts)).toMatchFileSnapshot(`traces/${name}.txt`);
   });

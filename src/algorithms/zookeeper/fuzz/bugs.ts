@@ -6,18 +6,11 @@ import {
   wrapHandlerContexts,
   wrapMessageHandler,
 } from '../../../fuzz/mutation/mutationHelpers';
-import { zooKeeperClientRuleTable } from '../presentation/clientRules';
-import { acceptPacketInSequence } from '../protocol/clientConnection';
-import type {
-  ZnodePacket,
-  ZooKeeperClientMessageContext,
-  ZooKeeperClientState,
-  ZooKeeperParams,
-} from '../protocol/types';
+import { clientRules } from '../presentation/clientRules';
+import { acceptPacket } from '../protocol/clientConnection';
+import type { ClientContext, ClientState, Params, ZnodePacket } from '../protocol/types';
 
-const defineBug = createBugFactory<ZooKeeperClientState, ZooKeeperParams>({
-  table: zooKeeperClientRuleTable,
-});
+const defineBug = createBugFactory<ClientState, Params>({ table: clientRules });
 
 /** Without `careful`, even the correct recipe allows two candidates to act as leader. */
 const SPLIT_BRAIN = {
@@ -27,10 +20,10 @@ const SPLIT_BRAIN = {
 };
 
 const leadsWhenWatchFires = wrapMessageHandler('NodeDeleted', () => (state, message, context) => {
-  const s = castLayerState<ZooKeeperClientState>(state);
+  const s = castLayerState<ClientState>(state);
   const m = message as ZnodePacket;
-  const ctx = context as unknown as ZooKeeperClientMessageContext;
-  if (!acceptPacketInSequence(s, m, ctx) || s.watching !== m.node) return;
+  const ctx = context as unknown as ClientContext;
+  if (!acceptPacket(s, m, ctx) || s.watching !== m.node) return;
   s.watching = null;
   if (s.asked.includes('delete')) return;
   ctx.rule('EL4');
@@ -43,7 +36,7 @@ const leadsWhenWatchFires = wrapMessageHandler('NodeDeleted', () => (state, mess
 const stopsLeadingWhenQueued = wrapMessageHandler(
   'GetChildrenReply',
   (handle) => (state, m, ctx) => {
-    const s = castLayerState<ZooKeeperClientState>(state);
+    const s = castLayerState<ClientState>(state);
     handle(state, m, ctx);
     if (s.target !== null) s.leads = false;
   },

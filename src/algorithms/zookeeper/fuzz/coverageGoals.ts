@@ -4,9 +4,9 @@
  */
 import type { AlgorithmCoverageGoals } from '../../../fuzz/coverage/types';
 import {
+  createDelayedWriteScenario,
   createElectionCrashScenario,
   createUnreliableEnsembleScenario,
-  createDelayedWriteScenario,
 } from './faultExperiments';
 
 export const coverageGoals: AlgorithmCoverageGoals = {

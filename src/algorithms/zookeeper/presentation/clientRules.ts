@@ -1,13 +1,13 @@
 /** Pseudocode and captions for a candidate: its session handling and the election recipe. */
-import type { NodeId, Step, RuleConditionValues } from '../../../engine/protocol';
-import type { TypedRuleTable, RuleCaptionContext } from '../../../sdk/ruleTable';
-import { isZooKeeperServerNode } from '../protocol/effectiveLeader';
-import type { ZooKeeperClientState, GetChildrenReply, ZooKeeperParams } from '../protocol/types';
+import type { NodeId, RuleConditionValues, Step } from '../../../engine/protocol';
+import type { RuleCaptionContext, TypedRuleTable } from '../../../sdk/ruleTable';
+import { listServerNodes } from '../protocol/effectiveLeader';
+import type { ClientState, GetChildrenReply, Params } from '../protocol/types';
 
 const RECIPE = 'ZooKeeper recipes, Leader Election';
 const CLIENT = 'ClientCnxn.java';
 
-type ClientRuleStep = RuleCaptionContext<ZooKeeperClientState, ZooKeeperParams>;
+type ClientRuleStep = RuleCaptionContext<ClientState, Params>;
 
 const toMs = (us: number): number => Math.round(us) / 1000;
 
@@ -35,8 +35,11 @@ function getDisconnectReason({ step, params }: ClientRuleStep): RuleConditionVal
 
 const onReply = { group: 'On ConnectReply', source: CLIENT };
 const onDisconnect = { group: 'On disconnect' };
+const onIdle = { group: 'When idle for 1/3 of the session timeout' };
+const onQueue = { group: 'On GetChildrenReply', source: RECIPE };
+const onExists = { group: 'On ExistsReply', source: RECIPE };
 
-const connecting = {
+export const clientRules: TypedRuleTable<ClientState, Params> = {
   CC0: {
     group: 'On candidate start',
     source: CLIENT,
@@ -64,7 +67,7 @@ const connecting = {
       'silent, no other': '{{node}}’s connection attempt times out, so it will try again.',
     },
     getValues: ({ step: { message, world } }) => {
-      const isOnly = world.ids.filter((id) => isZooKeeperServerNode(world.node(id))).length === 1;
+      const isOnly = listServerNodes(world).length === 1;
       const how = message === null ? 'silent' : 'refused';
       return { how: isOnly ? `${how}, no other` : how };
     },
@@ -125,13 +128,6 @@ const connecting = {
     caption:
       '{{node}} is disconnected and cannot tell whether it is still the leader, so it steps down.',
   },
-} satisfies TypedRuleTable<ZooKeeperClientState, ZooKeeperParams>;
-
-const onIdle = { group: 'When idle for 1/3 of the session timeout' };
-const onQueue = { group: 'On GetChildrenReply', source: RECIPE };
-const onExists = { group: 'On ExistsReply', source: RECIPE };
-
-const queueing = {
   LI2: {
     ...onIdle,
     source: 'added for this simulation',
@@ -258,6 +254,4 @@ const queueing = {
     caption:
       '{{node}}’s znode has been deleted. It sends Create to rejoin at the back of the queue.',
   },
-} satisfies TypedRuleTable<ZooKeeperClientState, ZooKeeperParams>;
-
-export const zooKeeperClientRuleTable = { ...connecting, ...queueing };
+};

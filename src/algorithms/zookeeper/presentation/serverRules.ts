@@ -2,18 +2,18 @@
  * Pseudocode and captions for a ZooKeeper server: client connections, requests and ensemble
  * coordination.
  */
-import type { NodeId, Step, RuleConditionValues } from '../../../engine/protocol';
-import type { TypedRuleTable, RuleCaptionContext } from '../../../sdk/ruleTable';
-import { findMessageRecipient } from './clientRules';
+import type { NodeId, RuleConditionValues, Step } from '../../../engine/protocol';
+import type { RuleCaptionContext, TypedRuleTable } from '../../../sdk/ruleTable';
 import { getLatestDataTree } from '../protocol/dataTree';
-import type { ZooKeeperServerState, ZooKeeperParams } from '../protocol/types';
+import type { Params, ServerState } from '../protocol/types';
+import { findMessageRecipient } from './clientRules';
 
 const SERVER = 'ZooKeeperServer.java';
 const TRACKER = 'SessionTrackerImpl.java, ExpiryQueue.java';
 const LEARNER = 'Learner.java, LearnerHandler.java';
 const PREP = 'PrepRequestProcessor.java';
 
-type ServerRuleStep = RuleCaptionContext<ZooKeeperServerState, ZooKeeperParams>;
+type ServerRuleStep = RuleCaptionContext<ServerState, Params>;
 
 /**
  * Returns the first client that the step accepted or, if `isAccepted` is false, notified of an
@@ -41,10 +41,31 @@ const getServerCountValues = ({ params }: ServerRuleStep): RuleConditionValues =
   servers: params.replicas === 1 ? 'one' : 'several',
 });
 
+function findSessionClient(state: ServerState, session: number): NodeId {
+  return (
+    getLatestDataTree(state).sessions.find((one) => one.session === session)?.client ?? 'a client'
+  );
+}
+
+/** Returns the sessions that the step closed or started closing. */
+function getClosedSessions({ before, after }: ServerRuleStep): readonly number[] {
+  const kept = after.tracked.filter(({ session }) => !after.closing.includes(session));
+  return before.tracked
+    .map(({ session }) => session)
+    .filter(
+      (session) =>
+        !before.closing.includes(session) && !kept.some((one) => one.session === session),
+    );
+}
+
 const onConnect = { group: 'On Connect', source: SERVER };
 const onAdmit = { group: 'To admit a client', source: SERVER };
+const onExists = { group: 'On Exists', source: SERVER };
+const onWrite = { group: 'To write' };
+const onCommitted = { group: 'On commit', source: SERVER };
+const onRoleChange = { group: 'On a role change in the ensemble' };
 
-const connections = {
+export const serverRules: TypedRuleTable<ServerState, Params> = {
   ST1: {
     group: 'On server start',
     source: SERVER,
@@ -126,12 +147,6 @@ const connections = {
     caption: '{{node}} notifies {{client}} that its session has expired.',
     getValues: ({ step }) => ({ client: findConnectReplyRecipient(step, false) }),
   },
-} satisfies TypedRuleTable<ZooKeeperServerState, ZooKeeperParams>;
-
-const onExists = { group: 'On Exists', source: SERVER };
-const onWrite = { group: 'To write' };
-
-const requests = {
   CX1: {
     group: 'On any client packet',
     source: SERVER,
@@ -207,29 +222,6 @@ const requests = {
       '{{node}} drops a stale request, because its session has moved to another connection or expired.',
   },
   WR2: { ...onWrite, source: PREP, do: 'else: propose the write as a transaction' },
-} satisfies TypedRuleTable<ZooKeeperServerState, ZooKeeperParams>;
-
-function findSessionClient(state: ZooKeeperServerState, session: number): NodeId {
-  return (
-    getLatestDataTree(state).sessions.find((one) => one.session === session)?.client ?? 'a client'
-  );
-}
-
-/** Returns the sessions that the step closed or started closing. */
-function getClosedSessions({ before, after }: ServerRuleStep): readonly number[] {
-  const kept = after.tracked.filter(({ session }) => !after.closing.includes(session));
-  return before.tracked
-    .map(({ session }) => session)
-    .filter(
-      (session) =>
-        !before.closing.includes(session) && !kept.some((one) => one.session === session),
-    );
-}
-
-const onCommitted = { group: 'On commit', source: SERVER };
-const onRoleChange = { group: 'On a role change in the ensemble' };
-
-const writing = {
   TX1: { ...onCommitted, do: 'apply the transaction' },
   TX2: {
     ...onCommitted,
@@ -311,6 +303,4 @@ const writing = {
     do: 'close all client connections',
     caption: '{{node}} no longer has an ensemble leader, so it closes all client connections.',
   },
-} satisfies TypedRuleTable<ZooKeeperServerState, ZooKeeperParams>;
-
-export const zooKeeperServerRuleTable = { ...connections, ...requests, ...writing };
+};

@@ -2,40 +2,35 @@
  * The safety and liveness properties of the ZooKeeper recipe, loaded by algorithm ID. They include
  * the FLE properties, applied to the ensemble's own election.
  */
-import type { FleServerState } from '../../zookeeper-fle/protocol/types';
 import type { EmbeddedLayerSpec } from '../../../engine/embeddedView';
-import { adaptPropertiesToEmbeddedLayer } from '../../../properties/embeddedLayerProperties';
-import type { Property } from '../../../properties/types';
-import { properties as ofFle } from '../../zookeeper-fle/properties';
-import {
-  noSplitBrainProperty,
-  readsQueueBeforeLeadingProperty,
-  stepsDownOnSessionLossProperty,
-} from './clientLeadershipProperties';
-import { zooKeeperEventualLeaderProperty } from './liveness';
-import {
-  oneZnodePerSessionProperty,
-  serversAgreeOnQueueProperty,
-  notifiesOnlySuccessorProperty,
-  fencingTokensIncreaseProperty,
-} from './serverSafety';
 import { checkPropertyOnlyIf } from '../../../properties/conditionalProperties';
-import type { ZooKeeperParams } from '../protocol/types';
+import { adaptPropertiesToEmbeddedLayer } from '../../../properties/embeddedLayerProperties';
+import { properties as fleProperties } from '../../zookeeper-fle/properties';
+import type { State as FleState } from '../../zookeeper-fle/protocol/types';
+import type { Params } from '../protocol/types';
+import { noSplitBrain, readsQueueBeforeLeading, stepsDownOnSessionLoss } from './clientSafety';
+import { eventualLeader } from './liveness';
+import {
+  fencingTokensIncrease,
+  notifiesOnlySuccessor,
+  oneZnodePerSession,
+  serversAgreeOnQueue,
+} from './serverSafety';
 
-/** Describes how the FLE layer is embedded in the servers of an ensemble. */
+/** Repeats the spec in `embedFle`, because a checker shares no code with the handlers. */
 const FLE_EMBEDDING: EmbeddedLayerSpec = {
   kind: 'replica',
   part: 'fle',
   place: 1,
   asked: ['RQ1'],
   roleOf: (state) => {
-    const { state: serverState, zab } = state as FleServerState;
+    const { state: serverState, zab } = state as FleState;
     if (serverState === 'LOOKING') return 'looking';
     if (serverState === 'LEADING') return zab === 'BROADCAST' ? 'leading' : 'elected';
     return zab === 'BROADCAST' ? 'following' : 'joining';
   },
   beliefOf: (state) => {
-    const s = state as FleServerState;
+    const s = state as FleState;
     const { leader } = s.vote;
     if (s.state === 'LEADING' && s.zab === 'BROADCAST') return { leader, attempt: s.epoch };
     return s.state === 'FOLLOWING' && s.synced
@@ -44,17 +39,17 @@ const FLE_EMBEDDING: EmbeddedLayerSpec = {
   },
 };
 
-export const properties: readonly Property[] = [
-  serversAgreeOnQueueProperty,
-  readsQueueBeforeLeadingProperty,
-  stepsDownOnSessionLossProperty,
-  notifiesOnlySuccessorProperty,
-  oneZnodePerSessionProperty,
-  fencingTokensIncreaseProperty,
-  zooKeeperEventualLeaderProperty,
-  noSplitBrainProperty,
+export const properties = [
+  serversAgreeOnQueue,
+  readsQueueBeforeLeading,
+  stepsDownOnSessionLoss,
+  notifiesOnlySuccessor,
+  oneZnodePerSession,
+  fencingTokensIncrease,
+  eventualLeader,
+  noSplitBrain,
   // A standalone server holds no election.
-  ...adaptPropertiesToEmbeddedLayer(ofFle, FLE_EMBEDDING).map((property) =>
-    checkPropertyOnlyIf(({ params }) => (params as ZooKeeperParams).replicas > 1, property),
+  ...adaptPropertiesToEmbeddedLayer(fleProperties, FLE_EMBEDDING).map((property) =>
+    checkPropertyOnlyIf(({ params }) => (params as Params).replicas > 1, property),
   ),
 ];

@@ -1,11 +1,11 @@
 /**
  * Property Z7 (liveness): while ZooKeeper is available, a leader is elected within a bounded time.
  */
-import type { ZooKeeperParams } from '../protocol/types';
 import type { NodeId, WorldView } from '../../../engine/protocol';
 import { formatClause } from '../../../lib/nodeNames';
 import { createFailoverProperty } from '../../../properties/election/failoverProperty';
-import type { FaultStats, Property } from '../../../properties/types';
+import type { FaultStats } from '../../../properties/types';
+import type { Params } from '../protocol/types';
 import { getServerIds } from './stateAccessors';
 
 /**
@@ -46,10 +46,7 @@ function findConnectivityProblem(world: WorldView, candidates: readonly NodeId[]
  * Returns the violated assumption about message, disk or clock speed, or an empty string if all
  * hold.
  */
-function findTimingProblem(
-  { silenceUs, tickUs, idleUs }: ZooKeeperParams,
-  faultStats: FaultStats,
-): string {
+function findTimingProblem({ silenceUs, tickUs, idleUs }: Params, faultStats: FaultStats): string {
   const tripUs = faultStats.delayUsMax + faultStats.writeUsMax;
   if (12 * tripUs > Math.min(silenceUs, idleUs, tickUs))
     return 'message delays are too long for the session timeout';
@@ -57,7 +54,7 @@ function findTimingProblem(
   return '';
 }
 
-export const zooKeeperEventualLeaderProperty: Property = createFailoverProperty<ZooKeeperParams>({
+export const eventualLeader = createFailoverProperty<Params>({
   id: 'Z7',
   claim: 'After a fault, a new leader is elected once the old sessions have expired.',
   assumes:

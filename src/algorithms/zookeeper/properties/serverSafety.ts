@@ -2,27 +2,31 @@
  * Server properties: all servers agree on the queue (Z1), a session has at most one znode (Z5),
  * fencing tokens increase (Z6), and deleting a znode notifies only its successor (Z4).
  */
-import type { DataTree } from '../protocol/types';
 import type { Step } from '../../../engine/protocol';
 import { formatClause } from '../../../lib/nodeNames';
-import {
-  createViolation,
-  createRewindableValue,
-  createRewindableMap,
-  createStatefulChecker,
-} from '../../../properties/rewindableState';
-import type { Violation, FaultStats, Property } from '../../../properties/types';
-import {
-  DURABLE_DISK_ASSUMPTION_TEXT,
-  findLowestZnode,
-  describeDiskWipe,
-  getDeletedZnodes,
-  getZooKeeperParams,
-  getZooKeeperServerTransition,
-  getServerIds,
-  getZooKeeperClientState,
-} from './stateAccessors';
+import { defineProperty } from '../../../properties/defineProperty';
 import { describeLongestPause } from '../../../properties/describeFaults';
+import { createRewindableMap, createRewindableValue } from '../../../properties/rewindableState';
+import type { FaultStats } from '../../../properties/types';
+import type { ClientState, DataTree, Params } from '../protocol/types';
+import {
+  describeDiskWipe,
+  findLowestZnode,
+  getServerIds,
+  getServerTransition,
+} from './stateAccessors';
+
+const ASSUMES_DURABLE_DISKS = {
+  assumes: 'No disk is wiped, so everything ZooKeeper has written survives a crash.',
+  unless: describeDiskWipe,
+};
+
+/** Returns the new tree of a server that changed it in this step, otherwise null. */
+function getChangedTree(step: Step): DataTree | null {
+  const transition = getServerTransition(step);
+  if (transition === null || transition.before.tree === transition.after.tree) return null;
+  return transition.after.tree;
+}
 
 /** Returns the first inconsistency within a queue, or an empty string if it is valid. */
 function findQueueProblem({ nodes, sessions, counter }: DataTree): string {
@@ -44,84 +48,64 @@ function formatQueue({ nodes }: DataTree): string {
   return nodes.map(({ node, owner, czxid }) => `${node}:${owner}:${czxid}`).join(' ');
 }
 
-export const serversAgreeOnQueueProperty: Property = {
+export const serversAgreeOnQueue = defineProperty({
   id: 'Z1',
-  kind: 'MUST',
   claim: 'Servers that have applied the same number of transactions have the same queue.',
-  assumes: DURABLE_DISK_ASSUMPTION_TEXT,
-  unless: describeDiskWipe,
+  ...ASSUMES_DURABLE_DISKS,
   source: 'ZooKeeper, Programmer’s Guide: ephemeral and sequence nodes',
-  start: () => {
-    const queues = createRewindableMap<number, string>();
-    return createStatefulChecker([queues], {
-      see: (step): Violation | null => {
-        const transition = getZooKeeperServerTransition(step);
-        if (transition === null || transition.before.tree === transition.after.tree) return null;
-        const { node, after } = transition;
-        const problem = findQueueProblem(after.tree);
-        if (problem !== '') return createViolation(step, `On ${node}, ${problem}`, [node]);
-        const { zxid } = after.tree;
-        const queue = formatQueue(after.tree);
-        const known = queues.get(zxid);
-        if (known === undefined) queues.set(zxid, queue);
-        if (known === undefined || known === queue) return null;
-        const why = formatClause`After ${zxid} transactions, ${node} has the queue (${queue}), but another server had (${known})`;
-        return createViolation(step, why, [node]);
-      },
-    });
+  memory: () => ({ queues: createRewindableMap<number, string>() }),
+  holds(step, { queues }) {
+    const tree = getChangedTree(step);
+    if (tree === null) return true;
+    const problem = findQueueProblem(tree);
+    if (problem !== '') return `On ${step.node}, ${problem}`;
+    const { zxid } = tree;
+    const queue = formatQueue(tree);
+    const known = queues.get(zxid);
+    if (known === undefined) queues.set(zxid, queue);
+    if (known === undefined || known === queue) return true;
+    return formatClause`After ${zxid} transactions, ${String(step.node)} has the queue (${queue}), but another server had (${known})`;
   },
-};
+});
 
-export const oneZnodePerSessionProperty: Property = {
+export const oneZnodePerSession = defineProperty({
   id: 'Z5',
-  kind: 'MUST',
   isInternal: true,
   claim: 'A session never owns more than one znode in the queue.',
-  assumes: '',
   source: 'ZooKeeper recipes, recoverable errors and the GUID',
-  start: () =>
-    createStatefulChecker([], {
-      see: (step) => {
-        const transition = getZooKeeperServerTransition(step);
-        if (transition === null || transition.before.tree === transition.after.tree) return null;
-        const { nodes } = transition.after.tree;
-        for (const [place, { session, node, owner }] of nodes.entries()) {
-          const other = nodes.findIndex((one) => one.session === session);
-          if (other === place) continue;
-          const why = formatClause`${owner}’s session ${session} owns both znode ${nodes[other]?.node ?? ''} and znode ${node}`;
-          return createViolation(step, why, [owner]);
-        }
-        return null;
-      },
-    }),
-};
+  holds(step) {
+    const tree = getChangedTree(step);
+    if (tree === null) return true;
+    const { nodes } = tree;
+    for (const [place, { session, node, owner }] of nodes.entries()) {
+      const other = nodes.findIndex((one) => one.session === session);
+      if (other === place) continue;
+      const why = formatClause`${owner}’s session ${session} owns both znode ${nodes[other]?.node ?? ''} and znode ${node}`;
+      return { why, nodes: [owner] };
+    }
+    return true;
+  },
+});
 
-export const fencingTokensIncreaseProperty: Property = {
+export const fencingTokensIncrease = defineProperty({
   id: 'Z6',
-  kind: 'MUST',
   claim:
     'Each new leader has a higher fencing token (czxid), so a resource can reject a stale leader.',
-  assumes: DURABLE_DISK_ASSUMPTION_TEXT,
-  unless: describeDiskWipe,
+  ...ASSUMES_DURABLE_DISKS,
   source: 'ZooKeeper, Programmer’s Guide: czxid; fencing',
-  start: () => {
-    const newest = createRewindableValue<readonly [zxid: number, token: number]>([0, 0]);
-    return createStatefulChecker([newest], {
-      see: (step) => {
-        const transition = getZooKeeperServerTransition(step);
-        if (transition === null || transition.before.tree === transition.after.tree) return null;
-        const { tree } = transition.after;
-        const first = findLowestZnode(tree);
-        const [zxid, token] = newest.now;
-        if (first === null || tree.zxid < zxid) return null;
-        newest.now = [tree.zxid, Math.max(token, first.czxid)];
-        if (first.czxid >= token) return null;
-        const why = formatClause`${first.owner} is first in the queue with token ${first.czxid}, which is lower than the earlier token ${token}`;
-        return createViolation(step, why, [first.owner]);
-      },
-    });
+  memory: () => ({ newest: createRewindableValue<readonly [zxid: number, token: number]>([0, 0]) }),
+  holds(step, { newest }) {
+    const tree = getChangedTree(step);
+    if (tree === null) return true;
+    const first = findLowestZnode(tree.nodes);
+    const [zxid, token] = newest.now;
+    if (first === null || tree.zxid < zxid) return true;
+    newest.now = [tree.zxid, Math.max(token, first.czxid)];
+    if (first.czxid >= token) return true;
+    const why = formatClause`${first.owner} is first in the queue with token ${first.czxid}, which is lower than the earlier token ${token}`;
+    return { why, nodes: [first.owner] };
   },
-};
+});
 
 /** Returns the clients that this step notifies about the deletion of a znode they are watching. */
 function findNotifiedWatchers(step: Step, node: number): readonly string[] {
@@ -129,7 +113,7 @@ function findNotifiedWatchers(step: Step, node: number): readonly string[] {
   for (const effect of step.effects) {
     if (effect.do !== 'send' || effect.message.type !== 'NodeDeleted') continue;
     if (effect.message['node'] !== node) continue;
-    if (getZooKeeperClientState(step.world, effect.to).watching !== node) continue;
+    if ((step.world.node(effect.to).state as ClientState).watching !== node) continue;
     if (!found.includes(effect.to)) found.push(effect.to);
   }
   return found;
@@ -145,7 +129,7 @@ function findViolatedAssumption(faultStats: FaultStats): string {
   return '';
 }
 
-export const notifiesOnlySuccessorProperty: Property = {
+export const notifiesOnlySuccessor = defineProperty({
   id: 'Z4',
   kind: 'IF',
   isInternal: true,
@@ -153,29 +137,20 @@ export const notifiesOnlySuccessorProperty: Property = {
     'Deleting a znode notifies only the next candidate in the queue. In the herd variant, every watcher is notified.',
   assumes: 'There is a single server, and neither the server nor any connection fails.',
   source: 'ZooKeeper recipes, Leader Election: the herd effect',
-  start: () =>
-    createStatefulChecker([], {
-      see: (step) => {
-        const transition = getZooKeeperServerTransition(step);
-        if (transition === null || getServerIds(step.world).length > 1) return null;
-        const isHerd = getZooKeeperParams(step).variant === 'herd';
-        for (const { node, owner } of getDeletedZnodes(
-          transition.before.tree,
-          transition.after.tree,
-        )) {
-          const notified = findNotifiedWatchers(step, node);
-          if (isHerd || notified.length <= 1) continue;
-          return createViolation(
-            step,
-            formatClause`Deleting ${owner}’s znode ${node} notified several candidates (${notified.join(', ')})`,
-            notified,
-          );
-        }
-        return null;
-      },
-      assumed: (faultStats) => {
-        const why = findViolatedAssumption(faultStats);
-        return { held: why === '', why };
-      },
-    }),
-};
+  holds(step) {
+    const transition = getServerTransition(step);
+    if (transition === null || getServerIds(step.world).length > 1) return true;
+    const { before, after } = transition;
+    if ((step.params as Params).variant === 'herd' || before.tree.nodes === after.tree.nodes)
+      return true;
+    for (const { node, owner } of before.tree.nodes) {
+      if (after.tree.nodes.some((one) => one.node === node)) continue;
+      const notified = findNotifiedWatchers(step, node);
+      if (notified.length <= 1) continue;
+      const why = formatClause`Deleting ${owner}’s znode ${node} notified several candidates (${notified.join(', ')})`;
+      return { why, nodes: notified };
+    }
+    return true;
+  },
+  findUnmetAssumption: (_memory, faultStats) => findViolatedAssumption(faultStats),
+});

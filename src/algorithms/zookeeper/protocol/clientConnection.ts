@@ -3,24 +3,15 @@
  * and disconnecting. Source: ClientCnxn.java.
  */
 import type { NodeId } from '../../../engine/protocol';
-import type {
-  PendingRequestKind,
-  ZooKeeperClientContext,
-  ZooKeeperClientMessageContext,
-  ZooKeeperClientState,
-  SequencedPacket,
-} from './types';
+import type { ClientContext, ClientState, Packet, PacketBody, RequestKind } from './types';
 
 /** Returns the ZooKeeper servers in node order. */
-export function getServerIds({ of }: ZooKeeperClientContext): readonly NodeId[] {
+export function getServerIds({ of }: ClientContext): readonly NodeId[] {
   return [...of('server'), ...of('replica')];
 }
 
 /** Sends Connect to open a new session or resume the current one. */
-export function connectToZooKeeperServer(
-  s: ZooKeeperClientState,
-  ctx: ZooKeeperClientContext,
-): void {
+export function connect(s: ClientState, ctx: ClientContext): void {
   ctx.rule('CC1');
   const servers = getServerIds(ctx);
   s.server = servers[s.at % Math.max(1, servers.length)] ?? '';
@@ -34,13 +25,13 @@ export function connectToZooKeeperServer(
 }
 
 /** Waits for a random delay before trying the next server. */
-export function scheduleReconnect(s: ZooKeeperClientState, ctx: ZooKeeperClientContext): void {
+export function scheduleReconnect(s: ClientState, ctx: ClientContext): void {
   s.link = 'apart';
   ctx.setTimer('reconnect', ctx.random.between(0, ctx.params.reconnectUs));
 }
 
 /** Clears the pending requests, watch and timers of the current connection. */
-export function clearConnectionState(s: ZooKeeperClientState, ctx: ZooKeeperClientContext): void {
+export function clearConnectionState(s: ClientState, ctx: ClientContext): void {
   s.asked = [];
   s.target = null;
   s.watching = null;
@@ -51,11 +42,7 @@ export function clearConnectionState(s: ZooKeeperClientState, ctx: ZooKeeperClie
  * Drops the connection, although the session may still be alive. If the `careful` parameter is on,
  * a leader also steps down.
  */
-export function disconnectFromZooKeeperServer(
-  s: ZooKeeperClientState,
-  reason: string,
-  ctx: ZooKeeperClientContext,
-): void {
+export function disconnect(s: ClientState, reason: string, ctx: ClientContext): void {
   ctx.rule('CC5');
   clearConnectionState(s, ctx);
   ctx.setTimer('expiry', Math.max(0, s.heardUs + ctx.params.expiryUs - ctx.now));
@@ -74,12 +61,12 @@ export function disconnectFromZooKeeperServer(
  * Records that a message arrived from the server, which restarts both the read timeout and the
  * session timeout.
  */
-export function resetReadTimeout(s: ZooKeeperClientState, ctx: ZooKeeperClientContext): void {
+export function resetReadTimeout(s: ClientState, ctx: ClientContext): void {
   s.heardUs = ctx.now;
   ctx.setTimer('silence', ctx.params.silenceUs);
 }
 
-function isFromCurrentConnection(s: ZooKeeperClientState, m: SequencedPacket): boolean {
+function isFromCurrentConnection(s: ClientState, m: Packet): boolean {
   return s.link === 'connected' && s.conn === m.conn;
 }
 
@@ -87,14 +74,10 @@ function isFromCurrentConnection(s: ZooKeeperClientState, m: SequencedPacket): b
  * Accepts the next packet in sequence. Returns false for a packet from another connection, or after
  * a gap, which also disconnects the client.
  */
-export function acceptPacketInSequence(
-  s: ZooKeeperClientState,
-  m: SequencedPacket,
-  ctx: ZooKeeperClientMessageContext,
-): boolean {
+export function acceptPacket(s: ClientState, m: Packet, ctx: ClientContext): boolean {
   if (!isFromCurrentConnection(s, m)) return false;
   if (m.at !== s.inAt + 1) {
-    disconnectFromZooKeeperServer(s, 'gap', ctx);
+    disconnect(s, 'gap', ctx);
     return false;
   }
   s.inAt = m.at;
@@ -104,9 +87,9 @@ export function acceptPacketInSequence(
 
 /** Removes an answered request from the pending list. */
 export function removePendingRequest(
-  s: ZooKeeperClientState,
-  request: PendingRequestKind,
-  ctx: ZooKeeperClientContext,
+  s: ClientState,
+  request: RequestKind,
+  ctx: ClientContext,
 ): void {
   const index = s.asked.indexOf(request);
   if (index < 0) return;
@@ -114,14 +97,8 @@ export function removePendingRequest(
   if (s.asked.length === 0) ctx.cancelTimer('reply');
 }
 
-type PacketBody = { readonly type: string; readonly [field: string]: unknown };
-
 /** Sends a message to the server with the next sequence number, and restarts the ping timer. */
-export function sendPacketToServer(
-  s: ZooKeeperClientState,
-  message: PacketBody,
-  ctx: ZooKeeperClientContext,
-): void {
+export function sendPacket(s: ClientState, message: PacketBody, ctx: ClientContext): void {
   s.outAt += 1;
   ctx.setTimer('idle', ctx.params.idleUs);
   const packet = { ...message, conn: s.conn, at: s.outAt };
@@ -129,21 +106,13 @@ export function sendPacketToServer(
 }
 
 /** Sends a packet that expects a reply, and starts the request timer. */
-export function sendZooKeeperRequest(
-  s: ZooKeeperClientState,
-  request: PendingRequestKind,
+export function sendRequest(
+  s: ClientState,
+  request: RequestKind,
   message: PacketBody,
-  ctx: ZooKeeperClientContext,
+  ctx: ClientContext,
 ): void {
   s.asked = [...s.asked, request];
   ctx.setTimer('reply', ctx.params.silenceUs);
-  sendPacketToServer(s, message, ctx);
-}
-
-/**
- * True if the candidate is waiting in the queue with no pending request, so it polls for the leader
- * instead of pinging.
- */
-export function shouldPollElectionQueue({ node, leads, asked }: ZooKeeperClientState): boolean {
-  return node !== null && !leads && asked.length === 0;
+  sendPacket(s, message, ctx);
 }

@@ -2,7 +2,7 @@
  * Pure functions on ZooKeeper's data tree. Servers that apply the same transactions have the same
  * tree.
  */
-import type { Znode, ZooKeeperServerState, DataTree, DataTreeTransaction } from './types';
+import type { DataTree, ServerState, Transaction, Znode } from './types';
 
 export const EMPTY_DATA_TREE: DataTree = { zxid: 0, counter: 0, sessions: [], nodes: [] };
 
@@ -18,7 +18,7 @@ export function findZnode({ nodes }: DataTree, node: number): Znode | undefined 
  * Returns the tree after a transaction. The zxid advances even if the transaction's session or
  * znode does not exist.
  */
-export function applyTransaction(tree: DataTree, txn: DataTreeTransaction): DataTree {
+export function applyTransaction(tree: DataTree, txn: Transaction): DataTree {
   const zxid = tree.zxid + 1;
   const { sessions, nodes, counter } = tree;
   switch (txn.op) {
@@ -49,6 +49,6 @@ export function getDeletedZnodes(before: DataTree, after: DataTree): readonly Zn
 }
 
 /** Returns the server's on-disk or in-memory tree, whichever is newer. */
-export function getLatestDataTree({ tree, stable }: ZooKeeperServerState): DataTree {
+export function getLatestDataTree({ tree, stable }: ServerState): DataTree {
   return stable.tree !== null && stable.tree.zxid > tree.zxid ? stable.tree : tree;
 }

@@ -4,10 +4,13 @@
  */
 import type { NodeId, NodeView, WorldView } from '../../../engine/protocol';
 import { getLatestDataTree } from './dataTree';
-import type { ZooKeeperServerState, DataTree } from './types';
+import { isLeading } from './sessionTracker';
+import type { DataTree, ServerState } from './types';
 
-export const isZooKeeperServerNode = ({ kind }: NodeView): boolean =>
-  kind === 'server' || kind === 'replica';
+/** Returns the standalone server or the members of the ensemble, in node order. */
+export function listServerNodes(world: WorldView): readonly NodeView[] {
+  return world.ids.map(world.node).filter(({ kind }) => kind === 'server' || kind === 'replica');
+}
 
 /**
  * Returns the tree of the server that has applied the most transactions, or null if there is no
@@ -15,10 +18,8 @@ export const isZooKeeperServerNode = ({ kind }: NodeView): boolean =>
  */
 export function findNewestDataTree(world: WorldView): DataTree | null {
   let newest: DataTree | null = null;
-  for (const id of world.ids) {
-    const node = world.node(id);
-    if (!isZooKeeperServerNode(node)) continue;
-    const tree = getLatestDataTree(node.state as ZooKeeperServerState);
+  for (const { state } of listServerNodes(world)) {
+    const tree = getLatestDataTree(state as ServerState);
     if (newest === null || tree.zxid > newest.zxid) newest = tree;
   }
   return newest;
@@ -41,12 +42,10 @@ export function findLowestZnodeOwner(
  */
 export function findEnsembleLeader(world: WorldView): NodeId | null {
   let best: { readonly id: NodeId; readonly epoch: number } | null = null;
-  for (const id of world.ids) {
-    const node = world.node(id);
-    if (!isZooKeeperServerNode(node) || !node.up) continue;
-    const { role, epoch } = node.state as ZooKeeperServerState;
-    const isLeading = role === 'leading' || role === 'serving';
-    if (isLeading && (best === null || epoch > best.epoch)) best = { id, epoch };
+  for (const { id, up, state } of listServerNodes(world)) {
+    const s = state as ServerState;
+    if (up && isLeading(s) && (best === null || s.epoch > best.epoch))
+      best = { id, epoch: s.epoch };
   }
   return best?.id ?? null;
 }

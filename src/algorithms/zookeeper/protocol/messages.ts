@@ -10,7 +10,7 @@ const PACKET_FIELDS = { conn: 'int', at: 'int' } as const;
 /** A packet that identifies a znode by its sequence number. */
 const ZNODE_PACKET_FIELDS = { ...PACKET_FIELDS, node: 'int' } as const;
 
-export const ZOOKEEPER_REQUEST_SCHEMAS = {
+export const REQUESTS = {
   /** Sent by the host of a crashed process to close that process's connections. */
   Gone: {},
   Connect: { conn: 'int', session: intOrNull },
@@ -21,7 +21,7 @@ export const ZOOKEEPER_REQUEST_SCHEMAS = {
   Ping: PACKET_FIELDS,
 } as const;
 
-export const ZOOKEEPER_REPLY_SCHEMAS = {
+export const REPLIES = {
   Gone: {},
   /**
    * `session` is null if the requested session has expired. `timeout` is the session timeout in
@@ -40,7 +40,7 @@ export const ZOOKEEPER_REPLY_SCHEMAS = {
   NodeDeleted: ZNODE_PACKET_FIELDS,
 } as const;
 
-export const ZOOKEEPER_INTER_SERVER_SCHEMAS = {
+export const BETWEEN_SERVERS = {
   /**
    * A client write forwarded to the ensemble leader. `at` is the client's packet number, or 0 when
    * opening a session. `number` is the GUID for a create or the znode for a delete.
@@ -63,9 +63,7 @@ export const ZOOKEEPER_INTER_SERVER_SCHEMAS = {
  * The messages that count toward the cost of an election. A `GetChildren` that a waiting candidate
  * sends in place of a ping does not count.
  */
-export const ZOOKEEPER_ELECTION_MESSAGES: ElectionMessages<
-  keyof typeof ZOOKEEPER_REQUEST_SCHEMAS | keyof typeof ZOOKEEPER_REPLY_SCHEMAS
-> = {
+export const electionMessages: ElectionMessages<keyof (typeof REQUESTS & typeof REPLIES)> = {
   Create: 'always',
   CreateReply: 'always',
   GetChildren: (_message, { after }) =>

@@ -1,85 +1,59 @@
-/** Parameter definitions for the ZooKeeper recipe and their conversion for the handlers. */
-import type { NonCandidateNode, Json, ParamSpec, Micros } from '../../../engine/protocol';
-import type { ZooKeeperParams } from './types';
+/** The parameters of the ZooKeeper recipe. Durations are measured on each node's own clock. */
+import type { Micros, ScenarioParams } from '../../../engine/protocol';
+import { numberNodes } from '../../../sdk/nodeKinds';
+import type { NodeList } from '../../../sdk/nodeKinds';
+import type { DerivedParams, ParamDefinitions, ResolvedParams } from '../../../sdk/params';
+import type { Params as FleParams } from '../../zookeeper-fle/protocol/types';
 
-/** Four hours, the longest duration a scenario may specify. */
-const MAX_DURATION_MS = 14_400_000;
 /** Larger ensembles are not used in practice, because each additional server slows down writes. */
 const REPLICAS_MAX = 7;
 
-export const zooKeeperParamSpecs: readonly ParamSpec[] = [
-  {
-    name: 'sessionTimeoutMs',
-    unit: 'ms',
-    shape: 'number',
+export const params = {
+  sessionTimeoutMs: {
     default: 600,
-    min: 0.001,
-    max: MAX_DURATION_MS,
+    label: 'Session timeout',
+    help: 'How long ZooKeeper keeps a session alive without hearing from its client. The server limits this value to between 2 and 20 ticks.',
     source: 'one tenth of Kafka’s former default of 6 s; ZooKeeper 3.9.3 allows 2 to 20 ticks',
-    help: 'param.sessionTimeoutMs',
   },
-  {
-    name: 'tickMs',
-    advanced: true,
-    unit: 'ms',
-    shape: 'number',
+  tickMs: {
     default: 200,
-    min: 0.001,
-    max: MAX_DURATION_MS,
+    advanced: true,
+    label: 'Tick length',
+    help: 'ZooKeeper’s basic unit of time (tickTime). Sessions expire on tick boundaries, and the ensemble’s own timeouts are measured in ticks.',
     source:
       'one tenth of tickTime in ZooKeeper 3.9.3’s zoo_sample.cfg, as in the ZooKeeper FLE simulation',
-    help: 'param.tickMs',
   },
-  {
-    name: 'careful',
-    perNode: true,
-    unit: 'flag',
-    shape: 'flag',
+  careful: {
     default: false,
+    perNode: true,
+    label: 'Step down when disconnected',
+    help: 'When on, a leader that loses its connection stops acting as leader until it reconnects, as the ZooKeeper documentation recommends. When off, it keeps acting as leader until its session expires, which is the client library’s default.',
     source:
       'off matches the ZooKeeper 3.9.3 client library; on follows its documentation (recipes, error handling)',
-    help: 'param.careful',
   },
-  {
-    name: 'wallClock',
-    advanced: true,
-    unit: 'flag',
-    shape: 'flag',
+  wallClock: {
     default: false,
+    advanced: true,
+    label: 'Expire sessions by the wall clock',
+    help: 'When on, session expiry uses the server’s wall clock, which can jump, as in older ZooKeeper versions. When off, it uses a monotonic clock.',
     source:
       'on matches ZooKeeper before 3.5.1 (ZOOKEEPER-1366); later versions of ExpiryQueue.java use a monotonic clock',
-    help: 'param.wallClock',
   },
-  {
-    name: 'replicas',
-    unit: 'count',
-    shape: 'number',
+  replicas: {
     default: 1,
     min: 1,
     max: REPLICAS_MAX,
     typical: 3,
+    label: 'Number of servers',
+    help: 'The number of servers in the ensemble. With two or more, the servers elect an ensemble leader.',
     source: 'one server for simplicity; real ensembles have 3 or 5',
-    help: 'param.replicas',
   },
-];
+} as const satisfies ParamDefinitions;
 
-/** Returns the number of servers, or 1 if the unvalidated parameter is out of range. */
-function getReplicaCount(given: { readonly [name: string]: Json }): number {
-  const count = Number(given['replicas']);
-  return Number.isSafeInteger(count) && count >= 1 && count <= REPLICAS_MAX ? count : 1;
-}
-
-/**
- * Creates the servers s1, s2 and so on. They run their own election only if there is more than one.
- */
-export function createZooKeeperServerNodes(given: {
-  readonly [name: string]: Json;
-}): readonly NonCandidateNode[] {
-  const count = getReplicaCount(given);
-  const kind = count === 1 ? 'server' : 'replica';
-  return Array.from({ length: count }, (_, index) => ({
-    id: `s${index + 1}`,
-    kind,
+/** Lists the servers s1, s2 and so on. A count that is out of range gives one server. */
+export function listServers(given: ScenarioParams): ReturnType<NodeList> {
+  return numberNodes('s', given['replicas'], REPLICAS_MAX, 1).map((id, index) => ({
+    id,
     priority: index + 1,
   }));
 }
@@ -89,12 +63,18 @@ export function negotiateSessionTimeout(requestedUs: Micros, tickUs: Micros): Mi
   return Math.max(2 * tickUs, Math.min(requestedUs, 20 * tickUs));
 }
 
-/** Timeouts of the embedded election that do not scale with `tickMs`. */
-const FIXED_FLE_TIMEOUTS = {
-  finalizeWaitUs: 200_000,
-  resendUs: 200_000,
-  connectUs: 100_000,
-} as const;
+/** Returns the timeouts of the ensemble's own election. The first three do not scale with the tick. */
+function deriveEnsembleParams(tickUs: Micros): FleParams {
+  return {
+    finalizeWaitUs: 200_000,
+    resendUs: 200_000,
+    connectUs: 100_000,
+    pingEveryUs: Math.max(1, Math.floor(tickUs / 2)),
+    initLimitUs: 10 * tickUs,
+    syncLimitUs: 5 * tickUs,
+  };
+}
+
 const RECONNECT_US = 100_000;
 /**
  * A client pings at least this often, however long its session timeout is. Source:
@@ -102,31 +82,26 @@ const RECONNECT_US = 100_000;
  */
 const MAX_PING_INTERVAL_US = 10_000_000;
 
-/**
- * Converts the parameters to microseconds and derives the other timeouts, once at the start of a
- * run.
- */
-export function resolveZooKeeperParams(given: { readonly [name: string]: Json }): ZooKeeperParams {
-  const tickUs = Math.round(Number(given['tickMs']) * 1000);
-  const requestedUs = Math.round(Number(given['sessionTimeoutMs']) * 1000);
-  const sessionTimeoutUs = negotiateSessionTimeout(requestedUs, tickUs);
-  const replicas = getReplicaCount(given);
+export function deriveParams(resolved: ResolvedParams<typeof params>, given: ScenarioParams) {
+  const sessionTimeoutUs = negotiateSessionTimeout(resolved.sessionTimeoutUs, resolved.tickUs);
+  const replicas = listServers(given).length;
   const silenceUs = Math.max(1, Math.floor((2 * sessionTimeoutUs) / 3));
   return {
-    variant: given['variant'] === 'herd' ? 'herd' : 'successor',
+    variant: given['variant'] === 'herd' ? ('herd' as const) : ('successor' as const),
     sessionTimeoutUs,
-    tickUs,
-    careful: given['careful'] === true,
-    wallClock: given['wallClock'] === true,
     replicas,
+    /** The read timeout after which a client disconnects. */
     silenceUs,
+    /** A client treats its session as expired after hearing from no server for this long. */
     expiryUs: Math.floor((4 * sessionTimeoutUs) / 3),
+    /** The idle time after which a client pings. */
     idleUs: Math.min(MAX_PING_INTERVAL_US, Math.max(1, Math.floor(silenceUs / 2))),
+    /** The timeout for one connection attempt. */
     connectWaitUs: Math.max(1, Math.floor(sessionTimeoutUs / replicas)),
+    /** The maximum delay before a client tries the next server. */
     reconnectUs: Math.min(RECONNECT_US, Math.floor(sessionTimeoutUs / 6)),
-    ...FIXED_FLE_TIMEOUTS,
-    pingEveryUs: Math.max(1, Math.floor(tickUs / 2)),
-    initLimitUs: 10 * tickUs,
-    syncLimitUs: 5 * tickUs,
+    ...deriveEnsembleParams(resolved.tickUs),
   };
 }
+
+export type Params = DerivedParams<typeof params, typeof deriveParams>;

@@ -3,52 +3,35 @@
  * A session expires on a tick boundary, strictly after its timeout and at most one tick later.
  * Source: SessionTrackerImpl, ExpiryQueue.
  */
-import type { NodeId, Micros } from '../../../engine/protocol';
-import type {
-  ZooKeeperServerContext,
-  ZooKeeperServerState,
-  TrackedSession,
-  DataTreeTransaction,
-  ZooKeeperParams,
-} from './types';
+import type { Micros, NodeId } from '../../../engine/protocol';
+import type { Params, ServerContext, ServerState, TrackedSession, Transaction } from './types';
 
-/** True for the ensemble leader or a standalone server. */
-export function isEnsembleLeaderOrStandalone({ role }: ZooKeeperServerState): boolean {
+/** True for the ensemble leader. A standalone server leads itself. */
+export function isLeading({ role }: ServerState): boolean {
   return role === 'serving' || role === 'leading';
 }
 
 /** True if the server accepts client connections. */
-export function isServingClients(s: ZooKeeperServerState): boolean {
-  return isEnsembleLeaderOrStandalone(s) || s.role === 'following';
+export function isServingClients(s: ServerState): boolean {
+  return isLeading(s) || s.role === 'following';
 }
 
 /**
  * Returns the expiry time of a session that is active at `nowUs`: the first tick strictly after its
  * timeout.
  */
-export function computeSessionExpiry(
-  nowUs: Micros,
-  bornUs: Micros,
-  params: ZooKeeperParams,
-): Micros {
+export function computeSessionExpiry(nowUs: Micros, bornUs: Micros, params: Params): Micros {
   const { sessionTimeoutUs, tickUs } = params;
   const ticks = Math.floor((nowUs - bornUs + sessionTimeoutUs) / tickUs) + 1;
   return bornUs + ticks * tickUs;
 }
 
-function findTrackedSession(
-  { tracked }: ZooKeeperServerState,
-  session: number,
-): TrackedSession | undefined {
+function findTrackedSession({ tracked }: ServerState, session: number): TrackedSession | undefined {
   return tracked.find((one) => one.session === session);
 }
 
 /** Extends a session's expiry time, unless the session is already being closed. */
-export function extendSessionExpiry(
-  s: ZooKeeperServerState,
-  session: number,
-  ctx: ZooKeeperServerContext,
-): void {
+export function extendSession(s: ServerState, session: number, ctx: ServerContext): void {
   const known = findTrackedSession(s, session);
   if (known === undefined || s.closing.includes(session)) return;
   const expireUs = computeSessionExpiry(ctx.now, s.bornUs, ctx.params);
@@ -56,41 +39,41 @@ export function extendSessionExpiry(
   updateTrackedSession(s, { ...known, expireUs });
 }
 
-function updateTrackedSession(s: ZooKeeperServerState, one: TrackedSession): void {
+function updateTrackedSession(s: ServerState, one: TrackedSession): void {
   s.tracked = s.tracked.map((other) => (other.session === one.session ? one : other));
 }
 
 /** Starts tracking a newly opened session. */
 export function trackSession(
-  s: ZooKeeperServerState,
+  s: ServerState,
   session: number,
   via: NodeId,
   conn: number,
-  ctx: ZooKeeperServerContext,
+  ctx: ServerContext,
 ): void {
   const expireUs = computeSessionExpiry(ctx.now, s.bornUs, ctx.params);
   s.tracked = [...s.tracked, { session, via, conn, expireUs }];
 }
 
 /** Makes this connection the only one that may act for the session. */
-export function moveSessionToConnection(
-  s: ZooKeeperServerState,
+export function moveSession(
+  s: ServerState,
   session: number,
   via: NodeId,
   conn: number,
-  ctx: ZooKeeperServerContext,
+  ctx: ServerContext,
 ): void {
   const known = findTrackedSession(s, session);
   if (known === undefined) return;
   updateTrackedSession(s, { ...known, via, conn });
-  extendSessionExpiry(s, session, ctx);
+  extendSession(s, session, ctx);
 }
 
 /**
  * True if the transaction came from the connection that currently owns its session. Always true for
  * opening or closing a session.
  */
-export function isFromSessionOwner(s: ZooKeeperServerState, txn: DataTreeTransaction): boolean {
+export function isFromSessionOwner(s: ServerState, txn: Transaction): boolean {
   if (txn.op === 'open' || txn.op === 'close') return true;
   const known = findTrackedSession(s, txn.session);
   if (known === undefined || s.closing.includes(txn.session)) return false;
@@ -101,7 +84,7 @@ export function isFromSessionOwner(s: ZooKeeperServerState, txn: DataTreeTransac
  * Gives every session a full timeout from now, because this server was not tracking their activity
  * before.
  */
-export function resetSessionTimeouts(s: ZooKeeperServerState, ctx: ZooKeeperServerContext): void {
+export function resetSessionTimeouts(s: ServerState, ctx: ServerContext): void {
   s.bornUs = ctx.now;
   s.closing = [];
   s.touched = [];
@@ -112,7 +95,7 @@ export function resetSessionTimeouts(s: ZooKeeperServerState, ctx: ZooKeeperServ
 
 /** Returns the sessions that have expired by this server's clock and are not yet being closed. */
 export function findExpiredSessions(
-  { tracked, closing }: ZooKeeperServerState,
+  { tracked, closing }: ServerState,
   nowUs: Micros,
 ): readonly number[] {
   return tracked
@@ -121,10 +104,10 @@ export function findExpiredSessions(
 }
 
 /** Returns the time until the next session expiry check, measured on the server's local clock. */
-export function getTimeUntilSessionExpiryCheck(
-  { bornUs }: ZooKeeperServerState,
+export function getTimeUntilTick(
+  { bornUs }: ServerState,
   nowUs: Micros,
-  { tickUs }: ZooKeeperParams,
+  { tickUs }: Params,
 ): Micros {
   return tickUs - ((nowUs - bornUs) % tickUs);
 }

@@ -4,22 +4,20 @@
  */
 import type {
   Context,
+  LayerState,
   MessageContext,
   MessagesOf,
   Micros,
   NodeId,
-  LayerState,
 } from '../../../engine/protocol';
-import type {
-  ZOOKEEPER_INTER_SERVER_SCHEMAS,
-  ZOOKEEPER_REPLY_SCHEMAS,
-  ZOOKEEPER_REQUEST_SCHEMAS,
-} from './messages';
-import type { ZooKeeperClientRuleId, ZooKeeperServerRuleId } from '../presentation/rules';
-import type { FleParams } from '../../zookeeper-fle/embedded';
+import type { Role } from '../../zookeeper-fle/protocol/types';
+import type { BETWEEN_SERVERS, REPLIES, REQUESTS } from './messages';
+import type { Params } from './params';
+
+export type { Params };
 
 /** An open client session. */
-export interface ZooKeeperSessionRecord {
+interface Session {
   /** The session ID, which is the zxid of the transaction that opened the session. */
   readonly session: number;
   readonly client: NodeId;
@@ -52,37 +50,29 @@ export interface DataTree {
   readonly zxid: number;
   /** The sequence number of the next znode. */
   readonly counter: number;
-  readonly sessions: readonly ZooKeeperSessionRecord[];
+  readonly sessions: readonly Session[];
   /** The election znodes, sorted by sequence number. */
   readonly nodes: readonly Znode[];
 }
 
 /** The server and connection through which a client receives its reply. */
-export interface ClientReplyRoute {
+interface ReplyRoute {
   readonly via: NodeId;
   readonly conn: number;
 }
 
 /** A write, as it is replicated to all servers. */
-export type DataTreeTransaction =
-  | ({ readonly op: 'open'; readonly client: NodeId } & ClientReplyRoute)
-  | ({ readonly op: 'create'; readonly session: number; readonly guid: number } & ClientReplyRoute)
-  | ({ readonly op: 'delete'; readonly session: number; readonly node: number } & ClientReplyRoute)
+export type Transaction =
+  | ({ readonly op: 'open'; readonly client: NodeId } & ReplyRoute)
+  | ({ readonly op: 'create'; readonly session: number; readonly guid: number } & ReplyRoute)
+  | ({ readonly op: 'delete'; readonly session: number; readonly node: number } & ReplyRoute)
   | { readonly op: 'close'; readonly session: number };
 
-/**
- * `serving` is the role of a standalone server. The others are the FLE roles of ensemble members.
- */
-export type ZooKeeperServerRole =
-  | 'serving'
-  | 'looking'
-  | 'joining'
-  | 'following'
-  | 'elected'
-  | 'leading';
+/** `serving` is the role of a standalone server. The others are the roles of ensemble members. */
+export type ServerRole = 'serving' | Role;
 
 /** The server's record of a client connection. */
-export interface ClientConnection {
+export interface Connection {
   readonly client: NodeId;
   /** The connection ID, chosen by the client. */
   readonly conn: number;
@@ -101,7 +91,7 @@ export interface ClientConnection {
 }
 
 /** A one-time watch. It is local to one server and is removed with the client's connection. */
-export interface ZnodeWatch {
+interface Watch {
   readonly node: number;
   readonly client: NodeId;
 }
@@ -120,30 +110,23 @@ export interface TrackedSession {
 }
 
 /** Identifies a forwarded write by its client, connection and packet number. */
-export interface ForwardedWriteId {
+interface ForwardedWriteId {
   readonly client: NodeId;
   readonly conn: number;
   readonly at: number;
 }
 
-/**
- * A standalone server's on-disk tree. In an ensemble the FLE log holds all data, and `tree` is
- * null.
- */
-export interface ZooKeeperPersistentState {
-  tree: DataTree | null;
-}
-
 /** A server's state, excluding its `fle` layer. Everything outside `stable` is lost in a crash. */
-export interface ZooKeeperServerState extends LayerState {
-  stable: ZooKeeperPersistentState;
-  role: ZooKeeperServerRole;
+export interface ServerState extends LayerState {
+  /** A standalone server's on-disk tree. In an ensemble, the FLE log holds all data instead. */
+  stable: { tree: DataTree | null };
+  role: ServerRole;
   /** The ensemble leader. This is the server's own ID if it leads or is standalone. */
   leader: NodeId | null;
   epoch: number;
   tree: DataTree;
-  conns: readonly ClientConnection[];
-  watches: readonly ZnodeWatch[];
+  conns: readonly Connection[];
+  watches: readonly Watch[];
   /**
    * The local time at which this server became the ensemble leader. Ticks are counted from this
    * time.
@@ -160,28 +143,14 @@ export interface ZooKeeperServerState extends LayerState {
 }
 
 /**
- * A candidate's role. `outside`: no session or no znode. `queued`: watching another znode.
- * `suspended`: a disconnected former leader. `apart`: disconnected while waiting in the queue.
- */
-export type ZooKeeperClientRole = 'outside' | 'queued' | 'leader' | 'suspended' | 'apart';
-
-export type ConnectionStatus = 'apart' | 'connecting' | 'connected';
-
-/**
  * The kind of a request that awaits a reply. `list` reads the queue, and `look` only polls it for
  * the leader.
  */
-export type PendingRequestKind = 'create' | 'list' | 'look' | 'exists' | 'delete';
+export type RequestKind = 'create' | 'list' | 'look' | 'exists' | 'delete';
 
-/** The znode that was first in the queue when the candidate last read it. */
-export interface ElectionQueueHead {
-  readonly owner: NodeId;
-  readonly czxid: number;
-}
-
-export interface ZooKeeperClientState extends LayerState {
+export interface ClientState extends LayerState {
   stable: object;
-  link: ConnectionStatus;
+  link: 'apart' | 'connecting' | 'connected';
   /** The index of the client's current server in the list of servers. */
   at: number;
   server: NodeId;
@@ -191,7 +160,7 @@ export interface ZooKeeperClientState extends LayerState {
   /** The local time of the last message from a server. */
   heardUs: Micros;
   session: number | null;
-  asked: readonly PendingRequestKind[];
+  asked: readonly RequestKind[];
   /** The GUID that identifies this candidate's znode, or null if it has not requested one. */
   guid: number | null;
   /** The sequence number of this candidate's znode, or null if it knows of none. */
@@ -199,101 +168,28 @@ export interface ZooKeeperClientState extends LayerState {
   czxid: number | null;
   /** True while this candidate acts as leader. */
   leads: boolean;
-  first: ElectionQueueHead | null;
+  /** The znode that was first in the queue when the candidate last read it. */
+  first: Pick<Znode, 'owner' | 'czxid'> | null;
   /** The znode that this candidate has asked the server to watch. */
   target: number | null;
   watching: number | null;
 }
 
-export type ClientToServerMessages = MessagesOf<typeof ZOOKEEPER_REQUEST_SCHEMAS>;
-export type ServerToClientMessages = MessagesOf<typeof ZOOKEEPER_REPLY_SCHEMAS>;
-export type ZooKeeperServerMessages = ClientToServerMessages &
-  MessagesOf<typeof ZOOKEEPER_INTER_SERVER_SCHEMAS>;
+export type Messages = MessagesOf<typeof REQUESTS & typeof REPLIES & typeof BETWEEN_SERVERS>;
 
 /** A packet with only a connection ID and a sequence number. */
-export type SequencedPacket = ClientToServerMessages['Ping'];
-export type ConnectRequest = ClientToServerMessages['Connect'];
-export type CreateZnodeRequest = ClientToServerMessages['Create'];
+export type Packet = Messages['Ping'];
 /** A packet that identifies a znode by its sequence number. */
-export type ZnodePacket = ClientToServerMessages['Exists'];
-export type ConnectReply = ServerToClientMessages['ConnectReply'];
-export type ConnectionClosedMessage = ServerToClientMessages['Closed'];
-export type CreateZnodeReply = ServerToClientMessages['CreateReply'];
-export type GetChildrenReply = ServerToClientMessages['GetChildrenReply'];
-export type ZnodeExistsReply = ServerToClientMessages['ExistsReply'];
-/** A znode as listed in GetChildrenReply. */
+export type ZnodePacket = Messages['Exists'];
+export type GetChildrenReply = Messages['GetChildrenReply'];
 export type ListedZnode = GetChildrenReply['children'][number];
-export type ForwardedRequest = ZooKeeperServerMessages['Request'];
-export type RevalidateSessionRequest = ZooKeeperServerMessages['Revalidate'];
-export type RevalidateSessionReply = ZooKeeperServerMessages['RevalidateReply'];
-export type ActiveSessionsReport = ZooKeeperServerMessages['Touch'];
+export type ForwardedWrite = Messages['Request'];
+/** A packet to which the sender has yet to add the connection ID and the sequence number. */
+export type PacketBody = { readonly type: string; readonly [field: string]: unknown };
 
-/** All message types, for use by the property checkers. */
-export type ZooKeeperMessages = ZooKeeperServerMessages & ServerToClientMessages;
+type ServerTimer = 'tick' | 'touch';
+type ClientTimer = 'connectWait' | 'reconnect' | 'silence' | 'expiry' | 'reply' | 'idle';
 
-export type ZooKeeperServerTimerName = 'tick' | 'touch';
-export type ZooKeeperClientTimerName =
-  | 'connectWait'
-  | 'reconnect'
-  | 'silence'
-  | 'expiry'
-  | 'reply'
-  | 'idle';
-
-/**
- * Resolved parameters, including those of the embedded FLE layer. Durations are in microseconds on
- * the local clock.
- */
-export interface ZooKeeperParams extends FleParams {
-  readonly variant: 'successor' | 'herd';
-  /** The negotiated session timeout, between 2 and 20 ticks. */
-  readonly sessionTimeoutUs: Micros;
-  readonly tickUs: Micros;
-  /** If true, a leader steps down as soon as it is disconnected. */
-  readonly careful: boolean;
-  /** If true, session expiry uses the wall clock instead of a monotonic clock. */
-  readonly wallClock: boolean;
-  readonly replicas: number;
-  /** The read timeout after which a client disconnects: two thirds of the session timeout. */
-  readonly silenceUs: Micros;
-  /**
-   * A client treats its session as expired after hearing from no server for this long, which is 4/3
-   * of the session timeout.
-   */
-  readonly expiryUs: Micros;
-  /**
-   * The idle time after which a client pings: one third of the session timeout, and at most 10 s.
-   */
-  readonly idleUs: Micros;
-  /** The timeout for one connection attempt. */
-  readonly connectWaitUs: Micros;
-  /** The maximum delay before a client tries the next server. */
-  readonly reconnectUs: Micros;
-}
-
-type SentByServers = ZooKeeperServerMessages & ServerToClientMessages;
-export type ZooKeeperServerContext = Context<
-  SentByServers,
-  ZooKeeperServerTimerName,
-  ZooKeeperParams,
-  ZooKeeperServerRuleId
->;
-export type ZooKeeperServerMessageContext = MessageContext<
-  SentByServers,
-  ZooKeeperServerTimerName,
-  ZooKeeperParams,
-  ZooKeeperServerRuleId
->;
-type SentByClients = ClientToServerMessages & ServerToClientMessages;
-export type ZooKeeperClientContext = Context<
-  SentByClients,
-  ZooKeeperClientTimerName,
-  ZooKeeperParams,
-  ZooKeeperClientRuleId
->;
-export type ZooKeeperClientMessageContext = MessageContext<
-  SentByClients,
-  ZooKeeperClientTimerName,
-  ZooKeeperParams,
-  ZooKeeperClientRuleId
->;
+export type ServerContext = Context<Messages, ServerTimer, Params>;
+export type RequestContext = MessageContext<Messages, ServerTimer, Params>;
+export type ClientContext = Context<MessagesOf<typeof REQUESTS>, ClientTimer, Params>;

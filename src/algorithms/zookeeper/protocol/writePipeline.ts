@@ -3,73 +3,62 @@
  * a quorum and applied by all servers in the same order. The client's own server sends the reply.
  */
 import type { NodeId } from '../../../engine/protocol';
-import {
-  sendToClient,
-  closeClientConnection,
-  findClientConnection,
-  admitReconnectedClients,
-  confirmNewSession,
-} from './serverConnections';
-import { isEnsembleLeaderOrStandalone, isFromSessionOwner, trackSession } from './sessionTracker';
 import { applyTransaction, getDeletedZnodes } from './dataTree';
+import {
+  admitReconnectedClients,
+  closeConnection,
+  confirmNewSession,
+  findConnection,
+  sendToClient,
+} from './serverConnections';
+import { isFromSessionOwner, isLeading, trackSession } from './sessionTracker';
 import type {
-  Znode,
-  ForwardedRequest,
-  ZooKeeperServerContext,
-  ZooKeeperServerState,
   DataTree,
-  DataTreeTransaction,
+  ForwardedWrite,
+  ServerContext,
+  ServerState,
+  Transaction,
+  Znode,
 } from './types';
 
 /** True if this is the only server, which commits by writing to its own disk. */
-export function isStandaloneServer({ all }: ZooKeeperServerContext): boolean {
+export function isStandalone({ all }: ServerContext): boolean {
   return all.length === 1;
 }
 
 /** Counts all transactions proposed so far, including those that are not committed yet. */
-export function countProposedTransactions(
-  s: ZooKeeperServerState,
-  ctx: ZooKeeperServerContext,
-): number {
-  return isStandaloneServer(ctx) ? s.tree.zxid : Number(ctx.down({ call: 'size' }));
+export function countProposed(s: ServerState, ctx: ServerContext): number {
+  return isStandalone(ctx) ? s.tree.zxid : Number(ctx.down({ call: 'size' }));
 }
 
 /**
  * Accepts a client's write on the ensemble leader, or forwards it from a follower. `at` is the
  * client's packet number.
  */
-export function routeWriteToLeader(
-  s: ZooKeeperServerState,
+export function routeWrite(
+  s: ServerState,
   client: NodeId,
-  txn: Exclude<DataTreeTransaction, { op: 'close' }>,
+  txn: Exclude<Transaction, { op: 'close' }>,
   at: number,
-  ctx: ZooKeeperServerContext,
+  ctx: ServerContext,
 ): void {
-  if (isEnsembleLeaderOrStandalone(s)) {
-    submitWriteIfSessionOwner(s, txn, ctx);
+  if (isLeading(s)) {
+    submitWrite(s, txn, ctx);
     return;
   }
   if (s.leader === null) return;
   ctx.rule('WR1');
   const session = txn.op === 'open' ? null : txn.session;
   const number = txn.op === 'create' ? txn.guid : txn.op === 'delete' ? txn.node : null;
-  ctx.send(s.leader, {
-    type: 'Request',
-    epoch: s.epoch,
-    op: txn.op,
-    client,
-    conn: txn.conn,
-    at,
-    session,
-    number,
-  });
+  const { op, conn } = txn;
+  ctx.send(s.leader, { type: 'Request', epoch: s.epoch, op, client, conn, at, session, number });
 }
 
 /**
  * Converts a request forwarded by the server `via` to a transaction. Returns null if the request is
  * malformed.
  */
-export function parseForwardedWrite(m: ForwardedRequest, via: NodeId): DataTreeTransaction | null {
+export function parseForwardedWrite(m: ForwardedWrite, via: NodeId): Transaction | null {
   const { op, client, conn, session, number } = m;
   if (op === 'open') return { op, client, via, conn };
   if (session === null || number === null) return null;
@@ -78,11 +67,7 @@ export function parseForwardedWrite(m: ForwardedRequest, via: NodeId): DataTreeT
 }
 
 /** On the ensemble leader, submits the write unless its connection no longer owns the session. */
-export function submitWriteIfSessionOwner(
-  s: ZooKeeperServerState,
-  txn: DataTreeTransaction,
-  ctx: ZooKeeperServerContext,
-): void {
+export function submitWrite(s: ServerState, txn: Transaction, ctx: ServerContext): void {
   if (ctx.when('WR3', !isFromSessionOwner(s, txn))) return;
   submitTransactions(s, [txn], ctx);
 }
@@ -92,28 +77,28 @@ export function submitWriteIfSessionOwner(
  * directly.
  */
 export function submitTransactions(
-  s: ZooKeeperServerState,
-  txns: readonly DataTreeTransaction[],
-  ctx: ZooKeeperServerContext,
+  s: ServerState,
+  txns: readonly Transaction[],
+  ctx: ServerContext,
 ): void {
   ctx.rule('WR2');
-  if (!isStandaloneServer(ctx)) {
+  if (!isStandalone(ctx)) {
     ctx.down({ call: 'propose', commands: txns.map((txn) => JSON.stringify(txn)) });
     return;
   }
   s.stable.tree = txns.reduce(applyTransaction, s.tree);
   ctx.persist();
-  applyCommittedTransactions(s, txns, ctx);
+  applyCommitted(s, txns, ctx);
 }
 
 /**
  * Applies committed transactions in order, replies to clients, fires watches and admits waiting
  * connections.
  */
-export function applyCommittedTransactions(
-  s: ZooKeeperServerState,
-  txns: readonly DataTreeTransaction[],
-  ctx: ZooKeeperServerContext,
+export function applyCommitted(
+  s: ServerState,
+  txns: readonly Transaction[],
+  ctx: ServerContext,
 ): void {
   ctx.rule('TX1');
   for (const txn of txns) {
@@ -130,20 +115,20 @@ export function applyCommittedTransactions(
  * server.
  */
 function completeTransaction(
-  s: ZooKeeperServerState,
-  txn: DataTreeTransaction,
+  s: ServerState,
+  txn: Transaction,
   before: DataTree,
-  ctx: ZooKeeperServerContext,
+  ctx: ServerContext,
 ): void {
   if (txn.op === 'close') {
     s.tracked = s.tracked.filter(({ session }) => session !== txn.session);
     s.closing = s.closing.filter((session) => session !== txn.session);
     const conn = s.conns.find(({ session }) => session === txn.session);
-    if (conn !== undefined && conn.ready) closeClientConnection(s, conn, ctx);
+    if (conn !== undefined && conn.ready) closeConnection(s, conn, ctx);
     return;
   }
   if (txn.op === 'open') {
-    if (isEnsembleLeaderOrStandalone(s)) trackSession(s, s.tree.zxid, txn.via, txn.conn, ctx);
+    if (isLeading(s)) trackSession(s, s.tree.zxid, txn.via, txn.conn, ctx);
     if (txn.via === ctx.self) confirmNewSession(s, s.tree.zxid, txn.client, txn.conn, ctx);
     return;
   }
@@ -161,12 +146,12 @@ function completeTransaction(
 }
 
 /** Notifies every watcher of a deleted znode and removes the watches. */
-function fireWatches(s: ZooKeeperServerState, { node }: Znode, ctx: ZooKeeperServerContext): void {
+function fireWatches(s: ServerState, { node }: Znode, ctx: ServerContext): void {
   const fired = s.watches.filter((watch) => watch.node === node);
   if (!ctx.when('NT1', fired.length > 0, { gone: node })) return;
   s.watches = s.watches.filter((watch) => watch.node !== node);
   for (const { client } of fired) {
-    const conn = findClientConnection(s, client);
+    const conn = findConnection(s, client);
     if (conn !== undefined) sendToClient(s, conn, { type: 'NodeDeleted', node }, ctx);
   }
 }

@@ -1,12 +1,12 @@
 /** Tests how long a client tries to connect to a server that is down. */
 import { expect, it } from 'vitest';
-import { startZooKeeperRunFromDocument } from './runScenario';
+import { startRunFromDocument } from './runScenario';
 
 it.each([
   ['one round trip if its process crashed', {}, 20],
   ['the connect timeout if it lost power', { how: 'power' }, 600],
 ])('a client gives up connecting to a server after %s', (_, how, ms) => {
-  const run = startZooKeeperRunFromDocument({
+  const run = startRunFromDocument({
     v: 2,
     algorithm: 'zookeeper',
     nodes: 1,

@@ -2,12 +2,12 @@
 import { describe, expect, it } from 'vitest';
 import type { Step } from '../../../engine/protocol';
 import type { Command } from '../../../scenario/types';
-import { startZooKeeperRunFromDocument } from './runScenario';
-import type { ZooKeeperTestRun } from './runScenario';
+import { startRunFromDocument } from './runScenario';
+import type { TestRun } from './runScenario';
 
 describe('a forwarded create that is manually duplicated in flight', () => {
   const runWithCommands = (commands: readonly Command[]) =>
-    startZooKeeperRunFromDocument({
+    startRunFromDocument({
       v: 2,
       algorithm: 'zookeeper',
       nodes: 3,
@@ -16,7 +16,7 @@ describe('a forwarded create that is manually duplicated in flight', () => {
       params: { replicas: 3 },
       commands,
     }).to(2000);
-  const getForwardedCreates = ({ steps }: ZooKeeperTestRun) =>
+  const getForwardedCreates = ({ steps }: TestRun) =>
     steps.filter(
       ({ event, message }) =>
         event.kind === 'deliver' && message?.type === 'Request' && message['op'] === 'create',
@@ -40,7 +40,7 @@ describe('a forwarded create that is manually duplicated in flight', () => {
 });
 
 describe('a Connect that is manually duplicated in flight', () => {
-  const run = startZooKeeperRunFromDocument({
+  const run = startRunFromDocument({
     v: 2,
     algorithm: 'zookeeper',
     nodes: 1,

@@ -4,12 +4,14 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { NodeDecoration } from '../../../engine/protocol';
-import { presentation } from '../presentation/visuals';
-import { startZooKeeperScenarioRun } from './runScenario';
-import type { ZooKeeperTestRun } from './runScenario';
+import { algorithm } from '../index';
+import { startScenarioRun } from './runScenario';
+import type { TestRun } from './runScenario';
 
-function startRun(replicas: number, variant = 'successor'): ZooKeeperTestRun {
-  return startZooKeeperScenarioRun({
+const { presentation } = algorithm;
+
+function startRun(replicas: number, variant = 'successor'): TestRun {
+  return startScenarioRun({
     v: 2,
     algorithm: 'zookeeper',
     nodes: 4,
@@ -23,10 +25,7 @@ function startRun(replicas: number, variant = 'successor'): ZooKeeperTestRun {
   });
 }
 
-function getDecorations(
-  { kernel: { view } }: ZooKeeperTestRun,
-  node: string,
-): readonly NodeDecoration[] {
+function getDecorations({ kernel: { view } }: TestRun, node: string): readonly NodeDecoration[] {
   return presentation.decorations(view.node(node).state, view, node);
 }
 
@@ -99,7 +98,7 @@ describe('presentation', () => {
   it('shows a disconnected leader’s session timer only when careful is off', () => {
     for (const careful of [true, false]) {
       const cut = { atMs: 1000, do: 'partition', groups: [['leader'], ['rest']] } as const;
-      const run = startZooKeeperScenarioRun({
+      const run = startScenarioRun({
         v: 2,
         algorithm: 'zookeeper',
         nodes: 2,

@@ -9,22 +9,21 @@ import type { Command, Scenario } from '../../../scenario/types';
 import { algorithm } from '../index';
 import { negotiateSessionTimeout } from '../protocol/params';
 import { computeSessionExpiry } from '../protocol/sessionTracker';
-import { startZooKeeperScenarioRun } from './runScenario';
-import type { ZooKeeperTestRun } from './runScenario';
-import type { ZooKeeperParams } from '../protocol/types';
+import { startScenarioRun } from './runScenario';
+import type { TestRun } from './runScenario';
+import type { Params } from '../protocol/types';
 
 type ScenarioParams = NonNullable<Scenario['params']>;
 
-const resolveTestParams = (given: ScenarioParams): ZooKeeperParams =>
-  paramsOf(algorithm, given) as ZooKeeperParams;
+const resolveTestParams = (given: ScenarioParams): Params => paramsOf(algorithm, given) as Params;
 
 function startRun(
   nodes: number,
   commands: readonly Command[],
   params: ScenarioParams = {},
-): ZooKeeperTestRun {
+): TestRun {
   const network = { delayMs: 10 } as const;
-  return startZooKeeperScenarioRun({
+  return startScenarioRun({
     v: 2,
     algorithm: 'zookeeper',
     nodes,
@@ -36,15 +35,15 @@ function startRun(
 }
 
 /** Returns the znode owners on s1 in sequence number order. */
-function getQueueOwners(played: ZooKeeperTestRun): readonly NodeId[] {
+function getQueueOwners(played: TestRun): readonly NodeId[] {
   return played.server('s1').tree.nodes.map(({ owner }) => owner);
 }
 
-function getLeaders({ facts }: ZooKeeperTestRun): readonly NodeId[] {
+function getLeaders({ facts }: TestRun): readonly NodeId[] {
   return facts.flatMap((fact) => (fact.fact === 'seated' ? [fact.node] : []));
 }
 
-const countSent = (played: ZooKeeperTestRun, type: string): number => played.counts()[type] ?? 0;
+const countSent = (played: TestRun, type: string): number => played.counts()[type] ?? 0;
 
 /**
  * Runs once to learn the queue order, then starts a run with commands that depend on that order.
@@ -53,7 +52,7 @@ function startRunWithQueueOrder(
   nodes: number,
   createCommands: (order: readonly NodeId[]) => readonly Command[],
   params: ScenarioParams = {},
-): readonly [played: ZooKeeperTestRun, order: readonly NodeId[]] {
+): readonly [played: TestRun, order: readonly NodeId[]] {
   const order = getQueueOwners(startRun(nodes, [], params).to(900));
   return [startRun(nodes, createCommands(order), params), order];
 }
@@ -88,7 +87,7 @@ describe('sessions', () => {
 
   it('O-L6: a crashed candidate’s session expires after its timeout and at most one tick later', () => {
     for (const seed of ['1', '2', '3', '4', '5']) {
-      const played = startZooKeeperScenarioRun({
+      const played = startScenarioRun({
         v: 2,
         algorithm: 'zookeeper',
         nodes: 1,

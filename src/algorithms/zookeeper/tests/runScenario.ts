@@ -3,29 +3,23 @@ import type { Algorithm, NodeId } from '../../../engine/protocol';
 import type { Scenario } from '../../../scenario/types';
 import { ServiceTestRun, parseScenarioOrThrow } from '../../shared/testing/serviceTestRun';
 import { algorithm as zookeeper } from '../index';
-import type { ZooKeeperClientState, ZooKeeperServerState } from '../protocol/types';
+import type { ClientState, ServerState } from '../protocol/types';
 
-export class ZooKeeperTestRun extends ServiceTestRun {
-  server(node: NodeId): ZooKeeperServerState {
-    return this.view.node(node).state as ZooKeeperServerState;
+export class TestRun extends ServiceTestRun {
+  server(node: NodeId): ServerState {
+    return this.view.node(node).state as ServerState;
   }
 
-  client(node: NodeId): ZooKeeperClientState {
-    return this.view.node(node).state as ZooKeeperClientState;
+  client(node: NodeId): ClientState {
+    return this.view.node(node).state as ClientState;
   }
 }
 
 /** Validates a scenario with the strict rules used for shared URLs, then starts a run from it. */
-export function startZooKeeperRunFromDocument(
-  document: unknown,
-  algorithm: Algorithm = zookeeper,
-): ZooKeeperTestRun {
-  return new ZooKeeperTestRun(parseScenarioOrThrow(document, algorithm), algorithm);
+export function startRunFromDocument(document: unknown, algorithm: Algorithm = zookeeper): TestRun {
+  return new TestRun(parseScenarioOrThrow(document, algorithm), algorithm);
 }
 
-export function startZooKeeperScenarioRun(
-  scenario: Scenario,
-  algorithm: Algorithm = zookeeper,
-): ZooKeeperTestRun {
-  return new ZooKeeperTestRun(scenario, algorithm);
+export function startScenarioRun(scenario: Scenario, algorithm: Algorithm = zookeeper): TestRun {
+  return new TestRun(scenario, algorithm);
 }

@@ -2,24 +2,24 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../../engine/protocol';
 import { algorithm } from '../index';
-import { startZooKeeperRunFromDocument } from './runScenario';
-import type { ZooKeeperTestRun } from './runScenario';
+import { startRunFromDocument } from './runScenario';
+import type { TestRun } from './runScenario';
 import { getAlgorithmPresets } from '../../../scenario/loadAlgorithmPresets';
 
-function runPreset(id: string, untilMs: number): ZooKeeperTestRun {
+function runPreset(id: string, untilMs: number): TestRun {
   const preset = getAlgorithmPresets(algorithm).find((one) => one.id === id);
-  return startZooKeeperRunFromDocument(preset?.scenario).to(untilMs);
+  return startRunFromDocument(preset?.scenario).to(untilMs);
 }
 
 /** Lists the established leaders in order, each with its start time in milliseconds. */
-function listLeaderships({ facts }: ZooKeeperTestRun): readonly (readonly [NodeId, number])[] {
+function listLeaderships({ facts }: TestRun): readonly (readonly [NodeId, number])[] {
   return facts.flatMap((fact) =>
     fact.fact === 'seated' ? [[fact.node, fact.us / 1000] as const] : [],
   );
 }
 
 /** Returns the largest number of candidates that believed they were the leader at the same time. */
-function countMaxSimultaneousLeaders({ facts }: ZooKeeperTestRun): number {
+function countMaxSimultaneousLeaders({ facts }: TestRun): number {
   const now = new Set<NodeId>();
   let most = 0;
   for (const fact of facts) {
@@ -32,7 +32,7 @@ function countMaxSimultaneousLeaders({ facts }: ZooKeeperTestRun): number {
   return most;
 }
 
-const countSent = (run: ZooKeeperTestRun, type: string): number => run.counts()[type] ?? 0;
+const countSent = (run: TestRun, type: string): number => run.counts()[type] ?? 0;
 
 describe('presets', () => {
   it('typical: the session expires, and the one notified candidate becomes the leader', () => {
@@ -74,7 +74,7 @@ describe('presets', () => {
     expect(next?.[1]).toBeLessThan(usual.applied('CC9')[0] ?? 0);
     expect(countMaxSimultaneousLeaders(usual)).toBe(2);
     const params = { ...scenario.params, careful: true };
-    const careful = startZooKeeperRunFromDocument({ ...scenario, params }).to(5000);
+    const careful = startRunFromDocument({ ...scenario, params }).to(5000);
     expect(careful.applied('EL5')[0]).toBeLessThan(listLeaderships(careful)[1]?.[1] ?? 0);
     expect(countMaxSimultaneousLeaders(careful)).toBe(1);
   });

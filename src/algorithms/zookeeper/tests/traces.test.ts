@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { formatGoldenTrace } from '../../../engine/testing/formatGoldenTrace';
 import type { Command, Scenario } from '../../../scenario/types';
-import { startZooKeeperScenarioRun } from './runScenario';
+import { startScenarioRun } from './runScenario';
 
 function createScenario(commands: readonly Command[], more: Partial<Scenario> = {}): Scenario {
   return {
@@ -49,7 +49,7 @@ const TRACES: readonly (readonly [string, Scenario, number])[] = [
 
 describe('golden traces', () => {
   it.each(TRACES)('%s', async (name, scenario, untilMs) => {
-    const { steps, facts } = startZooKeeperScenarioRun(scenario).to(untilMs);
+    const { steps, facts } = startScenarioRun(scenario).to(untilMs);
     await expect(formatGoldenTrace(steps, facts)).toMatchFileSnapshot(`traces/${name}.txt`);
   });
 });

@@ -2,7 +2,7 @@
  * Test checks that verify the captions of ZooKeeper's Fast Leader Election against votes, epochs
  * and logs.
  */
-import type { FleServerState, ReceivedVote, VotesByServer } from '../../protocol/types';
+import type { ReceivedVote, State, Votes } from '../../protocol/types';
 import type {
   CaptionStatementCheck,
   CaptionCheckContext,
@@ -21,7 +21,7 @@ import {
   createGlobalRegex,
   getNodeOfStep,
   getMessageSender,
-  getFleParams,
+  getParams,
   getStateBeforeStep,
   getStateAfterStep,
   getReceivedMessage,
@@ -36,7 +36,7 @@ const isLookingInRound = (context: CaptionCheckContext, round: string): boolean 
   getStateAfterStep(context).vote.leader === getNodeOfStep(context);
 
 /** Counts the received votes that match the server's current vote. */
-function countMatchingVotes({ vote, round, recvset }: FleServerState): number {
+function countMatchingVotes({ vote, round, recvset }: State): number {
   return Object.values(recvset).filter(
     (one) =>
       one.leader === vote.leader &&
@@ -48,7 +48,7 @@ function countMatchingVotes({ vote, round, recvset }: FleServerState): number {
 
 /** Counts the votes for `leader`, including the one just received. */
 function countVotesFor(
-  votes: VotesByServer,
+  votes: Votes,
   received: ReceivedVote,
   sender: string,
   leader: string,
@@ -242,7 +242,7 @@ const votes: readonly CaptionStatementCheck[] = [
     words: createGlobalRegex(`waits (?:another )?${NUMBER_PATTERN} ms(?: for a better|\\.)`),
     holds: (context, ms) =>
       getStateAfterStep(context).finalizing &&
-      Math.round(getFleParams(context).finalizeWaitUs / 1000) === Number(ms),
+      Math.round(getParams(context).finalizeWaitUs / 1000) === Number(ms),
   },
   {
     words: createGlobalRegex(

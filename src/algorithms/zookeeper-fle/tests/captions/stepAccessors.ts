@@ -2,7 +2,7 @@
  * Test helpers that read states, messages and transactions from a step, for checking the captions
  * of ZooKeeper's Fast Leader Election.
  */
-import type { FleParams, FleServerState } from '../../protocol/types';
+import type { Params, State } from '../../protocol/types';
 import type { AnyMessage } from '../../../../engine/protocol';
 import type { CaptionCheckContext } from '../../../../narration/testing/captionClaimHelpers';
 import {
@@ -17,11 +17,10 @@ export const createGlobalRegex = (source: string): RegExp => new RegExp(source, 
 
 export const getNodeOfStep = ({ step }: CaptionCheckContext): string => step?.node ?? '';
 export const getMessageSender = ({ step }: CaptionCheckContext): string => step?.from ?? '';
-export const getFleParams = ({ step }: CaptionCheckContext): FleParams => step?.params as FleParams;
-export const getStateBeforeStep = ({ step }: CaptionCheckContext): FleServerState =>
-  (step?.before ?? step?.after) as FleServerState;
-export const getStateAfterStep = ({ step }: CaptionCheckContext): FleServerState =>
-  step?.after as FleServerState;
+export const getParams = ({ step }: CaptionCheckContext): Params => step?.params as Params;
+export const getStateBeforeStep = ({ step }: CaptionCheckContext): State =>
+  (step?.before ?? step?.after) as State;
+export const getStateAfterStep = ({ step }: CaptionCheckContext): State => step?.after as State;
 export const getReceivedMessage = ({ step }: CaptionCheckContext): AnyMessage | null =>
   step?.message ?? null;
 export const isReceivedMessageType = (context: CaptionCheckContext, type: string): boolean =>
@@ -33,7 +32,7 @@ export function formatZxid(zxid: number): string {
   return zxid === 0 ? 'none' : `${epoch}.${zxid % 4_294_967_296}`;
 }
 
-export function formatLastZxid({ stable }: FleServerState): string {
+export function formatLastZxid({ stable }: State): string {
   return formatZxid(stable.log.chunks.at(-1)?.at(-1)?.zxid ?? 0);
 }
 

@@ -16,7 +16,7 @@ import {
   createGlobalRegex,
   getNodeOfStep,
   getMessageSender,
-  getFleParams,
+  getParams,
   getStateBeforeStep,
   getStateAfterStep,
   getReceivedMessage,
@@ -160,7 +160,7 @@ export const syncAndBroadcastCaptionClaims: readonly CaptionStatementCheck[] = [
       isReceivedMessageType(context, 'CLOSE') &&
       getStateAfterStep(context).vote.leader === leader &&
       getNodeOfStep(context) === node &&
-      Math.round(getFleParams(context).connectUs / 1000) === Number(ms),
+      Math.round(getParams(context).connectUs / 1000) === Number(ms),
   },
   {
     words: createGlobalRegex(`tries again to join ${NODE_ID_PATTERN} by resending FOLLOWERINFO`),

@@ -4,7 +4,7 @@
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { algorithm } from '../../index';
-import type { FleServerState } from '../../protocol/types';
+import type { State } from '../../protocol/types';
 import type { Algorithm, ProtocolLayer } from '../../../../engine/protocol';
 import type { Command, Scenario } from '../../../../scenario/types';
 import { runToEnd } from '../../../../session/runToEnd';
@@ -53,12 +53,12 @@ function withModifiedLayer(change: (part: ProtocolLayer) => Partial<ProtocolLaye
 }
 
 /** Returns an algorithm that corrupts a leader's state at the moment it starts serving. */
-function corruptOnActivation(corrupt: (s: FleServerState) => void): Algorithm {
+function corruptOnActivation(corrupt: (s: State) => void): Algorithm {
   return withModifiedLayer(({ on }) => ({
     on: {
       ...on,
       ACK: (state, m, ctx) => {
-        const s = state as FleServerState;
+        const s = state as State;
         const was = s.zab;
         on['ACK']?.(s, m, ctx);
         if (was === 'SYNCHRONIZATION' && s.zab === 'BROADCAST') corrupt(s);
@@ -90,7 +90,7 @@ describe('property checkers', () => {
   it('F2: detects a decreasing epoch on disk', () => {
     const forgetful = withModifiedLayer(({ onRestart }) => ({
       onRestart: (state, ctx) => {
-        (state as FleServerState).stable.acceptedEpoch = 0;
+        (state as State).stable.acceptedEpoch = 0;
         onRestart(state, ctx);
         ctx.persist();
       },

@@ -2,12 +2,8 @@
  * Test checks that verify the ZooKeeper election recipe's captions against the znode queue,
  * sessions and messages.
  */
-import type {
-  ZooKeeperClientState,
-  ZooKeeperServerState,
-  ZooKeeperParams,
-} from '../../protocol/types';
-import { FLE_EMBEDDING } from '../../presentation/visuals';
+import type { ClientState, Params, ServerState } from '../../protocol/types';
+import { fle } from '../../protocol/layers';
 import {
   projectStepOntoEmbeddedLayer,
   getEmbeddedLayerWorldView,
@@ -36,15 +32,13 @@ const isReceived = (context: CaptionCheckContext, type: string): boolean =>
   receivedMessage(context)?.type === type;
 const field = (context: CaptionCheckContext, name: string): unknown =>
   receivedMessage(context)?.[name];
-const clientAfter = ({ step }: CaptionCheckContext): ZooKeeperClientState =>
-  step?.after as ZooKeeperClientState;
-const clientBefore = ({ step }: CaptionCheckContext): ZooKeeperClientState =>
-  step?.before as ZooKeeperClientState;
-const serverAfter = ({ step }: CaptionCheckContext): ZooKeeperServerState =>
-  step?.after as unknown as ZooKeeperServerState;
-const serverBefore = ({ step }: CaptionCheckContext): ZooKeeperServerState =>
-  step?.before as unknown as ZooKeeperServerState;
-const params = ({ step }: CaptionCheckContext): ZooKeeperParams => step?.params as ZooKeeperParams;
+const clientAfter = ({ step }: CaptionCheckContext): ClientState => step?.after as ClientState;
+const clientBefore = ({ step }: CaptionCheckContext): ClientState => step?.before as ClientState;
+const serverAfter = ({ step }: CaptionCheckContext): ServerState =>
+  step?.after as unknown as ServerState;
+const serverBefore = ({ step }: CaptionCheckContext): ServerState =>
+  step?.before as unknown as ServerState;
+const params = ({ step }: CaptionCheckContext): Params => step?.params as Params;
 const kind = ({ step }: CaptionCheckContext): string => step?.event.kind ?? '';
 const timerName = ({ step }: CaptionCheckContext): string => step?.event.timer?.name ?? '';
 const parseMsToUs = (ms: string): number => Math.round(Number(ms) * 1000);
@@ -508,14 +502,14 @@ function withEnsembleBeliefs(
 ): ClusterSnapshot {
   const { step } = context;
   if (step === null) return snapshot;
-  const world = getEmbeddedLayerWorldView(step.world, FLE_EMBEDDING);
+  const world = getEmbeddedLayerWorldView(step.world, fle.spec);
   const nodes = new Map(snapshot.nodes);
   for (const id of world.candidates) {
     const nodeState = nodes.get(id);
     if (nodeState === undefined) continue;
-    const own = step.within?.before?.[FLE_EMBEDDING.place];
+    const own = step.within?.before?.[fle.spec.place];
     const isOwn = id === step.node && !isNow && own !== undefined;
-    const belief = isOwn ? FLE_EMBEDDING.beliefOf(own) : world.node(id).belief;
+    const belief = isOwn ? fle.spec.beliefOf(own) : world.node(id).belief;
     nodes.set(id, { ...nodeState, ...belief });
   }
   return { ...snapshot, nodes };
@@ -535,8 +529,8 @@ function adaptEnsembleClaim({ words, holds }: CaptionStatementCheck): CaptionSta
       if (step === null) return true;
       const within = {
         ...context,
-        step: projectStepOntoEmbeddedLayer(step, FLE_EMBEDDING),
-        ids: getEmbeddedLayerWorldView(step.world, FLE_EMBEDDING).candidates,
+        step: projectStepOntoEmbeddedLayer(step, fle.spec),
+        ids: getEmbeddedLayerWorldView(step.world, fle.spec).candidates,
         was: withEnsembleBeliefs(context.was, context, false),
         now: withEnsembleBeliefs(context.now, context, true),
       };

@@ -3,8 +3,8 @@
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm } from '../../index';
-import { startZooKeeperRunFromDocument } from '../runScenario';
-import type { ZooKeeperServerState, DataTree } from '../../protocol/types';
+import { startRunFromDocument } from '../runScenario';
+import type { DataTree, ServerState } from '../../protocol/types';
 import type { Fact, LayerState, Step } from '../../../../engine/protocol';
 import type { Scenario } from '../../../../scenario/types';
 import { runToEnd } from '../../../../session/runToEnd';
@@ -13,19 +13,19 @@ import type { Property, CheckerRunInfo } from '../../../../properties/types';
 import { loadProperties } from '../../../../properties/registry';
 import { properties } from '../../properties/index';
 import {
-  noSplitBrainProperty,
-  readsQueueBeforeLeadingProperty,
-  stepsDownOnSessionLossProperty,
-} from '../../properties/clientLeadershipProperties';
+  noSplitBrain,
+  readsQueueBeforeLeading,
+  stepsDownOnSessionLoss,
+} from '../../properties/clientSafety';
 import {
-  oneZnodePerSessionProperty,
-  serversAgreeOnQueueProperty,
-  notifiesOnlySuccessorProperty,
-  fencingTokensIncreaseProperty,
+  fencingTokensIncrease,
+  notifiesOnlySuccessor,
+  oneZnodePerSession,
+  serversAgreeOnQueue,
 } from '../../properties/serverSafety';
 import { getAlgorithmPresets } from '../../../../scenario/loadAlgorithmPresets';
 
-const played = startZooKeeperRunFromDocument({
+const played = startRunFromDocument({
   v: 2,
   algorithm: 'zookeeper',
   nodes: 3,
@@ -68,8 +68,8 @@ function withTree(
 ): (step: Step) => Step | null {
   return (step) => {
     if (step.node !== 's1' || step.after === null || step.before === null) return null;
-    const after = step.after as ZooKeeperServerState;
-    const { tree } = step.before as ZooKeeperServerState;
+    const after = step.after as ServerState;
+    const { tree } = step.before as ServerState;
     if (after.tree === tree || after.tree.nodes.length === 0) return null;
     return { ...step, after: { ...after, tree: change(after.tree, tree) } as LayerState };
   };
@@ -83,13 +83,13 @@ describe('property checkers', () => {
 
   it('Z1: detects a znode of a closed session, unordered sequence numbers and divergent queues', () => {
     const orphan = withTree((tree) => ({ ...tree, sessions: [] }));
-    expect(findViolations(serversAgreeOnQueueProperty, orphan)[0]).toMatch(
+    expect(findViolations(serversAgreeOnQueue, orphan)[0]).toMatch(
       /belongs to session \d+, which is closed/,
     );
     const twice = withTree((tree) => ({ ...tree, nodes: [...tree.nodes, ...tree.nodes] }));
-    expect(findViolations(serversAgreeOnQueueProperty, twice)[0]).toMatch(/comes after/);
+    expect(findViolations(serversAgreeOnQueue, twice)[0]).toMatch(/comes after/);
     const stuck = withTree((tree) => ({ ...tree, zxid: 1 }));
-    expect(findViolations(serversAgreeOnQueueProperty, stuck)[0]).toMatch(/another server had/);
+    expect(findViolations(serversAgreeOnQueue, stuck)[0]).toMatch(/another server had/);
   });
 
   it('Z2: detects a candidate that leads without reading that it is first', () => {
@@ -97,7 +97,7 @@ describe('property checkers', () => {
       step.message?.type === 'GetChildrenReply'
         ? { ...step, message: { ...step.message, children: [] } }
         : null;
-    expect(findViolations(readsQueueBeforeLeadingProperty, withEmptyQueue)[0]).toMatch(
+    expect(findViolations(readsQueueBeforeLeading, withEmptyQueue)[0]).toMatch(
       /became the leader without reading/,
     );
   });
@@ -110,10 +110,10 @@ describe('property checkers', () => {
         if (!isClient || !(step.after as unknown as { leads: boolean }).leads) return null;
         return { ...step, after: { ...step.after, ...more } as LayerState };
       };
-    expect(findViolations(stepsDownOnSessionLossProperty, corrupt({ link: 'apart' }))[0]).toMatch(
+    expect(findViolations(stepsDownOnSessionLoss, corrupt({ link: 'apart' }))[0]).toMatch(
       /as leader while disconnected/,
     );
-    expect(findViolations(stepsDownOnSessionLossProperty, corrupt({ session: null }))[0]).toMatch(
+    expect(findViolations(stepsDownOnSessionLoss, corrupt({ session: null }))[0]).toMatch(
       /as leader without a session/,
     );
   });
@@ -136,7 +136,7 @@ describe('property checkers', () => {
         world: { ...step.world, ids: step.world.ids, params: run.params, node },
       };
     };
-    expect(findViolations(notifiesOnlySuccessorProperty, watching)[0]).toMatch(
+    expect(findViolations(notifiesOnlySuccessor, watching)[0]).toMatch(
       /notified several candidates/,
     );
   });
@@ -146,7 +146,7 @@ describe('property checkers', () => {
       ...tree,
       nodes: tree.nodes.map((node) => ({ ...node, session: tree.nodes[0]?.session ?? 0 })),
     }));
-    expect(findViolations(oneZnodePerSessionProperty, doubled)[0]).toMatch(/owns both znode/);
+    expect(findViolations(oneZnodePerSession, doubled)[0]).toMatch(/owns both znode/);
   });
 
   it('Z6: detects a decreasing fencing token', () => {
@@ -154,9 +154,7 @@ describe('property checkers', () => {
       ...tree,
       nodes: tree.nodes.map((child) => ({ ...child, czxid: 100 - tree.zxid })),
     }));
-    expect(findViolations(fencingTokensIncreaseProperty, older)[0]).toMatch(
-      /lower than the earlier token/,
-    );
+    expect(findViolations(fencingTokensIncrease, older)[0]).toMatch(/lower than the earlier token/);
   });
 });
 
@@ -190,7 +188,7 @@ describe('property verdicts', () => {
       verdict: 'lesson',
       assumed: false,
     });
-    expect(noSplitBrainProperty.kind).toBe('IF');
+    expect(noSplitBrain.kind).toBe('IF');
   });
 
   it('checks the FLE properties when there are several servers', async () => {

@@ -6,24 +6,24 @@ import type { ClientOperation } from '../../../engine/protocol';
 import { getOwnProperty } from '../../../lib/getOwnProperty';
 import { appendToList } from '../../../lib/persistentList';
 import { getMajoritySize } from '../../shared/quorum';
+import { commitUpTo, isSyncedWithLeader, resetSyncLimitTimer } from './follower';
+import { advanceCommitPoint, listFollowers, sendBacklogs } from './leaderActivation';
 import {
-  MAX_CONNECT_ATTEMPTS,
-  commitUpTo,
-  resetSyncLimitTimer,
-  isSyncedWithLeader,
-} from './follower';
-import { countLearners, isLearnerResponsive, setLearner, removeLearner } from './learnerTable';
-import { advanceCommitPoint, sendBacklogsToLaggingFollowers } from './leaderActivation';
-import { startFleElection } from './startElection';
+  filterLearners,
+  hasSynchronized,
+  isLearnerResponsive,
+  removeLearner,
+  setLearner,
+} from './learners';
+import { startElection } from './startElection';
+import type { Context, Learner, MessageContext, Messages, State } from './types';
 import { getLastZxid, getNextZxid } from './zxid';
-import type { FleHandlerContext, FleMessageContext, FleServerState, ZabPingMessage } from './types';
+
+/** The number of times a follower tries to connect. Source: Learner.connectToLeader. */
+const MAX_CONNECT_ATTEMPTS = 5;
 
 /** Handles a client request. Only an active leader may turn it into a transaction. */
-export function onFleClientRequest(
-  s: FleServerState,
-  op: ClientOperation,
-  ctx: FleHandlerContext,
-): void {
+export function onRequest(s: State, op: ClientOperation, ctx: Context): void {
   const { state, zab } = s;
   if (ctx.when('RQ2', state !== 'LEADING' || zab !== 'BROADCAST', { state, zab })) {
     const knowsLeader = state === 'FOLLOWING' && s.synced;
@@ -38,21 +38,15 @@ export function onFleClientRequest(
  * Appends the commands to the log and proposes them to every follower that was sent NEWLEADER (rule
  * RQ1).
  */
-export function proposeTransactions(
-  s: FleServerState,
-  commands: readonly string[],
-  ctx: FleHandlerContext,
-): void {
+export function proposeTransactions(s: State, commands: readonly string[], ctx: Context): void {
   ctx.rule('RQ1');
-  sendBacklogsToLaggingFollowers(s, ctx);
+  sendBacklogs(s, ctx);
   let zxid = getLastZxid(s.stable.log);
   for (const command of commands) {
     zxid = getNextZxid(s.stable.log, s.epoch);
     s.stable.log = appendToList(s.stable.log, { zxid, command });
-    for (const peer of ctx.peers) {
-      if (getOwnProperty(s.learners, peer)?.told !== true) continue;
+    for (const peer of listFollowers(s, ctx, (one) => one.told))
       ctx.send(peer, { type: 'PROPOSAL', epoch: s.epoch, zxid, command });
-    }
   }
   // Followers write in parallel with the leader. The leader's copy counts toward the quorum only
   // after its own write completes.
@@ -61,49 +55,38 @@ export function proposeTransactions(
 }
 
 /** Pings the followers, or steps down if fewer than a quorum are responsive. */
-export function onLeaderPingTimer(s: FleServerState, ctx: FleHandlerContext): void {
-  if (s.state !== 'LEADING' || s.zab !== 'BROADCAST') return; // The early return above is needed because the user can fire this timer in any state.
+export function onPingTimer(s: State, ctx: Context): void {
+  if (s.state !== 'LEADING' || s.zab !== 'BROADCAST') return;
   s.pings += 1;
   const self = getOwnProperty(s.learners, ctx.self);
   if (self !== undefined)
     s.learners = setLearner(s.learners, ctx.self, { ...self, heardAt: s.pings });
-  const count = countLearners(s.learners, ctx.all, (one) =>
-    isLearnerResponsive(one, s.pings, ctx.params),
-  );
+  const isResponsive = (one: Learner): boolean => isLearnerResponsive(one, s.pings, ctx.params);
+  const count = filterLearners(s.learners, ctx.all, isResponsive).length;
   const quorum = getMajoritySize(ctx.all.length);
   if (ctx.when('PI2', count < quorum, { count, quorum })) {
-    startFleElection(s, 'noQuorum', ctx);
+    startElection(s, 'noQuorum', ctx);
     return;
   }
   ctx.rule('PI1');
-  sendBacklogsToLaggingFollowers(s, ctx);
+  sendBacklogs(s, ctx);
   ctx.setTimer('ping', ctx.params.pingEveryUs);
-  for (const peer of ctx.peers) {
-    if (
-      getOwnProperty(s.learners, peer)?.acked === null ||
-      getOwnProperty(s.learners, peer) === undefined
-    )
-      continue;
-    ctx.send(peer, {
-      type: 'PING',
-      epoch: s.epoch,
-      zxid: getLastZxid(s.stable.log),
-      committed: s.committed,
-    });
-  }
+  const zxid = getLastZxid(s.stable.log);
+  for (const peer of listFollowers(s, ctx, hasSynchronized))
+    ctx.send(peer, { type: 'PING', epoch: s.epoch, zxid, committed: s.committed });
 }
 
-export function onFlePing(s: FleServerState, m: ZabPingMessage, ctx: FleMessageContext): void {
+export function onPing(s: State, m: Messages['PING'], ctx: MessageContext): void {
   if (s.state === 'LEADING') onPingFromFollower(s, m, ctx);
   else if (isSyncedWithLeader(s, ctx.from, m.epoch) && s.zab === 'BROADCAST')
     onPingFromLeader(s, m, ctx);
 }
 
 /** A follower replies to a ping, unless the ping reveals that a proposal was lost. */
-function onPingFromLeader(s: FleServerState, m: ZabPingMessage, ctx: FleMessageContext): void {
+function onPingFromLeader(s: State, m: Messages['PING'], ctx: MessageContext): void {
   const last = getLastZxid(s.stable.log);
   if (ctx.when('BR1', m.zxid > last, { its: m.zxid, last })) {
-    startFleElection(s, 'gap', ctx);
+    startElection(s, 'gap', ctx);
     return;
   }
   ctx.rule('PG1');
@@ -113,7 +96,7 @@ function onPingFromLeader(s: FleServerState, m: ZabPingMessage, ctx: FleMessageC
 }
 
 /** Handles a follower's ping reply, which reports the last zxid it has stored. */
-function onPingFromFollower(s: FleServerState, m: ZabPingMessage, ctx: FleMessageContext): void {
+function onPingFromFollower(s: State, m: Messages['PING'], ctx: MessageContext): void {
   const learner = getOwnProperty(s.learners, ctx.from);
   if (learner === undefined || learner.acked === null || m.epoch !== s.epoch) return;
   ctx.rule('PO1');
@@ -123,7 +106,7 @@ function onPingFromFollower(s: FleServerState, m: ZabPingMessage, ctx: FleMessag
 }
 
 /** Handles a connection that the peer closed or refused. */
-export function onFleConnectionClosed(s: FleServerState, _m: object, ctx: FleMessageContext): void {
+export function onClose(s: State, _m: object, ctx: MessageContext): void {
   if (s.state === 'LEADING') {
     if (!ctx.when('CL1', getOwnProperty(s.learners, ctx.from) !== undefined)) return;
     s.learners = removeLearner(s.learners, ctx.all, ctx.from);
@@ -131,20 +114,18 @@ export function onFleConnectionClosed(s: FleServerState, _m: object, ctx: FleMes
   }
   if (s.state !== 'FOLLOWING' || s.vote.leader !== ctx.from) return;
   const isRefused = ctx.given('CL2', s.zab === 'DISCOVERY', { zab: s.zab });
-  if (
-    isRefused &&
-    ctx.when('CL2', s.tries < MAX_CONNECT_ATTEMPTS, { tries: s.tries, most: MAX_CONNECT_ATTEMPTS })
-  ) {
+  const values = { tries: s.tries, most: MAX_CONNECT_ATTEMPTS };
+  if (isRefused && ctx.when('CL2', s.tries < MAX_CONNECT_ATTEMPTS, values)) {
     ctx.setTimer('connect', ctx.params.connectUs);
     return;
   }
   ctx.rule('CL3');
-  startFleElection(s, 'closed', ctx, ctx.from);
+  startElection(s, 'closed', ctx, ctx.from);
 }
 
 /** Starts a new election because a phase of leader activation timed out. */
-export function onInitLimitTimeout(s: FleServerState, ctx: FleHandlerContext): void {
-  if (s.state === 'LOOKING' || s.zab === 'BROADCAST') return; // The early return above is needed because the user can fire this timer in any state.
+export function onInitLimitTimeout(s: State, ctx: Context): void {
+  if (s.state === 'LOOKING' || s.zab === 'BROADCAST') return;
   ctx.rule('IL1');
-  startFleElection(s, 'tooLate', ctx);
+  startElection(s, 'tooLate', ctx);
 }

@@ -3,84 +3,58 @@
  * cannot be sure (Z3), and is the only candidate that believes it leads, as long as the timing
  * assumptions hold (Z8).
  */
-import type { ZooKeeperParams } from '../protocol/types';
 import type { NodeId, Step, WorldView } from '../../../engine/protocol';
 import { formatClause } from '../../../lib/nodeNames';
-import {
-  createViolation,
-  createStatefulChecker,
-  createStatelessChecker,
-} from '../../../properties/rewindableState';
-import type { FaultStats, Property } from '../../../properties/types';
-import {
-  getZooKeeperClientTransition,
-  getDeliveredMessage,
-  getZooKeeperParams,
-  describeDiskWipe,
-} from './stateAccessors';
-import { explainForAnyParams, listParamSets } from '../../../properties/paramHistory';
+import { defineProperty } from '../../../properties/defineProperty';
 import { describeLongestPause } from '../../../properties/describeFaults';
+import { explainForAnyParams, listParamSets } from '../../../properties/paramHistory';
+import type { FaultStats } from '../../../properties/types';
+import type { GetChildrenReply, Params } from '../protocol/types';
+import { describeDiskWipe, findLowestZnode, getClientTransition } from './stateAccessors';
 
 const becomesLeader = ({ effects }: Step): boolean =>
   effects.some((effect) => effect.do === 'becomes' && effect.role === 'leader');
 
 /** True if the lowest znode in the step's GetChildrenReply belongs to `node`. */
-function didReadOwnZnodeFirst(step: Step, node: NodeId): boolean {
-  const children = getDeliveredMessage(step, 'GetChildrenReply')?.children ?? [];
-  let first = children[0];
-  for (const child of children) if (first !== undefined && child.node < first.node) first = child;
-  return first?.owner === node;
+function didReadOwnZnodeFirst({ event, message }: Step, node: NodeId): boolean {
+  if (event.kind !== 'deliver' || message?.type !== 'GetChildrenReply') return false;
+  return findLowestZnode((message as unknown as GetChildrenReply).children)?.owner === node;
 }
 
-export const readsQueueBeforeLeadingProperty: Property = {
+export const readsQueueBeforeLeading = defineProperty({
   id: 'Z2',
-  kind: 'MUST',
   isInternal: true,
   claim: 'A candidate becomes the leader only after reading that its znode is first in the queue.',
-  assumes: '',
   source: 'ZooKeeper recipes, Leader Election',
-  start: () =>
-    createStatelessChecker((step) => {
-      const transition = getZooKeeperClientTransition(step);
-      if (transition === null) return null;
-      const { node, before, after } = transition;
-      const begins = becomesLeader(step) || (after.leads && !before.leads);
-      if (!begins || didReadOwnZnodeFirst(step, node)) return null;
-      return createViolation(
-        step,
-        formatClause`${node} became the leader without reading that its znode is first in the queue`,
-        [node],
-      );
-    }),
-};
+  holds(step) {
+    const transition = getClientTransition(step);
+    if (transition === null) return true;
+    const { node, before, after } = transition;
+    const begins = becomesLeader(step) || (after.leads && !before.leads);
+    if (!begins || didReadOwnZnodeFirst(step, node)) return true;
+    return formatClause`${node} became the leader without reading that its znode is first in the queue`;
+  },
+});
 
 const claimsLeadership = ({ effects }: Step, node: NodeId): boolean =>
   effects.some((effect) => effect.do === 'believes' && effect.leader === node);
 
-export const stepsDownOnSessionLossProperty: Property = {
+export const stepsDownOnSessionLoss = defineProperty({
   id: 'Z3',
-  kind: 'MUST',
   isInternal: true,
   claim:
     'Every leader steps down when its session expires. With “careful” on, it also steps down when it is disconnected.',
-  assumes: '',
   source: 'ZooKeeper recipes, error handling: Disconnected and Expired',
-  start: () =>
-    createStatelessChecker((step) => {
-      const transition = getZooKeeperClientTransition(step);
-      if (transition === null) return null;
-      const { node, after } = transition;
-      if (!after.leads && !claimsLeadership(step, node)) return null;
-      if (after.session === null)
-        return createViolation(step, formatClause`${node} is acting as leader without a session`, [
-          node,
-        ]);
-      if (after.link === 'connected' || !getZooKeeperParams(step).careful) return null;
-      return createViolation(step, formatClause`${node} is acting as leader while disconnected`, [
-        node,
-      ]);
-    }),
-};
+  holds(step) {
+    const transition = getClientTransition(step);
+    if (transition === null) return true;
+    const { node, after } = transition;
+    if (!after.leads && !claimsLeadership(step, node)) return true;
+    if (after.session === null) return formatClause`${node} is acting as leader without a session`;
+    if (after.link === 'connected' || !(step.params as Params).careful) return true;
+    return formatClause`${node} is acting as leader while disconnected`;
+  },
+});
 
 /** Returns the live candidates that believe they are the leader. */
 function findSelfDeclaredLeaders(world: WorldView): readonly NodeId[] {
@@ -96,11 +70,7 @@ const MILLION = 1_000_000;
  * Returns the reason why a leader might step down only after its session has expired, or an empty
  * string if it cannot.
  */
-function findViolatedAssumption(
-  params: ZooKeeperParams,
-  faultStats: FaultStats,
-  world: WorldView,
-): string {
+function findViolatedAssumption(params: Params, faultStats: FaultStats, world: WorldView): string {
   const { sessionTimeoutUs, silenceUs, replicas, careful } = params;
   const { delayUsMax, writeUsMax, slowestPpm, fastestPpm } = faultStats;
   if (!careful) return '“careful” is off, so a disconnected leader keeps acting as leader';
@@ -124,30 +94,22 @@ function findViolatedAssumption(
     : 'message delays or clock drift exceeded the safety margin of one third of the session timeout';
 }
 
-export const noSplitBrainProperty: Property = {
+export const noSplitBrain = defineProperty({
   id: 'Z8',
   kind: 'IF',
   claim: 'At most one candidate believes it is the leader at any time.',
   assumes:
     '“careful” is on, no leader pauses, clocks run at nearly the same rate, message delays are short, and the servers can reach each other.',
   source: 'ZooKeeper recipes, Leader Election; ClientCnxn.java: two thirds of the timeout',
-  start: () =>
-    createStatefulChecker([], {
-      see: (step, facts) => {
-        if (!facts.some(({ fact }) => fact === 'belief')) return null;
-        const leaders = findSelfDeclaredLeaders(step.world);
-        if (leaders.length < 2) return null;
-        return createViolation(
-          step,
-          formatClause`${leaders.join(' and ')} both believe they are the leader`,
-          leaders,
-        );
-      },
-      assumed: (faultStats, world) => {
-        const why = explainForAnyParams(listParamSets<ZooKeeperParams>(world), (params) =>
-          findViolatedAssumption(params, faultStats, world),
-        );
-        return { held: why === '', why };
-      },
-    }),
-};
+  holds(step, _memory, facts) {
+    if (!facts.some(({ fact }) => fact === 'belief')) return true;
+    const leaders = findSelfDeclaredLeaders(step.world);
+    if (leaders.length < 2) return true;
+    const why = formatClause`${leaders.join(' and ')} both believe they are the leader`;
+    return { why, nodes: leaders };
+  },
+  findUnmetAssumption: (_memory, faultStats, world) =>
+    explainForAnyParams(listParamSets<Params>(world), (params) =>
+      findViolatedAssumption(params, faultStats, world),
+    ),
+});

@@ -3,19 +3,15 @@
  * broadcast.
  */
 import type { Context, MessageContext } from '../../../engine/protocol';
-import type { FleServerTransition } from '../properties/stateAccessors';
-import type { Mutant } from '../../../fuzz/mutation/types';
+import { createMutantFactory } from '../../../fuzz/mutation/mutantFactories';
 import {
   castLayerState,
   overrideHandlerContext,
   wrapHandlerContexts,
   wrapMessageHandler,
 } from '../../../fuzz/mutation/mutationHelpers';
-import { createMutantFactory } from '../../../fuzz/mutation/mutantFactories';
-
-type FleState = FleServerTransition['after'];
-type Votes = FleState['recvset'];
-type ReceivedVote = Votes[string];
+import type { Mutant } from '../../../fuzz/mutation/types';
+import type { ReceivedVote, State, Votes } from '../protocol/types';
 
 const createMutant = createMutantFactory('zookeeper-fle');
 
@@ -36,7 +32,7 @@ const skipsFinalizeWait = wrapHandlerContexts(['NOTIFICATION'], (ctx) =>
  * it is LEADING.
  */
 const noCheckLeader = wrapMessageHandler('NOTIFICATION', (handle) => (state, m, ctx) => {
-  const s = castLayerState<FleState>(state);
+  const s = castLayerState<State>(state);
   const leader = String(getField(m, 'leader'));
   const round = Number(getField(m, 'round'));
   if (
@@ -53,7 +49,7 @@ const noCheckLeader = wrapMessageHandler('NOTIFICATION', (handle) => (state, m, 
 });
 
 const keepsOldVotes = wrapMessageHandler('NOTIFICATION', (handle) => (state, m, ctx) => {
-  const s = castLayerState<FleState>(state);
+  const s = castLayerState<State>(state);
   const kept: Votes = s.recvset;
   const { round } = s;
   handle(s, m, ctx);
@@ -62,7 +58,7 @@ const keepsOldVotes = wrapMessageHandler('NOTIFICATION', (handle) => (state, m, 
 
 /** Compares votes as if all zxids were equal, but records the zxid that was actually received. */
 const ignoresZxid = wrapMessageHandler('NOTIFICATION', (handle) => (state, m, ctx) => {
-  const s = castLayerState<FleState>(state);
+  const s = castLayerState<State>(state);
   if (s.state !== 'LOOKING' || getField(m, 'state') !== 'LOOKING') {
     handle(s, m, ctx);
     return;
@@ -78,7 +74,7 @@ const ignoresZxid = wrapMessageHandler('NOTIFICATION', (handle) => (state, m, ct
 
 /** Acknowledges an already accepted epoch again, to any server that proposes it. */
 const acknowledgesTwice = wrapMessageHandler('LEADERINFO', (handle) => (state, m, ctx) => {
-  const s = castLayerState<FleState>(state);
+  const s = castLayerState<State>(state);
   const { currentEpoch } = s.stable;
   handle(
     s,
@@ -97,7 +93,7 @@ const epochNotWritten = wrapMessageHandler('LEADERINFO', (handle) => (s, m, ctx)
 });
 
 const servesBeforeSync = wrapMessageHandler('ACKEPOCH', (handle) => (state, m, ctx) => {
-  const s = castLayerState<FleState>(state);
+  const s = castLayerState<State>(state);
   handle(s, m, ctx);
   if (s.state !== 'LEADING' || s.zab !== 'SYNCHRONIZATION') return;
   s.zab = 'BROADCAST';
@@ -107,18 +103,18 @@ const servesBeforeSync = wrapMessageHandler('ACKEPOCH', (handle) => (state, m, c
 
 /** A follower appends the leader's entries without truncating its own log first. */
 const neverTruncatesLog = wrapMessageHandler('NEWLEADER', (handle) => (state, m, ctx) => {
-  const s = castLayerState<FleState>(state);
+  const s = castLayerState<State>(state);
   const last = s.stable.log.chunks.at(-1)?.at(-1)?.zxid ?? 0;
   handle(s, { ...m, after: last }, ctx);
 });
 
 const ignoresLookingServers = wrapMessageHandler('NOTIFICATION', (handle) => (state, m, ctx) => {
-  const s = castLayerState<FleState>(state);
+  const s = castLayerState<State>(state);
   if (s.state === 'LOOKING') handle(s, m, ctx);
 });
 
 const commitsWithoutQuorum = wrapMessageHandler('ACK', (handle) => (state, m, ctx) => {
-  const s = castLayerState<FleState>(state);
+  const s = castLayerState<State>(state);
   handle(s, m, ctx);
   const zxid = Number(getField(m, 'zxid'));
   if (s.state === 'LEADING' && s.zab === 'BROADCAST') s.committed = Math.max(s.committed, zxid);

@@ -3,21 +3,15 @@
  * lowest one leads. The others watch their predecessor, or the lowest znode in the herd variant.
  * Source: ZooKeeper recipes, Leader Election.
  */
-import {
-  removePendingRequest,
-  sendZooKeeperRequest,
-  acceptPacketInSequence,
-} from './clientConnection';
+import { acceptPacket, removePendingRequest, sendRequest } from './clientConnection';
 import type {
-  ZooKeeperClientContext,
-  ZooKeeperClientMessageContext,
-  ZooKeeperClientState,
-  CreateZnodeReply,
-  ZnodeExistsReply,
+  ClientContext,
+  ClientState,
   GetChildrenReply,
   ListedZnode,
+  Messages,
+  Params,
   ZnodePacket,
-  ZooKeeperParams,
 } from './types';
 
 const MAX_GUID = 1_000_000_000;
@@ -26,38 +20,38 @@ const MAX_GUID = 1_000_000_000;
  * Joins the election by creating a znode, with a GUID by which the candidate can recognize it
  * later.
  */
-export function joinZooKeeperElection(s: ZooKeeperClientState, ctx: ZooKeeperClientContext): void {
+export function joinElection(s: ClientState, ctx: ClientContext): void {
   ctx.rule('VO1');
   s.guid ??= ctx.random.between(1, MAX_GUID);
-  sendZooKeeperRequest(s, 'create', { type: 'Create', guid: s.guid }, ctx);
+  sendRequest(s, 'create', { type: 'Create', guid: s.guid }, ctx);
 }
 
-export function onCreateZnodeReply(
-  s: ZooKeeperClientState,
-  m: CreateZnodeReply,
-  ctx: ZooKeeperClientMessageContext,
+export function onCreateReply(
+  s: ClientState,
+  m: Messages['CreateReply'],
+  ctx: ClientContext,
 ): void {
-  if (!acceptPacketInSequence(s, m, ctx)) return;
+  if (!acceptPacket(s, m, ctx)) return;
   removePendingRequest(s, 'create', ctx);
   ctx.rule('VO2');
   s.node = m.node;
   s.czxid = m.czxid;
-  readElectionQueue(s, ctx);
+  readQueue(s, ctx);
 }
 
 /** Reads the queue to find this candidate's position. */
-export function readElectionQueue(s: ZooKeeperClientState, ctx: ZooKeeperClientContext): void {
+export function readQueue(s: ClientState, ctx: ClientContext): void {
   ctx.rule('LI1');
-  sendZooKeeperRequest(s, 'list', { type: 'GetChildren' }, ctx);
+  sendRequest(s, 'list', { type: 'GetChildren' }, ctx);
 }
 
 /** Reads the queue only to learn who is first. Sent instead of a ping. */
-export function pollElectionQueue(s: ZooKeeperClientState, ctx: ZooKeeperClientContext): void {
-  sendZooKeeperRequest(s, 'look', { type: 'GetChildren' }, ctx);
+export function pollQueue(s: ClientState, ctx: ClientContext): void {
+  sendRequest(s, 'look', { type: 'GetChildren' }, ctx);
 }
 
 function findOwnZnode(
-  { guid }: ZooKeeperClientState,
+  { guid }: ClientState,
   children: readonly ListedZnode[],
   self: string,
 ): ListedZnode | undefined {
@@ -71,18 +65,14 @@ function findOwnZnode(
 function findZnodeToWatch(
   own: ListedZnode,
   children: readonly ListedZnode[],
-  { variant }: ZooKeeperParams,
+  { variant }: Params,
 ): ListedZnode | null {
   const before = children.filter(({ node }) => node < own.node);
   return (variant === 'herd' ? before[0] : before[before.length - 1]) ?? null;
 }
 
-export function onGetChildrenReply(
-  s: ZooKeeperClientState,
-  m: GetChildrenReply,
-  ctx: ZooKeeperClientMessageContext,
-): void {
-  if (!acceptPacketInSequence(s, m, ctx)) return;
+export function onGetChildrenReply(s: ClientState, m: GetChildrenReply, ctx: ClientContext): void {
+  if (!acceptPacket(s, m, ctx)) return;
   const request = s.asked.find((one) => one === 'list' || one === 'look');
   if (request === undefined) return;
   removePendingRequest(s, request, ctx);
@@ -100,7 +90,7 @@ export function onGetChildrenReply(
  * Treats the owner of the first znode as the leader. A znode that this candidate left behind before
  * a crash does not make it the leader.
  */
-function followFirstInQueue(first: ListedZnode, ctx: ZooKeeperClientContext): void {
+function followFirstInQueue(first: ListedZnode, ctx: ClientContext): void {
   if (first.owner === ctx.self) ctx.believes(null, null);
   else ctx.believes(first.owner, first.czxid);
 }
@@ -109,17 +99,13 @@ function followFirstInQueue(first: ListedZnode, ctx: ZooKeeperClientContext): vo
  * Acts on the election queue that was just read: the candidate rejoins the election, becomes the
  * leader, or watches another candidate's znode.
  */
-function leadOrWatch(
-  s: ZooKeeperClientState,
-  children: readonly ListedZnode[],
-  ctx: ZooKeeperClientContext,
-): void {
+function leadOrWatch(s: ClientState, children: readonly ListedZnode[], ctx: ClientContext): void {
   const own = findOwnZnode(s, children, ctx.self);
   if (ctx.when('VO4', own === undefined, { guid: s.guid }) || own === undefined) {
     s.node = null;
     s.czxid = null;
     ctx.becomes('outside', 'noNode');
-    joinZooKeeperElection(s, ctx);
+    joinElection(s, ctx);
     return;
   }
   ctx.when('VO3', s.node === null, { known: s.node });
@@ -140,15 +126,15 @@ function leadOrWatch(
   const [first] = children;
   ctx.becomes('queued', 'notSmallest');
   if (first !== undefined) followFirstInQueue(first, ctx);
-  sendZooKeeperRequest(s, 'exists', { type: 'Exists', node: target.node }, ctx);
+  sendRequest(s, 'exists', { type: 'Exists', node: target.node }, ctx);
 }
 
-export function onZnodeExistsReply(
-  s: ZooKeeperClientState,
-  m: ZnodeExistsReply,
-  ctx: ZooKeeperClientMessageContext,
+export function onExistsReply(
+  s: ClientState,
+  m: Messages['ExistsReply'],
+  ctx: ClientContext,
 ): void {
-  if (!acceptPacketInSequence(s, m, ctx)) return;
+  if (!acceptPacket(s, m, ctx)) return;
   removePendingRequest(s, 'exists', ctx);
   if (s.asked.includes('delete')) return;
   s.target = null;
@@ -157,27 +143,23 @@ export function onZnodeExistsReply(
     return;
   }
   ctx.rule('EL3');
-  readElectionQueue(s, ctx);
+  readQueue(s, ctx);
 }
 
 /**
  * Reads the queue again when the watched znode is deleted. The deletion alone does not make this
  * candidate the leader.
  */
-export function onWatchedZnodeDeleted(
-  s: ZooKeeperClientState,
-  m: ZnodePacket,
-  ctx: ZooKeeperClientMessageContext,
-): void {
-  if (!acceptPacketInSequence(s, m, ctx) || s.watching !== m.node) return;
+export function onNodeDeleted(s: ClientState, m: ZnodePacket, ctx: ClientContext): void {
+  if (!acceptPacket(s, m, ctx) || s.watching !== m.node) return;
   s.watching = null;
   if (s.asked.includes('delete')) return;
   ctx.rule('EL4');
-  readElectionQueue(s, ctx);
+  readQueue(s, ctx);
 }
 
 /** True if the candidate is connected, has a znode and is not already resigning. */
-function canResign({ link, node, asked }: ZooKeeperClientState): boolean {
+function canResign({ link, node, asked }: ClientState): boolean {
   return link === 'connected' && node !== null && !asked.includes('delete');
 }
 
@@ -185,31 +167,23 @@ function canResign({ link, node, asked }: ZooKeeperClientState): boolean {
  * Handles the user's Resign action: the candidate deletes its znode and rejoins at the back of the
  * queue.
  */
-export function resignFromElection(
-  s: ZooKeeperClientState,
-  _args: unknown,
-  ctx: ZooKeeperClientContext,
-): void {
+export function resign(s: ClientState, _args: unknown, ctx: ClientContext): void {
   if (s.node === null) return ctx.refuse('nothingHeld');
   if (!canResign(s)) return ctx.refuse(s.link === 'connected' ? 'awaitingReply' : 'noSession');
   ctx.rule('RS1');
   s.leads = false;
   ctx.becomes('outside', 'resigns');
   ctx.believes(null, null);
-  sendZooKeeperRequest(s, 'delete', { type: 'Delete', node: s.node }, ctx);
+  sendRequest(s, 'delete', { type: 'Delete', node: s.node }, ctx);
 }
 
-export function onDeleteZnodeReply(
-  s: ZooKeeperClientState,
-  m: ZnodePacket,
-  ctx: ZooKeeperClientMessageContext,
-): void {
-  if (!acceptPacketInSequence(s, m, ctx)) return;
+export function onDeleteReply(s: ClientState, m: ZnodePacket, ctx: ClientContext): void {
+  if (!acceptPacket(s, m, ctx)) return;
   removePendingRequest(s, 'delete', ctx);
   ctx.rule('RS2');
   s.guid = null;
   s.node = null;
   s.czxid = null;
   s.watching = null;
-  joinZooKeeperElection(s, ctx);
+  joinElection(s, ctx);
 }

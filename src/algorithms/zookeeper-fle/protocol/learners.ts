@@ -3,44 +3,38 @@
  * the epoch and synchronized the log.
  */
 import type { NodeId } from '../../../engine/protocol';
-import { getHighestReachedByMajority } from '../../shared/quorum';
-import type {
-  ZabLogEntry,
-  FleParams,
-  LearnerRecord,
-  LearnerTable,
-  TransactionLog,
-  NewLeaderMessage,
-  Zxid,
-} from './types';
-import { countEntriesUpToZxid } from './zxid';
 import { getOwnProperty } from '../../../lib/getOwnProperty';
 import { sliceList } from '../../../lib/persistentList';
+import { getHighestReachedByMajority } from '../../shared/quorum';
+import type { Learner, Learners, Log, LogEntry, Messages, Params, Zxid } from './types';
+import { countEntriesUpToZxid } from './zxid';
 
 type ServerIds = readonly NodeId[];
 
-export function countLearners(
-  learners: LearnerTable,
-  all: ServerIds,
-  predicate: (one: LearnerRecord) => boolean,
-): number {
-  let count = 0;
-  for (const id of all) {
+/** Returns those of `ids` that are connected and match `predicate`. */
+export function filterLearners(
+  learners: Learners,
+  ids: ServerIds,
+  predicate: (one: Learner) => boolean,
+): ServerIds {
+  return ids.filter((id) => {
     const learner = getOwnProperty(learners, id);
-    if (learner !== undefined && predicate(learner)) count += 1;
-  }
-  return count;
+    return learner !== undefined && predicate(learner);
+  });
 }
 
+/** True once the learner has acknowledged NEWLEADER. */
+export const hasSynchronized = ({ acked }: Learner): boolean => acked !== null;
+
 /** Returns the highest epoch that any connected server has accepted, plus one. */
-export function computeNextEpoch(learners: LearnerTable, all: ServerIds): number {
+export function computeNextEpoch(learners: Learners, all: ServerIds): number {
   let newest = 0;
   for (const id of all) newest = Math.max(newest, getOwnProperty(learners, id)?.acceptedEpoch ?? 0);
   return newest + 1;
 }
 
 /** Returns the highest zxid that a quorum has stored. */
-export function getQuorumZxid(learners: LearnerTable, all: ServerIds): Zxid {
+export function getQuorumZxid(learners: Learners, all: ServerIds): Zxid {
   return getHighestReachedByMajority(all.map((id) => getOwnProperty(learners, id)?.acked ?? 0));
 }
 
@@ -57,11 +51,11 @@ export function isLogAhead(
  * like a snapshot sync in ZooKeeper.
  */
 export function getMissingEntries(
-  log: TransactionLog,
+  log: Log,
   zxid: Zxid,
-): Pick<NewLeaderMessage, 'after' | 'entries'> {
+): Pick<Messages['NEWLEADER'], 'after' | 'entries'> {
   const shared = countEntriesUpToZxid(log, zxid);
-  const entries: readonly ZabLogEntry[] = sliceList(log, Math.max(0, shared), log.length);
+  const entries: readonly LogEntry[] = sliceList(log, Math.max(0, shared), log.length);
   return { after: shared < 0 ? 0 : zxid, entries };
 }
 
@@ -71,28 +65,20 @@ export function getMissingEntries(
  * Source: LearnerHandler.synced and its socket timeout.
  */
 export function isLearnerResponsive(
-  { heardAt, acked }: LearnerRecord,
+  { heardAt, acked }: Learner,
   pings: number,
-  params: FleParams,
+  params: Params,
 ): boolean {
   const limitUs = acked === null ? params.initLimitUs : params.syncLimitUs;
   return pings - heardAt <= Math.ceil(limitUs / params.pingEveryUs);
 }
 
-export function setLearner(
-  learners: LearnerTable,
-  id: NodeId,
-  learner: LearnerRecord,
-): LearnerTable {
+export function setLearner(learners: Learners, id: NodeId, learner: Learner): Learners {
   return { ...learners, [id]: learner };
 }
 
-export function removeLearner(
-  learners: LearnerTable,
-  all: ServerIds,
-  removedId: NodeId,
-): LearnerTable {
-  const kept: { [node: NodeId]: LearnerRecord } = {};
+export function removeLearner(learners: Learners, all: ServerIds, removedId: NodeId): Learners {
+  const kept: { [node: NodeId]: Learner } = {};
   for (const id of all) {
     const learner = getOwnProperty(learners, id);
     if (learner !== undefined && id !== removedId) kept[id] = learner;

@@ -1,6 +1,6 @@
 /** Pseudocode and captions for transaction broadcast, pings and lost connections. */
 import type { TypedRuleTable } from '../../../sdk/ruleTable';
-import type { FleParams, FleServerState } from '../protocol/types';
+import type { Params, State } from '../protocol/types';
 
 const MESSAGING = 'ZooKeeper Internals, Active Messaging';
 const LEADER = 'Leader.java';
@@ -8,8 +8,9 @@ const LEARNER = 'Learner.java';
 
 const onRequest = { group: 'On a client request' };
 const onPingDue = { group: 'When a ping is due, while serving', source: LEADER };
+const onClose = { group: 'On CLOSE', source: LEARNER };
 
-const broadcasting = {
+export const normalOperationRules: TypedRuleTable<State, Params> = {
   RQ2: {
     ...onRequest,
     source: 'added for this simulation',
@@ -66,11 +67,6 @@ const broadcasting = {
     do: 'else: send PING to every follower that has acknowledged NEWLEADER',
     caption: '{{node}} sends PING to its followers so that they do not start a new election.',
   },
-} satisfies TypedRuleTable<FleServerState, FleParams>;
-
-const onClose = { group: 'On CLOSE', source: LEARNER };
-
-const contact = {
   PG1: {
     group: 'On PING from the leader',
     source: LEARNER,
@@ -155,6 +151,4 @@ const contact = {
     do: 'send FOLLOWERINFO again',
     caption: '{{node}} tries again to join {{leader}} by resending FOLLOWERINFO.',
   },
-} satisfies TypedRuleTable<FleServerState, FleParams>;
-
-export const fleBroadcastAndPingRuleTable = { ...broadcasting, ...contact };
+};

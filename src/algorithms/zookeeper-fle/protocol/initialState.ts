@@ -2,22 +2,24 @@
  * Starts a server from the logs, epochs and leader that a scenario specifies. This replaces the
  * normal startup, so the resulting state must be one that ZooKeeper could have reached.
  */
-import type { NodeId, InitialState, InitialStateProblem } from '../../../engine/protocol';
+import type { InitialState, InitialStateProblem, NodeId } from '../../../engine/protocol';
 import { getOwnProperty } from '../../../lib/getOwnProperty';
 import { appendToList, emptyList } from '../../../lib/persistentList';
 import { findTermsBelowLogs, getStatedTerm, rejectInitialVotes } from '../../shared/initialTerms';
 import { getMajoritySize } from '../../shared/quorum';
-import { startFleElection } from './startElection';
-import type { FleHandlerContext, FleServerState, LearnerRecord } from './types';
-import { getZxidEpoch, createLogEntriesFromEpochs, getLastZxid } from './zxid';
+import { startElection } from './startElection';
+import type { Context, Learner, State } from './types';
+import { createLogEntries, getLastZxid, getZxidEpoch } from './zxid';
 
 type Logs = InitialState['logs'];
+
+/** Returns the epoch of each entry in a server's initial log. */
+const getLog = (logs: Logs, node: NodeId): readonly number[] => getOwnProperty(logs, node) ?? [];
 
 /** Returns the highest epoch in any log. A quorum must have accepted that epoch. */
 function findHighestEpoch(logs: Logs, all: readonly NodeId[]): number {
   let newest = 0;
-  for (const node of all)
-    for (const epoch of getOwnProperty(logs, node) ?? []) newest = Math.max(newest, epoch);
+  for (const node of all) for (const epoch of getLog(logs, node)) newest = Math.max(newest, epoch);
   return newest;
 }
 
@@ -27,17 +29,17 @@ function findHighestEpoch(logs: Logs, all: readonly NodeId[]): number {
  */
 function computeLeaderEpoch(logs: Logs, leader: NodeId, all: readonly NodeId[]): number {
   const newest = findHighestEpoch(logs, all);
-  const own = getOwnProperty(logs, leader) ?? [];
+  const own = getLog(logs, leader);
   const madeAll = all.every((node) =>
-    (getOwnProperty(logs, node) ?? []).every((epoch, i) => epoch !== newest || own[i] === newest),
+    getLog(logs, node).every((epoch, i) => epoch !== newest || own[i] === newest),
   );
   return Math.max(1, madeAll ? newest : newest + 1);
 }
 
 /** True if this server's log is identical to the leader's. */
 function hasLeaderLog(logs: Logs, leader: NodeId, node: NodeId): boolean {
-  const own = getOwnProperty(logs, node) ?? [];
-  const leaderLog = getOwnProperty(logs, leader) ?? [];
+  const own = getLog(logs, node);
+  const leaderLog = getLog(logs, leader);
   return own.length === leaderLog.length && own.every((epoch, i) => epoch === leaderLog[i]);
 }
 
@@ -46,8 +48,8 @@ function hasLeaderLog(logs: Logs, leader: NodeId, node: NodeId): boolean {
  * it lacks only proposals of the current epoch.
  */
 function isSynced(logs: Logs, leader: NodeId, node: NodeId, epoch: number): boolean {
-  const own = getOwnProperty(logs, node) ?? [];
-  const leaderLog = getOwnProperty(logs, leader) ?? [];
+  const own = getLog(logs, node);
+  const leaderLog = getLog(logs, leader);
   const isPrefix = own.every((entry, i) => entry === leaderLog[i]);
   return isPrefix && leaderLog.slice(own.length).every((entry) => entry === epoch);
 }
@@ -71,27 +73,15 @@ export function checkInitialEpochs(
     const hasSynced = isSynced(logs, leader, node, epoch);
     if (hasSynced ? stated === epoch : stated < epoch) return [];
     const problem = `${node} ${hasSynced ? 'has' : 'has not'} synchronized with ${leader}, the leader of epoch ${epoch}, so its epoch cannot be ${stated}.`;
-    return [
-      {
-        path: ['terms', node],
-        problem,
-        hint: 'Remove this epoch, or change the epoch of the leader.',
-      },
-    ];
+    const hint = 'Remove this epoch, or change the epoch of the leader.';
+    return [{ path: ['terms', node], problem, hint }];
   });
 }
 
-export function applyFleInitialState(
-  s: FleServerState,
-  initial: InitialState,
-  ctx: FleHandlerContext,
-): void {
+export function applyInitialState(s: State, initial: InitialState, ctx: Context): void {
   ctx.rule('ST2');
   const { leader, logs } = initial;
-  s.stable.log = appendToList(
-    emptyList(),
-    ...createLogEntriesFromEpochs(getOwnProperty(logs, ctx.self) ?? []),
-  );
+  s.stable.log = appendToList(emptyList(), ...createLogEntries(getLog(logs, ctx.self)));
   s.stable.currentEpoch =
     getStatedTerm(initial, ctx.self) ?? getZxidEpoch(getLastZxid(s.stable.log));
   s.stable.acceptedEpoch = Math.max(
@@ -99,7 +89,7 @@ export function applyFleInitialState(
     ...ctx.all.map((node) => getStatedTerm(initial, node) ?? 0),
   );
   if (leader === null) {
-    startFleElection(s, 'start', ctx);
+    startElection(s, 'start', ctx);
     ctx.persist();
     return;
   }
@@ -120,7 +110,7 @@ export function applyFleInitialState(
  * log, otherwise 0.
  */
 function computeCommittedZxid(
-  s: FleServerState,
+  s: State,
   logs: Logs,
   leader: NodeId,
   all: readonly NodeId[],
@@ -129,10 +119,10 @@ function computeCommittedZxid(
   return upToDateCount >= getMajoritySize(all.length) ? getLastZxid(s.stable.log) : 0;
 }
 
-function initAsLeader(s: FleServerState, logs: Logs, epoch: number, ctx: FleHandlerContext): void {
-  const learners: { [node: NodeId]: LearnerRecord } = {};
+function initAsLeader(s: State, logs: Logs, epoch: number, ctx: Context): void {
+  const learners: { [node: NodeId]: Learner } = {};
   for (const node of ctx.all) {
-    const zxid = createLogEntriesFromEpochs(getOwnProperty(logs, node) ?? []).at(-1)?.zxid ?? 0;
+    const zxid = createLogEntries(getLog(logs, node)).at(-1)?.zxid ?? 0;
     const isNewLeaderSent = isSynced(logs, ctx.self, node, epoch);
     learners[node] = {
       acceptedEpoch: epoch,
@@ -158,20 +148,14 @@ function initAsLeader(s: FleServerState, logs: Logs, epoch: number, ctx: FleHand
  * Leaves the server connected to the leader and waiting for NEWLEADER, because ordinary proposals
  * cannot bring its log up to date.
  */
-function awaitSync(s: FleServerState, ctx: FleHandlerContext): void {
+function awaitSync(s: State, ctx: Context): void {
   s.state = 'FOLLOWING';
   s.zab = 'SYNCHRONIZATION';
   ctx.becomes('joining', 'seated');
   ctx.setTimer('initLimit', ctx.params.initLimitUs);
 }
 
-function initAsFollower(
-  s: FleServerState,
-  leader: NodeId,
-  logs: Logs,
-  epoch: number,
-  ctx: FleHandlerContext,
-): void {
+function initAsFollower(s: State, leader: NodeId, logs: Logs, epoch: number, ctx: Context): void {
   s.state = 'FOLLOWING';
   s.zab = 'BROADCAST';
   s.synced = true;

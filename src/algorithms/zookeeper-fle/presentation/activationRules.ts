@@ -3,7 +3,7 @@
  * Source: ZooKeeper Internals, Leader Activation.
  */
 import type { TypedRuleTable } from '../../../sdk/ruleTable';
-import type { FleParams, FleServerState } from '../protocol/types';
+import type { Params, State } from '../protocol/types';
 import { formatZxid } from '../protocol/zxid';
 
 const INTERNALS = 'ZooKeeper Internals, Leader Activation';
@@ -12,8 +12,10 @@ const LEARNER = 'Learner.java';
 
 const onInfo = { group: 'On FOLLOWERINFO', source: INTERNALS };
 const onLeaderInfo = { group: 'On LEADERINFO from the leader' };
+const onAckEpoch = { group: 'On ACKEPOCH from a connected server', source: INTERNALS };
+const onAck = { group: 'On ACK', source: LEADER };
 
-const connecting = {
+export const activationRules: TypedRuleTable<State, Params> = {
   FI1: {
     ...onInfo,
     source: LEARNER,
@@ -68,11 +70,6 @@ const connecting = {
     caption:
       '{{node}} accepts epoch {{epoch}} from {{from}} and will not accept that epoch from any other server.',
   },
-} satisfies TypedRuleTable<FleServerState, FleParams>;
-
-const onAckEpoch = { group: 'On ACKEPOCH from a connected server', source: INTERNALS };
-
-const agreeing = {
   AE2: {
     ...onAckEpoch,
     source: LEADER,
@@ -112,11 +109,6 @@ const agreeing = {
     caption:
       '{{majority}} of {{voters}} servers have accepted epoch {{epoch}}, so {{node}} sends NEWLEADER to synchronize their logs.',
   },
-} satisfies TypedRuleTable<FleServerState, FleParams>;
-
-const onAck = { group: 'On ACK', source: LEADER };
-
-const synchronizing = {
   NL1: {
     group: 'On NEWLEADER for the accepted epoch',
     source: INTERNALS,
@@ -171,6 +163,4 @@ const synchronizing = {
     do: 'start serving; become LOOKING if the leader is silent for syncLimit',
     caption: '{{node}} has caught up with {{from}} and follows it in epoch {{epoch}}.',
   },
-} satisfies TypedRuleTable<FleServerState, FleParams>;
-
-export const fleLeaderActivationRuleTable = { ...connecting, ...agreeing, ...synchronizing };
+};

@@ -1,11 +1,6 @@
 /** Mutants of the ZooKeeper recipe. Each injects one bug into the candidates or the servers. */
 import type { Algorithm, MessageContext } from '../../../engine/protocol';
-import type {
-  getZooKeeperClientTransition,
-  getZooKeeperServerTransition,
-} from '../properties/stateAccessors';
-import * as bugs from './bugs';
-import type { Mutant } from '../../../fuzz/mutation/types';
+import { createMutantFactory } from '../../../fuzz/mutation/mutantFactories';
 import {
   castLayerState,
   overrideHandlerContext,
@@ -13,13 +8,9 @@ import {
   wrapTimerHandler,
 } from '../../../fuzz/mutation/mutationHelpers';
 import type { LayerMutation } from '../../../fuzz/mutation/mutationHelpers';
-import { createMutantFactory } from '../../../fuzz/mutation/mutantFactories';
-
-type StateAfter<Of extends (...step: never) => { readonly after: object } | null> = NonNullable<
-  ReturnType<Of>
->['after'];
-type ServerState = StateAfter<typeof getZooKeeperServerTransition>;
-type ClientState = StateAfter<typeof getZooKeeperClientTransition>;
+import type { Mutant } from '../../../fuzz/mutation/types';
+import type { ClientState, ServerState } from '../protocol/types';
+import * as bugs from '../fuzz/bugs';
 
 const createClientMutant = createMutantFactory('zookeeper');
 

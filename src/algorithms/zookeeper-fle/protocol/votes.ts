@@ -4,33 +4,23 @@
  */
 import type { NodeId, RuleConditionValues } from '../../../engine/protocol';
 import { getOwnProperty } from '../../../lib/getOwnProperty';
+import type { ReceivedVote, State, Vote, VoteNotification, Votes } from './types';
 import { getLastZxid } from './zxid';
-import type {
-  FleServerState,
-  ReceivedVote,
-  VoteNotification,
-  FleVote,
-  VotesByServer,
-} from './types';
 
-export type NodeRankFn = (id: NodeId) => number;
+type Rank = (id: NodeId) => number;
 
 /**
  * ZooKeeper's `totalOrderPredicate`: the higher epoch wins, then the higher zxid, then the higher
  * server ID.
  */
-export function isBetterVote(a: FleVote, b: FleVote, rank: NodeRankFn): boolean {
+export function isBetterVote(a: Vote, b: Vote, rank: Rank): boolean {
   if (a.peerEpoch !== b.peerEpoch) return a.peerEpoch > b.peerEpoch;
   if (a.zxid !== b.zxid) return a.zxid > b.zxid;
   return rank(a.leader) > rank(b.leader);
 }
 
 /** Returns the compared fields of two votes, for display beside a rule condition. */
-export function getVoteComparisonValues(
-  a: FleVote,
-  b: FleVote,
-  rank: NodeRankFn,
-): RuleConditionValues {
+export function getComparedValues(a: Vote, b: Vote, rank: Rank): RuleConditionValues {
   return {
     its: a.peerEpoch,
     itsLast: a.zxid,
@@ -52,18 +42,18 @@ export function isSameVote(a: ReceivedVote, b: ReceivedVote): boolean {
 }
 
 /** Returns a server's first vote in an election, which is for itself. */
-export function createSelfVote({ stable }: Pick<FleServerState, 'stable'>, self: NodeId): FleVote {
+export function createSelfVote({ stable }: Pick<State, 'stable'>, self: NodeId): Vote {
   return { leader: self, zxid: getLastZxid(stable.log), peerEpoch: stable.currentEpoch };
 }
 
 /** Returns the NOTIFICATION payload: this server's vote, round and state. */
-export function getOutgoingVote(s: Pick<FleServerState, 'vote' | 'round' | 'state'>): ReceivedVote {
+export function getOutgoingVote(s: Pick<State, 'vote' | 'round' | 'state'>): ReceivedVote {
   const { leader, zxid, peerEpoch } = s.vote;
   return { leader, zxid, peerEpoch, round: s.round, state: s.state };
 }
 
 export function countMatchingVotes(
-  votes: VotesByServer,
+  votes: Votes,
   wanted: ReceivedVote,
   all: readonly NodeId[],
 ): number {
@@ -81,7 +71,7 @@ export function countMatchingVotes(
  * this check, followers would keep reelecting a crashed leader.
  */
 export function isVotedLeaderConfirmed(
-  votes: VotesByServer,
+  votes: Votes,
   n: ReceivedVote,
   self: NodeId,
   round: number,
@@ -90,12 +80,8 @@ export function isVotedLeaderConfirmed(
   return getOwnProperty(votes, n.leader)?.state === 'LEADING';
 }
 
-export function toReceivedVote({
-  leader,
-  zxid,
-  peerEpoch,
-  round,
-  state,
-}: VoteNotification): ReceivedVote {
+/** Copies the vote without the message's type. */
+export function toReceivedVote(m: VoteNotification): ReceivedVote {
+  const { leader, zxid, peerEpoch, round, state } = m;
   return { leader, zxid, peerEpoch, round, state };
 }

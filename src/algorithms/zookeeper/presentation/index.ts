@@ -1,0 +1,228 @@
+/**
+ * Presentation of the ZooKeeper recipe, as data and pure functions. Servers appear above the
+ * candidates, and each candidate is linked to its server and its watched znode. A session is two
+ * arcs: the server's timeout outside and the client's inside. The embedded FLE layer supplies its
+ * own styles.
+ */
+import type {
+  BlockingLease,
+  Deadline,
+  LayerState,
+  NodeDecoration,
+  NodeId,
+  WorldView,
+} from '../../../engine/protocol';
+import { formatMs, listVariables } from '../../../sdk/styles';
+import type { KindOptions, Variables } from '../../../sdk/styles';
+import type { PresentationOptions } from '../../../sdk/types';
+import { getLatestDataTree } from '../protocol/dataTree';
+import { findNewestDataTree, listServerNodes } from '../protocol/effectiveLeader';
+import { fle } from '../protocol/layers';
+import type { ClientState, Params, ServerState } from '../protocol/types';
+import { texts } from './texts';
+
+const messages: NonNullable<PresentationOptions['messages']> = {
+  Connect: ({ session }) =>
+    session === null
+      ? { word: 'word.Connect.new', initial: 'CN' }
+      : { word: 'word.Connect.again', initial: 'CN' },
+  ConnectReply: ({ session }) =>
+    session !== null
+      ? { word: 'word.ConnectReply.yes', initial: 'CNR', shape: 'grant', color: 'yes' }
+      : { word: 'word.ConnectReply.no', initial: 'CNR', shape: 'refusal', color: 'no' },
+  Gone: { label: 'Crashed', initial: 'G', shape: 'refusal', color: 'no' },
+  Closed: { label: 'Closed', initial: 'CLD', shape: 'refusal', color: 'no' },
+  Create: { label: 'Join queue', initial: 'CR' },
+  CreateReply: { label: 'Queued', initial: 'CRR', shape: 'grant', color: 'yes' },
+  GetChildren: { label: 'Who is first?', initial: 'GC' },
+  GetChildrenReply: { label: 'Queue', initial: 'GCR', shape: 'answer', color: 'quiet' },
+  Exists: { label: 'Watch', initial: 'E' },
+  ExistsReply: ({ exists }) =>
+    exists === true
+      ? { word: 'word.ExistsReply.yes', initial: 'ER', shape: 'answer', color: 'yes' }
+      : { word: 'word.ExistsReply.no', initial: 'ER', shape: 'answer', color: 'no' },
+  Delete: { label: 'Leave queue', initial: 'D' },
+  DeleteReply: { label: 'Deleted', initial: 'DR', shape: 'grant', color: 'yes' },
+  Ping: { label: 'Ping', initial: 'PI', shape: 'routine', color: 'quiet' },
+  PingReply: { label: 'Pong', initial: 'PIR', shape: 'routine', color: 'quiet' },
+  NodeDeleted: { label: 'Watch fired', initial: 'ND', shape: 'announce', color: 'lead' },
+  Request: { label: 'Forward write', initial: 'RQ' },
+  Revalidate: { label: 'Session valid?', initial: 'RV' },
+  RevalidateReply: { label: 'Checked', initial: 'RVR', shape: 'grant', color: 'yes' },
+  Touch: { label: 'Live sessions', initial: 'T', shape: 'routine', color: 'quiet' },
+};
+
+const ROUTINE_MESSAGES = ['Ping', 'PingReply', 'GetChildren', 'GetChildrenReply', 'Touch'];
+
+/**
+ * Returns when the ensemble leader will expire the session, or null if no live server tracks it.
+ */
+function findSessionExpiry(session: number | null, world: WorldView): Deadline | null {
+  for (const { id, up, state, clock } of listServerNodes(world)) {
+    const tracked = (state as ServerState).tracked.find((one) => one.session === session);
+    if (!up || tracked === undefined) continue;
+    const { wallClock } = world.params as Params;
+    const aheadUs = wallClock ? clock.wallUs - clock.localUs : 0;
+    return { untilUs: tracked.expireUs - aheadUs, clock: id };
+  }
+  return null;
+}
+
+/**
+ * Finds the session that blocks a new leader: the first candidate in the queue is down or
+ * disconnected, and its znode remains until its session expires.
+ */
+function findBlockingSession(world: WorldView): BlockingLease | null {
+  const first = findNewestDataTree(world)?.nodes[0];
+  const until = first === undefined ? null : findSessionExpiry(first.session, world);
+  if (first === undefined || until === null) return null;
+  const { owner: of, session } = first;
+  const { up, state } = world.node(of);
+  const { session: own, link } = state as ClientState;
+  const ownsSession = up && own === session;
+  // The first znode's owner is still connected, so it will soon learn that it is the leader.
+  if (ownsSession && link === 'connected') return null;
+  const { sessionTimeoutUs: wholeUs } = world.params as Params;
+  return {
+    what: 'held.session',
+    of,
+    isOld: up && !ownsSession,
+    until,
+    wholeUs,
+    label: 'mark.held',
+  };
+}
+
+function getClientDecorations(
+  s: ClientState,
+  world: WorldView,
+  node: NodeId,
+): readonly NodeDecoration[] {
+  const { sessionTimeoutUs, careful } = world.node(node).params as Params;
+  const decorations: NodeDecoration[] = [];
+  if (s.link === 'connected') decorations.push({ kind: 'tie', to: s.server, label: 'mark.tie' });
+  const nodes = findNewestDataTree(world)?.nodes ?? [];
+  const place = nodes.findIndex((one) => one.owner === node && one.node === s.node);
+  // Each candidate shows one number: its queue position while waiting, or its fencing token while
+  // leading.
+  if (place >= 0 && !s.leads) {
+    decorations.push({ kind: 'queue', place: place + 1, label: 'mark.queue' });
+  }
+  const watched = nodes.find((one) => one.node === s.watching);
+  if (watched !== undefined && watched.owner !== node) {
+    decorations.push({ kind: 'sight', to: watched.owner, label: 'mark.sight' });
+  }
+  if (s.leads && s.czxid !== null) {
+    decorations.push({ kind: 'token', value: s.czxid, spent: place < 0, label: 'mark.token' });
+  }
+  // Pick the timer that limits how long the client trusts its session: the read timeout while
+  // connected, or the session timeout while disconnected (if `careful` is off).
+  const timer = s.link === 'connected' ? 'silence' : 'expiry';
+  const isArmed = world.node(node).timers.some(({ name }) => name === timer);
+  const holder = isArmed && !(careful && timer === 'expiry') ? { timer, of: node } : null;
+  const service = findSessionExpiry(s.session, world);
+  if (s.session !== null && (holder !== null || service !== null)) {
+    decorations.push({
+      kind: 'lease',
+      wholeUs: sessionTimeoutUs,
+      holder,
+      service,
+      label: 'mark.session',
+    });
+  }
+  return decorations;
+}
+
+function getDecorations(
+  state: LayerState,
+  world: WorldView,
+  node: NodeId,
+): readonly NodeDecoration[] {
+  const { kind } = world.node(node);
+  if (kind === 'client') return getClientDecorations(state as ClientState, world, node);
+  return kind === 'replica' ? fle.decorations(world, node).filter((one) => one.kind !== 'log') : [];
+}
+
+const formatZnode = (node: number | null): string | null => (node === null ? null : `n_${node}`);
+
+function getServerVariables(s: ServerState): Variables {
+  const { zxid, sessions, nodes } = getLatestDataTree(s);
+  const tree = {
+    zxid,
+    nodes: nodes.map(({ node, owner }) => `${formatZnode(node)}: ${owner}`),
+    sessions: sessions.map(({ session, client }) => `${session}: ${client}`),
+  };
+  return [
+    ...listVariables({ role: s.role }),
+    ...listVariables(tree, { durable: s.stable.tree !== null }),
+    ...listVariables({
+      connections: s.conns.map(({ client }) => client),
+      watches: s.watches.map(({ node, client }) => `${client} watches ${formatZnode(node)}`),
+      expires: s.tracked.map(({ session, expireUs }) => `${session}: ${formatMs(expireUs)}`),
+      touched: s.touched,
+    }),
+  ];
+}
+
+function getClientVariables(s: ClientState): Variables {
+  return listVariables({
+    link: s.link,
+    session: s.session,
+    node: formatZnode(s.node),
+    guid: s.guid,
+    czxid: s.czxid,
+    leads: s.leads,
+    watching: formatZnode(s.watching),
+    first: s.first?.owner ?? null,
+    asked: s.asked,
+  });
+}
+
+const server: KindOptions = { glyph: 'store', place: 'service', variables: getServerVariables };
+
+export const presentation: PresentationOptions = {
+  roles: {
+    // A candidate is outside the queue while it has no session or no znode.
+    outside: { label: 'not in the queue' },
+    queued: { label: 'in the queue' },
+    leader: { glyph: 'crown' },
+    // A disconnected candidate is suspended if it was the leader, and apart if it was waiting.
+    suspended: { glyph: 'waiting' },
+    apart: { label: 'disconnected', glyph: 'waiting' },
+    serving: {},
+    looking: { word: 'fle.role.looking', glyph: 'waiting' },
+    joining: { word: 'fle.role.joining' },
+    following: { word: 'fle.role.following' },
+    elected: { word: 'fle.role.elected', glyph: 'hand' },
+    leading: { label: 'ensemble leader', glyph: 'keeps' },
+  },
+  kinds: {
+    client: { label: 'candidate', glyph: 'client' },
+    server,
+    replica: { ...server, word: 'kind.server' },
+  },
+  messages,
+  routine: ({ type }) => ROUTINE_MESSAGES.includes(type),
+  timers: {
+    silence: { label: 'read timer', arc: false },
+    expiry: { label: 'session timer' },
+    connectWait: { label: 'connection timer' },
+    reconnect: { label: 'reconnect timer' },
+    reply: { label: 'request timer' },
+    idle: { label: 'ping timer' },
+    tick: { label: 'tick timer' },
+    touch: { label: 'session report timer' },
+  },
+  periods: ({ idleUs, sessionTimeoutUs, tickUs }: Params) => ({
+    routineUs: idleUs,
+    detectionUs: sessionTimeoutUs + tickUs,
+  }),
+  attemptWord: 'attempt.transaction',
+  leadsBy: 'why.smallest',
+  heldBy: findBlockingSession,
+  variables: getClientVariables,
+  keyVariables: ['node', 'watching', 'zxid'],
+  decorations: getDecorations,
+  hasQueue: true,
+  texts,
+};
