@@ -211,9 +211,12 @@ function buildAlgorithm(
   const definitions = Object.values(variants).map((variant) => ({ ...shared, ...variant }));
   const [first = shared] = definitions;
   const base = buildVariant(first);
-  // A variant that replaces nothing is the algorithm itself.
+  // The base is the first variant. If that replaces nothing, so that the base is the shared definition,
+  // no empty variant needs an override.
+  const isEmpty = (variant: object = {}): boolean => Object.keys(variant).length === 0;
+  const isBaseShared = isEmpty(Object.values(variants)[0]);
   const overrides = Object.entries(variants)
-    .filter(([, variant], index) => index > 0 || Object.keys(variant).length > 0)
+    .filter(([, variant]) => !(isBaseShared && isEmpty(variant)))
     .map(([name, variant]) => [
       name,
       { ...buildVariant({ ...shared, ...variant }), ...pickEngineOptions(variant) },
