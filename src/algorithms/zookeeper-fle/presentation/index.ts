@@ -54,19 +54,19 @@ const messages: NonNullable<PresentationOptions['messages']> = {
     const { leader, state } = message as AnyMessage & VoteNotification;
     return { initial: 'N', ...(VOTE_STYLES[state] ?? CLOSED), carries: leader };
   },
-  FOLLOWERINFO: { word: 'word.followerInfo', initial: 'FI' },
+  FOLLOWERINFO: { word: 'word.followerInfo', label: 'May I join?', initial: 'FI' },
   LEADERINFO: announceEpoch('word.leaderInfo', 'LI'),
   ACKEPOCH: ({ currentEpoch }) =>
     currentEpoch === null
       ? { word: 'word.ackEpochAgain', initial: 'AE', shape: 'answer', color: 'quiet' }
       : { word: 'word.ackEpoch', initial: 'AE', shape: 'grant', color: 'yes' },
   NEWLEADER: announceEpoch('word.newLeader', 'NL'),
-  ACK: { word: 'word.ack', initial: 'A', shape: 'grant', color: 'yes' },
+  ACK: { word: 'word.ack', label: 'Stored', initial: 'A', shape: 'grant', color: 'yes' },
   UPTODATE: announceEpoch('word.upToDate', 'UTD'),
-  PROPOSAL: { ...ANNOUNCEMENT, word: 'word.proposal', initial: 'PR' },
-  COMMIT: { ...ANNOUNCEMENT, word: 'word.commit', initial: 'CM' },
-  PING: { word: 'word.ping', initial: 'P' },
-  CLOSE: CLOSED,
+  PROPOSAL: { ...ANNOUNCEMENT, word: 'word.proposal', label: 'Proposal', initial: 'PR' },
+  COMMIT: { ...ANNOUNCEMENT, word: 'word.commit', label: 'Commit', initial: 'CM' },
+  PING: { word: 'word.ping', label: 'Ping', initial: 'P' },
+  CLOSE: { ...CLOSED, label: 'Closed' },
 };
 
 /** Shows for each server whether its vote matches this server's, differs, or has not arrived. */

@@ -21,17 +21,11 @@ export const texts: Texts = {
   'word.looking': 'My vote',
   'word.following': 'Following',
   'word.leading': 'Leading',
-  'word.followerInfo': 'May I join?',
   'word.leaderInfo': 'New epoch',
   'word.ackEpoch': 'Epoch accepted',
   'word.ackEpochAgain': 'Already accepted',
   'word.newLeader': 'New leader',
-  'word.ack': 'Stored',
   'word.upToDate': 'Up to date',
-  'word.proposal': 'Proposal',
-  'word.commit': 'Commit',
-  'word.ping': 'Ping',
-  'word.close': 'Closed',
 
   'why.bestVote': 'it has a majority’s best vote (highest epoch, then zxid, then ID)',
   // The reasons for a change of role.
