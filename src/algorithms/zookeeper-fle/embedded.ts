@@ -1,6 +1,6 @@
 /**
  * Fast Leader Election as a protocol layer inside another algorithm's node (the host). Downcalls:
- * `start`, `restart`, `propose`, `read` and `size`. Upcalls: `committed` and `standing`. The standalone
+ * `start`, `restart`, `propose`, `read` and `size`. Upcalls: `committed` and `role`. The standalone
  * algorithm does not use this module.
  */
 import type { InterLayerCall, Json, NodeId, NodeView, ProtocolLayer } from '../../engine/protocol';
@@ -44,7 +44,7 @@ function runWithUpcalls(s: State, ctx: Pick<Context, 'self' | 'up'>, handle: () 
   handle();
   if (s.committed > before.committed) ctx.up({ call: 'committed' });
   const role = getRole(s);
-  if (role !== before.role) ctx.up({ call: 'standing', role, ...getServingStatus(s, ctx.self) });
+  if (role !== before.role) ctx.up({ call: 'role', role, ...getServingStatus(s, ctx.self) });
 }
 
 /** Proposes the commands as transactions. May only be called on an active leader. */

@@ -103,7 +103,7 @@ export const server = defineLayer({
     Touch: ensemble.onTouch,
   },
   onTimer: { tick: ensemble.onTick, touch: ensemble.onTouchTimer },
-  ups: { standing: ensemble.onRoleChange, committed: ensemble.onCommitted },
+  ups: { role: ensemble.onRoleChange, committed: ensemble.onCommitted },
 });
 
 /** The election and broadcast that the members of an ensemble run below the server layer. */
