@@ -3,21 +3,25 @@
  * and runs correctly.
  */
 import { readFileSync } from 'node:fs';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { measureFuzzCoverageGoals } from '../fuzz/measureCoverage';
 import { defineCaptionAccuracyTest } from '../narration/testing/captionAccuracySuite';
 import { getAlgorithmLibraryEntries } from '../scenario/scenarioLibrary';
 import { buildRunSummary } from '../session/runSummary';
+import { algorithm as arbiter } from './testing/arbiterAlgorithm';
 import { algorithm } from './testing/heartbeatAlgorithm';
 import { listViolations, runScenario } from './testing/runScenario';
 
 const read = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
 
-it('is printed in the tutorial, and has fewer than 80 lines', () => {
-  const source = read('./testing/heartbeatAlgorithm.ts');
-  expect(read('../../docs/adding-an-algorithm.md')).toContain(`\`\`\`ts\n${source}\`\`\``);
-  expect(source.split('\n').length).toBeLessThan(80);
-});
+it.each(['heartbeat', 'arbiter'])(
+  '%s is printed in the tutorial, and has fewer than 80 lines',
+  (id) => {
+    const source = read(`./testing/${id}Algorithm.ts`);
+    expect(read('../../docs/adding-an-algorithm.md')).toContain(`\`\`\`ts\n${source}\`\`\``);
+    expect(source.split('\n').length).toBeLessThan(80);
+  },
+);
 
 it.each([
   ['election', ['n5']],
@@ -41,3 +45,32 @@ it('has only coverage goals that the fuzzer reaches', () => {
 });
 
 defineCaptionAccuracyTest('has true captions', 2, algorithm);
+
+describe('the example with two kinds of node', () => {
+  const network = { delayMs: 10 };
+
+  it('replaces a crashed leader, and never elects the server', () => {
+    const commands = [{ atMs: 500, do: 'crash', node: 'leader' }] as const;
+    const session = runScenario(arbiter, { network, commands });
+    expect(session.world.ids).toEqual(['n1', 'n2', 'n3', 's1']);
+    expect(buildRunSummary(session).reigns.map(({ leader }) => leader)).toEqual(['n1', 'n2']);
+    expect(listViolations(session)).toEqual({});
+  });
+
+  it.each([
+    ['s1 is down', { do: 'crash', node: 's1' }],
+    ['s1 is paused', { do: 'pause', node: 's1' }],
+    ['the network is partitioned', { do: 'partition', groups: [['s1'], ['rest']] }],
+    ['a message was lost', { do: 'block', types: ['Poll'] }],
+  ] as const)('is not expected to elect a leader if %s', (unmet, command) => {
+    const session = runScenario(arbiter, { network, commands: [{ atMs: 1, ...command }] });
+    const result = session.findings().find(({ id }) => id === 'eventualLeader');
+    expect(result).toMatchObject({ verdict: 'lesson', unmet });
+  });
+
+  it('has only coverage goals that the fuzzer reaches', () => {
+    expect(measureFuzzCoverageGoals(arbiter, 4).filter(({ verdict }) => verdict !== 'ok')).toEqual(
+      [],
+    );
+  });
+});

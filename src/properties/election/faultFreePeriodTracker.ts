@@ -26,6 +26,8 @@ export interface LivenessAssumptions {
   readonly needsMajority?: boolean;
   /** False if progress is guaranteed only in runs without any fault. */
   readonly recovers?: boolean;
+  /** The kinds of node that are not candidates, but without which no progress is expected. */
+  readonly serverKinds?: readonly string[];
 }
 
 /**
@@ -72,11 +74,15 @@ function describeCutLinks(world: WorldView, live: readonly NodeId[]): string {
 function findOngoingFault(
   world: WorldView,
   live: readonly NodeView[],
+  servers: readonly NodeView[],
   model: LivenessAssumptions,
 ): string {
+  const down = servers.find(({ up }) => !up);
+  if (down !== undefined) return formatClause`${down.id} is down`;
+  const needed = [...live, ...servers];
   const cut = describeCutLinks(
     world,
-    live.map(({ id }) => id),
+    needed.map(({ id }) => id),
   );
   if (cut !== '') return cut;
   const [first] = live;
@@ -87,7 +93,7 @@ function findOngoingFault(
     return 'no majority of the nodes is up';
   }
   if (world.holding.length > 0) return 'events are on hold';
-  for (const { id, paused, diskStuck, clock } of live) {
+  for (const { id, paused, diskStuck, clock } of needed) {
     if (paused) return formatClause`${id} is paused`;
     if (diskStuck) return formatClause`the disk of ${id} is stalled`;
     if (clock.ppm !== 0) return formatClause`the clock of ${id} drifts`;
@@ -108,6 +114,8 @@ export class FaultFreePeriodTracker {
   } | null>(null);
   private readonly ongoingFault = createRewindableValue('');
   private readonly liveIds = createRewindableValue<readonly NodeId[]>([]);
+  /** The live candidates and the servers. */
+  private readonly neededIds = createRewindableValue<readonly NodeId[]>([]);
   /** The send times of the messages in flight between live nodes, by send index. */
   private readonly inFlight = createRewindableMap<number, Micros>();
   /**
@@ -122,6 +130,7 @@ export class FaultFreePeriodTracker {
     this.glitch,
     this.ongoingFault,
     this.liveIds,
+    this.neededIds,
     this.inFlight,
     this.oldestSend,
   ];
@@ -148,7 +157,10 @@ export class FaultFreePeriodTracker {
       const live = findLiveNodes(world, this.scope);
       this.faultUs.now = event.us;
       this.liveIds.now = live.map(({ id }) => id);
-      this.ongoingFault.now = findOngoingFault(world, live, this.model);
+      const { serverKinds = [] } = this.model;
+      const servers = world.ids.map(world.node).filter(({ kind }) => serverKinds.includes(kind));
+      this.neededIds.now = [...live, ...servers].map(({ id }) => id);
+      this.ongoingFault.now = findOngoingFault(world, live, servers, this.model);
     }
     this.observeArrival(step);
     this.observeEffects(step);
@@ -181,9 +193,9 @@ export class FaultFreePeriodTracker {
     if (message === null || (kind !== 'deliver' && kind !== 'drop')) return;
     const sentUs = this.inFlight.get(message);
     this.inFlight.delete(message);
-    if (actor === null || from === null || !this.live.includes(actor)) return;
+    if (actor === null || from === null || !this.neededIds.now.includes(actor)) return;
     if (kind === 'drop') {
-      if (this.live.includes(from)) this.glitch.now = { us, why: 'a message was lost' };
+      if (this.neededIds.now.includes(from)) this.glitch.now = { us, why: 'a message was lost' };
     } else if (sentUs === undefined) {
       this.glitch.now = { us, why: 'a message from before the last fault arrived' };
     } else if (us - sentUs > this.model.maxDelayUs(params)) {
@@ -193,8 +205,8 @@ export class FaultFreePeriodTracker {
 
   private observeEffects({ event, effects, params, node }: Step): void {
     const { us } = event;
-    for (const effect of node !== null && this.live.includes(node) ? effects : []) {
-      if (effect.do === 'send' && effect.sent >= 0 && this.live.includes(effect.to)) {
+    for (const effect of node !== null && this.neededIds.now.includes(node) ? effects : []) {
+      if (effect.do === 'send' && effect.sent >= 0 && this.neededIds.now.includes(effect.to)) {
         this.inFlight.set(effect.sent, us);
       } else if (effect.do === 'persist' && effect.writeUs > this.model.maxDelayUs(params)) {
         this.glitch.now = {

@@ -21,6 +21,8 @@ const FACTORIES: Record<ElectionPropertyId, (options: LivenessPropertyOptions) =
 
 export function createElectionProperties({
   checks,
+  kinds,
+  candidates,
   leadershipRule,
   quorum,
   recovers,
@@ -31,6 +33,10 @@ export function createElectionProperties({
     maxDelayUs: checks.maxDelayUs,
     needsMajority: leadershipRule === 'majority' || quorum === true,
     recovers: recovers !== false,
+    // A workload's nodes have a layer named `app`, and the election does not depend on them.
+    serverKinds: Object.keys(kinds).filter(
+      (kind) => kind !== candidates && !kinds[kind]?.parts['app'],
+    ),
     findUnmetAssumption: ({ duplicated }) =>
       recovers === false && duplicated > 0 ? 'a message was duplicated' : '',
   };
