@@ -4,13 +4,13 @@
  */
 import { ChevronLeft } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { Suspense, useEffect, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useApp } from '../state/context/appContext';
 import { isLessonPanelOpen, isEditingLesson } from '../state/stores/lessonStore';
 import { SectionBoundary } from '../components/ErrorBoundary';
-import { lazyLoadStore } from '../components/createLazyComponent';
+import { LazyBoundary } from '../components/LazyBoundary';
 import { setInspectorOpen } from './openOverviewByDefault';
 import {
   LazyLessonDock,
@@ -65,17 +65,16 @@ export function DetailsPanelDock(): ReactNode {
   const { t } = useTranslation();
   const panel = useStore(stores.view, (state) => state.panel);
   const hasPainted = useHasPainted();
-  useStore(lazyLoadStore);
   const close = (): void => setInspectorOpen(app, false);
   if (panel === null) return null;
   return (
     <aside className="panel" aria-label={t('app.panels')}>
       <SectionBoundary name="panel" onClose={close}>
-        <Suspense fallback={<p className="panel__loading">{t('panel.loading')}</p>}>
+        <LazyBoundary fallback={<p className="panel__loading">{t('panel.loading')}</p>}>
           {hasPainted && (
             <LazyInspectorPanels open={panel} onClose={close} Violation={LazyViolationPanel} />
           )}
-        </Suspense>
+        </LazyBoundary>
       </SectionBoundary>
     </aside>
   );
@@ -102,9 +101,9 @@ export function LessonPanelSlot(): ReactNode {
       aria-label={t(isEditing ? 'writing.frame' : 'lesson.frame')}
     >
       <SectionBoundary key={String(isEditing)} name="lesson" onClose={close}>
-        <Suspense fallback={<p className="panel__loading">{t('panel.loading')}</p>}>
+        <LazyBoundary fallback={<p className="panel__loading">{t('panel.loading')}</p>}>
           {isEditing ? <LazyLessonEditorDock /> : <LazyLessonDock />}
-        </Suspense>
+        </LazyBoundary>
       </SectionBoundary>
     </aside>
   );

@@ -4,7 +4,6 @@
  * boundary.
  */
 import type { ReactNode } from 'react';
-import { Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { LoadError } from '../state/stores/globalUiStore';
@@ -22,7 +21,7 @@ import { useIsPanelOpen } from '../state/context/useIsPanelOpen';
 import { useLessonLayout } from '../state/context/lessonLayout';
 import { ErrorBoundary, SectionBoundary } from '../components/ErrorBoundary';
 import { TimelineDock, TimelineTab } from './TimelineDock';
-import { lazyLoadStore } from '../components/createLazyComponent';
+import { LazyBoundary } from '../components/LazyBoundary';
 import {
   LazyBugBanner,
   LazyDialogHost,
@@ -50,12 +49,12 @@ export function MainPage(): ReactNode {
     <ErrorBoundary fallback={(retry, error) => <CrashPage onRetry={retry} error={error} />}>
       <AppContext value={isCompared ? comparison.combinedApp : app}>
         {isCompared ? (
-          <Suspense fallback={null}>
+          <LazyBoundary>
             <LazyComparisonPage
               lessonPanel={<LessonPanelSlot />}
               presentationControls={<PresentationControls />}
             />
-          </Suspense>
+          </LazyBoundary>
         ) : (
           <SingleRunLayout trouble={loadError} />
         )}
@@ -143,15 +142,14 @@ function PresentationControls(): ReactNode {
   if (!present) return null;
   return (
     <SectionBoundary name="present">
-      <Suspense fallback={null}>
+      <LazyBoundary>
         <LazyPresentationToolbar />
-      </Suspense>
+      </LazyBoundary>
     </SectionBoundary>
   );
 }
 
 function ProgramEditorSlot(): ReactNode {
-  useStore(lazyLoadStore);
   const { t } = useTranslation();
   const app = useApp();
   const { session, stores } = app;
@@ -170,19 +168,18 @@ function ProgramEditorSlot(): ReactNode {
     );
   return (
     <SectionBoundary name="panel" onClose={() => closeProgramEditor(app)}>
-      <Suspense fallback={null}>
+      <LazyBoundary>
         <LazyProgramEditor />
-      </Suspense>
+      </LazyBoundary>
     </SectionBoundary>
   );
 }
 
 function BugBannerSlot(): ReactNode {
-  useStore(lazyLoadStore);
   return (
-    <Suspense fallback={null}>
+    <LazyBoundary>
       <LazyBugBanner />
-    </Suspense>
+    </LazyBoundary>
   );
 }
 
@@ -245,7 +242,6 @@ function CaptionAndActions(): ReactNode {
 function OpenDialog(): ReactNode {
   const { t } = useTranslation();
   const dialog = useStore(pageStore, (state) => state.dialog);
-  useStore(lazyLoadStore);
   if (dialog === null) return null;
   return (
     <ErrorBoundary
@@ -264,9 +260,9 @@ function OpenDialog(): ReactNode {
         </div>
       )}
     >
-      <Suspense fallback={null}>
+      <LazyBoundary>
         <LazyDialogHost open={dialog} />
-      </Suspense>
+      </LazyBoundary>
     </ErrorBoundary>
   );
 }

@@ -4,12 +4,12 @@
  */
 import { ChartGantt } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { Suspense, useEffect, useRef } from 'react';
+import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useApp } from '../state/context/appContext';
 import { SectionBoundary } from '../components/ErrorBoundary';
-import { lazyLoadStore } from '../components/createLazyComponent';
+import { LazyBoundary } from '../components/LazyBoundary';
 import { LazyTimeline } from './lazyComponents';
 import './timelineDock.css';
 
@@ -46,13 +46,12 @@ export function TimelineDock(): ReactNode {
   const { stores } = useApp();
   const { t } = useTranslation();
   const open = useStore(stores.view, ({ timeline }) => timeline);
-  useStore(lazyLoadStore);
   if (!open) return null;
   return (
     <SectionBoundary name="timeline" onClose={() => stores.view.setState({ timeline: false })}>
-      <Suspense fallback={<p className="panel__loading">{t('panel.loading')}</p>}>
+      <LazyBoundary fallback={<p className="panel__loading">{t('panel.loading')}</p>}>
         <LazyTimeline />
-      </Suspense>
+      </LazyBoundary>
     </SectionBoundary>
   );
 }

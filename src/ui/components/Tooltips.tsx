@@ -5,10 +5,10 @@
  * cells are not) and consumes the Escape key that should also close a menu or panel.
  */
 import type { ReactNode } from 'react';
-import { Suspense, useEffect, useState } from 'react';
-import { useStore } from 'zustand';
+import { useEffect, useState } from 'react';
 import { getZoomCorrectedBoundingRect } from '../lib/cssZoom';
-import { createLazyComponent, lazyLoadStore } from './createLazyComponent';
+import { createLazyComponent } from './createLazyComponent';
+import { LazyBoundary } from './LazyBoundary';
 
 export const loadTooltipBubble = () => import('./TooltipBubble');
 const LazyTooltipBubble = createLazyComponent(
@@ -84,15 +84,14 @@ export function Tooltips(): ReactNode {
     };
   }, []);
 
-  useStore(lazyLoadStore);
   if (tip === null) return null;
   return (
-    <Suspense fallback={null}>
+    <LazyBoundary>
       <LazyTooltipBubble
         key={`${tip.rect.left} ${tip.rect.top}`}
         {...tip}
         onClose={() => setTip(null)}
       />
-    </Suspense>
+    </LazyBoundary>
   );
 }

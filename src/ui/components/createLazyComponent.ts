@@ -7,10 +7,7 @@ import { createElement, use } from 'react';
 import { createStore } from 'zustand/vanilla';
 import { reloadPageOnce } from '../lib/reloadOnStaleChunk';
 
-/**
- * Counts the lazy components that have loaded. Subscribe to force a render: React retries Suspense
- * at low priority, so on a slow machine a dialog would never open during playback.
- */
+/** Counts the lazy components that have loaded. */
 export const lazyLoadStore = createStore<{ readonly count: number }>(() => ({ count: 0 }));
 
 const failedLoadResets = new Set<() => void>();
@@ -22,7 +19,7 @@ export function resetFailedLazyComponents(): void {
 }
 
 /**
- * Wraps the component that `load` resolves to. Render it inside `Suspense` and an `ErrorBoundary`.
+ * Wraps the component that `load` resolves to. Render it inside a `LazyBoundary` and an `ErrorBoundary`.
  */
 export function createLazyComponent<P extends object>(
   load: () => Promise<ComponentType<P>>,

@@ -5,7 +5,7 @@
 import { CirclePause, PowerOff, Scissors, Wrench, X } from 'lucide-react';
 import type { LucideIcon } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { Suspense, useEffect } from 'react';
+import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { NodeId } from '../../../engine/protocol';
@@ -39,7 +39,7 @@ import { ClusterStage } from '../stage/Stage';
 import { StageTextAlternative } from '../stage/StageTextAlternative';
 import { ComparisonTable } from './ComparisonTable';
 import { RecoveryAnnouncer, ClusterRecoveryStatus } from './RecoveryStatus';
-import { lazyLoadStore } from '../../components/createLazyComponent';
+import { LazyBoundary } from '../../components/LazyBoundary';
 import './compare.css';
 
 export { startComparison, openRunsSideBySide } from './startComparison';
@@ -318,7 +318,6 @@ function FaultButtons(): ReactNode {
 function PlaybackDialogHost(): ReactNode {
   const { stores, controls } = useApp();
   const dialog = useStore(stores.time, (state) => state.sheet);
-  useStore(lazyLoadStore);
   const isSingleRunOnly = dialog === 'stops';
   useEffect(() => {
     if (!isSingleRunOnly) return;
@@ -328,9 +327,9 @@ function PlaybackDialogHost(): ReactNode {
   if (dialog === null || isSingleRunOnly) return null;
   return (
     <ErrorBoundary fallback={() => null}>
-      <Suspense fallback={null}>
+      <LazyBoundary>
         <PlaybackDialog open={dialog} />
-      </Suspense>
+      </LazyBoundary>
     </ErrorBoundary>
   );
 }

@@ -3,10 +3,11 @@
  * stays open even if the caption changes.
  */
 import type { ReactNode } from 'react';
-import { Suspense, useEffect } from 'react';
+import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { closeGlossaryCard, openGlossaryCard, glossaryStore } from './glossaryStore';
-import { createLazyComponent, lazyLoadStore } from '../../components/createLazyComponent';
+import { createLazyComponent } from '../../components/createLazyComponent';
+import { LazyBoundary } from '../../components/LazyBoundary';
 
 export const loadGlossaryCard = () => import('./GlossaryCard');
 const LazyGlossaryCard = createLazyComponent(async () => (await loadGlossaryCard()).GlossaryCard);
@@ -18,12 +19,11 @@ const CLOSE_DELAY_MS = 250;
 export function GlossaryCardHost(): ReactNode {
   const open = useStore(glossaryStore, (state) => state.open);
   useTermListeners();
-  useStore(lazyLoadStore);
   if (open === null) return null;
   return (
-    <Suspense fallback={null}>
+    <LazyBoundary>
       <LazyGlossaryCard open={open} />
-    </Suspense>
+    </LazyBoundary>
   );
 }
 

@@ -1,11 +1,11 @@
 /** States the setup of an exercise, in words and as a figure. */
 import type { ReactNode } from 'react';
-import { Suspense, useMemo } from 'react';
+import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useStore } from 'zustand';
 import type { PlayableScene } from '../../../lessons';
 import { describeInstance } from '../../../lessons';
-import { createLazyComponent, lazyLoadStore } from '../../components/createLazyComponent';
+import { createLazyComponent } from '../../components/createLazyComponent';
+import { LazyBoundary } from '../../components/LazyBoundary';
 
 const LazyFigures = createLazyComponent(async () => (await import('./SceneFigures')).SceneFigures);
 
@@ -18,11 +18,10 @@ interface Props {
 }
 
 export function SceneFigure({ scene }: Pick<Props, 'scene'>): ReactNode {
-  useStore(lazyLoadStore);
   return (
-    <Suspense fallback={null}>
+    <LazyBoundary>
       <LazyFigures scene={scene} />
-    </Suspense>
+    </LazyBoundary>
   );
 }
 

@@ -1,10 +1,10 @@
 /** The library without a search: lessons, essential scenarios, textbook exercises, and the other scenarios by algorithm. */
 import type { ReactNode } from 'react';
-import { Suspense, useId } from 'react';
+import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useStore } from 'zustand';
 import { ErrorBoundary } from '../../components/ErrorBoundary';
-import { createLazyComponent, lazyLoadStore } from '../../components/createLazyComponent';
+import { createLazyComponent } from '../../components/createLazyComponent';
+import { LazyBoundary } from '../../components/LazyBoundary';
 import { loadLessonEditor } from '../lesson-editor/lazyLessonEditorLauncher';
 import { LibraryCards } from './LibraryCards';
 import type { LibraryItem } from './libraryItems';
@@ -22,7 +22,6 @@ interface Props extends Omit<CardsProps, 'layout'> {
 
 export function LibrarySections({ items, openOwner, onAdded }: Props): ReactNode {
   const { t } = useTranslation();
-  useStore(lazyLoadStore);
   const select = (kind: LibraryItem['kind']) => items.filter((item) => item.kind === kind);
   const essentials = items.filter((item) => item.kind === 'scenario' && item.isEssential);
   const textbook = items
@@ -72,9 +71,9 @@ export function LibrarySections({ items, openOwner, onAdded }: Props): ReactNode
       {onAdded === null && (
         <div className="library__group" data-section="drafts" tabIndex={-1}>
           <ErrorBoundary fallback={() => <p role="alert">{t('notice.loadFailed')}</p>}>
-            <Suspense fallback={null}>
+            <LazyBoundary>
               <YourLessons />
-            </Suspense>
+            </LazyBoundary>
           </ErrorBoundary>
         </div>
       )}

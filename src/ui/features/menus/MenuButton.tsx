@@ -1,16 +1,15 @@
 /** A button that opens one of the page's menus. The menus load on first use. */
 import type { ReactNode } from 'react';
-import { Suspense, useEffect, useRef, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
-import { useStore } from 'zustand';
 import type { ButtonProps } from '../../components/Button';
 import { Button } from '../../components/Button';
 import { ErrorBoundary } from '../../components/ErrorBoundary';
 import {
   createLazyComponent,
-  lazyLoadStore,
   resetFailedLazyComponents,
 } from '../../components/createLazyComponent';
+import { LazyBoundary } from '../../components/LazyBoundary';
 import { showNotice } from '../../state/stores/noticeStore';
 import type { PageMenuId } from './PageMenu';
 
@@ -24,7 +23,6 @@ interface MenuButtonProps extends Omit<ButtonProps, 'onPress'> {
 export function MenuButton({ menu, ...button }: MenuButtonProps): ReactNode {
   const trigger = useRef<HTMLButtonElement>(null);
   const [isOpen, setOpen] = useState(false);
-  useStore(lazyLoadStore);
   const close = (): void => setOpen(false);
   // The button takes the focus first, so that a dialog opened by the action returns the focus to it.
   const closeAndRun = (action: () => void): void => {
@@ -43,9 +41,9 @@ export function MenuButton({ menu, ...button }: MenuButtonProps): ReactNode {
       />
       {isOpen && (
         <ErrorBoundary fallback={() => <MenuFailure onClose={close} />}>
-          <Suspense fallback={null}>
+          <LazyBoundary>
             <PageMenu menu={menu} triggerRef={trigger} onClose={close} onRun={closeAndRun} />
-          </Suspense>
+          </LazyBoundary>
         </ErrorBoundary>
       )}
     </>

@@ -4,7 +4,7 @@
  */
 import { ChevronDown, Pause, Play } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { Suspense, useEffect, useRef } from 'react';
+import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { NARRATION_NAMESPACE } from '../../../narration/phraseFormat';
@@ -13,7 +13,8 @@ import { useApp, useSessionTick } from '../../state/context/appContext';
 import { formatPlaybackClockTime, formatNumber } from '../../../i18n/formatNumbersAndTimes';
 import { ActionButton } from '../actions/ActionButton';
 import { ErrorBoundary, useThrowToBoundary } from '../../components/ErrorBoundary';
-import { createLazyComponent, lazyLoadStore } from '../../components/createLazyComponent';
+import { createLazyComponent } from '../../components/createLazyComponent';
+import { LazyBoundary } from '../../components/LazyBoundary';
 import { formatSpeed } from '../menus/formatSpeed';
 import { MenuButton } from '../menus/MenuButton';
 import { hasRounds } from '../../../narration/rounds';
@@ -45,13 +46,12 @@ export function PlaybackBar({ children }: { readonly children?: ReactNode }): Re
 function PlaybackDialogHost(): ReactNode {
   const { stores } = useApp();
   const dialog = useStore(stores.time, (state) => state.sheet);
-  useStore(lazyLoadStore);
   if (dialog === null) return null;
   return (
     <ErrorBoundary fallback={() => <DialogLoadFailure />}>
-      <Suspense fallback={null}>
+      <LazyBoundary>
         <PlaybackDialog open={dialog} />
-      </Suspense>
+      </LazyBoundary>
     </ErrorBoundary>
   );
 }

@@ -4,7 +4,7 @@
  */
 import { Check, Copy, Download, FolderOpen } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { Suspense, useEffect, useRef, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { Result } from '../../../scenario/types';
@@ -15,7 +15,8 @@ import { copyFieldToClipboard } from '../../lib/clipboard';
 import { getUrlWithFragment } from '../../lib/pageUrl';
 import { Button } from '../../components/Button';
 import { formatTime } from '../../../i18n/formatNumbersAndTimes';
-import { createLazyComponent, lazyLoadStore } from '../../components/createLazyComponent';
+import { createLazyComponent } from '../../components/createLazyComponent';
+import { LazyBoundary } from '../../components/LazyBoundary';
 import { ErrorBoundary } from '../../components/ErrorBoundary';
 import { loadProgramEditor } from '../program-editor/programEditorLauncher';
 import { EmbedSection } from './EmbedSection';
@@ -29,7 +30,6 @@ const UnappliedCodeWarning = createLazyComponent(
 export function ShareDialog(): ReactNode {
   const { t, i18n } = useTranslation();
   const { session, runAccess, controls, stores } = useApp();
-  useStore(lazyLoadStore);
   const [link, setLink] = useState<Result<string> | null>(null);
   const [linkVersion, setLinkVersion] = useState(0);
   const isEditorOpen = useIsEditorOpen();
@@ -60,9 +60,9 @@ export function ShareDialog(): ReactNode {
       {(isEditorOpen || session.scenario.program !== undefined) && (
         // If the editor cannot be loaded, it has no changes to warn about.
         <ErrorBoundary fallback={() => null}>
-          <Suspense fallback={null}>
+          <LazyBoundary>
             <UnappliedCodeWarning onApplied={renewLink} />
-          </Suspense>
+          </LazyBoundary>
         </ErrorBoundary>
       )}
       <p className="dialog__intro">{t('share.intro')}</p>

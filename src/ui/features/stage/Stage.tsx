@@ -3,7 +3,7 @@
  * and message card. The frame loop draws everything that moves through `StageRenderer`.
  */
 import type { CSSProperties, ReactNode } from 'react';
-import { Suspense, useEffect, useRef } from 'react';
+import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { NodeId } from '../../../engine/protocol';
@@ -13,7 +13,8 @@ import { getNodesToPartition, selectNode } from '../../state/stores/selectionSto
 import { useApp } from '../../state/context/appContext';
 import { ActionButton } from '../actions/ActionButton';
 import { SectionBoundary } from '../../components/ErrorBoundary';
-import { lazyLoadStore, createLazyComponent } from '../../components/createLazyComponent';
+import { createLazyComponent } from '../../components/createLazyComponent';
+import { LazyBoundary } from '../../components/LazyBoundary';
 import { HeldEventsBanner } from './HeldEventsBanner';
 import { findNodeElement, findNodeIdOfEventTarget } from './stageListeners';
 import { useStageGestures } from './useStageGestures';
@@ -149,7 +150,6 @@ function Overlays({ stage }: { readonly stage: StageHandles }): ReactNode {
   const unit = useStore(sceneStore, (state) => state.unit);
 
   const subject = useStore(stores.acts, (acts) => acts.subject);
-  useStore(lazyLoadStore);
 
   useEffect(() => {
     if (toolbar !== null && toolbar.node !== selected) openToolbar(null);
@@ -188,7 +188,7 @@ function Overlays({ stage }: { readonly stage: StageHandles }): ReactNode {
       <ResetZoomButton />
       <SectionBoundary name="overlay" onClose={dismissOverlays}>
         {toolbar !== null && (
-          <Suspense fallback={null}>
+          <LazyBoundary>
             <NodeToolbar
               key={toolbar.node}
               node={toolbar.node}
@@ -200,17 +200,17 @@ function Overlays({ stage }: { readonly stage: StageHandles }): ReactNode {
                 openActionMenu(stores.acts, { of: 'node', node: toolbar.node }, toolbar.byKey)
               }
             />
-          </Suspense>
+          </LazyBoundary>
         )}
         {subject !== null && (
-          <Suspense fallback={null}>
+          <LazyBoundary>
             <ActMenu scene={scene} width={width} onClose={closeMenu} />
-          </Suspense>
+          </LazyBoundary>
         )}
         {message !== null && (
-          <Suspense fallback={null}>
+          <LazyBoundary>
             <MessageCard key={message} run={session} sent={message} scene={scene} width={width} />
-          </Suspense>
+          </LazyBoundary>
         )}
         <HeldEventsBanner />
       </SectionBoundary>
