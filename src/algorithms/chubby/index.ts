@@ -1,35 +1,36 @@
 /**
  * Chubby: replicas elect at most one master at a time and renew its lease. Clients hold sessions
- * and elect a primary by acquiring a lock. Start reading at the protocol layers, then the voting
- * and client handlers. README.md lists the guarantees and their limits.
+ * and elect a primary by acquiring a lock. Start reading at `protocol/layer.ts`, then `election.ts`
+ * and `client.ts`. README.md lists the guarantees and their limits.
  */
-import type { Algorithm } from '../../engine/protocol';
-import { findActiveMaster } from './protocol/findActiveMaster';
-import { presentation } from './presentation/visuals';
-import { CHUBBY_ELECTION_MESSAGES } from './protocol/messages';
-import { createChubbyClientNodes, chubbyParamSpecs, resolveChubbyParams } from './protocol/params';
-import { chubbyClientLayer, chubbyReplicaLayer } from './protocol/handlerTables';
-import { buildRuleConditionEvaluators } from '../../sdk/ruleTable';
-import { chubbyPseudocodeRules, chubbyRuleTable } from './presentation/rules';
+import { defineAlgorithm } from '../../sdk/defineAlgorithm';
+import { numberNodes } from '../../sdk/nodeKinds';
+import { about } from './presentation/about';
+import { presentation } from './presentation/index';
+import { rules } from './presentation/rules';
+import { client } from './protocol/client';
+import { findActiveMaster } from './protocol/election';
+import { replica } from './protocol/layer';
+import { electionMessages } from './protocol/messages';
+import { MAX_CLIENTS, deriveParams, params } from './protocol/params';
 
-export const algorithm: Algorithm = {
+export const algorithm = defineAlgorithm({
   id: 'chubby',
   version: 2,
-  idea: 'Replicas elect a master that holds a lease. Clients elect a primary by acquiring a lock.',
+  description:
+    'Replicas elect a master that holds a lease. Clients elect a primary by acquiring a lock.',
+  about,
   leadershipRule: 'granted',
   quorum: true,
-  variantNames: [],
-  params: chubbyParamSpecs,
-  kinds: {
-    replica: { parts: { chubby: chubbyReplicaLayer }, order: ['chubby'] },
-    client: { parts: { client: chubbyClientLayer }, order: ['client'] },
-  },
-  candidates: 'replica',
-  otherNodes: createChubbyClientNodes,
-  resolveParams: resolveChubbyParams,
   authority: findActiveMaster,
-  electionMessages: CHUBBY_ELECTION_MESSAGES,
-  rules: chubbyPseudocodeRules,
+  params,
+  deriveParams,
+  nodeKinds: {
+    replica: { layers: { chubby: replica } },
+    client: { layers: { client }, nodes: ({ clients }) => numberNodes('c', clients, MAX_CLIENTS) },
+  },
+  heartbeats: ['RENEW', 'RENEW_ACK'],
+  electionMessages,
+  rules,
   presentation,
-  guards: buildRuleConditionEvaluators(chubbyRuleTable),
-};
+});

@@ -8,7 +8,7 @@ import {
   violatesProperty,
   isLeaderlessAtEndOfRun,
 } from '../../../fuzz/coverage/finishedRunQueries';
-import type { FaultExperiment } from '../../../fuzz/coverage/types';
+import { defineFaultExperiments } from '../../../fuzz/coverage/defineFaultExperiments';
 
 /** Properties that must hold under every fault. */
 const SAFETY_PROPERTIES = ['M1', 'C2', 'C3', 'C4', 'C5', 'C8'];
@@ -42,81 +42,6 @@ function createScenario(
   };
 }
 
-function createExperiment(
-  rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'mustHold'> & Partial<FaultExperiment>,
-): FaultExperiment {
-  return {
-    algorithm: 'chubby',
-    properties: SAFETY_PROPERTIES,
-    mustHold: SAFETY_PROPERTIES,
-    ...rest,
-  };
-}
-
-const clockDrift = createExperiment({
-  id: 'chubby/drift',
-  what: 'There are two masters, each with a lease that is valid by its own clock.',
-  fault: 'a partitioned master’s clock runs slower than the drift margin allows',
-  properties: [...SAFETY_PROPERTIES, 'C1'],
-  scenario: (seed, isFaulty) =>
-    createScenario(seed, 4000, [
-      ...(isFaulty
-        ? [{ atMs: 1000, do: 'clock' as const, node: 'n1', ppm: -400_000 }]
-        : [{ atMs: 1000, do: 'clock' as const, node: 'n1', ppm: -20_000 }]),
-      { atMs: [1000, 1200], do: 'partition', groups: [['n1'], ['rest']] },
-    ]),
-  showsEffect: (run) => violatesProperty(run, 'C1'),
-});
-
-const lateWrite = createExperiment({
-  id: 'chubby/no-lock-delay',
-  what: 'A write from the old primary arrives after another client has acquired the lock. Only its sequencer shows that it is stale.',
-  fault:
-    'the lock-delay is 0 and messages are slow (control: the lock-delay exceeds the message delay)',
-  properties: [...SAFETY_PROPERTIES, 'C7'],
-  mustHold: SAFETY_PROPERTIES,
-  scenario: (seed, isFaulty) =>
-    createScenario(
-      seed,
-      8000,
-      [
-        {
-          atMs: [1000, 1800],
-          do: 'set',
-          link: { from: 'c1', to: 'n1', oneWay: true, delayMs: 2500 },
-        },
-      ],
-      { lockDelayMs: isFaulty ? 0 : 4000 },
-    ),
-  showsEffect: (run) => violatesProperty(run, 'C7'),
-});
-
-const noMajority = createExperiment({
-  id: 'chubby/no-majority',
-  what: 'There is no master, and no replica believes it is the master, because a minority cannot grant a lease.',
-  fault: 'three of five replicas are down (control: two are down)',
-  scenario: (seed, isFaulty) =>
-    createScenario(seed, 5000, [
-      { atMs: [1000, 1500], do: 'crash', node: isFaulty ? ['n1', 'n2', 'n3'] : ['n1', 'n2'] },
-    ]),
-  showsEffect: (run) => isLeaderlessAtEndOfRun(run),
-});
-
-const graceExpired = createExperiment({
-  id: 'chubby/grace-over',
-  what: 'Sessions expire because no master responds within the grace period.',
-  fault:
-    'the entire cell is down for longer than the session lease plus the grace period (control: a shorter outage)',
-  scenario: (seed, isFaulty) => {
-    const node = ['n1', 'n2', 'n3', 'n4', 'n5'];
-    return createScenario(seed, 10_000, [
-      { atMs: [1000, 1500], do: 'crash', node },
-      { atMs: isFaulty ? 7500 : 4000, do: 'restart', node },
-    ]);
-  },
-  showsEffect: ({ facts }) => facts.some((fact) => fact.fact === 'role' && fact.role === 'expired'),
-});
-
 /** A client crashes before it has opened a session, then restarts. */
 export function createEarlyClientCrashScenario(seed: string): Scenario {
   return createScenario(seed, 1000, [
@@ -125,9 +50,51 @@ export function createEarlyClientCrashScenario(seed: string): Scenario {
   ]);
 }
 
-export const faultExperiments: readonly FaultExperiment[] = [
-  clockDrift,
-  lateWrite,
-  noMajority,
-  graceExpired,
-];
+export const faultExperiments = defineFaultExperiments('chubby', SAFETY_PROPERTIES, {
+  drift: {
+    what: 'There are two masters, each with a lease that is valid by its own clock.',
+    fault: 'a partitioned master’s clock runs slower than the drift margin allows',
+    mayViolate: ['C1'],
+    scenario: (seed, isFaulty) =>
+      createScenario(seed, 4000, [
+        { atMs: 1000, do: 'clock', node: 'n1', ppm: isFaulty ? -400_000 : -20_000 },
+        { atMs: [1000, 1200], do: 'partition', groups: [['n1'], ['rest']] },
+      ]),
+    showsEffect: (run) => violatesProperty(run, 'C1'),
+  },
+  'no-lock-delay': {
+    what: 'A write from the old primary arrives after another client has acquired the lock. Only its sequencer shows that it is stale.',
+    fault:
+      'the lock-delay is 0 and messages are slow (control: the lock-delay exceeds the message delay)',
+    mayViolate: ['C7'],
+    scenario: (seed, isFaulty) => {
+      const link = { from: 'c1', to: 'n1', oneWay: true, delayMs: 2500 };
+      const params = { lockDelayMs: isFaulty ? 0 : 4000 };
+      return createScenario(seed, 8000, [{ atMs: [1000, 1800], do: 'set', link }], params);
+    },
+    showsEffect: (run) => violatesProperty(run, 'C7'),
+  },
+  'no-majority': {
+    what: 'There is no master, and no replica believes it is the master, because a minority cannot grant a lease.',
+    fault: 'three of five replicas are down (control: two are down)',
+    scenario: (seed, isFaulty) =>
+      createScenario(seed, 5000, [
+        { atMs: [1000, 1500], do: 'crash', node: isFaulty ? ['n1', 'n2', 'n3'] : ['n1', 'n2'] },
+      ]),
+    showsEffect: isLeaderlessAtEndOfRun,
+  },
+  'grace-over': {
+    what: 'Sessions expire because no master responds within the grace period.',
+    fault:
+      'the entire cell is down for longer than the session lease plus the grace period (control: a shorter outage)',
+    scenario: (seed, isFaulty) => {
+      const node = ['n1', 'n2', 'n3', 'n4', 'n5'];
+      return createScenario(seed, 10_000, [
+        { atMs: [1000, 1500], do: 'crash', node },
+        { atMs: isFaulty ? 7500 : 4000, do: 'restart', node },
+      ]);
+    },
+    showsEffect: ({ facts }) =>
+      facts.some((fact) => fact.fact === 'role' && fact.role === 'expired'),
+  },
+});

@@ -5,16 +5,10 @@
  */
 import type { RuleConditionValues } from '../../../engine/protocol';
 import { formatPseudocodeValue } from '../../../sdk/ruleConditionHelpers';
-import { buildPseudocode } from '../../../sdk/ruleTable';
 import type { RuleCondition, RuleTable, RuleCaptionContext } from '../../../sdk/ruleTable';
 import { getMajoritySize } from '../../shared/quorum';
-import { computeRedirectBackoff } from '../protocol/clientHandlers';
-import type {
-  ChubbyParams,
-  ChubbyClientState,
-  ChubbyReplicaState,
-  CallWithLockSequencer,
-} from '../protocol/types';
+import { computeRedirectBackoff } from '../protocol/client';
+import type { Params, ClientState, ReplicaState, SequencedCall } from '../protocol/types';
 
 const CELL_SOURCE = 'Burrows 2006, section 2.1';
 const LEASE_SOURCE = 'Burrows 2006, section 2.1; the voting protocol is based on PaxosLease';
@@ -22,8 +16,8 @@ const SESSION_SOURCE = 'Burrows 2006, section 2.8';
 const FAILOVER_SOURCE = 'Burrows 2006, section 2.9';
 const LOCK_SOURCE = 'Burrows 2006, section 2.4';
 
-type ReplicaStep = RuleCaptionContext<ChubbyReplicaState, ChubbyParams>;
-type ClientStep = RuleCaptionContext<ChubbyClientState, ChubbyParams>;
+type ReplicaStep = RuleCaptionContext<ReplicaState, Params>;
+type ClientStep = RuleCaptionContext<ClientState, Params>;
 
 const IS_MASTER = 'role = master';
 const NOT_MASTER = 'role is not master';
@@ -55,8 +49,8 @@ const describeRejections =
 const describeSequencer =
   (text: string): RuleCondition =>
   (_, { message, before }) => {
-    const call = message as unknown as CallWithLockSequencer;
-    const { holder, generation } = (before as ChubbyReplicaState).stable.database;
+    const call = message as unknown as SequencedCall;
+    const { holder, generation } = (before as ReplicaState).stable.database;
     return {
       text,
       value: `${call.session}, ${call.generation}; ${formatPseudocodeValue(holder)}, ${generation}`,
@@ -88,9 +82,9 @@ const KEEPS_LEADING = { of: 'RN4', if: describeRejections('a majority accepts it
 const toMs = (us: number): number => Math.round(us) / 1000;
 
 /** Returns the durations, in milliseconds, that any caption may use as placeholders. */
-export const getChubbyCaptionDurations = ({
+export const getCaptionValues = ({
   params,
-}: RuleCaptionContext<unknown, ChubbyParams>): RuleConditionValues => ({
+}: RuleCaptionContext<unknown, Params>): RuleConditionValues => ({
   leaseMs: toMs(params.leaseUs),
   sessionLeaseMs: toMs(params.sessionLeaseUs),
   delayMs: toMs(params.lockDelayUs),
@@ -110,7 +104,11 @@ const readMaster = ({ after }: ReplicaStep): RuleConditionValues => ({
   master: after.master ?? 'unknown',
 });
 
-export const chubbyRuleTable: RuleTable = {
+const onVote = { group: 'On VOTE', source: LEASE_SOURCE };
+const onTakeover = { group: 'On becoming master', source: FAILOVER_SOURCE };
+const onMaster = { group: 'On MASTER', source: SESSION_SOURCE };
+
+export const rules: RuleTable = {
   ST1: {
     group: 'On replica start',
     source: CELL_SOURCE,
@@ -178,23 +176,20 @@ export const chubbyRuleTable: RuleTable = {
       '{{node}} votes for {{from}} and promises not to elect a different master for {{leaseMs}} ms.',
   },
   VO1: {
-    group: 'On VOTE',
-    source: LEASE_SOURCE,
+    ...onVote,
     if: ['role = candidate', MY_BALLOT, 'granted = true'],
     lines: ['if granted: count the vote; keep the newest database'],
     caption: '{{node}} needs {{needed}} votes and has {{votes}} so far.',
     getValues: readVotes,
   },
   VO2: {
-    group: 'On VOTE',
-    source: LEASE_SOURCE,
+    ...onVote,
     else: { of: 'VO1', if: 'granted = false' },
     do: 'if refused: record the refusal and any higher ballot',
     caption: '{{from}} refuses to vote for {{node}}.',
   },
   VO3: {
-    group: 'On VOTE',
-    source: LEASE_SOURCE,
+    ...onVote,
     if: [describeCount('a majority granted the vote', 'votes'), 'now < tSend + lease'],
     lines: [
       'if a majority granted and tSend + leaseMs x (1 - margin) > now:',
@@ -283,8 +278,7 @@ export const chubbyRuleTable: RuleTable = {
     caption: 'A majority has stored {{node}}’s write, so the write is committed.',
   },
   TK1: {
-    group: 'On becoming master',
-    source: FAILOVER_SOURCE,
+    ...onTakeover,
     if: 'stage = elected',
     lines: [
       '1. epoch := epoch + 1; replicate it to a majority',
@@ -295,8 +289,7 @@ export const chubbyRuleTable: RuleTable = {
     getValues: readEpoch,
   },
   TK2: {
-    group: 'On becoming master',
-    source: FAILOVER_SOURCE,
+    ...onTakeover,
     if: 'stage = epoch',
     lines: [
       '3. restore sessions from the database, with full leases',
@@ -308,8 +301,7 @@ export const chubbyRuleTable: RuleTable = {
     getValues: readEpoch,
   },
   TK3: {
-    group: 'On becoming master',
-    source: FAILOVER_SOURCE,
+    ...onTakeover,
     if: [
       'stage = keepalives',
       describeCount('every session has acknowledged the failover', 'count'),
@@ -476,8 +468,7 @@ export const chubbyRuleTable: RuleTable = {
     }),
   },
   CS2: {
-    group: 'On MASTER',
-    source: SESSION_SOURCE,
+    ...onMaster,
     if: [
       IS_RELEVANT_REPLY,
       'master is not none',
@@ -494,8 +485,7 @@ export const chubbyRuleTable: RuleTable = {
     }),
   },
   CS3: {
-    group: 'On MASTER',
-    source: SESSION_SOURCE,
+    ...onMaster,
     if: [IS_RELEVANT_REPLY, 'seeking = true', 'master = none'],
     lines: ['if the reply names no master: try the next replica'],
     caption: '{{from}} knows of no master, so {{node}} will ask {{to}} next.',
@@ -504,8 +494,7 @@ export const chubbyRuleTable: RuleTable = {
     }),
   },
   CS11: {
-    group: 'On MASTER',
-    source: SESSION_SOURCE,
+    ...onMaster,
     if: [IS_RELEVANT_REPLY, 'the redirect names no master or follows another redirect'],
     lines: [
       'if a redirect names no master or follows another redirect:',
@@ -608,5 +597,3 @@ export const chubbyRuleTable: RuleTable = {
     },
   },
 };
-
-export const chubbyPseudocodeRules = buildPseudocode(chubbyRuleTable);

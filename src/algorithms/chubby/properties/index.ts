@@ -1,30 +1,16 @@
-/**
- * Chubby's properties, loaded by algorithm ID. The checkers read only states and messages, never
- * handlers, and are grouped into files by topic.
- */
-import { noCallsInJeopardyProperty } from './clientSessionSafety';
-import {
-  fencedWritesProperty,
-  lockDelayRespectedProperty,
-  noLateWritesProperty,
-  increasingLockGenerationsProperty,
-} from './lockSafety';
-import {
-  masterEventuallyElectedProperty,
-  oneMasterPerEpochProperty,
-  oneValidLeaseProperty,
-  noServiceAfterLeaseProperty,
-} from './masterProperties';
-import type { Property } from '../../../properties/types';
+/** Chubby's properties. They read only states and messages, never the handlers. */
+import { noCallsInJeopardy } from './client';
+import { fencedWrites, increasingGenerations, noLateWrites, waitsForLockDelay } from './lock';
+import { eventualMaster, noServiceAfterLease, oneMasterPerEpoch, oneValidLease } from './master';
 
-export const properties: readonly Property[] = [
-  oneMasterPerEpochProperty,
-  oneValidLeaseProperty,
-  increasingLockGenerationsProperty,
-  fencedWritesProperty,
-  lockDelayRespectedProperty,
-  noCallsInJeopardyProperty,
-  masterEventuallyElectedProperty,
-  noLateWritesProperty,
-  noServiceAfterLeaseProperty,
+export const properties = [
+  oneMasterPerEpoch,
+  oneValidLease,
+  increasingGenerations,
+  fencedWrites,
+  waitsForLockDelay,
+  noCallsInJeopardy,
+  eventualMaster,
+  noLateWrites,
+  noServiceAfterLease,
 ];

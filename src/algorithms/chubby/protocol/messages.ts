@@ -23,7 +23,8 @@ const CALL_FIELDS = { session: 'int', epoch: 'int' } as const;
  */
 const SEQUENCED_CALL_FIELDS = { ...CALL_FIELDS, generation: 'int' } as const;
 
-export const CHUBBY_CLIENT_REQUEST_SCHEMAS = {
+/** Messages from a client to a replica. */
+export const REQUESTS = {
   WHO_IS_MASTER: { number: 'int' },
   OPEN: { number: 'int' },
   KEEPALIVE: { ...CALL_FIELDS, number: 'int', acks: { list: 'text' } },
@@ -32,11 +33,10 @@ export const CHUBBY_CLIENT_REQUEST_SCHEMAS = {
   RELEASE: SEQUENCED_CALL_FIELDS,
 } as const;
 
-export const CHUBBY_INTER_REPLICA_MESSAGE_SCHEMAS = {
+/** Messages between replicas. */
+export const PEER_MESSAGES = {
   VOTE_REQ: { ballot: 'int', candidate: 'id', leaseLen: 'int' },
-  /**
-   * A vote carries the voter's durable state, so that the new master learns every committed write.
-   */
+  /** A vote carries the voter's durable state, so that the new master learns every committed write. */
   VOTE: {
     ballot: 'int',
     granted: 'bool',
@@ -55,7 +55,8 @@ export const CHUBBY_INTER_REPLICA_MESSAGE_SCHEMAS = {
   WRITE_ACK: { ballot: 'int', version: 'int' },
 } as const;
 
-export const CHUBBY_CLIENT_REPLY_SCHEMAS = {
+/** Messages from a replica to a client. */
+export const REPLIES = {
   /**
    * `number` is the number of the request being answered. It is null for lock and file requests,
    * which are not numbered.
@@ -80,12 +81,8 @@ export const CHUBBY_CLIENT_REPLY_SCHEMAS = {
   CONTENTS_SET: { generation: 'int', done: 'bool' },
 } as const;
 
-/**
- * Messages of the master election. Replicas learn the result from `RENEW`, the master's heartbeat.
- */
-export const CHUBBY_ELECTION_MESSAGES: ElectionMessages<
-  keyof typeof CHUBBY_INTER_REPLICA_MESSAGE_SCHEMAS
-> = {
+/** Messages of the master election. Replicas learn the result from `RENEW`, the master's heartbeat. */
+export const electionMessages: ElectionMessages<keyof typeof PEER_MESSAGES> = {
   VOTE_REQ: 'always',
   VOTE: 'always',
 };

@@ -1,23 +1,20 @@
-/**
- * Chubby's state, message and parameter types. Types only, so that checkers can read state without
- * importing handlers.
- */
+/** The database, node states and messages. Checkers can import them without depending on the handlers. */
 import type {
   Context,
   MessageContext,
+  MessageOf,
   MessagesOf,
   Micros,
   NodeId,
   LayerState,
 } from '../../../engine/protocol';
-import type {
-  CHUBBY_INTER_REPLICA_MESSAGE_SCHEMAS,
-  CHUBBY_CLIENT_REPLY_SCHEMAS,
-  CHUBBY_CLIENT_REQUEST_SCHEMAS,
-} from './messages';
+import type { PEER_MESSAGES, REPLIES, REQUESTS } from './messages';
+import type { Params } from './params';
+
+export type { Params };
 
 /** An open session, as recorded in the database. */
-export interface ChubbySessionRecord {
+export interface SessionRecord {
   readonly session: number;
   readonly client: NodeId;
 }
@@ -26,12 +23,12 @@ export interface ChubbySessionRecord {
  * The replicated state: the epoch, the sessions, and one file with its lock. Identical on all
  * replicas with the same version.
  */
-export interface ChubbyDatabase {
+export interface Database {
   /** Incremented by each new master. */
   readonly epoch: number;
   /** The highest session number issued so far. */
   readonly lastSession: number;
-  readonly sessions: readonly ChubbySessionRecord[];
+  readonly sessions: readonly SessionRecord[];
   /** The lock generation number, incremented each time the lock goes from free to held. */
   readonly generation: number;
   /** The session that holds the lock, or null if the lock is free. */
@@ -47,32 +44,32 @@ export interface ChubbyDatabase {
 }
 
 /** The state that a replica keeps on disk. */
-export interface DurableReplicaState {
+export interface DurableState {
   /** The highest ballot in which this replica has promised to support a node. */
   readonly promisedBallot: number;
   readonly acceptedMaster: NodeId | null;
   /** The ballot in which this replica's database was last written. */
   readonly acceptedBallot: number;
   readonly version: number;
-  readonly database: ChubbyDatabase;
+  readonly database: Database;
 }
 
 /** A `waiting` replica has restarted and may not vote yet. */
-export type ChubbyReplicaRole = 'waiting' | 'replica' | 'candidate' | 'master';
+type Role = 'waiting' | 'replica' | 'candidate' | 'master';
 
 /**
  * A new master's progress. `elected`: nothing is done yet. `epoch`: the new epoch is being
  * replicated. `keepalives`: only KeepAlives are accepted. `open`: all requests are served.
  */
-export type MasterFailoverStage = 'elected' | 'epoch' | 'keepalives' | 'open';
+type FailoverStage = 'elected' | 'epoch' | 'keepalives' | 'open';
 
-export interface RecordedVote {
+interface RecordedVote {
   readonly node: NodeId;
   readonly granted: boolean;
 }
 
 /** A lease renewal round that is still collecting acknowledgments. */
-export interface LeaseRenewalRound {
+export interface RenewalRound {
   readonly round: number;
   readonly sentUs: Micros;
   readonly acks: readonly NodeId[];
@@ -109,28 +106,24 @@ export interface DeferredKeepAlive {
 export interface ReplyAwaitingCommit {
   readonly version: number;
   readonly to: NodeId;
-  readonly message:
-    | ({ readonly type: 'OPENED' } & OpenSessionReply)
-    | ({ readonly type: 'LOCK' } & LockReply)
-    | ({ readonly type: 'CONTENTS_SET' } & SetContentsReply)
-    | ({ readonly type: 'SESSION_EXPIRED' } & SessionExpiredReply);
+  readonly message: MessageOf<
+    Pick<Messages, 'OPENED' | 'LOCK' | 'CONTENTS_SET' | 'SESSION_EXPIRED'>
+  >;
 }
 
 /** The latest database version that a replica has acknowledged in this master's ballot. */
-export interface ReplicaAckedVersion {
+interface AckedVersion {
   readonly node: NodeId;
   readonly version: number;
 }
 
 /** A replica's state. Everything outside `stable` is lost in a crash. */
-export interface ChubbyReplicaState extends LayerState {
-  stable: { -readonly [K in keyof DurableReplicaState]: DurableReplicaState[K] };
-  role: ChubbyReplicaRole;
+export interface ReplicaState extends LayerState {
+  stable: { -readonly [K in keyof DurableState]: DurableState[K] };
+  role: Role;
   /** The master as far as this replica knows, or null if unknown. */
   master: NodeId | null;
-  /**
-   * Until this local time, the replica votes only for `promisedTo`. Null if there is no promise.
-   */
+  /** Until this local time, the replica votes only for `promisedTo`. Null if there is no promise. */
   promiseUntil: Micros | null;
   promisedTo: NodeId | null;
   /** Until this local time, the replica does not vote at all. */
@@ -142,13 +135,13 @@ export interface ChubbyReplicaState extends LayerState {
   sentUs: Micros;
   votes: readonly RecordedVote[];
   /** The newest database among the votes received. */
-  newest: DurableReplicaState;
+  newest: DurableState;
   /** The local time at which this replica's master lease ends. Used only by the master. */
   leaseEnd: Micros | null;
   round: number;
-  rounds: readonly LeaseRenewalRound[];
-  stage: MasterFailoverStage | null;
-  synced: readonly ReplicaAckedVersion[];
+  rounds: readonly RenewalRound[];
+  stage: FailoverStage | null;
+  synced: readonly AckedVersion[];
   /** Replicas that have promised a higher ballot and therefore reject this master's writes. */
   beyond: readonly NodeId[];
   /** The latest database version that a majority has stored. */
@@ -164,10 +157,10 @@ export interface ChubbyReplicaState extends LayerState {
  * The state of a client's session. `outside` means that it has no session yet, and `jeopardy` means
  * that the session lease has expired by the client's clock.
  */
-export type ClientSessionStatus = 'outside' | 'safe' | 'jeopardy' | 'expired';
+type SessionStatus = 'outside' | 'safe' | 'jeopardy' | 'expired';
 
 /** A request awaiting its reply. The resulting lease is measured from `sentUs`. */
-export interface PendingSessionRequest {
+interface PendingRequest {
   readonly number: number;
   readonly sentUs: Micros;
 }
@@ -176,9 +169,9 @@ export interface PendingSessionRequest {
  * A client's state. The client is a library inside an application, so it loses its session in a
  * crash.
  */
-export interface ChubbyClientState extends LayerState {
+export interface ClientState extends LayerState {
   stable: { readonly id: NodeId };
-  status: ClientSessionStatus;
+  status: SessionStatus;
   session: number | null;
   epoch: number;
   /** The replica that the client believes is the master, or null if it knows of none. */
@@ -197,13 +190,11 @@ export interface ChubbyClientState extends LayerState {
    * the client can ignore replies to earlier lookups.
    */
   number: number;
-  awaited: PendingSessionRequest | null;
+  awaited: PendingRequest | null;
   /** The local time at which the client's session lease ends. */
   leaseEnd: Micros | null;
   graceEnd: Micros | null;
-  /**
-   * The generation of the lock that the client holds (its sequencer), or null if it holds no lock.
-   */
+  /** The generation of the lock that the client holds (its sequencer), or null if it holds no lock. */
   holds: number | null;
   /**
    * True just after the client released the lock. The client then skips one attempt to acquire it,
@@ -216,37 +207,13 @@ export interface ChubbyClientState extends LayerState {
   acks: readonly string[];
 }
 
-export type ChubbyReplicaMessages = MessagesOf<
-  typeof CHUBBY_INTER_REPLICA_MESSAGE_SCHEMAS & typeof CHUBBY_CLIENT_REQUEST_SCHEMAS
->;
-export type VoteRequestMessage = ChubbyReplicaMessages['VOTE_REQ'];
-export type VoteMessage = ChubbyReplicaMessages['VOTE'];
-export type RenewLeaseMessage = ChubbyReplicaMessages['RENEW'];
-export type RenewLeaseAck = ChubbyReplicaMessages['RENEW_ACK'];
-export type ReplicaWriteRequest = ChubbyReplicaMessages['WRITE'];
-export type WriteAck = ChubbyReplicaMessages['WRITE_ACK'];
-export type WhoIsMasterRequest = ChubbyReplicaMessages['WHO_IS_MASTER'];
-export type OpenSessionRequest = ChubbyReplicaMessages['OPEN'];
-export type KeepAliveRequest = ChubbyReplicaMessages['KEEPALIVE'];
-export type AcquireLockRequest = ChubbyReplicaMessages['ACQUIRE'];
-export type CallWithLockSequencer = ChubbyReplicaMessages['RELEASE'];
+export type Messages = MessagesOf<typeof PEER_MESSAGES & typeof REQUESTS & typeof REPLIES>;
 
-export type ChubbyClientMessages = MessagesOf<typeof CHUBBY_CLIENT_REPLY_SCHEMAS>;
-export type MasterLookupReply = ChubbyClientMessages['MASTER'];
-export type OpenSessionReply = ChubbyClientMessages['OPENED'];
-export type KeepAliveReply = ChubbyClientMessages['KEEPALIVE_REPLY'];
-export type WrongEpochReply = ChubbyClientMessages['WRONG_EPOCH'];
-export type SessionExpiredReply = ChubbyClientMessages['SESSION_EXPIRED'];
-export type LockReply = ChubbyClientMessages['LOCK'];
-export type SetContentsReply = ChubbyClientMessages['CONTENTS_SET'];
+/** A request that includes the lock's sequencer. */
+export type SequencedCall = Messages['SET_CONTENTS' | 'RELEASE'];
 
-export type ChubbyMessages = ChubbyReplicaMessages & ChubbyClientMessages;
-
-/**
- * Names of a replica's timers. `backoff` is the election timeout: the replica requests votes when
- * it fires.
- */
-export type ChubbyReplicaTimerName =
+/** `backoff` is the election timeout: the replica requests votes when it fires. */
+type ReplicaTimer =
   | 'backoff'
   | 'promise'
   | 'wait'
@@ -257,42 +224,5 @@ export type ChubbyReplicaTimerName =
   | 'session'
   | 'lockDelay';
 
-/** Names of a client's timers. `seek` is the timeout for finding the master. */
-export type ChubbyClientTimerName = 'seek' | 'clientLease' | 'grace';
-
-/** Resolved parameters, as handlers read them. Durations are microseconds on the local clock. */
-export interface ChubbyParams {
-  /** The length of the master lease that replicas promise. */
-  readonly leaseUs: Micros;
-  readonly renewEveryUs: Micros;
-  readonly backoffUs: readonly [Micros, Micros];
-  /**
-   * A lease holder shortens its lease by this fraction to allow for clock drift, in parts per
-   * million.
-   */
-  readonly marginPpm: number;
-  readonly clients: number;
-  readonly sessionLeaseUs: Micros;
-  readonly graceUs: Micros;
-  readonly lockDelayUs: Micros;
-  /**
-   * The longest time that the master delays a KeepAlive reply, counted from the last lease
-   * extension.
-   */
-  readonly holdUs: Micros;
-  /** How long a client waits for a reply before it tries the next replica. */
-  readonly retryUs: Micros;
-}
-
-export type ChubbyReplicaContext = Context<ChubbyMessages, ChubbyReplicaTimerName, ChubbyParams>;
-export type ChubbyReplicaMessageContext = MessageContext<
-  ChubbyMessages,
-  ChubbyReplicaTimerName,
-  ChubbyParams
->;
-export type ChubbyClientContext = Context<ChubbyMessages, ChubbyClientTimerName, ChubbyParams>;
-export type ChubbyClientMessageContext = MessageContext<
-  ChubbyMessages,
-  ChubbyClientTimerName,
-  ChubbyParams
->;
+export type ReplicaContext = Context<Messages, ReplicaTimer, Params>;
+export type ReplicaMessageContext = MessageContext<Messages, ReplicaTimer, Params>;

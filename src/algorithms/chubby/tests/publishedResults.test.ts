@@ -4,11 +4,12 @@
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm } from '../index';
-import { chubbyParamSpecs, resolveChubbyParams, applyDriftMargin } from '../protocol/params';
+import { applyDriftMargin } from '../protocol/params';
+import type { Params } from '../protocol/params';
 import { runChubbyScenarioDocument } from './runScenario';
 import type { ChubbyTestRun } from './runScenario';
 
-const defaults = Object.fromEntries(chubbyParamSpecs.map((spec) => [spec.name, spec.default]));
+const defaults = Object.fromEntries(algorithm.params.map((spec) => [spec.name, spec.default]));
 
 /** Runs Chubby with the paper's timings. All replicas are down from 30 s until `untilMs`. */
 function runOutage(untilMs: number, seed = '7'): ChubbyTestRun {
@@ -36,7 +37,7 @@ function listRolesAfterOutage(run: ChubbyTestRun, client: string): readonly stri
 
 describe('O-L1', () => {
   it('O-L1: the default margin satisfies T_h (1 + rho) <= T_g (1 - rho)', () => {
-    const resolved = resolveChubbyParams(defaults);
+    const resolved = algorithm.resolveParams(defaults) as Params;
     const holderUs = applyDriftMargin(resolved.leaseUs, resolved);
     // A 5% margin tolerates clocks that are off by 2.5% in either direction.
     expect(holderUs * 1.025).toBeLessThanOrEqual(resolved.leaseUs * 0.975);

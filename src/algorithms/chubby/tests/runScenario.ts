@@ -3,15 +3,15 @@ import type { Algorithm, NodeId } from '../../../engine/protocol';
 import type { Scenario } from '../../../scenario/types';
 import { ServiceTestRun, parseScenarioOrThrow } from '../../shared/testing/serviceTestRun';
 import { algorithm as chubby } from '../index';
-import type { ChubbyClientState, ChubbyReplicaState } from '../protocol/types';
+import type { ClientState, ReplicaState } from '../protocol/types';
 
 export class ChubbyTestRun extends ServiceTestRun {
-  replica(node: NodeId): ChubbyReplicaState {
-    return this.view.node(node).state as ChubbyReplicaState;
+  replica(node: NodeId): ReplicaState {
+    return this.view.node(node).state as ReplicaState;
   }
 
-  client(node: NodeId): ChubbyClientState {
-    return this.view.node(node).state as ChubbyClientState;
+  client(node: NodeId): ClientState {
+    return this.view.node(node).state as ClientState;
   }
 }
 

@@ -48,9 +48,9 @@ function listRejectedWriteTimes({ steps }: ChubbyTestRun): readonly number[] {
 describe('Chubby scenarios', () => {
   it('typical: a new master starts epoch 2 within two leases, with no session in jeopardy', () => {
     const run = runPreset('typical').to(6000);
-    const seated = run.facts.filter((fact) => fact.fact === 'seated');
-    expect(seated).toHaveLength(2);
-    expect(seated[1]?.us).toBeLessThan(3_200_000);
+    const elections = run.facts.filter((fact) => fact.fact === 'seated');
+    expect(elections).toHaveLength(2);
+    expect(elections[1]?.us).toBeLessThan(3_200_000);
     expect(run.client('c1').epoch).toBe(2);
     for (const client of ['c1', 'c2'])
       expect(findFirstRoleMs(run, client, 'jeopardy')).toBeUndefined();

@@ -1,5 +1,5 @@
 /** Test checks that verify Chubby's captions against ballots, leases, sessions and messages. */
-import type { ChubbyParams, ChubbyClientState, ChubbyReplicaState } from '../../protocol/types';
+import type { Params, ClientState, ReplicaState } from '../../protocol/types';
 import type { AnyMessage } from '../../../../engine/protocol';
 import type {
   CaptionStatementCheck,
@@ -20,15 +20,13 @@ const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 const self = ({ step }: CaptionCheckContext): string => step?.node ?? '';
 const from = ({ step }: CaptionCheckContext): string => step?.from ?? '';
 const receivedMessage = ({ step }: CaptionCheckContext): AnyMessage | null => step?.message ?? null;
-const before = ({ step }: CaptionCheckContext): ChubbyReplicaState =>
-  step?.before as ChubbyReplicaState;
-const after = ({ step }: CaptionCheckContext): ChubbyReplicaState =>
-  step?.after as ChubbyReplicaState;
-const clientAfter = ({ step }: CaptionCheckContext): ChubbyClientState =>
-  step?.after as unknown as ChubbyClientState;
-const clientBefore = ({ step }: CaptionCheckContext): ChubbyClientState =>
-  step?.before as unknown as ChubbyClientState;
-const params = ({ step }: CaptionCheckContext): ChubbyParams => step?.params as ChubbyParams;
+const before = ({ step }: CaptionCheckContext): ReplicaState => step?.before as ReplicaState;
+const after = ({ step }: CaptionCheckContext): ReplicaState => step?.after as ReplicaState;
+const clientAfter = ({ step }: CaptionCheckContext): ClientState =>
+  step?.after as unknown as ClientState;
+const clientBefore = ({ step }: CaptionCheckContext): ClientState =>
+  step?.before as unknown as ClientState;
+const params = ({ step }: CaptionCheckContext): Params => step?.params as Params;
 const kind = ({ step }: CaptionCheckContext): string => step?.event.kind ?? '';
 const parseMsToUs = (ms: string): number => Math.round(Number(ms) * 1000);
 const now = ({ step }: CaptionCheckContext): number =>

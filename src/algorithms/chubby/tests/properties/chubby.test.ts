@@ -4,7 +4,7 @@
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { algorithm } from '../../index';
-import type { ChubbyReplicaState } from '../../protocol/types';
+import type { ReplicaState } from '../../protocol/types';
 import type { Algorithm, Json, ProtocolLayer } from '../../../../engine/protocol';
 import type { Command, Scenario } from '../../../../scenario/types';
 import { runToEnd } from '../../../../session/runToEnd';
@@ -115,7 +115,7 @@ describe('Chubby’s checkers', () => {
       on: {
         ...part.on,
         VOTE: (s, m, ctx) => {
-          (s as ChubbyReplicaState).sentUs = ctx.now;
+          (s as ReplicaState).sentUs = ctx.now;
           part.on['VOTE']?.(s, m, ctx);
         },
       },
@@ -141,7 +141,7 @@ describe('Chubby’s checkers', () => {
       on: {
         ...part.on,
         RENEW_ACK: (s, m, ctx) => {
-          const state = s as ChubbyReplicaState;
+          const state = s as ReplicaState;
           state.rounds = state.rounds.map((round) => ({ ...round, sentUs: ctx.now }));
           part.on['RENEW_ACK']?.(s, m, ctx);
         },
@@ -207,7 +207,7 @@ describe('Chubby’s checkers', () => {
         ...part.timeouts,
         session: (s, ctx, key) => {
           part.timeouts?.['session']?.(s, ctx, key);
-          (s as ChubbyReplicaState).freeAt = null;
+          (s as ReplicaState).freeAt = null;
         },
       },
     }));

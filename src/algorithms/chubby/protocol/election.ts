@@ -3,18 +3,17 @@
  * votes were requested. The paper states these guarantees (section 2.1) but leaves the protocol to
  * its consensus layer; this is a minimal protocol that provides them.
  */
-import type { NodeId, Micros } from '../../../engine/protocol';
+import type { NodeId, Micros, WorldView } from '../../../engine/protocol';
 import { getMajoritySize } from '../../shared/quorum';
 import { applyDriftMargin } from './params';
-import { pickDatabaseFields } from './state';
 import type {
-  ChubbyParams,
-  DurableReplicaState,
-  ChubbyReplicaContext,
-  ChubbyReplicaMessageContext,
-  ChubbyReplicaState,
-  VoteMessage,
-  VoteRequestMessage,
+  Database,
+  DurableState,
+  Messages,
+  Params,
+  ReplicaContext,
+  ReplicaMessageContext,
+  ReplicaState,
 } from './types';
 
 /** True if `endUs` is set and has not been reached yet. */
@@ -23,27 +22,25 @@ export function isBeforeDeadline(now: Micros, endUs: Micros | null): boolean {
 }
 
 /** True if the replica has an unexpired promise to a node other than `to`. */
-export function hasPromisedAnotherNode(
-  s: ChubbyReplicaState,
-  to: NodeId | null,
-  now: Micros,
-): boolean {
+export function hasPromisedAnother(s: ReplicaState, to: NodeId | null, now: Micros): boolean {
   return isBeforeDeadline(now, s.promiseUntil) && s.promisedTo !== to;
 }
 
+/** Copies only the database fields, from a database or from a message that carries one. */
+export function pickDatabase(source: Database): Database {
+  const { epoch, lastSession, sessions, generation, holder, delayed, primary, writtenBy } = source;
+  return { epoch, lastSession, sessions, generation, holder, delayed, primary, writtenBy };
+}
+
 /** Returns a ballot that is unique to this replica and higher than any it has seen. */
-export function computeNextBallot(
-  s: ChubbyReplicaState,
-  all: readonly NodeId[],
-  self: NodeId,
-): number {
+export function computeNextBallot(s: ReplicaState, all: readonly NodeId[], self: NodeId): number {
   const highest = Math.max(s.heard, s.stable.promisedBallot);
   const rounds = Math.floor(highest / all.length) + 1;
   return rounds * all.length + all.indexOf(self);
 }
 
 /** On its first start a replica has made no promises, so it need not wait. */
-export function onChubbyReplicaStart(s: ChubbyReplicaState, ctx: ChubbyReplicaContext): void {
+export function onStart(s: ReplicaState, ctx: ReplicaContext): void {
   ctx.rule('ST1');
   s.role = 'replica';
   ctx.becomes('replica', 'started');
@@ -51,7 +48,7 @@ export function onChubbyReplicaStart(s: ChubbyReplicaState, ctx: ChubbyReplicaCo
 }
 
 /** Promises are lost in a crash, so a restarted replica waits a full lease period before voting. */
-export function onChubbyReplicaRestart(s: ChubbyReplicaState, ctx: ChubbyReplicaContext): void {
+export function onRestart(s: ReplicaState, ctx: ReplicaContext): void {
   ctx.rule('ST2');
   s.role = 'waiting';
   s.heard = s.stable.promisedBallot;
@@ -64,7 +61,7 @@ export function onChubbyReplicaRestart(s: ChubbyReplicaState, ctx: ChubbyReplica
  * The restarted replica may vote again, because any promise that it made before the crash has now
  * expired.
  */
-export function onRestartWaitTimeout(s: ChubbyReplicaState, ctx: ChubbyReplicaContext): void {
+export function onWaitTimeout(s: ReplicaState, ctx: ReplicaContext): void {
   if (s.waitUntil === null) return;
   if (!ctx.when('ST3', ctx.now >= s.waitUntil, { now: ctx.now, waitUntil: s.waitUntil })) {
     ctx.setTimer('wait', s.waitUntil - ctx.now);
@@ -76,17 +73,13 @@ export function onRestartWaitTimeout(s: ChubbyReplicaState, ctx: ChubbyReplicaCo
   if (!isBeforeDeadline(ctx.now, s.promiseUntil)) startRandomBackoff(ctx);
 }
 
-function startRandomBackoff(ctx: ChubbyReplicaContext): void {
+function startRandomBackoff(ctx: ReplicaContext): void {
   const [lo, hi] = ctx.params.backoffUs;
   ctx.setTimer('backoff', ctx.random.between(lo, hi));
 }
 
 /** Promises not to elect any other node for one lease period. */
-export function makeLeasePromise(
-  s: ChubbyReplicaState,
-  to: NodeId,
-  ctx: ChubbyReplicaContext,
-): void {
+export function makePromise(s: ReplicaState, to: NodeId, ctx: ReplicaContext): void {
   s.promisedTo = to;
   s.promiseUntil = ctx.now + ctx.params.leaseUs;
   ctx.cancelTimer('backoff');
@@ -94,7 +87,7 @@ export function makeLeasePromise(
 }
 
 /** Runs when the replica's promise to support one node expires without being renewed. */
-export function onLeasePromiseTimeout(s: ChubbyReplicaState, ctx: ChubbyReplicaContext): void {
+export function onPromiseTimeout(s: ReplicaState, ctx: ReplicaContext): void {
   const { role, promiseUntil } = s;
   if (promiseUntil === null || !ctx.given('PR1', role !== 'master', { role })) return;
   if (!ctx.when('PR1', ctx.now >= promiseUntil, { now: ctx.now, promiseUntil })) {
@@ -112,29 +105,24 @@ export function onLeasePromiseTimeout(s: ChubbyReplicaState, ctx: ChubbyReplicaC
 }
 
 /** No master or candidate was heard from during the backoff, so the replica starts an election. */
-export function onElectionBackoffTimeout(s: ChubbyReplicaState, ctx: ChubbyReplicaContext): void {
+export function onBackoffTimeout(s: ReplicaState, ctx: ReplicaContext): void {
   if (!ctx.given('EL1', s.role !== 'master', { role: s.role })) return;
-  if (canVote(s, ctx.self, 'EL1', ctx)) startMasterElection(s, ctx);
+  if (canVote(s, ctx.self, 'EL1', ctx)) startElection(s, ctx);
 }
 
 /**
  * True unless the replica is still waiting after a restart, or has promised to support a different
  * node.
  */
-function canVote(
-  s: ChubbyReplicaState,
-  candidate: NodeId,
-  rule: string,
-  ctx: ChubbyReplicaContext,
-): boolean {
+function canVote(s: ReplicaState, candidate: NodeId, rule: string, ctx: ReplicaContext): boolean {
   const { waitUntil, promisedTo } = s;
   if (!ctx.given(rule, waitUntil === null, { waitUntil })) return false;
-  const isPromised = hasPromisedAnotherNode(s, candidate, ctx.now);
+  const isPromised = hasPromisedAnother(s, candidate, ctx.now);
   return ctx.given(rule, !isPromised, isPromised ? { promisedTo } : undefined);
 }
 
 /** Requests votes from all replicas in a new ballot. */
-export function startMasterElection(s: ChubbyReplicaState, ctx: ChubbyReplicaContext): void {
+export function startElection(s: ReplicaState, ctx: ReplicaContext): void {
   ctx.rule('EL1');
   const ballot = computeNextBallot(s, ctx.all, ctx.self);
   s.role = 'candidate';
@@ -146,25 +134,20 @@ export function startMasterElection(s: ChubbyReplicaState, ctx: ChubbyReplicaCon
   s.newest = { ...s.stable };
   s.stable.promisedBallot = ballot;
   s.stable.acceptedMaster = ctx.self;
-  makeLeasePromise(s, ctx.self, ctx);
+  makePromise(s, ctx.self, ctx);
   ctx.becomes('candidate', 'stands');
   ctx.believes(null, null);
   ctx.attempt(ballot);
   ctx.persist();
   ctx.send(ctx.self, createVoteMessage(s, ballot, true));
-  ctx.broadcast({
-    type: 'VOTE_REQ',
-    ballot,
-    candidate: ctx.self,
-    leaseLen: ctx.params.leaseUs,
-  });
+  ctx.broadcast({ type: 'VOTE_REQ', ballot, candidate: ctx.self, leaseLen: ctx.params.leaseUs });
 }
 
 function createVoteMessage(
-  s: ChubbyReplicaState,
+  s: ReplicaState,
   ballot: number,
   granted: boolean,
-): { readonly type: 'VOTE' } & VoteMessage {
+): { readonly type: 'VOTE' } & Messages['VOTE'] {
   const { promisedBallot, acceptedBallot, version, database } = s.stable;
   return {
     type: 'VOTE',
@@ -173,15 +156,15 @@ function createVoteMessage(
     promised: promisedBallot,
     writtenIn: acceptedBallot,
     version,
-    ...pickDatabaseFields(database),
+    ...pickDatabase(database),
   };
 }
 
 /** True if the replica may vote for this candidate in this ballot. */
 function canGrantVote(
-  s: ChubbyReplicaState,
-  { ballot, candidate }: VoteRequestMessage,
-  ctx: ChubbyReplicaContext,
+  s: ReplicaState,
+  { ballot, candidate }: Messages['VOTE_REQ'],
+  ctx: ReplicaContext,
 ): boolean {
   if (!canVote(s, candidate, 'VR2', ctx)) return false;
   const { promisedBallot, acceptedMaster } = s.stable;
@@ -189,10 +172,10 @@ function canGrantVote(
   return ctx.given('VR2', ballot > promisedBallot || isRepeated, { ballot, promisedBallot });
 }
 
-export function onMasterVoteRequest(
-  s: ChubbyReplicaState,
-  m: VoteRequestMessage,
-  ctx: ChubbyReplicaMessageContext,
+export function onVoteRequest(
+  s: ReplicaState,
+  m: Messages['VOTE_REQ'],
+  ctx: ReplicaMessageContext,
 ): void {
   s.heard = Math.max(s.heard, m.ballot);
   if (ctx.when('VR1', !canGrantVote(s, m, ctx))) {
@@ -208,7 +191,7 @@ export function onMasterVoteRequest(
   ctx.believes(null, null);
   s.stable.promisedBallot = m.ballot;
   s.stable.acceptedMaster = m.candidate;
-  makeLeasePromise(s, m.candidate, ctx);
+  makePromise(s, m.candidate, ctx);
   ctx.persist();
   ctx.reply(createVoteMessage(s, m.ballot, true));
 }
@@ -217,16 +200,12 @@ export function onMasterVoteRequest(
  * True if `a` was written after `b`: in a later ballot, or with a higher version in the same
  * ballot.
  */
-export function isNewerDatabase(a: DurableReplicaState, b: DurableReplicaState): boolean {
+function isNewerDatabase(a: DurableState, b: DurableState): boolean {
   if (a.acceptedBallot !== b.acceptedBallot) return a.acceptedBallot > b.acceptedBallot;
   return a.version > b.version;
 }
 
-export function onMasterVoteReply(
-  s: ChubbyReplicaState,
-  m: VoteMessage,
-  ctx: ChubbyReplicaMessageContext,
-): void {
+export function onVote(s: ReplicaState, m: Messages['VOTE'], ctx: ReplicaMessageContext): void {
   s.heard = Math.max(s.heard, m.promised);
   if (!ctx.given('VO1', s.role === 'candidate', { role: s.role })) return;
   if (!ctx.given('VO1', m.ballot === s.ballot, { b: m.ballot, ballot: s.ballot })) return;
@@ -239,11 +218,11 @@ export function onMasterVoteReply(
   }
   s.votes = addGrantedVote(s, ctx.from);
   const theirs = { ...s.newest, acceptedBallot: m.writtenIn, version: m.version };
-  if (isNewerDatabase(theirs, s.newest)) s.newest = { ...theirs, database: pickDatabaseFields(m) };
+  if (isNewerDatabase(theirs, s.newest)) s.newest = { ...theirs, database: pickDatabase(m) };
   const votes = s.votes.filter(({ granted }) => granted).length;
   const total = ctx.all.length;
   if (!ctx.given('VO3', votes >= getMajoritySize(total), { votes, total })) return;
-  const leaseEnd = computeMasterLeaseEnd(s.sentUs, ctx.params);
+  const leaseEnd = computeLeaseEnd(s.sentUs, ctx.params);
   if (ctx.when('VO3', ctx.now < leaseEnd, { now: ctx.now, leaseEnd }))
     becomeMaster(s, leaseEnd, ctx);
 }
@@ -252,7 +231,7 @@ export function onMasterVoteReply(
  * Returns the list of votes with this node recorded as voting yes, replacing any earlier no from
  * it.
  */
-function addGrantedVote(s: ChubbyReplicaState, from: NodeId): ChubbyReplicaState['votes'] {
+function addGrantedVote(s: ReplicaState, from: NodeId): ReplicaState['votes'] {
   const others = s.votes.filter(({ node }) => node !== from);
   return [...others, { node: from, granted: true }];
 }
@@ -261,7 +240,7 @@ function addGrantedVote(s: ChubbyReplicaState, from: NodeId): ChubbyReplicaState
  * A majority has promised to elect no other node, so this replica is the master until its lease
  * ends.
  */
-function becomeMaster(s: ChubbyReplicaState, leaseEnd: Micros, ctx: ChubbyReplicaContext): void {
+function becomeMaster(s: ReplicaState, leaseEnd: Micros, ctx: ReplicaContext): void {
   s.role = 'master';
   s.master = ctx.self;
   s.stage = 'elected';
@@ -280,25 +259,18 @@ function becomeMaster(s: ChubbyReplicaState, leaseEnd: Micros, ctx: ChubbyReplic
   ctx.setTimer('lease', leaseEnd - ctx.now);
   ctx.setTimer('takeOver', 0);
   ctx.cancelTimer('promise');
-  broadcastLeaseRenewal(s, ctx);
+  broadcastRenewal(s, ctx);
 }
 
-/**
- * Starts a renewal round, which announces the master and asks every replica to extend its promise.
- */
-export function broadcastLeaseRenewal(s: ChubbyReplicaState, ctx: ChubbyReplicaContext): void {
+/** Starts a renewal round, which announces the master and asks every replica to extend its promise. */
+export function broadcastRenewal(s: ReplicaState, ctx: ReplicaContext): void {
   s.round += 1;
   // Keep only the eight most recent rounds.
   s.rounds = [...s.rounds.slice(-7), { round: s.round, sentUs: ctx.now, acks: [ctx.self] }];
   // The master renews its own promise along with the others.
   s.promisedTo = ctx.self;
   s.promiseUntil = ctx.now + ctx.params.leaseUs;
-  ctx.broadcast({
-    type: 'RENEW',
-    ballot: s.ballot,
-    round: s.round,
-    leaseLen: ctx.params.leaseUs,
-  });
+  ctx.broadcast({ type: 'RENEW', ballot: s.ballot, round: s.round, leaseLen: ctx.params.leaseUs });
   ctx.setTimer('renew', ctx.params.renewEveryUs);
 }
 
@@ -306,7 +278,7 @@ export function broadcastLeaseRenewal(s: ChubbyReplicaState, ctx: ChubbyReplicaC
  * Runs before every handler, so that a master whose lease has expired steps down even if its timer
  * is late.
  */
-export function stepDownIfLeaseExpired(s: ChubbyReplicaState, ctx: ChubbyReplicaContext): void {
+export function stepDownIfLeaseExpired(s: ReplicaState, ctx: ReplicaContext): void {
   const { role, leaseEnd } = s;
   if (!ctx.given('LE1', role === 'master', { role })) return;
   if (!ctx.when('LE1', !isBeforeDeadline(ctx.now, leaseEnd), { now: ctx.now, leaseEnd })) return;
@@ -318,7 +290,7 @@ export function stepDownIfLeaseExpired(s: ChubbyReplicaState, ctx: ChubbyReplica
 }
 
 /** Drops all master-only state and timers. */
-export function clearMasterState(s: ChubbyReplicaState, ctx: ChubbyReplicaContext): void {
+export function clearMasterState(s: ReplicaState, ctx: ReplicaContext): void {
   s.role = 'replica';
   s.master = null;
   s.stage = null;
@@ -339,7 +311,7 @@ export function clearMasterState(s: ChubbyReplicaState, ctx: ChubbyReplicaContex
  * Sets the lease timer again if it fired early. If the lease has expired, `stepDownIfLeaseExpired`
  * has already made the master step down.
  */
-export function onMasterLeaseTimeout(s: ChubbyReplicaState, ctx: ChubbyReplicaContext): void {
+export function onLeaseTimeout(s: ReplicaState, ctx: ReplicaContext): void {
   if (s.role !== 'master' || s.leaseEnd === null) return;
   ctx.setTimer('lease', s.leaseEnd - ctx.now);
 }
@@ -348,6 +320,25 @@ export function onMasterLeaseTimeout(s: ChubbyReplicaState, ctx: ChubbyReplicaCo
  * Computes when the master's lease ends. The lease is shortened by a safety margin for clock drift,
  * as client leases are.
  */
-export function computeMasterLeaseEnd(sentUs: Micros, params: ChubbyParams): Micros {
+export function computeLeaseEnd(sentUs: Micros, params: Params): Micros {
   return sentUs + applyDriftMargin(params.leaseUs, params);
+}
+
+/**
+ * Returns the actual master and its ballot: the replica whose lease is valid by its own clock.
+ * There is at most one while clock drift stays in bounds. If there are several, the highest ballot
+ * wins, because only that master can still write.
+ */
+export function findActiveMaster(
+  world: WorldView,
+): { readonly leader: NodeId; readonly token: number } | null {
+  let best: { readonly leader: NodeId; readonly token: number } | null = null;
+  for (const id of world.candidates) {
+    const node = world.node(id);
+    if (!node.up) continue;
+    const { role, leaseEnd, ballot } = node.state as ReplicaState;
+    if (role !== 'master' || leaseEnd === null || node.clock.localUs >= leaseEnd) continue;
+    if (best === null || ballot > best.token) best = { leader: id, token: ballot };
+  }
+  return best;
 }

@@ -4,7 +4,7 @@
  * majority has stored it.
  */
 import type { NodeId } from '../../../engine/protocol';
-import { persistAndReplicateDatabase } from './leaseRenewalAndReplication';
+import { replicate } from './replication';
 import {
   LOCK_FREE_EVENT,
   admitClientCall,
@@ -13,36 +13,31 @@ import {
   findSessionLease,
   resumeServiceIfAllAcked,
   notifyAllSessions,
-} from './masterSessionHandlers';
-import { isBeforeDeadline } from './masterElection';
+} from './sessions';
+import { isBeforeDeadline } from './election';
 import type {
-  AcquireLockRequest,
-  ChubbyDatabase,
+  Database,
+  Messages,
+  ReplicaContext,
+  ReplicaMessageContext,
+  ReplicaState,
+  SequencedCall,
   SessionLease,
-  OpenSessionRequest,
-  ChubbyReplicaContext,
-  ChubbyReplicaMessageContext,
-  ChubbyReplicaState,
-  CallWithLockSequencer,
 } from './types';
 
 /**
  * A new master starts from the newest database that any voter reported, and first writes a new
  * epoch number to it.
  */
-export function onMasterTakeover(s: ChubbyReplicaState, ctx: ChubbyReplicaContext): void {
+export function onTakeover(s: ReplicaState, ctx: ReplicaContext): void {
   if (!ctx.when('TK1', s.stage === 'elected', { stage: s.stage })) return;
   const { version, database } = s.newest;
   s.stage = 'epoch';
   s.stable.version = version;
-  persistAndReplicateDatabase(s, { ...database, epoch: database.epoch + 1 }, null, ctx);
+  replicate(s, { ...database, epoch: database.epoch + 1 }, null, ctx);
 }
 
-export function onOpenSession(
-  s: ChubbyReplicaState,
-  m: OpenSessionRequest,
-  ctx: ChubbyReplicaMessageContext,
-): void {
+export function onOpen(s: ReplicaState, m: Messages['OPEN'], ctx: ReplicaMessageContext): void {
   if (!requireMasterOrRedirect(s, m.number, ['SE8'], ctx)) return;
   if (!ctx.when('SE8', s.stage === 'open', { stage: s.stage })) return;
   const { database } = s.stable;
@@ -53,20 +48,11 @@ export function onOpenSession(
   const { epoch } = database;
   const leaseLen = ctx.params.sessionLeaseUs;
   const message = { type: 'OPENED', number: m.number, session, epoch, leaseLen } as const;
-  persistAndReplicateDatabase(
-    s,
-    { ...database, lastSession: session, sessions },
-    { to: client, message },
-    ctx,
-  );
+  replicate(s, { ...database, lastSession: session, sessions }, { to: client, message }, ctx);
 }
 
 /** Ends a session whose lease has expired. If the session held the lock, the lock-delay starts. */
-export function onMasterSessionLeaseTimeout(
-  s: ChubbyReplicaState,
-  ctx: ChubbyReplicaContext,
-  key: string,
-): void {
+export function onSessionTimeout(s: ReplicaState, ctx: ReplicaContext, key: string): void {
   const lease = findSessionLease(s, Number(key));
   if (lease === undefined) return;
   if (!ctx.when('SE9', ctx.now >= lease.endUs, { now: ctx.now, endUs: lease.endUs })) {
@@ -76,11 +62,7 @@ export function onMasterSessionLeaseTimeout(
   endSession(s, lease, ctx);
 }
 
-function endSession(
-  s: ChubbyReplicaState,
-  { session, client }: SessionLease,
-  ctx: ChubbyReplicaContext,
-): void {
+function endSession(s: ReplicaState, { session, client }: SessionLease, ctx: ReplicaContext): void {
   const { database } = s.stable;
   s.leases = s.leases.filter((one) => one.session !== session);
   ctx.cancelTimer('hold', String(session));
@@ -89,44 +71,41 @@ function endSession(
   const message = { type: 'SESSION_EXPIRED', session } as const;
   const answer = { to: client, message };
   if (!ctx.when('LK6', database.holder === session, { holder: database.holder, session })) {
-    persistAndReplicateDatabase(s, { ...database, sessions }, answer, ctx);
+    replicate(s, { ...database, sessions }, answer, ctx);
     return;
   }
   const delayUs = ctx.params.lockDelayUs;
   s.freeAt = ctx.now + delayUs;
   ctx.setTimer('lockDelay', delayUs);
   const lost = { ...database, sessions, holder: null, delayed: true, primary: null };
-  persistAndReplicateDatabase(s, lost, answer, ctx);
+  replicate(s, lost, answer, ctx);
 }
 
 /**
  * True while the lock cannot be granted because its holder's session expired recently (the
  * lock-delay).
  */
-export function isLockDelayActive(s: ChubbyReplicaState, now: number): boolean {
+function isLockDelayActive(s: ReplicaState, now: number): boolean {
   return s.stable.database.delayed && isBeforeDeadline(now, s.freeAt);
 }
 
 /** True if the session already holds the lock, or the lock is free with no lock-delay. */
-function canAcquire(s: ChubbyReplicaState, session: number, now: number): boolean {
+function canAcquire(s: ReplicaState, session: number, now: number): boolean {
   const { holder } = s.stable.database;
   return holder === session || (holder === null && !isLockDelayActive(s, now));
 }
 
-export function onChubbyAcquireLock(
-  s: ChubbyReplicaState,
-  m: AcquireLockRequest,
-  ctx: ChubbyReplicaMessageContext,
+export function onAcquire(
+  s: ReplicaState,
+  m: Messages['ACQUIRE'],
+  ctx: ReplicaMessageContext,
 ): void {
   if (!admitClientCall(s, m, ['LK1', 'LK2'], ctx)) return;
   const { database } = s.stable;
   const isAvailable = canAcquire(s, m.session, ctx.now);
   if (ctx.when('LK2', !isAvailable, { isAvailable })) {
-    ctx.reply({
-      type: 'LOCK',
-      generation: null,
-      holder: findSessionClient(database, database.holder),
-    });
+    const holder = findSessionClient(database, database.holder);
+    ctx.reply({ type: 'LOCK', generation: null, holder });
   }
   if (!ctx.when('LK1', isAvailable, { isAvailable })) return;
   const isHeld = database.holder === m.session;
@@ -135,26 +114,19 @@ export function onChubbyAcquireLock(
   ctx.cancelTimer('lockDelay');
   const message = { type: 'LOCK', generation, holder: ctx.from } as const;
   const taken = { ...database, generation, holder: m.session, delayed: false };
-  persistAndReplicateDatabase(s, taken, { to: ctx.from, message }, ctx);
+  replicate(s, taken, { to: ctx.from, message }, ctx);
 }
 
-function findSessionClient(database: ChubbyDatabase, session: number | null): NodeId | null {
+function findSessionClient(database: Database, session: number | null): NodeId | null {
   return database.sessions.find((one) => one.session === session)?.client ?? null;
 }
 
 /** True if the sequencer matches the lock's current generation and holder. */
-function isSequencerValid(
-  { holder, generation }: ChubbyDatabase,
-  m: CallWithLockSequencer,
-): boolean {
+function isSequencerValid({ holder, generation }: Database, m: SequencedCall): boolean {
   return holder === m.session && generation === m.generation;
 }
 
-export function onSetFileContents(
-  s: ChubbyReplicaState,
-  m: CallWithLockSequencer,
-  ctx: ChubbyReplicaMessageContext,
-): void {
+export function onSetContents(s: ReplicaState, m: SequencedCall, ctx: ReplicaMessageContext): void {
   if (!admitClientCall(s, m, ['LK2', 'LK3'], ctx, false)) return;
   const { database } = s.stable;
   const { generation } = m;
@@ -165,29 +137,20 @@ export function onSetFileContents(
   if (!ctx.when('LK3', valid, { valid })) return;
   const message = { type: 'CONTENTS_SET', generation, done: true } as const;
   const answer = { to: ctx.from, message };
-  persistAndReplicateDatabase(
-    s,
-    { ...database, primary: ctx.from, writtenBy: generation },
-    answer,
-    ctx,
-  );
+  replicate(s, { ...database, primary: ctx.from, writtenBy: generation }, answer, ctx);
 }
 
 /** After an explicit release, the lock is available immediately, with no lock-delay. */
-export function onReleaseLock(
-  s: ChubbyReplicaState,
-  m: CallWithLockSequencer,
-  ctx: ChubbyReplicaMessageContext,
-): void {
+export function onRelease(s: ReplicaState, m: SequencedCall, ctx: ReplicaMessageContext): void {
   if (!admitClientCall(s, m, ['LK5'], ctx)) return;
   const valid = isSequencerValid(s.stable.database, m);
   if (!ctx.when('LK5', valid, { valid })) return;
   notifyAllSessions(s, LOCK_FREE_EVENT, ctx);
-  persistAndReplicateDatabase(s, { ...s.stable.database, holder: null, primary: null }, null, ctx);
+  replicate(s, { ...s.stable.database, holder: null, primary: null }, null, ctx);
 }
 
 /** When the lock-delay ends, notifies all sessions that they may request the lock again. */
-export function onLockDelayTimeout(s: ChubbyReplicaState, ctx: ChubbyReplicaContext): void {
+export function onLockDelayTimeout(s: ReplicaState, ctx: ReplicaContext): void {
   if (s.freeAt === null) return;
   if (!ctx.when('LK7', ctx.now >= s.freeAt, { now: ctx.now, freeAt: s.freeAt })) {
     ctx.setTimer('lockDelay', s.freeAt - ctx.now);

@@ -4,30 +4,29 @@
  */
 import type { NodeId, Micros } from '../../../engine/protocol';
 import { recordConditionForRules } from '../../../sdk/ruleConditionHelpers';
-import { isBeforeDeadline } from './masterElection';
+import { isBeforeDeadline } from './election';
 import type {
-  AcquireLockRequest,
-  ChubbyParams,
-  KeepAliveRequest,
-  SessionLease,
   DeferredKeepAlive,
-  ChubbyReplicaContext,
-  ChubbyReplicaMessageContext,
-  ChubbyReplicaState,
-  WhoIsMasterRequest,
+  Messages,
+  Params,
+  ReplicaContext,
+  ReplicaMessageContext,
+  ReplicaState,
+  SessionLease,
+  SessionRecord,
 } from './types';
 
 /** Notifies a session of a failover. The client flushes its cache and acknowledges the event. */
 export const FAILOVER_EVENT = 'failover';
 /** Notifies a session that the master serves all requests again. */
-export const SERVICE_RESUMED_EVENT = 'open';
+const SERVICE_RESUMED_EVENT = 'open';
 /** Notifies a session that the lock is available. */
 export const LOCK_FREE_EVENT = 'lockFree';
 
 export function onWhoIsMaster(
-  s: ChubbyReplicaState,
-  m: WhoIsMasterRequest,
-  ctx: ChubbyReplicaMessageContext,
+  s: ReplicaState,
+  m: Messages['WHO_IS_MASTER'],
+  ctx: ReplicaMessageContext,
 ): void {
   ctx.rule('SE1');
   ctx.reply({ type: 'MASTER', master: s.master, number: m.number });
@@ -38,10 +37,10 @@ export function onWhoIsMaster(
 
 /** Only the master serves calls. Any other replica redirects the caller. */
 export function requireMasterOrRedirect(
-  s: ChubbyReplicaState,
+  s: ReplicaState,
   number: number | null,
   rules: readonly string[],
-  ctx: ChubbyReplicaMessageContext,
+  ctx: ReplicaMessageContext,
 ): boolean {
   const { role, master } = s;
   if (ctx.when('SE2', role !== 'master', { role })) ctx.reply({ type: 'MASTER', master, number });
@@ -49,11 +48,11 @@ export function requireMasterOrRedirect(
 }
 
 function checkEpoch(
-  s: ChubbyReplicaState,
+  s: ReplicaState,
   client: NodeId,
   callerEpoch: number,
   rules: readonly string[],
-  ctx: ChubbyReplicaContext,
+  ctx: ReplicaContext,
 ): boolean {
   const { epoch } = s.stable.database;
   if (ctx.when('SE5', callerEpoch !== epoch, { callerEpoch, epoch })) {
@@ -64,11 +63,11 @@ function checkEpoch(
 
 /** Returns the session's lease, if the session is known. */
 function checkSession(
-  s: ChubbyReplicaState,
+  s: ReplicaState,
   client: NodeId,
   session: number,
   rules: readonly string[],
-  ctx: ChubbyReplicaContext,
+  ctx: ReplicaContext,
 ): SessionLease | undefined {
   const lease = findSessionLease(s, session);
   if (ctx.when('SE4', lease === undefined, { session })) {
@@ -78,20 +77,20 @@ function checkSession(
   return lease;
 }
 
-export function findSessionLease(s: ChubbyReplicaState, session: number): SessionLease | undefined {
+export function findSessionLease(s: ReplicaState, session: number): SessionLease | undefined {
   return s.leases.find((lease) => lease.session === session);
 }
 
-function replaceLease(s: ChubbyReplicaState, lease: SessionLease): void {
+function replaceLease(s: ReplicaState, lease: SessionLease): void {
   s.leases = s.leases.map((one) => (one.session === lease.session ? lease : one));
 }
 
 /** Grants a full session lease, starting now. */
 export function grantSessionLease(
-  s: ChubbyReplicaState,
-  { session, client }: { readonly session: number; readonly client: NodeId },
+  s: ReplicaState,
+  { session, client }: SessionRecord,
   acknowledged: boolean,
-  ctx: ChubbyReplicaContext,
+  ctx: ReplicaContext,
 ): void {
   const { sessionLeaseUs } = ctx.params;
   const endUs = ctx.now + sessionLeaseUs;
@@ -104,9 +103,9 @@ export function grantSessionLease(
 }
 
 export function onKeepAlive(
-  s: ChubbyReplicaState,
-  m: KeepAliveRequest,
-  ctx: ChubbyReplicaMessageContext,
+  s: ReplicaState,
+  m: Messages['KEEPALIVE'],
+  ctx: ReplicaMessageContext,
 ): void {
   if (!requireMasterOrRedirect(s, m.number, ['SE3', 'SE4', 'SE5', 'SE6'], ctx)) return;
   const { stage } = s;
@@ -126,10 +125,10 @@ export function onKeepAlive(
  * about to expire.
  */
 function acceptKeepAlive(
-  s: ChubbyReplicaState,
+  s: ReplicaState,
   { client, session, epoch, number }: DeferredKeepAlive,
   acks: readonly string[],
-  ctx: ChubbyReplicaContext,
+  ctx: ReplicaContext,
 ): void {
   const lease = checkSession(s, client, session, ['SE5', 'SE6'], ctx);
   if (lease === undefined || !checkEpoch(s, client, epoch, ['SE6'], ctx)) return;
@@ -146,21 +145,13 @@ function acceptKeepAlive(
  * True if the master must now answer the KeepAlive that it has been delaying: the lease is about to
  * expire, or an event is waiting to be sent.
  */
-function isReplyDue(
-  lease: SessionLease | undefined,
-  now: Micros,
-  { holdUs }: ChubbyParams,
-): boolean {
+function isReplyDue(lease: SessionLease | undefined, now: Micros, { holdUs }: Params): boolean {
   if (lease === undefined || lease.kept === null) return false;
   return lease.events.length > 0 || !isBeforeDeadline(now, lease.fromUs + holdUs);
 }
 
 /** Replies to the held KeepAlive and extends the session lease. */
-function replyToHeldKeepAlive(
-  s: ChubbyReplicaState,
-  session: number,
-  ctx: ChubbyReplicaContext,
-): void {
+function replyToHeldKeepAlive(s: ReplicaState, session: number, ctx: ReplicaContext): void {
   const lease = findSessionLease(s, session);
   const isHeld = lease !== undefined && lease.kept !== null;
   if (!ctx.when('SE7', isHeld, { isHeld }) || !lease?.kept) return;
@@ -185,11 +176,7 @@ function replyToHeldKeepAlive(
   });
 }
 
-export function onKeepAliveHoldTimeout(
-  s: ChubbyReplicaState,
-  ctx: ChubbyReplicaContext,
-  key: string,
-): void {
+export function onHoldTimeout(s: ReplicaState, ctx: ReplicaContext, key: string): void {
   const lease = findSessionLease(s, Number(key));
   if (lease === undefined || lease.kept === null) return;
   const due = isReplyDue(lease, ctx.now, ctx.params);
@@ -201,11 +188,7 @@ export function onKeepAliveHoldTimeout(
  * Queues an event for every session, and delivers it at once to clients that are waiting for a
  * KeepAlive reply.
  */
-export function notifyAllSessions(
-  s: ChubbyReplicaState,
-  event: string,
-  ctx: ChubbyReplicaContext,
-): void {
+export function notifyAllSessions(s: ReplicaState, event: string, ctx: ReplicaContext): void {
   s.leases = s.leases.map((lease) =>
     lease.events.includes(event) ? lease : { ...lease, events: [...lease.events, event] },
   );
@@ -213,10 +196,7 @@ export function notifyAllSessions(
 }
 
 /** Restores the sessions once a majority has stored the new epoch. */
-export function restoreSessionsOnEpochCommit(
-  s: ChubbyReplicaState,
-  ctx: ChubbyReplicaContext,
-): void {
+export function restoreSessions(s: ReplicaState, ctx: ReplicaContext): void {
   if (!ctx.when('TK2', s.stage === 'epoch', { stage: s.stage })) return;
   s.stage = 'keepalives';
   // Grant full leases starting now, so that they outlast any lease from the old master.
@@ -232,7 +212,7 @@ export function restoreSessionsOnEpochCommit(
 }
 
 /** Starts serving all requests once every session has acknowledged the failover or expired. */
-export function resumeServiceIfAllAcked(s: ChubbyReplicaState, ctx: ChubbyReplicaContext): void {
+export function resumeServiceIfAllAcked(s: ReplicaState, ctx: ReplicaContext): void {
   if (!ctx.given('TK3', s.stage === 'keepalives', { stage: s.stage })) return;
   const count = s.leases.filter(({ acknowledged }) => acknowledged).length;
   if (!ctx.when('TK3', count === s.leases.length, { count, total: s.leases.length })) return;
@@ -246,10 +226,10 @@ export function resumeServiceIfAllAcked(s: ChubbyReplicaState, ctx: ChubbyReplic
  * session check, because the sequencer is validated instead.
  */
 export function admitClientCall(
-  s: ChubbyReplicaState,
-  m: AcquireLockRequest,
+  s: ReplicaState,
+  m: Messages['ACQUIRE'],
   rules: readonly string[],
-  ctx: ChubbyReplicaMessageContext,
+  ctx: ReplicaMessageContext,
   needsSession = true,
 ): boolean {
   const afterEpoch = needsSession ? ['SE4', ...rules] : rules;

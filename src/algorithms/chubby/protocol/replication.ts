@@ -5,31 +5,29 @@
  */
 import type { NodeId } from '../../../engine/protocol';
 import { getMajoritySize, getHighestReachedByMajority } from '../../shared/quorum';
-import { restoreSessionsOnEpochCommit } from './masterSessionHandlers';
-import { pickDatabaseFields } from './state';
+import { restoreSessions } from './sessions';
 import {
-  broadcastLeaseRenewal,
-  hasPromisedAnotherNode,
-  computeMasterLeaseEnd,
-  makeLeasePromise,
-  startMasterElection,
+  broadcastRenewal,
+  hasPromisedAnother,
+  computeLeaseEnd,
+  makePromise,
+  pickDatabase,
+  startElection,
   clearMasterState,
-} from './masterElection';
+} from './election';
 import type {
+  Database,
+  Messages,
+  RenewalRound,
+  ReplicaContext,
+  ReplicaMessageContext,
+  ReplicaState,
   ReplyAwaitingCommit,
-  ChubbyDatabase,
-  RenewLeaseMessage,
-  RenewLeaseAck,
-  ChubbyReplicaContext,
-  ChubbyReplicaMessageContext,
-  ChubbyReplicaState,
-  ReplicaWriteRequest,
-  WriteAck,
 } from './types';
 
-export function onLeaseRenewalDue(s: ChubbyReplicaState, ctx: ChubbyReplicaContext): void {
+export function onRenewalDue(s: ReplicaState, ctx: ReplicaContext): void {
   if (!ctx.when('RN1', s.role === 'master', { role: s.role })) return;
-  broadcastLeaseRenewal(s, ctx);
+  broadcastRenewal(s, ctx);
   // In a single-replica cell, the master alone is a majority.
   extendLease(s, ctx);
 }
@@ -39,15 +37,11 @@ export function onLeaseRenewalDue(s: ChubbyReplicaState, ctx: ChubbyReplicaConte
  * higher ballot in a failed election still renews the master's lease, but rejects the master's
  * writes.
  */
-function canFollow(s: ChubbyReplicaState, from: NodeId, now: number): boolean {
-  return !hasPromisedAnotherNode(s, from, now);
+function canFollow(s: ReplicaState, from: NodeId, now: number): boolean {
+  return !hasPromisedAnother(s, from, now);
 }
 
-export function onRenewLease(
-  s: ChubbyReplicaState,
-  m: RenewLeaseMessage,
-  ctx: ChubbyReplicaMessageContext,
-): void {
+export function onRenew(s: ReplicaState, m: Messages['RENEW'], ctx: ReplicaMessageContext): void {
   s.heard = Math.max(s.heard, m.ballot);
   if (!ctx.when('RN2', canFollow(s, ctx.from, ctx.now), { promisedTo: s.promisedTo })) return;
   if (s.role === 'candidate') {
@@ -55,7 +49,7 @@ export function onRenewLease(
     ctx.becomes('replica', 'follows');
   }
   s.master = ctx.from;
-  makeLeasePromise(s, ctx.from, ctx);
+  makePromise(s, ctx.from, ctx);
   ctx.believes(ctx.from, m.ballot);
   const isNew = m.ballot > s.stable.promisedBallot;
   if (isNew) {
@@ -73,10 +67,10 @@ export function onRenewLease(
  * answers.
  */
 function addRenewAck(
-  s: ChubbyReplicaState,
-  m: RenewLeaseAck,
+  s: ReplicaState,
+  m: Messages['RENEW_ACK'],
   from: NodeId,
-): ChubbyReplicaState['rounds'] {
+): readonly RenewalRound[] {
   return s.rounds.map((one) =>
     one.round === m.round && !one.acks.includes(from) ? { ...one, acks: [...one.acks, from] } : one,
   );
@@ -84,10 +78,10 @@ function addRenewAck(
 
 /** True if this replica is the master and the acknowledgment is for its ballot. */
 function isAckForCurrentBallot(
-  s: ChubbyReplicaState,
+  s: ReplicaState,
   b: number,
   rule: string,
-  ctx: ChubbyReplicaContext,
+  ctx: ReplicaContext,
 ): boolean {
   const { role, ballot } = s;
   return (
@@ -95,17 +89,17 @@ function isAckForCurrentBallot(
   );
 }
 
-export function onRenewLeaseAck(
-  s: ChubbyReplicaState,
-  m: RenewLeaseAck,
-  ctx: ChubbyReplicaMessageContext,
+export function onRenewAck(
+  s: ReplicaState,
+  m: Messages['RENEW_ACK'],
+  ctx: ReplicaMessageContext,
 ): void {
   if (!isAckForCurrentBallot(s, m.ballot, 'RN4', ctx)) return;
   s.heard = Math.max(s.heard, m.promised);
   s.beyond = updateRejectors(s, m, ctx.from);
   if (ctx.when('RN4', hasLostWriteQuorum(s, ctx.all), { rejections: s.beyond.length })) {
     clearMasterState(s, ctx);
-    startMasterElection(s, ctx);
+    startElection(s, ctx);
     return;
   }
   s.rounds = addRenewAck(s, m, ctx.from);
@@ -121,24 +115,22 @@ export function onRenewLeaseAck(
 }
 
 /** Returns the replicas that reject this master's writes, updated with this acknowledgment. */
-function updateRejectors(s: ChubbyReplicaState, m: RenewLeaseAck, from: NodeId): readonly NodeId[] {
+function updateRejectors(
+  s: ReplicaState,
+  m: Messages['RENEW_ACK'],
+  from: NodeId,
+): readonly NodeId[] {
   const others = s.beyond.filter((id) => id !== from);
   return m.promised > s.ballot ? [...others, from] : others;
 }
 
 /** True if the replicas that still accept this master's writes are not a majority. */
-function hasLostWriteQuorum(
-  { beyond }: Pick<ChubbyReplicaState, 'beyond'>,
-  all: readonly NodeId[],
-): boolean {
+function hasLostWriteQuorum({ beyond }: ReplicaState, all: readonly NodeId[]): boolean {
   return beyond.length > all.length - getMajoritySize(all.length);
 }
 
 /** Returns the newest renewal round that a majority has acknowledged. */
-function findNewestAckedRound(
-  s: ChubbyReplicaState,
-  all: readonly NodeId[],
-): ChubbyReplicaState['rounds'][number] | null {
+function findNewestAckedRound(s: ReplicaState, all: readonly NodeId[]): RenewalRound | null {
   const done = s.rounds.filter(({ acks }) => acks.length >= getMajoritySize(all.length));
   return done.at(-1) ?? null;
 }
@@ -147,11 +139,11 @@ function findNewestAckedRound(
  * Once a majority acknowledges a round, the lease is extended, measured from the time the round was
  * sent.
  */
-function extendLease(s: ChubbyReplicaState, ctx: ChubbyReplicaContext): void {
+function extendLease(s: ReplicaState, ctx: ReplicaContext): void {
   const done = findNewestAckedRound(s, ctx.all);
   ctx.given('RN3', done !== null, { round: done?.round ?? null });
   if (done === null) return;
-  const leaseEnd = computeMasterLeaseEnd(done.sentUs, ctx.params);
+  const leaseEnd = computeLeaseEnd(done.sentUs, ctx.params);
   const oldEnd = s.leaseEnd ?? 0;
   if (!ctx.when('RN3', leaseEnd > oldEnd, { leaseEnd, oldEnd })) return;
   s.leaseEnd = leaseEnd;
@@ -159,11 +151,9 @@ function extendLease(s: ChubbyReplicaState, ctx: ChubbyReplicaContext): void {
   ctx.setTimer('lease', leaseEnd - ctx.now);
 }
 
-function createWriteMessage(
-  s: ChubbyReplicaState,
-): { readonly type: 'WRITE' } & ReplicaWriteRequest {
+function createWriteMessage(s: ReplicaState): { readonly type: 'WRITE' } & Messages['WRITE'] {
   const { version, database } = s.stable;
-  return { type: 'WRITE', ballot: s.ballot, version, ...pickDatabaseFields(database) };
+  return { type: 'WRITE', ballot: s.ballot, version, ...pickDatabase(database) };
 }
 
 /**
@@ -171,11 +161,11 @@ function createWriteMessage(
  * it. Call this at most once per step, as the last action, because later actions would wait for the
  * disk write.
  */
-export function persistAndReplicateDatabase(
-  s: ChubbyReplicaState,
-  database: ChubbyDatabase,
+export function replicate(
+  s: ReplicaState,
+  database: Database,
   answer: Omit<ReplyAwaitingCommit, 'version'> | null,
-  ctx: ChubbyReplicaContext,
+  ctx: ReplicaContext,
 ): void {
   ctx.rule('WR1');
   const version = s.stable.version + 1;
@@ -189,33 +179,29 @@ export function persistAndReplicateDatabase(
 }
 
 /** True if the write is from the promised ballot and is newer than the stored database. */
-function canAcceptWrite(s: ChubbyReplicaState, m: ReplicaWriteRequest): boolean {
+function canAcceptWrite(s: ReplicaState, m: Messages['WRITE']): boolean {
   const { promisedBallot, acceptedBallot, version } = s.stable;
   if (m.ballot !== promisedBallot) return false;
   return m.ballot > acceptedBallot || m.version > version;
 }
 
-export function onReplicatedWrite(
-  s: ChubbyReplicaState,
-  m: ReplicaWriteRequest,
-  ctx: ChubbyReplicaMessageContext,
-): void {
+export function onWrite(s: ReplicaState, m: Messages['WRITE'], ctx: ReplicaMessageContext): void {
   const { promisedBallot } = s.stable;
   if (!ctx.when('WR2', canAcceptWrite(s, m), { b: m.ballot, promisedBallot })) return;
   s.stable.acceptedBallot = m.ballot;
   s.stable.version = m.version;
-  s.stable.database = pickDatabaseFields(m);
+  s.stable.database = pickDatabase(m);
   ctx.persist();
   ctx.reply({ type: 'WRITE_ACK', ballot: m.ballot, version: m.version });
 }
 
 /** Computes the version that a majority has stored, including this acknowledgment. */
 function computeCommitProgress(
-  s: ChubbyReplicaState,
-  m: WriteAck,
+  s: ReplicaState,
+  m: Messages['WRITE_ACK'],
   from: NodeId,
   all: readonly NodeId[],
-): { readonly synced: ChubbyReplicaState['synced']; readonly committed: number } {
+): { readonly synced: ReplicaState['synced']; readonly committed: number } {
   const before = s.synced.find(({ node }) => node === from)?.version ?? 0;
   const others = s.synced.filter(({ node }) => node !== from);
   const synced = [...others, { node: from, version: Math.max(before, m.version) }];
@@ -223,10 +209,10 @@ function computeCommitProgress(
   return { synced, committed: getHighestReachedByMajority(reached) };
 }
 
-export function onReplicatedWriteAck(
-  s: ChubbyReplicaState,
-  m: WriteAck,
-  ctx: ChubbyReplicaMessageContext,
+export function onWriteAck(
+  s: ReplicaState,
+  m: Messages['WRITE_ACK'],
+  ctx: ReplicaMessageContext,
 ): void {
   if (!isAckForCurrentBallot(s, m.ballot, 'WR4', ctx)) return;
   const { synced, committed } = computeCommitProgress(s, m, ctx.from, ctx.all);
@@ -236,5 +222,5 @@ export function onReplicatedWriteAck(
   const due = s.answers.filter(({ version }) => version <= committed);
   s.answers = s.answers.filter(({ version }) => version > committed);
   for (const { to, message } of due) ctx.send(to, message);
-  restoreSessionsOnEpochCommit(s, ctx);
+  restoreSessions(s, ctx);
 }

@@ -4,34 +4,51 @@
  * holder writes its name to the file (section 2.4). Every call requires a session that is safe by
  * the client's own clock.
  */
-import type { Micros } from '../../../engine/protocol';
+import type { Context, MessageContext, Micros, NodeEnv } from '../../../engine/protocol';
+import { defineLayer } from '../../../sdk/defineLayer';
 import { recordConditionForRules } from '../../../sdk/ruleConditionHelpers';
+import { isBeforeDeadline } from './election';
+import { REPLIES, REQUESTS } from './messages';
 import { applyDriftMargin } from './params';
-import { FAILOVER_EVENT } from './masterSessionHandlers';
-import { isBeforeDeadline } from './masterElection';
-import type {
-  ChubbyParams,
-  ChubbyClientContext,
-  ChubbyClientMessageContext,
-  ChubbyClientState,
-  SetContentsReply,
-  KeepAliveReply,
-  MasterLookupReply,
-  LockReply,
-  OpenSessionReply,
-  SessionExpiredReply,
-  WrongEpochReply,
-} from './types';
+import { FAILOVER_EVENT } from './sessions';
+import type { ClientState, Messages, Params } from './types';
+
+/** `seek` is the timeout for finding the master. */
+type Timer = 'seek' | 'clientLease' | 'grace';
+type ClientContext = Context<Messages, Timer, Params>;
+type ClientMessageContext = MessageContext<Messages, Timer, Params>;
+
+function initialState(env: NodeEnv<Params>): ClientState {
+  return {
+    stable: { id: env.self },
+    status: 'outside',
+    session: null,
+    epoch: 0,
+    master: null,
+    asked: 0,
+    seeking: false,
+    tries: 0,
+    redirects: 0,
+    number: 0,
+    awaited: null,
+    leaseEnd: null,
+    graceEnd: null,
+    holds: null,
+    resting: false,
+    primary: null,
+    acks: [],
+  };
+}
 
 /** A client starts without a session, so it first locates the master. */
-export function onChubbyClientStart(s: ChubbyClientState, ctx: ChubbyClientContext): void {
+function onStart(s: ClientState, ctx: ClientContext): void {
   ctx.rule('CS0');
   ctx.becomes('outside', 'started');
   locateMaster(s, ctx);
 }
 
 /** Sends WHO_IS_MASTER to the next replica in turn. */
-function locateMaster(s: ChubbyClientState, ctx: ChubbyClientContext): void {
+function locateMaster(s: ClientState, ctx: ClientContext): void {
   const replicas = ctx.of('replica');
   const to = replicas[s.asked % replicas.length];
   if (to === undefined) return;
@@ -42,16 +59,11 @@ function locateMaster(s: ChubbyClientState, ctx: ChubbyClientContext): void {
   ctx.send(to, { type: 'WHO_IS_MASTER', number: s.number });
 }
 
-/** No reply arrived in time. The replica may be down, so the client tries the next one. */
-export function onMasterLookupTimeout(s: ChubbyClientState, ctx: ChubbyClientContext): void {
-  locateMaster(s, ctx);
-}
-
 /**
  * True if the reply answers the current master lookup, or is a redirect from the presumed master.
  * Stale and duplicate replies are ignored, because each would trigger another request.
  */
-function isRelevantReply(s: ChubbyClientState, m: MasterLookupReply, from: string): boolean {
+function isRelevantReply(s: ClientState, m: Messages['MASTER'], from: string): boolean {
   if (s.seeking) return m.number === s.number;
   return from === s.master && m.master !== from && (m.number ?? s.number) === s.number;
 }
@@ -60,7 +72,7 @@ function isRelevantReply(s: ChubbyClientState, m: MasterLookupReply, from: strin
  * True if the redirect names no master or directly follows another redirect. The replicas then
  * disagree on the master, so an immediate retry would loop.
  */
-function shouldBackOff(s: ChubbyClientState, m: MasterLookupReply): boolean {
+function shouldBackOff(s: ClientState, m: Messages['MASTER']): boolean {
   return !s.seeking && (m.master === null || s.redirects > 0);
 }
 
@@ -68,18 +80,11 @@ function shouldBackOff(s: ChubbyClientState, m: MasterLookupReply): boolean {
  * Returns the delay before the next master lookup. The delay starts at one retry interval and
  * doubles with each redirect, up to four intervals.
  */
-export function computeRedirectBackoff(
-  { redirects }: ChubbyClientState,
-  { retryUs }: ChubbyParams,
-): Micros {
+export function computeRedirectBackoff({ redirects }: ClientState, { retryUs }: Params): Micros {
   return retryUs * (1 << Math.min(redirects, 2));
 }
 
-export function onMasterLookupReply(
-  s: ChubbyClientState,
-  m: MasterLookupReply,
-  ctx: ChubbyClientMessageContext,
-): void {
+function onMaster(s: ClientState, m: Messages['MASTER'], ctx: ClientMessageContext): void {
   if (!recordConditionForRules(ctx, ['CS2', 'CS3', 'CS11'], isRelevantReply(s, m, ctx.from)))
     return;
   const { master } = m;
@@ -105,11 +110,11 @@ export function onMasterLookupReply(
  * Opening a session requires a write, so the timeout grows with each retry to avoid flooding a slow
  * cell.
  */
-function computeOpenTimeout(tries: number, { retryUs }: ChubbyParams): Micros {
+function computeOpenTimeout(tries: number, { retryUs }: Params): Micros {
   return retryUs * (4 << Math.min(tries, 3));
 }
 
-function sendOpen(s: ChubbyClientState, ctx: ChubbyClientContext): void {
+function sendOpen(s: ClientState, ctx: ClientContext): void {
   if (s.master === null) return;
   s.seeking = false;
   s.number += 1;
@@ -123,7 +128,7 @@ function sendOpen(s: ChubbyClientState, ctx: ChubbyClientContext): void {
  * The client always has one KeepAlive outstanding. The master replies when the lease is about to
  * expire.
  */
-function sendKeepAlive(s: ChubbyClientState, ctx: ChubbyClientContext): void {
+function sendKeepAlive(s: ClientState, ctx: ClientContext): void {
   if (s.master === null || s.session === null) return;
   s.seeking = false;
   s.number += 1;
@@ -138,21 +143,17 @@ function sendKeepAlive(s: ChubbyClientState, ctx: ChubbyClientContext): void {
  * for its reply.
  */
 function findSendTime(
-  { awaited }: ChubbyClientState,
+  { awaited }: ClientState,
   number: number,
   rule: string,
-  ctx: ChubbyClientContext,
+  ctx: ClientContext,
 ): Micros | null {
   const isAwaited = awaited?.number === number;
   ctx.given(rule, isAwaited, { number, awaited: awaited?.number ?? null });
   return isAwaited ? awaited.sentUs : null;
 }
 
-export function onSessionOpened(
-  s: ChubbyClientState,
-  m: OpenSessionReply,
-  ctx: ChubbyClientMessageContext,
-): void {
+function onOpened(s: ClientState, m: Messages['OPENED'], ctx: ClientContext): void {
   if (!ctx.given('CS4', s.session === null, { session: s.session })) return;
   const sentUs = findSendTime(s, m.number, 'CS4', ctx);
   if (sentUs === null) return;
@@ -174,14 +175,18 @@ export function onSessionOpened(
 }
 
 /** Computes the client's conservative lease end, measured from the time the KeepAlive was sent. */
-function computeLocalLeaseEnd(sentUs: Micros, m: KeepAliveReply, params: ChubbyParams): Micros {
+function computeLocalLeaseEnd(
+  sentUs: Micros,
+  m: Messages['KEEPALIVE_REPLY'],
+  params: Params,
+): Micros {
   return sentUs + applyDriftMargin(m.held + m.leaseLen, params);
 }
 
-export function onKeepAliveReply(
-  s: ChubbyClientState,
-  m: KeepAliveReply,
-  ctx: ChubbyClientMessageContext,
+function onKeepAliveReply(
+  s: ClientState,
+  m: Messages['KEEPALIVE_REPLY'],
+  ctx: ClientContext,
 ): void {
   if (!ctx.given('CS5', s.session !== null, { session: s.session })) return;
   const sentUs = findSendTime(s, m.number, 'CS5', ctx);
@@ -204,11 +209,7 @@ export function onKeepAliveReply(
   sendKeepAlive(s, ctx);
 }
 
-function extendLease(
-  s: ChubbyClientState,
-  leaseEnd: Micros,
-  ctx: ChubbyClientMessageContext,
-): void {
+function extendLease(s: ClientState, leaseEnd: Micros, ctx: ClientContext): void {
   if (!ctx.given('CS7', ctx.now < leaseEnd, { now: ctx.now, leaseEnd })) return;
   s.leaseEnd = leaseEnd;
   ctx.setTimer('clientLease', leaseEnd - ctx.now);
@@ -224,7 +225,7 @@ function extendLease(
  * True if the client may send requests: its session is not in doubt ("jeopardy") and its lease is
  * valid by its own clock.
  */
-function isSafe(s: ChubbyClientState, now: Micros): boolean {
+function isSafe(s: ClientState, now: Micros): boolean {
   return s.status === 'safe' && isBeforeDeadline(now, s.leaseEnd);
 }
 
@@ -232,7 +233,7 @@ function isSafe(s: ChubbyClientState, now: Micros): boolean {
  * When the client's lease expires, its session is in doubt ("jeopardy") until a master extends the
  * lease.
  */
-export function onClientLeaseTimeout(s: ChubbyClientState, ctx: ChubbyClientContext): void {
+function onLeaseTimeout(s: ClientState, ctx: ClientContext): void {
   if (s.leaseEnd === null || !ctx.given('CS6', s.status === 'safe', { status: s.status })) return;
   if (!ctx.when('CS6', ctx.now >= s.leaseEnd, { now: ctx.now, leaseEnd: s.leaseEnd })) {
     ctx.setTimer('clientLease', s.leaseEnd - ctx.now);
@@ -247,7 +248,7 @@ export function onClientLeaseTimeout(s: ChubbyClientState, ctx: ChubbyClientCont
   if (ctx.given('CS1', !s.seeking)) locateMaster(s, ctx);
 }
 
-export function onGracePeriodTimeout(s: ChubbyClientState, ctx: ChubbyClientContext): void {
+function onGraceTimeout(s: ClientState, ctx: ClientContext): void {
   if (s.graceEnd === null || !ctx.given('CS8', s.status === 'jeopardy', { status: s.status }))
     return;
   if (!ctx.when('CS8', ctx.now >= s.graceEnd, { now: ctx.now, graceEnd: s.graceEnd })) {
@@ -258,7 +259,7 @@ export function onGracePeriodTimeout(s: ChubbyClientState, ctx: ChubbyClientCont
 }
 
 /** Drops the session, the lock and the cached data, then starts over by locating the master. */
-function expireSession(s: ChubbyClientState, why: string, ctx: ChubbyClientContext): void {
+function expireSession(s: ClientState, why: string, ctx: ClientContext): void {
   s.status = 'expired';
   s.session = null;
   s.leaseEnd = null;
@@ -274,10 +275,10 @@ function expireSession(s: ChubbyClientState, why: string, ctx: ChubbyClientConte
   locateMaster(s, ctx);
 }
 
-export function onSessionExpired(
-  s: ChubbyClientState,
-  m: SessionExpiredReply,
-  ctx: ChubbyClientMessageContext,
+function onSessionExpired(
+  s: ClientState,
+  m: Messages['SESSION_EXPIRED'],
+  ctx: ClientContext,
 ): void {
   if (!ctx.when('CS9', m.session === s.session, { reported: m.session, session: s.session }))
     return;
@@ -285,18 +286,14 @@ export function onSessionExpired(
 }
 
 /** A new master has taken over, so the client resends its KeepAlive with the new epoch. */
-export function onWrongEpoch(
-  s: ChubbyClientState,
-  m: WrongEpochReply,
-  ctx: ChubbyClientMessageContext,
-): void {
+function onWrongEpoch(s: ClientState, m: Messages['WRONG_EPOCH'], ctx: ClientContext): void {
   if (!ctx.given('CS10', s.session !== null, { session: s.session })) return;
   if (!ctx.when('CS10', m.epoch > s.epoch, { epoch: m.epoch, mine: s.epoch })) return;
   s.epoch = m.epoch;
   sendKeepAlive(s, ctx);
 }
 
-function sendAcquire(s: ChubbyClientState, ctx: ChubbyClientContext): void {
+function sendAcquire(s: ClientState, ctx: ClientContext): void {
   const { master, session, epoch } = s;
   const canCall = master !== null && session !== null;
   ctx.when('CL1', canCall, { master });
@@ -307,15 +304,11 @@ function sendAcquire(s: ChubbyClientState, ctx: ChubbyClientContext): void {
  * True if the reply grants the lock, and the client has a session and does not already hold the
  * lock.
  */
-function isGranted(s: ChubbyClientState, m: LockReply): boolean {
+function isGranted(s: ClientState, m: Messages['LOCK']): boolean {
   return m.generation !== null && s.session !== null && s.holds === null;
 }
 
-export function onChubbyLockReply(
-  s: ChubbyClientState,
-  m: LockReply,
-  ctx: ChubbyClientMessageContext,
-): void {
+function onLock(s: ClientState, m: Messages['LOCK'], ctx: ClientContext): void {
   if (!ctx.when('CL2', isGranted(s, m), { generation: m.generation })) {
     if (s.holds === null) s.primary = m.holder;
     return;
@@ -331,18 +324,14 @@ export function onChubbyLockReply(
  * The elected client (the primary) writes its name to the file. The request includes the lock's
  * generation number as proof that the client holds the lock.
  */
-function sendSetContents(s: ChubbyClientState, ctx: ChubbyClientContext): void {
+function sendSetContents(s: ClientState, ctx: ClientContext): void {
   const { master, session, epoch, holds } = s;
   const canCall = master !== null && session !== null && holds !== null;
   ctx.when('CL3', canCall, { master });
   if (canCall) ctx.send(master, { type: 'SET_CONTENTS', session, epoch, generation: holds });
 }
 
-export function onSetContentsReply(
-  s: ChubbyClientState,
-  m: SetContentsReply,
-  ctx: ChubbyClientMessageContext,
-): void {
+function onContentsSet(s: ClientState, m: Messages['CONTENTS_SET'], ctx: ClientContext): void {
   const { generation, done } = m;
   if (!ctx.given('CL4', generation === s.holds, { generation, sequencer: s.holds })) return;
   if (!ctx.when('CL4', !done, { done })) {
@@ -354,11 +343,7 @@ export function onSetContentsReply(
 }
 
 /** Handles the user action that releases the lock. */
-export function releaseChubbyLock(
-  s: ChubbyClientState,
-  _args: unknown,
-  ctx: ChubbyClientContext,
-): void {
+function releaseLock(s: ClientState, _args: unknown, ctx: ClientContext): void {
   const { master, session, epoch, holds } = s;
   ctx.given('CL4', holds !== null, { holds });
   if (holds === null) return ctx.refuse('nothingHeld');
@@ -371,3 +356,27 @@ export function releaseChubbyLock(
   ctx.becomes('client', 'released');
   ctx.send(master, { type: 'RELEASE', session, epoch, generation: holds });
 }
+
+export const client = defineLayer({
+  manualStatus: true,
+  messages: REPLIES,
+  sends: REQUESTS,
+  initialState,
+  onStart,
+  onMessage: {
+    MASTER: onMaster,
+    OPENED: onOpened,
+    KEEPALIVE_REPLY: onKeepAliveReply,
+    WRONG_EPOCH: onWrongEpoch,
+    SESSION_EXPIRED: onSessionExpired,
+    LOCK: onLock,
+    CONTENTS_SET: onContentsSet,
+  },
+  onTimer: {
+    // No reply arrived in time. The replica may be down, so the client tries the next one.
+    seek: locateMaster,
+    clientLease: onLeaseTimeout,
+    grace: onGraceTimeout,
+  },
+  actions: { release: releaseLock },
+});

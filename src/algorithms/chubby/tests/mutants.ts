@@ -3,10 +3,7 @@
  * handling.
  */
 import type { Algorithm, Context, MessageContext } from '../../../engine/protocol';
-import type {
-  getChubbyClientTransition,
-  getChubbyReplicaTransition,
-} from '../properties/stateAccessors';
+import type { ClientState, ReplicaState } from '../protocol/types';
 import type { Mutant } from '../../../fuzz/mutation/types';
 import {
   castLayerState,
@@ -18,12 +15,6 @@ import {
 } from '../../../fuzz/mutation/mutationHelpers';
 import type { LayerMutation } from '../../../fuzz/mutation/mutationHelpers';
 import { createMutantFactory } from '../../../fuzz/mutation/mutantFactories';
-
-type After<Of extends (...step: never) => { readonly after: object } | null> = NonNullable<
-  ReturnType<Of>
->['after'];
-type ReplicaState = After<typeof getChubbyReplicaTransition>;
-type ClientState = After<typeof getChubbyClientTransition>;
 
 const MESSAGE_TYPES = [
   ...['VOTE_REQ', 'VOTE', 'RENEW', 'RENEW_ACK', 'WRITE', 'WRITE_ACK', 'WHO_IS_MASTER', 'OPEN'],
