@@ -51,6 +51,7 @@ export interface WorkloadPresentationOptions
   readonly texts: Texts;
 }
 
+/** Every layer needs `manualStatus`, because only the election may report who leads. */
 export interface WorkloadDefinition extends Omit<WorkloadRuntimeInfo, 'params'> {
   /** The purpose of the workload, in one sentence. */
   readonly description: string;
@@ -121,6 +122,9 @@ function buildPresentation({
   };
 }
 
+/** A workload's messages have no layer prefix, and a `timeout` command never picks one of its timers by default. */
+const toWorkloadLayer = (layer: Layer): ProtocolLayer => ({ ...layer, plain: true, suspect: '' });
+
 export function defineWorkload(definition: WorkloadDefinition): Workload {
   const {
     description,
@@ -133,7 +137,6 @@ export function defineWorkload(definition: WorkloadDefinition): Workload {
     scenarios,
     ...info
   } = definition;
-  const toPlain = (layer: Layer): ProtocolLayer => ({ ...layer, plain: true });
   const resolve = createParamResolver(params);
   return {
     ...info,
@@ -143,8 +146,10 @@ export function defineWorkload(definition: WorkloadDefinition): Workload {
       const resolved = resolve(given);
       return { ...resolved, ...deriveParams?.(resolved, host) };
     },
-    app: toPlain(candidateLayer),
-    kinds: mapValues(nodeKinds, ({ layer }) => buildNodeKind({ layers: { app: toPlain(layer) } })),
+    app: toWorkloadLayer(candidateLayer),
+    kinds: mapValues(nodeKinds, ({ layer }) =>
+      buildNodeKind({ layers: { app: toWorkloadLayer(layer) } }),
+    ),
     otherNodes: (given) => listNodes(nodeKinds, given),
     rules: buildPseudocode(rules),
     guards: restrictToOwnSteps(buildRuleConditionEvaluators(rules)),

@@ -2,32 +2,27 @@
  * The orchestrator workload: workers monitor API servers, and the leader monitors the workers. It
  * shows why monitors need monitoring too. Start reading at the worker's handlers; see README.md.
  */
-import type { Workload } from '../../engine/protocol';
-import { presentation } from './presentation/visuals';
-import { computeOrchestratorMetrics, listStillGrowingMetrics } from './metrics';
-import {
-  createApiServerNodes,
-  orchestratorParamSpecs,
-  resolveOrchestratorParams,
-} from './protocol/params';
+import { defineWorkload } from '../../sdk/defineWorkload';
+import { computeMetrics, listStillGrowingMetrics } from './metrics';
+import { presentation } from './presentation/index';
+import { rules } from './presentation/rules';
+import { apiServer } from './protocol/apiServer';
+import { listApiServers, params } from './protocol/params';
+import { worker } from './protocol/worker';
 import { scenarios } from './scenarios';
-import { guards, rules } from './presentation/rules';
-import { monitoredApiServerLayer, orchestratorWorkerLayer } from './protocol/workerAndApiServer';
 
-export const workload: Workload = {
+export const workload = defineWorkload({
   id: 'orchestrator',
   version: 1,
-  idea: 'Workers monitor and restart API servers, and the elected leader monitors the workers.',
-  params: orchestratorParamSpecs,
-  app: orchestratorWorkerLayer,
-  kinds: { api: { parts: { app: monitoredApiServerLayer }, order: ['app'] } },
-  otherNodes: createApiServerNodes,
-  resolveParams: resolveOrchestratorParams,
-  metrics: computeOrchestratorMetrics,
+  description:
+    'Workers monitor and restart API servers, and the elected leader monitors the workers.',
+  params,
+  candidateLayer: worker,
+  nodeKinds: { api: { layer: apiServer, nodes: listApiServers } },
+  metrics: computeMetrics,
   levels: ['apiUptime', 'apisUp'],
   ongoing: listStillGrowingMetrics,
   rules,
   presentation,
-  presets: scenarios,
-  guards,
-};
+  scenarios,
+});

@@ -32,7 +32,7 @@ function countRespawns(facts: readonly Fact[]): number {
  * is the remaining time. `apisUp` counts the API servers that are up now. `respawns` counts
  * automatic restarts of any node.
  */
-export function computeOrchestratorMetrics(
+export function computeMetrics(
   world: WorldView,
   facts: readonly Fact[],
   us: Micros,

@@ -3,32 +3,31 @@
  * charge. It shows why leader election is needed, and why it is not enough. Start reading at the
  * server's handlers; see README.md.
  */
-import type { Workload } from '../../engine/protocol';
-import { customerProtocolLayer } from './protocol/customer';
-import { presentation } from './presentation/visuals';
-import { computePaymentMetrics } from './metrics';
-import { createPaymentNodes, paymentsParamSpecs, resolvePaymentsParams } from './protocol/params';
+import { defineWorkload } from '../../sdk/defineWorkload';
+import { computeMetrics } from './metrics';
+import { presentation } from './presentation/index';
+import { rules } from './presentation/rules';
+import { bank, database } from './protocol/bankAndDatabase';
+import { customer } from './protocol/customer';
+import { deriveParams, listCustomers, params } from './protocol/params';
+import { server } from './protocol/server';
 import { scenarios } from './scenarios';
-import { bankProtocolLayer, databaseProtocolLayer } from './protocol/bankAndDatabase';
-import { guards, rules } from './presentation/rules';
-import { paymentServerLayer } from './protocol/paymentServer';
 
-export const workload: Workload = {
+export const workload = defineWorkload({
   id: 'payments',
   version: 2,
-  idea: 'Several servers process payments through one bank, and each invoice must be charged exactly once.',
-  params: paymentsParamSpecs,
-  app: paymentServerLayer,
-  kinds: {
-    customer: { parts: { app: customerProtocolLayer }, order: ['app'] },
-    bank: { parts: { app: bankProtocolLayer }, order: ['app'] },
-    database: { parts: { app: databaseProtocolLayer }, order: ['app'] },
+  description:
+    'Several servers process payments through one bank, and each invoice must be charged exactly once.',
+  params,
+  deriveParams,
+  candidateLayer: server,
+  nodeKinds: {
+    customer: { layer: customer, nodes: listCustomers },
+    bank: { layer: bank, nodes: () => ['b1'] },
+    database: { layer: database, nodes: () => ['d1'] },
   },
-  otherNodes: createPaymentNodes,
-  resolveParams: resolvePaymentsParams,
-  metrics: computePaymentMetrics,
+  metrics: computeMetrics,
   rules,
   presentation,
-  presets: scenarios,
-  guards,
-};
+  scenarios,
+});

@@ -1,7 +1,7 @@
 /** Payments metrics, computed from the actual state of the bank and the customers. */
 import type { WorldView } from '../../engine/protocol';
 import { sumCounts } from '../../lib/immutableCounterArray';
-import type { BankNodeState, CustomerNodeState } from './protocol/types';
+import type { BankState, CustomerState } from './protocol/types';
 
 /** Every charge of an invoice after the first is a duplicate. */
 export const countDuplicateCharges = (times: number): number => Math.max(0, times - 1);
@@ -10,7 +10,7 @@ export const countDuplicateCharges = (times: number): number => Math.max(0, time
  * Totals for the whole run: `charges` and `doubleCharges` at the bank, `invoices` created, invoices
  * `paid`, and charges `refused`.
  */
-export function computePaymentMetrics(world: WorldView): { readonly [name: string]: number } {
+export function computeMetrics(world: WorldView): { readonly [name: string]: number } {
   let charges = 0;
   let doubleCharges = 0;
   let refused = 0;
@@ -19,12 +19,12 @@ export function computePaymentMetrics(world: WorldView): { readonly [name: strin
   for (const id of world.ids) {
     const { kind, state } = world.node(id);
     if (kind === 'bank') {
-      const bank = state as BankNodeState;
+      const bank = state as BankState;
       charges += sumCounts(bank.stable.charges);
       doubleCharges += sumCounts(bank.stable.charges, countDuplicateCharges);
       refused += bank.refusals;
     } else if (kind === 'customer') {
-      const customer = state as CustomerNodeState;
+      const customer = state as CustomerState;
       invoices += customer.stable.made;
       paid += customer.paid;
     }

@@ -3,33 +3,28 @@
  * partition costs either availability or consistency. Start reading at the server's handlers; see
  * README.md.
  */
-import type { Workload } from '../../engine/protocol';
-import { presentation } from './presentation/visuals';
-import { computeRegisterMetrics, listStillGrowingMetrics } from './metrics';
-import {
-  createRegisterUserNodes,
-  registerParamSpecs,
-  resolveRegisterParams,
-} from './protocol/params';
+import { defineWorkload } from '../../sdk/defineWorkload';
+import { computeMetrics, listStillGrowingMetrics } from './metrics';
+import { presentation } from './presentation/index';
+import { rules } from './presentation/rules';
+import { deriveParams, listUsers, params } from './protocol/params';
+import { server } from './protocol/server';
+import { user } from './protocol/user';
 import { scenarios } from './scenarios';
-import { guards, rules } from './presentation/rules';
-import { registerServerLayer } from './protocol/server';
-import { registerUserLayer } from './protocol/userClient';
 
-export const workload: Workload = {
+export const workload = defineWorkload({
   id: 'register',
   version: 1,
-  idea: 'Users read and write one replicated value. A partition forces a choice between consistency and availability.',
-  params: registerParamSpecs,
-  app: registerServerLayer,
-  kinds: { user: { parts: { app: registerUserLayer }, order: ['app'] } },
-  otherNodes: createRegisterUserNodes,
-  resolveParams: resolveRegisterParams,
-  metrics: computeRegisterMetrics,
+  description:
+    'Users read and write one replicated value. A partition forces a choice between consistency and availability.',
+  params,
+  deriveParams,
+  candidateLayer: server,
+  nodeKinds: { user: { layer: user, nodes: listUsers } },
+  metrics: computeMetrics,
   levels: ['waitMs'],
   ongoing: listStillGrowingMetrics,
   rules,
   presentation,
-  presets: scenarios,
-  guards,
-};
+  scenarios,
+});

@@ -3,7 +3,7 @@ import type { NodeId, WorldView } from '../../engine/protocol';
 import { listToArray } from '../../lib/persistentList';
 import { findNonLinearizableReads } from '../../lib/linearizability';
 import type { RegisterOperation } from '../../lib/linearizability';
-import type { RegisterUserState } from './protocol/types';
+import type { UserState } from './protocol/types';
 
 /**
  * Returns all users' operations in simulation time. Users record local clock readings, so the
@@ -14,7 +14,7 @@ function collectOperations(world: WorldView): readonly RegisterOperation[] {
   for (const id of listUsers(world)) {
     const { state, clock, up } = world.node(id);
     const clockOffsetUs = clock.localUs - world.us;
-    const { seen, open } = state as RegisterUserState;
+    const { seen, open } = state as UserState;
     for (const { kind, value, from, to } of listToArray(seen)) {
       operations.push({
         kind,
@@ -50,15 +50,15 @@ function computeMeanWaitMs(answered: readonly RegisterOperation[]): number {
  * counts reads that violate linearizability. `failed` counts unanswered operations, and
  * `unavailableMs` is the total time spent waiting for them.
  */
-export function computeRegisterMetrics(world: WorldView): { readonly [name: string]: number } {
+export function computeMetrics(world: WorldView): { readonly [name: string]: number } {
   const operations = collectOperations(world);
   const answered = operations.filter(({ to }) => to !== null);
   let failed = 0;
-  let vainUs = 0;
+  let unavailableUs = 0;
   for (const id of listUsers(world)) {
-    const user = world.node(id).state as RegisterUserState;
+    const user = world.node(id).state as UserState;
     failed += user.failed;
-    vainUs += user.vainUs;
+    unavailableUs += user.vainUs;
   }
   return {
     reads: answered.filter(({ kind }) => kind === 'read').length,
@@ -66,7 +66,7 @@ export function computeRegisterMetrics(world: WorldView): { readonly [name: stri
     staleReads: findNonLinearizableReads(operations, 0).length,
     waitMs: computeMeanWaitMs(answered),
     failed,
-    unavailableMs: vainUs / 1000,
+    unavailableMs: unavailableUs / 1000,
   };
 }
 
@@ -77,7 +77,7 @@ export function computeRegisterMetrics(world: WorldView): { readonly [name: stri
 export function listStillGrowingMetrics(world: WorldView): readonly string[] {
   const isFailing = listUsers(world).some((id) => {
     const { up, state } = world.node(id);
-    return up && (state as RegisterUserState).hasLastFailed;
+    return up && (state as UserState).hasLastFailed;
   });
   return isFailing ? ['unavailableMs'] : [];
 }

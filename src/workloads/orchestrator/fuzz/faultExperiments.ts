@@ -3,9 +3,9 @@
  * workers themselves fail.
  */
 import type { Command, Scenario } from '../../../scenario/types';
-import { computeOrchestratorMetrics } from '../metrics';
+import { computeMetrics } from '../metrics';
 import type { PropertyCheckedRun } from '../../../fuzz/propertyCheckedRun';
-import type { FaultExperiment } from '../../../fuzz/coverage/types';
+import { defineFaultExperiments } from '../../../fuzz/coverage/defineFaultExperiments';
 
 /** Properties that must hold under every fault. */
 const SAFETY_PROPERTIES = ['ORC1', 'ORC2', 'ORC3'];
@@ -27,24 +27,11 @@ function createScenario(seed: string, elect: boolean, commands: readonly Command
 }
 
 function endsWithApiDown({ kernel, facts }: PropertyCheckedRun): boolean {
-  return (computeOrchestratorMetrics(kernel.view, facts, kernel.us)['apisUp'] ?? 0) < 3;
+  return (computeMetrics(kernel.view, facts, kernel.us)['apisUp'] ?? 0) < 3;
 }
 
-function createExperiment(
-  rest: Pick<FaultExperiment, 'id' | 'what' | 'fault' | 'scenario'>,
-): FaultExperiment {
-  return {
-    ...rest,
-    algorithm: 'orchestrator',
-    properties: SAFETY_PROPERTIES,
-    mustHold: SAFETY_PROPERTIES,
-    showsEffect: endsWithApiDown,
-  };
-}
-
-export const faultExperiments: readonly FaultExperiment[] = [
-  createExperiment({
-    id: 'orchestrator/no-election',
+export const faultExperiments = defineFaultExperiments('orchestrator', SAFETY_PROPERTIES, {
+  'no-election': {
     what: 'A crashed API server stays down, because no node restarts its crashed worker.',
     fault: 'no leader is elected (control: a leader monitors the workers)',
     scenario: (seed, isFaulty) =>
@@ -52,9 +39,9 @@ export const faultExperiments: readonly FaultExperiment[] = [
         { atMs: [1000, 1200], do: 'crash', node: 'n1' },
         { atMs: [1300, 1500], do: 'crash', node: 'a1' },
       ]),
-  }),
-  createExperiment({
-    id: 'orchestrator/majority',
+    showsEffect: endsWithApiDown,
+  },
+  majority: {
     what: 'API servers stay down, because the remaining worker cannot be elected to restart the other workers.',
     fault: 'two of three workers crash at once (control: one worker crashes)',
     scenario: (seed, isFaulty) =>
@@ -62,5 +49,6 @@ export const faultExperiments: readonly FaultExperiment[] = [
         { atMs: [1000, 1200], do: 'crash', node: isFaulty ? ['n1', 'n2'] : ['n1'] },
         { atMs: 1300, do: 'crash', node: ['a1', 'a2', 'a3'] },
       ]),
-  }),
-];
+    showsEffect: endsWithApiDown,
+  },
+});

@@ -5,8 +5,7 @@
 import type { NodeId, RuleConditionValues, WithWorkloadParams } from '../../../engine/protocol';
 import { formatPseudocodeValue } from '../../../sdk/ruleConditionHelpers';
 import type { RuleCondition, RuleTable, RuleCaptionContext } from '../../../sdk/ruleTable';
-import { buildWorkloadRules } from '../../shared/workloadRules';
-import type { OrchestratorParams } from '../protocol/types';
+import type { Params } from '../protocol/types';
 
 const RESTART_SOURCE = 'our choice: unresponsive nodes are restarted';
 const SUPERVISION_SOURCE = 'our choice: the workers also need to be monitored';
@@ -21,7 +20,7 @@ const HAS_APIS = 'I have API servers to monitor';
 const describeSupervisor =
   (elected: string, fixed: string): RuleCondition =>
   ({ supervises }, { params, world }) =>
-    (params as WithWorkloadParams<OrchestratorParams>).workload.elect
+    (params as WithWorkloadParams<Params>).workload.elect
       ? { text: elected, value: supervises ? 'yes' : 'no' }
       : { text: fixed, value: formatPseudocodeValue(world.candidates[0]) };
 
@@ -31,24 +30,24 @@ const isSupervisor = describeSupervisor(
 );
 const isNotSupervisor = describeSupervisor('I am not the leader', 'I am not the first worker');
 
-function readSilent({ values }: RuleCaptionContext<unknown, unknown>): RuleConditionValues {
+function getSilentValues({ values }: RuleCaptionContext<unknown, unknown>): RuleConditionValues {
   const silent = values['silent'] as readonly NodeId[];
   return { silent: silent.join(', '), isOne: silent.length === 1 };
 }
 
-function readSentOrder({ step }: RuleCaptionContext<unknown, unknown>): RuleConditionValues {
+function getSentOrderValues({ step }: RuleCaptionContext<unknown, unknown>): RuleConditionValues {
   const sends = step.effects.filter((effect) => effect.do === 'send');
   const order = sends.find(({ message }) => message.type === 'Order');
   return order === undefined ? {} : { serve: order.message['serve'] === true };
 }
 
-const readReceivedOrder = ({
+const getReceivedOrderValues = ({
   message,
 }: RuleCaptionContext<unknown, unknown>): RuleConditionValues => ({
   serve: (message as RuleConditionValues)['serve'] ?? null,
 });
 
-const table: RuleTable = {
+export const rules: RuleTable = {
   'app:OR1': {
     group: CHECK_ROUND_GROUP,
     source: RESTART_SOURCE,
@@ -82,7 +81,7 @@ const table: RuleTable = {
       true: '{{silent}} did not answer the health check, so {{node}} restarts it.',
       false: '{{silent}} did not answer the health check, so {{node}} restarts them.',
     },
-    getValues: readSilent,
+    getValues: getSilentValues,
   },
   'app:OR5': {
     group: CHECK_ROUND_GROUP,
@@ -103,7 +102,7 @@ const table: RuleTable = {
       true: '{{node}} sends an Order to keep all API servers in service.',
       false: '{{node}} is faulty and sends an Order to stop all API servers.',
     },
-    getValues: readSentOrder,
+    getValues: getSentOrderValues,
   },
   'app:OR6': {
     group: 'Worker: on Order',
@@ -115,7 +114,7 @@ const table: RuleTable = {
       true: '{{node}} carries out the Order from {{from}} and keeps its API servers in service.',
       false: '{{node}} carries out the Order from {{from}} and stops its API servers.',
     },
-    getValues: readReceivedOrder,
+    getValues: getReceivedOrderValues,
   },
   OA2: {
     group: 'API server: on Switch',
@@ -130,7 +129,7 @@ const table: RuleTable = {
       true: '{{node}} receives Switch and resumes serving users.',
       false: '{{node}} receives Switch and stops serving users.',
     },
-    getValues: readReceivedOrder,
+    getValues: getReceivedOrderValues,
   },
   OA1: {
     group: 'API server: on Check',
@@ -139,5 +138,3 @@ const table: RuleTable = {
     caption: '{{node}} answers the health check from {{from}} with CheckReply.',
   },
 };
-
-export const { rules, guards, sentences, ruleTexts } = buildWorkloadRules('orchestrator', table);

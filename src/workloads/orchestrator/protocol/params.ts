@@ -1,108 +1,66 @@
-/**
- * The orchestrator's scenario parameters, and their conversion to the values that handlers read.
- */
-import type {
-  NonCandidateNode,
-  ParamSpec,
-  HostAlgorithmInfo,
-  ScenarioParams,
-} from '../../../engine/protocol';
-import {
-  createCountParam,
-  createBooleanParam,
-  createNumberedNodes,
-  createDurationParam,
-  readDurationParamUs,
-} from '../../shared/paramBuilders';
-import type { OrchestratorParams } from './types';
+/** The parameters of the orchestrator workload. */
+import { numberNodes } from '../../../sdk/nodeKinds';
+import type { NodeList } from '../../../sdk/nodeKinds';
+import type { ParamDefinitions, ResolvedParams } from '../../../sdk/params';
 
-const OWN_CHOICE_PREFIX = 'our choice: ';
 const MAX_APIS = 20;
 
-export const orchestratorParamSpecs: readonly ParamSpec[] = [
-  {
-    name: 'workers',
-    unit: 'count',
-    shape: 'numberOrNull',
+export const params = {
+  workers: {
     default: null,
     typical: 2,
-
     min: 1,
     max: 50,
-    source: `${OWN_CHOICE_PREFIX}every candidate monitors API servers`,
-    help: 'orchestrator.param.workers',
+    label: 'Limit the number of workers',
+    help: 'How many candidates monitor API servers, starting with the first candidate. If unset, all candidates do.',
+    source: 'our choice: every candidate monitors API servers',
   },
-  createCountParam(
-    'orchestrator',
-    'apis',
-    4,
-    [1, MAX_APIS],
-    `${OWN_CHOICE_PREFIX}at least one worker has several`,
-  ),
-  {
-    ...createDurationParam(
-      'orchestrator',
-      'pingEveryMs',
-      200,
-      `${OWN_CHOICE_PREFIX}a few health checks per second`,
-    ),
+  apis: {
+    default: 4,
+    min: 1,
+    max: MAX_APIS,
+    label: 'Number of API servers',
+    help: 'The number of API servers.',
+    source: 'our choice: at least one worker has several',
+  },
+  pingEveryMs: {
+    default: 200,
     advanced: true,
+    label: 'Health check interval',
+    help: 'How often a worker sends health checks to its API servers.',
+    source: 'our choice: a few health checks per second',
   },
-  {
-    ...createDurationParam(
-      'orchestrator',
-      'pingWaitMs',
-      50,
-      `${OWN_CHOICE_PREFIX}longer than one round trip`,
-    ),
+  pingWaitMs: {
+    default: 50,
     advanced: true,
+    label: 'Health check timeout',
+    help: 'How long a worker waits for a reply to a health check.',
+    source: 'our choice: longer than one round trip',
   },
-  {
-    ...createDurationParam(
-      'orchestrator',
-      'spawnMs',
-      300,
-      `${OWN_CHOICE_PREFIX}a server needs a moment to start`,
-    ),
+  spawnMs: {
+    default: 300,
     advanced: true,
+    label: 'Server restart time',
+    help: 'How long it takes to restart a server.',
+    source: 'our choice: a server needs a moment to start',
   },
-  createBooleanParam(
-    'orchestrator',
-    'elect',
-    true,
-    `${OWN_CHOICE_PREFIX}the leader monitors the workers`,
-  ),
-  {
-    name: 'wrong',
-    unit: 'count',
-    shape: 'numberOrNull',
+  elect: {
+    default: true,
+    label: 'Use leader election',
+    help: 'If on, the leader monitors the workers. If off, the first worker monitors them and is never replaced.',
+    source: 'our choice: the leader monitors the workers',
+  },
+  wrong: {
     default: null,
     typical: 1,
-
     min: 1,
     max: 50,
-    source: `${OWN_CHOICE_PREFIX}no candidate is faulty`,
-    help: 'orchestrator.param.wrong',
+    label: 'Faulty candidate',
+    help: 'The position of the faulty candidate, starting at 1. While it is the leader, it orders all API servers to stop. If unset, leaders send no orders.',
+    source: 'our choice: no candidate is faulty',
   },
-];
+} as const satisfies ParamDefinitions;
 
-/** Creates the API servers a1, a2 and so on. */
-export function createApiServerNodes(given: ScenarioParams): readonly NonCandidateNode[] {
-  return createNumberedNodes('a', 'api', given['apis'], MAX_APIS);
-}
+export type Params = ResolvedParams<typeof params>;
 
-export function resolveOrchestratorParams(
-  given: ScenarioParams,
-  { candidates }: HostAlgorithmInfo,
-): OrchestratorParams {
-  const workers = given['workers'];
-  return {
-    hosts: candidates,
-    workers: typeof workers === 'number' ? workers : null,
-    pingEveryUs: readDurationParamUs(given, 'pingEveryMs'),
-    pingWaitUs: readDurationParamUs(given, 'pingWaitMs'),
-    spawnUs: readDurationParamUs(given, 'spawnMs'),
-    elect: given['elect'] === true,
-    wrong: typeof given['wrong'] === 'number' ? given['wrong'] : null,
-  };
-}
+export const listApiServers: NodeList = ({ apis }) => numberNodes('a', apis, MAX_APIS);

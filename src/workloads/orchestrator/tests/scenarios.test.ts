@@ -3,15 +3,14 @@ import { describe, expect, it } from 'vitest';
 import type { Summary } from '../../../session/runSummary';
 import { runPresetAndSummarize } from '../../testing/runAndSummarize';
 import { scenarios } from '../scenarios';
-import { orchestratorEnglishTexts } from '../presentation/texts';
 
 const outcome = (id: string): Promise<Summary> => runPresetAndSummarize(scenarios, id);
 
 describe('orchestrator scenarios', () => {
   it('have texts and cause no unexpected violations', async () => {
     for (const { id, title, watch } of scenarios) {
-      expect(orchestratorEnglishTexts[title], id).toBeTruthy();
-      expect(orchestratorEnglishTexts[watch], id).toBeTruthy();
+      expect(title, id).toBeTruthy();
+      expect(watch, id).toBeTruthy();
       const { properties, ended, commands } = await outcome(id);
       expect(ended, id).toBe('until');
       expect(

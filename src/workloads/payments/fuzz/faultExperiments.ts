@@ -4,9 +4,9 @@
  * interrupts one.
  */
 import type { Command, Scenario } from '../../../scenario/types';
-import { computePaymentMetrics } from '../metrics';
+import { computeMetrics } from '../metrics';
 import type { PropertyCheckedRun } from '../../../fuzz/propertyCheckedRun';
-import type { FaultExperiment } from '../../../fuzz/coverage/types';
+import { defineFaultExperiments } from '../../../fuzz/coverage/defineFaultExperiments';
 
 /** Properties that must hold under every fault. */
 const SAFETY_PROPERTIES = ['PAY1', 'PAY2', 'PAY3', 'PAY5', 'PAY6'];
@@ -36,7 +36,7 @@ function createScenario(
 }
 
 function hasDoubleCharge({ kernel }: PropertyCheckedRun): boolean {
-  return (computePaymentMetrics(kernel.view)['doubleCharges'] ?? 0) > 0;
+  return (computeMetrics(kernel.view)['doubleCharges'] ?? 0) > 0;
 }
 
 /**
@@ -45,47 +45,35 @@ function hasDoubleCharge({ kernel }: PropertyCheckedRun): boolean {
  */
 const PAUSE_LEADER: Command = { atMs: [235, 325], do: 'pause', node: 'n1', forMs: 1000 };
 
-function createExperiment(
-  rest: Pick<FaultExperiment, 'id' | 'what' | 'fault' | 'scenario'>,
-): FaultExperiment {
-  return {
-    ...rest,
-    algorithm: 'payments',
-    properties: SAFETY_PROPERTIES,
-    mustHold: SAFETY_PROPERTIES,
-    showsEffect: hasDoubleCharge,
-  };
-}
-
-export const faultExperiments: readonly FaultExperiment[] = [
-  createExperiment({
-    id: 'payments/no-election',
+export const faultExperiments = defineFaultExperiments('payments', SAFETY_PROPERTIES, {
+  'no-election': {
     what: 'An invoice is charged more than once.',
     fault: 'no leader is elected (control: only the leader processes orders)',
     scenario: (seed, isFaulty) => createScenario(seed, { elect: !isFaulty }, []),
-  }),
-  createExperiment({
-    id: 'payments/paused',
+    showsEffect: hasDoubleCharge,
+  },
+  paused: {
     what: 'An invoice is charged twice, once by the paused leader and once by its successor.',
     fault:
       'the leader pauses while processing an order, without fencing (control: fencing at the bank)',
     scenario: (seed, isFaulty) =>
       createScenario(seed, { fence: isFaulty ? 'none' : 'bank' }, [PAUSE_LEADER]),
-  }),
-  createExperiment({
-    id: 'payments/wrong-door',
+    showsEffect: hasDoubleCharge,
+  },
+  'wrong-door': {
     what: 'An invoice is charged twice even though the database rejects the stale leader.',
     fault: 'only the database checks fencing tokens (control: charges carry idempotency keys)',
     scenario: (seed, isFaulty) =>
       createScenario(seed, { fence: 'database', idempotency: !isFaulty }, [PAUSE_LEADER]),
-  }),
-  createExperiment({
-    id: 'payments/crash-between',
+    showsEffect: hasDoubleCharge,
+  },
+  'crash-between': {
     what: 'An invoice is charged twice. The second charge has a higher token, so fencing does not stop it.',
     fault: 'the leader crashes between Charge and Mark (control: it crashes before Charge)',
     scenario: (seed, isFaulty) =>
       createScenario(seed, { fence: 'bank' }, [
         { atMs: isFaulty ? [331, 349] : [235, 325], do: 'crash', node: 'n1' },
       ]),
-  }),
-];
+    showsEffect: hasDoubleCharge,
+  },
+});

@@ -5,8 +5,7 @@
 import type { RuleConditionValues } from '../../../engine/protocol';
 import { formatPseudocodeValue } from '../../../sdk/ruleConditionHelpers';
 import type { RuleCondition, RuleTable, RuleCaptionContext } from '../../../sdk/ruleTable';
-import { buildWorkloadRules } from '../../shared/workloadRules';
-import type { FencingMode } from '../protocol/types';
+import type { Service } from '../protocol/types';
 
 const PAUSE_SOURCE =
   'Kleppmann 2016, "How to do distributed locking": a pause between the check and the write';
@@ -50,7 +49,7 @@ const describeKey =
  * if it does not.
  */
 const describeFence =
-  (service: FencingMode, comparison: string, otherwise: string): RuleCondition =>
+  (service: Service, comparison: string, otherwise: string): RuleCondition =>
   ({ fence, token, maxToken }) =>
     fence === service
       ? {
@@ -59,13 +58,16 @@ const describeFence =
         }
       : { text: otherwise, value: formatPseudocodeValue(fence) };
 
-const isFenced = (service: FencingMode) =>
+const isFenced = (service: Service) =>
   describeFence(service, 'token < maxToken', `fence = ${service}`);
-const passesFence = (service: FencingMode) =>
+const passesFence = (service: Service) =>
   describeFence(service, 'token ≥ maxToken', 'this service does not check tokens');
 
 /** The invoice and token of the message or timer that the step handles. */
-function readRequest({ step, message }: RuleCaptionContext<unknown, unknown>): RuleConditionValues {
+export function getRequestValues({
+  step,
+  message,
+}: RuleCaptionContext<unknown, unknown>): RuleConditionValues {
   const { invoice = Number(step.event.timer?.key), token = null } = message as RuleConditionValues;
   return { invoice, token, hasToken: token !== null };
 }
@@ -74,12 +76,12 @@ function readRequest({ step, message }: RuleCaptionContext<unknown, unknown>): R
  * Reads the caption values of a customer's `Order` message. With a slow disk, that message is not
  * sent until a later step.
  */
-function readOrder({ step }: RuleCaptionContext<unknown, unknown>): RuleConditionValues {
+function getOrderValues({ step }: RuleCaptionContext<unknown, unknown>): RuleConditionValues {
   const sent = step.effects.find((effect) => effect.do === 'send');
   return { invoice: Number(sent?.message['invoice']), isSent: sent !== undefined };
 }
 
-const table: RuleTable = {
+export const rules: RuleTable = {
   'app:PY1': {
     group: ORDER,
     source: PAUSE_SOURCE,
@@ -200,7 +202,7 @@ const table: RuleTable = {
       by: 'isSent',
       true: '{{node}} sends an Order for invoice {{invoice}} to every server.',
     },
-    getValues: readOrder,
+    getValues: getOrderValues,
   },
   PC2: {
     group: CUSTOMER,
@@ -208,7 +210,7 @@ const table: RuleTable = {
     else: { of: 'PC1', if: 'an invoice is open' },
     do: 'else: resend the Order for the open invoice',
     caption: '{{node}} has no confirmation for invoice {{invoice}}, so it resends the Order.',
-    getValues: readOrder,
+    getValues: getOrderValues,
   },
   PC3: {
     group: CUSTOMER,
@@ -218,9 +220,3 @@ const table: RuleTable = {
     caption: '{{node}} receives confirmation that invoice {{invoice}} is paid.',
   },
 };
-
-export const { rules, guards, sentences, ruleTexts } = buildWorkloadRules(
-  'payments',
-  table,
-  readRequest,
-);

@@ -1,12 +1,7 @@
-/** English text for the payments workload, by translation key. Includes the scenario texts. */
-import { scenarioTexts } from './scenarioTexts';
+/** The texts that no other declaration holds. */
+import type { Texts } from '../../../engine/protocol';
 
-export const paymentsEnglishTexts: { readonly [key: string]: string } = {
-  'payments.kind.customer': 'customer',
-  'payments.kind.bank': 'bank',
-  'payments.kind.database': 'database',
-  'payments.role.open': 'open',
-  'payments.role.shopping': 'customer',
+export const texts: Texts = {
   'payments.opens': 'it has started',
   'payments.begins': 'it starts placing orders',
 
@@ -41,10 +36,6 @@ export const paymentsEnglishTexts: { readonly [key: string]: string } = {
   'payments.amount.doubleCharges': 'duplicate charges',
   'payments.amount.refused': 'charges rejected by the bank',
 
-  'payments.wait.order': 'next order',
-  'payments.wait.work': 'processing time',
-  'payments.wait.patience': 'reply timeout',
-
   'payments.var.made': 'the number of invoices this customer has created',
   'payments.var.open': 'the invoice that is awaiting confirmation',
   'payments.var.paid': 'the number of invoices confirmed as paid',
@@ -55,29 +46,6 @@ export const paymentsEnglishTexts: { readonly [key: string]: string } = {
   'payments.var.refusals': 'the number of rejected charges',
   'payments.var.marked': 'the number of invoices marked as paid',
 
-  'payments.param.customers.label': 'Number of customers',
-  'payments.param.customers': 'The number of customers.',
-  'payments.param.everyMs.label': 'Order interval',
-  'payments.param.everyMs':
-    'How often a customer places a new order or retries an unconfirmed one.',
-  'payments.param.workMs.label': 'Processing time',
-  'payments.param.workMs':
-    'The delay between when a server looks up an invoice and when it charges the invoice.',
-  'payments.param.elect.label': 'Use leader election',
-  'payments.param.elect':
-    'If on, only the leader processes orders. If off, every server processes every order.',
-  'payments.param.fence.label': 'Fencing tokens checked by',
-  'payments.param.fence':
-    'Which service checks fencing tokens and rejects requests from stale leaders.',
-  'payments.param.fence.none': 'none',
-  'payments.param.fence.database': 'the database',
-  'payments.param.fence.bank': 'the bank',
-  'payments.param.idempotency.label': 'Idempotency keys',
-  'payments.param.idempotency':
-    'Each charge carries an idempotency key derived from the invoice, and the bank charges each key only once.',
-
   'payments.onWaking.again': 'it will charge an invoice that has already been paid',
   'payments.onWaking': 'it will charge the invoice it was processing',
-
-  ...scenarioTexts,
 };

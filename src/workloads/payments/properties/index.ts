@@ -3,26 +3,23 @@
  * and messages, never handlers.
  */
 import {
-  oneChargePerInvoiceProperty,
-  oneChargePerIdempotencyKeyProperty,
-  noFalsePaymentConfirmationProperty,
-  onlyLeaderAcceptsOrdersProperty,
-} from './chargeSafetyProperties';
-import { fencingAtBankProperty, fencingAtDatabaseProperty } from './fencingProperties';
-import type { Property } from '../../../properties/types';
+  noFalseConfirmation,
+  oneChargePerInvoice,
+  oneChargePerKey,
+  onlyLeaderAcceptsOrders,
+} from './charges';
+import { fencingAtBank, fencingAtDatabase } from './fencing';
 
-export const properties: readonly Property[] = [
-  oneChargePerIdempotencyKeyProperty,
-  fencingAtBankProperty,
-  fencingAtDatabaseProperty,
-  oneChargePerInvoiceProperty,
-  noFalsePaymentConfirmationProperty,
-  onlyLeaderAcceptsOrdersProperty,
+export const properties = [
+  oneChargePerKey,
+  fencingAtBank,
+  fencingAtDatabase,
+  oneChargePerInvoice,
+  noFalseConfirmation,
+  onlyLeaderAcceptsOrders,
 ];
 
-/**
- * The workload's message types. The election algorithm's property checkers ignore these messages.
- */
+/** The workload's message types, which the election algorithm's checkers ignore. */
 export const messages: readonly string[] = [
   'Order',
   'Lookup',

@@ -1,59 +1,42 @@
-/**
- * Accessors that the payments checkers use to read states and messages from a step, without
- * importing handlers.
- */
-import type { NodeId, Step, WorldView } from '../../../engine/protocol';
+/** Reads states and messages for the checkers, which must not import the handlers. */
+import type { Step, WorldView } from '../../../engine/protocol';
 import { getCountAt } from '../../../lib/immutableCounterArray';
-import type { BankNodeState, PaymentsParams } from '../protocol/types';
-import type { FaultStats } from '../../../properties/types';
-import { readWorkloadParams } from '../../../properties/stepAccessors';
 import { describeWipe } from '../../../properties/describeFaults';
+import { findSentMessages, readWorkloadParams } from '../../../properties/stepAccessors';
+import type { SentMessageFinder } from '../../../properties/stepAccessors';
+import type { FaultStats } from '../../../properties/types';
+import type { BankState, Messages, Params, Service } from '../protocol/types';
 
-export const getPaymentsParams = readWorkloadParams<PaymentsParams>;
+export const getParams = readWorkloadParams<Params>;
 
-/**
- * Returns the step's node if it is of this kind and handled a message of this type; otherwise null.
- */
-export function findNodeHandlingMessage(step: Step, kind: string, type: string): NodeId | null {
-  const { node, event, message } = step;
+export const findSent: SentMessageFinder<Messages> = findSentMessages;
+
+/** Returns the request of this type that the service handled in the step, or null if there is none. */
+export function findHandledRequest<Type extends 'Charge' | 'Mark'>(
+  { node, event, message, world }: Step,
+  service: Service,
+  type: Type,
+): Messages[Type] | null {
   if (node === null || event.kind !== 'deliver' || message?.type !== type) return null;
-  return step.world.node(node).kind === kind ? node : null;
-}
-
-/**
- * Returns the messages of one type sent in the step. Duplicates made by the network are not
- * distinguished.
- */
-export function getSentMessages(
-  step: Step,
-  type: string,
-): readonly { readonly [field: string]: unknown }[] {
-  const found: { readonly [field: string]: unknown }[] = [];
-  for (const effect of step.effects) {
-    if (effect.do === 'send' && effect.message.type === type) found.push(effect.message);
-  }
-  return found;
+  return world.node(node).kind === service ? (message as unknown as Messages[Type]) : null;
 }
 
 /** Returns how many times the bank has charged an invoice. Invoice numbers start at 1. */
-export function getInvoiceChargeCount({ stable }: BankNodeState, invoice: number): number {
+export function countCharges({ stable }: BankState, invoice: number): number {
   return getCountAt(stable.charges, invoice - 1);
 }
 
-/** Returns how many times an invoice has been charged across all banks. */
-export function getInvoiceChargeCountAcrossBanks(world: WorldView, invoice: number): number {
+export function countChargesAtAllBanks(world: WorldView, invoice: number): number {
   let times = 0;
   for (const id of world.ids) {
     const { kind, state } = world.node(id);
-    if (kind === 'bank') times += getInvoiceChargeCount(state as BankNodeState, invoice);
+    if (kind === 'bank') times += countCharges(state as BankState, invoice);
   }
   return times;
 }
 
-/**
- * Returns an explanation if a disk was wiped in this run, and '' otherwise. A wipe erases fencing
- * tokens, idempotency keys and the record of paid invoices.
- */
-export function explainDiskWipeViolation(faultStats: FaultStats): string {
-  return describeWipe(faultStats);
-}
+/** A wipe erases fencing tokens, idempotency keys and the record of paid invoices. */
+export const NO_DISK_WIPE = {
+  assumes: 'No disk is wiped.',
+  unless: (faultStats: FaultStats): string => describeWipe(faultStats),
+};

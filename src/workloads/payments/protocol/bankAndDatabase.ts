@@ -3,28 +3,17 @@
  * fencing by rejecting tokens lower than the highest it has seen. The check and the effect are
  * atomic, and the highest token survives a crash (Burrows 2006, 2.4; Kleppmann 2016).
  */
-import type { ProtocolLayer, WithWorkloadParams } from '../../../engine/protocol';
+import type { MessageContext, WithWorkloadParams } from '../../../engine/protocol';
 import {
   EMPTY_CHUNKED_COUNTS,
   getCountAt,
   incrementCountAt,
 } from '../../../lib/immutableCounterArray';
-import {
-  BANK_MESSAGE_SCHEMAS,
-  INVOICE_DATABASE_MESSAGE_SCHEMAS,
-  PAYMENT_SERVER_MESSAGE_SCHEMAS,
-} from './messages';
-import type {
-  BankHandlerContext,
-  BankNodeState,
-  ChargeRequest,
-  DatabaseNodeState,
-  DatabaseLookupRequest,
-  MarkInvoicePaidRequest,
-  PaymentsParams,
-  BankMessages,
-  InvoiceDatabaseMessages,
-} from './types';
+import { defineLayer } from '../../../sdk/defineLayer';
+import { BANK_MESSAGES, DATABASE_MESSAGES, SERVER_MESSAGES } from './messages';
+import type { BankState, DatabaseState, Messages, Params } from './types';
+
+type ServiceContext = MessageContext<Messages, never, WithWorkloadParams<Params>>;
 
 /** True if the token is lower than the highest one seen. An equal token is accepted. */
 function isStaleToken(token: number | null, maxToken: number | null): boolean {
@@ -37,9 +26,9 @@ function getHigherToken(a: number | null, b: number | null): number | null {
 }
 
 function onCharge(
-  s: BankNodeState,
-  { invoice, token, key }: ChargeRequest,
-  ctx: BankHandlerContext,
+  s: BankState,
+  { invoice, token, key }: Messages['Charge'],
+  ctx: ServiceContext,
 ): void {
   const { fence } = ctx.params.workload;
   const { maxToken, charges } = s.stable;
@@ -62,43 +51,25 @@ function onCharge(
   ctx.reply({ type: 'ChargeReply', invoice, done: true });
 }
 
-export const bankProtocolLayer: ProtocolLayer<
-  BankNodeState,
-  BankMessages,
-  never,
-  WithWorkloadParams<PaymentsParams>
-> = {
-  plain: true,
-  messages: BANK_MESSAGE_SCHEMAS,
-  sends: { ChargeReply: PAYMENT_SERVER_MESSAGE_SCHEMAS.ChargeReply },
-  timers: [],
-  suspect: '',
-  init: () => ({
+export const bank = defineLayer({
+  manualStatus: true,
+  messages: BANK_MESSAGES,
+  sends: { ChargeReply: SERVER_MESSAGES.ChargeReply },
+  initialState: (): BankState => ({
     stable: { maxToken: null, charges: EMPTY_CHUNKED_COUNTS },
     refused: null,
     refusals: 0,
   }),
-  copyState: (s) => ({ ...s, stable: { ...s.stable } }),
-  onStart: (_, ctx) => ctx.becomes('open', 'payments.opens'),
-  onRestart: (_, ctx) => ctx.becomes('open', 'payments.opens'),
-  on: { Charge: onCharge },
-  timeouts: {},
-};
+  onStart: (_s, ctx) => ctx.becomes('open', 'payments.opens'),
+  onMessage: { Charge: onCharge },
+});
 
-function onLookup(
-  s: DatabaseNodeState,
-  { invoice }: DatabaseLookupRequest,
-  ctx: BankHandlerContext,
-): void {
+function onLookup(s: DatabaseState, { invoice }: Messages['Lookup'], ctx: ServiceContext): void {
   ctx.rule('PD1');
   ctx.reply({ type: 'LookupReply', invoice, paid: getCountAt(s.stable.paid, invoice - 1) > 0 });
 }
 
-function onMark(
-  s: DatabaseNodeState,
-  { invoice, token }: MarkInvoicePaidRequest,
-  ctx: BankHandlerContext,
-): void {
+function onMark(s: DatabaseState, { invoice, token }: Messages['Mark'], ctx: ServiceContext): void {
   const { maxToken, paid } = s.stable;
   const { fence } = ctx.params.workload;
   const isStale = fence === 'database' && isStaleToken(token, maxToken);
@@ -116,24 +87,14 @@ function onMark(
   ctx.reply({ type: 'MarkReply', invoice, done: true });
 }
 
-export const databaseProtocolLayer: ProtocolLayer<
-  DatabaseNodeState,
-  InvoiceDatabaseMessages,
-  never,
-  WithWorkloadParams<PaymentsParams>
-> = {
-  plain: true,
-  messages: INVOICE_DATABASE_MESSAGE_SCHEMAS,
-  sends: {
-    LookupReply: PAYMENT_SERVER_MESSAGE_SCHEMAS.LookupReply,
-    MarkReply: PAYMENT_SERVER_MESSAGE_SCHEMAS.MarkReply,
-  },
-  timers: [],
-  suspect: '',
-  init: () => ({ stable: { maxToken: null, paid: EMPTY_CHUNKED_COUNTS }, refused: null }),
-  copyState: (s) => ({ ...s, stable: { ...s.stable } }),
-  onStart: (_, ctx) => ctx.becomes('open', 'payments.opens'),
-  onRestart: (_, ctx) => ctx.becomes('open', 'payments.opens'),
-  on: { Lookup: onLookup, Mark: onMark },
-  timeouts: {},
-};
+export const database = defineLayer({
+  manualStatus: true,
+  messages: DATABASE_MESSAGES,
+  sends: { LookupReply: SERVER_MESSAGES.LookupReply, MarkReply: SERVER_MESSAGES.MarkReply },
+  initialState: (): DatabaseState => ({
+    stable: { maxToken: null, paid: EMPTY_CHUNKED_COUNTS },
+    refused: null,
+  }),
+  onStart: (_s, ctx) => ctx.becomes('open', 'payments.opens'),
+  onMessage: { Lookup: onLookup, Mark: onMark },
+});

@@ -2,23 +2,19 @@
  * A customer has one open invoice at a time. It does not know the leader, so it sends the order to
  * every server and retries until one confirms payment. Invoice numbers are unique across customers.
  */
-import type { ProtocolLayer, WithWorkloadParams } from '../../../engine/protocol';
-import { CUSTOMER_MESSAGE_SCHEMAS, PAYMENT_SERVER_MESSAGE_SCHEMAS } from './messages';
-import type {
-  CustomerHandlerContext,
-  CustomerNodeState,
-  CustomerTimerName,
-  InvoicePaidNotice,
-  PaymentsParams,
-  CustomerMessages,
-} from './types';
+import type { Context, NodeEnv, WithWorkloadParams } from '../../../engine/protocol';
+import { defineLayer } from '../../../sdk/defineLayer';
+import { CUSTOMER_MESSAGES, SERVER_MESSAGES } from './messages';
+import type { CustomerState, Messages, Params } from './types';
 
-/** Invoice numbers start at 1 and are interleaved among the customers. `order` and `customer` count from 0. */
-export function getInvoiceNumber(order: number, customer: number, customers: number): number {
-  return order * customers + customer + 1;
+type CustomerContext = Context<Messages, 'order', WithWorkloadParams<Params>>;
+
+/** Invoice numbers start at 1 and are interleaved among the customers. `order` and `customerIndex` count from 0. */
+export function getInvoiceNumber(order: number, customerIndex: number, customers: number): number {
+  return order * customers + customerIndex + 1;
 }
 
-function startOrdering(s: CustomerNodeState, ctx: CustomerHandlerContext): void {
+function onStart(s: CustomerState, ctx: CustomerContext): void {
   ctx.becomes('shopping', 'payments.begins');
   const index = ctx.all.indexOf(ctx.self);
   const { everyUs } = ctx.params.workload;
@@ -30,7 +26,7 @@ function startOrdering(s: CustomerNodeState, ctx: CustomerHandlerContext): void 
  * Sends a purchase order for a new invoice, or resends the order for an invoice that is still
  * unpaid.
  */
-function onOrderDue(s: CustomerNodeState, ctx: CustomerHandlerContext): void {
+function onOrderDue(s: CustomerState, ctx: CustomerContext): void {
   ctx.setTimer('order', ctx.params.workload.everyUs);
   if (ctx.when('PC1', s.open === null, { open: s.open })) {
     s.open = getInvoiceNumber(s.stable.made, ctx.all.indexOf(ctx.self), ctx.all.length);
@@ -43,31 +39,22 @@ function onOrderDue(s: CustomerNodeState, ctx: CustomerHandlerContext): void {
   for (const server of ctx.of(servers)) ctx.send(server, { type: 'Order', invoice: s.open ?? 0 });
 }
 
-function onPaid(
-  s: CustomerNodeState,
-  { invoice }: InvoicePaidNotice,
-  ctx: CustomerHandlerContext,
-): void {
+function onPaid(s: CustomerState, { invoice }: Messages['Paid'], ctx: CustomerContext): void {
   if (!ctx.when('PC3', s.open === invoice, { invoice, open: s.open })) return;
   s.open = null;
   s.paid += 1;
 }
 
-export const customerProtocolLayer: ProtocolLayer<
-  CustomerNodeState,
-  CustomerMessages,
-  CustomerTimerName,
-  WithWorkloadParams<PaymentsParams>
-> = {
-  plain: true,
-  messages: CUSTOMER_MESSAGE_SCHEMAS,
-  sends: { Order: PAYMENT_SERVER_MESSAGE_SCHEMAS.Order },
-  timers: ['order'],
-  suspect: '',
-  init: () => ({ stable: { made: 0 }, open: null, paid: 0 }),
-  copyState: (s) => ({ ...s, stable: { ...s.stable } }),
-  onStart: startOrdering,
-  onRestart: startOrdering,
-  on: { Paid: onPaid },
-  timeouts: { order: onOrderDue },
-};
+export const customer = defineLayer({
+  manualStatus: true,
+  messages: CUSTOMER_MESSAGES,
+  sends: { Order: SERVER_MESSAGES.Order },
+  initialState: (_env: NodeEnv<WithWorkloadParams<Params>>): CustomerState => ({
+    stable: { made: 0 },
+    open: null,
+    paid: 0,
+  }),
+  onStart,
+  onMessage: { Paid: onPaid },
+  onTimer: { order: onOrderDue },
+});

@@ -1,83 +1,68 @@
-/** The payments scenario parameters, and their conversion to the values that handlers read. */
-import type {
-  NonCandidateNode,
-  ParamSpec,
-  HostAlgorithmInfo,
-  ScenarioParams,
-} from '../../../engine/protocol';
-import {
-  createChoiceParam,
-  createCountParam,
-  createBooleanParam,
-  createNumberedNodes,
-  createDurationParam,
-  readDurationParamUs,
-} from '../../shared/paramBuilders';
-import type { FencingMode, PaymentsParams } from './types';
+/** The parameters of the payments workload. */
+import type { HostAlgorithmInfo } from '../../../engine/protocol';
+import { numberNodes } from '../../../sdk/nodeKinds';
+import type { NodeList } from '../../../sdk/nodeKinds';
+import type { DerivedParams, ParamDefinitions, ResolvedParams } from '../../../sdk/params';
 
-const OWN_CHOICE_PREFIX = 'our choice: ';
 const MAX_CUSTOMERS = 20;
 
-export const paymentsParamSpecs: readonly ParamSpec[] = [
-  createCountParam(
-    'payments',
-    'customers',
-    2,
-    [1, MAX_CUSTOMERS],
-    `${OWN_CHOICE_PREFIX}enough to show concurrent orders`,
-  ),
-  {
-    ...createDurationParam(
-      'payments',
-      'everyMs',
-      200,
-      `${OWN_CHOICE_PREFIX}on the order of one election timeout`,
-    ),
-    advanced: true,
+export const params = {
+  customers: {
+    default: 2,
+    min: 1,
+    max: MAX_CUSTOMERS,
+    label: 'Number of customers',
+    help: 'The number of customers.',
+    source: 'our choice: enough to show concurrent orders',
   },
-  {
-    ...createDurationParam('payments', 'workMs', 20, `${OWN_CHOICE_PREFIX}about one round trip`),
+  everyMs: {
+    default: 200,
     advanced: true,
+    label: 'Order interval',
+    help: 'How often a customer places a new order or retries an unconfirmed one.',
+    source: 'our choice: on the order of one election timeout',
   },
-  createBooleanParam('payments', 'elect', true, `${OWN_CHOICE_PREFIX}only the leader may charge`),
-  createChoiceParam(
-    'payments',
-    'fence',
-    ['none', 'database', 'bank'],
-    'Kleppmann 2016: fencing tokens',
-  ),
-  createBooleanParam(
-    'payments',
-    'idempotency',
-    false,
-    `${OWN_CHOICE_PREFIX}off, so that a retry can cause a second charge`,
-  ),
-];
+  workMs: {
+    default: 20,
+    advanced: true,
+    label: 'Processing time',
+    help: 'The delay between when a server looks up an invoice and when it charges the invoice.',
+    source: 'our choice: about one round trip',
+  },
+  elect: {
+    default: true,
+    label: 'Use leader election',
+    help: 'If on, only the leader processes orders. If off, every server processes every order.',
+    source: 'our choice: only the leader may charge',
+  },
+  fence: {
+    default: 'none',
+    choices: { none: 'none', database: 'the database', bank: 'the bank' },
+    label: 'Fencing tokens checked by',
+    help: 'Which service checks fencing tokens and rejects requests from stale leaders.',
+    source: 'Kleppmann 2016: fencing tokens',
+  },
+  idempotency: {
+    default: false,
+    label: 'Idempotency keys',
+    help: 'Each charge carries an idempotency key derived from the invoice, and the bank charges each key only once.',
+    source: 'our choice: off, so that a retry can cause a second charge',
+  },
+} as const satisfies ParamDefinitions;
 
-/** Creates the customers u1, u2 and so on, the bank b1 and the database d1. */
-export function createPaymentNodes(given: ScenarioParams): readonly NonCandidateNode[] {
-  return [
-    ...createNumberedNodes('u', 'customer', given['customers'], MAX_CUSTOMERS),
-    { id: 'b1', kind: 'bank' },
-    { id: 'd1', kind: 'database' },
-  ];
-}
-
-export function resolvePaymentsParams(
-  given: ScenarioParams,
-  { candidates }: HostAlgorithmInfo,
-): PaymentsParams {
-  const everyUs = readDurationParamUs(given, 'everyMs');
+export function deriveParams(given: ResolvedParams<typeof params>, host: HostAlgorithmInfo) {
   return {
-    servers: candidates,
-    customers: Number(given['customers']),
-    everyUs,
-    workUs: readDurationParamUs(given, 'workMs'),
-    // The server's reply timeout is longer than the customer's retry interval, because giving up
-    // sooner would waste work already done.
-    patienceUs: everyUs * 2,
-    elect: given['elect'] === true,
-    fence: String(given['fence']) as FencingMode,
-    idempotency: given['idempotency'] === true,
+    /** The kind of node that the payment servers run on, which is the kind that takes part in the election. */
+    servers: host.candidates,
+    /**
+     * How long a server waits for the database or the bank before it drops the job. This is longer than the
+     * customer's retry interval, because giving up sooner would waste work already done.
+     */
+    patienceUs: given.everyUs * 2,
   };
 }
+
+export type Params = DerivedParams<typeof params, typeof deriveParams>;
+
+export const listCustomers: NodeList = ({ customers }) =>
+  numberNodes('u', customers, MAX_CUSTOMERS);

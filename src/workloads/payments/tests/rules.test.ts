@@ -1,10 +1,13 @@
 /** Tests the conditions and captions of the payment rules. */
 import { expect, it } from 'vitest';
 import { runScenarioDocument } from '../../testing/recordWorkloadTrace';
-import { guards, sentences } from '../presentation/rules';
+import { workload } from '../index';
 import { scenarios } from '../scenarios';
 import { selectAlgorithmVariant } from '../../../engine/algorithmVariants';
 import { loadScenarioDocument } from '../../../scenario/loadScenario';
+
+const { guards } = workload;
+const { sentences } = workload.presentation;
 
 it('shows the tokens that the bank compared when it rejects a late charge', async () => {
   const shown: string[] = [];

@@ -3,7 +3,6 @@ import { describe, expect, it } from 'vitest';
 import type { Summary } from '../../../session/runSummary';
 import { runPresetAndSummarize } from '../../testing/runAndSummarize';
 import { scenarios } from '../scenarios';
-import { paymentsEnglishTexts } from '../presentation/texts';
 
 const outcome = (id: string): Promise<Summary> => runPresetAndSummarize(scenarios, id);
 
@@ -12,8 +11,8 @@ const getMetrics = async (id: string) => (await outcome(id)).workload ?? {};
 describe('payments scenarios', () => {
   it('have texts and cause no unexpected violations', async () => {
     for (const { id, title, watch } of scenarios) {
-      expect(paymentsEnglishTexts[title], id).toBeTruthy();
-      expect(paymentsEnglishTexts[watch], id).toBeTruthy();
+      expect(title, id).toBeTruthy();
+      expect(watch, id).toBeTruthy();
       const { properties, ended } = await outcome(id);
       expect(ended, id).toBe('until');
       expect(

@@ -3,12 +3,12 @@
  * consistency.
  */
 import type { Scenario } from '../../../scenario/types';
-import { computeRegisterMetrics } from '../metrics';
+import { computeMetrics } from '../metrics';
 import type { PropertyCheckedRun } from '../../../fuzz/propertyCheckedRun';
-import type { FaultExperiment } from '../../../fuzz/coverage/types';
+import { defineFaultExperiments } from '../../../fuzz/coverage/defineFaultExperiments';
 
 function hasStaleRead({ kernel }: PropertyCheckedRun): boolean {
-  return (computeRegisterMetrics(kernel.view)['staleReads'] ?? 0) > 0;
+  return (computeMetrics(kernel.view)['staleReads'] ?? 0) > 0;
 }
 
 function createPartitionScenario(
@@ -31,14 +31,11 @@ function createPartitionScenario(
   };
 }
 
-export const faultExperiments: readonly FaultExperiment[] = [
-  {
-    id: 'register/leader-reads',
-    algorithm: 'register',
+export const faultExperiments = defineFaultExperiments('register', [], {
+  'leader-reads': {
     what: 'A user reads a stale value from a leader that has been replaced.',
     fault: 'the isolated leader answers reads on its own (control: it contacts a majority first)',
-    properties: ['REG1'],
-    mustHold: [],
+    mayViolate: ['REG1'],
     scenario: (seed, isFaulty) =>
       createPartitionScenario(seed, {
         algorithm: 'raft',
@@ -51,13 +48,10 @@ export const faultExperiments: readonly FaultExperiment[] = [
       }),
     showsEffect: hasStaleRead,
   },
-  {
-    id: 'register/no-majority',
-    algorithm: 'register',
+  'no-majority': {
     what: 'Users on the two sides of a partition read different values.',
     fault: 'a Bully cluster is partitioned (control: no partition)',
-    properties: ['REG1'],
-    mustHold: [],
+    mayViolate: ['REG1'],
     scenario: (seed, isFaulty) => {
       const scenario = createPartitionScenario(seed, {
         algorithm: 'bully',
@@ -68,4 +62,4 @@ export const faultExperiments: readonly FaultExperiment[] = [
     },
     showsEffect: hasStaleRead,
   },
-];
+});

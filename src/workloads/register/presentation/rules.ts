@@ -5,9 +5,8 @@
 import type { RuleConditionValues, WithWorkloadParams } from '../../../engine/protocol';
 import { formatPseudocodeValue } from '../../../sdk/ruleConditionHelpers';
 import type { RuleCondition, RuleTable, RuleCaptionContext } from '../../../sdk/ruleTable';
-import { buildWorkloadRules } from '../../shared/workloadRules';
-import type { RegisterParams } from '../protocol/types';
-import { MAX_REDIRECTS } from '../protocol/userClient';
+import type { Params } from '../protocol/types';
+import { MAX_REDIRECTS } from '../protocol/user';
 
 const QUORUM_SOURCE = 'Attiya, Bar-Noy and Dolev 1995: majority quorums for reads and writes';
 const READS_SOURCE = 'Ongaro 2014, 6.4: reads that bypass the log, using ReadIndex or a lease';
@@ -37,7 +36,7 @@ const isForPending: RuleCondition = ({ op, pending }) => ({
 const describeConfirmation =
   (text: string): RuleCondition =>
   ({ isSure, now, leaseEnd }, { params }) => {
-    const { quorum, reads } = (params as WithWorkloadParams<RegisterParams>).workload;
+    const { quorum, reads } = (params as WithWorkloadParams<Params>).workload;
     if (!isSure) return { text, value: '' };
     if (!quorum) return { text, value: 'this algorithm uses no quorums' };
     return {
@@ -60,13 +59,16 @@ const describeToken =
  * Returns the register value for a caption: the value that the step sends, or else the value that
  * it received. With a slow disk, nothing is sent until a later step.
  */
-function readValue({ step, message }: RuleCaptionContext<unknown, unknown>): RuleConditionValues {
+export function getRegisterValue({
+  step,
+  message,
+}: RuleCaptionContext<unknown, unknown>): RuleConditionValues {
   const sent = step.effects.find((effect) => effect.do === 'send');
   const { value = null } = (sent?.message ?? message) as RuleConditionValues;
   return { value, hasValue: value !== null };
 }
 
-const table: RuleTable = {
+export const rules: RuleTable = {
   'app:RL1': {
     group: LEADER_TIMER_GROUP,
     source: QUORUM_SOURCE,
@@ -234,9 +236,3 @@ const table: RuleTable = {
       '{{node}}’s request times out. The user cannot tell whether the operation took effect.',
   },
 };
-
-export const { rules, guards, sentences, ruleTexts } = buildWorkloadRules(
-  'register',
-  table,
-  readValue,
-);

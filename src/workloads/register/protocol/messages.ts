@@ -1,9 +1,7 @@
-/**
- * Message schemas for users and servers. Fields are listed in the order in which they are hashed.
- */
+/** Message schemas by the kind of node that receives them. Fields are listed in the order in which they are hashed. */
 import { idOrNull } from '../../../lib/nullableMessageFields';
 
-export const REGISTER_SERVER_MESSAGE_SCHEMAS = {
+export const SERVER_MESSAGES = {
   Write: { op: 'int', value: 'int' },
   Read: { op: 'int' },
   /**
@@ -24,7 +22,8 @@ export const REGISTER_SERVER_MESSAGE_SCHEMAS = {
   Copy: { token: 'int', seq: 'int', value: 'int' },
   CopyReply: { token: 'int', seq: 'int', done: 'bool' },
 } as const;
-export const REGISTER_USER_MESSAGE_SCHEMAS = {
+
+export const USER_MESSAGES = {
   WriteReply: { op: 'int' },
   ReadReply: { op: 'int', value: 'int' },
   Redirect: { op: 'int', leader: idOrNull },

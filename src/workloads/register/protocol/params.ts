@@ -1,89 +1,74 @@
-/** The register's scenario parameters, and their conversion to the values that handlers read. */
-import type {
-  NonCandidateNode,
-  ParamSpec,
-  HostAlgorithmInfo,
-  ScenarioParams,
-} from '../../../engine/protocol';
-import {
-  createChoiceParam,
-  createCountParam,
-  createNumberedNodes,
-  createDurationParam,
-  readDurationParamUs,
-} from '../../shared/paramBuilders';
-import type { RegisterReadMode, RegisterParams } from './types';
+/** The parameters of the register workload. */
+import type { HostAlgorithmInfo } from '../../../engine/protocol';
+import { numberNodes } from '../../../sdk/nodeKinds';
+import type { NodeList } from '../../../sdk/nodeKinds';
+import type { DerivedParams, ParamDefinitions, ResolvedParams } from '../../../sdk/params';
 
-const OWN_CHOICE_PREFIX = 'our choice: ';
 const MAX_CLIENTS = 20;
-const MAX_WORK_MS = 60_000;
 
-export const registerParamSpecs: readonly ParamSpec[] = [
-  createCountParam(
-    'register',
-    'clients',
-    3,
-    [1, MAX_CLIENTS],
-    `${OWN_CHOICE_PREFIX}one user for each of three servers`,
-  ),
-  {
-    ...createDurationParam(
-      'register',
-      'everyMs',
-      100,
-      `${OWN_CHOICE_PREFIX}a few operations within one election timeout`,
-    ),
-    advanced: true,
+export const params = {
+  clients: {
+    default: 3,
+    min: 1,
+    max: MAX_CLIENTS,
+    label: 'Number of users',
+    help: 'The number of users.',
+    source: 'our choice: one user for each of three servers',
   },
-  {
-    name: 'readRatio',
-    unit: 'ratio',
-    shape: 'number',
+  everyMs: {
+    default: 100,
+    advanced: true,
+    label: 'Operation interval',
+    help: 'How often each user starts an operation, provided that the previous one has finished.',
+    source: 'our choice: a few operations within one election timeout',
+  },
+  readRatio: {
     default: 0.5,
-    min: 0,
-    max: 1,
-    source: `${OWN_CHOICE_PREFIX}as many reads as writes`,
-    help: 'register.param.readRatio',
+    label: 'Fraction of reads',
+    help: 'The fraction of operations that are reads.',
+    source: 'our choice: as many reads as writes',
   },
-  createChoiceParam(
-    'register',
-    'reads',
-    ['local', 'leader', 'lease', 'readIndex'],
-    'Ongaro 2014, 6.4: reads served by the leader, with a lease or with ReadIndex',
-  ),
-  {
-    name: 'workMs',
-    advanced: true,
-    unit: 'ms',
-    shape: 'number',
+  reads: {
+    default: 'local',
+    choices: {
+      local: 'any server',
+      leader: 'the leader',
+      lease: 'the leader, with a lease',
+      readIndex: 'the leader, with ReadIndex',
+    },
+    label: 'Register reads are served by',
+    help: 'How reads are served: by any server, by the leader alone, by the leader under a lease, or by the leader after it contacts a majority (ReadIndex).',
+    source: 'Ongaro 2014, 6.4: reads served by the leader, with a lease or with ReadIndex',
+  },
+  workMs: {
     default: 0,
     min: 0,
-    max: MAX_WORK_MS,
-    source: `${OWN_CHOICE_PREFIX}requests are processed instantly`,
-    help: 'register.param.workMs',
+    max: 60_000,
+    advanced: true,
+    label: 'Processing time',
+    help: 'How long a server takes to process a request. It handles one request at a time and queues the rest.',
+    source: 'our choice: requests are processed instantly',
   },
-];
+} as const satisfies ParamDefinitions;
 
-/** Creates the users u1, u2 and so on. */
-export function createRegisterUserNodes(given: ScenarioParams): readonly NonCandidateNode[] {
-  return createNumberedNodes('u', 'user', given['clients'], MAX_CLIENTS);
-}
-
-export function resolveRegisterParams(
-  given: ScenarioParams,
-  { leadershipRule, candidates }: HostAlgorithmInfo,
-): RegisterParams {
-  const everyUs = readDurationParamUs(given, 'everyMs');
+export function deriveParams(given: ResolvedParams<typeof params>, host: HostAlgorithmInfo) {
   return {
-    servers: candidates,
-    // If the algorithm elects a leader without a quorum, the register uses none either, and stays
-    // available in a partition.
-    quorum: leadershipRule !== 'component',
-    everyUs,
-    waitUs: everyUs * 2,
-    leaseUs: everyUs * 3,
-    readsInThousand: Math.round(Number(given['readRatio']) * 1000),
-    reads: String(given['reads']) as RegisterReadMode,
-    workUs: readDurationParamUs(given, 'workMs'),
+    /** The kind of node that the register's servers run on, which is the kind that takes part in the election. */
+    servers: host.candidates,
+    /**
+     * True if writes need a majority. If the algorithm elects a leader without a quorum, the register uses none
+     * either, and stays available in a partition.
+     */
+    quorum: host.leadershipRule !== 'component',
+    /** How long a user waits for a reply, and how long a leader waits for servers to agree to follow it. */
+    waitUs: given.everyUs * 2,
+    /** The duration of a promise to follow one leader. */
+    leaseUs: given.everyUs * 3,
+    /** The number of reads per thousand operations. */
+    readsInThousand: Math.round(given.readRatio * 1000),
   };
 }
+
+export type Params = DerivedParams<typeof params, typeof deriveParams>;
+
+export const listUsers: NodeList = ({ clients }) => numberNodes('u', clients, MAX_CLIENTS);

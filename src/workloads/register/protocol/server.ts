@@ -1,46 +1,37 @@
 /**
- * A register server. The leader serves reads and writes. With quorums, it first recovers the latest
- * value from a majority, and acknowledges a write only once a majority has stored it. Followers
- * redirect users to the leader, unless reads are local. Start reading at `onLeads`.
+ * A register server. The leader serves reads and writes, and followers redirect users to it unless
+ * reads are local. With quorums, a server promises to reject earlier leaders. The leader first
+ * recovers the latest value from a majority, and acknowledges a write only once a majority has
+ * stored it. Without quorums, the newest value wins, regardless of its writer. Start reading at
+ * `onLeads`.
  */
 import type {
+  Context,
   LeaderBeliefChange,
+  MessageContext,
+  Micros,
+  NodeEnv,
   NodeId,
-  ProtocolLayer,
   WithWorkloadParams,
 } from '../../../engine/protocol';
+import { defineLayer } from '../../../sdk/defineLayer';
 import { recordConditionForRules } from '../../../sdk/ruleConditionHelpers';
-import {
-  tryFollowLeader,
-  storeValueIfNewer,
-  onReplicateValue,
-  onFollowLeaderRequest,
-} from './replication';
-import { REGISTER_SERVER_MESSAGE_SCHEMAS, REGISTER_USER_MESSAGE_SCHEMAS } from './messages';
-import type {
-  ReplicateValueReply,
-  FollowLeaderReply,
-  OperationAwaitingQuorum,
-  RegisterReadRequest,
-  RegisterParams,
-  UserReadOrWriteRequest,
-  RegisterServerContext,
-  RegisterServerMessageContext,
-  RegisterServerState,
-  RegisterServerTimerName,
-  RegisterServerMessages,
-  RegisterWriteRequest,
-} from './types';
+import { SERVER_MESSAGES, USER_MESSAGES } from './messages';
+import type { Messages, Params, PendingOperation, ServerState, UserRequest } from './types';
+
+type Timer = 'follow' | 'work';
+type ServerContext = Context<Messages, Timer, WithWorkloadParams<Params>>;
+type ServerMessageContext = MessageContext<Messages, Timer, WithWorkloadParams<Params>>;
 
 /** Returns the number of acknowledgments required, including the leader's own. */
-function getQuorumSize(ctx: RegisterServerContext): number {
+function getQuorumSize(ctx: ServerContext): number {
   return ctx.params.workload.quorum ? Math.floor(ctx.all.length / 2) + 1 : 1;
 }
 
 function onLeads(
-  s: RegisterServerState,
+  s: ServerState,
   { leader, mine, token }: LeaderBeliefChange,
-  ctx: RegisterServerContext,
+  ctx: ServerContext,
 ): void {
   s.leader = leader;
   s.mine = mine;
@@ -58,7 +49,7 @@ function onLeads(
  * Asks all servers to follow this leader. The request repeats until a quorum agrees, and keeps
  * repeating if reads rely on a lease.
  */
-function startFollowRound(s: RegisterServerState, ctx: RegisterServerContext): void {
+function startFollowRound(s: ServerState, ctx: ServerContext): void {
   ctx.setTimer('follow', ctx.params.workload.waitUs);
   s.round += 1;
   s.askedUs = ctx.now;
@@ -68,7 +59,7 @@ function startFollowRound(s: RegisterServerState, ctx: RegisterServerContext): v
 }
 
 /** The leader counts toward its own quorum unless it has since promised a newer leader. */
-function getSelfAck(s: RegisterServerState, ctx: RegisterServerContext): readonly NodeId[] {
+function getSelfAck(s: ServerState, ctx: ServerContext): readonly NodeId[] {
   return ctx.params.workload.quorum && s.stable.promised > s.token ? [] : [ctx.self];
 }
 
@@ -77,7 +68,7 @@ function getSelfAck(s: RegisterServerState, ctx: RegisterServerContext): readonl
  * was sent. A new leader also replicates the value that it recovered. Returns true if it replicated
  * a value.
  */
-function completeFollowRound(s: RegisterServerState, ctx: RegisterServerContext): boolean {
+function completeFollowRound(s: ServerState, ctx: ServerContext): boolean {
   const acks = s.acks.length;
   if (!ctx.given('RL2', acks >= getQuorumSize(ctx), { acks, needed: getQuorumSize(ctx) }))
     return false;
@@ -93,7 +84,7 @@ function completeFollowRound(s: RegisterServerState, ctx: RegisterServerContext)
   return true;
 }
 
-function onFollowDue(s: RegisterServerState, ctx: RegisterServerContext): void {
+function onFollowDue(s: ServerState, ctx: ServerContext): void {
   if (!ctx.given('RL1', s.mine)) return;
   if (!s.ready) s.pending = [];
   const { reads } = ctx.params.workload;
@@ -101,9 +92,9 @@ function onFollowDue(s: RegisterServerState, ctx: RegisterServerContext): void {
 }
 
 function onFollowReply(
-  s: RegisterServerState,
-  m: FollowLeaderReply,
-  ctx: RegisterServerMessageContext,
+  s: ServerState,
+  m: Messages['FollowReply'],
+  ctx: ServerMessageContext,
 ): void {
   const { quorum } = ctx.params.workload;
   const { mine } = s;
@@ -121,10 +112,10 @@ function onFollowReply(
 
 /** Counts the sender's reply toward the pending operation that it answers. */
 function recordAck(
-  s: RegisterServerState,
+  s: ServerState,
   rule: 'RL4' | 'RL6',
-  matches: (one: OperationAwaitingQuorum) => boolean,
-  ctx: RegisterServerMessageContext,
+  matches: (one: PendingOperation) => boolean,
+  ctx: ServerMessageContext,
 ): void {
   const operation = s.pending.find(matches);
   const isAwaited = operation !== undefined;
@@ -136,11 +127,7 @@ function recordAck(
 }
 
 /** Completes a pending operation if a quorum has acknowledged it. */
-function completeIfQuorum(
-  s: RegisterServerState,
-  one: OperationAwaitingQuorum,
-  ctx: RegisterServerContext,
-): void {
+function completeIfQuorum(s: ServerState, one: PendingOperation, ctx: ServerContext): void {
   const rule = one.what === 'read' ? 'RL6' : 'RL4';
   const acks = one.acks.length;
   if (!ctx.when(rule, acks >= getQuorumSize(ctx), { acks, needed: getQuorumSize(ctx) })) return;
@@ -158,71 +145,36 @@ function completeIfQuorum(
   if (one.user !== null) ctx.send(one.user, { type: 'WriteReply', op: one.op });
 }
 
-function replyToRead(
-  s: RegisterServerState,
-  user: NodeId,
-  op: number,
-  ctx: RegisterServerContext,
-): void {
+function replyToRead(s: ServerState, user: NodeId, op: number, ctx: ServerContext): void {
   ctx.send(user, { type: 'ReadReply', op, value: s.shown });
 }
 
 /** Stores and persists a new value, and sends it to all other servers. */
 function replicateWrite(
-  s: RegisterServerState,
+  s: ServerState,
   user: NodeId | null,
   op: number,
   value: number,
-  ctx: RegisterServerContext,
+  ctx: ServerContext,
 ): void {
   s.seq += 1;
   const { token, seq } = s;
   storeValueIfNewer(s, { token, seq, value }, ctx.params.workload.quorum);
-  const pending: OperationAwaitingQuorum = {
-    what: 'write',
-    user,
-    op,
-    seq,
-    value,
-    acks: getSelfAck(s, ctx),
-  };
+  const acks = getSelfAck(s, ctx);
+  const pending: PendingOperation = { what: 'write', user, op, seq, value, acks };
   s.pending = [...s.pending, pending];
   ctx.persist();
   ctx.broadcast({ type: 'Copy', token, seq, value });
   completeIfQuorum(s, pending, ctx);
 }
 
-function onWrite(
-  s: RegisterServerState,
-  { op, value }: RegisterWriteRequest,
-  ctx: RegisterServerMessageContext,
-): void {
-  acceptRequest(s, { user: ctx.from, op, value }, ctx);
-}
-
-function onRead(
-  s: RegisterServerState,
-  { op }: RegisterReadRequest,
-  ctx: RegisterServerMessageContext,
-): void {
-  acceptRequest(s, { user: ctx.from, op, value: null }, ctx);
-}
-
 /** True if this server answers the request itself instead of redirecting it. */
-function canServe(
-  s: RegisterServerState,
-  { value }: UserReadOrWriteRequest,
-  { reads }: RegisterParams,
-): boolean {
+function canServe(s: ServerState, { value }: UserRequest, { reads }: Params): boolean {
   return (value === null && reads === 'local') || (s.mine && s.ready);
 }
 
 /** Queues a request that takes time to process. Redirects are sent immediately. */
-function acceptRequest(
-  s: RegisterServerState,
-  request: UserReadOrWriteRequest,
-  ctx: RegisterServerContext,
-): void {
+function acceptRequest(s: ServerState, request: UserRequest, ctx: ServerContext): void {
   const { workload } = ctx.params;
   const { workUs } = workload;
   const isQueued = workUs > 0 && canServe(s, request, workload);
@@ -235,7 +187,7 @@ function acceptRequest(
 }
 
 /** Answers the request at the head of the queue and starts on the next. */
-function onWorkDone(s: RegisterServerState, ctx: RegisterServerContext): void {
+function onWorkDone(s: ServerState, ctx: ServerContext): void {
   const [request, ...rest] = s.queue;
   s.queue = rest;
   if (rest.length > 0) ctx.setTimer('work', ctx.params.workload.workUs);
@@ -244,10 +196,10 @@ function onWorkDone(s: RegisterServerState, ctx: RegisterServerContext): void {
 
 /** Redirects the user unless this server is a leader that has recovered the latest value. */
 function checkReady(
-  s: RegisterServerState,
-  { user, op }: UserReadOrWriteRequest,
+  s: ServerState,
+  { user, op }: UserRequest,
   rules: readonly string[],
-  ctx: RegisterServerContext,
+  ctx: ServerContext,
 ): boolean {
   const { mine, ready } = s;
   if (
@@ -259,11 +211,7 @@ function checkReady(
   return false;
 }
 
-function serve(
-  s: RegisterServerState,
-  request: UserReadOrWriteRequest,
-  ctx: RegisterServerContext,
-): void {
+function serve(s: ServerState, request: UserRequest, ctx: ServerContext): void {
   const { user, op, value } = request;
   if (value === null) serveRead(s, request, ctx);
   else if (checkReady(s, request, ['RL3'], ctx)) {
@@ -274,11 +222,7 @@ function serve(
 
 const LEADER_READS = ['RL5', 'RL6'];
 
-function serveRead(
-  s: RegisterServerState,
-  request: UserReadOrWriteRequest,
-  ctx: RegisterServerContext,
-): void {
+function serveRead(s: ServerState, request: UserRequest, ctx: ServerContext): void {
   const { reads, quorum } = ctx.params.workload;
   const { user, op } = request;
   if (ctx.when('RL7', reads === 'local', { reads })) {
@@ -297,23 +241,13 @@ function serveRead(
   }
   s.round += 1;
   const { round, token } = s;
-  const pending: OperationAwaitingQuorum = {
-    what: 'read',
-    user,
-    op,
-    round,
-    acks: getSelfAck(s, ctx),
-  };
+  const pending: PendingOperation = { what: 'read', user, op, round, acks: getSelfAck(s, ctx) };
   s.pending = [...s.pending, pending];
   ctx.broadcast({ type: 'Follow', token, round });
   completeIfQuorum(s, pending, ctx);
 }
 
-function onCopyReply(
-  s: RegisterServerState,
-  m: ReplicateValueReply,
-  ctx: RegisterServerMessageContext,
-): void {
+function onCopyReply(s: ServerState, m: Messages['CopyReply'], ctx: ServerMessageContext): void {
   const { mine } = s;
   const accepted = m.done && m.token === s.token;
   if (!ctx.given('RL4', mine, { mine }) || !ctx.given('RL4', accepted, { accepted })) return;
@@ -321,26 +255,84 @@ function onCopyReply(
 }
 
 /**
+ * True if the server may follow this leader: it has seen no newer leader, and has granted no
+ * unexpired lease to a different one.
+ */
+function canFollow(s: ServerState, token: number, now: Micros, { quorum, reads }: Params): boolean {
+  const { promised } = s.stable;
+  if (!quorum) return true;
+  if (token < promised) return false;
+  const isBound = s.boundUntil !== null && now < s.boundUntil;
+  return token === promised || !isBound || reads !== 'lease';
+}
+
+/**
+ * Promises to follow the leader that has this fencing token, if the server may. The caller must
+ * persist the state.
+ */
+function tryFollowLeader(s: ServerState, token: number, ctx: ServerContext): boolean {
+  if (!canFollow(s, token, ctx.now, ctx.params.workload)) return false;
+  s.stable.promised = Math.max(s.stable.promised, token);
+  s.boundUntil = ctx.now + ctx.params.workload.leaseUs;
+  return true;
+}
+
+function onFollow(s: ServerState, m: Messages['Follow'], ctx: ServerMessageContext): void {
+  const { promised } = s.stable;
+  const done = tryFollowLeader(s, m.token, ctx);
+  ctx.when('RC1', done, { token: m.token, promised });
+  ctx.when('RC2', !done, { token: m.token, promised });
+  const { token, seq, value } = s.stable;
+  if (done) ctx.persist();
+  const { round, token: asked } = m;
+  ctx.reply({ type: 'FollowReply', round, asked, done, token, seq, value });
+}
+
+/** True if the value that the leader sent is newer than the value that this server has stored. */
+function isNewerCopy(s: ServerState, { token, seq }: Messages['Copy'], quorum: boolean): boolean {
+  const { stable } = s;
+  if (quorum) return token > stable.token || (token === stable.token && seq > stable.seq);
+  return seq > stable.seq || (seq === stable.seq && token > stable.token);
+}
+
+/**
+ * Stores the leader's copy if it is newer than the stored value. The caller must persist the state.
+ */
+function storeValueIfNewer(s: ServerState, copy: Messages['Copy'], quorum: boolean): void {
+  if (!isNewerCopy(s, copy, quorum)) return;
+  const { promised } = s.stable;
+  const { token, seq, value } = copy;
+  s.stable = { promised, token, seq, value };
+}
+
+function onCopy(s: ServerState, m: Messages['Copy'], ctx: ServerMessageContext): void {
+  const { quorum } = ctx.params.workload;
+  const { promised } = s.stable;
+  const isStale = quorum && m.token < promised;
+  if (ctx.when('RC2', isStale, { token: m.token, promised })) {
+    ctx.reply({ type: 'CopyReply', token: m.token, seq: m.seq, done: false });
+  }
+  if (!ctx.when('RC3', !isStale, { token: m.token, promised })) return;
+  s.stable.promised = Math.max(s.stable.promised, m.token);
+  storeValueIfNewer(s, m, quorum);
+  ctx.persist();
+  ctx.reply({ type: 'CopyReply', token: m.token, seq: m.seq, done: true });
+}
+
+/**
  * The server may have granted a lease before it crashed, so it follows no other leader for a full
  * lease period.
  */
-function onRestart(s: RegisterServerState, ctx: RegisterServerContext): void {
+function onRestart(s: ServerState, ctx: ServerContext): void {
   s.boundUntil = ctx.now + ctx.params.workload.leaseUs;
 }
 
-export const registerServerLayer: ProtocolLayer<
-  RegisterServerState,
-  RegisterServerMessages,
-  RegisterServerTimerName,
-  WithWorkloadParams<RegisterParams>
-> = {
-  plain: true,
+export const server = defineLayer({
+  manualStatus: true,
   ordered: true,
-  messages: REGISTER_SERVER_MESSAGE_SCHEMAS,
-  sends: REGISTER_USER_MESSAGE_SCHEMAS,
-  timers: ['follow', 'work'],
-  suspect: '',
-  init: () => ({
+  messages: SERVER_MESSAGES,
+  sends: USER_MESSAGES,
+  initialState: (_env: NodeEnv<WithWorkloadParams<Params>>): ServerState => ({
     stable: { promised: 0, token: 0, seq: 0, value: 0 },
     leader: null,
     mine: false,
@@ -357,17 +349,15 @@ export const registerServerLayer: ProtocolLayer<
     pending: [],
     queue: [],
   }),
-  copyState: (s) => ({ ...s, stable: { ...s.stable } }),
-  onStart: () => undefined,
   onRestart,
   onLeads,
-  on: {
-    Write: onWrite,
-    Read: onRead,
-    Follow: onFollowLeaderRequest,
+  onMessage: {
+    Write: (s, { op, value }, ctx) => acceptRequest(s, { user: ctx.from, op, value }, ctx),
+    Read: (s, { op }, ctx) => acceptRequest(s, { user: ctx.from, op, value: null }, ctx),
+    Follow: onFollow,
     FollowReply: onFollowReply,
-    Copy: onReplicateValue,
+    Copy: onCopy,
     CopyReply: onCopyReply,
   },
-  timeouts: { follow: onFollowDue, work: onWorkDone },
-};
+  onTimer: { follow: onFollowDue, work: onWorkDone },
+});

@@ -1,6 +1,6 @@
 /** Payments mutants. Each has one deliberate bug in fencing, idempotency keys or order checks. */
 import type { Context } from '../../../engine/protocol';
-import type { BankNodeState, DatabaseNodeState, PaymentServerState } from '../protocol/types';
+import type { BankState, DatabaseState, ServerState } from '../protocol/types';
 import type { WorkloadMutant } from '../../../fuzz/mutation/types';
 import {
   overrideHandlerContext,
@@ -17,7 +17,7 @@ const as = <S>(state: object): S => state as S;
 /** Clears the highest fencing token before each message of this type. */
 const forgetsMaxToken = (type: string): LayerMutation =>
   wrapMessageHandler(type, (handle) => (state, m, ctx) => {
-    const s = as<BankNodeState | DatabaseNodeState>(state);
+    const s = as<BankState | DatabaseState>(state);
     Object.assign(s, { stable: { ...s.stable, maxToken: null } });
     handle(state, m, ctx);
   });
@@ -77,7 +77,7 @@ export const mutants: readonly WorkloadMutant[] = [
     ['PAY6'],
     mutateWorkloadServers(
       wrapMessageHandler('Order', (handle) => (s, m, ctx) => {
-        as<PaymentServerState>(s).mine = true;
+        as<ServerState>(s).mine = true;
         handle(s, m, ctx);
       }),
     ),

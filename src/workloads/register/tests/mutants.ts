@@ -1,13 +1,13 @@
 /** Register mutants, each with one deliberate bug in how requests are answered. */
 import type { AnyMessage, MessageContext } from '../../../engine/protocol';
-import type { RegisterReadRequest, RegisterServerState } from '../protocol/types';
+import type { Messages, ServerState } from '../protocol/types';
 import type { WorkloadMutant } from '../../../fuzz/mutation/types';
 import { mutateWorkloadServers, wrapMessageHandler } from '../../../fuzz/mutation/mutationHelpers';
 import { createWorkloadMutantFactory } from '../../../fuzz/mutation/mutantFactories';
 
 const createMutant = createWorkloadMutantFactory('register');
 
-const asServerState = (state: object): RegisterServerState => state as RegisterServerState;
+const asServerState = (state: object): ServerState => state as ServerState;
 
 export const mutants: readonly WorkloadMutant[] = [
   createMutant(
@@ -21,7 +21,7 @@ export const mutants: readonly WorkloadMutant[] = [
         else
           ctx.reply({
             type: 'ReadReply',
-            op: (m as RegisterReadRequest).op,
+            op: (m as Messages['Read']).op,
             value: s.shown,
           } as AnyMessage);
       }),

@@ -3,36 +3,29 @@
  * timeout it gives up and sends its next operation to the next server. It never retries a write, so
  * the outcome of a timed-out write is unknown.
  */
-import type { NodeId, ProtocolLayer, WithWorkloadParams } from '../../../engine/protocol';
+import type { Context, NodeEnv, NodeId, WithWorkloadParams } from '../../../engine/protocol';
 import { appendToList, emptyList } from '../../../lib/persistentList';
-import { REGISTER_SERVER_MESSAGE_SCHEMAS, REGISTER_USER_MESSAGE_SCHEMAS } from './messages';
-import type {
-  RegisterReadReply,
-  RedirectToLeaderReply,
-  RegisterParams,
-  UserObservedReadOrWrite,
-  RegisterUserMessages,
-  RegisterUserContext,
-  RegisterUserState,
-  RegisterUserTimerName,
-  RegisterWriteReply,
-} from './types';
+import { defineLayer } from '../../../sdk/defineLayer';
+import { SERVER_MESSAGES, USER_MESSAGES } from './messages';
+import type { Messages, ObservedOperation, Params, UserState } from './types';
+
+type UserContext = Context<Messages, 'opDue' | 'opWait', WithWorkloadParams<Params>>;
 
 /** After this many redirects, the user waits for the operation to time out. */
 export const MAX_REDIRECTS = 3;
 
-function startUser(s: RegisterUserState, ctx: RegisterUserContext): void {
+function onStart(s: UserState, ctx: UserContext): void {
   ctx.becomes('opUser', 'register.begins');
   const index = ctx.all.indexOf(ctx.self);
   s.guess = index;
   ctx.setTimer('opDue', Math.floor((ctx.params.workload.everyUs * (index + 1)) / ctx.all.length));
 }
 
-function listServers(ctx: RegisterUserContext): readonly NodeId[] {
+function listServers(ctx: UserContext): readonly NodeId[] {
   return ctx.of(ctx.params.workload.servers);
 }
 
-function sendRequest(s: RegisterUserState, ctx: RegisterUserContext): void {
+function sendRequest(s: UserState, ctx: UserContext): void {
   const { open } = s;
   const all = listServers(ctx);
   const to = all[s.guess % all.length];
@@ -41,7 +34,7 @@ function sendRequest(s: RegisterUserState, ctx: RegisterUserContext): void {
   ctx.send(to, kind === 'write' ? { type: 'Write', op, value } : { type: 'Read', op });
 }
 
-function onOperationDue(s: RegisterUserState, ctx: RegisterUserContext): void {
+function onOperationDue(s: UserState, ctx: UserContext): void {
   const { everyUs, waitUs, readsInThousand, reads } = ctx.params.workload;
   ctx.setTimer('opDue', everyUs);
   if (!ctx.given('RU1', s.open === null, { pending: s.open?.kind ?? null })) return;
@@ -65,18 +58,14 @@ function onOperationDue(s: RegisterUserState, ctx: RegisterUserContext): void {
 }
 
 /** Ends the pending operation. `value` is null if it timed out. */
-function finishOperation(
-  s: RegisterUserState,
-  value: number | null,
-  ctx: RegisterUserContext,
-): void {
+function finishOperation(s: UserState, value: number | null, ctx: UserContext): void {
   const { open } = s;
   if (open === null) return;
   ctx.cancelTimer('opWait');
   s.open = null;
   s.hasLastFailed = value === null;
   const { kind, from } = open;
-  const seen: UserObservedReadOrWrite = {
+  const seen: ObservedOperation = {
     kind,
     value: value ?? open.value,
     from,
@@ -85,25 +74,21 @@ function finishOperation(
   if (value !== null || kind === 'write') s.seen = appendToList(s.seen, seen);
 }
 
-function onWriteReply(s: RegisterUserState, m: RegisterWriteReply, ctx: RegisterUserContext): void {
+function onWriteReply(s: UserState, m: Messages['WriteReply'], ctx: UserContext): void {
   const { open } = s;
   const isAwaited = open?.op === m.op && open.kind === 'write';
   ctx.when('RU3', isAwaited, { op: m.op, pending: open?.op ?? null });
   if (isAwaited) finishOperation(s, open.value, ctx);
 }
 
-function onReadReply(s: RegisterUserState, m: RegisterReadReply, ctx: RegisterUserContext): void {
+function onReadReply(s: UserState, m: Messages['ReadReply'], ctx: UserContext): void {
   const { open } = s;
   const isAwaited = open?.op === m.op && open.kind === 'read';
   if (ctx.when('RU3', isAwaited, { op: m.op, pending: open?.op ?? null }))
     finishOperation(s, m.value, ctx);
 }
 
-function onRedirect(
-  s: RegisterUserState,
-  m: RedirectToLeaderReply,
-  ctx: RegisterUserContext,
-): void {
+function onRedirect(s: UserState, m: Messages['Redirect'], ctx: UserContext): void {
   const { open } = s;
   const isAwaited = open?.op === m.op;
   if (!ctx.given('RU4', isAwaited, { op: m.op, pending: open?.op ?? null }) || !isAwaited) return;
@@ -114,7 +99,7 @@ function onRedirect(
   sendRequest(s, ctx);
 }
 
-function onOperationTimeout(s: RegisterUserState, ctx: RegisterUserContext): void {
+function onOperationTimeout(s: UserState, ctx: UserContext): void {
   ctx.when('RU5', s.open !== null, { pending: s.open?.kind ?? null });
   if (s.open === null) return;
   s.failed += 1;
@@ -123,33 +108,21 @@ function onOperationTimeout(s: RegisterUserState, ctx: RegisterUserContext): voi
   finishOperation(s, null, ctx);
 }
 
-export const registerUserLayer: ProtocolLayer<
-  RegisterUserState,
-  RegisterUserMessages,
-  RegisterUserTimerName,
-  WithWorkloadParams<RegisterParams>
-> = {
-  plain: true,
+export const user = defineLayer({
+  manualStatus: true,
   ordered: true,
-  messages: REGISTER_USER_MESSAGE_SCHEMAS,
-  sends: {
-    Write: REGISTER_SERVER_MESSAGE_SCHEMAS.Write,
-    Read: REGISTER_SERVER_MESSAGE_SCHEMAS.Read,
-  },
-  timers: ['opDue', 'opWait'],
-  suspect: '',
-  init: () => ({
+  messages: USER_MESSAGES,
+  sends: { Write: SERVER_MESSAGES.Write, Read: SERVER_MESSAGES.Read },
+  initialState: (_env: NodeEnv<WithWorkloadParams<Params>>): UserState => ({
     stable: { made: 0, op: 0 },
     open: null,
     guess: 0,
-    seen: emptyList<UserObservedReadOrWrite>(),
+    seen: emptyList<ObservedOperation>(),
     vainUs: 0,
     failed: 0,
     hasLastFailed: false,
   }),
-  copyState: (s) => ({ ...s, stable: { ...s.stable } }),
-  onStart: startUser,
-  onRestart: startUser,
-  on: { WriteReply: onWriteReply, ReadReply: onReadReply, Redirect: onRedirect },
-  timeouts: { opDue: onOperationDue, opWait: onOperationTimeout },
-};
+  onStart,
+  onMessage: { WriteReply: onWriteReply, ReadReply: onReadReply, Redirect: onRedirect },
+  onTimer: { opDue: onOperationDue, opWait: onOperationTimeout },
+});

@@ -2,7 +2,7 @@
  * Deliberately broken versions of the orchestrator, which the tests must detect. Each has one bug
  * in health checks, restarts, or the leader's commands to serve or stop.
  */
-import type { OrchestratorWorkerState } from '../protocol/types';
+import type { WorkerState } from '../protocol/types';
 import type { WorkloadMutant } from '../../../fuzz/mutation/types';
 import {
   overrideHandlerContext,
@@ -33,7 +33,7 @@ export const mutants: readonly WorkloadMutant[] = [
     mutateWorkloadServers(
       wrapTimerHandler('checkRound', (handle) => (s, ctx, key) => {
         handle(s, ctx, key);
-        const worker = s as object as OrchestratorWorkerState;
+        const worker = s as object as WorkerState;
         worker.mine = true;
       }),
     ),

@@ -5,43 +5,32 @@
  * (Kleppmann 2016).
  */
 import type {
+  Context,
   LeaderBeliefChange,
-  ProtocolLayer,
+  MessageContext,
+  NodeEnv,
   WithWorkloadParams,
 } from '../../../engine/protocol';
+import { defineLayer } from '../../../sdk/defineLayer';
 import { recordConditionForRules } from '../../../sdk/ruleConditionHelpers';
-import {
-  BANK_MESSAGE_SCHEMAS,
-  CUSTOMER_MESSAGE_SCHEMAS,
-  INVOICE_DATABASE_MESSAGE_SCHEMAS,
-  PAYMENT_SERVER_MESSAGE_SCHEMAS,
-} from './messages';
-import type {
-  ChargeReply,
-  PaymentJob,
-  DatabaseLookupReply,
-  MarkInvoicePaidReply,
-  CustomerOrderMessage,
-  PaymentsParams,
-  PaymentServerContext,
-  PaymentServerMessageContext,
-  PaymentServerState,
-  PaymentServerTimerName,
-  PaymentJobStage,
-  PaymentServerMessages,
-} from './types';
+import { BANK_MESSAGES, CUSTOMER_MESSAGES, DATABASE_MESSAGES, SERVER_MESSAGES } from './messages';
+import type { Job, JobStage, Messages, Params, ServerState } from './types';
+
+type Timer = 'work' | 'patience';
+type ServerContext = Context<Messages, Timer, WithWorkloadParams<Params>>;
+type ServerMessageContext = MessageContext<Messages, Timer, WithWorkloadParams<Params>>;
 
 /**
  * Returns the payment job for this invoice if it is at the given stage. Also records the result, so
  * that the UI can show why each of `rules` did or did not apply.
  */
 function findJob(
-  s: PaymentServerState,
+  s: ServerState,
   invoice: number,
-  stage: PaymentJobStage,
+  stage: JobStage,
   rules: readonly string[],
-  ctx: PaymentServerContext,
-): PaymentJob | undefined {
+  ctx: ServerContext,
+): Job | undefined {
   const job = s.jobs.find((one) => one.invoice === invoice);
   return recordConditionForRules(ctx, rules, job?.stage === stage, { stage: job?.stage ?? null })
     ? job
@@ -49,46 +38,33 @@ function findJob(
 }
 
 /** Moves a job to a stage that awaits a reply, and starts the reply timeout. */
-function advanceJob(
-  s: PaymentServerState,
-  job: PaymentJob,
-  stage: PaymentJobStage,
-  ctx: PaymentServerContext,
-): void {
+function advanceJob(s: ServerState, job: Job, stage: JobStage, ctx: ServerContext): void {
   s.jobs = s.jobs.map((one) => (one === job ? { ...job, stage } : one));
   ctx.setTimer('patience', ctx.params.workload.patienceUs, String(job.invoice));
 }
 
-function removeJob(s: PaymentServerState, invoice: number, ctx: PaymentServerContext): void {
+function removeJob(s: ServerState, invoice: number, ctx: ServerContext): void {
   s.jobs = s.jobs.filter((job) => job.invoice !== invoice);
   ctx.cancelTimer('patience', String(invoice));
 }
 
-function onLeads(s: PaymentServerState, { mine, token }: LeaderBeliefChange): void {
+function onLeads(s: ServerState, { mine, token }: LeaderBeliefChange): void {
   s.mine = mine;
   s.token = mine ? token : null;
 }
 
-function onOrder(
-  s: PaymentServerState,
-  { invoice }: CustomerOrderMessage,
-  ctx: PaymentServerMessageContext,
-): void {
+function onOrder(s: ServerState, { invoice }: Messages['Order'], ctx: ServerMessageContext): void {
   const { elect } = ctx.params.workload;
   if (!ctx.given('PY1', !elect || s.mine, { elect, mine: s.mine, token: s.token })) return;
   const running = s.jobs.find((job) => job.invoice === invoice);
   if (!ctx.when('PY1', running === undefined, running && { stage: running.stage })) return;
-  const job: PaymentJob = { invoice, customer: ctx.from, stage: 'lookup', token: s.token };
+  const job: Job = { invoice, customer: ctx.from, stage: 'lookup', token: s.token };
   s.jobs = [...s.jobs, job];
   ctx.setTimer('patience', ctx.params.workload.patienceUs, String(invoice));
   for (const database of ctx.of('database')) ctx.send(database, { type: 'Lookup', invoice });
 }
 
-function onLookupReply(
-  s: PaymentServerState,
-  m: DatabaseLookupReply,
-  ctx: PaymentServerMessageContext,
-): void {
+function onLookupReply(s: ServerState, m: Messages['LookupReply'], ctx: ServerContext): void {
   const job = findJob(s, m.invoice, 'lookup', ['PY2'], ctx);
   if (job === undefined) return;
   if (ctx.when('PY2', m.paid)) {
@@ -103,7 +79,7 @@ function onLookupReply(
 }
 
 /** Processing is complete, so the server sends the charge without rechecking its leadership. */
-function onWorkDone(s: PaymentServerState, ctx: PaymentServerContext, key: string): void {
+function onWorkDone(s: ServerState, ctx: ServerContext, key: string): void {
   const job = findJob(s, Number(key), 'work', ['PY4'], ctx);
   if (job === undefined) return;
   ctx.rule('PY4');
@@ -115,11 +91,7 @@ function onWorkDone(s: PaymentServerState, ctx: PaymentServerContext, key: strin
   }
 }
 
-function onChargeReply(
-  s: PaymentServerState,
-  m: ChargeReply,
-  ctx: PaymentServerMessageContext,
-): void {
+function onChargeReply(s: ServerState, m: Messages['ChargeReply'], ctx: ServerContext): void {
   const job = findJob(s, m.invoice, 'charge', ['PY5', 'PY6'], ctx);
   if (job === undefined) return;
   if (ctx.when('PY6', !m.done)) removeJob(s, m.invoice, ctx);
@@ -129,11 +101,7 @@ function onChargeReply(
   for (const database of ctx.of('database')) ctx.send(database, { type: 'Mark', invoice, token });
 }
 
-function onMarkReply(
-  s: PaymentServerState,
-  m: MarkInvoicePaidReply,
-  ctx: PaymentServerMessageContext,
-): void {
+function onMarkReply(s: ServerState, m: Messages['MarkReply'], ctx: ServerContext): void {
   const job = findJob(s, m.invoice, 'mark', ['PY6', 'PY7'], ctx);
   if (job === undefined) return;
   removeJob(s, m.invoice, ctx);
@@ -146,38 +114,27 @@ function onMarkReply(
  * No reply arrived, so the outcome is unknown. The server drops the job, and the customer will
  * retry.
  */
-function onReplyTimeout(s: PaymentServerState, ctx: PaymentServerContext, key: string): void {
+function onReplyTimeout(s: ServerState, ctx: ServerContext, key: string): void {
   ctx.rule('PY8');
   s.jobs = s.jobs.filter((job) => job.invoice !== Number(key));
 }
 
-const noop = (): void => undefined;
-
-export const paymentServerLayer: ProtocolLayer<
-  PaymentServerState,
-  PaymentServerMessages,
-  PaymentServerTimerName,
-  WithWorkloadParams<PaymentsParams>
-> = {
-  plain: true,
-  messages: PAYMENT_SERVER_MESSAGE_SCHEMAS,
-  sends: {
-    ...BANK_MESSAGE_SCHEMAS,
-    ...INVOICE_DATABASE_MESSAGE_SCHEMAS,
-    ...CUSTOMER_MESSAGE_SCHEMAS,
-  },
-  timers: ['work', 'patience'],
-  suspect: '',
-  init: () => ({ stable: {}, mine: false, token: null, jobs: [] }),
-  copyState: (s) => ({ ...s, stable: { ...s.stable } }),
-  onStart: noop,
-  onRestart: noop,
+export const server = defineLayer({
+  manualStatus: true,
+  messages: SERVER_MESSAGES,
+  sends: { ...BANK_MESSAGES, ...DATABASE_MESSAGES, ...CUSTOMER_MESSAGES },
+  initialState: (_env: NodeEnv<WithWorkloadParams<Params>>): ServerState => ({
+    stable: {},
+    mine: false,
+    token: null,
+    jobs: [],
+  }),
   onLeads,
-  on: {
+  onMessage: {
     Order: onOrder,
     LookupReply: onLookupReply,
     ChargeReply: onChargeReply,
     MarkReply: onMarkReply,
   },
-  timeouts: { work: onWorkDone, patience: onReplyTimeout },
-};
+  onTimer: { work: onWorkDone, patience: onReplyTimeout },
+});

@@ -1,0 +1,93 @@
+/**
+ * The register's presentation: users are drawn at the side, and each server shows its value.
+ * Contains only data and pure functions.
+ */
+import type {
+  AnyMessage,
+  MessageStyle,
+  NodeDecoration,
+  WithWorkloadParams,
+  WorldView,
+} from '../../../engine/protocol';
+import { getListItem } from '../../../lib/persistentList';
+import type { WorkloadPresentationOptions } from '../../../sdk/defineWorkload';
+import { formatMs, listVariables } from '../../../sdk/styles';
+import type { Variables } from '../../../sdk/styles';
+import type { Params, ServerState, UserState } from '../protocol/types';
+import { getRegisterValue } from './rules';
+import { texts } from './texts';
+
+const showValue =
+  (style: Partial<MessageStyle>) =>
+  ({ value }: AnyMessage): Partial<MessageStyle> => ({
+    ...style,
+    ...(typeof value === 'number' && { carries: value }),
+  });
+
+/** Shows the server's value, or its queue if requests take time to process. */
+function getServerDecorations(
+  { stable, queue }: ServerState,
+  { params }: WorldView,
+): readonly NodeDecoration[] {
+  const { workUs } = (params as WithWorkloadParams<Params>).workload;
+  if (workUs === 0) return [{ kind: 'count', word: 'register.count.value', value: stable.value }];
+  if (queue.length === 0) return [{ kind: 'count', word: 'register.count.idle' }];
+  const users = [...new Set(queue.map(({ user }) => user))];
+  return [
+    { kind: 'count', word: 'register.count.queue', value: queue.length, alarm: queue.length > 1 },
+    ...users.map((to): NodeDecoration => ({ kind: 'tie', to, label: 'register.mark.waits' })),
+  ];
+}
+
+function getUserDecorations({ failed, seen }: UserState): readonly NodeDecoration[] {
+  const found: NodeDecoration[] = [];
+  const last = getListItem(seen, seen.length - 1);
+  if (last !== undefined && last.to !== null) {
+    const word = last.kind === 'read' ? 'register.count.read' : 'register.count.wrote';
+    found.push({ kind: 'count', word, value: last.value });
+  }
+  if (failed > 0)
+    found.push({ kind: 'count', word: 'register.count.failed', value: failed, alarm: true });
+  return found;
+}
+
+function getUserVariables({ stable: { made, op }, open, failed, vainUs }: UserState): Variables {
+  const prefix = 'register.';
+  const volatile = { open: open && `${open.kind} ${open.op}`, failed, vain: formatMs(vainUs) };
+  return [
+    ...listVariables({ made, op }, { prefix, durable: true }),
+    ...listVariables(volatile, { prefix }),
+  ];
+}
+
+export const presentation: WorkloadPresentationOptions = {
+  roles: { opUser: { label: 'user' } },
+  kinds: {
+    user: { label: 'user', glyph: 'person', place: 'callers', variables: getUserVariables },
+  },
+  messages: {
+    Write: showValue({ initial: 'W' }),
+    Read: { label: 'Read', initial: 'R' },
+    WriteReply: { label: 'Written', initial: 'WR', shape: 'grant', color: 'yes' },
+    ReadReply: showValue({ initial: 'RR', shape: 'answer', color: 'yes' }),
+    Redirect: { label: 'Ask the leader', initial: 'RED', shape: 'refusal', color: 'no' },
+    Follow: { label: 'Do you follow me?', initial: 'F', shape: 'routine', color: 'quiet' },
+    FollowReply: showValue({ initial: 'FR', shape: 'routine', color: 'quiet' }),
+    Copy: showValue({ initial: 'CP', shape: 'routine', color: 'lead' }),
+    CopyReply: { label: 'Copy result', initial: 'CR', shape: 'routine', color: 'quiet' },
+  },
+  // This workload is about failed requests and stale reads, so all other messages are background traffic.
+  routine: ({ type }) => type !== 'Redirect',
+  timers: {
+    follow: { label: 'next leadership check' },
+    work: { label: 'processing time' },
+    opDue: { label: 'request interval' },
+    opWait: { label: 'request timeout' },
+  },
+  onCandidate: getServerDecorations,
+  decorations: getUserDecorations,
+  underLeader: ({ queue }: ServerState, _world, leader) =>
+    queue.length > 1 ? { key: 'register.under.line', values: { leader } } : null,
+  getCaptionValues: getRegisterValue,
+  texts,
+};
