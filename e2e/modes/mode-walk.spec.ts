@@ -147,6 +147,9 @@ class Walk {
     await expectStoredWork(tab);
     const lastRun = await readLastRun(tab);
     expect(lastRun).not.toBe(describeRun({ ...DEFAULT_SCENARIO, isCompared: false }));
+    // If nothing was stored, any ordinary run that opens is stored, such as a lesson's scene after a reload.
+    if (lastRuns[0] === describeRun(null) && !tab.isInLesson)
+      lastRuns.push(describeRun(tab.linkedRun));
     if (step.changesRun === undefined) expect(lastRuns, 'the last run').toContain(lastRun);
   }
 
