@@ -225,6 +225,21 @@ const algorithmRules = [
     },
   },
   {
+    name: 'protocol-without-presentation',
+    comment: 'Handlers do not depend on how they are shown, not even on types.',
+    severity: 'error',
+    from: { path: '^src/(algorithms|workloads)/[^/]+/protocol/' },
+    to: { path: '/presentation/' },
+  },
+  {
+    name: 'no-cycle-in-algorithms',
+    comment:
+      'The files of the algorithms, the workloads and the SDK form no cycle. Type imports count.',
+    severity: 'error',
+    from: { path: '^src/(algorithms|workloads|sdk)/' },
+    to: { circular: true, viaOnly: { path: '^src/(algorithms|workloads|sdk)/' } },
+  },
+  {
     name: 'properties-are-independent',
     comment: 'A checker shares no code with the handlers that it checks, only their types.',
     severity: 'error',
@@ -244,7 +259,7 @@ const algorithmRules = [
   {
     name: 'fuzz-definitions',
     comment:
-      'Mutants, fault experiments and coverage goals import their own algorithm and the fuzzer.',
+      'What if? switches, fault experiments and coverage goals import their own algorithm and the fuzzer.',
     severity: 'error',
     from: { path: '^src/(algorithms|workloads)/([^/]+)/fuzz/' },
     to: {
@@ -254,7 +269,7 @@ const algorithmRules = [
   },
   {
     name: 'checks-load-separately',
-    comment: 'An algorithm or workload does not import its own properties or mutants.',
+    comment: 'An algorithm or workload does not import its own properties or fuzz folder.',
     severity: 'error',
     from: { path: '^src/', pathNot: [TESTS, CHECKS] },
     to: { path: CHECKS },

@@ -136,16 +136,34 @@ describe('file contents', () => {
   });
 });
 
-const REQUIRED_FILES = 'index.ts types.ts rules.ts scenarios.ts README.md'.split(' ');
+const REQUIRED_FILES = [
+  'index.ts',
+  'protocol/params.ts',
+  'protocol/types.ts',
+  'presentation/rules.ts',
+  'properties/index.ts',
+  'scenarios.ts',
+  'tests/mutants.ts',
+  'README.md',
+];
+/** The layout in ARCHITECTURE.md. */
+const ALLOWED_PATH =
+  /^((index|scenarios|exercise|embedded|metrics)\.ts$|README\.md$|(lesson|practice[\w-]*)\.json$|(protocol|presentation|scenarios|properties|fuzz|tests)\/)/;
 
 describe('algorithm folders', () => {
+  it('all have the same layout, as do the workloads', () => {
+    const folder = /^src\/(algorithms|workloads)\/(?!shared\/|testing\/)[^/]+\//;
+    const inFolders = FILES.filter((file) => folder.test(file));
+    expect(inFolders.length).toBeGreaterThan(100);
+    expect(inFolders.filter((file) => !ALLOWED_PATH.test(file.replace(folder, '')))).toEqual([]);
+  });
+
   describe.each(COMPLETE_ALGORITHMS)('%s', (name) => {
     const own = FILES.filter((file) => file.startsWith(`src/algorithms/${name}/`));
 
     it('has the required files, tests and traces', () => {
-      // A variant with its own protocol has its own subfolder.
       const missing = REQUIRED_FILES.filter(
-        (file) => !own.some((path) => path.endsWith(`/${file}`) && !IS_TEST.test(path)),
+        (file) => !own.includes(`src/algorithms/${name}/${file}`),
       );
       expect(missing).toEqual([]);
       expect(own.filter((file) => file.endsWith('.test.ts'))).not.toEqual([]);

@@ -28,10 +28,7 @@ import type { CliIo } from './stdioAndFileAccess';
 import { printSubcommandOutput } from './printOutput';
 import { formatUnknownNameError } from './optionParsing';
 import { formatTableSection, wrapText } from './terminalFormatting';
-import {
-  getListedAlgorithmPresets,
-  getAlgorithmAndPresetTexts,
-} from '../scenario/loadAlgorithmPresets';
+import { getListedAlgorithmPresets } from '../scenario/loadAlgorithmPresets';
 import { EXIT_CODES, createUsageError } from './exitCodesAndErrors';
 
 type Texts = { readonly [key: string]: string };
@@ -168,12 +165,8 @@ function describeProperties(properties: readonly Property[]) {
   }));
 }
 
-function describeScenarios(presets: readonly ScenarioPreset[], texts: Texts) {
-  return presets.map(({ id, title, watch }) => ({
-    id,
-    title: texts[title] ?? title,
-    watch: texts[watch] ?? watch,
-  }));
+function describeScenarios(presets: readonly ScenarioPreset[]) {
+  return presets.map(({ id, title, watch }) => ({ id, title, watch }));
 }
 
 function describeBugs(bugs: readonly Bug[]) {
@@ -225,10 +218,7 @@ export function buildAlgorithmDescriptionJson(
     }),
     properties: describeProperties(properties),
     bugs: describeBugs(bugs),
-    scenarios: describeScenarios(
-      getListedAlgorithmPresets(algorithm),
-      getAlgorithmAndPresetTexts(algorithm),
-    ),
+    scenarios: describeScenarios(getListedAlgorithmPresets(algorithm)),
   };
 }
 
@@ -254,7 +244,7 @@ async function describeWorkload(kind: string) {
     timers: [...new Set(parts.flatMap((part) => part?.timers ?? []))],
     rules: rules.map(({ id, source, group, lines }) => ({ id, source, group, lines })),
     properties: describeProperties(properties.filter(({ id }) => !algorithmPropertyIds.has(id))),
-    scenarios: describeScenarios(presets, texts),
+    scenarios: describeScenarios(presets),
   };
 }
 

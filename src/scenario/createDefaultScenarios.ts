@@ -16,8 +16,6 @@ export function createDefaultScenarios({
    */
   const phaseMs = Math.ceil((4 * presentation.periods(resolveParams(defaults)).detectionUs) / 1000);
   const isGraph = topology?.default !== undefined;
-  // Titles and descriptions are plain text here. Text that matches no translation key is displayed
-  // unchanged.
   const create = (
     name: string,
     title: string,

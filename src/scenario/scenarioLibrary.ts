@@ -10,12 +10,7 @@ import { loadAlgorithm, algorithmRegistry } from '../algorithms/registry';
 import { loadWorkload, workloadRegistry } from '../workloads/registry';
 import type { WorkloadRegistryEntry } from '../workloads/registry';
 import { loadAlgorithmWithWorkload } from './loadWorkload';
-import {
-  getAlgorithmPresets,
-  getListedAlgorithmPresets,
-  getAlgorithmAndPresetTexts,
-} from './loadAlgorithmPresets';
-import { getPresetHighlightField } from './loadPresetHighlights';
+import { getAlgorithmPresets, getListedAlgorithmPresets } from './loadAlgorithmPresets';
 import { parseAlgorithmId, validateScenario } from './validateScenario';
 
 /** A built-in scenario as listed in the library. */
@@ -40,13 +35,11 @@ export interface ScenarioLibraryEntry {
 }
 
 function loadPreset(
-  { id, scenario: example, highlight }: ScenarioPreset,
-  owner: string,
+  { scenario: example, highlight }: ScenarioPreset,
   algorithm: Algorithm,
 ): Result<{ readonly scenario: Scenario; readonly algorithm: Algorithm }> {
   const document = {
     ...(example as object),
-    ...getPresetHighlightField(owner, id),
     ...(highlight && { point: highlight }),
   };
   // Use the strict `link` mode: built-in scenarios must not contain unknown keys.
@@ -63,19 +56,18 @@ function createEntry(
   // Skip validation: a test loads every preset, and validating them all here would cause a
   // noticeable delay.
   const scenario = preset.scenario as unknown as Scenario;
-  const texts = getAlgorithmAndPresetTexts(algorithm);
   const variant = scenario.params?.['variant'] ?? algorithm.variantNames[0];
   return {
     id: `${owner}/${preset.id}`,
     algorithm: algorithm.id,
     variant: typeof variant === 'string' ? variant : null,
-    title: texts[preset.title] ?? preset.title,
-    watch: texts[preset.watch] ?? preset.watch,
-    point: preset.highlight?.say ?? getPresetHighlightField(owner, preset.id).point?.say ?? '',
+    title: preset.title,
+    watch: preset.watch,
+    point: preset.highlight?.say ?? '',
     question: getScenarioTopic(scenario),
     level: getScenarioDifficulty(scenario),
     ...(preset.citation && { citation: preset.citation }),
-    load: () => loadPreset(preset, owner, algorithm),
+    load: () => loadPreset(preset, algorithm),
   };
 }
 

@@ -322,11 +322,6 @@ export interface ScenarioHighlight extends EventCondition {
   readonly say?: string;
 }
 
-/** The event that each built-in scenario demonstrates, by scenario ID. */
-export interface PresetHighlights {
-  readonly [example: string]: ScenarioHighlight;
-}
-
 /** How the library lists an algorithm or workload. Its `scenarios.ts` may export one as `listing`. */
 export interface LibraryListing {
   /** Extra search terms for the algorithm or workload, such as authors and abbreviations. */

@@ -2,6 +2,7 @@
  * Tests the defaults of `defineAlgorithm()`, how they are overridden, and the types that it infers.
  */
 import { describe, expect, expectTypeOf, it } from 'vitest';
+import { applyAlgorithmVariant } from '../engine/algorithmVariants';
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, Json, NodeId, Step } from '../engine/protocol';
 import { describeEvent } from '../narration/stepCaptions';
@@ -11,6 +12,7 @@ import { buildRunSpec } from '../scenario/buildRunSpec';
 import { buildRunSummary } from '../session/runSummary';
 import type { Session } from '../session/types';
 import { defineAlgorithm } from './defineAlgorithm';
+import { defineLayer } from './defineLayer';
 import { algorithm as heartbeat } from './testing/heartbeatAlgorithm';
 import { listViolations, runScenario } from './testing/runScenario';
 import { algorithm as voting } from './testing/votingAlgorithm';
@@ -193,5 +195,32 @@ it('infers the types of parameters, state, messages and timers', () => {
     retries: 5,
     eager: false,
     order: 'up',
+  });
+});
+
+describe('variants and kinds of node', () => {
+  const layer = defineLayer({ messages: {}, initialState: () => ({}), onMessage: {} });
+  const algorithm = defineAlgorithm({
+    id: 'varied',
+    nodeKinds: { replica: { layers: { layer } } },
+    params: { waitMs: 5 },
+    variants: { plain: {}, alias: {}, slow: { params: { waitMs: 50 }, recovers: false } },
+  });
+
+  it('replace only their own options, and one that replaces nothing is the algorithm itself', () => {
+    expect(applyAlgorithmVariant(algorithm, 'alias')).toBe(algorithm);
+    const slow = applyAlgorithmVariant(algorithm, 'slow');
+    expect([slow.resolveParams({}), slow.recovers]).toEqual([{ waitUs: 50_000 }, false]);
+    expect([algorithm.resolveParams({}), algorithm.recovers]).toEqual([
+      { waitUs: 5000 },
+      undefined,
+    ]);
+  });
+
+  it('need the IDs of every kind of node but the first', () => {
+    const nodeKinds = { replica: { layers: { layer } }, server: { layers: { layer } } };
+    expect(() => defineAlgorithm({ id: 'two', nodeKinds })).toThrow(
+      'The kind server of two needs `nodes`',
+    );
   });
 });

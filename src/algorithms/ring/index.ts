@@ -36,7 +36,7 @@ const textbookTiming: TextbookTiming = {
   },
 };
 
-const definition = defineAlgorithm({
+export const algorithm = defineAlgorithm({
   id: 'ring',
   version: 2,
   description:
@@ -46,6 +46,8 @@ const definition = defineAlgorithm({
   // that would stop it is down.
   recovers: false,
   forwardsDuplicates: true,
+  // Pings and skipped nodes need the full mesh.
+  topology: { requires: 'ring', isLogical: true },
   params,
   deriveParams,
   heartbeats: ['PING', 'PONG', 'ACK'],
@@ -92,7 +94,3 @@ const definition = defineAlgorithm({
     },
   },
 });
-
-// The `topology` option of the SDK would remove all other network links. This ring is only logical:
-// pings and skipped nodes need the full mesh.
-export const algorithm: Algorithm = { ...definition, topology: { requires: 'ring' } };

@@ -15,12 +15,9 @@ interface MutantModule {
   readonly seeds?: number;
 }
 
-const files = import.meta.glob<MutantModule>(
-  '../../{algorithms,workloads}/*/{fuzz,tests}/mutants.ts',
-  {
-    eager: true,
-  },
-);
+const files = import.meta.glob<MutantModule>('../../{algorithms,workloads}/*/tests/mutants.ts', {
+  eager: true,
+});
 
 const getMutantModule = (id: string): MutantModule | undefined => findModuleByFolderId(files, id);
 

@@ -19,7 +19,7 @@ import type { WorkloadMutant } from '../../fuzz/mutation/types';
 
 const SEEDS = 30;
 const files = import.meta.glob<{ readonly mutants: readonly WorkloadMutant[] }>(
-  '../../{algorithms,workloads}/*/{fuzz,tests}/mutants.ts',
+  '../../{algorithms,workloads}/*/tests/mutants.ts',
   { eager: true },
 );
 const mutants = workloadKinds.flatMap((kind) => findModuleByFolderId(files, kind)?.mutants ?? []);
