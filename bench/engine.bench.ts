@@ -1,4 +1,4 @@
-/** The kernel's throughput relative to the yardstick, and the cost per event as the cluster grows. */
+/** The kernel's throughput relative to the reference loop, and the cost per event as the cluster grows. */
 import { algorithm as raft } from '../src/algorithms/raft/index';
 import { Kernel } from '../src/engine/kernel';
 import type { RunSpec } from '../src/engine/runSpec';
@@ -7,7 +7,7 @@ import { Trace } from '../src/engine/packedTrace';
 import { measureBestRate } from './measure';
 import type { Bench, BenchResult } from './types';
 
-/** The same settings as the yardstick: delays of 10 to 15 ms, timeouts of 100 to 200 ms, heartbeats every 50 ms. */
+/** The same settings as the reference loop: delays of 10 to 15 ms, timeouts of 100 to 200 ms, heartbeats every 50 ms. */
 function createSpec(nodes: number): RunSpec {
   const base = createTestRunSpec(raft, {
     nodes,

@@ -99,8 +99,8 @@ function measure(): BenchResult[] {
   }
   const { length } = session.trace;
   if (length < 950_000) throw new Error(`the hour has only ${length} events`);
-  if (session.reigns.length < 100)
-    throw new Error(`the hour has only ${session.reigns.length} leadership periods`);
+  if (session.leadershipPeriods.length < 100)
+    throw new Error(`the hour has only ${session.leadershipPeriods.length} leadership periods`);
   results.push(createMemoryResult('peak while simulating', peak - before));
   results.push(createTimeResult('time to simulate', seconds));
   results.push({

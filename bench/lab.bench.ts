@@ -1,6 +1,6 @@
 /**
  * The cost of many runs: 10,000 trials of five-node Raft that elect a leader, crash it and elect another. Compares
- * the lab with the yardstick on the same trials, and two workers with one.
+ * the lab with the reference loop on the same trials, and two workers with one.
  */
 import { availableParallelism } from 'node:os';
 import { algorithm as raft } from '../src/algorithms/raft/index';
@@ -12,7 +12,7 @@ import { runBatchExperiment } from '../src/lab/runBatchExperiment';
 import type { Scenario } from '../src/scenario/types';
 import { measureSeconds } from './measure';
 import type { Bench, BenchResult } from './types';
-import { runYardstickTrial } from './yardstick';
+import { runReferenceTrial } from './reference';
 
 const TRIALS = 10_000;
 const ROUNDS = 16;
@@ -27,7 +27,7 @@ const THREADED_ROUNDS = 5;
  */
 const SEGMENT_JOBS = 40;
 
-/** The same settings as the yardstick: delays of 10 to 15 ms, timeouts of 100 to 200 ms, heartbeats every 50 ms. */
+/** The same settings as the reference loop: delays of 10 to 15 ms, timeouts of 100 to 200 ms, heartbeats every 50 ms. */
 const SCENARIO: Scenario = {
   v: 2,
   algorithm: 'raft',
@@ -78,10 +78,10 @@ function timeInterleaved(
 }
 
 /** Returns the number of trials that elected a new leader. */
-function runYardstickBatch(firstSeed: number): number {
+function runReferenceBatch(firstSeed: number): number {
   let elected = 0;
   for (let seed = firstSeed; seed < firstSeed + BATCH_SIZE; seed += 1) {
-    const trial = runYardstickTrial(seed, CRASH_MS * 1000, END_MS * 1000);
+    const trial = runReferenceTrial(seed, CRASH_MS * 1000, END_MS * 1000);
     if (trial.reelectedUs !== null) elected += 1;
   }
   return elected;
@@ -126,13 +126,13 @@ async function timeBestSegments(
 export const bench: Bench = {
   name: 'lab',
   run: async () => {
-    const [yardstick = NaN, lab = NaN] = timeInterleaved([runYardstickBatch, runLabBatch]);
+    const [reference = NaN, lab = NaN] = timeInterleaved([runReferenceBatch, runLabBatch]);
     const results: BenchResult[] = [
-      { id: 'lab/yardstick/10000-trials', value: 1000 * yardstick, unit: 'ms' },
+      { id: 'lab/reference/10000-trials', value: 1000 * reference, unit: 'ms' },
       { id: 'lab/raft-5/10000-trials', value: 1000 * lab, unit: 'ms' },
       {
-        id: 'lab/raft-5/times-yardstick',
-        value: lab / yardstick,
+        id: 'lab/raft-5/times-reference',
+        value: lab / reference,
         unit: 'ratio',
         baseline: { value: 5.7, better: 'lower' },
       },

@@ -28,9 +28,9 @@ function loadPreviousResults(commit: string): ReadonlyMap<string, number> {
 async function main(filters: readonly string[], commit: string): Promise<void> {
   const benches = Object.values(modules)
     .map(({ bench }) => bench)
-    // The yardstick always runs, and runs first, because other rates are relative to it.
-    .sort((a, b) => Number(b.name === 'yardstick') - Number(a.name === 'yardstick'))
-    .filter((bench) => bench.name === 'yardstick' || isSelected(bench, filters));
+    // The reference loop always runs, and runs first, because other rates are relative to it.
+    .sort((a, b) => Number(b.name === 'reference') - Number(a.name === 'reference'))
+    .filter((bench) => bench.name === 'reference' || isSelected(bench, filters));
   const results: BenchResult[] = [];
   for (const bench of benches) {
     console.error(`Measuring ${bench.name}...`);

@@ -3,24 +3,24 @@ import { describe, expect, it } from 'vitest';
 import { createReport } from './report';
 import type { BenchResult } from './types';
 
-const yardstick: BenchResult = { id: 'yardstick', value: 10_000_000, unit: 'events/s' };
+const reference: BenchResult = { id: 'reference', value: 10_000_000, unit: 'events/s' };
 const noPreviousResults = new Map<string, number>();
 
 describe('the benchmark report', () => {
-  it('shows a rate relative to the yardstick and checks its goal', () => {
+  it('shows a rate relative to the reference loop and checks its goal', () => {
     const engine = (value: number): BenchResult => ({
       id: 'engine',
       value,
       unit: 'events/s',
       goal: { share: 0.15 },
     });
-    expect(createReport([yardstick, engine(1_500_000)], noPreviousResults).missed).toEqual([]);
-    const slow = createReport([yardstick, engine(1_400_000)], noPreviousResults);
+    expect(createReport([reference, engine(1_500_000)], noPreviousResults).missed).toEqual([]);
+    const slow = createReport([reference, engine(1_400_000)], noPreviousResults);
     expect(slow.missed).toEqual(['engine']);
-    expect(slow.text).toMatch(/engine +1\.40 M events\/s +0\.140 +vs\. yardstick >= 0\.15 +MISSED/);
+    expect(slow.text).toMatch(/engine +1\.40 M events\/s +0\.140 +vs\. reference >= 0\.15 +MISSED/);
   });
 
-  it('misses a relative goal if the yardstick was not measured', () => {
+  it('misses a relative goal if the reference loop was not measured', () => {
     const engine: BenchResult = { id: 'engine', value: 1, unit: 'events/s', goal: { share: 0.1 } };
     expect(createReport([engine], noPreviousResults).missed).toEqual(['engine']);
   });

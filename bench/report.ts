@@ -1,4 +1,4 @@
-/** Formats benchmark results as tables, and compares them with their goals, the yardstick and the previous commit. */
+/** Formats benchmark results as tables, and compares them with their goals, the reference loop and the previous commit. */
 import type { BenchResult } from './types';
 
 export interface BenchReport {
@@ -11,11 +11,11 @@ export function createReport(
   results: readonly BenchResult[],
   previous: ReadonlyMap<string, number>,
 ): BenchReport {
-  const yardstick = results.find(({ id }) => id === 'yardstick')?.value ?? null;
-  const rows = results.map((result) => formatRow(result, yardstick, previous));
+  const reference = results.find(({ id }) => id === 'reference')?.value ?? null;
+  const rows = results.map((result) => formatRow(result, reference, previous));
   const growth = formatGrowthRows(results);
   const tables = [
-    formatTable(['metric', 'value', 'vs. yardstick', 'vs. previous', 'goal', ''], rows),
+    formatTable(['metric', 'value', 'vs. reference', 'vs. previous', 'goal', ''], rows),
   ];
   if (growth.length > 0) {
     tables.push(formatTable(['scaling', 'n', 'value', 'vs. smallest n', 'goal', ''], growth));
@@ -29,11 +29,11 @@ const MAX_REGRESSION = 0.2;
 
 function formatRow(
   result: BenchResult,
-  yardstick: number | null,
+  reference: number | null,
   previous: ReadonlyMap<string, number>,
 ): string[] {
   const { id, value, unit, goal, baseline } = result;
-  const share = unit === 'events/s' && yardstick !== null ? value / yardstick : null;
+  const share = unit === 'events/s' && reference !== null ? value / reference : null;
   const earlier = previous.get(id);
   const goals: [label: string, met: boolean][] = [];
   if (goal?.atLeast !== undefined)
@@ -42,7 +42,7 @@ function formatRow(
     goals.push([`<= ${formatNumber(goal.atMost)}`, value <= goal.atMost]);
   if (goal?.share !== undefined) {
     goals.push([
-      `vs. yardstick >= ${goal.share.toFixed(2)}`,
+      `vs. reference >= ${goal.share.toFixed(2)}`,
       share !== null && share >= goal.share,
     ]);
   }

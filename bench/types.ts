@@ -1,15 +1,15 @@
 /**
  * The interface between a benchmark and the runner. Results vary between machines, so a goal is relative to the
- * yardstick, relative to a smaller cluster, or a delay that users would notice.
+ * reference loop, relative to a smaller cluster, or a delay that users would notice.
  */
 
 export interface BenchResult {
   /** Identifies the metric across commits, for example `engine/raft-5/hash`. */
   readonly id: string;
   readonly value: number;
-  /** A rate in `events/s` is also shown relative to the yardstick. */
+  /** A rate in `events/s` is also shown relative to the reference loop. */
   readonly unit: 'events/s' | 'ns/event' | 'ms' | 'fps' | 'MB' | 'ratio' | 'count';
-  /** The run fails if the result is outside these limits. `share` is the minimum fraction of the yardstick's rate. */
+  /** The run fails if the result is outside these limits. `share` is the minimum fraction of the reference loop's rate. */
   readonly goal?: {
     readonly atLeast?: number;
     readonly atMost?: number;

@@ -88,15 +88,15 @@ const TIME: Readonly<Record<string, ShortcutCheck>> = {
   storyBack: checkMovesPlayhead('ArrowLeft', -1),
   eventForward: checkStepsOneEvent('.', 1),
   eventBack: checkStepsOneEvent(',', -1),
-  beatForward: async (conclave, page) => {
+  keyEventForward: async (conclave, page) => {
     await checkMovesPlayhead('Shift+ArrowRight', 1)(conclave, page);
     await checkMovesPlayhead('PageDown', 1)(conclave, page);
   },
-  beatBack: async (conclave, page) => {
+  keyEventBack: async (conclave, page) => {
     await checkMovesPlayhead('Shift+ArrowLeft', -1)(conclave, page);
     await checkMovesPlayhead('PageUp', -1)(conclave, page);
   },
-  nextReign: async (conclave, page) => {
+  nextLeader: async (conclave, page) => {
     await press(page, 'Home');
     await expect(conclave.leaders).toHaveCount(0);
     await press(page, 'n');

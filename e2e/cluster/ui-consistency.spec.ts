@@ -185,8 +185,9 @@ const INJECTION_CASES: { readonly [what: string]: InjectionCase } = {
   'two leaders': {
     scenario: TWO_LEADERS,
     when: ({ us, world, flights }) => {
-      const [seat] = world.leaderships;
-      const isSettled = seat !== undefined && us > seat.sinceUs + 20_000 && us > 1_200_000;
+      const [leadership] = world.leaderships;
+      const isSettled =
+        leadership !== undefined && us > leadership.sinceUs + 20_000 && us > 1_200_000;
       return isSettled && getSelfDeclaredLeaders(world).length > 1 && flights().length > 1;
     },
     inject: (snapshot) => [

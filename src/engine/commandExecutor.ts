@@ -48,7 +48,7 @@ export class CommandExecutor {
       world.fact({
         fact: 'command',
         index,
-        deed: command,
+        action: command,
         targets: [],
         effect: 'missed',
         why: outcome,
@@ -60,7 +60,7 @@ export class CommandExecutor {
       world.fact({
         fact: 'command',
         index,
-        deed: command,
+        action: command,
         targets,
         effect: 'done',
         why: '',

@@ -109,8 +109,8 @@ function runHosts(commands: Parameters<typeof createCommandSpecs>[0] = []): {
 }
 
 function createCommandSpecs(commandList: readonly object[]) {
-  return commandList.map((deed, index) => ({
-    command: { atMs: 3, ...deed } as never,
+  return commandList.map((action, index) => ({
+    command: { atMs: 3, ...action } as never,
     atLoUs: 3000,
     atHiUs: 3000,
     after: 0,

@@ -285,7 +285,7 @@ export type Fact = { readonly event: number; readonly us: Micros } & (
   | {
       readonly fact: 'command';
       readonly index: number;
-      readonly deed: CommandAction;
+      readonly action: CommandAction;
       readonly targets: readonly NodeId[];
       readonly effect: 'done' | 'missed';
       /** The reason the command was skipped; empty if it took effect. */

@@ -54,7 +54,7 @@ describe('clock', () => {
       const algorithm = {
         ...toyAlgorithm,
         kinds: { node: { parts: { toy: part }, order: ['toy'] } },
-        resolveParams: () => ({ reads, waitUs: [100, 100], beatUs: 1 }),
+        resolveParams: () => ({ reads, waitUs: [100, 100], heartbeatUs: 1 }),
       };
       const driver = new TestClusterDriver(algorithm, { nodes: 1 });
       driver.do({ do: 'clock', node: 'n1', jumpMs: 60 }).request('n1', { get: 'x' });
@@ -94,7 +94,7 @@ describe('set', () => {
     expect(driver.kernel.view.node('n1').timers[0]?.dueUs).toBe(100_000);
     driver.do({ do: 'crash', node: 'n2' }).do({ do: 'restart', node: 'n2' });
     expect(driver.kernel.view.node('n2').timers[0]?.dueUs).toBe(57_000);
-    expect(driver.kernel.view.params).toMatchObject({ waitUs: [7000, 7000], beatUs: 40_000 });
+    expect(driver.kernel.view.params).toMatchObject({ waitUs: [7000, 7000], heartbeatUs: 40_000 });
   });
 
   it('changes the settings of one link only', () => {

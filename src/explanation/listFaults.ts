@@ -33,31 +33,31 @@ export function listFaults(
   );
   const firstEvent = calls[0]?.event ?? 0;
   const earlier = commands.filter(({ event }) => event < firstEvent);
-  const isRepaired = ({ event, deed, targets }: CommandFact): boolean => {
+  const isRepaired = ({ event, action, targets }: CommandFact): boolean => {
     const repairs = earlier.filter(
-      (one) => one.event > event && REPAIRS_BY_FAULT[deed.do]?.includes(one.deed.do),
+      (one) => one.event > event && REPAIRS_BY_FAULT[action.do]?.includes(one.action.do),
     );
-    const isOfNodes = deed.do === 'crash' || deed.do === 'wipe' || deed.do === 'pause';
+    const isOfNodes = action.do === 'crash' || action.do === 'wipe' || action.do === 'pause';
     return isOfNodes
       ? targets.every((id) => repairs.some((one) => one.targets.includes(id)))
       : repairs.length > 0;
   };
-  const isShownAsCall = ({ deed, targets, us }: CommandFact): boolean =>
-    deed.do === 'restart' &&
+  const isShownAsCall = ({ action, targets, us }: CommandFact): boolean =>
+    action.do === 'restart' &&
     targets.every((id) => calls.some((call) => call.isStart && call.node === id && call.us === us));
   return commands
     .filter((fact) => {
-      const isFault = Object.hasOwn(REPAIRS_BY_FAULT, fact.deed.do);
+      const isFault = Object.hasOwn(REPAIRS_BY_FAULT, fact.action.do);
       if (fact.event < firstEvent) return isFault && !isRepaired(fact);
-      return isFault || (REPAIRS.includes(fact.deed.do) && !isShownAsCall(fact));
+      return isFault || (REPAIRS.includes(fact.action.do) && !isShownAsCall(fact));
     })
     .slice(-MAX_FAULTS)
     .map((fact) => ({
       event: fact.event,
       atMs: fact.us / 1000,
       node: fact.targets.length === 1 ? (fact.targets[0] ?? null) : null,
-      kind: REPAIRS.includes(fact.deed.do) ? 'repair' : 'fault',
-      text: `${capitalize(describeCommandEffect(run, fact.deed, fact), run)}.`,
+      kind: REPAIRS.includes(fact.action.do) ? 'repair' : 'fault',
+      text: `${capitalize(describeCommandEffect(run, fact.action, fact), run)}.`,
       isDecisive: false,
       causes: [],
       message: null,

@@ -9,7 +9,7 @@ import type { Element } from 'domhandler';
 import { prepend, removeElement } from 'domutils';
 import type { Element as Styled } from 'stylis';
 import { compile as readSheet } from 'stylis';
-import manyCss from '../styles/batchRuns.css?raw';
+import batchCss from '../styles/batchRuns.css?raw';
 import messagesCss from '../styles/messages.css?raw';
 import nodesCss from '../styles/nodes.css?raw';
 import ringsCss from '../styles/nodeRings.css?raw';
@@ -57,7 +57,7 @@ const ATTRIBUTES: ReadonlySet<string> = new Set([
  * The style sheets must be listed in the order that the app loads them, because the CSS cascade
  * depends on it.
  */
-const STYLE_SHEETS = [stageCss, messagesCss, nodesCss, ringsCss, stripCss, manyCss];
+const STYLE_SHEETS = [stageCss, messagesCss, nodesCss, ringsCss, stripCss, batchCss];
 
 const isRule = ({ type }: Styled): boolean => type === 'rule';
 

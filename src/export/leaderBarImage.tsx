@@ -62,9 +62,9 @@ export function drawLeaderBar(
   name = 'strip',
 ): DrawnLeaderBar {
   const picture = buildLeaderBarLayout({
-    reigns: run.reigns,
+    leadershipPeriods: run.leadershipPeriods,
     selfBeliefs: run.selfBeliefs,
-    canBothLead: (reigns) => isSplitBrain(run, reigns),
+    canBothLead: (leadershipPeriods) => isSplitBrain(run, leadershipPeriods),
     moments: getKeyEventMarkers(run),
     spanUs,
     frontierUs: run.frontier.us,

@@ -279,7 +279,7 @@ function collectCoverage(
   for (const rule of run.rules) seen.add(`rule:${rule}`);
   for (const type of run.handled) seen.add(`handled:${type}`);
   for (const fact of run.facts) {
-    if (fact.fact === 'command' && fact.effect === 'done') seen.add(`do:${fact.deed.do}`);
+    if (fact.fact === 'command' && fact.effect === 'done') seen.add(`do:${fact.action.do}`);
   }
   for (let index = 0; index < run.trace.sends; index++) {
     seen.add(`fate:${run.trace.fateOf(index)}`);

@@ -274,7 +274,7 @@ export class BatchRunner {
       startsWithLeader,
       kernel.view.topology,
     ).upTo(facts, 0);
-    const leaderless = findLeaderlessSpans(history.reigns, endUs);
+    const leaderless = findLeaderlessSpans(history.leadershipPeriods, endUs);
     const workload = spec.algorithm.workload?.metrics(kernel.view, facts, endUs);
     const run: RunMetrics = {
       seed,

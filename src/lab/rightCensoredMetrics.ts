@@ -38,11 +38,11 @@ export interface LeadershipStateAtRunEnd {
 }
 
 export function getLeadershipStateAtRunEnd({
-  reigns,
+  leadershipPeriods,
   selfBeliefs,
 }: LeadershipHistory): LeadershipStateAtRunEnd {
   return {
-    hasLeader: reigns.some(({ toUs }) => toUs === null),
+    hasLeader: leadershipPeriods.some(({ toUs }) => toUs === null),
     hasSplitBrain: selfBeliefs.filter(({ toUs }) => toUs === null).length > 1,
   };
 }
@@ -50,7 +50,7 @@ export function getLeadershipStateAtRunEnd({
 /** Classifies how an election ended. `election` is null if the run has no such election. */
 export function findElectionOutcome(
   election: ElectionRecord | null,
-  { reigns, elections }: LeadershipHistory,
+  { leadershipPeriods, elections }: LeadershipHistory,
   { hasLeader, hasSplitBrain }: LeadershipStateAtRunEnd,
   selection: ElectionToMeasure,
 ): ElectionOutcome {
@@ -59,7 +59,7 @@ export function findElectionOutcome(
   if (election === null) {
     return selection === 'fault' || elections.length === 0 ? 'leaderSurvived' : 'noSuchElection';
   }
-  const hasSurvived = reigns.some(
+  const hasSurvived = leadershipPeriods.some(
     ({ fromUs, toUs }) => fromUs <= election.startUs && toUs === null,
   );
   return hasSurvived && !hasSplitBrain ? 'leaderSurvived' : 'unresolved';

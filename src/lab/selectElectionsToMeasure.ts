@@ -23,7 +23,7 @@ export function getDefaultElectionToMeasure({ commands = [] }: Scenario): Electi
 function findFirstFaultEvent(facts: readonly Fact[]): number | null {
   for (const fact of facts) {
     if (fact.fact !== 'command' || fact.effect !== 'done') continue;
-    if (FAULT_COMMANDS.has(fact.deed.do)) return fact.event;
+    if (FAULT_COMMANDS.has(fact.action.do)) return fact.event;
   }
   return null;
 }

@@ -50,7 +50,7 @@ describe('a task', () => {
   it('starts just after the event that meets its "from" condition', () => {
     const { session, from } = openScene(loaded);
     expect(session.playhead).toEqual(from);
-    expect(session.reigns[0]?.fromEvent).toBe(from.event - 1);
+    expect(session.leadershipPeriods[0]?.fromEvent).toBe(from.event - 1);
   });
 
   it('is solved once the goal is met, but not before or after an undo', () => {
@@ -220,7 +220,7 @@ describe('placeholders in lesson text', () => {
     const text =
       '{{oldLeader}} {{leader}} {{crashes}} {{downtimeMs}} {{lengthMs}} {{nothing}} {leader}';
     const at = (us: number): Playhead => ({ event: session.trace.countAt(us), us });
-    const [first, second] = session.reigns;
+    const [first, second] = session.leadershipPeriods;
     const down = formatRoundedDuration((second!.fromUs - first!.toUs!) / 1000);
     expect(fillPlaceholders(text, session, at(900_000), at(2_000_000))).toBe(
       `${first!.leader} ${second!.leader} 1 ${down} 1.1 s {{nothing}} {leader}`,

@@ -37,8 +37,13 @@ const sortByPriority = ({ world }: RunDataForText): readonly NodeId[] =>
 
 type PlaceholderFormatter = (run: RunDataForText, from: Playhead, to: Playhead) => string;
 
-function findLeadershipAt({ reigns }: RunDataForGoals, us: Micros): LeadershipPeriod | undefined {
-  return reigns.findLast(({ fromUs, toUs }) => fromUs <= us && (toUs === null || toUs > us));
+function findLeadershipAt(
+  { leadershipPeriods }: RunDataForGoals,
+  us: Micros,
+): LeadershipPeriod | undefined {
+  return leadershipPeriods.findLast(
+    ({ fromUs, toUs }) => fromUs <= us && (toUs === null || toUs > us),
+  );
 }
 
 const formatLeaderAt = (run: RunDataForGoals, us: Micros): string =>
@@ -62,7 +67,7 @@ const BUILT_IN_PLACEHOLDERS: Readonly<Record<string, PlaceholderFormatter>> = {
     const last = run.elections.findLast(
       ({ endUs }) => endUs !== null && endUs > from.us && endUs <= to.us,
     );
-    const spans = findLeaderlessSpans(run.reigns, to.us);
+    const spans = findLeaderlessSpans(run.leadershipPeriods, to.us);
     return formatRunDuration(
       run,
       last ? sumSpansInRange(spans, last.startUs, last.endUs ?? to.us) / 1000 : 0,

@@ -53,10 +53,10 @@ function getMessageValues(run: RunView, { message = -1 }: CommandFact): PhrasePl
 }
 
 export function describeClockCommand(
-  deed: CommandOfType<'clock'>,
+  action: CommandOfType<'clock'>,
   targets: readonly NodeId[],
 ): TranslatablePhrase {
-  const { ppm, jumpMs = 0 } = deed;
+  const { ppm, jumpMs = 0 } = action;
   const rate = ppm === undefined ? '' : ppm > 0 ? 'Fast' : ppm < 0 ? 'Slow' : 'True';
   const jump = jumpMs > 0 ? 'Ahead' : jumpMs < 0 ? 'Back' : '';
   return createPhraseForNodes(`clock${rate}${jump}`, targets, {
@@ -67,11 +67,11 @@ export function describeClockCommand(
 
 export function describeMessageFaultCommand(
   run: RunView,
-  deed: CommandOfType<'drop' | 'duplicate' | 'deliver' | 'delay'>,
+  action: CommandOfType<'drop' | 'duplicate' | 'deliver' | 'delay'>,
   command: CommandFact,
 ): TranslatablePhrase {
   const values = getMessageValues(run, command);
-  switch (deed.do) {
+  switch (action.do) {
     case 'drop':
       return createNarrationPhrase('dropMessage', values);
     case 'duplicate':
@@ -79,20 +79,20 @@ export function describeMessageFaultCommand(
     case 'deliver':
       return createNarrationPhrase('deliver', values);
     case 'delay':
-      return createNarrationPhrase('delay', { ...values, span: formatSpanMs(deed.byMs) });
+      return createNarrationPhrase('delay', { ...values, span: formatSpanMs(action.byMs) });
   }
 }
 
 export function describeReleaseHeldEventCommand(
   run: RunView,
-  deed: CommandOfType<'choose'>,
+  action: CommandOfType<'choose'>,
   command: CommandFact,
 ): TranslatablePhrase {
-  if ('message' in deed)
+  if ('message' in action)
     return createNarrationPhrase('chooseMessage', getMessageValues(run, command));
-  if ('write' in deed) return createPhraseForNodes('chooseWrite', command.targets);
-  const wait = run.algorithm.presentation.waits[deed.timer];
-  const timer = wait === undefined ? deed.timer : markAsTranslationKey(wait.word);
+  if ('write' in action) return createPhraseForNodes('chooseWrite', command.targets);
+  const wait = run.algorithm.presentation.waits[action.timer];
+  const timer = wait === undefined ? action.timer : markAsTranslationKey(wait.word);
   return createPhraseForNodes('chooseTimer', command.targets, { timer });
 }
 
@@ -161,19 +161,19 @@ function describeDiskChange(
 }
 
 export function describeSettingsChangeCommand(
-  deed: CommandOfType<'set'>,
+  action: CommandOfType<'set'>,
   targets: readonly NodeId[],
 ): TranslatablePhrase {
-  if ('params' in deed) {
-    const values = { what: formatParamAssignments(deed), nodes: formatNameList(targets) };
-    return createNarrationPhrase(deed.node === undefined ? 'setParams' : 'setNodeParams', values);
+  if ('params' in action) {
+    const values = { what: formatParamAssignments(action), nodes: formatNameList(targets) };
+    return createNarrationPhrase(action.node === undefined ? 'setParams' : 'setNodeParams', values);
   }
-  if ('network' in deed) {
-    const { key, values } = describeLinkRules(deed.network);
+  if ('network' in action) {
+    const { key, values } = describeLinkRules(action.network);
     return createNarrationPhrase(`setNetwork${key}`, values);
   }
-  if ('disk' in deed) return describeDiskChange(deed.disk, targets);
-  const { link } = deed;
+  if ('disk' in action) return describeDiskChange(action.disk, targets);
+  const { link } = action;
   const { key, values } = describeLinkRules(link);
   const from = getSingleNamedNode(link.from, targets);
   const to = getSingleNamedNode(link.to, targets);

@@ -50,7 +50,7 @@ describe('playback speeds', () => {
 
 describe('computeAutoSpeed', () => {
   const run = createRun(1).runUntil(3e6);
-  const [first, second] = run.reigns;
+  const [first, second] = run.leadershipPeriods;
 
   it('plays one routine period per second while the cluster is idle', () => {
     expect(computeAutoPlaybackSpeed(run, 9.5e5)).toEqual({ msPerSecond: 50, why: 'default' });
@@ -135,7 +135,7 @@ describe('rewindByWallSeconds', () => {
 
   it('matches the computed playback duration, apart from easing', () => {
     expect(findSimulationTimeSecondsEarlier(run, 9.9e5, 1.8)).toBeCloseTo(9.9e5 - 90_000, 6);
-    const us = (run.reigns[1]?.fromUs ?? 0) + 100_000;
+    const us = (run.leadershipPeriods[1]?.fromUs ?? 0) + 100_000;
     const from = findSimulationTimeSecondsEarlier(run, us, 2);
     const eased = computeAutoPlaybackSeconds(run, from, us);
     expect(eased).toBeGreaterThanOrEqual(2);
@@ -157,7 +157,7 @@ describe('rewindByWallSeconds', () => {
 describe('a Raft election at Auto speed', () => {
   const runs = Array.from({ length: 100 }, (_, i) => createRun(i + 1).runUntil(5e6));
   const spans = runs.flatMap((run) => {
-    const period = run.reigns.find(({ fromUs }) => fromUs > 1e6);
+    const period = run.leadershipPeriods.find(({ fromUs }) => fromUs > 1e6);
     return period === undefined ? [] : [computeAutoPlaybackSeconds(run, 1e6, period.fromUs)];
   });
 
@@ -187,14 +187,14 @@ describe('a Raft election at Auto speed', () => {
       let at = { exactUs: 1e6, msPerSecond: computeAutoPlaybackSpeed(run, 1e6).msPerSecond };
       const seen = new Map<number, number>();
       let frames = 0;
-      while (run.reigns.length < 2 && frames < 6000) {
+      while (run.leadershipPeriods.length < 2 && frames < 6000) {
         at = advanceAutoPlayback(run, at, frame, 1000);
         frames++;
         for (const { sent, message } of run.flights()) {
           if (message.type.startsWith('RequestVote')) seen.set(sent, (seen.get(sent) ?? 0) + frame);
         }
       }
-      const computed = computeAutoPlaybackSeconds(run, 1e6, run.reigns[1]?.fromUs ?? 0);
+      const computed = computeAutoPlaybackSeconds(run, 1e6, run.leadershipPeriods[1]?.fromUs ?? 0);
       expect(Math.abs(frames * frame - computed)).toBeLessThan(0.4);
       for (const [sent, seconds] of seen) {
         const { fate, endedUs } = run.trace.sent(sent);
@@ -247,7 +247,7 @@ describe('a Bully election at Auto speed', () => {
 
   it('takes a median of less than 30 s from crash to new leader', () => {
     const spans = runs.flatMap((run) => {
-      const period = run.reigns.find(({ fromUs }) => fromUs > 1e6);
+      const period = run.leadershipPeriods.find(({ fromUs }) => fromUs > 1e6);
       return period === undefined ? [] : [computeAutoPlaybackSeconds(run, 1e6, period.fromUs)];
     });
     expect(spans.length).toBe(30);

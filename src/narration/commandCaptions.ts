@@ -37,7 +37,7 @@ export function describeCommand(
   command: CommandFact,
   summary: SimultaneousFactsSummary,
 ): KeyEventDescription {
-  const { deed, targets } = command;
+  const { action, targets } = command;
   if (command.effect === 'missed')
     return createKeyEventDescription('missed', [], describeSkippedCommand(run, command));
   const refusals = summary.refusals.filter(({ index }) => index === command.index);
@@ -50,26 +50,28 @@ export function describeCommand(
       createNarrationPhrase('refused', { node: formatNameList(targets), why }),
     );
   }
-  switch (deed.do) {
+  switch (action.do) {
     case 'crash':
     case 'wipe':
-      if (deed.do === 'wipe' && deed.keep !== undefined) {
+      if (action.do === 'wipe' && action.keep !== undefined) {
         const kind = summary.crashed.length > 0 ? 'crash' : 'wipe';
         return createKeyEventDescription(
           kind,
           targets,
-          createPhraseForNodes('wipeKeep', targets, { kept: formatTruncatedCommaList(deed.keep) }),
+          createPhraseForNodes('wipeKeep', targets, {
+            kept: formatTruncatedCommaList(action.keep),
+          }),
         );
       }
-      return describeCrash(run, 'how' in deed ? deed.how : deed.do, targets, summary);
+      return describeCrash(run, 'how' in action ? action.how : action.do, targets, summary);
     case 'restart':
       return describeRestart(run, targets, summary);
     case 'pause':
-      return createKeyEventDescription('pause', targets, describePause(targets, deed));
+      return createKeyEventDescription('pause', targets, describePause(targets, action));
     case 'resume':
       return createKeyEventDescription('resume', targets, createPhraseForNodes('resume', targets));
     case 'clock':
-      return createKeyEventDescription('clock', targets, describeClockCommand(deed, targets));
+      return createKeyEventDescription('clock', targets, describeClockCommand(action, targets));
     case 'partition':
       return createKeyEventDescription('partition', targets, describePartition(targets, summary));
     case 'heal':
@@ -77,37 +79,37 @@ export function describeCommand(
     case 'cut':
     case 'join':
       return createKeyEventDescription(
-        deed.do,
+        action.do,
         targets,
-        describeLinkChange(deed, targets, summary, !run.world.topology),
+        describeLinkChange(action, targets, summary, !run.world.topology),
       );
     case 'block':
     case 'unblock':
       return createKeyEventDescription(
-        deed.do,
+        action.do,
         targets,
-        createNarrationPhrase(deed.do, { types: formatNameList(deed.types) }),
+        createNarrationPhrase(action.do, { types: formatNameList(action.types) }),
       );
     case 'timeout':
-      return describeTimeout(run, deed, targets, summary);
+      return describeTimeout(run, action, targets, summary);
     case 'request':
-      return createKeyEventDescription('request', targets, describeRequest(deed, targets));
+      return createKeyEventDescription('request', targets, describeRequest(action, targets));
     case 'act':
-      return createKeyEventDescription('act', targets, describeAction(run, deed, targets));
+      return createKeyEventDescription('act', targets, describeAction(run, action, targets));
     default:
-      return describeManualCommand(run, deed, command);
+      return describeManualCommand(run, action, command);
   }
 }
 
 /** Only a command that the user gave is called an action. */
 function describeSkippedCommand(
   run: RunView,
-  { index, deed, why }: CommandFact,
+  { index, action, why }: CommandFact,
 ): TranslatablePhrase {
   if (why === '' || run.commands[index]?.origin !== 'script')
     return createNarrationPhrase(`missed.${why}`);
   return createNarrationPhrase('missedScripted', {
-    command: deed.do,
+    command: action.do,
     why: COMMAND_SKIP_REASONS[why].brief,
   });
 }
@@ -117,39 +119,39 @@ function describeSkippedCommand(
  */
 function describeManualCommand(
   run: RunView,
-  deed: CommandAction & {
+  action: CommandAction & {
     do: 'drop' | 'duplicate' | 'delay' | 'deliver' | 'set' | HoldCommandName;
   },
   command: CommandFact,
 ): KeyEventDescription {
   const { targets } = command;
-  switch (deed.do) {
+  switch (action.do) {
     case 'drop':
     case 'duplicate':
     case 'delay':
     case 'deliver':
       return createKeyEventDescription(
-        deed.do,
+        action.do,
         targets,
-        describeMessageFaultCommand(run, deed, command),
+        describeMessageFaultCommand(run, action, command),
       );
     case 'set':
       return createKeyEventDescription(
         'set',
-        'link' in deed || 'disk' in deed ? targets : [],
-        describeSettingsChangeCommand(deed, targets),
+        'link' in action || 'disk' in action ? targets : [],
+        describeSettingsChangeCommand(action, targets),
       );
     case 'hold':
       return createKeyEventDescription(
         'hold',
-        deed.nodes === undefined ? [] : targets,
-        describeHoldEventsCommand(deed, targets),
+        action.nodes === undefined ? [] : targets,
+        describeHoldEventsCommand(action, targets),
       );
     case 'choose':
       return createKeyEventDescription(
         'choose',
         targets,
-        describeReleaseHeldEventCommand(run, deed, command),
+        describeReleaseHeldEventCommand(run, action, command),
       );
     case 'unhold':
       return createKeyEventDescription('unhold', [], createNarrationPhrase('unhold'));
@@ -199,7 +201,7 @@ function describeCrash(
   }
   if (!summary.crashed.includes(node))
     return createKeyEventDescription('wipe', targets, createNarrationPhrase('wipeDown', { node }));
-  const lost = summary.unseated.find((seat) => seat.node === node);
+  const lost = summary.unseated.find((leadership) => leadership.node === node);
   if (lost !== undefined) {
     return createKeyEventDescription(
       'crash',
@@ -262,11 +264,11 @@ function describeRestart(
 
 function describePause(
   targets: readonly NodeId[],
-  deed: CommandAction & { do: 'pause' },
+  action: CommandAction & { do: 'pause' },
 ): TranslatablePhrase {
-  if (deed.forMs === undefined) return createPhraseForNodes('pause', targets);
+  if (action.forMs === undefined) return createPhraseForNodes('pause', targets);
   const sentence = createPhraseForNodes('pauseFor', targets);
-  const us: Micros = Math.round(deed.forMs * 1000);
+  const us: Micros = Math.round(action.forMs * 1000);
   return { ...sentence, values: { ...sentence.values, span: formatSimulationTime(us) } };
 }
 
@@ -284,16 +286,16 @@ function describePartition(
 }
 
 function describeLinkChange(
-  deed: CommandAction & { do: 'cut' | 'join' },
+  action: CommandAction & { do: 'cut' | 'join' },
   targets: readonly NodeId[],
   summary: SimultaneousFactsSummary,
   isMesh: boolean,
 ): TranslatablePhrase {
-  const [a, b] = [getSingleTarget(deed.from), getSingleTarget(deed.to)];
+  const [a, b] = [getSingleTarget(action.from), getSingleTarget(action.to)];
   const direct = targets.length === 2 && a !== null && b !== null;
   const named = direct && targets.includes(a) && targets.includes(b);
-  const base = deed.oneWay === true ? `${deed.do}OneWay` : deed.do;
-  const [from, to] = [deed.from, deed.to].map((side) =>
+  const base = action.oneWay === true ? `${action.do}OneWay` : action.do;
+  const [from, to] = [action.from, action.to].map((side) =>
     targets.filter((id) => [side].flat().includes(id)),
   ) as [NodeId[], NodeId[]];
   // In a topology, the two sides may still communicate through other nodes.
@@ -304,9 +306,9 @@ function describeLinkChange(
     targets.every((id) => from.includes(id) !== to.includes(id));
   const many = areSides
     ? createNarrationPhrase('cutSides', { from: formatNameList(from), to: formatNameList(to) })
-    : createNarrationPhrase(`${deed.do}Some`, { nodes: formatNameList(targets) });
+    : createNarrationPhrase(`${action.do}Some`, { nodes: formatNameList(targets) });
   const sentence = named ? createNarrationPhrase(base, { from: a, to: b }) : many;
-  return deed.do === 'cut' ? withLostMajority(sentence, summary) : sentence;
+  return action.do === 'cut' ? withLostMajority(sentence, summary) : sentence;
 }
 
 function getSingleTarget(targets: string | readonly string[]): string | null {
@@ -316,7 +318,7 @@ function getSingleTarget(targets: string | readonly string[]): string | null {
 
 function describeTimeout(
   run: RunView,
-  deed: CommandAction & { do: 'timeout' },
+  action: CommandAction & { do: 'timeout' },
   targets: readonly NodeId[],
   summary: SimultaneousFactsSummary,
 ): KeyEventDescription {
@@ -332,14 +334,15 @@ function describeTimeout(
       createPhraseWithTerm(run, 'timeoutAttempt', opened.key, { node }),
     );
   }
-  const wait = deed.timer === undefined ? undefined : run.algorithm.presentation.waits[deed.timer];
-  if (deed.timer === undefined)
+  const wait =
+    action.timer === undefined ? undefined : run.algorithm.presentation.waits[action.timer];
+  if (action.timer === undefined)
     return createKeyEventDescription(
       'timeout',
       targets,
       createNarrationPhrase('timeout', { node }),
     );
-  const timer = wait === undefined ? deed.timer : markAsTranslationKey(wait.word);
+  const timer = wait === undefined ? action.timer : markAsTranslationKey(wait.word);
   return createKeyEventDescription(
     'timeout',
     targets,
@@ -359,13 +362,13 @@ function findNodeIds(args: unknown): string[] {
 /** Describes an action sent to a node, naming any other nodes that the action concerns. */
 function describeAction(
   run: RunView,
-  deed: CommandAction & { do: 'act' },
+  action: CommandAction & { do: 'act' },
   targets: readonly NodeId[],
 ): TranslatablePhrase {
-  const { action, args = null } = deed;
-  const isAbout = run.algorithm.presentation.aboutNodes?.[action] !== undefined;
+  const { action: name, args = null } = action;
+  const isAbout = run.algorithm.presentation.aboutNodes?.[name] !== undefined;
   const subjects = isAbout ? findNodeIds(args) : [];
-  const values = { action: getActionLabel(run, action) };
+  const values = { action: getActionLabel(run, name) };
   if (subjects.length === 0) return createPhraseForNodes('act', targets, values);
   return createNarrationPhrase('actAbout', {
     node: formatNameList(targets),
@@ -383,16 +386,16 @@ function getActionLabel(run: RunView, action: string): string {
 }
 
 function describeRequest(
-  deed: CommandAction & { do: 'request' },
+  action: CommandAction & { do: 'request' },
   targets: readonly NodeId[],
 ): TranslatablePhrase {
   const node = formatNameList(targets);
-  if ('put' in deed.op) {
+  if ('put' in action.op) {
     return createNarrationPhrase('requestPut', {
       node,
-      item: deed.op.put[0],
-      value: deed.op.put[1],
+      item: action.op.put[0],
+      value: action.op.put[1],
     });
   }
-  return createNarrationPhrase('requestGet', { node, item: deed.op.get });
+  return createNarrationPhrase('requestGet', { node, item: action.op.get });
 }

@@ -28,10 +28,10 @@ export function canNodesCommunicate({ world }: RunView, a: NodeId, b: NodeId): b
  */
 export function describeLeaderUnableToRenewLease(run: RunView): TranslatablePhrase | null {
   const { world, algorithm } = run;
-  const [seat, second] = world.leaderships;
-  if (seat === undefined || second !== undefined || algorithm.leadershipRule !== 'granted')
+  const [leadership, second] = world.leaderships;
+  if (leadership === undefined || second !== undefined || algorithm.leadershipRule !== 'granted')
     return null;
-  const { node } = seat;
+  const { node } = leadership;
   if (world.node(node).belief.leader !== node || world.node(node).paused) return null;
   const servers = getCoordinationServers(run);
   const needsQuorum = algorithm.quorum === true;
@@ -54,10 +54,10 @@ export function describeLeaderUnableToRenewLease(run: RunView): TranslatablePhra
 
 /** Describes a node that the servers list as the leader while no node believes it is the leader. */
 export function describeUnclaimedLeadership(run: RunView): TranslatablePhrase | null {
-  const { world, algorithm, reigns, playhead } = run;
+  const { world, algorithm, leadershipPeriods, playhead } = run;
   const designated = getCoordinationServers(run).length > 0 ? algorithm.authority(world) : null;
   if (designated === null || !world.node(designated.leader).up) return null;
-  const hasLed = reigns.some(
+  const hasLed = leadershipPeriods.some(
     ({ leader, attempt, fromEvent }) =>
       leader === designated.leader && attempt === designated.token && fromEvent < playhead.event,
   );

@@ -85,7 +85,9 @@ export function getCurrentCaption(
  */
 function isLeaderCreatingEvent(run: RunView, event: number): boolean {
   const { us, actor } = run.trace.event(event);
-  if (run.reigns.some(({ fromEvent, leader }) => fromEvent === event && leader === actor))
+  if (
+    run.leadershipPeriods.some(({ fromEvent, leader }) => fromEvent === event && leader === actor)
+  )
     return true;
   return run.selfBeliefs.some(({ node, fromUs }) => node === actor && fromUs === us);
 }

@@ -167,7 +167,7 @@ function findMissingServerQuorum(run: RunView): StuckClusterDiagnosis | null {
     };
   }
   if (!hasConnectedQuorum(run, live, needed))
-    return { phrase: phraseWithLeader('endServersTorn'), remedy: 'heal' };
+    return { phrase: phraseWithLeader('endServersPartitioned'), remedy: 'heal' };
   const { candidates } = world;
   const isReached = candidates.some((id) =>
     live.some((server) => canNodesCommunicate(run, id, server)),

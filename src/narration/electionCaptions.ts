@@ -131,9 +131,9 @@ function describeEstablishedLeader(
   run: RunView,
   summary: SimultaneousFactsSummary,
 ): KeyEventDescription | null {
-  const seat = summary.seated.at(-1);
-  if (seat === undefined) return null;
-  const { node, attempt } = seat;
+  const leadership = summary.seated.at(-1);
+  if (leadership === undefined) return null;
+  const { node, attempt } = leadership;
   const total = run.world.candidates.length;
   if (total === 1)
     return createKeyEventDescription(
@@ -194,12 +194,12 @@ function describeLeadershipLoss(
   run: RunView,
   summary: SimultaneousFactsSummary,
 ): KeyEventDescription | null {
-  const seat = summary.unseated.at(-1);
-  if (seat === undefined) return null;
-  const { node, attempt } = seat;
+  const leadership = summary.unseated.at(-1);
+  if (leadership === undefined) return null;
+  const { node, attempt } = leadership;
   // A lease may expire at the same time as its holder gives it up.
   const knows = summary.after.every((one) => one.node !== node);
-  const why = seat.why === 'leaseLost' && knows ? 'steppedDown' : seat.why;
+  const why = leadership.why === 'leaseLost' && knows ? 'steppedDown' : leadership.why;
   const kind = why === 'leaseLost' ? 'leaseLost' : 'unseated';
   const reason = why === 'steppedDown' ? findStepDownReason(run, summary, node) : null;
   if (reason !== null) {
@@ -210,7 +210,11 @@ function describeLeadershipLoss(
     );
   }
   if (why === 'linksLost')
-    return createKeyEventDescription(kind, [node], describeLostMajority(run, summary.until, seat));
+    return createKeyEventDescription(
+      kind,
+      [node],
+      describeLostMajority(run, summary.until, leadership),
+    );
   return createKeyEventDescription(
     kind,
     [node],

@@ -32,13 +32,13 @@ function withWinReason(run: RunView, state: TranslatablePhrase): TranslatablePhr
  */
 export function describeInitialLeader(run: RunView): TranslatablePhrase | null {
   const { event } = run.playhead;
-  const [seat] = run.world.leaderships;
-  if (seat === undefined || run.trace.timeUs(event - 1) > 0) return null;
+  const [leadership] = run.world.leaderships;
+  if (leadership === undefined || run.trace.timeUs(event - 1) > 0) return null;
   const facts = getRunHistory(run).factsIn(event - 1, event);
   if (!facts.some(({ fact }) => fact === 'seated')) return null;
   return (
-    explainWhyNodeLeads(run, 'leadsFromStart', seat.node) ??
-    createNarrationPhrase('startsLed', { node: seat.node })
+    explainWhyNodeLeads(run, 'leadsFromStart', leadership.node) ??
+    createNarrationPhrase('startsLed', { node: leadership.node })
   );
 }
 
@@ -48,16 +48,17 @@ export function describeInitialLeader(run: RunView): TranslatablePhrase | null {
  */
 function explainSoleLeader(run: RunView): TranslatablePhrase | null {
   const { world } = run;
-  const [seat, second] = world.leaderships;
-  if (seat === undefined || second !== undefined || world.candidates.length === 1) return null;
+  const [leadership, second] = world.leaderships;
+  if (leadership === undefined || second !== undefined || world.candidates.length === 1)
+    return null;
   // During a network partition it is more important to report which nodes the leader cannot reach.
   if (world.groups.length > 1) return null;
   const believers = world.candidates.filter((id) => world.node(id).belief.leader === id);
-  if (believers.join() !== seat.node) return null;
+  if (believers.join() !== leadership.node) return null;
   return explainWhyNodeLeads(
     run,
-    world.node(seat.node).paused ? 'leadsPaused' : 'leadsBy',
-    seat.node,
+    world.node(leadership.node).paused ? 'leadsPaused' : 'leadsBy',
+    leadership.node,
   );
 }
 

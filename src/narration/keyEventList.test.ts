@@ -35,9 +35,11 @@ describe('key events', () => {
   it('combines a command and its immediate effects into one key event', () => {
     const run = createRun([{ atMs: 1000, do: 'crash', node: 'leader' }]).runUntil(1e6);
     const at = getKeyEvents(run).all.filter(({ us }) => us === 1e6);
-    expect(at.map(({ kind, node }) => [kind, node])).toEqual([['crash', run.reigns[0]?.leader]]);
+    expect(at.map(({ kind, node }) => [kind, node])).toEqual([
+      ['crash', run.leadershipPeriods[0]?.leader],
+    ]);
     expect(formatKeyEvent(at[0] ?? null)).toBe(
-      `${run.reigns[0]?.leader}, the leader for term 1, crashes.`,
+      `${run.leadershipPeriods[0]?.leader}, the leader for term 1, crashes.`,
     );
     const facts = run.facts.filter(({ us }) => us === 1e6).map(({ fact }) => fact);
     expect(facts).toEqual(['crashed', 'command', 'unseated']);
@@ -65,7 +67,7 @@ describe('key events', () => {
   it('names the sides of a partition and the leader that lost its majority', () => {
     const run = createRun([{ atMs: 1000, do: 'partition', groups: [['leader', 'any'], ['rest']] }]);
     const keyEvent = getKeyEvents(run.runUntil(1e6)).all.at(-1) ?? null;
-    const leader = run.reigns[0]?.leader ?? '';
+    const leader = run.leadershipPeriods[0]?.leader ?? '';
     expect(keyEvent?.kind).toBe('partition');
     expect(formatKeyEvent(keyEvent)).toContain(`${leader} loses its majority.`);
     const [one, other] = run.world.groups.map((group) => group.join(', '));
@@ -78,9 +80,9 @@ describe('key events', () => {
     expect(kinds.slice(0, 4)).toEqual(['electionOpened', 'attempt', 'ballotDecided', 'accepted']);
     expect(kinds.slice(4)).toEqual(['crash', 'attempt', 'ballotDecided', 'accepted']);
     const last = getKeyEvents(run).all.at(-1);
-    expect(last?.us).toBe(run.reigns[1]?.fromUs);
+    expect(last?.us).toBe(run.leadershipPeriods[1]?.fromUs);
     expect(formatKeyEvent(last ?? null)).toBe(
-      `${run.reigns[1]?.leader} is the leader for term 2 now that a majority has accepted it.`,
+      `${run.leadershipPeriods[1]?.leader} is the leader for term 2 now that a majority has accepted it.`,
     );
   });
 
@@ -92,7 +94,7 @@ describe('key events', () => {
         String(seed),
         2500,
       ).runUntil(2.5e6);
-      const [old, fresh] = run.reigns;
+      const [old, fresh] = run.leadershipPeriods;
       if (old === undefined || fresh === undefined) continue;
       const two = getKeyEvents(run).all.find(({ kind }) => kind === 'twoLeaders') ?? null;
       expect(two?.nodes).toEqual([fresh.leader, old.leader]);
@@ -109,7 +111,7 @@ describe('key events', () => {
     const run = createRun([{ atMs: 1000, do: 'timeout', node: 'follower' }]).runUntil(1.1e6);
     const keyEvent = getKeyEvents(run).all.find(({ kind }) => kind === 'unseated') ?? null;
     expect(formatKeyEvent(keyEvent)).toBe(
-      `${run.reigns[0]?.leader} steps down as the leader for term 1 because it saw a higher term.`,
+      `${run.leadershipPeriods[0]?.leader} steps down as the leader for term 1 because it saw a higher term.`,
     );
   });
 
@@ -215,7 +217,7 @@ describe('navigating by key event', () => {
   });
 
   it('finds the next established leader', () => {
-    for (const period of run.reigns) {
+    for (const period of run.leadershipPeriods) {
       expect(keyEvents.nextLeaderEstablished(period.fromEvent)?.us).toBe(period.fromUs);
     }
     expect(keyEvents.nextLeaderEstablished(run.trace.length)).toBeNull();

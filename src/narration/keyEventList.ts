@@ -105,7 +105,7 @@ export class KeyEventList {
 
   /** Returns the first key event after `events` events in which a leader is established. */
   nextLeaderEstablished(events: number): KeyEvent | null {
-    const period = this.run.reigns.find((one) => one.fromEvent >= events);
+    const period = this.run.leadershipPeriods.find((one) => one.fromEvent >= events);
     return period === undefined ? null : this.next(period.fromEvent);
   }
 

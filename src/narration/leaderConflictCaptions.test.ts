@@ -34,7 +34,7 @@ const SPLIT: Command = { atMs: 1000, do: 'partition', groups: [['leader'], ['res
 
 describe('conflicting leaders in Raft', () => {
   const run = createRun(raft, [SPLIT, { atMs: 3000, do: 'heal' }], { seed: '2' }).runUntil(2.9e6);
-  const [old, fresh] = run.reigns;
+  const [old, fresh] = run.leadershipPeriods;
   const term = String(fresh?.attempt);
 
   it('names the term that the stale leader has not seen because of the partition', () => {
@@ -85,7 +85,7 @@ describe('conflicting leaders in Raft', () => {
     );
     const cut: Command = { atMs: 1000, do: 'cut', from: 'leader', to: 'rest', oneWay: true };
     const run = createRun(raft, [cut], { seed: '2' }).runUntil(1e6);
-    const oldLeader = run.reigns[0]?.leader ?? '';
+    const oldLeader = run.leadershipPeriods[0]?.leader ?? '';
     const keyEvent = getKeyEvents(run).all.at(-1);
     expect(keyEvent?.kind).toBe('cut');
     // The old leader still receives messages, so the first vote request with a newer term makes it

@@ -25,7 +25,7 @@ export type LeaderConflictOpeningClause = 'takes' | 'restarts' | 'leads' | 'beli
  * The reason why the stale leader has not stepped down. Forms the last part of the template key.
  */
 type ConflictReason =
-  | 'Torn'
+  | 'Partitioned'
   | 'OneWay'
   | 'Paused'
   | 'Stuck'
@@ -72,7 +72,7 @@ function findConflictReason(
     return isPaused ? 'Asleep' : 'Lost';
   }
   if (!history.linked(ahead.node, behind.node, events)) {
-    if (!history.linked(behind.node, ahead.node, events)) return 'Torn';
+    if (!history.linked(behind.node, ahead.node, events)) return 'Partitioned';
     if (hasEdge(run.world.topology, ahead.node, behind.node)) return 'OneWay';
   }
   if (isPaused) return 'Paused';

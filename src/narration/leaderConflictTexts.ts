@@ -16,7 +16,7 @@ const OPENINGS: { readonly [key: string]: string } = {
  * not learned: the newer term, or that there is a new leader.
  */
 const REASONS: { readonly [key: string]: string } = {
-  Torn: ' {{other}} has not {news} because of the partition.',
+  Partitioned: ' {{other}} has not {news} because of the partition.',
   OneWay: ' {{other}} has not {news} because the link from {{node}} to {{other}} is down.',
   Paused: ' {{other}} is paused and has not {news}.',
   Stuck: ' {{other}} has a stalled disk and has not {news}.',
@@ -53,7 +53,7 @@ export const leaderConflictCaptionTexts: { readonly [key: string]: string } = {
   rivalsSame: '{{node}} and {{other}} both believe they are the leader.',
   rivalsSameIn: '{{node}} and {{other}} both believe they are the leader for {{word}} {{attempt}}.',
   rivalsBrief: '{{node}} and {{other}} both believe they are the leader.',
-  rivalsSplitTorn:
+  rivalsSplitPartitioned:
     'Split brain: {{node}} and {{other}} are both leaders because a network partition separates them.',
   rivalsSplitOneWay:
     'Split brain: {{node}} and {{other}} are both leaders because the link from {{node}} to {{other}} is down.',

@@ -124,7 +124,7 @@ describe('counts down the lease or session of a crashed leader', () => {
     // The countdown decreases, and no new leader is established long before it ends.
     expect(parseRemainingMs(getCaptionAt(run, ms + left / 2), prefix)).toBeLessThan(left);
     run.seekUs(200e6);
-    const next = run.reigns.find(({ fromUs }) => fromUs > 20e6);
+    const next = run.leadershipPeriods.find(({ fromUs }) => fromUs > 20e6);
     expect((next?.fromUs ?? 0) / 1000).toBeGreaterThan(ms + left * 0.7);
   });
 });

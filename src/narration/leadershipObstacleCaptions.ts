@@ -54,7 +54,7 @@ function describePausedLeader({ world, algorithm }: RunView): TranslatablePhrase
   const node = getClaimedLeaders(world).find((id) => world.node(id).paused);
   const what = node === undefined ? null : (algorithm.presentation.onWaking?.(world, node) ?? null);
   if (node === undefined || what === null) return null;
-  const leader = world.leaderships.findLast((seat) => seat.node !== node)?.node;
+  const leader = world.leaderships.findLast((leadership) => leadership.node !== node)?.node;
   const values = { node, what: markAsTranslationKey(what) };
   return leader === undefined
     ? createNarrationPhrase('sleeps', values)

@@ -18,7 +18,7 @@ export function hasBeenLeaderInTerm(
   { node, attempt }: SelfDeclaredLeader,
   events: number,
 ): boolean {
-  return run.reigns.some(
+  return run.leadershipPeriods.some(
     (period) => period.leader === node && period.attempt === attempt && period.fromEvent < events,
   );
 }

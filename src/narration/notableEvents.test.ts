@@ -33,7 +33,7 @@ describe('isNotableMessage', () => {
           notableCounts.set(type, (notableCounts.get(type) ?? 0) + 1);
         const isVote = type.startsWith('RequestVote');
         if (isVote) expect(isNotableMessage(run, flight)).toBe(true);
-        const period = run.reigns[0];
+        const period = run.leadershipPeriods[0];
         const isLate = period !== undefined && flight.sentUs > period.fromUs + 30_000;
         if (isLate) expect(isNotableMessage(run, flight)).toBe(false);
       }
@@ -88,7 +88,7 @@ describe('hasNotableMessageInFlight', () => {
       const now = hasNotableMessageInFlight(run, us, 30_000);
       if (votes) expect(now).toBe(true);
       if (now) slow++;
-      const [period] = run.reigns;
+      const [period] = run.leadershipPeriods;
       if (us > (period?.fromUs ?? 0) + 20_000 && us < 1e6) expect(now).toBe(false);
     }
     expect(slow).toBeGreaterThan(10);

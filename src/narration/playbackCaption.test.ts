@@ -23,7 +23,7 @@ const formatStateAt = (run: RecordedRun, us: number): string =>
 
 describe('getPlaybackCaption', () => {
   const run = createRun([{ atMs: 1000, do: 'crash', node: 'leader' }]);
-  const [first, second] = run.reigns;
+  const [first, second] = run.leadershipPeriods;
   const fresh = second?.fromUs ?? 0;
 
   it('stops reporting conflicting leaders once the partition heals', () => {
@@ -60,7 +60,7 @@ describe('getPlaybackCaption', () => {
 
   it('stops reporting a leader as soon as it has stepped down', () => {
     const deposed = createRun([{ atMs: 1000, do: 'timeout', node: 'follower' }]);
-    const [old] = deposed.reigns;
+    const [old] = deposed.leadershipPeriods;
     const endUs = old?.toUs ?? 0;
     expect(getPlaybackCaption(deposed, 999_000, 1000).keyEvent).toMatchObject({ kind: 'accepted' });
     expect(getPlaybackCaption(deposed, endUs, 1000).keyEvent).toMatchObject({
@@ -127,20 +127,20 @@ describe('getPlaybackCaption', () => {
 describe('describeClusterState', () => {
   it('names the nodes that still follow a crashed leader, then the candidate', () => {
     const run = createRun([{ atMs: 1000, do: 'crash', node: 'leader' }]);
-    const crashedLeader = run.reigns[0]?.leader ?? '';
+    const crashedLeader = run.leadershipPeriods[0]?.leader ?? '';
     const others = formatNameList(run.world.candidates.filter((id) => id !== crashedLeader));
     expect(formatStateAt(run, 1e6)).toBe(
       `There is no leader because ${crashedLeader} is down, but ${others} have not noticed yet.`,
     );
-    const winner = run.reigns[1]?.leader ?? '';
-    expect(formatStateAt(run, (run.reigns[1]?.fromUs ?? 0) - 15_000)).toBe(
+    const winner = run.leadershipPeriods[1]?.leader ?? '';
+    expect(formatStateAt(run, (run.leadershipPeriods[1]?.fromUs ?? 0) - 15_000)).toBe(
       `There is no leader yet, but ${winner} is trying to get elected. The outcome has not been decided yet.`,
     );
   });
 
   it('describes a leader without a majority, then two leaders, during a partition', () => {
     const run = createRun([{ atMs: 1000, do: 'partition', groups: [['leader'], ['rest']] }], '2');
-    const [old, fresh] = run.reigns;
+    const [old, fresh] = run.leadershipPeriods;
     expect(formatStateAt(run, 1e6)).toBe(
       `${old?.leader} believes it is still the leader for term ${old?.attempt}, but it can reach only 1 of 5 nodes (a majority is 3).`,
     );
@@ -152,7 +152,7 @@ describe('describeClusterState', () => {
   it('describes a paused leader, a single node, and all nodes down', () => {
     const paused = createRun([{ atMs: 1000, do: 'pause', node: 'leader', forMs: 60 }]);
     expect(formatStateAt(paused, 1e6)).toBe(
-      `${paused.reigns[0]?.leader} is the leader for term 1, but it is paused.`,
+      `${paused.leadershipPeriods[0]?.leader} is the leader for term 1, but it is paused.`,
     );
     const all: Command = { atMs: 1000, do: 'crash', node: ['n1', 'n2', 'n3', 'n4', 'n5'] };
     expect(formatStateAt(createRun([all]), 1e6)).toBe('All nodes are down.');
@@ -170,7 +170,7 @@ describe('describeClusterState', () => {
         { atMs: 2500, do: 'heal' },
       ],
     });
-    let seats = 0;
+    let leaderships = 0;
     new RecordedRun(scenario, raft, ({ event }, run) => {
       const caption = formatPhrase(describeClusterState(run, event.us), translate);
       const { world } = run;
@@ -180,13 +180,13 @@ describe('describeClusterState', () => {
         for (const id of world.candidates.filter((one) => world.node(one).up)) {
           expect(world.node(id).belief.leader).toBe(world.leaderships[0]?.node);
         }
-        seats++;
+        leaderships++;
       }
       if (caption.startsWith('There is no leader')) expect(claimedLeaders).toEqual([]);
       if (caption.includes('believes it is still the leader.'))
         expect(claimedLeaders.length).toBe(2);
     }).runUntil(4e6);
-    expect(seats).toBeGreaterThan(100);
+    expect(leaderships).toBeGreaterThan(100);
   });
 });
 
@@ -198,7 +198,7 @@ describe('describeNode', () => {
 
   it('lists the role, term, believed leader and paused state', () => {
     const run = createRun([{ atMs: 1000, do: 'pause', node: 'follower' }], '1', 1010);
-    const leader = run.reigns[0]?.leader ?? '';
+    const leader = run.leadershipPeriods[0]?.leader ?? '';
     expect(formatNode(run, leader)).toBe('leader, term 1, believes it is the leader');
     const pausedNode = run.world.candidates.find((id) => run.world.node(id).paused) ?? '';
     expect(formatNode(run, pausedNode)).toBe(`follower, term 1, follows ${leader}, paused`);
@@ -221,7 +221,7 @@ describe('describeNode', () => {
 
   it('describes a crashed leader only as down', () => {
     const run = createRun([{ atMs: 1000, do: 'crash', node: 'leader' }], '1', 1001);
-    expect(formatNode(run, run.reigns[0]?.leader ?? '')).toBe('down');
+    expect(formatNode(run, run.leadershipPeriods[0]?.leader ?? '')).toBe('down');
   });
 });
 

@@ -45,18 +45,18 @@ export function getPlaybackCaption(
       : us - CAPTION_DISPLAY_SECONDS * pace * 1000;
   // When the time window reaches back to the start of the run, it must include the event at time 0.
   const keyEvents = getKeyEvents(run);
-  let beat = keyEvents.findMostImportant(fromUs === 0 ? -1 : fromUs, us);
-  while (beat !== null && isOutdated(run, beat, us))
-    beat = keyEvents.findMostImportant(beat.us, us);
+  let keyEvent = keyEvents.findMostImportant(fromUs === 0 ? -1 : fromUs, us);
+  while (keyEvent !== null && isOutdated(run, keyEvent, us))
+    keyEvent = keyEvents.findMostImportant(keyEvent.us, us);
   const previous = lastCaptions.get(run);
-  if (beat !== null && previous?.keyEvent === beat) return previous;
+  if (keyEvent !== null && previous?.keyEvent === keyEvent) return previous;
   const caption: PlaybackCaption =
-    beat === null
+    keyEvent === null
       ? { phrase: describeCurrentState(run, us), more: null, us: null, keyEvent: null }
-      : { ...getKeyEventCaption(run, beat), us: beat.us, keyEvent: beat };
+      : { ...getKeyEventCaption(run, keyEvent), us: keyEvent.us, keyEvent };
   if (
     previous !== undefined &&
-    beat === null &&
+    keyEvent === null &&
     previous.keyEvent === null &&
     hasSamePhrase(previous, caption)
   ) {

@@ -74,7 +74,7 @@ describe('getRunHistory', () => {
   });
 
   it('reports agreement under a stable leader but not during an election', () => {
-    const period = run.reigns[0];
+    const period = run.leadershipPeriods[0];
     expect(history.agreed.at((period?.fromUs ?? 0) + 30_000)).toBe(true);
     expect(history.agreed.at(1000)).toBe(false);
     expect(history.agreed.at(1_200_000)).toBe(false);

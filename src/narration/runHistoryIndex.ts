@@ -277,13 +277,13 @@ export class RunHistory {
       case 'resumed':
         return this.node(fact.node).paused.push(fact, false);
       case 'seated': {
-        const seat: Leadership = { node: fact.node, attempt: fact.attempt, sinceUs: fact.us };
-        this.seated = [...this.seated, seat];
+        const leadership: Leadership = { node: fact.node, attempt: fact.attempt, sinceUs: fact.us };
+        this.seated = [...this.seated, leadership];
         return this.leaderships.push(fact, this.seated);
       }
       case 'unseated':
         this.seated = this.seated.filter(
-          (seat) => seat.node !== fact.node || seat.attempt !== fact.attempt,
+          (leadership) => leadership.node !== fact.node || leadership.attempt !== fact.attempt,
         );
         return this.leaderships.push(fact, this.seated);
       case 'links':

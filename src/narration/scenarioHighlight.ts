@@ -77,10 +77,12 @@ export function enableScenarioHighlights(findHighlightEvent: (run: RunView) => n
   scenarioHighlightHooks.findReached = (run, from, to) => {
     // Getting the key events also refreshes the cached highlight.
     if (getKeyEvents(run).all.length === 0) return null;
-    const beat = caches.get(run)?.keyEvent;
+    const keyEvent = caches.get(run)?.keyEvent;
     const isReached =
-      beat?.phrase.key === HIGHLIGHT_PHRASE_KEY && beat.until > from && beat.until <= to;
-    return isReached ? beat.until : null;
+      keyEvent?.phrase.key === HIGHLIGHT_PHRASE_KEY &&
+      keyEvent.until > from &&
+      keyEvent.until <= to;
+    return isReached ? keyEvent.until : null;
   };
   scenarioHighlightHooks.mark = (run, among) => {
     const event = findHighlightEvent(run);
@@ -95,15 +97,16 @@ export function enableScenarioHighlights(findHighlightEvent: (run: RunView) => n
     const isSame = cached?.revision === revision && cached.event === event;
     if (isSame && cached.among === among) return cached.keyEvents;
     const at = among.findIndex(
-      (beat) => beat.kind !== 'broken' && beat.event <= event && event < beat.until,
+      (keyEvent) => keyEvent.kind !== 'broken' && keyEvent.event <= event && event < keyEvent.until,
     );
     const host = among[at];
-    const beat =
+    const keyEvent =
       isSame && cached.host === host ? cached.keyEvent : createHighlightKeyEvent(run, event, host);
     const next = among.findIndex((one) => one.event > event);
     const insertAt = next < 0 ? among.length : next;
-    const beats = host === undefined ? among.toSpliced(insertAt, 0, beat) : among.with(at, beat);
-    caches.set(run, { revision, event, host, keyEvent: beat, among, keyEvents: beats });
-    return beats;
+    const keyEvents =
+      host === undefined ? among.toSpliced(insertAt, 0, keyEvent) : among.with(at, keyEvent);
+    caches.set(run, { revision, event, host, keyEvent, among, keyEvents });
+    return keyEvents;
   };
 }

@@ -139,7 +139,7 @@ function describeFinalState(run: RunView): TranslatablePhrase {
   if (leaders.length > 2)
     return createNarrationPhrase('endQuietMany', { nodes: formatNameList(leaders) });
   if (other !== undefined) return createNarrationPhrase('endQuietTwo', { node, other });
-  const isEstablished = leaderships.some((seat) => seat.node === node);
+  const isEstablished = leaderships.some((leadership) => leadership.node === node);
   return isEstablished
     ? (explainWhyNodeLeads(run, 'endQuietLed', node) ??
         createNarrationPhrase('endQuietLeader', { node }))

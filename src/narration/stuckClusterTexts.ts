@@ -50,8 +50,8 @@ const deadEndTemplates = {
   endServerPaused: 'No leader can be elected while {{node}} is paused.',
   endServerPausedLed:
     'No leader can be elected while {{node}} is paused, although {{leader}} believes it is still the leader.',
-  endServersTorn: 'A network partition separates the servers, so no leader can be elected.',
-  endServersTornLed:
+  endServersPartitioned: 'A network partition separates the servers, so no leader can be elected.',
+  endServersPartitionedLed:
     'A network partition separates the servers, but {{leader}} believes it is still the leader.',
   endServersCut: 'No live client can reach a server, so no leader can be elected.',
   endServersCutLed:

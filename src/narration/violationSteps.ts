@@ -112,14 +112,14 @@ function scoreCommands(run: RunView, first: number, last: number, scores: StepSc
     .factsIn(first, last + 1)
     .toReversed()) {
     if (fact.fact !== 'command' || fact.effect !== 'done') continue;
-    const { event, deed, targets } = fact;
-    const kind = EFFECT_KINDS[deed.do];
+    const { event, action, targets } = fact;
+    const kind = EFFECT_KINDS[action.do];
     const effects = kind === undefined ? [] : listEffects(run, event, kind, targets);
     const isFault = kind === undefined || kind === 'restart';
     for (const shown of effects.length > 0 ? effects : [event]) {
       if (shown > last) continue;
       scores.raise(shown, isFault ? score : score - SCORES.fault + SCORES.forcedStep);
-      if (isFault) (REPAIRS.has(deed.do) ? scores.repairs : scores.faults).add(shown);
+      if (isFault) (REPAIRS.has(action.do) ? scores.repairs : scores.faults).add(shown);
     }
     if (isFault && targets.length === 1) scores.faultedNodes.add(targets[0] as NodeId);
     score -= SCORES.olderFaultPenalty;

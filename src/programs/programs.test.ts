@@ -33,13 +33,15 @@ describe('the examples', () => {
       nodes: [3, 17, 5],
       untilMs: 6000,
     });
-    expect(session.reigns.map(({ leader }) => session.world.node(leader).priority)).toEqual([17]);
+    expect(
+      session.leadershipPeriods.map(({ leader }) => session.world.node(leader).priority),
+    ).toEqual([17]);
     expect(listVerdicts(session)).toEqual(new Set(['holds']));
   });
 
   it('Bully hands leadership back to a restarted node', async () => {
     const session = await runProgram(PROGRAM_EXAMPLES.bully, { commands: FAILOVER, untilMs: 6000 });
-    expect(session.reigns.map(({ leader }) => leader)).toEqual(['n3', 'n2', 'n3']);
+    expect(session.leadershipPeriods.map(({ leader }) => leader)).toEqual(['n3', 'n2', 'n3']);
     expect(listVerdicts(session)).toEqual(new Set(['holds']));
   });
 
@@ -49,7 +51,7 @@ describe('the examples', () => {
       disk: { writeMs: 2 },
       untilMs: 5000,
     });
-    expect(session.reigns).toHaveLength(2);
+    expect(session.leadershipPeriods).toHaveLength(2);
     expect(listVerdicts(session)).toEqual(new Set(['holds']));
     const link = encodeShareLink({
       scenario: session.toScenario(),
@@ -263,11 +265,14 @@ describe('a program on a graph', () => {
   });
 
   it('shows `state.parent` as the spanning tree', async () => {
-    const { algorithm, world, reigns } = await runProgram(PROGRAM_EXAMPLES['echo-election'], {
-      ...line,
-      params: { initiators: [5, 2] },
-    });
-    expect(reigns.map(({ leader }) => leader)).toEqual(['5']);
+    const { algorithm, world, leadershipPeriods } = await runProgram(
+      PROGRAM_EXAMPLES['echo-election'],
+      {
+        ...line,
+        params: { initiators: [5, 2] },
+      },
+    );
+    expect(leadershipPeriods.map(({ leader }) => leader)).toEqual(['5']);
     expect(
       world.candidates.map((id) => algorithm.presentation.treeParent?.(world.part(id, 'custom'))),
     ).toEqual([null, '5', '9', '2']);

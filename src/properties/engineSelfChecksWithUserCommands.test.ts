@@ -300,8 +300,8 @@ describe('engine self-checks detect faults involving user commands', () => {
       const spec = pause(asked);
       expect(findViolation('E11', spec)).toBeNull();
       const misinformed = startWithAlteredFacts('E11', (fact) =>
-        fact.fact === 'command' && fact.deed.do === 'pause'
-          ? { ...fact, deed: { ...fact.deed, resumeFirst: reported } }
+        fact.fact === 'command' && fact.action.do === 'pause'
+          ? { ...fact, action: { ...fact.action, resumeFirst: reported } }
           : fact,
       );
       expect(run(spec, misinformed).found[0]?.why).toMatch(

@@ -223,12 +223,12 @@ export class FaultStatsTracker {
       }
       case 'command': {
         if (fact.effect === 'missed') break;
-        const { do: command } = fact.deed;
+        const { do: command } = fact.action;
         if (command === 'timeout') {
           stats.timersForced += 1;
           for (const node of fact.targets) this.forced.add(node);
         }
-        if (isCareless(fact.deed)) stats.careless += 1;
+        if (isCareless(fact.action)) stats.careless += 1;
         if (!NON_FAULT_COMMANDS.includes(command)) stats.lastFaultUs = fact.us;
         break;
       }

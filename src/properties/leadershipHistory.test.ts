@@ -19,27 +19,29 @@ describe('election records', () => {
   it('start with the run and end when a leader is established', () => {
     const driver = new TestClusterDriver(toyAlgorithm, { nodes: 5 });
     driver.hup('n2').settle();
-    const { elections, reigns } = buildHistory(driver.facts);
+    const { elections, leadershipPeriods } = buildHistory(driver.facts);
     expect(elections).toHaveLength(1);
     expect(elections[0]).toMatchObject({ startUs: 0, winner: 'n2', rounds: 1, electedUs: 0 });
     expect(elections[0]?.endUs).toBe(1000);
-    expect(reigns).toMatchObject([{ leader: 'n2', attempt: 1, fromUs: 1000, toUs: null }]);
+    expect(leadershipPeriods).toMatchObject([
+      { leader: 'n2', attempt: 1, fromUs: 1000, toUs: null },
+    ]);
   });
 
   it('are not created at the start of a run with an initial leader', () => {
     const driver = new TestClusterDriver(toyAlgorithm, { nodes: 5, leader: 'n1' });
-    const { elections, reigns } = buildHistory(driver.facts, NODES, true);
+    const { elections, leadershipPeriods } = buildHistory(driver.facts, NODES, true);
     expect(elections).toEqual([]);
-    expect(reigns).toMatchObject([{ leader: 'n1', fromUs: 0 }]);
+    expect(leadershipPeriods).toMatchObject([{ leader: 'n1', fromUs: 0 }]);
   });
 
   it('start when the leader crashes and end with its successor', () => {
     const driver = new TestClusterDriver(toyAlgorithm, { nodes: 5, leader: 'n1' });
     driver.advance(0).do({ do: 'crash', node: 'leader' }).hup('n3').settle();
-    const { elections, reigns } = buildHistory(driver.facts, NODES, true);
+    const { elections, leadershipPeriods } = buildHistory(driver.facts, NODES, true);
     expect(elections).toMatchObject([{ opener: null, winner: 'n3', rounds: 1 }]);
-    expect(reigns[0]).toMatchObject({ leader: 'n1', why: 'crashed' });
-    expect(reigns[1]).toMatchObject({ leader: 'n3', toUs: null });
+    expect(leadershipPeriods[0]).toMatchObject({ leader: 'n1', why: 'crashed' });
+    expect(leadershipPeriods[1]).toMatchObject({ leader: 'n3', toUs: null });
   });
 
   it('start for the side of a partition that lost its leader, and end only on that side', () => {
@@ -74,7 +76,7 @@ describe('election records', () => {
       { ...at(8), fact: 'belief', node: 'n3', leader: 'n3', attempt: 3 },
       { ...at(9), fact: 'seated', node: 'n3', attempt: 3 },
     ];
-    const { elections, reigns } = buildHistory(facts);
+    const { elections, leadershipPeriods } = buildHistory(facts);
     expect(elections).toHaveLength(2);
     expect(elections[1]).toMatchObject({
       startUs: 60,
@@ -84,10 +86,9 @@ describe('election records', () => {
       endUs: 90,
       rounds: 1,
     });
-    expect(reigns.filter((period) => period.toUs === null).map((period) => period.leader)).toEqual([
-      'n5',
-      'n3',
-    ]);
+    expect(
+      leadershipPeriods.filter((period) => period.toUs === null).map((period) => period.leader),
+    ).toEqual(['n5', 'n3']);
   });
 
   it('count the attempt with which a node abandons its leader', () => {
@@ -159,9 +160,9 @@ describe('leader loss', () => {
     script.at(20).believe('n1', 'n1', 2).establish('n1', 2);
     script.at(30).cut();
     script.at(40).believe('n1', null, null).depose('n1', 2, 'steppedDown');
-    const { elections, reigns } = script.records();
+    const { elections, leadershipPeriods } = script.records();
     expect(elections).toMatchObject([{ opener: 'n1', winner: 'n1', startUs: 10, endUs: 20 }]);
-    expect(reigns.map(({ leader, fromUs, toUs }) => [leader, fromUs, toUs])).toEqual([
+    expect(leadershipPeriods.map(({ leader, fromUs, toUs }) => [leader, fromUs, toUs])).toEqual([
       ['n5', 0, null],
       ['n1', 20, 40],
     ]);
@@ -180,9 +181,9 @@ describe('leader loss', () => {
   it('does not occur when the same leader moves to a new attempt in one step', () => {
     const script = FactScript.withLeader().at(10).believe('n5', 'n5', 2);
     script.depose('n5', 1, 'steppedDown').establish('n5', 2);
-    const { elections, reigns } = script.records();
+    const { elections, leadershipPeriods } = script.records();
     expect(elections).toEqual([]);
-    expect(reigns.map(({ attempt, toUs }) => [attempt, toUs])).toEqual([
+    expect(leadershipPeriods.map(({ attempt, toUs }) => [attempt, toUs])).toEqual([
       [1, 10],
       [2, null],
     ]);
@@ -215,10 +216,12 @@ describe('forks', () => {
       if (next !== undefined && next.event === driver.facts[n - 1]?.event) continue;
       grown.upTo(driver.facts.slice(0, n), 1);
     }
-    expect(grown.reigns).toEqual(complete.reigns);
+    expect(grown.leadershipPeriods).toEqual(complete.leadershipPeriods);
     expect(grown.elections).toEqual(complete.elections);
     grown.upTo(driver.facts.slice(0, 12), 2);
-    expect(grown.reigns).toEqual(buildHistory(driver.facts.slice(0, 12)).reigns);
+    expect(grown.leadershipPeriods).toEqual(
+      buildHistory(driver.facts.slice(0, 12)).leadershipPeriods,
+    );
   });
 
   it('records which nodes believed they were the leader, and until when', () => {

@@ -65,7 +65,7 @@ interface LeaderLoss {
 }
 
 export class LeadershipHistory {
-  readonly reigns: LeadershipPeriodRecord[] = [];
+  readonly leadershipPeriods: LeadershipPeriodRecord[] = [];
   readonly elections: ElectionRecord[] = [];
   readonly selfBeliefs: SelfDeclaredLeaderPeriod[] = [];
   private factsProcessed = 0;
@@ -80,19 +80,19 @@ export class LeadershipHistory {
   private startup: { readonly starting: Set<NodeId>; isDisturbed: boolean } | null = null;
 
   /**
-   * `startsSeated` is true if the scenario names an initial leader, so the run does not begin with
+   * `hasInitialLeader` is true if the scenario names an initial leader, so the run does not begin with
    * an election.
    */
   constructor(
     private readonly candidates: readonly NodeId[],
-    private readonly startsSeated = false,
+    private readonly hasInitialLeader = false,
     private readonly topology?: Topology | null,
   ) {
     this.reset();
   }
 
   private reset(): void {
-    this.reigns.length = 0;
+    this.leadershipPeriods.length = 0;
     this.elections.length = 0;
     this.selfBeliefs.length = 0;
     this.factsProcessed = 0;
@@ -102,10 +102,10 @@ export class LeadershipHistory {
     this.rounds.clear();
     this.losses = [];
     for (const id of this.candidates) this.known.set(id, { up: true, leader: null });
-    this.startup = this.startsSeated
+    this.startup = this.hasInitialLeader
       ? { starting: new Set(this.candidates), isDisturbed: false }
       : null;
-    if (!this.startsSeated) this.open(0, 0, null);
+    if (!this.hasInitialLeader) this.open(0, 0, null);
   }
 
   /**
@@ -233,7 +233,7 @@ export class LeadershipHistory {
       toUs: null,
       why: null,
     };
-    this.reigns.push(period);
+    this.leadershipPeriods.push(period);
     this.openPeriods.set(leader, period);
     const election = this.getOpenElection();
     if (election === null) return;

@@ -114,10 +114,10 @@ describe('timeouts that a textbook scenario gives', () => {
 
   it('elect one leader with a shared range, and the run ends by itself', async () => {
     const run = await play({ algorithm: 'raft', nodes: 3, params: { electionTimeoutMs: [6, 11] } });
-    expect(run.reigns).toHaveLength(1);
+    expect(run.leadershipPeriods).toHaveLength(1);
     expect(computeExerciseAnswer(run)).toMatchObject({
       isFinal: true,
-      winner: run.reigns[0]?.leader,
+      winner: run.leadershipPeriods[0]?.leader,
     });
   });
 
@@ -152,7 +152,7 @@ describe('timeouts that a textbook scenario gives', () => {
   it('keep deposing leaders whose heartbeats are too slow', async () => {
     const run = await play({ ...raft, params: { heartbeatMs: 20 } });
     expect(run.ended?.reason).toBe('until');
-    expect(run.reigns.length).toBeGreaterThan(10);
+    expect(run.leadershipPeriods.length).toBeGreaterThan(10);
   });
 
   it.each([{}, { checkQuorum: true, preVote: true }, { leaderLease: true }])(
@@ -167,7 +167,7 @@ describe('timeouts that a textbook scenario gives', () => {
       run.act({ do: 'restart', node: 'n3' });
       run.act({ do: 'crash', node: 'leader' });
       run.seekUs(400_000);
-      expect(run.reigns).toHaveLength(2);
+      expect(run.leadershipPeriods).toHaveLength(2);
       expect(run.findings().filter(({ verdict }) => verdict === 'bug')).toEqual([]);
       expect((await play(run.toScenario())).hashAt()).toBe(run.hashAt());
     },

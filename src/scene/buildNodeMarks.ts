@@ -130,7 +130,7 @@ export function createNodeDrawingContext(
     world,
     us: run.playhead.us,
     face: presentation,
-    seated: new Set(world.leaderships.map((seat) => seat.node)),
+    seated: new Set(world.leaderships.map((leadership) => leadership.node)),
     common: getMajorityBeliefs(world),
     detectionUs: Math.max(...periods.map(({ detectionUs }) => detectionUs)),
     longestUs,

@@ -112,7 +112,7 @@ class RouteSolver {
     private readonly detail: MessagePillDetailLevel,
     private readonly routes: MessageRouteFinder,
     private readonly naming: MessageLabelOptions,
-    private readonly standing: readonly RoutedMessage[],
+    private readonly waiting: readonly RoutedMessage[],
   ) {}
 
   /** Routes all messages that one event sent. Returns false if any did not fit. */
@@ -143,7 +143,7 @@ class RouteSolver {
 
   private flyingAt(us: Micros): readonly RoutedMessage[] {
     const flying = [...this.runs.values()].filter((other) => other.member.dueUs >= us);
-    return [...flying, ...this.standing];
+    return [...flying, ...this.waiting];
   }
 
   private getRoutes(member: MessageToLayOut, detail = this.detail): readonly MessageRoute[] {

@@ -37,7 +37,9 @@ describe('a run on a topology', () => {
 
   it('establishes the leader only when the farthest node follows it', () => {
     const session = runLine([], { timing: 'textbook', params: { initiators: ['n5'] } });
-    expect(session.reigns.map(({ leader, fromUs }) => [leader, fromUs])).toEqual([['n5', 4000]]);
+    expect(session.leadershipPeriods.map(({ leader, fromUs }) => [leader, fromUs])).toEqual([
+      ['n5', 4000],
+    ]);
   });
 
   it('does not connect nodes through a crashed node', () => {

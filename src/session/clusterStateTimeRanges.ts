@@ -13,7 +13,7 @@ import type { RunView } from './types';
 /** The run data needed to find when the cluster was in a state such as split brain. */
 export type RunDataForStateRanges = Pick<
   RunView,
-  'algorithm' | 'facts' | 'reigns' | 'selfBeliefs' | 'world'
+  'algorithm' | 'facts' | 'leadershipPeriods' | 'selfBeliefs' | 'world'
 >;
 
 interface NodeTimeRange {
@@ -167,8 +167,8 @@ export const CLUSTER_STATE_CONDITIONS: Readonly<Record<StateCondition['when'], L
   led: {
     any: 'there is a leader',
     does: 'is the leader',
-    spans: ({ reigns }, named, endUs) => {
-      const leaders = reigns
+    spans: ({ leadershipPeriods }, named, endUs) => {
+      const leaders = leadershipPeriods
         .filter(({ leader }) => named === null || named.includes(leader))
         .map(({ leader, fromUs, toUs }) => ({ node: leader, fromUs, toUs: toUs ?? endUs }));
       return findConcurrentRanges(leaders, 1, null);
@@ -176,7 +176,7 @@ export const CLUSTER_STATE_CONDITIONS: Readonly<Record<StateCondition['when'], L
   },
   leaderless: {
     any: 'there is no leader',
-    spans: ({ reigns }, _named, endUs) => findLeaderlessSpans(reigns, endUs),
+    spans: ({ leadershipPeriods }, _named, endUs) => findLeaderlessSpans(leadershipPeriods, endUs),
   },
   majorityLost: {
     any: 'no majority of nodes is running and connected',

@@ -177,8 +177,8 @@ class SessionImpl implements Session {
   get ended(): RunEndInfo | null {
     return this.recorder.ended;
   }
-  get reigns(): readonly LeadershipPeriod[] {
-    return this.history.upTo(this.recorder.facts, this.revision).reigns;
+  get leadershipPeriods(): readonly LeadershipPeriod[] {
+    return this.history.upTo(this.recorder.facts, this.revision).leadershipPeriods;
   }
   get elections(): readonly Election[] {
     return this.history.upTo(this.recorder.facts, this.revision).elections;

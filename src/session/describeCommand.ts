@@ -64,26 +64,26 @@ function formatLinks({ from, to, oneWay }: CommandOf<'cut' | 'join'>): string {
   return `${formatTargets(from)} to ${formatTargets(to)}${oneWay === true ? ' (one way)' : ''}`;
 }
 
-function describeSet(deed: CommandOf<'set'>): string {
-  if ('network' in deed)
-    return `settings changed on all links: ${formatLinkSettings(deed.network)}`;
-  if ('link' in deed) {
-    const { link } = deed;
+function describeSet(action: CommandOf<'set'>): string {
+  if ('network' in action)
+    return `settings changed on all links: ${formatLinkSettings(action.network)}`;
+  if ('link' in action) {
+    const { link } = action;
     const direction = link.oneWay === true ? ' (one way)' : '';
     const ends = `${formatTargets(link.from)} to ${formatTargets(link.to)}${direction}`;
     return `settings changed on links from ${ends}: ${formatLinkSettings(link)}`;
   }
-  if ('disk' in deed) {
-    const { node, writeMs, stuck } = deed.disk;
+  if ('disk' in action) {
+    const { node, writeMs, stuck } = action.disk;
     const parts: string[] = [];
     if (stuck !== undefined) parts.push(stuck ? 'stalled' : 'no longer stalled');
     if (writeMs !== undefined) parts.push(`writes take ${formatRange(writeMs)} ms`);
     return `disk of ${formatTargets(node)}: ${parts.join(', ')}`;
   }
-  const values = Object.entries(deed.params).map(
+  const values = Object.entries(action.params).map(
     ([name, value]) => `${name} ${Array.isArray(value) ? value.join(' to ') : String(value)}`,
   );
-  const scope = deed.node === undefined ? '' : ` on ${formatTargets(deed.node)}`;
+  const scope = action.node === undefined ? '' : ` on ${formatTargets(action.node)}`;
   return `parameters changed${scope}: ${values.join(', ')}`;
 }
 
@@ -94,10 +94,10 @@ function describeBlock({ do: word, types, from, to }: CommandOf<'block' | 'unblo
   return `${types.join(', ')}${sender}${receiver} ${describeEffect}`;
 }
 
-function describeRelease(deed: CommandOf<'choose'>, nodes: string, message: string): string {
-  if ('message' in deed) return `${message} released`;
-  if ('write' in deed) return `disk write on ${nodes} released`;
-  return `${deed.timer} timer on ${nodes} released`;
+function describeRelease(action: CommandOf<'choose'>, nodes: string, message: string): string {
+  if ('message' in action) return `${message} released`;
+  if ('write' in action) return `disk write on ${nodes} released`;
+  return `${action.timer} timer on ${nodes} released`;
 }
 
 /** Formats the groups into which the command at this event partitioned the network. */
@@ -120,43 +120,43 @@ function formatActionArgs(args: Json = null): string {
 
 export function describeCommandEffect(
   session: RunRecords,
-  deed: CommandAction,
+  action: CommandAction,
   { event, targets, message: sent }: Pick<CommandOutcome, 'event' | 'targets' | 'message'>,
 ): string {
   const nodes = formatTargets(targets);
-  const message = 'message' in deed ? formatMessage(session, deed.message, sent) : '';
-  switch (deed.do) {
+  const message = 'message' in action ? formatMessage(session, action.message, sent) : '';
+  switch (action.do) {
     case 'crash':
-      return deed.how === 'power' ? `${nodes} lost power` : `${nodes} crashed`;
+      return action.how === 'power' ? `${nodes} lost power` : `${nodes} crashed`;
     case 'restart':
       return `${nodes} restarted`;
     case 'wipe':
-      return `${nodes} down with disk wiped${deed.keep === undefined ? '' : ` (except ${formatList(deed.keep)})`}`;
+      return `${nodes} down with disk wiped${action.keep === undefined ? '' : ` (except ${formatList(action.keep)})`}`;
     case 'pause':
-      return describePause(deed, nodes);
+      return describePause(action, nodes);
     case 'resume':
       return `${nodes} resumed`;
     case 'clock':
-      return describeClock(deed, nodes);
+      return describeClock(action, nodes);
     case 'partition':
       return `network partitioned: ${formatPartition(session, event)}`;
     case 'heal':
       return 'network healed';
     case 'cut':
-      return `links cut: ${formatLinks(deed)}`;
+      return `links cut: ${formatLinks(action)}`;
     case 'join':
-      return `links restored: ${formatLinks(deed)}`;
+      return `links restored: ${formatLinks(action)}`;
     case 'block':
     case 'unblock':
-      return describeBlock(deed);
+      return describeBlock(action);
     case 'timeout':
-      return deed.timer === undefined
+      return action.timer === undefined
         ? `${nodes} timed out`
-        : `${deed.timer} timer on ${nodes} expired early`;
+        : `${action.timer} timer on ${nodes} expired early`;
     case 'request':
-      return `${nodes} asked to ${'put' in deed.op ? `put ${deed.op.put.join(' = ')}` : `get ${deed.op.get}`}`;
+      return `${nodes} asked to ${'put' in action.op ? `put ${action.op.put.join(' = ')}` : `get ${action.op.get}`}`;
     case 'act':
-      return `action requested on ${nodes}: ${deed.action}${formatActionArgs(deed.args)}`;
+      return `action requested on ${nodes}: ${action.action}${formatActionArgs(action.args)}`;
     case 'drop':
       return `${message} dropped`;
     case 'duplicate':
@@ -164,15 +164,15 @@ export function describeCommandEffect(
     case 'deliver':
       return `${message} delivered immediately`;
     case 'delay':
-      return `${message} delayed by ${formatMs(deed.byMs)}`;
+      return `${message} delayed by ${formatMs(action.byMs)}`;
     case 'set':
-      return describeSet(deed);
+      return describeSet(action);
     case 'hold': {
-      const kinds = (deed.kinds ?? ['messages', 'timers', 'writes']).join(', ');
-      return `${kinds} put on hold ${deed.nodes === undefined ? 'on all nodes' : `on ${nodes}`}`;
+      const kinds = (action.kinds ?? ['messages', 'timers', 'writes']).join(', ');
+      return `${kinds} put on hold ${action.nodes === undefined ? 'on all nodes' : `on ${nodes}`}`;
     }
     case 'choose':
-      return describeRelease(deed, nodes, message);
+      return describeRelease(action, nodes, message);
     case 'unhold':
       return 'all held events released';
   }

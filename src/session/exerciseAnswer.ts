@@ -170,7 +170,7 @@ function explainNoWinner(
   if (claimants.length > 1) return `${subject(...claimants)} each claim to be the leader.`;
   if (claimants.length === 1)
     return `${subject(...claimants)} considers itself the leader, but too few nodes follow it.`;
-  const deposed = run.reigns.at(-1);
+  const deposed = run.leadershipPeriods.at(-1);
   if (deposed !== undefined && (deposed.toEvent ?? 0) > Math.max(last.sentBy, last.endedBy))
     return `${subject(deposed.leader)} is no longer the leader, and no node has started a new election.`;
   if (needsMajority !== undefined) {

@@ -16,10 +16,10 @@ export interface ElectionTimes {
 
 /** Returns the newest leadership period that is in force after the first `events` events. */
 export function findLeadership(
-  { reigns }: Pick<RunView, 'reigns'>,
+  { leadershipPeriods }: Pick<RunView, 'leadershipPeriods'>,
   events: number,
 ): LeadershipPeriod | undefined {
-  return reigns.findLast(
+  return leadershipPeriods.findLast(
     ({ fromEvent, toEvent }) => fromEvent < events && (toEvent === null || toEvent >= events),
   );
 }
@@ -97,7 +97,7 @@ export function groupByElection(
     // A command comes before the other events of its time, but a node's own timeout does not foresee them.
     const { event, byHand } = run.step(sentBy);
     const isRetry = event.kind === 'timer' && !byHand;
-    const wasWon = run.reigns.some(
+    const wasWon = run.leadershipPeriods.some(
       ({ fromUs, fromEvent }) =>
         fromUs > first.sentUs && (isRetry ? fromEvent <= sentBy : fromUs <= sentUs),
     );
@@ -118,11 +118,11 @@ export function groupByElection(
  * node may crash before `next`, the first message of the next election, is sent.
  */
 export function findEndOfElection(
-  { reigns }: RunView,
+  { leadershipPeriods }: RunView,
   startEvent: number,
   next: SentMessageRecord,
 ): number {
-  const won = reigns.findLast(
+  const won = leadershipPeriods.findLast(
     ({ fromEvent, fromUs }) =>
       fromEvent >= startEvent && fromEvent !== next.sentBy && fromUs <= next.sentUs,
   );

@@ -37,7 +37,7 @@ describe('raft', () => {
     findFirstMatchingEvent(run, [one], from, run.trace.length)?.event ?? -1;
 
   it('matches each time a leader is established or loses leadership', () => {
-    const [first, second] = run.reigns;
+    const [first, second] = run.leadershipPeriods;
     expect(findMatch({ when: 'seated' })).toBe(first?.fromEvent);
     expect(findMatch({ when: 'seated' }, first!.fromEvent + 1)).toBe(second?.fromEvent);
     expect(findMatch({ when: 'seated', node: second!.leader })).toBe(second?.fromEvent);
@@ -66,12 +66,14 @@ describe('raft', () => {
 
   it('matches a crash, a candidacy, or any event on a node', () => {
     const crash = run.facts.find(({ fact }) => fact === 'crashed')!;
-    const { leader } = run.reigns[0]!;
+    const { leader } = run.leadershipPeriods[0]!;
     expect(findMatch({ when: 'crashes' })).toBe(crash.event);
     expect(findMatch({ when: 'crashes', node: leader })).toBe(crash.event);
     const other = run.world.ids.find((id) => id !== leader)!;
     expect(findMatch({ when: 'crashes', node: other })).toBe(-1);
-    expect(findMatch({ when: 'stands', node: leader })).toBeLessThan(run.reigns[0]!.fromEvent);
+    expect(findMatch({ when: 'stands', node: leader })).toBeLessThan(
+      run.leadershipPeriods[0]!.fromEvent,
+    );
     // A command that targets a node counts as an event at that node. The node has no other events
     // between its crash and its restart.
     expect(findMatch({ when: 'acts', node: leader }, crash.event)).toBe(crash.event);
@@ -94,7 +96,7 @@ describe('raft', () => {
   });
 
   it('matches a lost message and an applied rule', () => {
-    const { leader } = run.reigns[0]!;
+    const { leader } = run.leadershipPeriods[0]!;
     const crash = findMatch({ when: 'crashes' });
     const lost = findMatch({ when: 'lost', node: leader }, crash);
     expect(run.trace.kind(lost)).toBe('drop');
@@ -112,13 +114,13 @@ describe('raft', () => {
         ),
       ),
     );
-    expect(findMatch({ when: 'applies', rule: 'L1', node: run.reigns[1]!.leader })).toBeGreaterThan(
-      crash,
-    );
+    expect(
+      findMatch({ when: 'applies', rule: 'L1', node: run.leadershipPeriods[1]!.leader }),
+    ).toBeGreaterThan(crash);
   });
 
   it('ignores events before afterMs and counts from that time', () => {
-    const [first, second] = run.reigns;
+    const [first, second] = run.leadershipPeriods;
     expect(findMatch({ when: 'seated', afterMs: 1200 })).toBe(second?.fromEvent);
     expect(findMatch({ when: 'seated', afterMs: 1200, nth: 1 })).toBe(second?.fromEvent);
     const firstMs = first!.fromUs / 1000;
@@ -140,7 +142,7 @@ describe('raft', () => {
   });
 
   it('matches any of several nodes', () => {
-    const [first, second] = run.reigns;
+    const [first, second] = run.leadershipPeriods;
     const others = run.world.ids.filter((id) => id !== first!.leader);
     expect(findMatch({ when: 'seated', node: others })).toBe(second?.fromEvent);
     expect(findMatch({ when: 'seated', node: run.world.ids })).toBe(first?.fromEvent);
@@ -150,7 +152,7 @@ describe('raft', () => {
   });
 
   it('counts nth from the given event, regardless of the search range', () => {
-    const [first, second] = run.reigns;
+    const [first, second] = run.leadershipPeriods;
     const { length } = run.trace;
     const twice: EventCondition = { when: 'seated', nth: 2 };
     expect(findMatch(twice)).toBe(second?.fromEvent);

@@ -68,7 +68,7 @@ describe('a lasting state', () => {
   });
 
   it('detects having a leader, having no leader and losing the majority', () => {
-    const [first] = bully.reigns;
+    const [first] = bully.leadershipPeriods;
     expect(evaluateInBully({ when: 'led', forMs: 100 }).at?.us).toBe(first!.fromUs + 100_000);
     expect(evaluateInBully({ when: 'led', node: 'n1', forMs: 1 }).met).toBe(false);
     expect(evaluateInBully({ when: 'leaderless', forMs: 1 }).at?.us).toBe(1000);

@@ -80,7 +80,7 @@ describe('initial.down', () => {
       untilMs: 500,
     });
     expect(session.elections).toEqual([]);
-    expect(session.reigns).toMatchObject([{ leader: 'n3', fromUs: 0 }]);
+    expect(session.leadershipPeriods).toMatchObject([{ leader: 'n3', fromUs: 0 }]);
   });
 
   it('restarts each node with its initial disk, through the role "crashed"', async () => {
@@ -118,7 +118,7 @@ describe('initial.terms and initial.votedFor', () => {
     const logs = { n1: [1, 1], n2: [1, 1, 1], n3: [1] };
     const findWinner = async (initial: object) =>
       (await runScenarioDocument({ algorithm: 'zookeeper-fle', nodes: 3, initial, untilMs: 1000 }))
-        .reigns[0];
+        .leadershipPeriods[0];
     expect(await findWinner({ logs })).toMatchObject({ leader: 'n2', attempt: 2 });
     expect(await findWinner({ logs, terms: { n1: 2 } })).toMatchObject({
       leader: 'n1',

@@ -18,7 +18,7 @@ const runAndSummarize = (scenario: Scenario, algorithm: Algorithm): Summary =>
   buildRunSummary(runToEnd(scenario, algorithm, () => []));
 
 describe('leaderless time ranges', () => {
-  const reigns = [
+  const periods = [
     { fromUs: 10, toUs: 40 },
     { fromUs: 20, toUs: 30 },
     { fromUs: 40, toUs: 50 },
@@ -26,7 +26,7 @@ describe('leaderless time ranges', () => {
   ];
 
   it('cover all time outside leadership periods, up to the end', () => {
-    expect(findLeaderlessSpans(reigns, 100)).toEqual([
+    expect(findLeaderlessSpans(periods, 100)).toEqual([
       { fromUs: 0, toUs: 10 },
       { fromUs: 50, toUs: 70 },
       { fromUs: 80, toUs: 100 },
@@ -36,7 +36,7 @@ describe('leaderless time ranges', () => {
   });
 
   it('sum to the same total as a microsecond-by-microsecond count', () => {
-    const spans = findLeaderlessSpans(reigns, 100);
+    const spans = findLeaderlessSpans(periods, 100);
     const isIn = (us: number): boolean => spans.some((one) => one.fromUs <= us && us < one.toUs);
     for (let from = 0; from <= 100; from += 5) {
       for (let to = from; to <= 100; to += 5) {

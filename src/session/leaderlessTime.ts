@@ -16,13 +16,13 @@ export interface TimeSpan {
  * be sorted by start time.
  */
 export function findLeaderlessSpans(
-  reigns: readonly Pick<LeadershipPeriod, 'fromUs' | 'toUs'>[],
+  leadershipPeriods: readonly Pick<LeadershipPeriod, 'fromUs' | 'toUs'>[],
   endUs: Micros,
 ): readonly TimeSpan[] {
   const spans: TimeSpan[] = [];
   /** All time before this either had a leader or is already in `spans`. */
   let coveredUs = 0;
-  for (const { fromUs, toUs } of reigns) {
+  for (const { fromUs, toUs } of leadershipPeriods) {
     if (fromUs > coveredUs) spans.push({ fromUs: coveredUs, toUs: fromUs });
     coveredUs = Math.max(coveredUs, toUs ?? endUs);
   }

@@ -133,7 +133,7 @@ describe("Raft's vote prediction", () => {
     const voters = SERVERS.filter(
       (node) => (session.world.node(node).durable as { votedFor: string }).votedFor === candidate,
     );
-    const hasWon = session.reigns.some(({ leader }) => leader === candidate);
+    const hasWon = session.leadershipPeriods.some(({ leader }) => leader === candidate);
     session.seekUs(49_000);
     const prediction = await predict(session, candidate);
     expect([listSupporters(prediction), prediction.canWin]).toEqual([voters, hasWon]);
@@ -219,7 +219,7 @@ describe("Raft's vote prediction", () => {
         commands: [{ atMs: 50, do: 'timeout', node: 'n2' }],
         untilMs: 120,
       });
-      expect(session.reigns.map(({ leader }) => leader)).toEqual(['n1']);
+      expect(session.leadershipPeriods.map(({ leader }) => leader)).toEqual(['n1']);
       session.seekUs(49_000);
       const prediction = await predict(session, 'n2');
       expect([prediction.canWin, getReason(prediction, 'n3')]).toEqual([false, 'hasLeader']);
@@ -239,7 +239,7 @@ describe("ZooKeeper's vote prediction", () => {
       initial: { logs },
       untilMs: 1000,
     });
-    expect(session.reigns[0]?.leader).toBe(winner);
+    expect(session.leadershipPeriods[0]?.leader).toBe(winner);
     session.seekUs(1000);
     const servers = Object.keys(logs);
     const predictions = await Promise.all(servers.map((node) => predict(session, node)));

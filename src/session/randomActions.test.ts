@@ -109,7 +109,7 @@ function compareRecords(session: Session): void {
   );
   fresh.seekUs(session.frontier.us);
   expect(fresh.frontier.event).toBe(event);
-  expect(session.reigns).toEqual(fresh.reigns);
+  expect(session.leadershipPeriods).toEqual(fresh.leadershipPeriods);
   expect(session.elections).toEqual(fresh.elections);
   expect(session.selfBeliefs).toEqual(fresh.selfBeliefs);
   expect(session.commands).toEqual(fresh.commands);

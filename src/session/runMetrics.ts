@@ -12,7 +12,7 @@ export type RunDataForMetrics = Pick<
   RunView,
   | 'algorithm'
   | 'facts'
-  | 'reigns'
+  | 'leadershipPeriods'
   | 'elections'
   | 'selfBeliefs'
   | 'trace'
@@ -77,8 +77,8 @@ export const RUN_METRICS = {
   leaderlessMs: {
     words: 'time without a leader',
     amount: 'without a leader',
-    at: ({ reigns }, { us }) =>
-      sumSpansInRange(findLeaderlessSpans(clipRecordsTo(reigns, us), us), 0, us) / 1000,
+    at: ({ leadershipPeriods }, { us }) =>
+      sumSpansInRange(findLeaderlessSpans(clipRecordsTo(leadershipPeriods, us), us), 0, us) / 1000,
   },
   splitBrainMs: {
     words: 'time during which two or more nodes believed they were the leader',
@@ -88,9 +88,12 @@ export const RUN_METRICS = {
   splitAuthorityMs: {
     words: 'time during which two or more leaders could both act',
     amount: 'with two active leaders',
-    at: ({ reigns, algorithm }, { us }) =>
-      computeMultipleEffectiveLeadersUs(clipRecordsTo(reigns, us), algorithm.leadershipRule, us) /
-      1000,
+    at: ({ leadershipPeriods, algorithm }, { us }) =>
+      computeMultipleEffectiveLeadersUs(
+        clipRecordsTo(leadershipPeriods, us),
+        algorithm.leadershipRule,
+        us,
+      ) / 1000,
   },
   elections: {
     words: 'elections started',

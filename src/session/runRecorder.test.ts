@@ -145,7 +145,7 @@ describe('keyframes', () => {
   });
 
   it('still give exact seeks after the spacing doubles in a real run', () => {
-    const busy = { ...PLAIN, nodes: 25, params: { beatMs: 1 }, untilMs: 6400 };
+    const busy = { ...PLAIN, nodes: 25, params: { heartbeatMs: 1 }, untilMs: 6400 };
     const session = createSession(busy, toyAlgorithm, undefined, () => []);
     session.seekUs(6_400_000);
     const { event } = session.frontier;

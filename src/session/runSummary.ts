@@ -180,12 +180,16 @@ export function computeSplitBrainUs(
  * is only possible if each side of a partition can have its own leader (the `component` rule).
  */
 export function computeMultipleEffectiveLeadersUs(
-  reigns: readonly LeadershipPeriod[],
+  leadershipPeriods: readonly LeadershipPeriod[],
   leadershipRule: LeadershipRule,
   endUs: Micros,
 ): Micros {
   if (leadershipRule !== 'component') return 0;
-  const spans = reigns.map(({ leader, fromUs, toUs }) => ({ node: leader, fromUs, toUs }));
+  const spans = leadershipPeriods.map(({ leader, fromUs, toUs }) => ({
+    node: leader,
+    fromUs,
+    toUs,
+  }));
   return computeOverlapUs(mergeSpansByNode(spans, endUs), endUs);
 }
 
@@ -235,9 +239,9 @@ export function describeCommandSkipReason(outcome: CommandRecord['outcome']): st
 
 /** Summarizes the computed part of a run. */
 export function buildRunSummary(session: Session): Summary {
-  const { trace, reigns, elections, selfBeliefs } = session;
+  const { trace, leadershipPeriods, elections, selfBeliefs } = session;
   const endUs = getRunMetricsEndUs(session);
-  const leaderless = findLeaderlessSpans(reigns, endUs);
+  const leaderless = findLeaderlessSpans(leadershipPeriods, endUs);
   session.seekEvent(session.frontier.event);
   const protocolMessages = countElectionProtocolMessages(session);
   const { world } = session;
@@ -258,7 +262,7 @@ export function buildRunSummary(session: Session): Summary {
     traceHash: session.hashAt(),
     beliefs: Object.fromEntries(world.candidates.map((id) => [id, { ...world.node(id).belief }])),
     finalState: readNodeStates(session),
-    reigns: reigns.map(({ leader, attempt, fromUs, toUs }) => ({
+    reigns: leadershipPeriods.map(({ leader, attempt, fromUs, toUs }) => ({
       leader,
       attempt,
       fromMs: ms(fromUs),
@@ -273,7 +277,7 @@ export function buildRunSummary(session: Session): Summary {
     leaderlessMs: ms(sumSpansInRange(leaderless, 0, endUs)),
     splitBrainMs: ms(computeSplitBrainUs(selfBeliefs, endUs)),
     splitAuthorityMs: ms(
-      computeMultipleEffectiveLeadersUs(reigns, session.algorithm.leadershipRule, endUs),
+      computeMultipleEffectiveLeadersUs(leadershipPeriods, session.algorithm.leadershipRule, endUs),
     ),
     commands: session.commands.map((record) => {
       const { index, us, outcome } = record;

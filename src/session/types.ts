@@ -128,7 +128,7 @@ export interface RunView {
   readonly frontier: Playhead;
   readonly trace: TraceView;
   readonly facts: readonly Fact[];
-  readonly reigns: readonly LeadershipPeriod[];
+  readonly leadershipPeriods: readonly LeadershipPeriod[];
   readonly elections: readonly Election[];
   readonly selfBeliefs: readonly LeadershipClaim[];
   readonly commands: readonly CommandRecord[];

@@ -118,10 +118,10 @@ export class CaptionVerifier {
         ...this.denied(text.slice(twoLeaders.index), events, events, null),
       ];
     }
-    const { event, standing } = splitCaptionIntoEventAndStatus(text, this.toWin);
+    const { event, status } = splitCaptionIntoEventAndStatus(text, this.toWin);
     return [
       ...this.denied(event, events, events - 1, step),
-      ...this.denied(standing, events, events, null),
+      ...this.denied(status, events, events, null),
     ];
   }
 

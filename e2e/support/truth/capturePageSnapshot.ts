@@ -183,13 +183,13 @@ function capturePage(): Omit<PageSnapshot, 'marks'> {
     x: getNumericAttribute(element, 'x'),
     width: getNumericAttribute(element, 'width'),
   });
-  const bands = all('.strip__reign', strip ?? document).map((band, index) => {
+  const bands = all('.strip__period', strip ?? document).map((band, index) => {
     const group = band.parentElement;
     const filled = group?.querySelector('[fill^="url(#strip-pattern-"]')?.getAttribute('fill');
     const [label = '', said = ''] = text(strip?.querySelector(`[data-band="${index}"]`)).split(' ');
     return {
       ...span(band),
-      tint: Number(/strip__reign--(\d+)/.exec(band.getAttribute('class') ?? '')?.[1] ?? NaN),
+      tint: Number(/strip__period--(\d+)/.exec(band.getAttribute('class') ?? '')?.[1] ?? NaN),
       pattern: Number(/pattern-(\d+)/.exec(filled ?? '')?.[1] ?? 0),
       label,
       said,

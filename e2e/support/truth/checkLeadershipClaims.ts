@@ -54,7 +54,7 @@ export type LeadershipUiClaim =
     }
   | { readonly on: 'link'; readonly from: string; readonly to: string; readonly is: DrawnLinkState }
   /** Whether any network link is drawn as down. */
-  | { readonly on: 'torn'; readonly is: boolean }
+  | { readonly on: 'partitioned'; readonly is: boolean }
   /**
    * The network links shown as down: `n1>n2` for one direction, or `n1|n2` for nodes that have no
    * two-way link. If `all` is true, every other link is up.
@@ -69,7 +69,7 @@ export type LeadershipUiClaim =
 
 const LEADERSHIP_CLAIM_TYPES: ReadonlySet<string> = new Set<LeadershipUiClaim['on']>([
   ...(['crown', 'crowns', 'ballot', 'gauge', 'backers', 'odd', 'refusal', 'link'] as const),
-  ...(['share', 'torn', 'cuts', 'step', 'asked', 'setup'] as const),
+  ...(['share', 'partitioned', 'cuts', 'step', 'asked', 'setup'] as const),
 ]);
 
 export function isLeadershipUiClaim<T extends { readonly on: string }>(
@@ -99,7 +99,7 @@ export function formatLeadershipUiClaim(claim: LeadershipUiClaim): string {
       return `“${claim.word}” near ${formatList(claim.ways)} is ${claim.is ? 'a' : 'no'} refusal`;
     case 'link':
       return `the link ${claim.from}>${claim.to} is ${claim.is}`;
-    case 'torn':
+    case 'partitioned':
       return claim.is ? 'a link is cut' : 'no link is cut';
     case 'cuts':
       return `cut: ${formatList(claim.are)}`;
@@ -114,7 +114,7 @@ export function formatLeadershipUiClaim(claim: LeadershipUiClaim): string {
 
 /** The simulation state against which the page's statements about leaders and votes are checked. */
 export interface ExpectedLeadershipContext {
-  readonly standing: ExpectedLeadership;
+  readonly leadership: ExpectedLeadership;
   /** The messages in flight, with their labels and whether each is a rejection or a request. */
   readonly flights: readonly {
     readonly way: string;
@@ -144,21 +144,21 @@ export function checkLeadershipUiClaim(
   claim: LeadershipUiClaim,
   context: ExpectedLeadershipContext,
 ): string | null {
-  const { standing, flights, setup } = context;
+  const { leadership, flights, setup } = context;
   switch (claim.on) {
     case 'crown': {
-      const crown = standing.crowns.get(claim.node);
+      const crown = leadership.crowns.get(claim.node);
       return crown !== undefined && claim.among.includes(crown) ? null : (crown ?? 'it has none');
     }
     case 'crowns': {
-      const shownCrowns = [...standing.crowns].filter(([id]) => standing.leading.has(id));
+      const shownCrowns = [...leadership.crowns].filter(([id]) => leadership.leading.has(id));
       const are = [...new Set(shownCrowns.map(([, crown]) => crown))].sort();
       return actualUnless(are.join() === [...claim.are].sort().join(), formatList(are));
     }
     case 'ballot':
       return checkVotes(claim.node, claim.is, context);
     case 'gauge': {
-      const { votes = [], wins = 0 } = standing.ballots.get(claim.node) ?? {};
+      const { votes = [], wins = 0 } = leadership.ballots.get(claim.node) ?? {};
       const yes = votes.filter((vote) => vote.endsWith(' yes')).length / votes.length;
       const isTrue =
         Math.abs(yes - claim.filled) < GAUGE_TOLERANCE &&
@@ -167,12 +167,13 @@ export function checkLeadershipUiClaim(
     }
     case 'backers':
     case 'share': {
-      const are = standing[claim.on === 'share' ? 'shares' : 'backers'].get(claim.node) ?? 'nobody';
+      const are =
+        leadership[claim.on === 'share' ? 'shares' : 'backers'].get(claim.node) ?? 'nobody';
       return actualUnless(are === claim.is, are);
     }
     case 'odd':
       return actualUnless(
-        standing.odd.has(claim.node) === claim.is,
+        leadership.odd.has(claim.node) === claim.is,
         claim.is ? 'it does not' : 'it does',
       );
     case 'refusal': {
@@ -184,34 +185,35 @@ export function checkLeadershipUiClaim(
     }
     case 'link': {
       const [there, back] = [`${claim.from}>${claim.to}`, `${claim.to}>${claim.from}`].map(
-        (way) => !standing.cuts.has(way),
+        (way) => !leadership.cuts.has(way),
       );
       const is = there && back ? 'whole' : there ? 'open' : back ? 'open the other way' : 'cut';
       return actualUnless(is === claim.is, is);
     }
-    case 'torn':
-      return actualUnless(standing.cuts.size > 0 === claim.is, formatList([...standing.cuts]));
+    case 'partitioned':
+      return actualUnless(leadership.cuts.size > 0 === claim.is, formatList([...leadership.cuts]));
     case 'cuts': {
       const isCut = (way: string): boolean => {
         const [a = '', b = ''] = way.split(/[|>]/);
-        if (standing.cuts.has(`${a}>${b}`)) return true;
+        if (leadership.cuts.has(`${a}>${b}`)) return true;
         return (
-          way.includes('|') && (standing.cuts.has(`${b}>${a}`) || !hasEdge(standing.topology, a, b))
+          way.includes('|') &&
+          (leadership.cuts.has(`${b}>${a}`) || !hasEdge(leadership.topology, a, b))
         );
       };
       const isTrue =
-        claim.are.every(isCut) && (!claim.all || claim.are.length === standing.cuts.size);
-      return actualUnless(isTrue, formatList([...standing.cuts]));
+        claim.are.every(isCut) && (!claim.all || claim.are.length === leadership.cuts.size);
+      return actualUnless(isTrue, formatList([...leadership.cuts]));
     }
     case 'step': {
-      const passed = getNodesBetween(standing.order, claim.from, claim.to);
+      const passed = getNodesBetween(leadership.order, claim.from, claim.to);
       return actualUnless(
         passed.length > 0 === claim.skips,
         `between them stand ${formatList(passed)}`,
       );
     }
     case 'asked': {
-      const asks = standing.asking.length > 0 || flights.some((one) => one.asks);
+      const asks = leadership.asking.length > 0 || flights.some((one) => one.asks);
       return actualUnless(asks === claim.is, asks ? 'somebody does' : 'nobody does');
     }
     case 'setup':
@@ -233,9 +235,9 @@ function getNodesBetween(order: readonly string[], from: string, to: string): re
 function checkVotes(
   node: string,
   painted: readonly string[],
-  { standing, heard }: ExpectedLeadershipContext,
+  { leadership, heard }: ExpectedLeadershipContext,
 ): string | null {
-  const votes = standing.ballots.get(node)?.votes ?? [];
+  const votes = leadership.ballots.get(node)?.votes ?? [];
   const isNamed = painted.some((vote) => vote.includes(' '));
   const counted = isNamed ? votes : votes.map((vote) => vote.split(' ')[1]);
   if (counted.join() !== painted.join()) return formatList(votes);
@@ -243,7 +245,7 @@ function checkVotes(
     const [voter = '', says] = vote.split(' ');
     if (voter === node || says === 'pending') return false;
     // Bully counts a missing reply as a no.
-    const isSilence = says === 'no' && standing.algorithm === 'bully';
+    const isSilence = says === 'no' && leadership.algorithm === 'bully';
     return !isSilence && !heard(voter, node, says === 'yes' ? 'yes' : 'no');
   });
   return unreceived.length === 0 ? null : `no such answer has come: ${formatList(unreceived)}`;

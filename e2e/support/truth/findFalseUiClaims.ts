@@ -113,13 +113,13 @@ function checkClaim(claim: UiClaim, expected: ExpectedRunState): string | null {
 type NodeClaim = Exclude<Extract<UiClaim, { readonly node: string }>, LeadershipUiClaim>;
 
 function getLeadershipContext({
-  standing,
+  leadership,
   heard,
   setup,
   flights,
 }: ExpectedRunState): ExpectedLeadershipContext {
   return {
-    standing,
+    leadership,
     heard,
     setup,
     flights: flights.map(({ from, to, written, short, refuses, asks }) => ({

@@ -51,11 +51,11 @@ export function findUiMismatchesInPlayback(
       state,
     ),
   );
-  const standing = when === '' ? readCaptionLeaderClaims(snapshot) : [];
+  const status = when === '' ? readCaptionLeaderClaims(snapshot) : [];
   const words = [
     ...readNodeStateListClaims(snapshot),
     ...readRunSummaryClaims(snapshot),
-    ...standing,
+    ...status,
   ];
   const tick = findFalseUiClaims(words, stateAtTick);
   const since = parseFirstDisplayedTimeMs(when);

@@ -116,7 +116,7 @@ export async function generateRandomRun(seed: number, minEvents = 0): Promise<Ra
 
 /** Returns null if the share link would be too long or the run has too many events. */
 async function tryGenerateRun(kind: AlgorithmCase, seed: string): Promise<RandomRun | null> {
-  const draws = new FuzzTrialRandom(`one truth/${seed}`);
+  const draws = new FuzzTrialRandom(`page consistency/${seed}`);
   // Test both small and large clusters, because they are drawn differently. Only small ones show
   // all labels.
   const nodes = draws.chance(2, 3) ? draws.integer(1, 9) : draws.integer(10, MAX_NODES);

@@ -69,8 +69,8 @@ export function injectGeneralSnapshotErrors(
         bands: strip.bands.map((each) => ({ ...each, said: flipTense(each.said) })),
       },
     }),
-    inject('strip', 'nobody reigns', { strip: { ...strip, bands: [] } }),
-    inject('strip', 'a leader that no longer reigns beside the one that does', {
+    inject('strip', 'nobody leads', { strip: { ...strip, bands: [] } }),
+    inject('strip', 'a leader that no longer leads beside the one that does', {
       strip: {
         ...strip,
         bands: [

@@ -142,7 +142,7 @@ function readLinks({ nodes, marks }: PageSnapshot): readonly UiClaim[] {
     ...kept,
     {
       by,
-      on: 'torn',
+      on: 'partitioned',
       is: `${cut}${stub}${open}${marks.links['tear']}${marks.links['ground']}` !== '',
     },
   ];
@@ -208,7 +208,7 @@ export function readLegendClaims({ marks, playing }: PageSnapshot): readonly UiC
   return [
     { by, on: 'crowns', are },
     ...(asks ? [{ by, on: 'asked', is: true } as const] : []),
-    ...(cut ? [{ by, on: 'torn', is: true } as const] : []),
+    ...(cut ? [{ by, on: 'partitioned', is: true } as const] : []),
   ];
 }
 

@@ -86,7 +86,7 @@ export interface ExpectedRunState {
    * must be one of these.
    */
   readonly numbers: ReadonlySet<number>;
-  readonly standing: ExpectedLeadership;
+  readonly leadership: ExpectedLeadership;
   /**
    * True if `node` has received this reply from `voter` since the start of its current election
    * attempt.
@@ -117,7 +117,7 @@ export class ReferenceSimulation {
    * The event at which a node first became the established leader of a term or ballot, keyed by the
    * node and that number.
    */
-  private readonly seatedBy = new Map<string, number>();
+  private readonly establishedAt = new Map<string, number>();
 
   private constructor(
     readonly scenario: Scenario,
@@ -197,7 +197,7 @@ export class ReferenceSimulation {
     this.answers.see(step);
     for (const { node, attempt } of step.world.leaderships) {
       const key = `${node} ${attempt}`;
-      if (!this.seatedBy.has(key)) this.seatedBy.set(key, step.event.number);
+      if (!this.establishedAt.has(key)) this.establishedAt.set(key, step.event.number);
     }
   }
 
@@ -242,10 +242,10 @@ export class ReferenceSimulation {
       actor: this.last?.node ?? null,
       numbers,
       before,
-      standing: computeExpectedLeadership(
+      leadership: computeExpectedLeadership(
         this.algorithm,
         view,
-        (node, attempt) => (this.seatedBy.get(`${node} ${attempt}`) ?? events) < events,
+        (node, attempt) => (this.establishedAt.get(`${node} ${attempt}`) ?? events) < events,
         (node) => this.announcements.isInFlight(node, events, flights),
       ),
       heard: (voter, node, says) => this.answers.has(events, voter, node, says),
@@ -276,7 +276,7 @@ export class ReferenceSimulation {
       variables(view.part(node.id, part)),
     );
     const listed = [...own, ...layerVariables];
-    const seated = view.leaderships.some((seat) => seat.node === node.id);
+    const seated = view.leaderships.some((leadership) => leadership.node === node.id);
     return {
       candidate: node.candidate,
       priority: node.priority,

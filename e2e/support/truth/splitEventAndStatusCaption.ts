@@ -37,7 +37,7 @@ const STATUS_SENTENCE = new RegExp(
 
 export interface CaptionEventAndStatus {
   readonly event: string;
-  readonly standing: string;
+  readonly status: string;
 }
 
 export function splitCaptionIntoEventAndStatus(text: string, toWin = ''): CaptionEventAndStatus {
@@ -46,6 +46,6 @@ export function splitCaptionIntoEventAndStatus(text: string, toWin = ''): Captio
     toWin.includes(sentence) || STATUS_SENTENCE.test(sentence);
   return {
     event: sentences.filter((one) => !isStatus(one)).join(' '),
-    standing: sentences.filter(isStatus).join(' '),
+    status: sentences.filter(isStatus).join(' '),
   };
 }

@@ -133,7 +133,7 @@ export function formatUiClaim(claim: UiClaim): string {
     case 'leaders':
       return `${formatList(claim.sure)} lead${formatUncertain(claim.maybe)}`;
     case 'pretenders':
-      return `${formatList(claim.sure)} claim to lead without reigning${formatUncertain(claim.maybe)}`;
+      return `${formatList(claim.sure)} claim to lead without being established${formatUncertain(claim.maybe)}`;
     case 'look':
       return `the lane of ${claim.node} is drawn as ${claim.among.join(' or ')}`;
     case 'instant':

@@ -19,7 +19,7 @@ type ToyMessages = {
 
 interface ToyParams {
   readonly waitUs: readonly [number, number];
-  readonly beatUs: number;
+  readonly heartbeatUs: number;
 }
 
 type Timer = 'wait' | 'beat';
@@ -41,7 +41,7 @@ function claimLeadership(s: ToyState, ctx: Ctx): void {
   ctx.becomes('leader', 'claimed');
   ctx.believes(ctx.self, s.stable.claims);
   ctx.cancelTimer('wait');
-  ctx.setTimer('beat', ctx.params.beatUs);
+  ctx.setTimer('beat', ctx.params.heartbeatUs);
 }
 
 function onClaim(s: ToyState, message: ToyMessages['Claim'], ctx: MsgCtx): void {
@@ -81,7 +81,7 @@ const toyLayer: ProtocolLayer<ToyState, ToyMessages, Timer, ToyParams> = {
     s.leader = initialState.leader;
     ctx.becomes(initialState.leader === ctx.self ? 'leader' : 'follower', 'seated');
     ctx.believes(initialState.leader, 0);
-    if (initialState.leader === ctx.self) ctx.setTimer('beat', ctx.params.beatUs);
+    if (initialState.leader === ctx.self) ctx.setTimer('beat', ctx.params.heartbeatUs);
     else rearm(ctx);
   },
   on: {
@@ -94,7 +94,7 @@ const toyLayer: ProtocolLayer<ToyState, ToyMessages, Timer, ToyParams> = {
     wait: claimLeadership,
     beat: (s, ctx) => {
       ctx.broadcast({ type: 'Claim', claims: s.stable.claims, words: [] });
-      ctx.setTimer('beat', ctx.params.beatUs);
+      ctx.setTimer('beat', ctx.params.heartbeatUs);
     },
   },
   actions: {
@@ -128,12 +128,12 @@ export const toyAlgorithm: Algorithm = {
       help: 'help.waitMs',
     },
     {
-      name: 'beatMs',
+      name: 'heartbeatMs',
       unit: 'ms',
       shape: 'number',
       default: 40,
       source: 'made up',
-      help: 'help.beatMs',
+      help: 'help.heartbeatMs',
     },
   ],
   kinds: { node: { parts: { toy: toyLayer }, order: ['toy'] } },
@@ -143,7 +143,7 @@ export const toyAlgorithm: Algorithm = {
     const [lo, hi] = Array.isArray(wait)
       ? (wait as [number, number])
       : [Number(wait), Number(wait)];
-    return { waitUs: [lo * 1000, hi * 1000], beatUs: Number(params['beatMs']) * 1000 };
+    return { waitUs: [lo * 1000, hi * 1000], heartbeatUs: Number(params['heartbeatMs']) * 1000 };
   },
   authority: () => null,
   rules: [
@@ -173,8 +173,8 @@ export const toyAlgorithm: Algorithm = {
     routine: (message) => message.type === 'Fine' || (message['words'] as string[]).length === 0,
     waits: { wait: { word: 'wait.wait', arc: true, detection: true } },
     periods: (params) => {
-      const { waitUs, beatUs } = params as ToyParams;
-      return { routineUs: beatUs, detectionUs: waitUs[1] };
+      const { waitUs, heartbeatUs } = params as ToyParams;
+      return { routineUs: heartbeatUs, detectionUs: waitUs[1] };
     },
     badge: (state) => ({ word: 'badge.claims', value: (state as ToyState).stable.claims }),
     sentences: { T1: (step) => ({ key: 'says.claim', values: { node: step.node ?? '' } }) },
@@ -198,7 +198,7 @@ export const toyAlgorithm: Algorithm = {
         'about.assumes': 'That nobody relies on it.',
         'about.differs': 'It follows no paper.',
         'help.waitMs': 'How long a node waits.',
-        'help.beatMs': 'How often the leader says so.',
+        'help.heartbeatMs': 'How often the leader says so.',
       },
     },
   },

@@ -21,7 +21,7 @@ it('uses and states the entered capacities, and the default for an empty cell', 
   if (!built.ok) throw new Error(JSON.stringify(built.problems));
   expect(readExerciseValues(built.scenario, algorithm)?.capacities).toEqual({ a: '0', c: '90' });
   const run = await runScenarioDocument(built.scenario);
-  expect(run.reigns.map(({ leader }) => leader)).toEqual(['c']);
+  expect(run.leadershipPeriods.map(({ leader }) => leader)).toEqual(['c']);
   expect(
     describeExercise(run, 'wireless')
       .join(' ')

@@ -79,8 +79,8 @@ export class RecoveryCheck {
     for (const fact of facts.slice(this.facts)) {
       if (fact.fact === 'crashed') this.recordFault(us, step.world.node(fact.node).candidate);
       if (fact.fact === 'up' || fact.fact === 'resumed') this.recordFault(us, false);
-      if (fact.fact === 'command' && fact.effect === 'done' && fact.deed.do !== 'request') {
-        this.recordFault(us, fact.deed.do === 'crash');
+      if (fact.fact === 'command' && fact.effect === 'done' && fact.action.do !== 'request') {
+        this.recordFault(us, fact.action.do === 'crash');
       }
     }
     this.facts = facts.length;

@@ -25,8 +25,8 @@ export const glossaryTexts = {
     'A numbered attempt to get a value or a leader accepted. Once an acceptor has promised to honor a ballot, it rejects all lower ones.',
   'term.ballot.source': 'Lamport 1998, The Part-Time Parliament',
 
-  'term.beat.name': 'key event',
-  'term.beat.text':
+  'term.keyEvent.name': 'key event',
+  'term.keyEvent.text':
     'An event that matters for understanding a run, such as a fault, the start of an election or a new leader. Key events are marked on the leader bar.',
 
   'term.belief.name': 'belief',

@@ -39,7 +39,7 @@ export const presentationModeTexts = {
   'notes.next.end': 'The summary is shown.',
   'notes.next.stay': 'This is the end of the lesson.',
   'notes.next.wait': 'The scene is loading.',
-  'notes.next.beat': 'The run skips to the next key event.',
+  'notes.next.keyEvent': 'The run skips to the next key event.',
   'notes.next.light': 'The presentation reappears.',
   'notes.following': 'After this scene',
   'notes.look': 'Show the audience: {{what}}',

@@ -57,7 +57,7 @@ export const scenarioLibraryTexts = {
 
   'about.title': 'About this scenario',
   'about.watch': 'What to watch for',
-  'about.beat': 'Key event {{beat}}',
+  'about.keyEvent': 'Key event {{keyEvent}}',
   'about.notes': 'Notes',
   'about.silent': 'No description is available.',
 } as const;

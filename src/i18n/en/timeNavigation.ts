@@ -62,7 +62,7 @@ export const timeNavigationTexts = {
 
   'stripKey.title': 'Leader bar legend',
   'stripKey.band': 'In the bar',
-  'stripKey.reign': 'leadership period, labeled with the leader’s name',
+  'stripKey.period': 'leadership period, labeled with the leader’s name',
   'stripKey.two': 'two leaders at the same time',
   'stripKey.gap': 'no leader',
   'stripKey.crowd': 'leader changes too frequent to display',

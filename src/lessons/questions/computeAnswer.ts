@@ -100,7 +100,9 @@ function computeNode(
     run.scenario.initial?.leader === undefined
       ? from
       : { ...from, event: Math.max(from.event, countStartupEvents(run)) };
-  return run.reigns.find(({ fromEvent }) => isBetween(fromEvent, first, to))?.leader ?? null;
+  return (
+    run.leadershipPeriods.find(({ fromEvent }) => isBetween(fromEvent, first, to))?.leader ?? null
+  );
 }
 
 /** Returns, for each running server, the running servers that it can talk to, including itself. */

@@ -71,7 +71,7 @@ export function explainAnswer({ scene, run, from, until }: SceneDryRun): readonl
     case 'attempt':
       return explainEpoch(
         run,
-        run.reigns.findLast(({ attempt }) => attempt === answer.value)?.leader ?? null,
+        run.leadershipPeriods.findLast(({ attempt }) => attempt === answer.value)?.leader ?? null,
         answer.value,
       );
     case 'quorumSize':

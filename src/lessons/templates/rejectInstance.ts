@@ -37,7 +37,7 @@ const listLiveNodes = ({ world, scenario }: RunView): readonly NodeId[] =>
   world.candidates.filter((id) => !scenario.initial?.down?.includes(id));
 
 function findTrivialRun(run: RunView, vary: SceneTemplate): string | null {
-  const { scenario, trace, algorithm, reigns } = run;
+  const { scenario, trace, algorithm, leadershipPeriods } = run;
   const live = listLiveNodes(run);
   if (live.length < 2) return 'fewer than two nodes are up';
   const logs = new Set(live.map((id) => String(scenario.initial?.logs?.[id])));
@@ -48,7 +48,7 @@ function findTrivialRun(run: RunView, vary: SceneTemplate): string | null {
     vary.starters !== undefined &&
     algorithm.ranksNodes === true &&
     starters.length === 1 &&
-    starters[0] === reigns.at(-1)?.leader
+    starters[0] === leadershipPeriods.at(-1)?.leader
   )
     return 'the only node that starts is the winner';
   return trace.sends === 0 && vary.starters !== undefined ? 'no message is sent' : null;

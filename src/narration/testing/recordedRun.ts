@@ -37,7 +37,7 @@ export class RecordedRun implements RunView {
   readonly params: object;
   readonly trace: Trace;
   readonly facts: Fact[] = [];
-  readonly reigns: Mutable<LeadershipPeriod>[] = [];
+  readonly leadershipPeriods: Mutable<LeadershipPeriod>[] = [];
   readonly elections: Mutable<Election>[] = [];
   readonly selfBeliefs: readonly LeadershipClaim[] = [];
   readonly steps: Step[] = [];
@@ -162,14 +162,16 @@ export class RecordedRun implements RunView {
       const { event, us } = fact;
       const election = this.elections.at(-1);
       if (fact.fact === 'unseated') {
-        const period = this.reigns.find((one) => one.leader === fact.node && one.toUs === null);
+        const period = this.leadershipPeriods.find(
+          (one) => one.leader === fact.node && one.toUs === null,
+        );
         if (period) Object.assign(period, { toEvent: event, toUs: us, why: fact.why });
         if (election?.endUs !== null) this.elections.push(createElection(event, us, null));
       }
       if (fact.fact === 'seated') {
         const open = { toEvent: null, toUs: null, why: null };
         const { node: leader, attempt } = fact;
-        this.reigns.push({ leader, attempt, fromEvent: event, fromUs: us, ...open });
+        this.leadershipPeriods.push({ leader, attempt, fromEvent: event, fromUs: us, ...open });
         if (election?.endUs === null) {
           Object.assign(election, { endEvent: event, endUs: us, winner: leader });
         }

@@ -38,7 +38,7 @@ const FAULT_FACTS: readonly Fact['fact'][] = ['crashed', 'up', 'resumed'];
 
 function isFault(fact: Fact): boolean {
   if (fact.fact !== 'command') return FAULT_FACTS.includes(fact.fact);
-  return fact.effect === 'done' && fact.deed.do !== 'request';
+  return fact.effect === 'done' && fact.action.do !== 'request';
 }
 
 /**

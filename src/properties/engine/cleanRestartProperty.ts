@@ -104,7 +104,7 @@ function trackCommands(memory: CheckerState, step: Step, facts: readonly Fact[])
   for (const fact of facts) {
     if (fact.fact === 'wiped') memory.wiped.set(fact.node, fact.keep);
     // Only the `timeout` command fires timers that were never set.
-    if (fact.fact !== 'command' || fact.deed.do !== 'timeout') continue;
+    if (fact.fact !== 'command' || fact.action.do !== 'timeout') continue;
     for (const node of fact.targets) memory.named.set(node, step.event.us);
   }
 }

@@ -175,7 +175,7 @@ function recordRelease(
   step: Step,
   fact: Fact & { readonly fact: 'command' },
 ): void {
-  const { deed: action } = fact;
+  const { action } = fact;
   if (fact.effect === 'missed') return;
   // Forcing a timer or changing a clock changes due times.
   if (action.do === 'timeout' || action.do === 'clock') {

@@ -88,7 +88,11 @@ export function createInboxOrderAfterPauseChecker(): InboxOrderAfterPauseChecker
     return createViolation(step, why, [node]);
   };
 
-  const pause = ({ deed: command, effect, targets }: Fact & { readonly fact: 'command' }): void => {
+  const pause = ({
+    action: command,
+    effect,
+    targets,
+  }: Fact & { readonly fact: 'command' }): void => {
     if (command.do !== 'pause' || effect === 'missed') return;
     for (const node of targets) order.set(node, command.resumeFirst ?? 'timers');
   };

@@ -77,7 +77,7 @@ export const deliveryMatchesSendProperty: Property = {
 function excuseManipulatedMessages(sendLog: PendingSendLog, facts: readonly Fact[]): void {
   for (const fact of facts) {
     if (fact.fact !== 'command' || fact.message === undefined) continue;
-    const { do: commandType } = fact.deed;
+    const { do: commandType } = fact.action;
     if (commandType === 'drop' || commandType === 'delay') sendLog.excuse(fact.message);
   }
 }

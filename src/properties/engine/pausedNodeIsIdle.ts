@@ -50,7 +50,7 @@ export const pausedNodeIsIdleProperty: Property = {
     };
     /** A waiting message that the user drops leaves the inbox before its drop event. */
     const trackManualDrop = (step: Step, fact: Fact & { readonly fact: 'command' }): void => {
-      if (fact.deed.do !== 'drop') return;
+      if (fact.action.do !== 'drop') return;
       for (const node of fact.targets) {
         const { inbox } = step.world.node(node);
         if (inboxSizes.get(node) === inbox + 1) inboxSizes.set(node, inbox);

@@ -88,8 +88,8 @@ export function LeaderBarBody({ picture, rows, words, countedUs }: LeaderBarBody
   }: LeaderBarLayout['bands'][number]): string => {
     const from = words.instant(fromUs);
     return toUs === null
-      ? translateSentence(t, 'strip.reignOn', { node, from })
-      : translateSentence(t, 'strip.reign', { node, from, to: words.instant(toUs) });
+      ? translateSentence(t, 'strip.periodOpen', { node, from })
+      : translateSentence(t, 'strip.period', { node, from, to: words.instant(toUs) });
   };
   return (
     <>
@@ -111,7 +111,7 @@ export function LeaderBarBody({ picture, rows, words, countedUs }: LeaderBarBody
         const box = { x, y: band + row * height, width, height };
         return (
           <g key={`${node} ${attempt} ${x} ${row}`} data-tip={formatLeadershipTooltip(leaderBand)}>
-            <rect {...box} className={`strip__reign strip__reign--${tint}`} />
+            <rect {...box} className={`strip__period strip__period--${tint}`} />
             {pattern > 0 && <rect {...box} fill={`url(#strip-pattern-${pattern})`} />}
             <rect {...box} className="strip__rim" />
           </g>

@@ -44,7 +44,7 @@ const createBelief = (node: string, from: number, to: number | null): Leadership
 });
 const buildLayout = (more: Partial<LeaderBarInput>) =>
   buildLeaderBarLayout({
-    reigns: [],
+    leadershipPeriods: [],
     selfBeliefs: [],
     moments: [],
     spanUs: 4 * SECOND_US,
@@ -79,7 +79,7 @@ describe('leadership periods', () => {
 
   it('draws a period, the gap after it, and an ongoing period to the end', () => {
     const { bands, gaps } = buildLayout({
-      reigns: [createPeriod('n2', 0.5, 1), createPeriod('n3', 2, null)],
+      leadershipPeriods: [createPeriod('n2', 0.5, 1), createPeriod('n3', 2, null)],
     });
     expect(bands.map(({ node, x, width, rows }) => [node, x, width, rows])).toEqual([
       ['n2', 50, 50, 1],
@@ -93,7 +93,7 @@ describe('leadership periods', () => {
 
   it('splits into two rows only where two periods overlap', () => {
     const { bands, gaps } = buildLayout({
-      reigns: [createPeriod('n1', 0, 3), createPeriod('n5', 1, 2)],
+      leadershipPeriods: [createPeriod('n1', 0, 3), createPeriod('n5', 1, 2)],
     });
     expect(bands.map(({ node, x, width, row, rows }) => [node, x, width, row, rows])).toEqual([
       ['n1', 0, 100, 0, 1],
@@ -107,7 +107,9 @@ describe('leadership periods', () => {
 
   it('names simultaneous leaders and adds an explanation if it fits', () => {
     const at = (from: number) =>
-      buildLayout({ reigns: [createPeriod('n1', 0, null), createPeriod('n2', from, null)] }).shared;
+      buildLayout({
+        leadershipPeriods: [createPeriod('n1', 0, null), createPeriod('n2', from, null)],
+      }).shared;
     expect(at(1)).toMatchObject([
       { nodes: ['n1', 'n2'], x: 100, width: 300, toUs: null, said: true },
     ]);
@@ -119,7 +121,7 @@ describe('leadership periods', () => {
     const two = (to: number | null, knownX: number) => {
       const { lines, bands } = buildLayout({
         widthPx: 800,
-        reigns: [createPeriod('n1', 0, 1), createPeriod('n2', 1, null)],
+        leadershipPeriods: [createPeriod('n1', 0, 1), createPeriod('n2', 1, null)],
         selfBeliefs: [createBelief('n1', 0, to)],
       });
       return placeSelfDeclaredLeaderLabels(lines, bands, knownX);
@@ -130,24 +132,28 @@ describe('leadership periods', () => {
   });
 
   it('keeps a very short period visible, without a name', () => {
-    const { bands } = buildLayout({ reigns: [createPeriod('n4', 1, 1.001)] });
+    const { bands } = buildLayout({ leadershipPeriods: [createPeriod('n4', 1, 1.001)] });
     expect(bands[0]).toMatchObject({ width: 3, label: null });
   });
 
   it('shows a name only once it fits within the simulated time', () => {
-    const reigns = [createPeriod('n4', 1, null)];
-    expect(buildLayout({ reigns, frontierUs: 1.2 * SECOND_US }).bands[0]?.label).toBeNull();
-    expect(buildLayout({ reigns, frontierUs: 1.3 * SECOND_US }).bands[0]).toMatchObject({
+    const leadershipPeriods = [createPeriod('n4', 1, null)];
+    expect(
+      buildLayout({ leadershipPeriods, frontierUs: 1.2 * SECOND_US }).bands[0]?.label,
+    ).toBeNull();
+    expect(buildLayout({ leadershipPeriods, frontierUs: 1.3 * SECOND_US }).bands[0]).toMatchObject({
       label: 'n4',
       said: false,
     });
     // A longer leadership period has space for explanatory text as well as the leader's name.
-    expect(buildLayout({ reigns, frontierUs: 2.4 * SECOND_US }).bands[0]?.said).toBe(true);
+    expect(buildLayout({ leadershipPeriods, frontierUs: 2.4 * SECOND_US }).bands[0]?.said).toBe(
+      true,
+    );
   });
 
   it('gives each of five nodes a distinct color and pattern', () => {
     const { bands } = buildLayout({
-      reigns: ['n1', 'n2', 'n3', 'n4', 'n5'].map((node, k) =>
+      leadershipPeriods: ['n1', 'n2', 'n3', 'n4', 'n5'].map((node, k) =>
         createPeriod(node, k * 0.5, k * 0.5 + 0.5),
       ),
     });
@@ -162,7 +168,7 @@ describe('leader churn regions', () => {
       createPeriod(`n${k + 1}`, from, from + 0.001),
     );
     const { bands, gaps, crowds } = buildLayout({
-      reigns: [createPeriod('n5', 0, 0.5), ...short, createPeriod('n2', 2, null)],
+      leadershipPeriods: [createPeriod('n5', 0, 0.5), ...short, createPeriod('n2', 2, null)],
     });
     expect(crowds).toEqual([{ x: 99, width: 3, count: 4 }]);
     expect(bands.map(({ node }) => node)).toEqual(['n5', 'n2']);
@@ -175,10 +181,11 @@ describe('leader churn regions', () => {
 
   it('do not absorb two simultaneous leaders or a period that outlasts the region', () => {
     expect(
-      buildLayout({ reigns: [createPeriod('n1', 1, 3), createPeriod('n5', 1.001, 2)] }).crowds,
+      buildLayout({ leadershipPeriods: [createPeriod('n1', 1, 3), createPeriod('n5', 1.001, 2)] })
+        .crowds,
     ).toEqual([]);
     const { bands } = buildLayout({
-      reigns: [
+      leadershipPeriods: [
         createPeriod('n1', 1, 3),
         createPeriod('n2', 1.001, 1.002),
         createPeriod('n3', 1.003, 1.004),
@@ -188,31 +195,31 @@ describe('leader churn regions', () => {
   });
 
   it('bound the number of shapes, however many periods there are', () => {
-    const reigns = Array.from({ length: 20_000 }, (_, k) =>
+    const leadershipPeriods = Array.from({ length: 20_000 }, (_, k) =>
       createPeriod(`n${(k % 5) + 1}`, k / 5000, (k + 0.5) / 5000, k),
     );
-    const selfBeliefs = reigns.map(({ leader, fromUs, toUs }) =>
+    const selfBeliefs = leadershipPeriods.map(({ leader, fromUs, toUs }) =>
       createBelief(leader, fromUs / SECOND_US, (toUs ?? 0) / SECOND_US + 0.00001),
     );
-    const { bands, gaps, crowds, lines } = buildLayout({ reigns, selfBeliefs });
+    const { bands, gaps, crowds, lines } = buildLayout({ leadershipPeriods, selfBeliefs });
     expect(crowds).toHaveLength(1);
     expect(crowds[0]?.count).toBe(20_000);
     expect(bands.length + gaps.length + lines.length).toBeLessThan(20);
   });
 
   it('hide no band outside them, compared with a naive implementation', () => {
-    const reigns = Array.from({ length: 300 }, (_, k) => {
+    const leadershipPeriods = Array.from({ length: 300 }, (_, k) => {
       const from = ((k * 7919) % 3989) / 1000;
       return createPeriod(`n${(k % 5) + 1}`, from, from + (k % 11) / 40, k);
     });
     const naive = new Set(
-      reigns.flatMap(({ fromUs, toUs }) => [fromUs, Math.min(4 * SECOND_US, toUs!)]),
+      leadershipPeriods.flatMap(({ fromUs, toUs }) => [fromUs, Math.min(4 * SECOND_US, toUs!)]),
     );
     const cuts = [...naive].sort((a, b) => a - b);
-    const { bands, crowds } = buildLayout({ reigns });
+    const { bands, crowds } = buildLayout({ leadershipPeriods });
     for (const [at, us] of cuts.entries()) {
       const middle = (us + (cuts[at + 1] ?? us)) / 2 / 10_000;
-      const active = reigns.filter(
+      const active = leadershipPeriods.filter(
         ({ fromUs, toUs }) => fromUs <= middle * 10_000 && toUs! > middle * 10_000,
       );
       if (crowds.some(({ x, width }) => middle >= x && middle <= x + width)) continue;
@@ -225,14 +232,16 @@ describe('leader churn regions', () => {
 describe('self-declared leaders', () => {
   it('draws no line for an established leader', () => {
     expect(
-      buildLayout({ reigns: [createPeriod('n1', 1, 2)], selfBeliefs: [createBelief('n1', 1, 2)] })
-        .lines,
+      buildLayout({
+        leadershipPeriods: [createPeriod('n1', 1, 2)],
+        selfBeliefs: [createBelief('n1', 1, 2)],
+      }).lines,
     ).toEqual([]);
   });
 
   it('draws a line where the belief extends beyond the leadership period', () => {
     const { lines } = buildLayout({
-      reigns: [createPeriod('n1', 1, 2)],
+      leadershipPeriods: [createPeriod('n1', 1, 2)],
       selfBeliefs: [createBelief('n1', 0.9, 3)],
     });
     expect(lines.map(({ x, width }) => [x, width])).toEqual([
@@ -243,7 +252,7 @@ describe('self-declared leaders', () => {
 
   it('draws no line for the moment between winning and being established', () => {
     const { lines } = buildLayout({
-      reigns: [createPeriod('n1', 1, 2)],
+      leadershipPeriods: [createPeriod('n1', 1, 2)],
       selfBeliefs: [createBelief('n1', 0.99, 2)],
     });
     expect(lines).toEqual([]);
@@ -406,9 +415,9 @@ it("shows leaderless gaps that add up to the summary's leaderless time", () => {
     ],
   };
   const session = runToEnd(scenario, raft, () => []);
-  const { reigns, frontier } = session;
+  const { leadershipPeriods, frontier } = session;
   const { gaps } = buildLayout({
-    reigns,
+    leadershipPeriods,
     frontierUs: frontier.us,
     spanUs: getLeaderBarSpanUs(frontier.us),
   });

@@ -63,8 +63,8 @@ export function getLeaderBarSpanUs(frontierUs: Micros, hasRounds = false): Micro
 export function buildLeaderBarLayout(input: LeaderBarInput): LeaderBarLayout {
   const { spanUs, widthPx } = input;
   const x: TimeToPixelScale = (us) => (Math.min(us, spanUs) / spanUs) * widthPx;
-  const crowds = findLeaderChurnRegions(input.reigns, input);
-  const pieces = splitIntoLeadershipIntervals(input.reigns, spanUs).filter(
+  const crowds = findLeaderChurnRegions(input.leadershipPeriods, input);
+  const pieces = splitIntoLeadershipIntervals(input.leadershipPeriods, spanUs).filter(
     ({ fromUs, toUs }) => !isInsideChurnRegion(crowds, x(fromUs), x(toUs)),
   );
   return {

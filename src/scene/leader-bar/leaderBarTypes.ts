@@ -17,7 +17,7 @@ export interface KeyEventMarker {
 }
 
 export interface LeaderBarInput {
-  readonly reigns: readonly LeadershipPeriod[];
+  readonly leadershipPeriods: readonly LeadershipPeriod[];
   readonly selfBeliefs: readonly LeadershipClaim[];
   readonly moments: readonly KeyEventMarker[];
   readonly spanUs: Micros;
@@ -32,7 +32,7 @@ export interface LeaderBarInput {
    * Returns whether leaders with overlapping periods can each make decisions. Treated as true if
    * omitted.
    */
-  readonly canBothLead?: (reigns: readonly LeadershipPeriod[]) => boolean;
+  readonly canBothLead?: (leadershipPeriods: readonly LeadershipPeriod[]) => boolean;
   /** Node IDs in list order, which determines each leader's color and pattern. */
   readonly nodes: readonly NodeId[];
 }

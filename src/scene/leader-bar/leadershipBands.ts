@@ -42,19 +42,19 @@ const STALE_LEADER_LABEL_PX = 190;
 export interface LeadershipInterval {
   readonly fromUs: Micros;
   readonly toUs: Micros;
-  readonly reigns: readonly LeadershipPeriod[];
+  readonly leadershipPeriods: readonly LeadershipPeriod[];
 }
 
 /** Splits the run at every start and end of a leadership period, in a single sweep. */
 export function splitIntoLeadershipIntervals(
-  reigns: readonly LeadershipPeriod[],
+  leadershipPeriods: readonly LeadershipPeriod[],
   spanUs: Micros,
 ): LeadershipInterval[] {
-  const ends = reigns.flatMap(({ fromUs, toUs }) => [fromUs, toUs ?? spanUs]);
+  const ends = leadershipPeriods.flatMap(({ fromUs, toUs }) => [fromUs, toUs ?? spanUs]);
   const cuts = [...new Set([0, ...ends, spanUs])]
     .filter((us) => us <= spanUs)
     .sort((a, b) => a - b);
-  const starting = [...reigns].sort((a, b) => a.fromUs - b.fromUs);
+  const starting = [...leadershipPeriods].sort((a, b) => a.fromUs - b.fromUs);
   let next = 0;
   let active: readonly LeadershipPeriod[] = [];
   return cuts.slice(0, -1).map((fromUs, index) => {
@@ -64,7 +64,7 @@ export function splitIntoLeadershipIntervals(
       one = starting[++next];
     }
     active = [...active, ...fresh].filter(({ toUs }) => (toUs ?? spanUs) > fromUs);
-    return { fromUs, toUs: cuts[index + 1]!, reigns: active };
+    return { fromUs, toUs: cuts[index + 1]!, leadershipPeriods: active };
   });
 }
 
@@ -73,11 +73,11 @@ export function splitIntoLeadershipIntervals(
  * leadership periods start within `MIN_LEADERSHIP_BAND_PX`.
  */
 export function findLeaderChurnRegions(
-  reigns: readonly LeadershipPeriod[],
+  leadershipPeriods: readonly LeadershipPeriod[],
   { spanUs, widthPx }: LeaderBarInput,
 ): LeaderChurnRegion[] {
   const counts = new Map<number, number>();
-  for (const { fromUs } of reigns) {
+  for (const { fromUs } of leadershipPeriods) {
     if (fromUs > spanUs) continue;
     const cell = Math.floor(((fromUs / spanUs) * widthPx) / MIN_LEADERSHIP_BAND_PX);
     counts.set(cell, (counts.get(cell) ?? 0) + 1);
@@ -127,26 +127,26 @@ export function buildLeadershipBands(
   input: LeaderBarInput,
   x: TimeToPixelScale,
 ): LeadershipBand[] {
-  const bands: (LeadershipBand & { readonly reign: LeadershipPeriod; readonly endUs: Micros })[] =
+  const bands: (LeadershipBand & { readonly period: LeadershipPeriod; readonly endUs: Micros })[] =
     [];
   /** Maps each leadership period to the index of the last rectangle built for it. */
   const lastBandIndexes = new Map<LeadershipPeriod, number>();
   const indices = new Map(input.nodes.map((id, index) => [id, index]));
   for (const interval of intervals) {
-    interval.reigns.forEach((reign, row) => {
-      const rows = interval.reigns.length;
-      const place = lastBandIndexes.get(reign) ?? -1;
+    interval.leadershipPeriods.forEach((period, row) => {
+      const rows = interval.leadershipPeriods.length;
+      const place = lastBandIndexes.get(period) ?? -1;
       const last = bands[place];
       const continues = last?.row === row && last.rows === rows && last.endUs === interval.fromUs;
       const from = continues ? last.x : x(interval.fromUs);
-      const index = indices.get(reign.leader) ?? 0;
+      const index = indices.get(period.leader) ?? 0;
       const band = {
-        reign,
+        period,
         endUs: interval.toUs,
-        node: reign.leader,
-        fromUs: reign.fromUs,
-        toUs: reign.toUs,
-        attempt: reign.attempt,
+        node: period.leader,
+        fromUs: period.fromUs,
+        toUs: period.toUs,
+        attempt: period.attempt,
         x: from,
         width: Math.max(MIN_LEADERSHIP_BAND_PX, x(interval.toUs) - from),
         row,
@@ -157,7 +157,7 @@ export function buildLeadershipBands(
         said: false,
       };
       if (continues) bands[place] = band;
-      else lastBandIndexes.set(reign, bands.push(band) - 1);
+      else lastBandIndexes.set(period, bands.push(band) - 1);
     });
   }
   const widest = new Map<LeadershipPeriod, LeadershipBand>();
@@ -165,10 +165,10 @@ export function buildLeadershipBands(
     // Skip rectangles that share the bar's height with another leader, because they are too thin
     // for a name.
     if (band.rows > 1) continue;
-    if (band.width > (widest.get(band.reign)?.width ?? 0)) widest.set(band.reign, band);
+    if (band.width > (widest.get(band.period)?.width ?? 0)) widest.set(band.period, band);
   }
-  return bands.map(({ reign, endUs: _, ...band }) => {
-    const best = widest.get(reign);
+  return bands.map(({ period, endUs: _, ...band }) => {
+    const best = widest.get(period);
     const named = best?.x === band.x && band.rows === 1;
     const known = Math.min(band.x + band.width, x(input.frontierUs)) - band.x;
     const freePx = known - estimateLabelWidth(band.node);
@@ -190,10 +190,12 @@ export function buildSimultaneousLeadersRegions(
   x: TimeToPixelScale,
 ): SimultaneousLeadersRegion[] {
   return intervals
-    .filter(({ reigns }) => reigns.length > 1)
-    .flatMap(({ fromUs, toUs, reigns }) => {
-      const outdated = canBothLead?.(reigns) === false;
-      const inOrder = outdated ? reigns.toSorted((a, b) => a.attempt - b.attempt) : reigns;
+    .filter(({ leadershipPeriods }) => leadershipPeriods.length > 1)
+    .flatMap(({ fromUs, toUs, leadershipPeriods }) => {
+      const outdated = canBothLead?.(leadershipPeriods) === false;
+      const inOrder = outdated
+        ? leadershipPeriods.toSorted((a, b) => a.attempt - b.attempt)
+        : leadershipPeriods;
       const nodes = inOrder.map(({ leader }) => leader);
       const freePx =
         x(Math.min(toUs, frontierUs)) - x(fromUs) - estimateLabelWidth(nodes.join(', '));
@@ -220,7 +222,7 @@ export function buildLeaderlessGaps(
     return { winner: { node: claim.node, endX: x(Math.min(toUs, frontierUs)) } };
   };
   return intervals
-    .filter(({ reigns }) => reigns.length === 0)
+    .filter(({ leadershipPeriods }) => leadershipPeriods.length === 0)
     .map(({ fromUs, toUs }) => ({
       x: x(fromUs),
       width: x(toUs) - x(fromUs),

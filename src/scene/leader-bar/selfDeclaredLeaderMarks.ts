@@ -26,7 +26,7 @@ export function buildSelfDeclaredLeaderLines(
   input: LeaderBarInput,
   x: TimeToPixelScale,
 ): SelfDeclaredLeaderLine[] {
-  const { reigns, selfBeliefs, spanUs, nodes } = input;
+  const { leadershipPeriods, selfBeliefs, spanUs, nodes } = input;
   const known = new Set(nodes);
   const rowOf = new Map<NodeId, number>();
   const lines: SelfDeclaredLeaderLine[] = [];
@@ -36,7 +36,7 @@ export function buildSelfDeclaredLeaderLines(
     rowOf.set(node, row);
     lines.push({ node, x: x(fromUs), width: x(toUs) - x(fromUs), row });
   };
-  const periodsByLeader = groupByLeader(reigns);
+  const periodsByLeader = groupByLeader(leadershipPeriods);
   for (const belief of selfBeliefs) {
     const { node } = belief;
     const endUs = belief.toUs ?? spanUs;
@@ -58,10 +58,10 @@ export function buildSelfDeclaredLeaderLines(
  * both start and end.
  */
 function groupByLeader(
-  reigns: readonly LeadershipPeriod[],
+  leadershipPeriods: readonly LeadershipPeriod[],
 ): ReadonlyMap<NodeId, readonly LeadershipPeriod[]> {
   const byNode = new Map<NodeId, LeadershipPeriod[]>();
-  for (const period of reigns) {
+  for (const period of leadershipPeriods) {
     const own = byNode.get(period.leader);
     if (own === undefined) byNode.set(period.leader, [period]);
     else own.push(period);
@@ -71,15 +71,15 @@ function groupByLeader(
 
 /** Returns the index of the first leadership period that ends after `us`. */
 function findFirstEndingAfter(
-  reigns: readonly LeadershipPeriod[],
+  leadershipPeriods: readonly LeadershipPeriod[],
   us: Micros,
   spanUs: Micros,
 ): number {
   let low = 0;
-  let high = reigns.length;
+  let high = leadershipPeriods.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
-    if ((reigns[middle]!.toUs ?? spanUs) <= us) low = middle + 1;
+    if ((leadershipPeriods[middle]!.toUs ?? spanUs) <= us) low = middle + 1;
     else high = middle;
   }
   return low;

@@ -28,7 +28,7 @@ interface NodeRecord {
   paused: boolean;
   role: string;
   belief: NodeId | null;
-  seats: number;
+  leaderships: number;
   readonly spans: NodeStatusSpan[];
   readonly tries: NodeTermChange[];
 }
@@ -57,7 +57,7 @@ export class NodeStatusHistory {
         paused: false,
         role: '',
         belief: null,
-        seats: 0,
+        leaderships: 0,
         spans,
         tries: [],
       };
@@ -135,10 +135,10 @@ export class NodeStatusHistory {
         record.paused = fact.fact === 'paused';
         break;
       case 'seated':
-        record.seats += 1;
+        record.leaderships += 1;
         break;
       case 'unseated':
-        record.seats -= 1;
+        record.leaderships -= 1;
         break;
       default:
         return;
@@ -156,7 +156,7 @@ export class NodeStatusHistory {
     const glyph = this.run.algorithm.presentation.roles[record.role]?.glyph;
     let look: TimelineNodeStatus = 'plain';
     if (!record.up) look = 'down';
-    else if (record.seats > 0) look = 'leads';
+    else if (record.leaderships > 0) look = 'leads';
     else if (record.belief === node || glyph === 'crown') look = 'claims';
     else if (glyph === 'hand' || glyph === 'electing') look = 'stands';
     const { spans, paused } = record;

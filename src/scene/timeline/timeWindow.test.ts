@@ -64,7 +64,7 @@ describe('window presets', () => {
     run.seekUs(700_000);
     const { fromUs, spanUs } = getPresetTimeWindow('election', run, 2_000_000);
     expect(fromUs).toBe(0);
-    expect(fromUs + spanUs).toBeGreaterThan(run.reigns[0]?.fromUs ?? Infinity);
+    expect(fromUs + spanUs).toBeGreaterThan(run.leadershipPeriods[0]?.fromUs ?? Infinity);
     expect(getPresetTimeWindow('run', run, 2_000_000)).toEqual({ fromUs: 0, spanUs: 2_000_000 });
   });
 });

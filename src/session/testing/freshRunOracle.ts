@@ -42,7 +42,7 @@ export function serializeWorld(world: Session['world']): unknown {
   return {
     us: world.us,
     events: world.events,
-    seats: world.leaderships,
+    leaderships: world.leaderships,
     groups: world.groups,
     nodes: world.ids.map((id) => {
       const { role, up, paused, belief, state, durable, timers, incarnation } = world.node(id);

@@ -111,7 +111,7 @@ describe('fault table', () => {
 });
 
 describe('result codes', () => {
-  const run = { brokenMust: [], brokenIf: [], bugs: [], led: 1, reigns: 1 };
+  const run = { brokenMust: [], brokenIf: [], bugs: [], led: 1, leaderships: 1 };
   const baseline = { ...run, establishedTogether: false, believedTogether: false };
   const getCode = (...outcomes: readonly object[]): string =>
     formatFaultResultCode({
@@ -131,7 +131,7 @@ describe('result codes', () => {
     expect(getCode({ brokenIf: ['B3'], believedTogether: true }, {})).toBe('V');
     expect(getCode({ brokenMust: ['R4'] }, {})).toBe('V');
     expect(getCode({ led: 0.1 }, { led: 0 })).toBe('H S');
-    expect(getCode({ reigns: 9 }, { reigns: 8 })).toBe('H f');
+    expect(getCode({ leaderships: 9 }, { leaderships: 8 })).toBe('H f');
     expect(formatFaultResultCode({ refused: true })).toBe('X');
   });
 

@@ -46,7 +46,7 @@ export interface FaultRunOutcome {
    * The number of times that a leader took over, not counting the time allowed for detecting the
    * fault.
    */
-  readonly reigns: number;
+  readonly leaderships: number;
 }
 
 /**
@@ -145,7 +145,7 @@ function measureLeadership(facts: readonly Fact[], fromUs: Micros, endUs: Micros
   const leaders = new Set<NodeId>();
   let believedTogether = false;
   let establishedTogether = false;
-  let reigns = 0;
+  let leaderships = 0;
   let ledUs = 0;
   let lastUs = fromUs;
   const sample = (us: Micros): void => {
@@ -161,12 +161,12 @@ function measureLeadership(facts: readonly Fact[], fromUs: Micros, endUs: Micros
     believers.note(fact);
     if (fact.fact === 'seated') {
       leaders.add(fact.node);
-      if (fact.us > fromUs) reigns += 1;
+      if (fact.us > fromUs) leaderships += 1;
     }
     if (fact.fact === 'unseated') leaders.delete(fact.node);
   }
   sample(endUs);
-  return { believedTogether, establishedTogether, reigns, led: ledUs / (endUs - fromUs) };
+  return { believedTogether, establishedTogether, leaderships, led: ledUs / (endUs - fromUs) };
 }
 
 function computeOutcome(
@@ -262,5 +262,5 @@ export function formatFaultResultCode(measured: FaultMeasurement): string {
   const split = any(({ believedTogether }) => believedTogether) ? together : 'H';
   const safety = any(isViolated) ? 'V' : split;
   if (most(({ led }) => led < 0.5)) return `${safety} S`;
-  return most(({ reigns }) => reigns >= FLAPPING_THRESHOLD) ? `${safety} f` : safety;
+  return most(({ leaderships }) => leaderships >= FLAPPING_THRESHOLD) ? `${safety} f` : safety;
 }

@@ -100,7 +100,7 @@ function exerciseSession(session: Session, random: RandomStream): void {
   session.flights();
   session.pending();
   session.findings();
-  void [session.reigns, session.elections, session.selfBeliefs, session.commands];
+  void [session.leadershipPeriods, session.elections, session.selfBeliefs, session.commands];
   const step = session.step(random.between(0, event - 1));
   for (const node of session.world.ids) step.world.node(node);
   session.seekEvent(event);

@@ -81,7 +81,7 @@ const CONTENT: Readonly<Record<DialogId, ComponentType>> = {
     </FullLegendDialog>
   ),
   answers: LazyGradingDialog,
-  many: BatchRunDialog,
+  batch: BatchRunDialog,
   export: LazyExportDialog,
   solution: LazySolutionDialog,
   worksheet: LazyWorksheetDialog,

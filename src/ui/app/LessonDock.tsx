@@ -12,6 +12,6 @@ export function LessonDock(): ReactNode {
   const present = useStore(pageStore, (state) => state.present);
   // An author can present homework like any other lesson, with its answers.
   if (active !== null && (present ? isStudentHomework(active) : isHomework(active)))
-    return <HomeworkPlayer standing={active} />;
+    return <HomeworkPlayer activeLesson={active} />;
   return <LessonPlayerPanel />;
 }

@@ -105,7 +105,7 @@ export function composeApp(session: Session): ComposedApp {
     edit: async (change) => {
       const before = restoreScenarioEndTime(stores.lesson, session.toScenario());
       const after = await editScenarioAndTopology(before, change);
-      await runAccess.openScenario(after, 'firstReign', { cause: 'revise' });
+      await runAccess.openScenario(after, 'firstLeader', { cause: 'revise' });
       notifyOfScenarioEdit(before, after);
     },
     drawSeed: generateSeed,

@@ -95,7 +95,7 @@ it('keeps an action behind the Bully timeout that it followed', async () => {
     targets: ['n4'],
     event: session.playhead.event - 1,
   });
-  expect(session.reigns).toHaveLength(2);
+  expect(session.leadershipPeriods).toHaveLength(2);
   expect(findVersionWarning(loaded.value)?.problem).toContain('older version');
 
   const file = await loadScenarioDocument(addVersionsToScenario(saved!.scenario, made!), 'file');

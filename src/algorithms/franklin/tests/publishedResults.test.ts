@@ -25,7 +25,9 @@ async function countMessages(nodes: readonly number[], initiators = nodes): Prom
     network: { delayMs: [1, 40] },
   });
   expect(run.findings().filter(({ verdict }) => verdict !== 'holds')).toEqual([]);
-  expect(run.reigns.map(({ leader }) => leader)).toEqual([String(Math.max(...initiators))]);
+  expect(run.leadershipPeriods.map(({ leader }) => leader)).toEqual([
+    String(Math.max(...initiators)),
+  ]);
   return run.trace.sends - nodes.length;
 }
 

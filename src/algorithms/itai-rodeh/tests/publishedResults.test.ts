@@ -40,7 +40,9 @@ describe('anonymity', () => {
       expect(names.map((name) => listSends(relabeled, name))).toEqual(
         NAMES.map((name) => listSends(original, name)),
       );
-      expect(relabeled.reigns[0]?.leader).toBe(names[NAMES.indexOf(original.reigns[0]!.leader)]);
+      expect(relabeled.leadershipPeriods[0]?.leader).toBe(
+        names[NAMES.indexOf(original.leadershipPeriods[0]!.leader)],
+      );
     }
   });
 
@@ -71,8 +73,8 @@ it.each([5, 16])('elects one of %i nodes in O(n log n) messages on average', asy
   for (let seed = 0; seed < RUNS; seed++) {
     const session = await run({ nodes: n, seed: String(seed), network: { delayMs: [1, 20] } });
     expect(session.findings().filter(({ verdict }) => verdict !== 'holds')).toEqual([]);
-    expect(session.reigns).toHaveLength(1);
-    winners.add(session.reigns[0]!.leader);
+    expect(session.leadershipPeriods).toHaveLength(1);
+    winners.add(session.leadershipPeriods[0]!.leader);
     total += session.trace.sends - n;
   }
   // A phase costs about n·H(n) messages, as in Chang-Roberts, and ties add less than one phase.
@@ -93,7 +95,7 @@ it('gives practice questions that the given draws alone decide', async () => {
     const tied = findBest([...table.keys()], (node) => table[node]![0]!);
     const winners = findBest(tied, (node) => table[node]![1]!).map((node) => NAMES[node]);
     const session = await run({ nodes: createNodes(table), seed: String(key) });
-    expect(session.reigns.map(({ leader }) => leader)).toEqual(winners);
+    expect(session.leadershipPeriods.map(({ leader }) => leader)).toEqual(winners);
     if (tied.length > 1) ties += 1;
   }
   expect(ties).toBeGreaterThan(5);

@@ -31,7 +31,7 @@ export function createStrandedNodeDetector({ isBidirectional, canReelect }: Opti
       const next = getRingNeighbor(candidates, id, 'right');
       return next !== id && (!linked(id, next) || (isBidirectional && !linked(next, id)));
     });
-    if (isPartitioned) return { phrase: { key: 'stranded.torn', values }, remedy: 'heal' };
+    if (isPartitioned) return { phrase: { key: 'stranded.partitioned', values }, remedy: 'heal' };
     const phrase = { key: `stranded.${leaderless.length === 1 ? 'one' : 'many'}`, values };
     // Suggest a new election at the leader, if that helps. Waiting nodes discard IDs that lose to
     // their own, so only the leader's ID can get past them.

@@ -58,7 +58,7 @@ export const texts: Texts = {
 
   'stranded.gap':
     '{{leader}} is the leader, but the ring is broken at {{gap}}. Until that node restarts, {{others}} cannot complete an election.',
-  'stranded.torn':
+  'stranded.partitioned':
     '{{leader}} is the leader, but the ring is partitioned. Until it heals and a new election starts, {{others}} will have no leader.',
   'stranded.one':
     '{{leader}} is the leader, but {{others}} does not know that. Its election has stalled and will not be retried.',

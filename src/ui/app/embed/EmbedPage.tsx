@@ -130,8 +130,8 @@ function PlaybackButtons({ steps }: { readonly steps: boolean }): ReactNode {
       />
       {steps && (
         <>
-          <Button label={t('frame.back')} icon={SkipBack} onPress={controls.beatBack} />
-          <Button label={t('frame.on')} icon={SkipForward} onPress={controls.beatForward} />
+          <Button label={t('frame.back')} icon={SkipBack} onPress={controls.keyEventBack} />
+          <Button label={t('frame.on')} icon={SkipForward} onPress={controls.keyEventForward} />
           <span className="frame__clock mono">
             {formatTime(session.playhead.us, i18n.language)}
           </span>

@@ -7,15 +7,15 @@ import type { RunControls } from '../../state/player/runControls';
 
 type PlaybackAction = keyof Pick<
   RunControls,
-  'toggle' | 'storyForward' | 'storyBack' | 'beatForward' | 'beatBack' | 'toStart' | 'toEnd'
+  'toggle' | 'storyForward' | 'storyBack' | 'keyEventForward' | 'keyEventBack' | 'toStart' | 'toEnd'
 >;
 
 const KEYS: { readonly [key: string]: PlaybackAction } = {
   ' ': 'toggle',
   ArrowRight: 'storyForward',
   ArrowLeft: 'storyBack',
-  'Shift+ArrowRight': 'beatForward',
-  'Shift+ArrowLeft': 'beatBack',
+  'Shift+ArrowRight': 'keyEventForward',
+  'Shift+ArrowLeft': 'keyEventBack',
   Home: 'toStart',
   End: 'toEnd',
 };

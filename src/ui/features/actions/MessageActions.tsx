@@ -28,9 +28,9 @@ export function MessageActions({ sent }: { readonly sent: number }): ReactNode {
     true,
   );
   const choose = (choice: MenuActionChoice): void => {
-    if (!('deed' in choice)) return;
+    if (!('command' in choice)) return;
     selectMessage(stores.selection, null);
-    controls.act(choice.deed);
+    controls.act(choice.command);
   };
   const ms = parseDelayMs(typed);
   const problem =
@@ -50,13 +50,13 @@ export function MessageActions({ sent }: { readonly sent: number }): ReactNode {
             {labels.action(act)}
           </button>
         ))}
-      {delay !== undefined && 'deed' in delay && delay.deed.do === 'delay' && (
+      {delay !== undefined && 'command' in delay && delay.command.do === 'delay' && (
         <form
           className="message-acts__delay"
           onSubmit={(event) => {
             event.preventDefault();
-            if (ms === null || delay.deed.do !== 'delay') return;
-            choose({ ...delay, deed: { ...delay.deed, byMs: ms } });
+            if (ms === null || delay.command.do !== 'delay') return;
+            choose({ ...delay, command: { ...delay.command, byMs: ms } });
           }}
         >
           <button type="submit" className="button button--outlined">

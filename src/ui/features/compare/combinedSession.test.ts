@@ -51,7 +51,7 @@ const getFirstCrashes = ({ together }: ComparisonSetup) =>
   together.runs.map(({ facts }) => facts.find(({ fact }) => fact === 'crashed'));
 
 const hasLeaderAt = (run: Session, us: number): boolean =>
-  run.reigns.some(({ fromUs, toUs }) => fromUs < us && (toUs === null || toUs >= us));
+  run.leadershipPeriods.some(({ fromUs, toUs }) => fromUs < us && (toUs === null || toUs >= us));
 
 describe('scripted faults', () => {
   it('hit every cluster at the same time, after all have a leader', () => {
@@ -160,7 +160,7 @@ describe('comparison metrics', () => {
     const { together, ledUs } = compare(raft({ commands: [CRASH] }), 'bully');
     together.seekUs(ledUs + 4_000_000);
     const [, bully] = together.runs;
-    together.seekUs((bully?.reigns.at(-1)?.fromUs ?? NaN) - 1);
+    together.seekUs((bully?.leadershipPeriods.at(-1)?.fromUs ?? NaN) - 1);
     const messages = computeComparisonMetricColumns(together.runs, ledUs).find(
       ({ metric }) => metric === 'messages',
     );

@@ -180,8 +180,8 @@ export class CombinedSession implements Session {
   get deviations(): Session['deviations'] {
     return this.first.deviations;
   }
-  get reigns(): Session['reigns'] {
-    return this.first.reigns;
+  get leadershipPeriods(): Session['leadershipPeriods'] {
+    return this.first.leadershipPeriods;
   }
   get elections(): Session['elections'] {
     return this.first.elections;

@@ -123,7 +123,7 @@ describe('medals and verdicts', () => {
     const commands = [{ atMs: 500, do: 'crash', node: 'leader' }] as const;
     const { together, ledUs } = await compare({ ...RAFT, commands }, { algorithm: 'bully' });
     together.seekUs(3_000_000);
-    together.seekUs(together.reigns.at(-1)?.fromUs ?? NaN);
+    together.seekUs(together.leadershipPeriods.at(-1)?.fromUs ?? NaN);
     expect(getFastestRecoveryFlags(computeLeaderRecoveries(together.runs, ledUs))).toEqual([
       true,
       false,

@@ -89,7 +89,7 @@ export function seekToAllAnswers(together: CombinedSession): void {
 
 export type PlaybackStepControls = Pick<
   RunControls,
-  'storyForward' | 'storyBack' | 'beatForward' | 'beatBack' | 'nextReign'
+  'storyForward' | 'storyBack' | 'keyEventForward' | 'keyEventBack' | 'nextLeader'
 >;
 
 /**
@@ -121,19 +121,19 @@ export function createComparisonStepControls(
     });
   const back = (find: EventFinder) => (): void =>
     pauseAndMove(() => go(findPreviousPosition(together, find), ''));
-  const story = forward(findNextNotableEvent, 'notice.noBeat');
+  const story = forward(findNextNotableEvent, 'notice.noKeyEvent');
   const storyBefore = back(findPreviousNotableEvent);
   return {
     storyForward: () => (everyEvent() ? pauseAndMove(() => void together.stepForward()) : story()),
     storyBack: () => (everyEvent() ? pauseAndMove(() => void together.stepBack()) : storyBefore()),
-    beatForward: forward(
+    keyEventForward: forward(
       (run, events) => getKeyEvents(run).next(events)?.until ?? null,
-      'notice.noBeat',
+      'notice.noKeyEvent',
     ),
-    beatBack: back((run, events) => getKeyEvents(run).previous(events)?.until ?? 0),
-    nextReign: forward(
+    keyEventBack: back((run, events) => getKeyEvents(run).previous(events)?.until ?? 0),
+    nextLeader: forward(
       (run, events) => getKeyEvents(run).nextLeaderEstablished(events)?.until ?? null,
-      'notice.noReign',
+      'notice.noNextLeader',
     ),
   };
 }

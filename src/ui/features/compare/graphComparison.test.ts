@@ -25,7 +25,10 @@ it('uses the same random graph for both algorithms', async () => {
   const [echo, floodmax] = await compareEchoWith('floodmax', {});
   expect(echo?.world.topology?.kind).toBe('random');
   expect(floodmax?.world.topology?.edges).toEqual(echo?.world.topology?.edges);
-  expect([echo, floodmax].map((run) => run?.reigns.at(-1)?.leader)).toEqual(['n6', 'n6']);
+  expect([echo, floodmax].map((run) => run?.leadershipPeriods.at(-1)?.leader)).toEqual([
+    'n6',
+    'n6',
+  ]);
 });
 
 it('cuts the same edge in both graphs', async () => {
@@ -42,5 +45,8 @@ it('cuts the same edge in both graphs', async () => {
 it('runs an algorithm that needs a full mesh on a mesh', async () => {
   const runs = await compareEchoWith('bully', { topology: { kind: 'grid' } });
   expect(runs.map(({ world }) => world.topology?.kind)).toEqual(['grid', undefined]);
-  expect(runs.map(({ reigns }) => reigns.at(-1)?.leader)).toEqual(['n6', 'n6']);
+  expect(runs.map(({ leadershipPeriods }) => leadershipPeriods.at(-1)?.leader)).toEqual([
+    'n6',
+    'n6',
+  ]);
 });

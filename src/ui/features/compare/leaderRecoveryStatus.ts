@@ -113,9 +113,9 @@ export function computeLeaderRecoveries(
     ) ?? 0;
   const giveUpUs = getGiveUpUs(runs, getLastCommandUs(runs) ?? Infinity);
   return runs.map((run): LeaderRecoveryStatus => {
-    const { reigns, playhead, world } = run;
+    const { leadershipPeriods, playhead, world } = run;
     const { us: now } = playhead;
-    const known = reigns
+    const known = leadershipPeriods
       .filter(({ fromUs, toUs }) => fromUs < now && toUs !== fromUs)
       .map(({ fromUs, toUs }) => ({ fromUs, toUs: toUs !== null && toUs <= now ? toUs : null }));
     const spans = findLeaderlessSpans(known, now).filter(({ toUs }) => toUs > ledUs);

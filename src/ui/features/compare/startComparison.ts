@@ -208,7 +208,7 @@ async function editAllScenarios(
   notifyOfScenarioEdit(own.session.scenario, first);
   const [twin] = others;
   const areTwins = others.length === 1 && twin !== undefined && areBugTwins(first, twin);
-  await own.runAccess.openScenario(first, areTwins ? 'start' : 'firstReign', { cause: 'revise' });
+  await own.runAccess.openScenario(first, areTwins ? 'start' : 'firstLeader', { cause: 'revise' });
   if (!areTwins) return startComparison(own, others, 'revise');
   // Twins keep their commands as written, because a bug may depend on the exact timing.
   const algorithm = await own.runAccess.load(twin);

@@ -80,5 +80,8 @@ it.each([
   if (!compared.ok) throw new Error(JSON.stringify(compared.problems));
   const { together } = compared.value;
   together.seekUs(20_000);
-  expect(together.runs.map(({ reigns }) => reigns.at(-1)?.leader)).toEqual(['n3', winner]);
+  expect(together.runs.map(({ leadershipPeriods }) => leadershipPeriods.at(-1)?.leader)).toEqual([
+    'n3',
+    winner,
+  ]);
 });

@@ -13,5 +13,5 @@ export async function openExercise(app: App, scenario: Scenario, at: ExerciseSta
   stores.view.setState({ panel: 'overview' });
   // Under realistic timing, heartbeats keep the run going after the election.
   if (scenario.timing === 'textbook') seekToAnswer(app);
-  else controls.nextReign();
+  else controls.nextLeader();
 }

@@ -57,8 +57,8 @@ async function openRun(
   const run = buildScenarioForResultRow(report.scenario, row);
   if (!(await runAccess.openAtPosition(run, { event: 0, us: 0 }, 'push'))) return;
   controls.seekUs(Math.round((row.startMs ?? row.shiftMs) * 1000));
-  const way = { key: 'many.back', go: () => pageStore.setState({ dialog: 'many' }) };
-  showNotice({ key: 'notice.many', values: { seed: row.seed }, tone: 'info', way });
+  const way = { key: 'batch.back', go: () => pageStore.setState({ dialog: 'batch' }) };
+  showNotice({ key: 'notice.batchRun', values: { seed: row.seed }, tone: 'info', way });
 }
 
 export function BatchRunDialog(): ReactNode {
@@ -71,13 +71,13 @@ export function BatchRunDialog(): ReactNode {
     )
     .map(({ name }) => name);
   return (
-    <div className="many">
+    <div className="batch">
       <p className="dialog__intro">
-        {t(isExercise ? 'many.intro.exercise' : 'many.intro')}
+        {t(isExercise ? 'batch.intro.exercise' : 'batch.intro')}
         {names.length > 0 && (
           <strong>
             {' '}
-            {t('many.intro.differs', { names, count: names.length, first: first?.name })}
+            {t('batch.intro.differs', { names, count: names.length, first: first?.name })}
           </strong>
         )}
       </p>
@@ -101,7 +101,7 @@ function EarlierResultsNote(): ReactNode {
     return null;
   return (
     <p>
-      <strong>{t('many.earlier', { names: measured.map(({ name }) => name) })}</strong>
+      <strong>{t('batch.earlier', { names: measured.map(({ name }) => name) })}</strong>
     </p>
   );
 }
@@ -119,9 +119,9 @@ function ExperimentResults(): ReactNode {
   const [problem] = problems;
   if (problem !== undefined) {
     const { problem: what, hint } = problem;
-    return <p role="alert">{t('many.refused', { problem: what, hint })}</p>;
+    return <p role="alert">{t('batch.refused', { problem: what, hint })}</p>;
   }
-  if (failed !== null) return <p role="alert">{t('many.failed', { why: failed })}</p>;
+  if (failed !== null) return <p role="alert">{t('batch.failed', { why: failed })}</p>;
   const [first] = points;
   const metrics = getExperimentMetrics(points.map(({ report }) => report));
   const metric = metrics.find((one) => one.id === id) ?? metrics[0];
@@ -129,13 +129,13 @@ function ExperimentResults(): ReactNode {
   const selection =
     getDefaultElectionToMeasure(first.report.scenario) === 'fault' ? 'fault' : 'last';
   const { coversWholeRun } = metric;
-  const about = coversWholeRun ? '' : t(`many.figure.about.${selection}`);
+  const about = coversWholeRun ? '' : t(`batch.figure.about.${selection}`);
   const notes = listNotes(t, state, metric);
   const faults = describeFaults(t, first.report.scenario);
   return (
-    <section ref={outcome} className="many__outcome" aria-busy={progress !== null}>
+    <section ref={outcome} className="batch__outcome" aria-busy={progress !== null}>
       <label>
-        {t('many.figure')}{' '}
+        {t('batch.figure')}{' '}
         <select className="field" value={metric.id} onChange={({ target }) => setId(target.value)}>
           {metrics.map((one) => (
             <option key={one.id} value={one.id}>
@@ -150,10 +150,10 @@ function ExperimentResults(): ReactNode {
       <ResultChart state={state} metric={metric} metrics={metrics} />
       <Notes state={state} notes={notes} />
       <PropertyResults points={points} onOpen={(point, row) => void openRun(app, point, row)} />
-      <div className="many__saves">
+      <div className="batch__saves">
         <Button
           className="button--outlined"
-          label={t('many.save')}
+          label={t('batch.save')}
           icon={Download}
           iconSize={18}
           onPress={() =>
@@ -162,7 +162,7 @@ function ExperimentResults(): ReactNode {
             )
           }
         >
-          {t('many.save')}
+          {t('batch.save')}
         </Button>
         <ChartExportButtons
           within={outcome}
@@ -189,10 +189,10 @@ function getChartTexts(
   return over === null || first === undefined
     ? {
         title: points.length > 1 ? title : `${title}: ${first?.name}`,
-        how: `${t('many.chart.dots', { count })} ${about}`.trim(),
+        how: `${t('batch.chart.dots', { count })} ${about}`.trim(),
       }
     : {
-        title: t('many.bands', {
+        title: t('batch.bands', {
           figure: hasSeveralClusters(points) ? title : `${first.name}: ${title}`,
           over: getSweepLabel(t, points, over, language),
         }),
@@ -230,7 +230,7 @@ function ResultChart({ state: { over, points }, metric, metrics }: ResultChartPr
   return (
     <>
       {points.map((point) => (
-        <section key={point.name} className="many__cluster">
+        <section key={point.name} className="batch__cluster">
           {points.length > 1 && <h3>{point.name}</h3>}
           <DotPlot
             report={point.report}
@@ -267,12 +267,12 @@ function Summary({ lines }: { readonly lines: readonly SummaryRow[] }): ReactNod
   const { t } = useTranslation();
   const hasCensored = lines.some(({ metric, report }) => metric.measure(report).neverRecovered > 0);
   return (
-    <table className="many__table">
-      <caption>{t('many.table')}</caption>
+    <table className="batch__table">
+      <caption>{t('batch.table')}</caption>
       <thead>
         <tr>
           <th scope="col">
-            {t(lines[0]?.metric === lines[1]?.metric ? 'many.cluster' : 'many.what')}
+            {t(lines[0]?.metric === lines[1]?.metric ? 'batch.cluster' : 'batch.what')}
           </th>
           <PercentileHeaders hasCensored={hasCensored} />
         </tr>
@@ -299,11 +299,11 @@ function listNotes(
   const count = values.filter((value) => value === null).length;
   const isResized = over === 'nodes' && points[0]?.report.scenario.timing === 'textbook';
   return [
-    ...(points.some(({ isShuffled }) => isShuffled) ? [t('many.shuffled')] : []),
-    ...(isResized ? [t('many.resized')] : []),
+    ...(points.some(({ isShuffled }) => isShuffled) ? [t('batch.shuffled')] : []),
+    ...(isResized ? [t('batch.resized')] : []),
     ...(over !== null && progress === null ? listSweepHints(t, over, points) : []),
-    ...(values.includes(Infinity) ? [t('many.never.note')] : []),
-    ...(count > 0 ? [t('many.survived', { count })] : []),
+    ...(values.includes(Infinity) ? [t('batch.never.note')] : []),
+    ...(count > 0 ? [t('batch.survived', { count })] : []),
   ];
 }
 
@@ -321,8 +321,8 @@ function Notes({
   );
   return (
     <p role="status">
-      {state.isStopped && t('many.stopped', { count: runCount })}{' '}
-      {limits !== '' && t('many.limited', { count: state.limited.length, limits })}{' '}
+      {state.isStopped && t('batch.stopped', { count: runCount })}{' '}
+      {limits !== '' && t('batch.limited', { count: state.limited.length, limits })}{' '}
       {notes.join(' ')}
     </p>
   );

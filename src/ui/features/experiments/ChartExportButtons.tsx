@@ -57,12 +57,12 @@ export function ChartExportButtons(props: Props): ReactNode {
     <Button
       key={kind}
       className="button--outlined"
-      label={t(`many.chart.${kind}`)}
+      label={t(`batch.chart.${kind}`)}
       icon={ImageDown}
       iconSize={18}
       onPress={() => void runExportAndReportErrors(() => save(kind))}
     >
-      {t(`many.chart.${kind}`)}
+      {t(`batch.chart.${kind}`)}
     </Button>
   ));
   return (
@@ -71,7 +71,7 @@ export function ChartExportButtons(props: Props): ReactNode {
       {OPTION_NAMES.map((name) => (
         <Checkbox
           key={name}
-          label={t(`many.chart.${name}`)}
+          label={t(`batch.chart.${name}`)}
           checked={options[name]}
           onChange={(on) => setOptions({ ...options, [name]: on })}
         />

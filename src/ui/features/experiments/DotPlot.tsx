@@ -78,7 +78,7 @@ export function DotPlot({ report, metric, max, hasCensored, onOpen }: Props): Re
     const one = rows[dots.dots[place]?.index ?? -1];
     if (one === undefined) return '';
     const value = formatValue(metric.getValue(one) ?? 0);
-    return t('many.dot', { value, at: place + 1, count: rows.length, seed: one.seed });
+    return t('batch.dot', { value, at: place + 1, count: rows.length, seed: one.seed });
   };
   const nearest = ({ clientX, clientY, currentTarget }: PointerEvent<SVGSVGElement>): number => {
     const box = currentTarget.getBoundingClientRect();
@@ -113,10 +113,10 @@ export function DotPlot({ report, metric, max, hasCensored, onOpen }: Props): Re
   if (rows.length === 0) {
     // Render the "no data" message as an SVG, so that an exported chart includes this cluster too.
     return (
-      <div className="many__chart" ref={container}>
-        <svg className="many__plot" height={AXIS_PX} role="img" aria-label={t('many.none')}>
-          <text className="many__empty" y={18}>
-            {t('many.none')}
+      <div className="batch__chart" ref={container}>
+        <svg className="batch__plot" height={AXIS_PX} role="img" aria-label={t('batch.none')}>
+          <text className="batch__empty" y={18}>
+            {t('batch.none')}
           </text>
         </svg>
       </div>
@@ -135,13 +135,13 @@ export function DotPlot({ report, metric, max, hasCensored, onOpen }: Props): Re
   // crosses the other line.
   const isLeft = x(p95 ?? 0) > Math.max(widthPx - LABEL_WIDTH_PX, LABEL_WIDTH_PX - Y_AXIS_WIDTH_PX);
   return (
-    <div className="many__chart" ref={container}>
+    <div className="batch__chart" ref={container}>
       <svg
-        className="many__plot"
+        className="batch__plot"
         height={TOP_PX + DOTS_PX + AXIS_PX}
         role="slider"
         tabIndex={0}
-        aria-label={t('many.dots', { figure: getMetricName(metric) })}
+        aria-label={t('batch.dots', { figure: getMetricName(metric) })}
         aria-valuemin={1}
         aria-valuemax={rows.length}
         aria-valuenow={Math.max(0, at) + 1}
@@ -153,28 +153,28 @@ export function DotPlot({ report, metric, max, hasCensored, onOpen }: Props): Re
       >
         <g transform={`translate(${Y_AXIS_WIDTH_PX} ${TOP_PX})`}>
           <YAxis
-            title={t('many.axis.runs')}
+            title={t('batch.axis.runs')}
             ticks={countTicks}
             widthPx={axisPx}
             heightPx={DOTS_PX}
           />
           {hasCensored && (
-            <g className="many__never">
+            <g className="batch__never">
               <rect x={widthPx - NEVER_PX} width={NEVER_PX} height={DOTS_PX} />
               <text x={neverX} y={DOTS_PX + 18}>
-                {t('many.never')}
+                {t('batch.never')}
               </text>
               <text x={neverX} y={DOTS_PX + 18 + MARK_LINE_PX}>
-                {t('many.promises.count', { count: spread.neverRecovered })}
+                {t('batch.promises.count', { count: spread.neverRecovered })}
               </text>
             </g>
           )}
-          <path className="many__dots" d={buildDotsPath(dots.dots, dots.radius)} />
+          <path className="batch__dots" d={buildDotsPath(dots.dots, dots.radius)} />
           {p50 !== null && (
             <PercentileMarker
               x={x(p50)}
               line={isLeft ? 1 : 2}
-              label={t('many.half', { value: formatValue(p50) })}
+              label={t('batch.half', { value: formatValue(p50) })}
               isLeft={isLeft && x(p50) + Y_AXIS_WIDTH_PX > MEDIAN_LABEL_PX}
             />
           )}
@@ -182,27 +182,27 @@ export function DotPlot({ report, metric, max, hasCensored, onOpen }: Props): Re
             <PercentileMarker
               x={x(p95)}
               line={isLeft ? 2 : 1}
-              label={t('many.most', { value: formatValue(p95) })}
+              label={t('batch.most', { value: formatValue(p95) })}
               isLeft={isLeft}
             />
           )}
           {dot !== undefined && (
-            <circle className="many__chosen" cx={dot.x} cy={dot.y} r={dots.radius + 3} />
+            <circle className="batch__chosen" cx={dot.x} cy={dot.y} r={dots.radius + 3} />
           )}
-          <text className="many__axis-title" x={axisPx / 2} y={DOTS_PX + 38}>
+          <text className="batch__axis-title" x={axisPx / 2} y={DOTS_PX + 38}>
             {axis.title}
           </text>
           {scale.ticks(ticks).map((tick) => (
-            <text key={tick} className="many__tick" x={x(tick)} y={DOTS_PX + 18}>
+            <text key={tick} className="batch__tick" x={x(tick)} y={DOTS_PX + 18}>
               {axis.formatTick(tick)}
             </text>
           ))}
         </g>
       </svg>
-      <p className="many__told">{row === undefined ? t('many.dots.how') : describeDot(at)}</p>
+      <p className="batch__told">{row === undefined ? t('batch.dots.how') : describeDot(at)}</p>
       {row !== undefined && (
-        <Button className="button--outlined" label={t('many.open')} onPress={() => onOpen(row)}>
-          {t('many.open')}
+        <Button className="button--outlined" label={t('batch.open')} onPress={() => onOpen(row)}>
+          {t('batch.open')}
         </Button>
       )}
     </div>
@@ -232,7 +232,7 @@ interface PercentileMarkerProps {
 function PercentileMarker({ x, label, line, isLeft }: PercentileMarkerProps): ReactNode {
   const top = -line * MARK_LINE_PX;
   return (
-    <g className="many__mark">
+    <g className="batch__mark">
       <line x1={x} x2={x} y1={top} y2={DOTS_PX} />
       <text x={isLeft ? x - 5 : x + 5} y={top + 12} textAnchor={isLeft ? 'end' : 'start'}>
         {label}

@@ -57,11 +57,11 @@ export function ExperimentForm(): ReactNode {
   const found = parseSweepValues(values);
   const findProblem = (): string | null => {
     if (over === '') return null;
-    if (found.length === 0) return t('many.values.none');
+    if (found.length === 0) return t('batch.values.none');
     if (found.length > MAX_SWEEP_VALUES)
-      return t('many.values.many', { count: found.length, most: MAX_SWEEP_VALUES });
+      return t('batch.values.tooMany', { count: found.length, most: MAX_SWEEP_VALUES });
     return isFormulasOnly && !found.every(isNodeCount)
-      ? t('many.values.nodes', { most: MAX_NODES })
+      ? t('batch.values.nodes', { most: MAX_NODES })
       : null;
   };
   const reason = findProblem();
@@ -88,7 +88,7 @@ export function ExperimentForm(): ReactNode {
   });
   return (
     <form
-      className="many__form"
+      className="batch__form"
       onSubmit={(event) => {
         event.preventDefault();
         if (reason === null && progress === null) begin();
@@ -96,7 +96,7 @@ export function ExperimentForm(): ReactNode {
     >
       {!isFormulasOnly && (
         <>
-          <label htmlFor={`${id}-runs`}>{t('many.runs')}</label>
+          <label htmlFor={`${id}-runs`}>{t('batch.runs')}</label>
           <select
             id={`${id}-runs`}
             className="field"
@@ -111,82 +111,82 @@ export function ExperimentForm(): ReactNode {
           </select>
         </>
       )}
-      <label htmlFor={`${id}-over`}>{t('many.over')}</label>
+      <label htmlFor={`${id}-over`}>{t('batch.over')}</label>
       <select
         id={`${id}-over`}
         className="field"
         value={over}
         onChange={({ target }) => choose(target.value)}
       >
-        <option value="">{t('many.over.none')}</option>
+        <option value="">{t('batch.over.none')}</option>
         {sweepOptions.map(({ name }) => (
           <option key={name} value={name}>
             {name === FORMULAS_ONLY
-              ? t('many.over.formulas')
+              ? t('batch.over.formulas')
               : getSweepLabel(t, clusters, name, i18n.language)}
           </option>
         ))}
       </select>
       {over !== '' && (
         <>
-          <label htmlFor={`${id}-values`}>{t('many.values')}</label>
+          <label htmlFor={`${id}-values`}>{t('batch.values')}</label>
           <input
             id={`${id}-values`}
             className="field"
             value={values}
-            placeholder={t('many.values.hint')}
+            placeholder={t('batch.values.hint')}
             onChange={({ target }) => setValues(target.value)}
           />
         </>
       )}
       {!isFormulasOnly && canVaryFaults && (
-        <label className="many__check" data-tip={t('many.varies.why')}>
+        <label className="batch__check" data-tip={t('batch.varies.why')}>
           <input
             type="checkbox"
             checked={varies}
             onChange={({ target }) => setVaries(target.checked)}
           />
-          {t('many.varies')}
+          {t('batch.varies')}
         </label>
       )}
       {!isFormulasOnly && canShuffleNodes(clusters) && (
-        <label className="many__check">
+        <label className="batch__check">
           <input
             type="checkbox"
             checked={shuffles}
             onChange={({ target }) => setShuffles(target.checked)}
           />
-          {t('many.shuffles')}
+          {t('batch.shuffles')}
         </label>
       )}
       {!isFormulasOnly && (
-        <label className="many__check">
+        <label className="batch__check">
           <input
             type="checkbox"
             checked={judged}
             onChange={({ target }) => setJudged(target.checked)}
           />
-          {t('many.judged')}
+          {t('batch.judged')}
         </label>
       )}
       {progress === null ? (
         <Button
           className="button--strong"
-          label={t('many.start')}
+          label={t('batch.start')}
           disabledReason={reason}
           onPress={begin}
         >
-          {t('many.start')}
+          {t('batch.start')}
         </Button>
       ) : (
-        <Button className="button--outlined" label={t('many.stop')} onPress={stopExperiment}>
-          {t('many.stop')}
+        <Button className="button--outlined" label={t('batch.stop')} onPress={stopExperiment}>
+          {t('batch.stop')}
         </Button>
       )}
       {progress !== null && (
         <progress
           value={progress}
-          aria-label={t('many.progress', { percent: Math.floor(progress * 100) })}
+          aria-label={t('batch.progress', { percent: Math.floor(progress * 100) })}
         />
       )}
     </form>

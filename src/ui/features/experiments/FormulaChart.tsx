@@ -70,19 +70,19 @@ export function FormulaChart({ series, label }: Props): ReactNode {
     if (xTicks.every((other) => x(n) - x(other) >= MIN_TICK_GAP_PX)) xTicks.push(n);
   const labelYs = separateLabels(series.map(({ points }) => y(points.at(-1)?.expected ?? 0)));
   return (
-    <div className="many__chart" ref={container}>
+    <div className="batch__chart" ref={container}>
       <svg
-        className="many__plot"
+        className="batch__plot"
         height={legendPx + HEIGHT_PX + AXIS_PX}
         role="img"
         aria-label={label}
       >
         <SeriesLegend
-          labels={series.map((one) => `${t(`many.formulas.${one.case}`)}: ${one.text}`)}
+          labels={series.map((one) => `${t(`batch.formulas.${one.case}`)}: ${one.text}`)}
         />
         <g transform={`translate(${Y_AXIS_WIDTH_PX} ${legendPx})`}>
           <YAxis
-            title={t('many.formulas.axis')}
+            title={t('batch.formulas.axis')}
             ticks={y
               .ticks(TICKS)
               .filter(Number.isInteger)
@@ -96,7 +96,7 @@ export function FormulaChart({ series, label }: Props): ReactNode {
             return (
               <g key={kind}>
                 <path
-                  className={`many__formula many__stroke--${color}`}
+                  className={`batch__formula batch__stroke--${color}`}
                   strokeDasharray={dash}
                   d={points.length > 1 ? `M${line}` : `M${line}m-10 0h20`}
                 />
@@ -109,16 +109,19 @@ export function FormulaChart({ series, label }: Props): ReactNode {
                     <g key={n}>
                       {hasRangeBar(kind, point) && (
                         <path
-                          className={`many__stroke--${color}`}
+                          className={`batch__stroke--${color}`}
                           d={`M${x(n)} ${y(min)}m-3 0h6m-3 0V${y(highest)}m-3 0h6`}
                         />
                       )}
-                      <path className={`many__fill--${color}`} d={`M${x(n)} ${y(mean)}${marker}`} />
+                      <path
+                        className={`batch__fill--${color}`}
+                        d={`M${x(n)} ${y(mean)}${marker}`}
+                      />
                     </g>
                   );
                 })}
                 {hasLabels && (
-                  <text className="many__label" x={widthPx + 12} y={(labelYs[index] ?? 0) + 4}>
+                  <text className="batch__label" x={widthPx + 12} y={(labelYs[index] ?? 0) + 4}>
                     {text}
                   </text>
                 )}
@@ -126,12 +129,12 @@ export function FormulaChart({ series, label }: Props): ReactNode {
             );
           })}
           {xTicks.map((n) => (
-            <text key={n} className="many__tick" x={x(n)} y={HEIGHT_PX + 18}>
+            <text key={n} className="batch__tick" x={x(n)} y={HEIGHT_PX + 18}>
               {n}
             </text>
           ))}
-          <text className="many__axis-title" x={widthPx / 2} y={HEIGHT_PX + 38}>
-            {t('many.formulas.n')}
+          <text className="batch__axis-title" x={widthPx / 2} y={HEIGHT_PX + 38}>
+            {t('batch.formulas.n')}
           </text>
         </g>
       </svg>

@@ -19,19 +19,19 @@ import { FormulaChart } from './FormulaChart';
 /** Formulas share a chart only if they count the same messages. */
 function formatHeading(t: TFunction, { starters, types }: FormulaSeries): string {
   const counts = types
-    ? t('many.formulas.someTypes', { types: types.join(' and ') })
-    : t('many.formulas.allTypes');
-  return t(starters ? `many.formulas.group.${starters}` : 'many.formulas.group', { counts });
+    ? t('batch.formulas.someTypes', { types: types.join(' and ') })
+    : t('batch.formulas.allTypes');
+  return t(starters ? `batch.formulas.group.${starters}` : 'batch.formulas.group', { counts });
 }
 
 function describeSeries(t: TFunction, { case: kind, text, when, points }: FormulaSeries): string {
-  const sentence = t('many.formulas.when', { case: t(`many.formulas.${kind}`), text, when });
+  const sentence = t('batch.formulas.when', { case: t(`batch.formulas.${kind}`), text, when });
   if (kind === 'average') return sentence;
   const failing = points.filter(({ holds }) => holds === false).map(({ n }) => n);
   const verdict =
     failing.length > 0
-      ? t('many.formulas.differs', { counts: failing.join(', ') })
-      : t(kind === 'upperBound' ? 'many.formulas.within' : 'many.formulas.equal');
+      ? t('batch.formulas.differs', { counts: failing.join(', ') })
+      : t(kind === 'upperBound' ? 'batch.formulas.within' : 'batch.formulas.equal');
   return `${sentence} ${verdict}`;
 }
 
@@ -39,9 +39,9 @@ function describeMethod(t: TFunction, series: readonly FormulaSeries[]): string 
   const runs = Math.max(...series.flatMap(({ points }) => points.map((point) => point.runs)));
   const topology = series[0]?.topology;
   return [
-    t('many.formulas.how'),
-    ...(runs > 1 ? [t('many.formulas.random', { count: runs })] : []),
-    ...(topology ? [t('many.formulas.graph', { topology })] : []),
+    t('batch.formulas.how'),
+    ...(runs > 1 ? [t('batch.formulas.random', { count: runs })] : []),
+    ...(topology ? [t('batch.formulas.graph', { topology })] : []),
   ].join(' ');
 }
 
@@ -59,10 +59,10 @@ function FormulaTable({ series }: { readonly series: FormulaSeries }): ReactNode
   const format = (value = 0): string =>
     formatNumber(value, Number.isInteger(value) ? 0 : 1, i18n.language);
   const hasGraph = series.topology !== undefined;
-  const headers = ['n', ...(hasGraph ? ['m', 'D'] : []), series.text, t('many.formulas.measured')];
+  const headers = ['n', ...(hasGraph ? ['m', 'D'] : []), series.text, t('batch.formulas.measured')];
   return (
-    <table className="many__table">
-      <caption>{t(`many.formulas.${series.case}`)}</caption>
+    <table className="batch__table">
+      <caption>{t(`batch.formulas.${series.case}`)}</caption>
       <thead>
         <tr>
           {headers.map((header, at) => (
@@ -79,7 +79,7 @@ function FormulaTable({ series }: { readonly series: FormulaSeries }): ReactNode
             {hasGraph && <td>{format(m)}</td>}
             {hasGraph && <td>{format(diameter)}</td>}
             <td>{format(expected)}</td>
-            <td className="many__count-cell">
+            <td className="batch__count-cell">
               {format(mean)} {min < max && `(${format(min)}–${format(max)})`}
             </td>
           </tr>
@@ -97,28 +97,28 @@ export function FormulaResults(): ReactNode {
 function ClusterFormulaResults({ name, series }: ClusterFormulas): ReactNode {
   const { t } = useTranslation();
   const outcome = useRef<HTMLDivElement>(null);
-  if (series.length === 0) return <p role="status">{t('many.formulas.none')}</p>;
-  const title = t('many.formulas.title', { name });
+  if (series.length === 0) return <p role="status">{t('batch.formulas.none')}</p>;
+  const title = t('batch.formulas.title', { name });
   const method = describeMethod(t, series);
   const headings = [...new Set(series.map((one) => formatHeading(t, one)))];
   return (
-    <div ref={outcome} className="many__outcome">
+    <div ref={outcome} className="batch__outcome">
       <p role="status">
         <strong>{title}.</strong> {method}
       </p>
       {headings.map((heading) => {
         const shown = series.filter((one) => formatHeading(t, one) === heading);
         return (
-          <section key={heading} className="many__cluster">
+          <section key={heading} className="batch__cluster">
             <h3>{heading}</h3>
             <FormulaChart series={shown} label={`${title}. ${heading}`} />
             {shown.map((one) => (
-              <p key={one.case} className="many__told">
+              <p key={one.case} className="batch__told">
                 {describeSeries(t, one)}
               </p>
             ))}
-            <details className="many__numbers">
-              <summary>{t('many.formulas.table')}</summary>
+            <details className="batch__numbers">
+              <summary>{t('batch.formulas.table')}</summary>
               {shown.map((one) => (
                 <FormulaTable key={one.case} series={one} />
               ))}
@@ -126,10 +126,10 @@ function ClusterFormulaResults({ name, series }: ClusterFormulas): ReactNode {
           </section>
         );
       })}
-      <div className="many__saves">
+      <div className="batch__saves">
         <Button
           className="button--outlined"
-          label={t('many.save')}
+          label={t('batch.save')}
           icon={Download}
           iconSize={18}
           onPress={() =>
@@ -138,7 +138,7 @@ function ClusterFormulaResults({ name, series }: ClusterFormulas): ReactNode {
             )
           }
         >
-          {t('many.save')}
+          {t('batch.save')}
         </Button>
         <ChartExportButtons
           within={outcome}

@@ -16,10 +16,10 @@ export function PercentileHeaders({ hasCensored }: { readonly hasCensored: boole
     <>
       {STATISTICS.map((name) => (
         <th key={name} scope="col">
-          {t(`many.${name}`)}
+          {t(`batch.${name}`)}
         </th>
       ))}
-      {hasCensored && <th scope="col">{t('many.never.column')}</th>}
+      {hasCensored && <th scope="col">{t('batch.never.column')}</th>}
     </>
   );
 }
@@ -40,14 +40,14 @@ export function PercentileCells({ metric, report, hasCensored }: Props): ReactNo
       {STATISTICS.map((name) => {
         const value = getDistributionStatistic(spread, name);
         return (
-          <td key={name} className={value === Infinity ? 'many__never-cell' : undefined}>
+          <td key={name} className={value === Infinity ? 'batch__never-cell' : undefined}>
             {value === null ? '–' : formatValue(value)}
           </td>
         );
       })}
       {hasCensored && (
-        <td className="many__count-cell">
-          {t('many.share', {
+        <td className="batch__count-cell">
+          {t('batch.share', {
             part: format(spread.neverRecovered),
             all: format(report.perRun.length),
           })}

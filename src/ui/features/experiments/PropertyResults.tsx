@@ -45,14 +45,14 @@ function InconclusiveTable({ points }: Pick<Props, 'points'>): ReactNode {
   );
   if (rows.length === 0) return null;
   return (
-    <table className="many__table many__table--promises">
-      <caption>{t('many.inconclusive')}</caption>
+    <table className="batch__table batch__table--promises">
+      <caption>{t('batch.inconclusive')}</caption>
       <thead>
         <tr>
-          {points.length > 1 && <th scope="col">{t('many.promises.where')}</th>}
-          <th scope="col">{t('many.promises.what')}</th>
-          <th scope="col">{t('many.runs')}</th>
-          <th scope="col">{t('many.inconclusive.why')}</th>
+          {points.length > 1 && <th scope="col">{t('batch.promises.where')}</th>}
+          <th scope="col">{t('batch.promises.what')}</th>
+          <th scope="col">{t('batch.runs')}</th>
+          <th scope="col">{t('batch.inconclusive.why')}</th>
         </tr>
       </thead>
       <tbody>
@@ -60,7 +60,7 @@ function InconclusiveTable({ points }: Pick<Props, 'points'>): ReactNode {
           <tr key={`${where} ${id}`}>
             {points.length > 1 && <td>{where}</td>}
             <th scope="row">{claim}</th>
-            <td>{t('many.promises.count', { count: runs })}</td>
+            <td>{t('batch.promises.count', { count: runs })}</td>
             <td>{why}</td>
           </tr>
         ))}
@@ -78,19 +78,19 @@ function ViolationsTable({ points, onOpen }: Props): ReactNode {
   );
   if (rows.length === 0) {
     const isOpen = points.some(({ report }) => report.claims?.some((one) => one.inconclusive));
-    return <p>{t(isOpen ? 'many.promises.none' : 'many.promises.held')}</p>;
+    return <p>{t(isOpen ? 'batch.promises.none' : 'batch.promises.held')}</p>;
   }
   const isSinglePoint = points.length === 1;
   return (
-    <table className="many__table many__table--promises">
-      <caption>{t('many.promises')}</caption>
+    <table className="batch__table batch__table--promises">
+      <caption>{t('batch.promises')}</caption>
       <thead>
         <tr>
-          {!isSinglePoint && <th scope="col">{t('many.promises.where')}</th>}
-          <th scope="col">{t('many.promises.what')}</th>
-          <th scope="col">{t('many.promises.broken')}</th>
-          <th scope="col">{t('many.promises.here')}</th>
-          <th scope="col">{t('many.promises.run')}</th>
+          {!isSinglePoint && <th scope="col">{t('batch.promises.where')}</th>}
+          <th scope="col">{t('batch.promises.what')}</th>
+          <th scope="col">{t('batch.promises.broken')}</th>
+          <th scope="col">{t('batch.promises.here')}</th>
+          <th scope="col">{t('batch.promises.run')}</th>
         </tr>
       </thead>
       <tbody>
@@ -101,9 +101,9 @@ function ViolationsTable({ points, onOpen }: Props): ReactNode {
             <tr key={`${where} ${claim.id}`}>
               {!isSinglePoint && <td>{where}</td>}
               <th scope="row">{claim.claim}</th>
-              <td>{t('many.promises.count', { count: claim.broken })}</td>
+              <td>{t('batch.promises.count', { count: claim.broken })}</td>
               <td>
-                {t(claim.bugs + claim.stalled > 0 ? 'many.promises.yes' : 'many.promises.no', {
+                {t(claim.bugs + claim.stalled > 0 ? 'batch.promises.yes' : 'batch.promises.no', {
                   why: claim.unmet,
                 })}
               </td>
@@ -111,10 +111,10 @@ function ViolationsTable({ points, onOpen }: Props): ReactNode {
                 {row !== undefined && (
                   <Button
                     className="button--outlined"
-                    label={t('many.promises.open', { seed: row.seed })}
+                    label={t('batch.promises.open', { seed: row.seed })}
                     onPress={() => onOpen(point, row)}
                   >
-                    {t('many.promises.open', { seed: row.seed })}
+                    {t('batch.promises.open', { seed: row.seed })}
                   </Button>
                 )}
               </td>

@@ -23,12 +23,12 @@ export function SeriesLegend({ labels }: { readonly labels: readonly string[] })
     return (
       <g key={label}>
         <path
-          className={`many__formula many__stroke--${color}`}
+          className={`batch__formula batch__stroke--${color}`}
           strokeDasharray={dash}
           d={`M0 ${top}h44`}
         />
-        <path className={`many__fill--${color}`} d={`M22 ${top}${marker}`} />
-        <text className="many__label" x={52} y={top + 4}>
+        <path className={`batch__fill--${color}`} d={`M22 ${top}${marker}`} />
+        <text className="batch__label" x={52} y={top + 4}>
           {label}
         </text>
       </g>

@@ -95,11 +95,11 @@ export function SweepChart({ points, over, sweepLabel, metric }: Props): ReactNo
       : `${toSvgPath([...below, ...trace(reports, high).toReversed()])}Z`;
   };
   const legendPx = isComparison ? getLegendHeightPx(lines.length) : 0;
-  const label = t('many.bands', { figure: getMetricName(metric), over: sweepLabel });
+  const label = t('batch.bands', { figure: getMetricName(metric), over: sweepLabel });
   return (
-    <div className="many__chart" ref={container}>
+    <div className="batch__chart" ref={container}>
       <svg
-        className="many__plot"
+        className="batch__plot"
         height={legendPx + HEIGHT_PX + AXIS_PX}
         role="img"
         aria-label={label}
@@ -107,10 +107,10 @@ export function SweepChart({ points, over, sweepLabel, metric }: Props): ReactNo
         {isComparison && <SeriesLegend labels={lines.map(({ name }) => name)} />}
         <g transform={`translate(${Y_AXIS_WIDTH_PX} ${legendPx})`}>
           {hasCensored && (
-            <g className="many__never">
+            <g className="batch__never">
               <rect width={widthPx} height={NEVER_PX} />
               <text x={widthPx / 2} y={15}>
-                {t('many.never.column')}
+                {t('batch.never.column')}
               </text>
               {xTicks.map(
                 (tick, at) =>
@@ -138,59 +138,59 @@ export function SweepChart({ points, over, sweepLabel, metric }: Props): ReactNo
             return isComparison ? (
               <g key={name}>
                 <path
-                  className={`many__band many__fill--${color}`}
+                  className={`batch__band batch__fill--${color}`}
                   d={band(reports, 'p25', 'p75')}
                 />
                 <path
-                  className={`many__formula many__stroke--${color}`}
+                  className={`batch__formula batch__stroke--${color}`}
                   strokeDasharray={dash}
                   d={toSvgPath(medians)}
                 />
                 {medians.map(([cx, cy]) => (
-                  <path key={cx} className={`many__fill--${color}`} d={`M${cx} ${cy}${marker}`} />
+                  <path key={cx} className={`batch__fill--${color}`} d={`M${cx} ${cy}${marker}`} />
                 ))}
               </g>
             ) : (
               <g key={name}>
-                <path className="many__band" d={band(reports, 'p5', 'p95')} />
-                <path className="many__band many__band--half" d={band(reports, 'p25', 'p75')} />
-                <path className="many__middle" d={toSvgPath(medians)} />
+                <path className="batch__band" d={band(reports, 'p5', 'p95')} />
+                <path className="batch__band batch__band--half" d={band(reports, 'p25', 'p75')} />
+                <path className="batch__middle" d={toSvgPath(medians)} />
                 {medians.map(([cx, cy]) => (
-                  <circle key={cx} className="many__point" cx={cx} cy={cy} r={4} />
+                  <circle key={cx} className="batch__point" cx={cx} cy={cy} r={4} />
                 ))}
               </g>
             );
           })}
-          <path className="many__curve" d={toSvgPath(toCoordinates(published))} />
+          <path className="batch__curve" d={toSvgPath(toCoordinates(published))} />
           {toCoordinates(published).map(([cx, cy]) => (
-            <path key={cx} className="many__curve-point" d={`M${cx} ${cy - 5}l5 5l-5 5l-5 -5Z`} />
+            <path key={cx} className="batch__curve-point" d={`M${cx} ${cy - 5}l5 5l-5 5l-5 -5Z`} />
           ))}
           {xTicks.map(({ label: text, x, hasRoom }) => (
             <g key={text}>
-              <line className="many__axis" x1={x} x2={x} y1={HEIGHT_PX} y2={HEIGHT_PX + 4} />
+              <line className="batch__axis" x1={x} x2={x} y1={HEIGHT_PX} y2={HEIGHT_PX + 4} />
               {hasRoom && (
-                <text className="many__tick" x={x} y={HEIGHT_PX + 18}>
+                <text className="batch__tick" x={x} y={HEIGHT_PX + 18}>
                   {text}
                 </text>
               )}
             </g>
           ))}
-          <text className="many__axis-title" x={widthPx / 2} y={HEIGHT_PX + 38}>
+          <text className="batch__axis-title" x={widthPx / 2} y={HEIGHT_PX + 38}>
             {sweepLabel}
           </text>
         </g>
       </svg>
-      <p className="many__told">
-        {t(isComparison ? 'many.bands.compared' : 'many.bands.how')} {curve?.description}
+      <p className="batch__told">
+        {t(isComparison ? 'batch.bands.compared' : 'batch.bands.how')} {curve?.description}
       </p>
       {lines.map(({ name, reports }) => (
-        <table key={name} className="many__table">
+        <table key={name} className="batch__table">
           {isComparison && <caption>{name}</caption>}
           <thead>
             <tr>
               <th scope="col">{sweepLabel}</th>
               <PercentileHeaders hasCensored={hasCensored} />
-              {curve && <th scope="col">{t('many.published')}</th>}
+              {curve && <th scope="col">{t('batch.published')}</th>}
             </tr>
           </thead>
           <tbody>

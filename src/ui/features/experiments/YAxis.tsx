@@ -16,21 +16,21 @@ export function YAxis({ title, ticks, widthPx, heightPx }: Props): ReactNode {
   return (
     <g>
       <text
-        className="many__axis-title"
+        className="batch__axis-title"
         transform={`translate(${12 - Y_AXIS_WIDTH_PX} ${heightPx / 2}) rotate(-90)`}
       >
         {title}
       </text>
       {ticks.map(({ y, label }) => (
         <g key={y}>
-          <line className="many__grid" x2={widthPx} y1={y} y2={y} />
-          <text className="many__tick many__tick--side" x={-6} y={y + 4}>
+          <line className="batch__grid" x2={widthPx} y1={y} y2={y} />
+          <text className="batch__tick batch__tick--side" x={-6} y={y + 4}>
             {label}
           </text>
         </g>
       ))}
-      <line className="many__axis" y2={heightPx} />
-      <line className="many__axis" x2={widthPx} y1={heightPx} y2={heightPx} />
+      <line className="batch__axis" y2={heightPx} />
+      <line className="batch__axis" x2={widthPx} y1={heightPx} y2={heightPx} />
     </g>
   );
 }

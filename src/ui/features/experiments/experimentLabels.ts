@@ -29,11 +29,11 @@ export function describeFaults(t: TFunction, { commands = [], timing }: Scenario
     .filter((command) => timing !== 'textbook' || !isStartCommand(command))
     .filter((command) => FAULT_COMMANDS.has(command.do) || RELATED_COMMANDS.includes(command.do))
     .map((command) => formatCommand(t, command));
-  if (labels.length === 0) return t('many.faults.none');
+  if (labels.length === 0) return t('batch.faults.none');
   const more = labels.length - MAX_LISTED_COMMANDS;
   const listed =
-    more > 0 ? [...labels.slice(0, MAX_LISTED_COMMANDS), t('many.faults.more', { more })] : labels;
-  return t('many.faults', { count: labels.length, faults: listed.join('; ') });
+    more > 0 ? [...labels.slice(0, MAX_LISTED_COMMANDS), t('batch.faults.more', { more })] : labels;
+  return t('batch.faults', { count: labels.length, faults: listed.join('; ') });
 }
 
 /**
@@ -46,7 +46,7 @@ export function getSweepLabel(
   name: string,
   language: string,
 ): string {
-  if (name === 'nodes' || name === 'loss') return t(`many.over.${name}`);
+  if (name === 'nodes' || name === 'loss') return t(`batch.over.${name}`);
   for (const { algorithm } of clusters) {
     const spec =
       algorithm.params.find((one) => one.name === name) ??
@@ -65,7 +65,7 @@ export const appendUnitToTitle = (
   unit: DurationUnit,
   language: string,
 ): string =>
-  t('many.withUnit', {
+  t('batch.withUnit', {
     name,
     unit: unit === 'ms' && usesMessageDelays(language) ? 'delays' : unit,
   });
@@ -80,7 +80,7 @@ export function listSweepHints(
   return [...clusters].flatMap(([name, own]) => {
     const [first] = own;
     if (first === undefined) return [];
-    if (!first.isSwept) return t('many.notSwept', { name, over });
+    if (!first.isSwept) return t('batch.notSwept', { name, over });
     const hint = findSweepHint(
       over,
       first.report.scenario,
@@ -92,6 +92,6 @@ export function listSweepHints(
 
 export function formatSweepValue(t: TFunction, value: Json): string {
   if (typeof value === 'boolean' || value === null)
-    return t(value === true ? 'many.on' : 'many.off');
+    return t(value === true ? 'batch.on' : 'batch.off');
   return Array.isArray(value) ? value.join('–') : String(value);
 }

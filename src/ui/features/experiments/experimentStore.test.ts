@@ -129,7 +129,7 @@ it('sweeps every cluster of a comparison, and says which one lacks the parameter
     ],
   });
   const t = ((key: string, { name }: { name: string }) => `${key} ${name}`) as TFunction;
-  expect(listSweepHints(t, 'electionTimeoutMs', timeouts.points)).toEqual(['many.notSwept Bully']);
+  expect(listSweepHints(t, 'electionTimeoutMs', timeouts.points)).toEqual(['batch.notSwept Bully']);
 });
 
 it('measures workload metrics and counts the runs that violate a property', async () => {

@@ -7,5 +7,5 @@ export const formulaPlotRequestStore = createStore<boolean>(() => false);
 
 export function openFormulaPlot(): void {
   formulaPlotRequestStore.setState(true);
-  pageStore.setState({ dialog: 'many' });
+  pageStore.setState({ dialog: 'batch' });
 }

@@ -6,8 +6,8 @@ import type { NodeId } from '../../../engine/protocol';
 import type { Command, CommandTarget } from '../../../scenario/types';
 import type { CommandRecord, Session } from '../../../session/types';
 
-function findLeaderAtEvent({ reigns }: Session, event: number): NodeId | null {
-  const period = reigns.find(
+function findLeaderAtEvent({ leadershipPeriods }: Session, event: number): NodeId | null {
+  const period = leadershipPeriods.find(
     ({ fromEvent, toEvent }) => fromEvent < event && (toEvent === null || toEvent >= event),
   );
   return period?.leader ?? null;

@@ -13,7 +13,7 @@ import type { ExperimentMetric } from './experimentMetrics';
 export function useMetricValueFormatter({ unit }: ExperimentMetric): (value: number) => string {
   const { t, i18n } = useTranslation();
   return (value) => {
-    if (value === Infinity) return t('many.never');
+    if (value === Infinity) return t('batch.never');
     if (unit !== null) return formatDuration(value, unit, i18n.language);
     return formatNumber(value, value < 1 ? 3 : 1, i18n.language);
   };
@@ -44,11 +44,11 @@ export function useMetricNameFormatter(): (metric: ExperimentMetric) => string {
   const { t } = useTranslation();
   const { algorithm } = useApp().session;
   return ({ id, workloadMetric, unit }) => {
-    if (workloadMetric === null) return t(`many.figure.${id}`);
+    if (workloadMetric === null) return t(`batch.figure.${id}`);
     const label = t(`${algorithm.workload?.id}.amount.${workloadMetric}`, {
       ns: getAlgorithmI18nNamespace(algorithm),
     });
-    if (unit !== null) return t('many.figure.time', { words: label });
+    if (unit !== null) return t('batch.figure.time', { words: label });
     return `${label.slice(0, 1).toUpperCase()}${label.slice(1)}`;
   };
 }

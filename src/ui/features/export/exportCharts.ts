@@ -49,8 +49,8 @@ export async function saveChartsAsImage({
   style,
   as,
 }: ChartExportRequest): Promise<void> {
-  const charts = [...within.querySelectorAll<SVGSVGElement>('svg.many__plot')].map(readChart);
-  const explanation = how ?? within.querySelector('.many__told')?.textContent ?? '';
+  const charts = [...within.querySelectorAll<SVGSVGElement>('svg.batch__plot')].map(readChart);
+  const explanation = how ?? within.querySelector('.batch__told')?.textContent ?? '';
   const svg = renderChartsSvg(
     { title, subtitle, how: [explanation.trim(), ...notes].join(' '), charts },
     style,

@@ -45,12 +45,12 @@ function toGradableLesson({ id, title, build }: EditedLesson): GradableLesson {
  */
 function useGradableLessons(): readonly GradableLesson[] {
   const { stores } = useApp();
-  const standing = useStore(stores.lesson, (state) => state.active);
+  const activeLesson = useStore(stores.lesson, (state) => state.active);
   const chosen = useStore(gradingStore, (state) => state.lesson);
   const catalog = useLessonCatalog();
-  const openId = standing?.id ?? '';
-  const written = standing && getLessonAsWritten(standing);
-  const loaded = standing && isKeyWithheld(standing) ? null : written;
+  const openId = activeLesson?.id ?? '';
+  const written = activeLesson && getLessonAsWritten(activeLesson);
+  const loaded = activeLesson && isKeyWithheld(activeLesson) ? null : written;
   const open = useMemo(
     () =>
       loaded && {

@@ -34,25 +34,25 @@ import './homework.css';
 registerUiTranslations(homeworkPlayerTexts);
 
 interface Props {
-  readonly standing: ActiveLesson;
+  readonly activeLesson: ActiveLesson;
 }
 
-export function HomeworkPlayer({ standing }: Props): ReactNode {
+export function HomeworkPlayer({ activeLesson }: Props): ReactNode {
   const { t } = useTranslation();
   const [isChangingId, setChangingId] = useState(false);
-  const { loaded, at, instance } = standing;
+  const { loaded, at, instance } = activeLesson;
   const needsId = instance?.key === null;
   const scene = loaded.lesson.scenes[at];
   const asksForId = needsId || isChangingId;
-  const isFullPage = asksForId || scene === undefined || isSheetShown(standing);
-  const isWithheld = isFullPage || isRunWithheld(standing);
-  const root = useFocusOnNext(standing);
+  const isFullPage = asksForId || scene === undefined || isSheetShown(activeLesson);
+  const isWithheld = isFullPage || isRunWithheld(activeLesson);
+  const root = useFocusOnNext(activeLesson);
   useLessonProgress();
-  useSavedWork(standing);
-  useSavedPosition(standing);
+  useSavedWork(activeLesson);
+  useSavedPosition(activeLesson);
   useIdOnReturn();
   useWithheldRun(isWithheld);
-  useNoPresentation(isStudentHomework(standing));
+  useNoPresentation(isStudentHomework(activeLesson));
   return (
     <div
       ref={root}
@@ -65,28 +65,28 @@ export function HomeworkPlayer({ standing }: Props): ReactNode {
       data-full-page={isFullPage}
       data-withheld={isWithheld}
     >
-      <InstructorTools standing={standing} asksForId={asksForId} />
+      <InstructorTools activeLesson={activeLesson} asksForId={asksForId} />
       {asksForId ? (
         <StudentIdScreen
           key={instance?.key}
-          standing={standing}
+          activeLesson={activeLesson}
           onDone={() => setChangingId(false)}
         />
       ) : (
         <>
-          <LessonHeader standing={standing} endTitle={t('student.review')}>
-            <StudentStatus standing={standing} onChange={() => setChangingId(true)} />
+          <LessonHeader activeLesson={activeLesson} endTitle={t('student.review')}>
+            <StudentStatus activeLesson={activeLesson} onChange={() => setChangingId(true)} />
           </LessonHeader>
           <div key={`${at} ${instance?.key}`} className="lesson__body" data-scrolls>
             <StorageWarning />
             {scene === undefined ? (
-              <SubmissionScreen standing={standing} />
+              <SubmissionScreen activeLesson={activeLesson} />
             ) : (
-              <SceneBody standing={standing} Question={HomeworkQuestion} />
+              <SceneBody activeLesson={activeLesson} Question={HomeworkQuestion} />
             )}
             {!isWithheld && <ExploreButton />}
           </div>
-          <Navigation standing={standing} />
+          <Navigation activeLesson={activeLesson} />
         </>
       )}
     </div>
@@ -94,12 +94,12 @@ export function HomeworkPlayer({ standing }: Props): ReactNode {
 }
 
 function StudentStatus({
-  standing,
+  activeLesson,
   onChange,
 }: Props & { readonly onChange: () => void }): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
-  if (!isStudentHomework(standing)) {
+  if (!isStudentHomework(activeLesson)) {
     return (
       <p className="lesson__status">
         <span>{t('student.preview')}</span>
@@ -115,7 +115,7 @@ function StudentStatus({
   }
   return (
     <p className="lesson__status">
-      <span>{t('student.current', { id: standing.instance?.key })}</span>
+      <span>{t('student.current', { id: activeLesson.instance?.key })}</span>
       <Button className="lesson__see" label={t('student.change')} onPress={onChange}>
         {t('student.change')}
       </Button>
@@ -129,11 +129,11 @@ function StorageWarning(): ReactNode {
   return isUnsaved && <p className="homework__warning">{t('student.unsaved')}</p>;
 }
 
-function HomeworkQuestion({ standing, run, ask }: QuestionProps): ReactNode {
+function HomeworkQuestion({ activeLesson, run, ask }: QuestionProps): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
   const state = useStore(homeworkStore);
-  const scene = standing.loaded.scenes[standing.at];
+  const scene = activeLesson.loaded.scenes[activeLesson.at];
   if (scene === undefined) return null;
   const { response = null } = findSavedWork(scene, state);
   const isSaved = response !== null && state.storageKey !== null && !state.isUnsaved;
@@ -142,7 +142,7 @@ function HomeworkQuestion({ standing, run, ask }: QuestionProps): ReactNode {
       className="answer-form"
       onSubmit={(event) => {
         event.preventDefault();
-        goToLessonScene(app, standing.at + 1);
+        goToLessonScene(app, activeLesson.at + 1);
       }}
     >
       <p dir="auto" className="lesson__ask" id="lesson-ask">
@@ -162,7 +162,7 @@ function HomeworkQuestion({ standing, run, ask }: QuestionProps): ReactNode {
   );
 }
 
-function Navigation({ standing: { at, loaded } }: Props): ReactNode {
+function Navigation({ activeLesson: { at, loaded } }: Props): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
   const scene = loaded.scenes[at];

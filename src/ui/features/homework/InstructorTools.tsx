@@ -18,18 +18,18 @@ import { HomeworkActions } from './HomeworkActions';
 import './instructorTools.css';
 
 interface Props {
-  readonly standing: ActiveLesson;
+  readonly activeLesson: ActiveLesson;
   /** Only the screen that asks for the ID tells an unrecognized instructor what to do. */
   readonly asksForId: boolean;
 }
 
-export function InstructorTools({ standing, asksForId }: Props): ReactNode {
+export function InstructorTools({ activeLesson, asksForId }: Props): ReactNode {
   const { t } = useTranslation();
   useStore(ownHomeworkStore);
-  const { id, instance } = standing;
+  const { id, instance } = activeLesson;
   if (instance?.purpose !== 'homework') return null;
   const { template } = instance;
-  if (isKeyWithheld(standing)) return asksForId && <FileRequest lesson={template.lesson} />;
+  if (isKeyWithheld(activeLesson)) return asksForId && <FileRequest lesson={template.lesson} />;
   return (
     <div className="instructor-tools" role="group" aria-label={t('instructor.title')}>
       <p>{t('instructor.own')}</p>

@@ -23,12 +23,12 @@ const MAX_FIELD_LENGTH = 80;
 const cleanUp = (text: string): string => text.replace(/\p{Cc}/gu, ' ').trim();
 
 interface Props {
-  readonly standing: ActiveLesson;
+  readonly activeLesson: ActiveLesson;
   readonly onDone: () => void;
 }
 
-export function StudentIdScreen({ standing, onDone }: Props): ReactNode {
-  const { loaded, instance, at } = standing;
+export function StudentIdScreen({ activeLesson, onDone }: Props): ReactNode {
+  const { loaded, instance, at } = activeLesson;
   const app = useApp();
   const { t } = useTranslation();
   const fieldId = useId();
@@ -48,7 +48,7 @@ export function StudentIdScreen({ standing, onDone }: Props): ReactNode {
     if (isEmpty || instance === null) return idField.current?.focus();
     const profile = findStudentProfile(lesson, key);
     loadStudentWork(lesson, { id: key, name: cleanUp(typedName ?? profile.name ?? '') });
-    const place = { id: standing.id, at: isSameStudent ? at : (profile.at ?? 0) };
+    const place = { id: activeLesson.id, at: isSameStudent ? at : (profile.at ?? 0) };
     await openLessonInstance(app, { ...instance, key }, place);
     onDone();
   };

@@ -60,10 +60,14 @@ function buildSubmission({ lesson, scenes }: LoadedLesson): HomeworkSubmission {
   };
 }
 
-export function SubmissionScreen({ standing }: { readonly standing: ActiveLesson }): ReactNode {
+export function SubmissionScreen({
+  activeLesson,
+}: {
+  readonly activeLesson: ActiveLesson;
+}): ReactNode {
   const { t } = useTranslation();
   useStore(homeworkStore);
-  const { loaded } = standing;
+  const { loaded } = activeLesson;
   const graded = loaded.scenes.filter(isGraded);
   const count = graded.filter((scene) => !isAnswered(scene)).length;
   const closingText = loaded.lesson.end?.split('\n').filter((line) => line.trim()) ?? [];

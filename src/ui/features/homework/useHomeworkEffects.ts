@@ -33,13 +33,13 @@ function followOtherTab(app: App): void {
 }
 
 /** Saves the task's actions whenever they or their outcome change in this tab. */
-export function useSavedWork(standing: ActiveLesson): void {
+export function useSavedWork(activeLesson: ActiveLesson): void {
   const app = useApp();
   const tick = useSessionTick();
   useEffect(() => watchOtherTabs('homework.', () => followOtherTab(app)), [app]);
   useEffect(() => {
     const { session, stores } = app;
-    const { loaded, at, phase, onStage } = stores.lesson.getState().active ?? standing;
+    const { loaded, at, phase, onStage } = stores.lesson.getState().active ?? activeLesson;
     const scene = loaded.scenes[at];
     if (scene?.scene.task === undefined || phase === 'opens' || session.scenario !== onStage)
       return;
@@ -47,7 +47,7 @@ export function useSavedWork(standing: ActiveLesson): void {
     const attempt = { commands, playhead: session.playhead, isSolved: isTaskSolvedByRun(app) };
     saveAttempt(scene, attempt, savedCommands.get(onStage) ?? getUserCommands(onStage));
     savedCommands.set(onStage, commands);
-  }, [app, tick, standing]);
+  }, [app, tick, activeLesson]);
 }
 
 /** Saves the scene at which the student continues on the next visit. */

@@ -85,8 +85,8 @@ export class EventLabels implements EventMatcher {
 
   private command(index: number): string {
     const record = this.run.commands[index];
-    const action = this.t(`deed.${record?.command.do ?? ''}`);
+    const action = this.t(`command.${record?.command.do ?? ''}`);
     const nodes = record?.outcome?.targets.join(', ') ?? '';
-    return this.format('event.command', { deed: action, nodes }).trim();
+    return this.format('event.command', { command: action, nodes }).trim();
   }
 }

@@ -43,7 +43,7 @@ describe('the node tables', async () => {
       commands,
       untilMs: 1001,
     });
-    const leader = session.reigns[0]?.leader;
+    const leader = session.leadershipPeriods[0]?.leader;
     const [table] = buildNodeTables(session);
     expect(table).toMatchObject({ badgeKey: 'badge.term', variables: ['votedFor'] });
     expect(table?.rows.find(({ node }) => !node.up)?.cells).toEqual(['1', leader, '–']);

@@ -164,7 +164,7 @@ function useLeaderDescription(): string {
     return formatPhrase({ key: 'strip.lead', values: { nodes } }, t);
   const [node, ...old] = leaderships
     .toSorted((a, b) => b.attempt - a.attempt)
-    .map((seat) => seat.node);
+    .map((leadership) => leadership.node);
   if (node === undefined) return t('strip.nobody');
   return formatPhrase(
     {

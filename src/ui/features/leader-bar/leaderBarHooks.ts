@@ -75,17 +75,17 @@ export function useLeaderBarLayout(spanUs: number, widthPx: number): LeaderBarLa
     return frames.on(
       'after',
       ({ wallMs }) => {
-        const { revision, facts, reigns, elections, frontier, ended } = session;
+        const { revision, facts, leadershipPeriods, elections, frontier, ended } = session;
         // A label appears once the bar segment for a leader, or for a period without one, is wide
         // enough to hold it.
-        const last = reigns[reigns.length - 1];
+        const last = leadershipPeriods[leadershipPeriods.length - 1];
         const sinceUs = last?.toUs ?? last?.fromUs ?? 0;
         const visiblePx = Math.min(MAX_LABEL_PX, ((frontier.us - sinceUs) / spanUs) * widthPx);
         const widthStep = Math.floor(visiblePx / LABEL_CHECK_STEP_PX);
         const now = [
           revision,
           facts.length,
-          reigns.length,
+          leadershipPeriods.length,
           elections.length,
           ended?.us,
           widthStep,
@@ -105,9 +105,9 @@ export function useLeaderBarLayout(spanUs: number, widthPx: number): LeaderBarLa
     // `changeKey` only signals that the run has new data. The data itself is read from the session.
     void changeKey;
     return buildLeaderBarLayout({
-      reigns: session.reigns,
+      leadershipPeriods: session.leadershipPeriods,
       selfBeliefs: session.selfBeliefs,
-      canBothLead: (reigns) => isSplitBrain(session, reigns),
+      canBothLead: (leadershipPeriods) => isSplitBrain(session, leadershipPeriods),
       moments: getKeyEventMarkers(session),
       spanUs,
       frontierUs: session.frontier.us,

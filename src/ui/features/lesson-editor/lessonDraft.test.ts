@@ -193,7 +193,7 @@ describe('a scene that starts at 0 ms with an initial leader', () => {
     const initial = { leader: 'n3' };
     const scenario = { v: 2, algorithm, nodes: 3, initial, commands } as const;
     const preview = await computePreview({ scenario });
-    const next = preview.run.reigns.find(({ leader }) => leader !== 'n3');
+    const next = preview.run.leadershipPeriods.find(({ leader }) => leader !== 'n3');
     const questions = suggestQuestions(preview, translate);
     for (const [id, right] of [
       ['seated', next?.leader],

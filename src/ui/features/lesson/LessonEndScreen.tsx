@@ -13,10 +13,14 @@ import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { LessonText } from './LessonText';
 import { openCatalogLesson, useLessonCatalog } from './openCatalogOrFileLesson';
 
-export function LessonEndScreen({ standing }: { readonly standing: ActiveLesson }): ReactNode {
+export function LessonEndScreen({
+  activeLesson,
+}: {
+  readonly activeLesson: ActiveLesson;
+}): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
-  const { id, at } = standing;
+  const { id, at } = activeLesson;
   const catalog = useLessonCatalog();
   const all = Array.isArray(catalog) ? catalog : [];
   const position = all.findIndex((one) => one.id === id);
@@ -24,7 +28,7 @@ export function LessonEndScreen({ standing }: { readonly standing: ActiveLesson 
   return (
     <>
       <div className="lesson__body" data-scrolls>
-        <Recap standing={standing} />
+        <Recap activeLesson={activeLesson} />
         {next !== undefined && (
           <>
             <p>
@@ -53,8 +57,8 @@ export function LessonEndScreen({ standing }: { readonly standing: ActiveLesson 
         >
           {t('lesson.more')}
         </Button>
-        {standing.instance === null &&
-          standing.loaded.lesson.scenes.some(({ task }) => task !== undefined) && (
+        {activeLesson.instance === null &&
+          activeLesson.loaded.lesson.scenes.some(({ task }) => task !== undefined) && (
             <Button
               className="button--outlined"
               label={t('key.answers')}
@@ -86,7 +90,11 @@ export function LessonEndScreen({ standing }: { readonly standing: ActiveLesson 
 }
 
 /** The lesson's closing text and the learner's score. */
-function Recap({ standing: { loaded, tried } }: { readonly standing: ActiveLesson }): ReactNode {
+function Recap({
+  activeLesson: { loaded, tried },
+}: {
+  readonly activeLesson: ActiveLesson;
+}): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
   const { title, end, scenes } = loaded.lesson;

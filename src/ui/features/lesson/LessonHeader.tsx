@@ -9,14 +9,18 @@ import { leaveLesson } from './lessonController';
 import { getLessonSections, getSectionTitleAt } from './lessonSections';
 
 interface Props {
-  readonly standing: ActiveLesson;
+  readonly activeLesson: ActiveLesson;
   /** The heading after the last scene. */
   readonly endTitle: string;
   /** Controls shown before the close button. */
   readonly children: ReactNode;
 }
 
-export function LessonHeader({ standing: { loaded, at }, endTitle, children }: Props): ReactNode {
+export function LessonHeader({
+  activeLesson: { loaded, at },
+  endTitle,
+  children,
+}: Props): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
   const { scenes, title } = loaded.lesson;

@@ -47,21 +47,25 @@ registerUiTranslations(lessonPlayerTexts);
 export function LessonPlayerPanel(): ReactNode {
   const { stores } = useApp();
   const { t } = useTranslation();
-  const standing = useStore(stores.lesson, (state) => state.active);
+  const activeLesson = useStore(stores.lesson, (state) => state.active);
   const present = useStore(pageStore, (state) => state.present);
   useLessonProgress();
   useEffect(() => {
-    if (standing !== null && isPractice(standing)) savePracticeProgress(standing);
-  }, [standing]);
-  if (standing === null) return <p className="panel__loading">{t('panel.loading')}</p>;
-  return present ? <PresentedLesson standing={standing} /> : <LessonView standing={standing} />;
+    if (activeLesson !== null && isPractice(activeLesson)) savePracticeProgress(activeLesson);
+  }, [activeLesson]);
+  if (activeLesson === null) return <p className="panel__loading">{t('panel.loading')}</p>;
+  return present ? (
+    <PresentedLesson activeLesson={activeLesson} />
+  ) : (
+    <LessonView activeLesson={activeLesson} />
+  );
 }
 
-function LessonView({ standing }: { readonly standing: ActiveLesson }): ReactNode {
+function LessonView({ activeLesson }: { readonly activeLesson: ActiveLesson }): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
-  const root = useFocusOnNext(standing);
-  const { loaded, at } = standing;
+  const root = useFocusOnNext(activeLesson);
+  const { loaded, at } = activeLesson;
   const scene = loaded.lesson.scenes[at];
   return (
     <div
@@ -73,26 +77,26 @@ function LessonView({ standing }: { readonly standing: ActiveLesson }): ReactNod
       data-terms
       data-has-task={scene?.task !== undefined}
       data-end={scene === undefined}
-      data-full-page={isSheetShown(standing)}
-      data-asks={scene?.ask === undefined ? undefined : standing.phase}
+      data-full-page={isSheetShown(activeLesson)}
+      data-asks={scene?.ask === undefined ? undefined : activeLesson.phase}
       onKeyDown={(event) => handleKeyDown(app, event)}
     >
-      <LessonHeader standing={standing} endTitle={t('lesson.end')}>
-        {isPractice(standing) ? (
-          <PracticeStatus standing={standing} />
+      <LessonHeader activeLesson={activeLesson} endTitle={t('lesson.end')}>
+        {isPractice(activeLesson) ? (
+          <PracticeStatus activeLesson={activeLesson} />
         ) : (
           !scene?.textOnly && <ExploreButton />
         )}
         <ActionButton action="present" className="lesson__present" iconSize={18} />
       </LessonHeader>
       {scene === undefined ? (
-        <LessonEndScreen standing={standing} />
+        <LessonEndScreen activeLesson={activeLesson} />
       ) : (
         <>
-          <div key={`${at} ${standing.instance?.key}`} className="lesson__body" data-scrolls>
-            <SceneBody standing={standing} Question={LessonSceneQuestion} />
+          <div key={`${at} ${activeLesson.instance?.key}`} className="lesson__body" data-scrolls>
+            <SceneBody activeLesson={activeLesson} Question={LessonSceneQuestion} />
           </div>
-          <LessonNavigation standing={standing} />
+          <LessonNavigation activeLesson={activeLesson} />
         </>
       )}
     </div>
@@ -144,22 +148,22 @@ export function ExploreButton(): ReactNode {
 }
 
 /** The Back, Retry and Next buttons, which stay visible while the text scrolls. */
-function LessonNavigation({ standing }: { readonly standing: ActiveLesson }): ReactNode {
+function LessonNavigation({ activeLesson }: { readonly activeLesson: ActiveLesson }): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
-  const { at, phase, questionIndex, loaded } = standing;
+  const { at, phase, questionIndex, loaded } = activeLesson;
   const isLast = at === loaded.scenes.length - 1;
   const { ask, task } = loaded.lesson.scenes[at] ?? {};
   const isWatched = phase === 'plays' && ask === undefined && task === undefined;
-  const isChecked = standing.response !== null && usesExerciseSheet(standing);
+  const isChecked = activeLesson.response !== null && usesExerciseSheet(activeLesson);
   const isUnanswered = ask !== undefined && (phase === 'opens' || phase === 'stands') && !isChecked;
   // On a phone, the end of a sheet's answer form can be out of view.
-  const offersCheck = isUnanswered && ask.options === undefined && isSheetShown(standing);
+  const offersCheck = isUnanswered && ask.options === undefined && isSheetShown(activeLesson);
   const isDone = phase === 'seen' || isChecked;
   const isFinished = isDone || isWatched;
   // Practice has no end, so after its last question the way on is another instance.
-  const isLastPractice = isLast && isPractice(standing);
-  const offersAnother = offersAnotherInstance(standing);
+  const isLastPractice = isLast && isPractice(activeLesson);
+  const offersAnother = offersAnotherInstance(activeLesson);
   const nextLabelKey = isFinished ? (isLast ? 'lesson.finish' : 'lesson.next') : 'lesson.skip';
   // The Back button's label depends on whether the learner came from a question or from the recap
   // after the last scene.

@@ -25,9 +25,13 @@ export function AnotherOneButton({ isMain }: { readonly isMain: boolean }): Reac
 }
 
 /** Shows the tally and the way to other topics. */
-export function PracticeStatus({ standing }: { readonly standing: ActiveLesson }): ReactNode {
+export function PracticeStatus({
+  activeLesson,
+}: {
+  readonly activeLesson: ActiveLesson;
+}): ReactNode {
   const { t } = useTranslation();
-  const results = listPracticeResults(standing);
+  const results = listPracticeResults(activeLesson);
   return (
     <p className="lesson__status">
       <span>

@@ -23,12 +23,12 @@ import './presentedLesson.css';
 const MAX_SIDE_SUMMARY_LENGTH = 500;
 
 interface Props {
-  readonly standing: ActiveLesson;
+  readonly activeLesson: ActiveLesson;
 }
 
-export function PresentedLesson({ standing }: Props): ReactNode {
+export function PresentedLesson({ activeLesson }: Props): ReactNode {
   const { t } = useTranslation();
-  const { loaded, at, phase, revealed } = standing;
+  const { loaded, at, phase, revealed } = activeLesson;
   const { scenes, title, end = '' } = loaded.lesson;
   const scene = scenes[at];
   const text = useFitFontSize(`${at} ${phase} ${revealed}`);
@@ -45,18 +45,18 @@ export function PresentedLesson({ standing }: Props): ReactNode {
           {scene?.title ?? t('lesson.end')}
         </h2>
         {scene === undefined ? (
-          <LessonSummary standing={standing} />
+          <LessonSummary activeLesson={activeLesson} />
         ) : (
-          <SceneText standing={standing} />
+          <SceneText activeLesson={activeLesson} />
         )}
       </div>
     </section>
   );
 }
 
-function LessonSummary({ standing }: Props): ReactNode {
+function LessonSummary({ activeLesson }: Props): ReactNode {
   const { t } = useTranslation();
-  const { title, end = t('lesson.endSaid', { title }) } = standing.loaded.lesson;
+  const { title, end = t('lesson.endSaid', { title }) } = activeLesson.loaded.lesson;
   const lines = end.split('\n').filter((one) => one.trim());
   return (
     <div className="room__summary">
@@ -69,9 +69,9 @@ function LessonSummary({ standing }: Props): ReactNode {
   );
 }
 
-function SceneText({ standing }: Props): ReactNode {
+function SceneText({ activeLesson }: Props): ReactNode {
   const { t } = useTranslation();
-  const { phase, run, revealed, solved } = standing;
+  const { phase, run, revealed, solved } = activeLesson;
   if (phase === 'failed') return <p role="alert">{t('lesson.failed')}</p>;
   if (run === null || phase === 'opens') return null;
   const { say, ask, task } = run.scene.scene;
@@ -84,7 +84,9 @@ function SceneText({ standing }: Props): ReactNode {
         </p>
       )}
       {ask !== undefined && <PresentedQuestion run={run} ask={ask} revealed={revealed} />}
-      {needsGivens(standing) && !revealed && <SceneGivens scene={run.scene} hasFigure={false} />}
+      {needsGivens(activeLesson) && !revealed && (
+        <SceneGivens scene={run.scene} hasFigure={false} />
+      )}
       {task !== undefined && (
         <>
           <p dir="auto" className="room__ask">

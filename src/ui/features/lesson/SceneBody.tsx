@@ -15,19 +15,19 @@ import { SceneFigure, SceneGivens } from './SceneGivens';
 import { LessonSceneTask } from './SceneTask';
 
 export interface QuestionProps {
-  readonly standing: ActiveLesson;
+  readonly activeLesson: ActiveLesson;
   readonly run: SceneDryRun;
   readonly ask: LessonQuestion;
 }
 
 interface Props {
-  readonly standing: ActiveLesson;
+  readonly activeLesson: ActiveLesson;
   readonly Question: (props: QuestionProps) => ReactNode;
 }
 
-export function SceneBody({ standing, Question }: Props): ReactNode {
+export function SceneBody({ activeLesson, Question }: Props): ReactNode {
   const { t } = useTranslation();
-  const { phase, run } = standing;
+  const { phase, run } = activeLesson;
   if (phase === 'failed') {
     return (
       <p role="alert">
@@ -39,16 +39,20 @@ export function SceneBody({ standing, Question }: Props): ReactNode {
   if (run === null || phase === 'opens')
     return <p className="lesson__wait">{t('lesson.opening')}</p>;
   const { say, ask, task } = run.scene.scene;
-  const hasSheet = isSheetShown(standing);
+  const hasSheet = isSheetShown(activeLesson);
   const introduction = say !== undefined && (
     <p dir="auto" id="lesson-say">
       <LessonText text={run.fill(say)} />
     </p>
   );
-  const givens = needsGivens(standing) && <SceneGivens scene={run.scene} hasFigure={hasSheet} />;
-  const question = ask !== undefined && <Question standing={standing} run={run} ask={ask} />;
+  const givens = needsGivens(activeLesson) && (
+    <SceneGivens scene={run.scene} hasFigure={hasSheet} />
+  );
+  const question = ask !== undefined && (
+    <Question activeLesson={activeLesson} run={run} ask={ask} />
+  );
   if (hasSheet && givens !== false) {
-    const cluster = compareWithPreviousScene(standing);
+    const cluster = compareWithPreviousScene(activeLesson);
     return (
       <div className="exercise-sheet">
         <div>
@@ -65,20 +69,24 @@ export function SceneBody({ standing, Question }: Props): ReactNode {
       </div>
     );
   }
-  const isOnlyWatched = ask === undefined && task === undefined && !isRunWithheld(standing);
+  const isOnlyWatched = ask === undefined && task === undefined && !isRunWithheld(activeLesson);
   return (
     <>
       {introduction}
       {givens}
       {question}
-      {task !== undefined && <LessonSceneTask standing={standing} run={run} task={task} />}
-      {isOnlyWatched && <WatchPrompt standing={standing} />}
+      {task !== undefined && <LessonSceneTask activeLesson={activeLesson} run={run} task={task} />}
+      {isOnlyWatched && <WatchPrompt activeLesson={activeLesson} />}
     </>
   );
 }
 
 /** The Play button for a lesson scene that has no question or task. */
-function WatchPrompt({ standing: { phase } }: { readonly standing: ActiveLesson }): ReactNode {
+function WatchPrompt({
+  activeLesson: { phase },
+}: {
+  readonly activeLesson: ActiveLesson;
+}): ReactNode {
   const { t } = useTranslation();
   if (phase === 'seen') return null;
   return <PlaySceneButton label={t(phase === 'stands' ? 'lesson.play' : 'lesson.goOn')} />;

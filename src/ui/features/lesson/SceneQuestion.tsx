@@ -29,12 +29,12 @@ import { LessonText } from './LessonText';
 import { getOptionLetter, listOptionKeys } from '../../../lessons/answerOptionLetters';
 import { AnswerVerdict } from './AnswerVerdict';
 
-export function LessonSceneQuestion({ standing, run, ask }: Props): ReactNode {
+export function LessonSceneQuestion({ activeLesson, run, ask }: Props): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
-  const { phase, response, revealed } = standing;
+  const { phase, response, revealed } = activeLesson;
   const isOpen = phase === 'stands' && response === null;
-  const isChecked = response !== null && usesExerciseSheet(standing);
+  const isChecked = response !== null && usesExerciseSheet(activeLesson);
   const { until, scene } = run;
   // Such a scene formally ends long after its last event.
   const isWholeExercise = scene.scenario.timing === 'textbook' && scene.scene.until === undefined;
@@ -44,10 +44,10 @@ export function LessonSceneQuestion({ standing, run, ask }: Props): ReactNode {
         <LessonText text={run.fill(ask.text)} />
       </p>
       {isOpen && ask.options === undefined && (
-        <AnswerForm standing={standing} run={run} ask={ask} />
+        <AnswerForm activeLesson={activeLesson} run={run} ask={ask} />
       )}
       {isOpen && ask.options !== undefined && <Options run={run} options={ask.options} />}
-      {isOpen && ask.options !== undefined && !isSheetShown(standing) && (
+      {isOpen && ask.options !== undefined && !isSheetShown(activeLesson) && (
         <p className="lesson__quiet">{t('lesson.choose')}</p>
       )}
       {phase === 'plays' && response !== null && !isChecked && (
@@ -58,10 +58,12 @@ export function LessonSceneQuestion({ standing, run, ask }: Props): ReactNode {
       <div role="status">
         {phase === 'plays' && !isChecked && <p>{t('lesson.answerFollows')}</p>}
         {(isChecked || (phase === 'seen' && revealed)) && (
-          <Feedback standing={standing} run={run} ask={ask} />
+          <Feedback activeLesson={activeLesson} run={run} ask={ask} />
         )}
       </div>
-      {isChecked && phase !== 'plays' && <ExerciseFollowUps standing={standing} run={run} />}
+      {isChecked && phase !== 'plays' && (
+        <ExerciseFollowUps activeLesson={activeLesson} run={run} />
+      )}
       {phase === 'plays' && <PlaySceneButton label={t('lesson.goOn')} />}
       {phase === 'plays' && until !== null && (
         <Button
@@ -85,11 +87,11 @@ export function LessonSceneQuestion({ standing, run, ask }: Props): ReactNode {
 }
 
 /** After an exercise is checked, offers its run and its worked solution. */
-function ExerciseFollowUps({ standing, run }: Pick<Props, 'standing' | 'run'>): ReactNode {
+function ExerciseFollowUps({ activeLesson, run }: Pick<Props, 'activeLesson' | 'run'>): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
   const watch = (): void => {
-    if (standing.phase === 'stands') void playPastQuestion(app);
+    if (activeLesson.phase === 'stands') void playPastQuestion(app);
     else app.controls.replay();
   };
   if (run.scene.scene.textOnly) return null;
@@ -131,7 +133,7 @@ export function CheckAnswerButton(): ReactNode {
   );
 }
 
-function AnswerForm({ standing, run, ask }: Props): ReactNode {
+function AnswerForm({ activeLesson, run, ask }: Props): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
   const [value, setValue] = useState<QuestionResponse | null>(null);
@@ -149,7 +151,7 @@ function AnswerForm({ standing, run, ask }: Props): ReactNode {
       }}
     >
       <AnswerField run={run} ask={ask} value={value} onChange={setValue} />
-      {!isSheetShown(standing) && <CheckAnswerButton />}
+      {!isSheetShown(activeLesson) && <CheckAnswerButton />}
       {isMissing && value === null && (
         <p role="alert" className="answer-field__problem">
           {t('lesson.answerFirst')}
@@ -196,7 +198,7 @@ function Options({
   );
 }
 
-function Feedback({ standing: { at, response }, run, ask }: Props): ReactNode {
+function Feedback({ activeLesson: { at, response }, run, ask }: Props): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();
   useSessionTick();

@@ -19,19 +19,19 @@ import { isHomework, isVaryingScene } from './sceneDisplayRules';
 import { AnswerVerdict } from './AnswerVerdict';
 
 interface Props {
-  readonly standing: ActiveLesson;
+  readonly activeLesson: ActiveLesson;
   readonly run: SceneDryRun;
   readonly task: LessonTask;
 }
 
-export function LessonSceneTask({ standing, run, task }: Props): ReactNode {
+export function LessonSceneTask({ activeLesson, run, task }: Props): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
   const [isHinted, setHinted] = useState(false);
   const [isSubmitting, setSubmitting] = useState(false);
   useSessionTick();
   const { acts: count = 0, met = false } = getLessonTaskState(app) ?? {};
-  const { phase, solved, loaded } = standing;
+  const { phase, solved, loaded } = activeLesson;
   const { hint, atMost: most } = task;
   const isDone = phase === 'seen';
   const isOver = isAtRunEnd(app.session);
@@ -39,8 +39,8 @@ export function LessonSceneTask({ standing, run, task }: Props): ReactNode {
   // Treat a teacher's own lesson as an assignment that expects a submitted answer. Built-in lessons
   // are mostly for self-study.
   // Homework and the tasks of a drawn instance cannot be graded from a single run's link.
-  const canSubmit = !isHomework(standing) && !isVaryingScene(standing);
-  const isAssigned = canSubmit && !isBuiltInLesson(standing.id);
+  const canSubmit = !isHomework(activeLesson) && !isVaryingScene(activeLesson);
+  const isAssigned = canSubmit && !isBuiltInLesson(activeLesson.id);
   const showsSubmission = isSubmitting || (isDone && isAssigned);
   const submitLabel = t(isDone ? 'answer.submit' : 'answer.unfinished');
   return (

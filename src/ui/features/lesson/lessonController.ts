@@ -183,17 +183,17 @@ function canSkipDryRun({ from, scene: { scene, scenario } }: SceneDryRun): boole
 /** Opens a lesson scene's run, paused at `place`. The run cannot continue past `end`. */
 function loadSceneRun(
   { stores, runAccess }: App,
-  standing: ActiveLesson & { readonly run: SceneDryRun },
+  activeLesson: ActiveLesson & { readonly run: SceneDryRun },
   place: Playhead,
   end: Playhead | null,
   entry: 'push' | 'keep',
   userCommands: readonly Command[] = [],
 ): Promise<boolean> {
-  const { scene, scenario, beside } = standing.run.scene;
+  const { scene, scenario, beside } = activeLesson.run.scene;
   const commands = [...(scenario.commands ?? []), ...userCommands];
   const attempt = userCommands.length === 0 ? scenario : { ...scenario, commands };
   const onStage = buildLessonSceneScenario(attempt, scene.show, end);
-  stores.lesson.setState({ active: { ...standing, onStage } });
+  stores.lesson.setState({ active: { ...activeLesson, onStage } });
   stores.view.setState({ messages: 'focus' });
   return runAccess.openAtPosition(onStage, place, entry, beside, 'scene');
 }

@@ -57,45 +57,45 @@ export function updateLessonProgress(app: App): void {
 
 function updateSceneProgress(
   app: App,
-  standing: ActiveLesson,
+  activeLesson: ActiveLesson,
   { scene: { scene } }: SceneDryRun,
   from: Playhead,
 ): void {
   const { session, stores } = app;
-  const { phase } = standing;
+  const { phase } = activeLesson;
   // Until the question is answered, the run ends at the question.
-  if (isAwaitingAnswer(standing)) return;
+  if (isAwaitingAnswer(activeLesson)) return;
   if (phase === 'seen' || isAtRunEnd(session)) {
     // A lesson scene ends at one specific event. Later events are not shown, even if they have the
     // same timestamp.
     const end = findSceneEnd(session, scene, from);
-    if (phase !== 'seen' || end?.event !== standing.end?.event)
-      stores.lesson.setState({ active: { ...standing, phase: 'seen', end } });
+    if (phase !== 'seen' || end?.event !== activeLesson.end?.event)
+      stores.lesson.setState({ active: { ...activeLesson, phase: 'seen', end } });
     if (end !== null && end.event < session.playhead.event) seekAndPause(app, end);
   } else if (phase === 'stands' && stores.player.getState().playing) {
-    stores.lesson.setState({ active: { ...standing, phase: 'plays' } });
+    stores.lesson.setState({ active: { ...activeLesson, phase: 'plays' } });
   }
 }
 
 /** Pauses at the point where the task was solved and shows the explanation. */
 function updateTaskProgress(
   app: App,
-  standing: ActiveLesson,
+  activeLesson: ActiveLesson,
   run: SceneDryRun,
   from: Playhead,
 ): void {
   const { session, stores } = app;
-  const { phase } = standing;
+  const { phase } = activeLesson;
   if (phase !== 'stands' && phase !== 'plays') return;
   const state = getLessonTaskState(app);
   if (state?.solved === true) {
     const place = state.at ?? session.playhead;
     const { done } = run.scene.scene.task ?? {};
     const solved = done === undefined ? null : fillPlaceholders(done, session, from, place);
-    stores.lesson.setState({ active: { ...standing, phase: 'seen', solved } });
+    stores.lesson.setState({ active: { ...activeLesson, phase: 'seen', solved } });
     seekAndPause(app, place);
   } else if (phase === 'stands' && stores.player.getState().playing) {
-    stores.lesson.setState({ active: { ...standing, phase: 'plays' } });
+    stores.lesson.setState({ active: { ...activeLesson, phase: 'plays' } });
   }
 }
 

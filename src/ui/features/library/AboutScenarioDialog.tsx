@@ -23,17 +23,17 @@ export function AboutScenarioDialog(): ReactNode {
         <section>
           <h4>{t('about.watch')}</h4>
           <ul className="about__watch">
-            {watch.map(({ beat, say }, index) => (
+            {watch.map(({ beat: keyEvent, say }, index) => (
               <li key={index}>
                 <Button
                   className="button--outlined"
-                  label={t('about.beat', { beat })}
+                  label={t('about.keyEvent', { keyEvent })}
                   onPress={() => {
                     closeDialogAndFocusCaption();
-                    controls.seekToKeyEvent(beat);
+                    controls.seekToKeyEvent(keyEvent);
                   }}
                 >
-                  {t('about.beat', { beat })}
+                  {t('about.keyEvent', { keyEvent })}
                 </Button>
                 <span dir="auto">{say}</span>
               </li>

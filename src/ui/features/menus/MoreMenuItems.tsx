@@ -104,7 +104,7 @@ function PlaybackItems(): ReactNode {
   return (
     <>
       <MenuSection label={t('menus.goTo')}>
-        <PageActionMenuItem action="nextReign" />
+        <PageActionMenuItem action="nextLeader" />
         <PageActionMenuItem action="replay" icon={RotateCcw} />
         <PageActionMenuItem action={`${step}Back`} />
         <PageActionMenuItem action={`${step}Forward`} />

@@ -34,7 +34,7 @@ export function ToolsMenuItems(): ReactNode {
         <PageActionMenuItem action="practice" icon={Dumbbell} />
         <PageActionMenuItem action="program" icon={Code} />
         <PageActionMenuItem action="compare" />
-        <PageActionMenuItem action="many" />
+        <PageActionMenuItem action="batch" />
         <PageActionMenuItem action="breakIt" icon={Hammer} />
         <PageActionMenuItem action="whatIf" icon={Bug} description={t('menus.whatIfHint')} />
         <PageActionMenuItem action="stops" />

@@ -139,7 +139,7 @@ function acceptInvitation(app: App, prompt: OnboardingPrompt): void {
         (keyEvent) =>
           keyEvent.kind === 'ballotDecided' && keyEvent.node === node && keyEvent.until <= event,
       );
-      const leadership = session.reigns.findLast((period) => period.leader === node);
+      const leadership = session.leadershipPeriods.findLast((period) => period.leader === node);
       const at = won?.until ?? (leadership === undefined ? null : leadership.fromEvent + 1);
       if (at !== null) controls.seekEvent(at);
       stores.view.setState({ panel: 'why' });

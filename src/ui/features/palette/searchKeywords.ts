@@ -27,7 +27,7 @@ export const PALETTE_SEARCH_KEYWORDS: { readonly [id: string]: string } = {
   worksheet: 'exam paper roster key PDF',
   quiz: 'Moodle Canvas QTI LMS',
   whatIf: 'mutant remove rule mistake',
-  many: 'runs parameter sweep percentiles statistics',
+  batch: 'runs parameter sweep percentiles statistics',
   setup: 'setup options configuration workload',
   exercise: 'textbook homework exam question solve answer ring order logs zxid',
   program: 'code editor program custom Python JavaScript TypeScript',

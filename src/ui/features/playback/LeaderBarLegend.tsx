@@ -15,7 +15,7 @@ registerUiTranslations(timeNavigationTexts);
 const WIDTH = 44;
 
 const BANDS: readonly (readonly [string, ReactNode])[] = [
-  ['reign', <LeadershipSample key="reign" y={2} height={16} tint={3} name="n3" />],
+  ['period', <LeadershipSample key="period" y={2} height={16} tint={3} name="n3" />],
   [
     'two',
     <g key="two">
@@ -73,7 +73,7 @@ function LeadershipSample(props: {
   const box = { x: 1, y: props.y, width: WIDTH - 2, height: props.height };
   return (
     <>
-      <rect {...box} className={`strip__reign strip__reign--${props.tint}`} />
+      <rect {...box} className={`strip__period strip__period--${props.tint}`} />
       <rect {...box} className="strip__rim" />
       <text className="strip__name" x={6} y={props.y + 12.5}>
         {props.name}

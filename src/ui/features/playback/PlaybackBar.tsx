@@ -114,7 +114,7 @@ export function PlaybackButtons(): ReactNode {
   const loops = useStore(stores.time, ({ loop }) => loop.fromUs !== null && loop.toUs !== null);
   return (
     <div className="transport__group transport__time" role="group" aria-label={t('time.controls')}>
-      {hasKeyEvents && <ActionButton action="beatBack" />}
+      {hasKeyEvents && <ActionButton action="keyEventBack" />}
       <StepButton direction="Back" />
       <ActionButton
         action="toggle"
@@ -125,7 +125,7 @@ export function PlaybackButtons(): ReactNode {
         {...((playing || loops) && { disabledReason: null })}
       />
       <StepButton direction="Forward" />
-      {hasKeyEvents && <ActionButton action="beatForward" />}
+      {hasKeyEvents && <ActionButton action="keyEventForward" />}
     </div>
   );
 }

@@ -41,7 +41,7 @@ export function buildPresenterNotes(app: App, startedMs: number | null): Present
   );
   const common = {
     startedMs,
-    next: getPendingPresentationStep(app) ?? 'beat',
+    next: getPendingPresentationStep(app) ?? 'keyEvent',
     playing: stores.player.getState().playing,
     dark: presentationStore.getState().dark,
     look: getOpenPresentationPanel(stores),

@@ -19,10 +19,10 @@ export interface ScenePlaybackState {
 }
 
 export function getNextPresentationStep(
-  standing: ActiveLesson,
+  activeLesson: ActiveLesson,
   { playing, over }: ScenePlaybackState,
 ): PresentationStep {
-  const { phase, loaded, at, run, revealed } = standing;
+  const { phase, loaded, at, run, revealed } = activeLesson;
   const scene = loaded.lesson.scenes[at];
   if (scene === undefined) return 'stay';
   if (phase === 'opens') return 'wait';
@@ -31,6 +31,6 @@ export function getNextPresentationStep(
   if (phase === 'failed' || run === null || run.until === null) return advance;
   if (playing) return 'hurry';
   if (scene.task !== undefined) return advance;
-  if (!over || isAwaitingAnswer(standing)) return 'play';
+  if (!over || isAwaitingAnswer(activeLesson)) return 'play';
   return scene.ask !== undefined && !revealed ? 'reveal' : advance;
 }

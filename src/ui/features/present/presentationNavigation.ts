@@ -47,7 +47,7 @@ export async function advancePresentation(app: App): Promise<void> {
   const step = getPendingPresentationStep(app);
   const { active } = app.stores.lesson.getState();
   if (step === 'wait') return;
-  if (active === null) app.controls.beatForward();
+  if (active === null) app.controls.keyEventForward();
   else if (step === 'play') await playToNextStop(app, active);
   else if (step === 'hurry') skipAhead(app, active);
   else if (step === 'reveal') setAnswerRevealed(app, true);
@@ -61,7 +61,7 @@ export function stepPresentationBack(app: App): void {
   const { active } = stores.lesson.getState();
   if (getPendingPresentationStep(app) === 'wait') return;
   if (active === null) {
-    app.controls.beatBack();
+    app.controls.keyEventBack();
     return;
   }
   const { at, run, loaded, revealed } = active;
@@ -107,11 +107,11 @@ function clearBlackScreen(): boolean {
  * Plays to the next stop or the end of the scene. Jumps there if the user prefers reduced
  * motion.
  */
-async function playToNextStop(app: App, standing: ActiveLesson): Promise<void> {
+async function playToNextStop(app: App, activeLesson: ActiveLesson): Promise<void> {
   const { session, stores, controls, frames } = app;
-  if (isAwaitingAnswer(standing) && !(await playSceneWithoutAnswering(app))) return;
+  if (isAwaitingAnswer(activeLesson) && !(await playSceneWithoutAnswering(app))) return;
   if (prefersReducedMotion()) {
-    skipAhead(app, standing);
+    skipAhead(app, activeLesson);
     return;
   }
   const from = session.playhead.event;

@@ -19,8 +19,8 @@ export interface PresenterNotes {
   readonly notes: string;
   readonly ask: { readonly text: string; readonly options: readonly PresenterNotesOption[] } | null;
   readonly task: { readonly text: string; readonly hint: string } | null;
-  /** What the next click does. `beat` steps to the next key event of a single run. */
-  readonly next: PresentationStep | 'beat';
+  /** What the next click does. `keyEvent` steps to the next key event of a single run. */
+  readonly next: PresentationStep | 'keyEvent';
   readonly playing: boolean;
   readonly dark: boolean;
   readonly look: PresentationPanelId | null;

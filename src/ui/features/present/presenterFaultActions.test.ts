@@ -7,9 +7,9 @@ import { createLeaderMinorityPartition } from './presenterFaultActions';
 describe("the presenter's partition", () => {
   const nodes = (count: number) => Array.from({ length: count }, () => ({}));
   const cut = (count: number, leader?: string): unknown => {
-    const seats = leader === undefined ? [] : [{ node: leader, attempt: 1, sinceUs: 0 }];
+    const leaderships = leader === undefined ? [] : [{ node: leader, attempt: 1, sinceUs: 0 }];
     return createLeaderMinorityPartition(
-      createFakeRun(createFakeWorld(nodes(count), seats as never)),
+      createFakeRun(createFakeWorld(nodes(count), leaderships as never)),
     );
   };
 

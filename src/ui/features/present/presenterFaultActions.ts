@@ -87,8 +87,8 @@ export function getPresenterActionBlockReason(
 export function runPresenterFaultAction(app: App, id: PresenterFaultActionId): void {
   const action = PRESENTER_FAULT_ACTIONS.find((one) => one.id === id);
   if (action === undefined || getPresenterActionBlockReason(app, action) !== null) return;
-  const deed = action.getCommand(app.session);
-  if (deed === null) return;
-  app.controls.act(deed);
+  const command = action.getCommand(app.session);
+  if (command === null) return;
+  app.controls.act(command);
   app.controls.play();
 }

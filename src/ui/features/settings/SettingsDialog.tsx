@@ -140,7 +140,7 @@ function FormWithApplyButtons({
     if (reason !== null || anew === null) return;
     closeDialogAndFocusCaption();
     notifyScenarioTitleRemoved(session.scenario);
-    void runAccess.openScenario(anew, 'firstReign', { cause: 'revise' });
+    void runAccess.openScenario(anew, 'firstLeader', { cause: 'revise' });
   };
   const applyAtPlayhead = (): void => {
     if (reason !== null || live === null) return;

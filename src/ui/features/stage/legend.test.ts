@@ -78,7 +78,7 @@ describe.each(['raft', 'bully', 'ring'])('the legend of %s', (algorithm) => {
     ['in an election', 5, [CRASH]],
     ['in an election', 9, [CRASH]],
     ['in an election', 25, [CRASH]],
-    ['torn', 5, [PARTITION]],
+    ['partitioned', 5, [PARTITION]],
     ['cut one way', 5, [CUT]],
     ['paused', 5, [PAUSE]],
   ] as const)('explains every mark %s with %i nodes', async (_, nodes, commands) => {

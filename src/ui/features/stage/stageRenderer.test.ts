@@ -25,12 +25,12 @@ async function createRenderer(reducedMotion: boolean) {
     const node = renderer.scene!.nodes.find((one) => one.id === id)!;
     return { x: node.x, y: node.y };
   };
-  return { session, picture: renderer, view, seatOf: getPosition };
+  return { session, picture: renderer, view, getPosition };
 }
 
 describe('StageRenderer', () => {
   it('glides nodes to new positions and back, then stops animating', async () => {
-    const { session, picture: renderer, view, seatOf: getPosition } = await createRenderer(false);
+    const { session, picture: renderer, view, getPosition } = await createRenderer(false);
     session.seekUs(50_000);
     expect(renderer.paint(session, view, 0)).toBe(false);
     const home = getPosition('n3');
@@ -50,7 +50,7 @@ describe('StageRenderer', () => {
   });
 
   it('reverses from the current position when the partition heals mid-glide', async () => {
-    const { session, picture: renderer, view, seatOf: getPosition } = await createRenderer(false);
+    const { session, picture: renderer, view, getPosition } = await createRenderer(false);
     session.seekUs(50_000);
     renderer.paint(session, view, 0);
     session.seekUs(200_000);
@@ -63,7 +63,7 @@ describe('StageRenderer', () => {
   });
 
   it('moves nodes instantly with reduced motion', async () => {
-    const { session, picture: renderer, view, seatOf: getPosition } = await createRenderer(true);
+    const { session, picture: renderer, view, getPosition } = await createRenderer(true);
     session.seekUs(50_000);
     renderer.paint(session, view, 0);
     const home = getPosition('n3');

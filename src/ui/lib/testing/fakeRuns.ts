@@ -57,7 +57,7 @@ export function createFakeRun(world: WorldView, overrides: Partial<RunView> = {}
     playhead,
     frontier: playhead,
     facts: [] as readonly Fact[],
-    reigns: [],
+    leadershipPeriods: [],
     elections: [] as readonly Election[],
     selfBeliefs: [],
     commands: [],

@@ -1,5 +1,5 @@
 /** The Trusted Types policy for worker scripts. It allows only the URLs listed here. */
-import manyUrl from './worker.ts?worker&url';
+import workerUrl from './worker.ts?worker&url';
 
 /** Declared here because not every version of the DOM typings includes Trusted Types. */
 interface TrustedTypes {
@@ -10,7 +10,7 @@ interface TrustedTypes {
 }
 
 /** The service worker must be next to the page, so that its scope covers the page's folder. */
-const SCRIPTS = { many: manyUrl, offline: './sw.js' } as const;
+const SCRIPTS = { worker: workerUrl, offline: './sw.js' } as const;
 
 const isAllowedScript = (url: string): boolean => Object.values<string>(SCRIPTS).includes(url);
 

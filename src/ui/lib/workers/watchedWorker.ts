@@ -32,7 +32,7 @@ export function startWatchedWorker(): JobWorker {
   const start = (): Worker => {
     // A page that is opened from disk cannot start a module from a blob.
     const type = isSingleFileBuild ? 'classic' : 'module';
-    const started = new Worker(getTrustedScriptUrl('many'), { type });
+    const started = new Worker(getTrustedScriptUrl('worker'), { type });
     started.onerror = (event) => watched.onerror?.call(started, event);
     started.onmessage = ({ data }: MessageEvent<WorkerResponse | CallReport>) => {
       silenceMs = 0;

@@ -24,7 +24,7 @@ export type MenuActionChoice = {
   /** The label, or null if this is the action's only choice. */
   readonly words: TranslatableText | null;
 } & (
-  | { readonly deed: CommandAction }
+  | { readonly command: CommandAction }
   | { readonly opens: ActionTarget }
   | { readonly rulesOf: ActionTarget }
   | { readonly sheet: DialogId }
@@ -74,8 +74,8 @@ export interface MenuAction<K extends ActionTarget['of']> {
 export type AnyMenuAction = { [K in ActionTarget['of']]: MenuAction<K> }[ActionTarget['of']];
 
 /** Returns the choice list of an action that has only one command. */
-export function createSingleMenuChoice(deed: CommandAction): readonly MenuActionChoice[] {
-  return [{ id: '', words: null, deed }];
+export function createSingleMenuChoice(command: CommandAction): readonly MenuActionChoice[] {
+  return [{ id: '', words: null, command }];
 }
 
 /**

@@ -44,19 +44,19 @@ describe('available actions', () => {
     const all = getAllChoices(session);
     const commands = new Set<string>();
     for (const choice of all) {
-      if (!('deed' in choice)) continue;
-      const { deed } = choice;
+      if (!('command' in choice)) continue;
+      const { command } = choice;
       const name = `${choice.act} ${choice.id}`;
-      commands.add(deed.do);
+      commands.add(command.do);
       const document = {
         ...session.toScenario(),
-        commands: [...(session.toScenario().commands ?? []), { atMs: 1100, ...deed }],
+        commands: [...(session.toScenario().commands ?? []), { atMs: 1100, ...command }],
       };
       const loaded = await loadScenarioDocument(document, 'link');
       expect(loaded.ok ? [] : loaded.problems, name).toEqual([]);
-      const { index } = session.act(deed);
+      const { index } = session.act(command);
       // n1 is a follower. It can be sent a request or asked to transfer leadership, and refuses both.
-      const isRefused = (deed.do === 'request' || deed.do === 'act') && deed.node === 'n1';
+      const isRefused = (command.do === 'request' || command.do === 'act') && command.node === 'n1';
       expect(session.commands[index]?.outcome, name).toMatchObject(
         isRefused ? { effect: 'missed', why: 'notLeader' } : { effect: 'done' },
       );
@@ -81,7 +81,7 @@ describe('available actions', () => {
   it('include the amounts that the user typed', async () => {
     const session = await createSessionWithFaults();
     const commands = getAllChoices(session).flatMap((choice) =>
-      'deed' in choice ? [choice.deed] : [],
+      'command' in choice ? [choice.command] : [],
     );
     expect(commands).toContainEqual({ do: 'set', network: { loss: 0.33 } });
     expect(commands).toContainEqual({ do: 'clock', node: 'n1', ppm: 330_000 });
@@ -108,7 +108,7 @@ describe('the command palette', () => {
     const leaderEntry = buildPaletteActionEntries(session, {}, 'crash leader').find(
       ({ act, subject }) => act.id === 'crash' && subject.of === 'node' && subject.role,
     );
-    expect(leaderEntry?.choice).toMatchObject({ deed: { do: 'crash', node: 'leader' } });
+    expect(leaderEntry?.choice).toMatchObject({ command: { do: 'crash', node: 'leader' } });
     const links = new Set(
       buildPaletteActionEntries(session, {}, 'cut n3 n4').flatMap(({ subject }) =>
         subject.of === 'link' ? [`${subject.from} ${subject.to}`] : [],
@@ -130,11 +130,14 @@ describe('the command palette', () => {
         act.id === 'crash' && subject.of === 'node' && subject.role === 'store-leader',
     );
     expect(lines).toMatchObject([
-      { subject: { node: storeLeader }, choice: { deed: { do: 'crash', node: 'store-leader' } } },
+      {
+        subject: { node: storeLeader },
+        choice: { command: { do: 'crash', node: 'store-leader' } },
+      },
     ]);
     const [line] = lines;
-    if (line === undefined || !('deed' in line.choice)) throw new Error('no such line');
-    session.act(line.choice.deed);
+    if (line === undefined || !('command' in line.choice)) throw new Error('no such line');
+    session.act(line.choice.command);
     session.stepForward();
     expect(session.world.node(String(storeLeader)).up).toBe(false);
     const raft = await createSessionWithFaults();

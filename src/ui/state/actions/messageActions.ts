@@ -71,7 +71,7 @@ export const MESSAGE_ACTIONS: readonly MenuAction<'message'>[] = [
         (byMs): MenuActionChoice => ({
           id: String(byMs),
           words: { key: 'act.delayOne.by', values: { ms: byMs } },
-          deed: { do: 'delay', ...identifyMessage(run, flight), byMs },
+          command: { do: 'delay', ...identifyMessage(run, flight), byMs },
         }),
       );
     },

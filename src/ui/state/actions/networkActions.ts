@@ -48,7 +48,7 @@ function createCutOrJoinAction(what: 'cut' | 'join'): MenuAction<'link'> {
               key: direction === 'both' ? 'act.ways.both' : 'act.ways.one',
               values: { from, to },
             },
-            deed: { do: what, from, to, ...(direction !== 'both' && { oneWay: true }) },
+            command: { do: what, from, to, ...(direction !== 'both' && { oneWay: true }) },
           };
         },
       );
@@ -92,7 +92,7 @@ function createBlockAction<K extends 'link' | 'network'>(of: K): MenuAction<K> {
         .map((type): MenuActionChoice => ({
           id: type,
           words: { key: 'act.type', values: { type } },
-          deed: { do: 'block', types: [type], ...(both !== null && { from: both, to: both }) },
+          command: { do: 'block', types: [type], ...(both !== null && { from: both, to: both }) },
         }));
     },
   };
@@ -120,7 +120,7 @@ function createUnblockAction<K extends 'link' | 'network'>(of: K): MenuAction<K>
             return {
               id: `${index} ${type}`,
               words: { key, values: { type, from: names(from), to: names(to) } },
-              deed: {
+              command: {
                 do: 'unblock',
                 types: [type],
                 ...(from !== null && { from }),
@@ -146,7 +146,7 @@ interface LinkSetting {
   readonly getOptions: (
     now: NetworkLinkSettings,
     typed: PaletteQueryNumbers,
-  ) => readonly (Omit<MenuActionChoice, 'deed'> & {
+  ) => readonly (Omit<MenuActionChoice, 'command'> & {
     readonly rules: NetworkLinkSettings;
   })[];
 }
@@ -217,7 +217,7 @@ function createSettingAction<K extends 'link' | 'network'>(
             : {};
       return setting.getOptions(now, typed).map(({ rules, ...choice }): MenuActionChoice => ({
         ...choice,
-        deed: createLinkSettingsCommand(subject, rules),
+        command: createLinkSettingsCommand(subject, rules),
       }));
     },
   };
@@ -261,7 +261,7 @@ const params: MenuAction<'network'> = {
                 value: Array.isArray(value) ? value.join(' – ') : String(value),
               },
             },
-            deed: { do: 'set', params: { [spec.name]: value } },
+            command: { do: 'set', params: { [spec.name]: value } },
           };
         }),
       );

@@ -36,13 +36,13 @@ const pauseThen: MenuAction<'node'> = {
     const orders = (['timers', 'messages'] as const).map((first): MenuActionChoice => ({
       id: first,
       words: { key: `act.pauseThen.${first}` },
-      deed: { do: 'pause', node, resumeFirst: first },
+      command: { do: 'pause', node, resumeFirst: first },
     }));
     const spans = prependTypedNumberToDefaults([500], typed.ms, [0.001, MAX_MS]).map(
       (forMs): MenuActionChoice => ({
         id: `for${forMs}`,
         words: { key: 'act.pauseThen.for', values: { ms: forMs } },
-        deed: { do: 'pause', node, forMs },
+        command: { do: 'pause', node, forMs },
       }),
     );
     return [...orders, ...spans];
@@ -83,13 +83,13 @@ const disk: MenuAction<'node'> = {
       (writeMs): MenuActionChoice => ({
         id: `slow ${writeMs}`,
         words: { key: 'act.disk.slow', values: { ms: writeMs } },
-        deed: { do: 'set', disk: { node, writeMs } },
+        command: { do: 'set', disk: { node, writeMs } },
       }),
     );
     const stuck: MenuActionChoice = {
       id: diskStuck ? 'works' : 'stuck',
       words: { key: diskStuck ? 'act.disk.works' : 'act.disk.stuck' },
-      deed: { do: 'set', disk: { node, stuck: !diskStuck } },
+      command: { do: 'set', disk: { node, stuck: !diskStuck } },
     };
     return [stuck, ...slow];
   },
@@ -110,7 +110,7 @@ function getClockDriftChoices(
       return {
         id: `rate ${value}`,
         words: { key: `act.clockRate.${direction}`, values: { percent: Math.abs(value) } },
-        deed: {
+        command: {
           do: 'clock',
           node: getCommandTarget(subject),
           ppm: Math.round(value * PPM_PER_PERCENT),
@@ -136,7 +136,7 @@ function getClockJumpChoices(
       key: `act.clockJump.${jumpMs > 0 ? 'ahead' : 'back'}${idle}`,
       values: { ms: Math.abs(jumpMs) },
     },
-    deed: { do: 'clock', node: getCommandTarget(subject), jumpMs },
+    command: { do: 'clock', node: getCommandTarget(subject), jumpMs },
   }));
 }
 
@@ -166,7 +166,7 @@ const fireTimer: MenuAction<'node'> = {
           key: key === '' ? 'act.fireTimer.one' : 'act.fireTimer.keyed',
           values: { timer: word === undefined ? name : `@${word}`, key, ms: inMs },
         },
-        deed: {
+        command: {
           do: 'timeout',
           node: getCommandTarget(subject),
           timer: name,
@@ -189,12 +189,12 @@ const request: MenuAction<'node'> = {
       {
         id: 'put',
         words: { key: 'act.requestOf.put', values: { value } },
-        deed: { do: 'request', node, op: { put: ['x', value] } },
+        command: { do: 'request', node, op: { put: ['x', value] } },
       },
       {
         id: 'get',
         words: { key: 'act.requestOf.get' },
-        deed: { do: 'request', node, op: { get: 'x' } },
+        command: { do: 'request', node, op: { get: 'x' } },
       },
     ];
   },
@@ -214,14 +214,14 @@ const cutOneWay: MenuAction<'node'> = {
       choices.push({
         id: 'deaf',
         words: { key: 'act.cutOneWay.deaf' },
-        deed: { do: 'cut', from: into, to: node, oneWay: true },
+        command: { do: 'cut', from: into, to: node, oneWay: true },
       });
     }
     if (out.length > 0) {
       choices.push({
         id: 'mute',
         words: { key: 'act.cutOneWay.mute' },
-        deed: { do: 'cut', from: node, to: out, oneWay: true },
+        command: { do: 'cut', from: node, to: out, oneWay: true },
       });
     }
     return choices;
@@ -264,11 +264,11 @@ const membership: MenuAction<'node'> = {
       ),
 };
 
-function createNodeActionChoice(action: string, deed: CommandAction): MenuActionChoice {
+function createNodeActionChoice(action: string, command: CommandAction): MenuActionChoice {
   return {
     id: action,
     words: { key: 'act.ask.one', values: { action: `@action.${action}` } },
-    deed,
+    command,
   };
 }
 

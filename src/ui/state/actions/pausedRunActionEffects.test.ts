@@ -15,8 +15,8 @@ async function createSteadySession(): Promise<Session> {
   return session;
 }
 
-function act(session: Session, deed: Parameters<Session['act']>[0]): void {
-  stepThroughImmediateEffects(session, session.act(deed).index);
+function act(session: Session, action: Parameters<Session['act']>[0]): void {
+  stepThroughImmediateEffects(session, session.act(action).index);
 }
 
 function choose(session: Session, pending: PendingEvent): number | null {
@@ -42,14 +42,14 @@ describe('an action while paused', () => {
   });
 
   it('completes a delivered or dropped message without advancing time', async () => {
-    for (const deed of ['deliver', 'drop'] as const) {
+    for (const action of ['deliver', 'drop'] as const) {
       const session = await createSteadySession();
       while (session.flights().length === 0) session.stepForward();
       const { us } = session.playhead;
       const flight = session.flights()[0]!;
-      act(session, { do: deed, message: flight.name });
+      act(session, { do: action, message: flight.name });
       const fate = session.trace.sent(flight.sent).fate;
-      expect(fate).toBe(deed === 'drop' ? 'byHand' : 'delivered');
+      expect(fate).toBe(action === 'drop' ? 'byHand' : 'delivered');
       expect(session.playhead.us).toBe(us);
     }
   });

@@ -75,29 +75,29 @@ export const PLAYBACK_PAGE_ACTIONS = {
     blocked: getAtEndReason,
     go: ({ controls }) => controls.eventForward(),
   },
-  beatBack: {
+  keyEventBack: {
     group: 'time',
     words: 'Previous key event',
     keys: ['Shift+ArrowLeft', 'PageUp'],
     icon: SkipBack,
     blocked: getAtStartReason,
-    go: ({ controls }) => controls.beatBack(),
+    go: ({ controls }) => controls.keyEventBack(),
   },
-  beatForward: {
+  keyEventForward: {
     group: 'time',
     words: 'Next key event',
     keys: ['Shift+ArrowRight', 'PageDown'],
     icon: SkipForward,
     blocked: getAtEndReason,
-    go: ({ controls }) => controls.beatForward(),
+    go: ({ controls }) => controls.keyEventForward(),
   },
-  nextReign: {
+  nextLeader: {
     group: 'time',
     words: 'Skip to the next leader',
     keys: ['n'],
     icon: Crown,
     blocked: getAtEndReason,
-    go: ({ controls }) => controls.nextReign(),
+    go: ({ controls }) => controls.nextLeader(),
   },
   toStart: {
     group: 'time',

@@ -10,13 +10,13 @@ import type { MenuActionChoice } from './menuActionTypes';
 
 export function runMenuChoice(app: App, choice: MenuActionChoice, byKey: boolean): void {
   const { controls } = app;
-  if ('deed' in choice) {
+  if ('command' in choice) {
     closeActionMenu(app.stores.acts);
     // After holding events, the user will want to choose the next one, so pause and open that
     // panel.
-    if (choice.deed.do === 'hold') controls.pause();
-    controls.act(choice.deed);
-    if (choice.deed.do === 'hold') app.stores.view.setState({ panel: 'choosing' });
+    if (choice.command.do === 'hold') controls.pause();
+    controls.act(choice.command);
+    if (choice.command.do === 'hold') app.stores.view.setState({ panel: 'choosing' });
   } else if ('views' in choice) {
     closeActionMenu(app.stores.acts);
     if (choice.views.do === 'move') startKeyboardNodeMove(app, choice.views.node);

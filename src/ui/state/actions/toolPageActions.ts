@@ -191,13 +191,13 @@ export const TOOL_PAGE_ACTIONS = {
     keys: [],
     go: createDialogOpener('whatIf'),
   },
-  many: {
+  batch: {
     group: 'page',
     words: 'Run many times with different seeds',
     button: 'Run many times',
     keys: [],
     icon: ChartScatter,
-    go: createDialogOpener('many'),
+    go: createDialogOpener('batch'),
   },
   setup: {
     group: 'page',

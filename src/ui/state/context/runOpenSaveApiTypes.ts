@@ -27,7 +27,7 @@ export interface RunOpenSaveApi {
   /** Opens a built-in or form-generated scenario without validating it again. */
   openScenario(
     scenario: Scenario,
-    from: 'start' | 'firstReign',
+    from: 'start' | 'firstLeader',
     options?: OpenScenarioOptions,
   ): Promise<void>;
   /**

@@ -116,7 +116,7 @@ export function createRunOpenSaveApi(ports: RunOpenSaveDependencies): RunOpenSav
     if (algorithm === null) return;
     showRun({ scenario, cause }, algorithm);
     if (panel !== undefined) stores.view.setState({ panel });
-    if (from === 'firstReign') seekToEndOfFirstElection(session);
+    if (from === 'firstLeader') seekToEndOfFirstElection(session);
     stores.player.setState({ playing: shouldPlay(scenario) });
     ports.onOpened(historyMode);
     if (from === 'start') showScenarioIntro(stores, scenario);
@@ -180,7 +180,7 @@ export function createRunOpenSaveApi(ports: RunOpenSaveDependencies): RunOpenSav
   };
   const runAccess: RunOpenSaveApi = {
     openStart: (historyMode = 'push') =>
-      openScenario(DEFAULT_SCENARIO, 'firstReign', { historyMode }),
+      openScenario(DEFAULT_SCENARIO, 'firstLeader', { historyMode }),
     openScenario,
     openAtPosition: openPlace,
     load: (scenario) => load(ports, scenario),
@@ -303,11 +303,11 @@ function showScenarioIntro({ view }: RunStores, { about, timing }: Scenario): vo
  */
 export function seekToEndOfFirstElection(session: Session): void {
   const chunkUs = 10_000;
-  while (session.reigns.length === 0 && session.frontier.us < FIRST_LEADER_SEARCH_US) {
+  while (session.leadershipPeriods.length === 0 && session.frontier.us < FIRST_LEADER_SEARCH_US) {
     if (session.ended !== null || session.frontier.event > FIRST_LEADER_SEARCH_EVENTS) break;
     session.seekUs(session.frontier.us + chunkUs);
   }
-  const first = session.reigns[0];
+  const first = session.leadershipPeriods[0];
   session.seekUs((first?.fromUs ?? 0) + MIN_TIME_AFTER_ELECTION_US);
   const isOver = session.ended !== null && session.ended.reason !== 'until';
   if (first === undefined || isOver) seekToStart(session);

@@ -127,7 +127,12 @@ export function createPlaybackControls({
 
 type SearchControls = Pick<
   RunControls,
-  'storyForward' | 'storyBack' | 'beatForward' | 'beatBack' | 'seekToKeyEvent' | 'nextReign'
+  | 'storyForward'
+  | 'storyBack'
+  | 'keyEventForward'
+  | 'keyEventBack'
+  | 'seekToKeyEvent'
+  | 'nextLeader'
 >;
 
 /** The controls that search for their destination. Forward searches may simulate more events. */
@@ -197,7 +202,7 @@ function createSearchControls(
       else
         search(
           createFinder((from, upTo) => findNextNotableEvent(session, Math.max(from, upTo))),
-          'notice.noBeat',
+          'notice.noKeyEvent',
         );
     },
     storyBack: () => {
@@ -207,24 +212,24 @@ function createSearchControls(
         else session.seekEvent(findPreviousNotableEvent(session, session.playhead.event));
       });
     },
-    beatForward: () => {
+    keyEventForward: () => {
       player.finishAnimation();
       const findStop = createFinder((from, upTo) => findNextStop(session, from, upTo));
-      search(findStop, 'notice.noBeat', moveToStop);
+      search(findStop, 'notice.noKeyEvent', moveToStop);
     },
-    beatBack: () => {
+    keyEventBack: () => {
       player.finishAnimation();
       pauseAndMove(() => moveToStop(findPreviousStop(session, session.playhead.event)));
     },
     seekToKeyEvent: (number) =>
       search(
         () => (number === 0 ? 0 : (getKeyEvents(session).all[number - 1]?.until ?? null)),
-        'notice.noBeat',
+        'notice.noKeyEvent',
       ),
-    nextReign: () =>
+    nextLeader: () =>
       search(
         (from) => getKeyEvents(session).nextLeaderEstablished(from)?.until ?? null,
-        'notice.noReign',
+        'notice.noNextLeader',
       ),
   };
 }

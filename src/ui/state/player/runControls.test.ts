@@ -82,7 +82,7 @@ describe('playback', () => {
   it('skips to the first leader before it is simulated, and pauses there', async () => {
     const { session, controls } = await setUp();
     stores.player.setState({ playing: true });
-    controls.nextReign();
+    controls.nextLeader();
     expect(session.world.leaderships).toHaveLength(1);
     expect(stores.player.getState().playing).toBe(false);
   });
@@ -90,17 +90,17 @@ describe('playback', () => {
   it('shows a notification when no leader will be elected', async () => {
     const { session, controls } = await setUp();
     for (const node of ['n1', 'n2', 'n3']) controls.act({ do: 'crash', node });
-    controls.nextReign();
+    controls.nextLeader();
     expect(session.world.leaderships).toHaveLength(0);
-    expect(noticeStore.getState().notices.map(({ key }) => key)).toEqual(['notice.noReign']);
+    expect(noticeStore.getState().notices.map(({ key }) => key)).toEqual(['notice.noNextLeader']);
   });
 
   it('leaves the playhead and frontier unchanged when a search finds nothing', async () => {
     const { session, controls } = await setUp();
-    controls.nextReign();
+    controls.nextLeader();
     const { frontier, playhead } = session;
     const hash = session.hashAt();
-    for (const press of [controls.nextReign, controls.beatForward]) {
+    for (const press of [controls.nextLeader, controls.keyEventForward]) {
       noticeStore.setState(noticeStore.getInitialState());
       press();
       expect([session.frontier, session.playhead]).toEqual([frontier, playhead]);
@@ -112,7 +112,7 @@ describe('playback', () => {
 
   it('does not search past the end of the scenario', async () => {
     const END_MS = 1500;
-    for (const press of ['beatForward', 'nextReign', 'storyForward'] as const) {
+    for (const press of ['keyEventForward', 'nextLeader', 'storyForward'] as const) {
       noticeStore.setState(noticeStore.getInitialState());
       const { session, controls } = await setUp({ untilMs: END_MS });
       let before = session.playhead;
@@ -128,7 +128,7 @@ describe('playback', () => {
 
   it('skips routine events in Focus mode but not in All mode', async () => {
     const { session, controls } = await setUp();
-    controls.nextReign();
+    controls.nextLeader();
     const start = session.playhead.event;
     stores.view.setState({ messages: 'all' });
     controls.storyForward();
@@ -143,7 +143,7 @@ describe('playback', () => {
 
   it('returns to the same state after stepping back and forward', async () => {
     const { session, controls } = await setUp();
-    controls.nextReign();
+    controls.nextLeader();
     const { event, us } = session.playhead;
     const hash = session.hashAt();
     controls.eventBack();
@@ -190,7 +190,7 @@ describe('playback', () => {
     const { session, controls } = await setUp({ timing: 'textbook', commands });
     controls.toEnd();
     controls.toEnd();
-    expect(session.reigns.map(({ leader }) => leader)).toEqual(['n2']);
+    expect(session.leadershipPeriods.map(({ leader }) => leader)).toEqual(['n2']);
     expect(session.stepForward()).toBe(false);
   });
 
@@ -220,7 +220,7 @@ describe('playback', () => {
 describe('actions', () => {
   it('crashes the leader and updates the URL', async () => {
     const { session, controls, told: urlCalls } = await setUp();
-    controls.nextReign();
+    controls.nextLeader();
     urlCalls.length = 0;
     controls.intervene(getQuickAction('crash'), null);
     expect(session.world.leaderships).toHaveLength(0);
@@ -229,10 +229,10 @@ describe('actions', () => {
 
   it('drops later actions when acting in the past, reports the count, and restores them on undo', async () => {
     const { session, controls } = await setUp();
-    controls.nextReign();
+    controls.nextLeader();
     const { event } = session.playhead;
     controls.act({ do: 'crash', node: 'leader' });
-    controls.nextReign();
+    controls.nextLeader();
     controls.act({ do: 'crash', node: 'leader' });
     controls.seekEvent(event - 5);
     controls.act({ do: 'pause', node: 'n1' });
@@ -247,7 +247,7 @@ describe('actions', () => {
 
   it('can reapply the later actions that were dropped', async () => {
     const { session, controls } = await setUp();
-    controls.nextReign();
+    controls.nextLeader();
     controls.act({ do: 'crash', node: 'leader' });
     const [{ command: crash } = { command: null }] = session.commands;
     controls.seekEvent(3);
@@ -262,8 +262,8 @@ describe('actions', () => {
     const { session, controls, paint } = await setUp();
     session.open({ ...START, untilMs: 5000 }, session.algorithm);
     controls.changed('opened');
-    const standing = { loaded: { lesson: { scenes: [] } }, at: 0, phase: 'stands', run: null };
-    stores.lesson.setState({ active: standing as unknown as ActiveLesson });
+    const activeLesson = { loaded: { lesson: { scenes: [] } }, at: 0, phase: 'stands', run: null };
+    stores.lesson.setState({ active: activeLesson as unknown as ActiveLesson });
     expect(controls.canUndo()).toBe(false);
     session.seekUs(1_000_000);
     controls.act({ do: 'crash', node: 'leader' });
@@ -366,7 +366,7 @@ describe('a breakpoint', () => {
       controls.play();
       for (let frame = 0; frame < 2000 && stores.player.getState().playing; frame++) paint(16);
       expect(stores.player.getState()).toMatchObject({ playing: false, behind: false });
-      expect(session.playhead.event).toBe(session.reigns[0]!.fromEvent + 1);
+      expect(session.playhead.event).toBe(session.leadershipPeriods[0]!.fromEvent + 1);
       expect(session.frontier.event).toBe(session.playhead.event);
       expect(urlCalls.at(-1)).toBe('settled');
     });

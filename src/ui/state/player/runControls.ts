@@ -31,12 +31,12 @@ export interface RunControls {
    */
   storyForward(): void;
   storyBack(): void;
-  beatForward(): void;
-  beatBack(): void;
+  keyEventForward(): void;
+  keyEventBack(): void;
   /** Seeks to just after the key event with this number, starting at 1. Zero seeks to the start. */
   seekToKeyEvent(number: number): void;
   /** Seeks to the moment when the next leader is established. */
-  nextReign(): void;
+  nextLeader(): void;
   toStart(): void;
   /** Seeks to the last simulated event. From there, seeks to the end of the run, if it has one. */
   toEnd(): void;

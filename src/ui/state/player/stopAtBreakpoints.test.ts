@@ -34,11 +34,13 @@ it('stops just after the matching event in a one-minute advance, and simulates n
   const { session, gate, met } = await setUp([LEADER_ESTABLISHED]);
   expect(gate.advanceTo(60_000_000, 100_000)).toBe(false);
   expect(session.world.leaderships).toHaveLength(1);
-  expect(session.playhead.event).toBe(session.reigns[0]!.fromEvent + 1);
+  expect(session.playhead.event).toBe(session.leadershipPeriods[0]!.fromEvent + 1);
   expect(session.frontier.event).toBe(session.playhead.event);
-  expect(met).toEqual([{ condition: LEADER_ESTABLISHED, event: session.reigns[0]!.fromEvent }]);
+  expect(met).toEqual([
+    { condition: LEADER_ESTABLISHED, event: session.leadershipPeriods[0]!.fromEvent },
+  ]);
   expect(gate.advanceTo(60_000_000, 100_000)).toBe(false);
-  expect(session.playhead.event).toBe(session.reigns[1]!.fromEvent + 1);
+  expect(session.playhead.event).toBe(session.leadershipPeriods[1]!.fromEvent + 1);
   expect(met).toHaveLength(2);
 });
 
@@ -66,7 +68,7 @@ it('respects the event limit and resumes where it stopped', async () => {
     gate.advanceTo(10_000_000, 7);
     expect(session.playhead.event - from).toBeLessThanOrEqual(7);
   }
-  expect(session.playhead.event).toBe(session.reigns[0]!.fromEvent + 1);
+  expect(session.playhead.event).toBe(session.leadershipPeriods[0]!.fromEvent + 1);
 });
 
 it('behaves like the session when no breakpoint matches', async () => {

@@ -28,7 +28,7 @@ export type DialogId =
   | 'glossary'
   | 'legend'
   | 'answers'
-  | 'many'
+  | 'batch'
   | 'worksheet'
   | 'quiz'
   | 'export';

@@ -1,13 +1,13 @@
-/** The yardstick must run real elections. If it skipped work, the engine would look slower than it is. */
+/** The reference loop must run real elections. If it skipped work, the engine would look slower than it is. */
 import { describe, expect, it } from 'vitest';
-import { runYardstick, runYardstickTrial } from './yardstick';
+import { runReference, runReferenceTrial } from './reference';
 
 /** 40 heartbeats 50 ms apart, then an election within two or three timeouts. */
 const MIN_LEADERSHIP_US = 40 * 50_000;
 const MAX_CYCLE_US = MIN_LEADERSHIP_US + 1_000_000;
 
-describe('the yardstick', () => {
-  const run = runYardstick(200_000, 7);
+describe('the reference loop', () => {
+  const run = runReference(200_000, 7);
 
   it('replaces each leader, and never elects two in one term', () => {
     expect(run.lastLeader).toBeGreaterThanOrEqual(0);
@@ -29,14 +29,14 @@ describe('the yardstick', () => {
   });
 
   it('is deterministic, and depends on the seed', () => {
-    expect(runYardstick(200_000, 7)).toEqual(run);
-    expect(runYardstick(200_000, 8)).not.toEqual(run);
+    expect(runReference(200_000, 7)).toEqual(run);
+    expect(runReference(200_000, 8)).not.toEqual(run);
   });
 });
 
-describe("the yardstick's trials", () => {
+describe("the reference loop's trials", () => {
   const trials = Array.from({ length: 500 }, (_, n) =>
-    runYardstickTrial(n + 1, 1_000_000, 2_000_000),
+    runReferenceTrial(n + 1, 1_000_000, 2_000_000),
   );
 
   it('elect a leader, crash it and elect another', () => {

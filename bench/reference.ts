@@ -1,5 +1,5 @@
 /**
- * The yardstick: a reference loop that runs five-node Raft elections and heartbeats as fast as JavaScript allows. The
+ * The reference loop runs five-node Raft elections and heartbeats as fast as JavaScript allows. The
  * engine's speed is reported as a fraction of its speed. It shares no code with the product.
  *
  * A message or timer takes 12 bytes in typed arrays: a packed header (kind, sender, receiver, vote), its term and its
@@ -40,14 +40,14 @@ const GRANTED = 9;
 const CAPACITY = 1024;
 
 /** Enough information to check that a run held valid elections. */
-export interface YardstickRun {
+export interface ReferenceRun {
   readonly events: number;
   readonly elections: number;
   readonly heartbeats: number;
   readonly highestTerm: number;
   /** Node index of the last node that became leader, -1 if none did. */
   readonly lastLeader: number;
-  /** Whether two nodes became leader in the same term, which would be a bug in the yardstick. */
+  /** Whether two nodes became leader in the same term, which would be a bug in the reference loop. */
   readonly hasSafetyViolation: boolean;
   readonly endUs: number;
 }
@@ -275,7 +275,7 @@ function step(): number {
 }
 
 /** Handles `budget` events from a fresh cluster. The same seed gives the same run. */
-export function runYardstick(budget: number, seed = 1): YardstickRun {
+export function runReference(budget: number, seed = 1): ReferenceRun {
   reset(seed);
   let events = 0;
   while (events < budget) events += step();
@@ -290,7 +290,7 @@ export function runYardstick(budget: number, seed = 1): YardstickRun {
   };
 }
 
-export interface YardstickTrial {
+export interface ReferenceTrial {
   readonly events: number;
   /** Counts the elections both before and after the crash. */
   readonly elections: number;
@@ -303,7 +303,7 @@ export interface YardstickTrial {
  * One trial of the kind that the lab runs: five nodes start, the leader at `crashUs` crashes permanently, and the run
  * continues until `endUs`.
  */
-export function runYardstickTrial(seed: number, crashUs: number, endUs: number): YardstickTrial {
+export function runReferenceTrial(seed: number, crashUs: number, endUs: number): ReferenceTrial {
   reset(seed);
   let events = 0;
   while (dueUs[0]! < crashUs) events += step();
