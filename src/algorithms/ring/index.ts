@@ -3,7 +3,7 @@
  * Chang-Roberts, the circulating list, Hirschberg-Sinclair and Peterson. Start reading at
  * `protocol/changRoberts.ts`. README.md lists the guarantees and limits.
  */
-import type { Algorithm, TextbookTiming } from '../../engine/protocol';
+import type { TextbookTiming } from '../../engine/protocol';
 import { defineAlgorithm } from '../../sdk/defineAlgorithm';
 import { about } from './presentation/about';
 import {
