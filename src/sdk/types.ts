@@ -43,7 +43,10 @@ export type NodeContext<
   M extends { readonly [type: string]: object } = Messages<string, object>,
 > = Omit<Context<M, Timer, ResolvedParams<P>>, 'becomes' | 'believes' | 'attempt' | 'down' | 'up'>;
 
-/** Overrides for the default presentation. `S` is the candidates' state, and `P` the resolved parameters. */
+/**
+ * Overrides for the default presentation. Roles, messages, timers and texts are merged entry by entry. `S` is the
+ * candidates' state, and `P` the resolved parameters.
+ */
 export interface PresentationOptions<S = LayerState, P = object>
   extends
     StyleOptions,
