@@ -262,6 +262,8 @@ export interface ElectionPropertyChecks<P = object> {
    * fault.
    */
   readonly maxDelayUs: (params: P) => Micros;
+  /** How many nodes of each kind other than the candidates must be up for progress. Default: `all`. */
+  readonly servers?: 'all' | 'majority';
 }
 
 /** The source of a textbook exercise. */

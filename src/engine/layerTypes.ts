@@ -201,7 +201,10 @@ export interface ConnectionCloseSpec<S, T extends string> {
   readonly isOpen: Method<[state: S, other: NodeId], boolean>;
 }
 
-/** A named protocol inside a node: its own state, timers, messages and rules. */
+/**
+ * A named protocol inside a node: its own state, timers, messages and rules. `defineLayer()` builds one, and takes
+ * `init`, `on`, `timeouts` and `suspect` as `initialState`, `onMessage`, `onTimer` and `failureTimer`.
+ */
 export interface ProtocolLayer<
   S extends LayerState = LayerState,
   M extends MessageMap = MessageMap,

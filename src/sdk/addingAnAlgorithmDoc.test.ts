@@ -4,6 +4,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import type { Algorithm } from '../engine/protocol';
 import { measureFuzzCoverageGoals } from '../fuzz/measureCoverage';
 import { defineCaptionAccuracyTest } from '../narration/testing/captionAccuracySuite';
 import { getAlgorithmLibraryEntries } from '../scenario/scenarioLibrary';
@@ -66,6 +67,24 @@ describe('the example with two kinds of node', () => {
     const session = runScenario(arbiter, { network, commands: [{ atMs: 1, ...command }] });
     const result = session.findings().find(({ id }) => id === 'eventualLeader');
     expect(result).toMatchObject({ verdict: 'lesson', unmet });
+  });
+
+  it('is expected to make progress with a majority of the servers, if its checks say so', () => {
+    const withServers: Algorithm = {
+      ...arbiter,
+      otherNodes: () => ['s1', 's2', 's3'].map((id) => ({ id, kind: 'server' })),
+      checks: { ...arbiter.checks!, servers: 'majority' },
+    };
+    const judge = (node: string[]) =>
+      listViolations(
+        runScenario(withServers, { network, commands: [{ atMs: 1, do: 'crash', node }] }),
+      ).eventualLeader;
+    // The candidates only ever poll s1.
+    expect([judge(['s2']), judge(['s1']), judge(['s1', 's2'])]).toEqual([
+      undefined,
+      'stalled',
+      'lesson',
+    ]);
   });
 
   it('has only coverage goals that the fuzzer reaches', () => {

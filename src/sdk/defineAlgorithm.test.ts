@@ -217,6 +217,13 @@ describe('variants and kinds of node', () => {
     ]);
   });
 
+  it('need an authority if leadership is granted', () => {
+    const nodeKinds = { replica: { layers: { layer } } };
+    expect(() => defineAlgorithm({ id: 'lock', nodeKinds, leadershipRule: 'granted' })).toThrow(
+      'needs `authority`',
+    );
+  });
+
   it('need the IDs of every kind of node but the first', () => {
     const nodeKinds = { replica: { layers: { layer } }, server: { layers: { layer } } };
     expect(() => defineAlgorithm({ id: 'two', nodeKinds })).toThrow(

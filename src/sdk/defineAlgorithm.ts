@@ -171,6 +171,10 @@ function buildVariant(definition: LayeredDefinition) {
     throw new Error(
       `The kind ${unlisted} of ${definition.id} needs \`nodes\`, which lists its IDs.`,
     );
+  if (definition.leadershipRule === 'granted' && definition.authority === undefined)
+    throw new Error(
+      `${definition.id} has the leadership rule granted, so it needs \`authority\` to say who holds the grant.`,
+    );
   const resolve = createParamResolver(params);
   return {
     leadershipRule: definition.leadershipRule ?? 'component',

@@ -9,7 +9,7 @@ export interface ScenarioDefinition extends Pick<
   ScenarioPreset,
   'title' | 'citation' | 'unlisted'
 > {
-  /** Tells the user what to watch for when the scenario runs. A test verifies that it happens. */
+  /** Tells the user what to watch for when the scenario runs. Write a test that it happens. */
   readonly description: string;
   /** The event that the scenario demonstrates, and its caption. */
   readonly highlight?: ScenarioHighlight;

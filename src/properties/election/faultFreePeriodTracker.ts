@@ -28,6 +28,8 @@ export interface LivenessAssumptions {
   readonly recovers?: boolean;
   /** The kinds of node that are not candidates, but without which no progress is expected. */
   readonly serverKinds?: readonly string[];
+  /** True if a majority of each such kind is enough. */
+  readonly needsServerMajority?: boolean;
 }
 
 /**
@@ -77,9 +79,15 @@ function findOngoingFault(
   servers: readonly NodeView[],
   model: LivenessAssumptions,
 ): string {
-  const down = servers.find(({ up }) => !up);
+  const hasMajority = (kind: string): boolean => {
+    const all = servers.filter((one) => one.kind === kind);
+    return 2 * all.filter(({ up }) => up).length > all.length;
+  };
+  const down = servers.find(
+    ({ up, kind }) => !up && !(model.needsServerMajority && hasMajority(kind)),
+  );
   if (down !== undefined) return formatClause`${down.id} is down`;
-  const needed = [...live, ...servers];
+  const needed = [...live, ...servers.filter(({ up }) => up)];
   const cut = describeCutLinks(
     world,
     needed.map(({ id }) => id),
@@ -114,7 +122,7 @@ export class FaultFreePeriodTracker {
   } | null>(null);
   private readonly ongoingFault = createRewindableValue('');
   private readonly liveIds = createRewindableValue<readonly NodeId[]>([]);
-  /** The live candidates and the servers. */
+  /** The live candidates and the live servers. */
   private readonly neededIds = createRewindableValue<readonly NodeId[]>([]);
   /** The send times of the messages in flight between live nodes, by send index. */
   private readonly inFlight = createRewindableMap<number, Micros>();
@@ -159,7 +167,7 @@ export class FaultFreePeriodTracker {
       this.liveIds.now = live.map(({ id }) => id);
       const { serverKinds = [] } = this.model;
       const servers = world.ids.map(world.node).filter(({ kind }) => serverKinds.includes(kind));
-      this.neededIds.now = [...live, ...servers].map(({ id }) => id);
+      this.neededIds.now = [...live, ...servers.filter(({ up }) => up)].map(({ id }) => id);
       this.ongoingFault.now = findOngoingFault(world, live, servers, this.model);
     }
     this.observeArrival(step);

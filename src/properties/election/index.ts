@@ -37,6 +37,7 @@ export function createElectionProperties({
     serverKinds: Object.keys(kinds).filter(
       (kind) => kind !== candidates && !kinds[kind]?.parts['app'],
     ),
+    needsServerMajority: checks.servers === 'majority',
     findUnmetAssumption: ({ duplicated }) =>
       recovers === false && duplicated > 0 ? 'a message was duplicated' : '',
   };

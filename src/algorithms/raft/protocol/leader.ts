@@ -72,7 +72,7 @@ export function initLeaderState(s: RaftState, ctx: Ctx): void {
   s.answeredRound = EMPTY_MAP;
   s.openRounds = EMPTY_LIST;
   s.transferee = null;
-  s.wanted = null;
+  s.pendingConfig = null;
   s.reading = EMPTY_LIST;
   s.round = 0;
   s.leaseUntilUs = 0;

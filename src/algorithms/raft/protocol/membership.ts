@@ -72,14 +72,14 @@ function changeMembership(s: RaftState, args: Json, ctx: Ctx): void {
  * yet, appends a no-op, or the change could wait forever.
  */
 function deferChange(s: RaftState, next: Configuration, ctx: Ctx): void {
-  s.wanted = next;
+  s.pendingConfig = next;
   if (getLastTerm(s.stable.log) === s.stable.currentTerm) return;
   appendEntry(s, null);
   replicate(s, ctx);
 }
 
 function startChange(s: RaftState, next: Configuration, isCareless: boolean, ctx: Ctx): void {
-  s.wanted = null;
+  s.pendingConfig = null;
   const { voters } = s.members;
   const isJoint = !isCareless && needsJointConsensus(s.members, next);
   ctx.rule('MC5', { isJoint, ...getCaptionValues(next) });
@@ -100,8 +100,8 @@ function appendConfiguration(s: RaftState, next: Configuration, ctx: Ctx): void 
  * written to disk in this step.
  */
 export function continueChange(s: RaftState, ctx: Ctx): void {
-  const { members, wanted, commitIndex } = s;
-  const isSettled = members.index === 0 && wanted === null;
+  const { members, pendingConfig, commitIndex } = s;
+  const isSettled = members.index === 0 && pendingConfig === null;
   if (isSettled || s.role !== 'leader' || members.index > commitIndex) return;
   const { voters, old, learners } = members;
   if (old !== null) {
@@ -113,8 +113,8 @@ export function continueChange(s: RaftState, ctx: Ctx): void {
   } else if (!isVoter(members, ctx.self)) {
     ctx.rule('MC7');
     stepDown(s, 'removed', ctx);
-  } else if (wanted !== null && hasCommittedInCurrentTerm(s)) {
-    startChange(s, wanted, false, ctx);
+  } else if (pendingConfig !== null && hasCommittedInCurrentTerm(s)) {
+    startChange(s, pendingConfig, false, ctx);
   }
 }
 
@@ -122,8 +122,8 @@ export function continueChange(s: RaftState, ctx: Ctx): void {
  * True while a membership change is in progress. A change is complete once it is committed and
  * joint consensus has ended.
  */
-export function isChangePending({ members, wanted, commitIndex }: RaftState): boolean {
-  return members.index > commitIndex || members.old !== null || wanted !== null;
+export function isChangePending({ members, pendingConfig, commitIndex }: RaftState): boolean {
+  return members.index > commitIndex || members.old !== null || pendingConfig !== null;
 }
 
 /** Parses arguments such as `{"add": ["n4", "n5"], "remove": "n1"}`. */

@@ -66,15 +66,15 @@ export function becomeCandidate(s: RaftState, why: string, ctx: Ctx): void {
   resetElectionTimer(s, ctx);
 }
 
-/** Reverts a candidate or the leader of `term` to follower. Does nothing for a follower. */
-export function becomeFollower(s: RaftState, term: number, why: string, ctx: Ctx): void {
+/** Reverts a candidate or a leader to follower. `previousTerm` is the term in which it had that role. */
+export function becomeFollower(s: RaftState, previousTerm: number, why: string, ctx: Ctx): void {
   if (s.role === 'follower') return;
   const wasLeader = s.role === 'leader';
   s.role = 'follower';
   s.votes = EMPTY_MAP;
   ctx.becomes(getFollowerRole(s.members, ctx.self), why);
   if (!wasLeader) return; // A candidate's election timer is already running.
-  const unanswered = countPendingRequests(s, term);
+  const unanswered = countPendingRequests(s, previousTerm);
   if (ctx.when('CR4', unanswered > 0, { unanswered, none: 0 })) {
     const noun = unanswered === 1 ? 'request' : 'requests';
     ctx.note(`leadership lost: outcome unknown for ${unanswered} pending ${noun}`);
@@ -127,5 +127,5 @@ function clearLeaderState(s: RaftState, ctx: Ctx): void {
   if (ctx.params.leaderLease) ctx.cancelTimer('lease');
   if (s.transferee !== null) ctx.cancelTimer('transfer');
   s.transferee = null;
-  s.wanted = null;
+  s.pendingConfig = null;
 }

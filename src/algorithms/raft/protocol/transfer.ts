@@ -44,7 +44,7 @@ function readTarget(args: Json): Json | undefined {
  */
 function chooseTarget(s: RaftState, requested: Json | undefined, ctx: Ctx): NodeId | null {
   // A voter that a pending membership change removes or demotes would have to step down again.
-  const { voters } = s.wanted ?? s.members;
+  const { voters } = s.pendingConfig ?? s.members;
   const eligible = getOtherVoters(s, ctx).filter((peer) => voters.includes(peer));
   if (requested !== null) return eligible.find((peer) => peer === requested) ?? null;
   let best: NodeId | null = null;
@@ -56,7 +56,7 @@ function chooseTarget(s: RaftState, requested: Json | undefined, ctx: Ctx): Node
 
 /** True if the target has the leader's whole log and no membership change is waiting to be appended. */
 export function isReadyToTakeOver(s: RaftState, target: NodeId): boolean {
-  return s.wanted === null && getMatchIndex(s, target) === getLastIndex(s.stable.log);
+  return s.pendingConfig === null && getMatchIndex(s, target) === getLastIndex(s.stable.log);
 }
 
 /**

@@ -136,7 +136,7 @@ export interface RaftState {
    * A cluster configuration that the leader will append once an entry from its own term is
    * committed. Null if no change is waiting.
    */
-  wanted: Configuration | null;
+  pendingConfig: Configuration | null;
   /** Duration of the current election timer on the local clock, or 0 if none is set. */
   electionTimeoutUs: Micros;
   /** Local time at which the election timer was set. Used only in captions. */

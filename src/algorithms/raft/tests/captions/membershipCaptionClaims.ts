@@ -82,8 +82,8 @@ export const membershipCaptionClaims: readonly CaptionStatementCheck[] = [
   {
     words: globalRegex('because the previous one is not committed yet'),
     holds: (context) => {
-      const { members, commitIndex, wanted } = before(context);
-      return members.index > commitIndex || members.old !== null || wanted !== null;
+      const { members, commitIndex, pendingConfig } = before(context);
+      return members.index > commitIndex || members.old !== null || pendingConfig !== null;
     },
   },
   {
