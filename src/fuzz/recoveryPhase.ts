@@ -4,6 +4,7 @@
  * that the others detect the failure by themselves.
  */
 import type { Algorithm, NodeId } from '../engine/protocol';
+import { listServerKinds } from '../lib/listServerKinds';
 import { supportsClientRequests } from '../scenario/algorithmCompatibility';
 import type { Command } from '../scenario/types';
 import type { FuzzTrialRandom } from './trialRandom';
@@ -67,7 +68,10 @@ function getServiceNodes(
 ): readonly NodeId[] {
   const { kinds = {} } = algorithm.presentation;
   const otherNodes = algorithm.otherNodes?.(scenario.params ?? {}) ?? [];
-  return otherNodes.filter(({ kind }) => kinds[kind]?.place === 'service').map(({ id }) => id);
+  const servers = listServerKinds(algorithm);
+  return otherNodes
+    .filter(({ kind }) => kinds[kind]?.place === 'service' || servers.includes(kind))
+    .map(({ id }) => id);
 }
 
 /** Crashes the nodes that are not being repaired, or partitions them from the repaired nodes. */

@@ -5,6 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { Algorithm } from '../engine/protocol';
+import { generateFuzzTrial } from '../fuzz/generateTrial';
 import { measureFuzzCoverageGoals } from '../fuzz/measureCoverage';
 import { defineCaptionAccuracyTest } from '../narration/testing/captionAccuracySuite';
 import { getAlgorithmLibraryEntries } from '../scenario/scenarioLibrary';
@@ -67,6 +68,17 @@ describe('the example with two kinds of node', () => {
     const session = runScenario(arbiter, { network, commands: [{ atMs: 1, ...command }] });
     const result = session.findings().find(({ id }) => id === 'eventualLeader');
     expect(result).toMatchObject({ verdict: 'lesson', unmet });
+  });
+
+  it('stays connected to its server when the fuzzer repairs some nodes, wherever the server is drawn', () => {
+    const undrawn: Algorithm = { ...arbiter, presentation: { ...arbiter.presentation, kinds: {} } };
+    const repairedGroups = Array.from({ length: 12 }, (_, seed) =>
+      generateFuzzTrial(undrawn, String(seed), { exactly: [] }),
+    )
+      .flatMap(({ scenario }) => scenario.commands ?? [])
+      .flatMap((command) => (command.do === 'partition' ? [command.groups[0]] : []));
+    expect(repairedGroups).not.toEqual([]);
+    for (const group of repairedGroups) expect(group).toContain('s1');
   });
 
   it('is expected to make progress with a majority of the servers, if its checks say so', () => {

@@ -1,5 +1,6 @@
 /** The generic election properties that an algorithm selects with `checks`. */
 import type { Algorithm, ElectionPropertyId } from '../../engine/protocol';
+import { listServerKinds } from '../../lib/listServerKinds';
 import type { Property } from '../types';
 import {
   createLeaderAgreementProperty,
@@ -19,24 +20,15 @@ const FACTORIES: Record<ElectionPropertyId, (options: LivenessPropertyOptions) =
   stability: createLeaderStabilityProperty,
 };
 
-export function createElectionProperties({
-  checks,
-  kinds,
-  candidates,
-  leadershipRule,
-  quorum,
-  recovers,
-}: Algorithm): readonly Property[] {
+export function createElectionProperties(algorithm: Algorithm): readonly Property[] {
+  const { checks, leadershipRule, quorum, recovers } = algorithm;
   if (checks === undefined) return [];
   const options: LivenessPropertyOptions = {
     timeLimitUs: checks.timeLimitUs,
     maxDelayUs: checks.maxDelayUs,
     needsMajority: leadershipRule === 'majority' || quorum === true,
     recovers: recovers !== false,
-    // A workload's nodes have a layer named `app`, and the election does not depend on them.
-    serverKinds: Object.keys(kinds).filter(
-      (kind) => kind !== candidates && !kinds[kind]?.parts['app'],
-    ),
+    serverKinds: listServerKinds(algorithm),
     needsServerMajority: checks.servers === 'majority',
     findUnmetAssumption: ({ duplicated }) =>
       recovers === false && duplicated > 0 ? 'a message was duplicated' : '',
