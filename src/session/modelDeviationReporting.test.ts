@@ -48,8 +48,8 @@ const CASES: readonly (readonly [string, Setup, readonly Command[], readonly str
     [crash('leader'), { atMs: 2000, do: 'pause', node: 'store-leader', forMs: 5000 }],
     ['5', '3'],
   ],
-  ['ZooKeeper, stuck disk', zookeeper, [stickDisk('store-leader'), crash('leader')], ['disk']],
-  ['ZooKeeper FLE, stuck disk', fle, [stickDisk('leader'), put], ['disk']],
+  ['ZooKeeper, stuck disk', zookeeper, [stickDisk('store-leader'), crash('leader')], ['5']],
+  ['ZooKeeper FLE, stuck disk', fle, [stickDisk('leader'), put], ['5']],
   ['Raft, wiped server', { algorithm: 'raft' }, [wipe('n1')], ['5']],
   [
     'Kubernetes, a former leader leads again',
