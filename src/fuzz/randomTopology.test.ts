@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import type { Algorithm, ProtocolLayer } from '../engine/protocol';
 import { getCandidateIds } from '../scenario/expandNodeList';
 import { validateScenario } from '../scenario/validateScenario';
-import { createTopologySupport } from '../sdk/createTopologySupport';
+import { defineTopology } from '../sdk/defineTopology';
 import { floodingAlgorithm } from '../sdk/testing/floodingAlgorithm';
 import { listGenericProperties } from '../sdk/testing/runScenario';
 import { generateFuzzTrial } from './generateTrial';
@@ -19,7 +19,7 @@ it.each(['any', 'tree', 'ring'] as const)(
     const algorithm =
       requires === 'any'
         ? floodingAlgorithm
-        : { ...floodingAlgorithm, topology: createTopologySupport({ requires }) };
+        : { ...floodingAlgorithm, topology: defineTopology({ requires }) };
     let judged = 0;
     for (const seed of SEEDS) {
       const trial = generateFuzzTrial(algorithm, seed);

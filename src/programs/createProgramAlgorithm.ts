@@ -9,6 +9,7 @@ import { ProgramWarningLog } from '../lib/programWarnings';
 import { PROGRAM_ALGORITHM_ID } from '../scenario/programPolicy';
 import type { ProgramOptions } from '../scenario/types';
 import { defineAlgorithm } from '../sdk/defineAlgorithm';
+import { defineTopology } from '../sdk/defineTopology';
 import { INITIATORS } from '../sdk/initiators';
 import type { ProgramManifest } from './checkDeclarations';
 import type { ProgramProfile } from './profileProgram';
@@ -66,7 +67,7 @@ export function createProgramAlgorithm(
     version: VERSION,
     description: 'A custom algorithm, written as a program.',
     leadershipRule: options.leadershipRule ?? (usesMajority ? 'majority' : 'component'),
-    topology: { requires: 'any' },
+    topology: defineTopology({ requires: 'any' }),
     params: {
       initiators: { ...INITIATORS, help: 'The nodes on which node.isInitiator is true.' },
     },

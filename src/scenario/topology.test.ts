@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../algorithms/registry';
 import type { Algorithm, Edge } from '../engine/protocol';
-import { createTopologySupport } from '../sdk/createTopologySupport';
+import { defineTopology } from '../sdk/defineTopology';
 import { floodingAlgorithm as anyGraph } from '../sdk/testing/floodingAlgorithm';
 import { adaptTopology } from './adaptTopology';
 import { buildRunSpec, reseedRunSpec } from './buildRunSpec';
@@ -11,8 +11,8 @@ import type { Scenario } from './types';
 import { validateScenario } from './validateScenario';
 
 const raft = (await loadAlgorithm('raft')) as Algorithm;
-const tree = { ...anyGraph, topology: createTopologySupport({ requires: 'tree' }) };
-const ring = { ...anyGraph, topology: createTopologySupport({ requires: 'ring' }) };
+const tree = { ...anyGraph, topology: defineTopology({ requires: 'tree' }) };
+const ring = { ...anyGraph, topology: defineTopology({ requires: 'ring' }) };
 
 const toEdges = (text: string): Edge[] =>
   text.split(' ').map((edge) => edge.split('-') as unknown as Edge);

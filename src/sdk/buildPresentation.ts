@@ -46,8 +46,10 @@ function numberTexts(prefix: string, sentences: readonly string[]): Texts {
 }
 
 function buildAbout({ about, topology }: LayeredDefinition) {
-  const { assumptions = topology?.default ? GRAPH_ASSUMPTIONS : ASSUMPTIONS, differences = [] } =
-    about ?? {};
+  const {
+    assumptions = topology && 'default' in topology ? GRAPH_ASSUMPTIONS : ASSUMPTIONS,
+    differences = [],
+  } = about ?? {};
   const assumes = numberTexts('about.assumes', assumptions);
   const differs = numberTexts(
     'about.differs',

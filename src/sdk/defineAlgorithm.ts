@@ -13,7 +13,6 @@ import type {
 } from '../engine/protocol';
 import { mapValues } from '../lib/mapValues';
 import { buildPresentation } from './buildPresentation';
-import { createTopologySupport } from './createTopologySupport';
 import { defineLayer } from './defineLayer';
 import type { Schemas } from './defineLayer';
 import { findLeaderWithMostFollowers } from './findLeaderWithMostFollowers';
@@ -236,7 +235,7 @@ function buildAlgorithm(
     ...pickEngineOptions(shared),
     guards: Object.assign({}, ...[first, ...definitions.slice(1)].flatMap(listGuards)),
     ...(hasChecks && { checks: createChecks(shared, base.presentation.periods) }),
-    ...(shared.topology && { topology: createTopologySupport(shared.topology) }),
+    ...(shared.topology && { topology: shared.topology }),
   };
 }
 

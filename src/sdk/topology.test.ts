@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Command, Scenario } from '../scenario/types';
 import { defineAlgorithm } from './defineAlgorithm';
+import { defineTopology } from './defineTopology';
 import { floodingAlgorithm } from './testing/floodingAlgorithm';
 import { listViolations, runScenario } from './testing/runScenario';
 import type { Session } from '../session/types';
@@ -79,7 +80,7 @@ describe('a run on a topology', () => {
   it('ends with an error if a node sends to a node that is not its neighbor', () => {
     const algorithm = defineAlgorithm({
       id: 'shortcut',
-      topology: { requires: 'tree', default: { kind: 'line' } },
+      topology: defineTopology({ requires: 'tree', default: { kind: 'line' } }),
       onStart: (_, ctx) => ctx.send('n3', { type: 'Hello' }),
       onMessage: { Hello: () => undefined },
     });
@@ -89,7 +90,7 @@ describe('a run on a topology', () => {
   it('does not let a missing edge excuse a violation', () => {
     const algorithm = defineAlgorithm({
       id: 'selfish',
-      topology: { requires: 'tree' },
+      topology: defineTopology({ requires: 'tree' }),
       recovers: false,
       onStart: (state, ctx) => void (state.leader = ctx.self),
       onMessage: {},

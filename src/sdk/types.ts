@@ -17,7 +17,7 @@ import type {
   Texts,
   WorldView,
 } from '../engine/protocol';
-import type { TopologyOptions } from './createTopologySupport';
+import type { GraphSupport, LogicalRing } from './defineTopology';
 import type { LifecycleHandlers } from './defineLayer';
 import type { ElectionState } from './inferStatus';
 import type { NodeKinds } from './nodeKinds';
@@ -121,10 +121,10 @@ interface CommonOptions<S, P>
    */
   readonly leadershipRule?: Algorithm['leadershipRule'];
   /**
-   * The graphs on which the algorithm runs. Without this option, it needs a full mesh. For `tree` and
+   * The graphs on which the algorithm runs, from `defineTopology()`. Without this option, it needs a full mesh. For `tree` and
    * `ring`, `default` is that kind unless it is given.
    */
-  readonly topology?: TopologyOptions;
+  readonly topology?: GraphSupport | LogicalRing;
   /** Returns the text keys of warnings about parameter values. The scenario still runs. */
   readonly getParamWarnings?: Method<[params: P], readonly string[]>;
   /** Pseudocode and captions for the rules that handlers cite with `ctx.when()` and `ctx.rule()`. */

@@ -1,5 +1,6 @@
 /** The echo algorithm with extinction: asynchronous election on any connected graph. See README.md. */
 import { defineAlgorithm } from '../../sdk/defineAlgorithm';
+import { defineTopology } from '../../sdk/defineTopology';
 import { createInitiatorHandlers } from '../../sdk/initiators';
 import { getSingleElectionOptions } from '../../sdk/singleElection';
 import { about, presentation } from './presentation/index';
@@ -20,7 +21,7 @@ export const algorithm = defineAlgorithm({
     'Each initiator floods the network with a wave that carries its ID. Higher waves extinguish lower ones, so only the highest wave echoes back to its initiator.',
   about,
   ...getSingleElectionOptions(messages),
-  topology: { requires: 'any', default: { kind: 'random' } },
+  topology: defineTopology({ requires: 'any', default: { kind: 'random' } }),
   ranksNodes: true,
   params,
   messages,

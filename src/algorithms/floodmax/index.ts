@@ -1,5 +1,6 @@
 /** FloodMax: synchronous election on any connected graph of known diameter. See README.md. */
 import { defineAlgorithm } from '../../sdk/defineAlgorithm';
+import { defineTopology } from '../../sdk/defineTopology';
 import { getSingleElectionOptions } from '../../sdk/singleElection';
 import { about, presentation } from './presentation/index';
 import { rules } from './presentation/rules';
@@ -12,7 +13,7 @@ export const algorithm = defineAlgorithm({
     'In each round, every node sends the highest ID it has seen to its neighbors. After as many rounds as the network’s diameter, all nodes know the winner.',
   about,
   ...getSingleElectionOptions(messages),
-  topology: { requires: 'any', default: { kind: 'random' } },
+  topology: defineTopology({ requires: 'any', default: { kind: 'random' } }),
   ranksNodes: true,
   textbookTiming: { params: { roundMs: 1 }, backgroundTimers: [] },
   params,

@@ -1,5 +1,6 @@
 /** Franklin's election on a bidirectional ring, with numbered phases as in Fokkink's textbook. */
 import { defineAlgorithm } from '../../sdk/defineAlgorithm';
+import { defineTopology } from '../../sdk/defineTopology';
 import { getSingleElectionOptions } from '../../sdk/singleElection';
 import { about, presentation } from './presentation/index';
 import { rules } from './presentation/rules';
@@ -18,7 +19,7 @@ export const algorithm = defineAlgorithm({
     'In each phase, an active node stays active only if its ID is higher than those of the nearest active nodes on both sides.',
   about,
   ...getSingleElectionOptions(messages),
-  topology: { requires: 'ring' },
+  topology: defineTopology({ requires: 'ring' }),
   ranksNodes: true,
   forwardsDuplicates: true,
   params,

@@ -4,6 +4,7 @@
  * node, and to show the viewer who won.
  */
 import { defineAlgorithm } from '../../sdk/defineAlgorithm';
+import { defineTopology } from '../../sdk/defineTopology';
 import { getSingleElectionOptions } from '../../sdk/singleElection';
 import { about, presentation } from './presentation/index';
 import { rules } from './presentation/rules';
@@ -22,7 +23,7 @@ export const algorithm = defineAlgorithm({
     'Nodes without IDs draw random numbers. The highest number wins, and nodes that tie for it draw again.',
   about,
   ...getSingleElectionOptions(messages),
-  topology: { requires: 'ring' },
+  topology: defineTopology({ requires: 'ring' }),
   forwardsDuplicates: true,
   params,
   messages,

@@ -1,5 +1,6 @@
 /** Election in a tree: a wake-up phase, then tokens that travel inward and back out. See README.md. */
 import { defineAlgorithm } from '../../sdk/defineAlgorithm';
+import { defineTopology } from '../../sdk/defineTopology';
 import { createInitiatorHandlers } from '../../sdk/initiators';
 import { getSingleElectionOptions } from '../../sdk/singleElection';
 import { about, presentation } from './presentation/index';
@@ -13,7 +14,7 @@ export const algorithm = defineAlgorithm({
     'After a wake-up phase, tokens carry the highest ID from the leaves inward until two of them cross. The result then travels back out to the leaves.',
   about,
   ...getSingleElectionOptions(messages),
-  topology: { requires: 'tree' },
+  topology: defineTopology({ requires: 'tree' }),
   ranksNodes: true,
   params,
   messages,

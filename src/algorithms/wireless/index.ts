@@ -1,5 +1,6 @@
 /** The election in wireless networks, in which the node with the highest capacity wins. See README.md. */
 import { defineAlgorithm } from '../../sdk/defineAlgorithm';
+import { defineTopology } from '../../sdk/defineTopology';
 import { createInitiatorHandlers } from '../../sdk/initiators';
 import { getSingleElectionOptions } from '../../sdk/singleElection';
 import { about, presentation } from './presentation/index';
@@ -21,7 +22,7 @@ export const algorithm = defineAlgorithm({
     'A source floods the network to build a spanning tree. Each node reports the best node in its subtree, and the source announces the node with the highest capacity.',
   about,
   ...getSingleElectionOptions(messages),
-  topology: { requires: 'any', default: { kind: 'random' } },
+  topology: defineTopology({ requires: 'any', default: { kind: 'random' } }),
   ranksNodes: true,
   params,
   messages,

@@ -1,11 +1,12 @@
 /** A test fixture for topologies: each node floods the highest ID that it has heard of. */
 import type { NodeId } from '../../engine/protocol';
 import { defineAlgorithm } from '../defineAlgorithm';
+import { defineTopology } from '../defineTopology';
 import { INITIATORS, isInitiator } from '../initiators';
 
 export const floodingAlgorithm = defineAlgorithm({
   id: 'flooding',
-  topology: { requires: 'any', default: { kind: 'random' } },
+  topology: defineTopology({ requires: 'any', default: { kind: 'random' } }),
   recovers: false,
   ranksNodes: true,
   textbookTiming: { params: {}, backgroundTimers: [] },

@@ -1,16 +1,20 @@
-/** Expands the `topology` option of a definition into what the engine needs. */
+/** Declares the graphs on which an algorithm runs. It is a separate call, so that other algorithms do not load the graph code. */
 import type { TopologySupport } from '../engine/protocol';
 import { buildTopology } from '../lib/buildTopology';
 import { layOutGraph } from '../lib/graph-layout/layOutGraph';
 
-export interface TopologyOptions extends Pick<TopologySupport, 'requires' | 'default'> {
-  /** The algorithm only lays a ring over the full mesh, so that a node can still send to any other. */
-  readonly isLogical?: true;
+export type GraphSupport = TopologySupport & Required<Pick<TopologySupport, 'build' | 'layOut'>>;
+
+/** A ring that is only laid over the full mesh, so that a node can still send to any other. */
+export interface LogicalRing {
+  readonly requires: 'ring';
+  readonly isLogical: true;
 }
 
-export function createTopologySupport(options: TopologyOptions): TopologySupport {
-  const { requires, isLogical } = options;
-  if (isLogical) return { requires };
+export function defineTopology(
+  options: Pick<TopologySupport, 'requires' | 'default'>,
+): GraphSupport {
+  const { requires } = options;
   // An algorithm that needs a tree or a ring cannot fall back on the full mesh.
   const fallback = options.default ?? (requires === 'any' ? undefined : { kind: requires });
   return {
