@@ -134,7 +134,7 @@ const MESSAGE_FAULTS = [
   { button: 'Duplicate', expectedCommand: { do: 'duplicate' }, says: /is duplicated/ },
   { button: 'Delay by', expectedCommand: { do: 'delay', byMs: 50 }, says: /is delayed by 50 ms/ },
   { button: 'Drop', expectedCommand: { do: 'drop' }, says: /dropped manually/ },
-  { button: 'Deliver now', expectedCommand: { do: 'deliver' }, says: /arrives immediately/ },
+  { button: 'Deliver now', expectedCommand: { do: 'deliver' }, says: /n\d hears from the leader/ },
 ] as const;
 
 /** The ways in which one input device reaches the faults. */
