@@ -180,7 +180,8 @@ function buildVariant(definition: LayeredDefinition) {
     params: createParamSpecs(params),
     resolveParams: (given: ScenarioParams): object => {
       const resolved = resolve(given);
-      return { ...resolved, ...deriveParams?.(resolved, given) };
+      // A spread would give each run's parameters a new hidden class in V8, which slows the handlers.
+      return Object.assign(resolved, deriveParams?.(resolved, given));
     },
     ...(getParamWarnings && { getParamWarnings }),
     kinds: mapValues(nodeKinds, buildNodeKind),

@@ -144,7 +144,7 @@ export function defineWorkload(definition: WorkloadDefinition): Workload {
     params: createParamSpecs(params, `${info.id}.`),
     resolveParams: (given, host) => {
       const resolved = resolve(given);
-      return { ...resolved, ...deriveParams?.(resolved, host) };
+      return Object.assign(resolved, deriveParams?.(resolved, host));
     },
     app: toWorkloadLayer(candidateLayer),
     kinds: mapValues(nodeKinds, ({ layer }) =>
