@@ -2,7 +2,7 @@
  * Rewindable containers for checker state: a map, a single value and a list. Each change, and
  * undoing it, costs O(1).
  */
-import type { Fact, Step } from '../engine/protocol';
+import type { Step } from '../engine/protocol';
 import type { Violation, Checker } from './types';
 
 /**
@@ -166,13 +166,6 @@ export function createStatefulChecker(
       memory.forEach((one, i) => one.rewind(marks[i]));
     },
   };
-}
-
-/** Creates a checker that examines each step in isolation. */
-export function createStatelessChecker(
-  see: (step: Step, facts: readonly Fact[]) => Violation | null,
-): Checker {
-  return { see, mark: () => null, rewind: () => undefined };
 }
 
 /** Creates a violation at the step's event. */
