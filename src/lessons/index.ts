@@ -22,6 +22,7 @@
  * - `fillPlaceholders(text, run, from, to)`: replace placeholders such as `{{leader}}` with values
  * from that time range.
  * - `loadLessonCatalog()`, `loadPracticeCatalog()`: list the built-in lessons and practice templates.
+ * `loadBuiltInLesson(id)` and `loadPracticeTemplate(id)` load one of them.
  * - `instantiateLesson(lesson, studentId)`: resolve pools and templates into an ordinary lesson.
  * - `computeCorrectResponse(scene)`, `parseResponse`, `isCorrectResponse`: check an answer.
  *
@@ -70,9 +71,12 @@ export {
   escapeUnknownPlaceholders,
 } from './fillMetricPlaceholders';
 export type { LessonCatalogEntry } from './lessonCatalog';
-export { loadLessonCatalog } from './lessonCatalog';
-export type { PracticeCatalogEntry } from './practiceCatalog';
-export { loadPracticeCatalog } from './practiceCatalog';
+export {
+  loadBuiltInLesson,
+  loadLessonCatalog,
+  loadPracticeCatalog,
+  loadPracticeTemplate,
+} from './lessonCatalog';
 export { computeAnswer } from './questions/computeAnswer';
 export { computeCorrectResponse } from './questions/computeCorrectResponse';
 export type { AnswerSpecSuggestion } from './questions/listAnswerSpecs';

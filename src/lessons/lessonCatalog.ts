@@ -1,19 +1,27 @@
 /**
- * The built-in lessons: the course, plus an optional lesson in each algorithm's folder. Lessons are
- * discovered by file location, so none is registered by name.
+ * The built-in lessons and practice templates. They are discovered by file location, so none is
+ * registered by name: the course, and `lesson*.json` and `practice*.json` in an algorithm's folder.
  */
 import { algorithmRegistry } from '../algorithms/registry';
 import { readLesson } from './readLesson';
 import type { LoadedLesson } from './readLesson';
 import type { Lesson, LessonScene } from './types';
 
-type LessonLoader = () => Promise<Lesson>;
+type LessonFiles = Readonly<Record<string, () => Promise<Lesson>>>;
 
-/** A built-in lesson as listed in the catalog. */
+const getLessonFiles = (): LessonFiles =>
+  import.meta.glob<Lesson>(['./course/*.json', '../algorithms/*/lesson*.json'], {
+    import: 'default',
+  });
+
+const getPracticeFiles = (): LessonFiles =>
+  import.meta.glob<Lesson>('../algorithms/*/practice*.json', { import: 'default' });
+
+/** A built-in lesson or practice template. */
 export interface LessonCatalogEntry {
   /**
-   * An ID derived from the lesson's file path, such as `course/1-why` or `raft`. It changes if the
-   * file moves.
+   * Derived from the file's path: `course/1-start-here`, `raft` for `raft/lesson.json`, and
+   * `raft-quorums` for `raft/practice-quorums.json`. It changes if the file moves.
    */
   readonly id: string;
   /** ID of the algorithm that the lesson covers. Null for course lessons. */
@@ -25,44 +33,34 @@ export interface LessonCatalogEntry {
   readonly load: () => Promise<LoadedLesson>;
 }
 
-interface LessonSource {
+interface Source {
   readonly id: string;
   readonly algorithm: string | null;
-  readonly read: LessonLoader;
+  readonly read: () => Promise<Lesson>;
 }
 
-/**
- * The ID comes from the file name for course lessons, and from the folder name for algorithm
- * lessons, which all have the same file name.
- */
-function createLessonSource(path: string, read: LessonLoader): LessonSource {
-  const [file = '', folder = ''] = path.split('/').reverse();
-  if (folder === 'course')
-    return { id: `course/${file.replace(/\.json$/, '')}`, algorithm: null, read };
-  return { id: folder, algorithm: folder, read };
+function createSource(path: string, read: Source['read']): Source {
+  const [name = '', folder = ''] = path
+    .replace(/\.json$/, '')
+    .split('/')
+    .reverse();
+  if (folder === 'course') return { id: `course/${name}`, algorithm: null, read };
+  return { id: name.replace(/^(lesson|practice)/, folder), algorithm: folder, read };
 }
 
 /** Lists course lessons by file name, then algorithm lessons in registry order, then any others. */
-function listLessonSources(): readonly LessonSource[] {
-  const files = {
-    ...import.meta.glob<Lesson>('./course/*.json', { import: 'default' }),
-    ...import.meta.glob<Lesson>('../algorithms/*/lesson.json', { import: 'default' }),
-  };
-  const rank = ({ algorithm }: LessonSource): number => {
+function listSources(files: LessonFiles): readonly Source[] {
+  const rank = ({ algorithm }: Source): number => {
     if (algorithm === null) return -1;
     const at = algorithmRegistry.findIndex(({ id }) => id === algorithm);
     return at < 0 ? algorithmRegistry.length : at;
   };
   return Object.entries(files)
-    .map(([path, read]) => createLessonSource(path, read))
+    .map(([path, read]) => createSource(path, read))
     .sort((a, b) => rank(a) - rank(b) || (a.id < b.id ? -1 : 1));
 }
 
-export async function createCatalogEntry({
-  id,
-  algorithm,
-  read,
-}: LessonSource): Promise<LessonCatalogEntry> {
+async function createEntry({ id, algorithm, read }: Source): Promise<LessonCatalogEntry> {
   const document = await read();
   const load = async (): Promise<LoadedLesson> => {
     // Use the strict `link` mode: built-in lessons must not contain unknown keys.
@@ -75,7 +73,24 @@ export async function createCatalogEntry({
   return { id, algorithm, title, about, scenes, load };
 }
 
-/** Returns the built-in lessons in display order. */
-export async function loadLessonCatalog(): Promise<readonly LessonCatalogEntry[]> {
-  return Promise.all(listLessonSources().map(createCatalogEntry));
+async function loadOne(files: LessonFiles, id: string): Promise<LoadedLesson> {
+  const source = listSources(files).find((one) => one.id === id);
+  if (source === undefined) throw new Error(`There is no built-in lesson ${id}`);
+  return (await createEntry(source)).load();
 }
+
+/** Reads all built-in lessons, in display order. */
+export const loadLessonCatalog = (): Promise<readonly LessonCatalogEntry[]> =>
+  Promise.all(listSources(getLessonFiles()).map(createEntry));
+
+/** Reads all practice templates, in the order of their algorithms. */
+export const loadPracticeCatalog = (): Promise<readonly LessonCatalogEntry[]> =>
+  Promise.all(listSources(getPracticeFiles()).map(createEntry));
+
+/** Loads one built-in lesson without reading the others. Rejects if there is none with this ID. */
+export const loadBuiltInLesson = (id: string): Promise<LoadedLesson> =>
+  loadOne(getLessonFiles(), id);
+
+/** Loads one practice template without reading the others. Rejects if there is none with this ID. */
+export const loadPracticeTemplate = (id: string): Promise<LoadedLesson> =>
+  loadOne(getPracticeFiles(), id);

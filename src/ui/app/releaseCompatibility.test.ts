@@ -11,6 +11,7 @@ import { findLessonByTitle, findTaskByTitle } from '../../lessons/findByCurrentO
 import { startGradingAnswers, findLessonTitleInAnswers } from '../../lessons/grading';
 import { loadLessonCatalog } from '../../lessons/lessonCatalog';
 import { readTaskSolutions } from '../../lessons/readTaskSolutions';
+import releasedSceneTitles from '../../lessons/testing/releasedSceneTitles.json';
 import { parseLessonProgress } from '../state/stores/lessonProgress';
 import { parseLessonDraft } from '../features/lesson-editor/lessonDraft';
 
@@ -61,9 +62,39 @@ const SOLVED_BULLY_ANSWER =
 const CRASH_AFTER_TIMEOUT =
   '#s=bVLBboMwDP2VyOeoKl2hwD_s1tu0g0lMiQbORgKoqvj3Oajtetglil6e_fyec4NgiHF0HuobzFAfNDAOBDWcO1K9XyhExT46Q6FWUbDFjwIZDAQasL_40cVukIJm6vurYOwtBahzDYHIykMmoGMXHfZJpSe0NArOOawajB8GZCsVHzfA-C6X436vwcpIYEYM3b3no-LByp-s6AbyU3zhZa-802FXVqUM28akm2mQmS-OhdiJspT9p3Ufc_0UH51rt1Yi-O0dx2Rj6Sh1CIRRXP5JH1MsSenpJOB1e1CppaTIvvH2qrDxMykXlQsKezfTTp07jCp6_6WyvfqZJHvnOWhVKOSw0ChEtupNTvYTGxqIY9jBKjHiNhTNgsgWKy3WxI1shbLKVm2LZVGUBZmywXZ_xNxUVBWnQ5lWMIjTrZolFbnJJ3hZbLauvw';
 
+/** Returns stored progress as this release reads it. */
+function migrate(id: string, at: number, of: number) {
+  return parseLessonProgress(JSON.stringify([{ id, at, of, tried: { [at]: true } }]))[0]!;
+}
+
+const SCENE_TITLES: Record<string, string[]> = releasedSceneTitles;
+
+it.each(Object.entries(SCENE_TITLES))('%s: keeps progress with its scenes', (id, titles) => {
+  const { scenes } = lessons.find((lesson) => lesson.id === id)!;
+  for (const [index, title] of titles.entries()) {
+    const { at, of, tried } = migrate(id, index, titles.length);
+    expect({ title: scenes[at]?.title, of, tried }).toEqual({
+      title,
+      of: scenes.length,
+      tried: { [at]: true },
+    });
+    expect(migrate(id, at, of), 'progress that is current').toEqual({ id, at, of, tried });
+  }
+  expect(migrate(id, titles.length, titles.length).at, 'a complete lesson').toBe(scenes.length);
+});
+
+it.each([
+  ['raft', 5],
+  ['course/1-start-here', 18],
+])('%s: stays complete for those who finished its first %i scenes', (id, count) => {
+  const { length } = lessons.find((lesson) => lesson.id === id)!.scenes;
+  expect(migrate(id, count, count)).toMatchObject({ at: length, of: length });
+});
+
 it.each(TASKS)(
   '%s: finds the lesson "%s" and its task at scene %i',
-  async (id, title, index, task) => {
+  async (id, title, storedIndex, task) => {
+    const index = migrate(id, storedIndex, SCENE_TITLES[id]!.length).at;
     const entry = findLessonByTitle(lessons, title);
     expect(entry?.id).toBe(id);
     const lesson = await entry!.load();
@@ -76,13 +107,13 @@ it.each(TASKS)(
 );
 
 it.each([
-  { link: UNSOLVED_ANSWER, index: 8, solved: false },
-  { link: SOLVED_BULLY_ANSWER, index: 3, solved: true },
-])('grades an answer to a renamed task (solved: $solved)', async ({ link, index, solved }) => {
+  { link: UNSOLVED_ANSWER, task: 'Partition the network yourself', solved: false },
+  { link: SOLVED_BULLY_ANSWER, task: 'Make n3 the leader', solved: true },
+])('grades an answer to a renamed task (solved: $solved)', async ({ link, task, solved }) => {
   const lesson = await findLessonByTitle(lessons, findLessonTitleInAnswers(link))!.load();
   const grading = startGradingAnswers(lesson, link);
   while (!grading.advance());
-  expect(grading.answers).toMatchObject([{ task: lesson.scenes[index]?.scene.title, solved }]);
+  expect(grading.answers).toMatchObject([{ task, solved }]);
 });
 
 it('keeps an action behind the Bully timeout that it followed', async () => {

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import type { LessonScene, LoadedLessonScene, PracticeCatalogEntry } from '../../../lessons';
+import type { LessonScene, LoadedLessonScene, LessonCatalogEntry } from '../../../lessons';
 import { loadPracticeCatalog } from '../../../lessons';
 import { Button } from '../../components/Button';
 import { generateRandomId } from '../../lib/randomId';
@@ -100,7 +100,7 @@ function OwnQuestionButtons({ target }: { readonly target: DraftScene | undefine
   );
 }
 
-function Topic({ topic }: { readonly topic: PracticeCatalogEntry }): ReactNode {
+function Topic({ topic }: { readonly topic: LessonCatalogEntry }): ReactNode {
   const { t } = useTranslation();
   const [isOpen, setOpen] = useState(false);
   const count = useStore(
@@ -121,7 +121,7 @@ function Topic({ topic }: { readonly topic: PracticeCatalogEntry }): ReactNode {
   );
 }
 
-function TopicQuestions({ topic }: { readonly topic: PracticeCatalogEntry }): ReactNode {
+function TopicQuestions({ topic }: { readonly topic: LessonCatalogEntry }): ReactNode {
   const lesson = useAsyncValue(topic.load);
   return lesson?.scenes.map((loaded) => (
     <QuestionOffer key={loaded.scene.title} topic={topic} loaded={loaded} />
@@ -129,7 +129,7 @@ function TopicQuestions({ topic }: { readonly topic: PracticeCatalogEntry }): Re
 }
 
 interface OfferProps {
-  readonly topic: PracticeCatalogEntry;
+  readonly topic: LessonCatalogEntry;
   readonly loaded: LoadedLessonScene;
 }
 

@@ -6,7 +6,7 @@ import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { homeworkPlayerTexts } from '../../../i18n/en/homeworkPlayer';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
-import type { PracticeCatalogEntry } from '../../../lessons';
+import type { LessonCatalogEntry } from '../../../lessons';
 import { loadPracticeCatalog } from '../../../lessons';
 import { groupBy } from '../../../lib/groupBy';
 import { Button } from '../../components/Button';
@@ -22,7 +22,7 @@ registerUiTranslations(homeworkPlayerTexts);
 export function PracticeDialog(): ReactNode {
   const { t } = useTranslation();
   const { algorithms } = useApp();
-  const [topics, setTopics] = useState<readonly PracticeCatalogEntry[] | 'failed' | null>(null);
+  const [topics, setTopics] = useState<readonly LessonCatalogEntry[] | 'failed' | null>(null);
   useEffect(() => void loadPracticeCatalog().then(setTopics, () => setTopics('failed')), []);
   if (topics === null) return <p>{t('panel.loading')}</p>;
   if (topics === 'failed') return <p role="alert">{t('notice.loadFailed')}</p>;
@@ -48,7 +48,7 @@ export function PracticeDialog(): ReactNode {
 function Topic({
   topic: { id, title, about },
 }: {
-  readonly topic: PracticeCatalogEntry;
+  readonly topic: LessonCatalogEntry;
 }): ReactNode {
   const { t } = useTranslation();
   const field = useRef<HTMLInputElement>(null);

@@ -26,6 +26,16 @@ export interface LessonProgress {
 
 const MAX_LESSONS = 60;
 
+/**
+ * The scenes that were added to built-in lessons, oldest first. `at` is the index of the new scene,
+ * and `of` is the number of scenes before it was added, which identifies the progress to migrate.
+ */
+const ADDED_SCENES: readonly Pick<LessonProgress, 'id' | 'at' | 'of'>[] = [
+  { id: 'course/1-start-here', at: 18, of: 18 },
+  { id: 'course/1-start-here', at: 19, of: 19 },
+  { id: 'raft', at: 5, of: 5 },
+];
+
 export const lessonProgressStore = createStore<{ readonly places: readonly LessonProgress[] }>(
   () => ({
     places: parseLessonProgress(readLocalStorage('lessons')),
@@ -44,7 +54,21 @@ export function parseLessonProgress(text: string | null): readonly LessonProgres
     return [];
   }
   if (!Array.isArray(parsed)) return [];
-  return parsed.filter(isLessonProgress).filter(({ at, tried }) => at > 0 || tried !== undefined);
+  return parsed
+    .filter(isLessonProgress)
+    .filter(({ at, tried }) => at > 0 || tried !== undefined)
+    .map(skipAddedScenes);
+}
+
+/** Keeps the position and the answers with their scenes. A complete lesson stays complete. */
+function skipAddedScenes(stored: LessonProgress): LessonProgress {
+  return ADDED_SCENES.reduce<LessonProgress>((progress, added) => {
+    if (added.id !== progress.id || added.of !== progress.of) return progress;
+    const shift = (index: number): number => (index < added.at ? index : index + 1);
+    const answers = Object.entries(progress.tried ?? {});
+    const tried = Object.fromEntries(answers.map(([at, right]) => [shift(Number(at)), right]));
+    return { ...progress, at: shift(progress.at), of: progress.of + 1, tried };
+  }, stored);
 }
 
 function isLessonProgress(value: unknown): value is LessonProgress {
