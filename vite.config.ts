@@ -11,6 +11,7 @@ import { formatHeadersFile, buildPagePolicy } from './scripts/lib/csp.mjs';
 import { createEmbedPlugin } from './scripts/lib/embedBuild.mjs';
 import { createLicensesPlugin } from './scripts/lib/licenses.mjs';
 import { createMeteredWasmPlugin } from './scripts/lib/meteredWasm.mjs';
+import { createPrecomputePlugin } from './scripts/lib/precompute.mjs';
 import { createServiceWorkerPlugin } from './scripts/lib/serviceWorkerBuild.mjs';
 import { createSingleFilePlugin } from './scripts/lib/singleFileBuild.mjs';
 import { parseHeadersFile } from './scripts/lib/staticServer.mjs';
@@ -86,6 +87,7 @@ const createSiteConfig = (): ViteUserConfig => ({
   plugins: [
     react(),
     createMeteredWasmPlugin(),
+    createPrecomputePlugin(),
     createLicensesPlugin(),
     createCspPlugin(),
     createFontPreloadPlugin(),
@@ -99,8 +101,8 @@ const createSiteConfig = (): ViteUserConfig => ({
     // Preloading is only an optimization, so it needs no polyfill.
     modulePreload: { polyfill: false },
     reportCompressedSize: false,
-    // `npm run size` enforces the actual limit, on the compressed size.
-    chunkSizeWarningLimit: 800,
+    // `npm run size` enforces the actual limit, on the compressed size. The thumbnails compress to a sixteenth.
+    chunkSizeWarningLimit: 2500,
     // Keeps what the entry point imports statically in one chunk, however many lazy chunks share its modules.
     rolldownOptions: {
       output: { codeSplitting: { groups: [{ name: 'first', tags: ['$initial'] }] } },
@@ -139,6 +141,7 @@ const createSingleFileConfig = (): ViteUserConfig => ({
   plugins: [
     react(),
     createMeteredWasmPlugin(),
+    createPrecomputePlugin(),
     createLicensesPlugin(),
     createSingleFilePlugin('conclave.html', { output: { codeSplitting: false } }),
   ],

@@ -1,14 +1,14 @@
 /** Bundles an entry point for Node into a single file, with its license notices next to it. */
 import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { build } from 'vite';
 import { createLicensesPlugin, getLicenseText } from './licenses.mjs';
 import { createMeteredWasmPlugin } from './meteredWasm.mjs';
 import { ROOT } from './project.mjs';
 
 /**
- * @param {string} entry relative to the root
- * @param {string} output relative to the root
+ * @param {string} entry absolute, or relative to the root
+ * @param {string} output absolute, or relative to the root
  */
 export async function bundle(entry, output) {
   const built = await build({
@@ -27,7 +27,7 @@ export async function bundle(entry, output) {
     },
   });
   const { output: files } = /** @type {import('vite').Rolldown.RolldownOutput} */ (built);
-  const file = join(ROOT, output);
+  const file = resolve(ROOT, output);
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(`${file}.LICENSE.txt`, getLicenseText(files));
   // Write and rename, so that a concurrent command never reads a partial file.

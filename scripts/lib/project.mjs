@@ -20,6 +20,7 @@ const APP_SOURCES = [
   'scripts/lib/csp.mjs',
   'scripts/lib/embedBuild.mjs',
   'scripts/lib/licenses.mjs',
+  'scripts/lib/precompute.mjs',
   'scripts/lib/serviceWorkerBuild.mjs',
   'scripts/lib/singleFileBuild.mjs',
   'package.json',

@@ -8,7 +8,6 @@ import { getScenarioDifficulty, getScenarioTopic } from './classifyScenario';
 import type { Result, Scenario } from './types';
 import { loadAlgorithm, algorithmRegistry } from '../algorithms/registry';
 import { loadWorkload, workloadRegistry } from '../workloads/registry';
-import type { WorkloadRegistryEntry } from '../workloads/registry';
 import { loadAlgorithmWithWorkload } from './loadWorkload';
 import { getAlgorithmPresets, getListedAlgorithmPresets } from './loadAlgorithmPresets';
 import { parseAlgorithmId, validateScenario } from './validateScenario';
@@ -78,40 +77,17 @@ export function getAlgorithmLibraryEntries(algorithm: Algorithm): readonly Scena
   );
 }
 
-/**
- * A workload's built-in scenarios. `algorithm` has the workload attached and supplies the scenario
- * texts.
- */
-export interface WorkloadScenarioCatalog {
-  readonly kind: string;
-  readonly name: string;
-  readonly idea: string;
-  readonly algorithm: Algorithm;
-  readonly entries: readonly ScenarioLibraryEntry[];
-}
-
-async function loadWorkloadCatalog({
-  kind,
-  name,
-}: WorkloadRegistryEntry): Promise<WorkloadScenarioCatalog> {
-  const { idea, presets } = await loadWorkload(kind);
+async function loadWorkloadEntries(kind: string): Promise<readonly ScenarioLibraryEntry[]> {
+  const { presets } = await loadWorkload(kind);
   const entries: ScenarioLibraryEntry[] = [];
-  let first: Algorithm | null = null;
   for (const preset of presets) {
     const id = parseAlgorithmId(preset.scenario);
     const algorithm = id.ok ? await loadAlgorithmWithWorkload(id.value, kind) : null;
     if (algorithm === null)
       throw new Error(`The scenario ${kind}/${preset.id} does not specify a known algorithm`);
-    first ??= algorithm;
     entries.push(createEntry(kind, preset, algorithm));
   }
-  if (first === null) throw new Error(`The workload ${kind} has no scenarios`);
-  return { kind, name, idea, algorithm: first, entries };
-}
-
-/** Loads the built-in scenarios of every workload, in registry order. */
-export function loadWorkloadCatalogs(): Promise<readonly WorkloadScenarioCatalog[]> {
-  return Promise.all(workloadRegistry.map(loadWorkloadCatalog));
+  return entries;
 }
 
 /**
@@ -120,10 +96,12 @@ export function loadWorkloadCatalogs(): Promise<readonly WorkloadScenarioCatalog
  */
 export async function loadScenarioLibrary(): Promise<readonly ScenarioLibraryEntry[]> {
   const loads = await Promise.all(algorithmRegistry.map((registryEntry) => registryEntry.load()));
-  const catalogs = await loadWorkloadCatalogs();
+  const workloads = await Promise.all(
+    workloadRegistry.map(({ kind }) => loadWorkloadEntries(kind)),
+  );
   return [
     ...loads.flatMap(({ algorithm }) => getAlgorithmLibraryEntries(algorithm)),
-    ...catalogs.flatMap(({ entries }) => entries),
+    ...workloads.flat(),
   ];
 }
 
@@ -135,8 +113,7 @@ async function loadOwnerEntries(owner: string): Promise<readonly ScenarioLibrary
   const algorithm = await loadAlgorithm(owner);
   if (algorithm !== null)
     return getAlgorithmPresets(algorithm).map((preset) => createEntry(owner, preset, algorithm));
-  const workloadEntry = workloadRegistry.find(({ kind }) => kind === owner);
-  return workloadEntry === undefined ? [] : (await loadWorkloadCatalog(workloadEntry)).entries;
+  return workloadRegistry.some(({ kind }) => kind === owner) ? loadWorkloadEntries(owner) : [];
 }
 
 /**

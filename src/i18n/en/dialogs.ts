@@ -6,8 +6,6 @@ export const dialogTexts = {
   'practice.title': 'Practice',
   'receipt.title': 'Homework submission',
   'scenarios.title': 'Library',
-  'scenarios.loading': 'Loading the library',
-  'scenarios.failed': 'The scenarios could not be loaded.',
 
   'share.title': 'Share this run',
   'share.intro':

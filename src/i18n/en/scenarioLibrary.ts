@@ -15,7 +15,6 @@ export const scenarioLibraryTexts = {
   'library.count_one': '{{count}} result',
   'library.count_other': '{{count}} results',
   'library.none': 'No results. Try a word such as crash, partition, pause, clock or lease.',
-  'library.lessonsFailed': 'The lessons could not be loaded.',
 
   'library.sections': 'Library sections',
   'library.section.lessons': 'Lessons',

@@ -5,16 +5,16 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { answerGradingTexts } from '../../../i18n/en/answerGrading';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
-import type { LessonCatalogEntry, LoadedLesson } from '../../../lessons';
-import { readLesson, readLessonText } from '../../../lessons';
+import type { LoadedLesson } from '../../../lessons';
+import { loadBuiltInLesson, readLesson, readLessonText } from '../../../lessons';
 import { decodeTextFile } from '../../../scenario/decodeTextFile';
 import { MAX_SCENARIO_FILE_BYTES } from '../../../scenario/limits';
+import { builtInLessons } from '../../state/catalog/lessons.precomputed';
 import { useApp } from '../../state/context/appContext';
 import { getLessonAsWritten } from '../../state/stores/lessonStore';
 import type { EditedLesson } from '../../state/stores/editedLessonStore';
 import { editedLessonStore } from '../../state/stores/editedLessonStore';
 import { isKeyWithheld } from '../../state/stores/ownHomework';
-import { useLessonCatalog } from '../lesson/openCatalogOrFileLesson';
 import { FileButton } from './FileButton';
 import { formatProblems } from './formatProblems';
 import type { GradableLesson } from './gradingStore';
@@ -27,8 +27,9 @@ import './homeworkGrading.css';
 
 registerUiTranslations(answerGradingTexts);
 
-const hasTask = ({ scenes }: LessonCatalogEntry): boolean =>
-  scenes.some(({ task }) => task !== undefined);
+const LESSONS_WITH_TASKS: readonly GradableLesson[] = builtInLessons
+  .filter(({ scenes }) => scenes.some(({ task }) => task !== null))
+  .map(({ id, title }) => ({ id, title, load: () => loadBuiltInLesson(id) }));
 
 function toGradableLesson({ id, title, build }: EditedLesson): GradableLesson {
   const load = async (): Promise<LoadedLesson> => {
@@ -47,7 +48,6 @@ function useGradableLessons(): readonly GradableLesson[] {
   const { stores } = useApp();
   const activeLesson = useStore(stores.lesson, (state) => state.active);
   const chosen = useStore(gradingStore, (state) => state.lesson);
-  const catalog = useLessonCatalog();
   const openId = activeLesson?.id ?? '';
   const written = activeLesson && getLessonAsWritten(activeLesson);
   const loaded = activeLesson && isKeyWithheld(activeLesson) ? null : written;
@@ -62,8 +62,7 @@ function useGradableLessons(): readonly GradableLesson[] {
   );
   const edited = useStore(editedLessonStore);
   const draft = useMemo(() => (edited?.isHomework ? toGradableLesson(edited) : null), [edited]);
-  const others = Array.isArray(catalog) ? catalog.filter(hasTask) : [];
-  const all = [open, draft, ...others, chosen].filter((one) => one !== null);
+  const all = [open, draft, ...LESSONS_WITH_TASKS, chosen].filter((one) => one !== null);
   return all.filter(({ id }, at) => all.findIndex((one) => one.id === id) === at);
 }
 

@@ -1,13 +1,15 @@
 /** Offers the ways to add a question: writing one, or choosing among the practice templates by topic. */
 import { ListChecks, Plus, Search } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useMemo, useState } from 'react';
+import { useCallback, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import type { LessonScene, LoadedLessonScene, LessonCatalogEntry } from '../../../lessons';
-import { loadPracticeCatalog } from '../../../lessons';
+import type { LessonScene, LoadedLessonScene } from '../../../lessons';
+import { loadPracticeTemplate } from '../../../lessons';
 import { Button } from '../../components/Button';
 import { generateRandomId } from '../../lib/randomId';
+import type { TopicSummary } from '../../state/catalog/lessons.precomputed';
+import { practiceTopics } from '../../state/catalog/lessons.precomputed';
 import { useApp } from '../../state/context/appContext';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { addCurrentRunToLesson } from './addScenes';
@@ -38,7 +40,6 @@ function useAlternativeTarget(): readonly DraftScene[] {
 
 export function QuestionPicker(): ReactNode {
   const { t } = useTranslation();
-  const topics = useAsyncValue(loadPracticeCatalog);
   const [target, ...parts] = useAlternativeTarget();
   return (
     <div className="writing__body">
@@ -52,7 +53,7 @@ export function QuestionPicker(): ReactNode {
       <h2 className="writing__heading">{t('writing.chooseQuestions')}</h2>
       <p className="writing__said">{t('writing.readyMadeHint')}</p>
       <div>
-        {topics?.map((topic) => (
+        {practiceTopics.map((topic) => (
           <Topic key={topic.id} topic={topic} />
         ))}
       </div>
@@ -100,7 +101,7 @@ function OwnQuestionButtons({ target }: { readonly target: DraftScene | undefine
   );
 }
 
-function Topic({ topic }: { readonly topic: LessonCatalogEntry }): ReactNode {
+function Topic({ topic }: { readonly topic: TopicSummary }): ReactNode {
   const { t } = useTranslation();
   const [isOpen, setOpen] = useState(false);
   const count = useStore(
@@ -121,15 +122,15 @@ function Topic({ topic }: { readonly topic: LessonCatalogEntry }): ReactNode {
   );
 }
 
-function TopicQuestions({ topic }: { readonly topic: LessonCatalogEntry }): ReactNode {
-  const lesson = useAsyncValue(topic.load);
+function TopicQuestions({ topic }: { readonly topic: TopicSummary }): ReactNode {
+  const lesson = useAsyncValue(useCallback(() => loadPracticeTemplate(topic.id), [topic]));
   return lesson?.scenes.map((loaded) => (
     <QuestionOffer key={loaded.scene.title} topic={topic} loaded={loaded} />
   ));
 }
 
 interface OfferProps {
-  readonly topic: LessonCatalogEntry;
+  readonly topic: TopicSummary;
   readonly loaded: LoadedLessonScene;
 }
 

@@ -1,5 +1,6 @@
 /** Adds scenes to the draft lesson from the open run, the scenario library or another lesson. */
 import type { LessonScene } from '../../../lessons';
+import { loadBuiltInLesson } from '../../../lessons';
 import type { Scenario } from '../../../scenario/types';
 import { showNotice } from '../../state/stores/noticeStore';
 import type { App } from '../../state/context/appContext';
@@ -89,9 +90,12 @@ export function addLibraryScenarioToLesson({
   });
 }
 
-/** Adds a scene from another lesson, including its text and exercise. */
-export function addSceneToLesson(scene: LessonScene): Promise<void> {
-  return enqueue(async () => appendScene({ ...detachScene(scene), key: generateRandomId() }));
+/** Adds scene `at` of a built-in lesson, including its text and exercise. */
+export function addSceneToLesson(lessonId: string, at: number): Promise<void> {
+  return enqueue(async () => {
+    const { lesson } = await loadBuiltInLesson(lessonId);
+    appendScene({ ...detachScene(lesson.scenes[at]!), key: generateRandomId() });
+  });
 }
 
 /**

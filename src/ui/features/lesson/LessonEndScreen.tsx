@@ -5,13 +5,14 @@
 import { ArrowLeft } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import { builtInLessons } from '../../state/catalog/lessons.precomputed';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
 import { leaveLesson, restartLesson, goToLessonScene } from './lessonController';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { LessonText } from './LessonText';
-import { openCatalogLesson, useLessonCatalog } from './openCatalogOrFileLesson';
+import { openCatalogLesson } from './openCatalogOrFileLesson';
 
 export function LessonEndScreen({
   activeLesson,
@@ -21,10 +22,8 @@ export function LessonEndScreen({
   const app = useApp();
   const { t } = useTranslation();
   const { id, at } = activeLesson;
-  const catalog = useLessonCatalog();
-  const all = Array.isArray(catalog) ? catalog : [];
-  const position = all.findIndex((one) => one.id === id);
-  const next = position < 0 ? undefined : all[position + 1];
+  const position = builtInLessons.findIndex((one) => one.id === id);
+  const next = position < 0 ? undefined : builtInLessons[position + 1];
   return (
     <>
       <div className="lesson__body" data-scrolls>
@@ -37,7 +36,7 @@ export function LessonEndScreen({
             <Button
               className="button--strong"
               label={t('lesson.following')}
-              onPress={() => void openCatalogLesson(app, next)}
+              onPress={() => void openCatalogLesson(app, next.id)}
             >
               {t('lesson.following')}
             </Button>

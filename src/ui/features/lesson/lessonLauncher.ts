@@ -1,5 +1,4 @@
 /** Opens lessons. The lesson player loads on first use. */
-import type { LessonCatalogEntry } from '../../../lessons';
 import { showNotice } from '../../state/stores/noticeStore';
 import type { App } from '../../state/context/appContext';
 import { reservePanelWhileLoading } from '../../state/stores/lessonStore';
@@ -22,10 +21,10 @@ export function launchLatestOrFirstLesson(app: App): void {
 }
 
 /** Opens a built-in lesson at scene `at`, or else at its saved position. */
-export function launchLesson(app: App, lesson: LessonCatalogEntry, at?: number): void {
+export function launchLesson(app: App, id: string, at?: number): void {
   trackOpening(
     app,
-    loadLessonPlayer().then(({ openCatalogLesson }) => openCatalogLesson(app, lesson, at)),
+    loadLessonPlayer().then(({ openCatalogLesson }) => openCatalogLesson(app, id, at)),
   );
 }
 

@@ -1,9 +1,9 @@
 /** Opens lessons from saved progress, the built-in catalog or a file. */
-import { useEffect, useState } from 'react';
-import type { LoadedLesson, LessonCatalogEntry } from '../../../lessons';
-import { encodeLessonLink, readLessonText, loadLessonCatalog } from '../../../lessons';
+import type { LoadedLesson } from '../../../lessons';
+import { encodeLessonLink, loadBuiltInLesson, readLessonText } from '../../../lessons';
 import type { Result } from '../../../scenario/types';
 import { getUrlWithFragment } from '../../lib/pageUrl';
+import { builtInLessons } from '../../state/catalog/lessons.precomputed';
 import { showNotice } from '../../state/stores/noticeStore';
 import type { LoadError } from '../../state/stores/globalUiStore';
 import { pageStore } from '../../state/stores/globalUiStore';
@@ -12,33 +12,6 @@ import { showDocumentWarnings } from '../../state/persistence/runOpenedNotices';
 import { setLessonUrl } from './lessonMode';
 import { startLesson } from './openLessonInstance';
 import { findLessonToContinue, lessonProgressStore } from '../../state/stores/lessonProgress';
-
-let catalogPromise: Promise<readonly LessonCatalogEntry[]> | null = null;
-
-/** Loads the built-in lessons once, and retries after a failure. */
-function loadCatalog(): Promise<readonly LessonCatalogEntry[]> {
-  catalogPromise ??= loadLessonCatalog();
-  catalogPromise.catch(() => {
-    catalogPromise = null;
-  });
-  return catalogPromise;
-}
-
-/** Returns the built-in lessons, or null while they load. */
-export function useLessonCatalog(): readonly LessonCatalogEntry[] | 'failed' | null {
-  const [all, setAll] = useState<readonly LessonCatalogEntry[] | 'failed' | null>(null);
-  useEffect(() => {
-    let isMounted = true;
-    loadCatalog().then(
-      (list) => isMounted && setAll(list),
-      () => isMounted && setAll('failed'),
-    );
-    return () => {
-      isMounted = false;
-    };
-  }, []);
-  return all;
-}
 
 /** Opens a lesson at its saved position, or at its start if it is finished or new. */
 function resumeLesson(app: App, loaded: LoadedLesson, id: string): Promise<void> {
@@ -51,13 +24,9 @@ function resumeLesson(app: App, loaded: LoadedLesson, id: string): Promise<void>
 }
 
 /** Opens a built-in lesson at scene `at`, or else at its saved position. */
-export async function openCatalogLesson(
-  app: App,
-  { id, load }: LessonCatalogEntry,
-  at?: number,
-): Promise<void> {
+export async function openCatalogLesson(app: App, id: string, at?: number): Promise<void> {
   try {
-    const loaded = await load();
+    const loaded = await loadBuiltInLesson(id);
     if (at === undefined) await resumeLesson(app, loaded, id);
     else await startLesson(app, loaded, { id, at });
   } catch {
@@ -70,12 +39,10 @@ export async function resumeLatestLesson(app: App): Promise<void> {
   pageStore.setState({ dialog: null });
   app.stores.view.setState({ panel: null });
   if (app.stores.lesson.getState().active !== null) return;
-  const all = await loadCatalog().catch(() => []);
-  const course = all.filter(({ algorithm }) => algorithm === null).map(({ id }) => id);
+  const course = builtInLessons.filter(({ algorithm }) => algorithm === null).map(({ id }) => id);
   const next = findLessonToContinue(lessonProgressStore.getState().places, course);
-  const lesson = all.find(({ id }) => id === next) ?? all[0];
-  if (lesson !== undefined) await openCatalogLesson(app, lesson);
-  else showNotice({ key: 'lesson.loadFailed', values: {}, tone: 'alert', way: null });
+  const lesson = builtInLessons.find(({ id }) => id === next) ?? builtInLessons[0]!;
+  await openCatalogLesson(app, lesson.id);
 }
 
 /** Parses and opens the contents of a lesson file. */

@@ -3,9 +3,10 @@
  * `?lesson=folder/file.json`. Also opens practice (`#practice`) and homework submissions (`#h=...`).
  */
 import type { LoadedLesson } from '../../../lessons';
-import { loadPracticeCatalog, readLessonLink, readLessonText } from '../../../lessons';
+import { loadPracticeTemplate, readLessonLink, readLessonText } from '../../../lessons';
 import { failWithProblem } from '../../../scenario/validationProblems';
 import type { Result } from '../../../scenario/types';
+import { practiceTopics } from '../../state/catalog/lessons.precomputed';
 import type { App } from '../../state/context/appContext';
 import { generateSeed } from '../../lib/randomSeed';
 import { pageStore } from '../../state/stores/globalUiStore';
@@ -77,14 +78,14 @@ async function openPractice(app: App, url: URL): Promise<void> {
   const { topicId: id, key } = parsePracticeFragment(url.hash);
   if (id === '') return pageStore.setState({ dialog: 'practice', loadError: null });
   const { at, tried, ...answers } = readPracticeProgress();
-  const topics = await loadPracticeCatalog();
-  const template = await topics.find((topic) => topic.id === id)?.load();
-  if (hasNavigatedFrom(url)) return;
-  if (template === undefined) {
-    const hint = `The topics are ${topics.map((topic) => topic.id).join(', ')}.`;
+  const ids = practiceTopics.map((topic) => topic.id);
+  if (!ids.includes(id)) {
+    const hint = `The topics are ${ids.join(', ')}.`;
     const problem = `There is no practice topic named ${id}.`;
     return openParsedLesson(app, failWithProblem(ERROR_PATH, problem, hint), 'link');
   }
+  const template = await loadPracticeTemplate(id);
+  if (hasNavigatedFrom(url)) return;
   setLessonUrl(template, url.href);
   const instance = { template, key: key ?? generateSeed(), purpose: 'practice' } as const;
   await openLessonInstance(app, { ...instance, ...answers }, { id, at, tried });

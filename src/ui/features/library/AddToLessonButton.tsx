@@ -20,7 +20,7 @@ export function AddToLessonButton({ item, onAdded }: Props): ReactNode {
     try {
       const { addLibraryScenarioToLesson, addSceneToLesson } = await loadLessonEditor();
       await (item.kind === 'scene'
-        ? addSceneToLesson(item.scene)
+        ? addSceneToLesson(item.lesson.id, item.at)
         : addLibraryScenarioToLesson(item.example));
       setAdded(true);
       onAdded();

@@ -4,12 +4,12 @@ import { memo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
+import { openExampleScenario } from '../../state/catalog/openExampleScenario';
 import type { App } from '../../state/context/appContext';
 import { useApp } from '../../state/context/appContext';
 import { lessonProgressStore } from '../../state/stores/lessonProgress';
 import { launchLesson } from '../lesson/lessonLauncher';
 import { AddToLessonButton } from './AddToLessonButton';
-import { openExampleScenario } from './loadExampleScenarios';
 import type { LibraryLessonItem, LibraryItem, RunnableLibraryItem } from './libraryItems';
 import { Thumbnail } from './Thumbnail';
 
@@ -34,8 +34,7 @@ export function LibraryCards({ items, layout, onAdded }: Props): ReactNode {
 function openItem(app: App, item: RunnableLibraryItem): void {
   if (item.kind === 'scenario') return openExampleScenario(app, item.example);
   closeDialogAndFocusCaption();
-  const at = item.kind === 'scene' ? item.lesson.scenes.indexOf(item.scene) : undefined;
-  launchLesson(app, item.lesson, at);
+  launchLesson(app, item.lesson.id, item.kind === 'scene' ? item.at : undefined);
 }
 
 const Card = memo(function Card({

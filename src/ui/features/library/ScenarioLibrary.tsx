@@ -11,13 +11,10 @@ import {
   searchSynonyms,
 } from '../../../i18n/en/searchVocabulary';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
-import type { LessonCatalogEntry } from '../../../lessons';
 import { DIFFICULTY_LEVELS } from '../../../scenario/classifyScenario';
 import { Button } from '../../components/Button';
+import { builtInLessons } from '../../state/catalog/lessons.precomputed';
 import { useApp } from '../../state/context/appContext';
-import { useLessonCatalog } from '../lesson/openCatalogOrFileLesson';
-import type { ExampleScenario } from './loadExampleScenarios';
-import { useExampleScenarios } from './loadExampleScenarios';
 import { LibraryCards } from './LibraryCards';
 import type { LibraryItem } from './libraryItems';
 import {
@@ -33,7 +30,6 @@ import './library.css';
 registerUiTranslations(glossaryTexts);
 
 const MAX_SEARCH_RESULTS = 30;
-const NO_LESSONS: readonly LessonCatalogEntry[] = [];
 const SECTIONS = ['lessons', 'scenarios', 'textbook', 'drafts'] as const;
 
 type LibrarySection = (typeof SECTIONS)[number];
@@ -47,40 +43,20 @@ interface Filter {
 
 const NO_FILTER: Filter = { query: '', owner: '', level: '' };
 
-export function ScenarioLibrary({ section }: Pick<BrowserProps, 'section'>): ReactNode {
-  const { t } = useTranslation();
-  const examples = useExampleScenarios();
-  const lessons = useLessonCatalog();
-  if (examples === 'failed') return <p role="alert">{t('scenarios.failed')}</p>;
-  if (examples === null || lessons === null) return <p>{t('scenarios.loading')}</p>;
-  return (
-    <>
-      {lessons === 'failed' && <p role="alert">{t('library.lessonsFailed')}</p>}
-      <LibraryBrowser
-        examples={examples}
-        lessons={lessons === 'failed' ? NO_LESSONS : lessons}
-        section={section}
-      />
-    </>
-  );
-}
-
-interface BrowserProps {
-  readonly examples: readonly ExampleScenario[];
-  readonly lessons: readonly LessonCatalogEntry[];
+interface Props {
   /** The library section to show when the dialog opens. */
   readonly section: LibrarySection;
 }
 
 /** While a lesson is being edited, the library offers only what can be added to it: scenes and scenarios. */
-function useLibraryItems({ examples, lessons }: BrowserProps, isEditing: boolean) {
+function useLibraryItems(isEditing: boolean) {
   const { t } = useTranslation();
   return useMemo(() => {
-    const items = buildLibraryItems(examples, lessons, t);
+    const items = buildLibraryItems(t);
     if (!isEditing) return items;
-    const scenes = lessons.flatMap((lesson) => buildLibraryItemsForLessonScenes(lesson, t));
+    const scenes = builtInLessons.flatMap((lesson) => buildLibraryItemsForLessonScenes(lesson, t));
     return [...scenes, ...items.filter(({ kind }) => kind === 'scenario')];
-  }, [examples, lessons, isEditing, t]);
+  }, [isEditing, t]);
 }
 
 function useFilteredItems(items: readonly LibraryItem[], filter: Filter, openOwner: string) {
@@ -100,14 +76,14 @@ function useFilteredItems(items: readonly LibraryItem[], filter: Filter, openOwn
   return { isSearching, shown: isSearching ? matches.slice(0, MAX_SEARCH_RESULTS) : matches };
 }
 
-function LibraryBrowser(props: BrowserProps): ReactNode {
+export function ScenarioLibrary(props: Props): ReactNode {
   const { t } = useTranslation();
   const { session, stores } = useApp();
   const isEditing = useStore(stores.lesson, ({ writing }) => writing);
   const openOwner = session.scenario.workload?.kind ?? session.scenario.algorithm;
   const [filter, setFilter] = useState(NO_FILTER);
   const [jump, setJump] = useState({ section: props.section, takesFocus: false });
-  const items = useLibraryItems(props, isEditing);
+  const items = useLibraryItems(isEditing);
   const { isSearching, shown } = useFilteredItems(items, filter, openOwner);
   const field = useRef<HTMLInputElement>(null);
   const list = useRef<HTMLDivElement>(null);

@@ -2,11 +2,12 @@
 import type { TFunction } from 'i18next';
 import { groupAlgorithms } from '../../../scenario/algorithmCatalog';
 import { glossaryPhrases } from '../../../i18n/en/glossaryPhrases';
-import type { LessonCatalogEntry, LessonScene } from '../../../lessons';
 import { getOwnProperty } from '../../../lib/getOwnProperty';
-import { getLibraryListing } from '../../../scenario/loadLibraryListings';
 import { workloadRegistry } from '../../../workloads/registry';
-import type { ExampleScenario } from './loadExampleScenarios';
+import type { LessonSummary, SceneSummary } from '../../state/catalog/lessons.precomputed';
+import { builtInLessons } from '../../state/catalog/lessons.precomputed';
+import type { ExampleScenario } from '../../state/catalog/scenarios.precomputed';
+import { exampleScenarios, libraryListings } from '../../state/catalog/scenarios.precomputed';
 import type { SearchableItem } from './search';
 
 interface ItemBase extends SearchableItem {
@@ -18,7 +19,9 @@ interface ItemBase extends SearchableItem {
 
 export interface LibraryLessonItem extends ItemBase {
   readonly kind: 'lesson';
-  readonly lesson: LessonCatalogEntry;
+  readonly lesson: LessonSummary;
+  /** The index of the scene that the thumbnail shows. */
+  readonly at: number;
 }
 
 export interface LibraryScenarioItem extends ItemBase {
@@ -30,8 +33,8 @@ export interface LibraryScenarioItem extends ItemBase {
 /** A scene of a built-in lesson, which an author can copy into a draft. */
 export interface LibraryLessonSceneItem extends ItemBase {
   readonly kind: 'scene';
-  readonly lesson: LessonCatalogEntry;
-  readonly scene: LessonScene;
+  readonly lesson: LessonSummary;
+  readonly at: number;
 }
 
 export interface LibraryGlossaryItem extends ItemBase {
@@ -49,9 +52,23 @@ export const ALGORITHM_AND_WORKLOAD_NAMES: ReadonlyMap<string, string> = new Map
   ...workloadRegistry.map(({ kind, name }) => [kind, name] as const),
 ]);
 
+/** The title of the scene that a lesson's thumbnail shows, if that is not its first scene. */
+export const COVER_SCENES: { readonly [lesson: string]: string } = {
+  'course/1-start-here': 'A partition: two against three',
+  'course/2-leases-and-clocks': 'A clock that runs at half speed',
+  'course/6-consensus-consistency-availability': 'A partition: choosing availability',
+  'course/7-why-every-rule-matters': 'Count each voter once',
+  raft: 'Split vote',
+  paxos: 'Dueling proposers',
+  chubby: 'A partitioned primary',
+  etcd: 'Stale leader after a pause',
+  kubernetes: 'Leader crash',
+  zookeeper: 'Partitioned leader',
+};
+
 const getSearchNames = (owner: string): readonly string[] => [
   owner,
-  ...(getLibraryListing(owner).names ?? []),
+  ...(libraryListings[owner]?.names ?? []),
 ];
 
 function getVariantSearchNames(
@@ -59,12 +76,12 @@ function getVariantSearchNames(
   list: 'variantNames' | 'variantBooks',
 ): readonly string[] {
   if (variant === null) return [];
-  return getOwnProperty(getLibraryListing(algorithm)[list] ?? {}, variant) ?? [];
+  return getOwnProperty(libraryListings[algorithm]?.[list] ?? {}, variant) ?? [];
 }
 
 function createScenarioItem(example: ExampleScenario, t: TFunction): LibraryScenarioItem {
   const { id, title, owner, algorithm, variant, level, question, watch, point, citation } = example;
-  const { essentials = [] } = getLibraryListing(owner.id);
+  const essentials = libraryListings[owner.id]?.essentials ?? [];
   const isWorkload = owner.id !== algorithm;
   // A book's exercises rank first for its author. For the algorithm's own author, the lesson does.
   const isFromOtherAuthor =
@@ -102,14 +119,15 @@ function createScenarioItem(example: ExampleScenario, t: TFunction): LibraryScen
   };
 }
 
-const getSceneTexts = ({ say = '', ask, task }: LessonScene): readonly string[] => [
+const getSceneTexts = ({ say, question, task }: SceneSummary): readonly string[] => [
   say,
-  ask?.text ?? '',
-  task?.text ?? '',
+  question ?? '',
+  task ?? '',
 ];
 
-function createLessonItem(lesson: LessonCatalogEntry, t: TFunction): LibraryLessonItem {
+function createLessonItem(lesson: LessonSummary, t: TFunction): LibraryLessonItem {
   const { id, algorithm, title, about, scenes } = lesson;
+  const cover = scenes.findIndex((scene) => scene.title === COVER_SCENES[id]);
   const owners = algorithm === null ? [] : [algorithm];
   return {
     kind: 'lesson',
@@ -117,11 +135,12 @@ function createLessonItem(lesson: LessonCatalogEntry, t: TFunction): LibraryLess
     title,
     subtitle: t('library.lessonSubtitle', { count: scenes.length }),
     lesson,
+    at: Math.max(cover, 0),
     owners,
     fields: {
       names: [...owners.flatMap(getSearchNames), t('library.lesson')],
       title: [title],
-      topics: scenes.flatMap((scene) => [scene.title, scene.part ?? '']),
+      topics: [...new Set(scenes.flatMap((scene) => [scene.title, scene.part]))],
       text: [about, ...scenes.flatMap(getSceneTexts)],
     },
   };
@@ -145,14 +164,10 @@ function createTermItem(id: string, t: TFunction): LibraryGlossaryItem {
 }
 
 /** Returns the lessons, the essential scenarios, the other scenarios and the glossary terms, in that order. */
-export function buildLibraryItems(
-  examples: readonly ExampleScenario[],
-  lessons: readonly LessonCatalogEntry[],
-  t: TFunction,
-): readonly LibraryItem[] {
-  const scenarios = examples.map((example) => createScenarioItem(example, t));
+export function buildLibraryItems(t: TFunction): readonly LibraryItem[] {
+  const scenarios = exampleScenarios.map((example) => createScenarioItem(example, t));
   return [
-    ...lessons.map((lesson) => createLessonItem(lesson, t)),
+    ...builtInLessons.map((lesson) => createLessonItem(lesson, t)),
     ...scenarios.filter(({ isEssential }) => isEssential),
     ...scenarios.filter(({ isEssential }) => !isEssential),
     ...Object.keys(glossaryPhrases).map((id) => createTermItem(id, t)),
@@ -164,27 +179,21 @@ export function buildLibraryItems(
  * skipped, because they make no sense without the scenes around them.
  */
 export function buildLibraryItemsForLessonScenes(
-  lesson: LessonCatalogEntry,
+  lesson: LessonSummary,
   t: TFunction,
 ): readonly LibraryLessonSceneItem[] {
-  let part = '';
   return lesson.scenes.flatMap((scene, at): readonly LibraryLessonSceneItem[] => {
-    const { title, scenario, ask, task } = scene;
-    part = scene.part ?? part;
-    const text = ask?.text ?? task?.text;
-    if (text === undefined) return [];
-    const owners =
-      typeof scenario === 'string'
-        ? scenario.split('/', 1)
-        : [scenario.algorithm, ...(scenario.workload ? [scenario.workload.kind] : [])];
+    const { title, part, question, task, owners } = scene;
+    const text = question ?? task;
+    if (text === null) return [];
     const values = { owner: ALGORITHM_AND_WORKLOAD_NAMES.get(owners.at(-1)!), text };
     const item: LibraryLessonSceneItem = {
       kind: 'scene',
       id: `scene:${lesson.id}/${at}`,
       title,
-      subtitle: t(task ? 'library.taskSubtitle' : 'library.questionSubtitle', values),
+      subtitle: t(task === null ? 'library.questionSubtitle' : 'library.taskSubtitle', values),
       lesson,
-      scene,
+      at,
       owners,
       fields: {
         names: owners.flatMap(getSearchNames),

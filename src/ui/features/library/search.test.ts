@@ -8,8 +8,6 @@ import {
   searchStopWords,
   searchSynonyms,
 } from '../../../i18n/en/searchVocabulary';
-import { loadLessonCatalog } from '../../../lessons';
-import { loadExampleScenarios } from './loadExampleScenarios';
 import { buildLibraryItems } from './libraryItems';
 import { containsAnyPhrase, createLibrarySearch } from './search';
 
@@ -100,7 +98,7 @@ beforeAll(async () => {
   const i18n = createInstance();
   const translation = { ...scenarioLibraryTexts, ...glossaryTexts };
   await i18n.init({ lng: 'en', resources: { en: { translation } }, keySeparator: false });
-  const items = buildLibraryItems(await loadExampleScenarios(), await loadLessonCatalog(), i18n.t);
+  const items = buildLibraryItems(i18n.t);
   const find = createLibrarySearch(items, vocabulary);
   search = (query, openAlgorithm = 'raft') => find(query, openAlgorithm).map(({ id }) => id);
 });

@@ -7,12 +7,11 @@ import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useApp } from '../../state/context/appContext';
 import { formatShortcut } from '../../lib/keyboardShortcuts';
-import type { LessonCatalogEntry } from '../../../lessons';
-import type { ExampleScenario } from '../library/loadExampleScenarios';
 import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
+import { builtInLessons } from '../../state/catalog/lessons.precomputed';
+import { openExampleScenario } from '../../state/catalog/openExampleScenario';
+import { exampleScenarios } from '../../state/catalog/scenarios.precomputed';
 import { launchLesson } from '../lesson/lessonLauncher';
-import { useLessonCatalog } from '../lesson/openCatalogOrFileLesson';
-import { openExampleScenario, useExampleScenarios } from '../library/loadExampleScenarios';
 import { runMenuChoice } from '../../state/actions/runMenuChoice';
 import { createFuzzySearch } from '../../lib/fuzzySearch';
 import { PALETTE_SEARCH_KEYWORDS } from './searchKeywords';
@@ -51,23 +50,30 @@ interface PaletteItem {
   readonly go: () => void;
 }
 
-function useLessonItems(): readonly PaletteItem[] {
+/** Returns the lessons and the scenarios. */
+function useLibraryItems(): readonly PaletteItem[] {
   const app = useApp();
   const { t } = useTranslation();
-  const catalog = useLessonCatalog();
   return useMemo(
-    () =>
-      (Array.isArray(catalog) ? (catalog as readonly LessonCatalogEntry[]) : []).map(
-        (lesson): PaletteItem => ({
-          id: `lesson ${lesson.id}`,
-          title: t('palette.lesson', { title: lesson.title }),
-          choice: '',
-          keys: '',
-          more: lesson.about,
-          go: () => launchLesson(app, lesson),
-        }),
-      ),
-    [app, catalog, t],
+    () => [
+      ...builtInLessons.map(({ id, title, about }) => ({
+        id: `lesson ${id}`,
+        title: t('palette.lesson', { title }),
+        choice: '',
+        keys: '',
+        more: about,
+        go: () => launchLesson(app, id),
+      })),
+      ...exampleScenarios.map((example) => ({
+        id: `example ${example.id}`,
+        title: t('library.line', { title: example.title }),
+        choice: example.owner.name,
+        keys: '',
+        more: example.watch,
+        go: () => openExampleScenario(app, example),
+      })),
+    ],
+    [app, t],
   );
 }
 
@@ -76,22 +82,7 @@ function useMatchingItems(query: string): readonly PaletteItem[] {
   const app = useApp();
   const { t } = useTranslation();
   const words = useActionLabels();
-  const found = useExampleScenarios();
-  const examples = useMemo(
-    () =>
-      (Array.isArray(found) ? (found as readonly ExampleScenario[]) : []).map(
-        (example): PaletteItem => ({
-          id: `example ${example.id}`,
-          title: t('library.line', { title: example.title }),
-          choice: example.owner.name,
-          keys: '',
-          more: example.watch,
-          go: () => openExampleScenario(app, example),
-        }),
-      ),
-    [app, found, t],
-  );
-  const lessons = useLessonItems();
+  const library = useLibraryItems();
   const { ids, events } = app.session.world;
   const meant = JSON.stringify(parsePaletteQuery(query, ids));
   const find = useMemo(() => {
@@ -124,15 +115,15 @@ function useMatchingItems(query: string): readonly PaletteItem[] {
       },
     );
     return createFuzzySearch(
-      [...actions, ...page, ...lessons, ...examples],
+      [...actions, ...page, ...library],
       ({ title, choice, more, keywords }) => ({
         title: `${title} ${choice}`,
         ...(keywords !== undefined && { more: keywords }),
         ...(more !== undefined && { more, weight: EXAMPLE_WEIGHT }),
       }),
     );
-    // oxlint-disable-next-line react-hooks/exhaustive-deps -- the index is dear, and most letters change no line of it
-  }, [app, t, meant, events, words, lessons, examples]);
+    // oxlint-disable-next-line react-hooks/exhaustive-deps -- building the index is slow, and most keystrokes do not change its entries
+  }, [app, t, meant, events, words, library]);
   return useMemo(() => find(query).slice(0, MAX_RESULTS), [find, query]);
 }
 

@@ -1,17 +1,17 @@
 /** The list of practice topics, grouped by algorithm. Each has a link that a lecturer can hand out. */
 import { Link } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useEffect, useRef, useState } from 'react';
+import { useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { homeworkPlayerTexts } from '../../../i18n/en/homeworkPlayer';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
-import type { LessonCatalogEntry } from '../../../lessons';
-import { loadPracticeCatalog } from '../../../lessons';
 import { groupBy } from '../../../lib/groupBy';
 import { Button } from '../../components/Button';
 import { copyFieldToClipboard } from '../../lib/clipboard';
 import { generateSeed } from '../../lib/randomSeed';
+import type { TopicSummary } from '../../state/catalog/lessons.precomputed';
+import { practiceTopics } from '../../state/catalog/lessons.precomputed';
 import { getAlgorithmName } from '../../state/context/algorithmName';
 import { useApp } from '../../state/context/appContext';
 import { formatPracticeFragment } from '../lesson/practiceUrl';
@@ -22,34 +22,28 @@ registerUiTranslations(homeworkPlayerTexts);
 export function PracticeDialog(): ReactNode {
   const { t } = useTranslation();
   const { algorithms } = useApp();
-  const [topics, setTopics] = useState<readonly LessonCatalogEntry[] | 'failed' | null>(null);
-  useEffect(() => void loadPracticeCatalog().then(setTopics, () => setTopics('failed')), []);
-  if (topics === null) return <p>{t('panel.loading')}</p>;
-  if (topics === 'failed') return <p role="alert">{t('notice.loadFailed')}</p>;
   return (
     <>
       <p className="dialog__intro">{t('practice.intro')}</p>
       <div className="practice">
-        {[...groupBy(topics, ({ algorithm }) => algorithm ?? '')].map(([algorithm, group]) => (
-          <section key={algorithm}>
-            <h3>{getAlgorithmName(algorithms, algorithm)}</h3>
-            <ul>
-              {group.map((topic) => (
-                <Topic key={topic.id} topic={topic} />
-              ))}
-            </ul>
-          </section>
-        ))}
+        {[...groupBy(practiceTopics, ({ algorithm }) => algorithm ?? '')].map(
+          ([algorithm, group]) => (
+            <section key={algorithm}>
+              <h3>{getAlgorithmName(algorithms, algorithm)}</h3>
+              <ul>
+                {group.map((topic) => (
+                  <Topic key={topic.id} topic={topic} />
+                ))}
+              </ul>
+            </section>
+          ),
+        )}
       </div>
     </>
   );
 }
 
-function Topic({
-  topic: { id, title, about },
-}: {
-  readonly topic: LessonCatalogEntry;
-}): ReactNode {
+function Topic({ topic: { id, title, about } }: { readonly topic: TopicSummary }): ReactNode {
   const { t } = useTranslation();
   const field = useRef<HTMLInputElement>(null);
   const [status, setStatus] = useState<string | null>(null);

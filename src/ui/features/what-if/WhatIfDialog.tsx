@@ -14,7 +14,7 @@ import type { App } from '../../state/context/appContext';
 import { useMainApp } from '../../state/context/currentMode';
 import { getAlgorithmName } from '../../state/context/algorithmName';
 import { compareWithCorrectAlgorithm, reopenWithBug } from './bugActions';
-import { openWhatIfLesson } from './openWhatIfLesson';
+import { launchLesson } from '../lesson/lessonLauncher';
 import './whatIfDialog.css';
 
 registerUiTranslations(whatIfTexts);
@@ -40,7 +40,7 @@ export function WhatIfDialog(props: DialogProps): ReactNode {
         <Button
           className="button--outlined"
           label={t('whatIf.lesson')}
-          onPress={() => void openWhatIfLesson(app)}
+          onPress={() => launchLesson(app, 'course/7-why-every-rule-matters')}
         >
           {t('whatIf.lesson')}
         </Button>

@@ -1,12 +1,12 @@
 /** Reduces the cluster view to what is legible in a thumbnail: no text, dots for messages, and a tight crop. */
+import { SvgNode, castToDomSvgElement, createHeadlessSvgElement } from '../../../export/svgTree';
+import { StageSvgPainter } from '../../../render/sceneSvgPainter';
 import { buildStageScene } from '../../../scene/buildScene';
 import type { Box, NodeDrawingData, StageScene, StageViewOptions } from '../../../scene/types';
 import type { RunView } from '../../../session/types';
 
-export interface ThumbnailDrawing {
-  readonly scene: StageScene;
-  readonly crop: Box;
-}
+/** An SVG element as JSON: its tag, its attributes and its children. */
+export type SvgShape = readonly [string, Readonly<Record<string, string>>, ...SvgShape[]];
 
 const VIEW: StageViewOptions = {
   width: 440,
@@ -49,8 +49,7 @@ function getCrop(nodes: readonly NodeDrawingData[], circle: StageScene['table'])
   return { x, y, w: Math.max(...xs) + margin - x, h: Math.max(...ys) + margin - y };
 }
 
-export function buildThumbnailDrawing(run: RunView): ThumbnailDrawing {
-  const scene = buildStageScene(run, VIEW);
+function simplifyScene(scene: StageScene): StageScene {
   // Larger nodes would cover the arrowheads of a ring.
   const minRadius = scene.ring.length > 0 ? 0 : getEnlargedRadius(scene.nodes);
   const nodes = scene.nodes.map((node) => ({
@@ -72,5 +71,26 @@ export function buildThumbnailDrawing(run: RunView): ThumbnailDrawing {
         }
       : message,
   );
-  return { scene: { ...scene, nodes, messages }, crop: getCrop(nodes, scene.table) };
+  return { ...scene, nodes, messages };
+}
+
+/** The painter makes each node a button, but a thumbnail is only a part of one. */
+const UNUSED_ATTRIBUTE = /^(data-node|data-us|role|tabindex|aria-.*|display)$/;
+
+/** Leaves out texts, hidden elements and empty groups. */
+function listVisibleShapes({ name, attribs, children }: SvgNode): readonly SvgShape[] {
+  if (name === 'text' || name === 'title' || attribs['display'] === 'none') return [];
+  const shapes = children.filter((child) => child instanceof SvgNode).flatMap(listVisibleShapes);
+  if (name === 'g' && shapes.length === 0) return [];
+  const attributes = Object.entries(attribs).filter(([key]) => !UNUSED_ATTRIBUTE.test(key));
+  return [[name, Object.fromEntries(attributes), ...shapes]];
+}
+
+export function drawThumbnail(run: RunView): SvgShape {
+  const scene = simplifyScene(buildStageScene(run, VIEW));
+  const svg = new SvgNode('svg');
+  new StageSvgPainter(castToDomSvgElement(svg), createHeadlessSvgElement, () => '').paint(scene);
+  const { x, y, w, h } = getCrop(scene.nodes, scene.table);
+  svg.setAttribute('viewBox', [x, y, w, h].map(Math.round).join(' '));
+  return listVisibleShapes(svg)[0]!;
 }

@@ -1,0 +1,41 @@
+/** The scenario library as data, so that listing and searching it loads no algorithm. */
+import { algorithmRegistry } from '../../../algorithms/registry';
+import { getLibraryListing } from '../../../scenario/loadLibraryListings';
+import type { ScenarioLibraryEntry } from '../../../scenario/scenarioLibrary';
+import { loadScenarioLibrary } from '../../../scenario/scenarioLibrary';
+import type { LibraryListing, Scenario } from '../../../scenario/types';
+import { workloadRegistry } from '../../../workloads/registry';
+
+/** The algorithm or workload that a scenario demonstrates. */
+interface Owner {
+  readonly id: string;
+  readonly name: string;
+}
+
+export interface ExampleScenario extends Omit<ScenarioLibraryEntry, 'load'> {
+  readonly owner: Owner;
+  /** Already validated. */
+  readonly scenario: Scenario;
+}
+
+const owners: readonly Owner[] = [
+  ...algorithmRegistry.map(({ id, name }) => ({ id, name })),
+  ...workloadRegistry.map(({ kind, name }) => ({ id: kind, name })),
+];
+
+function toExample(entry: ScenarioLibraryEntry): ExampleScenario {
+  const { load: _, ...description } = entry;
+  const loaded = entry.load();
+  if (!loaded.ok) throw new Error(`${entry.id} is invalid: ${JSON.stringify(loaded.problems)}`);
+  const owner = owners.find(({ id }) => entry.id.startsWith(`${id}/`))!;
+  return { ...description, owner, scenario: loaded.value.scenario };
+}
+
+export const exampleScenarios: readonly ExampleScenario[] = (await loadScenarioLibrary()).map(
+  toExample,
+);
+
+/** By the ID of an algorithm or workload. */
+export const libraryListings: { readonly [owner: string]: LibraryListing } = Object.fromEntries(
+  owners.map(({ id }) => [id, getLibraryListing(id)]),
+);
