@@ -71,7 +71,7 @@ export interface Context<
 > extends NodeEnv<P> {
   /**
    * This node's monotonic clock in whole microseconds, or its wall clock if the layer's `wallClock`
-   * returns true.
+   * returns true. It keeps running while the node is crashed.
    */
   readonly now: Micros;
   /** This node's wall clock, which can jump. Use it for timestamps that other nodes read. */

@@ -70,6 +70,17 @@ describe('the example with two kinds of node', () => {
     expect(result).toMatchObject({ verdict: 'lesson', unmet });
   });
 
+  it("is not expected to keep one leader per term once the server's disk is wiped", () => {
+    const checks = { ...arbiter.checks!, properties: ['oneLeaderPerTerm'] as const };
+    const commands = [
+      { atMs: 500, do: 'crash', node: 's1' },
+      { atMs: 510, do: 'wipe', node: 's1' },
+    ] as const;
+    const session = runScenario({ ...arbiter, checks }, { network, commands });
+    const result = session.findings().find(({ id }) => id === 'oneLeaderPerTerm');
+    expect(result?.unmet).toContain('the disk of s1 was wiped');
+  });
+
   it('stays connected to its server when the fuzzer repairs some nodes, wherever the server is drawn', () => {
     const undrawn: Algorithm = { ...arbiter, presentation: { ...arbiter.presentation, kinds: {} } };
     const repairedGroups = Array.from({ length: 12 }, (_, seed) =>

@@ -13,6 +13,7 @@ import { buildRunSummary } from '../session/runSummary';
 import type { Session } from '../session/types';
 import { defineAlgorithm } from './defineAlgorithm';
 import { defineLayer } from './defineLayer';
+import { defineTopology } from './defineTopology';
 import { algorithm as heartbeat } from './testing/heartbeatAlgorithm';
 import { listViolations, runScenario } from './testing/runScenario';
 import { algorithm as voting } from './testing/votingAlgorithm';
@@ -229,5 +230,22 @@ describe('variants and kinds of node', () => {
     expect(() => defineAlgorithm({ id: 'two', nodeKinds })).toThrow(
       'The kind server of two needs `nodes`',
     );
+  });
+
+  it('need a full mesh for several kinds of node', () => {
+    const server = { layers: { layer }, nodes: () => ['s1'] };
+    const nodeKinds = { replica: { layers: { layer } }, server };
+    const topology = defineTopology({ requires: 'any' });
+    expect(() => defineAlgorithm({ id: 'two', nodeKinds, topology })).toThrow('needs a full mesh');
+  });
+
+  it('pass typed parameters to their checks', () => {
+    const { checks, resolveParams } = defineAlgorithm({
+      id: 'one',
+      params: { leaseMs: 800 },
+      nodeKinds: { replica: { layers: { layer } } },
+      checks: { maxDelayUs: ({ leaseUs }) => leaseUs / 8 },
+    });
+    expect(checks?.maxDelayUs(resolveParams({}))).toBe(100_000);
   });
 });

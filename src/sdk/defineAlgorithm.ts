@@ -174,6 +174,10 @@ function buildVariant(definition: LayeredDefinition) {
     throw new Error(
       `${definition.id} has the leadership rule granted, so it needs \`authority\` to say who holds the grant.`,
     );
+  if (others.length > 0 && definition.topology !== undefined && 'build' in definition.topology)
+    throw new Error(
+      `${definition.id} has several kinds of node, so it needs a full mesh. Remove \`topology\`.`,
+    );
   const resolve = createParamResolver(params);
   return {
     leadershipRule: definition.leadershipRule ?? 'component',
@@ -241,7 +245,9 @@ function buildAlgorithm(
 }
 
 /** Defines an algorithm from `nodeKinds` or `variants`. */
-export function defineAlgorithm(definition: LayeredDefinition | DefinitionWithVariants): Algorithm;
+export function defineAlgorithm<const P extends ParamDefinitions = Record<never, never>>(
+  definition: LayeredDefinition<P> | DefinitionWithVariants<P>,
+): Algorithm;
 /** Defines an algorithm in which all nodes run the same handlers. Only `id` and `onMessage` are required. */
 export function defineAlgorithm<
   Type extends string,

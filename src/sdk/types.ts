@@ -137,10 +137,14 @@ interface CommonOptions<S, P>
   readonly checks?: Partial<ElectionPropertyChecks<P>>;
 }
 
-/** An algorithm whose handlers are in layers from `defineLayer()`. */
-export interface LayeredDefinition extends CommonOptions<LayerState, object> {
+/** An algorithm whose handlers are in layers from `defineLayer()`. `P` is inferred from `params`. */
+export interface LayeredDefinition<P = ParamDefinitions> extends Omit<
+  CommonOptions<LayerState, object>,
+  'checks'
+> {
   readonly nodeKinds: NodeKinds;
-  readonly params?: ParamDefinitions;
+  readonly params?: P;
+  readonly checks?: CommonOptions<LayerState, ResolvedParams<NoInfer<P>>>['checks'];
   /** Computes further values that handlers find in `ctx.params`. `given` holds the scenario's own values. */
   readonly deriveParams?: Method<[params: object, given: ScenarioParams], object>;
   /** Message types that are sent periodically in a healthy cluster, including the replies to them. */
@@ -169,7 +173,7 @@ export type VariantDefinition = Partial<
 >;
 
 /** An algorithm with variants, which a scenario selects with the parameter `variant`. The first is the default. */
-export interface DefinitionWithVariants extends Omit<LayeredDefinition, 'nodeKinds'> {
+export interface DefinitionWithVariants<P = ParamDefinitions> extends Omit<LayeredDefinition<P>, 'nodeKinds'> {
   readonly nodeKinds?: NodeKinds;
   readonly variants: { readonly [name: string]: VariantDefinition };
 }

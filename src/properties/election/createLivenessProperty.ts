@@ -13,7 +13,7 @@ import { FaultFreePeriodTracker } from './faultFreePeriodTracker';
 import type { LivenessAssumptions } from './faultFreePeriodTracker';
 
 /** Replaces the ID or the texts of a generic property. */
-export type PropertyTextOverrides = Partial<Pick<Property, 'id' | 'claim' | 'assumes' | 'source'>>;
+type PropertyTextOverrides = Partial<Pick<Property, 'id' | 'claim' | 'assumes' | 'source'>>;
 
 export type ViolationDetails = Pick<Violation, 'why' | 'nodes'>;
 

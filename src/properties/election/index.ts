@@ -12,7 +12,7 @@ import type { LivenessPropertyOptions } from './createLivenessProperty';
 import { createOneLeaderPerTermProperty } from './oneLeaderPerTerm';
 
 const FACTORIES: Record<ElectionPropertyId, (options: LivenessPropertyOptions) => Property> = {
-  oneLeaderPerTerm: () => createOneLeaderPerTermProperty(),
+  oneLeaderPerTerm: ({ serverKinds = [] }) => createOneLeaderPerTermProperty(serverKinds),
   highestIdWins: (options) => createIdWinsProperty('highest', options),
   lowestIdWins: (options) => createIdWinsProperty('lowest', options),
   eventualLeader: createEventualLeaderProperty,

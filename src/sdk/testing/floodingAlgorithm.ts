@@ -2,7 +2,7 @@
 import type { NodeId } from '../../engine/protocol';
 import { defineAlgorithm } from '../defineAlgorithm';
 import { defineTopology } from '../defineTopology';
-import { INITIATORS, isInitiator } from '../initiators';
+import { LABELED_INITIATORS, isInitiator } from '../initiators';
 
 export const floodingAlgorithm = defineAlgorithm({
   id: 'flooding',
@@ -10,7 +10,7 @@ export const floodingAlgorithm = defineAlgorithm({
   recovers: false,
   ranksNodes: true,
   textbookTiming: { params: {}, backgroundTimers: [] },
-  params: { initiators: INITIATORS },
+  params: { initiators: LABELED_INITIATORS },
   initialState: () => ({ parent: null as NodeId | null }),
   messages: { Best: { id: 'id' } },
   onStart(state, ctx) {
