@@ -2,7 +2,7 @@
  * Checks the layout of every scene of every built-in lesson on a phone and a laptop, before and
  * after its question is answered. Tasks are checked only at their start.
  */
-import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { readFileSync, readdirSync } from 'node:fs';
 import type { Page } from 'playwright/test';
 import type { Lesson } from '../../src/lessons/types';
 import { ConclavePage } from '../support/conclavePageObject';
@@ -16,8 +16,11 @@ import { isPhoneScreen, LAPTOP, TOUCH_PHONE } from '../support/screens';
 
 const LESSON_FILES = [
   ...readdirSync('src/lessons/course').map((file) => `src/lessons/course/${file}`),
-  ...readdirSync('src/algorithms').map((folder) => `src/algorithms/${folder}/lesson.json`),
-].filter((file) => existsSync(file));
+  ...readdirSync('src/algorithms', { recursive: true, encoding: 'utf8' })
+    .filter((path) => /^[\w-]+[\\/]lesson[\w-]*\.json$/.test(path))
+    .sort()
+    .map((path) => `src/algorithms/${path}`),
+];
 
 /** Each test takes this many lessons in one page. */
 const LESSONS_PER_TEST = 4;

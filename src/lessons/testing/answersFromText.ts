@@ -71,6 +71,28 @@ function countFranklin({ ids, starters }: Givens): number {
   return 2 * ids.length * countFranklinPhases(active);
 }
 
+/** Follows each candidate's two probes, phase by phase. The winner's probes set the pace. */
+function playHirschbergSinclair({ ids }: Givens) {
+  const ring = ids.map(Number);
+  const n = ring.length;
+  const countHopsToStop = (at: number, step: number): number => {
+    let hops = 1;
+    while (ring.at((at + step * hops) % n)! < ring[at]!) hops++;
+    return hops;
+  };
+  // For each candidate and direction, the distance to a higher ID, or n for the winner.
+  let candidates = ring.map((_, at) => [countHopsToStop(at, 1), countHopsToStop(at, -1)]);
+  const counts = { probes: 0, replies: 0, rounds: 0 };
+  for (let limit = 1; candidates.length > 0; limit *= 2) {
+    const isAnswered = (stop: number): boolean => stop > limit;
+    counts.probes += sum(candidates.flat().map((stop) => Math.min(stop, limit)));
+    counts.replies += limit * candidates.flat().filter(isAnswered).length;
+    counts.rounds += limit < n ? 2 * limit : n;
+    candidates = candidates.filter((stops) => stops.every(isAnswered));
+  }
+  return counts;
+}
+
 /** A number travels to the next active node with a higher one, or once around the ring. */
 function playItaiRodeh({ ids, draws }: Givens): { winner: string; messages: number } {
   let active = [...ids.keys()];
@@ -94,6 +116,11 @@ const CALCULATIONS: { readonly [id: string]: readonly ((givens: Givens) => Answe
   echo: [
     ({ starters }) => findHighest(starters),
     ({ ids, edges }) => 2 * edges.length - (ids.length - 1),
+  ],
+  'ring-hirschberg-sinclair': [
+    (givens) => playHirschbergSinclair(givens).probes,
+    (givens) => playHirschbergSinclair(givens).replies,
+    (givens) => playHirschbergSinclair(givens).rounds + givens.ids.length,
   ],
   franklin: [
     countFranklin,
