@@ -35,6 +35,7 @@ const ADDED_SCENES: readonly Pick<LessonProgress, 'id' | 'at' | 'of'>[] = [
   { id: 'course/1-start-here', at: 19, of: 19 },
   { id: 'raft', at: 5, of: 5 },
   { id: 'course/1-start-here', at: 5, of: 20 },
+  { id: 'raft', at: 0, of: 6 },
 ];
 
 export const lessonProgressStore = createStore<{ readonly places: readonly LessonProgress[] }>(
