@@ -126,6 +126,11 @@ export const glossaryTexts = {
     'A number that increases with each new leader and accompanies the leader’s requests. A service rejects any token lower than the highest it has seen, which shuts out stale leaders. This check is called fencing.',
   'term.fencingToken.source': 'Kleppmann 2016',
 
+  'term.flp.name': 'FLP result',
+  'term.flp.text':
+    'In an asynchronous system, no deterministic consensus algorithm can guarantee termination if even one node may crash. Partial synchrony, the leader detector Ω with a live majority, or randomization gets around this.',
+  'term.flp.source': 'Fischer, Lynch and Paterson 1985',
+
   'term.follower.name': 'follower',
   'term.follower.text':
     'A node that accepts another node as the leader, or is waiting for a leader to contact it.',

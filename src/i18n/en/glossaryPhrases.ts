@@ -29,6 +29,7 @@ export const glossaryPhrases: { readonly [id: string]: string } = {
   failover: 'failover|failovers',
   failureDetector: 'failure detector|failure detectors|suspects|suspect|suspected',
   fencingToken: 'fencing token|fencing tokens|fencing',
+  flp: 'FLP result|FLP impossibility|FLP',
   follower: 'follower|followers',
   heal: '',
   heartbeat: 'heartbeat|heartbeats',

@@ -36,6 +36,8 @@ const ADDED_SCENES: readonly Pick<LessonProgress, 'id' | 'at' | 'of'>[] = [
   { id: 'raft', at: 5, of: 5 },
   { id: 'course/1-start-here', at: 5, of: 20 },
   { id: 'raft', at: 0, of: 6 },
+  { id: 'omega', at: 4, of: 4 },
+  { id: 'omega', at: 5, of: 5 },
 ];
 
 export const lessonProgressStore = createStore<{ readonly places: readonly LessonProgress[] }>(
