@@ -38,6 +38,7 @@ const ADDED_SCENES: readonly Pick<LessonProgress, 'id' | 'at' | 'of'>[] = [
   { id: 'raft', at: 0, of: 6 },
   { id: 'omega', at: 4, of: 4 },
   { id: 'omega', at: 5, of: 5 },
+  { id: 'wireless', at: 4, of: 4 },
 ];
 
 export const lessonProgressStore = createStore<{ readonly places: readonly LessonProgress[] }>(
