@@ -123,7 +123,7 @@ describe('library search', () => {
   );
 
   it('matches an unfinished word and swapped letters', () => {
-    expect(search('hirsch')[0]).toBe('ring/doubling-probes');
+    expect(search('hirsch')[0]).toBe('lesson:ring-hirschberg-sinclair');
     expect(search('rfat', 'bully')[0]).toBe('lesson:raft');
   });
 
