@@ -119,7 +119,7 @@ export class LessonPage {
         // Focus the panel itself, because End scrolls while the focus is inside the lesson text.
         await page.locator('.lesson').focus();
         await page.keyboard.press('End');
-        return page.locator('.lesson__on .button--strong').count();
+        return page.locator('.lesson__on .button--primary').count();
       })
       .toBe(1);
   }

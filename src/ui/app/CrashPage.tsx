@@ -37,22 +37,22 @@ export function CrashPage({ onRetry, error }: CrashPageProps): ReactNode {
           <code>{error instanceof Error ? error.message : String(error)}</code>
         </p>
         <div className="trouble__ways">
-          <Button className="button--strong" label={t('crash.save')} onPress={runAccess.saveFile}>
+          <Button variant="primary" onPress={runAccess.saveFile}>
             {t('crash.save')}
           </Button>
-          <Button className="button--outlined" label={t('crash.link')} onPress={() => void copy()}>
+          <Button variant="outlined" onPress={() => void copy()}>
             {t('crash.link')}
           </Button>
         </div>
         <p role="status">{status}</p>
         <div className="trouble__ways">
-          <Button className="button--outlined" label={t('crash.again')} onPress={onRetry}>
+          <Button variant="outlined" onPress={onRetry}>
             {t('crash.again')}
           </Button>
-          <Button label={t('crash.reload')} onPress={() => window.location.reload()}>
+          <Button onPress={() => window.location.reload()}>
             {t('crash.reload')}
           </Button>
-          <Button label={t('crash.reset')} onPress={() => void runAccess.openStart().then(onRetry)}>
+          <Button onPress={() => void runAccess.openStart().then(onRetry)}>
             {t('crash.reset')}
           </Button>
         </div>

@@ -41,16 +41,14 @@ export function LoadErrorPage({ trouble }: { readonly trouble: LoadError }): Rea
       {hiddenCount > 0 && <p>{t('trouble.more', { count: hiddenCount })}</p>}
       <div className="trouble__ways">
         <Button
-          className="button--strong"
-          label={t('trouble.start')}
+          variant="primary"
           onPress={() => void runAccess.openStart()}
         >
           {t('trouble.start')}
         </Button>
         {runAccess.hasWork() && (
           <Button
-            className="button--outlined"
-            label={t('trouble.keep')}
+            variant="outlined"
             onPress={() => void runAccess.keepWork()}
           >
             {t('trouble.keep')}

@@ -157,13 +157,13 @@ function ProgramEditorSlot(): ReactNode {
   if (!useIsEditorOpen())
     return (
       session.scenario.program !== undefined && (
-        <button
-          type="button"
-          className="button button--outlined page__edit-code"
-          onClick={() => openProgramEditor(app)}
+        <Button
+          
+          variant="outlined" className="page__edit-code"
+          onPress={() => openProgramEditor(app)}
         >
           {t('editor.showCode')}
-        </button>
+        </Button>
       )
     );
   return (
@@ -250,10 +250,10 @@ function OpenDialog(): ReactNode {
         <div className="notices">
           <div className="notice notice--alert" role="alert">
             <p>{t('part.failed', { part: t('part.dialog') })}</p>
-            <Button className="button--outlined" label={t('part.again')} onPress={retry}>
+            <Button variant="outlined" onPress={retry}>
               {t('part.again')}
             </Button>
-            <Button label={t('notice.close')} onPress={() => pageStore.setState({ dialog: null })}>
+            <Button onPress={() => pageStore.setState({ dialog: null })}>
               {t('notice.close')}
             </Button>
           </div>

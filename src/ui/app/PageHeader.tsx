@@ -25,7 +25,7 @@ export function PageHeader(): ReactNode {
       <AlgorithmPicker />
       <div className="title-row__wide">
         <NodeCountPicker />
-        <ActionButton action="setup" showLabel iconSize={18} expanded={dialog === 'setup'} />
+        <ActionButton action="setup" showLabel expanded={dialog === 'setup'} />
       </div>
       <span className="title-row__gap" />
       <LearnButton />
@@ -33,14 +33,13 @@ export function PageHeader(): ReactNode {
         <ActionButton
           action="scenarios"
           showLabel
-          iconSize={18}
           expanded={dialog === 'scenarios'}
         />
         <MenuButton menu="tools" label={t('tools.group')}>
           {t('tools.group')}
           <ChevronDown size={16} aria-hidden />
         </MenuButton>
-        <ActionButton action="share" showLabel iconSize={18} expanded={dialog === 'share'} />
+        <ActionButton action="share" showLabel expanded={dialog === 'share'} />
       </div>
       <MoreButton />
     </header>
@@ -63,7 +62,6 @@ function LearnButton(): ReactNode {
         showLabel
         className="title-row__learn"
         tip={t('title.learnTip')}
-        iconSize={18}
       />
     );
   }
@@ -73,10 +71,8 @@ function LearnButton(): ReactNode {
   };
   return (
     <Button
-      className="button--strong title-row__lesson"
-      label={t('title.backToLesson')}
+      variant="primary" className="title-row__lesson"
       icon={ArrowLeft}
-      iconSize={18}
       onPress={returnToLesson}
     >
       {t('title.backToLesson')}

@@ -6,11 +6,17 @@ import type { LucideIcon } from 'lucide-react';
 import type { ReactNode, Ref } from 'react';
 import type { Shortcut } from '../lib/keyboardShortcuts';
 
+/** A screen has at most one `primary` button. */
+export type ButtonVariant = 'quiet' | 'outlined' | 'primary';
+
 export interface ButtonProps {
-  /** The accessible name. */
+  /** The tooltip, and the accessible name of an icon-only button. */
   readonly label: string;
-  readonly onPress: () => void;
+  readonly onPress?: () => void;
+  /** Defaults to `quiet`. */
+  readonly variant?: ButtonVariant;
   readonly icon?: LucideIcon;
+  /** Defaults to 18 beside text, and 20 alone. */
   readonly iconSize?: number;
   /** Shown next to the icon. Without children, the button is icon-only. */
   readonly children?: ReactNode;
@@ -35,27 +41,31 @@ export interface ButtonProps {
   readonly autoFocus?: boolean;
   /** Submits the enclosing form after calling `onPress`. */
   readonly submits?: boolean;
+  /** The ID of the form to submit, if the button is outside it. */
+  readonly form?: string;
+  /** A longer name for screen readers. It must contain the visible text. */
+  readonly 'aria-label'?: string;
 }
 
-export function Button(props: ButtonProps): ReactNode {
-  const {
-    label,
-    onPress,
-    icon: Icon,
-    iconSize = 20,
-    children,
-    shortcut,
-    disabledReason = null,
-  } = props;
+/** A button whose text is also its label. */
+interface TextButtonProps extends Omit<ButtonProps, 'label' | 'children'> {
+  readonly children: string;
+}
+
+export function Button(props: ButtonProps | TextButtonProps): ReactNode {
+  const { onPress, variant = 'quiet', icon: Icon, children, shortcut, disabledReason = null } = props;
+  const label = 'label' in props ? props.label : props.children;
   const tip = [props.tip ?? label, shortcut && `(${shortcut.shown})`].filter(Boolean).join(' ');
   const tooltip = disabledReason === null ? tip : `${tip}. ${disabledReason}`;
   const icon = children === undefined;
+  const classes = [icon && 'button--icon', variant !== 'quiet' && `button--${variant}`];
   return (
     <button
       ref={props.ref}
       type={props.submits === true && disabledReason === null ? 'submit' : 'button'}
-      className={['button', icon && 'button--icon', props.className].filter(Boolean).join(' ')}
-      {...(icon && { 'aria-label': label })}
+      form={props.form}
+      className={['button', ...classes, props.className].filter(Boolean).join(' ')}
+      aria-label={props['aria-label'] ?? (icon ? label : undefined)}
       {...(shortcut !== undefined && { 'aria-keyshortcuts': shortcut.aria })}
       {...(props.pressed !== undefined && { 'aria-pressed': props.pressed })}
       {...(props.opensMenu === true && { 'aria-haspopup': 'menu' })}
@@ -66,11 +76,11 @@ export function Button(props: ButtonProps): ReactNode {
       })}
       {...((icon || tooltip !== label) && { 'data-tip': tooltip })}
       onClick={() => {
-        if (disabledReason === null) onPress();
+        if (disabledReason === null) onPress?.();
         else props.onDisabledPress?.();
       }}
     >
-      {Icon !== undefined && <Icon size={iconSize} aria-hidden />}
+      {Icon !== undefined && <Icon size={props.iconSize ?? (icon ? 20 : 18)} aria-hidden />}
       {children}
       {icon && props.iconLabel !== undefined && (
         <span className="button__word" aria-hidden>

@@ -60,12 +60,11 @@ export function SectionBoundary({
       fallback={(retry) => (
         <div className="failed" role="alert">
           <p>{t('part.failed', { part: t(`part.${name}`) })}</p>
-          <Button className="button--outlined" label={t('part.again')} onPress={retry}>
+          <Button variant="outlined" onPress={retry}>
             {t('part.again')}
           </Button>
           {onClose !== undefined && (
             <Button
-              label={t('notice.close')}
               onPress={() => {
                 onClose();
                 retry();

@@ -123,7 +123,7 @@ function PlaybackButtons({ steps }: { readonly steps: boolean }): ReactNode {
   return (
     <>
       <Button
-        className="button--strong button--play"
+        variant="primary" className="button--play"
         label={t(playing ? 'time.pause' : 'time.play')}
         icon={playing ? Pause : Play}
         onPress={controls.toggle}
@@ -182,7 +182,7 @@ function ProgramNotice(): ReactNode {
       <p>{t('frame.programHint')}</p>
       {parsed.ok && (
         <a
-          className="button button--strong"
+          className="button button--primary"
           href={getFullPageUrl(parsed.value.link)}
           target="_blank"
           rel="noopener"

@@ -45,7 +45,7 @@ export function FaultButtons({ offersRestart }: { readonly offersRestart: boolea
       {crashed.length > 0 && (
         <FaultButton
           label={t('faults.restart', { node: crashed[0], count: crashed.length })}
-          className="button--outlined faults__restart"
+          className="faults__restart"
           icon={Power}
           onPress={() => controls.act({ do: 'restart', node: crashed })}
         />
@@ -94,8 +94,7 @@ function FaultButton({ reasonKey = null, ...button }: FaultButtonProps): ReactNo
   const { t } = useTranslation();
   return (
     <Button
-      className="button--outlined"
-      iconSize={18}
+      variant="outlined"
       {...(reasonKey !== null && {
         disabledReason: t(reasonKey),
         onDisabledPress: () => showNotice({ key: reasonKey, values: {}, tone: 'done', way: null }),

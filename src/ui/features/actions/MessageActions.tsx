@@ -2,6 +2,7 @@
 import type { ReactNode } from 'react';
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../components/Button';
 import { selectMessage } from '../../state/stores/selectionStore';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { getAmbiguousNumberError } from '../../lib/ambiguousNumberErrors';
@@ -41,14 +42,14 @@ export function MessageActions({ sent }: { readonly sent: number }): ReactNode {
       {all
         .filter(({ act }) => act.id !== 'delayOne')
         .map(({ act, choices: [choice] }) => (
-          <button
+          <Button
             key={act.id}
-            type="button"
-            className="button button--outlined"
-            onClick={() => choice !== undefined && choose(choice)}
+            
+            variant="outlined"
+            onPress={() => choice !== undefined && choose(choice)}
           >
             {labels.action(act)}
-          </button>
+          </Button>
         ))}
       {delay !== undefined && 'command' in delay && delay.command.do === 'delay' && (
         <form
@@ -59,9 +60,9 @@ export function MessageActions({ sent }: { readonly sent: number }): ReactNode {
             choose({ ...delay, command: { ...delay.command, byMs: ms } });
           }}
         >
-          <button type="submit" className="button button--outlined">
+          <Button submits variant="outlined">
             {t('act.delayOne')}
-          </button>
+          </Button>
           <input
             className="field"
             inputMode="decimal"

@@ -115,15 +115,14 @@ function LinkRulesForm({ scope, from, to }: FormProps): ReactNode {
       </p>
       <div className="rules__done">
         <Button
-          className="button--strong"
-          label={t('rules.apply')}
+          variant="primary"
           disabledReason={problem}
           submits
           onPress={() => undefined}
         >
           {t('rules.apply')}
         </Button>
-        <Button className="button--outlined" label={t('rules.cancel')} onPress={close}>
+        <Button variant="outlined" onPress={close}>
           {t('rules.cancel')}
         </Button>
       </div>

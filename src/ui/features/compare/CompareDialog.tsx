@@ -106,18 +106,15 @@ function CompareForm({ own, whole }: FormProps): ReactNode {
       })}
       {choices.length < MAX_COMPARED_CLUSTERS - 1 && (
         <Button
-          className="button--outlined"
-          label={t('compare.third')}
+          variant="outlined"
           icon={Plus}
-          iconSize={18}
           onPress={() => setChoices([...choices, third])}
         >
           {t('compare.third')}
         </Button>
       )}
       <Button
-        className="button--strong"
-        label={submitLabel}
+        variant="primary"
         disabledReason={isReady ? null : t('compare.notReady')}
         submits
         onPress={() => undefined}

@@ -147,20 +147,18 @@ function ComparisonHeader({ now }: { readonly now: ActiveComparison }): ReactNod
           action="compare"
           showLabel
           label={t('compare.change')}
-          iconSize={18}
           expanded={dialog === 'compare'}
         />
-        <ActionButton action="share" showLabel className="button--told" iconSize={18} />
-        <ActionButton action="present" showLabel className="button--told" iconSize={18} />
+        <ActionButton action="share" showLabel className="button--told" />
+        <ActionButton action="present" showLabel className="button--told" />
       </div>
       <MoreButton />
       {/* A comparison opened by a lesson is closed by leaving the lesson. */}
       {!isLesson && (
         <Button
-          className="button--outlined"
+          variant="outlined"
           label={t('compare.leave')}
           icon={X}
-          iconSize={18}
           onPress={now.leave}
         >
           {t('compare.leaveShort')}
@@ -194,7 +192,7 @@ function Cluster({ index, side, next }: ClusterProps): ReactNode {
         <h2>{side.name}</h2>
         <ClusterRecoveryStatus index={index} />
       </header>
-      <Button className="compare__next" label={label} onPress={() => scrollToCluster(next)}>
+      <Button className="compare__next" onPress={() => scrollToCluster(next)}>
         {label}
       </Button>
       <div className="compare__stage">
@@ -286,10 +284,9 @@ function FaultButtons(): ReactNode {
       {FAULT_BUTTONS.map(([id, icon]) => (
         <Button
           key={id}
-          className="button--outlined"
+          variant="outlined"
           label={`${t(`compare.do.${id}`)} ${t('compare.everyLeader')}`}
           icon={icon}
-          iconSize={18}
           onPress={() => controls.intervene(getQuickAction(id), null)}
         >
           {t(`compare.do.${id}`)}
@@ -297,11 +294,9 @@ function FaultButtons(): ReactNode {
         </Button>
       ))}
       <Button
-        className="button--outlined"
-        label={t('compare.do.repair')}
+        variant="outlined"
         tip={t('compare.repairTip')}
         icon={Wrench}
-        iconSize={18}
         disabledReason={isHealthy(session) ? t('compare.whole') : null}
         onPress={() => repair(session, controls)}
       >

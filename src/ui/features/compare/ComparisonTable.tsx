@@ -42,7 +42,6 @@ export function ComparisonTable({ now }: { readonly now: ActiveComparison }): Re
           <td>
             <Button
               className="compare-table__promises"
-              label={t('compare.promises')}
               tip={t('promises.title')}
               onPress={() => openDialog('promises')}
             >
@@ -51,7 +50,6 @@ export function ComparisonTable({ now }: { readonly now: ActiveComparison }): Re
             {isExercise && !isLesson && (
               <Button
                 className="compare-table__promises compare-table__answers"
-                label={t('compare.exercise.show')}
                 onPress={() => controls.toEnd()}
               >
                 {t('compare.exercise.show')}

@@ -94,7 +94,7 @@ function SearchForm(props: { readonly app: App; readonly target: SearchTarget })
         <SearchStatusText status={status} />
         <Button
           ref={button}
-          className={isRunning ? 'button--outlined' : 'button--strong'}
+          variant={isRunning ? 'outlined' : 'primary'}
           {...action}
         >
           {action.label}

@@ -187,8 +187,7 @@ function Actions(): ReactNode {
   return (
     <div className="violation__actions">
       <Button
-        className="button--outlined"
-        label={t('violation.replay')}
+        variant="outlined"
         icon={RotateCcw}
         iconSize={16}
         onPress={() => app.controls.replay()}
@@ -197,8 +196,7 @@ function Actions(): ReactNode {
       </Button>
       {app.session.algorithm.bug !== undefined && !isLesson && (
         <Button
-          className="button--outlined"
-          label={t('whatIf.compare')}
+          variant="outlined"
           icon={Columns2}
           iconSize={16}
           onPress={() => void compareWithCorrectAlgorithm(app)}

@@ -152,8 +152,7 @@ export function ExerciseDialog(): ReactNode {
       {isRunUnsupported && <p className="exercise__hint">{t('exercise.unsupported')}</p>}
       {replaced !== null && (
         <Button
-          className="button--outlined exercise__restore"
-          label={t('exercise.restore')}
+          variant="outlined" className="exercise__restore"
           onPress={restoreReplacedDraft}
         >
           {t('exercise.restore')}
@@ -188,17 +187,16 @@ export function ExerciseDialog(): ReactNode {
             {t('exercise.loadFailed')}
           </p>
         )}
-        <button type="submit" className="button button--strong">
+        <Button submits variant="primary">
           {t('exercise.showAnswer')}
-        </button>
+        </Button>
         <Button
-          className="button--outlined"
-          label={t('exercise.stepThrough')}
+          variant="outlined"
           onPress={() => void submit('start')}
         >
           {t('exercise.stepThrough')}
         </Button>
-        <Button className="exercise__reset" label={t('exercise.reset')} onPress={clearDraft}>
+        <Button className="exercise__reset" onPress={clearDraft}>
           {t('exercise.reset')}
         </Button>
       </div>

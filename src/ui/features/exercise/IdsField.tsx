@@ -101,7 +101,6 @@ function IdGenerator(props: {
       {ORDERS.filter((order) => isRing || order !== 'reversed').map((order) => (
         <Button
           key={order}
-          label={t(`exercise.order.${order}`)}
           onPress={() => onChange(formatIds(reorder(order)))}
         >
           {t(`exercise.order.${order}`)}

@@ -52,8 +52,7 @@ export function NodeListField(props: FieldProps & { readonly field: NodeField })
           {ids.map((node) => (
             <Button
               key={node}
-              className="button--outlined"
-              label={node}
+              variant="outlined"
               pressed={selected.includes(node)}
               onPress={() => toggle(node)}
             >
@@ -62,8 +61,7 @@ export function NodeListField(props: FieldProps & { readonly field: NodeField })
           ))}
           {live !== undefined && (
             <Button
-              className="button--outlined"
-              label={t('exercise.all')}
+              variant="outlined"
               pressed={isAll}
               onPress={() => setText(isAll ? '' : 'all')}
             >

@@ -152,10 +152,8 @@ function ExperimentResults(): ReactNode {
       <PropertyResults points={points} onOpen={(point, row) => void openRun(app, point, row)} />
       <div className="batch__saves">
         <Button
-          className="button--outlined"
-          label={t('batch.save')}
+          variant="outlined"
           icon={Download}
-          iconSize={18}
           onPress={() =>
             void runExportAndReportErrors(() =>
               downloadText('runs.csv', BYTE_ORDER_MARK + buildCsv(state), 'text/csv'),

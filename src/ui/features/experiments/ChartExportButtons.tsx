@@ -56,10 +56,8 @@ export function ChartExportButtons(props: Props): ReactNode {
   const buttons = FORMATS.map((kind) => (
     <Button
       key={kind}
-      className="button--outlined"
-      label={t(`batch.chart.${kind}`)}
+      variant="outlined"
       icon={ImageDown}
-      iconSize={18}
       onPress={() => void runExportAndReportErrors(() => save(kind))}
     >
       {t(`batch.chart.${kind}`)}

@@ -201,7 +201,7 @@ export function DotPlot({ report, metric, max, hasCensored, onOpen }: Props): Re
       </svg>
       <p className="batch__told">{row === undefined ? t('batch.dots.how') : describeDot(at)}</p>
       {row !== undefined && (
-        <Button className="button--outlined" label={t('batch.open')} onPress={() => onOpen(row)}>
+        <Button variant="outlined" onPress={() => onOpen(row)}>
           {t('batch.open')}
         </Button>
       )}

@@ -171,15 +171,14 @@ export function ExperimentForm(): ReactNode {
       )}
       {progress === null ? (
         <Button
-          className="button--strong"
-          label={t('batch.start')}
+          variant="primary"
           disabledReason={reason}
           onPress={begin}
         >
           {t('batch.start')}
         </Button>
       ) : (
-        <Button className="button--outlined" label={t('batch.stop')} onPress={stopExperiment}>
+        <Button variant="outlined" onPress={stopExperiment}>
           {t('batch.stop')}
         </Button>
       )}

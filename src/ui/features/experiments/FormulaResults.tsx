@@ -128,10 +128,8 @@ function ClusterFormulaResults({ name, series }: ClusterFormulas): ReactNode {
       })}
       <div className="batch__saves">
         <Button
-          className="button--outlined"
-          label={t('batch.save')}
+          variant="outlined"
           icon={Download}
-          iconSize={18}
           onPress={() =>
             void runExportAndReportErrors(() =>
               downloadText('formulas.csv', BYTE_ORDER_MARK + buildCsv(series), 'text/csv'),

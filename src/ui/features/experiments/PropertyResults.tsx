@@ -110,8 +110,7 @@ function ViolationsTable({ points, onOpen }: Props): ReactNode {
               <td>
                 {row !== undefined && (
                   <Button
-                    className="button--outlined"
-                    label={t('batch.promises.open', { seed: row.seed })}
+                    variant="outlined"
                     onPress={() => onOpen(point, row)}
                   >
                     {t('batch.promises.open', { seed: row.seed })}

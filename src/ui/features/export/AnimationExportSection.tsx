@@ -60,8 +60,7 @@ export function AnimationExportSection({ look, range }: Props): ReactNode {
       <div className="export__making">
         <progress value={making.fraction} aria-label={t('export.making', { percent })} />
         <Button
-          className="button--outlined"
-          label={t('export.cancel')}
+          variant="outlined"
           onPress={cancelAnimationExport}
         >
           {t('export.cancel')}
@@ -106,8 +105,7 @@ export function AnimationExportSection({ look, range }: Props): ReactNode {
       </div>
       <p>{t(isTooLong ? 'export.tooLong' : 'export.lasts', values)}</p>
       <Button
-        className="button--outlined"
-        label={t('export.make')}
+        variant="outlined"
         disabledReason={isTooLong ? t('export.tooLong', values) : null}
         onPress={() => void runExportAndReportErrors(startExport)}
       >

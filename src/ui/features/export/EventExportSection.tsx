@@ -41,11 +41,9 @@ export function EventExportSection({ range }: { readonly range: ExportTimeRange 
         {(Object.keys(EVENT_FORMAT_EXTENSIONS) as readonly EventLogFormat[]).map((format) => (
           <Button
             key={format}
-            className="button--outlined"
-            label={t(`export.${format}`)}
+            variant="outlined"
             tip={t(`export.${format}Tip`)}
             icon={Download}
-            iconSize={18}
             onPress={() => void runExportAndReportErrors(() => save(format))}
           >
             {t(`export.${format}`)}

@@ -38,11 +38,9 @@ export function ExportDialog(): ReactNode {
       <div className="dialog__intro export__buttons">
         <p>{t('export.intro')}</p>
         <Button
-          className="button--outlined"
-          label={t('solution.open')}
+          variant="outlined"
           tip={t('solution.about')}
           icon={ListOrdered}
-          iconSize={18}
           onPress={() => pageStore.setState({ dialog: 'solution' })}
         >
           {t('solution.open')}

@@ -103,21 +103,17 @@ export function ImageExportSection({ look, onThemeChange }: Props): ReactNode {
       <Preview svg={svg} />
       <div className="export__buttons">
         <Button
-          className="button--outlined"
-          label={t('export.svg')}
+          variant="outlined"
           tip={t('export.svgTip')}
           icon={Download}
-          iconSize={18}
           onPress={() => void runExportAndReportErrors(saveSvg)}
         >
           {t('export.svg')}
         </Button>
         <Button
-          className="button--outlined"
-          label={t('export.png')}
+          variant="outlined"
           tip={t('export.pngTip')}
           icon={Download}
-          iconSize={18}
           onPress={() => void runExportAndReportErrors(savePng)}
         >
           {t('export.png')}

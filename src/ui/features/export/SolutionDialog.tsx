@@ -45,8 +45,7 @@ interface ActionProps {
 function Action({ run, ...look }: ActionProps): ReactNode {
   return (
     <Button
-      className="button--outlined"
-      iconSize={18}
+      variant="outlined"
       {...look}
       onPress={() => void runExportAndReportErrors(run)}
     >

@@ -64,10 +64,10 @@ export function GlossaryCard({ open }: { readonly open: OpenGlossaryTerm }): Rea
       <p id="term-text">{t(`term.${id}.text`)}</p>
       {source !== null && <p className="term-card__source">{t('glossary.source', { source })}</p>}
       <div className="term-card__ways">
-        <Button className="button--outlined" label={t('glossary.all')} onPress={openGlossary}>
+        <Button variant="outlined" onPress={openGlossary}>
           {t('glossary.all')}
         </Button>
-        <Button label={t('glossary.close')} onPress={closeGlossaryCard}>
+        <Button onPress={closeGlossaryCard}>
           {t('glossary.close')}
         </Button>
       </div>

@@ -72,8 +72,7 @@ export function GoalConditionTree(props: GoalConditionTreeProps): ReactNode {
           {isNegated && <NegateButton isNegated reason={null} onNegate={negate} />}
           {level > 0 && (
             <Button
-              className="button--outlined"
-              label={t('goal.removeAll')}
+              variant="outlined"
               onPress={() => onChange(null)}
             >
               {t('goal.removeAll')}
@@ -103,7 +102,7 @@ function NegateButton({ isNegated, reason, onNegate }: NegateButtonProps): React
   const { t } = useTranslation();
   const label = t(isNegated ? 'goal.turn.back' : 'goal.turn');
   return (
-    <Button className="button--outlined" label={label} disabledReason={reason} onPress={onNegate}>
+    <Button variant="outlined" disabledReason={reason} onPress={onNegate}>
       {label}
     </Button>
   );
@@ -178,8 +177,7 @@ export function AddConditionButtons({ label, reasons, onAdd }: AddProps): ReactN
       {GOAL_OPERATORS.map((operator) => (
         <Button
           key={operator}
-          className="button--outlined"
-          label={t(`goal.add.${operator}`)}
+          variant="outlined"
           disabledReason={reasons[operator]}
           onPress={() => onAdd(operator)}
         >

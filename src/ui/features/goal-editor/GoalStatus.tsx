@@ -99,7 +99,7 @@ function GoalResultText({ goal, from }: Props): ReactNode {
       ) : (
         <>
           <span>{t('goal.yes', values)}</span>
-          <Button className="button--outlined" label={t('goal.yes.go')} onPress={() => go(at)}>
+          <Button variant="outlined" onPress={() => go(at)}>
             {t('goal.yes.go')}
           </Button>
         </>

@@ -141,19 +141,16 @@ function ExportButtons({ answers }: { readonly answers: readonly GradedAnswer[] 
   return (
     <div className="answers__ways">
       <Button
-        className="button--outlined"
+        variant="outlined"
         label={t('answers.copy')}
         icon={state === 'copied' ? Check : Copy}
-        iconSize={18}
         onPress={() => void copy()}
       >
         {t(state === 'copied' ? 'answers.copied' : 'answers.copy')}
       </Button>
       <Button
-        className="button--outlined"
-        label={t('answers.save')}
+        variant="outlined"
         icon={Download}
-        iconSize={18}
         onPress={() =>
           void runExportAndReportErrors(() =>
             downloadText('answers.csv', formatGradedAnswersCsvFile(rows), 'text/csv'),

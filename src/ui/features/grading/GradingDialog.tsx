@@ -15,7 +15,7 @@ import { getLessonAsWritten } from '../../state/stores/lessonStore';
 import type { EditedLesson } from '../../state/stores/editedLessonStore';
 import { editedLessonStore } from '../../state/stores/editedLessonStore';
 import { isKeyWithheld } from '../../state/stores/ownHomework';
-import { FileButton } from './FileButton';
+import { FileButton } from '../../components/FileInput';
 import { formatProblems } from './formatProblems';
 import type { GradableLesson } from './gradingStore';
 import { gradingStore, setLessonToGrade } from './gradingStore';

@@ -8,7 +8,7 @@ import type { LoadedLesson } from '../../../lessons';
 import { readRoster } from '../../../lessons/homework/roster';
 import type { InputFile } from '../../../lessons/homework/submissionFiles';
 import { Button } from '../../components/Button';
-import { FileButton } from './FileButton';
+import { FileButton } from '../../components/FileInput';
 import { formatProblems } from './formatProblems';
 import { HomeworkResults, formatGradesSummary } from './HomeworkResults';
 import type { HomeworkInputs } from './homeworkGradingStore';
@@ -93,8 +93,7 @@ export function HomeworkGradingForm({ lesson }: { readonly lesson: LoadedLesson 
               onChange={({ target }) => setHomeworkInputs({ text: target.value })}
             />
             <Button
-              className={progress === null ? 'button--strong' : 'button--outlined'}
-              label={t(progress === null ? 'answers.grade' : 'answers.stop')}
+              variant={progress === null ? 'primary' : 'outlined'}
               disabledReason={
                 files.length === 0 && text.trim() === '' ? t('answers.noInput') : null
               }

@@ -70,10 +70,8 @@ function DownloadButton({
     );
   return (
     <Button
-      className="button--outlined"
-      label={label}
+      variant="outlined"
       icon={Download}
-      iconSize={18}
       onPress={() => void runExportAndReportErrors(download)}
     >
       {label}

@@ -21,7 +21,7 @@ import {
   setLessonToGrade,
   setPastedAnswersText,
 } from './gradingStore';
-import { FileButton } from './FileButton';
+import { FileButton } from '../../components/FileInput';
 import { formatProblems } from './formatProblems';
 
 interface Props {
@@ -85,15 +85,14 @@ export function TaskAnswersForm({ lessons, shown }: Props): ReactNode {
       <div className="answers__ways">
         {progress === null ? (
           <Button
-            className="button--strong"
-            label={t('answers.check')}
+            variant="primary"
             disabledReason={shown === undefined ? t('panel.loading') : null}
             onPress={startGrading}
           >
             {t('answers.check')}
           </Button>
         ) : (
-          <Button className="button--outlined" label={t('answers.stop')} onPress={stopGrading}>
+          <Button variant="outlined" onPress={stopGrading}>
             {t('answers.stop')}
           </Button>
         )}

@@ -5,6 +5,7 @@ import { useTranslation } from 'react-i18next';
 import type { NodeId } from '../../../engine/protocol';
 import type { Command, CommandAction } from '../../../scenario/types';
 import { createManualCommandAtMs } from '../../../session/editManualCommands';
+import { Button } from '../../components/Button';
 import { useApp } from '../../state/context/appContext';
 import { QUICK_ACTIONS, acceptsClientRequests } from '../../state/player/quickNodeActions';
 import { CommandTimeField, formatExactTime, useCommandTimeParser } from './CommandTimeField';
@@ -82,9 +83,9 @@ export function AddCommandForm({ onAdd }: Props): ReactNode {
             setError(null);
           }}
         />
-        <button type="submit" className="button button--strong">
+        <Button submits variant="primary">
           {t('done.addIt')}
-        </button>
+        </Button>
       </form>
       <p className="done__help">{t('done.addHelp')}</p>
     </section>

@@ -90,8 +90,7 @@ export function CommandHistoryPanel(): ReactNode {
         <div className="done__said">
           <p>{t('done.dropped', { count: session.dropped.length })}</p>
           <Button
-            className="button--outlined"
-            label={t('done.again')}
+            variant="outlined"
             onPress={() => amend([...commands, ...session.dropped], t('done.back'))}
           >
             {t('done.again')}
@@ -117,7 +116,7 @@ export function CommandHistoryPanel(): ReactNode {
         <p role="status">
           {status} {status !== '' && skippedCount > 0 && t('done.idle', { count: skippedCount })}
         </p>
-        <ActionButton action="undo" showLabel className="button--outlined" iconSize={18} />
+        <ActionButton action="undo" showLabel variant="outlined" />
       </div>
       {hasScript && <p className="done__help">{t('done.scenarioHelp')}</p>}
       <AddCommandForm

@@ -100,13 +100,13 @@ function TimeEditor({
         }}
       />
       {typed !== null && typed !== formatted && (
-        <button
-          type="submit"
-          className="button button--outlined"
+        <Button
+          submits
+          variant="outlined"
           aria-label={t('done.moveIt', { what })}
         >
           {t('done.move')}
-        </button>
+        </Button>
       )}
     </form>
   );

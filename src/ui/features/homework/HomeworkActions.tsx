@@ -46,10 +46,9 @@ export function HomeworkActions({ id, load, reason, isCompact }: Props): ReactNo
   return ACTIONS.map(({ key, icon, open }) => (
     <Button
       key={key}
-      className="button--outlined"
+      variant="outlined"
       label={t(key)}
       icon={icon}
-      iconSize={18}
       disabledReason={reason}
       onPress={() =>
         void runExportAndReportErrors(async () => {

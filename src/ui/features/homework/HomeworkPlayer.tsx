@@ -105,7 +105,6 @@ function StudentStatus({
         <span>{t('student.preview')}</span>
         <Button
           className="lesson__see"
-          label={t('student.endPreview')}
           onPress={() => leaveLesson(app)}
         >
           {t('student.endPreview')}
@@ -116,7 +115,7 @@ function StudentStatus({
   return (
     <p className="lesson__status">
       <span>{t('student.current', { id: activeLesson.instance?.key })}</span>
-      <Button className="lesson__see" label={t('student.change')} onPress={onChange}>
+      <Button className="lesson__see" onPress={onChange}>
         {t('student.change')}
       </Button>
     </p>
@@ -172,9 +171,7 @@ function Navigation({ activeLesson: { at, loaded } }: Props): ReactNode {
     <footer className="lesson__ways">
       {at > 0 && (
         <Button
-          label={t('lesson.back')}
           icon={ArrowLeft}
-          iconSize={18}
           onPress={() => goToLessonScene(app, at - 1)}
         >
           {t('lesson.back')}
@@ -184,7 +181,6 @@ function Navigation({ activeLesson: { at, loaded } }: Props): ReactNode {
         <Button
           label={t('student.clearAttempt')}
           icon={RotateCcw}
-          iconSize={18}
           onPress={() => {
             saveWork(scene, { attempt: undefined });
             goToLessonScene(app, at);
@@ -201,8 +197,7 @@ function Navigation({ activeLesson: { at, loaded } }: Props): ReactNode {
             </Button>
           )}
           <Button
-            className="button--strong"
-            label={nextLabel}
+            variant="primary"
             onPress={() => goToLessonScene(app, at + 1)}
           >
             {nextLabel}

@@ -13,7 +13,7 @@ import {
   markOwnHomework,
   ownHomeworkStore,
 } from '../../state/stores/ownHomework';
-import { FileButton } from '../grading/FileButton';
+import { FileButton } from '../../components/FileInput';
 import { HomeworkActions } from './HomeworkActions';
 import './instructorTools.css';
 

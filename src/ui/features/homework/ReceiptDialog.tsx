@@ -82,8 +82,7 @@ export function ReceiptDialog(): ReactNode {
       </table>
       {canGrade && (
         <Button
-          className="button--outlined"
-          label={t('receipt.grade')}
+          variant="outlined"
           onPress={() => openInGrading(text)}
         >
           {t('receipt.grade')}

@@ -108,12 +108,11 @@ export function StudentIdScreen({ activeLesson, onDone }: Props): ReactNode {
         />
       </div>
       <div className="lesson__row">
-        <button type="submit" className="button button--strong">
+        <Button submits variant="primary">
           {startLabel}
-        </button>
+        </Button>
         <Button
-          className="button--outlined"
-          label={t('student.cancel')}
+          variant="outlined"
           onPress={() => (current === null ? leaveLesson(app) : onDone())}
         >
           {t('student.cancel')}

@@ -127,7 +127,7 @@ function AnswerRow({
   return (
     <li>
       <Icon size={20} aria-hidden />
-      <Button className="lesson__see" label={title} onPress={() => goToLessonScene(app, at)}>
+      <Button className="lesson__see" onPress={() => goToLessonScene(app, at)}>
         {title}
       </Button>
       <span dir="auto">
@@ -163,19 +163,15 @@ function SubmissionButtons({ loaded }: { readonly loaded: LoadedLesson }): React
     <>
       <div className="lesson__row">
         <Button
-          className="button--strong"
-          label={t('student.copy')}
+          variant="primary"
           icon={Copy}
-          iconSize={18}
           onPress={() => void copy()}
         >
           {t('student.copy')}
         </Button>
         <Button
-          className="button--outlined"
-          label={t('student.download')}
+          variant="outlined"
           icon={Download}
-          iconSize={18}
           onPress={download}
         >
           {t('student.download')}

@@ -38,7 +38,7 @@ export function EventListBox({ filter }: { readonly filter: EventFilter }): Reac
       <div className="events__counts">
         <EventCounts filtered={filtered} />
         {!isFollowing && current >= 0 && (
-          <Button label={t('events.back')} onPress={cursor.follow}>
+          <Button onPress={cursor.follow}>
             {t('events.back')}
           </Button>
         )}

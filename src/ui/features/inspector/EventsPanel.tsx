@@ -89,7 +89,7 @@ export function EventsPanel(): ReactNode {
           onChange={(event) => setText(event.target.value)}
         />
       </div>
-      <ActionButton action="done" showLabel className="events__done" iconSize={18} />
+      <ActionButton action="done" showLabel className="events__done" />
       <EventListBox filter={filter} />
     </div>
   );

@@ -86,7 +86,7 @@ export function InspectorPanels(props: {
       fallback={(retry) => (
         <div className="panel__failed" role="alert">
           <p>{t('panel.broken')}</p>
-          <Button className="button--outlined" label={t('panel.again')} onPress={retry}>
+          <Button variant="outlined" onPress={retry}>
             {t('panel.again')}
           </Button>
         </div>

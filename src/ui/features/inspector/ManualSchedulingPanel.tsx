@@ -46,7 +46,7 @@ export function ManualSchedulingPanel(): ReactNode {
     return (
       <div className="choosing">
         <p>{t('choosing.off')}</p>
-        <Button className="button--strong" label={t('button.hold')} onPress={() => controls.hold()}>
+        <Button variant="primary" onPress={() => controls.hold()}>
           {t('button.hold')}
         </Button>
       </div>
@@ -69,8 +69,7 @@ export function ManualSchedulingPanel(): ReactNode {
       )}
       <div className="choosing__foot">
         <Button
-          className="button--outlined"
-          label={t('choosing.leave')}
+          variant="outlined"
           shortcut={getActionShortcut('hold')}
           onPress={controls.unhold}
         >
@@ -96,7 +95,6 @@ function HeldKindToggles({ held }: { readonly held: readonly HeldEventKind[] }):
         <Button
           key={kind}
           className="choosing__kind"
-          label={t(`choosing.kind.${kind}`)}
           pressed={held.includes(kind)}
           onPress={() => toggle(kind)}
         >

@@ -54,8 +54,7 @@ export function OverviewAnswer(): ReactNode {
       {/* One button serves both states, so that it keeps the keyboard focus. */}
       <div className="exercise-answer__actions">
         <Button
-          className="button--outlined"
-          label={label}
+          variant="outlined"
           onPress={() => (answer === null ? seekToAnswer(app) : controls.toStart())}
         >
           {label}
@@ -65,12 +64,12 @@ export function OverviewAnswer(): ReactNode {
             action="exercise"
             label={t('exerciseAnswer.edit')}
             showLabel
-            className="button--outlined exercise-answer__edit"
+            variant="outlined" className="exercise-answer__edit"
             onPress={() => pageStore.setState({ dialog: 'editExercise' })}
           />
         )}
         {!isInLesson && answer !== null && (
-          <ActionButton action="solution" showLabel className="button--outlined" />
+          <ActionButton action="solution" showLabel variant="outlined" />
         )}
       </div>
       {answer !== null && <Elections answer={answer} />}

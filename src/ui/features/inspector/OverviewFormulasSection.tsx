@@ -74,8 +74,7 @@ export function OverviewFormulas(): ReactNode {
       {!isExercise && <p className="exercise-answer__note">{t('formulas.realistic')}</p>}
       {!isInLesson && (
         <Button
-          className="button--outlined formulas__plot"
-          label={t('formulas.plot')}
+          variant="outlined" className="formulas__plot"
           onPress={openFormulaPlot}
         >
           {t('formulas.plot')}

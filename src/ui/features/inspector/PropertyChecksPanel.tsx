@@ -59,8 +59,7 @@ export function PropertyChecksPanel(): ReactNode {
       )}
       {sections.filter(hasViolations).map(renderSection)}
       <Button
-        className="button--outlined checks__break"
-        label={t('checks.breakIt')}
+        variant="outlined" className="checks__break"
         icon={Hammer}
         iconSize={16}
         onPress={() => pageStore.setState({ dialog: 'breakIt' })}
@@ -81,7 +80,7 @@ export function ViolationPanelHeader(): ReactNode {
   return (
     <>
       <h2 className="done__title">{t('checks.how')}</h2>
-      <Button label={t('panel.checks')} onPress={() => stores.view.setState({ panel: 'checks' })}>
+      <Button onPress={() => stores.view.setState({ panel: 'checks' })}>
         {t('panel.checks')}
       </Button>
     </>
@@ -220,13 +219,12 @@ function ViolationDetails(props: {
         {result.unmet !== '' && ` ${t('checks.unmet', { why: result.unmet })}`}
       </p>
       <Button
-        className="button--outlined"
-        label={jumpLabel}
+        variant="outlined"
         onPress={() => controls.seekEvent(violation.event + 1)}
       >
         {jumpLabel}
       </Button>
-      <Button className="button--outlined" label={t('checks.how')} onPress={explain}>
+      <Button variant="outlined" onPress={explain}>
         {t('checks.how')}
       </Button>
     </>

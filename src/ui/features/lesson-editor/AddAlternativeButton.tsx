@@ -15,7 +15,6 @@ export function AddAlternativeButton({ scene }: { readonly scene: DraftScene }):
   return (
     <Button
       className="writing__quiet scene__alternative"
-      label={t('writing.addAlternative')}
       tip={t('writing.poolHint')}
       icon={Shuffle}
       iconSize={16}

@@ -80,7 +80,6 @@ export function ChoiceOptionsForm({ scene, ask, preview, hasRun = true }: Props)
       {options.length < MAX_ANSWER_OPTIONS && (
         <Button
           className="writing__quiet"
-          label={t('writing.addAnswer')}
           icon={Plus}
           iconSize={16}
           onPress={() => change([...options, { text: '', right: isManual ? false : newGoal }])}
@@ -184,7 +183,6 @@ function AnswerSection({
           <PlaceholderPreview text={option.because ?? ''} preview={preview} />
           <Button
             className="writing__quiet"
-            label={t('writing.removeAnswer')}
             disabledReason={onRemove === null ? t('writing.twoAnswers') : null}
             onPress={() => onRemove?.()}
           >

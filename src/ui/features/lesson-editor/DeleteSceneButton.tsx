@@ -23,7 +23,6 @@ export function DeleteSceneButton({ sceneKey }: { readonly sceneKey: string }): 
   return (
     <Button
       className="writing__quiet"
-      label={t('writing.delete')}
       icon={Trash2}
       iconSize={16}
       onPress={() => removeScene(sceneKey)}

@@ -83,10 +83,8 @@ export function DraftLessonsSection(): ReactNode {
       <h3 id={id}>{t('writing.others')}</h3>
       <DraftLessonList onOpened={open} />
       <Button
-        className="button--outlined"
-        label={t('writing.new')}
+        variant="outlined"
         icon={Plus}
-        iconSize={18}
         onPress={() => {
           draftStore.begin();
           open();

@@ -58,19 +58,15 @@ export function DraftSceneList(): ReactNode {
       {draft.mode !== 'homework' && (
         <>
           <Button
-            className="button--outlined"
-            label={t('writing.findScenario')}
+            variant="outlined"
             icon={Search}
-            iconSize={18}
             onPress={() => pageStore.setState({ dialog: 'lessons' })}
           >
             {t('writing.findScenario')}
           </Button>
           <Button
-            className="button--outlined"
-            label={t('writing.readyMade')}
+            variant="outlined"
             icon={ListChecks}
-            iconSize={18}
             onPress={() => openPicker()}
           >
             {t('writing.readyMade')}

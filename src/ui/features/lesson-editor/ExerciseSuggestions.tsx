@@ -62,8 +62,7 @@ export function ExerciseSuggestions({ scene, preview, specs, prefersComputed }: 
         {questions.map(({ id, ask, until }) => (
           <Button
             key={id}
-            className="button--outlined"
-            label={hidePlaceholders(ask.text)}
+            variant="outlined"
             onPress={() => add({ ask, ...(until && { until }) })}
           >
             {hidePlaceholders(ask.text)}
@@ -71,8 +70,7 @@ export function ExerciseSuggestions({ scene, preview, specs, prefersComputed }: 
         ))}
         {(showAll || prefersComputed) && (
           <Button
-            className="button--outlined"
-            label={t('writing.own')}
+            variant="outlined"
             onPress={() => add({ ask: { text: '', options: BLANK_OPTIONS } })}
           >
             {t('writing.own')}
@@ -86,8 +84,7 @@ export function ExerciseSuggestions({ scene, preview, specs, prefersComputed }: 
         {tasks.map(({ id, task }) => (
           <Button
             key={id}
-            className="button--outlined"
-            label={task.text}
+            variant="outlined"
             onPress={() => add({ task, until: undefined })}
           >
             {task.text}
@@ -95,8 +92,7 @@ export function ExerciseSuggestions({ scene, preview, specs, prefersComputed }: 
         ))}
         {(showAll || prefersComputed) && (
           <Button
-            className="button--outlined"
-            label={t('writing.ownTask')}
+            variant="outlined"
             onPress={() => add({ task: { text: '', goal: suggestions.goal }, until: undefined })}
           >
             {t('writing.ownTask')}
@@ -105,7 +101,6 @@ export function ExerciseSuggestions({ scene, preview, specs, prefersComputed }: 
         {!showAll && (
           <Button
             className="writing__quiet"
-            label={t('writing.more')}
             expanded={false}
             onPress={() => setShowAll(true)}
           >

@@ -78,14 +78,14 @@ export function InstancePager({ scene, source, check, instance }: Props): ReactN
           onType={goTo}
         />
         <Button
-          className="button--outlined"
+          variant="outlined"
           label={t('writing.previousInstance')}
           icon={ChevronLeft}
           disabledReason={previous === 0 ? t('writing.firstInstance') : null}
           onPress={() => goTo(previous)}
         />
         <Button
-          className="button--outlined"
+          variant="outlined"
           label={t('writing.nextInstance')}
           icon={ChevronRight}
           onPress={() => goTo(findStudent(1))}

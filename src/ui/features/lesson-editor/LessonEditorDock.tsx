@@ -159,8 +159,7 @@ function EditorHeader(): ReactNode {
         <p className="writing__alert" role="status">
           {t(`writing.${told}`)}{' '}
           <Button
-            className="button--outlined"
-            label={t('writing.understood')}
+            variant="outlined"
             onPress={draftStore.heard}
           >
             {t('writing.understood')}
@@ -187,20 +186,16 @@ function EditorFooter({ onExport, onEdit }: FooterProps): ReactNode {
     <footer className="writing__ways">
       {onEdit !== null ? (
         <Button
-          className="button--outlined"
-          label={t('writing.editChosen', { count })}
+          variant="outlined"
           icon={Pencil}
-          iconSize={18}
           onPress={onEdit}
         >
           {t('writing.editChosen', { count })}
         </Button>
       ) : (
         <Button
-          className={isEmpty ? 'button--strong' : 'button--outlined'}
-          label={t('writing.add')}
+          variant={isEmpty ? 'primary' : 'outlined'}
           icon={Plus}
-          iconSize={18}
           {...(!isHomework && {
             tip: t('writing.addTip'),
             shortcut: getActionShortcut('addToLesson'),
@@ -211,18 +206,15 @@ function EditorFooter({ onExport, onEdit }: FooterProps): ReactNode {
         </Button>
       )}
       <Button
-        className="button--outlined"
-        label={t('writing.try')}
+        variant="outlined"
         icon={Play}
-        iconSize={18}
         disabledReason={isEmpty ? t('writing.empty') : null}
         onPress={() => void playDraftLesson(app)}
       >
         {t('writing.try')}
       </Button>
       <Button
-        className={isHomework && !isEmpty ? 'button--strong' : 'button--outlined'}
-        label={t('writing.handOn')}
+        variant={isHomework && !isEmpty ? 'primary' : 'outlined'}
         onPress={onExport}
       >
         {t('writing.handOn')}

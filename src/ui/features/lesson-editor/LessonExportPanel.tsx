@@ -2,9 +2,9 @@
  * Exports the draft lesson as a file or share link, and lists the other lessons stored on this
  * device.
  */
-import { ArrowLeft, Download, FolderOpen, Plus } from 'lucide-react';
+import { ArrowLeft, Download, Plus } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Lesson } from '../../../lessons';
 import { hasVariants } from '../../../lessons';
@@ -13,6 +13,7 @@ import { downloadText, toFileName } from '../../lib/download';
 import { runExportAndReportErrors } from '../../state/actions/runExportAndReportErrors';
 import { markOwnHomework } from '../../state/stores/ownHomework';
 import { Button } from '../../components/Button';
+import { FileButton } from '../../components/FileInput';
 import { Checkbox } from '../../components/Checkbox';
 import { useDraftCheck } from './checkDraft';
 import { DraftHomeworkActions } from './DraftHomeworkActions';
@@ -64,9 +65,7 @@ export function LessonExportPanel({ onBack }: { readonly onBack: () => void }): 
     <div className="writing__body">
       <Button
         className="writing__quiet"
-        label={t('writing.back')}
         icon={ArrowLeft}
-        iconSize={18}
         autoFocus
         onPress={onBack}
       >
@@ -91,10 +90,8 @@ export function LessonExportPanel({ onBack }: { readonly onBack: () => void }): 
         <p className="writing__said">{t(isHomework ? 'writing.homeworkHint' : 'writing.opened')}</p>
       </div>
       <Button
-        className="button--outlined"
-        label={t('writing.file')}
+        variant="outlined"
         icon={Download}
-        iconSize={18}
         disabledReason={emptyReason}
         onPress={() =>
           void runExportAndReportErrors(async () => saveLesson(await buildCurrentLesson()))
@@ -137,10 +134,8 @@ export function LessonExportPanel({ onBack }: { readonly onBack: () => void }): 
         <DraftLessonList onOpened={onBack} />
         <div className="writing__row">
           <Button
-            className="button--outlined"
-            label={t('writing.new')}
+            variant="outlined"
             icon={Plus}
-            iconSize={18}
             onPress={() => {
               draftStore.begin();
               onBack();
@@ -149,10 +144,8 @@ export function LessonExportPanel({ onBack }: { readonly onBack: () => void }): 
             {t('writing.new')}
           </Button>
           <Button
-            className="button--outlined"
-            label={t('writing.newHomework')}
+            variant="outlined"
             icon={Plus}
-            iconSize={18}
             onPress={() => {
               draftStore.begin(createHomeworkDraft());
               onBack();
@@ -160,39 +153,9 @@ export function LessonExportPanel({ onBack }: { readonly onBack: () => void }): 
           >
             {t('writing.newHomework')}
           </Button>
-          <FilePicker onOpened={onBack} />
+          <FileButton label={t('writing.open')} accept=".json,application/json" onChoose={([file]) => void openLessonFileInEditor(file).then((isOpen) => isOpen && onBack())} />
         </div>
       </section>
     </div>
-  );
-}
-
-function FilePicker({ onOpened }: { readonly onOpened: () => void }): ReactNode {
-  const { t } = useEditorTexts();
-  const picker = useRef<HTMLInputElement>(null);
-  return (
-    <>
-      <Button
-        className="button--outlined"
-        label={t('writing.open')}
-        icon={FolderOpen}
-        iconSize={18}
-        onPress={() => picker.current?.click()}
-      >
-        {t('writing.open')}
-      </Button>
-      <input
-        ref={picker}
-        hidden
-        type="file"
-        accept=".json,application/json"
-        onChange={({ target }) => {
-          const file = target.files?.[0];
-          target.value = '';
-          if (file !== undefined)
-            void openLessonFileInEditor(file).then((isOpen) => isOpen && onOpened());
-        }}
-      />
-    </>
   );
 }

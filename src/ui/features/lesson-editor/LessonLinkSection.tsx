@@ -32,8 +32,7 @@ export function LessonLinkSection({ label, lesson, reason }: Props): ReactNode {
   return (
     <div className="writing__link">
       <Button
-        className="button--outlined"
-        label={label}
+        variant="outlined"
         icon={isCopied === true ? Check : Link}
         iconSize={16}
         disabledReason={reason}

@@ -112,7 +112,6 @@ export function LessonSceneForm({ scene, check }: Props): ReactNode {
       ) : (
         <Button
           className="writing__quiet writing__wrapping"
-          label={t('writing.addPart')}
           icon={Plus}
           iconSize={16}
           onPress={addQuestion}

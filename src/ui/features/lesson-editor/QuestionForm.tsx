@@ -77,7 +77,6 @@ export function QuestionForm(props: Props): ReactNode {
       {suggestedText !== null && suggestedText !== ask.text && (
         <Button
           className="writing__quiet writing__wrapping"
-          label={t('writing.useText', { text: suggestedText })}
           onPress={() => updateDraftScene(scene, { ask: { ...ask, text: suggestedText } })}
         >
           {t('writing.useText', { text: suggestedText })}
@@ -99,7 +98,6 @@ export function QuestionForm(props: Props): ReactNode {
         <PointsField scene={scene} kind="ask" points={ask.points} />
         <Button
           className="writing__quiet"
-          label={t('writing.removeQuestion')}
           icon={Trash2}
           iconSize={16}
           onPress={() => draftStore.change(removeSceneExercise(scene, 'ask'))}

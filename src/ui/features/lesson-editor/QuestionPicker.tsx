@@ -92,7 +92,7 @@ function OwnQuestionButtons({ target }: { readonly target: DraftScene | undefine
       <h2 className="writing__heading">{t('writing.writeOwn')}</h2>
       <div className="writing__row">
         {buttons.map(({ key, ...props }) => (
-          <Button key={key} className="button--outlined" label={t(key)} iconSize={18} {...props}>
+          <Button key={key} variant="outlined" {...props}>
             {t(key)}
           </Button>
         ))}

@@ -39,8 +39,7 @@ export function SceneRangeSection({ scene, preview }: Props): ReactNode {
     <div className="writing__stretch">
       <p>{t('writing.opens', { time: formatPosition(from) })}</p>
       <Button
-        className="button--outlined"
-        label={t('writing.opensHere')}
+        variant="outlined"
         disabledReason={notOnStageReason ?? tooLateReason}
         onPress={() => void moveSceneBoundaryToPlayhead(app, scene.key, 'from')}
       >
@@ -63,8 +62,7 @@ export function SceneRangeSection({ scene, preview }: Props): ReactNode {
         </p>
       )}
       <Button
-        className="button--outlined"
-        label={t('writing.endsHere')}
+        variant="outlined"
         disabledReason={notOnStageReason ?? tooEarlyReason}
         onPress={() => void moveSceneBoundaryToPlayhead(app, scene.key, 'until')}
       >

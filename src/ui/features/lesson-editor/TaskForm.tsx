@@ -88,7 +88,6 @@ export function LessonTaskForm({ scene, task, preview }: Props): ReactNode {
       <PointsField scene={scene} kind="task" points={task.points} />
       <Button
         className="writing__quiet"
-        label={t('writing.removeTask')}
         icon={Trash2}
         iconSize={16}
         onPress={() => draftStore.change(removeSceneExercise(scene, 'task'))}

@@ -34,8 +34,7 @@ export function LessonEndScreen({
               {t('lesson.following')}: <strong>{next.title}</strong>
             </p>
             <Button
-              className="button--strong"
-              label={t('lesson.following')}
+              variant="primary"
               onPress={() => void openCatalogLesson(app, next.id)}
             >
               {t('lesson.following')}
@@ -43,15 +42,13 @@ export function LessonEndScreen({
           </>
         )}
         <Button
-          className={next === undefined ? 'button--strong' : 'button--outlined'}
-          label={t('lesson.home')}
+          variant={next === undefined ? 'primary' : 'outlined'}
           onPress={() => leaveLesson(app)}
         >
           {t('lesson.home')}
         </Button>
         <Button
-          className="button--outlined"
-          label={t('lesson.more')}
+          variant="outlined"
           onPress={() => pageStore.setState({ dialog: 'lessons' })}
         >
           {t('lesson.more')}
@@ -59,16 +56,14 @@ export function LessonEndScreen({
         {activeLesson.instance === null &&
           activeLesson.loaded.lesson.scenes.some(({ task }) => task !== undefined) && (
             <Button
-              className="button--outlined"
-              label={t('key.answers')}
+              variant="outlined"
               onPress={() => pageStore.setState({ dialog: 'answers' })}
             >
               {t('key.answers')}
             </Button>
           )}
         <Button
-          className="button--outlined"
-          label={t('lesson.restart')}
+          variant="outlined"
           onPress={() => restartLesson(app)}
         >
           {t('lesson.restart')}
@@ -76,9 +71,7 @@ export function LessonEndScreen({
       </div>
       <footer className="lesson__ways">
         <Button
-          label={t('lesson.back')}
           icon={ArrowLeft}
-          iconSize={18}
           onPress={() => goToLessonScene(app, at - 1)}
         >
           {t('lesson.back')}
@@ -122,7 +115,6 @@ function Recap({
               <li dir="auto" key={at}>
                 <Button
                   className="lesson__see"
-                  label={name}
                   onPress={() => goToLessonScene(app, at, scenes.length)}
                 >
                   {name}

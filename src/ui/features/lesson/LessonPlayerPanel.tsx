@@ -137,7 +137,6 @@ export function ExploreButton(): ReactNode {
   return (
     <Button
       className="lesson__explore"
-      label={t('lesson.explore')}
       icon={SlidersHorizontal}
       iconSize={16}
       onPress={explore}
@@ -173,9 +172,7 @@ function LessonNavigation({ activeLesson }: { readonly activeLesson: ActiveLesso
     <footer className="lesson__ways" data-checks={offersCheck}>
       {at > 0 && questionIndex === null && (
         <Button
-          label={t('lesson.back')}
           icon={ArrowLeft}
-          iconSize={18}
           onPress={() => goToLessonScene(app, at - 1)}
         >
           {t('lesson.back')}
@@ -185,7 +182,6 @@ function LessonNavigation({ activeLesson }: { readonly activeLesson: ActiveLesso
         <Button
           label={t('lesson.again')}
           icon={RotateCcw}
-          iconSize={18}
           onPress={() => goToLessonScene(app, at, questionIndex)}
         >
           {t('lesson.againShort')}
@@ -198,8 +194,7 @@ function LessonNavigation({ activeLesson }: { readonly activeLesson: ActiveLesso
         {questionIndex === null ? (
           !isLastPractice && (
             <Button
-              className={isDone ? 'button--strong' : 'button--outlined'}
-              label={t(nextLabelKey)}
+              variant={isDone ? 'primary' : 'outlined'}
               onPress={() => goToLessonScene(app, at + 1)}
             >
               {t(nextLabelKey)}
@@ -207,8 +202,7 @@ function LessonNavigation({ activeLesson }: { readonly activeLesson: ActiveLesso
           )
         ) : (
           <Button
-            className="button--strong"
-            label={t(backLabelKey)}
+            variant="primary"
             onPress={() => goToLessonScene(app, questionIndex)}
           >
             {t(backLabelKey)}

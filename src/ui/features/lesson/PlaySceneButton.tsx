@@ -30,10 +30,8 @@ export function PlaySceneButton({ label }: { readonly label: string }): ReactNod
   return (
     <div ref={wrapper}>
       <Button
-        className={playing ? 'button--outlined' : 'button--strong'}
+        variant={playing ? 'outlined' : 'primary'}
         icon={playing ? Pause : Play}
-        iconSize={18}
-        label={text}
         onPress={() => controls.toggle()}
       >
         {text}

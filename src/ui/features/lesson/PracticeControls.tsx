@@ -13,10 +13,9 @@ export function AnotherOneButton({ isMain }: { readonly isMain: boolean }): Reac
   const { t } = useTranslation();
   return (
     <Button
-      className={`lesson__another ${isMain ? 'button--strong' : 'button--outlined'}`}
-      label={t('lesson.another')}
+      variant={isMain ? 'primary' : 'outlined'}
+      className="lesson__another"
       icon={Dices}
-      iconSize={18}
       onPress={() => void openAnotherInstance(app)}
     >
       {t('lesson.another')}
@@ -41,7 +40,6 @@ export function PracticeStatus({
       </span>
       <Button
         className="lesson__see"
-        label={t('lesson.topics')}
         onPress={() => pageStore.setState({ dialog: 'practice' })}
       >
         {t('lesson.topics')}

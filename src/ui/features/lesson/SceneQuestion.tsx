@@ -67,7 +67,6 @@ export function LessonSceneQuestion({ activeLesson, run, ask }: Props): ReactNod
       {phase === 'plays' && <PlaySceneButton label={t('lesson.goOn')} />}
       {phase === 'plays' && until !== null && (
         <Button
-          label={t('lesson.jumpToResult')}
           onPress={() => (isWholeExercise ? seekToAnswer(app) : app.controls.seekUs(until.us))}
         >
           {t('lesson.jumpToResult')}
@@ -75,8 +74,7 @@ export function LessonSceneQuestion({ activeLesson, run, ask }: Props): ReactNod
       )}
       {phase === 'seen' && !revealed && (
         <Button
-          className="button--strong"
-          label={t('lesson.reveal')}
+          variant="primary"
           onPress={() => setAnswerRevealed(app, true)}
         >
           {t('lesson.reveal')}
@@ -99,20 +97,16 @@ function ExerciseFollowUps({ activeLesson, run }: Pick<Props, 'activeLesson' | '
     <div className="lesson__row">
       {run.scene.scenario.timing === 'textbook' && (
         <Button
-          className="button--outlined"
-          label={t('lesson.solution')}
+          variant="outlined"
           icon={ListOrdered}
-          iconSize={18}
           onPress={() => pageStore.setState({ dialog: 'solution' })}
         >
           {t('lesson.solution')}
         </Button>
       )}
       <Button
-        className="button--outlined"
-        label={t('lesson.watch')}
+        variant="outlined"
         icon={Play}
-        iconSize={18}
         onPress={watch}
       >
         {t('lesson.watch')}
@@ -127,9 +121,9 @@ const ANSWER_FORM_ID = 'lesson-answer';
 export function CheckAnswerButton(): ReactNode {
   const { t } = useTranslation();
   return (
-    <button type="submit" form={ANSWER_FORM_ID} className="button button--strong">
+    <Button submits form={ANSWER_FORM_ID} variant="primary">
       {t('lesson.check')}
-    </button>
+    </Button>
   );
 }
 
@@ -264,7 +258,6 @@ function Explanation({ answer, at, isCorrect = false }: ExplanationProps): React
       {explainingScene >= 0 && explainingScene !== at && (
         <Button
           className="lesson__see"
-          label={t('lesson.see', { title: see })}
           onPress={() => goToLessonScene(app, explainingScene, at)}
         >
           {t('lesson.see', { title: see })}

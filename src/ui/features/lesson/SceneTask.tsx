@@ -73,15 +73,14 @@ export function LessonSceneTask({ activeLesson, run, task }: Props): ReactNode {
       <div className="lesson__row">
         {!isDone && hint !== undefined && !isHinted && (
           <Button
-            className="button--outlined"
-            label={t('lesson.hint')}
+            variant="outlined"
             onPress={() => setHinted(true)}
           >
             {t('lesson.hint')}
           </Button>
         )}
         {canSubmit && (hasStarted || isDone) && !showsSubmission && (
-          <Button className="lesson__see" label={submitLabel} onPress={() => setSubmitting(true)}>
+          <Button className="lesson__see" onPress={() => setSubmitting(true)}>
             {submitLabel}
           </Button>
         )}
@@ -92,7 +91,6 @@ export function LessonSceneTask({ activeLesson, run, task }: Props): ReactNode {
       {(isAssigned || showsSubmission) && (
         <Button
           className="lesson__see lesson__teachers"
-          label={t('lesson.answers')}
           onPress={() => pageStore.setState({ dialog: 'answers' })}
         >
           {t('lesson.answers')}

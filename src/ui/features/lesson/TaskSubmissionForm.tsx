@@ -110,10 +110,9 @@ export function TaskSubmission({ task, lesson }: Props): ReactNode {
           <option>{storedName}</option>
         </datalist>
         <Button
-          className="button--outlined"
+          variant="outlined"
           label={t('answer.copy')}
           icon={did === 'copied' ? Check : Copy}
-          iconSize={18}
           disabledReason={encode === null ? t('panel.loading') : null}
           onPress={() => void copy()}
         >

@@ -30,7 +30,7 @@ export function useFocusOnNext({ at, phase, response }: ActiveLesson) {
     // Focusing an answer field would open a phone's keyboard before the question has been read.
     const next = root.current?.querySelector('.answer-field')
       ? null
-      : root.current?.querySelector<HTMLElement>('[data-option], .button--strong:not([form])');
+      : root.current?.querySelector<HTMLElement>('[data-option], .button--primary:not([form])');
     (next ?? root.current)?.focus({ preventScroll: true });
   }, [at, phase, response, layout]);
   return root;

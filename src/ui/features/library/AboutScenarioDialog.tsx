@@ -26,8 +26,7 @@ export function AboutScenarioDialog(): ReactNode {
             {watch.map(({ beat: keyEvent, say }, index) => (
               <li key={index}>
                 <Button
-                  className="button--outlined"
-                  label={t('about.keyEvent', { keyEvent })}
+                  variant="outlined"
                   onPress={() => {
                     closeDialogAndFocusCaption();
                     controls.seekToKeyEvent(keyEvent);

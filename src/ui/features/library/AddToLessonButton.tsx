@@ -30,7 +30,7 @@ export function AddToLessonButton({ item, onAdded }: Props): ReactNode {
   };
   return (
     <Button
-      className="button--outlined"
+      variant="outlined"
       label={t(isAdded ? 'library.added' : 'library.add', { title: item.title })}
       icon={isAdded ? Check : Plus}
       iconSize={18}

@@ -12,8 +12,7 @@ export function NewExerciseOffer(): ReactNode {
         action="exercise"
         showLabel
         icon={PencilLine}
-        iconSize={18}
-        className="button--outlined"
+        variant="outlined"
       />
       {t('library.exercise')}
     </p>
@@ -28,8 +27,7 @@ export function PracticeOffer(): ReactNode {
         action="practice"
         showLabel
         icon={Dumbbell}
-        iconSize={18}
-        className="button--outlined"
+        variant="outlined"
       />
       {t('library.practice')}
     </p>

@@ -129,7 +129,6 @@ export function ScenarioLibrary(props: Props): ReactNode {
           {SECTIONS.filter((section) => !isEditing || section !== 'drafts').map((section) => (
             <Button
               key={section}
-              label={t(`library.section.${section}`)}
               onPress={() => {
                 setFilter(NO_FILTER);
                 setJump({ section, takesFocus: true });

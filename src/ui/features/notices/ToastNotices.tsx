@@ -53,8 +53,7 @@ function NoticeCard({ notice }: { readonly notice: Notice }): ReactNode {
       <p dir="auto">{t(key, values)}</p>
       {way !== null && (
         <Button
-          className="button--outlined"
-          label={t(way.key)}
+          variant="outlined"
           onPress={() => {
             closeNotice(id);
             way.go();

@@ -40,10 +40,8 @@ export function NextStepPrompt({ end }: { readonly end: StuckClusterDiagnosis | 
     return (
       <div className="next">
         <Button
-          className="button--strong"
-          label={label}
+          variant="primary"
           icon={ArrowRight}
-          iconSize={18}
           onPress={() => applyRemedy(app, end)}
         >
           {label}
@@ -68,9 +66,7 @@ export function NextStepPrompt({ end }: { readonly end: StuckClusterDiagnosis | 
       <span className="invitation">
         <Button
           className="invitation__go"
-          label={label}
           icon={ArrowRight}
-          iconSize={18}
           onPress={() => acceptInvitation(app, invitation)}
         >
           {label}

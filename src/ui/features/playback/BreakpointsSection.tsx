@@ -128,9 +128,9 @@ function AddBreakpointForm(): ReactNode {
           </option>
         ))}
       </select>
-      <button type="submit" className="button button--outlined">
+      <Button submits variant="outlined">
         {t('stops.addIt')}
-      </button>
+      </Button>
     </form>
   );
 }

@@ -61,10 +61,10 @@ export function GoToEventOrTimeForm({ onDone }: { readonly onDone: () => void })
         {error ?? help}
       </p>
       <div className="time-sheet__ways">
-        <Button label={t('go.stops')} onPress={() => stores.time.setState({ sheet: 'stops' })}>
+        <Button onPress={() => stores.time.setState({ sheet: 'stops' })}>
           {t('go.stops')}
         </Button>
-        <Button label={t('go.key')} onPress={() => stores.time.setState({ sheet: 'key' })}>
+        <Button onPress={() => stores.time.setState({ sheet: 'key' })}>
           {t('go.key')}
         </Button>
       </div>
@@ -102,9 +102,9 @@ function GoToField({ label, buttonLabel, helpId, initialValue, onSubmit }: Field
         aria-describedby={helpId}
         onChange={(event) => setText(event.target.value)}
       />
-      <button type="submit" className="button button--outlined" aria-label={buttonLabel}>
+      <Button submits variant="outlined" aria-label={buttonLabel}>
         {t('go.do')}
-      </button>
+      </Button>
     </form>
   );
 }

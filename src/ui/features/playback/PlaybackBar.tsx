@@ -118,7 +118,7 @@ export function PlaybackButtons(): ReactNode {
       <StepButton direction="Back" />
       <ActionButton
         action="toggle"
-        className="button--strong button--play"
+        variant="primary" className="button--play"
         label={t(playing ? 'time.pause' : 'time.play')}
         iconLabel={t(playing ? 'time.pause' : 'time.play')}
         icon={playing ? Pause : Play}
@@ -146,7 +146,8 @@ function StepButton({ direction }: { readonly direction: 'Back' | 'Forward' }): 
       iconLabel={t('time.roundBackShort')}
       {...(direction === 'Forward' && {
         showLabel: true,
-        className: 'button--outlined transport__round',
+        variant: 'outlined',
+        className: 'transport__round',
       })}
       disabledReason={reason === null ? null : t(reason)}
     />
@@ -213,5 +214,5 @@ function BreakpointsButton(): ReactNode {
   const isOpen = useStore(stores.time, (state) => state.sheet === 'stops');
   const isSet = useStore(stores.time, ({ gate, loop }) => gate !== null || loop.fromUs !== null);
   if (!isSet) return null;
-  return <ActionButton action="stops" className="button--outlined" expanded={isOpen} />;
+  return <ActionButton action="stops" variant="outlined" expanded={isOpen} />;
 }

@@ -66,7 +66,7 @@ export function PlaybackDialog({ open }: { readonly open: PlaybackDialogId }): R
       {open === 'key' && (
         <>
           <LeaderBarLegend />
-          <ActionButton action="done" showLabel className="button--outlined" iconSize={18} />
+          <ActionButton action="done" showLabel variant="outlined" />
         </>
       )}
     </div>

@@ -24,11 +24,10 @@ export function PlaybackLoopSection(): ReactNode {
       <h3 id="loop-title">{t('loop.title')}</h3>
       {firstMarkerUs !== null && <p role="status">{status}</p>}
       <div className="time-sheet__row">
-        <ActionButton action="loopFrom" showLabel className="button--outlined" />
-        <ActionButton action="loopTo" showLabel className="button--outlined" />
+        <ActionButton action="loopFrom" showLabel variant="outlined" />
+        <ActionButton action="loopTo" showLabel variant="outlined" />
         {firstMarkerUs !== null && (
           <Button
-            label={t('loop.clear')}
             onPress={() => {
               clearPlaybackLoop(stores.time);
               frames.invalidate();

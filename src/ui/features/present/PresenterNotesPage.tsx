@@ -248,16 +248,14 @@ function PresenterControls({ notes, send }: ControlsProps): ReactNode {
       )}
       <div className="notes__row">
         <Button
-          className="button--outlined"
-          label={t('present.back')}
+          variant="outlined"
           icon={ChevronLeft}
           onPress={click('back')}
         >
           {t('present.back')}
         </Button>
         <Button
-          className="button--strong notes__on"
-          label={t('present.on')}
+          variant="primary" className="notes__on"
           icon={ChevronRight}
           onPress={click('on')}
         >
@@ -289,10 +287,8 @@ function PresenterControls({ notes, send }: ControlsProps): ReactNode {
             return (
               <Button
                 key={id}
-                className="button--outlined"
-                label={t(`present.${id}`)}
+                variant="outlined"
                 icon={icon}
-                iconSize={18}
                 disabledReason={why === null ? null : t(why)}
                 onPress={() => send({ do: 'act', act: id })}
               >

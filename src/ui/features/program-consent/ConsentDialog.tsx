@@ -8,6 +8,7 @@ import { createRoot } from 'react-dom/client';
 import { useTranslation } from 'react-i18next';
 import { programConsentTexts } from '../../../i18n/en/programConsent';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
+import type { ButtonVariant } from '../../components/Button';
 import { Button } from '../../components/Button';
 import { openInProgramEditor } from '../program-editor/programEditorLauncher';
 import type { App } from '../../state/context/appContext';
@@ -24,8 +25,8 @@ interface Props {
 
 function ConsentForm({ source, onAnswer }: Props): ReactNode {
   const { t } = useTranslation();
-  const renderButton = (answer: Answer, className: string): ReactNode => (
-    <Button className={className} label={t(`consent.${answer}`)} onPress={() => onAnswer(answer)}>
+  const renderButton = (answer: Answer, variant: ButtonVariant): ReactNode => (
+    <Button variant={variant} onPress={() => onAnswer(answer)}>
       {t(`consent.${answer}`)}
     </Button>
   );
@@ -37,9 +38,9 @@ function ConsentForm({ source, onAnswer }: Props): ReactNode {
         {source}
       </pre>
       <div className="consent__answers">
-        {renderButton('run', 'button--strong')}
-        {renderButton('edit', 'button--outlined')}
-        {renderButton('cancel', 'button--outlined')}
+        {renderButton('run', 'primary')}
+        {renderButton('edit', 'outlined')}
+        {renderButton('cancel', 'outlined')}
       </div>
     </>
   );

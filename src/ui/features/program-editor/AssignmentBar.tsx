@@ -73,8 +73,7 @@ export function AssignmentBar({ onExpand }: { readonly onExpand: () => void }): 
     <>
       <div className="assignment-bar">
         <Button
-          className="button--outlined"
-          label={label}
+          variant="outlined"
           icon={isRunning ? Square : ListChecks}
           iconSize={16}
           {...(!isRunning && { shortcut: TEST_SHORTCUT })}

@@ -9,6 +9,7 @@ import { translateApiNames } from '../../../lib/programApiNames';
 import type { ProgramLanguage } from '../../../lib/programLanguage';
 import type { Problem } from '../../../scenario/types';
 import { Button } from '../../components/Button';
+import { FileButton } from '../../components/FileInput';
 import { Markdown } from '../../components/Markdown';
 import { getUrlWithFragment } from '../../lib/pageUrl';
 import { useApp } from '../../state/context/appContext';
@@ -79,8 +80,7 @@ function KeptCodeNote({ choice }: { readonly choice: AssignmentChoice }): ReactN
     <div className="editor__warning">
       <p>{t('assignment.keptCode', { name })}</p>
       <Button
-        className="button--outlined"
-        label={label}
+        variant="outlined"
         onPress={() => chooseAssignment(app, choice)}
       >
         {label}
@@ -107,8 +107,7 @@ function Description({ choice }: { readonly choice: AssignmentChoice }): ReactNo
         </p>
       )}
       <Button
-        className="button--outlined"
-        label={t('assignment.restart')}
+        variant="outlined"
         disabledReason={isStarter(choice, draft) ? t('assignment.isStarter') : null}
         onPress={restart}
       >
@@ -148,7 +147,6 @@ export function AssignmentTab(): ReactNode {
       : [...listed, choice];
   }, [choice]);
   const [problems, setProblems] = useState<readonly Problem[]>([]);
-  const picker = useRef<HTMLInputElement>(null);
   const content = useRef<HTMLDivElement>(null);
   /** The arrow keys change a closed list's value at each step, so they must keep the focus. */
   const isBrowsing = useRef(false);
@@ -184,27 +182,7 @@ export function AssignmentTab(): ReactNode {
             </option>
           ))}
         </select>
-        <Button
-          className="button--outlined"
-          label={t('assignment.open')}
-          onPress={() => picker.current?.click()}
-        >
-          {t('assignment.open')}
-        </Button>
-        <input
-          ref={picker}
-          type="file"
-          accept=".json,.jsonc"
-          hidden
-          onChange={({ target }) => {
-            const file = target.files?.[0];
-            if (file !== undefined)
-              openAssignmentFile(file).then(setProblems, (error: Error) =>
-                setProblems([{ path: '', problem: error.message, hint: '' }]),
-              );
-            target.value = '';
-          }}
-        />
+        <FileButton label={t('assignment.open')} accept=".json,.jsonc" onChoose={([file]) => void openAssignmentFile(file).then(setProblems, (error: Error) => setProblems([{ path: '', problem: error.message, hint: '' }]))} />
       </div>
       <FileProblems heading={t('assignment.fileFailed')} problems={problems} />
       <FileProblems heading={t('assignment.fileWarnings')} problems={choice?.warnings ?? []} />

@@ -18,7 +18,7 @@ export function ErrorReport({ error, onGoToLine }: Props): ReactNode {
   const { controls } = useApp();
   const { line, column, event, atMs = 0, hint, logs = [] } = error;
   const renderButton = (label: string, onPress: () => void): ReactNode => (
-    <Button className="button--outlined" label={label} onPress={onPress}>
+    <Button variant="outlined" onPress={onPress}>
       {label}
     </Button>
   );

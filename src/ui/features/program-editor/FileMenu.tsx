@@ -6,6 +6,7 @@ import { useTranslation } from 'react-i18next';
 import { PYTHON_STUB } from '../../../programs/examples';
 import type { ExampleId } from '../../../programs/examples';
 import { Button } from '../../components/Button';
+import { FileInput } from '../../components/FileInput';
 import { MenuChoices, MenuItem, MenuPopover, MenuSection } from '../../components/Menu';
 import { downloadText } from '../../lib/download';
 import { useApp } from '../../state/context/appContext';
@@ -103,17 +104,7 @@ export function FileMenu(): ReactNode {
           <FileMenuItems onOpenFile={() => picker.current?.click()} />
         </MenuPopover>
       )}
-      <input
-        ref={picker}
-        type="file"
-        accept=".js,.mjs,.ts,.mts,.py,.txt"
-        hidden
-        onChange={({ target }) => {
-          const file = target.files?.[0];
-          if (file !== undefined) void openProgram(file);
-          target.value = '';
-        }}
-      />
+      <FileInput ref={picker} label={t('editor.open')} accept=".js,.mjs,.ts,.mts,.py,.txt" onChoose={([file]) => void openProgram(file)} />
     </>
   );
 }

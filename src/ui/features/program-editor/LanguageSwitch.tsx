@@ -56,7 +56,6 @@ export function LanguageSwitch(): ReactNode {
       {PROGRAM_LANGUAGES.map((language) => (
         <Button
           key={language}
-          label={LANGUAGE_NAMES[language]}
           tip={t('editor.writeIn', { language: LANGUAGE_NAMES[language] })}
           pressed={language === current}
           disabledReason={language === only ? null : reason}

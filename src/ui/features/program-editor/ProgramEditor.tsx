@@ -163,7 +163,7 @@ export function ProgramEditor(): ReactNode {
       <h2 className="visually-hidden">{t('editor.title')}</h2>
       <div className="editor__toolbar">
         <Button
-          className="button--strong"
+          variant="primary"
           label={t('editor.runTip')}
           icon={Play}
           iconSize={16}
@@ -186,8 +186,7 @@ export function ProgramEditor(): ReactNode {
           {t(isStarting ? 'editor.running' : `editor.status.${status}`)}
         </p>
         <Button
-          className="button--outlined editor__toggle"
-          label={toggleLabel}
+          variant="outlined" className="editor__toggle"
           onPress={() => setCollapsed(!isCollapsed)}
         >
           {toggleLabel}
@@ -198,7 +197,7 @@ export function ProgramEditor(): ReactNode {
       {!isSaved && (
         <div className="editor__error">
           <p>{t('editor.notSaved')}</p>
-          <Button className="button--outlined" label={t('editor.download')} onPress={downloadDraft}>
+          <Button variant="outlined" onPress={downloadDraft}>
             {t('editor.download')}
           </Button>
         </div>

@@ -43,8 +43,7 @@ function FailureDetails({ failure, run, onShowCluster }: FailureProps): ReactNod
   };
   const renderButton = (label: string, open: () => Promise<boolean>): ReactNode => (
     <Button
-      className="button--outlined"
-      label={label}
+      variant="outlined"
       onPress={() => void open().then((hasOpened) => hasOpened && showCluster())}
     >
       {label}

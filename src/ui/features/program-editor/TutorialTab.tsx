@@ -32,8 +32,7 @@ export function TutorialTab(): ReactNode {
     <div className="assignment" ref={keepScrollPosition}>
       <Markdown text={before} />
       <Button
-        className="button--outlined"
-        label={t('assignment.openBugHunt')}
+        variant="outlined"
         onPress={() => openExample('raft-with-bug', language)}
       >
         {t('assignment.openBugHunt')}

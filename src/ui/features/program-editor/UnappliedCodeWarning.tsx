@@ -34,8 +34,7 @@ export function UnappliedCodeWarning({ onApplied }: { readonly onApplied: () => 
         <strong>{t('editor.share.unapplied')}</strong> {t('editor.share.unappliedHint')}
       </p>
       <Button
-        className="button--strong"
-        label={t('editor.share.apply')}
+        variant="primary"
         disabledReason={isStarting ? t('editor.running') : null}
         onPress={() => void apply()}
       >

@@ -48,7 +48,7 @@ export function WarningList({ warnings, onGoToLine }: Props): ReactNode {
               <TextWithCode text={formatProgramWarning(warning)} />
             </p>
             {line !== undefined && (
-              <Button className="button--outlined" label={label} onPress={() => onGoToLine(line)}>
+              <Button variant="outlined" onPress={() => onGoToLine(line)}>
                 {label}
               </Button>
             )}

@@ -72,10 +72,8 @@ function SettingsForm({ offered }: { readonly offered: SettingsOptions }): React
         <ParamsSection {...params} />
         {presentation.params.length > 0 && (
           <Button
-            className="button--outlined"
-            label={t('params.resetAll')}
+            variant="outlined"
             icon={RotateCcw}
-            iconSize={18}
             disabledReason={isDefault ? t('params.allUsual') : null}
             onPress={() => form.change({ drafts: paramValuesToDrafts(presentation.params, {}) })}
           >
@@ -86,7 +84,7 @@ function SettingsForm({ offered }: { readonly offered: SettingsOptions }): React
       <WorkloadSection offered={offered.workloads} form={form} />
       <section className="setup__part" aria-label={t('setup.rest')}>
         <h3>{t('setup.rest')}</h3>
-        <ActionButton action="network" showLabel className="button--outlined" iconSize={18} />
+        <ActionButton action="network" showLabel variant="outlined" />
         <CrashedInboxField fields={fields} change={change} />
         <InitialTimersField fields={fields} change={change} />
         <DiskLatencyField fields={fields} change={change} />
@@ -170,8 +168,7 @@ function FormWithApplyButtons({
         <div className="setup__ways">
           {live !== null && (
             <Button
-              className="button--strong"
-              label={t('setup.here')}
+              variant="primary"
               disabledReason={reason}
               submits
               onPress={() => undefined}
@@ -180,8 +177,7 @@ function FormWithApplyButtons({
             </Button>
           )}
           <Button
-            className={live === null ? 'button--strong' : 'button--outlined'}
-            label={t('setup.apply')}
+            variant={live === null ? 'primary' : 'outlined'}
             disabledReason={reason}
             submits={live === null}
             onPress={live === null ? () => undefined : applyAndRestart}

@@ -49,8 +49,7 @@ export function TopologySection({ algorithm, form }: Props): ReactNode {
       {exercise?.fields.includes('topology') && (
         <div>
           <Button
-            className="button--outlined"
-            label={t('topology.enterEdges')}
+            variant="outlined"
             onPress={() => {
               exerciseRequestStore.setState({ request: { algorithm: scenario.algorithm } });
               openDialog('exercise');

@@ -80,10 +80,8 @@ function WorkloadParams({
         onDraft={(param, draft) => setDrafts({ ...drafts, [param]: draft })}
       />
       <Button
-        className="button--outlined"
-        label={t('workload.resetAll', { workload: name })}
+        variant="outlined"
         icon={RotateCcw}
-        iconSize={18}
         disabledReason={isDefault ? t('params.allUsual') : null}
         onPress={() => setDrafts(paramValuesToDrafts(params, {}))}
       >

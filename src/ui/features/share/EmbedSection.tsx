@@ -142,10 +142,9 @@ function EmbedCode({ link }: { readonly link: string }): ReactNode {
       />
       <div className="share__buttons">
         <Button
-          className="button--outlined"
+          variant="outlined"
           label={t('frame.copy')}
           icon={now?.done === true ? Check : Copy}
-          iconSize={18}
           onPress={() => void copy()}
         >
           {now?.done === true ? t('share.copied') : t('frame.copy')}

@@ -2,7 +2,7 @@
  * The Share dialog: a share link to the current event, and the run as a file. If the browser blocks
  * copying, the link is selected so that the user can copy it.
  */
-import { Check, Copy, Download, FolderOpen } from 'lucide-react';
+import { Check, Copy, Download } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -14,6 +14,7 @@ import { ActionButton } from '../actions/ActionButton';
 import { copyFieldToClipboard } from '../../lib/clipboard';
 import { getUrlWithFragment } from '../../lib/pageUrl';
 import { Button } from '../../components/Button';
+import { FileButton } from '../../components/FileInput';
 import { formatTime } from '../../../i18n/formatNumbersAndTimes';
 import { createLazyComponent } from '../../components/createLazyComponent';
 import { LazyBoundary } from '../../components/LazyBoundary';
@@ -91,7 +92,7 @@ export function ShareDialog(): ReactNode {
       <section className="share__files">
         <h3>{t('share.images')}</h3>
         <div className="share__buttons">
-          <ActionButton action="export" showLabel className="button--outlined" />
+          <ActionButton action="export" showLabel variant="outlined" />
         </div>
       </section>
     </div>
@@ -116,10 +117,9 @@ function LinkField({ address }: { readonly address: string }): ReactNode {
         onFocus={(event) => event.target.select()}
       />
       <Button
-        className="button--strong"
+        variant="primary"
         label={t('share.copy')}
         icon={state === 'copied' ? Check : Copy}
-        iconSize={18}
         onPress={() => void copy()}
       >
         {state === 'copied' ? t('share.copied') : t('share.copy')}
@@ -137,41 +137,19 @@ function FileSection(): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
   const { runAccess } = app;
-  const picker = useRef<HTMLInputElement>(null);
   return (
     <section className="share__files">
       <h3>{t('share.file')}</h3>
       <p>{t('share.fileIntro')}</p>
       <div className="share__buttons">
         <Button
-          className="button--outlined"
-          label={t('share.save')}
+          variant="outlined"
           icon={Download}
-          iconSize={18}
           onPress={runAccess.saveFile}
         >
           {t('share.save')}
         </Button>
-        <Button
-          className="button--outlined"
-          label={t('share.open')}
-          icon={FolderOpen}
-          iconSize={18}
-          onPress={() => picker.current?.click()}
-        >
-          {t('share.open')}
-        </Button>
-        <input
-          ref={picker}
-          hidden
-          type="file"
-          accept=".json,application/json,text/plain,.eml,.md"
-          onChange={(event) => {
-            const file = event.target.files?.[0];
-            event.target.value = '';
-            if (file !== undefined) void openScenarioOrLessonFile(app, file);
-          }}
-        />
+        <FileButton label={t('share.open')} accept=".json,application/json,text/plain,.eml,.md" onChoose={([file]) => void openScenarioOrLessonFile(app, file)} />
       </div>
     </section>
   );

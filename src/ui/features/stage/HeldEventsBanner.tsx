@@ -42,7 +42,7 @@ export function HeldEventsBanner(): ReactNode {
       </p>
       {!isChoicePanelOpen && (
         <Button
-          className="button--outlined"
+          variant="outlined"
           label={t('choosing.show')}
           onPress={() => stores.view.setState({ panel: 'choosing' })}
         >

@@ -132,8 +132,7 @@ function ResetZoomButton(): ReactNode {
         action="zoom"
         label={t('stage.resetZoom')}
         showLabel
-        className="button--outlined"
-        iconSize={18}
+        variant="outlined"
       />
     </div>
   );

@@ -122,7 +122,6 @@ function SelectedEventDetails({
           <Button
             key={sent}
             className="timeline__message"
-            label={words}
             onPress={() => selectTimelineMessage(app, sent)}
           >
             {words}

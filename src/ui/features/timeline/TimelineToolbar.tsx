@@ -40,7 +40,6 @@ export function TimelineToolbar({ driver, children }: TimelineToolbarProps): Rea
         {PRESETS.map((one) => (
           <Button
             key={one}
-            label={t(`timeline.${one}`)}
             tip={t(`timeline.${one}Tip`)}
             pressed={preset === one}
             onPress={() => driver.show(one)}

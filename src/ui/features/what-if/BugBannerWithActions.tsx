@@ -20,8 +20,7 @@ export function BugBannerWithActions(): ReactNode {
     <BugBanner>
       <div className="bug-banner__actions">
         <Button
-          className="button--outlined"
-          label={t('whatIf.compare')}
+          variant="outlined"
           icon={Columns2}
           iconSize={16}
           onPress={() => void compareWithCorrectAlgorithm(app).then(closeDialogAndFocusCaption)}
@@ -29,7 +28,7 @@ export function BugBannerWithActions(): ReactNode {
           {t('whatIf.compare')}
         </Button>
         <Button
-          className="button--outlined"
+          variant="outlined"
           label={t('whatIf.switchOffLabel')}
           onPress={() => void reopenWithBug(app, null).then(closeDialogAndFocusCaption)}
         >

@@ -38,8 +38,7 @@ export function WhatIfDialog(props: DialogProps): ReactNode {
       <div className="what-if__row">
         <p>{t('whatIf.lessonIntro')}</p>
         <Button
-          className="button--outlined"
-          label={t('whatIf.lesson')}
+          variant="outlined"
           onPress={() => launchLesson(app, 'course/7-why-every-rule-matters')}
         >
           {t('whatIf.lesson')}
@@ -51,7 +50,7 @@ export function WhatIfDialog(props: DialogProps): ReactNode {
         {others.map((other) => (
           <Button
             key={other.id}
-            className="button--outlined"
+            variant="outlined"
             label={t('whatIf.open', { name: other.name })}
             onPress={() => app.controls.edit({ algorithm: other.id })}
           >
@@ -130,7 +129,7 @@ function SwitchActions({ app, bug, onFindCounterexample }: SwitchProps): ReactNo
   return (
     <div className="what-if__row">
       <Button
-        className="button--strong"
+        variant="primary"
         label={t('whatIf.find')}
         onPress={() => onFindCounterexample(app, bug)}
       >
@@ -139,15 +138,14 @@ function SwitchActions({ app, bug, onFindCounterexample }: SwitchProps): ReactNo
       </Button>
       {isOn && (
         <Button
-          className="button--outlined"
-          label={t('whatIf.compare')}
+          variant="outlined"
           onPress={closeAnd(() => compareWithCorrectAlgorithm(app))}
         >
           {t('whatIf.compare')}
         </Button>
       )}
       <Button
-        className="button--outlined"
+        variant="outlined"
         label={
           isOn ? t('whatIf.switchOffLabel') : t('whatIf.switchOnLabel', { question: bug.question })
         }

@@ -1,7 +1,6 @@
 /** The controls that the worksheet dialog and the question bank dialog share. */
-import { FolderOpen } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useId, useRef } from 'react';
+import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import { worksheetTexts } from '../../../i18n/en/worksheet';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
@@ -59,39 +58,6 @@ export function CountField({ label, text, max, onChange }: CountFieldProps): Rea
         />
       </label>
       {isInvalid && <p id={errorId}>{t('worksheet.invalidCount', { max })}</p>}
-    </>
-  );
-}
-
-interface FileButtonProps {
-  readonly label: string;
-  readonly tip?: string;
-  readonly onChoose: (file: File) => void;
-}
-
-export function FileButton({ onChoose, ...texts }: FileButtonProps): ReactNode {
-  const picker = useRef<HTMLInputElement>(null);
-  return (
-    <>
-      <Button
-        className="button--outlined"
-        icon={FolderOpen}
-        iconSize={18}
-        {...texts}
-        onPress={() => picker.current?.click()}
-      >
-        {texts.label}
-      </Button>
-      <input
-        ref={picker}
-        hidden
-        type="file"
-        onChange={({ target }) => {
-          const file = target.files?.[0];
-          target.value = '';
-          if (file !== undefined) onChoose(file);
-        }}
-      />
     </>
   );
 }

@@ -5,11 +5,12 @@ import { useTranslation } from 'react-i18next';
 import type { LoadedLesson } from '../../../lessons';
 import { readLesson, readLessonText } from '../../../lessons';
 import type { Result } from '../../../scenario/types';
+import { FileButton } from '../../components/FileInput';
 import { useApp } from '../../state/context/appContext';
 import { loadLinkCodec } from '../../state/persistence/openAndSaveRuns';
 import { editedLessonStore } from '../../state/stores/editedLessonStore';
 import { isKeyWithheld } from '../../state/stores/ownHomework';
-import { FileButton, ProblemList, failWithReadError } from './ExamControls';
+import { ProblemList, failWithReadError } from './ExamControls';
 import { QuizExportForm } from './QuizExportForm';
 import { WorksheetForm } from './WorksheetForm';
 import { requestedLessonStore } from './worksheetLauncher';
@@ -58,7 +59,7 @@ function ExamDialog({ Form }: Props): ReactNode {
           <div className="exam-dialog__row">
             <FileButton
               label={t('worksheet.chooseLesson')}
-              onChoose={(file) =>
+              onChoose={([file]) =>
                 void readLessonFile(file).catch(failWithReadError).then(setLesson)
               }
             />

@@ -55,10 +55,8 @@ export function QuizExportForm({ loaded }: { readonly loaded: LoadedLesson }): R
       {(['moodle', 'qti'] as const).map((format) => (
         <div key={format} className="exam-dialog__row">
           <Button
-            className="button--outlined"
-            label={t(`quiz.${format}`)}
+            variant="outlined"
             icon={Download}
-            iconSize={18}
             disabledReason={result?.ok ? null : t('worksheet.notReady')}
             onPress={() => {
               if (result?.ok)

@@ -17,12 +17,13 @@ import type { SvgNode } from '../../../export/svgTree';
 import type { LoadedLesson } from '../../../lessons';
 import { Button } from '../../components/Button';
 import { Checkbox } from '../../components/Checkbox';
+import { FileButton } from '../../components/FileInput';
 import { downloadText, toFileName } from '../../lib/download';
 import { runExportAndReportErrors } from '../../state/actions/runExportAndReportErrors';
 import { PrintPreview } from '../print/PrintPreview';
 import type { RosterFile } from './ChosenRoster';
 import { ChosenRoster, readRosterFile } from './ChosenRoster';
-import { BuildStatus, CountField, FileButton, ProblemList, parseCount } from './ExamControls';
+import { BuildStatus, CountField, ProblemList, parseCount } from './ExamControls';
 import type { ExamBuilder } from './useExamBuild';
 import { useExamBuild } from './useExamBuild';
 import '../../../styles/worksheet.css';
@@ -110,7 +111,7 @@ export function WorksheetForm({ loaded }: { readonly loaded: LoadedLesson }): Re
         <FileButton
           label={t('worksheet.chooseRoster')}
           tip={t('worksheet.rosterTip')}
-          onChoose={openRoster}
+          onChoose={([chosen]) => openRoster(chosen)}
         />
       </div>
       {file?.roster.ok === false && <ProblemList problems={file.roster.problems} />}
@@ -135,21 +136,17 @@ export function WorksheetForm({ loaded }: { readonly loaded: LoadedLesson }): Re
           onChange={setDoubleSided}
         />
         <Button
-          className="button--strong"
-          label={t('worksheet.print')}
+          variant="primary"
           tip={t('worksheet.printTip')}
           icon={Printer}
-          iconSize={18}
           disabledReason={disabledReason}
           onPress={() => window.print()}
         >
           {t('worksheet.print')}
         </Button>
         <Button
-          className="button--outlined"
-          label={t('worksheet.download')}
+          variant="outlined"
           icon={Download}
-          iconSize={18}
           disabledReason={disabledReason}
           onPress={() => void runExportAndReportErrors(download)}
         >
