@@ -73,9 +73,11 @@ const GRAPH_TRAVERSALS = 6;
  * election algorithm should have.
  */
 function createChecks(
-  { checks }: LayeredDefinition,
+  definition: LayeredDefinition,
   periods: Presentation['periods'],
 ): ElectionPropertyChecks {
+  // The engine passes the resolved parameters, without knowing their type.
+  const checks = definition.checks as Partial<ElectionPropertyChecks> | undefined;
   // By default, assume that a message round trip is no longer than the algorithm's shortest
   // periodic interval.
   const { maxDelayUs = (params: object) => periods(params).routineUs / 2 } = checks ?? {};

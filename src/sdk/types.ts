@@ -173,7 +173,10 @@ export type VariantDefinition = Partial<
 >;
 
 /** An algorithm with variants, which a scenario selects with the parameter `variant`. The first is the default. */
-export interface DefinitionWithVariants<P = ParamDefinitions> extends Omit<LayeredDefinition<P>, 'nodeKinds'> {
+export interface DefinitionWithVariants<P = ParamDefinitions> extends Omit<
+  LayeredDefinition<P>,
+  'nodeKinds'
+> {
   readonly nodeKinds?: NodeKinds;
   readonly variants: { readonly [name: string]: VariantDefinition };
 }
